@@ -93,7 +93,17 @@ export abstract class BaseFence {
     if (grant !== undefined) this.admit(grant, await this.maximum(grant.lock));
   }
 
+  /**
+   * Tells a `Leadership` that its work uses a guard. The store may end a replaced leader's
+   * transaction, so `election.run()` then expects errors after a loss, and campaigns again.
+   */
+  protected noteUse(source: GrantSource): void {
+    const note: unknown = Reflect.get(Object(source) as object, Symbol.for('raftd.guarded'));
+    if (typeof note === 'function') note();
+  }
+
   protected parse(source: GrantSource): ParsedSource {
+    this.noteUse(source);
     return this.reportRefusal(() => {
       const presented = readGrant(source);
       const grant = presented && parseGrant(presented);

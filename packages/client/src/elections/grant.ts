@@ -38,6 +38,8 @@ export interface GrantFacts {
 export class Grant {
   readonly facts: GrantFacts;
   readonly lease: HeldLease;
+  /** Whether the holder has passed this grant to a guard of `@raftd/fencing`. */
+  isGuarded = false;
   readonly #core: LeaseContext;
   readonly #onSuspect: SuspectPolicy;
   readonly #suspect: SuspectState;

@@ -24,6 +24,9 @@ export interface LeadershipEvents {
   readonly lost: LeadershipLostError;
 }
 
+/** The guards of `@raftd/fencing` call this method. They do not import this package. */
+const GUARDED = Symbol.for('raftd.guarded');
+
 /** One period of leadership. Once lost or resigned, it never becomes valid again. */
 export class Leadership {
   readonly #core: LeaseContext;
@@ -33,6 +36,7 @@ export class Leadership {
   constructor(core: LeaseContext, grant: Grant) {
     this.#core = core;
     this.#grant = grant;
+    Object.defineProperty(this, GUARDED, { value: () => (grant.isGuarded = true) });
     this.guard = {
       put: (key, value, options = {}) =>
         this.#guarded(options, (all) => put(core, key, value, all)),

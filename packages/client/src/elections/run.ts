@@ -1,4 +1,5 @@
 import { type BackOffOptions, backOffMs } from '../calls/back-off.js';
+import { query } from '../calls/caller.js';
 import {
   type CampaignOptions,
   campaign,
@@ -11,6 +12,7 @@ import { isTransient, type LeadershipLostError, RaftdError } from '../errors.js'
 import type { Grant } from './grant.js';
 import { Leadership } from './leadership.js';
 import { pause } from '../pause.js';
+import { hasCode } from '../recipes/has-code.js';
 import {
   checkBody,
   checkWork,
@@ -36,7 +38,7 @@ export type RunBody = (leadership: Leadership) => Promise<void> | void;
 /**
  * Runs `body` while leading, and campaigns again if leadership is lost. Resolves when `signal`
  * aborts or `body` returns while still leading. Rejects if `body` throws an error that the loss of
- * leadership did not cause.
+ * leadership did not cause, other than a guard's FENCE_BUSY.
  */
 export function run(
   core: LeaseContext,
@@ -85,9 +87,15 @@ async function runLoop(
       }
       failures = 0;
       const wonAtMs = core.ports.clock.monotonicMs();
-      const end = await work(core, grant, options, () => body(new Leadership(core, grant)));
+      const end = await work(core, grant, options, () => lead(core, grant, body));
       reclaims = end.reclaimable;
-      if (end.type === 'threw' && !isCausedByLoss(end.error, end.loss)) throw end.error;
+      if (end.type === 'threw' && !isCausedByLoss(end.error, end.loss)) {
+        if (!isCausedByGuard(end.error, grant, end.loss)) throw end.error;
+        core.ports.log.warn(
+          { event: 'guarded_work_retry', err: end.error, election },
+          'guarded work was blocked or outlasted its leadership; campaigning again',
+        );
+      }
       // The body returned while leading, so the work is complete.
       if (end.type === 'returned' && end.loss === undefined) return;
       const lastedMs = core.ports.clock.monotonicMs() - wonAtMs;
@@ -102,6 +110,34 @@ async function runLoop(
     // campaign could regain it. Releasing it twice is harmless.
     reclaims?.releaseInBackground();
   }
+}
+
+/**
+ * Runs the body. A store can refuse the token before this client learns that it was replaced, so
+ * after FENCED it asks the cluster.
+ */
+async function lead(core: LeaseContext, grant: Grant, body: RunBody): Promise<void> {
+  try {
+    await body(new Leadership(core, grant));
+  } catch (error) {
+    if (!grant.held || !hasCode(error, 'FENCED')) throw error;
+    const { election, token } = grant.facts;
+    const asked = { type: 'election-show', election } as const;
+    await query(core.requests, 'election-show', asked, { signal: grant.signal }).then(
+      (shown) => shown.election?.leader?.token === token || grant.onFenced(),
+      () => undefined,
+    );
+    throw error;
+  }
+}
+
+/**
+ * Whether an older leader blocks the store, or the store may have ended this leader's transaction
+ * after it was replaced. Each driver and ORM reports the latter with an error of its own.
+ */
+function isCausedByGuard(error: unknown, grant: Grant, loss?: LeadershipLostError): boolean {
+  const isLost = loss !== undefined && !['aborted', 'closed', 'resigned'].includes(loss.reason);
+  return hasCode(error, 'FENCE_BUSY') || (grant.isGuarded && isLost);
 }
 
 /** Whether the callback failed because leadership was lost or renewals went unacknowledged. */
