@@ -1,10 +1,12 @@
 import { createFence } from '@raftd/fencing/mysql';
 import { startMariaDb } from '@raftd/scripts';
+import { drizzle } from 'drizzle-orm/mysql2';
 import { createPool as createCallbackPool } from 'mysql2';
 import { createConnection, createPool, type Pool, type RowDataPacket } from 'mysql2/promise';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { A, B } from '../suites/fencing/guard.js';
-import { type Connection, insert, LOG, testSqlContract } from '../suites/fencing/sql-contract.js';
+import { type Connection, insert, LOG } from '../suites/fencing/sql-adapter.js';
+import { testSqlContract } from '../suites/fencing/sql-contract.js';
 import { outcome, useServer } from '../suites/fencing/store-contract.js';
 
 const used = useServer('mariadbd', startMariaDb);
@@ -17,9 +19,9 @@ beforeEach(async () => {
   return () => pool.end();
 });
 
-async function connect() {
-  const connection = await createConnection(used.server.url);
-  onTestFinished(() => connection.end());
+async function connect(user = 'root') {
+  const connection = await createConnection(used.server.url.replace('root', user));
+  onTestFinished(() => connection.destroy());
   return connection;
 }
 
@@ -29,6 +31,15 @@ async function values(sql: string, connection: Connection = pool) {
 }
 
 testSqlContract({
+  dialect: 'mysql',
+  url: () => used.server.url,
+  async connectUnprivileged() {
+    await pool.query("CREATE USER IF NOT EXISTS worker@'127.0.0.1'");
+    await pool.query("GRANT SELECT, INSERT, UPDATE ON test.* TO worker@'127.0.0.1'");
+    return await connect('worker');
+  },
+  drizzle: (connection) => drizzle(connection as Pool),
+  setDefaultIsolation: (level) => `SET SESSION TRANSACTION ISOLATION LEVEL ${level}`,
   fence: (options, connection = pool) => createFence(connection as Pool, options),
   connect,
   values,
@@ -45,19 +56,81 @@ test('a naive text column confuses lock names that our table keeps apart', async
   expect(await createFence(pool).maximum('Billing ')).toBe(undefined);
 });
 
-test.each(['ROLLBACK', 'TRUNCATE log'])(
-  'nothing commits after %s has released the fence',
-  async (sql) => {
-    const fence = createFence(pool);
-    const write = fence.write(A, async (connection) => {
-      await connection.query(sql);
-      await fence.raise(B);
-      await insert('stale')(connection);
-    });
-    expect(await outcome(write)).toBe('OUTCOME_UNKNOWN');
-    expect(await values(LOG)).toEqual([]);
-  },
-);
+test.each([
+  ['ROLLBACK', 'ROLLED_BACK'],
+  ['TRUNCATE log', 'INVALID_OPERATION'],
+  ['/*!50000 SET autocommit = 1 */', 'INVALID_OPERATION'],
+])('%s fails the write, even if the callback goes on', async (sql, code) => {
+  const fence = createFence(pool);
+  await fence.write(A, insert('kept'));
+  const write = fence.write(A, async (connection) => {
+    await insert('before')(connection);
+    await outcome(connection.query(sql));
+    await outcome(insert('after')(connection));
+  });
+  expect(await outcome(write)).toBe(code);
+  expect(await values(LOG)).toEqual(['kept']);
+});
+
+test('nothing commits after a procedure has released the fence', async () => {
+  await pool.query('DROP PROCEDURE IF EXISTS charge');
+  await pool.query(`CREATE PROCEDURE charge() BEGIN
+    START TRANSACTION; INSERT INTO log (value) VALUES ('unguarded'); COMMIT; END`);
+  const write = createFence(pool).write(A, (connection) => connection.query('CALL charge()'));
+  expect(await outcome(write)).toBe('OUTCOME_UNKNOWN');
+  expect(await values(LOG)).toEqual([]);
+});
+
+test('a caught deadlock fails the write, and no later statement is sent', async () => {
+  const fence = createFence(pool);
+  await fence.write(A, (db) => db.query("INSERT INTO log VALUES (1, '1'), (2, '2')"));
+  const update = (db: Connection, id: number) =>
+    db.query(`UPDATE log SET value = 0 WHERE id = ${id}`);
+  // InnoDB rolls back the transaction that has changed fewer rows.
+  const rival = await connect();
+  await rival.query('BEGIN');
+  await rival.query('INSERT INTO log (value) SELECT 0 FROM information_schema.collations');
+  await update(rival, 2);
+  const write = fence.write(A, async (db) => {
+    await update(db, 1);
+    await Promise.allSettled([update(rival, 1), update(db, 2)]);
+    expect(await outcome(db.query('DO 0'))).toBe('ER_LOCK_DEADLOCK');
+  });
+  expect(await outcome(write)).toBe('ER_LOCK_DEADLOCK');
+});
+
+test('the connection of a write takes every form of query, until the callback settles', async () => {
+  const sql = 'INSERT INTO log (value) VALUES (?)';
+  const [kept, statement] = await createFence(pool).write(A, async (db) => {
+    await db.query('CREATE TEMPORARY TABLE scratch (n INT)');
+    await db.beginTransaction();
+    await db.execute(sql, ['executed']);
+    await db.commit();
+    const batch = [['batch']];
+    const queued = [db.query('DO 0'), db.query('INSERT INTO log (value) VALUES ?', [batch])];
+    batch.length = 0;
+    await Promise.all(queued);
+    const prepared = await db.prepare(sql);
+    await prepared.execute(['prepared']);
+    db.release();
+    await new Promise((resolve) => db.connection.query(sql, ['callback'], resolve));
+    expect(await db.connection.query(LOG).stream().toArray()).toHaveLength(4);
+    expect(await db.connection.execute(LOG).stream().toArray()).toHaveLength(4);
+    return [db, prepared];
+  });
+  for (const use of [
+    () => kept.execute(sql, ['late']),
+    () => statement.execute(['late']),
+    () => kept.prepare(sql),
+    () => kept.commit(),
+    () => kept.connection.promise().query(sql, ['late']),
+    () => kept.connection.query(sql, ['late']).stream().toArray(),
+    () => kept.destroy(),
+  ]) {
+    await expect(async () => use(), String(use)).rejects.toThrow('transaction has ended');
+  }
+  expect(await values(LOG)).toEqual(['executed', 'batch', 'prepared', 'callback']);
+});
 
 test('session settings are restored, and the default engine is not used', async () => {
   const connection = await connect();
@@ -67,6 +140,7 @@ test('session settings are restored, and the default engine is not used', async 
   await fence.raise(A);
   const settings = "SELECT CONCAT(@@wait_timeout, ' ', @@autocommit + 0) AS value";
   expect(await values(settings, connection)).toEqual(['777 1']);
+  await insert('not read-only')(connection);
 });
 
 test('a callback pool with its own row format works', async () => {

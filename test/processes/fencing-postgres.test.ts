@@ -1,11 +1,26 @@
 import { spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { pipeline } from 'node:stream/promises';
 import { fileURLToPath } from 'node:url';
 import { createFence } from '@raftd/fencing/postgres';
-import { findDatabaseProgram, startPostgres } from '@raftd/scripts';
+import { findDatabaseProgram, startPgBouncer, startPostgres } from '@raftd/scripts';
+import { drizzle } from 'drizzle-orm/node-postgres';
 import pg from 'pg';
-import { beforeEach, expect, onTestFinished, test } from 'vitest';
+import { from as copyFrom } from 'pg-copy-streams';
+import Cursor from 'pg-cursor';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { BUILD_MS, buildRelease } from '../src/releases.js';
+import { requireProgram } from '../src/require-program.js';
 import { A, B } from '../suites/fencing/guard.js';
-import { type Connection, insert, LOG, testSqlContract } from '../suites/fencing/sql-contract.js';
+import {
+  type Connection,
+  insert,
+  LOG,
+  pausedWrite,
+  type SqlAdapter,
+} from '../suites/fencing/sql-adapter.js';
+import { testSqlContract } from '../suites/fencing/sql-contract.js';
+import { expectTakeovers } from '../suites/fencing/sql-takeover.js';
 import { outcome, useServer } from '../suites/fencing/store-contract.js';
 
 const used = useServer('postgres', startPostgres);
@@ -13,16 +28,17 @@ let pool: pg.Pool;
 
 beforeEach(async () => {
   pool = new pg.Pool({ connectionString: used.proxy.url }).on('error', () => undefined);
-  await pool.query(`DROP SCHEMA public CASCADE; CREATE SCHEMA public;
+  await pool.query(`DROP SCHEMA IF EXISTS public, a, "b's" CASCADE; CREATE SCHEMA public;
     CREATE TABLE log (id serial, value text)`);
   return () => pool.end();
 });
 
-async function connect() {
+async function connect(user = 'postgres') {
   const client = new pg.Client({
     host: used.server.directory,
     port: used.server.port,
-    user: 'postgres',
+    user,
+    database: 'postgres',
   });
   await client.connect();
   onTestFinished(() => client.end());
@@ -33,7 +49,25 @@ async function values(sql: string, connection: Connection = pool) {
   return (await (connection as pg.Pool).query(sql)).rows.map((row) => row.value);
 }
 
-testSqlContract({
+async function connectUnprivileged() {
+  await pool.query(`DROP ROLE IF EXISTS worker; CREATE ROLE worker LOGIN;
+    GRANT USAGE ON SCHEMA public TO worker; GRANT USAGE ON log_id_seq TO worker;
+    GRANT SELECT, INSERT, UPDATE ON raftd_fence, log TO worker`);
+  return await connect('worker');
+}
+
+function recordWarnings() {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+  onTestFinished(() => warn.mockRestore());
+  return () => warn.mock.calls.join('\n');
+}
+
+const adapter: SqlAdapter = {
+  dialect: 'postgres',
+  url: () => used.server.url,
+  connectUnprivileged,
+  drizzle: (client) => drizzle(client as pg.Client),
+  setDefaultIsolation: (level) => `SET default_transaction_isolation = '${level}'`,
   fence: (options, connection = pool) => createFence(connection as pg.Pool, options),
   connect,
   values,
@@ -42,6 +76,193 @@ testSqlContract({
   rejectsNul: true,
   killSelf: 'SELECT pg_terminate_backend(pg_backend_pid())',
   lockWaits: 'SELECT 1 FROM pg_locks WHERE NOT granted',
+};
+testSqlContract(adapter);
+
+test('behind PgBouncer, a successor writes within 15 s in every state', async (context) => {
+  requireProgram(context, 'pgbouncer');
+  await using bouncer = await startPgBouncer(used.server);
+  const admin = new pg.Client(bouncer.url.replace(/postgres$/, 'pgbouncer'));
+  await admin.connect();
+  await admin.query('SET default_pool_size = 40').finally(() => admin.end());
+  const pooled = new pg.Pool({ connectionString: bouncer.url }).on('error', () => undefined);
+  await expectTakeovers(adapter, bouncer.url, () => createFence(pooled)).finally(() =>
+    pooled.end(),
+  );
+});
+
+test("a successor takes over within the role's own statement and lock timeouts", async () => {
+  const resume = await pausedWrite(createFence(pool, { idleTimeoutMs: 0 }), A, 'of A');
+  const client = await connect();
+  await client.query("SET statement_timeout = '3s'; SET lock_timeout = '7ms'");
+  const read = (db) => values("SELECT current_setting('lock_timeout') AS value", db);
+  expect(await createFence(client, { takeoverAfterMs: 60_000 }).write(B, read)).toEqual(['7ms']);
+  expect(await resume()).not.toBe('ok');
+});
+
+test('the client of a write takes every form of query, until the callback settles', async () => {
+  const fence = createFence(pool);
+  const sql = 'INSERT INTO log (value) VALUES ($1)';
+  const kept = await fence.write(A, async (db) => {
+    expect(db).toBeInstanceOf(pg.Client);
+    await db.query({ name: 'add', text: sql, values: ['named'] });
+    await new Promise((resolve) => db.query(sql, ['callback'], resolve));
+    await new Promise((callback) => db.query({ text: sql, values: ['config'], callback }));
+    await once(db.query(new pg.Query(sql, ['events'])), 'end');
+    await pipeline(['copy\n'], db.query(copyFrom('COPY log (value) FROM STDIN')));
+    (db as pg.PoolClient).release();
+    await db.query('INSERT INTO log (value) VALUES ($$; COMMIT$$); -- ; COMMIT');
+    expect(await db.query(new Cursor(LOG)).read(10)).toHaveLength(6);
+    return db as pg.Client;
+  });
+  const ended = 'the guarded transaction has ended';
+  expect(await new Promise((resolve) => kept.query(sql, ['late'], resolve))).toMatchObject({
+    code: 'INVALID_OPERATION',
+  });
+  await expect(kept.query(new Cursor(LOG)).read(1)).rejects.toThrow(ended);
+  await expect(pipeline(['x'], kept.query(copyFrom('COPY log FROM STDIN')))).rejects.toThrow(ended);
+  expect(() => kept.end()).toThrow(ended);
+  expect(await values(LOG)).toEqual(['named', 'callback', 'config', 'events', 'copy', '; COMMIT']);
+});
+
+test.each([
+  ['returns', () => undefined, 'cursor or stream still open'],
+  ['throws', () => Promise.reject(new Error('declined')), 'declined'],
+])('a callback that %s with an open cursor is rolled back', async (_, end, message) => {
+  await createFence(pool).install();
+  const write = createFence(pool, { idleTimeoutMs: 1_000 }).write(A, async (db) => {
+    await insert('lost')(db);
+    await db.query(new Cursor('SELECT generate_series(1, 10)')).read(1);
+    await end();
+  });
+  await expect(write).rejects.toThrow(message);
+  await createFence(pool).raise(B);
+  expect(await values(LOG)).toEqual([]);
+});
+
+test('a COMMIT that bypasses the client of a write is noticed', async () => {
+  const client = await connect();
+  const write = createFence(client).write(A, async (db) => {
+    await client.query('COMMIT');
+    await outcome(insert('unguarded')(db));
+  });
+  expect(await outcome(write)).toBe('OUTCOME_UNKNOWN');
+  expect(await values(LOG)).toEqual([]);
+});
+
+test('a first check above READ COMMITTED that has no spare connection is refused', async () => {
+  const single = new pg.Pool({ connectionString: used.server.url, max: 1 });
+  onTestFinished(() => single.end());
+  const fence = createFence(single, { takeoverAfterMs: 50 });
+  await fence.raise(A);
+  const transaction = () =>
+    drizzle(single).transaction((tx) => fence.check(B, tx), { isolationLevel: 'serializable' });
+  expect(await outcome(transaction())).toBe('FENCE_BUSY');
+  await transaction();
+
+  const client = await connect();
+  await client.query('BEGIN ISOLATION LEVEL REPEATABLE READ');
+  const check = createFence(client).check({ ...B, token: 7n }, client);
+  await expect(check).rejects.toThrow(/^INVALID_OPERATION.*call raise/);
+});
+
+test('a check against a second fence table does not open a protected table', async () => {
+  const warnings = recordWarnings();
+  await pool.query('CREATE SCHEMA a');
+  const client = await connect();
+  await client.query('SET search_path = a, public');
+  const other = createFence(client);
+  await other.raise(A);
+  expect(warnings()).toBe('');
+  const fence = createFence(pool);
+  await fence.protect('log', 'billing');
+  await fence.raise(B);
+  expect(warnings()).toContain('set the schema option');
+  expect(await outcome(other.write(A, insert('stale')))).toBe('RF003');
+  await expect(other.protect('log', 'billing')).rejects.toThrow('the fence of another schema');
+  expect(await values(LOG)).toEqual([]);
+});
+
+test('the schema option gives writers with different search paths one fence', async () => {
+  await pool.query('CREATE SCHEMA a');
+  const client = await connect();
+  await client.query('SET search_path = a, public');
+  const [first, second] = [client, pool].map((db) => createFence(db, { schema: "b's" }));
+  await Promise.all([first.raise(A), second.install()]);
+  await second.protect('log', 'billing');
+  await second.write(B, insert('of B'));
+  expect(await outcome(first.write(A, insert('stale')))).toBe('FENCED');
+  await client.query('BEGIN');
+  await first.check(B, client);
+  await insert('checked')(client);
+  await client.query('COMMIT');
+  expect(await values(LOG)).toEqual(['of B', 'checked']);
+  expect(await values("SELECT current_setting('search_path') AS value", client)).toEqual([
+    'a, public',
+  ]);
+  expect(() => createFence(pool, { schema: '' })).toThrow('schema must be');
+});
+
+test('protect covers writes through a parent, and to present and later partitions', async () => {
+  const fence = createFence(pool);
+  await pool.query(`CREATE TABLE whole (n int) PARTITION BY LIST (n);
+    CREATE TABLE one PARTITION OF whole FOR VALUES IN (1);
+    CREATE TABLE two PARTITION OF whole FOR VALUES IN (2);
+    CREATE TABLE base (n int); CREATE TABLE child () INHERITS (base);
+    INSERT INTO child VALUES (1)`);
+  const expectProtected = async (sql: string) => {
+    expect(await outcome(pool.query(sql)), sql).toBe('RF003');
+    await fence.write(A, (db) => db.query(sql));
+  };
+  await fence.protect('one', 'billing');
+  await expectProtected('INSERT INTO whole VALUES (1)');
+  await pool.query('INSERT INTO whole VALUES (2)');
+  await fence.protect('child', 'billing');
+  await expectProtected('UPDATE base SET n = 2');
+  await fence.protect('whole', 'billing');
+  await pool.query('CREATE TABLE three PARTITION OF whole FOR VALUES IN (3)');
+  await expectProtected('TRUNCATE two');
+  await expectProtected('INSERT INTO three VALUES (3)');
+  await fence.unprotect('whole');
+  await pool.query('INSERT INTO whole VALUES (1), (2), (3)');
+});
+
+test('several locks can protect one table, and repeating one waits for no writer', async () => {
+  const fence = createFence(pool, { idleTimeoutMs: 0 });
+  const locks = ['shard/0', 'shard\\000/ä', 'Ā'];
+  await Promise.all(locks.map((lock) => fence.protect('log', lock)));
+  for (const lock of locks) {
+    await fence.write({ ...A, lock }, (db) =>
+      insert('x')(db).then(() => fence.protect('log', lock)),
+    );
+  }
+  expect(await outcome(fence.write(A, insert('x')))).toBe('RF003');
+  expect(await values(LOG)).toHaveLength(3);
+});
+
+test('a new guard repairs a dropped table and says so', async () => {
+  await createFence(pool).install();
+  await pool.query('DROP TABLE raftd_fence');
+  const warnings = recordWarnings();
+  await createFence(pool).raise(A);
+  expect(warnings()).toContain('raftd_fence was dropped');
+});
+
+test('released triggers survive an upgrade by their owner', {
+  timeout: BUILD_MS,
+}, async (context) => {
+  const release = await buildRelease(context);
+  const released = (await release.load('@raftd/fencing/postgres')).createFence(pool);
+  await released.protect('log', 'billing');
+  const warnings = recordWarnings();
+  await createFence(await connectUnprivileged()).write(A, insert('before'));
+  expect(warnings()).toContain('this role cannot replace them');
+  const resume = await pausedWrite(released, A, 'during');
+  await createFence(pool).install();
+  expect(await resume()).toBe('ok');
+  await released.write(A, insert('after'));
+  expect(await outcome(insert('unguarded')(pool))).toBe('RF003');
+  expect(await values(LOG)).toEqual(['before', 'during', 'after']);
 });
 
 test('a caught statement error is ROLLED_BACK, not success', async () => {
@@ -86,9 +307,7 @@ test('the trigger refuses writes without a check of its lock in the same transac
 
 test('a role without CREATE can use an installed fence', async () => {
   await createFence(pool).install();
-  const client = await connect();
-  await client.query(`CREATE ROLE worker; GRANT USAGE ON SCHEMA public TO worker;
-    GRANT SELECT, INSERT, UPDATE ON raftd_fence TO worker; SET ROLE worker`);
+  const client = await connectUnprivileged();
   await createFence(client).raise(B);
   expect(await outcome(createFence(client).raise(A))).toBe('FENCED');
 });

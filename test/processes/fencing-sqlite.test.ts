@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { createFence } from '@raftd/fencing/sqlite';
+import { withTestCluster } from '@raftd/testing';
 import Database from 'better-sqlite3';
 import { beforeEach, expect, onTestFinished, test, type TestContext } from 'vitest';
 import { requireProgram } from '../src/require-program.js';
@@ -100,6 +101,65 @@ test('asynchronous work is refused', async () => {
   await Promise.resolve();
   expect(log()).toEqual([]);
 });
+
+test('the database of a write, and its statements, work only inside a write', async () => {
+  const fence = createFence(db);
+  const [kept, statement] = fence.write(A, (it) => [it, it.prepare('INSERT INTO log VALUES (?)')]);
+  let late: Promise<unknown>;
+  expect(() => fence.write(A, (it) => (late = Promise.resolve(it).then(insert('x'))))).toThrow();
+  await expect(late).rejects.toThrow('transaction has ended');
+  expect(() => insert('late')(kept)).toThrow('transaction has ended');
+  expect(() => statement.run('late')).toThrow('transaction has ended');
+  fence.write(A, (it) => it.transaction(() => statement.run('reused'))());
+  expect(log()).toEqual(['reused']);
+});
+
+test('the callback cannot end the transaction and go on', () => {
+  const fence = createFence(db);
+  const commit = (it: Database) => it.exec("COMMIT; INSERT INTO log VALUES ('unguarded')");
+  expect(() => fence.write(A, commit)).toThrow('INVALID_OPERATION');
+  fence.write(A, (it) =>
+    it.exec(`CREATE TRIGGER veto BEFORE INSERT ON log WHEN new.value = 'vetoed'
+      BEGIN SELECT RAISE(ROLLBACK, 'vetoed'); END`),
+  );
+  const goOn = (it: Database) => {
+    expect(() => insert('vetoed')(it)).toThrow('vetoed');
+    insert('unguarded')(it);
+  };
+  expect(() => fence.write(A, goOn)).toThrow('transaction has ended');
+  expect(log()).toEqual([]);
+});
+
+test('a successor that is locked out gets FENCE_BUSY, which names the leader', () => {
+  const [fence, other] = [createFence(db), createFence(open())];
+  fence.raise(A);
+  fence.write(A, () => {
+    expect(() => other.raise(B)).toThrow(/^FENCE_BUSY: .* token 5 \(holder A\)/);
+    expect(() => other.raise(A)).toThrow(expect.objectContaining({ code: 'SQLITE_BUSY' }));
+  });
+});
+
+test.each(['run', 'schedule'])('%s keeps trying while the database is locked', (method) =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    const client = await cluster.connect();
+    const fence = createFence(db);
+    const frozen = open().exec('BEGIN IMMEDIATE');
+    const stop = new AbortController();
+    const ticks = new Set<unknown>();
+    let attempts = 0;
+    const charge = (leadership, tick?) => {
+      ticks.add(tick?.idempotencyKey);
+      if ((attempts += 1) === 4) frozen.exec('ROLLBACK');
+      fence.write(leadership, insert('charged'));
+      stop.abort();
+    };
+    const options = { cron: '* * * * * *', signal: stop.signal, onError: () => undefined };
+    await (method === 'run'
+      ? client.election('billing').run(charge)
+      : client.schedule('billing', options, (tick) => charge(tick.leadership, tick)));
+    expect([attempts, ticks.size, log()]).toEqual([4, 1, ['charged']]);
+  }),
+);
 
 test('a process killed during a write leaves neither its rows nor its token', () => {
   const program = `import Database from 'better-sqlite3';

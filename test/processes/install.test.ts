@@ -1,16 +1,19 @@
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
-import { startCluster } from '@raftd/scripts';
+import { findDatabaseProgram, startCluster, startPostgres } from '@raftd/scripts';
 import { build } from 'esbuild';
+import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 
 import { execute } from '../src/execute.js';
 import { PATIENT, requireProgram } from '../src/index.js';
+import { isStopped } from '../src/process-state.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const MANIFEST = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
@@ -43,7 +46,7 @@ const startNodes = (project: string, nodes: number) =>
   startCluster({ nodes, flags: PATIENT, bin: () => join(project, 'node_modules/.bin/raftd') });
 
 function startWorker(cwd: string, ...args: string[]) {
-  const child = spawn(process.execPath, ['worker.mjs', ...args], {
+  const child = spawn(process.execPath, args, {
     cwd,
     stdio: ['pipe', 'pipe', 'inherit'],
   });
@@ -59,9 +62,9 @@ function startWorker(cwd: string, ...args: string[]) {
 
 async function expectFrozenWorkerFenced(project: string) {
   await using cluster = await startNodes(project, 3);
-  const first = startWorker(project, cluster.endpoints, 'first');
+  const first = startWorker(project, 'worker.mjs', cluster.endpoints, 'first');
   const firstToken = BigInt(await first.next());
-  const second = startWorker(project, cluster.endpoints, 'second');
+  const second = startWorker(project, 'worker.mjs', cluster.endpoints, 'second');
   expect(await first.write('first')).toBe('written');
   first.child.kill('SIGSTOP');
   expect(BigInt(await second.next())).toBeGreaterThan(firstToken);
@@ -159,8 +162,10 @@ describe('installed from npm pack', () => {
   describe('with TypeScript and the database drivers', () => {
     beforeAll(async () => {
       const fencing = JSON.parse(readFileSync(join(ROOT, 'packages/fencing/package.json'), 'utf8'));
+      const tests = JSON.parse(readFileSync(join(ROOT, 'test/package.json'), 'utf8'));
       const versions = {
         ...fencing.devDependencies,
+        'drizzle-orm': tests.devDependencies['drizzle-orm'],
         typescript: OLDEST_TYPESCRIPT,
         '@types/node': MANIFEST.devDependencies['@types/node'],
       };
@@ -171,6 +176,31 @@ describe('installed from npm pack', () => {
         ...specs.filter((spec) => !spec.includes('workspace:')),
       );
     }, INSTALL_MS);
+
+    test('a Drizzle worker freezes in a transaction, and each customer is charged once', async (context) => {
+      requireProgram(context, findDatabaseProgram('postgres') ?? 'postgres');
+      await using database = await startPostgres();
+      await using cluster = await startNodes(project, 3);
+      const db = new pg.Client(database.url);
+      await db.connect();
+      await using _closeDb = { [Symbol.asyncDispose]: () => db.end() };
+      await db.query('CREATE TABLE charges (customer int)');
+      const start = (...args: string[]) =>
+        startWorker(project, 'billing.mjs', cluster.endpoints, database.url, ...args);
+
+      const first = start('4');
+      await expect.poll(() => isStopped(first.child.pid), { timeout: 60_000 }).toBe(true);
+      const second = start();
+      expect(await second.next()).toBe('billed');
+      first.child.kill('SIGCONT');
+      const exits = [second, first].map(({ child }) => once(child, 'exit'));
+      await second.write('stop');
+      expect(await first.next()).toBe('billed');
+      await first.write('stop');
+      expect(await Promise.all(exits)).toEqual(exits.map(() => [0, null]));
+      const { rows } = await db.query('SELECT customer FROM charges ORDER BY 1');
+      expect(rows.map((row) => row.customer)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
+    });
 
     test('every subpath loads by import and by require, and each error class exists once', async () => {
       const output = await evaluate(`

@@ -6,6 +6,11 @@ export function isRunning(pid: number): boolean {
   return state !== undefined && state !== 'Z' && state !== 'X';
 }
 
+/** Whether a signal has stopped the process. */
+export function isStopped(pid: number): boolean {
+  return statOf(pid)[0] === 'T';
+}
+
 export function parentOf(pid: number): number {
   const [, parent] = statOf(pid);
   if (parent === undefined) throw new Error(`process ${pid} is gone`);

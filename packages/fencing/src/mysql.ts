@@ -6,5 +6,5 @@ export type { GrantSource } from './grant-source.js';
 export { createFence, Fence } from './mysql/fence.js';
 export type { Maximum } from './rule.js';
 export type { FenceCounts } from './counters.js';
-export type { SqlFenceOptions } from './sql-fence.js';
+export type { SqlFenceOptions, WriteOptions } from './sql/fence.js';
 export { SCHEMA_SQL } from './mysql/records.js';

@@ -6,6 +6,6 @@ export type { GrantSource } from './grant-source.js';
 export { createFence, Fence } from './postgres/fence.js';
 export type { Maximum } from './rule.js';
 export type { FenceCounts } from './counters.js';
-export type { SqlFenceOptions } from './sql-fence.js';
-export type { Transaction } from './postgres/fence.js';
+export type { SqlFenceOptions, WriteOptions } from './sql/fence.js';
+export type { PostgresFenceOptions, Transaction } from './postgres/fence.js';
 export { SCHEMA_SQL } from './postgres/schema.js';

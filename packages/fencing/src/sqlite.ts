@@ -6,4 +6,4 @@ export type { GrantSource } from './grant-source.js';
 export { createFence, Fence } from './sqlite/fence.js';
 export type { Maximum } from './rule.js';
 export type { FenceCounts } from './counters.js';
-export type { SqliteLike } from './sqlite/fence.js';
+export type { SqliteLike } from './sqlite/handle.js';

@@ -1,54 +1,17 @@
-import type { GrantSource, SqlFenceOptions } from '@raftd/fencing/postgres';
-import { expect, test } from 'vitest';
-import { A, B, type Guard } from './guard.js';
-import { type Adapter, outcome, testStoreContract } from './store-contract.js';
-
-export interface Connection {
-  query(sql: string): Promise<unknown>;
-}
-
-interface SqlFence extends Omit<Guard, 'write'> {
-  write(grant: GrantSource, work: (connection: Connection) => unknown): Promise<unknown>;
-  check(grant: GrantSource, connection: Connection): Promise<void>;
-}
-
-interface SqlAdapter extends Omit<Adapter, 'guard' | 'log'> {
-  /** Creates a fence on the pool, or on `connection` if it is given. */
-  fence(options?: SqlFenceOptions, connection?: Connection): SqlFence;
-  connect(): Promise<Connection>;
-  /** Runs a query and returns its `value` column. */
-  values(sql: string, connection?: Connection): Promise<string[]>;
-  readonly killSelf: string;
-  /** Returns one row per transaction that waits for a lock. */
-  readonly lockWaits: string;
-}
-
-export const LOG = 'SELECT value FROM log ORDER BY id';
-export const insert = (value: unknown) => (connection: Connection) =>
-  connection.query(`INSERT INTO log (value) VALUES ('${value}')`);
-
-/** Starts a write that stops after its check until it is resumed. */
-function pausedWrite(fence: SqlFence, grant: GrantSource, value: string) {
-  return new Promise<() => Promise<string>>((paused) => {
-    const done: Promise<string> = outcome(
-      fence.write(grant, async (connection) => {
-        await new Promise<void>((resume) => paused(() => (resume(), done)));
-        await insert(value)(connection);
-      }),
-    );
-  });
-}
+import type { GrantSource } from '@raftd/fencing/postgres';
+import { describe, expect, test } from 'vitest';
+import { A, B } from './guard.js';
+import { insert, LOG, pausedWrite, type SqlAdapter, waiting } from './sql-adapter.js';
+import { testCarelessUse } from './sql-careless.js';
+import { testLibraries } from './sql-libraries.js';
+import { testTakeover } from './sql-takeover.js';
+import { outcome, testStoreContract } from './store-contract.js';
 
 /** The store contract, and the transaction behavior that PostgreSQL and MySQL share. */
 export function testSqlContract(sql: SqlAdapter) {
   const log = () => sql.values(LOG);
-  // InnoDB refreshes its list only when it was not read for 100 ms.
-  const waiting = (count: number) =>
-    expect
-      .poll(() => sql.values(sql.lockWaits), { interval: 200, timeout: 30_000 })
-      .toHaveLength(count);
-  const raised = async (grant: GrantSource, options: SqlFenceOptions = { idleTimeoutMs: 0 }) => {
-    const fence = sql.fence(options);
+  const raised = async (grant: GrantSource) => {
+    const fence = sql.fence({ idleTimeoutMs: 0, takeoverAfterMs: 60_000 });
     await fence.raise(grant);
     return fence;
   };
@@ -75,6 +38,10 @@ export function testSqlContract(sql: SqlAdapter) {
     },
   });
 
+  testCarelessUse(sql);
+  testTakeover(sql);
+  describe('libraries', () => testLibraries(sql));
+
   test('a naive guard that checks with a plain SELECT writes after its successor', async () => {
     const fence = await raised(A);
     const naive = await begin();
@@ -92,9 +59,9 @@ export function testSqlContract(sql: SqlAdapter) {
     const resume = await pausedWrite(fence, A, 'of A');
     await fence.write(A, insert('concurrent'));
     const successor = fence.write(B, (connection) => sql.values(LOG, connection));
-    await waiting(1);
+    await waiting(sql, 1);
     const late = outcome(fence.write(A, insert('late')));
-    await waiting(2);
+    await waiting(sql, 2);
     expect(await resume()).toBe('ok');
     expect(await successor).toEqual(['concurrent', 'of A']);
     expect(await late).toBe('FENCED');
@@ -140,7 +107,7 @@ export function testSqlContract(sql: SqlAdapter) {
     const connection = await begin();
     await fence.check(A, connection);
     const successor = fence.write(B, insert('of B'));
-    await waiting(1);
+    await waiting(sql, 1);
     await insert('of A')(connection);
     await connection.query('COMMIT');
     await successor;

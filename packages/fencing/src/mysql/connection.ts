@@ -1,21 +1,33 @@
-import type { Connection, Pool, QueryError, ResultSetHeader } from 'mysql2/promise';
+import type { EventEmitter } from 'node:events';
+import type { Connection, Pool, ResultSetHeader } from 'mysql2/promise';
 import { outcomeUnknown } from '../fence-error.js';
 import type { Grant } from '../grant.js';
 import { enqueue } from '../queue.js';
-import { usageError } from '../sql-fence.js';
+import { hasCode, usageError } from '../sql/errors.js';
+import { firstValue, type Session } from '../sql/libraries.js';
+import { WorkScope } from '../sql/work-scope.js';
 
 /** An object of the promise API of `mysql2`, or of its callback API. */
 export type EitherApi<T> = T | { promise(): T };
 
 const STATUS_IN_TRANSACTION = 1;
+export const NO_SUCH_SAVEPOINT = '1305';
 
 export function promiseApi<T extends Connection>(db: EitherApi<T>): T {
   return 'promise' in db ? db.promise() : db;
 }
 
-export async function inTransaction(connection: Connection): Promise<boolean> {
-  const [{ serverStatus }] = await connection.query<ResultSetHeader>('DO 0');
-  return (serverStatus & STATUS_IN_TRANSACTION) !== 0;
+/** Returns the connection of the callback API. Several promise wrappers can share one. */
+export function coreOf(connection: Connection): EventEmitter {
+  return (connection as unknown as { connection: EventEmitter }).connection;
+}
+
+export function isPool(db: Pool | Connection): db is Pool {
+  return 'getConnection' in db;
+}
+
+export function sessionOf(db: Pool | Connection): Session {
+  return async (sql) => firstValue(await db.query(sql));
 }
 
 /** Gives `use` exclusive use of a connection that is not in a transaction. */
@@ -23,45 +35,60 @@ export async function withConnection<T>(
   db: Pool | Connection,
   use: (connection: Connection) => Promise<T>,
 ): Promise<T> {
-  if ('getConnection' in db) {
+  if (isPool(db)) {
     const connection = await db.getConnection();
     return await use(connection).finally(() => connection.release());
   }
-  // Run one call at a time per underlying connection, not per `db`, because several promise
-  // wrappers can share that connection.
-  return await enqueue((db as { connection?: object }).connection ?? db, async () => {
+  if (WorkScope.occupies(coreOf(db))) throw usageError('nested');
+  return await enqueue(coreOf(db), async () => {
     // Refuse a connection that has an open transaction, because START TRANSACTION and CREATE TABLE
     // would commit it.
-    if (await inTransaction(db)) throw usageError('inTransaction');
+    const [{ serverStatus }] = await db.query<ResultSetHeader>('DO 0');
+    if ((serverStatus & STATUS_IN_TRANSACTION) !== 0) throw usageError('inTransaction');
     return await use(db);
   });
 }
 
 /**
- * Runs `work` in a transaction. In MySQL, a deadlock or DDL statement ends a transaction early and
- * releases the row lock on the fencing token, so later statements must not commit. This function
- * therefore turns autocommit off, detects an early end with a savepoint, and then rolls back.
+ * Runs a read outside the guard's transactions, unless the caller is inside one. In a transaction
+ * that still waits for the previous leader, it would fix a snapshot without that leader's writes.
  */
-export async function transact<T>(
-  connection: Connection,
-  grant: Grant | undefined,
-  idleTimeoutMs: number,
-  work: () => Promise<T>,
-): Promise<T> {
+export function readAside<T>(db: Pool | Connection, read: () => Promise<T>): Promise<T> {
+  return isPool(db) || WorkScope.occupies(coreOf(db)) ? read() : enqueue(coreOf(db), read);
+}
+
+interface Steps<T> {
+  readonly grant: Grant | undefined;
+  readonly isolation: string | undefined;
+  readonly idleTimeoutMs: number;
+  check(): Promise<void>;
+  work(): Promise<T>;
+}
+
+/**
+ * Runs `check` and `work` in a transaction. In MySQL, a deadlock or a stored procedure can end a
+ * transaction early and release the row lock on the fencing token. This function therefore makes
+ * any later transaction of the session read-only, and detects an early end with a savepoint.
+ */
+export async function transact<T>(connection: Connection, steps: Steps<T>): Promise<T> {
+  const { grant, isolation, idleTimeoutMs } = steps;
   await connection.query(
     `SET @raftd_autocommit = @@autocommit, @raftd_wait_timeout = @@wait_timeout,
       autocommit = 0, wait_timeout = ${Math.ceil(idleTimeoutMs / 1000) || '@@wait_timeout'}`,
   );
+  const restore = ['SET autocommit = @raftd_autocommit, wait_timeout = @raftd_wait_timeout'];
   try {
+    if (isolation !== undefined) await connection.query(`SET TRANSACTION ${isolation}`);
     await connection.query('START TRANSACTION');
+    await steps.check();
+    restore.push('SET SESSION TRANSACTION READ WRITE');
+    await connection.query('SET SESSION TRANSACTION READ ONLY');
     await connection.query('SAVEPOINT raftd_fence');
-    const result = await work();
-    await connection.query('RELEASE SAVEPOINT raftd_fence').catch((error: QueryError) => {
-      if (error.code !== 'ER_SP_DOES_NOT_EXIST') throw error;
-      throw outcomeUnknown(
-        grant,
-        'the callback ended the transaction (by DDL, COMMIT or a caught deadlock error)',
-      );
+    const result = await steps.work().catch((error: unknown) => {
+      throw hasCode(error, '1792') ? endedEarly(grant) : error;
+    });
+    await connection.query('RELEASE SAVEPOINT raftd_fence').catch((error: unknown) => {
+      throw hasCode(error, NO_SUCH_SAVEPOINT) ? endedEarly(grant) : error;
     });
     await connection.query('COMMIT').catch((error: unknown) => {
       throw outcomeUnknown(grant, error);
@@ -71,8 +98,10 @@ export async function transact<T>(
     await connection.query('ROLLBACK').catch(() => connection.destroy());
     throw error;
   } finally {
-    await connection
-      .query('SET autocommit = @raftd_autocommit, wait_timeout = @raftd_wait_timeout')
-      .catch(() => connection.destroy());
+    for (const sql of restore) await connection.query(sql).catch(() => connection.destroy());
   }
+}
+
+function endedEarly(grant: Grant | undefined): Error {
+  return outcomeUnknown(grant, 'the callback ended the transaction, for example in a procedure');
 }

@@ -1,17 +1,29 @@
-import type { Connection, Pool, QueryError } from 'mysql2/promise';
+import type { Connection, Pool } from 'mysql2/promise';
 import { checkDriver } from '../base-fence.js';
 import type { GrantSource } from '../grant-source.js';
 import type { Grant } from '../grant.js';
 import type { Maximum } from '../rule.js';
-import { SqlFence, type SqlFenceOptions, usageError } from '../sql-fence.js';
+import { hasCode, tableDropped, usageError } from '../sql/errors.js';
+import { parseWrite, SqlFence, type SqlFenceOptions, type WriteOptions } from '../sql/fence.js';
+import { adapt, type Session } from '../sql/libraries.js';
+import { OWN } from '../sql/seals.js';
+import { WorkScope } from '../sql/work-scope.js';
 import {
+  coreOf,
   type EitherApi,
-  inTransaction,
+  isPool,
+  NO_SUCH_SAVEPOINT,
   promiseApi,
+  readAside,
+  sessionOf,
   transact,
   withConnection,
 } from './connection.js';
-import { lockMaximum, readMaximum, SCHEMA_SQL, storeMaximum } from './records.js';
+import { createHandle } from './handle.js';
+import { lockExclusive, lockShared, readMaximum, SCHEMA_SQL, storeHolder } from './records.js';
+import { Takeover } from './takeover.js';
+
+const NO_SUCH_TABLE = '1146';
 
 /**
  * Creates an object that checks fencing tokens on writes to MySQL or MariaDB. `db` is either a
@@ -26,34 +38,52 @@ export function createFence(
 
 export class Fence extends SqlFence {
   readonly #db: Pool | Connection;
+  readonly #takeover: Takeover;
 
   constructor(db: EitherApi<Pool | Connection>, options: SqlFenceOptions = {}) {
     super(options);
-    checkDriver(db, 'execute', 'a pool or connection of the mysql2 package');
+    for (const method of ['execute', 'end']) {
+      checkDriver(db, method, 'a pool or connection of the mysql2 package');
+    }
     this.#db = promiseApi(db);
+    this.#takeover = new Takeover(this.#db, this.takeoverAfterMs);
   }
 
   /**
    * Checks the fencing token and runs `work` in one transaction. `work` must use the given
-   * connection.
+   * connection, which stops working when `work` has settled.
    */
   async write<T>(
     source: GrantSource,
     work: (connection: Connection) => T | Promise<T>,
+    options: WriteOptions = {},
   ): Promise<T> {
+    const isolation = parseWrite(work, options);
     const parsed = this.parse(source);
     const { grant } = parsed;
-    await this.install();
+    const { idleTimeoutMs } = this;
+    await this.ensureInstalled();
     return await withConnection(this.#db, async (connection) => {
+      const session = sessionOf(connection);
       // Read the stored token before the transaction, only to choose a shared or exclusive row
       // lock. A read inside the transaction would fix MySQL's read snapshot before the row lock is
       // taken, and `work` would miss the previous holder's last writes.
-      const shared =
-        grant !== undefined && !this.admit(grant, await readMaximum(connection, grant.lock));
+      const shared = grant !== undefined && !this.admit(grant, await read(session, grant.lock));
+      const scope = new WorkScope({
+        dialect: 'mysql',
+        grant,
+        connection: coreOf(connection),
+        pooled: isPool(this.#db),
+        idleTimeoutMs,
+        destroy: () => connection.destroy(),
+      });
       let raised = false;
-      const result = await transact(connection, grant, this.idleTimeoutMs, async () => {
-        raised = await this.#check(grant, connection, shared);
-        return await work(connection);
+      const result = await transact(connection, {
+        grant,
+        isolation,
+        idleTimeoutMs,
+        check: async () => void (raised = await this.#check(grant, session, shared)),
+        work: () => scope.run(() => work(createHandle(connection, scope))),
       });
       this.countAccepted(parsed, raised);
       return result;
@@ -61,56 +91,71 @@ export class Fence extends SqlFence {
   }
 
   /**
-   * Checks the fencing token in a transaction that the caller opened. On a refusal, rolls that
-   * transaction back and starts a read-only one, so that a caller that ignores the error cannot
-   * write. The caller must still commit or roll back.
+   * Checks the fencing token in a transaction that the caller opened, with `mysql2` or with one of
+   * the libraries in docs/fencing-sql.md. On a refusal, rolls that transaction back and starts a
+   * read-only one, so that a caller that ignores the error cannot write. The caller must still
+   * commit or roll back.
    */
-  async check(source: GrantSource, transaction: EitherApi<Connection>): Promise<void> {
-    const connection = promiseApi(transaction);
-    if (!(await inTransaction(connection))) throw usageError('noTransaction');
+  async check(source: GrantSource, transaction: EitherApi<Connection> | object): Promise<void> {
+    this.noteUse(source);
+    const { session, preparesAll } = await adapt(transaction);
+    if (!preparesAll) await assertTransaction(session);
     try {
       const parsed = this.parse(source);
-      this.countAccepted(parsed, await this.#check(parsed.grant, connection, false));
+      this.countAccepted(parsed, await this.#check(parsed.grant, session, false));
     } catch (error) {
-      await connection
-        .query('ROLLBACK')
-        .then(() => connection.query('START TRANSACTION READ ONLY'))
-        .catch(() => connection.destroy());
-      throw isMissingTable(error) ? usageError('notInstalled') : error;
+      await session(`${OWN}ROLLBACK`)
+        .then(() => session(`${OWN}START TRANSACTION READ ONLY`))
+        .catch(() => session('KILL CONNECTION_ID()'))
+        .catch(() => undefined);
+      throw hasCode(error, NO_SUCH_TABLE) ? usageError('notInstalled') : error;
     }
   }
 
   async maximum(lock: string): Promise<Maximum | undefined> {
-    await this.install();
-    return await readMaximum(this.#db, lock);
+    await this.ensureInstalled();
+    return await readAside(this.#db, () => read(sessionOf(this.#db), lock));
   }
 
-  protected async createSchema(): Promise<void> {
+  protected async createSchema(again: boolean): Promise<void> {
+    // Run CREATE TABLE only if the table is missing, so that a user without the CREATE privilege
+    // can use an existing table.
+    const isMissing = (db: Connection): Promise<boolean> =>
+      db.query('SELECT 1 FROM raftd_fence LIMIT 0').then(
+        () => false,
+        (error: unknown) => hasCode(error, NO_SUCH_TABLE) || Promise.reject(error),
+      );
+    // A single connection may be in a transaction now, which is an error only if there is work.
+    if (again && !(await readAside(this.#db, () => isMissing(this.#db)))) return;
     await withConnection(this.#db, async (connection) => {
-      // Run CREATE TABLE only if the table is missing, so that a user without the CREATE privilege
-      // can use an existing table.
-      await connection.query('SELECT 1 FROM raftd_fence LIMIT 0').catch(async (error: unknown) => {
-        if (!isMissingTable(error)) throw error;
-        await connection.query(SCHEMA_SQL);
-      });
+      if (await isMissing(connection)) await connection.query(SCHEMA_SQL);
     });
   }
 
-  async #check(
-    grant: Grant | undefined,
-    connection: Connection,
-    shared: boolean,
-  ): Promise<boolean> {
+  /** Locks and checks the stored token. Returns true if it raised it. */
+  async #check(grant: Grant | undefined, session: Session, shared: boolean): Promise<boolean> {
     if (grant === undefined) return false;
-    const maximum = shared
-      ? await readMaximum(connection, grant.lock, 'LOCK IN SHARE MODE')
-      : undefined;
-    const raised = this.admit(grant, maximum ?? (await lockMaximum(connection, grant.lock)));
-    if (raised) await storeMaximum(connection, grant);
-    return raised;
+    await this.#takeover.lock(session, grant, shared ? lockShared(grant) : lockExclusive(grant));
+    const stored = await readMaximum(session, grant.lock, 'LOCK IN SHARE MODE');
+    const isOwn = stored?.token === grant.token && stored.holder === '';
+    if (!isOwn && !this.admit(grant, stored)) return false;
+    // The stored token can be lower only if it went back since the read before the transaction.
+    if (!isOwn) await session(lockExclusive(grant));
+    await storeHolder(session, grant);
+    return true;
   }
 }
 
-function isMissingTable(error: unknown): boolean {
-  return (error as QueryError).code === 'ER_NO_SUCH_TABLE';
+function read(session: Session, lock: string): Promise<Maximum | undefined> {
+  return readMaximum(session, lock).catch((error: unknown) => {
+    throw hasCode(error, NO_SUCH_TABLE) ? tableDropped(error) : error;
+  });
+}
+
+/** Outside a transaction, a savepoint is gone after its statement. */
+async function assertTransaction(session: Session): Promise<void> {
+  await session('SAVEPOINT raftd_fence_check');
+  await session('RELEASE SAVEPOINT raftd_fence_check').catch((error: unknown) => {
+    throw hasCode(error, NO_SUCH_SAVEPOINT) ? usageError('noTransaction') : error;
+  });
 }

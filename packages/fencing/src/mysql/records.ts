@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
-import type { Connection, RowDataPacket } from 'mysql2/promise';
 import type { Grant } from '../grant.js';
 import { type Maximum, parseMaximum } from '../rule.js';
+import type { Session } from '../sql/libraries.js';
 
 /**
  * Creates the table of fencing tokens. Lock and holder names are stored as binary, because text
@@ -14,32 +14,50 @@ export const SCHEMA_SQL = `CREATE TABLE IF NOT EXISTS raftd_fence (
   holder BLOB NOT NULL
 ) ENGINE = InnoDB;`;
 
+/** Values are written in hexadecimal instead of bound, because libraries bind differently. */
 export async function readMaximum(
-  connection: Connection,
+  session: Session,
   lock: string,
-  locking: '' | 'LOCK IN SHARE MODE' | 'FOR UPDATE' = '',
+  locking: '' | 'LOCK IN SHARE MODE' = '',
+  table = 'raftd_fence',
 ): Promise<Maximum | undefined> {
-  const sql = `SELECT CAST(token AS CHAR), HEX(holder) FROM raftd_fence WHERE id = ? ${locking}`;
-  const options = { sql, rowsAsArray: true, nestTables: false };
-  const [[row]] = await connection.execute<RowDataPacket[]>(options, [idOf(lock)]);
-  return row && parseMaximum(lock, String(row[0]), Buffer.from(String(row[1]), 'hex').toString());
+  const columns = "CONCAT(token, ' ', HEX(holder)) AS maximum";
+  const row = await session(`SELECT ${columns} FROM ${table} WHERE id = ${idOf(lock)} ${locking}`);
+  const [token, holder = ''] = row?.split(' ') ?? [];
+  if (token === undefined) return undefined;
+  return parseMaximum(lock, token, Buffer.from(holder, 'hex').toString());
 }
 
-/** Takes an exclusive row lock on the stored token. A missing row is first created with token 0. */
-export async function lockMaximum(
-  connection: Connection,
-  lock: string,
-): Promise<Maximum | undefined> {
-  const sql = "INSERT INTO raftd_fence VALUES (?, ?, 0, '') ON DUPLICATE KEY UPDATE token = token";
-  await connection.execute(sql, [idOf(lock), Buffer.from(lock)]);
-  return await readMaximum(connection, lock, 'FOR UPDATE');
+/**
+ * Returns the statement that takes an exclusive lock on the stored token. If the grant's token is
+ * higher, the statement also stores it, with an empty holder. A successor can thus always tell
+ * whether the transaction that blocks it is older.
+ */
+export function lockExclusive(grant: Grant): string {
+  return `INSERT INTO ${newRow(grant)} ON DUPLICATE KEY UPDATE
+    holder = IF(token < ${grant.token}, '', holder), token = GREATEST(token, ${grant.token})`;
 }
 
-export async function storeMaximum(connection: Connection, grant: Grant): Promise<void> {
-  const values = [String(grant.token), Buffer.from(grant.holder), idOf(grant.lock)];
-  await connection.execute('UPDATE raftd_fence SET token = ?, holder = ? WHERE id = ?', values);
+/**
+ * Returns the statement that takes a shared lock on the stored token. Unlike a locking read, it
+ * gives the transaction an id in MariaDB, by which a successor can find it.
+ */
+export function lockShared(grant: Grant): string {
+  return `INSERT IGNORE INTO ${newRow(grant)}`;
 }
 
-function idOf(lock: string): Buffer {
-  return createHash('sha256').update(lock).digest();
+export async function storeHolder(session: Session, { lock, holder }: Grant): Promise<void> {
+  await session(`UPDATE raftd_fence SET holder = ${hex(holder)} WHERE id = ${idOf(lock)}`);
+}
+
+function newRow({ lock, token }: Grant): string {
+  return `raftd_fence VALUES (${idOf(lock)}, ${hex(lock)}, ${token}, '')`;
+}
+
+function idOf(lock: string): string {
+  return `X'${createHash('sha256').update(lock).digest('hex')}'`;
+}
+
+function hex(text: string): string {
+  return `X'${Buffer.from(text).toString('hex')}'`;
 }

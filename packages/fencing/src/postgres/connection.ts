@@ -2,12 +2,17 @@ import type { ClientBase, DatabaseError, Pool } from 'pg';
 import { FenceError, outcomeUnknown } from '../fence-error.js';
 import type { Grant } from '../grant.js';
 import { enqueue } from '../queue.js';
-import { usageError } from '../sql-fence.js';
+import { usageError } from '../sql/errors.js';
+import { WorkScope } from '../sql/work-scope.js';
+
+export function isPool(db: Pool | ClientBase): db is Pool {
+  return 'totalCount' in db;
+}
 
 /** Gives `use` exclusive use of a connection, and rolls back if it throws. */
 export async function withConnection<T>(
   db: Pool | ClientBase,
-  use: (client: ClientBase, assertConnected: () => void) => Promise<T>,
+  use: (client: ClientBase) => Promise<T>,
 ): Promise<T> {
   let failure: Error | undefined;
   const onError = (error: Error): void => {
@@ -18,9 +23,7 @@ export async function withConnection<T>(
     // connection would otherwise end the process.
     client.on('error', onError);
     try {
-      return await use(client, () => {
-        if (failure !== undefined) throw failure;
-      });
+      return await use(client);
     } catch (error) {
       // For a query on a closed connection, throw the error that closed it, because the driver's
       // own error omits the reason.
@@ -31,10 +34,11 @@ export async function withConnection<T>(
       client.off('error', onError);
     }
   };
-  if ('totalCount' in db) {
+  if (isPool(db)) {
     const client = await db.connect();
     return await run(client).finally(() => client.release(failure));
   }
+  if (WorkScope.occupies(db)) throw usageError('nested');
   return await enqueue(db, async () => {
     // Detect an open transaction: the two timestamps differ after a transaction's first statement.
     const open = await db.query('SELECT WHERE transaction_timestamp() <> statement_timestamp()');

@@ -1,101 +1,138 @@
-import type { ClientBase, DatabaseError, Pool } from 'pg';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Client, ClientBase, Pool } from 'pg';
 import { checkDriver, type ParsedSource } from '../base-fence.js';
 import { FenceError } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
 import type { Grant } from '../grant.js';
 import { type Maximum, parseMaximum } from '../rule.js';
-import { SqlFence, type SqlFenceOptions, usageError } from '../sql-fence.js';
-import { commit, withConnection } from './connection.js';
-import { SCHEMA_SQL } from './schema.js';
+import { hasCode, tableDropped, unwrap, usageError } from '../sql/errors.js';
+import { parseWrite, SqlFence, type SqlFenceOptions, type WriteOptions } from '../sql/fence.js';
+import { adapt, firstValue, type Session } from '../sql/libraries.js';
+import { WorkScope } from '../sql/work-scope.js';
+import { BUSY_FACTOR, fenceBusy } from '../takeover.js';
+import { commit, isPool, withConnection } from './connection.js';
+import { assertInTransaction, createHandle } from './handle.js';
+import { install, isCurrent, probe } from './install.js';
 
-interface Result {
-  readonly rows: readonly unknown[];
+export interface PostgresFenceOptions extends SqlFenceOptions {
+  /** The schema of the fence table. Default: wherever `search_path` finds or creates it. */
+  readonly schema?: string;
 }
 
-/** A `pg` client in a transaction, or an adapter for the transaction of a query builder. */
+/** A `pg` client in a transaction, or an adapter for a library that `check` does not know. */
 export interface Transaction {
-  query(sql: string): PromiseLike<Result>;
+  query(sql: string): PromiseLike<{ readonly rows: readonly unknown[] }>;
 }
 
 const ABORT = "DO $$ BEGIN RAISE 'the fencing check failed'; END $$";
+const MAX_IDENTIFIER_BYTES = 63;
+const MAX_REMEMBERED_LOCKS = 10_000;
 
 /** Guards writes to PostgreSQL, through a pool or a connected client that nothing else uses. */
-export function createFence(db: Pool | ClientBase, options: SqlFenceOptions = {}): Fence {
+export function createFence(db: Pool | ClientBase, options: PostgresFenceOptions = {}): Fence {
   return new Fence(db, options);
 }
 
 export class Fence extends SqlFence {
   readonly #db: Pool | ClientBase;
+  /** The `schema` option as a quoted identifier. */
+  readonly #schema: string | undefined;
+  readonly #prefix: string;
+  /** By lock, a token that this guard has found stored. It only saves statements in `check`. */
+  readonly #stored = new Map<string, bigint>();
 
-  constructor(db: Pool | ClientBase, options: SqlFenceOptions = {}) {
-    super(options);
-    checkDriver(db, 'query', 'a Pool or Client of the pg package');
+  constructor(db: Pool | ClientBase, options: PostgresFenceOptions = {}) {
+    super(options, 'schema');
+    for (const method of ['query', 'on']) {
+      checkDriver(db, method, 'a Pool or Client of the pg package');
+    }
     this.#db = db;
+    this.#schema = options.schema === undefined ? undefined : quoteSchema(options.schema);
+    this.#prefix = this.#schema === undefined ? '' : `${this.#schema}.`;
   }
 
   /**
-   * Checks the fencing token and runs `work` in one transaction. `work` must use the given client.
+   * Checks the fencing token and runs `work` in one transaction. `work` must use the given client,
+   * which stops working when `work` has settled.
    */
-  async write<T>(source: GrantSource, work: (client: ClientBase) => T | Promise<T>): Promise<T> {
+  async write<T>(
+    source: GrantSource,
+    work: (client: ClientBase) => T | Promise<T>,
+    options: WriteOptions = {},
+  ): Promise<T> {
+    const begin = `BEGIN ${parseWrite(work, options) ?? ''};`;
     const parsed = this.parse(source);
-    await this.install();
-    return await withConnection(this.#db, async (client, assertConnected) => {
-      let raised = false;
-      if (parsed.grant === undefined) await client.query('BEGIN');
-      else raised = await this.#check(parsed.grant, client, 'BEGIN;');
-      const result = await work(client);
-      assertConnected();
-      await commit(client, parsed.grant);
+    const { grant } = parsed;
+    await this.ensureInstalled();
+    return await withConnection(this.#db, async (client) => {
+      const raised = await this.#begin(client, grant, begin);
+      const scope = new WorkScope({
+        dialect: 'postgres',
+        grant,
+        connection: client,
+        pooled: isPool(this.#db),
+        idleTimeoutMs: this.idleTimeoutMs,
+        destroy: () => void (client as Client).end(),
+      });
+      const result = await scope.run(() => work(createHandle(client, scope, grant)));
+      assertInTransaction(client, scope, grant);
+      await commit(client, grant);
+      if (raised && grant !== undefined) this.#remember(grant);
       this.countAccepted(parsed, raised);
       return result;
     }).catch((error: unknown) => this.rethrow(source, error));
   }
 
   /**
-   * Checks the fencing token in a transaction that the caller opened. Aborts the transaction if the
-   * token is refused.
+   * Checks the fencing token in a transaction that the caller opened, with `pg` or with one of the
+   * libraries in docs/fencing-sql.md. Aborts the transaction if the token is refused.
    */
-  async check(source: GrantSource, transaction: Transaction): Promise<void> {
+  async check(source: GrantSource, transaction: Transaction | object): Promise<void> {
+    const db = this.#db as { Client?: object };
+    let session: Session | undefined;
     try {
+      this.noteUse(source);
+      ({ session } = await adapt(transaction, db.Client ?? db.constructor));
       const parsed = this.parse(source);
       // This statement only checks that a transaction is open, because LOCK TABLE fails outside
       // one. ACCESS SHARE mode does not block writers.
-      await transaction.query('LOCK TABLE raftd_fence IN ACCESS SHARE MODE');
-      const raised = parsed.grant !== undefined && (await this.#check(parsed.grant, transaction));
+      await session(`LOCK TABLE ${this.#prefix}raftd_fence IN ACCESS SHARE MODE`);
+      const raised = parsed.grant !== undefined && (await this.#check(parsed.grant, session));
       this.countAccepted(parsed, raised);
     } catch (error) {
-      const code = serverError(error)?.code;
-      if (code === '25P01') throw usageError('noTransaction');
-      if (code === '42P01') throw usageError('notInstalled');
-      await transaction.query(ABORT).then(undefined, () => undefined);
+      if (hasCode(error, '25P01')) throw usageError('noTransaction');
+      if (hasCode(error, '42P01', '3F000')) throw usageError('notInstalled');
+      await session?.(ABORT).catch(() => undefined);
       throw error;
     }
   }
 
   /**
-   * Adds a trigger that refuses writes to `table` unless they passed the token check for `lock`.
+   * Adds triggers that refuse writes to `table` and its partitions unless they passed the token
+   * check for `lock`, or for a lock of an earlier call.
    */
   async protect(table: string, lock: string): Promise<void> {
-    await this.install();
-    await withConnection(this.#db, (client) =>
-      client.query('SELECT raftd_fence_protect($1, $2)', [table, lock]),
-    );
+    await this.#call('raftd_fence_protect($1, $2)', [table, lock]);
+  }
+
+  /** Removes the triggers that `protect` added to `table`, for all locks. */
+  async unprotect(table: string): Promise<void> {
+    await this.#call('raftd_fence_unprotect($1)', [table]);
   }
 
   async maximum(lock: string): Promise<Maximum | undefined> {
-    await this.install();
-    const sql = 'SELECT token::text, holder FROM raftd_fence WHERE id = sha256($1)';
-    const { rows } = await this.#db.query(sql, [Buffer.from(lock)]);
+    await this.ensureInstalled();
+    const sql = `SELECT token::text, holder FROM ${this.#prefix}raftd_fence WHERE id = sha256($1)`;
+    const { rows } = await this.#db.query(sql, [Buffer.from(lock)]).catch((error: unknown) => {
+      throw hasCode(error, '42P01') ? tableDropped(error) : error;
+    });
     return rows.length === 0 ? undefined : parseMaximum(lock, rows[0].token, rows[0].holder);
   }
 
-  protected async createSchema(): Promise<void> {
-    await withConnection(this.#db, async (client) => {
-      // Install the schema only if it is missing, so that a role without CREATE can use an existing
-      // one.
-      const missing = await client.query("SELECT WHERE to_regproc('raftd_fence_check') IS NULL");
-      if (missing.rowCount !== 0) await client.query(SCHEMA_SQL);
-    });
+  protected async createSchema(again: boolean): Promise<void> {
+    // A single connection may be in a transaction now, which is an error only if there is work.
+    if (again && isCurrent(await probe(this.#db, this.#schema))) return;
+    await withConnection(this.#db, (client) => install(client, this.#schema));
   }
 
   protected override parse(source: GrantSource): ParsedSource {
@@ -107,26 +144,110 @@ export class Fence extends SqlFence {
     });
   }
 
+  async #call(call: string, values: string[]): Promise<void> {
+    await this.ensureInstalled();
+    await withConnection(this.#db, (it) => it.query(`SELECT ${this.#prefix}${call}`, values));
+  }
+
   /**
-   * Checks the token in the database, and returns true if it raised the stored token. Values are
-   * quoted instead of bound, so that BEGIN and the check take one round trip.
+   * Begins a transaction and checks the token. Returns true if it raised the stored token.
+   *
+   * Above READ COMMITTED, the snapshot is older than the wait for the previous leader, and so may
+   * miss its last writes. A new token is then committed alone, and the transaction begins again.
    */
-  async #check(grant: Grant, transaction: Transaction, begin = ''): Promise<boolean> {
+  async #begin(client: ClientBase, grant: Grant | undefined, begin: string): Promise<boolean> {
+    if (grant === undefined) return await client.query(begin).then(() => false);
+    // BEGIN and the check take one round trip.
+    const session: Session = async (sql) =>
+      firstValue(((await client.query(begin + sql)) as unknown as unknown[])[1]);
+    for (let raised = false; ; ) {
+      try {
+        const raisedAt = await this.#enter(grant, session);
+        if (raisedAt === undefined) return raised;
+        if (!hasSnapshot(raisedAt)) return true;
+        await client.query('COMMIT');
+        raised = true;
+      } catch (error) {
+        if (hasCode(error, '42P01')) throw tableDropped(error);
+        // A serialization failure means that another transaction has stored a token.
+        if (!hasCode(error, '40001')) throw error;
+        await client.query('ROLLBACK');
+      }
+    }
+  }
+
+  /** Checks the token in the caller's transaction. Returns true if it raised the stored token. */
+  async #check(grant: Grant, session: Session): Promise<boolean> {
+    // SHOW takes no snapshot, so a token that is stored now is stored before the snapshot.
+    const isNew = this.#stored.get(grant.lock) !== grant.token;
+    const needsRaise = isNew && hasSnapshot(await session('SHOW transaction_isolation'));
+    const raised = needsRaise && (await this.#raiseAside(grant));
+    const raisedAt = await this.#enter(grant, session);
+    if (raisedAt === undefined) this.#remember(grant);
+    if (!hasSnapshot(raisedAt)) return raised || raisedAt !== undefined;
+    this.#stored.delete(grant.lock);
+    const message = `at ${raisedAt}, store a new token before the transaction: call raise()`;
+    throw new FenceError(isPool(this.#db) ? 'FENCE_BUSY' : 'INVALID_OPERATION', message, grant);
+  }
+
+  /**
+   * Stores the token through another connection of the pool. The wait is limited, because callers
+   * of `check` may hold all of the pool's connections.
+   */
+  async #raiseAside(grant: Grant): Promise<boolean> {
+    if (!isPool(this.#db)) return false;
+    const raising = withConnection(this.#db, async (client) => {
+      const raised = await this.#begin(client, grant, 'BEGIN ISOLATION LEVEL READ COMMITTED;');
+      await commit(client, grant);
+      return raised;
+    });
+    const timer = new AbortController();
+    const limit = sleep((BUSY_FACTOR + 1) * this.takeoverAfterMs, false, { signal: timer.signal });
+    return await Promise.race([raising, limit]).finally(() => timer.abort());
+  }
+
+  /**
+   * Checks the token in the database. If that raised the stored token, returns the transaction's
+   * isolation level. Values are quoted instead of bound, because libraries bind differently.
+   */
+  async #enter(grant: Grant, session: Session): Promise<string | undefined> {
     const values = [quote(grant.lock), grant.token, quote(grant.holder), this.idleTimeoutMs];
     try {
-      const results = await transaction.query(`${begin}SELECT WHERE raftd_fence_check(${values})`);
-      const result: Result = Array.isArray(results) ? results[1] : results;
-      return result.rows.length > 0;
+      return await session(
+        `SELECT current_setting('transaction_isolation') AS isolation WHERE CASE
+          WHEN set_config('raftd.takeover_after_ms', '${this.takeoverAfterMs}', true) <> ''
+          THEN ${this.#prefix}raftd_fence_check(${values}) END`,
+      );
     } catch (error) {
-      const { code, detail = '[]' } = serverError(error) ?? {};
-      if (code === 'RF001' || code === 'RF002') {
-        const [token, holder] = JSON.parse(detail) as unknown[];
+      if (hasCode(error, 'RF001', 'RF002')) {
+        const [token, holder] = JSON.parse(detailOf(error) ?? '[]') as unknown[];
         // `admit` throws FENCED or TOKEN_CONFLICT, with the same message as for other databases.
         this.admit(grant, parseMaximum(grant.lock, token, holder));
       }
-      throw error;
+      if (hasCode(error, 'RF005')) {
+        const remedy = 'To end it, this role must be the same or have pg_signal_backend';
+        throw fenceBusy(grant, `${detailOf(error)}. ${remedy}`, error);
+      }
+      if (!hasCode(error, '55P03', '57014')) throw error;
+      throw fenceBusy(grant, 'another transaction, and the wait timed out or was cancelled', error);
     }
   }
+
+  #remember({ lock, token }: Grant): void {
+    if (this.#stored.size >= MAX_REMEMBERED_LOCKS) this.#stored.clear();
+    this.#stored.set(lock, token);
+  }
+}
+
+function hasSnapshot(isolation: string | undefined): boolean {
+  return isolation === 'repeatable read' || isolation === 'serializable';
+}
+
+/** Prisma 6 reports the DETAIL field only as a line of the message. */
+function detailOf(error: unknown): string | undefined {
+  return unwrap(error)
+    .map((it) => it['detail'] ?? /^DETAIL: (.*?)`?$/m.exec(String(it['message']))?.[1])
+    .find((it) => typeof it === 'string');
 }
 
 /**
@@ -139,8 +260,10 @@ function quote(text: string): string {
   return `E'${text.replace(/[^\w ./-]/gu, escape)}'`;
 }
 
-/** Finds the PostgreSQL error in the `cause` chain, because some query builders wrap it. */
-function serverError(error: unknown): DatabaseError | undefined {
-  if (!(error instanceof Error)) return undefined;
-  return 'severity' in error ? (error as DatabaseError) : serverError(error.cause);
+function quoteSchema(name: unknown): string {
+  const isName = typeof name === 'string' && /^[^\0?]+$/.test(name);
+  if (isName && Buffer.byteLength(name) <= MAX_IDENTIFIER_BYTES) {
+    return `"${name.replaceAll('"', '""')}"`;
+  }
+  throw new TypeError(`schema must be a name of 1 to ${MAX_IDENTIFIER_BYTES} bytes, without "?"`);
 }

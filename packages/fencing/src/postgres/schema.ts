@@ -1,10 +1,83 @@
 import { MAX_NAME_LENGTH, MAX_TOKEN } from '../grant.js';
+import { BUSY_FACTOR, parseTakeoverAfterMs } from '../takeover.js';
+import { PROTECT_SQL } from './protect.js';
 
-/** Creates the fence table and its functions. It is one statement and is safe to run again. */
+/**
+ * `install()` replaces functions with a lower version. They must keep their signatures and must not
+ * be overloaded, because workers of earlier releases call them and look them up by name.
+ */
+export const SCHEMA_VERSION = 2;
+
+/** Takes the exclusive advisory lock, and ends transactions with older tokens that keep it. */
+const TAKE_OVER = `DECLARE
+        -- Only a caller that sets this gets FENCE_BUSY. Others keep waiting.
+        asked_ms integer := nullif(current_setting('raftd.takeover_after_ms', true), '');
+        patience_ms integer := greatest(1, least(coalesce(asked_ms, ${parseTakeoverAfterMs({})}),
+          nullif(extract(epoch FROM current_setting('statement_timeout')::interval) * 500, 0)));
+        wait_ms integer := patience_ms;
+        give_up timestamptz := clock_timestamp() + ${BUSY_FACTOR} * patience_ms * interval '1 ms';
+        own_timeout text := current_setting('lock_timeout');
+        ended text[] := '{}';
+        blockers text;
+        blocker record;
+      BEGIN LOOP
+        BEGIN
+          PERFORM set_config('lock_timeout', wait_ms::text, true);
+          PERFORM pg_advisory_xact_lock(queue_id);
+          PERFORM set_config('lock_timeout', own_timeout, true);
+          EXIT;
+        EXCEPTION WHEN lock_not_available THEN
+          wait_ms := patience_ms;
+          blockers := NULL;
+        END;
+        FOR blocker IN
+          SELECT min(pid) AS pid, virtualtransaction, coalesce(
+            (max(objid::bigint) FILTER (WHERE objsubid = 2 AND classid = tag::oid) << 27)
+              + max(objid::bigint) FILTER (WHERE objsubid = 2 AND classid = (tag + 1)::oid),
+            -- Version 1 shows no token, but shares the lock only with the stored one.
+            (SELECT token FROM raftd_fence WHERE id = lock_id AND bool_and(mode = 'ShareLock')
+              AND current_setting('transaction_isolation') = 'read committed')) AS token
+          FROM pg_locks
+          WHERE locktype = 'advisory' AND granted AND pid IS DISTINCT FROM pg_backend_pid()
+            AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
+          GROUP BY virtualtransaction
+          HAVING bool_or(objsubid = 1 AND (classid::bigint << 32 | objid::bigint) = queue_id)
+        LOOP
+          CONTINUE WHEN blocker.token >= grant_token;
+          BEGIN
+            IF blocker.token IS NOT NULL AND blocker.virtualtransaction <> ALL (ended) THEN
+              IF pg_terminate_backend(blocker.pid) THEN wait_ms := 50; END IF;
+              ended := ended || blocker.virtualtransaction;
+            END IF;
+          EXCEPTION WHEN insufficient_privilege THEN NULL;
+          END;
+          blockers := concat_ws(', ', blockers, format('process %s (user %s, token %s)',
+            coalesce(blocker.pid::text, 'of a prepared transaction'),
+            (SELECT usename FROM pg_stat_activity WHERE pid = blocker.pid),
+            coalesce(blocker.token::text, 'unknown')));
+        END LOOP;
+        IF blockers IS NOT NULL AND asked_ms IS NOT NULL AND wait_ms = patience_ms
+            AND clock_timestamp() >= give_up THEN
+          RAISE 'FENCE_BUSY: blocked by %', blockers USING ERRCODE = 'RF005', DETAIL = blockers;
+        END IF;
+      END LOOP; END;`;
+
+/** Creates or upgrades the fence table and its functions. It is one statement. */
 export const SCHEMA_SQL: string = `-- raftd fencing for PostgreSQL 14 or later. Safe to run again.
-DO $install$ BEGIN
+DO $install$
+DECLARE
+  own_path text := current_setting('search_path');
+BEGIN
 -- IF NOT EXISTS alone fails when two sessions install at the same time.
 PERFORM pg_advisory_xact_lock(hashtextextended('raftd_fence', 0));
+
+-- Upgrade an existing fence where it is. The functions keep this path, so that they use the same
+-- table for every caller.
+PERFORM set_config('search_path', coalesce(
+  (SELECT relnamespace::regnamespace::text FROM pg_class WHERE oid = to_regclass('raftd_fence')),
+  (SELECT pronamespace::regnamespace::text FROM pg_proc
+    WHERE oid = to_regproc('raftd_fence_check')),
+  quote_ident(current_schema())) || ', pg_temp', true);
 
 -- The highest token of each lock. Never delete a row.
 CREATE TABLE IF NOT EXISTS raftd_fence (
@@ -15,14 +88,17 @@ CREATE TABLE IF NOT EXISTS raftd_fence (
 );
 
 -- Call this first in each transaction. Returns true if it raised the stored token.
--- SQLSTATE: RF001 FENCED, RF002 TOKEN_CONFLICT, RF003 TOKEN_REQUIRED, RF004 INVALID_GRANT.
+-- SQLSTATE: RF001 FENCED, RF002 TOKEN_CONFLICT, RF003 TOKEN_REQUIRED, RF004 INVALID_GRANT,
+-- RF005 FENCE_BUSY.
 CREATE OR REPLACE FUNCTION raftd_fence_check(
   lock_name text, grant_token bigint, grant_holder text, idle_timeout_ms integer DEFAULT 10000
-) RETURNS boolean LANGUAGE plpgsql AS $$
+) RETURNS boolean LANGUAGE plpgsql SET search_path FROM CURRENT AS $$
+-- version ${SCHEMA_VERSION}
 DECLARE
   lock_id bytea := sha256(convert_to(lock_name, 'UTF8'));
   queue_id bigint := hashtextextended(lock_name, 'raftd_fence'::regclass::oid::bigint);
-  stored raftd_fence;
+  tag integer := queue_id & 2147483646;
+  stored record;
   raised boolean := false;
   ignored text; -- An assignment is faster than PERFORM.
 BEGIN
@@ -36,20 +112,24 @@ BEGIN
       ${MAX_NAME_LENGTH} USING ERRCODE = 'RF004';
   END IF;
 
+  -- These two locks block nobody. They show this transaction's token in pg_locks.
+  ignored := pg_advisory_xact_lock_shared(tag, (grant_token >> 27)::integer);
+  ignored := pg_advisory_xact_lock_shared(tag + 1, (grant_token & 134217727)::integer);
+
   -- The row lock is the fence, and one holder's transactions share it. Shared row locks can
   -- starve a waiting update, so the advisory lock makes them queue behind a new leader.
   SELECT pg_advisory_xact_lock_shared(queue_id) INTO ignored FROM raftd_fence
     WHERE id = lock_id AND token = grant_token AND holder = grant_holder FOR SHARE;
   IF NOT FOUND THEN
-    SELECT * INTO stored FROM raftd_fence WHERE id = lock_id;
+    SELECT token, holder INTO stored FROM raftd_fence WHERE id = lock_id;
     IF NOT FOUND OR stored.token < grant_token
         OR (stored.token = grant_token AND stored.holder = grant_holder) THEN
-      PERFORM pg_advisory_xact_lock(queue_id);
+      ${TAKE_OVER}
       INSERT INTO raftd_fence VALUES (lock_id, lock_name, grant_token, grant_holder)
         ON CONFLICT (id) DO UPDATE SET token = grant_token, holder = grant_holder
         WHERE raftd_fence.token < grant_token;
       raised := FOUND;
-      SELECT * INTO STRICT stored FROM raftd_fence WHERE id = lock_id;
+      SELECT token, holder INTO STRICT stored FROM raftd_fence WHERE id = lock_id;
     END IF;
     IF stored.token > grant_token THEN
       RAISE 'FENCED: token % is below % for lock %', grant_token, stored.token, lock_name
@@ -60,31 +140,16 @@ BEGIN
     END IF;
   END IF;
 
-  -- A leader that pauses inside its transaction must not block its successor forever.
+  -- A leader that pauses inside its transaction must not keep its locks forever.
   IF idle_timeout_ms > 0 THEN
     ignored := set_config('idle_in_transaction_session_timeout', idle_timeout_ms::text, true);
   END IF;
   ignored := set_config('raftd.checked_locks',
-    concat(current_setting('raftd.checked_locks', true), ' ', encode(lock_id, 'hex')), true);
+    concat(current_setting('raftd.checked_locks', true), '(', queue_id, ')'), true);
   RETURN raised;
 END $$;
 
-CREATE OR REPLACE FUNCTION raftd_fence_trigger() RETURNS trigger LANGUAGE plpgsql AS $$
-BEGIN
-  IF strpos(coalesce(current_setting('raftd.checked_locks', true), ''),
-      encode(sha256(convert_to(TG_ARGV[0], 'UTF8')), 'hex')) = 0 THEN
-    RAISE 'TOKEN_REQUIRED: writes to % need a fencing token for lock %', TG_TABLE_NAME, TG_ARGV[0]
-      USING ERRCODE = 'RF003', HINT = 'Call raftd_fence_check first, in the same transaction.';
-  END IF;
-  RETURN NULL;
-END $$;
+${PROTECT_SQL}
 
--- Optional: refuse writes to a table unless the transaction passed the check for this lock.
-CREATE OR REPLACE FUNCTION raftd_fence_protect(target regclass, lock_name text)
-RETURNS void LANGUAGE plpgsql AS $$
-BEGIN
-  EXECUTE format('CREATE OR REPLACE TRIGGER raftd_fence
-    BEFORE INSERT OR UPDATE OR DELETE OR TRUNCATE ON %s
-    FOR EACH STATEMENT EXECUTE FUNCTION raftd_fence_trigger(%L)', target, lock_name);
-END $$;
+PERFORM set_config('search_path', own_path, true);
 END $install$;`;

@@ -2,14 +2,11 @@ import { isAsyncFunction } from 'node:util/types';
 import { BaseFence, checkDriver, checkOptionNames, type FenceOptions } from '../base-fence.js';
 import { FenceError } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
+import type { Grant } from '../grant.js';
 import { type Maximum, parseMaximum } from '../rule.js';
-
-/** The part of a `better-sqlite3` database that the guard uses. */
-export interface SqliteLike {
-  exec(sql: string): unknown;
-  prepare(sql: string): { get(...values: unknown[]): unknown; run(...values: unknown[]): unknown };
-  transaction(work: () => unknown): { immediate(): unknown };
-}
+import { hasCode } from '../sql/errors.js';
+import { fenceBusy } from '../takeover.js';
+import { createHandle, type SqliteLike } from './handle.js';
 
 const CREATE = `CREATE TABLE IF NOT EXISTS raftd_fence (
   lock TEXT PRIMARY KEY, token INTEGER NOT NULL, holder TEXT NOT NULL
@@ -24,12 +21,15 @@ export function createFence<Db extends SqliteLike>(db: Db, options: FenceOptions
 
 export class Fence<Db extends SqliteLike = SqliteLike> extends BaseFence {
   readonly #db: Db;
+  readonly #handle: Db;
+  #openWrites = 0;
 
   constructor(db: Db, options: FenceOptions = {}) {
     super(options);
     checkOptionNames(options);
     checkDriver(db, 'transaction', 'a Database of the better-sqlite3 package');
     this.#db = db;
+    this.#handle = createHandle(db, () => this.#openWrites > 0);
     db.exec(CREATE);
   }
 
@@ -43,7 +43,8 @@ export class Fence<Db extends SqliteLike = SqliteLike> extends BaseFence {
 
   /**
    * Checks the fencing token and runs `work` in one immediate transaction, or in a savepoint if the
-   * caller has a transaction open. `work` must be synchronous.
+   * caller has a transaction open. `work` must be synchronous, and the database that it gets
+   * works only inside it.
    */
   write<T>(source: GrantSource, work: (db: Db) => T): T {
     const parsed = this.parse(source);
@@ -56,18 +57,46 @@ export class Fence<Db extends SqliteLike = SqliteLike> extends BaseFence {
         this.#db.prepare(REPLACE).run(grant.lock, grant.token, grant.holder);
         raised = true;
       }
-      const value = work(this.#db);
-      if (value instanceof Promise) throw notSynchronous();
-      return value;
+      const value = work(this.#handle);
+      if (!(value instanceof Promise)) return value;
+      // Its statements will be refused, and this error already says why.
+      value.catch(() => undefined);
+      throw notSynchronous();
     });
-    const result = transaction.immediate() as T;
-    this.countAccepted(parsed, raised);
-    return result;
+    this.#openWrites += 1;
+    try {
+      const result = transaction.immediate() as T;
+      this.countAccepted(parsed, raised);
+      return result;
+    } catch (error) {
+      throw grant !== undefined && hasCode(error, 'SQLITE_BUSY')
+        ? this.#blocked(grant, error)
+        : error;
+    } finally {
+      this.#openWrites -= 1;
+    }
   }
 
   maximum(lock: string): Maximum | undefined {
     const row = this.#db.prepare(SELECT).get(lock) as Record<string, unknown> | undefined;
     return row && parseMaximum(lock, row['token'], row['holder']);
+  }
+
+  /**
+   * Returns FENCE_BUSY if a new leader is locked out, because SQLite cannot end another process's
+   * transaction. For an established leader, the driver's error stays.
+   */
+  #blocked(grant: Grant, error: unknown): unknown {
+    let stored: Maximum | undefined;
+    try {
+      stored = this.maximum(grant.lock);
+    } catch {
+      // Without a write-ahead log, a writer can lock out readers too.
+    }
+    if (!this.admit(grant, stored)) return error;
+    const suspect = stored && `, probably that of token ${stored.token} (holder ${stored.holder})`;
+    const blocker = `another connection${suspect ?? ''}: database is locked`;
+    return fenceBusy(grant, `${blocker}. Resume or end its process`, error);
   }
 }
 

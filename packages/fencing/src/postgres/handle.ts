@@ -1,0 +1,72 @@
+import type { ClientBase, Submittable } from 'pg';
+import { outcomeUnknown } from '../fence-error.js';
+import type { Grant } from '../grant.js';
+import { restrict, textOf } from '../sql/handle.js';
+import type { WorkScope } from '../sql/work-scope.js';
+
+type Callback = (error: unknown, result?: unknown) => void;
+
+/** A cursor, a COPY stream or a `pg.Query`. The client calls one of these methods at its end. */
+interface Stream extends Submittable {
+  handleError(error: unknown, ...rest: unknown[]): void;
+  handleReadyForQuery(...args: unknown[]): void;
+  callback?: Callback | undefined;
+}
+
+/**
+ * What is sent for the end of an inner transaction. SELECT fails if an error has aborted the
+ * transaction, and the empty statement does not. An inner BEGIN is harmless: it fails only if it
+ * asks for another isolation level.
+ */
+const SUBSTITUTES: Readonly<Record<string, string>> = { commit: 'SELECT', rollback: '' };
+
+/** Returns the client that a `write` callback gets. It works only inside `scope`. */
+export function createHandle(client: ClientBase, scope: WorkScope, grant?: Grant): ClientBase {
+  const driver = client as { query(config: unknown, values?: unknown): Promise<unknown> };
+  const query = (config: unknown, ...rest: unknown[]): unknown => {
+    const values = typeof rest[0] === 'function' ? undefined : rest[0];
+    const given = Object(config) as Partial<Stream>;
+    const callback = [...rest, given.callback].find((it) => typeof it === 'function') as Callback;
+    if (typeof given.submit === 'function') return submit(client, scope, given as Stream, callback);
+    const result = scope.send(textOf(config), (control) => {
+      assertInTransaction(client, scope, grant);
+      const substitute = control && SUBSTITUTES[control];
+      if (substitute !== undefined) return driver.query(substitute);
+      if (given.callback === undefined) return driver.query(config, values);
+      const withoutCallback = { callback: { value: undefined, writable: true } };
+      return driver.query(Object.create(given, withoutCallback), values);
+    });
+    if (callback === undefined) return result;
+    result.then((value) => callback(null, value), callback);
+    return undefined;
+  };
+  // Libraries release the client after each statement, but `write` still needs it.
+  return restrict(client, scope.assertOpen, { query, release: () => undefined });
+}
+
+/** Detects a transaction that was ended without the handle. Older `pg` versions cannot tell. */
+export function assertInTransaction(client: ClientBase, scope: WorkScope, grant?: Grant): void {
+  if ((client as { getTransactionStatus?(): string }).getTransactionStatus?.() !== 'I') return;
+  const error = outcomeUnknown(grant, 'the callback ended the guarded transaction');
+  scope.fail(error);
+  throw error;
+}
+
+function submit(client: ClientBase, scope: WorkScope, stream: Stream, callback?: Callback): Stream {
+  const { handleError, handleReadyForQuery } = stream;
+  if (callback !== undefined) stream.callback ??= callback;
+  scope
+    .stream(textOf('cursor' in stream ? stream.cursor : stream), (done) => {
+      stream.handleError = (...args) => {
+        done();
+        handleError.apply(stream, args);
+      };
+      stream.handleReadyForQuery = (...args) => {
+        done();
+        handleReadyForQuery.apply(stream, args);
+      };
+      client.query(stream);
+    })
+    .catch((error: unknown) => handleError.call(stream, error));
+  return stream;
+}

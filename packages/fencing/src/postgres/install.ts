@@ -1,0 +1,65 @@
+import type { ClientBase, Pool } from 'pg';
+import { hasCode } from '../sql/errors.js';
+import { SCHEMA_SQL, SCHEMA_VERSION } from './schema.js';
+
+const PROBE = `SELECT
+  to_regclass($1 || 'raftd_fence')::text AS fence,
+  (SELECT coalesce(substring(prosrc FROM '-- version ([0-9]+)'), '1') FROM pg_proc
+    WHERE oid = to_regproc($1 || 'raftd_fence_check')) AS version,
+  (SELECT string_agg(relnamespace::regnamespace::text, ', ') FROM pg_class
+    WHERE relname = 'raftd_fence' AND relkind = 'r') AS schemas`;
+
+export interface Installed {
+  /** The table's name, or null if it is missing. */
+  readonly fence: string | null;
+  /** The version of the functions, or null if they are missing. */
+  readonly version: string | null;
+  /** All schemas that have a fence table. */
+  readonly schemas: string | null;
+}
+
+/** `schema` is a quoted identifier. Without it, `search_path` applies. */
+export async function probe(db: Pool | ClientBase, schema: string | undefined): Promise<Installed> {
+  const { rows } = await db.query<Installed>(PROBE, [schema === undefined ? '' : `${schema}.`]);
+  return rows[0] as Installed;
+}
+
+export function isCurrent({ fence, version }: Installed): boolean {
+  return fence !== null && Number(version) >= SCHEMA_VERSION;
+}
+
+/** Changes the database only if needed, so that a role without CREATE can use an existing fence. */
+export async function install(client: ClientBase, schema: string | undefined): Promise<void> {
+  let found = await probe(client, schema);
+  if (!isCurrent(found)) {
+    const { fence, version } = found;
+    // The statements of one query are one transaction.
+    const prepare = `CREATE SCHEMA IF NOT EXISTS ${schema};`;
+    const locate = `SET LOCAL search_path = ${schema};`;
+    const isMissing = async (): Promise<boolean> =>
+      (await client.query('SELECT WHERE to_regnamespace($1) IS NULL', [schema])).rowCount !== 0;
+    const lock = "SELECT pg_advisory_xact_lock(hashtextextended('raftd_fence', 0));";
+    const prefix = schema === undefined ? '' : ((await isMissing()) ? lock + prepare : '') + locate;
+    await client.query(`${prefix}\n${SCHEMA_SQL}`).catch((error: unknown) => {
+      if (fence === null || version === null || !hasCode(error, '42501', '25006')) throw error;
+      warn(
+        'the fence functions are outdated, and this role cannot replace them. A frozen leader ' +
+          'can block its successor until their owner runs "raftctl fence sql postgres | psql"',
+      );
+    });
+    if (fence === null && version !== null) {
+      warn('table raftd_fence was dropped and is now empty. Exclude it from schema migrations');
+    }
+    found = await probe(client, schema);
+  }
+  if (schema === undefined && found.schemas?.includes(', ')) {
+    warn(
+      `the schemas ${found.schemas} each have a table raftd_fence. Writers of the same data must ` +
+        'use the same one: set the schema option',
+    );
+  }
+}
+
+function warn(message: string): void {
+  console.warn(`raftd: ${message}.`);
+}

@@ -1,0 +1,44 @@
+import { FenceError, type FenceErrorDetails } from '../fence-error.js';
+
+const USAGE_ERRORS = {
+  inTransaction: 'the connection is already in a transaction: use check(grant, connection)',
+  noTransaction: 'check() needs a connection with an open transaction: begin one, or use write()',
+  notInstalled: 'table raftd_fence is missing: call install() or raise() before the transaction',
+  nested: 'write() on a single connection cannot be nested: use the connection that it passed',
+  ended: 'the guarded transaction has ended: await every statement inside its callback',
+  ends: 'this would end the guarded transaction: send BEGIN and COMMIT as a pair, each by itself',
+  commits: 'MySQL commits before this statement, so it cannot run in a guarded transaction',
+  sqliteControl: 'write() begins and ends the transaction: use db.transaction() or a savepoint',
+  innerOpen: 'the callback returned with an inner transaction still open',
+  streamQueued:
+    'the stream of a prepared statement can start only after earlier statements succeed',
+  streamOpen: 'the callback returned with a cursor or stream still open',
+};
+
+export function usageError(kind: keyof typeof USAGE_ERRORS, grant?: FenceErrorDetails): FenceError {
+  return new FenceError('INVALID_OPERATION', USAGE_ERRORS[kind], grant);
+}
+
+export function tableDropped(cause: unknown): FenceError {
+  const message =
+    'table raftd_fence was dropped, and its tokens are lost: exclude it from your schema ' +
+    'migrations, then call install()';
+  return new FenceError('FENCE_DAMAGED', message, { cause });
+}
+
+/** The fields in which libraries keep the error that they wrap. */
+const WRAPPERS = ['cause', 'original', 'driverError', 'meta', 'driverAdapterError'];
+
+/** Returns an error and the errors inside it, innermost first. */
+export function unwrap(error: unknown, depth = 6): Readonly<Record<string, unknown>>[] {
+  if (typeof error !== 'object' || error === null || depth === 0) return [];
+  const fields = error as Record<string, unknown>;
+  return [...WRAPPERS.flatMap((name) => unwrap(fields[name], depth - 1)), fields];
+}
+
+/** Whether the server reported one of these SQLSTATEs (PostgreSQL) or error numbers (MySQL). */
+export function hasCode(error: unknown, ...codes: string[]): boolean {
+  return unwrap(error).some((it) =>
+    [it['code'], it['errno'], it['originalCode']].some((code) => codes.includes(String(code))),
+  );
+}

@@ -1,0 +1,140 @@
+// Runs the statements of `check` in the transaction object of a driver, query builder or ORM.
+
+import { FenceError } from '../fence-error.js';
+import { usageError } from './errors.js';
+import { ignoreErrorEvents, sealDrizzle, sealKysely, sealTypeOrm } from './seals.js';
+
+/** Runs a statement, and returns the first value of its first row as text. */
+export type Session = (sql: string) => Promise<string | undefined>;
+
+type Run = (sql: string, options?: object) => PromiseLike<unknown>;
+
+/** The members that the adapters use. Each library's transaction has only some of them. */
+export interface Members {
+  readonly query: Run;
+  readonly execute: Run;
+  readonly raw: Run;
+  readonly unsafe: Run;
+  readonly $queryRawUnsafe: Run;
+  readonly executeQuery: (query: object) => PromiseLike<unknown>;
+  readonly promise: () => Members;
+  readonly sequelize: Members;
+  readonly queryRunner: Members | undefined;
+  readonly session: { readonly client?: unknown };
+  readonly isTransaction?: boolean;
+  readonly isTransactionActive?: boolean;
+  readonly connection?: unknown;
+}
+
+interface Library {
+  /** The members that identify the library. */
+  readonly has: readonly string[];
+  /** False for the library's main object, which runs each statement on any connection. */
+  isTransaction(it: Members): boolean;
+  run(it: Members, sql: string): PromiseLike<unknown>;
+  /** Makes up for what the library does not do when a transaction ends: see `seals.ts`. */
+  seal?(it: Members, pgClientClass: object | undefined): unknown;
+}
+
+const PRISMA: Library = {
+  has: ['$queryRawUnsafe'],
+  isTransaction: (it) => typeof Reflect.get(it, '$connect') !== 'function',
+  run: (it, sql) => it.$queryRawUnsafe(sql),
+};
+
+/** In order of precedence. The drivers are last, because most libraries also have `query`. */
+const LIBRARIES: Readonly<Record<string, Library>> = {
+  Prisma: PRISMA,
+  Drizzle: {
+    has: ['session', 'dialect', 'execute'],
+    isTransaction: (it) => 'rollback' in it,
+    run: (it, sql) => it.execute(sql),
+    seal: sealDrizzle,
+  },
+  Kysely: {
+    has: ['getExecutor', 'executeQuery'],
+    isTransaction: (it) => it.isTransaction === true,
+    run: (it, sql) =>
+      it.executeQuery({
+        sql,
+        parameters: [],
+        query: { kind: 'RawNode', sqlFragments: [sql], parameters: [] },
+        queryId: { queryId: 'raftd' },
+      }),
+    seal: sealKysely,
+  },
+  Knex: {
+    has: ['raw', 'queryBuilder'],
+    isTransaction: (it) => it.isTransaction === true,
+    run: (it, sql) => it.raw(sql),
+  },
+  'TypeORM (EntityManager)': {
+    has: ['getRepository', 'query'],
+    isTransaction: (it) => it.queryRunner?.isTransactionActive === true,
+    run: (it, sql) => it.query(sql),
+    seal: (it) => it.queryRunner && sealTypeOrm(it.queryRunner),
+  },
+  'TypeORM (QueryRunner)': {
+    has: ['startTransaction', 'isTransactionActive'],
+    isTransaction: (it) => it.isTransactionActive === true,
+    run: (it, sql) => it.query(sql),
+    seal: sealTypeOrm,
+  },
+  Sequelize: {
+    has: ['sequelize', 'afterCommit'],
+    isTransaction: () => true,
+    run: (it, sql) => it.sequelize.query(sql, { transaction: it, raw: true }),
+  },
+  'postgres.js': {
+    has: ['unsafe', 'typed'],
+    isTransaction: (it) => 'savepoint' in it,
+    run: (it, sql) => it.unsafe(sql),
+  },
+  'mysql2 (callbacks)': {
+    has: ['promise', 'execute'],
+    isTransaction: (it) => !('getConnection' in it),
+    run: (it, sql) => it.promise().query(sql),
+    seal: ignoreErrorEvents,
+  },
+  'pg, mysql2': {
+    has: ['query'],
+    isTransaction: (it) => !('getConnection' in it || 'totalCount' in it),
+    run: (it, sql) => it.query(sql),
+    seal: (it) => ignoreErrorEvents('execute' in it ? it.connection : it),
+  },
+};
+
+export interface CallerTransaction {
+  readonly session: Session;
+  /** True for Prisma, which prepares every statement. MySQL cannot prepare SAVEPOINT. */
+  readonly preparesAll: boolean;
+}
+
+export async function adapt(
+  transaction: object,
+  pgClientClass?: object,
+): Promise<CallerTransaction> {
+  const it = Object(transaction) as Members;
+  const library = Object.values(LIBRARIES).find(({ has }) =>
+    has.every((name) => Reflect.get(it, name) !== undefined),
+  );
+  if (library === undefined) {
+    const names = Object.keys(LIBRARIES).map((name) => name.replace(/ \(.*/, ''));
+    const message = `check() needs a transaction of ${[...new Set(names)].join(', ')}`;
+    throw new FenceError('INVALID_OPERATION', `${message}, or an object with query(sql)`);
+  }
+  if (!library.isTransaction(it)) throw usageError('noTransaction');
+  await library.seal?.(it, pgClientClass);
+  return {
+    session: async (sql) => firstValue(await library.run(it, sql)),
+    preparesAll: library === PRISMA,
+  };
+}
+
+/** Accepts `{ rows }`, `[rows, fields]` or the rows alone, with each row an object or an array. */
+export function firstValue(result: unknown): string | undefined {
+  if (result instanceof Uint8Array) return new TextDecoder().decode(result);
+  if (typeof result !== 'object' || result === null) return result?.toString();
+  if (Array.isArray(result)) return firstValue(result[0]);
+  return firstValue('rows' in result ? result.rows : Object.values(result)[0]);
+}

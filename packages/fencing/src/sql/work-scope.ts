@@ -1,0 +1,168 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
+import type { EventEmitter } from 'node:events';
+import { FenceError } from '../fence-error.js';
+import type { Grant } from '../grant.js';
+import { usageError } from './errors.js';
+import { type Control, controlOf, type Dialect } from './statements.js';
+
+export interface ScopeOptions {
+  readonly dialect: Dialect;
+  readonly grant: Grant | undefined;
+  /** The driver's connection. Its `error` event fails the write. */
+  readonly connection: EventEmitter;
+  /** False if the guard has only this connection. */
+  readonly pooled: boolean;
+  readonly idleTimeoutMs: number;
+  /** Closes the connection. */
+  readonly destroy: () => void;
+}
+
+/** How long a stream may continue after the callback, if there is no `idleTimeoutMs`. */
+const STREAM_WAIT_MS = 10_000;
+
+const current = new AsyncLocalStorage<WorkScope>();
+
+/**
+ * Passes the statements of one `write` callback to its connection, one at a time, and only while
+ * the guarded transaction is open.
+ *
+ * An inner transaction joins the guarded one: its COMMIT does nothing, and its ROLLBACK fails the
+ * whole write. As a savepoint, it could also undo a statement of a concurrent branch of the
+ * callback, and the write would report success for lost work.
+ */
+export class WorkScope {
+  readonly #options: ScopeOptions;
+  #isSettled = false;
+  #failure: { readonly error: unknown } | undefined;
+  #innerTransactions = 0;
+  #isStreaming = false;
+  #pending = 0;
+  #tail: Promise<void> = Promise.resolve();
+  /** Called when the last pending statement finishes or the write fails. */
+  #onDone: (() => void) | undefined;
+  #streamTimer: NodeJS.Timeout | undefined;
+
+  constructor(options: ScopeOptions) {
+    this.#options = options;
+  }
+
+  /** Whether the caller is inside the callback of a `write` that occupies a single connection. */
+  static occupies(connection: object): boolean {
+    const scope = current.getStore();
+    return scope !== undefined && scope.#options.connection === connection && !scope.#isSettled;
+  }
+
+  /** Runs the callback. Resolves only if all of its statements have run and may be committed. */
+  async run<T>(work: () => T | Promise<T>): Promise<T> {
+    const { connection, pooled, grant } = this.#options;
+    connection.on('error', this.fail);
+    try {
+      const result = await (pooled ? work() : current.run(this, work));
+      this.#isSettled = true;
+      if (this.#innerTransactions > 0) this.fail(usageError('innerOpen', grant));
+      if (this.#pending > 0 && this.#failure === undefined) {
+        this.#limitStream();
+        await new Promise<void>((resolve) => (this.#onDone = resolve));
+      }
+      if (this.#failure !== undefined) throw this.#failure.error;
+      return result;
+    } catch (error) {
+      this.#isSettled = true;
+      this.fail(error);
+      // An open stream occupies the connection, so ROLLBACK could not be sent.
+      if (this.#isStreaming) this.#options.destroy();
+      throw error;
+    } finally {
+      clearTimeout(this.#streamTimer);
+      connection.off('error', this.fail);
+    }
+  }
+
+  /** Fails the write, whatever the callback does next. */
+  readonly fail = (error: unknown): void => {
+    this.#failure ??= { error };
+    this.#onDone?.();
+  };
+
+  readonly assertOpen = (): void => {
+    if (!this.#isSettled) return;
+    const error = usageError('ended', this.#options.grant);
+    // If the transaction is not committed yet, it would now lack a part of the work.
+    this.fail(error);
+    throw error;
+  };
+
+  /**
+   * Calls `execute` after the earlier statements have finished, or rejects if the statement must
+   * not run. For the BEGIN, COMMIT or ROLLBACK of an inner transaction, `execute` gets `control`
+   * and must leave the guarded transaction open.
+   */
+  async send<T>(sql: string, execute: (control?: Control) => Promise<T>): Promise<T> {
+    this.assertOpen();
+    const control = this.#admit(sql);
+    const earlier = this.#tail;
+    let finish = (): void => undefined;
+    this.#tail = new Promise((resolve) => (finish = resolve));
+    this.#pending += 1;
+    try {
+      if (this.#pending > 1) await earlier;
+      // A refused ROLLBACK would replace the error that caused it.
+      if (this.#failure !== undefined && (this.#isSettled || control !== 'rollback')) {
+        this.assertOpen();
+        throw this.#failure.error;
+      }
+      return await execute(control);
+    } catch (error) {
+      // The callback has returned, so it cannot have handled this error.
+      if (this.#isSettled) this.fail(error);
+      throw error;
+    } finally {
+      this.#pending -= 1;
+      if (this.#pending === 0) this.#onDone?.();
+      finish();
+    }
+  }
+
+  /** Sends a cursor or stream, which occupies the connection until `start` calls `done`. */
+  stream(sql: string, start: (done: () => void) => void): Promise<void> {
+    return this.send(sql, async (control) => {
+      if (control !== undefined) throw this.#refuse('ends');
+      this.#isStreaming = true;
+      this.#limitStream();
+      await new Promise<void>(start).finally(() => {
+        this.#isStreaming = false;
+        clearTimeout(this.#streamTimer);
+      });
+    });
+  }
+
+  /** Calls `action` after the statements that were sent so far. */
+  afterPending(action: () => void): void {
+    this.#tail.then(action).catch(this.fail);
+  }
+
+  #limitStream(): void {
+    if (!this.#isSettled || !this.#isStreaming) return;
+    const { grant, idleTimeoutMs } = this.#options;
+    const abandon = (): void => this.fail(usageError('streamOpen', grant));
+    this.#streamTimer = setTimeout(abandon, idleTimeoutMs || STREAM_WAIT_MS);
+  }
+
+  #admit(sql: string): Control | undefined {
+    const control = controlOf(sql, this.#options.dialect);
+    if (control === 'ends' || control === 'commits') throw this.#refuse(control);
+    if (control === 'commit' && this.#innerTransactions <= 0) throw this.#refuse('ends');
+    if (control !== undefined) this.#innerTransactions += control === 'begin' ? 1 : -1;
+    if (control === 'rollback') {
+      const message = 'the callback rolled back, which undoes the whole write; use a savepoint';
+      this.fail(new FenceError('ROLLED_BACK', message, this.#options.grant));
+    }
+    return control;
+  }
+
+  #refuse(kind: 'ends' | 'commits'): FenceError {
+    const error = usageError(kind, this.#options.grant);
+    this.fail(error);
+    return error;
+  }
+}

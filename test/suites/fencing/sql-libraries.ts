@@ -1,0 +1,144 @@
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { connect } from '@raftd/client';
+import { type LocalCluster, startCluster } from '@raftd/scripts';
+import { build } from 'esbuild';
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
+import { isStopped } from '../../src/process-state.js';
+import { A, B } from './guard.js';
+import { librariesOf, openLibrary, prismaDirectory } from './libraries.mjs';
+import type { SqlAdapter } from './sql-adapter.js';
+import { outcome } from './store-contract.js';
+
+const WORKER = fileURLToPath(new URL('./library-worker.mjs', import.meta.url));
+const CHARGES = "SELECT CONCAT(customer, ' ', cents) AS value FROM charges ORDER BY customer";
+
+async function generatePrismaClient(dialect: string) {
+  const cwd = fileURLToPath(prismaDirectory(dialect));
+  mkdirSync(cwd, { recursive: true });
+  const schema = `generator client {
+      provider = "prisma-client"
+      output = "./generated"
+    }
+    datasource db {
+      provider = "${dialect === 'mysql' ? 'mysql' : 'postgresql'}"
+    }
+    model Charge {
+      customer Int @id
+      cents Int
+      @@map("charges")
+    }`;
+  writeFileSync(join(cwd, 'schema.prisma'), schema);
+  const cli = createRequire(import.meta.url).resolve('prisma/build/index.js');
+  // These keep Prisma from checking for updates, and from downloading its unused migration engine.
+  const offline = { CHECKPOINT_DISABLE: '1', PRISMA_SCHEMA_ENGINE_BINARY: process.execPath };
+  const args = [cli, 'generate', '--no-hints', '--schema=schema.prisma'];
+  await promisify(execFile)(process.execPath, args, { cwd, env: { ...process.env, ...offline } });
+  await build({
+    entryPoints: [join(cwd, 'generated/client.ts')],
+    outfile: join(cwd, 'client.mjs'),
+    bundle: true,
+    format: 'esm',
+    platform: 'node',
+    packages: 'external',
+  });
+}
+
+/** Runs each library's example from the manual, with `check` on the library's own transaction. */
+export function testLibraries(sql: SqlAdapter) {
+  let generating: Promise<void> | undefined;
+  let starting: Promise<LocalCluster> | undefined;
+  afterAll(async () => (await starting)?.stop());
+
+  async function prepare() {
+    await (generating ??= generatePrismaClient(sql.dialect));
+    const connection = await sql.connect();
+    await connection.query('DROP TABLE IF EXISTS charges');
+    // Without a key, so that the table accepts a second charge.
+    await connection.query('CREATE TABLE charges (customer int, cents int)');
+    await sql.fence().install();
+  }
+
+  async function open(name: string) {
+    await prepare();
+    const library = await openLibrary(name, sql.dialect, sql.url());
+    onTestFinished(() => library.close());
+    return library;
+  }
+
+  describe.each(librariesOf(sql.dialect))('%s', (name: string) => {
+    test('a stale token is FENCED, and commits nothing even if that is ignored', async () => {
+      const library = await open(name);
+      const fence = sql.fence();
+      const grant = { ...B, lock: "?:a $1 '\\", holder: '?' };
+      await library.charge(fence, grant, 1, 100);
+      await library.charge(fence, grant, 2, 100);
+      const stale = { ...grant, token: 5n };
+      const refusal = { code: 'FENCED', current: 6n, currentHolder: '?' };
+      await expect(library.charge(fence, stale, 3, 100)).rejects.toMatchObject(refusal);
+      const ignoring = { check: (...args) => outcome(fence.check(...args)) };
+      await outcome(library.charge(ignoring, stale, 4, 100));
+      await library.charge(fence, grant, 5, 100);
+      await expect(fence.check(grant, library.main)).rejects.toThrow('INVALID_OPERATION');
+      expect(await sql.values(CHARGES)).toEqual(['1 100', '2 100', '5 100']);
+      expect(fence.counts()).toMatchObject({ admitted: 3, raised: 1 });
+    });
+
+    test('statements that outlast a failed transaction do not commit', async () => {
+      const library = await open(name);
+      const fence = sql.fence();
+      const strays: Promise<string>[] = [];
+      let stray!: () => void;
+      const failing = {
+        async check(grant, transaction) {
+          await fence.check(grant, transaction);
+          const insert = async () => library.send(transaction, 'INSERT INTO charges VALUES (1, 1)');
+          stray = () => void strays.push(outcome(insert()));
+          throw new Error('declined');
+        },
+      };
+      // One stray statement per turn of the event loop, also while the rollback is under way.
+      let turn = setImmediate(function repeat() {
+        stray?.();
+        if (strays.length < 200) turn = setImmediate(repeat);
+      });
+      expect(await outcome(library.charge(failing, A, 1, 1))).toBe('declined');
+      clearImmediate(turn);
+      stray();
+      expect((await Promise.all(strays)).at(-1)).not.toBe('ok');
+      await library.charge(fence, B, 2, 100);
+      expect(await sql.values(CHARGES)).toEqual(['2 100']);
+    });
+  });
+
+  test('with each library, a frozen leader is replaced, charges nothing and leads again', async () => {
+    await prepare();
+    const { endpoints } = await (starting ??= startCluster({ nodes: 1 }));
+    await using client = await connect(endpoints);
+    const names = librariesOf(sql.dialect);
+    const stories = names.map(async (name, index) => {
+      const [election, customer] = [`billing-${index}`, 2 * index];
+      const args = [WORKER, name, sql.dialect, sql.url(), endpoints, election, String(customer)];
+      const child = spawn(process.execPath, args, { stdio: ['ignore', 'ignore', 'pipe'] });
+      onTestFinished(() => void child.kill('SIGKILL'));
+      const stderr = child.stderr.toArray();
+      const exit = once(child, 'exit');
+      const hasStopped = () => isStopped(child.pid) || child.exitCode !== null;
+      await expect.poll(hasStopped, { timeout: 200_000 }).toBe(true);
+      await client.election(election).run({ ttlMs: 60_000 }, async (leadership) => {
+        const charge = `INSERT INTO charges VALUES (${customer}, 2)`;
+        await sql.fence().write(leadership, (db) => db.query(charge));
+      });
+      child.kill('SIGCONT');
+      expect(await exit, `${name}: ${(await stderr).join('')}`).toEqual([0, null]);
+    });
+    await Promise.all(stories);
+    const expected = names.flatMap((_, index) => [`${2 * index} 2`, `${2 * index + 1} 3`]);
+    expect(await sql.values(CHARGES)).toEqual(expected);
+  });
+}

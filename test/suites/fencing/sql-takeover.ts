@@ -1,0 +1,124 @@
+import { spawn } from 'node:child_process';
+import { createInterface } from 'node:readline';
+import { fileURLToPath } from 'node:url';
+import { expect, onTestFinished, test } from 'vitest';
+import { isStopped } from '../../src/process-state.js';
+import { BUILD_MS, buildRelease } from '../../src/releases.js';
+import { A, B } from './guard.js';
+import { insert, LOG, pausedWrite, type SqlAdapter, waiting } from './sql-adapter.js';
+import { outcome } from './store-contract.js';
+
+const WRITER = fileURLToPath(new URL('./frozen-writer.mjs', import.meta.url));
+const C = { ...A, token: 7n, holder: 'C' };
+/** The longest that a successor may wait with default settings. */
+const PROMISED_MS = 15_000;
+
+const STATES = {
+  postgres: ['idle', 'first write', 'hot row', 'large result', 'check', 'cursor', 'copy'],
+  mysql: ['idle', 'first write', 'hot row', 'large result', 'check'],
+};
+
+/** Freezes a leader in each state, each with its own lock, and lets a successor write. */
+export async function expectTakeovers(sql: SqlAdapter, url: string, successorOf = sql.fence) {
+  const states = STATES[sql.dialect];
+  await sql.fence().install();
+  for (const state of states) await insert(state)(await sql.connect());
+  const child = spawn(process.execPath, [WRITER, url, ...states], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
+  await expect.poll(() => isStopped(child.pid), { timeout: 60_000 }).toBe(true);
+
+  const started = performance.now();
+  const waits = states.map(async (lock, index) => {
+    const update = `UPDATE log SET value = 'of B' WHERE id = ${index + 1}`;
+    await successorOf().write({ ...B, lock }, (db) => db.query(update));
+    return [lock, Math.round(performance.now() - started)] as const;
+  });
+  const waited = await Promise.all(waits);
+  console.info('milliseconds until the successor wrote:', Object.fromEntries(waited));
+  expect(waited.filter(([, ms]) => ms > PROMISED_MS)).toEqual([]);
+
+  child.kill('SIGCONT');
+  const outcomes = JSON.parse((await lines.next()).value);
+  expect(outcomes).toEqual(Object.fromEntries(states.map((state) => [state, 'rejected'])));
+  expect(await sql.values(LOG)).toEqual(states.map(() => 'of B'));
+}
+
+export function testTakeover(sql: SqlAdapter) {
+  const log = () => sql.values(LOG);
+  const patient = () => sql.fence({ idleTimeoutMs: 0, takeoverAfterMs: 60_000 });
+  const hasty = (connection?) => sql.fence({ idleTimeoutMs: 0, takeoverAfterMs: 100 }, connection);
+
+  test('a successor writes within 15 s, in whichever state SIGSTOP freezes the leader', () =>
+    expectTakeovers(sql, sql.url()));
+
+  test('only the transactions of the older token of the same lock are ended', async () => {
+    const other = { ...A, lock: 'other' };
+    await patient().raise(A);
+    await patient().raise(other);
+    const resumeOther = await pausedWrite(patient(), other, 'other lock');
+    const resume = await pausedWrite(patient(), { ...A, held: false }, 'of A');
+    // This connection has written with the old token, and is now in an unrelated transaction.
+    const bystander = await sql.connect();
+    await sql.fence({}, bystander).raise(A);
+    await bystander.query('BEGIN');
+    await insert('unguarded')(bystander);
+    await hasty(await sql.connect()).write(B, insert('of B'));
+    await bystander.query('COMMIT');
+    expect([await resume(), await resumeOther()]).toEqual(['FENCED', 'ok']);
+    expect(await log()).toEqual(['unguarded', 'of B', 'other lock']);
+  });
+
+  test('an uncommitted token that is newer or the same is waited for, not ended', async () => {
+    await patient().raise(A);
+    const resume = await pausedWrite(patient(), C, 'of C');
+    const writes = [B, C].map((grant) => outcome(hasty().write(grant, insert('waited'))));
+    // A takeover of another lock, with a longer wait, shows that both have had their chance.
+    const clock = { ...A, lock: 'clock' };
+    const resumeClock = await pausedWrite(patient(), clock, 'ended');
+    await sql.fence({ takeoverAfterMs: 1_000 }).raise({ ...clock, token: 6n });
+    await resumeClock();
+    expect(await resume()).toBe('ok');
+    expect(await Promise.all(writes)).toEqual(['FENCED', 'ok']);
+    expect(await log()).toEqual(['of C', 'waited']);
+  });
+
+  test('without the privilege, a successor gets FENCE_BUSY, which names the blocker', async () => {
+    await patient().raise(A);
+    const resume = await pausedWrite(patient(), A, 'of A');
+    const connection = await sql.connectUnprivileged();
+    const successor = hasty(connection);
+    const busy = { code: 'FENCE_BUSY', message: expect.stringMatching(/blocked by .*token 5/) };
+    await expect(successor.raise(B)).rejects.toMatchObject(busy);
+    await connection.query('BEGIN');
+    await expect(successor.check(B, connection)).rejects.toMatchObject(busy);
+    await connection.query('ROLLBACK');
+    expect(await resume()).toBe('ok');
+    await successor.write(B, insert('of B'));
+    expect(await log()).toEqual(['of A', 'of B']);
+  });
+
+  test('a released fence is upgraded in place, and serves both', {
+    timeout: BUILD_MS,
+  }, async (context) => {
+    const release = await buildRelease(context);
+    const { createFence } = await release.load(`@raftd/fencing/${sql.dialect}`);
+    const released = async () => createFence(await sql.connect(), { idleTimeoutMs: 0 });
+    await (await released()).raise(A);
+    const resume = await pausedWrite(await released(), { ...A, held: false }, 'frozen');
+    expect(await outcome(hasty().raise({ ...A, token: 4n }))).toBe('FENCED');
+    await hasty().write(B, insert('current'));
+    expect(await resume()).not.toBe('ok');
+    expect(await outcome((await released()).raise(A))).toBe('FENCED');
+
+    const resumeCurrent = await pausedWrite(patient(), B, 'current again');
+    const successor = (await released()).write(C, insert('released'));
+    await waiting(sql, 1);
+    await resumeCurrent();
+    await successor;
+    expect(await outcome(hasty().raise(B))).toBe('FENCED');
+    expect(await log()).toEqual(['current', 'current again', 'released']);
+  });
+}
