@@ -23,6 +23,18 @@ async function openDrizzle(driver, core, client, close) {
   return { names: { db, charges }, send: (tx, sql) => tx.execute(sql), close };
 }
 
+async function openKysely({ Kysely, MysqlDialect, PostgresDialect, sql }, dialect, url) {
+  const Dialect = dialect === 'mysql' ? MysqlDialect : PostgresDialect;
+  const db = new Kysely({ dialect: new Dialect({ pool: await openPool(dialect, url) }) });
+  const send = (tx, text) => sql.raw(text).execute(tx.withoutPlugins());
+  return { names: { db }, send, close: () => db.destroy() };
+}
+
+function openPostgresJs(sql) {
+  const send = (tx, text) => Promise.any([tx.unsafe(text), tx.savepoint((it) => it.unsafe(text))]);
+  return { names: { sql }, send, close: () => sql.end() };
+}
+
 /** `names` are the variables of the example, starting with the library's main object. */
 const LIBRARIES = {
   async Prisma(dialect, url) {
@@ -43,19 +55,14 @@ const LIBRARIES = {
     const [driver, core] = paths.map((path) => `drizzle-orm/${path}`);
     return await openDrizzle(driver, core, pool, () => endPool(pool));
   },
-  async 'Drizzle on postgres.js'(_, url) {
-    const sql = (await import('postgres')).default(url);
+  async 'Drizzle on postgres.js 3'(_, url) {
+    const sql = (await import('postgres-3')).default(url);
     return await openDrizzle('drizzle-orm/postgres-js', 'drizzle-orm/pg-core', sql, () =>
       sql.end(),
     );
   },
-  async Kysely(dialect, url) {
-    const { Kysely, MysqlDialect, PostgresDialect, sql } = await import('kysely');
-    const Dialect = dialect === 'mysql' ? MysqlDialect : PostgresDialect;
-    const db = new Kysely({ dialect: new Dialect({ pool: await openPool(dialect, url) }) });
-    const send = (tx, text) => sql.raw(text).execute(tx);
-    return { names: { db }, send, close: () => db.destroy() };
-  },
+  Kysely: async (...args) => openKysely(await import('kysely'), ...args),
+  'Kysely 0.27': async (...args) => openKysely(await import('kysely-0.27'), ...args),
   async Knex(dialect, url) {
     const client = dialect === 'mysql' ? 'mysql2' : 'pg';
     const knex = (await import('knex')).default({ client, connection: url, log: { warn() {} } });
@@ -79,10 +86,8 @@ const LIBRARIES = {
     const send = (transaction, sql) => sequelize.query(sql, { transaction });
     return { names: { sequelize, Charge }, send, close: () => sequelize.close() };
   },
-  async 'postgres.js'(_, url) {
-    const sql = (await import('postgres')).default(url);
-    return { names: { sql }, send: (tx, text) => tx.unsafe(text), close: () => sql.end() };
-  },
+  'postgres.js': async (_, url) => openPostgresJs((await import('postgres')).default(url)),
+  'postgres.js 3': async (_, url) => openPostgresJs((await import('postgres-3')).default(url)),
 };
 
 export const librariesOf = (dialect) =>

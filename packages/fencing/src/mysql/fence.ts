@@ -6,7 +6,7 @@ import type { Maximum } from '../rule.js';
 import { hasCode, tableDropped, usageError } from '../sql/errors.js';
 import { parseWrite, SqlFence, type SqlFenceOptions, type WriteOptions } from '../sql/fence.js';
 import { adapt, type Session } from '../sql/libraries.js';
-import { OWN } from '../sql/seals.js';
+import { OWN } from '../sql/seals/seal.js';
 import { WorkScope } from '../sql/work-scope.js';
 import {
   coreOf,

@@ -2,7 +2,11 @@
 
 import { FenceError } from '../fence-error.js';
 import { usageError } from './errors.js';
-import { ignoreErrorEvents, sealDrizzle, sealKysely, sealTypeOrm } from './seals.js';
+import { sealDrizzle } from './seals/drizzle.js';
+import { sealKysely } from './seals/kysely.js';
+import { sealPostgresJs } from './seals/postgres-js.js';
+import { ignoreErrorEvents } from './seals/seal.js';
+import { sealTypeOrm } from './seals/typeorm.js';
 
 /** Runs a statement, and returns the first value of its first row as text. */
 export type Session = (sql: string) => Promise<string | undefined>;
@@ -32,7 +36,7 @@ interface Library {
   /** False for the library's main object, which runs each statement on any connection. */
   isTransaction(it: Members): boolean;
   run(it: Members, sql: string): PromiseLike<unknown>;
-  /** Makes up for what the library does not do when a transaction ends: see `seals.ts`. */
+  /** Makes up for what the library does not do when a transaction ends: see `seals/seal.ts`. */
   seal?(it: Members, pgClientClass: object | undefined): unknown;
 }
 
@@ -89,6 +93,7 @@ const LIBRARIES: Readonly<Record<string, Library>> = {
     has: ['unsafe', 'typed'],
     isTransaction: (it) => 'savepoint' in it,
     run: (it, sql) => it.unsafe(sql),
+    seal: sealPostgresJs,
   },
   'mysql2 (callbacks)': {
     has: ['promise', 'execute'],

@@ -1,0 +1,58 @@
+import { ignoreErrorEvents, isFirstTime, type Method, Seal, sealed } from './seal.js';
+
+interface KyselyConnection {
+  executeQuery: (query: object, ...rest: unknown[]) => Promise<unknown>;
+}
+
+interface KyselyExecutor {
+  provideConnection(use: (it: KyselyConnection) => unknown, ...rest: unknown[]): Promise<unknown>;
+}
+
+export async function sealKysely(transaction: object, pgClientClass?: object): Promise<void> {
+  const executor = (transaction as { getExecutor(): KyselyExecutor }).getExecutor();
+  if (sealed.has(executor)) return;
+  const seal = new Seal();
+  await executor.provideConnection(async (connection) => {
+    // The connection outlives the transaction, and Kysely sends COMMIT directly to it.
+    const { executeQuery } = connection;
+    connection.executeQuery = (query, ...rest) => {
+      if (!seal.hasEnded) seal.pass(query);
+      if (seal.hasEnded) connection.executeQuery = executeQuery;
+      return executeQuery.call(connection, query, ...rest);
+    };
+    if (pgClientClass === undefined || !isFirstTime(connection)) return;
+    await findPgClient(pgClientClass, () => connection.executeQuery({ sql: '', parameters: [] }));
+  });
+  sealExecutor(executor, seal);
+}
+
+function sealExecutor(executor: KyselyExecutor, seal: Seal): KyselyExecutor {
+  const methods = executor as unknown as Record<string, Method>;
+  const provide = executor.provideConnection.bind(executor);
+  executor.provideConnection = (use, ...rest) =>
+    provide((connection) => (seal.pass(''), use(connection)), ...rest);
+  for (const name of ['withPlugin', 'withPluginAtFront', 'withoutPlugins']) {
+    const derive = methods[name];
+    methods[name] = (...args) => sealExecutor(derive?.apply(executor, args) as never, seal);
+  }
+  sealed.add(executor);
+  return executor;
+}
+
+/**
+ * Kysely keeps its `pg` client in a private field. To add an error listener, this function replaces
+ * `query` in the client's class for the synchronous part of `send`.
+ */
+function findPgClient(pgClientClass: object, send: () => Promise<unknown>): Promise<unknown> {
+  const { prototype } = pgClientClass as { prototype: { query: Method } };
+  const { query } = prototype;
+  prototype.query = function (...args) {
+    ignoreErrorEvents(this);
+    return query.apply(this, args);
+  };
+  try {
+    return send();
+  } finally {
+    prototype.query = query;
+  }
+}

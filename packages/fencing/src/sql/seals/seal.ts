@@ -1,0 +1,62 @@
+// Some libraries still send statements through a transaction object after the transaction has
+// ended. These would commit by themselves, without a check of the token. Some also leave the
+// driver's `error` event unhandled, which ends the process when the server closes the connection.
+// The files here correct both, for the transaction objects that were passed to `check`.
+
+import { usageError } from '../errors.js';
+import { textOf } from '../handle.js';
+
+export type Method = (this: unknown, ...args: unknown[]) => unknown;
+
+/** Marks the guard's own statements, which may replace the transaction with a read-only one. */
+export const OWN = '/* raftd */ ';
+
+const END = /^\s*(commit|rollback)\s*;?\s*$/i;
+export const sealed: WeakSet<object> = new WeakSet();
+const ignore = (): void => undefined;
+
+/** Follows the statements of one transaction, and refuses those that come after its end. */
+export class Seal {
+  #end: string | undefined;
+
+  get hasEnded(): boolean {
+    return this.#end !== undefined;
+  }
+
+  /** Ends the transaction without a statement. */
+  close(): void {
+    this.#end = 'rollback';
+  }
+
+  pass(query: unknown): void {
+    const end = END.exec(textOf(query))?.[1]?.toLowerCase();
+    // Libraries roll back after a commit that failed.
+    if (this.hasEnded && !(this.#end === 'commit' && end === 'rollback')) throw usageError('ended');
+    this.#end = end;
+  }
+
+  /** Returns a proxy for a connection, whose statements must pass this seal. */
+  around(connection: object): object {
+    return new Proxy(connection, {
+      get: (_, key): unknown => {
+        const member: unknown = Reflect.get(connection, key);
+        if (typeof member !== 'function' || key === 'constructor') return member;
+        return (...args: unknown[]): unknown => {
+          if (key === 'query' || key === 'execute') this.pass(args[0]);
+          const result: unknown = Reflect.apply(member, connection, args);
+          return key === 'promise' ? this.around(result as object) : result;
+        };
+      },
+    });
+  }
+}
+
+export function isFirstTime(object: object): boolean {
+  return !sealed.has(object) && Boolean(sealed.add(object));
+}
+
+/** The library still learns of a lost connection, because its next statement fails. */
+export function ignoreErrorEvents(connection: unknown): void {
+  const emitter = Object(connection) as Partial<NodeJS.EventEmitter>;
+  if (emitter.listeners?.('error').includes(ignore) === false) emitter.on?.('error', ignore);
+}
