@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 import { type Client, connect } from '@raftd/client';
 import { startCluster } from '@raftd/scripts';
@@ -31,26 +32,38 @@ export async function measureMonitoringJobs({ say }: Context): Promise<unknown> 
   return results;
 }
 
-/** Starts daily jobs that are `RUNS` days behind, and waits until they have caught up. */
+const ignore = (): void => undefined;
+const OPTIONS = { cron: '0 3 * * *', ttlMs: 600_000, onError: ignore, onNotice: ignore };
+
+/** Runs one job `RUNS` times, copies its keys for all others, and starts a worker for each. */
 async function runJobs(client: Client, signal: AbortSignal): Promise<readonly Promise<void>[]> {
-  const tick = new Date(Date.now() - RUNS * DAY_MS);
-  const ignore = (): void => undefined;
-  const quiet = { onError: ignore, onNotice: ignore };
-  const options = { cron: '0 3 * * *', missed: 'all', ttlMs: 120_000, signal, ...quiet } as const;
+  const prefix = `schedule/${nameOf(0)}`;
+  await client.put(prefix, JSON.stringify({ tick: new Date(Date.now() - RUNS * DAY_MS) }));
+  const done = new AbortController();
+  let runs = 0;
+  await client.schedule(nameOf(0), { ...OPTIONS, missed: 'all', signal: done.signal }, () => {
+    runs += 1;
+    if (runs === RUNS) done.abort();
+    if (runs % 20 === 10) throw new Error('the payment provider answered 503');
+  });
+  const { records } = await client.rangeAll({ prefix });
   const workers: Promise<void>[] = [];
-  const catchUp = async (_: unknown, number: number): Promise<void> => {
-    await client.put(`schedule/${nameOf(number)}`, JSON.stringify({ tick }));
-    await new Promise<void>((resolve) => {
-      let runs = 0;
-      const job = (): void => {
-        runs += 1;
-        if (runs === RUNS) resolve();
-        if ((runs + number) % 20 === 0) throw new Error('the payment provider answered 503');
-      };
-      workers.push(client.schedule(nameOf(number), options, job));
-    });
+  let next = 0;
+  const copy = async (): Promise<void> => {
+    while (next < JOBS) {
+      const name = nameOf(next++);
+      const then = records.map(({ keyText, value }) => {
+        return { type: 'put', key: keyText.replace(nameOf(0), name), value } as const;
+      });
+      await client.txn({ then });
+      // The last job has no worker, so the overview must read all jobs to find it.
+      if (name === nameOf(JOBS - 1)) continue;
+      workers.push(client.schedule(name, { ...OPTIONS, signal }, ignore));
+    }
   };
-  await Promise.all(Array.from({ length: JOBS }, catchUp));
+  await Promise.all(Array.from({ length: 8 }, copy));
+  // Lets the last workers win their elections and check their jobs for the first time.
+  await sleep(10_000);
   return workers;
 }
 
@@ -73,6 +86,8 @@ async function browse(url: string): Promise<object> {
     });
   };
   return {
+    // A view that reads no jobs shows how much of the time is the browser's.
+    keysMs: await open('keys', 'tbody tr'),
     overviewMs: await open('overview', '.runs li'),
     jobsMs: await open('jobs', '.strip'),
     jobMs: await open(`job=${nameOf(JOBS - 1)}`, '.runs pre'),
