@@ -1,6 +1,6 @@
 import { type Client, connect } from '@raftd/client';
 import { startCluster } from '@raftd/scripts';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 
 import { leaderOf } from '../src/index.js';
 
@@ -75,4 +75,37 @@ test('the smallest voter sets the quota, and data above it opens and can be dele
   await (await client.lock('job').acquire()).release();
   expect(await client.deleteRange({ prefix: 'fill/' })).toMatchObject({ deleted: 12 });
   await client.put('new', '');
+});
+
+test('cached replies do not fill the quota, and a full quota does not reveal keys', async () => {
+  await using cluster = await startCluster({ nodes: 1, flags: ['--state-quota', '8MiB'] });
+  await using admin = await connect(cluster.endpoints, WAIT);
+  await admin.put('large', new Uint8Array(500_000));
+  const get = { type: 'get', key: 'large' };
+  const idleAfter = async (...then) => {
+    const client = await connect(cluster.endpoints, WAIT);
+    onTestFinished(() => client.close());
+    await client.txn({ then });
+  };
+  const used = async () => (await admin.status()).nodes[0].quotaUsedBytes;
+  for (let count = 0; count < 12; count += 1) await idleAfter(get);
+  expect(await used()).toBeLessThan(1e6);
+  for (let count = 0; count < 12; count += 1) {
+    await idleAfter(get, { type: 'delete', key: 'none' });
+    await expect.poll(used, { timeout: 30_000 }).toBeLessThan(6 * 2 ** 20);
+  }
+
+  const tokens = {};
+  for (const [name, roles] of Object.entries({ root: ['admin'], guest: [] })) {
+    await admin.auth.addUser({ name, roles });
+    tokens[name] = { token: (await admin.auth.createToken(name)).token };
+  }
+  await using root = await connect(cluster.endpoints, { ...WAIT, auth: tokens.root });
+  await root.auth.enable();
+  await fill((at) => root.put(`fill/${at}`, new Uint8Array(100_000)));
+  await using guest = await connect(cluster.endpoints, { ...WAIT, auth: tokens.guest });
+  const value = new Uint8Array(500_000);
+  await expect(root.put('missing', new Uint8Array(1e6))).rejects.toMatchObject(FULL);
+  for (const key of ['large', 'missing'])
+    await expect(guest.put(key, value)).rejects.toMatchObject({ code: 'PERMISSION_DENIED' });
 });

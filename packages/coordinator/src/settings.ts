@@ -8,8 +8,9 @@ import type { ElectionSettings, HistoryLimits, Settings } from './types.js';
  * - 4: `trim`.
  * - 5: users and roles, and commands that name their sender.
  * - 6: the commands of the etcd and HTTP APIs.
+ * - 7: removing a user disowns its leases, and large replies need not stay cached.
  */
-export const FEATURE_LEVEL = 6;
+export const FEATURE_LEVEL = 7;
 
 /**
  * The feature level (the version of the state machine's behavior) at which each feature becomes
@@ -28,6 +29,11 @@ export const AUTH_FROM_LEVEL = 5;
  */
 export const AUTH_BYTES_MAX: number = 1024 * 1024;
 export const GATEWAY_FROM_LEVEL = 6;
+export const DISOWN_FROM_LEVEL = 7;
+export const LARGE_REPLIES_FROM_LEVEL = 7;
+
+/** A larger reply need not stay cached. Changing this requires a new feature level. */
+export const LARGE_REPLY_BYTES = 4_096;
 
 /**
  * When a client campaigns in an election through the HTTP API, the id of its lease starts with this

@@ -37,6 +37,7 @@ import type { ChangeHistory } from './etcd/types.js';
 import { Cursors } from './keys/cursors.js';
 import { onDelete, onDeleteRange, onPut } from './keys/kv.js';
 import { onTxn } from './keys/txn.js';
+import { isRepeatableRead } from './leases/large-replies.js';
 import {
   onExpireLeases,
   onLeaseGrant,
@@ -185,6 +186,14 @@ export class Coordinator {
     if (!auth.record.enabled) return undefined;
     const rights = auth.rightsOf(principal);
     return rights ? checkQuery(rights, query, this.#state) : { code: 'UNAUTHENTICATED' };
+  }
+
+  /** Returns a refusal if authentication is on and the principal may not send the command now. */
+  commandRefusal(command: ClientCommand, principal: Principal | undefined): Refusal | undefined {
+    const { auth } = this.#state;
+    if (!auth.record.enabled) return undefined;
+    const rights = auth.rightsOf(principal);
+    return rights ? checkCommand(rights, command, this.#state) : { code: 'UNAUTHENTICATED' };
   }
 
   /**
@@ -380,6 +389,7 @@ export class Coordinator {
     if (admission.type === 'answer') return admission.result;
     const result = this.#execute(entry, settings, stamp, command);
     noteRefusedWrite(state, command, result);
+    if (isRepeatableRead(state, command, result)) return result;
     keepReply(state, admission.session, settings, stamp.sequence, result);
     return result;
   }

@@ -39,8 +39,8 @@ const outcome = ({ refusal }) => refusal?.lacking ?? refusal?.code ?? 'ok';
  * The users `owner` and `peer` may read, write and campaign under the prefix `a/`. `owner` leads
  * the election `a/job` with the lease `held`.
  */
-function setUp(before = () => undefined) {
-  const log = new TestLog({ featureLevel: FEATURE_LEVEL });
+function setUp(before = () => undefined, featureLevel = FEATURE_LEVEL) {
+  const log = new TestLog({ featureLevel });
   const send = (user, command, { stamp = log.nextStamp(user), secret } = {}) =>
     log.apply(log.codec.encode({ stamp, command, principal: user && { user, secret } }));
   const admin = (...args) => send('admin', change(...args));
@@ -151,6 +151,35 @@ test('a retry keeps its first outcome when permissions change, but reveals no da
   admin('role-revoke', 'worker', allow('a/', 'read', 'write', 'campaign'));
   admin('role-grant', 'worker', allow('b', 'write'));
   expect(all('owner')).toEqual(['ok', 'REPLY_DROPPED', 'REPLY_DROPPED', 'write']);
+});
+
+test.each([
+  [6, 'renewed', 'ok'],
+  [7, 'not-found', 'lease'],
+])(
+  "at level %i, a new user's renewal of a removed namesake's lease is %s",
+  (level, renewal, revoke) => {
+    const { log, send, renew, admin } = setUp(undefined, level);
+    send('peer', { type: 'lease-grant', lease: 'other', ttlMs: 10_000 });
+    admin('user-remove', 'owner');
+    admin('user-add', 'owner', { roles: ['worker'] });
+    expect(renew('owner', 'held', 1).outcome).toBe(renewal);
+    expect(outcome(send('owner', { type: 'lease-revoke', lease: 'held' }))).toBe(revoke);
+    expect(renew('peer', 'other', 1).outcome).toBe('renewed');
+    log.coordinator.checkInvariants();
+  },
+);
+
+test('the leader can tell beforehand that a command will be denied', () => {
+  const { machine, admin } = setUp();
+  const check = (user, key) => outcome({ refusal: machine.commandRefusal(put(key), { user }) });
+  expect([check('owner', 'a/1'), check('owner', 'b'), check('unknown', 'a/1')]).toEqual([
+    'ok',
+    'write',
+    'UNAUTHENTICATED',
+  ]);
+  admin('auth-disable');
+  expect(check('unknown', 'b')).toBe('ok');
 });
 
 test('a lease is renewed only by its user, and only while that user may campaign', () => {

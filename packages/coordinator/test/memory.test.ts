@@ -85,3 +85,53 @@ test.each([
     expect(log.history('busy')?.handOvers.at(-1)?.to?.holder).toBe('last');
   },
 );
+
+test.each([
+  [6, [], 'cached'],
+  [7, [], 'read again'],
+  [7, [{ type: 'delete', key: 'other' }], 'cached'],
+])(
+  'at level %i, a large read with the other branch %j is %s',
+  (featureLevel, failure, expected) => {
+    const log = new TestLog({ featureLevel });
+    const put = (length) =>
+      log.run({ type: 'put', key: 'k', value: new Uint8Array(length), guards: [] }, 'writer');
+    const txn = {
+      type: 'txn',
+      compares: [],
+      success: [{ type: 'get', key: 'k' }],
+      failure,
+      guards: [],
+    };
+    const stamp = log.nextStamp();
+    put(5_000);
+    log.stamped(stamp, txn);
+    put(6_000);
+    const { length } = log.stamped(stamp, txn).results[0].record.value;
+    expect(length === 5_000 ? 'cached' : 'read again').toBe(expected);
+  },
+);
+
+test.each([
+  [6, 1, 'txn'],
+  [7, 2, 'txn'],
+  [7, 1, 'REPLY_DROPPED'],
+])(
+  'at level %i with a quota of %i times the state, the retry of a large write gets %s',
+  (featureLevel, times, expected) => {
+    const log = new TestLog({ featureLevel });
+    const put = { type: 'put', key: 'k', value: new Uint8Array(50_000) };
+    const txn = (...success) => ({ type: 'txn', compares: [], success, failure: [], guards: [] });
+    const commands = [txn(put, { type: 'get', key: 'k' }), txn(put)];
+    const stamps = commands.map(() => ({ ...log.nextStamp(), mark: 1 }));
+    const all = () => commands.map((command, at) => log.stamped(stamps[at], command));
+    all();
+    const quotaBytes = times * log.coordinator.memoryUse().total;
+    const due = () => log.coordinator.due(log.nowMs, log.wallMs, quotaBytes);
+    for (const payload of due()) log.apply(payload);
+    expect(due()).toEqual([]);
+    expect(all().map(({ type, refusal }) => refusal?.code ?? type)).toEqual([expected, 'txn']);
+    expect(log.get('k').version).toBe(2);
+    log.coordinator.checkInvariants();
+  },
+);

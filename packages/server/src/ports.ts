@@ -144,6 +144,8 @@ export interface StateMachine {
    * `queryRefusal` and `auth` for permissions to be checked.
    */
   queryRefusal?(query: Query, principal: Principal | undefined): Refusal | undefined;
+  /** Returns an error if the user may not send the command, as of the applied state. */
+  commandRefusal?(command: ClientCommand, principal: Principal | undefined): Refusal | undefined;
   readonly auth?: AuthTable | undefined;
   /** The changes of the current revision, if the state machine retains them for the etcd API. */
   readonly lastChanges?: Changes | undefined;

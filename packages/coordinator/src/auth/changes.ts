@@ -5,6 +5,7 @@ import { AUTH_BYTES_MAX } from '../settings.js';
 import type { Entry } from '../state/entry.js';
 import type { State } from '../state/state.js';
 import { ADMIN_ROLE, AuthTable } from './auth-table.js';
+import { disownLeases } from './ownership.js';
 import type { AuthChange, AuthRecord, Permission, RoleRecord, UserRecord } from './records.js';
 
 /**
@@ -29,6 +30,7 @@ export function onAuthChange(state: State, entry: Entry, change: AuthChange): Co
     );
   }
   state.auth = table;
+  if (change.action === 'user-remove') disownLeases(state, change.name);
   return { type: 'done' };
 }
 

@@ -1,8 +1,22 @@
 import type { Guard } from '../commands/commands.js';
 import type { Refusal } from '../commands/results.js';
+import { DISOWN_FROM_LEVEL } from '../settings.js';
 import type { Lease, State } from '../state/state.js';
 import type { LeaseId } from '../types.js';
 import type { Rights } from './rights.js';
+
+/** The owner of a removed user's leases. It is not a valid user name. */
+const REMOVED_USER = '(removed)';
+
+/**
+ * Takes a removed user's leases from its name, so that a later user of that name cannot renew or
+ * revoke them. They last until they expire or an administrator revokes them.
+ */
+export function disownLeases(state: State, user: string): void {
+  if (state.featureLevel < DISOWN_FROM_LEVEL) return;
+  for (const lease of state.leases.values())
+    if (lease.user === user) state.leases.edit(lease).user = REMOVED_USER;
+}
 
 /**
  * Checks that the user owns the lease. An unknown lease passes this check, so that the command

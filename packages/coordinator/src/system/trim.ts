@@ -1,6 +1,7 @@
 import type { SystemCommand } from '../commands/commands.js';
 import { removeVacant } from '../elections/elections.js';
 import { dropOldestHandOvers } from '../elections/history.js';
+import { dropLargeReplies, hasLargeReplies } from '../leases/large-replies.js';
 import {
   ELECTION_VACANT_CROWDED_MS,
   ELECTION_VACANT_MS,
@@ -11,8 +12,8 @@ import type { Entry } from '../state/entry.js';
 import { ELECTION_BYTES, memoryUse } from '../state/memory.js';
 import type { State } from '../state/state.js';
 
-// Users cannot delete unused elections or election history, so the leader deletes them when the
-// state nears its memory quota.
+// Users cannot delete unused elections, election history or cached replies, so the leader deletes
+// them when the state nears its memory quota.
 
 type Trim = Extract<SystemCommand, { type: 'trim' }>;
 
@@ -32,13 +33,15 @@ const HISTORY_SHARE = 1 / 8;
  * its election even if there is no room to create one.
  */
 const ELECTIONS_SHARE = 1 / 8;
+/** Large cached replies cause a trim if the sessions use more than this fraction of the quota. */
+const SESSIONS_SHARE = 1 / 8;
 
 export function trimCommand(
   state: State,
   clusterTimeMs: number,
   quotaBytes: number,
 ): Trim | undefined {
-  const { total, history } = memoryUse(state);
+  const { total, history, sessions } = memoryUse(state);
   if (state.featureLevel < TRIM_FROM_LEVEL || total < quotaBytes * TRIM_FROM_SHARE)
     return undefined;
   const dueMs = clusterTimeMs + ELECTION_VACANT_MS - ELECTION_VACANT_CROWDED_MS;
@@ -48,10 +51,14 @@ export function trimCommand(
     .map(({ name }) => name);
   const batch = Math.min(Math.ceil(state.handOvers.size / 10), SYSTEM_BATCH_MAX);
   const handOvers = history > quotaBytes * HISTORY_SHARE ? batch : 0;
-  return elections.length + handOvers > 0 ? { type: 'trim', elections, handOvers } : undefined;
+  const isDue =
+    elections.length + handOvers > 0 ||
+    (sessions > quotaBytes * SESSIONS_SHARE && hasLargeReplies(state));
+  return isDue ? { type: 'trim', elections, handOvers } : undefined;
 }
 
 export function onTrim(state: State, entry: Entry, { elections, handOvers }: Trim): void {
   dropOldestHandOvers(state, handOvers);
+  dropLargeReplies(state);
   removeVacant(state, entry, elections, ELECTION_VACANT_CROWDED_MS);
 }

@@ -69,6 +69,8 @@ const CATCHING_UP: ErrorBody = errorBody(
   'this node has not caught up yet; watch on another node or try again later',
 );
 
+const SESSION_ONLY = { type: 'session-touch' } as const;
+
 const FULL = {
   uncommittedBytesMax: 'too many writes are waiting to be committed; try again later',
   logBytesMax: 'the log is full until a snapshot is written; try again later',
@@ -200,11 +202,15 @@ export class Requests {
       connection.replyError(requestId, errorBody('QUOTA_EXCEEDED', message, { id: full }));
       return;
     }
-    const growth = this.#parts.machine.growthOf?.(stamp, command);
     const principal = this.#parts.machine.auth && connection.principal;
+    // A command that will be denied adds at most a session, and is charged as that. Otherwise the
+    // quota error would tell a user without permission which keys exist.
+    const isDenied = this.#parts.machine.commandRefusal?.(command, principal) !== undefined;
+    const charged = isDenied ? SESSION_ONLY : command;
+    const growth = this.#parts.machine.growthOf?.(stamp, charged);
     const overQuota =
       (principal && backlog.refusal(principal.user, headroomOf(request))) ??
-      (growth && quota.refusal(connection, command, growth));
+      (growth && quota.refusal(connection, charged, growth));
     if (overQuota !== undefined) {
       connection.replyError(requestId, overQuota);
       return;
@@ -214,7 +220,7 @@ export class Requests {
     const proposed = replica.propose(payload, 'command', nowMs, { urgent: isUrgent(command) });
     if (proposed.type === 'accepted') {
       proposals.add(proposed.index, proposed.term, stamp, connection, requestId, nowMs);
-      if (growth !== undefined) quota.proposed(connection, command, growth, proposed.index);
+      if (growth !== undefined) quota.proposed(connection, charged, growth, proposed.index);
       if (principal !== undefined) backlog.add(principal.user, proposed.index, payload.length);
       leadership.onProposed(nowMs);
     } else if (proposed.code === 'TRANSFERRING') {

@@ -21,6 +21,8 @@ export class PermissionRules {
   readonly #model = new PermissionModel();
   /** The users of sessions, leases and grants, by id or token. */
   readonly #owners = new Map<string | bigint, string | undefined>();
+  /** Sessions stay with a user's name when the user is removed. Leases and grants do not. */
+  readonly #sessions = new Set<string | bigint>();
   /** The requests that have run. */
   readonly #ran = new Set<string>();
   #context = '';
@@ -58,6 +60,12 @@ export class PermissionRules {
 
   #follow(command: ClientCommand, session: string, user: string | undefined): void {
     if (command.type === 'auth-change') this.#model.follow(command, user);
+    if (command.type === 'auth-change' && command.action === 'user-remove') {
+      for (const [id, owner] of this.#owners)
+        if (owner === command.name && !this.#sessions.has(id))
+          this.#owners.set(id, 'a removed user');
+    }
+    this.#sessions.add(session);
     if (command.type === 'lease-grant') this.#owners.set(command.lease, user);
     if (command.type !== 'lease-renew')
       this.#owners.set(session, this.#owners.get(session) ?? user);
