@@ -8,7 +8,7 @@ import { invalidArgument } from './errors.js';
 import { checkName } from './keys/keys.js';
 import { checkWait } from './calls/wait-limit.js';
 import { type ClientPorts, type Logger, SILENT } from './ports.js';
-import { authFrom, tlsFrom } from './security/environment.js';
+import { authFrom, secretFileOf, tlsFrom } from './security/environment.js';
 import { checkSecurity, type SecurityOptions } from './security/options.js';
 import { environmentOfProcess } from './own-process.js';
 import { realPorts } from './real-ports.js';
@@ -81,9 +81,12 @@ export async function connect(
   const named: SecurityOptions & { endpoints: unknown } =
     typeof endpoints === 'object' && 'endpoints' in endpoints ? endpoints : { endpoints };
   const tls = options.tls || named.tls || tlsFrom(environment);
-  const auth = options.auth || named.auth || authFrom(environment);
+  const given = options.auth || named.auth;
+  const auth = given || authFrom(environment);
+  const secretFile = auth && !given ? secretFileOf(environment, auth) : undefined;
   const listed = [named.endpoints].flat().filter((text) => typeof text === 'string');
-  const ports = realPorts(options.logger ?? SILENT, checkSecurity(listed.join(), { tls, auth }));
+  const security = { ...checkSecurity(listed.join(), { tls, auth }), secretFile };
+  const ports = realPorts(options.logger ?? SILENT, security);
   return connectWith(ports, endpoints, { ...options, label, tls, auth });
 }
 

@@ -11,21 +11,22 @@ import {
   TIMER_MAX_MS,
   type Timers,
 } from './ports.js';
-import type { SecurityOptions } from './security/options.js';
+import type { Security } from './security/options.js';
 import { tlsDialer } from './security/real-tls.js';
+import { rereading } from './security/secret-file.js';
 import { withCredentials } from './security/with-credentials.js';
 import { SharedTimers } from './shared-timers.js';
 
 /** The real clocks, timers, randomness and sockets. */
-export function realPorts(log: Logger, security: SecurityOptions = {}): ClientPorts {
-  const { tls, auth } = security;
+export function realPorts(log: Logger, security: Security = {}): ClientPorts {
+  const { tls, auth, secretFile } = security;
   const dial = dialWith(tls && tlsDialer(tls, log));
   return {
     clock: { monotonicMs: () => performance.now(), wallMs: () => Date.now() },
     timers: { ...TIMERS, shared: new SharedTimers() },
     random: Math.random,
     randomId,
-    dial: auth ? withCredentials(dial, auth) : dial,
+    dial: auth ? withCredentials(dial, rereading(auth, secretFile, log)) : dial,
     hashes,
     log,
     endProcess,

@@ -2,14 +2,14 @@ import type { LeaseId, RenewalResult } from '@raftd/protocol';
 import type { CoreOptions } from '../core-options.js';
 import type { Instant } from '../instant.js';
 import type { RenewalMetrics } from '../leases/renewal-metrics.js';
-import type { SecurityOptions } from '../security/options.js';
+import type { Security } from '../security/options.js';
 
 /** The start-up data of the keep-alive thread. It must be cloneable. */
 export interface WorkerTask {
   /** HOST:PORT */
   readonly addresses: readonly string[];
   readonly options: CoreOptions;
-  readonly security?: SecurityOptions;
+  readonly security?: Security;
   /** Renewals stop when the main thread's last heartbeat is older than this. */
   readonly blockedMaxMs: number;
   readonly pulse: SharedArrayBuffer;

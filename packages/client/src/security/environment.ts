@@ -1,9 +1,12 @@
 import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { invalidArgument } from '../errors.js';
-import type { AuthOptions, TlsOptions } from './options.js';
+import type { AuthOptions, SecretFile, TlsOptions } from './options.js';
 
 /** Environment variables. An empty value is treated as unset. */
 type Environment = Readonly<Record<string, string | undefined>>;
+
+const PIPE = /^(-|\/dev\/stdin|\/(dev|proc\/self)\/fd\/\d+)$/;
 
 export function tlsFrom(environment: Environment): TlsOptions | undefined {
   const [ca, cert, key, servername, mode] = ['CA', 'CERT', 'KEY', 'SERVER_NAME', 'MODE'].map(
@@ -23,6 +26,13 @@ export function authFrom(environment: Environment): AuthOptions | undefined {
   return { user, password };
 }
 
+/** The file from which `authFrom` has read the secret of `auth`, if it can be read again. */
+export function secretFileOf(environment: Environment, auth: AuthOptions): SecretFile | undefined {
+  const variable = 'token' in auth ? 'RAFTD_API_TOKEN_FILE' : 'RAFTD_PASSWORD_FILE';
+  const path = environment[variable];
+  return !path || PIPE.test(path) ? undefined : { variable, path: resolve(path) };
+}
+
 function secretFrom(environment: Environment, variable: string): string | undefined {
   const path = environment[`${variable}_FILE`];
   return path ? readSecretFile(`${variable}_FILE`, path) : environment[variable] || undefined;
@@ -34,7 +44,7 @@ const piped = new Map<string, Uint8Array>();
 function readBytes(field: string, path: string): Uint8Array {
   const key = `${field} ${path}`;
   const bytes = piped.get(key) ?? readFileSync(path === '-' ? 0 : path);
-  if (/^(-|\/dev\/stdin|\/(dev|proc\/self)\/fd\/\d+)$/.test(path)) piped.set(key, bytes);
+  if (PIPE.test(path)) piped.set(key, bytes);
   return bytes;
 }
 

@@ -25,6 +25,18 @@ export interface SecurityOptions {
   readonly auth?: AuthOptions | undefined;
 }
 
+/** A file that holds a token or password, and the variable that names it. */
+export interface SecretFile {
+  readonly variable: string;
+  readonly path: string;
+}
+
+/** The checked options of a client. They are also sent to its keep-alive thread. */
+export interface Security extends SecurityOptions {
+  /** Where the secret in `auth` came from, so that it can be read again. */
+  readonly secretFile?: SecretFile | undefined;
+}
+
 const TLS_FIELDS: readonly string[] = ['ca', 'cert', 'key', 'servername', 'optional'];
 
 /**

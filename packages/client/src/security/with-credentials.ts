@@ -1,25 +1,58 @@
-import type { Credentials } from '@raftd/protocol';
+import { type Credentials, errorBody, type ErrorBody, type Reply } from '@raftd/protocol';
 import type { Dial } from '../ports.js';
+
+const REPLACED = errorBody('UNAVAILABLE', 'the credentials have changed; connecting again');
 
 /**
  * Sends credentials in each handshake. After a password login, it also sends the token that the
  * node issued, so that reconnects avoid password hashing and its rate limit.
+ *
+ * `read` returns the current credentials, and the same object until they change. If a node rejects
+ * credentials that have since been replaced, the connection is reported as lost instead. The client
+ * then connects again and repeats its requests, as after any other failure.
  */
-export function withCredentials(dial: Dial, given: Credentials): Dial {
-  let credentials = given;
-  return ({ address, hello, handlers }) =>
-    dial({
+export function withCredentials(dial: Dial, read: () => Credentials): Dial {
+  const issued = new WeakMap<Credentials, string>();
+  return ({ address, hello, handlers }) => {
+    const given = read();
+    const token = issued.get(given);
+    let isReplaced = false;
+    const replaceIf = (isRejected: boolean): boolean => {
+      if (!isReplaced && isRejected && read() !== given) {
+        isReplaced = true;
+        wire.close();
+      }
+      return isReplaced;
+    };
+    const wire = dial({
       address,
-      hello: { ...hello, credentials },
+      hello: { ...hello, credentials: token === undefined ? given : { ...given, token } },
       handlers: {
         onWelcome: ({ token, ...welcome }) => {
-          if (token !== undefined) credentials = { ...given, token };
+          if (token !== undefined) issued.set(given, token);
           handlers.onWelcome(welcome);
         },
-        onReplies: (replies) => handlers.onReplies(replies),
-        onEvents: (frame) => handlers.onEvents(frame),
-        onWatchEnded: (frame) => handlers.onWatchEnded(frame),
-        onClose: (error) => handlers.onClose(error),
+        onReplies: (replies) => {
+          if (!replaceIf(replies.some(isRejectedReply))) handlers.onReplies(replies);
+        },
+        onEvents: (frame) => {
+          if (!isReplaced) handlers.onEvents(frame);
+        },
+        onWatchEnded: (frame) => {
+          if (!replaceIf(isRejection(frame.error))) handlers.onWatchEnded(frame);
+        },
+        onClose: (error) => handlers.onClose(replaceIf(isRejection(error)) ? REPLACED : error),
       },
     });
+    return wire;
+  };
+}
+
+function isRejection({ code }: Pick<ErrorBody, 'code'>): boolean {
+  return code === 'UNAUTHENTICATED';
+}
+
+function isRejectedReply({ body }: Reply): boolean {
+  if (body.type === 'error') return isRejection(body.error);
+  return 'result' in body && body.result.type === 'refused' && isRejection(body.result.refusal);
 }
