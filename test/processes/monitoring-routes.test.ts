@@ -1,9 +1,10 @@
 import { execFile } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { connect } from '@raftd/client';
 import { startCluster } from '@raftd/scripts';
 import { expect, test, vi } from 'vitest';
+import { OpenSsl } from '../src/certificate-layouts.js';
 import { httpGet } from '../src/http-get.js';
 import { run } from '../src/index.js';
 import { startPlayground } from '../src/playground.js';
@@ -76,7 +77,10 @@ test('every route with no credentials, the wrong role and the right role', async
   await client.auth.revokeRoles('scraper', ['scraper']);
   await until('/metrics', monitorOnly).toContain('lacks the monitor permission');
 
-  await cluster.certificates.create('node', 'n1', '127.0.0.1', '--days', '5', '--force');
+  const nearlyExpired = { by: { name: 'ca' }, days: 6, offset: '-5d' };
+  const issued = new OpenSsl(cluster.certificates.directory).node('n1', nearlyExpired);
+  for (const file of ['cert', 'key'])
+    writeFileSync(cluster.certificates.of('n1')[file], issued[file]);
   const check = (id: string) =>
     run('raftd', ['--check-config', '--id', id, ...cluster.flags('n1')]);
   expect((await check('n1')).stdout).toContain('warning: the certificate expires');

@@ -1,18 +1,36 @@
+import type { X509Certificate } from 'node:crypto';
 import type { LoadedCertificates } from '@raftd/transport';
 
-export const CERTIFICATE_WARN_MS: number = 30 * 24 * 3_600_000;
+const WARN_MS_MAX = 30 * 24 * 3_600_000;
+
+/** Tools that renew certificates usually do so with a third of the lifetime left. */
+const WARN_SHARE = 1 / 5;
+
+/** Times in Unix ms. */
+export interface Validity {
+  readonly fromMs: number;
+  readonly expiryMs: number;
+}
 
 /**
- * Returns when the certificate stops being valid, in Unix ms: when any certificate in its chain
- * expires, or when all trusted CAs that issued it have expired, whichever is first.
+ * Returns the validity that ends first: that of a certificate in the chain, or of the last trusted
+ * CA that issued it.
  */
-export function certificateExpiryMs({
+export function certificateValidity({
   chain,
   authorities,
-}: LoadedCertificates): number | undefined {
-  if (chain.length === 0) return undefined;
-  const endOf = ({ validTo }: { readonly validTo: string }): number => Date.parse(validTo);
+}: LoadedCertificates): Validity | undefined {
+  const byExpiry = (all: readonly X509Certificate[]): Validity[] =>
+    all
+      .map((one) => ({ fromMs: Date.parse(one.validFrom), expiryMs: Date.parse(one.validTo) }))
+      .sort((one, other) => one.expiryMs - other.expiryMs);
+  const [first] = byExpiry(chain);
   const issuers = authorities.filter((ca) => chain.some((one) => one.checkIssued(ca)));
-  const issuerEnd = issuers.length === 0 ? [] : [Math.max(...issuers.map(endOf))];
-  return Math.min(...chain.map(endOf), ...issuerEnd);
+  const issuer = byExpiry(issuers).at(-1);
+  return first && issuer && issuer.expiryMs < first.expiryMs ? issuer : first;
+}
+
+/** Whether less than a fifth of the lifetime is left, and less than 30 days. */
+export function expiresSoon({ fromMs, expiryMs }: Validity, nowMs: number): boolean {
+  return expiryMs - nowMs < Math.min(WARN_MS_MAX, (expiryMs - fromMs) * WARN_SHARE);
 }

@@ -2,7 +2,7 @@ import { RaftdError } from '@raftd/client';
 import type { Caller } from '@raftd/transport';
 import { Backend } from './backend.js';
 import { LocalNode } from './local-node.js';
-import { MemoryLimit } from './memory-limit.js';
+import { type ConnectionMemory, MemoryLimit } from './memory-limit.js';
 import type { GatewayOptions } from './options.js';
 import { TurnBudget } from './turn-budget.js';
 
@@ -29,12 +29,24 @@ export class BackendPool {
     this.memory = new MemoryLimit(options.memoryBytesMax, options.log);
   }
 
+  /** Counts a connection towards the limits of its caller. Throws TOO_MANY_CONNECTIONS. */
+  admit(connection: ConnectionMemory, { user }: Caller): void {
+    const refusal = this.node.options.admit(connection.socket, user);
+    if (refusal !== undefined) throw new RaftdError(refusal.code, refusal.message, refusal);
+    connection.user = user;
+  }
+
+  /** Resolves when this event loop iteration, or a later one, has room for another request. */
+  turn(): Promise<void> | undefined {
+    return this.#budget.take();
+  }
+
   async use<T>(caller: Caller, work: (backend: Backend) => Promise<T>): Promise<T> {
-    await this.#budget.take();
+    await this.turn();
     if (this.#isClosed) throw new RaftdError('SHUTTING_DOWN', 'this node is shutting down');
     let pooled = this.#pooled.get(caller.key);
     if (pooled === undefined) {
-      pooled = { backend: new Backend(this.node, caller), calls: 0, wasUsed: true };
+      pooled = { backend: this.#open(caller), calls: 0, wasUsed: true };
       this.#pooled.set(caller.key, pooled);
     }
     pooled.calls += 1;
@@ -52,12 +64,22 @@ export class BackendPool {
     await Promise.all([...this.#pooled.values()].map(({ backend }) => backend.core.close()));
   }
 
+  #open(caller: Caller): Backend {
+    // After an exception, the client's state is unknown, so it is closed and replaced.
+    const backend: Backend = new Backend(this.node, caller, () => this.#retire(backend));
+    return backend;
+  }
+
+  #retire(backend: Backend): void {
+    const { key } = backend.caller;
+    if (this.#pooled.get(key)?.backend !== backend) return;
+    this.#pooled.delete(key);
+    backend.core.close().catch((error: unknown) => this.node.failed(error));
+  }
+
   #closeIdle(): void {
-    for (const [key, pooled] of this.#pooled) {
-      if (pooled.calls === 0 && !pooled.wasUsed) {
-        this.#pooled.delete(key);
-        void pooled.backend.core.close();
-      }
+    for (const pooled of this.#pooled.values()) {
+      if (pooled.calls === 0 && !pooled.wasUsed) this.#retire(pooled.backend);
       pooled.wasUsed = false;
     }
   }

@@ -56,10 +56,22 @@ export class Backend {
    */
   readonly #attempts = new Map<LeaseId, number>();
 
-  constructor(node: LocalNode, caller: Caller) {
+  constructor(node: LocalNode, caller: Caller, onFailed: () => void) {
     this.node = node;
     this.caller = caller;
-    const ports = { ...realPorts(node.options.log), dial: caller.dial, startKeeper: undefined };
+    const real = realPorts(node.options.log);
+    const { shared } = real.timers;
+    const guard = (callback: () => void): (() => void) => node.guard(callback, onFailed);
+    const timers: typeof real.timers = {
+      after: (delayMs, callback, options) => real.timers.after(delayMs, guard(callback), options),
+      defer: (callback) => real.timers.defer(guard(callback)),
+      ...(shared && {
+        shared: {
+          after: (delayMs, callback, options) => shared.after(delayMs, guard(callback), options),
+        },
+      }),
+    };
+    const ports = { ...real, timers, dial: caller.dial, startKeeper: undefined };
     const endpoints = new Endpoints([LOCAL_ADDRESS], ports.random);
     this.core = new ClientCore(ports, endpoints, {
       ...DEFAULT_CORE_OPTIONS,

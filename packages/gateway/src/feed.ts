@@ -1,4 +1,4 @@
-import type { RaftdError } from '@raftd/client';
+import { RaftdError } from '@raftd/client';
 import { type Connection, type WatchHost, WatchStream } from '@raftd/client/internal';
 import type { Changes, Revision, WatchTarget, WatchView } from '@raftd/protocol';
 import type { Backend } from './backend.js';
@@ -65,8 +65,17 @@ export class Feed {
    */
   #pauseUntil(ready: Promise<void>): void {
     this.#stream.close();
-    void ready.then(() => {
+    const reopen = this.#guard(() => {
       if (!this.#isClosed) this.#stream = this.#open();
+    });
+    void ready.then(reopen);
+  }
+
+  /** An exception ends this watch only, not the connection that it shares with other calls. */
+  #guard<A extends unknown[]>(action: (...args: A) => void): (...args: A) => void {
+    return this.#backend.node.guard(action, () => {
+      this.close();
+      this.#options.onFailed(new RaftdError('UNAVAILABLE', 'the watch failed on this node'));
     });
   }
 
@@ -92,13 +101,13 @@ export class Feed {
       },
     };
     const handlers = {
-      onChanges: (changes: Changes): void => {
+      onChanges: this.#guard((changes: Changes): void => {
         this.#attempts = 0;
         const ready = changes.events.length > 0 ? busyUntil?.() : undefined;
         if (ready !== undefined) return this.#pauseUntil(ready);
         this.#revision = changes.revision;
         onChanges(changes);
-      },
+      }),
       onFailed: (error: RaftdError): void => {
         // After COMPACTED, try the other members, which may have a longer event history.
         const hasOthers = this.#attempts < node.addresses().length;

@@ -10,9 +10,6 @@ export type HttpHandler = (
   path: string,
 ) => Promise<void>;
 
-/** The maximum size of a request body. The largest valid request fits, even in base64. */
-const BODY_BYTES_MAX = 3 * 1024 * 1024;
-
 /** The TCP keep-alive delay. The probes detect a dead client while a streamed response is idle. */
 const TCP_KEEP_ALIVE_MS = 60_000;
 
@@ -72,21 +69,21 @@ export class HttpExchange implements Output {
    * Reads the request body. An oversized one is read to its end and discarded, so that the client
    * receives the error.
    */
-  async body(): Promise<Buffer> {
+  async body(bytesMax: number): Promise<Buffer> {
     const chunks: Buffer[] = [];
     let bytes = 0;
     try {
       for await (const chunk of this.#request as AsyncIterable<Buffer>) {
         bytes += chunk.length;
-        if (bytes > BODY_BYTES_MAX) continue;
+        if (bytes > bytesMax) continue;
         chunks.push(chunk);
         this.memory.add(ITEM_BYTES + chunk.length);
       }
     } catch (cause) {
       throw new RaftdError('INVALID_ARGUMENT', 'the body is incomplete', { cause });
     }
-    if (bytes <= BODY_BYTES_MAX) return Buffer.concat(chunks);
-    throw new RaftdError('LIMIT_EXCEEDED', `the body must be at most ${BODY_BYTES_MAX} bytes`);
+    if (bytes <= bytesMax) return Buffer.concat(chunks);
+    throw new RaftdError('LIMIT_EXCEEDED', `the body must be at most ${bytesMax} bytes`);
   }
 
   /** Writes one line as one chunk, because some clients parse each chunk separately. */

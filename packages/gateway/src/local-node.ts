@@ -34,6 +34,26 @@ export class LocalNode {
     return this.#status;
   }
 
+  /** Logs an unexpected error. The node counts these lines in a metric. */
+  failed(err: unknown): void {
+    this.options.log.error({ event: 'gateway_failed', err }, 'could not serve a request');
+  }
+
+  /**
+   * Wraps a callback for a timer or an event, where an exception would stop the node. The exception
+   * is logged instead, and `end` ends the request or connection.
+   */
+  guard<A extends unknown[]>(action: (...args: A) => void, end: () => void): (...args: A) => void {
+    return (...args) => {
+      try {
+        action(...args);
+      } catch (error) {
+        this.failed(error);
+        end();
+      }
+    };
+  }
+
   get hasLeader(): boolean {
     return this.status().leader !== undefined;
   }

@@ -1,4 +1,5 @@
-import type { Logger, NodeStatus } from '@raftd/protocol';
+import type { Socket } from 'node:net';
+import type { ErrorBody, Logger, NodeStatus } from '@raftd/protocol';
 import type { Gateway } from '@raftd/transport';
 
 /** What the HTTP and etcd APIs need from the node that serves them. */
@@ -12,4 +13,6 @@ export interface GatewayOptions extends Gateway {
   /** The memory limit for all open calls, requests and unsent responses. */
   readonly memoryBytesMax: number;
   status(): NodeStatus;
+  /** Counts the socket as a connection of `user`, or returns an error if a limit is reached. */
+  admit(socket: Socket, user: string | undefined): ErrorBody | undefined;
 }

@@ -1,7 +1,8 @@
 import type { CoordinatorOptions } from '@raftd/coordinator';
 import { lastIndex, Raft } from '@raftd/raft';
-import type { PeerHandlers, Ports } from '@raftd/server';
+import type { Logger, PeerHandlers, Ports } from '@raftd/server';
 import type { HttpRoute } from '@raftd/transport';
+import { countFailures } from './metrics/failures.js';
 import { Instruments } from './metrics/instruments.js';
 import { Latency } from './metrics/latency.js';
 import { ObservedCoordinator } from './metrics/observed-coordinator.js';
@@ -28,6 +29,10 @@ export class Monitor {
 
   constructor(options: CoordinatorOptions) {
     this.machine = new ObservedCoordinator(options, this.#recorded);
+  }
+
+  observeLog(log: Logger): Logger {
+    return countFailures(log, this.#recorded);
   }
 
   observePorts(ports: Ports): Ports {

@@ -80,6 +80,11 @@ export interface Hashes {
 /** One client's connection as the server sees it. */
 export interface ClientConnection {
   readonly remote?: Remote | undefined;
+  /**
+   * Counts the connection after its login, or returns an error if a connection limit is reached.
+   * Absent if the connection takes no socket.
+   */
+  admit?(user: string | undefined, isAdmin: boolean): ErrorBody | undefined;
   send(frame: ServerToClientFrame): void;
   /** Bytes queued for sending. */
   bufferedBytes(): number;

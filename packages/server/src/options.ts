@@ -56,15 +56,11 @@ export interface ServerLimits {
    * Default: no limit.
    */
   readonly stateQuotaBytes?: number;
-  /** The maximum number of open client connections. More fail with TOO_MANY_CONNECTIONS. */
-  readonly connectionsMax: number;
-  /** Connections per user. Default: no separate limit. */
-  readonly connectionsPerUserMax?: number;
   /**
    * The maximum number of client connections that this node relays to another node. Each uses a
-   * second socket. Default: no separate limit.
+   * second socket.
    */
-  readonly relaysMax?: number;
+  readonly relaysMax: number;
   /** The maximum number of unanswered requests per connection. More fail with TOO_MANY_REQUESTS. */
   readonly pipelinedRequestsMax: number;
   /** The maximum number of commands queued during a leader change. More fail with OVERLOADED. */
@@ -143,7 +139,7 @@ export interface ServerLimits {
 }
 
 export const DEFAULT_SERVER_LIMITS: ServerLimits = {
-  connectionsMax: 10_000,
+  relaysMax: 10_000,
   pipelinedRequestsMax: 10_000,
   heldCommandsMax: 10_000,
   heldBytesMax: DEFAULT_LIMITS.uncommittedBytesMax,

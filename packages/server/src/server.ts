@@ -171,7 +171,7 @@ export class Server {
   }
 
   #onLogin(connection: Connection, node: ClusterNode, hello: ClientHello, login: Login): void {
-    const refusal = login.principal && this.#connections.assign(connection, login.principal);
+    const refusal = connection.admit(login.principal, this.logins.isAdmin(login));
     if (hello.credentials?.password !== undefined) connection.issuedToken = login.token;
     const { target = this.#options.id } = hello;
     const dial = this.#ports.peers.dialClient?.bind(this.#ports.peers);
@@ -200,13 +200,14 @@ export class Server {
     node: ClusterNode,
     id: NodeId,
     dial: DialClient,
-    { token }: Login,
+    login: Login,
   ): void {
-    const { connectionsMax, relaysMax = connectionsMax } = this.#options.limits;
+    const { token } = login;
+    const { relaysMax } = this.#options.limits;
     const address = node.members.addressOf(id);
     if (address === undefined) {
       connection.close(errorBody('UNAVAILABLE', `cannot relay to ${id}: unknown member`, { id }));
-    } else if (this.#relays.size >= relaysMax) {
+    } else if (this.#relays.size >= relaysMax + (this.logins.isAdmin(login) ? ADMIN_RELAYS : 0)) {
       connection.close(limitReached('TOO_MANY_CONNECTIONS', 'relays', relaysMax));
     } else {
       const { clusterId } = node.identity;
@@ -227,10 +228,6 @@ export class Server {
 
   #refuseClient(hello: ClientHello): ErrorBody | undefined {
     if (this.#stopping) return SHUTTING_DOWN;
-    const { connectionsMax } = this.#options.limits;
-    if (this.#connections.count > connectionsMax) {
-      return limitReached('TOO_MANY_CONNECTIONS', 'connections', connectionsMax);
-    }
     const clusterId = this.#node?.identity.clusterId;
     if (clusterId === undefined || hello.clusterId === undefined) return undefined;
     if (hello.clusterId === clusterId) return undefined;
@@ -245,6 +242,9 @@ function takesRequests(connection: Connection): boolean {
   }
   return connection.open;
 }
+
+/** The relays that administrators may open beyond `relaysMax`. */
+const ADMIN_RELAYS = 16;
 
 const BOOTSTRAPPING = 'the cluster has not formed yet';
 

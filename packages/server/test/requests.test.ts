@@ -45,12 +45,6 @@ describe('a client', () => {
     });
   });
 
-  test('above the connection limit is rejected', () => {
-    start({ connectionsMax: 1 });
-    expect(cluster.client(leader).closedWith).toBeUndefined();
-    expect(cluster.client(leader).closedWith?.code).toBe('TOO_MANY_CONNECTIONS');
-  });
-
   test('that exceeds the pipelining limit is rejected, then served again', () => {
     start({ pipelinedRequestsMax: 2 });
     const client = cluster.client(leader);

@@ -3,14 +3,13 @@ import type { Clock } from './ports.js';
 import type { TransportSettings } from './settings.js';
 
 /**
- * Applies connection limits before the WebSocket upgrade, when rejecting is cheapest. Peers are
+ * Limits handshakes before the WebSocket upgrade, when rejecting is cheapest. Peers are
  * exempt from client limits, so that a flood of clients cannot partition the cluster.
  */
 export class Admission {
   readonly #settings: TransportSettings;
   readonly #clock: Clock;
   #pending = 0;
-  #clients = 0;
   #windowStartMs = 0;
   #windowHandshakes = 0;
 
@@ -19,10 +18,9 @@ export class Admission {
     this.#clock = clock;
   }
 
-  /** Returns an error if a limit is reached. Otherwise counts the client until `leaveClient`. */
+  /** Returns an error if a limit is reached. Otherwise starts a client handshake. */
   enterClient(): ErrorBody | undefined {
-    const { clientConnectionsMax, handshakesPerWindowMax, handshakeWindowMs } = this.#settings;
-    if (this.#clients >= clientConnectionsMax) return tooMany('connections', clientConnectionsMax);
+    const { handshakesPerWindowMax, handshakeWindowMs } = this.#settings;
     const nowMs = this.#clock.monotonicMs();
     if (nowMs - this.#windowStartMs >= handshakeWindowMs) {
       this.#windowStartMs = nowMs;
@@ -34,7 +32,6 @@ export class Admission {
     const refusal = this.#beginHandshake(this.#settings.pendingHandshakesMax);
     if (refusal !== undefined) return refusal;
     this.#windowHandshakes += 1;
-    this.#clients += 1;
     return undefined;
   }
 
@@ -48,10 +45,6 @@ export class Admission {
 
   handshakeDone(): void {
     this.#pending -= 1;
-  }
-
-  leaveClient(): void {
-    this.#clients -= 1;
   }
 
   #beginHandshake(max: number): ErrorBody | undefined {

@@ -92,9 +92,13 @@ const STATUS_TEXTS: Readonly<Record<number, string>> = {
   400: 'Bad Request',
   403: 'Forbidden',
   404: 'Not Found',
+  408: 'Request Timeout',
   426: 'Upgrade Required',
+  431: 'Request Header Fields Too Large',
   503: 'Service Unavailable',
 };
+
+const END_TIMEOUT_MS = 3_000;
 
 export function endWith(
   socket: Duplex,
@@ -107,7 +111,9 @@ export function endWith(
     return;
   }
   const body = `${text}\n`;
-  socket.once('finish', () => socket.destroy());
+  // The write never finishes if the client has stopped reading.
+  const timer = setTimeout(() => socket.destroy(), END_TIMEOUT_MS).unref();
+  socket.once('finish', () => socket.destroy()).once('close', () => clearTimeout(timer));
   socket.end(
     `HTTP/1.1 ${status} ${STATUS_TEXTS[status] ?? ''}\r\nConnection: close\r\n` +
       headers.map((header) => `${header}\r\n`).join('') +

@@ -28,6 +28,7 @@ export interface InboundClientOptions {
   readonly settings: TransportSettings;
   readonly timers: Timers;
   readonly client: (connection: ClientConnection) => ClientHandlers;
+  readonly admit: NonNullable<ClientConnection['admit']>;
   /** Called once, when the hello arrives or the connection closes. */
   readonly onHandshakeDone: () => void;
   /** Called once, after all other callbacks. */
@@ -78,8 +79,13 @@ export class InboundClient implements ClientConnection {
     return this.#options.remote;
   }
 
+  admit(user: string | undefined, isAdmin: boolean): ErrorBody | undefined {
+    return this.#options.admit(user, isAdmin);
+  }
+
   send(frame: ServerToClientFrame): void {
     if (!this.#socket.isOpen) return;
+    if (frame.type === 'welcome') this.#socket.accepted();
     const bytes = encodeServerFrame(frame, this.#socket.version);
     const { frameBytesMax } = this.#options.limits;
     if (bytes.length > frameBytesMax) this.#sendOversize(frame, bytes.length);

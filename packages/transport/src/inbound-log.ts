@@ -6,7 +6,7 @@ import type { TransportSettings } from './settings.js';
 const ERROR_CHARS_MAX = 500;
 
 /**
- * Rate-limited logging for inbound peer connections, so that repeated rejections cannot fill the
+ * Rate-limited logging for inbound connections, so that repeated rejections cannot fill the
  * disk or hide other messages.
  */
 export class InboundLog {
@@ -38,6 +38,15 @@ export class InboundLog {
     this.#log.warn(
       { event: 'login_refused', user: details['name'], address, reason, ...unsaid },
       'refused a login',
+    );
+  }
+
+  limited(user: string | undefined, address: string | undefined, reason: string): void {
+    const unsaid = this.#takeLine();
+    if (unsaid === undefined) return;
+    this.#log.warn(
+      { event: 'connection_limit_reached', user, address, reason, ...unsaid },
+      'a connection limit is reached',
     );
   }
 

@@ -99,6 +99,7 @@ export class InboundPeer {
       return;
     }
     this.#socket.handshakeDone();
+    this.#socket.accepted();
     this.#hello = hello;
     this.#options.onAdmitted(hello);
     this.#socket.send(

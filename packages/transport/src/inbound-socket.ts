@@ -39,6 +39,8 @@ export class InboundSocket {
   /** What the latest read completed: a message (`frame`), a ping or pong (`beat`), or neither. */
   #lastRead: 'frame' | 'beat' | undefined;
   #unfinishedBytes = 0;
+  /** The bytes read so far, or undefined once the hello is accepted. */
+  #helloBytes: number | undefined = 0;
   readonly #pauses: Record<PauseReason, boolean> = { inbox: false, relay: false };
 
   constructor(options: InboundSocketOptions) {
@@ -134,6 +136,11 @@ export class InboundSocket {
     this.#frames.terminate(error);
   }
 
+  /** Lifts the small limit on input that applies until the other side has logged in. */
+  accepted(): void {
+    this.#helloBytes = undefined;
+  }
+
   handshakeDone(): void {
     if (this.#cancelHandshake === undefined) return;
     this.#cancelHandshake();
@@ -146,6 +153,7 @@ export class InboundSocket {
    * completed the handshake are exempt, so that client load cannot disconnect them.
    */
   #onRead(bytes: number): void {
+    if (this.#helloBytes !== undefined) this.#limitHello(this.#helloBytes + bytes);
     const lastRead = this.#lastRead;
     this.#lastRead = undefined;
     if (lastRead === 'beat' && bytes <= CONTROL_FRAME_BYTES_MAX) return;
@@ -153,6 +161,14 @@ export class InboundSocket {
     const isCounted = this.isOpen && (who === 'client' || this.#cancelHandshake !== undefined);
     this.#unfinishedBytes = lastRead === 'frame' || !isCounted ? 0 : this.#unfinishedBytes + bytes;
     unfinished.update(this, this.#unfinishedBytes);
+  }
+
+  #limitHello(bytes: number): void {
+    this.#helloBytes = bytes;
+    const limit = this.#options.settings.helloBytesMax;
+    if (bytes <= limit || !this.isOpen) return;
+    const message = `received more than ${limit} bytes before the handshake was complete`;
+    this.refuse(errorBody('FRAME_TOO_LARGE', message, { limit }));
   }
 
   #onClosed(): void {

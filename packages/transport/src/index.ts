@@ -32,5 +32,7 @@ export {
   verifiedCertificate,
 } from './tls/identity.js';
 export { TlsDialer } from './tls/tls-dialer.js';
+export type { HandshakeFailure } from './tls/trial-handshake.js';
+export { trialHandshake } from './tls/trial-handshake.js';
 export { browserRefusal, hostOf } from './browser-check.js';
 export { verboseReadiness } from './http-routes.js';

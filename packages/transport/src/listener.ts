@@ -1,4 +1,4 @@
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import {
@@ -12,7 +12,9 @@ import {
 import { type Server as UpgradeServer, WebSocketServer } from 'ws';
 import { Admission } from './admission.js';
 import { ClientScheduler } from './client-scheduler.js';
+import { ConnectionLimits } from './connection-limits.js';
 import { answerHttp, endWith, pathOf, upgradeRefusal } from './http-routes.js';
+import { createHttpServer } from './http-server.js';
 import { InboundClient } from './inbound-client.js';
 import { InboundLog } from './inbound-log.js';
 import { InboundPeer } from './inbound-peer.js';
@@ -83,6 +85,11 @@ export interface Listener {
   address(): BoundAddress | undefined;
   /** Rechecks all connected peers with `onHello` and disconnects those that it now rejects. */
   reviewPeers(): void;
+  /**
+   * Counts an HTTP or gRPC socket as a client of `user`, or returns an error if a limit is reached.
+   * All callers without a login count as one user.
+   */
+  admit(socket: Socket, user: string | undefined): ErrorBody | undefined;
   /** Ends every connection with SHUTTING_DOWN. */
   close(done: () => void): void;
 }
@@ -90,12 +97,6 @@ export interface Listener {
 export function createListener(options: ListenerOptions): Listener {
   return new NodeListener(options);
 }
-
-/**
- * Sockets allowed above the client connection limit, for peers, pending handshakes and 503
- * responses.
- */
-const SPARE_SOCKETS = 1_024;
 
 const NOT_A_NODE = errorBody(
   'TLS_FAILED',
@@ -112,6 +113,7 @@ class NodeListener implements Listener {
   readonly #multiplexer: PortMultiplexer;
   readonly #upgrades: UpgradeServer<typeof NamedCloseSocket>;
   readonly #admission: Admission;
+  readonly #limits: ConnectionLimits;
   readonly #unfinished: UnfinishedFrames;
   readonly #inboundLog: InboundLog;
   readonly #scheduler: ClientScheduler;
@@ -126,8 +128,9 @@ class NodeListener implements Listener {
     this.#unfinished = new UnfinishedFrames(options.settings.unfinishedBytesMax);
     const { clock, timers, settings, log } = options;
     this.#inboundLog = new InboundLog(settings, clock, log);
+    this.#limits = new ConnectionLimits(settings, new InboundLog(settings, clock, log));
     this.#scheduler = new ClientScheduler(settings.clientTurnMs, clock, timers);
-    const { clientConnectionsMax, closeTimeoutMs, handshakeTimeoutMs } = settings;
+    const { closeTimeoutMs, handshakeTimeoutMs } = settings;
     this.#upgrades = new WebSocketServer({
       ...socketLimits(options.limits.frameBytesMax, closeTimeoutMs),
       noServer: true,
@@ -135,29 +138,26 @@ class NodeListener implements Listener {
       WebSocket: NamedCloseSocket,
       handleProtocols: (offered) => chooseSubprotocol([...offered]) ?? false,
     });
-    this.#http = createServer({
-      noDelay: true,
-      headersTimeout: handshakeTimeoutMs,
-      requestTimeout: handshakeTimeoutMs,
-      connectionsCheckingInterval: handshakeTimeoutMs,
-    });
-    // `maxConnections` also counts sockets that never upgrade to WebSocket, until `headersTimeout`
-    // closes them.
-    this.#http.maxConnections = clientConnectionsMax + (settings.spareSockets ?? SPARE_SOCKETS);
-    // The HTTP server accepts and counts all sockets. The multiplexer detects each one's protocol
+    this.#http = createHttpServer(settings, (request, response) =>
+      this.#contain(request, () => this.#onRequest(request, response)),
+    );
+    // The HTTP server accepts all sockets. The multiplexer detects each one's protocol
     // and hands only HTTP/1 sockets back to the server's own connection handler.
     const [http1] = this.#http.listeners('connection') as [(socket: Socket) => void];
     this.#multiplexer = new PortMultiplexer({
       tls: options.tls,
       timeoutMs: handshakeTimeoutMs,
+      onSecured: (socket) => this.#limits.secured(socket),
       http1: http1.bind(this.#http),
       http2: options.http2,
     });
     this.#http.off('connection', http1);
-    this.#http.on('connection', (socket) => this.#multiplexer.accept(socket));
-    this.#http.on('request', (request, response) => this.#onRequest(request, response));
-    this.#http.on('upgrade', (request, socket, head) => this.#onUpgrade(request, socket, head));
-    this.#http.on('clientError', (_error, socket) => endWith(socket, 400, 'not HTTP'));
+    this.#http.on('connection', (socket: Socket) => {
+      if (this.#limits.open(socket)) this.#multiplexer.accept(socket);
+    });
+    this.#http.on('upgrade', (request, socket, head) =>
+      this.#contain(request, () => this.#onUpgrade(request, socket, head)),
+    );
   }
 
   listen(done: (error: ListenError | undefined) => void): void {
@@ -190,6 +190,10 @@ class NodeListener implements Listener {
     for (const inbound of this.#lanes.values()) inbound.review();
   }
 
+  admit(socket: Socket, user: string | undefined): ErrorBody | undefined {
+    return this.#limits.admitClient(socket, user ?? '', false);
+  }
+
   close(done: () => void): void {
     this.#closing = true;
     const error = errorBody('SHUTTING_DOWN', 'this node is shutting down');
@@ -197,6 +201,17 @@ class NodeListener implements Listener {
     this.#http.close(() => done());
     this.#http.closeAllConnections();
     this.#multiplexer.close();
+  }
+
+  /** An exception in `serve` closes the request's connection instead of stopping the node. */
+  #contain(request: IncomingMessage, serve: () => void): void {
+    try {
+      serve();
+    } catch (err) {
+      const details = { event: 'http_failed', path: pathOf(request), err };
+      this.#options.log.error(details, 'an HTTP request failed');
+      request.socket.destroy();
+    }
   }
 
   #onRequest(request: IncomingMessage, response: ServerResponse): void {
@@ -252,7 +267,7 @@ class NodeListener implements Listener {
       ? errorBody('SHUTTING_DOWN', 'this node is shutting down')
       : isPeer
         ? this.#admission.enterPeer()
-        : this.#admission.enterClient();
+        : (this.#limits.refusal(request.socket) ?? this.#admission.enterClient());
     if (full !== undefined) {
       this.#options.log.debug(
         { event: 'connection_rejected', path, error: describeError(full) },
@@ -266,13 +281,9 @@ class NodeListener implements Listener {
 
   #upgrade(request: IncomingMessage, socket: Duplex, head: Buffer, isPeer: boolean): void {
     let upgraded = false;
-    // `ws` rejects a malformed upgrade without calling back. In that case, remove the connection
-    // from the connection limit counts when the socket closes.
-    socket.once('close', () => {
-      if (upgraded) return;
-      this.#admission.handshakeDone();
-      if (!isPeer) this.#admission.leaveClient();
-    });
+    // `ws` rejects a malformed upgrade without calling back. In that case, the handshake ends when
+    // the socket closes.
+    socket.once('close', () => upgraded || this.#admission.handshakeDone());
     this.#upgrades.handleUpgrade(request, socket, head, (webSocket) => {
       upgraded = true;
       if (isPeer) this.#openPeer(webSocket, request.socket);
@@ -293,10 +304,8 @@ class NodeListener implements Listener {
       timers,
       client,
       onHandshakeDone: () => this.#admission.handshakeDone(),
-      onClosed: () => {
-        this.#admission.leaveClient();
-        this.#connections.delete(entry);
-      },
+      admit: (user, isAdmin) => this.#limits.admitClient(stream, user, isAdmin),
+      onClosed: () => this.#connections.delete(entry),
     });
     const entry: Inbound = { refuse: (error) => inbound.close(error) };
     this.#connections.add(entry);
@@ -319,6 +328,7 @@ class NodeListener implements Listener {
       certified: this.#remoteOf(stream).node,
       onHandshakeDone: () => this.#admission.handshakeDone(),
       onAdmitted: (hello) => {
+        this.#limits.admitPeer(stream);
         lane = `${hello.lane}/${hello.from.id}`;
         const older = this.#lanes.get(lane);
         this.#lanes.set(lane, inbound);

@@ -19,20 +19,35 @@ export interface LocalDialOptions {
   readonly isRelayed?: boolean;
   readonly hello: ClientHello;
   readonly handlers: ClientDialHandlers;
+  /**
+   * Receives an exception from `handlers` or from encoding a request, which also closes the
+   * connection. An exception from the server is not caught, because it must stop the node.
+   */
+  readonly onError: (error: unknown) => void;
 }
 
 /** Connects to the server in this process. Requests are validated like those from a socket. */
 export function dialLocal(options: LocalDialOptions): Pick<ClientDial, 'send' | 'close'> {
-  const { accept, remote, hello, handlers, isRelayed } = options;
+  const { accept, remote, hello, handlers, isRelayed, onError } = options;
   let isOpen = true;
   const later = (action: () => void): void => queueMicrotask(() => isOpen && action());
   const close = (error: ErrorBody): void =>
     later(() => {
       isOpen = false;
       server.onClose();
-      handlers.onClose(error);
+      guarded(() => handlers.onClose(error));
     });
-  const send = (frame: ServerToClientFrame): void => later(() => deliver(frame, handlers));
+  const guarded = <T>(action: () => T): T | undefined => {
+    try {
+      return action();
+    } catch (error) {
+      onError(error);
+      close(errorBody('UNAVAILABLE', 'the connection failed on this node'));
+      return undefined;
+    }
+  };
+  const send = (frame: ServerToClientFrame): void =>
+    later(() => guarded(() => deliver(frame, handlers)));
   // Always report an empty send buffer. Frames are delivered before the next event loop iteration,
   // and the receiver has its own memory limit.
   const server = accept({ remote, send, close, bufferedBytes: () => 0 });
@@ -41,8 +56,10 @@ export function dialLocal(options: LocalDialOptions): Pick<ClientDial, 'send' | 
     send: (requests) =>
       later(() => {
         if (isRelayed) return server.onRequests(requests);
-        const bytes = encodeClientFrame({ type: 'requests', requests });
-        const decoded = decodeClientFrame(bytes, DEFAULT_WIRE_LIMITS);
+        const decoded = guarded(() =>
+          decodeClientFrame(encodeClientFrame({ type: 'requests', requests }), DEFAULT_WIRE_LIMITS),
+        );
+        if (decoded === undefined) return;
         if (!decoded.ok) close(decoded.error);
         else if (decoded.value.type === 'requests') {
           server.onRefused(decoded.value.refused);

@@ -1,7 +1,9 @@
 import type { Socket } from 'node:net';
-import { createServer, type Server, type TLSSocket } from 'node:tls';
+import type { Server, TLSSocket } from 'node:tls';
+import { idOf } from './connection-limits.js';
 import type { Pems } from './tls/certificates.js';
 import { certificateRefusal } from './tls/identity.js';
+import { createTlsServer } from './tls/tls-server.js';
 
 export interface ListenerTls {
   /** Returns the current certificates. Return a new object to change them for new connections. */
@@ -15,6 +17,8 @@ export interface MultiplexerOptions {
   readonly tls: ListenerTls | undefined;
   /** The time limit for the first bytes to arrive, and again for the TLS handshake. */
   readonly timeoutMs: number;
+  /** Called after a TLS handshake. Returns false if the connection must be closed. */
+  readonly onSecured: (socket: Socket) => boolean;
   readonly http1: (socket: Socket) => void;
   readonly http2: ((socket: Socket) => void) | undefined;
 }
@@ -91,31 +95,18 @@ export class PortMultiplexer {
   }
 
   #createTlsServer(pems: Pems): Server {
-    const { http2, timeoutMs } = this.#options;
+    const { http2, timeoutMs, onSecured } = this.#options;
     const onSecure = (socket: TLSSocket): void => {
       socket.on('error', () => socket.destroy());
       // Renegotiation would let the client replace its certificate after it was verified.
       socket.disableRenegotiation();
-      if (socket.alpnProtocol !== 'h2') this.#toHttp1(socket);
+      if (!onSecured(socket)) socket.destroy();
+      else if (socket.alpnProtocol !== 'h2') this.#toHttp1(socket);
       else if (http2 === undefined || certificateRefusal(socket)) socket.destroy();
       else http2(socket);
     };
-    const options = {
-      ...pems,
-      // Client certificates are optional. The TLS handshake accepts an invalid certificate, so that
-      // an HTTP/1.1 client can be told the reason when it is refused later.
-      requestCert: true,
-      rejectUnauthorized: false,
-      // HTTP/1.1 is listed first so that browsers, which offer both, get it. gRPC clients offer
-      // only HTTP/2.
-      ALPNProtocols: ['http/1.1', 'h2'],
-      handshakeTimeout: timeoutMs,
-    };
-    return createServer(options, onSecure).on('tlsClientError', (_, socket) => socket.destroy());
+    return createTlsServer(pems, timeoutMs)
+      .on('secureConnection', onSecure)
+      .on('tlsClientError', (_, socket) => socket.destroy());
   }
-}
-
-/** Identifies a connection. A TCP socket and the TLS socket on top of it have the same id. */
-function idOf({ localAddress, remoteAddress, remotePort }: Socket): string {
-  return `${localAddress} ${remoteAddress} ${remotePort}`;
 }

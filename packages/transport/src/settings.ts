@@ -7,13 +7,21 @@ export interface TransportSettings {
   readonly handshakeTimeoutMs: number;
   /** Limit on client and peer connections that have not sent a hello yet. */
   readonly pendingHandshakesMax: number;
-  /** Limit on concurrent client connections. */
+  /** Limit on the clients that have logged in, over all protocols. */
   readonly clientConnectionsMax: number;
+  /** The part of `clientConnectionsMax` that one user may take. */
+  readonly connectionsPerUserMax: number;
+  /** WebSocket connections that administrators may open beyond both limits. */
+  readonly adminConnections: number;
   /**
-   * Sockets allowed beyond the client limit, for peers, handshakes, health probes and 503
-   * responses. Default: 1,024.
+   * Sockets allowed beyond the client limit: for peers, administrators, health probes, monitoring
+   * and connections that have not logged in.
    */
-  readonly spareSockets?: number;
+  readonly spareSockets: number;
+  /** The bytes that a WebSocket connection may send until its hello is accepted. */
+  readonly helloBytesMax: number;
+  /** An HTTP request gets status 408 if no part of its body arrives for this long. */
+  readonly bodyStallMs: number;
   /**
    * The limit on client handshakes per `handshakeWindowMs` (about one heartbeat), so that mass
    * reconnects cannot starve Raft.
@@ -67,6 +75,11 @@ export const DEFAULT_TRANSPORT_SETTINGS: TransportSettings = {
   handshakeTimeoutMs: 3_000,
   pendingHandshakesMax: 256,
   clientConnectionsMax: 10_000,
+  connectionsPerUserMax: 8_000,
+  adminConnections: 64,
+  spareSockets: 1_024,
+  helloBytesMax: 64 * 1024,
+  bodyStallMs: 10_000,
   handshakesPerWindowMax: 64,
   handshakeWindowMs: 50,
   clientPingMs: 10_000,

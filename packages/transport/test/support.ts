@@ -173,7 +173,12 @@ export class ClientSide {
 
   readonly accept = (connection: ClientConnection): ClientHandlers => {
     return {
-      onHello: () => {
+      onHello: (hello) => {
+        const refusal = connection.admit(
+          hello.credentials?.user,
+          hello.credentials?.user === 'admin',
+        );
+        if (refusal !== undefined) return connection.close(refusal);
         this.connections.push(connection);
         connection.send(welcome);
       },

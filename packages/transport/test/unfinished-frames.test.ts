@@ -39,8 +39,17 @@ function begin(socket: Socket, bytes: number): void {
   socket.write(Buffer.concat([header, Buffer.alloc(bytes)]));
 }
 
+test.each(['/client', '/peer'])('a large frame before the hello is refused (%s)', async (path) => {
+  const socket = await upgrade(await startNode(n1), path);
+  begin(socket, 65 * KIB);
+  expect(String(await once(socket, 'data'))).toContain(
+    'more than 65536 bytes before the handshake',
+  );
+});
+
 test.each(['/client', '/peer'])('incomplete frames use bounded memory (%s)', async (path) => {
-  const node = await startNode(n1, { settings: { ...settings, unfinishedBytesMax: KIB * KIB } });
+  const limits = { unfinishedBytesMax: KIB * KIB, helloBytesMax: KIB * KIB };
+  const node = await startNode(n1, { settings: { ...settings, ...limits } });
   const honest = dialNode(node.address);
   await honest.welcomes.next();
   const less = await upgrade(node, path);

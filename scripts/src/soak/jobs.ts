@@ -51,6 +51,11 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: [TEST, 'test/processes/billing.test.ts'],
     environment: { RAFTD_BILLING_MINUTES: '10' },
   },
+  port: {
+    about: '50,000 valid, mutated and interrupted connections to real nodes',
+    args: [TEST, 'test/processes/port.test.ts'],
+    environment: { RAFTD_PORT_CONNECTIONS: '50000' },
+  },
   fuzz: {
     about: 'one million mutated frames, each given to every decoder',
     args: [TEST, 'packages/protocol/test/fuzz.test.ts'],

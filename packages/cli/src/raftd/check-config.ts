@@ -1,8 +1,6 @@
 import { accessSync, constants, existsSync, statSync } from 'node:fs';
-import { isIP } from 'node:net';
 import { dirname } from 'node:path';
-import { parseHostPort } from '../addresses.js';
-import { CERTIFICATE_WARN_MS, certificateExpiryMs } from '../certificate-expiry.js';
+import { certificateValidity, expiresSoon } from '../certificate-expiry.js';
 import { formatSize } from '../size.js';
 import { UsageError } from '../usage-error.js';
 import { type LoadedSettings, startsSingleNodeCluster } from './load-settings.js';
@@ -15,12 +13,12 @@ import { limitsFor, readResources } from './resources.js';
  *
  * @throws {UsageError}
  */
-export function checkConfig({ settings, warnings }: LoadedSettings): string {
+export async function checkConfig({ settings, warnings }: LoadedSettings): Promise<string> {
   const { id, listen, tls, peers, join } = settings;
   checkDirectory(settings.dataDirectory);
-  const certificates = tls && new NodeCertificates(id, tls).current;
-  const expiryMs = certificates && certificateExpiryMs(certificates);
-  const expiry = expiryMs && `the certificate expires ${new Date(expiryMs).toISOString()}`;
+  const certificates = tls && (await NodeCertificates.load(settings, tls));
+  const validity = certificates && certificateValidity(certificates.current);
+  const expiry = validity && `the certificate expires ${new Date(validity.expiryMs).toISOString()}`;
   const members = peers.map((peer) => `${peer.id}=${peer.address}`).join();
   const effective = {
     id,
@@ -40,12 +38,8 @@ export function checkConfig({ settings, warnings }: LoadedSettings): string {
     tls: tls === undefined ? 'off' : `${tls.optional ? 'optional' : 'required'}; ${expiry}`,
   };
   const all = [...warnings];
-  if (expiryMs !== undefined && expiryMs - Date.now() < CERTIFICATE_WARN_MS) all.push(`${expiry}`);
-  const own = certificates?.chain[0];
-  const host = parseHostPort(settings.advertise)?.host;
-  if (own && host && !(isIP(host) === 0 ? own.checkHost(host) : own.checkIP(host))) {
-    all.push(`the certificate does not name ${host}, which this node advertises to clients`);
-  }
+  if (validity && expiresSoon(validity, Date.now())) all.push(`${expiry}`);
+  all.push(...(certificates?.warnings ?? []));
   if (startsSingleNodeCluster(settings)) all.push('raftd would start a new single node cluster');
   return [
     ...Object.entries(effective).map(([name, value]) => `${name}: ${value}`),

@@ -8,7 +8,7 @@ import {
   parseApiToken,
   type Remote,
 } from '@raftd/protocol';
-import type { Login, Server } from '@raftd/server';
+import type { Logger, Login, Server } from '@raftd/server';
 import {
   type Caller,
   dialLocal,
@@ -31,6 +31,7 @@ export function createGateway(
   machine: Coordinator,
   stored: StoredAuth,
   isMember: (id: string) => boolean,
+  log: Logger,
 ): Gateway {
   const isAuthEnabled = (): boolean => stored.auth?.record.enabled !== false;
   const logIn = (remote: Remote, credentials?: Credentials): Promise<Login | ErrorBody> =>
@@ -54,6 +55,7 @@ export function createGateway(
         isRelayed,
         hello: { ...hello, target, credentials },
         handlers,
+        onError: (err) => log.error({ event: 'gateway_failed', err }, 'could not serve a request'),
       });
     },
   });

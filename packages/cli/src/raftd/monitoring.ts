@@ -2,7 +2,7 @@ import { hostname } from 'node:os';
 import type { Monitor } from '@raftd/monitor';
 import type { Logger, Server } from '@raftd/server';
 import { type Gateway, hostOf, type HttpRoute, verboseReadiness } from '@raftd/transport';
-import { certificateExpiryMs } from '../certificate-expiry.js';
+import { certificateValidity } from '../certificate-expiry.js';
 import type { NodeCertificates } from './node-certificates.js';
 import type { RaftdSettings } from './settings.js';
 
@@ -30,7 +30,7 @@ export function startMonitoring(monitor: Monitor | undefined, node: MonitoredNod
     server,
     process,
     clusterName: settings.clusterName,
-    certificateExpiryMs: () => certificates && certificateExpiryMs(certificates.current),
+    certificateExpiryMs: () => certificates && certificateValidity(certificates.current)?.expiryMs,
     certificateProblem: () => certificates?.problem,
     tlsMode: settings.tls === undefined ? 'off' : settings.tls.optional ? 'optional' : 'required',
   } as const;

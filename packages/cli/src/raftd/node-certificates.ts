@@ -1,16 +1,16 @@
-import type { X509Certificate } from 'node:crypto';
 import type { Logger } from '@raftd/server';
 import {
   CertificateError,
-  commonName,
   isSamePems,
-  isServerCertificate,
   type LoadedCertificates,
   loadCertificates,
   type Pems,
   readPems,
 } from '@raftd/transport';
+import { parseHostPort } from '../addresses.js';
 import { UsageError } from '../usage-error.js';
+import { areCompatible, namesHost, proveCertificates } from './certificate-checks.js';
+import type { RaftdSettings } from './settings.js';
 import type { TlsSettings } from './tls-settings.js';
 
 /**
@@ -18,27 +18,39 @@ import type { TlsSettings } from './tls-settings.js';
  * how Kubernetes updates a Secret.
  */
 const POLL_MS = 1_000;
-const CLIENT_AUTH = '1.3.6.1.5.5.7.3.2';
+
+type Node = Pick<RaftdSettings, 'id' | 'advertise'>;
 
 /**
- * The node's certificate, key and trusted CAs. A reload replaces them only if the new files are
- * valid.
+ * The node's certificate, key and trusted CAs. A reload replaces them only if the new files pass a
+ * handshake.
  */
 export class NodeCertificates {
   readonly #id: string;
+  /** The host that this node advertises to clients. */
+  readonly #host: string;
   readonly #files: TlsSettings;
   #current: LoadedCertificates;
   #lastProblem: string | undefined;
+  /** Reloads run one at a time, so that older files cannot replace newer ones. */
+  #reloaded: Promise<void> = Promise.resolve();
 
   /** @throws {UsageError} if the other nodes would not accept these files. */
-  constructor(id: string, files: TlsSettings) {
-    this.#id = id;
-    this.#files = files;
+  static async load(node: Node, files: TlsSettings): Promise<NodeCertificates> {
     try {
-      this.#current = this.#load(readPems(files));
+      const loaded = loadCertificates(readPems(files));
+      await proveCertificates(loaded, node.id);
+      return new NodeCertificates(node, files, loaded);
     } catch (error) {
       throw new UsageError('INVALID_VALUE', describe(error, files));
     }
+  }
+
+  private constructor({ id, advertise }: Node, files: TlsSettings, loaded: LoadedCertificates) {
+    this.#id = id;
+    this.#host = parseHostPort(advertise)?.host ?? '';
+    this.#files = files;
+    this.#current = loaded;
   }
 
   get current(): LoadedCertificates {
@@ -50,20 +62,27 @@ export class NodeCertificates {
     return this.#lastProblem;
   }
 
+  /** Not an error, because clients may connect through a proxy or expect another name. */
+  get warnings(): readonly string[] {
+    if (namesHost(this.#current, this.#host)) return [];
+    return [`the certificate does not name ${this.#host}, which this node advertises to clients`];
+  }
+
   /** Reloads whenever the files change, for the life of the process. */
   watch(log: Logger): void {
-    setInterval(() => this.reload(log, false), POLL_MS).unref();
+    setTimeout(() => void this.reload(log, false).then(() => this.watch(log)), POLL_MS).unref();
   }
 
   /** Rereads the files. With `isRequested` (SIGHUP), logs the outcome even if nothing changed. */
-  reload(log: Logger, isRequested: boolean): void {
+  reload(log: Logger, isRequested: boolean): Promise<void> {
+    this.#reloaded = this.#reloaded.then(() => this.#reload(log, isRequested));
+    return this.#reloaded;
+  }
+
+  async #reload(log: Logger, isRequested: boolean): Promise<void> {
     try {
       const pems = readPems(this.#files);
-      if (isRequested || !isSamePems(pems, this.#current.pems)) {
-        this.#current = this.#load(pems);
-        const { serialNumber, validTo } = this.#current.chain[0] ?? {};
-        log.info({ event: 'tls_reloaded', serialNumber, validTo }, 'reloaded the certificates');
-      }
+      if (isRequested || !isSamePems(pems, this.#current.pems)) await this.#replace(pems, log);
       this.#lastProblem = undefined;
     } catch (error) {
       const reason = describe(error, this.#files);
@@ -76,38 +95,24 @@ export class NodeCertificates {
     }
   }
 
-  #load(pems: Pems): LoadedCertificates {
+  async #replace(pems: Pems, log: Logger): Promise<void> {
+    const previous = this.#current;
     const loaded = loadCertificates(pems);
-    const [own] = loaded.chain;
-    const problem = own && (trustProblem(own, loaded) ?? identityProblem(own, this.#id));
-    if (problem !== undefined) throw new CertificateError('cert', problem);
-    return loaded;
+    await proveCertificates(loaded, this.#id);
+    if (namesHost(previous, this.#host) && !namesHost(loaded, this.#host)) {
+      const problem = `no longer names ${this.#host}, which this node advertises to clients`;
+      throw new CertificateError('cert', `${problem}; if that is intended, restart the node`);
+    }
+    if (!(await areCompatible(previous, loaded, this.#id))) {
+      log.warn(
+        { event: 'tls_trust_changed' },
+        'nodes with the previous TLS files cannot connect to this node; run raftctl doctor',
+      );
+    }
+    this.#current = loaded;
+    const { serialNumber, validTo } = loaded.chain[0] ?? {};
+    log.info({ event: 'tls_reloaded', serialNumber, validTo }, 'reloaded the certificates');
   }
-}
-
-/**
- * Returns why peers would not trust this certificate, or undefined if they would. The purpose is to
- * report configuration mistakes early. Security does not depend on this check, because OpenSSL
- * verifies the chain on each connection.
- */
-function trustProblem(own: X509Certificate, loaded: LoadedCertificates): string | undefined {
-  const { chain, authorities } = loaded;
-  const now = Date.now();
-  if (Date.parse(own.validTo) < now) return `expired on ${own.validTo}`;
-  if (Date.parse(own.validFrom) > now) return `is not valid before ${own.validFrom}`;
-  const issuers = authorities.filter((ca) => chain.some((one) => one.verify(ca.publicKey)));
-  if (issuers.some((ca) => Date.parse(ca.validTo) >= now)) return undefined;
-  if (issuers.length > 0) return 'is signed by a CA that has expired';
-  return `is ${own.verify(own.publicKey) ? 'self-signed, ' : ''}not signed by a CA in --tls-ca`;
-}
-
-function identityProblem(own: X509Certificate, id: string): string | undefined {
-  const fields = own.toLegacyObject();
-  const name = commonName(fields);
-  if (name !== id) return `has the common name "${name ?? ''}", but must name this node, ${id}`;
-  if (isServerCertificate(fields) && fields.ext_key_usage?.includes(CLIENT_AUTH) !== false)
-    return undefined;
-  return 'is not a node certificate: it needs the extended key usages serverAuth and clientAuth';
 }
 
 function describe(error: unknown, files: TlsSettings): string {

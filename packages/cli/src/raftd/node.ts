@@ -71,7 +71,8 @@ export async function startNode(
   const monitor = settings.monitoring === false ? undefined : new Monitor(CODECS);
   const entered = await enterCluster(settings, context.log);
   try {
-    return await assemble(settings, { ...context, limits, monitor }, entered);
+    const log = monitor?.observeLog(context.log) ?? context.log;
+    return await assemble(settings, { ...context, log, limits, monitor }, entered);
   } catch (error) {
     await closeStorage(entered.store);
     throw error;
@@ -109,7 +110,7 @@ async function assemble(
     dialClient: (to, hello, handlers) => network.dialClient(to, hello, handlers),
   });
   const network = makeNetwork(settings, context, server, entered);
-  const gateway = createGateway(server, machine, storedAuth, isMember);
+  const gateway = createGateway(server, machine, storedAuth, isMember, context.log);
   const { certificates } = context;
   const optional = settings.tls?.optional === true;
   const apis = createApis({
@@ -120,14 +121,15 @@ async function assemble(
     scheme: certificates === undefined || optional ? 'http' : 'https',
     electionTimeoutMs: settings.electionTimeoutMs,
     status: () => server.status(),
+    admit: (socket, user) => listener.admit(socket, user),
   });
-  const listener = makeListener(settings, context, server, {
+  const listener: Listener = makeListener(settings, context, server, {
     routes: [
       apis.route,
       ...startMonitoring(context.monitor, { ...context, settings, server, gateway }),
     ],
     http2: apis.http2,
-    tls: certificates && { pems: () => certificates.current.pems, optional, isMember },
+    tls: certificates && { pems: () => certificates.current.normalized, optional, isMember },
   });
   await listening(listener, context.log);
   const host = listener.address()?.host ?? settings.listen.host;

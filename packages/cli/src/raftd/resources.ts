@@ -87,16 +87,16 @@ export function limitsFor(
       heldBytesMax: least(defaults.heldBytesMax, budget / 8),
       queryBytesMax: least(defaults.queryBytesMax, budget / 16),
       bufferedBytesMax: least(defaults.bufferedBytesMax, memoryBytes / 8),
-      // One user may use at most 80% of the client connections, so that others can still connect.
-      // `sockets / 2` is 80% of the share of `sockets` that `clientConnectionsMax` gets below.
-      connectionsPerUserMax: least(defaults.connectionsMax * 0.8, sockets / 2),
-      relaysMax: least(defaults.connectionsMax, sockets / 4),
+      relaysMax: least(defaults.relaysMax, sockets / 4),
     },
     gatewayBytesMax: least(512 * MIB, budget / 4),
     transport: {
       ...transport,
       clientConnectionsMax: least(transport.clientConnectionsMax, (sockets * 5) / 8),
-      spareSockets: least(1_024, sockets / 8),
+      // One user may take 80% of the client connections, so that others can still connect.
+      connectionsPerUserMax: least(transport.connectionsPerUserMax, sockets / 2),
+      spareSockets: least(transport.spareSockets, sockets / 8),
+      adminConnections: least(transport.adminConnections, sockets / 32),
       unfinishedBytesMax: least(transport.unfinishedBytesMax, memoryBytes / 16),
     },
   };

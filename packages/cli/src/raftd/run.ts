@@ -30,14 +30,14 @@ async function run(version: string, signals: SignalHandlers): Promise<void> {
   const { settings, warnings } = loadSettings(flags, process.env);
   if (flags.checkConfig) {
     const { checkConfig } = await import('./check-config.js');
-    process.stdout.write(checkConfig({ settings, warnings }));
+    process.stdout.write(await checkConfig({ settings, warnings }));
     return;
   }
-  const certificates = settings.tls && new NodeCertificates(settings.id, settings.tls);
+  const certificates = settings.tls && (await NodeCertificates.load(settings, settings.tls));
   const log = makeLogger(settings, output);
   if (certificates !== undefined) {
     certificates.watch(log);
-    signals.onReload = () => certificates.reload(log, true);
+    signals.onReload = () => void certificates.reload(log, true);
   }
   process.on('uncaughtException', (error) => endLogged(log, error));
   process.on('unhandledRejection', (error) => endLogged(log, error));
@@ -46,7 +46,8 @@ async function run(version: string, signals: SignalHandlers): Promise<void> {
     log.info({ event: 'stopping', signal }, 'stopping during start-up');
     exit(EXIT.ok);
   };
-  for (const warning of warnings) log.warn({ event: 'setting_warning' }, warning);
+  for (const warning of [...warnings, ...(certificates?.warnings ?? [])])
+    log.warn({ event: 'setting_warning' }, warning);
   if (startsSingleNodeCluster(settings)) {
     log.info(
       { event: 'single_node' },

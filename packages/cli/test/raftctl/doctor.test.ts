@@ -4,7 +4,7 @@ import { diagnose } from '../../src/raftctl/doctor/checks.js';
 const DAY_MS = 86_400_000;
 const FAST = { samples: 9, p50Ms: 1, p99Ms: 2 };
 
-function examined(id: string, { node = {}, probe = {}, status = {} }) {
+function examined(id: string, { node = {}, probe = {}, status = {}, peerFailures }) {
   const quota = { quotaUsedBytes: 1, quotaBytes: 100 };
   const healthy = { id, ready: true, fsync: FAST, eventLoopDelay: FAST, electionTimeoutMs: 300 };
   const secure = { certificateExpiryMs: 90 * DAY_MS, tlsMode: 'required', authEnabled: true };
@@ -12,7 +12,13 @@ function examined(id: string, { node = {}, probe = {}, status = {} }) {
   return {
     node: { reachable: true, id, address: 'db:1', role: 'leader', version: '1', ...quota, ...node },
     probe: { type: 'status', offsetMs: 0, roundTripMs: 2, status: document, ...probe },
+    peerFailures,
   };
+}
+
+function validFor(fromDays, toDays) {
+  const validity = { fromMs: fromDays * DAY_MS, expiryMs: toDays * DAY_MS };
+  return { probe: { validity }, status: { certificateExpiryMs: validity.expiryMs } };
 }
 
 test.each([
@@ -30,6 +36,10 @@ test.each([
   ['event loop warning', { status: { eventLoopDelay: { p99Ms: 200 } } }],
   ['disk warning', { status: { freeBytes: 5e8 } }],
   ['certificate warning', { status: { certificateExpiryMs: 29 * DAY_MS } }],
+  ['', validFor(-1, 5)],
+  ['certificate warning', validFor(-5, 1)],
+  ['', validFor(-3_600, 31)],
+  ['peers failed', { peerFailures: ['cannot relay to n2'] }],
   ['certificate failed', { status: { certificateExpiryMs: -1 } }],
   ['tls warning', { status: { certificateExpiryMs: null, tlsMode: 'off' } }],
   ['tls warning', { status: { tlsMode: 'optional' } }],

@@ -1,111 +1,103 @@
-import type { Duplex } from 'node:stream';
-import type { CallMemory } from '../memory-limit.js';
-
-// For maintenance calls such as `etcdctl endpoint status`, etcd's Go client 3.4 sends the whole URL
-// in the HTTP/2 `:authority` header. Node.js resets streams with a slash in that header and has no
-// option to allow it, so this module replaces the slashes before Node.js reads the connection.
+// etcd's Go clients put text that is not a host name in the HTTP/2 `:authority` header. Version 3.4
+// sends the whole URL for maintenance calls, and 3.5.0 sends `#initially=[…]` for all calls.
+// Node.js resets such streams and has no option to allow them. The gateway does not use the header,
+// so this module replaces its value. It must do so for the whole connection, because a client sends
+// the value again whenever it has dropped out of the header table.
 
 const PREFACE_BYTES = 24;
 const FRAME_HEADER_BYTES = 9;
-const FRAME = { headers: 1, settings: 4, windowUpdate: 8 };
-const ACK = 1;
-const MAX_CONCURRENT_STREAMS = 3;
+/** HTTP/2's default frame size limit. Node.js closes the connection of a larger frame. */
+const FRAME_BYTES_MAX = 16_384;
+const HEADERS = 1;
+const PADDED_OR_PRIORITY = 0x28;
 
-const WAIT_MS = 10_000;
-const BUFFERED_BYTES_MAX = 1024 * 1024;
-
-/**
- * The first byte of an HPACK `:authority` field, encoded as a literal with incremental indexing.
- */
-const AUTHORITY_LITERAL = 0x41;
-const HUFFMAN_FLAG = 0x80;
+/** The position of `:authority` in HPACK's static table (RFC 7541). */
+const AUTHORITY = 1;
+/** Pseudo-headers come first, after at most two changes of the table size. */
+const FIELDS_MAX = 6;
 
 /**
- * The HPACK Huffman codes (RFC 7541) of the characters in `https://`, and of a dot. The codes for a
- * dot and a slash have the same length, so replacing the slashes in `:authority` with dots does not
- * change frame or table sizes.
+ * The new value, as an HPACK string. It is never longer than the old one, so the server's header
+ * table keeps every entry that the client's keeps, at the same index.
  */
-const HUFFMAN: Readonly<Record<string, string>> = {
-  h: '100111',
-  t: '01001',
-  p: '101011',
-  s: '01000',
-  ':': '1011100',
-  '/': '011000',
-  '.': '010111',
-};
-const bitsOf = (text: string): string => Array.from(text, (char) => HUFFMAN[char]).join('');
-const URL_START = new RegExp(`(?<=^${bitsOf('http:')}|^${bitsOf('https:')})${bitsOf('//')}`);
-const URL_START_BYTES = 6;
+const REPLACEMENT = Buffer.from('\x01-');
+
+const NOTHING = Buffer.alloc(0);
 
 /**
- * Reads a connection up to its first request, replaces the slashes in `:authority`, puts the bytes
- * back and calls `serve`. Clients send no request until they get the server's SETTINGS frame, so
- * this function sends one itself. It removes the client's acknowledgement from the input, because
- * Node.js did not send that frame.
+ * Replaces `:authority` in the bytes that a client sends. It holds back at most one incomplete
+ * HEADERS frame. Everything else passes unchanged, also if it is invalid.
  */
-export function repairAuthority(
-  socket: Duplex,
-  streamsMax: number,
-  memory: CallMemory,
-  serve: () => void,
-): void {
-  let bytes = Buffer.alloc(0);
-  let at = PREFACE_BYTES;
-  let isAcknowledged = false;
-  let needsServer = false;
-  const drop = (): void => void socket.destroy();
-  const finish = (): void => {
-    clearTimeout(timer);
-    if (!isAcknowledged || socket.destroyed) return drop();
-    socket.off('data', onData).off('end', drop).off('close', finish).pause().unshift(bytes);
-    memory.release();
-    serve();
-  };
-  const onData = (chunk: Buffer): void => {
-    bytes = Buffer.concat([bytes, chunk]);
-    memory.add(chunk.length);
+export class AuthorityFilter {
+  /** The bytes that pass unread before the next frame starts. */
+  #skip = PREFACE_BYTES;
+  #held: Buffer = NOTHING;
+
+  /** Returns the bytes to pass on. */
+  write(chunk: Buffer): Buffer {
+    const bytes = this.#held.length === 0 ? chunk : Buffer.concat([this.#held, chunk]);
+    const parts: Buffer[] = [];
+    let passed = 0;
+    let at = this.#skip;
     while (at + FRAME_HEADER_BYTES <= bytes.length) {
-      const end = at + FRAME_HEADER_BYTES + bytes.readUIntBE(at, 3);
-      if (end > bytes.length) break;
-      const type = bytes[at + 3];
-      if (type === FRAME.settings && bytes[at + 4] === ACK && !isAcknowledged) {
-        isAcknowledged = true;
-        bytes = Buffer.concat([bytes.subarray(0, at), bytes.subarray(end)]);
-        continue;
+      const length = bytes.readUIntBE(at, 3);
+      const end = at + FRAME_HEADER_BYTES + length;
+      const isPlain = (bytes.readUInt8(at + 4) & PADDED_OR_PRIORITY) === 0;
+      if (bytes[at + 3] === HEADERS && isPlain && length <= FRAME_BYTES_MAX) {
+        if (end > bytes.length) break;
+        const value = findAuthority(bytes, at + FRAME_HEADER_BYTES, end);
+        if (value !== undefined) {
+          const header = Buffer.from(bytes.subarray(at, value.start));
+          header.writeUIntBE(length - (value.end - value.start) + REPLACEMENT.length, 0, 3);
+          parts.push(bytes.subarray(passed, at), header, REPLACEMENT);
+          passed = value.end;
+        }
       }
-      if (type === FRAME.headers && !needsServer)
-        replaceSlashes(bytes.subarray(at + FRAME_HEADER_BYTES, end));
-      needsServer ||= type !== FRAME.settings && type !== FRAME.windowUpdate;
       at = end;
     }
-    if ((isAcknowledged && needsServer) || bytes.length > BUFFERED_BYTES_MAX) finish();
-  };
-  const timer = setTimeout(finish, WAIT_MS).unref();
-  socket.write(settingsFrame(streamsMax));
-  socket.on('data', onData).on('end', drop).on('close', finish).resume();
-}
-
-function settingsFrame(streamsMax: number): Buffer {
-  const frame = Buffer.alloc(FRAME_HEADER_BYTES + 6);
-  frame.writeUIntBE(frame.length - FRAME_HEADER_BYTES, 0, 3);
-  frame.writeUInt8(FRAME.settings, 3);
-  frame.writeUInt16BE(MAX_CONCURRENT_STREAMS, FRAME_HEADER_BYTES);
-  frame.writeUInt32BE(streamsMax, FRAME_HEADER_BYTES + 2);
-  return frame;
-}
-
-function replaceSlashes(headers: Buffer): void {
-  for (let at = 2; at + URL_START_BYTES <= headers.length; at += 1) {
-    if (headers[at - 2] !== AUTHORITY_LITERAL || headers.readUInt8(at - 1) < HUFFMAN_FLAG) continue;
-    const bits = headers
-      .readUIntBE(at, URL_START_BYTES)
-      .toString(2)
-      .padStart(8 * URL_START_BYTES, '0');
-    headers.writeUIntBE(
-      Number.parseInt(bits.replace(URL_START, bitsOf('..')), 2),
-      at,
-      URL_START_BYTES,
-    );
+    this.#skip = Math.max(0, at - bytes.length);
+    this.#held = at < bytes.length ? Buffer.from(bytes.subarray(at)) : NOTHING;
+    const rest = bytes.subarray(passed, at);
+    return parts.length === 0 ? rest : Buffer.concat([...parts, rest]);
   }
+}
+
+/** Finds a literal, non-empty `:authority` value in a header block, with its length prefix. */
+function findAuthority(
+  bytes: Buffer,
+  start: number,
+  end: number,
+): { readonly start: number; readonly end: number } | undefined {
+  let at = start;
+  /** Reads an HPACK integer whose first byte holds the bits in `mask`. */
+  const integer = (mask: number): number => {
+    let value = (bytes[at++] ?? 0) & mask;
+    for (let shift = 0, more = value === mask; more && shift <= 21; shift += 7) {
+      const byte = bytes[at++] ?? 0;
+      value += (byte & 0x7f) << shift;
+      more = byte >= 0x80;
+    }
+    return value;
+  };
+  const skipString = (): number => {
+    const length = integer(0x7f);
+    at += length;
+    return length;
+  };
+  for (let fields = 0; fields < FIELDS_MAX && at < end; fields += 1) {
+    const first = bytes.readUInt8(at);
+    const isIndexed = first >= 0x80;
+    if (isIndexed || first >> 5 === 1) {
+      // An indexed field or a change of the table size has no strings.
+      integer(isIndexed ? 0x7f : 0x1f);
+      continue;
+    }
+    const name = integer(first >= 0x40 ? 0x3f : 0x0f);
+    if (name === 0) skipString();
+    const valueStart = at;
+    const length = skipString();
+    if (name === AUTHORITY)
+      return length > 0 && at <= end ? { start: valueStart, end: at } : undefined;
+  }
+  return undefined;
 }

@@ -4,7 +4,7 @@ import { hasCode } from '../backend.js';
 import { type Output, type StreamCall, untilAborted } from '../call.js';
 import type { CallMemory } from '../memory-limit.js';
 import { authenticate } from './cluster.js';
-import { etcdError, toEtcdError } from './errors.js';
+import { etcdError, INTERNAL_ERROR, toEtcdError } from './errors.js';
 import type { Method } from './methods.js';
 import { enableEtcd } from './store.js';
 
@@ -37,7 +37,7 @@ export async function dispatch(
     if (method.kind === 'login')
       return await authenticate(node, presented.address, (await incoming.request()) as never);
     const caller = await node.options.identify(presented);
-    memory.connection.user = caller.user;
+    pool.admit(memory.connection, caller);
     const input = method.kind === 'stream' ? incoming.requests() : await incoming.request();
     return await pool.use(caller, async (backend) => {
       if (requiresLeader && !node.hasLeader) throw etcdError('noLeader');
@@ -64,10 +64,12 @@ export async function dispatch(
 function rejectWithoutLeader({ backend: { node }, signal }: StreamCall): Promise<never> {
   return untilAborted(signal(), (_, reject) => {
     let timeouts = 0;
-    const timer = setInterval(() => {
+    const check = (): void => {
       timeouts = node.hasLeader ? 0 : timeouts + 1;
       if (timeouts > LEADERLESS_TIMEOUTS) reject(etcdError('noLeader'));
-    }, node.options.electionTimeoutMs);
+    };
+    const guarded = node.guard(check, () => reject(INTERNAL_ERROR));
+    const timer = setInterval(guarded, node.options.electionTimeoutMs);
     return () => clearInterval(timer);
   });
 }

@@ -7,6 +7,7 @@ const STATUSES = {
   Canceled: [1, 408],
   Unknown: [2, 500],
   InvalidArgument: [3, 400],
+  DeadlineExceeded: [4, 504],
   NotFound: [5, 404],
   PermissionDenied: [7, 403],
   ResourceExhausted: [8, 429],
@@ -91,16 +92,17 @@ const NATIVE: Partial<Record<ErrorCode, keyof typeof STATUSES>> = {
   LIMIT_EXCEEDED: 'InvalidArgument',
   GUARD_REQUIRED: 'FailedPrecondition',
   CAPACITY_REACHED: 'ResourceExhausted',
+  TOO_MANY_CONNECTIONS: 'ResourceExhausted',
   TOO_MANY_WATCHES: 'ResourceExhausted',
 };
+
+export const INTERNAL_ERROR: EtcdError = new EtcdError('Internal', 'raftd: internal error');
 
 export function toEtcdError(error: unknown): EtcdError {
   if (error instanceof EtcdError) return error;
   if (!(error instanceof RaftdError)) {
     const isAbort = error instanceof Error && error.name === 'AbortError';
-    return isAbort
-      ? new EtcdError('Canceled', 'context canceled')
-      : new EtcdError('Internal', 'raftd: internal error');
+    return isAbort ? new EtcdError('Canceled', 'context canceled') : INTERNAL_ERROR;
   }
   // If the write may have been applied, report a timeout. To etcd clients, a timeout means that the
   // outcome is unknown.

@@ -1,51 +1,110 @@
-import type { ServerHttp2Stream } from 'node:http2';
+import type { IncomingHttpHeaders, ServerHttp2Stream } from 'node:http2';
 import type { Socket } from 'node:net';
-import { Metadata, type ServerInterceptingCallInterface } from '@grpc/grpc-js';
 import type { Presented } from '@raftd/transport';
 import type { BackendPool } from '../backend-pool.js';
+import { LOGIN_BYTES_MAX } from '../input-limits.js';
 import { CALL_BYTES, type CallMemory, ITEM_BYTES } from '../memory-limit.js';
 import { dispatch, type Incoming } from './dispatch.js';
 import { EtcdError } from './errors.js';
-import type { Method } from './methods.js';
+import { frameMessage, MessageReader, parseTimeout } from './grpc-framing.js';
+import { type Method, METHODS } from './methods.js';
 import { decode, encode } from './schema.js';
 
 export interface GrpcConnection extends Omit<Presented, 'authorization'> {
   readonly socket: Socket;
+  /** Wraps a callback, so that an exception closes this connection instead of stopping the node. */
+  readonly guard: <A extends unknown[]>(action: (...args: A) => void) => (...args: A) => void;
 }
 
-/**
- * Private fields of a grpc-js call, needed to detect incomplete and compressed messages. The
- * grpc-js version is pinned, and the tests of the memory limit fail if these fields change.
- */
-interface LibraryCall extends ServerInterceptingCallInterface {
-  readonly stream: ServerHttp2Stream;
-  readonly incomingEncoding: string;
-}
+const MESSAGE_BYTES_MAX = 2 * 1024 * 1024;
 
 /** HTTP/2 lets a client send this much to a stream that is not being read. */
 const WINDOW_BYTES = 64 * 1024;
 
-const OK = { code: 0, details: '' };
+const RESPONSE_HEADERS = {
+  ':status': 200,
+  'content-type': 'application/grpc+proto',
+  'grpc-accept-encoding': 'identity',
+};
 
-/** Tells clients not to compress their requests. By default, grpc-js advertises compression. */
-const RESPONSE_METADATA = new Metadata();
-RESPONSE_METADATA.set('grpc-accept-encoding', 'identity');
+const BY_PATH = new Map(METHODS.map((method) => [method.grpcPath, method]));
+
+const ignore = (): void => undefined;
+
+/** Serves one HTTP/2 stream as a gRPC call. */
+export function serveCall(
+  pool: BackendPool,
+  connection: GrpcConnection,
+  stream: ServerHttp2Stream,
+  headers: IncomingHttpHeaders,
+): void {
+  // A reset by the client is reported as an error, and then as `close`.
+  stream.on('error', ignore);
+  // The client may have reset the stream in the same packet that opened it.
+  if (!isOpen(stream)) return void stream.resume();
+  if (!headers['content-type']?.startsWith('application/grpc')) {
+    stream.respond({ ':status': 415 }, { endStream: true });
+    return;
+  }
+  try {
+    const method = methodOf(headers);
+    const timeoutMs = parseTimeout(headers['grpc-timeout']?.toString());
+    new GrpcCall(pool, method, connection, stream).start(headers, timeoutMs);
+  } catch (error) {
+    if (!(error instanceof EtcdError)) throw error;
+    sendStatus(stream, error, connection);
+  }
+}
+
+function methodOf(headers: IncomingHttpHeaders): Method {
+  const { ':path': path = '', 'grpc-encoding': encoding = 'identity' } = headers;
+  const method = headers[':method'] === 'POST' ? BY_PATH.get(path) : undefined;
+  if (method === undefined)
+    throw new EtcdError('Unimplemented', `raftd: unknown method ${path.slice(0, 200)}`);
+  if (encoding === 'identity') return method;
+  // Refuse compression, because a small message could expand to megabytes before it is counted
+  // towards the memory limit.
+  const name = String(encoding).slice(0, 40);
+  const text = `grpc: Decompressor is not installed for grpc-encoding "${name}"`;
+  throw new EtcdError('Unimplemented', text);
+}
+
+/** Whether the stream can be answered. Node.js throws if a closed stream is. */
+function isOpen(stream: ServerHttp2Stream): boolean {
+  return !stream.destroyed && !stream.closed;
+}
+
+/** Ends the response with a status. Node.js then closes a stream that was never read. */
+function sendStatus(
+  stream: ServerHttp2Stream,
+  error: EtcdError | undefined,
+  { guard }: GrpcConnection,
+): void {
+  if (!isOpen(stream)) return;
+  // The round trip through UTF-8 replaces lone surrogates, on which `encodeURI` throws.
+  const message = error && { 'grpc-message': encodeURI(Buffer.from(error.message).toString()) };
+  const status = { 'grpc-status': error?.code ?? 0, ...message };
+  if (!stream.headersSent)
+    return stream.respond({ ...RESPONSE_HEADERS, ...status }, { endStream: true });
+  const sendTrailers = guard(() => isOpen(stream) && stream.sendTrailers(status));
+  stream.once('wantTrailers', sendTrailers).end();
+}
 
 /**
  * One gRPC call. It reads no input until `dispatch` asks for a request, and counts its buffers
  * towards the gateway's memory limit.
  */
-export class GrpcCall implements Incoming {
+class GrpcCall implements Incoming {
   readonly isDuplex = true;
   readonly memory: CallMemory;
   unsentBytes = 0;
   readonly #pool: BackendPool;
   readonly #method: Method;
   readonly #connection: GrpcConnection;
-  readonly #call: LibraryCall;
-  readonly #messages: Buffer[] = [];
-  #queuedBytes = 0;
-  #incompleteBytes = 0;
+  readonly #stream: ServerHttp2Stream;
+  readonly #reader: MessageReader;
+  /** The memory that the chunks in `#reader` keep in use. */
+  #readerBytes = 0;
   #lastRead: ArrayBufferLike | undefined;
   #isPaused = false;
   #hasAllRequests = false;
@@ -55,6 +114,7 @@ export class GrpcCall implements Incoming {
    * the call's memory is released.
    */
   #openParts = 2;
+  #deadline: NodeJS.Timeout | undefined;
   #ended: AbortController | undefined;
   #onInput: (() => void) | undefined;
   #drained: Promise<void> | undefined;
@@ -64,64 +124,49 @@ export class GrpcCall implements Incoming {
     pool: BackendPool,
     method: Method,
     connection: GrpcConnection,
-    call: ServerInterceptingCallInterface,
+    stream: ServerHttp2Stream,
   ) {
     this.#pool = pool;
     this.#method = method;
     this.#connection = connection;
-    this.#call = call as LibraryCall;
+    this.#stream = stream;
+    this.#reader = new MessageReader(method.kind === 'login' ? LOGIN_BYTES_MAX : MESSAGE_BYTES_MAX);
     this.memory = pool.memory.open(connection.socket);
   }
 
-  onReceiveMetadata(metadata: Metadata): void {
-    const { stream, incomingEncoding } = this.#call;
-    stream.on('data', (chunk: Buffer) => this.#onData(chunk)).on('close', () => this.#closePart());
-    this.memory.add(CALL_BYTES + String(this.#call.getHost()).length + metadataBytes(metadata));
+  start(headers: IncomingHttpHeaders, timeoutMs: number | undefined): void {
+    const { address, certificate, guard } = this.#connection;
+    this.memory.add(CALL_BYTES + headerBytes(headers));
     this.#pause();
-    if (incomingEncoding !== 'identity') {
-      // Refuse compression, because a small message could expand to megabytes before it is counted
-      // towards the memory limit.
-      const text = `grpc: Decompressor is not installed for grpc-encoding "${incomingEncoding}"`;
-      return this.#end(undefined, new EtcdError('Unimplemented', text));
+    const onData = guard((chunk: Buffer) => this.#onData(chunk));
+    const onEnd = (): void => {
+      // Node.js also ends the input of a stream that the client has reset.
+      this.#hasAllRequests = isOpen(this.#stream);
+      if (this.#hasAllRequests) this.#onInput?.();
+      else this.#abort();
+    };
+    const onClose = guard(() => {
+      this.#abort();
+      this.#closePart();
+    });
+    const onAborted = guard(() => this.#end(undefined));
+    this.#stream.on('data', onData).on('end', guard(onEnd));
+    this.#stream.on('aborted', onAborted).on('close', onClose);
+    if (timeoutMs !== undefined) {
+      const expire = (): void => this.#end(new EtcdError('DeadlineExceeded', 'Deadline exceeded'));
+      this.#deadline = setTimeout(guard(expire), timeoutMs);
     }
-    const { address, certificate } = this.#connection;
-    const token = metadata.get('token')[0] ?? metadata.get('authorization')[0];
-    const presented = { address, certificate, authorization: token?.toString() };
-    const requiresLeader = metadata.get('hasleader')[0] === 'true';
-    dispatch(this.#pool, this.#method, this, presented, requiresLeader).then(
-      (response) => this.#end(response),
-      (error: EtcdError) => this.#end(undefined, error),
+    const authorization = (headers['token'] ?? headers.authorization)?.toString();
+    const presented = { address, certificate, authorization };
+    const finish = guard((response: object | undefined, error?: EtcdError) => {
+      if (response !== undefined) this.send(response);
+      this.#end(error);
+      this.#closePart();
+    });
+    dispatch(this.#pool, this.#method, this, presented, headers['hasleader'] === 'true').then(
+      finish,
+      (error: EtcdError) => finish(undefined, error),
     );
-  }
-
-  onReceiveMessage(message: Buffer): void {
-    const bytes = ITEM_BYTES + message.length;
-    this.memory.add(bytes - this.#incompleteBytes);
-    this.#incompleteBytes = 0;
-    this.#lastRead = undefined;
-    this.#queuedBytes += bytes;
-    this.#messages.push(message);
-    const isStream = this.#method.kind === 'stream';
-    const isFull = isStream ? this.#queuedBytes > WINDOW_BYTES : this.#messages.length > 1;
-    if (isStream || isFull) this.#onInput?.();
-    if (isFull) this.#pause();
-    else this.#call.startRead();
-  }
-
-  onReceiveHalfClose(): void {
-    this.#hasAllRequests = true;
-    this.#onInput?.();
-  }
-
-  /**
-   * Aborts the call's signal and wakes any code that waits for a request or for `drained()`.
-   * grpc-js also calls this method when a call ends normally.
-   */
-  onCancel(): void {
-    this.#isEnded = true;
-    this.#ended?.abort();
-    this.#onInput?.();
-    this.#onDrained?.();
   }
 
   readonly signal = (): AbortSignal => {
@@ -131,9 +176,9 @@ export class GrpcCall implements Incoming {
   };
 
   async request(): Promise<object> {
-    await this.#input();
-    if (this.#isEnded) this.signal().throwIfAborted();
-    if (this.#messages.length === 1) return this.#decode(this.#messages.pop() as Buffer);
+    const message = await this.#next();
+    if (message !== undefined && (await this.#next()) === undefined)
+      return decode(this.#method.request, message);
     throw new EtcdError('Unimplemented', 'raftd: this call takes exactly one request');
   }
 
@@ -147,13 +192,13 @@ export class GrpcCall implements Incoming {
   }
 
   send(message: object): boolean {
-    if (this.#isEnded || this.memory.isClosed) return true;
-    const encoded = this.#encode(message);
-    if (encoded === undefined) return true;
-    const bytes = ITEM_BYTES + encoded.length;
+    const stream = this.#stream;
+    if (this.#isEnded || this.memory.isClosed || !isOpen(stream)) return true;
+    const framed = frameMessage(encode(this.#method.response, message));
+    const bytes = ITEM_BYTES + framed.length;
     this.unsentBytes += bytes;
-    this.#call.sendMetadata(RESPONSE_METADATA);
-    this.#call.sendMessage(encoded, () => {
+    if (!stream.headersSent) stream.respond(RESPONSE_HEADERS, { waitForTrailers: true });
+    stream.write(framed, () => {
       this.unsentBytes -= bytes;
       this.memory.add(-bytes);
       if (this.unsentBytes > 0) return;
@@ -173,55 +218,44 @@ export class GrpcCall implements Incoming {
   }
 
   async *#decodeAll(): AsyncIterable<object> {
+    for (let message = await this.#next(); message; message = await this.#next()) {
+      // A packet can hold thousands of small requests, so each one waits for its turn like a call.
+      await this.#pool.turn();
+      yield decode(this.#method.request, message);
+      this.memory.add(-ITEM_BYTES - message.length);
+    }
+  }
+
+  /** Waits for the next message. Returns undefined once the client has sent all of them. */
+  async #next(): Promise<Buffer | undefined> {
     for (;;) {
-      this.signal().throwIfAborted();
-      const message = this.#messages.shift();
+      if (this.#isEnded) this.signal().throwIfAborted();
+      const message = this.#reader.read();
       if (message !== undefined) {
-        yield this.#decode(message);
-        this.#queuedBytes -= ITEM_BYTES + message.length;
-        this.memory.add(-ITEM_BYTES - message.length);
-      } else if (this.#hasAllRequests) return;
-      else await this.#input();
+        // What is left in the reader is a part of its last chunk.
+        const left = this.#reader.bytes === 0 ? 0 : this.#reader.bytes + WINDOW_BYTES;
+        const kept = Math.min(this.#readerBytes, left);
+        this.memory.add(ITEM_BYTES + message.length + kept - this.#readerBytes);
+        this.#readerBytes = kept;
+        this.#lastRead = undefined;
+        return message;
+      }
+      if (this.#hasAllRequests) {
+        if (this.#reader.bytes === 0) return undefined;
+        throw new EtcdError('Internal', 'raftd: the last message is incomplete');
+      }
+      await new Promise<void>((resolve) => {
+        this.#onInput = resolve;
+        this.#resume();
+      });
+      this.#onInput = undefined;
     }
-  }
-
-  /**
-   * Encodes a response, or closes the connection if that fails. It must not throw, because timers
-   * also send responses, and an uncaught exception would stop the node.
-   */
-  #encode(message: object): Buffer | undefined {
-    try {
-      return encode(this.#method.response, message);
-    } catch (err) {
-      this.#pool.node.options.log.error(
-        { event: 'gateway_failed', err },
-        'could not encode a response',
-      );
-      this.#connection.socket.destroy();
-      return undefined;
-    }
-  }
-
-  #decode(message: Buffer): object {
-    const { request } = this.#method;
-    try {
-      return decode(request, message);
-    } catch {
-      const text = `grpc: error unmarshalling request: not a valid ${request.name}`;
-      throw new EtcdError('Internal', text);
-    }
-  }
-
-  #input(): Promise<void> {
-    return new Promise((resolve) => {
-      this.#onInput = resolve;
-      if (this.#isEnded) resolve();
-      else this.#resume();
-    });
   }
 
   #pause(): void {
+    if (this.#isPaused) return;
     this.#isPaused = true;
+    this.#stream.pause();
     this.memory.add(WINDOW_BYTES);
   }
 
@@ -229,26 +263,40 @@ export class GrpcCall implements Incoming {
     if (!this.#isPaused) return;
     this.#isPaused = false;
     this.memory.add(-WINDOW_BYTES);
-    this.#call.startRead();
+    this.#stream.resume();
   }
 
   /**
    * Counts a received chunk against the memory limit. The whole underlying socket buffer is
    * counted, because the chunk keeps it in memory.
    */
-  #onData({ buffer }: Buffer): void {
+  #onData(chunk: Buffer): void {
     if (this.#isEnded) return;
+    const { buffer } = chunk;
     const bytes = ITEM_BYTES + (buffer === this.#lastRead ? 0 : buffer.byteLength);
     this.#lastRead = buffer;
-    this.#incompleteBytes += bytes;
+    this.#readerBytes += bytes;
     this.memory.add(bytes);
+    this.#reader.add(chunk);
+    if (this.#onInput !== undefined) this.#onInput();
+    else if (this.#reader.bytes > WINDOW_BYTES) this.#pause();
   }
 
-  #end(response: object | undefined, error?: EtcdError): void {
-    if (response !== undefined) this.send(response);
-    this.#call.sendStatus(error ? { code: error.code, details: error.message } : OK);
-    this.onCancel();
-    this.#closePart();
+  #end(error: EtcdError | undefined): void {
+    if (this.#isEnded) return;
+    this.#abort();
+    // Discard further input, so that the stream can close.
+    this.#stream.resume();
+    sendStatus(this.#stream, error, this.#connection);
+  }
+
+  /** Aborts the call's signal and wakes any code that waits for a request or for `drained()`. */
+  #abort(): void {
+    this.#isEnded = true;
+    clearTimeout(this.#deadline);
+    this.#ended?.abort();
+    this.#onInput?.();
+    this.#onDrained?.();
   }
 
   #closePart(): void {
@@ -257,10 +305,8 @@ export class GrpcCall implements Incoming {
   }
 }
 
-function metadataBytes(metadata: Metadata): number {
-  const all = metadata.toJSON();
+function headerBytes(headers: IncomingHttpHeaders): number {
   let bytes = 0;
-  for (const name in all)
-    for (const value of all[name] ?? []) bytes += ITEM_BYTES + name.length + value.length;
+  for (const name in headers) bytes += name.length + String(headers[name]).length;
   return bytes;
 }

@@ -1,65 +1,120 @@
+import { createServer, type Http2Server, type ServerHttp2Session } from 'node:http2';
 import type { Socket } from 'node:net';
-import {
-  Server,
-  ServerCredentials,
-  ServerInterceptingCall,
-  type ServerInterceptor,
-} from '@grpc/grpc-js';
+import { Duplex } from 'node:stream';
 import { verifiedCertificate } from '@raftd/transport';
 import type { BackendPool } from '../backend-pool.js';
-import { repairAuthority } from './authority.js';
-import { GrpcCall, type GrpcConnection } from './grpc-call.js';
-import { type Method, METHODS } from './methods.js';
+import { AuthorityFilter } from './authority.js';
+import { type GrpcConnection, serveCall } from './grpc-call.js';
 
 const SERVER_OPTIONS = {
-  'grpc.max_receive_message_length': 2 * 1024 * 1024,
-  // Limit the streams per connection, because Node.js blocks the event loop while it parses all of
-  // a connection's pending requests.
-  'grpc.max_concurrent_streams': 1_000,
-  // Pings detect clients that have gone without closing their connection.
-  'grpc.keepalive_time_ms': 60_000,
-  'grpc.enable_channelz': 0,
+  settings: {
+    // Limit the streams per connection, because Node.js blocks the event loop while it parses all
+    // of a connection's pending requests.
+    maxConcurrentStreams: 1_000,
+    maxHeaderListSize: 65_535,
+  },
+  // In MB. Node.js refuses new streams above this limit, even for one large response. The gateway's
+  // own memory limit applies instead.
+  maxSessionMemory: 2 ** 20,
 };
 
-const BY_PATH = new Map(METHODS.map((method) => [method.grpcPath, method]));
+/** Pings detect clients that have gone without closing their connection. */
+const PING_MS = 30_000;
+const PING_MISSES_MAX = 2;
+
+/** How long a client may take to read the last frames of a connection that the node has ended. */
+const CLOSE_TIMEOUT_MS = 1_000;
+
+/** A connection is read this much per event loop iteration. Tiny frames take long to parse. */
+const TURN_BYTES = 64 * 1024;
 
 const ignore = (): void => undefined;
-const keepBytes = (bytes: Buffer): Buffer => bytes;
 
 /**
  * Returns a function that serves gRPC on an HTTP/2 connection. Any TLS handshake must already be
  * complete.
  */
 export function serveGrpc(pool: BackendPool): (socket: Socket) => void {
-  const connections = new Map<string, GrpcConnection>();
-  // Serve calls in an interceptor instead of in handlers. An interceptor controls when the request
-  // is read, and needs no extra stream object for each call.
-  const serve: ServerInterceptor = ({ path }, call) => {
-    const connection = connections.get(idOf(call.getConnectionInfo()));
-    if (connection) call.start(new GrpcCall(pool, BY_PATH.get(path) as Method, connection, call));
-    return new ServerInterceptingCall(call, { start: ignore });
-  };
-  const server = new Server({ ...SERVER_OPTIONS, interceptors: [serve] });
-  for (const path of BY_PATH.keys()) server.register(path, ignore, keepBytes, keepBytes, 'bidi');
-  const injector = server.createConnectionInjector(ServerCredentials.createInsecure());
+  const server = createServer(SERVER_OPTIONS);
   return (socket) => {
-    const id = idOf(socket);
     const { remoteAddress: address } = socket;
-    // Close a socket that has no address, which means that it was already reset. Also close one
-    // with the same `id` as an open connection, because calls look up their client certificate by
-    // that id.
-    if (address === undefined || connections.has(id)) return void socket.destroy();
-    connections.set(id, { socket, address, certificate: verifiedCertificate(socket) });
-    socket.once('close', () => connections.delete(id));
-    const streamsMax = SERVER_OPTIONS['grpc.max_concurrent_streams'];
-    repairAuthority(socket, streamsMax, pool.memory.open(socket), () =>
-      injector.injectConnection(socket),
+    // A socket has no address if it was already reset.
+    if (address === undefined) return void socket.destroy();
+    const connection: GrpcConnection = {
+      socket,
+      address,
+      certificate: verifiedCertificate(socket),
+      guard: (action) => pool.node.guard(action, () => socket.destroy()),
+    };
+    const session = openSession(server, filtered(connection));
+    session.on(
+      'stream',
+      connection.guard((stream, headers) => serveCall(pool, connection, stream, headers)),
     );
+    keepAlive(session, connection);
   };
 }
 
-function idOf(
-  ends: { [Field in 'localAddress' | 'remoteAddress' | 'remotePort']?: unknown },
-): string {
-  return `${ends.localAddress} ${ends.remoteAddress} ${ends.remotePort}`;
+function openSession(server: Http2Server, stream: Duplex): ServerHttp2Session {
+  let opened: ServerHttp2Session | undefined;
+  server.once('session', (session) => (opened = session)).emit('connection', stream);
+  if (opened === undefined) throw new Error('the HTTP/2 server opened no session');
+  // A protocol error closes the session by itself.
+  return opened.on('error', ignore);
+}
+
+/**
+ * Wraps a socket in a stream that filters its input. Given a socket, the HTTP/2 server would take
+ * over its native handle. This way the socket has one reader and one writer for its whole life.
+ */
+function filtered({ socket, guard }: GrpcConnection): Duplex {
+  const filter = new AuthorityFilter();
+  let turnBytes = 0;
+  let isFull = false;
+  const flow = (): void =>
+    void (isFull || turnBytes >= TURN_BYTES ? socket.pause() : socket.resume());
+  const nextTurn = (): void => {
+    turnBytes = 0;
+    flow();
+  };
+  const stream = new Duplex({
+    read: () => {
+      isFull = false;
+      flow();
+    },
+    writev: (chunks, done) => {
+      const bytes = Buffer.concat(chunks.map(({ chunk }) => chunk as Buffer));
+      // A failed write closes the socket, and with it this stream.
+      socket.write(bytes, () => done());
+    },
+    final: (done) => void socket.end(done),
+    destroy: (error, done) => {
+      socket.destroy();
+      done(error);
+    },
+  });
+  const onData = guard((chunk: Buffer) => {
+    if (stream.destroyed) return;
+    if (turnBytes === 0) setImmediate(nextTurn);
+    turnBytes += chunk.length;
+    isFull = !stream.push(filter.write(chunk));
+    flow();
+  });
+  const close = (): void => void stream.destroy();
+  socket.on('data', onData).on('end', close).on('close', close);
+  return stream.on('error', ignore);
+}
+
+function keepAlive(session: ServerHttp2Session, { socket, guard }: GrpcConnection): void {
+  let { bytesRead } = socket;
+  let misses = 0;
+  const check = guard(() => {
+    misses = socket.bytesRead > bytesRead ? 0 : misses + 1;
+    bytesRead = socket.bytesRead;
+    if (misses >= PING_MISSES_MAX) socket.destroy();
+    else if (misses > 0 && !session.destroyed) session.ping(ignore);
+  });
+  const timer = setInterval(check, PING_MS).unref();
+  socket.once('close', () => clearInterval(timer));
+  session.once('close', () => setTimeout(() => socket.destroy(), CLOSE_TIMEOUT_MS).unref());
 }

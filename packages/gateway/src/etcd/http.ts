@@ -3,10 +3,11 @@ import { presentedBy } from '@raftd/transport';
 import type { BackendPool } from '../backend-pool.js';
 import { hasCode } from '../backend.js';
 import { HttpExchange, type HttpHandler } from '../http-exchange.js';
+import { BODY_BYTES_MAX, LOGIN_BYTES_MAX } from '../input-limits.js';
 import { ITEM_BYTES } from '../memory-limit.js';
 import { VERSIONS } from './cluster.js';
 import { dispatch, type Incoming } from './dispatch.js';
-import { EtcdError, etcdError, toEtcdError } from './errors.js';
+import { EtcdError, etcdError } from './errors.js';
 import { parseMessages, toJson } from './json.js';
 import { type Method, METHODS } from './methods.js';
 
@@ -35,10 +36,10 @@ export function serveJson(pool: BackendPool): HttpHandler {
       const result = await dispatch(pool, method, incoming, presentedBy(request), requiresLeader);
       exchange.end(200, result && toJson(method.response, result));
     } catch (cause) {
-      const error = toEtcdError(cause);
+      if (!(cause instanceof EtcdError)) throw cause;
       exchange.end(
-        error.httpStatus,
-        method.kind === 'stream' ? streamErrorJson(error) : errorJson(error),
+        cause.httpStatus,
+        method.kind === 'stream' ? streamErrorJson(cause) : errorJson(cause),
       );
     }
   };
@@ -46,10 +47,13 @@ export function serveJson(pool: BackendPool): HttpHandler {
 
 function incomingOf(method: Method, exchange: HttpExchange): Incoming {
   const parse = async (max: number): Promise<readonly object[]> => {
-    const body = await exchange.body().catch((error: unknown) => {
+    let messages: readonly object[];
+    try {
+      const body = await exchange.body(method.kind === 'login' ? LOGIN_BYTES_MAX : BODY_BYTES_MAX);
+      messages = parseMessages(method.request, body, max);
+    } catch (error) {
       throw hasCode(error, 'LIMIT_EXCEEDED') ? etcdError('tooLarge') : error;
-    });
-    const messages = parseMessages(method.request, body.toString(), max);
+    }
     exchange.memory.add(ITEM_BYTES * messages.length);
     return messages;
   };

@@ -1,40 +1,49 @@
 import protobuf from 'protobufjs';
-import { EtcdError, etcdError } from './errors.js';
+import { ETCD_SHAPE } from '../input-limits.js';
+import { scanJson } from '../json-scan.js';
+import { EtcdError } from './errors.js';
 import { decode, encode } from './schema.js';
 
 // etcd's JSON mapping uses the proto field names, base64 for bytes and strings for 64-bit integers.
 // It omits fields that have their default value.
 
-/**
- * Matches JSON strings, numbers and braces. It also matches a string without a closing quote, so
- * that scanning malformed input takes linear time.
- */
-const TOKENS = /"[^"\\]*(?:\\.[^"\\]*)*"?|-?\d[\d.eE+-]*|[{}]/gs;
 const BASE64 = /^[\w+/-]*={0,2}$/;
-const DEPTH_MAX = 64;
-const TOKENS_MAX = 50_000;
 
-/** Parses a body of up to `max` concatenated JSON objects. An empty body counts as `{}`. */
-export function parseMessages(type: protobuf.Type, body: string, max: number): readonly object[] {
-  let depth = 0;
-  let tokens = 0;
-  const items = body.replace(TOKENS, (token) => {
-    tokens += 1;
-    if (tokens > TOKENS_MAX) throw etcdError('tooLarge');
-    if (token === '{' || token === '}') depth += token === '{' ? 1 : -1;
-    if (depth > DEPTH_MAX)
-      throw invalid('the body', `must not be nested deeper than ${DEPTH_MAX} levels`);
-    if (token === '}' && depth === 0) return '},';
-    // Quote long integers such as lease ids, because JSON.parse would round them.
-    return /^-?\d{16,}$/.test(token) ? `"${token}"` : token;
+/** Integers of this many characters may be too long for a JavaScript number. */
+const LONG_INTEGER_CHARS = 16;
+
+/**
+ * Parses a body of up to `max` concatenated JSON objects. An empty body counts as `{}`. Throws
+ * `EtcdError`, or the `RaftdError` of `scanJson`.
+ */
+export function parseMessages(type: protobuf.Type, body: Buffer, max: number): readonly object[] {
+  const insertions: [at: number, text: string][] = [];
+  let documents = 0;
+  scanJson(body, ETCD_SHAPE, {
+    onWord: (start, end) => {
+      // Quote long integers such as lease ids, because JSON.parse would round them.
+      if (end - start < LONG_INTEGER_CHARS || end - start > 2 * LONG_INTEGER_CHARS) return;
+      if (/^-?\d+$/.test(body.toString('latin1', start, end)))
+        insertions.push([start, '"'], [end, '"']);
+    },
+    onDocument: (end) => {
+      documents += 1;
+      if (documents > max) throw invalid('the body', 'must be one JSON object');
+      insertions.push([end, ',']);
+    },
   });
+  let items = '';
+  let copied = 0;
+  for (const [at, text] of [...insertions, [body.length, ''] as const]) {
+    items += body.toString('utf8', copied, at) + text;
+    copied = at;
+  }
   let values: readonly unknown[];
   try {
     values = JSON.parse(`[${items.trim().replace(/,$/, '') || '{}'}]`) as unknown[];
   } catch {
     throw invalid('the body', 'must be valid JSON');
   }
-  if (values.length > max) throw invalid('the body', 'must be one JSON object');
   return values.map((value) => decode(type, encode(type, readMessage(type, value, 'the body'))));
 }
 

@@ -1,4 +1,6 @@
 import protobuf from 'protobufjs';
+import { ETCD_SHAPE } from '../input-limits.js';
+import { EtcdError } from './errors.js';
 
 const HEADER = 'ResponseHeader header';
 
@@ -179,35 +181,45 @@ export function encode(type: protobuf.Type, message: object): Buffer {
 }
 
 /**
- * Decodes a protobuf message, or throws if the bytes are malformed. The TypeScript types of the
+ * Decodes a protobuf message, or throws `EtcdError` if it is malformed. The TypeScript types of the
  * results are in `messages.ts`.
  */
 export function decode(type: protobuf.Type, bytes: Uint8Array): object {
-  checkWireTypes(type, protobuf.Reader.create(bytes), bytes.length, { fields: FIELDS_MAX });
-  return type.toObject(type.decode(bytes), { longs: String, defaults: true });
+  try {
+    const budget = { fields: ETCD_SHAPE.itemsMax, levels: ETCD_SHAPE.depthMax };
+    checkWireTypes(type, protobuf.Reader.create(bytes), bytes.length, budget);
+    return type.toObject(type.decode(bytes), { longs: String, defaults: true });
+  } catch (error) {
+    const text = `not a valid ${type.name}: ${(error as Error).message}`;
+    throw new EtcdError('Internal', `grpc: error unmarshalling request: ${text}`);
+  }
 }
 
 const VARINT = 0;
 const DELIMITED = 2;
+const START_GROUP = 3;
 
-/** The most fields that one message may contain, to limit the memory used to decode it. */
-const FIELDS_MAX = 50_000;
+const TOO_MANY_FIELDS = `too many fields (limit ${ETCD_SHAPE.itemsMax})`;
 
 /**
- * Throws if a field has the wrong wire type or there are too many fields. protobufjs does not check
- * wire types: it decodes every known field as its declared type.
+ * Throws if a field has the wrong wire type, or there are too many fields or levels. protobufjs
+ * does not check wire types: it decodes every known field as its declared type.
  */
 function checkWireTypes(
   type: protobuf.Type,
   reader: protobuf.Reader,
   end: number,
-  budget: { fields: number },
+  budget: { fields: number; levels: number },
 ): void {
+  budget.levels -= 1;
+  if (budget.levels < 0) throw new RangeError(`too many levels (limit ${ETCD_SHAPE.depthMax})`);
   while (reader.pos < end) {
     budget.fields -= 1;
-    if (budget.fields < 0) throw new RangeError('too many fields');
+    if (budget.fields < 0) throw new RangeError(TOO_MANY_FIELDS);
     const tag = reader.uint32();
     const wireType = tag & 7;
+    // Skipping a group would bypass both limits, and proto3 has no groups.
+    if (wireType === START_GROUP) throw new TypeError('groups are not supported');
     const field = type.fieldsById[tag >>> 3];
     const nested = field?.resolvedType instanceof protobuf.Type ? field.resolvedType : undefined;
     const expected = nested || field?.bytes || field?.type === 'string' ? DELIMITED : VARINT;
@@ -218,9 +230,10 @@ function checkWireTypes(
       // Count each byte of a packed list as one field, because an element can be as short as one
       // byte.
       budget.fields -= reader.bytes().length;
-      if (budget.fields < 0) throw new RangeError('too many fields');
+      if (budget.fields < 0) throw new RangeError(TOO_MANY_FIELDS);
     } else if (nested === undefined) reader.skipType(wireType);
     else checkWireTypes(nested, reader, reader.uint32() + reader.pos, budget);
   }
   if (reader.pos > end) throw new RangeError(`a field exceeds its ${type.name}`);
+  budget.levels += 1;
 }

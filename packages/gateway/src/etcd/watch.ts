@@ -3,7 +3,7 @@ import type { KeyRange } from '@raftd/coordinator';
 import type { ChangeEvent, Changes } from '@raftd/protocol';
 import { type StreamCall, untilAborted } from '../call.js';
 import { Feed } from '../feed.js';
-import { EtcdError, etcdError, toEtcdError } from './errors.js';
+import { EtcdError, etcdError, INTERNAL_ERROR, toEtcdError } from './errors.js';
 import type { Int64, WatchCreateRequest, WatchRequest } from './messages.js';
 import { rangeOf, toKeyRange, toNumber, txnOf } from './operations.js';
 import { recordBytes, sizeRefusal } from './response-size.js';
@@ -66,7 +66,7 @@ class WatchSet {
   readonly #end: () => void;
   readonly #fail: (error: unknown) => void;
   readonly #watches = new Map<Int64, Watch>();
-  readonly #notifier = setInterval(() => this.#notifyIdle(), PROGRESS_NOTIFY_MS);
+  readonly #notifier: NodeJS.Timeout;
   #batch: Batch | undefined;
   #nextId = 0;
   #hasAllRequests = false;
@@ -84,6 +84,10 @@ class WatchSet {
     this.#call = call;
     this.#end = end;
     this.#fail = fail;
+    this.#notifier = setInterval(
+      this.#guard(() => this.#notifyIdle()),
+      PROGRESS_NOTIFY_MS,
+    );
   }
 
   async serve(requests: AsyncIterable<WatchRequest>): Promise<void> {
@@ -165,6 +169,10 @@ class WatchSet {
     return keys;
   }
 
+  #guard(action: () => void): () => void {
+    return this.#call.backend.node.guard(action, () => this.#fail(INTERNAL_ERROR));
+  }
+
   #limit(bytes: number): number {
     return this.#call.memory.isLow ? LOW_MEMORY_BYTES : bytes;
   }
@@ -190,7 +198,7 @@ class WatchSet {
       else if (fragment && this.#batch.bytes >= BATCH_BYTES) this.#flush(true);
       if (this.#batch === undefined) {
         this.#batch = { id, watch, revision, events: [], bytes: 0 };
-        queueMicrotask(() => this.#flush());
+        queueMicrotask(this.#guard(() => this.#flush()));
       }
       const { previous } = event;
       const kv =
@@ -243,7 +251,10 @@ class WatchSet {
     const { revision } = await storeStatus(this.#call.backend);
     if (this.#isClosed) return;
     this.#progressRevision = Math.max(this.#progressRevision, revision);
-    this.#progressPoll ??= setInterval(() => this.#pollProgress(), PROGRESS_POLL_MS);
+    this.#progressPoll ??= setInterval(
+      this.#guard(() => this.#pollProgress()),
+      PROGRESS_POLL_MS,
+    );
     this.#pollProgress();
   }
 

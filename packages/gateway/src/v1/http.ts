@@ -4,6 +4,8 @@ import { presentedBy } from '@raftd/transport';
 import type { BackendPool } from '../backend-pool.js';
 import type { StreamCall } from '../call.js';
 import { HttpExchange, type HttpHandler } from '../http-exchange.js';
+import { BODY_BYTES_MAX, V1_SHAPE } from '../input-limits.js';
+import { scanJson } from '../json-scan.js';
 import { HANDLERS } from './handlers.js';
 import { openApiDocument } from './openapi.js';
 import { type Requests, SCHEMAS } from './schemas.js';
@@ -13,6 +15,7 @@ const STATUSES: Partial<Record<ErrorCode, number>> = {
   PERMISSION_DENIED: 403,
   LIMIT_EXCEEDED: 413,
   TOO_MANY_REQUESTS: 429,
+  TOO_MANY_CONNECTIONS: 429,
 };
 
 /** Serves raftd's own HTTP API for elections under `/v1`. */
@@ -30,10 +33,10 @@ export function serveV1(pool: BackendPool): HttpHandler {
         errorJson(new RaftdError('INVALID_ARGUMENT', refusal.message)),
       );
     try {
-      const caller = await pool.node.options.identify(presentedBy(request));
       const { memory } = exchange;
-      memory.connection.user = caller.user;
-      const body = await exchange.body();
+      const caller = await pool.node.options.identify(presentedBy(request));
+      pool.admit(memory.connection, caller);
+      const body = await exchange.body(BODY_BYTES_MAX);
       const stream = { memory, signal: () => exchange.signal, output: exchange };
       exchange.end(
         200,
@@ -56,6 +59,15 @@ function handle<Route extends keyof Requests>(
   call: StreamCall,
   body: Buffer,
 ): Promise<object> {
+  return HANDLERS[route](call, parseRequest(route, body));
+}
+
+/** @throws {RaftdError} */
+export function parseRequest<Route extends keyof Requests>(
+  route: Route,
+  body: Buffer,
+): Requests[Route] {
+  scanJson(body, V1_SHAPE);
   let json: unknown;
   try {
     json = JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(body));
@@ -63,7 +75,7 @@ function handle<Route extends keyof Requests>(
     throw new RaftdError('INVALID_ARGUMENT', 'the body must be JSON in UTF-8');
   }
   const parsed = SCHEMAS[route].request.safeParse(json);
-  if (parsed.success) return HANDLERS[route](call, parsed.data);
+  if (parsed.success) return parsed.data;
   const [issue] = parsed.error.issues;
   throw new RaftdError(
     'INVALID_ARGUMENT',

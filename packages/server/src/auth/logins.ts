@@ -72,6 +72,10 @@ export class Logins {
     });
   }
 
+  isAdmin({ principal }: Login): boolean {
+    return this.#auth()?.rightsOf(principal)?.isAdmin === true;
+  }
+
   #attempt(remote: Remote | undefined, credentials: Credentials | undefined, done: Done): void {
     if (credentials === undefined) return done(this.#byCertificate(remote));
     const { token = '', user, password } = credentials;

@@ -12,7 +12,7 @@ import {
 import type { ServerLimits } from '../options.js';
 import type { ClientConnection } from '../ports.js';
 import type { Watch, WatchedChanges, WatchOwner } from '../watches/watches.js';
-import { limitReached, slowConsumer } from './error-bodies.js';
+import { slowConsumer } from './error-bodies.js';
 import { replyBytes } from './sizes.js';
 
 interface ConnectionListener {
@@ -66,6 +66,13 @@ export class Connection implements WatchOwner {
   get isReading(): boolean {
     const bytes = this.#replies.length === 0 ? this.bufferedBytes() : this.#unreadBytes;
     return this.#open && bytes <= this.#limits.answersBufferedBytesMax;
+  }
+
+  /** Sets the connection's user, or returns an error if a connection limit is reached. */
+  admit(principal: Principal | undefined, isAdmin: boolean): ErrorBody | undefined {
+    const refusal = this.#client.admit?.(principal?.user, isAdmin);
+    if (refusal === undefined) this.principal = principal;
+    return refusal;
   }
 
   bufferedBytes(): number {
@@ -186,7 +193,6 @@ const TARGET_FRACTION = 0.75;
 /** Tracks the node's client connections, and which of them have replies to send. */
 export class Connections implements ConnectionListener {
   readonly #all = new Set<Connection>();
-  readonly #countByUser = new Map<string, number>();
   readonly #limits: ServerLimits;
   #dirty: Connection[] = [];
   /**
@@ -216,19 +222,7 @@ export class Connections implements ConnectionListener {
     return this.#all;
   }
 
-  /** Sets the connection's user, or returns an error if that user has too many connections. */
-  assign(connection: Connection, principal: Principal): ErrorBody | undefined {
-    const { connectionsMax, connectionsPerUserMax: max = connectionsMax } = this.#limits;
-    const count = this.#countByUser.get(principal.user) ?? 0;
-    if (count >= max) return limitReached('TOO_MANY_CONNECTIONS', 'connectionsPerUser', max);
-    this.#countByUser.set(principal.user, count + 1);
-    connection.principal = principal;
-    return undefined;
-  }
-
   remove(connection: Connection): void {
-    const user = connection.principal?.user;
-    if (user !== undefined) this.#countByUser.set(user, (this.#countByUser.get(user) ?? 1) - 1);
     this.#all.delete(connection);
     connection.closed();
   }

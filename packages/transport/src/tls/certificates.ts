@@ -1,6 +1,10 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { createSecureContext, type SecureContext } from 'node:tls';
+import { certificateBlocks, privateKeyBlock } from './pem.js';
+
+/** Several times the size of a system's bundle of public CAs. */
+const PEM_BYTES_MAX = 2 * 1024 * 1024;
 
 /** PEM data, or the path of a PEM file. */
 export type PemSource = string | Uint8Array;
@@ -11,7 +15,10 @@ export type TlsSources = { readonly [F in Field]?: PemSource | undefined };
 export type Pems = { readonly [F in Field]?: string };
 
 export interface LoadedCertificates {
+  /** The files as they were read. */
   readonly pems: Pems;
+  /** Exactly the certificates and the key that were checked. Give only these to OpenSSL. */
+  readonly normalized: Pems;
   readonly context: SecureContext;
   /** This side's certificate, followed by any intermediate CAs. */
   readonly chain: readonly X509Certificate[];
@@ -44,23 +51,35 @@ export function isSamePems(one: Pems, other: Pems): boolean {
 
 /** @throws {CertificateError} if a file is malformed, or the key is not that of the certificate. */
 export function loadCertificates(pems: Pems): LoadedCertificates {
-  const { ca, cert, key } = pems;
-  const authorities = ca === undefined ? [] : parseCertificates('ca', ca);
-  const chain = cert === undefined ? [] : parseCertificates('cert', cert);
+  const ca = pems.ca === undefined ? undefined : parseCertificates('ca', pems.ca);
+  const cert = pems.cert === undefined ? undefined : parseCertificates('cert', pems.cert);
+  const key = pems.key === undefined ? undefined : privateKeyBlock(pems.key);
+  const chain = cert?.certificates ?? [];
   const [own] = chain;
   if (own !== undefined) {
     if (key === undefined) throw new CertificateError('key', 'is required with a certificate');
     const parsed = attempt('key', 'is not an unencrypted private key in PEM format', () =>
       createPrivateKey({ key, passphrase: '' }),
     );
-    if (!own.checkPrivateKey(parsed))
-      throw new CertificateError('key', 'does not match the certificate');
+    const matches = (one: X509Certificate): boolean =>
+      attempt('cert', 'has an unusable public key', () => one.checkPrivateKey(parsed));
+    if (!matches(own)) {
+      throw chain.some(matches)
+        ? new CertificateError('cert', 'must start with the certificate of the key, before any CA')
+        : new CertificateError('key', 'does not match the certificate');
+    }
   } else if (key !== undefined) throw new CertificateError('cert', 'is required with a key');
-  const context = attempt('cert', 'cannot be used', () => createSecureContext(pems));
-  return { pems, context, chain, authorities };
+  const normalized = {
+    ...(ca && { ca: ca.text }),
+    ...(cert && { cert: cert.text }),
+    ...(key !== undefined && { key }),
+  };
+  const context = attempt('cert', 'cannot be used', () => createSecureContext(normalized));
+  return { pems, normalized, context, chain, authorities: ca?.certificates ?? [] };
 }
 
 function readPem(field: Field, source: PemSource): string {
+  if (source instanceof Uint8Array || typeof source === 'string') checkSize(field, source.length);
   // Use `TextDecoder`, because it drops a leading byte order mark.
   if (source instanceof Uint8Array) return new TextDecoder().decode(source);
   if (typeof source !== 'string') throw new CertificateError(field, 'must be PEM data or a path');
@@ -68,18 +87,32 @@ function readPem(field: Field, source: PemSource): string {
   // If `key` has no dot, it may be the private key itself and not a file name, so keep it out of
   // the error.
   const from = field === 'key' && !source.includes('.') ? '' : ` from ${source}`;
+  const read = <T>(action: () => T): T => attempt(field, `cannot be read${from}`, action);
+  checkSize(field, read(() => statSync(source)).size);
   return readPem(
     field,
-    attempt(field, `cannot be read${from}`, () => readFileSync(source)),
+    read(() => readFileSync(source)),
   );
 }
 
-function parseCertificates(field: Field, pem: string): readonly X509Certificate[] {
-  const blocks = pem.match(/-----BEGIN CERTIFICATE-----[^-]*(-----END CERTIFICATE-----)?/g);
-  if (blocks === null) throw new CertificateError(field, 'contains no certificate in PEM format');
-  return attempt(field, 'contains a damaged certificate', () =>
+function checkSize(field: Field, bytes: number): void {
+  if (bytes > PEM_BYTES_MAX)
+    throw new CertificateError(field, `must be at most ${PEM_BYTES_MAX} bytes`);
+}
+
+function parseCertificates(
+  field: Field,
+  pem: string,
+): { readonly text: string; readonly certificates: readonly X509Certificate[] } {
+  const blocks = certificateBlocks(pem);
+  if (blocks === undefined)
+    throw new CertificateError(field, 'contains a damaged certificate (incomplete, or not Base64)');
+  if (blocks.length === 0)
+    throw new CertificateError(field, 'contains no certificate in PEM format');
+  const certificates = attempt(field, 'contains a damaged certificate', () =>
     blocks.map((block) => new X509Certificate(block)),
   );
+  return { text: blocks.join(''), certificates };
 }
 
 function attempt<T>(field: Field, problem: string, action: () => T): T {

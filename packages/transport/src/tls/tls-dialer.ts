@@ -1,4 +1,5 @@
 import type { EventEmitter } from 'node:events';
+import { isIP } from 'node:net';
 import {
   checkServerIdentity,
   type ConnectionOptions,
@@ -37,6 +38,8 @@ export class TlsDialer {
     const { context, servername } = this.#options;
     return {
       secureContext: context(),
+      // Also send the name in the TLS hello (SNI), where an IP address is not allowed.
+      ...(servername && isIP(servername) === 0 && { servername }),
       // Explicit, so that NODE_TLS_REJECT_UNAUTHORIZED cannot turn verification off.
       rejectUnauthorized: true,
       checkServerIdentity: (host, certificate) =>

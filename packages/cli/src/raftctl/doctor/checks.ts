@@ -1,7 +1,7 @@
 import type { NodeReport, ReachableNode } from '@raftd/client';
 import type { StatusDocument } from '@raftd/monitor';
 
-import { CERTIFICATE_WARN_MS } from '../../certificate-expiry.js';
+import { expiresSoon, type Validity } from '../../certificate-expiry.js';
 import { formatSize } from '../../size.js';
 
 /** The result of requesting `/status` at a node's advertised address. */
@@ -12,12 +12,16 @@ export type Probe =
       /** The node's clock minus this machine's, accurate to within half of `roundTripMs`. */
       readonly offsetMs: number;
       readonly roundTripMs: number;
+      /** Of the certificate that the connection presented. */
+      readonly validity?: Validity | undefined;
     }
   | { readonly type: 'no-status' | 'refused' | 'denied' | 'failed'; readonly reason: string };
 
 export interface ProbedNode {
   readonly node: NodeReport;
   readonly probe: Probe;
+  /** Why new connections from this node to others failed. Undefined if none was tried. */
+  readonly peerFailures?: readonly string[] | undefined;
 }
 
 export interface Finding {
@@ -38,6 +42,9 @@ const REMEDIES = {
   address:
     'Set --advertise to an address that clients can reach, or open the port. ' +
     'Ignore this if clients connect only through a proxy.',
+  peers:
+    'Restart no node until this is fixed. Check that --tls-ca of every node trusts the ' +
+    'certificates of all nodes, and that they reach each other at their --peers addresses.',
   ready: 'Check that the node and the others reach each other at their --peers addresses.',
   status: 'Upgrade the node or start it with --monitoring on, to run the remaining checks.',
   http: 'The node refused the request for /status. Correct the cause shown, and run doctor again.',
@@ -62,18 +69,20 @@ function grade(isWarning: boolean, isFailure = false): Finding['result'] {
 export function diagnose(
   examined: readonly ProbedNode[],
   nowMs: number,
-  clientExpiryMs?: number,
+  clientValidity?: Validity,
 ): readonly Finding[] {
   const findings = (node: string | null, checks: readonly Check[]): Finding[] =>
     checks.map(([check, result, detail]) => {
       return { check, node, result, detail, remedy: result === 'ok' ? null : REMEDIES[check] };
     });
   const general = clusterChecks(examined.flatMap(({ node }) => (node.reachable ? [node] : [])));
-  if (clientExpiryMs !== undefined)
-    general.push(expiry('client certificate', clientExpiryMs, nowMs));
+  if (clientValidity !== undefined)
+    general.push(expiry('client certificate', clientValidity, nowMs));
   return [
     ...findings(null, general),
-    ...examined.flatMap((it) => findings(it.node.id ?? it.node.address, nodeChecks(it, nowMs))),
+    ...examined.flatMap((it) =>
+      findings(it.node.id ?? it.node.address, [...nodeChecks(it, nowMs), ...peerChecks(it)]),
+    ),
   ];
 }
 
@@ -124,12 +133,19 @@ function nodeChecks({ node, probe }: ProbedNode, nowMs: number): readonly Check[
     ['disk', grade(freeBytes < stateBytes + DISK_SPARE_BYTES), free],
     protection('tls', status.tlsMode === 'required', status.tlsMode),
     protection('authentication', status.authEnabled, status.authEnabled ? 'on' : 'off'),
-    ...certificateChecks(status, nowMs),
+    ...certificateChecks(status, probe.validity, nowMs),
   ];
+}
+
+function peerChecks({ peerFailures }: ProbedNode): Check[] {
+  if (peerFailures === undefined) return [];
+  const detail = peerFailures.join('; ') || 'opens new connections to the other nodes';
+  return [['peers', grade(false, peerFailures.length > 0), detail]];
 }
 
 function certificateChecks(
   { certificateExpiryMs, certificateProblem }: StatusDocument,
+  presented: Validity | undefined,
   nowMs: number,
 ): Check[] {
   if (certificateProblem)
@@ -140,11 +156,16 @@ function certificateChecks(
         `a restart would fail with the current certificate files: ${certificateProblem}`,
       ],
     ];
-  return certificateExpiryMs === null ? [] : [expiry('certificate', certificateExpiryMs, nowMs)];
+  if (certificateExpiryMs === null) return [];
+  // The times differ if a CA expires first or a proxy answered. The lifetime is then unknown.
+  const unknown = { fromMs: Number.NEGATIVE_INFINITY, expiryMs: certificateExpiryMs };
+  const validity = presented?.expiryMs === certificateExpiryMs ? presented : unknown;
+  return [expiry('certificate', validity, nowMs)];
 }
 
-function expiry(check: Check[0], expiryMs: number, nowMs: number): Check {
-  const leftMs = expiryMs - nowMs;
-  const detail = `${leftMs < 0 ? 'expired' : 'expires'} ${new Date(expiryMs).toISOString()}`;
-  return [check, grade(leftMs < CERTIFICATE_WARN_MS, leftMs < 0), detail];
+function expiry(check: Check[0], validity: Validity, nowMs: number): Check {
+  const isExpired = validity.expiryMs < nowMs;
+  const date = new Date(validity.expiryMs).toISOString();
+  const detail = `${isExpired ? 'expired' : 'expires'} ${date}`;
+  return [check, grade(expiresSoon(validity, nowMs), isExpired), detail];
 }

@@ -2,12 +2,13 @@ import { authFrom, tlsFrom } from '@raftd/client/internal';
 import { loadCertificates, readPems, TlsDialer } from '@raftd/transport';
 import type { Command } from 'commander';
 
-import { certificateExpiryMs } from '../../certificate-expiry.js';
+import { certificateValidity } from '../../certificate-expiry.js';
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
 import { type GlobalOptions, withSession } from '../session.js';
 import { diagnose } from './checks.js';
 import { jobFindings } from './jobs.js';
+import { probePeers } from './peer-probe.js';
 
 const PROBE_TIMEOUT_MS = 5_000;
 
@@ -28,14 +29,25 @@ function doctor(globals: GlobalOptions): Promise<void> {
     const loaded = tls && loadCertificates(readPems(tls));
     const dialer = loaded && new TlsDialer({ ...tls, context: () => loaded.context });
     const options = { dialer, auth, timeoutMs: Math.min(globals.timeoutMs, PROBE_TIMEOUT_MS) };
-    const examined = await Promise.all(
+    const probed = await Promise.all(
       nodes.map(async (node) => ({ node, probe: await probe(node.address, options) })),
+    );
+    const reachable = nodes.filter((node) => node.reachable);
+    const examined = await Promise.all(
+      probed.map(async ({ node, probe }) => {
+        const isDirect = node.reachable && probe.type !== 'failed';
+        return {
+          node,
+          probe,
+          peerFailures: isDirect ? await probePeers(client, node, reachable) : undefined,
+        };
+      }),
     );
     if (examined.some((it) => it.probe.type === 'denied')) {
       throw new ExitError(EXIT.notPermitted, 'doctor needs the monitor permission');
     }
     const checks = [
-      ...diagnose(examined, Date.now(), loaded && certificateExpiryMs(loaded)),
+      ...diagnose(examined, Date.now(), loaded && certificateValidity(loaded)),
       ...(leader === undefined ? [] : await jobFindings(client)),
     ];
     const problems = checks.filter(({ result }) => result !== 'ok');

@@ -1,6 +1,7 @@
 import * as http from 'node:http';
 import * as https from 'node:https';
 import { text } from 'node:stream/consumers';
+import type { TLSSocket } from 'node:tls';
 import type { ConnectOptions } from '@raftd/client';
 import type { StatusDocument } from '@raftd/monitor';
 import type { TlsDialer } from '@raftd/transport';
@@ -31,6 +32,11 @@ export async function probe(address: string, options: ProbeOptions): Promise<Pro
       (tls ? https : http).get(url, request, resolve).on('error', reject);
     });
     const roundTripMs = Date.now() - sentMs;
+    const own = tls && (response.socket as TLSSocket).getPeerCertificate();
+    const validity = own && {
+      fromMs: Date.parse(own.valid_from),
+      expiryMs: Date.parse(own.valid_to),
+    };
     const body = await text(response);
     const status = response.statusCode === 200 ? (JSON.parse(body) as StatusDocument) : undefined;
     if (status?.wallMs === undefined) {
@@ -41,7 +47,7 @@ export async function probe(address: string, options: ProbeOptions): Promise<Pro
       };
     }
     const offsetMs = status.wallMs - (sentMs + roundTripMs / 2);
-    return { type: 'status', status, offsetMs, roundTripMs };
+    return { type: 'status', status, offsetMs, roundTripMs, validity };
   } catch (error) {
     const { code = '', message } = error as NodeJS.ErrnoException;
     if (code === 'EPROTO' && dialer?.isOptional)

@@ -1,0 +1,38 @@
+import type { Client, ReachableNode } from '@raftd/client';
+import { coreOf } from '@raftd/client/internal';
+
+/**
+ * Asks `from` to relay to each of the other nodes, for which it opens a new connection. The open
+ * connections between nodes keep working after a change of certificates or firewall rules, so they
+ * cannot show whether the cluster would survive a restart.
+ *
+ * Resolves with the reasons of the failures, or with undefined if nothing could be tested.
+ */
+export async function probePeers(
+  client: Client,
+  from: ReachableNode,
+  nodes: readonly ReachableNode[],
+): Promise<readonly string[] | undefined> {
+  const relayTo = ({ id }: ReachableNode): Promise<string | undefined> =>
+    new Promise((resolve) => {
+      const wire = coreOf(client).ports.dial({
+        address: from.address,
+        hello: { type: 'client-hello', clusterId: undefined, target: id },
+        handlers: {
+          onWelcome: ({ nodeId }) => {
+            // A node that is too old to relay answers itself.
+            resolve(nodeId === id ? '' : undefined);
+            wire.close();
+          },
+          onReplies: () => undefined,
+          onEvents: () => undefined,
+          onWatchEnded: () => undefined,
+          // Other errors concern the connection to `from`, which the address check covers.
+          onClose: ({ message, details }) => resolve(details['id'] === id ? message : undefined),
+        },
+      });
+    });
+  const results = await Promise.all(nodes.filter(({ id }) => id !== from.id).map(relayTo));
+  const tested = results.filter((result) => result !== undefined);
+  return tested.length === 0 ? undefined : tested.filter((reason) => reason !== '');
+}

@@ -1,0 +1,132 @@
+import type { Socket } from 'node:net';
+import { errorBody, type ErrorBody } from '@raftd/protocol';
+import type { InboundLog } from './inbound-log.js';
+import type { TransportSettings } from './settings.js';
+
+/** One TCP connection. */
+interface Slot {
+  readonly id: string;
+  readonly socket: Socket;
+  /** Set once the connection counts as a client. */
+  client: { readonly user: string | undefined } | undefined;
+}
+
+/**
+ * Counts the sockets of every protocol on a node's port. A socket counts as a client only after a
+ * login. When the port is full, a new socket replaces the oldest one that is neither a client nor a
+ * peer, so peers, health probes and administrators can always connect.
+ */
+export class ConnectionLimits {
+  readonly #settings: TransportSettings;
+  readonly #log: InboundLog;
+  readonly #slots = new Map<string, Slot>();
+  readonly #bySocket = new WeakMap<Socket, Slot>();
+  /** The sockets that are neither clients nor peers, oldest first. */
+  readonly #unidentified = new Set<Slot>();
+  readonly #countByUser = new Map<string, number>();
+  #clients = 0;
+
+  constructor(settings: TransportSettings, log: InboundLog) {
+    this.#settings = settings;
+    this.#log = log;
+  }
+
+  /** Counts a new TCP socket. Returns false if it had to be closed. */
+  open(socket: Socket): boolean {
+    const slot: Slot = { id: idOf(socket), socket, client: undefined };
+    // An older socket with the same addresses was reset, but has not reported that yet.
+    const stale = this.#slots.get(slot.id);
+    if (stale !== undefined) this.#close(stale);
+    this.#slots.set(slot.id, slot);
+    this.#bySocket.set(socket, slot);
+    this.#unidentified.add(slot);
+    socket.once('close', () => this.#forget(slot));
+    const limit = this.#settings.clientConnectionsMax + this.#settings.spareSockets;
+    if (this.#slots.size > limit) {
+      const [oldest = slot] = this.#unidentified;
+      const reason = `closed the oldest socket without a login, at the limit of ${limit}`;
+      this.#log.limited(undefined, oldest.socket.remoteAddress, reason);
+      this.#close(oldest);
+    }
+    return !socket.destroyed;
+  }
+
+  /** Links a TLS socket to the TCP socket below it. Returns false if that one has closed. */
+  secured(socket: Socket): boolean {
+    const slot = this.#slots.get(idOf(socket));
+    if (slot !== undefined) this.#bySocket.set(socket, slot);
+    return slot !== undefined;
+  }
+
+  /** Returns an error if there is no room for any client, not even for an administrator. */
+  refusal(socket: Socket): ErrorBody | undefined {
+    return this.#refusal(socket, undefined, this.#settings.adminConnections, this.#clients);
+  }
+
+  admitPeer(socket: Socket): void {
+    const slot = this.#bySocket.get(socket);
+    if (slot !== undefined) this.#unidentified.delete(slot);
+  }
+
+  /**
+   * Counts the socket as a client of `user`, or returns an error if a limit is reached. A socket
+   * that carries the requests of several users counts for the latest one. Without a user, only the
+   * node's total applies.
+   */
+  admitClient(socket: Socket, user: string | undefined, isAdmin: boolean): ErrorBody | undefined {
+    const slot = this.#bySocket.get(socket);
+    if (slot === undefined || this.#slots.get(slot.id) !== slot) return undefined;
+    if (slot.client !== undefined && slot.client.user === user) return undefined;
+    const extra = isAdmin ? this.#settings.adminConnections : 0;
+    const refusal = this.#refusal(socket, user, extra, this.#clients - (slot.client ? 1 : 0));
+    if (refusal !== undefined) return refusal;
+    this.#count(slot, -1);
+    slot.client = { user };
+    this.#count(slot, 1);
+    this.#unidentified.delete(slot);
+    return undefined;
+  }
+
+  #refusal(
+    socket: Socket,
+    user: string | undefined,
+    extra: number,
+    clients: number,
+  ): ErrorBody | undefined {
+    const { clientConnectionsMax, connectionsPerUserMax } = this.#settings;
+    const own = user === undefined ? 0 : (this.#countByUser.get(user) ?? 0);
+    const isFull = clients >= clientConnectionsMax + extra;
+    if (!isFull && own < connectionsPerUserMax + extra) return undefined;
+    const field = isFull ? 'connections' : 'connectionsPerUser';
+    const limit = isFull ? clientConnectionsMax : connectionsPerUserMax;
+    const message = `${field} is limited to ${limit}`;
+    this.#log.limited(user || undefined, socket.remoteAddress, message);
+    return errorBody('TOO_MANY_CONNECTIONS', message, { field, limit });
+  }
+
+  #count({ client }: Slot, change: number): void {
+    if (client === undefined) return;
+    this.#clients += change;
+    if (client.user === undefined) return;
+    const count = (this.#countByUser.get(client.user) ?? 0) + change;
+    if (count === 0) this.#countByUser.delete(client.user);
+    else this.#countByUser.set(client.user, count);
+  }
+
+  #close(slot: Slot): void {
+    this.#forget(slot);
+    slot.socket.destroy();
+  }
+
+  #forget(slot: Slot): void {
+    if (this.#slots.get(slot.id) !== slot) return;
+    this.#slots.delete(slot.id);
+    this.#unidentified.delete(slot);
+    this.#count(slot, -1);
+  }
+}
+
+/** Identifies a connection. A TCP socket and the TLS socket on top of it have the same id. */
+export function idOf({ localAddress, remoteAddress, remotePort }: Socket): string {
+  return `${localAddress} ${remoteAddress} ${remotePort}`;
+}

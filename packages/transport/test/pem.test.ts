@@ -1,0 +1,60 @@
+import { generateKeyPairSync, X509Certificate } from 'node:crypto';
+import { rootCertificates } from 'node:tls';
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { CertificateError, loadCertificates, readPems } from '../src/index.js';
+
+const RUNS = Number(process.env['RAFTD_FUZZED_INPUTS'] ?? 500);
+const [one, two] = rootCertificates;
+const key = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' });
+const fingerprints = (certificates) => certificates.map(({ fingerprint }) => fingerprint);
+const load = (sources) => loadCertificates(readPems(sources));
+
+test.each([
+  ['on one line', one + two],
+  ['with CRLF', `${one}\n${two}\n`.replaceAll('\n', '\r\n')],
+  ['indented', `${one}\n${two}`.replace(/^/gm, '    ')],
+  ['with spaces for line breaks', `${one}\n${two}`.replaceAll('\n', ' ')],
+  ['around a key and comments', `subject=a\n${one}\n${key}# the second\n${two}`],
+])('two certificates %s are both passed on to OpenSSL', (_, ca) => {
+  const { authorities, normalized } = load({ ca });
+  expect(fingerprints(authorities)).toEqual(
+    fingerprints([one, two].map((pem) => new X509Certificate(pem))),
+  );
+  expect(normalized.ca).toBe(authorities.join(''));
+});
+
+test.each([
+  ['a cut end', `${one}\n${two.slice(0, -10)}`, /damaged/],
+  ['a cut start', `${one}\n${two.slice(3)}`, /damaged/],
+  ['a missing line', one.replace(/\n.*/, ''), /damaged/],
+  ['too many bytes', one.padEnd(2 ** 21 + 1), /at most 2097152 bytes/],
+])('a CA file with %s is refused', (_, ca, cause) => {
+  expect(() => load({ ca })).toThrow(cause);
+});
+
+test('mutated PEM text gives a CertificateError, or certificates that OpenSSL reads unchanged', () => {
+  const piece = fc.oneof(
+    fc.string({ unit: 'binary', maxLength: 3 }),
+    fc.constantFrom('\n', '=', '-----BEGIN CERTIFICATE-----', '-----END CERTIFICATE-----', key),
+  );
+  const edits = fc.array(fc.tuple(fc.nat(), fc.nat(70), piece), { maxLength: 3 });
+  const edited = (text, [at, cut, inserted]) =>
+    text.slice(0, at % text.length) + inserted + text.slice((at % text.length) + cut);
+  const outcomes = new Set();
+  const property = fc.property(fc.constantFrom('ca', 'cert', 'key'), edits, (field, changes) => {
+    const sources = field === 'ca' ? { ca: `${one}\n${two}` } : { cert: one, key };
+    let loaded;
+    try {
+      loaded = load({ ...sources, [field]: Buffer.from(changes.reduce(edited, sources[field])) });
+    } catch (error) {
+      outcomes.add('refused');
+      return error instanceof CertificateError;
+    }
+    outcomes.add('loaded');
+    const again = load(loaded.normalized);
+    return fingerprints(again.authorities).join() === fingerprints(loaded.authorities).join();
+  });
+  fc.assert(property, { numRuns: RUNS });
+  expect(outcomes.size).toBe(2);
+});
