@@ -20,14 +20,15 @@ export default defineConfig({
     // Tests wait for a condition with `expect.poll`. The limit only ends a wait that would hang.
     expect: { poll: { timeout: 60_000, interval: 20 } },
     setupFiles: ['test/suites/property-seed.ts'],
-    projects: PROJECTS.map(({ name, include, exclude = [], timeoutMs }) => ({
+    projects: PROJECTS.map(({ name, include, exclude = [], timeoutMs, sharesProcess = false }) => ({
       extends: true,
       test: {
         name,
         include: [...include],
         exclude: ['**/node_modules/**', ...exclude],
         testTimeout: timeoutMs,
-        // Each file starts a cluster, so at most two run at once, after the other projects.
+        isolate: !sharesProcess,
+        // Each file starts a cluster, so by default two run at once, after the other projects.
         ...(name === 'processes' && { maxWorkers: 2, sequence: { groupOrder: 1 } }),
       },
     })),

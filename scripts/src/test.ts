@@ -5,14 +5,16 @@
 
 import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { getPriority, setPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { FileCoverage } from './test/branches.js';
 import { branchPercentage, describeBranches, reportBranches } from './test/branches.js';
 import type { Counts } from './test/counts.js';
 import { COUNTS_VARIABLE, describeCounts, readCounts } from './test/counts.js';
-import { type Percentages, PROJECTS, SIM_BRANCHES } from './test/projects.js';
+import { type Percentages, SIM_BRANCHES, SUITES, type TestRun } from './test/projects.js';
+
+type Settings = Omit<TestRun, 'projects'>;
 
 const MISSED_SHOWN = 30;
 
@@ -24,6 +26,9 @@ function failure(reason: string): Counts {
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const directory = mkdtempSync(join(tmpdir(), 'raftd-test-'));
 const counts: Counts[] = [];
+const times: string[] = [];
+/** Printed at the end, so that it does not mix with the output of other runs. */
+const backgroundOutput: string[] = [];
 
 const suite = process.argv.includes('--full') ? 'full' : 'quick';
 const args = process.argv.slice(2).filter((arg) => arg !== '--full');
@@ -31,28 +36,61 @@ const everything = args.every((arg) => arg === '-u' || arg === '--update');
 if (args.includes('--sim-coverage')) {
   // The required percentages apply to the tests' own seeds.
   delete process.env['RAFTD_SEED'];
-  await runCovered('sim', ['sim/test/'], SIM_BRANCHES);
+  await runTests('sim', ['sim/test/'], { branches: SIM_BRANCHES });
 } else if (everything) {
-  for (const { name, branches } of PROJECTS.filter((project) => project.suite === suite)) {
-    const selection = [...args, '--project', name];
-    if (branches === undefined) await runVitest(name, selection);
-    else await runCovered(name, selection, branches);
-  }
+  const runs = SUITES[suite];
+  const background = runs.filter(isBackground).map(runProjects);
+  for (const run of runs) if (!isBackground(run)) await runProjects(run);
+  await Promise.all(background);
 } else {
-  await runVitest('selected', args);
+  await runTests('selected', args, {});
 }
 rmSync(directory, { recursive: true, force: true });
 process.exitCode = counts.some((run) => run.failed > 0) ? 1 : 0;
-process.stdout.write(`\n${describeCounts(counts)}\n`);
+process.stdout.write(`${backgroundOutput.join('')}\ntime: ${times.join(', ')}\n`);
+process.stdout.write(`${describeCounts(counts)}\n`);
 
-async function runVitest(name: string, vitestArgs: readonly string[]): Promise<void> {
+function isBackground({ backgroundNice }: Settings): boolean {
+  return backgroundNice !== undefined;
+}
+
+function runProjects(run: TestRun): Promise<void> {
+  const selection = run.projects.map((name) => `--project=${name}`);
+  return runTests(run.projects.join('+'), [...args, ...selection], run);
+}
+
+async function runTests(name: string, selection: string[], settings: Settings): Promise<void> {
+  const { branches } = settings;
+  const reports = join(directory, `coverage-${name}`);
+  const coverage = [
+    '--coverage.enabled',
+    '--coverage.reporter=json',
+    `--coverage.reportsDirectory=${reports}`,
+  ];
+  const started = performance.now();
+  counts.push(await runVitest(name, branches ? [...selection, ...coverage] : selection, settings));
+  times.push(`${name} ${Math.round((performance.now() - started) / 1_000)} s`);
+  if (branches) checkBranches(name, branches, join(reports, 'coverage-final.json'));
+}
+
+async function runVitest(name: string, vitestArgs: string[], settings: Settings): Promise<Counts> {
+  const { workers, backgroundNice } = settings;
   const countsFile = join(directory, `${name}.json`);
   const vitest = join(root, 'node_modules', 'vitest', 'vitest.mjs');
+  const output = isBackground(settings) ? 'pipe' : 'inherit';
   const child = spawn(process.execPath, [vitest, 'run', ...vitestArgs], {
     cwd: root,
-    stdio: ['ignore', 'inherit', 'inherit'],
-    env: { ...process.env, [COUNTS_VARIABLE]: countsFile },
+    stdio: ['ignore', output, output],
+    env: {
+      ...(workers !== undefined && { VITEST_MAX_WORKERS: String(workers) }),
+      ...process.env,
+      [COUNTS_VARIABLE]: countsFile,
+    },
   });
+  if (backgroundNice && child.pid) setPriority(child.pid, Math.max(getPriority(), backgroundNice));
+  for (const stream of [child.stdout, child.stderr]) {
+    stream?.setEncoding('utf8').on('data', (text: string) => backgroundOutput.push(text));
+  }
   const code = await new Promise<number | null>((resolve, reject) => {
     child.on('error', reject);
     child.on('close', resolve);
@@ -60,23 +98,7 @@ async function runVitest(name: string, vitestArgs: readonly string[]): Promise<v
   const run = readCounts(countsFile);
   // If the run failed for another reason, the summary must still report a failure.
   const isTold = code === 0 || run.failed > 0;
-  const untold = failure(`${name}: exited with code ${code}`);
-  counts.push(isTold ? run : { ...untold, passed: run.passed });
-}
-
-async function runCovered(
-  project: string,
-  selection: readonly string[],
-  branches: Percentages,
-): Promise<void> {
-  const reports = join(directory, `coverage-${project}`);
-  await runVitest(project, [
-    ...selection,
-    '--coverage.enabled',
-    '--coverage.reporter=json',
-    `--coverage.reportsDirectory=${reports}`,
-  ]);
-  checkBranches(project, branches, join(reports, 'coverage-final.json'));
+  return isTold ? run : { ...failure(`${name}: exited with code ${code}`), passed: run.passed };
 }
 
 function checkBranches(project: string, branches: Percentages, file: string): void {

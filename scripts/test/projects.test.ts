@@ -1,12 +1,17 @@
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { PROJECTS } from '../src/test/projects.js';
+import { PROJECTS, SUITES } from '../src/test/projects.js';
 
 const included = PROJECTS.flatMap(({ include }) => include);
 
 test('what one project excludes, another includes', () => {
   for (const { exclude = [] } of PROJECTS)
     expect(included).toEqual(expect.arrayContaining([...exclude]));
+});
+
+test('the suites run each project once, except the one for the soak run', () => {
+  const run = Object.values(SUITES).flatMap((runs) => runs.flatMap(({ projects }) => projects));
+  expect([...run, 'soak'].sort()).toEqual(PROJECTS.map(({ name }) => name).sort());
 });
 
 test('every file that a project names exists', () => {

@@ -47,7 +47,7 @@ test('after unref(), a held grant keeps the process alive until it is released',
     import { connect } from '@raftd/client';
     const client = await connect();
     client.unref();
-    const lock = await client.lock('l').acquire({ ttlMs: 1_000 });
+    const lock = await client.lock('l').acquire({ ttlMs: 30_000 });
     // Nothing else keeps the process for so long. The test reads what is printed.
     setTimeout(() => lock.release().then(() => console.log('released')), 2_000).unref();
   `);

@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { ClusterIdentity, LogIndex, LogWrite, NodeId, Term } from '@raftd/raft';
 import { StorageError } from '../src/index.js';
 import type { Database, Operation } from '../src/leveldb/database.js';
@@ -310,7 +310,7 @@ describe('compacted runs', () => {
 
   it('are deleted in separate batches while the store is idle', async () => {
     const bench = new Bench(150);
-    await vi.waitUntil(() => bench.asked.length === 3);
+    await expect.poll(() => bench.asked.length).toBe(3);
     expect(bench.asked).toEqual(['purge of 64', 'purge of 64', 'purge of 22']);
   });
 
@@ -318,21 +318,21 @@ describe('compacted runs', () => {
     const bench = new Bench(100);
     let release = (): void => undefined;
     bench.purgeEnds = new Promise((resolve) => (release = resolve));
-    await vi.waitUntil(() => bench.asked.length === 1);
+    await expect.poll(() => bench.asked.length).toBe(1);
     const written = append(bench.store, suffix(1, 1, 1)).then(() => bench.asked.push('done'));
     await new Promise((resolve) => setImmediate(resolve));
     expect(bench.asked).toEqual(['purge of 64']);
     release();
     await written;
     expect(bench.asked).toEqual(['purge of 64', 'batch of 10', 'mark', 'sync mark', 'done']);
-    await vi.waitUntil(() => bench.asked.length === 6);
+    await expect.poll(() => bench.asked.length).toBe(6);
     expect(bench.asked.at(-1)).toBe('purge of 28');
   });
 
   it('fail the store if deleting them fails', async () => {
     const bench = new Bench(10);
     bench.purgeFails = enospc();
-    await vi.waitUntil(() => bench.asked.length === 1);
+    await expect.poll(() => bench.asked.length).toBe(1);
     const error = await errorOf(append(bench.store, suffix(1, 1, 1)));
     expect(error.code).toBe('DISK_FULL');
     expect(bench.asked).toEqual(['purge of 10']);
@@ -342,7 +342,7 @@ describe('compacted runs', () => {
   it('have their space reclaimed after deletion if the disk is nearly full', async () => {
     const bench = new Bench(65);
     bench.store.freeBytes(() => undefined);
-    await vi.waitUntil(() => bench.asked.length === 2);
+    await expect.poll(() => bench.asked.length).toBe(2);
     for (let time = 1; time <= 3; time += 1) bench.store.freeBytes(() => undefined);
     expect(bench.asked).toEqual(['purge of 64', 'purge of 1', 'compact']);
   });

@@ -19,7 +19,7 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: [...SIM, 'explore', '--scope', 'all'],
   },
   coverage: {
-    about: "the branch coverage of the simulator's tests, on their fixed seeds",
+    about: "all of the simulator's tests and their branch coverage, on their fixed seeds",
     args: [TEST, '--sim-coverage'],
   },
   planted: {

@@ -1,12 +1,23 @@
-/** A vitest project, and the command that runs it. */
+import { readdirSync, readFileSync } from 'node:fs';
+
+/** A vitest project. */
 export interface TestProject {
   readonly name: string;
-  /** `quick` is `npm test`; `full` is `npm run test:full`. */
-  readonly suite: 'quick' | 'full';
   readonly include: readonly string[];
   readonly exclude?: readonly string[];
   readonly timeoutMs: number;
+  /** Runs many files in one process, which saves loading and compiling the sources for each. */
+  readonly sharesProcess?: boolean;
+}
+
+/** One run of vitest. */
+export interface TestRun {
+  readonly projects: readonly string[];
+  /** The number of files at a time. Default: one per core. */
+  readonly workers?: number;
   readonly branches?: Percentages;
+  /** If set, it runs at the same time as the suite's other runs, with this niceness. */
+  readonly backgroundNice?: number;
 }
 
 /** By package, the percentage of branches that a set of tests alone must cover. */
@@ -27,10 +38,12 @@ const SLOW = [
   'packages/server/test/state-checks.test.ts',
   'packages/storage/test/random-damage.test.ts',
   'packages/testing/test/grace-faults.test.ts',
+  'packages/testing/test/jobs/model.test.ts',
   'packages/testing/test/leases.test.ts',
   'packages/testing/test/lost-replies.test.ts',
   'packages/testing/test/reclaim.test.ts',
   'packages/testing/test/settlement.test.ts',
+  'packages/testing/test/shards.test.ts',
 ];
 
 /** Real three-node clusters. These must need no program other than Node.js. */
@@ -39,33 +52,62 @@ const SMOKE_PROCESSES = ['test/processes/leader-kill.test.ts', 'test/processes/r
 /** At most one leader per term, among other invariants. */
 const SAFETY = 'sim/test/safety.property.test.ts';
 
+/**
+ * Only `npm run soak -- coverage` runs these: a sample of storms, of which CI runs more with
+ * `npm run sim -- storm`, and 100,000 random histories for the linearizability checker.
+ */
+const SOAK = ['sim/test/storm/storms.test.ts', 'sim/test/linearizability/fuzz.test.ts'];
+
 const SIM = 'sim/test/**/*.test.ts';
 const PROCESSES = 'test/processes/**/*.test.ts';
+
+const ROOT = new URL('../../../', import.meta.url);
+
+/** Matches a test that changes or measures its whole process: mocks, fake timers, the heap. */
+const NEEDS_OWN_PROCESS = /\bvi\.|\bgc\b|globalThis|\bprocess\.(?!env\['RAFTD_SEED|platform)/;
+
+/** The test files of packages without IO that can share a process. */
+const PURE = ['raft', 'coordinator', 'protocol', 'server', 'client', 'testing']
+  .flatMap((name) => {
+    const directory = `packages/${name}/test/`;
+    const files = readdirSync(new URL(directory, ROOT), { recursive: true, encoding: 'utf8' });
+    return files.map((file) => directory + file);
+  })
+  .filter((path) => path.endsWith('.test.ts') && !SLOW.includes(path))
+  .filter((path) => !NEEDS_OWN_PROCESS.test(readFileSync(new URL(path, ROOT), 'utf8')));
 
 /** `unit` takes every test file that no other project takes, so none can be left out. */
 export const PROJECTS: readonly TestProject[] = [
   {
     name: 'unit',
-    suite: 'quick',
     include: ['{packages,sim,bench,test,scripts}/**/*.test.ts'],
-    exclude: [...SLOW, SIM, PROCESSES],
+    exclude: [...PURE, ...SLOW, SIM, PROCESSES],
     timeoutMs: 120_000,
-    branches: { raft: 95, coordinator: 95 },
   },
-  { name: 'smoke', suite: 'quick', include: [SAFETY, ...SMOKE_PROCESSES], timeoutMs: 300_000 },
-  { name: 'slow', suite: 'full', include: SLOW, timeoutMs: 300_000 },
+  { name: 'pure', include: PURE, timeoutMs: 120_000, sharesProcess: true },
+  { name: 'smoke', include: [SAFETY, ...SMOKE_PROCESSES], timeoutMs: 300_000 },
+  { name: 'slow', include: SLOW, timeoutMs: 300_000 },
   {
     name: 'sim',
-    suite: 'full',
     include: [SIM],
-    exclude: [SAFETY],
+    exclude: [SAFETY, ...SOAK],
     timeoutMs: 900_000,
+    sharesProcess: true,
   },
-  {
-    name: 'processes',
-    suite: 'full',
-    include: [PROCESSES],
-    exclude: SMOKE_PROCESSES,
-    timeoutMs: 300_000,
-  },
+  { name: 'soak', include: SOAK, timeoutMs: 900_000 },
+  { name: 'processes', include: [PROCESSES], exclude: SMOKE_PROCESSES, timeoutMs: 300_000 },
 ];
+
+/** `quick` is `npm test`; `full` is `npm run test:full`. */
+export const SUITES: Readonly<Record<'quick' | 'full', readonly TestRun[]>> = {
+  quick: [
+    { projects: ['unit', 'pure'], branches: { raft: 95, coordinator: 95 } },
+    { projects: ['smoke'], workers: 1, backgroundNice: 0 },
+  ],
+  full: [
+    { projects: ['slow'] },
+    // Tests of real processes mostly wait, and the simulator's tests use the time that they leave.
+    { projects: ['processes'], workers: 3 },
+    { projects: ['sim'], workers: 1, backgroundNice: 5 },
+  ],
+};
