@@ -8,6 +8,7 @@ export {
   findDatabaseProgram,
   s3Settings,
   startMariaDb,
+  startMySql,
   startMongoDb,
   startPgBouncer,
   startPostgres,

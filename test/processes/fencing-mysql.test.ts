@@ -1,5 +1,5 @@
 import { createFence } from '@raftd/fencing/mysql';
-import { startMariaDb } from '@raftd/scripts';
+import { startMariaDb, startMySql } from '@raftd/scripts';
 import { drizzle } from 'drizzle-orm/mysql2';
 import { createPool as createCallbackPool } from 'mysql2';
 import { createConnection, createPool, type Pool, type RowDataPacket } from 'mysql2/promise';
@@ -9,7 +9,10 @@ import { type Connection, insert, LOG } from '../suites/fencing/sql-adapter.js';
 import { testSqlContract } from '../suites/fencing/sql-contract.js';
 import { outcome, useServer } from '../suites/fencing/store-contract.js';
 
-const used = useServer('mariadbd', startMariaDb);
+const MYSQLD = process.env['RAFTD_MYSQLD'];
+const used = MYSQLD
+  ? useServer(MYSQLD, () => startMySql(MYSQLD))
+  : useServer('mariadbd', startMariaDb);
 let pool: Pool;
 
 beforeEach(async () => {
@@ -46,7 +49,9 @@ testSqlContract({
   restart: () => used.server.restart(),
   dropCommitReply: () => used.proxy.dropReplyTo(/COMMIT/),
   killSelf: 'KILL CONNECTION_ID()',
-  lockWaits: "SELECT 1 FROM information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT'",
+  lockWaits: MYSQLD
+    ? 'SELECT DISTINCT requesting_thread_id FROM performance_schema.data_lock_waits'
+    : "SELECT 1 FROM information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT'",
 });
 
 test('a naive text column confuses lock names that our table keeps apart', async () => {
@@ -72,14 +77,21 @@ test.each([
   expect(await values(LOG)).toEqual(['kept']);
 });
 
-test('nothing commits after a procedure has released the fence', async () => {
-  await pool.query('DROP PROCEDURE IF EXISTS charge');
-  await pool.query(`CREATE PROCEDURE charge() BEGIN
-    START TRANSACTION; INSERT INTO log (value) VALUES ('unguarded'); COMMIT; END`);
-  const write = createFence(pool).write(A, (connection) => connection.query('CALL charge()'));
-  expect(await outcome(write)).toBe('OUTCOME_UNKNOWN');
-  expect(await values(LOG)).toEqual([]);
-});
+test.each([
+  ['DO 0', 'ok', ['charged']],
+  ['START TRANSACTION', 'INVALID_OPERATION', []],
+  ['COMMIT', 'OUTCOME_UNKNOWN', []],
+])(
+  'a procedure that runs %s writes only inside the guarded transaction',
+  async (sql, code, log) => {
+    for (const name of ['bill', 'charge']) await pool.query(`DROP PROCEDURE IF EXISTS ${name}`);
+    await pool.query(`CREATE PROCEDURE charge() BEGIN
+    ${sql}; INSERT INTO log (value) VALUES ('charged'); ${code === 'ok' ? '' : 'COMMIT;'} END`);
+    await pool.query('CREATE PROCEDURE bill() CALL `test`.`charge`()');
+    expect(await outcome(createFence(pool).write(A, (db) => db.query('call bill')))).toBe(code);
+    expect(await values(LOG)).toEqual(log);
+  },
+);
 
 test('a caught deadlock fails the write, and no later statement is sent', async () => {
   const fence = createFence(pool);

@@ -111,6 +111,27 @@ export function startMariaDb(): Promise<DatabaseServer> {
   });
 }
 
+/** A temporary MySQL from the program `mysqld`, with the same user and database as MariaDB. */
+export function startMySql(mysqld: string): Promise<DatabaseServer> {
+  const options = (directory: string): string[] => ['--no-defaults', `--datadir=${directory}/data`];
+  return DatabaseServer.start({
+    initialize: (directory) => [mysqld, ...options(directory), '--initialize-insecure'],
+    run(directory, port) {
+      writeFileSync(join(directory, 'init.sql'), 'CREATE DATABASE IF NOT EXISTS test;\n');
+      return [
+        mysqld,
+        ...options(directory),
+        ...`--bind-address=127.0.0.1 --port=${port} --mysqlx=off`.split(' '),
+        `--socket=${directory}/socket`,
+        `--init-file=${directory}/init.sql`,
+      ];
+    },
+    url: (port) => `mysql://root@127.0.0.1:${port}/test`,
+    ready: /ready for connections/,
+    killSignal: 'SIGKILL',
+  });
+}
+
 /** A temporary Redis that syncs every write to disk. */
 export function startRedis(): Promise<DatabaseServer> {
   return DatabaseServer.start({

@@ -16,7 +16,8 @@ const fence = createFence(pool);
 
 const LARGE_RESULT = isPostgres
   ? "SELECT repeat('x', 1000) FROM generate_series(1, 20000)"
-  : "SELECT REPEAT('x', 1000) FROM seq_1_to_20000";
+  : `SELECT REPEAT('x', 1000)
+    FROM information_schema.collations a, information_schema.collations b LIMIT 20000`;
 
 /** Resolves in every caller at once, when all have arrived. */
 const arrivals = [];
@@ -33,7 +34,9 @@ const resumed = new Promise((resolve) => process.once('SIGCONT', resolve));
 
 async function reach(state, index) {
   const grant = { lock: state, token: 5n, holder: 'A' };
-  const update = (db) => db.query(`UPDATE log SET value = 'of A' WHERE id = ${index + 1}`);
+  const sql = `UPDATE log SET value = 'of A' WHERE id = ${index + 1}`;
+  // MySQL cannot list its transactions while the text of a running statement has such a character.
+  const update = (db) => db.query(isPostgres ? sql : `${sql} AND '😀' <> ''`);
   const write = (before, during = () => {}) =>
     fence.write(grant, async (db) => {
       await before(db);

@@ -4,6 +4,7 @@ import { hasCode, usageError } from '../sql/errors.js';
 import { restrict, textOf } from '../sql/handle.js';
 import type { WorkScope } from '../sql/work-scope.js';
 import { coreOf } from './connection.js';
+import { assertNoTransactionIn, mayCall } from './procedures.js';
 
 type Callback = (error: unknown, ...results: unknown[]) => void;
 type Method = (...args: unknown[]) => EventEmitter;
@@ -31,22 +32,8 @@ const ROLLS_BACK = ['1213', '1020'];
 export function createHandle(connection: Connection, scope: WorkScope): Connection {
   const core = coreOf(connection) as Core;
 
-  /** Makes a driver call whose last argument is a callback. */
-  const send = (sql: string, call: Method, args: unknown[]): void => {
-    const callback = args.at(-1) as Callback;
-    // The driver reads the values during the call, so the caller may change them afterwards.
-    const values = args.slice(0, -1).map(copyValues);
-    const execute = (control?: string): Promise<unknown[]> =>
-      new Promise((resolve, reject) => {
-        const done: Callback = (error, ...results) => {
-          if (hasCode(error, ...ROLLS_BACK)) scope.fail(error);
-          return error ? reject(error) : resolve(results);
-        };
-        if (control === undefined) call(...values, done);
-        else core.query('DO 0', done);
-      });
-    scope.send(sql, execute).then((results) => callback(null, ...results), callback);
-  };
+  const send = (sql: string, call: Method, args: unknown[]): void =>
+    sendWithCallback(connection, scope, { sql, call, args });
 
   const statement = (name: 'query' | 'execute', ...args: unknown[]): unknown => {
     const sql = textOf(args[0]);
@@ -96,6 +83,33 @@ export function createHandle(connection: Connection, scope: WorkScope): Connecti
   });
   const handle = Object.create(connection, { connection: { value: guardedCore } }) as Connection;
   return handle;
+}
+
+/** Makes a driver call whose last argument is a callback. */
+function sendWithCallback(
+  connection: Connection,
+  scope: WorkScope,
+  request: { sql: string; call: Method; args: unknown[] },
+): void {
+  const { sql, call, args } = request;
+  const callback = args.at(-1) as Callback;
+  // The driver reads the values during the call, so the caller may change them afterwards.
+  const values = args.slice(0, -1).map(copyValues);
+  const execute = async (control?: string): Promise<unknown[]> => {
+    if (mayCall(sql)) {
+      await assertNoTransactionIn(connection, sql);
+      scope.assertNotFailed();
+    }
+    return await new Promise((resolve, reject) => {
+      const done: Callback = (error, ...results) => {
+        if (hasCode(error, ...ROLLS_BACK)) scope.fail(error);
+        return error ? reject(error) : resolve(results);
+      };
+      if (control === undefined) call(...values, done);
+      else (coreOf(connection) as Core).query('DO 0', done);
+    });
+  };
+  scope.send(sql, execute).then((results) => callback(null, ...results), callback);
 }
 
 function refuse(): never {

@@ -3,15 +3,16 @@
 
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Connection, ConnectionOptions, Pool, RowDataPacket } from 'mysql2/promise';
+import type { Connection, ConnectionOptions, Pool } from 'mysql2/promise';
 import type { Grant } from '../grant.js';
 import { hasCode } from '../sql/errors.js';
 import type { Session } from '../sql/libraries.js';
 import { BUSY_FACTOR, fenceBusy } from '../takeover.js';
 import { isPool, sessionOf } from './connection.js';
+import { holdersFor, waiters } from './lock-holders.js';
 import { readMaximum } from './records.js';
 
-/** InnoDB refreshes its list of transactions only if nobody has read it for 100 ms. */
+/** MariaDB refreshes its list of transactions only if nobody has read it for 100 ms. */
 const POLL_MS = 110;
 /** A lock wait timeout, a deadlock, and the statement timeouts of MariaDB and MySQL. */
 const WAIT_FAILED = ['1205', '1213', '1969', '3024'];
@@ -90,7 +91,7 @@ export class Takeover {
         wait.blocker = blocker;
         wait.isOver = true;
         for (const { id } of await waiters(connection, wait.marker)) {
-          await connection.query(`KILL QUERY ${Number(id)}`);
+          await connection.query(`KILL QUERY ${id}`);
         }
       }
     } finally {
@@ -131,8 +132,8 @@ async function endOlder(
     if (!hasCode(error, '1094')) problem = `: ${(error as Error).message}`;
     return [];
   };
-  const table = `\`${String(waiter['db']).replaceAll('`', '``')}\`.raftd_fence`;
-  const holders = await holdersFor(connection, Number(waiter['id']), table).catch(note);
+  const table = `\`${waiter.database.replaceAll('`', '``')}\`.raftd_fence`;
+  const holders = await holdersFor(connection, waiter.id, table).catch(note);
   // This read sees uncommitted tokens, so no holder found above can have a higher one.
   const stored = await readMaximum(sessionOf(connection), grant.lock, '', table);
   if (stored === undefined || stored.token >= grant.token) return undefined;
@@ -142,49 +143,4 @@ async function endOlder(
   const where = holders.length === 0 ? '' : ` on connection ${holders.join(', ')}`;
   const blocker = `token ${stored.token} (holder ${stored.holder})${where}`;
   return `${blocker}, which could not be ended${problem}`;
-}
-
-/** A user sees its own connections without any privilege. */
-async function waiters(connection: Connection, marker: string): Promise<RowDataPacket[]> {
-  const sql = 'SELECT id AS id, db AS db FROM information_schema.processlist WHERE INSTR(info, ?)';
-  return await rows(connection, `${sql} AND id <> CONNECTION_ID()`, [marker]);
-}
-
-/** Returns the connections whose transactions hold the lock that connection `waiter` waits for. */
-async function holdersFor(
-  connection: Connection,
-  waiter: number,
-  table: string,
-): Promise<number[]> {
-  const isMariaDb = /MariaDB/.test((await sessionOf(connection)('SELECT VERSION()')) ?? '');
-  const waits = isMariaDb
-    ? `SELECT requesting_trx_id AS waiter, blocking_trx_id AS holder, blocking_lock_id AS lock_id
-        FROM information_schema.innodb_lock_waits`
-    : `SELECT requesting_engine_transaction_id AS waiter, blocking_engine_transaction_id AS holder,
-        blocking_engine_lock_id AS lock_id FROM performance_schema.data_lock_waits`;
-  // The list is current only if it contains this very statement. In an old list, a connection may
-  // have moved on to another transaction.
-  const nonce = randomUUID();
-  await connection.query('START TRANSACTION');
-  await connection.query(`SELECT 1 FROM ${table} LIMIT 1`);
-  const found = await rows(
-    connection,
-    `/* ${nonce} */ SELECT h.trx_mysql_thread_id AS id, waits.holder = 0 AS unnamed,
-      COUNT(*) AS locks
-    FROM information_schema.innodb_trx self, information_schema.innodb_trx w, (${waits}) waits,
-      information_schema.innodb_trx h
-    WHERE self.trx_mysql_thread_id = CONNECTION_ID() AND INSTR(self.trx_query, '${nonce}')
-      AND w.trx_mysql_thread_id = ${waiter} AND waits.waiter = w.trx_id AND h.trx_id = waits.holder
-      AND h.trx_rows_locked > 0 AND NOT h.trx_requested_lock_id <=> waits.lock_id
-    GROUP BY 1, 2`,
-  ).finally(() => connection.query('COMMIT'));
-  // MariaDB gives id 0 to every transaction that has only read, as a worker of an earlier release
-  // may have. They are all holders only if there are as many of them as blocking locks.
-  const unnamed = found.filter((row) => row['unnamed']).length;
-  const holders = found.filter((row) => !row['unnamed'] || row['locks'] === unnamed);
-  return holders.map((row) => Number(row['id']));
-}
-
-async function rows(db: Connection, sql: string, values?: unknown[]): Promise<RowDataPacket[]> {
-  return (await db.query<RowDataPacket[]>(sql, values))[0];
 }

@@ -92,6 +92,13 @@ export class WorkScope {
     throw error;
   };
 
+  /** Throws if a statement whose turn has come must not be sent. */
+  assertNotFailed(): void {
+    if (this.#failure === undefined) return;
+    this.assertOpen();
+    throw this.#failure.error;
+  }
+
   /**
    * Calls `execute` after the earlier statements have finished, or rejects if the statement must
    * not run. For the BEGIN, COMMIT or ROLLBACK of an inner transaction, `execute` gets `control`
@@ -107,10 +114,7 @@ export class WorkScope {
     try {
       if (this.#pending > 1) await earlier;
       // A refused ROLLBACK would replace the error that caused it.
-      if (this.#failure !== undefined && (this.#isSettled || control !== 'rollback')) {
-        this.assertOpen();
-        throw this.#failure.error;
-      }
+      if (this.#isSettled || control !== 'rollback') this.assertNotFailed();
       return await execute(control);
     } catch (error) {
       // The callback has returned, so it cannot have handled this error.
