@@ -35,6 +35,8 @@ export interface FenceErrorDetails {
 export class FenceError extends Error {
   override readonly name = 'FenceError';
   readonly code: FenceErrorCode;
+  /** True if nothing was written and the same call may succeed later. */
+  readonly retryable: boolean;
   readonly lock: string | undefined;
   readonly token: bigint | undefined;
   readonly holder: string | undefined;
@@ -49,6 +51,7 @@ export class FenceError extends Error {
   constructor(code: FenceErrorCode, message: string, details: FenceErrorDetails = {}) {
     super(`${code}: ${message}`, 'cause' in details ? { cause: details.cause } : undefined);
     this.code = code;
+    this.retryable = code === 'FENCE_BUSY' || code === 'OVERLOADED';
     this.lock = details.lock;
     this.token = details.token;
     this.holder = details.holder;

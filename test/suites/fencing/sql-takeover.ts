@@ -90,7 +90,11 @@ export function testTakeover(sql: SqlAdapter) {
     const resume = await pausedWrite(patient(), A, 'of A');
     const connection = await sql.connectUnprivileged();
     const successor = hasty(connection);
-    const busy = { code: 'FENCE_BUSY', message: expect.stringMatching(/blocked by .*token 5/) };
+    const busy = {
+      code: 'FENCE_BUSY',
+      retryable: true,
+      message: expect.stringMatching(/blocked by .*token 5/),
+    };
     await expect(successor.raise(B)).rejects.toMatchObject(busy);
     await connection.query('BEGIN');
     await expect(successor.check(B, connection)).rejects.toMatchObject(busy);

@@ -32,7 +32,8 @@ function inMySql(db: Connection, waiter: number): Promise<RowDataPacket[]> {
     JOIN performance_schema.data_locks l ON l.engine_lock_id = waits.blocking_engine_lock_id
     JOIN performance_schema.threads w ON w.thread_id = waits.requesting_thread_id
     JOIN performance_schema.threads h ON h.thread_id = waits.blocking_thread_id
-    WHERE w.processlist_id = ${waiter} AND l.lock_status = 'GRANTED' AND h.thread_id <> w.thread_id`,
+    WHERE w.processlist_id = ${waiter} AND l.lock_status = 'GRANTED'
+      AND h.thread_id <> w.thread_id`,
   );
 }
 
