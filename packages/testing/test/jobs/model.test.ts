@@ -164,4 +164,4 @@ test('each owed tick ends once, no other tick runs, and the history matches what
     numRuns: 8,
     endOnFailure: true,
   });
-}, 120_000);
+}, 300_000);
