@@ -151,6 +151,15 @@ test('a request that is cancelled in the packet that starts it leaves the node r
   expect(await receives(socket, 'the value'), cluster.node('n1').stderr).toBe(true);
 });
 
+test('requests that follow a GOAWAY frame in its packet leave the node running', async () => {
+  for (const code of [0, 2]) {
+    const goAway = http2Frame(FRAME.goAway, 0, 0, Buffer.concat([uint32(0), uint32(code)]));
+    const frames = [...rangeCall(1), goAway, ...rangeCall(3), ...rangeCall(5)];
+    const socket = sendAtOnce(net.connect(portOf(cluster)), ...frames);
+    expect(await receives(socket, 'the value', 3), cluster.node('n1').stderr).toBe(true);
+  }
+});
+
 test('gRPC clients with certificates can connect and disconnect in a loop', async () => {
   await using secure = await startCluster({ nodes: 1, secure: true });
   await using admin = await connect(secure.endpoints, secure.admin);

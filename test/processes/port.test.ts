@@ -26,6 +26,8 @@ const GROWTH_BYTES_MAX = 6 * 2 ** 20;
  * two idle minutes. Only the long run waits for them to close.
  */
 const POOLED_SOCKETS = 4;
+/** Makes glibc overwrite freed memory, so that a native use after free is likely to crash. */
+const CHECKED_MEMORY = ['MALLOC_PERTURB_=165', 'GLIBC_TUNABLES=glibc.malloc.tcache_count=0'];
 const WAIT = { timeout: 180_000, interval: 500 };
 const REPORTER = new URL('../dist/port/memory-report.js', import.meta.url);
 
@@ -101,7 +103,7 @@ test.concurrent.for([
       nodes: 3,
       secure,
       flags: ['--election-timeout', '1500ms'],
-      wrapper: () => ['env', `NODE_OPTIONS=--import=${REPORTER}`],
+      wrapper: () => ['env', ...CHECKED_MEMORY, `NODE_OPTIONS=--import=${REPORTER}`],
     });
     const leader = cluster.node(await leaderOf(cluster));
     const follower = cluster.node(cluster.ids.find((id) => id !== leader.id));

@@ -54,6 +54,14 @@ test.each(['identify', 'admit', 'status'])(
   },
 );
 
+test('large HTTP/2 headers are refused before the client has acknowledged the limit', async () => {
+  const url = await listen(net.createServer(createApis(optionsWith({})).http2));
+  const session = http2.connect(url, { maxSendHeaderBlockLength: 1e6 });
+  onTestFinished(() => session.destroy());
+  const call = session.request({ one: 'a'.repeat(40_000), two: 'a'.repeat(40_000) });
+  expect((await once(call, 'response'))[0][':status']).toBe(431);
+});
+
 test("an exception in a watch's timer is logged, and ends its stream", async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());

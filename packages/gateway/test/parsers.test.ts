@@ -1,7 +1,7 @@
 import { RaftdError } from '@raftd/client';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { AuthorityFilter } from '../src/etcd/authority.js';
+import { Http2Filter } from '../src/etcd/http2-filter.js';
 import { EtcdError } from '../src/etcd/errors.js';
 import { frameMessage, MessageReader, parseTimeout } from '../src/etcd/grpc-framing.js';
 import { parseMessages } from '../src/etcd/json.js';
@@ -239,8 +239,10 @@ describe('the HTTP/2 filter', () => {
       ),
     ]);
   const filter = (bytes, cuts) => {
-    const one = new AuthorityFilter();
-    return Buffer.concat(chunksOf(bytes, cuts).map((chunk) => one.write(chunk))).toString('hex');
+    const one = new Http2Filter();
+    return Buffer.concat(
+      chunksOf(Buffer.from(bytes), cuts).map((chunk) => one.write(chunk)),
+    ).toString('hex');
   };
 
   test('replaces every authority and nothing else, wherever the bytes are split', () => {

@@ -30,7 +30,7 @@ async function grpc(method: string, bytes: Buffer, headers: object = {}): Promis
   });
   const [answer] = await once(call.end(bytes), 'response').catch((error: Error) => [error.message]);
   session.destroy();
-  return answer['grpc-message'] ?? answer;
+  return answer['grpc-message'] ?? answer[':status'] ?? answer;
 }
 
 async function raw(...parts: readonly Buffer[]): Promise<string> {

@@ -16,6 +16,7 @@ export interface GrpcConnection extends Omit<Presented, 'authorization'> {
   readonly guard: <A extends unknown[]>(action: (...args: A) => void) => (...args: A) => void;
 }
 
+export const HEADER_BYTES_MAX = 65_535;
 const MESSAGE_BYTES_MAX = 2 * 1024 * 1024;
 
 /** HTTP/2 lets a client send this much to a stream that is not being read. */
@@ -42,10 +43,11 @@ export function serveCall(
   stream.on('error', ignore);
   // The client may have reset the stream in the same packet that opened it.
   if (!isOpen(stream)) return void stream.resume();
-  if (!headers['content-type']?.startsWith('application/grpc')) {
-    stream.respond({ ':status': 415 }, { endStream: true });
-    return;
-  }
+  // Node.js applies the limit on headers only once the client has acknowledged it.
+  if (headerBytes(headers) > HEADER_BYTES_MAX)
+    return stream.respond({ ':status': 431 }, { endStream: true });
+  if (!headers['content-type']?.startsWith('application/grpc'))
+    return stream.respond({ ':status': 415 }, { endStream: true });
   try {
     const method = methodOf(headers);
     const timeoutMs = parseTimeout(headers['grpc-timeout']?.toString());

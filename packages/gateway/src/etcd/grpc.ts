@@ -3,15 +3,15 @@ import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import { verifiedCertificate } from '@raftd/transport';
 import type { BackendPool } from '../backend-pool.js';
-import { AuthorityFilter } from './authority.js';
-import { type GrpcConnection, serveCall } from './grpc-call.js';
+import { Http2Filter } from './http2-filter.js';
+import { type GrpcConnection, HEADER_BYTES_MAX, serveCall } from './grpc-call.js';
 
 const SERVER_OPTIONS = {
   settings: {
     // Limit the streams per connection, because Node.js blocks the event loop while it parses all
     // of a connection's pending requests.
     maxConcurrentStreams: 1_000,
-    maxHeaderListSize: 65_535,
+    maxHeaderListSize: HEADER_BYTES_MAX,
   },
   // In MB. Node.js refuses new streams above this limit, even for one large response. The gateway's
   // own memory limit applies instead.
@@ -68,7 +68,7 @@ function openSession(server: Http2Server, stream: Duplex): ServerHttp2Session {
  * over its native handle. This way the socket has one reader and one writer for its whole life.
  */
 function filtered({ socket, guard }: GrpcConnection): Duplex {
-  const filter = new AuthorityFilter();
+  const filter = new Http2Filter();
   let turnBytes = 0;
   let isFull = false;
   const flow = (): void =>

@@ -1,14 +1,22 @@
+// The two changes to a client's bytes before Node.js reads them.
+//
 // etcd's Go clients put text that is not a host name in the HTTP/2 `:authority` header. Version 3.4
 // sends the whole URL for maintenance calls, and 3.5.0 sends `#initially=[…]` for all calls.
 // Node.js resets such streams and has no option to allow them. The gateway does not use the header,
 // so this module replaces its value. It must do so for the whole connection, because a client sends
 // the value again whenever it has dropped out of the header table.
+//
+// Node.js uses freed memory if a request follows a client's GOAWAY frame in the same read, and can
+// crash. That frame only concerns streams that the server opens, so it is turned into one that
+// HTTP/2 ignores. The client closes the connection itself.
 
 const PREFACE_BYTES = 24;
 const FRAME_HEADER_BYTES = 9;
 /** HTTP/2's default frame size limit. Node.js closes the connection of a larger frame. */
 const FRAME_BYTES_MAX = 16_384;
 const HEADERS = 1;
+const GOAWAY = 7;
+const UNKNOWN_TYPE = 0xff;
 const PADDED_OR_PRIORITY = 0x28;
 
 /** The position of `:authority` in HPACK's static table (RFC 7541). */
@@ -25,15 +33,15 @@ const REPLACEMENT = Buffer.from('\x01-');
 const NOTHING = Buffer.alloc(0);
 
 /**
- * Replaces `:authority` in the bytes that a client sends. It holds back at most one incomplete
- * HEADERS frame. Everything else passes unchanged, also if it is invalid.
+ * Filters the bytes that a client sends. It holds back at most one incomplete HEADERS frame.
+ * Everything else passes unchanged, also if it is invalid.
  */
-export class AuthorityFilter {
+export class Http2Filter {
   /** The bytes that pass unread before the next frame starts. */
   #skip = PREFACE_BYTES;
   #held: Buffer = NOTHING;
 
-  /** Returns the bytes to pass on. */
+  /** Returns the bytes to pass on. It may change `chunk`. */
   write(chunk: Buffer): Buffer {
     const bytes = this.#held.length === 0 ? chunk : Buffer.concat([this.#held, chunk]);
     const parts: Buffer[] = [];
@@ -42,6 +50,7 @@ export class AuthorityFilter {
     while (at + FRAME_HEADER_BYTES <= bytes.length) {
       const length = bytes.readUIntBE(at, 3);
       const end = at + FRAME_HEADER_BYTES + length;
+      if (bytes[at + 3] === GOAWAY) bytes[at + 3] = UNKNOWN_TYPE;
       const isPlain = (bytes.readUInt8(at + 4) & PADDED_OR_PRIORITY) === 0;
       if (bytes[at + 3] === HEADERS && isPlain && length <= FRAME_BYTES_MAX) {
         if (end > bytes.length) break;
