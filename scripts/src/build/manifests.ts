@@ -18,6 +18,9 @@ export type Packages = ReadonlyMap<string, PackageManifest>;
 /** The packages that `raftd` exports, each with the subpath that its exports go under. */
 const PUBLIC = { client: '.', fencing: './fencing', testing: './testing' };
 
+/** Subpaths that only other workspace packages use. */
+const INTERNAL = ['./internal', './job-records'];
+
 export function readManifest(directory: string): PackageManifest {
   return JSON.parse(readFileSync(join(directory, 'package.json'), 'utf8')) as PackageManifest;
 }
@@ -32,7 +35,7 @@ export function readPackages(root: string): Packages {
 export function derivedFields(packages: Packages): Record<string, unknown> {
   const entries = Object.entries(PUBLIC).flatMap(([name, prefix]) =>
     Object.entries(packages.get(name)?.exports ?? {}).flatMap(([subpath, target]) => {
-      if (typeof target === 'string' || subpath === './internal') return [];
+      if (typeof target === 'string' || INTERNAL.includes(subpath)) return [];
       const files = { types: copyOf(name, target.types), default: copyOf(name, target.default) };
       return [[prefix + subpath.slice(1), files] as const];
     }),

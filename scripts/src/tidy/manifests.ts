@@ -1,6 +1,6 @@
 import type { Finding, Manifest, Tree, Workspace } from './tree.js';
 
-const EXACT = /^(\d+\.\d+\.\d+(-[\w.]+)?|workspace:\*)$/;
+const EXACT = /^((npm:[\w@/.-]+@)?\d+\.\d+\.\d+(-[\w.]+)?|workspace:\*)$/;
 
 /** Versions are exact. Only peer dependencies may be ranges. */
 export function checkVersions(tree: Tree): readonly Finding[] {
