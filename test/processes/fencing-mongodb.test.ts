@@ -131,7 +131,7 @@ test("a successor's first write waits for the old one and sees its work", async 
 test.each([{}, { useBigInt64: true, retryWrites: false }])(
   'a write that hangs does not block a successor in its own process, with %j',
   async (options) => {
-    const fence = createFence(connect(options), { takeoverAfterMs: 0 });
+    const fence = createFence(connect(options), { takeoverAfterMs: 1 });
     for (let count = 0; count < 20; count += 1) await fence.raise(A);
     const finish = await openWrite(fence);
     await fence.write(B, (tx) => append(tx, 'of B'));
@@ -151,7 +151,7 @@ test("a takeover spares a later transaction on the old leader's session", async 
   await session.withTransaction(async () => {
     await old.collection('log').insertOne({ value: 'unrelated' }, { session });
     const finish = await openWrite();
-    await createFence(db, { takeoverAfterMs: 0 }).raise(B);
+    await createFence(db, { takeoverAfterMs: 1 }).raise(B);
     expect(await finish()).toBe('FENCED');
     await session.commitTransaction().catch(() => expect.unreachable('it was aborted'));
   });
@@ -179,13 +179,13 @@ test('a running query that a successor interrupts fails with FENCED', async () =
   });
   const old = outcome(write);
   await started.opened;
-  await createFence(db, { takeoverAfterMs: 0 }).raise(B);
+  await createFence(db, { takeoverAfterMs: 1 }).raise(B);
   expect(await old).toBe('FENCED');
 });
 
 test('a transaction of the same token is named, not aborted, and waits do not add up', async () => {
   const finish = await openWrite();
-  const fence = createFence(db, { takeoverAfterMs: 0 });
+  const fence = createFence(db, { takeoverAfterMs: 1 });
   const errors = await Promise.all([1, 2, 3].map(() => fence.raise(A).catch((error) => error)));
   expect(errors[0].message).toMatch(/^FENCE_BUSY: .* holder A with token 5/);
   expect(new Set(errors).size).toBe(1);

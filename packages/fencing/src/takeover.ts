@@ -4,7 +4,7 @@ import type { Grant } from './grant.js';
 export interface TakeoverOptions {
   /**
    * How long a new leader waits for the open transactions of an older one before it ends them.
-   * Default: 3,000. If it cannot end them, it throws FENCE_BUSY after four times as long.
+   * Default: 3,000. If it cannot end them, it throws FENCE_BUSY.
    */
   readonly takeoverAfterMs?: number;
 }
@@ -14,8 +14,8 @@ const TAKEOVER_AFTER_MS = 3_000;
 const MAX_TAKEOVER_AFTER_MS = 3_600_000;
 
 /**
- * FENCE_BUSY is thrown after this many times `takeoverAfterMs`. With the defaults, the server has
- * by then closed an idle transaction by itself.
+ * The SQL guards throw FENCE_BUSY after this many times `takeoverAfterMs`. With the defaults, the
+ * server has by then closed an idle transaction by itself.
  */
 export const BUSY_FACTOR = 4;
 

@@ -5,20 +5,14 @@ import { FenceError, isRefusal } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
 import type { Grant } from '../grant.js';
 import type { Maximum } from '../rule.js';
+import { parseTakeoverAfterMs, type TakeoverOptions } from '../takeover.js';
 import { refuseNested, runWork, Turns } from '../turns.js';
 import { guardedDb, type GuardedDb, Operations } from './handle.js';
 import { maximumOf, Records, type TransactionId } from './records.js';
 import { abandon, begin, commit, endTransactions, isAborted } from './transactions.js';
 
-export interface MongoFenceOptions extends FenceOptions {
-  /**
-   * How long a new leader waits for an open transaction of an older token before it aborts that
-   * transaction. Default: 5,000.
-   */
-  readonly takeoverAfterMs?: number;
-}
+export interface MongoFenceOptions extends FenceOptions, TakeoverOptions {}
 
-const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 /** A write that is still blocked this long after `takeoverAfterMs` fails with FENCE_BUSY. */
 const GIVE_UP_AFTER_MS = 3_000;
 /** The shortest wait for a claim. */
@@ -45,13 +39,9 @@ export class Fence extends BaseFence {
     super(options);
     checkOptionNames(options, 'takeoverAfterMs');
     checkDriver(db, 'databaseName', 'a Db, such as client.db(), of the mongodb package');
-    const { takeoverAfterMs: ms = 5_000 } = options;
-    if (!Number.isInteger(ms) || ms < 0 || ms > MAX_TIMEOUT_MS) {
-      throw new RangeError(`takeoverAfterMs must be an integer from 0 to ${MAX_TIMEOUT_MS}`);
-    }
     this.#db = db;
     this.#records = new Records(db);
-    this.#takeoverAfterMs = ms;
+    this.#takeoverAfterMs = parseTakeoverAfterMs(options);
   }
 
   /** Stores the token, so that older tokens are refused. A new leader calls this before reading. */
