@@ -71,6 +71,19 @@ export function testLibraries(sql: SqlAdapter) {
     return library;
   }
 
+  test('statements of a plain connection wait for a check that is not awaited', async () => {
+    await prepare();
+    const fence = sql.fence();
+    await fence.raise(B);
+    const connection = await sql.connect();
+    await connection.query('BEGIN');
+    const check = outcome(fence.check(A, connection));
+    await outcome(connection.query('INSERT INTO charges VALUES (1, 1)'));
+    await connection.query('COMMIT');
+    expect(await sql.values(CHARGES)).toEqual([]);
+    expect(await check).toBe('FENCED');
+  });
+
   describe.each(librariesOf(sql.dialect))('%s', (name: string) => {
     test('a stale token is FENCED, and commits nothing even if that is ignored', async () => {
       const library = await open(name);
@@ -88,6 +101,25 @@ export function testLibraries(sql: SqlAdapter) {
       expect(await sql.values(CHARGES)).toEqual(['1 100', '2 100', '5 100']);
       expect(fence.counts()).toMatchObject({ admitted: 3, raised: 1 });
     });
+
+    if (/^(Drizzle|Knex|TypeORM)$/.test(name)) {
+      test('statements wait for checks that are not awaited', async () => {
+        const library = await open(name);
+        const fence = sql.fence();
+        const checks: Promise<string>[] = [];
+        const hasty = {
+          check(grant, transaction) {
+            checks.push(outcome(fence.check(grant, transaction)));
+            if (grant !== B || sql.dialect === 'mysql') return;
+            checks.push(outcome(fence.check({ ...B, lock: 'b' }, transaction)));
+          },
+        };
+        await library.charge(hasty, B, 1, 100);
+        await outcome(library.charge(hasty, A, 2, 100));
+        expect(await sql.values(CHARGES)).toEqual(['1 100']);
+        expect(await Promise.all(checks)).toEqual([...checks.slice(1).map(() => 'ok'), 'FENCED']);
+      });
+    }
 
     test('statements that outlast a failed transaction do not commit', async () => {
       const library = await open(name);

@@ -98,8 +98,16 @@ export class Fence extends SqlFence {
    */
   async check(source: GrantSource, transaction: EitherApi<Connection> | object): Promise<void> {
     this.noteUse(source);
-    const { session, preparesAll } = await adapt(transaction);
-    if (!preparesAll) await assertTransaction(session);
+    const { session, preparesAll, release } = await adapt(transaction);
+    try {
+      if (!preparesAll) await assertTransaction(session);
+      await this.#checkOrAbort(source, session);
+    } finally {
+      release();
+    }
+  }
+
+  async #checkOrAbort(source: GrantSource, session: Session): Promise<void> {
     try {
       const parsed = this.parse(source);
       this.countAccepted(parsed, await this.#check(parsed.grant, session, false));

@@ -90,9 +90,10 @@ export class Fence extends SqlFence {
   async check(source: GrantSource, transaction: Transaction | object): Promise<void> {
     const db = this.#db as { Client?: object };
     let session: Session | undefined;
+    let release: (() => void) | undefined;
     try {
       this.noteUse(source);
-      ({ session } = await adapt(transaction, db.Client ?? db.constructor));
+      ({ session, release } = await adapt(transaction, db.Client ?? db.constructor));
       const parsed = this.parse(source);
       // This statement only checks that a transaction is open, because LOCK TABLE fails outside
       // one. ACCESS SHARE mode does not block writers.
@@ -104,6 +105,8 @@ export class Fence extends SqlFence {
       if (hasCode(error, '42P01', '3F000')) throw usageError('notInstalled');
       await session?.(ABORT).catch(() => undefined);
       throw error;
+    } finally {
+      release?.();
     }
   }
 

@@ -2,6 +2,7 @@
 
 import { FenceError } from '../fence-error.js';
 import { usageError } from './errors.js';
+import { Hold, type Sender } from './hold.js';
 import { sealDrizzle } from './seals/drizzle.js';
 import { sealKysely } from './seals/kysely.js';
 import { sealPostgresJs } from './seals/postgres-js.js';
@@ -28,6 +29,7 @@ export interface Members {
   readonly isTransaction?: boolean;
   readonly isTransactionActive?: boolean;
   readonly connection?: unknown;
+  readonly client?: unknown;
 }
 
 interface Library {
@@ -38,6 +40,8 @@ interface Library {
   run(it: Members, sql: string): PromiseLike<unknown>;
   /** Makes up for what the library does not do when a transaction ends: see `seals/seal.ts`. */
   seal?(it: Members, pgClientClass: object | undefined): unknown;
+  /** Where the caller's statements can wait for a `check` that it did not await. */
+  sender?(it: Members): Sender | undefined;
 }
 
 const PRISMA: Library = {
@@ -54,6 +58,7 @@ const LIBRARIES: Readonly<Record<string, Library>> = {
     isTransaction: (it) => 'rollback' in it,
     run: (it, sql) => it.execute(sql),
     seal: sealDrizzle,
+    sender: (it) => driverSender(it.session.client),
   },
   Kysely: {
     has: ['getExecutor', 'executeQuery'],
@@ -71,18 +76,22 @@ const LIBRARIES: Readonly<Record<string, Library>> = {
     has: ['raw', 'queryBuilder'],
     isTransaction: (it) => it.isTransaction === true,
     run: (it, sql) => it.raw(sql),
+    // Knex would refuse a delayed statement that ends the transaction, and leave it open.
+    sender: (it) => ({ object: it.client, index: 1, except: /^(commit|rollback|release)/i }),
   },
   'TypeORM (EntityManager)': {
     has: ['getRepository', 'query'],
     isTransaction: (it) => it.queryRunner?.isTransactionActive === true,
     run: (it, sql) => it.query(sql),
     seal: (it) => it.queryRunner && sealTypeOrm(it.queryRunner),
+    sender: (it) => ({ object: it.queryRunner }),
   },
   'TypeORM (QueryRunner)': {
     has: ['startTransaction', 'isTransactionActive'],
     isTransaction: (it) => it.isTransactionActive === true,
     run: (it, sql) => it.query(sql),
     seal: sealTypeOrm,
+    sender: (it) => ({ object: it }),
   },
   Sequelize: {
     has: ['sequelize', 'afterCommit'],
@@ -106,13 +115,22 @@ const LIBRARIES: Readonly<Record<string, Library>> = {
     isTransaction: (it) => !('getConnection' in it || 'totalCount' in it),
     run: (it, sql) => it.query(sql),
     seal: (it) => ignoreErrorEvents('execute' in it ? it.connection : it),
+    sender: driverSender,
   },
 };
+
+/** Accepts a `pg` client, or a `mysql2` connection with the promise API. */
+function driverSender(object: unknown): Sender | undefined {
+  const it = Object(object) as object;
+  return 'on' in it && !('promise' in it) ? { object } : undefined;
+}
 
 export interface CallerTransaction {
   readonly session: Session;
   /** True for Prisma, which prepares every statement. MySQL cannot prepare SAVEPOINT. */
   readonly preparesAll: boolean;
+  /** Lets the caller's statements continue. Call it once, when the check has settled. */
+  readonly release: () => void;
 }
 
 export async function adapt(
@@ -124,14 +142,25 @@ export async function adapt(
     has.every((name) => Reflect.get(it, name) !== undefined),
   );
   if (library === undefined) {
-    const names = Object.keys(LIBRARIES).map((name) => name.replace(/ \(.*/, ''));
+    const names = Object.keys(LIBRARIES).map((name) => name.replace(/ \(.*|, .*/, ''));
     const message = `check() needs a transaction of ${[...new Set(names)].join(', ')}`;
     throw new FenceError('INVALID_OPERATION', `${message}, or an object with query(sql)`);
   }
   if (!library.isTransaction(it)) throw usageError('noTransaction');
-  await library.seal?.(it, pgClientClass);
+  const hold = Hold.on(library.sender?.(it));
+  const release = (): void => hold?.release();
+  try {
+    await library.seal?.(it, pgClientClass);
+  } catch (error) {
+    release();
+    throw error;
+  }
   return {
-    session: async (sql) => firstValue(await library.run(it, sql)),
+    async session(sql) {
+      hold?.own.add(sql);
+      return firstValue(await library.run(it, sql));
+    },
+    release,
     preparesAll: library === PRISMA,
   };
 }

@@ -1,0 +1,68 @@
+// `check` takes several statements. If the caller does not await it, the caller's writes and its
+// COMMIT could reach the database before the token is checked.
+
+import { types } from 'node:util';
+import { textOf } from './handle.js';
+import type { Method } from './seals/seal.js';
+
+/** The object whose `query` and `execute` send a transaction's statements. */
+export interface Sender {
+  readonly object: unknown;
+  /** The position of the statement among the arguments. Default: 0. */
+  readonly index?: number;
+  /** Statements that must not wait. */
+  readonly except?: RegExp;
+}
+
+const holds = new WeakMap<object, Hold>();
+
+/** Delays the caller's statements until all checks on one transaction have settled. */
+export class Hold {
+  /** The statements of the checks, which do not wait. */
+  readonly own: Set<string> = new Set();
+  readonly #onEnd: (() => void)[] = [];
+  #checks = 0;
+
+  /** Each call needs a call of `release`. */
+  static on(sender: Sender | undefined): Hold | undefined {
+    const object = sender?.object;
+    // A proxy, such as the client inside `write`, would pass the changes on to another object.
+    if (typeof object !== 'object' || object === null || types.isProxy(object)) return undefined;
+    const hold = holds.get(object) ?? new Hold(object, sender as Sender);
+    hold.#checks += 1;
+    return hold;
+  }
+
+  private constructor(object: object, { index = 0, except }: Sender) {
+    holds.set(object, this);
+    this.#onEnd.push(() => holds.delete(object));
+    for (const name of ['query', 'execute']) {
+      const send = Reflect.get(object, name) as Method | undefined;
+      if (typeof send !== 'function') continue;
+      const wasOwn = Object.hasOwn(object, name);
+      this.#onEnd.push(() =>
+        wasOwn ? Reflect.set(object, name, send) : Reflect.deleteProperty(object, name),
+      );
+      Reflect.set(object, name, (...args: unknown[]): unknown => {
+        const text = textOf(args[index]);
+        const isOwn = [...this.own].some((sql) => text.includes(sql));
+        if (this.#checks === 0 || isOwn || except?.test(text) === true || !args.every(isData)) {
+          return send.apply(object, args);
+        }
+        const ended = new Promise<void>((resolve) => this.#onEnd.push(resolve));
+        return ended.then(() => send.apply(object, args));
+      });
+    }
+  }
+
+  release(): void {
+    this.#checks -= 1;
+    if (this.#checks === 0) for (const call of this.#onEnd) call();
+  }
+}
+
+/** A call with a callback or a cursor does not return a promise, so it cannot be delayed. */
+function isData(argument: unknown): boolean {
+  const { submit, callback } = Object(argument) as Record<string, unknown>;
+  return ![argument, submit, callback].some((it) => typeof it === 'function');
+}
