@@ -172,3 +172,58 @@ test('a job can be removed once its workers have stopped', () =>
     expect(records.map(({ keyText }) => keyText)).toEqual(['schedule/job2']);
     expect(await client.job('job').show()).toBeUndefined();
   }));
+
+test('a paused job cannot be removed, because the pause would block the next job of its name', () =>
+  withTestCluster({}, async (cluster) => {
+    const { client, stop, logged } = await worker(cluster, () => undefined, DAILY);
+    const job = client.job('job');
+    await cluster.advance(500);
+    await job.pause();
+    await cluster.advance(500);
+    expect(logged('job_leadership_lost')).toEqual([expect.stringContaining('by a pause')]);
+    await stop();
+    await expect(job.remove()).rejects.toThrow('is paused; resume it first');
+    await job.resume();
+    await job.remove();
+    expect(await job.show()).toBeUndefined();
+  }));
+
+test('a retry finds the failed tick behind one that succeeded at its second attempt', () =>
+  withTestCluster({}, async (cluster) => {
+    let calls = 0;
+    const body = () => (calls += 1) > 3 || declined();
+    const job = (await worker(cluster, body, { ...DAILY, retries: 1 })).client.job('job');
+    for (const ms of [3 * HOUR, DAY]) {
+      await cluster.jump(ms);
+      await cluster.advance(2_000);
+    }
+    expect((await job.retry()).ticksMs.map(short)).toEqual(['01-01T02:00']);
+    await cluster.advance(500);
+    await expect(job.retry()).rejects.toThrow('has succeeded');
+  }));
+
+test('a backfill that is longer than the history is not silently repeated', () =>
+  withTestCluster({}, async (cluster) => {
+    let calls = 0;
+    const body = () => (calls += 1) === 105 && cluster.advance(1_000);
+    const job = (await worker(cluster, body, DAILY)).client.job('job');
+    await cluster.advance(500);
+    const period = { from: Date.UTC(2026, 0, 1) - 110 * DAY };
+    const { id, warning } = await job.backfill(period);
+    expect(warning).toBeUndefined();
+    await cluster.until(() => calls === 105);
+    await expect(job.backfill(period)).rejects.toThrow(`overlaps request ${id}`);
+    await cluster.advance(2_000);
+    expect(calls).toBe(110);
+    expect((await job.backfill(period)).warning).toMatch(/10 of these ticks, .* may have run/);
+  }));
+
+test('a backfill warns of ticks that an older worker may have run', () =>
+  withTestCluster({}, async (cluster) => {
+    const client = await cluster.connect();
+    await client.put('schedule/job', '{"tick":"2025-12-31T02:00:00Z","completed":2}');
+    await worker(cluster, () => undefined, DAILY);
+    await cluster.advance(500);
+    const { warning } = await client.job('job').backfill({ from: '2025-12-30T00:00:00Z' });
+    expect(warning).toMatch(/2 of these ticks, .* may have run/);
+  }));

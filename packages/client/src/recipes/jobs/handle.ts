@@ -21,6 +21,7 @@ import {
 import {
   backfillTicks,
   type JobView,
+  repeatWarning,
   retryTick,
   skipTick,
   type TimeInput,
@@ -57,7 +58,7 @@ export interface BackfillOptions extends JobRequestOptions {
 
 /** A stored request. The job's leader carries it out; follow it with `runs()`. */
 export interface JobRequested extends JobRequest {
-  /** Why the request has to wait for an operator, if it does. */
+  /** Set if the request has to wait for an operator, or may repeat ticks that succeeded. */
   readonly warning: string | undefined;
 }
 
@@ -151,14 +152,17 @@ export class JobHandle {
     await this.#host.client.election(this.name).resume(options);
   }
 
-  /** Deletes the record, history and requests of a job that has no workers. */
+  /** Deletes the record, history and requests of a job that has no workers and is not paused. */
   async remove(options: CallOptions = {}): Promise<void> {
     const call = this.#check(shapes.CALL, options);
     const { name } = this;
     await this.#existing(call);
-    const { holders = [], queue = [] } = (await this.#host.client.election(name).show(call)) ?? {};
+    const election = await this.#host.client.election(name).show(call);
+    const { holders = [], queue = [], paused = false } = election ?? {};
     if (holders.length + queue.length > 0)
       throw invalidArgument('job', `'${name}' still has workers; stop them first`);
+    // The pause would outlast the record, and block a new job of this name that no list shows.
+    if (paused) throw invalidArgument('job', `'${name}' is paused; resume it first`);
     const ranges = [historyPrefix(name), requestPrefix(name)].map(
       (prefix) => ({ type: 'delete-range', prefix }) as const,
     );
@@ -198,7 +202,10 @@ export class JobHandle {
     const requests = stored
       .map(({ key: _, ...request }) => ({ ...request, ticksMs: ticksLeft(record, request) }))
       .filter(({ ticksMs }) => ticksMs.length > 0);
-    return { name: this.name, record, election, requests, nowMs };
+    const started = stored.find(
+      (it) => it.id === record.served?.request && ticksLeft(record, it).length > 0,
+    );
+    return { name: this.name, record, election, requests, started, nowMs };
   }
 
   async #request(
@@ -213,13 +220,15 @@ export class JobHandle {
     const history = await readHistory(this.#host, this.name, call);
     if (view.requests.length >= REQUESTS_MAX)
       throw limitExceeded('job', REQUESTS_MAX, 'waiting requests');
-    const ticksMs = choose({ ...view, history: fullHistory(history, view.record, view.election) });
+    const full = { ...view, history: fullHistory(history, view.record, view.election) };
+    const ticksMs = choose(full);
     const { user } = await client.auth.status(call);
     const request = { action, ticksMs, user, reason: reason || undefined };
     const key = `${requestPrefix(this.name)}${ports.randomId()}`;
     const put = { type: 'put', key, value: JSON.stringify(request) } as const;
     const { revision: id } = await client.txn({ then: [put] }, call);
-    return { id, ...request, warning: whyWaiting(view) };
+    const warnings = [whyWaiting(view), action === 'backfill' && repeatWarning(full, ticksMs)];
+    return { id, ...request, warning: warnings.filter(Boolean).join('; ') || undefined };
   }
 }
 

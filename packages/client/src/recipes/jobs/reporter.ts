@@ -13,6 +13,10 @@ const TIMEOUT_MS = 3_000;
 const SETTLE_MS = 5_000;
 /** The longest time between two checks, and between two reports of a lasting problem. */
 const REPEAT_MS = 600_000;
+const LOSSES: Partial<Record<LeadershipLostError['reason'], string>> = {
+  expired: 'its lease was not renewed in time',
+  revoked: 'it was revoked, for example by a pause or an eviction',
+};
 
 /**
  * Logs a job's schedule, and why the job is not running when it should be. Every worker does this,
@@ -39,7 +43,7 @@ export class JobReporter {
   }
 
   onLost({ reason }: LeadershipLostError): void {
-    const why = reason === 'expired' ? 'its lease was not renewed in time' : reason;
+    const why = LOSSES[reason] ?? reason;
     this.#plan.notify('warn', 'job_leadership_lost', `this worker lost the leadership: ${why}`);
     this.#wake.abort();
   }

@@ -3,6 +3,7 @@
 
 import { invalidArgument, limitExceeded } from '../../errors.js';
 import {
+  HISTORY_SIZE,
   iso,
   type JobHistoryEntry,
   type JobRecord,
@@ -10,6 +11,7 @@ import {
   parseTime,
   recordKey,
   unfinishedOf,
+  unrecordedOf,
 } from './records.js';
 import type { JobElection } from './status.js';
 import { hasSucceeded, runsOf } from './ticks.js';
@@ -23,6 +25,8 @@ export interface JobView {
   readonly record: JobRecord;
   readonly election: JobElection | undefined;
   readonly requests: readonly JobRequest[];
+  /** The backfill that is partly done, with all of its ticks. */
+  readonly started: JobRequest | undefined;
   /** Newest first. */
   readonly history: readonly JobHistoryEntry[];
   readonly nowMs: number;
@@ -66,7 +70,8 @@ export function retryTick(view: JobView, given: number | undefined): number {
   const { history, name } = view;
   const failures = history
     .filter((entry) => entry.type === 'run')
-    .filter(({ result }) => result === 'failed' || result === 'timed-out');
+    .filter(({ result }) => result === 'failed' || result === 'timed-out')
+    .filter((run) => run.willRetry !== true || !hasSucceeded(history, run.scheduledAtMs));
   const tickMs = given ?? failures[0]?.scheduledAtMs;
   if (tickMs === undefined) throw invalidArgument('job', `'${name}' has no failed run to retry`);
   const refuse = (reason: string): Error => invalidArgument('tick', `${iso(tickMs)} ${reason}`);
@@ -110,6 +115,12 @@ export function backfillTicks(
   toMs: number = view.nowMs,
 ): readonly number[] {
   if (fromMs > toMs) throw invalidArgument('from', `must not be after ${iso(toMs)}`);
+  // The history may no longer show the ticks that this backfill has already run.
+  const { started } = view;
+  if (started?.ticksMs.some((ms) => fromMs <= ms && ms <= toMs)) {
+    const why = `overlaps request ${started.id}, which is in progress`;
+    throw invalidArgument('from', `${iso(fromMs)} to ${iso(toMs)} ${why}`);
+  }
   const timeline = timelineOf(view);
   const knownMs = timeline.schedules[0]?.sinceMs;
   if (knownMs !== undefined && fromMs < knownMs)
@@ -129,4 +140,18 @@ export function backfillTicks(
   if (wanted.length > 0) return wanted;
   const why = ticksMs.length === 0 ? 'has no past tick' : 'has only succeeded or waiting ticks';
   throw invalidArgument('from', `${iso(fromMs)} to ${iso(toMs)} ${why}`);
+}
+
+/** A warning if the history is incomplete and has no entry for some of a backfill's ticks. */
+export function repeatWarning(
+  { record, history }: JobView,
+  ticksMs: readonly number[],
+): string | undefined {
+  const isIncomplete =
+    (record.nextId ?? 0) > HISTORY_SIZE ||
+    unrecordedOf(record) !== undefined ||
+    history.some(({ type }) => type === 'unrecorded-runs');
+  const unknown = ticksMs.filter((ms) => runsOf(history, ms).length === 0).length;
+  if (!isIncomplete || unknown === 0) return undefined;
+  return `the history has no entry for ${unknown} of these ticks, so they may have run before`;
 }
