@@ -110,7 +110,7 @@ export function testLibraries(sql: SqlAdapter) {
         const hasty = {
           check(grant, transaction) {
             checks.push(outcome(fence.check(grant, transaction)));
-            if (grant !== B || sql.dialect === 'mysql') return;
+            if (grant !== B) return;
             checks.push(outcome(fence.check({ ...B, lock: 'b' }, transaction)));
           },
         };

@@ -2,6 +2,7 @@ import type { Connection, Pool } from 'mysql2/promise';
 import { checkDriver } from '../base-fence.js';
 import type { GrantSource } from '../grant-source.js';
 import type { Grant } from '../grant.js';
+import { enqueue } from '../queue.js';
 import type { Maximum } from '../rule.js';
 import { hasCode, tableDropped, usageError } from '../sql/errors.js';
 import { parseWrite, SqlFence, type SqlFenceOptions, type WriteOptions } from '../sql/fence.js';
@@ -100,7 +101,8 @@ export class Fence extends SqlFence {
     this.noteUse(source);
     const { session, preparesAll, release } = await adapt(transaction);
     try {
-      if (!preparesAll) await assertTransaction(session);
+      // One at a time, because releasing a savepoint also releases later ones.
+      if (!preparesAll) await enqueue(transaction, () => assertTransaction(session));
       await this.#checkOrAbort(source, session);
     } finally {
       release();

@@ -33,13 +33,9 @@ export async function install(client: ClientBase, schema: string | undefined): P
   let found = await probe(client, schema);
   if (!isCurrent(found)) {
     const { fence, version } = found;
+    if (schema !== undefined) await createSchema(client, schema);
     // The statements of one query are one transaction.
-    const prepare = `CREATE SCHEMA IF NOT EXISTS ${schema};`;
-    const locate = `SET LOCAL search_path = ${schema};`;
-    const isMissing = async (): Promise<boolean> =>
-      (await client.query('SELECT WHERE to_regnamespace($1) IS NULL', [schema])).rowCount !== 0;
-    const lock = "SELECT pg_advisory_xact_lock(hashtextextended('raftd_fence', 0));";
-    const prefix = schema === undefined ? '' : ((await isMissing()) ? lock + prepare : '') + locate;
+    const prefix = schema === undefined ? '' : `SET LOCAL search_path = ${schema};`;
     await client.query(`${prefix}\n${SCHEMA_SQL}`).catch((error: unknown) => {
       if (fence === null || version === null || !hasCode(error, '42501', '25006')) throw error;
       warn(
@@ -58,6 +54,16 @@ export async function install(client: ClientBase, schema: string | undefined): P
         'use the same one: set the schema option',
     );
   }
+}
+
+/** CREATE SCHEMA IF NOT EXISTS would need the privilege even if the schema exists. */
+async function createSchema(client: ClientBase, schema: string): Promise<void> {
+  const missing = await client.query('SELECT WHERE to_regnamespace($1) IS NULL', [schema]);
+  if (missing.rowCount === 0) return;
+  await client.query(`CREATE SCHEMA ${schema}`).catch((error: unknown) => {
+    // Another session was faster.
+    if (!hasCode(error, '42P06', '23505')) throw error;
+  });
 }
 
 function warn(message: string): void {
