@@ -12,7 +12,7 @@ import { isTransient, type LeadershipLostError, RaftdError } from '../errors.js'
 import type { Grant } from './grant.js';
 import { Leadership } from './leadership.js';
 import { pause } from '../pause.js';
-import { hasCode } from '../recipes/has-code.js';
+import { hasCode } from '../has-code.js';
 import {
   checkBody,
   checkWork,

@@ -3,7 +3,7 @@ import type { Leadership } from '../../elections/leadership.js';
 import { RaftdError } from '../../errors.js';
 import type { Cancel } from '../../ports.js';
 import { whenAborted } from '../../when-aborted.js';
-import { hasCode } from '../has-code.js';
+import { hasCode } from '../../has-code.js';
 import type { RecipeHost } from '../host.js';
 import type { Plan, Tick } from './plan.js';
 import { iso, type RunStart } from './records.js';

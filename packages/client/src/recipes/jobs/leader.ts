@@ -2,7 +2,7 @@ import type { Leadership } from '../../elections/leadership.js';
 import { pause } from '../../pause.js';
 import { whenAborted } from '../../when-aborted.js';
 import { ClusterClock } from '../cluster-clock.js';
-import { hasCode } from '../has-code.js';
+import { hasCode } from '../../has-code.js';
 import { type RecipeHost, retryDelayMs, retryTransient } from '../host.js';
 import { type AttemptEnd, Attempts, errorFields } from './attempt.js';
 import type { Plan } from './plan.js';
