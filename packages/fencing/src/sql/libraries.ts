@@ -3,7 +3,7 @@
 import { FenceError } from '../fence-error.js';
 import { usageError } from './errors.js';
 import { Hold, type Sender } from './hold.js';
-import { sealDrizzle } from './seals/drizzle.js';
+import { drizzleClient, sealDrizzle } from './seals/drizzle.js';
 import { sealKysely } from './seals/kysely.js';
 import { sealPostgresJs } from './seals/postgres-js.js';
 import { ignoreErrorEvents } from './seals/seal.js';
@@ -58,7 +58,7 @@ const LIBRARIES: Readonly<Record<string, Library>> = {
     isTransaction: (it) => 'rollback' in it,
     run: (it, sql) => it.execute(sql),
     seal: sealDrizzle,
-    sender: (it) => driverSender(it.session.client),
+    sender: (it) => driverSender(drizzleClient(it.session)),
   },
   Kysely: {
     has: ['getExecutor', 'executeQuery'],

@@ -11,3 +11,9 @@ export async function sealDrizzle(transaction: { session: { client?: unknown } }
   transaction.session = Object.create(session, { client: { value: new Seal().around(client) } });
   sealed.add(transaction.session);
 }
+
+/** Returns the driver's connection, also after the session was sealed. */
+export function drizzleClient(session: { readonly client?: unknown }): unknown {
+  return (sealed.has(session) ? (Object.getPrototypeOf(session) as typeof session) : session)
+    .client;
+}
