@@ -121,6 +121,20 @@ export function testLibraries(sql: SqlAdapter) {
       });
     }
 
+    if (sql.dialect === 'postgres') {
+      test('a protected table refuses a stale write whose check is not awaited', async () => {
+        const library = await open(name);
+        const fence = sql.fence();
+        await fence.protect('charges', B.lock);
+        await library.charge(fence, B, 1, 100);
+        let check!: Promise<string>;
+        const hasty = { check: (...args) => void (check = outcome(fence.check(...args))) };
+        await outcome(library.charge(hasty, A, 2, 100));
+        expect(await check).not.toBe('ok');
+        expect(await sql.values(CHARGES)).toEqual(['1 100']);
+      });
+    }
+
     test('statements that outlast a failed transaction do not commit', async () => {
       const library = await open(name);
       const fence = sql.fence();
