@@ -16,7 +16,6 @@ export default defineConfig({
     // By itself it leaves a core idle, which on two of them doubles the time.
     maxWorkers: '100%',
     reporters: ['default', ...(countsFile === undefined ? [] : [new CountingReporter(countsFile)])],
-    hookTimeout: 120_000,
     // Tests wait for a condition with `expect.poll`. The limit only ends a wait that would hang.
     expect: { poll: { timeout: 60_000, interval: 20 } },
     setupFiles: ['test/suites/property-seed.ts'],
@@ -27,6 +26,7 @@ export default defineConfig({
         include: [...include],
         exclude: ['**/node_modules/**', ...exclude],
         testTimeout: timeoutMs,
+        hookTimeout: timeoutMs,
         isolate: !sharesProcess,
         // Each file starts a cluster, so by default two run at once, after the other projects.
         ...(name === 'processes' && { maxWorkers: 2, sequence: { groupOrder: 1 } }),
