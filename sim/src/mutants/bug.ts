@@ -37,7 +37,7 @@ export interface Mutant {
   readonly edits: readonly Edit[];
   /** One of these checkers must fail. A crash, a timeout or another checker does not count. */
   readonly caughtBy: readonly string[];
-  /** The harnesses to run. Each of them must detect the mutant. */
+  /** The harnesses to run. Each of them must detect the mutant. Default: storms. */
   readonly by: readonly Detector[];
   /** A fixed scenario to run instead of random ones. The seed only varies its timing. */
   readonly directed?: { readonly storm?: DirectedStorm; readonly schedule?: DirectedSchedule };
@@ -49,4 +49,17 @@ export interface Mutant {
   readonly needs?: FaultKind;
   /** A checker without which the mutant is not detected. */
   readonly only?: string;
+}
+
+/** A mutant's first edit, any further edits, and how to detect it. */
+interface Details extends Edit, Omit<Mutant, 'id' | 'class' | 'title' | 'edits' | 'by'> {
+  readonly moreEdits?: readonly Edit[];
+  readonly by?: Mutant['by'];
+}
+
+/** Creates a catalogue entry. */
+export function mutant(id: string, bugClass: BugClass, title: string, details: Details): Mutant {
+  const { file, anchor, replacement, moreEdits = [], by = ['storm'], ...rest } = details;
+  const edits = [{ file, anchor, replacement }, ...moreEdits];
+  return { id, class: bugClass, title, edits, by, ...rest };
 }

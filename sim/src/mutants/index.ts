@@ -3,7 +3,7 @@ export { isAblated, runAblation } from './ablation.js';
 export type { BugClass, Edit, Detector, Mutant } from './bug.js';
 export { SEED_BUDGET } from './bug.js';
 export { CATALOGUE } from './catalogue/catalogue.js';
-export { UNDETECTED_BUGS } from './catalogue/undetected.js';
+export { UNDETECTED_BUGS } from './catalogue/special-cases.js';
 export type { DetectionResult, OtherCatch, SeedRange } from './orders.js';
 export { usesSeeds } from './orders.js';
 export type { BugOutcome } from './outcome.js';

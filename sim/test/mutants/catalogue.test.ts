@@ -4,7 +4,7 @@ import { historyCheckers } from '../../src/checkers/history/index.js';
 import { allInvariants } from '../../src/checkers/invariants/checkers.js';
 import { emptyHistory } from '../../src/checkers/invariants/invariant.js';
 import { CATALOGUE } from '../../src/mutants/catalogue/catalogue.js';
-import { UNDETECTED_BUGS } from '../../src/mutants/catalogue/undetected.js';
+import { UNDETECTED_BUGS } from '../../src/mutants/catalogue/special-cases.js';
 import { usesSeeds } from '../../src/mutants/orders.js';
 import { patchOf } from '../../src/mutants/patch.js';
 import { markdownRows } from '../../src/mutants/table.js';
@@ -36,7 +36,7 @@ it('docs/internals/mutants.md is current', async () => {
       'harness, as a violation of one of the listed [invariants](invariants.md).',
     markdownRows(['Id', 'Class', 'The code …', 'Invariants', 'Harnesses'], rows).join('\n'),
     '## Detected only by unit tests',
-    '`sim/src/mutants/catalogue/undetected.ts` gives the reason and the test for each.',
+    '`sim/src/mutants/catalogue/special-cases.ts` gives the reason and the test for each.',
     UNDETECTED_BUGS.map(({ id, title }) => `- ${id}: ${title}\n`).join(''),
   ];
   await expect(page.join('\n\n')).toMatchFileSnapshot('../../../docs/internals/mutants.md');

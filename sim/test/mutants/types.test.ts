@@ -4,7 +4,7 @@ import ts from 'typescript';
 import { expect, test } from 'vitest';
 import type { Mutant } from '../../src/mutants/bug.js';
 import { CATALOGUE } from '../../src/mutants/catalogue/catalogue.js';
-import { UNDETECTED_BUGS } from '../../src/mutants/catalogue/undetected.js';
+import { UNDETECTED_BUGS } from '../../src/mutants/catalogue/special-cases.js';
 import { plant } from '../../src/mutants/plant.js';
 
 type Bug = Pick<Mutant, 'id' | 'edits'>;
