@@ -20,8 +20,22 @@ const LAYERS = {
     values: ['raft', 'coordinator', 'transport', 'dashboard', 'client'],
   },
   testing: { types: ['raft'], values: ['coordinator', 'protocol', 'storage', 'server', 'client'] },
+  node: {
+    values: [
+      'raft',
+      'coordinator',
+      'protocol',
+      'storage',
+      'transport',
+      'server',
+      'monitor',
+      'client',
+      'gateway',
+    ],
+  },
   cli: {
     values: [
+      'node',
       'raft',
       'coordinator',
       'protocol',

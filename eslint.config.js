@@ -94,7 +94,7 @@ export default tseslint.config(
   },
   {
     files: ['packages/*/src/**/*.ts'],
-    ignores: ['packages/cli/**', 'packages/client/src/own-process.ts'],
+    ignores: ['packages/{cli,node}/**', 'packages/client/src/own-process.ts'],
     rules: {
       'no-restricted-globals': globals(['process']),
       'no-restricted-imports': ['error', ...UNPREFIXED, 'node:process'],

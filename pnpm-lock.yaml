@@ -205,6 +205,9 @@ importers:
       '@raftd/monitor':
         specifier: workspace:*
         version: link:../monitor
+      '@raftd/node':
+        specifier: workspace:*
+        version: link:../node
       '@raftd/protocol':
         specifier: workspace:*
         version: link:../protocol
@@ -226,9 +229,6 @@ importers:
       level:
         specifier: 10.0.0
         version: 10.0.0
-      pino:
-        specifier: 10.4.0
-        version: 10.4.0
       protobufjs:
         specifier: 7.6.6
         version: 7.6.6
@@ -366,6 +366,42 @@ importers:
         specifier: 15.1.3
         version: 15.1.3
 
+  packages/node:
+    dependencies:
+      '@raftd/client':
+        specifier: workspace:*
+        version: link:../client
+      '@raftd/coordinator':
+        specifier: workspace:*
+        version: link:../coordinator
+      '@raftd/gateway':
+        specifier: workspace:*
+        version: link:../gateway
+      '@raftd/monitor':
+        specifier: workspace:*
+        version: link:../monitor
+      '@raftd/protocol':
+        specifier: workspace:*
+        version: link:../protocol
+      '@raftd/raft':
+        specifier: workspace:*
+        version: link:../raft
+      '@raftd/server':
+        specifier: workspace:*
+        version: link:../server
+      '@raftd/storage':
+        specifier: workspace:*
+        version: link:../storage
+      '@raftd/transport':
+        specifier: workspace:*
+        version: link:../transport
+      pino:
+        specifier: 10.4.0
+        version: 10.4.0
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
+
   packages/protocol:
     dependencies:
       '@raftd/coordinator':
@@ -446,6 +482,9 @@ importers:
       '@raftd/fencing':
         specifier: workspace:*
         version: link:../packages/fencing
+      '@raftd/node':
+        specifier: workspace:*
+        version: link:../packages/node
       '@raftd/transport':
         specifier: workspace:*
         version: link:../packages/transport

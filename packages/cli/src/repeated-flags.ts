@@ -1,5 +1,5 @@
+import { UsageError } from '@raftd/node/internal/values';
 import type { Command } from 'commander';
-import { UsageError } from './usage-error.js';
 
 /**
  * Flags that add a safety check to a command. If such a flag is repeated, keeping only its last

@@ -44,12 +44,10 @@ export class NodeFaults {
   #writePartitions(): void {
     const { ids } = this.#cluster;
     const isCut = (id: string): boolean => this.#states.get(id) === 'partitioned';
-    const blocked = (from: string): number[] =>
-      ids
-        .filter((to) => to !== from && (isCut(from) || isCut(to)))
-        .map((to) => Number(this.#cluster.address(to).split(':')[1]));
-    const ports = Object.fromEntries(ids.map((id) => [id, blocked(id)]));
-    writeFileSync(`${this.#file}.new`, JSON.stringify(ports));
+    const blocked = (from: string): string[] =>
+      ids.filter((to) => to !== from && (isCut(from) || isCut(to)));
+    const peers = Object.fromEntries(ids.map((id) => [id, blocked(id)]));
+    writeFileSync(`${this.#file}.new`, JSON.stringify(peers));
     renameSync(`${this.#file}.new`, this.#file);
   }
 }

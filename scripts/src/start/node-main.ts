@@ -1,36 +1,47 @@
-// Runs raftd for the playground. A partition is simulated by closing this process's outgoing
-// connections to the ports that the launcher lists for it. That needs no firewall or root access,
-// and works with TLS.
+// Runs a node for the playground, with the flags of raftd and a network that can be partitioned.
 
-import { readFileSync, watchFile } from 'node:fs';
-import { Socket } from 'node:net';
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import { EXIT } from '@raftd/cli';
+import { describeExit, exitReason } from '@raftd/cli/exit-reason';
+import {
+  checkSettings,
+  collectSettings,
+  KEYS,
+  LogOutput,
+  makeLogger,
+  NO_REPAIR,
+  NodeCertificates,
+  openStderr,
+  runNode,
+} from '@raftd/node/internal';
+import { readManifest } from '../build/manifests.js';
+import { partitioned } from './partitioned-network.js';
 
-const file = process.env['PLAYGROUND_PARTITIONS'] ?? '';
-const id = process.argv[process.argv.indexOf('--id') + 1] ?? '';
-const outgoing = new Set<Socket>();
-let blockedPorts: readonly number[] = [];
+const output = new LogOutput(openStderr());
 
-function closeBlocked(): void {
-  for (const socket of outgoing) {
-    if (blockedPorts.includes(socket.remotePort ?? 0)) socket.destroy(new Error('partitioned'));
-  }
+function fatal(error: unknown): never {
+  const reason = exitReason(error);
+  output.write(describeExit(reason));
+  output.flush();
+  process.exit(reason.exitCode);
 }
+process.on('uncaughtException', fatal);
 
-function reload(): void {
-  blockedPorts = (JSON.parse(readFileSync(file, 'utf8')) as Record<string, number[]>)[id] ?? [];
-  closeBlocked();
-}
-
-Socket.prototype.connect = new Proxy(Socket.prototype.connect, {
-  apply(connect, socket: Socket, args) {
-    outgoing.add(socket);
-    socket.once('close', () => outgoing.delete(socket));
-    // Deferred, because TLS starts its handshake in a later listener of the same event.
-    socket.once('connect', () => process.nextTick(closeBlocked));
-    return Reflect.apply(connect, socket, args) as unknown;
-  },
+const options = Object.fromEntries(KEYS.map((key) => [key, { type: 'string' } as const]));
+const flags = parseArgs({ options }).values;
+const settings = checkSettings(collectSettings(flags, process.env, undefined), NO_REPAIR);
+const node = await runNode(settings, {
+  log: makeLogger(settings, output),
+  version: readManifest(fileURLToPath(new URL('../../..', import.meta.url))).version,
+  certificates: settings.tls && (await NodeCertificates.load(settings, settings.tls)),
+  wrapNetwork: (network) => partitioned(network, settings),
+  fatal,
 });
-
-reload();
-watchFile(file, { interval: 100, persistent: false }, (stats) => stats.isFile() && reload());
-await import(new URL('../bin/raftd.js', import.meta.resolve('@raftd/cli')).href);
+let stopped: Promise<void> | undefined;
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
+  process.on(signal, () => {
+    stopped ??= node.stop().then(() => process.exit(EXIT.ok));
+  });
+}
+process.stdout.write(`${settings.id} is ready\n`);

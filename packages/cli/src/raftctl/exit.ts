@@ -1,9 +1,9 @@
 import { RaftdError } from '@raftd/client';
+import { UsageError } from '@raftd/node/internal/values';
 
 import { EXIT } from '../exit-codes.js';
 import { codeOfSignal } from '../signals.js';
 import { isStorageError, STORAGE_EXITS } from '../storage-exits.js';
-import { UsageError } from '../usage-error.js';
 
 /** Ends the command with a documented exit code and one line on stderr. */
 export class ExitError extends Error {

@@ -1,8 +1,8 @@
 import { readSecretFile } from '@raftd/client/internal';
 import type { ImportPhase, ImportResult, SourceOptions } from '@raftd/gateway/import';
+import { parseHostPort } from '@raftd/node/internal/values';
 import type { Command } from 'commander';
 
-import { parseHostPort } from '../addresses.js';
 import { EXIT } from '../exit-codes.js';
 import { jsonBytes, formatBytes } from './bytes.js';
 import { ExitError } from './exit.js';

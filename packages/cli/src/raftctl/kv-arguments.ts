@@ -1,7 +1,7 @@
 import type { KeyRange, WriteGuard } from '@raftd/client';
+import { parseToken, TOKEN_MAX } from '@raftd/node/internal/values';
 import { Option } from 'commander';
 import { EXIT } from '../exit-codes.js';
-import { parseToken, TOKEN_MAX } from '../token.js';
 import { ExitError } from './exit.js';
 
 /** The `--guard` option. It can be repeated, and every value is kept. */

@@ -1,13 +1,13 @@
 import type { Client, ConfigurationMember, MemberList, NewMember } from '@raftd/client';
-import type { Command } from 'commander';
-
 import {
   ADDRESS_RULE,
   isWildcard,
   NODE_ID_PATTERN,
   NODE_ID_RULE,
   parseAddress,
-} from '../addresses.js';
+} from '@raftd/node/internal/values';
+import type { Command } from 'commander';
+
 import { EXIT } from '../exit-codes.js';
 import { ExitError } from './exit.js';
 import { type GlobalOptions, withSession } from './session.js';

@@ -1,6 +1,5 @@
+import { DURATION_MAX_MS, DURATION_RULE, parseDurationMs } from '@raftd/node/internal/values';
 import { InvalidArgumentError, Option } from 'commander';
-
-import { DURATION_MAX_MS, DURATION_RULE, parseDurationMs } from '../duration.js';
 
 // Parsers for option values. Commander adds the flag and the value to their errors.
 

@@ -1,6 +1,6 @@
+import { normalizeEndpoints } from '@raftd/node/internal/values';
 import { Command, Option } from 'commander';
 
-import { normalizeEndpoints } from '../addresses.js';
 import { repeatedWarning, watchRepeatedFlags } from '../repeated-flags.js';
 import { addCheckCommand } from './check-command.js';
 import { addCompletionCommand } from './completion-command.js';

@@ -1,4 +1,4 @@
-import { formatSize } from '../size.js';
+import { formatSize } from '@raftd/node/internal/values';
 
 const WIDTH = 30;
 const EVERY_MS = 100;

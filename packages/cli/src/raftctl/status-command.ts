@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterStatus, NodeReport } from '@raftd/client';
+import { formatSize } from '@raftd/node/internal/values';
 import type { Command } from 'commander';
 
 import type { Cell } from './table.js';
 import type { Output } from './output.js';
 import { type GlobalOptions, withSession, withStream } from './session.js';
 import { EXIT } from '../exit-codes.js';
-import { formatSize } from '../size.js';
 import { ExitError } from './exit.js';
 
 export function addStatusCommand(program: Command, globals: () => GlobalOptions): void {

@@ -1,11 +1,18 @@
 import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { certificateValidity, expiresSoon } from '../certificate-expiry.js';
-import { formatSize } from '../size.js';
-import { UsageError } from '../usage-error.js';
-import { type LoadedSettings, startsSingleNodeCluster } from './load-settings.js';
-import { NodeCertificates } from './node-certificates.js';
-import { limitsFor, readResources } from './resources.js';
+import {
+  limitsFor,
+  NodeCertificates,
+  readResources,
+  startsSingleNodeCluster,
+} from '@raftd/node/internal';
+import type { LoadedSettings } from './load-settings.js';
+import {
+  certificateValidity,
+  expiresSoon,
+  formatSize,
+  UsageError,
+} from '@raftd/node/internal/values';
 
 /**
  * Returns the effective settings and any warnings. It opens no port and writes nothing, so it is

@@ -1,11 +1,11 @@
 import { RaftdError } from '@raftd/client';
+import { ListenFailure } from '@raftd/node/internal';
+import { UsageError } from '@raftd/node/internal/values';
 import { InvalidOption } from '@raftd/raft';
 import { NodeFault } from '@raftd/server';
 import { StorageError } from '@raftd/storage';
 import { EXIT } from '../exit-codes.js';
 import { STORAGE_EXITS } from '../storage-exits.js';
-import { ListenFailure } from './listen-failure.js';
-import { UsageError } from '../usage-error.js';
 
 /** Why the process exits: the exit code, and the error name and message to print. */
 export interface ExitReason {

@@ -1,8 +1,7 @@
+import { camelCase, checkRepair, KEYS, type RawSettings, type Repair } from '@raftd/node/internal';
+import { UsageError } from '@raftd/node/internal/values';
 import { Command, CommanderError } from 'commander';
-import { KEYS, type RawSettings } from './settings-sources.js';
-import { parseFenceAbove } from '../fence-above.js';
 import { watchRepeatedFlags } from '../repeated-flags.js';
-import { UsageError } from '../usage-error.js';
 
 export interface Flags {
   readonly values: RawSettings;
@@ -12,25 +11,6 @@ export interface Flags {
   /** The flags that were given more than once, with different values. */
   readonly repeated: readonly string[];
 }
-
-/**
- * Recovery actions. They can be set only by flags, so that a config file or environment variable
- * cannot repeat them at every start.
- */
-export interface Repair {
-  /** Joins as a new member if the data is unusable or the node was removed. */
-  readonly rejoin: boolean;
-  /** Starts a one-node cluster from this node's state. */
-  readonly forceNewCluster: boolean;
-  /** With `forceNewCluster`: new fencing tokens start above this one. */
-  readonly fenceAbove: bigint | undefined;
-}
-
-export const NO_REPAIR: Repair = {
-  rejoin: false,
-  forceNewCluster: false,
-  fenceAbove: undefined,
-};
 
 /** Thrown after `--help` or `--version` has been printed. */
 export class HelpShown extends Error {}
@@ -116,19 +96,11 @@ export function parseFlags(args: readonly string[], version: string): Flags {
     if (value !== undefined) values[key] = String(value);
   }
   const { rejoin = false, forceNewCluster = false } = switches;
-  const fenceAbove = parseFenceAbove(options['fenceAbove']?.toString());
-  if (fenceAbove !== undefined && !forceNewCluster) {
-    throw new UsageError('INVALID_VALUE', '--fence-above requires --force-new-cluster');
-  }
   return {
     values,
     config: options['config']?.toString(),
     checkConfig: 'checkConfig' in options,
-    repair: { rejoin, forceNewCluster, fenceAbove },
+    repair: checkRepair(rejoin, forceNewCluster, options['fenceAbove']?.toString()),
     repeated: [...repeated],
   };
-}
-
-function camelCase(key: string): string {
-  return key.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
 }

@@ -1,11 +1,17 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import {
+  checkSettings,
+  collectSettings,
+  type Environment,
+  KEYS,
+  type RaftdSettings,
+  settingsWarnings,
+  startsSingleNodeCluster,
+  variableOf,
+} from '@raftd/node/internal';
 import { repeatedWarning } from '../repeated-flags.js';
-import { UsageError } from '../usage-error.js';
 import { type ConfigFile, readConfigFile } from './config-file.js';
 import type { Flags } from './flags.js';
-import { checkSettings, type RaftdSettings, settingsWarnings } from './settings.js';
-import { collectSettings, type Environment, KEYS, variableOf } from './settings-sources.js';
+import { UsageError } from '@raftd/node/internal/values';
 import { unknownVariables } from './unknown-variables.js';
 
 export interface LoadedSettings {
@@ -50,12 +56,6 @@ export function loadSettings(flags: Flags, environment: Environment): LoadedSett
     if (!(error instanceof UsageError)) throw error;
     throw new UsageError(error.code, [error.message, ...suspects].join('; '));
   }
-}
-
-/** True if the node has no data and no other node to contact. */
-export function startsSingleNodeCluster(settings: RaftdSettings): boolean {
-  if (settings.peers.length > 1 || settings.join !== undefined) return false;
-  return !['log', 'join.json'].some((name) => existsSync(join(settings.dataDirectory, name)));
 }
 
 function ignoredVariables(environment: Environment, given: readonly string[]): readonly Ignored[] {

@@ -1,5 +1,5 @@
+import { withHeapTuning } from '@raftd/node/internal/heap-tuning';
 import { readVersion } from '../version.js';
-import { withHeapTuning } from './heap-tuning.js';
 import { handleSignals } from './signal-handlers.js';
 
 // Install the signal handlers first, because loading the server's modules takes a while.

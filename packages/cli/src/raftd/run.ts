@@ -1,17 +1,20 @@
 import { relative } from 'node:path';
-import type { Logger } from 'pino';
+import {
+  LogOutput,
+  makeLogger,
+  NodeCertificates,
+  openStderr,
+  type RaftdSettings,
+  type NodeLogger,
+  type RunningNode,
+  runNode,
+  STOP_MAX_MS,
+} from '@raftd/node/internal';
 import { EXIT } from '../exit-codes.js';
 import { describeExit, exitReason } from './exit-reason.js';
 import { HelpShown, parseFlags } from './flags.js';
-import { LogOutput, makeLogger, openStderr } from './log-output.js';
-import { type RunningNode, startNode } from './node.js';
-import { NodeCertificates } from './node-certificates.js';
-import { loadSettings, startsSingleNodeCluster } from './load-settings.js';
-import type { RaftdSettings } from './settings.js';
+import { loadSettings } from './load-settings.js';
 import type { SignalHandlers } from './signal-handlers.js';
-
-/** The time limit for a graceful stop. Container runtimes send SIGKILL after 10 s. */
-const STOP_MAX_MS = 8_000;
 
 const output = new LogOutput(openStderr());
 
@@ -35,10 +38,7 @@ async function run(version: string, signals: SignalHandlers): Promise<void> {
   }
   const certificates = settings.tls && (await NodeCertificates.load(settings, settings.tls));
   const log = makeLogger(settings, output);
-  if (certificates !== undefined) {
-    certificates.watch(log);
-    signals.onReload = () => void certificates.reload(log, true);
-  }
+  if (certificates !== undefined) signals.onReload = () => void certificates.reload(log, true);
   process.on('uncaughtException', (error) => endLogged(log, error));
   process.on('unhandledRejection', (error) => endLogged(log, error));
   signals.onIgnored = (signal) => log.info({ event: 'signal_ignored', signal }, 'signal ignored');
@@ -46,16 +46,8 @@ async function run(version: string, signals: SignalHandlers): Promise<void> {
     log.info({ event: 'stopping', signal }, 'stopping during start-up');
     exit(EXIT.ok);
   };
-  for (const warning of [...warnings, ...(certificates?.warnings ?? [])])
-    log.warn({ event: 'setting_warning' }, warning);
-  if (startsSingleNodeCluster(settings)) {
-    log.info(
-      { event: 'single_node' },
-      'starting a new single node cluster; use --peers or --join for fault tolerance',
-    );
-  }
   const fatal = (error: Error): void => endLogged(log, error);
-  const node = await startNode(settings, { log, version, fatal, certificates });
+  const node = await runNode(settings, { log, version, fatal, certificates, warnings });
   signals.onStop = gracefulStop(node, log);
   process.stdout.on('error', (error) =>
     log.warn({ event: 'stdout_failed', error }, 'cannot write to stdout'),
@@ -75,7 +67,7 @@ function readyLine({ id, listen, advertise, dataDirectory }: RaftdSettings): str
  * Returns a signal handler that stops the node. The process exits with code 1 if a second signal
  * arrives or if stopping takes too long.
  */
-function gracefulStop(node: RunningNode, log: Logger): SignalHandlers['onStop'] {
+function gracefulStop(node: RunningNode, log: NodeLogger): SignalHandlers['onStop'] {
   let stopping = false;
   return (signal) => {
     // Ignore a second SIGHUP, because both the shell and the kernel may send one when a terminal
@@ -92,7 +84,7 @@ function gracefulStop(node: RunningNode, log: Logger): SignalHandlers['onStop'] 
   };
 }
 
-function endLogged(log: Logger, error: unknown): never {
+function endLogged(log: NodeLogger, error: unknown): never {
   const { exitCode } = exitReason(error);
   if (exitCode === EXIT.internal)
     log.fatal({ event: 'internal_error', err: error }, 'internal error');

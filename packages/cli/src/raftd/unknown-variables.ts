@@ -1,5 +1,4 @@
-import { type Environment, KEYS, variableOf } from './settings-sources.js';
-import { editDistance } from './suggestion.js';
+import { editDistance, type Environment, KEYS, variableOf } from '@raftd/node/internal';
 
 const SETTINGS: readonly string[] = [...KEYS, 'config'];
 

@@ -1,10 +1,10 @@
 import { RaftdError } from '@raftd/client';
+import { ListenFailure } from '@raftd/node/internal';
+import { UsageError } from '@raftd/node/internal/values';
 import { NodeFault } from '@raftd/server';
 import { StorageError } from '@raftd/storage';
 import { expect, test } from 'vitest';
 import { describeExit, exitReason } from '../../src/raftd/exit-reason.js';
-import { ListenFailure } from '../../src/raftd/listen-failure.js';
-import { UsageError } from '../../src/usage-error.js';
 
 const inUse = new ListenFailure({ code: 'ADDRESS_IN_USE', message: '127.0.0.1:1 is in use' });
 

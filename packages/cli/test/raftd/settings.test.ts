@@ -1,13 +1,17 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { type RaftdSettings, settingsWarnings } from '@raftd/node/internal';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
-import { normalizeEndpoints, parseHostPort, parsePeers } from '../../src/addresses.js';
-import { parseDurationMs } from '../../src/duration.js';
 import { parseFlags } from '../../src/raftd/flags.js';
-import { type RaftdSettings, settingsWarnings } from '../../src/raftd/settings.js';
+import {
+  normalizeEndpoints,
+  parseDurationMs,
+  parseHostPort,
+  parsePeers,
+  UsageError,
+} from '@raftd/node/internal/values';
 import { loadSettings } from '../../src/raftd/load-settings.js';
-import { UsageError } from '../../src/usage-error.js';
 
 const scratch = mkdtempSync(join(tmpdir(), 'raftd-settings-'));
 afterAll(() => rmSync(scratch, { recursive: true }));

@@ -1,8 +1,6 @@
 import type { NodeReport, ReachableNode } from '@raftd/client';
 import type { StatusDocument } from '@raftd/monitor';
-
-import { expiresSoon, type Validity } from '../../certificate-expiry.js';
-import { formatSize } from '../../size.js';
+import { expiresSoon, formatSize, type Validity } from '@raftd/node/internal/values';
 
 /** The result of requesting `/status` at a node's advertised address. */
 export type Probe =

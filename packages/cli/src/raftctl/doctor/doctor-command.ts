@@ -1,8 +1,8 @@
 import { authFrom, tlsFrom } from '@raftd/client/internal';
+import { certificateValidity } from '@raftd/node/internal/values';
 import { loadCertificates, readPems, TlsDialer } from '@raftd/transport';
 import type { Command } from 'commander';
 
-import { certificateValidity } from '../../certificate-expiry.js';
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
 import { type GlobalOptions, withSession } from '../session.js';

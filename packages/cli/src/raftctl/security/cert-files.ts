@@ -3,10 +3,15 @@ import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from '
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { domainToASCII } from 'node:url';
+import {
+  expandHome,
+  NODE_ID_PATTERN,
+  NODE_ID_RULE,
+  parseHostPort,
+  parsePeers,
+} from '@raftd/node/internal/values';
 
-import { NODE_ID_PATTERN, NODE_ID_RULE, parseHostPort, parsePeers } from '../../addresses.js';
 import { EXIT } from '../../exit-codes.js';
-import { expandHome } from '../../raftd/home-path.js';
 import { ExitError } from '../exit.js';
 import { Authority, createAuthority, type KeyPair, type Subject } from './authority.js';
 

@@ -1,8 +1,12 @@
+import {
+  expandHome,
+  PASSWORD_VARIABLES,
+  TOKEN_VARIABLES,
+  unsetVariables,
+} from '@raftd/node/internal/values';
 import { type Command, Option } from 'commander';
 
-import { PASSWORD_VARIABLES, TOKEN_VARIABLES, unsetVariables } from '../../credential-variables.js';
 import { EXIT } from '../../exit-codes.js';
-import { expandHome } from '../../raftd/home-path.js';
 import { ExitError } from '../exit.js';
 
 const FLAGS = [

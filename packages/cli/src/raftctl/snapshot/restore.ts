@@ -1,16 +1,19 @@
 import { Coordinator, SnapshotError } from '@raftd/coordinator';
+import {
+  checkSettings,
+  collectSettings,
+  NO_REPAIR,
+  parseFenceAbove,
+  resetForNewCluster,
+  seedNewCluster,
+  writeMarker,
+} from '@raftd/node/internal';
+import { UsageError } from '@raftd/node/internal/values';
 import { commandCodec, type MemberAddress, snapshotCodec } from '@raftd/protocol';
 import type { Term } from '@raftd/raft';
 import { retireDirectory } from '@raftd/storage';
 import { EXIT } from '../../exit-codes.js';
-import { parseFenceAbove } from '../../fence-above.js';
-import { resetForNewCluster, seedNewCluster } from '../../new-cluster.js';
-import { writeMarker } from '../../markers.js';
 import { readConfigFile } from '../../raftd/config-file.js';
-import { NO_REPAIR } from '../../raftd/flags.js';
-import { checkSettings } from '../../raftd/settings.js';
-import { collectSettings } from '../../raftd/settings-sources.js';
-import { UsageError } from '../../usage-error.js';
 import { ExitError } from '../exit.js';
 import type { Output } from '../output.js';
 import { Progress } from '../progress.js';

@@ -1,5 +1,5 @@
 import { type Client, RaftdError, type SnapshotPart } from '@raftd/client';
-import { formatSize } from '../../size.js';
+import { formatSize } from '@raftd/node/internal/values';
 import { formatChecksum } from '../bytes.js';
 import { Progress } from '../progress.js';
 import { type GlobalOptions, withSession } from '../session.js';

@@ -1,0 +1,121 @@
+import type { Logger } from '@raftd/server';
+import {
+  CertificateError,
+  isSamePems,
+  type LoadedCertificates,
+  loadCertificates,
+  type Pems,
+  readPems,
+} from '@raftd/transport';
+import { parseHostPort } from '../settings/addresses.js';
+import { UsageError } from '../settings/usage-error.js';
+import { areCompatible, namesHost, proveCertificates } from './certificate-checks.js';
+import type { RaftdSettings } from '../settings/settings.js';
+import type { TlsSettings } from '../settings/tls-settings.js';
+
+/**
+ * How often to reread the certificate files. Polling also sees replaced symbolic links, which is
+ * how Kubernetes updates a Secret.
+ */
+const POLL_MS = 1_000;
+
+type Node = Pick<RaftdSettings, 'id' | 'advertise'>;
+
+/**
+ * The node's certificate, key and trusted CAs. A reload replaces them only if the new files pass a
+ * handshake.
+ */
+export class NodeCertificates {
+  readonly #id: string;
+  /** The host that this node advertises to clients. */
+  readonly #host: string;
+  readonly #files: TlsSettings;
+  #current: LoadedCertificates;
+  #lastProblem: string | undefined;
+  /** Reloads run one at a time, so that older files cannot replace newer ones. */
+  #reloaded: Promise<void> = Promise.resolve();
+
+  /** @throws {UsageError} if the other nodes would not accept these files. */
+  static async load(node: Node, files: TlsSettings): Promise<NodeCertificates> {
+    try {
+      const loaded = loadCertificates(readPems(files));
+      await proveCertificates(loaded, node.id);
+      return new NodeCertificates(node, files, loaded);
+    } catch (error) {
+      throw new UsageError('INVALID_VALUE', describe(error, files));
+    }
+  }
+
+  private constructor({ id, advertise }: Node, files: TlsSettings, loaded: LoadedCertificates) {
+    this.#id = id;
+    this.#host = parseHostPort(advertise)?.host ?? '';
+    this.#files = files;
+    this.#current = loaded;
+  }
+
+  get current(): LoadedCertificates {
+    return this.#current;
+  }
+
+  /** Why the latest reload failed, if it did. */
+  get problem(): string | undefined {
+    return this.#lastProblem;
+  }
+
+  /** Not an error, because clients may connect through a proxy or expect another name. */
+  get warnings(): readonly string[] {
+    if (namesHost(this.#current, this.#host)) return [];
+    return [`the certificate does not name ${this.#host}, which this node advertises to clients`];
+  }
+
+  /** Reloads whenever the files change, for the life of the process. */
+  watch(log: Logger): void {
+    setTimeout(() => void this.reload(log, false).then(() => this.watch(log)), POLL_MS).unref();
+  }
+
+  /** Rereads the files. With `isRequested` (SIGHUP), logs the outcome even if nothing changed. */
+  reload(log: Logger, isRequested: boolean): Promise<void> {
+    this.#reloaded = this.#reloaded.then(() => this.#reload(log, isRequested));
+    return this.#reloaded;
+  }
+
+  async #reload(log: Logger, isRequested: boolean): Promise<void> {
+    try {
+      const pems = readPems(this.#files);
+      if (isRequested || !isSamePems(pems, this.#current.pems)) await this.#replace(pems, log);
+      this.#lastProblem = undefined;
+    } catch (error) {
+      const reason = describe(error, this.#files);
+      if (!isRequested && reason === this.#lastProblem) return;
+      this.#lastProblem = reason;
+      log.error(
+        { event: 'tls_reload_failed', reason },
+        'could not reload the certificates; keeping the previous ones',
+      );
+    }
+  }
+
+  async #replace(pems: Pems, log: Logger): Promise<void> {
+    const previous = this.#current;
+    const loaded = loadCertificates(pems);
+    await proveCertificates(loaded, this.#id);
+    if (namesHost(previous, this.#host) && !namesHost(loaded, this.#host)) {
+      const problem = `no longer names ${this.#host}, which this node advertises to clients`;
+      throw new CertificateError('cert', `${problem}; if that is intended, restart the node`);
+    }
+    if (!(await areCompatible(previous, loaded, this.#id))) {
+      log.warn(
+        { event: 'tls_trust_changed' },
+        'nodes with the previous TLS files cannot connect to this node; run raftctl doctor',
+      );
+    }
+    this.#current = loaded;
+    const { serialNumber, validTo } = loaded.chain[0] ?? {};
+    log.info({ event: 'tls_reloaded', serialNumber, validTo }, 'reloaded the certificates');
+  }
+}
+
+function describe(error: unknown, files: TlsSettings): string {
+  if (!(error instanceof CertificateError)) return String(error);
+  return `${files.sources[error.field]} ${error.message}`;
+}

@@ -1,0 +1,74 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type Client, connect, type ConnectOptions, RaftdError } from '@raftd/client';
+import type { Logger } from '@raftd/server';
+import { PASSWORD_VARIABLES, TOKEN_VARIABLES, unsetVariables } from './credential-variables.js';
+import type { TlsSettings } from '../settings/tls-settings.js';
+
+const PAUSE_MS = 1_000;
+
+/**
+ * Connects to the cluster as a client. If this node uses TLS, it presents its own certificate and
+ * first rewrites each `ws://` endpoint to `wss://`.
+ */
+function connectNode({ endpoints, tls }: Cluster, options: ConnectOptions = {}): Promise<Client> {
+  if (tls === undefined) return connect(endpoints, options);
+  const { ca, cert, key, optional } = tls;
+  // Unset any client token or password in the environment, which would override the certificate.
+  if (!optional) unsetVariables([...TOKEN_VARIABLES, ...PASSWORD_VARIABLES]);
+  return connect(endpoints.replaceAll('ws://', 'wss://'), {
+    ...options,
+    tls: { ca, cert, key, optional },
+  });
+}
+
+interface Cluster {
+  readonly endpoints: string;
+  readonly tls: TlsSettings | undefined;
+}
+
+/**
+ * Runs `ask` and retries after temporary errors. The retries let this node start before the cluster
+ * that it joins is available.
+ */
+export async function requestWithRetries<T>(
+  cluster: Cluster,
+  log: Logger,
+  ask: (client: Client) => Promise<T>,
+): Promise<T> {
+  for (;;) {
+    try {
+      await using client = await connectNode(cluster);
+      return await ask(client);
+    } catch (error) {
+      if (!(error instanceof RaftdError) || !isTransient(error)) throw error;
+      const { code, message } = error;
+      log.warn(
+        { event: 'join_retry', endpoints: cluster.endpoints, code, reason: message },
+        'could not join the cluster; retrying',
+      );
+      await sleep(PAUSE_MS);
+    }
+  }
+}
+
+/** Runs `ask` once. Returns undefined if the cluster is unavailable. */
+export async function requestOnce<T>(
+  cluster: Cluster,
+  ask: (client: Client) => Promise<T>,
+): Promise<T | undefined> {
+  try {
+    await using client = await connectNode(cluster, { timeoutMs: 5_000, callTimeoutMs: 5_000 });
+    return await ask(client);
+  } catch (error) {
+    if (error instanceof RaftdError && isTransient(error)) return undefined;
+    throw error;
+  }
+}
+
+/**
+ * Whether the error is temporary. This includes a refusal to replace a member that still seems to
+ * be running (`details.alive`), because that member may have just stopped.
+ */
+function isTransient({ retryable, code, details }: RaftdError): boolean {
+  return retryable || code === 'QUORUM_AT_RISK' || details['alive'] === true;
+}

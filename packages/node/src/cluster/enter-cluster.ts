@@ -1,0 +1,109 @@
+import { LAST_BOOTSTRAP_MS } from '@raftd/coordinator';
+import type { MemberAddress } from '@raftd/protocol';
+import type { ClusterIdentity } from '@raftd/raft';
+import { type Logger, NodeFault } from '@raftd/server';
+import type { LoadedStore, LogStore } from '@raftd/storage';
+import { recoveryOf, clearMarkers, readMarker } from './markers.js';
+import { requestWithRetries } from './cluster-requests.js';
+import { forceNewCluster } from './force-new-cluster.js';
+import { checkIdentity } from './identity-check.js';
+import { archiveUnusableData, nodesToRejoin } from './rejoin.js';
+import { peerAddress, type RaftdSettings } from '../settings/settings.js';
+import { closeStorage, openStorage, saveIdentity } from '../host/storage.js';
+import { UsageError } from '../settings/usage-error.js';
+
+/** The opened storage and cluster identity with which the replica starts. */
+export interface EnteredCluster {
+  readonly store: LogStore;
+  readonly loaded: LoadedStore;
+  /** Undefined if the cluster does not exist yet. The node then forms it with `members`. */
+  readonly identity: ClusterIdentity | undefined;
+  /** The peers to use until the log provides a configuration. */
+  readonly members: readonly MemberAddress[];
+  /** The cluster's members if this node joined during this start, otherwise empty. */
+  readonly joined: readonly MemberAddress[];
+}
+
+/** Runs any requested recovery, opens the data directory, and joins a cluster if necessary. */
+export async function enterCluster(settings: RaftdSettings, log: Logger): Promise<EnteredCluster> {
+  if (settings.repair.forceNewCluster) await forceNewCluster(settings, log);
+  if (settings.repair.rejoin) await archiveUnusableData(settings, log);
+  const { store, loaded } = await openStorage(settings);
+  try {
+    assertDataValid(settings, loaded);
+    checkIdentity(settings, loaded);
+    const entered = loaded.cluster ? undefined : await join(settings, store, loaded, log);
+    const { identity = loaded.cluster, joined = [] } = entered ?? {};
+    return { store, loaded, identity, members: membersOf(settings, identity), joined };
+  } catch (error) {
+    await closeStorage(store);
+    throw error;
+  }
+}
+
+/**
+ * Throws a `NodeFault` if `unfit.json` records that this directory's data has diverged from the
+ * cluster or was rolled back.
+ */
+function assertDataValid(
+  { dataDirectory }: RaftdSettings,
+  { incarnation, cluster }: LoadedStore,
+): void {
+  if (cluster === undefined) return;
+  const unfit = readMarker(dataDirectory, 'unfit');
+  if (unfit?.incarnation !== incarnation || unfit.code === 'SNAPSHOT_UNUSABLE') return;
+  throw new NodeFault(unfit.code, unfit.message);
+}
+
+/**
+ * Throws if the wall clock is too far in the future to derive a new cluster's first fencing token
+ * from it.
+ */
+function assertClock(): void {
+  const now = Date.now();
+  if (now <= LAST_BOOTSTRAP_MS) return;
+  const last = new Date(LAST_BOOTSTRAP_MS).toISOString();
+  const message =
+    `the system clock shows ${new Date(now).toISOString()}, and a cluster cannot be created ` +
+    `after ${last}: correct the clock`;
+  throw new UsageError('CLOCK_WRONG', message);
+}
+
+/** Joins an existing cluster. Returns undefined if the node should form one instead. */
+async function join(
+  settings: RaftdSettings,
+  store: LogStore,
+  { incarnation }: LoadedStore,
+  log: Logger,
+): Promise<Pick<EnteredCluster, 'identity' | 'joined'> | undefined> {
+  const { id, dataDirectory } = settings;
+  const { rejoin } = settings.repair;
+  const endpoints = rejoin
+    ? nodesToRejoin(settings)
+    : (settings.join ?? readMarker(dataDirectory, 'join')?.endpoints);
+  if (endpoints === undefined) {
+    assertClock();
+    return undefined;
+  }
+  const node = { id, address: peerAddress(settings), incarnation, rejoin };
+  const list = await requestWithRetries({ endpoints, tls: settings.tls }, log, (client) =>
+    client.members.join(node),
+  );
+  const identity: ClusterIdentity = { clusterId: list.cluster, members: list.founders };
+  clearMarkers(dataDirectory);
+  await saveIdentity(store, identity);
+  log.info({ event: 'cluster_joined', clusterId: identity.clusterId }, 'joined a cluster');
+  return { identity, joined: list.members };
+}
+
+/**
+ * The initial members: `--peers`, or only this node if the cluster was created by a recovery (a
+ * snapshot restore or `--force-new-cluster`).
+ */
+function membersOf(
+  { id, peers, dataDirectory }: RaftdSettings,
+  identity: ClusterIdentity | undefined,
+): readonly MemberAddress[] {
+  const isAlone = recoveryOf(dataDirectory, identity?.clusterId) !== undefined;
+  return isAlone ? peers.filter((peer) => peer.id === id) : peers;
+}

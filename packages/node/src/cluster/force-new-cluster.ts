@@ -1,0 +1,150 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { Coordinator } from '@raftd/coordinator';
+import { commandCodec, snapshotCodec } from '@raftd/protocol';
+import { decodeConfiguration, type Term } from '@raftd/raft';
+import { applyEntry, type Logger } from '@raftd/server';
+import type { LoadedStore, LogStore, OpenStorage } from '@raftd/storage';
+import { resetForNewCluster, seedNewCluster } from './new-cluster.js';
+import { recoveryOf } from './markers.js';
+import { UsageError } from '../settings/usage-error.js';
+import { requestOnce } from './cluster-requests.js';
+import { otherNodes, peerAddress, type RaftdSettings } from '../settings/settings.js';
+import { closeStorage, openStorage } from '../host/storage.js';
+
+/**
+ * Starts a one-node cluster from this node's snapshot and whole log. It keeps entries that are not
+ * known to be committed, because the lost nodes may have committed them. It notes the recovery in
+ * `begun.json`, so that a restart with `--force-new-cluster` does not repeat it.
+ */
+export async function forceNewCluster(settings: RaftdSettings, log: Logger): Promise<void> {
+  const { id, dataDirectory, repair } = settings;
+  if (!existsSync(join(dataDirectory, 'log'))) {
+    const message = `--force-new-cluster: ${dataDirectory} holds no data; check --data-dir`;
+    throw new UsageError('NO_DATA', message);
+  }
+  const storage = await openStorage(settings);
+  let machine: Coordinator;
+  try {
+    if (isDone(settings, storage.loaded, log)) return;
+    await assertLost(settings, storage.loaded);
+    machine = await stateOf(storage);
+  } finally {
+    await closeStorage(storage.store);
+  }
+  const tokenBase = resetForNewCluster(machine, dataDirectory, repair.fenceAbove);
+  const identity = await seedNewCluster({
+    directory: dataDirectory,
+    member: { id, address: peerAddress(settings) },
+    machine,
+    term: lastTerm(storage),
+    by: 'force-new-cluster',
+    supersedes: storage.loaded.cluster?.clusterId,
+    tokenBase,
+  });
+  const details = {
+    event: 'cluster_forced',
+    before: storage.loaded.cluster?.clusterId,
+    clusterId: identity.clusterId,
+    entry: machine.appliedIndex,
+    tokenBase: tokenBase.toString(),
+  };
+  log.warn(details, RECOVERY_NOTICE);
+}
+
+function isDone({ dataDirectory }: RaftdSettings, { cluster }: LoadedStore, log: Logger): boolean {
+  const begun = recoveryOf(dataDirectory, cluster?.clusterId);
+  if (begun?.by !== 'force-new-cluster') return false;
+  const path = join(dataDirectory, 'begun.json');
+  const fact = '--force-new-cluster was already applied and is ignored; remove the flag.';
+  log.warn(
+    { event: 'force_ignored', clusterId: begun.cluster },
+    `${fact} To apply it again, delete ${path}`,
+  );
+  return true;
+}
+
+/**
+ * Throws if a former peer belongs to a cluster that has a leader. That can be the old cluster, or a
+ * new one that another surviving node started.
+ */
+async function assertLost(settings: RaftdSettings, loaded: LoadedStore): Promise<void> {
+  const { cluster } = loaded;
+  const endpoints = [otherNodes(settings), ...loggedAddresses(settings, loaded)].filter(Boolean);
+  if (endpoints.length === 0) {
+    if (cluster === undefined || cluster.members.length === 1) return;
+    const message =
+      '--force-new-cluster: add --peers with all nodes of the lost cluster, so that raftd can ' +
+      'check that none of them is a leader';
+    throw new UsageError('NOBODY_TO_ASK', message);
+  }
+  const list = await requestOnce({ endpoints: endpoints.join(','), tls: settings.tls }, (client) =>
+    client.members.list(),
+  );
+  if (list === undefined) return;
+  const isOwn = list.cluster === cluster?.clusterId;
+  const message = isOwn
+    ? `${list.cluster} still has a leader and a majority: start this node normally, ` +
+      'or with --rejoin if its data is damaged'
+    : `a former peer now belongs to cluster ${list.cluster}, which has a leader: start this ` +
+      'node with --rejoin to join it';
+  throw new UsageError('CLUSTER_ALIVE', `--force-new-cluster: ${message}`);
+}
+
+/** The other members' addresses from the log, which may differ from `--peers`. */
+function loggedAddresses({ id }: RaftdSettings, { start, entries }: LoadedStore): string[] {
+  const entry = entries.findLast(({ kind }) => kind === 'configuration');
+  const configuration =
+    entry === undefined ? start?.snapshot.configuration : decodeConfiguration(entry.payload);
+  const others = configuration?.members.filter((member) => member.id !== id) ?? [];
+  return others.map(({ address }) => address);
+}
+
+const RECOVERY_NOTICE =
+  'started a new one-node cluster. Writes that never reached this node are lost, and ' +
+  'unacknowledged writes in its log are kept. All leases, locks, leaderships and ' +
+  'sessions have ended, and new fencing tokens start above the tokenBase in this log line. ' +
+  'Start the other nodes only with --rejoin. The old data was moved to retired-N in the data ' +
+  'directory';
+
+/** Restores the snapshot and applies the whole log. */
+async function stateOf({ store, loaded }: OpenStorage): Promise<Coordinator> {
+  const machine = new Coordinator({ codec: commandCodec, snapshotCodec });
+  const { start, entries } = loaded;
+  if (start !== undefined) {
+    const restore = machine.beginRestore();
+    for await (const part of partsOf(store, start.snapshot)) restore.add(part);
+    restore.finish();
+  }
+  for (const entry of entries) {
+    if (entry.index > machine.appliedIndex) applyEntry(machine, entry);
+  }
+  return machine;
+}
+
+type Position = Parameters<LogStore['snapshots']['open']>[0];
+type Reader = NonNullable<Parameters<Parameters<LogStore['snapshots']['open']>[1]>[1]>;
+
+async function* partsOf(store: LogStore, position: Position): AsyncGenerator<Uint8Array, void> {
+  const reader = await new Promise<Reader>((resolve, reject) => {
+    store.snapshots.open(position, (error, found) => {
+      if (found === undefined) reject(error ?? new Error('the snapshot is missing'));
+      else resolve(found);
+    });
+  });
+  try {
+    for (;;) {
+      const part = await new Promise<Uint8Array | undefined>((resolve, reject) => {
+        reader.next((error, next) => (error === undefined ? resolve(next) : reject(error)));
+      });
+      if (part === undefined) return;
+      yield part;
+    }
+  } finally {
+    reader.close();
+  }
+}
+
+function lastTerm({ loaded }: OpenStorage): Term {
+  return loaded.entries.at(-1)?.term ?? loaded.start?.snapshot.term ?? loaded.hardState.term;
+}

@@ -1,0 +1,34 @@
+import { NodeFault } from '@raftd/server';
+import type { LoadedStore } from '@raftd/storage';
+import { recoveryOf } from './markers.js';
+import type { RaftdSettings } from '../settings/settings.js';
+
+/**
+ * Throws a `NodeFault` if the stored initial members differ from `--peers`. The check is skipped
+ * after a join, a recovery or a membership change.
+ */
+export function checkIdentity(settings: RaftdSettings, loaded: LoadedStore): void {
+  const { cluster, incarnation } = loaded;
+  if (cluster === undefined || settings.join !== undefined || haveMembersChanged(loaded)) return;
+  const { id, dataDirectory, peers } = settings;
+  if (!cluster.members.some((one) => one.id === id && one.incarnation === incarnation)) return;
+  const stored = cluster.members.map((member) => member.id).sort(byCodeUnits);
+  const listed = peers.map((peer) => peer.id).sort(byCodeUnits);
+  if (stored.join() === listed.join()) return;
+  if (recoveryOf(dataDirectory, cluster.clusterId) !== undefined) return;
+  const message =
+    `data directory ${dataDirectory} belongs to cluster ${cluster.clusterId}, which consists of ` +
+    `${stored.join(', ')}, but --peers names ${listed.join(', ')}: correct --peers, or use ` +
+    '--data-dir to select another directory. (Nodes are added by starting them with --join.)';
+  throw new NodeFault('WRONG_IDENTITY', message);
+}
+
+function haveMembersChanged({ start, entries }: LoadedStore): boolean {
+  const isNamed = start !== undefined && start.snapshot.configurationIndex > 0;
+  return isNamed || entries.some(({ kind }) => kind === 'configuration');
+}
+
+function byCodeUnits(a: string, b: string): number {
+  if (a === b) return 0;
+  return a < b ? -1 : 1;
+}

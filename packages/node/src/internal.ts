@@ -1,0 +1,28 @@
+// For programs that run a node in their own process, or that write its data directory.
+
+export type { Logger as NodeLogger } from 'pino';
+export { NodeCertificates } from './certificates/node-certificates.js';
+export { writeMarker } from './cluster/markers.js';
+export { resetForNewCluster, seedNewCluster } from './cluster/new-cluster.js';
+export { LogOutput, makeLogger, openStderr } from './host/log-output.js';
+export { limitsFor, readResources } from './host/resources.js';
+export { STOP_MAX_MS } from './host/stop-limit.js';
+export { checkRepair, NO_REPAIR, parseFenceAbove, type Repair } from './settings/repair.js';
+export {
+  checkSettings,
+  type RaftdSettings,
+  settingsWarnings,
+  startsSingleNodeCluster,
+} from './settings/settings.js';
+export {
+  camelCase,
+  collectSettings,
+  type Environment,
+  type Key,
+  KEYS,
+  type RawSettings,
+  variableOf,
+} from './settings/settings-sources.js';
+export { editDistance, suggestion } from './settings/suggestion.js';
+export { ListenFailure } from './wiring/listen-failure.js';
+export { type RunningNode, runNode } from './wiring/node.js';

@@ -1,0 +1,75 @@
+/** Each setting is a `--flag`, a RAFTD_* variable and a config key. */
+export const KEYS = [
+  'id',
+  'peers',
+  'listen',
+  'advertise',
+  'data-dir',
+  'cluster',
+  'join',
+  'reads',
+  'heartbeat',
+  'election-timeout',
+  'snapshot-log',
+  'state-quota',
+  'etcd-api',
+  'tls-cert',
+  'tls-key',
+  'tls-ca',
+  'tls-mode',
+  'monitoring',
+  'http-hosts',
+  'log-level',
+] as const;
+
+export type Key = (typeof KEYS)[number];
+
+/** Settings as strings, before validation. */
+export type RawSettings = Readonly<Partial<Record<Key, string>>>;
+
+export interface SourcedValue {
+  readonly value: string;
+  /** Where the value came from: `--heartbeat`, `RAFTD_HEARTBEAT` or `heartbeat in FILE`. */
+  readonly source: string;
+}
+
+export type SourcedSettings = ReadonlyMap<Key, SourcedValue>;
+
+export type Environment = Readonly<Record<string, string | undefined>>;
+
+/**
+ * An empty environment variable counts as unset, except for these settings, because falling back to
+ * their defaults by mistake would start a new cluster.
+ */
+const NEVER_EMPTY: readonly Key[] = ['peers', 'data-dir'];
+
+export function variableOf(name: string): string {
+  return `RAFTD_${name.toUpperCase().replaceAll('-', '_')}`;
+}
+
+export function camelCase(name: string): string {
+  return name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
+}
+
+export function collectSettings(
+  flags: RawSettings,
+  environment: Environment,
+  file: { readonly path: string; readonly values: RawSettings } | undefined,
+): SourcedSettings {
+  const settings = new Map<Key, SourcedValue>();
+  for (const key of KEYS) {
+    const variable = variableOf(key);
+    const isUnset = environment[variable]?.trim() === '' && !NEVER_EMPTY.includes(key);
+    const candidates = [
+      { value: flags[key], source: `--${key}` },
+      { value: isUnset ? undefined : environment[variable], source: variable },
+      { value: file?.values[key], source: `${key} in ${file?.path}` },
+    ];
+    for (const { value, source } of candidates) {
+      if (value === undefined) continue;
+      settings.set(key, { value, source });
+      break;
+    }
+  }
+  return settings;
+}

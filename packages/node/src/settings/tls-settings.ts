@@ -1,0 +1,34 @@
+import { UsageError } from './usage-error.js';
+import { expandHome } from './home-path.js';
+import type { Key, SourcedSettings } from './settings-sources.js';
+
+export interface TlsSettings {
+  readonly cert: string;
+  readonly key: string;
+  readonly ca: string;
+  /**
+   * Whether the node also accepts unencrypted connections, and connects without encryption to peers
+   * that do not use TLS.
+   */
+  readonly optional: boolean;
+  /** The flag, variable or config key that named each file. */
+  readonly sources: Readonly<Record<'cert' | 'key' | 'ca', string>>;
+}
+
+const TLS_KEYS: readonly Key[] = ['tls-cert', 'tls-key', 'tls-ca', 'tls-mode'];
+const ADDRESS_KEYS: readonly Key[] = ['peers', 'join', 'listen', 'advertise'];
+
+/** @throws {UsageError} if TLS is asked for, but one of its files is not named. */
+export function tlsSettings(sourced: SourcedSettings, optional: boolean): TlsSettings | undefined {
+  const hasScheme = ADDRESS_KEYS.some((key) => /wss:\/\//i.test(sourced.get(key)?.value ?? ''));
+  if (!hasScheme && !TLS_KEYS.some((key) => sourced.has(key))) return undefined;
+  const file = (key: Key): string => {
+    const path = sourced.get(key)?.value.trim();
+    if (path) return expandHome(path);
+    const message = `--${key} is missing: TLS needs --tls-cert, --tls-key and --tls-ca`;
+    throw new UsageError('INVALID_VALUE', message);
+  };
+  const source = (key: Key): string => sourced.get(key)?.source ?? `--${key}`;
+  const sources = { cert: source('tls-cert'), key: source('tls-key'), ca: source('tls-ca') };
+  return { cert: file('tls-cert'), key: file('tls-key'), ca: file('tls-ca'), optional, sources };
+}

@@ -1,0 +1,27 @@
+// What raftctl shares with the node. Every command loads this file, so it imports no library.
+
+export {
+  certificateValidity,
+  expiresSoon,
+  type Validity,
+} from './certificates/certificate-expiry.js';
+export {
+  PASSWORD_VARIABLES,
+  TOKEN_VARIABLES,
+  unsetVariables,
+} from './cluster/credential-variables.js';
+export {
+  ADDRESS_RULE,
+  isWildcard,
+  NODE_ID_PATTERN,
+  NODE_ID_RULE,
+  normalizeEndpoints,
+  parseAddress,
+  parseHostPort,
+  parsePeers,
+} from './settings/addresses.js';
+export { DURATION_MAX_MS, DURATION_RULE, parseDurationMs } from './settings/duration.js';
+export { expandHome } from './settings/home-path.js';
+export { formatSize } from './settings/size.js';
+export { parseToken, TOKEN_MAX } from './settings/token.js';
+export { UsageError } from './settings/usage-error.js';

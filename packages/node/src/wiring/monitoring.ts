@@ -1,0 +1,51 @@
+import { hostname } from 'node:os';
+import type { Monitor } from '@raftd/monitor';
+import type { Logger, Server } from '@raftd/server';
+import { type Gateway, hostOf, type HttpRoute, verboseReadiness } from '@raftd/transport';
+import { certificateValidity } from '../certificates/certificate-expiry.js';
+import type { NodeCertificates } from '../certificates/node-certificates.js';
+import type { RaftdSettings } from '../settings/settings.js';
+
+export interface MonitoredNode {
+  readonly settings: RaftdSettings;
+  readonly server: Server;
+  readonly gateway: Gateway;
+  readonly log: Logger;
+  readonly certificates?: NodeCertificates | undefined;
+}
+
+/** Starts `monitor` if it is given. Returns the HTTP routes for readiness and monitoring. */
+export function startMonitoring(monitor: Monitor | undefined, node: MonitoredNode): HttpRoute[] {
+  const { settings, server, gateway, log, certificates } = node;
+  const readiness = verboseReadiness(() => {
+    const { clusterId, leader } = server.status();
+    return {
+      cluster: clusterId === '' ? 'the cluster has not formed yet' : undefined,
+      leader: leader === undefined ? 'the node knows no leader' : undefined,
+      serving: server.notReady(),
+    };
+  });
+  if (monitor === undefined) return [readiness];
+  const sources = {
+    server,
+    process,
+    clusterName: settings.clusterName,
+    certificateExpiryMs: () => certificates && certificateValidity(certificates.current)?.expiryMs,
+    certificateProblem: () => certificates?.problem,
+    tlsMode: settings.tls === undefined ? 'off' : settings.tls.optional ? 'optional' : 'required',
+  } as const;
+  const isKnownHost = knownHosts(settings, server);
+  return [readiness, monitor.start(sources, { gateway, log, isKnownHost })];
+}
+
+/** Returns a function that checks the Host header of unencrypted HTTP requests. */
+function knownHosts(settings: RaftdSettings, server: Server): (host: string) => boolean {
+  const { httpHosts = [], advertise, listen, peers } = settings;
+  const fixed = [...httpHosts, hostname(), advertise, listen.host];
+  return (host) => {
+    const members = [...peers, ...server.status().members].map(({ address }) => address);
+    return [...fixed, ...members]
+      .map(hostOf)
+      .some((known) => (known.startsWith('*') ? host.endsWith(known.slice(1)) : host === known));
+  };
+}

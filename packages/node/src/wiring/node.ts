@@ -1,0 +1,328 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { crc32 } from 'node:zlib';
+import { Coordinator, FEATURE_LEVEL } from '@raftd/coordinator';
+import { createApis } from '@raftd/gateway';
+import { Monitor } from '@raftd/monitor';
+import { commandCodec, DEFAULT_WIRE_LIMITS, snapshotCodec } from '@raftd/protocol';
+import {
+  createServer,
+  type Logger,
+  NodeFault,
+  type PeerTransport,
+  type Ports,
+  type Server,
+} from '@raftd/server';
+import { StorageError } from '@raftd/storage';
+import {
+  createListener,
+  createPeerNetwork,
+  DEFAULT_TRANSPORT_SETTINGS,
+  hashes,
+  type ListenError,
+  type Listener,
+  type ListenerOptions,
+  type PeerNetwork,
+  TlsDialer,
+} from '@raftd/transport';
+import { supersededBy, writeMarker } from '../cluster/markers.js';
+import { type EnteredCluster, enterCluster } from '../cluster/enter-cluster.js';
+import { warnIfUnsecured } from './exposure.js';
+import { createGateway } from './gateway.js';
+import { tuneHeapForGrowth } from '../host/heap-tuning.js';
+import { ListenFailure } from './listen-failure.js';
+import { startMonitoring } from './monitoring.js';
+import type { NodeCertificates } from '../certificates/node-certificates.js';
+import { limitsFor, type NodeLimits, readResources } from '../host/resources.js';
+import { type RaftdSettings, startsSingleNodeCluster } from '../settings/settings.js';
+import { closeStorage } from '../host/storage.js';
+import { StoredAuth } from './stored-auth.js';
+import { clusterHash, systemClock, systemRandom, systemTimers } from '../host/system.js';
+
+/** How long to retry listening. At boot, raftd may start before its address or DNS name exists. */
+const LISTEN_RETRY_FOR_MS = 30_000;
+const LISTEN_RETRY_EVERY_MS = 250;
+
+const CODECS = { codec: commandCodec, snapshotCodec };
+
+export interface NodeContext {
+  readonly log: Logger;
+  readonly version: string;
+  readonly certificates?: NodeCertificates | undefined;
+  /** Warnings about the settings, which the node logs when it starts. */
+  readonly warnings?: readonly string[];
+  /** Replaces the node's connections to its peers, for example to simulate a partition. */
+  readonly wrapNetwork?: (network: PeerNetwork) => PeerNetwork;
+  /** Exits the process after an unrecoverable error. */
+  readonly fatal: (error: Error) => void;
+}
+
+interface LimitedContext extends NodeContext {
+  readonly limits: NodeLimits;
+  readonly monitor: Monitor | undefined;
+}
+
+export interface RunningNode {
+  /** Settles pending requests, then closes the connections and the data directory. */
+  stop(): Promise<void>;
+}
+
+/** Starts the server on real storage, sockets and clocks. Resolves once it is listening. */
+export async function runNode(settings: RaftdSettings, context: NodeContext): Promise<RunningNode> {
+  logWarnings(settings, context);
+  context.certificates?.watch(context.log);
+  const limits = chooseLimits(settings, context.log);
+  const monitor = settings.monitoring === false ? undefined : new Monitor(CODECS);
+  const entered = await enterCluster(settings, context.log);
+  try {
+    const log = monitor?.observeLog(context.log) ?? context.log;
+    return await assemble(settings, { ...context, log, limits, monitor }, entered);
+  } catch (error) {
+    await closeStorage(entered.store);
+    throw error;
+  }
+}
+
+async function assemble(
+  settings: RaftdSettings,
+  context: LimitedContext,
+  entered: EnteredCluster,
+): Promise<RunningNode> {
+  const machine = context.monitor?.machine ?? new Coordinator(CODECS);
+  tuneHeapForGrowth(() => machine.state.keyBytes);
+  // The closures below use these fields instead of `entered`, because a closure that referred to
+  // `entered` would keep the whole loaded log in memory.
+  const { store, joined } = entered;
+  const storedAuth: StoredAuth = new StoredAuth(
+    { hasState: () => server.hasState() },
+    machine,
+    entered,
+  );
+  const state = { machine, storedAuth };
+  const isMember = (id: string): boolean =>
+    [...server.status().members, ...settings.peers, ...joined].some((one) => one.id === id);
+  // The server, peer network and listener refer to each other. A callback can safely refer to one
+  // that is defined further down, because none of them sends anything until it is started.
+  const server = makeServer(settings, context, entered, state, {
+    send: (message) => network.send(message),
+    report: (report) => network.report(report),
+    setPeers: (members) => {
+      network.setPeers(members);
+      listener.reviewPeers();
+    },
+    fetchSnapshot: (options) => network.fetchSnapshot(options),
+    dialClient: (to, hello, handlers) => network.dialClient(to, hello, handlers),
+  });
+  const network = makeNetwork(settings, context, server, entered);
+  const gateway = createGateway(server, machine, storedAuth, isMember, context.log);
+  const { certificates } = context;
+  const optional = settings.tls?.optional === true;
+  const apis = createApis({
+    ...gateway,
+    log: context.log,
+    etcdApi: settings.etcdApi ?? true,
+    memoryBytesMax: context.limits.gatewayBytesMax,
+    scheme: certificates === undefined || optional ? 'http' : 'https',
+    electionTimeoutMs: settings.electionTimeoutMs,
+    status: () => server.status(),
+    admit: (socket, user) => listener.admit(socket, user),
+  });
+  const listener: Listener = makeListener(settings, context, server, {
+    routes: [
+      apis.route,
+      ...startMonitoring(context.monitor, { ...context, settings, server, gateway }),
+    ],
+    http2: apis.http2,
+    tls: certificates && { pems: () => certificates.current.normalized, optional, isMember },
+  });
+  await listening(listener, context.log);
+  const host = listener.address()?.host ?? settings.listen.host;
+  warnIfUnsecured({ host, tls: settings.tls, server, gateway }, context.log);
+  server.start();
+  network.start();
+  return {
+    stop: async () => {
+      context.monitor?.stop();
+      await closed((done) => server.stop(done));
+      await apis.close();
+      await Promise.all([
+        closed((done) => listener.close(done)),
+        closed((done) => network.close(done)),
+      ]);
+      await closeStorage(store);
+    },
+  };
+}
+
+function makeServer(
+  settings: RaftdSettings,
+  context: LimitedContext,
+  entered: EnteredCluster,
+  state: Pick<Ports, 'machine' | 'storedAuth'>,
+  peers: PeerTransport,
+): Server {
+  const { store, loaded, identity, members } = entered;
+  const { incarnation } = loaded;
+  const observed = (ports: Ports): Ports => context.monitor?.observePorts(ports) ?? ports;
+  return createServer(
+    {
+      id: settings.id,
+      clusterName: settings.clusterName,
+      address: settings.advertise,
+      members,
+      incarnation,
+      identity,
+      superseded: supersededBy(settings.dataDirectory, identity?.clusterId),
+      loaded: {
+        hardState: loaded.hardState,
+        start: loaded.start,
+        entries: loaded.entries,
+      },
+      reads: settings.reads,
+      heartbeatMs: settings.heartbeatMs,
+      electionTimeoutMs: settings.electionTimeoutMs,
+      featureLevel: FEATURE_LEVEL,
+      version: context.version,
+      hash: clusterHash,
+      limits: context.limits.server,
+      requiresTls: settings.tls?.optional === false,
+    },
+    observed({
+      clock: systemClock,
+      timers: systemTimers,
+      random: systemRandom,
+      storage: store,
+      peers,
+      ...state,
+      hashes,
+      log: context.log,
+      checksum: crc32,
+      fatal: (error) => {
+        try {
+          markInvalidData(settings, incarnation, error);
+        } finally {
+          context.fatal(error);
+        }
+      },
+    }),
+  );
+}
+
+function logWarnings(settings: RaftdSettings, context: NodeContext): void {
+  const { log, certificates, warnings = [] } = context;
+  for (const warning of [...warnings, ...(certificates?.warnings ?? [])])
+    log.warn({ event: 'setting_warning' }, warning);
+  if (startsSingleNodeCluster(settings)) {
+    log.info(
+      { event: 'single_node' },
+      'starting a new single node cluster; use --peers or --join for fault tolerance',
+    );
+  }
+}
+
+function chooseLimits(settings: RaftdSettings, log: Logger): NodeLimits {
+  const resources = readResources();
+  const limits = limitsFor(settings, resources);
+  const { stateQuotaBytes = 0 } = limits.server;
+  const { clientConnectionsMax } = limits.transport;
+  log.info(
+    { event: 'resource_limits', ...resources, stateQuotaBytes, clientConnectionsMax },
+    'resource limits',
+  );
+  if (stateQuotaBytes > Math.min(resources.heapBytes, resources.memoryBytes) / 2) {
+    log.warn(
+      { event: 'quota_too_high' },
+      '--state-quota is more than half of the heap or memory limit; the node may run out of memory',
+    );
+  }
+  if (clientConnectionsMax < DEFAULT_TRANSPORT_SETTINGS.clientConnectionsMax) {
+    const message =
+      `the limit of ${resources.openFiles} open files allows ${clientConnectionsMax} clients; ` +
+      'raise LimitNOFILE or ulimit -n for more';
+    log.warn({ event: 'open_files_low' }, message);
+  }
+  return limits;
+}
+
+/**
+ * If `error` shows that the stored data is invalid, writes a marker file so that later starts
+ * refuse the data.
+ */
+function markInvalidData(settings: RaftdSettings, incarnation: string, error: Error): void {
+  if (!(error instanceof NodeFault) || !isDataFault(error)) return;
+  const { code, message } = error;
+  writeMarker(settings.dataDirectory, 'unfit', { incarnation, code, message });
+}
+
+/**
+ * Whether the fault shows that the stored data is invalid. An I/O error does not count, because it
+ * may be temporary.
+ */
+function isDataFault({ code, cause }: NodeFault): boolean {
+  if (code !== 'SNAPSHOT_UNUSABLE') return code === 'STATE_DIVERGED' || code === 'DATA_ROLLED_BACK';
+  return !(cause instanceof StorageError) || cause.code === 'DATA_DAMAGED';
+}
+
+function makeNetwork(
+  settings: RaftdSettings,
+  context: NodeContext,
+  server: Server,
+  { members }: EnteredCluster,
+): PeerNetwork {
+  const { certificates } = context;
+  const optional = settings.tls?.optional;
+  const network = createPeerNetwork({
+    tls: certificates && new TlsDialer({ context: () => certificates.current.context, optional }),
+    self: settings.id,
+    peers: members,
+    handlers: server.peerHandlers,
+    timers: systemTimers,
+    random: systemRandom,
+    limits: DEFAULT_WIRE_LIMITS,
+    settings: DEFAULT_TRANSPORT_SETTINGS,
+    log: context.log,
+  });
+  return context.wrapNetwork?.(network) ?? network;
+}
+
+function makeListener(
+  settings: RaftdSettings,
+  context: LimitedContext,
+  server: Server,
+  protocols: Pick<ListenerOptions, 'tls' | 'routes' | 'http2'>,
+): Listener {
+  return createListener({
+    ...protocols,
+    host: settings.listen.host,
+    port: settings.listen.port,
+    limits: DEFAULT_WIRE_LIMITS,
+    settings: context.limits.transport,
+    peer: context.monitor?.observePeers(server.peerHandlers) ?? server.peerHandlers,
+    client: (connection) => server.acceptClient(connection),
+    notReady: () => server.notReady(),
+    timers: systemTimers,
+    clock: systemClock,
+    log: context.log,
+  });
+}
+
+async function listening(listener: Listener, log: Logger): Promise<void> {
+  const deadlineMs = performance.now() + LISTEN_RETRY_FOR_MS;
+  for (let attempt = 1; ; attempt += 1) {
+    const error = await new Promise<ListenError | undefined>((done) => listener.listen(done));
+    if (error === undefined) return;
+    if (error.code !== 'ADDRESS_NOT_AVAILABLE' || performance.now() >= deadlineMs) {
+      throw new ListenFailure(error);
+    }
+    if (attempt === 1) {
+      log.warn(
+        { event: 'listen_retry' },
+        `--listen: ${error.message}; retrying for ${LISTEN_RETRY_FOR_MS / 1_000} s`,
+      );
+    }
+    await sleep(LISTEN_RETRY_EVERY_MS);
+  }
+}
+
+function closed(close: (done: () => void) => void): Promise<void> {
+  return new Promise((resolve) => close(resolve));
+}
