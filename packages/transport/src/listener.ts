@@ -147,6 +147,7 @@ class NodeListener implements Listener {
     this.#multiplexer = new PortMultiplexer({
       tls: options.tls,
       timeoutMs: handshakeTimeoutMs,
+      lingerMs: settings.bodyStallMs,
       onSecured: (socket) => this.#limits.secured(socket),
       http1: http1.bind(this.#http),
       http2: options.http2,

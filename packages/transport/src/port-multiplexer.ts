@@ -17,6 +17,8 @@ export interface MultiplexerOptions {
   readonly tls: ListenerTls | undefined;
   /** The time limit for the first bytes to arrive, and again for the TLS handshake. */
   readonly timeoutMs: number;
+  /** How long the last output may take to leave after the remote side has closed its half. */
+  readonly lingerMs: number;
   /** Called after a TLS handshake. Returns false if the connection must be closed. */
   readonly onSecured: (socket: Socket) => boolean;
   readonly http1: (socket: Socket) => void;
@@ -81,6 +83,13 @@ export class PortMultiplexer {
 
   #toHttp1(socket: Socket): void {
     this.#own.delete(idOf(socket));
+    // Both HTTP/1 and WebSocket answer the end of the input with `end()`, which waits for pending
+    // writes. These never finish if the client does not read, or if a reset made a write of the TLS
+    // layer itself fail, which Node.js does not report.
+    socket.once('end', () => {
+      const timer = setTimeout(() => socket.destroy(), this.#options.lingerMs).unref();
+      socket.once('close', () => clearTimeout(timer));
+    });
     this.#options.http1(socket);
     socket.resume();
   }

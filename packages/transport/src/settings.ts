@@ -20,7 +20,10 @@ export interface TransportSettings {
   readonly spareSockets: number;
   /** The bytes that a WebSocket connection may send until its hello is accepted. */
   readonly helloBytesMax: number;
-  /** An HTTP request gets status 408 if no part of its body arrives for this long. */
+  /**
+   * An HTTP request gets status 408 if no part of its body arrives for this long. A connection that
+   * the remote side has half-closed is closed after the same time.
+   */
   readonly bodyStallMs: number;
   /**
    * The limit on client handshakes per `handshakeWindowMs` (about one heartbeat), so that mass

@@ -56,6 +56,19 @@ test.each([
   expect(await text(send(node, bytes))).toMatch(expected);
 });
 
+test('a half-closed connection is closed although its answer cannot be written', async () => {
+  const sockets = new Arrivals();
+  const large = ({ socket }, response) => {
+    response.end(Buffer.alloc(64 * 2 ** 20));
+    sockets.push(socket);
+    return true;
+  };
+  const node = await startNode(n1, { routes: [large], settings: { ...settings, bodyStallMs: 50 } });
+  send(node, post(0)).end();
+  const socket = await sockets.next();
+  await expect.poll(() => socket.destroyed).toBe(true);
+});
+
 test('a connection may have 256 unanswered requests', async () => {
   const seen = [];
   const node = await startNode(n1, { routes: [(_, response) => seen.push(response) > 0] });
