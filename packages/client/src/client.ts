@@ -1,59 +1,68 @@
 import type { ElectionRecord, FencingToken, LeaseRecord } from '@raftd/protocol';
-import { Barrier } from './groups/barrier.js';
+import { checkFields, checkOptions } from './arguments/options.js';
+import * as shapes from './arguments/shapes.js';
+import {
+  checkLeaseId,
+  checkName,
+  checkObject,
+  toLimit,
+  toNamePrefix,
+  toToken,
+} from './arguments/values.js';
 import type { CallOptions } from './calls/call.js';
 import { command, controlCommand, query } from './calls/caller.js';
-import { checkCall, checkLimit, checkNamePrefix } from './calls/check-call.js';
+import type { NodeId } from './calls/endpoints.js';
 import type { ClientCore } from './core.js';
 import { Election } from './elections/election.js';
-import type { NodeId } from './calls/endpoints.js';
+import { Lock } from './elections/lock.js';
+import {
+  type ElectionView,
+  observeMany,
+  type ObserveManyOptions,
+  type ObserveOptions,
+} from './elections/observe.js';
+import { QueuePositions } from './elections/queue-positions.js';
+import { Semaphore, type SemaphoreOptions } from './elections/semaphore.js';
+import { Barrier } from './groups/barrier.js';
 import { Group } from './groups/group.js';
 import type { KeyValue } from './keys/key-value.js';
-import { type Bytes, checkName, checkObject, type KeyRange } from './keys/keys.js';
+import type { Bytes, KeyRange } from './keys/keys.js';
 import * as kv from './keys/kv.js';
-import { type Lease, type LeaseOptions, lease } from './leases/lease.js';
+import { range, rangeAll, type RangeOptions, type RangePage } from './keys/range.js';
+import { txn, type Txn, type TxnResult } from './keys/txn.js';
+import { type RevokedLease, revokeLease } from './leases/lease-commands.js';
 import * as leases from './leases/lease-commands.js';
-import { Lock } from './elections/lock.js';
-import { Members } from './operators/members.js';
+import { lease, type Lease, type LeaseOptions } from './leases/lease.js';
 import type { ClientMetrics } from './metrics.js';
-import type { ElectionView, ObserveOptions } from './elections/observe.js';
-import { observeMany, type ObserveManyOptions } from './elections/observe-many.js';
-import { QueuePositions } from './elections/queue-positions.js';
-import { type RangeOptions, type RangePage, range, rangeAll } from './keys/range.js';
-import { type RevokedLease, revokeLease } from './leases/release.js';
-import { Semaphore, type SemaphoreOptions } from './elections/semaphore.js';
-import { type SnapshotPart, snapshot } from './operators/snapshot.js';
+import { Auth } from './operators/auth.js';
+import { Members } from './operators/members.js';
+import { snapshot, type SnapshotPart } from './operators/snapshot.js';
 import { checkState, type ClusterCheck } from './operators/state-check.js';
-import { type ClusterStatus, clusterStatus } from './operators/status.js';
+import { clusterStatus, type ClusterStatus } from './operators/status.js';
+import { transferLeadership, type TransferOptions } from './operators/transfer.js';
+import type { RecipeHost } from './recipes/host.js';
+import { JobHandle } from './recipes/jobs/handle.js';
+import { schedule } from './recipes/jobs/leader.js';
+import type { Job, ScheduleOptions } from './recipes/jobs/plan.js';
+import { listJobs } from './recipes/jobs/read.js';
+import type { JobStatus } from './recipes/jobs/status.js';
+import { type ShardBody, type ShardOptions, shards } from './recipes/shards.js';
+import { serializable } from './serializable.js';
 import {
   type ConnectionState,
   connectionStates,
   type StatesOptions,
 } from './watches/connection-states.js';
+import { observeKey, observeRange } from './watches/observe-keys.js';
 import type { Subscription } from './watches/subscription.js';
-import { transferLeadership, type TransferOptions } from './operators/transfer.js';
-import { type Txn, type TxnResult, txn } from './keys/txn.js';
 import {
+  watch,
   type WatchEvent,
   type WatchOptions,
   type WatchProgress,
   type WatchProgressOptions,
   type WatchScope,
-  watch,
 } from './watches/watch.js';
-import { put } from './keys/put.js';
-import { checked, checkOptions } from './options/check-options.js';
-import * as shapes from './options/shapes.js';
-import { toToken } from './keys/guards.js';
-import type { RecipeHost } from './recipes/host.js';
-import { JobHandle } from './recipes/jobs/handle.js';
-import type { Job, ScheduleOptions } from './recipes/jobs/plan.js';
-import { listJobs } from './recipes/jobs/read.js';
-import type { JobStatus } from './recipes/jobs/status.js';
-import { schedule } from './recipes/schedule.js';
-import { type ShardBody, type ShardOptions, shards } from './recipes/shards.js';
-import { Auth } from './operators/auth.js';
-import { serializable } from './serializable.js';
-import { observeKey, observeRange } from './watches/observe-keys.js';
 
 export interface ListOptions extends CallOptions {
   /** The maximum number of results. Default: 1,000. */
@@ -94,14 +103,13 @@ export class Client {
 
   /** Writes a key. The write is applied at most once, even if the client retries it. */
   put(key: Bytes, value: Bytes, options: kv.PutOptions = {}): Promise<kv.PutResult> {
-    return put(this.#core, key, value, options);
+    return kv.put(this.#core, key, value, options);
   }
 
   /** Reads a key. Resolves with undefined if it does not exist. */
-  get(key: Bytes, options: kv.GetOptions = {}): Promise<KeyValue | undefined> {
-    return checked(this.#core, shapes.GET, options, () =>
-      kv.get(this.#core.requests, key, options),
-    );
+  async get(key: Bytes, options: kv.GetOptions = {}): Promise<KeyValue | undefined> {
+    checkOptions(this.#core, shapes.GET, options);
+    return kv.get(this.#core.requests, key, options);
   }
 
   delete(key: Bytes, options: kv.WriteOptions = {}): Promise<kv.DeleteResult> {
@@ -119,15 +127,15 @@ export class Client {
   /** Reads a range in pages, in byte order. All pages are from the same revision. */
   range(keys: KeyRange, options: RangeOptions = {}): AsyncIterable<RangePage> {
     checkOptions(this.#core, shapes.RANGE, options);
-    checkOptions(this.#core, shapes.BOUNDS, keys);
+    checkFields(this.#core, shapes.BOUNDS, keys);
     return range(this.#core.requests, keys, options);
   }
 
   /** Reads a whole range at one revision into memory. */
-  rangeAll(keys: KeyRange, options: RangeOptions = {}): Promise<RangePage> {
-    return checked(this.#core, shapes.RANGE, options, () =>
-      checked(this.#core, shapes.BOUNDS, keys, () => rangeAll(this.#core.requests, keys, options)),
-    );
+  async rangeAll(keys: KeyRange, options: RangeOptions = {}): Promise<RangePage> {
+    checkOptions(this.#core, shapes.RANGE, options);
+    checkFields(this.#core, shapes.BOUNDS, keys);
+    return rangeAll(this.#core.requests, keys, options);
   }
 
   /** Atomically runs `then` if all comparisons hold, and `else` otherwise. */
@@ -143,8 +151,8 @@ export class Client {
     options: WatchOptions = {},
   ): Subscription<WatchEvent | WatchProgress> | Subscription<WatchEvent> {
     checkOptions(this.#core, shapes.WATCH, options);
-    checkOptions(this.#core, shapes.SCOPE, scope);
-    checkOptions(this.#core, shapes.BOUNDS, (scope as { range?: unknown } | undefined)?.range);
+    checkFields(this.#core, shapes.SCOPE, scope);
+    checkFields(this.#core, shapes.BOUNDS, (scope as { range?: unknown } | undefined)?.range);
     return watch(this.#core, scope, options);
   }
 
@@ -167,7 +175,7 @@ export class Client {
     if (typeof scope === 'string' || scope instanceof Uint8Array)
       return observeKey(core, scope, options);
     checkObject('scope', scope, 'a key, { prefix } or { start, end }');
-    checkOptions(core, shapes.SCOPE, scope);
+    checkFields(core, shapes.SCOPE, scope);
     return 'key' in scope
       ? observeKey(core, scope.key, options)
       : observeRange(core, scope, options);
@@ -193,10 +201,10 @@ export class Client {
     options: CallOptions & { readonly prefix?: string | undefined } = {},
   ): Promise<{ readonly jobs: readonly JobStatus[] }> {
     checkOptions(this.#core, shapes.JOB_LIST, options);
-    checkCall(options);
-    const { prefix = '', signal, timeoutMs } = options;
-    checkNamePrefix(prefix);
-    return { jobs: await listJobs(this.#recipeHost(), prefix, { signal, timeoutMs }) };
+    const { prefix, signal, timeoutMs } = options;
+    return {
+      jobs: await listJobs(this.#recipeHost(), toNamePrefix(prefix), { signal, timeoutMs }),
+    };
   }
 
   /**
@@ -242,7 +250,6 @@ export class Client {
   /** Returns a handle for a double barrier, which `parties` processes enter and leave together. */
   barrier(name: string, options: { readonly parties: number }): Barrier {
     checkOptions(this.#core, shapes.BARRIER, options);
-    checkObject('options', options);
     return new Barrier(this.#core, name, options.parties);
   }
 
@@ -250,11 +257,8 @@ export class Client {
     options: ListOptions & { readonly prefix?: string | undefined } = {},
   ): Promise<{ readonly elections: readonly ElectionRecord[]; readonly more: boolean }> {
     checkOptions(this.#core, shapes.LIST_BY_PREFIX, options);
-    checkCall(options);
-    const { limit = 1_000, prefix = '' } = options;
-    checkNamePrefix(prefix);
-    checkLimit(limit);
-    const asked = { type: 'election-list', prefix, limit } as const;
+    const prefix = toNamePrefix(options.prefix);
+    const asked = { type: 'election-list', prefix, limit: toLimit(options.limit) } as const;
     const answer = await query(this.#core.requests, 'election-list', asked, options);
     return { elections: serializable(answer.elections), more: answer.more };
   }
@@ -287,22 +291,23 @@ export class Client {
   }
 
   /** Creates a lease that is not renewed automatically. Most programs should use `lease()`. */
-  grantLease(options: leases.GrantOptions): Promise<leases.GrantedLease> {
-    return checked(this.#core, shapes.GRANT, options, () => leases.grant(this.#core, options));
+  async grantLease(options: leases.GrantOptions): Promise<leases.GrantedLease> {
+    checkOptions(this.#core, shapes.GRANT, options);
+    return leases.grant(this.#core, options);
   }
 
   /**
    * Renews a lease once, even if another client created it. If authentication is on, the user must
    * own the lease and have `campaign` permission for every election that uses it.
    */
-  renewLease(id: string, options: CallOptions = {}): Promise<leases.RenewedLease> {
-    return checked(this.#core, shapes.CALL, options, () => leases.renew(this.#core, id, options));
+  async renewLease(id: string, options: CallOptions = {}): Promise<leases.RenewedLease> {
+    checkOptions(this.#core, shapes.CALL, options);
+    return leases.renew(this.#core, id, options);
   }
 
   async revokeLease(id: string, options: CallOptions = {}): Promise<RevokedLease> {
     checkOptions(this.#core, shapes.CALL, options);
-    const lease = kv.checkLeaseId('id', id);
-    checkCall(options);
+    const lease = checkLeaseId('id', id);
     this.#core.keepAlive.loseBefore(lease);
     // Revoke the lease as another client would, not as its holder. The cluster then delays the next
     // holder, because work under this lease may still be running.
@@ -311,7 +316,7 @@ export class Client {
 
   async showLease(id: string, options: kv.ReadOptions = {}): Promise<LeaseRecord | undefined> {
     checkOptions(this.#core, shapes.READ, options);
-    const asked = { type: 'lease-show', lease: kv.checkLeaseId('id', id) } as const;
+    const asked = { type: 'lease-show', lease: checkLeaseId('id', id) } as const;
     return serializable((await query(this.#core.requests, 'lease-show', asked, options)).lease);
   }
 
@@ -319,10 +324,7 @@ export class Client {
     options: ListOptions = {},
   ): Promise<{ readonly leases: readonly LeaseRecord[]; readonly more: boolean }> {
     checkOptions(this.#core, shapes.LIST, options);
-    checkCall(options);
-    const { limit = 1_000 } = options;
-    checkLimit(limit);
-    const asked = { type: 'lease-list', limit } as const;
+    const asked = { type: 'lease-list', limit: toLimit(options.limit) } as const;
     const answer = await query(this.#core.requests, 'lease-list', asked, options);
     return { leases: serializable(answer.leases), more: answer.more };
   }
@@ -343,15 +345,15 @@ export class Client {
   }
 
   /** Asks each node for its status. Unreachable nodes are listed too. */
-  status(options: CallOptions = {}): Promise<ClusterStatus> {
-    return checked(this.#core, shapes.CALL, options, () => clusterStatus(this.#core, options));
+  async status(options: CallOptions = {}): Promise<ClusterStatus> {
+    checkOptions(this.#core, shapes.CALL, options);
+    return clusterStatus(this.#core, options);
   }
 
   /** Transfers Raft leadership, and resolves once the new leader is elected. */
-  transferLeadership(options: TransferOptions = {}): Promise<{ readonly leader: NodeId }> {
-    return checked(this.#core, shapes.TRANSFER, options, () =>
-      transferLeadership(this.#core, options),
-    );
+  async transferLeadership(options: TransferOptions = {}): Promise<{ readonly leader: NodeId }> {
+    checkOptions(this.#core, shapes.TRANSFER, options);
+    return transferLeadership(this.#core, options);
   }
 
   /** Streams a backup that includes every write acknowledged before this call. */
@@ -361,8 +363,9 @@ export class Client {
   }
 
   /** Compares the checksums of all nodes' states at the same log entry. */
-  checkState(options: CallOptions = {}): Promise<ClusterCheck> {
-    return checked(this.#core, shapes.CALL, options, () => checkState(this.#core, options));
+  async checkState(options: CallOptions = {}): Promise<ClusterCheck> {
+    checkOptions(this.#core, shapes.CALL, options);
+    return checkState(this.#core, options);
   }
 
   /**

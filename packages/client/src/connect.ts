@@ -1,20 +1,18 @@
 import { hostname } from 'node:os';
-import { checkCall } from './calls/check-call.js';
-import { Client } from './client.js';
-import { ClientCore } from './core.js';
-import { type CoreOptions, DEFAULT_CORE_OPTIONS } from './core-options.js';
+import { checkOptions, warnIgnored } from './arguments/options.js';
+import * as shapes from './arguments/shapes.js';
+import { checkObject, checkWait } from './arguments/values.js';
 import { Endpoints, parseEndpoints } from './calls/endpoints.js';
+import { Client } from './client.js';
+import { type CoreOptions, DEFAULT_CORE_OPTIONS } from './core-options.js';
+import { ClientCore } from './core.js';
 import { invalidArgument } from './errors.js';
-import { checkName } from './keys/keys.js';
-import { checkWait } from './calls/wait-limit.js';
+import { environmentOfProcess } from './own-process.js';
 import { type ClientPorts, type Logger, SILENT } from './ports.js';
+import { realPorts } from './real-ports.js';
 import { authFrom, secretFileOf, tlsFrom } from './security/environment.js';
 import { checkSecurity, type SecurityOptions } from './security/options.js';
-import { environmentOfProcess } from './own-process.js';
-import { realPorts } from './real-ports.js';
 import { serverOf, traced, type TracedOperation } from './tracing.js';
-import { checkOptions, warnIgnored } from './options/check-options.js';
-import * as shapes from './options/shapes.js';
 
 export interface ConnectOptions extends SecurityOptions {
   /** Cancels connecting. It has no effect once the client is connected. */
@@ -75,7 +73,7 @@ export async function connect(
   if (endpoints === undefined) {
     throw invalidArgument('endpoints', 'must be passed to connect() or set in RAFTD_ENDPOINTS');
   }
-  checkCall(options);
+  checkObject('options', options);
   const label = options.label ?? hostname();
   // Accept `tls` and `auth` in the first argument too. Ignoring them would connect insecurely.
   const named: SecurityOptions & { endpoints: unknown } =
@@ -97,7 +95,7 @@ export async function connectWith(
   options: ConnectOptions = {},
 ): Promise<Client> {
   checkOptions({ ports }, shapes.CONNECT, options);
-  checkValues(options);
+  checkWait('timeoutMs', options.timeoutMs, 1);
   options.signal?.throwIfAborted();
   const isNamed = typeof target === 'object' && target !== null && 'endpoints' in target;
   const listed = isNamed ? target.endpoints : target;
@@ -133,29 +131,9 @@ function checkTarget(log: Logger, target: object, options: ConnectOptions): void
   }
 }
 
-/** Validates the options when connecting, so that an invalid value does not fail a later call. */
-function checkValues(options: ConnectOptions): void {
-  checkCall(options);
-  const { label, waitingMax, pendingBytesMax } = options;
-  if (label !== undefined) checkName('label', label);
-  for (const [field, limit] of Object.entries({ waitingMax, pendingBytesMax })) {
-    if (limit === undefined || (typeof limit === 'number' && limit >= 0)) continue;
-    throw invalidArgument(field, 'must be a number of at least 0');
-  }
-  const { timeoutMs, callTimeoutMs, connectTimeoutMs, silenceMs } = options;
-  const { probeMs, releaseTimeoutMs } = options;
-  const durations = { timeoutMs, callTimeoutMs, connectTimeoutMs, silenceMs, probeMs };
-  for (const [field, durationMs] of Object.entries({ ...durations, releaseTimeoutMs })) {
-    checkWait(field, durationMs, 1);
-  }
-}
-
 function keeping(ports: ClientPorts, options: ConnectOptions): ClientPorts {
   const { keepAlive = 'main', blockedMaxMs } = options;
   if (keepAlive === 'main') return { ...ports, startKeeper: undefined };
-  if (keepAlive !== 'worker') {
-    throw invalidArgument('keepAlive', `must be 'main' or 'worker', not ${String(keepAlive)}`);
-  }
   if (ports.startKeeper === undefined) {
     throw invalidArgument(
       'keepAlive',

@@ -3,18 +3,18 @@ import type { ErrorBody } from '@raftd/protocol';
 import { ClusterTime } from './calls/cluster-time.js';
 import type { Connection } from './calls/connection.js';
 import type { Endpoints } from './calls/endpoints.js';
+import { Requests } from './calls/requests.js';
+import { Router } from './calls/router.js';
+import type { Closable, LeaseContext, OperatorContext } from './contexts.js';
+import type { CoreOptions } from './core-options.js';
 import { clientClosed, fromBody, RaftdError } from './errors.js';
+import { RemoteKeepAlive } from './keep-alive-thread/remote-keep-alive.js';
 import { KeepAlive, type Renewals } from './leases/keep-alive.js';
 import { LoopWatch } from './leases/loop-watch.js';
 import { Metrics } from './metrics.js';
 import { afterReading, type Cancel, type ClientPorts } from './ports.js';
-import { RemoteKeepAlive } from './keep-alive-thread/remote-keep-alive.js';
-import { Requests } from './calls/requests.js';
-import { Router } from './calls/router.js';
 import { type CorePorts, Timekeeper } from './timekeeper.js';
-import type { Closable, LeaseContext, OperatorContext } from './contexts.js';
-import type { CoreOptions } from './core-options.js';
-import { whenAborted } from './when-aborted.js';
+import { whenAborted } from './waiting.js';
 import { ResumeQueue } from './watches/resume-queue.js';
 
 /** Creates and connects the components of a client, and manages their shutdown. */

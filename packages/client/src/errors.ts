@@ -1,5 +1,10 @@
-import type { ErrorBody, ErrorClass, ErrorCode, ErrorDetails } from '@raftd/protocol';
-import { ERRORS } from '@raftd/protocol';
+import {
+  type ErrorBody,
+  type ErrorClass,
+  type ErrorCode,
+  type ErrorDetails,
+  ERRORS,
+} from '@raftd/protocol';
 
 /** One attempt of a call at one node. */
 export interface Attempt {
@@ -137,4 +142,25 @@ export function isTransient(error: unknown): boolean {
   if (!(error instanceof RaftdError)) return false;
   if (error.code === 'CLIENT_CLOSED' || error.code === 'WRONG_CLUSTER') return false;
   return error.retryable || error.class === 'indeterminate';
+}
+
+/** The error for a reply whose type does not match the request. */
+export function mismatch(asked: string, answered: string): RaftdError {
+  return new RaftdError('MALFORMED_FRAME', `expected a ${asked} reply, got ${answered}`);
+}
+
+/** Limits the search, in case the chain of causes is circular. */
+const DEPTH_MAX = 16;
+
+/**
+ * Whether the error or one of its causes has this `code`. Codes are compared instead of classes,
+ * because the fencing guards have their own error class.
+ */
+export function hasCode(error: unknown, code: string): boolean {
+  let link = error;
+  for (let depth = 0; depth < DEPTH_MAX && typeof link === 'object' && link !== null; depth += 1) {
+    if ('code' in link && link.code === code) return true;
+    link = 'cause' in link ? link.cause : undefined;
+  }
+  return false;
 }

@@ -30,8 +30,12 @@ export type { ListOptions } from './client.js';
 export { Client } from './client.js';
 export type { ConnectOptions, ConnectTarget } from './connect.js';
 export { connect, connectWith } from './connect.js';
-export { currentLeadership, currentToken } from './elections/context.js';
-export type { ElectionOptions } from './elections/configure.js';
+export {
+  currentLeadership,
+  currentToken,
+  Leadership,
+  type LeadershipEvents,
+} from './elections/leadership.js';
 export { Election } from './elections/election.js';
 export type { NodeId } from './calls/endpoints.js';
 export { parseEndpoints } from './calls/endpoints.js';
@@ -42,12 +46,13 @@ export type { LeadershipState } from './elections/leadership-state.js';
 export type { GroupMember, JoinOptions, JoinWaitOptions, MemberBody } from './groups/group.js';
 export { Group, Membership } from './groups/group.js';
 export type {
+  ElectionOptions,
   EvictOptions,
   HistoryOptions,
   Intervened,
   InterventionOptions,
   MoveOptions,
-} from './elections/interventions.js';
+} from './elections/election.js';
 export type { HealthCheck, HealthOptions } from './leases/health.js';
 export type { KeyValueJson } from './keys/key-value.js';
 export { KeyValue } from './keys/key-value.js';
@@ -64,12 +69,16 @@ export type {
   ReadOptions,
   WriteOptions,
 } from './keys/kv.js';
-export type { LeadershipEvents } from './elections/leadership.js';
 export type { LeadershipGuard } from './elections/leadership-guard.js';
-export { Leadership } from './elections/leadership.js';
 export type { LeaseOptions } from './leases/lease.js';
 export { Lease } from './leases/lease.js';
-export type { GrantedLease, GrantOptions, RenewedLease } from './leases/lease-commands.js';
+export type {
+  GrantedLease,
+  GrantOptions,
+  RenewedLease,
+  RevokedLease,
+  WithdrawResult,
+} from './leases/lease-commands.js';
 export type { LockBody, LockOptions, LockRunOptions } from './elections/lock.js';
 export { HeldLock, Lock } from './elections/lock.js';
 export type { JoiningNode, MemberList, NewMember } from './operators/members.js';
@@ -78,8 +87,7 @@ export type { Metadata } from './elections/metadata.js';
 export { decodeMetadata } from './elections/metadata.js';
 export type { CampaignMetrics, ClientMetrics, LeadershipMetrics } from './metrics.js';
 export type { RenewalMetrics } from './leases/renewal-metrics.js';
-export type { ElectionView, ObserveOptions } from './elections/observe.js';
-export type { ObserveManyOptions } from './elections/observe-many.js';
+export type { ElectionView, ObserveManyOptions, ObserveOptions } from './elections/observe.js';
 export type {
   Cancel,
   ClientPorts,
@@ -96,7 +104,6 @@ export type {
 export type { CheckpointOptions } from './elections/progress.js';
 export { Progress } from './elections/progress.js';
 export type { RangeOptions, RangePage } from './keys/range.js';
-export type { RevokedLease, WithdrawResult } from './leases/release.js';
 export type { RunBody, RunOptions } from './elections/run.js';
 export type {
   SemaphoreAcquireOptions,

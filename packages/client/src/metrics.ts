@@ -1,7 +1,7 @@
 import type { CampaignId, FencingToken, QueuedCandidate } from '@raftd/protocol';
+import type { LeadershipState } from './elections/leadership-state.js';
 import type { LossReason } from './errors.js';
 import type { RenewalMetrics } from './leases/renewal-metrics.js';
-import type { LeadershipState } from './elections/leadership-state.js';
 import type { Clock } from './ports.js';
 
 /** One leadership or lock that is held. */

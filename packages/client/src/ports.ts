@@ -1,4 +1,3 @@
-import type { WorkerCommand, WorkerReport, WorkerTask } from './keep-alive-thread/messages.js';
 import type {
   ClientHello,
   ClientRequest,
@@ -9,6 +8,7 @@ import type {
   WatchEndedFrame,
   Welcome,
 } from '@raftd/protocol';
+import type { WorkerCommand, WorkerReport, WorkerTask } from './keep-alive-thread/messages.js';
 
 /** The client's external dependencies. `connect()` supplies the real ones. */
 export interface ClientPorts {
@@ -136,3 +136,15 @@ export interface Logger {
 const ignore = (): void => undefined;
 
 export const SILENT: Logger = { debug: ignore, info: ignore, warn: ignore, error: ignore };
+
+/** Calls a user's listener and logs its errors, so that it cannot disrupt the client. */
+export function callListener(log: Logger, listener: () => unknown): void {
+  const report = (error: unknown): void =>
+    log.error({ event: 'listener_failed', err: error }, 'a listener failed');
+  try {
+    const returned = listener();
+    if (returned instanceof Promise) returned.catch(report);
+  } catch (error) {
+    report(error);
+  }
+}

@@ -1,6 +1,5 @@
 import { randomBytes } from 'node:crypto';
 import { DEFAULT_WIRE_LIMITS } from '@raftd/protocol';
-import { DEFAULT_TRANSPORT_SETTINGS, dialClient, hashes, type TlsDialer } from '@raftd/transport';
 import { startKeeper } from './keep-alive-thread/start-worker.js';
 import { endProcess } from './own-process.js';
 import {
@@ -11,11 +10,11 @@ import {
   TIMER_MAX_MS,
   type Timers,
 } from './ports.js';
+import { rereading, withCredentials } from './security/credentials.js';
 import type { Security } from './security/options.js';
 import { tlsDialer } from './security/real-tls.js';
-import { rereading } from './security/secret-file.js';
-import { withCredentials } from './security/with-credentials.js';
 import { SharedTimers } from './shared-timers.js';
+import { DEFAULT_TRANSPORT_SETTINGS, dialClient, hashes, type TlsDialer } from '@raftd/transport';
 
 /** The real clocks, timers, randomness and sockets. */
 export function realPorts(log: Logger, security: Security = {}): ClientPorts {

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
 import type { Client } from '../src/client.js';
-import { currentLeadership, currentToken } from '../src/elections/context.js';
+import { currentLeadership, currentToken } from '../src/elections/leadership.js';
 import { FakeCluster } from './harness/cluster.js';
 import { TTL } from './harness/lead.js';
 import { valueOf, watchOutcome } from './harness/outcome.js';

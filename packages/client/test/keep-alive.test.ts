@@ -74,18 +74,10 @@ class Path {
     const ignore = (): void => undefined;
     const call = new Call(
       { onReply: ignore, onLost: ignore },
-      {
-        requestId: this.sent.length,
-        body,
-        startedAtMs: this.world.nowMs,
-        deadlineMs: this.world.nowMs + TTL,
-        single: true,
-        via: undefined,
-        urgent: true,
-        keepsAlive: true,
-        resolve: ignore,
-        reject: ignore,
-      },
+      this.sent.length,
+      body,
+      { single: true, urgent: true, resolve: ignore, reject: ignore },
+      { startedAtMs: this.world.nowMs, timeoutMs: TTL },
     );
     call.firstSentAt = this.ports.time.now();
     this.sent.push({ call, options });

@@ -1,18 +1,18 @@
-import type {
-  ClientCommand,
-  ClientRequest,
-  CommandResult,
-  Consistency,
-  ErrorBody,
-  Query,
-  QueryResult,
-  ReplyBody,
+import {
+  type ClientCommand,
+  type ClientRequest,
+  type CommandResult,
+  type Consistency,
+  type ErrorBody,
+  etcdBytes,
+  type Query,
+  type QueryResult,
+  type ReplyBody,
 } from '@raftd/protocol';
-import { etcdBytes } from '@raftd/protocol';
-import type { Connection, ReplySink } from './connection.js';
 import type { Attempt } from '../errors.js';
-import type { Session, WindowShare } from './session.js';
 import type { Instant } from '../instant.js';
+import type { Connection, ReplySink } from './connection.js';
+import type { Session, WindowShare } from './session.js';
 
 /**
  * The two client sessions that a command can use: `data` for key writes, and `control` for lease
@@ -47,6 +47,28 @@ export interface CallOptions {
   readonly timeoutMs?: number | undefined;
 }
 
+export interface SubmitOptions extends CallOptions {
+  /**
+   * If set, the call must use this connection. Set for the later pages of a range read, because the
+   * cursor exists only on the node that served the first page.
+   */
+  readonly via?: Connection;
+  /**
+   * Exempts the call from queue limits and sends it ahead of other commands. Set for lease
+   * renewals, releases and session maintenance.
+   */
+  readonly urgent?: boolean;
+  /** If true, the call gets one attempt only, and the caller decides whether to retry. */
+  readonly single?: boolean;
+  /** Whether the pending call keeps the process alive. */
+  readonly keepsAlive?: boolean;
+}
+
+export interface StartOptions extends SubmitOptions {
+  readonly resolve: (answer: Answer) => void;
+  readonly reject: (error: unknown) => void;
+}
+
 export interface CallOwner {
   onReply(call: Call, body: ReplyBody, from: Connection): void;
   onLost(call: Call, error: ErrorBody, from: Connection): void;
@@ -62,23 +84,14 @@ export class Call implements ReplySink {
   readonly bytes: number;
   readonly startedAtMs: number;
   readonly deadlineMs: number;
-  /** If true, the call gets one attempt only, and the caller decides whether to retry. */
+  // See `SubmitOptions`.
   readonly single: boolean;
-  /**
-   * If set, the call must use this connection. Set for the later pages of a range read, because the
-   * cursor exists only on the node that served the first page.
-   */
   readonly via: Connection | undefined;
-  /**
-   * Exempts the call from queue limits and sends it ahead of other commands. Set for lease
-   * renewals, releases and session maintenance.
-   */
   readonly urgent: boolean;
-  /** Whether the pending call keeps the process alive. */
   readonly keepsAlive: boolean;
+  readonly resolve: (answer: Answer) => void;
+  readonly reject: (error: unknown) => void;
   readonly #owner: CallOwner;
-  readonly #resolve: (answer: Answer) => void;
-  readonly #reject: (error: unknown) => void;
 
   /** Built for the first attempt and reused for retries. */
   request: ClientRequest | undefined;
@@ -101,31 +114,23 @@ export class Call implements ReplySink {
 
   constructor(
     owner: CallOwner,
-    fields: {
-      readonly requestId: number;
-      readonly body: CallBody;
-      readonly startedAtMs: number;
-      readonly deadlineMs: number;
-      readonly single: boolean;
-      readonly via: Connection | undefined;
-      readonly urgent: boolean;
-      readonly keepsAlive: boolean;
-      readonly resolve: (answer: Answer) => void;
-      readonly reject: (error: unknown) => void;
-    },
+    requestId: number,
+    body: CallBody,
+    options: StartOptions,
+    { startedAtMs, timeoutMs }: { readonly startedAtMs: number; readonly timeoutMs: number },
   ) {
     this.#owner = owner;
-    this.requestId = fields.requestId;
-    this.body = fields.body;
-    this.bytes = bytesOfBody(fields.body);
-    this.startedAtMs = fields.startedAtMs;
-    this.deadlineMs = fields.deadlineMs;
-    this.single = fields.single;
-    this.via = fields.via;
-    this.urgent = fields.urgent;
-    this.keepsAlive = fields.keepsAlive;
-    this.#resolve = fields.resolve;
-    this.#reject = fields.reject;
+    this.requestId = requestId;
+    this.body = body;
+    this.bytes = bytesOfBody(body);
+    this.startedAtMs = startedAtMs;
+    this.deadlineMs = startedAtMs + timeoutMs;
+    this.single = options.single ?? false;
+    this.via = options.via;
+    this.urgent = options.urgent ?? false;
+    this.keepsAlive = options.keepsAlive ?? true;
+    this.resolve = options.resolve;
+    this.reject = options.reject;
   }
 
   onReply(body: ReplyBody, from: Connection): void {
@@ -186,14 +191,6 @@ export class Call implements ReplySink {
   note(attempt: Attempt): void {
     this.attempts = [...this.attempts.slice(1 - ATTEMPTS_KEPT), attempt];
   }
-
-  resolve(answer: Answer): void {
-    this.#resolve(answer);
-  }
-
-  reject(error: unknown): void {
-    this.#reject(error);
-  }
 }
 
 /** The wire name of the operation. */
@@ -223,3 +220,21 @@ function bytesOfBody(body: CallBody): number {
   }
   return bytes;
 }
+
+/**
+ * Returns the name of the first field of a query or administration request that cannot be encoded
+ * because it is not a string, number, boolean or undefined. Returns undefined if there is none.
+ */
+export function foreignField(body: CallBody): string | undefined {
+  if (body.type === 'command') return undefined;
+  const asked = body.type === 'query' ? body.query : body.request;
+  // An `etcd-read` query needs no check, because only the etcd gateway builds it, from a validated
+  // request.
+  if (asked.type === 'etcd-read') return undefined;
+  const fields = asked.type === 'member-change' ? asked.change : asked;
+  const values = fields as unknown as Readonly<Record<string, unknown>>;
+  for (const field in values) if (!ENCODABLE_TYPES.has(typeof values[field])) return field;
+  return undefined;
+}
+
+const ENCODABLE_TYPES: ReadonlySet<string> = new Set(['string', 'number', 'boolean', 'undefined']);

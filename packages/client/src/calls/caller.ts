@@ -5,29 +5,16 @@ import type {
   Query,
   QueryResult,
 } from '@raftd/protocol';
+import { toConsistency } from '../arguments/values.js';
+import { mismatch } from '../errors.js';
 import type {
   AdministrationAnswer,
   AdministrationRequest,
   Answer,
   CallBody,
   CallOptions,
+  SubmitOptions,
 } from './call.js';
-import { checkCall, checkConsistency } from './check-call.js';
-import type { Connection } from './connection.js';
-import { mismatch } from '../keys/keys.js';
-
-export interface SubmitOptions extends CallOptions {
-  readonly via?: Connection;
-  /**
-   * Exempts the call from queue limits and sends it ahead of other commands. Set for lease
-   * renewals, releases and session maintenance.
-   */
-  readonly urgent?: boolean;
-  /** If true, the call gets one attempt only, and the caller decides whether to retry. */
-  readonly single?: boolean;
-  /** Whether the pending call keeps the process alive. */
-  readonly keepsAlive?: boolean;
-}
 
 /** Sends calls to the cluster. Implemented by `Requests`. */
 export interface Caller {
@@ -36,12 +23,7 @@ export interface Caller {
 
 export type CommandBody = Extract<CallBody, { readonly type: 'command' }>;
 
-type ResultOf<T extends CommandResult['type']> = Extract<CommandResult, { readonly type: T }>;
-type AdministrationAnswerOf<T extends AdministrationAnswer['type']> = Extract<
-  AdministrationAnswer,
-  { readonly type: T }
->;
-type QueryResultOf<T extends QueryResult['type']> = Extract<QueryResult, { readonly type: T }>;
+type Of<Answers extends Answer, T> = Extract<Answers, { readonly type: T }>;
 
 export function dataCommand(asked: ClientCommand): CommandBody {
   return { type: 'command', lane: 'data', command: asked };
@@ -57,11 +39,10 @@ export async function command<T extends CommandResult['type']>(
   type: T,
   body: CommandBody,
   options: SubmitOptions,
-): Promise<ResultOf<T>> {
-  checkCall(options);
+): Promise<Of<CommandResult, T>> {
   const answer = await caller.submit(body, options);
   if (answer.type !== type) throw mismatch(type, answer.type);
-  return answer as ResultOf<T>;
+  return answer as Of<CommandResult, T>;
 }
 
 export async function query<T extends QueryResult['type']>(
@@ -69,13 +50,11 @@ export async function query<T extends QueryResult['type']>(
   type: T,
   asked: Query,
   options: SubmitOptions & { readonly consistency?: Consistency | undefined },
-): Promise<QueryResultOf<T>> {
-  checkCall(options);
-  const { consistency = 'linearizable' } = options;
-  checkConsistency(consistency);
+): Promise<Of<QueryResult, T>> {
+  const consistency = toConsistency(options.consistency);
   const answer = await caller.submit({ type: 'query', consistency, query: asked }, options);
   if (answer.type !== type) throw mismatch(type, answer.type);
-  return answer as QueryResultOf<T>;
+  return answer as Of<QueryResult, T>;
 }
 
 export async function administer<T extends AdministrationAnswer['type']>(
@@ -83,9 +62,8 @@ export async function administer<T extends AdministrationAnswer['type']>(
   type: T,
   request: AdministrationRequest,
   options: CallOptions,
-): Promise<AdministrationAnswerOf<T>> {
-  checkCall(options);
+): Promise<Of<AdministrationAnswer, T>> {
   const answer = await caller.submit({ type: 'administration', request }, options);
   if (answer.type !== type) throw mismatch(type, answer.type);
-  return answer as AdministrationAnswerOf<T>;
+  return answer as Of<AdministrationAnswer, T>;
 }

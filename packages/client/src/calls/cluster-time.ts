@@ -1,8 +1,8 @@
 import type { Welcome } from '@raftd/protocol';
-import { backOffMs } from './back-off.js';
+import type { Instant } from '../instant.js';
 import type { Cancel } from '../ports.js';
 import { type CorePorts, elapsedMs } from '../timekeeper.js';
-import type { Instant } from '../instant.js';
+import { backOffMs } from './back-off.js';
 
 /**
  * A reading of the state machine's clock (cluster time) from a node's handshake, and the local time

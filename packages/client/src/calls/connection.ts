@@ -1,17 +1,20 @@
-import type {
-  ClientRequest,
-  ErrorBody,
-  EventsFrame,
-  MemberAddress,
-  Reply,
-  ReplyBody,
-  WatchEndedFrame,
-  Welcome,
+import {
+  type ClientRequest,
+  DEFAULT_WIRE_LIMITS,
+  errorBody,
+  type ErrorBody,
+  etcdBytes,
+  type EventsFrame,
+  type MemberAddress,
+  type Reply,
+  type ReplyBody,
+  TransientMap,
+  type WatchEndedFrame,
+  type Welcome,
 } from '@raftd/protocol';
-import { DEFAULT_WIRE_LIMITS, errorBody, etcdBytes, TransientMap } from '@raftd/protocol';
+import type { Instant } from '../instant.js';
 import { afterReading, type Cancel, timerDelayMs, type Wire } from '../ports.js';
 import type { CorePorts } from '../timekeeper.js';
-import type { Instant } from '../instant.js';
 
 /** Receives the outcome of one request. Exactly one of the methods is called. */
 export interface ReplySink {

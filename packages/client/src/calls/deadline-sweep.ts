@@ -1,4 +1,4 @@
-import { afterReading, type Cancel, type Clock, type Timers, timerDelayMs } from '../ports.js';
+import { afterReading, type Cancel, type Clock, timerDelayMs, type Timers } from '../ports.js';
 
 export interface Expiring {
   readonly deadlineMs: number;

@@ -1,7 +1,7 @@
 import { type ErrorBody, type ErrorCode, isRefusalCode, type LeaderHint } from '@raftd/protocol';
+import { type Attempt, fromBody, RaftdError } from '../errors.js';
 import type { Call } from './call.js';
 import type { NodeId, Term } from './endpoints.js';
-import { type Attempt, fromBody, RaftdError } from '../errors.js';
 
 /** Errors after which the request is retried until its deadline. */
 const RETRIED_CODES: ReadonlySet<ErrorCode> = new Set<ErrorCode>([

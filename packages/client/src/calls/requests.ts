@@ -1,13 +1,30 @@
-import type { ErrorBody, ReplyBody } from '@raftd/protocol';
-import { encodeClientCommand, refusalBody, TransientMap } from '@raftd/protocol';
+import {
+  encodeClientCommand,
+  type ErrorBody,
+  refusalBody,
+  type ReplyBody,
+  TransientMap,
+} from '@raftd/protocol';
+import { type Attempt, invalidArgument, RaftdError } from '../errors.js';
+import { TIMER_MAX_MS } from '../ports.js';
+import type { CorePorts } from '../timekeeper.js';
+import { serverOf, traced, type TracedOperation } from '../tracing.js';
+import { whenAborted } from '../waiting.js';
 import { backOffMs } from './back-off.js';
-import { type Answer, Call, type CallBody, type CallOwner, operationOf } from './call.js';
-import { foreignField } from './check-call.js';
-import type { Caller, SubmitOptions } from './caller.js';
+import {
+  type Answer,
+  Call,
+  type CallBody,
+  type CallOwner,
+  foreignField,
+  operationOf,
+  type StartOptions,
+  type SubmitOptions,
+} from './call.js';
+import type { Caller } from './caller.js';
 import type { ClusterTime } from './cluster-time.js';
 import type { Connection } from './connection.js';
 import { DeadlineSweep } from './deadline-sweep.js';
-import { type Attempt, invalidArgument, RaftdError } from '../errors.js';
 import {
   attemptError,
   finalError,
@@ -16,14 +33,9 @@ import {
   leaderHintOf,
   timeoutError,
 } from './outcome.js';
-import { TIMER_MAX_MS } from '../ports.js';
 import type { Router } from './router.js';
-import { SessionUpkeep } from './session-upkeep.js';
 import { Sessions } from './sessions.js';
-import type { CorePorts } from '../timekeeper.js';
-import { serverOf, traced, type TracedOperation } from '../tracing.js';
 import { WaitingCalls } from './waiting-calls.js';
-import { whenAborted } from '../when-aborted.js';
 
 export interface RequestsOptions {
   /** The default timeout of a call. */
@@ -37,11 +49,6 @@ export interface RequestsOptions {
   readonly ended: (inDoubt: boolean) => RaftdError;
 }
 
-export interface StartOptions extends SubmitOptions {
-  readonly resolve: (answer: Answer) => void;
-  readonly reject: (error: unknown) => void;
-}
-
 const CONNECTION_ERRORS_KEPT = 8;
 
 /** Sends calls, retries them unchanged until their deadline, and settles each exactly once. */
@@ -50,7 +57,6 @@ export class Requests implements CallOwner, Caller {
   readonly #router: Router;
   readonly #options: RequestsOptions;
   readonly #sessions: Sessions;
-  readonly #upkeep: SessionUpkeep;
   readonly #sweep: DeadlineSweep<Call>;
   readonly #idleSweep: DeadlineSweep<Call>;
   readonly #live = new TransientMap<Call>();
@@ -66,12 +72,8 @@ export class Requests implements CallOwner, Caller {
     this.#ports = ports;
     this.#router = router;
     this.#options = options;
-    this.#sessions = new Sessions(ports, options.clusterTime);
-    this.#upkeep = new SessionUpkeep(ports.timers, this.#sessions, (lane, command, timeoutMs) =>
-      this.submit({ type: 'command', lane, command }, { timeoutMs, urgent: true }).then(
-        () => undefined,
-        () => undefined,
-      ),
+    this.#sessions = new Sessions(ports, options.clusterTime, (lane, command, timeoutMs) =>
+      this.submit({ type: 'command', lane, command }, { timeoutMs, urgent: true }),
     );
     const expire = (call: Call): void =>
       this.#fail(call, timeoutError(call, this.#connectionErrors));
@@ -125,18 +127,8 @@ export class Requests implements CallOwner, Caller {
     const startedAtMs = this.#ports.clock.monotonicMs();
     this.#router.used(startedAtMs);
     const { timeoutMs = this.#options.timeoutMs } = options;
-    const call = new Call(this, {
-      requestId: this.#options.nextRequestId(),
-      body,
-      startedAtMs,
-      deadlineMs: startedAtMs + timeoutMs,
-      single: options.single ?? false,
-      via: options.via,
-      urgent: options.urgent ?? false,
-      keepsAlive: options.keepsAlive ?? true,
-      resolve: options.resolve,
-      reject: options.reject,
-    });
+    const requestId = this.#options.nextRequestId();
+    const call = new Call(this, requestId, body, options, { startedAtMs, timeoutMs });
     const refusal = this.#refusal(call, options.signal, timeoutMs);
     if (refusal !== undefined) {
       call.settled = true;
@@ -239,12 +231,12 @@ export class Requests implements CallOwner, Caller {
    */
   async closeSessions(timeoutMs: number): Promise<void> {
     this.#ending = true;
-    if (this.#router.leader() !== undefined) await this.#upkeep.closeAll(timeoutMs);
+    if (this.#router.leader() !== undefined) await this.#sessions.closeAll(timeoutMs);
   }
 
   close(): void {
     this.#closed = true;
-    this.#upkeep.end();
+    this.#sessions.end();
     for (const call of [...this.#live.values()]) {
       this.#fail(call, this.#options.ended(call.changes && call.uncertainAttempts > 0));
     }
@@ -373,7 +365,7 @@ export class Requests implements CallOwner, Caller {
     if (session === undefined || firstSentAt === undefined) return;
     const opens = body.type === 'command' && body.command.type !== 'lease-renew';
     if (opens || session.opened) session.applied(firstSentAt);
-    this.#upkeep.arm();
+    this.#sessions.arm();
   }
 
   #onMismatch(call: Call, body: ReplyBody, from: Connection): void {

@@ -1,11 +1,11 @@
 import type { ErrorBody, LeaderHint, NodeStatus, ReplyBody, Welcome } from '@raftd/protocol';
-import { type BackOffOptions, backOffMs, DEFAULT_BACK_OFF } from './back-off.js';
+import type { Instant } from '../instant.js';
+import { afterReading, type Cancel } from '../ports.js';
+import type { CorePorts } from '../timekeeper.js';
+import { backOffMs, type BackOffOptions, DEFAULT_BACK_OFF } from './back-off.js';
 import { Connection, type ConnectionEvents } from './connection.js';
 import type { Endpoints, NodeId } from './endpoints.js';
 import { Replacement } from './replacement.js';
-import { afterReading, type Cancel } from '../ports.js';
-import type { CorePorts } from '../timekeeper.js';
-import type { Instant } from '../instant.js';
 
 export interface RouterOptions {
   readonly connectTimeoutMs: number;

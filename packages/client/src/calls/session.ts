@@ -1,6 +1,6 @@
 import type { SessionId, Stamp } from '@raftd/protocol';
-import { elapsedMs } from '../timekeeper.js';
 import type { Instant } from '../instant.js';
+import { elapsedMs } from '../timekeeper.js';
 
 /**
  * The session window: how far a sequence number may be ahead of the lowest unanswered one. The

@@ -1,16 +1,25 @@
-import type { SessionId } from '@raftd/protocol';
+import type { ClientCommand, SessionId } from '@raftd/protocol';
+import type { Instant } from '../instant.js';
+import type { Cancel } from '../ports.js';
+import type { CorePorts } from '../timekeeper.js';
 import type { Lane } from './call.js';
 import type { ClusterTime } from './cluster-time.js';
-import { Session } from './session.js';
-import type { CorePorts } from '../timekeeper.js';
-import type { Instant } from '../instant.js';
+import { Session, SESSION_TOUCH_MS } from './session.js';
 
+/** Sends a command in one of the two sessions. */
+type Send = (lane: Lane, command: ClientCommand, timeoutMs?: number) => Promise<unknown>;
+
+/** Opens the client's sessions, keeps them alive while idle, and closes them with the client. */
 export class Sessions {
   readonly #ports: CorePorts;
   readonly #clusterTime: ClusterTime;
   readonly #present = new Map<Lane, Session>();
+  readonly #send: Send;
+  #cancelTouch: Cancel | undefined;
+  #ended = false;
 
-  constructor(ports: CorePorts, clusterTime: ClusterTime) {
+  constructor(ports: CorePorts, clusterTime: ClusterTime, send: Send) {
+    this.#send = send;
     this.#ports = ports;
     this.#clusterTime = clusterTime;
   }
@@ -39,12 +48,35 @@ export class Sessions {
     }
   }
 
-  get opened(): readonly (readonly [Lane, Session])[] {
+  /** Starts the timer that keeps idle sessions open. It does not keep the process alive. */
+  arm(): void {
+    if (this.#cancelTouch !== undefined || this.#ended) return;
+    const touch = (): void => this.#touch();
+    this.#cancelTouch = this.#ports.timers.after(SESSION_TOUCH_MS, touch, { ref: false });
+  }
+
+  end(): void {
+    this.#ended = true;
+    this.#cancelTouch?.();
+  }
+
+  async closeAll(timeoutMs: number): Promise<void> {
+    this.end();
+    const close = { type: 'session-close' } as const;
+    await Promise.allSettled(this.#opened.map(([lane]) => this.#send(lane, close, timeoutMs)));
+  }
+
+  get #opened(): readonly (readonly [Lane, Session])[] {
     return [...this.#present].filter(([, session]) => session.opened);
   }
 
-  get idle(): readonly Lane[] {
+  #touch(): void {
+    this.#cancelTouch = undefined;
+    if (this.#opened.length === 0) return;
     const now = this.#ports.time.now();
-    return this.opened.filter(([, session]) => session.idle(now)).map(([lane]) => lane);
+    for (const [lane, session] of this.#opened) {
+      if (session.idle(now)) this.#send(lane, { type: 'session-touch' }).catch(() => undefined);
+    }
+    this.arm();
   }
 }

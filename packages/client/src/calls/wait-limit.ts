@@ -1,7 +1,7 @@
 import type { CallContext } from '../contexts.js';
-import { invalidArgument, RaftdError } from '../errors.js';
-import { afterReading, TIMER_MAX_MS } from '../ports.js';
-import { whenAborted } from '../when-aborted.js';
+import { RaftdError } from '../errors.js';
+import { afterReading } from '../ports.js';
+import { whenAborted } from '../waiting.js';
 
 /** Limits how long a campaign waits for the leadership or lock. */
 export interface WaitLimit {
@@ -20,13 +20,6 @@ export interface WaitLimit {
 export interface WaitLimitOptions {
   readonly signal?: AbortSignal | undefined;
   readonly timeoutMs?: number | undefined;
-}
-
-/** Throws INVALID_ARGUMENT if the duration is outside the range of a timer. */
-export function checkWait(field: string, waitMs: unknown, minMs: 0 | 1 = 0): void {
-  if (waitMs === undefined) return;
-  if (typeof waitMs === 'number' && waitMs >= minMs && waitMs <= TIMER_MAX_MS) return;
-  throw invalidArgument(field, `must be a number of ms from ${minMs} to ${TIMER_MAX_MS}`);
 }
 
 /**

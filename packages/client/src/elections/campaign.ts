@@ -1,24 +1,22 @@
 import type { CampaignId } from '@raftd/protocol';
-import { type BackOffOptions, backOffMs, DEFAULT_BACK_OFF } from '../calls/back-off.js';
-import { Candidacy, type CandidacyFacts } from './candidacy.js';
-import { checkCall } from '../calls/check-call.js';
+import { checkName, checkWait } from '../arguments/values.js';
+import { backOffMs, type BackOffOptions, DEFAULT_BACK_OFF } from '../calls/back-off.js';
+import { sharedWaitLimit, type WaitLimit } from '../calls/wait-limit.js';
 import type { LeaseContext } from '../contexts.js';
 import { invalidArgument, RaftdError } from '../errors.js';
-import { checkGrace } from '../leases/grace.js';
-import type { Grant, SuspectPolicy } from './grant.js';
-import { grantLease } from '../leases/grant-lease.js';
-import { checkHealth, type HealthOptions, keepHealthy, untilHealthy } from '../leases/health.js';
-import { checkCallback, checkName } from '../keys/keys.js';
 import { checkSpan } from '../leases/deadline.js';
+import { checkGrace } from '../leases/grace.js';
+import { grantLease } from '../leases/grant-lease.js';
+import { type HealthOptions, keepHealthy, untilHealthy } from '../leases/health.js';
+import { LeaseShare } from '../leases/held-lease.js';
+import { afterWithdrawal, type CandidacyName, withdraw } from '../leases/lease-commands.js';
 import { heldLeaseOf, type Lease, TTL_DEFAULT_MS } from '../leases/lease.js';
-import { LeaseShare } from '../leases/lease-share.js';
-import { encodeMetadata, type Metadata } from './metadata.js';
 import type { WaitingCampaign } from '../metrics.js';
-import { checkWait, type WaitLimit, sharedWaitLimit } from '../calls/wait-limit.js';
-import { pause } from '../pause.js';
-import { afterWithdrawal, type CandidacyName, withdraw } from '../leases/release.js';
 import { traced, type TracedOperation } from '../tracing.js';
-import { whenAborted } from '../when-aborted.js';
+import { pause, whenAborted } from '../waiting.js';
+import { Candidacy, type CandidacyFacts } from './candidacy.js';
+import type { Grant, SuspectPolicy } from './grant.js';
+import { encodeMetadata, type Metadata } from './metadata.js';
 
 export interface CampaignOptions extends HealthOptions {
   /** A display name, which need not be unique. Default: the client's `label`. */
@@ -80,41 +78,23 @@ export interface GrantOptions extends CampaignOptions {
   readonly reclaims?: Grant | undefined;
 }
 
-const SUSPECT_POLICIES: ReadonlySet<SuspectPolicy> = new Set<SuspectPolicy>([
-  'pause',
-  'continue-fenced',
-  'abort',
-]);
-
 /** Validates a campaign's arguments. Limits that are cluster settings are left to the cluster. */
 export function checkCampaign(
   core: LeaseContext,
   election: string,
   options: CampaignOptions,
 ): void {
-  checkCall(options);
-  const { onQueued, onSuspect = 'pause', candidate = core.options.label, onLease } = options;
+  const { candidate = core.options.label, ttlMs = TTL_DEFAULT_MS, onLease } = options;
   if (onLease !== undefined) heldLeaseOf(core, onLease);
   if (onLease !== undefined && (options.ttlMs ?? options.graceMs) !== undefined) {
     throw invalidArgument('onLease', 'cannot be combined with ttlMs or graceMs');
   }
-  checkHealth(options);
-  checkCallback('onQueued', onQueued);
-  if (!SUSPECT_POLICIES.has(onSuspect)) {
-    const policies = [...SUSPECT_POLICIES].join(', ');
-    throw invalidArgument('onSuspect', `must be one of ${policies}, not ${String(onSuspect)}`);
-  }
-  for (const [field, name] of Object.entries({ election, candidate })) {
-    checkName(field, name);
-  }
+  checkName('election', election);
+  checkName('candidate', candidate);
   checkWait('timeoutMs', options.timeoutMs);
-  checkWait('calmMs', options.calmMs);
-  const { ttlMs = TTL_DEFAULT_MS, priority = 0 } = options;
   checkSpan('ttlMs', ttlMs);
   if (options.graceMs !== undefined) checkGrace(core, options.graceMs, ttlMs);
   encodeMetadata(options.metadata);
-  if (Number.isSafeInteger(priority) && priority >= 0) return;
-  throw invalidArgument('priority', 'must be an integer of at least 0');
 }
 
 /**
@@ -127,176 +107,159 @@ export function campaign(
   options: GrantOptions,
 ): Promise<Grant> {
   const describe = (): TracedOperation => ({ operation: 'campaign', election });
-  return traced('election', describe, () => untilGranted(core, election, options));
+  return traced('election', describe, async () => {
+    core.assertOpen();
+    return new Campaign(core, election, options).untilGranted();
+  });
 }
 
-async function untilGranted(
-  core: LeaseContext,
-  election: string,
-  options: GrantOptions,
-): Promise<Grant> {
-  core.assertOpen();
-  checkCampaign(core, election, options);
-  const { onLease, ttlMs = onLease?.ttlMs ?? TTL_DEFAULT_MS } = options;
-  const { candidate = core.options.label, onSuspect = 'pause', onQueued } = options;
-  const { graceMs, shared = false, priority = 0, reclaims, calmMs = ttlMs } = options;
-  const metadata = encodeMetadata(options.metadata);
-  const who = { election, candidate, metadata, shared, priority, onSuspect, calmMs, reclaims };
-  const startedAtMs = core.ports.clock.monotonicMs();
-  const stop = sharedWaitLimit(core, election, options);
-  const waiting = core.metrics.wait({ election, candidate });
-  const line: Line = {
-    stop,
-    ttlMs,
-    graceMs,
-    onQueued,
-    onLease,
-    waiting,
-    wasQueued: false,
-    isUnanswered: false,
-    unconfirmed: new Map(),
-  };
-  try {
-    for (let failures = 0; ; failures += 1) {
-      try {
-        // Skip the `await` if there is no health check, so that campaigns without one are sent in
-        // the order of their calls.
-        if (options.health !== undefined) await untilHealthy(core, options, line);
-        const grant = await campaignOnce(core, line, who);
-        if (options.health !== undefined) {
-          void keepHealthy(core, options, {
-            name: election,
-            ttlMs: grant.lease.ttlMs,
-            signal: grant.signal,
-            giveUp: (cause) => grant.stop('unhealthy', { renew: false, cause }),
-          });
-        }
-        core.metrics.follow(grant, core.ports.clock.monotonicMs() - startedAtMs);
-        return grant;
-      } catch (error) {
-        if (core.closing.aborted) throw core.closing.reason;
-        if (stop.signal.aborted || !line.wasQueued || !isOutage(error)) throw error;
-        if (isLeaseUnusable(options, error)) throw error;
-        core.ports.log.warn(
-          { event: 'queue_position_lost', err: error, election },
-          'lost the queue position; campaigning again',
-        );
-        await pauseAfter(core, error, failures, stop.signal);
-        stop.signal.throwIfAborted();
-      }
-    }
-  } catch (error) {
-    throw error === stop.late ? await notGranted(core, line, stop.late) : error;
-  } finally {
-    core.metrics.waited(waiting);
-    stop.unlink();
-  }
-}
-
-interface Line {
-  readonly stop: WaitLimit;
-  readonly ttlMs: number;
-  readonly graceMs: number | undefined;
-  readonly onQueued: CampaignOptions['onQueued'];
-  readonly onLease: Lease | undefined;
-  readonly waiting: WaitingCampaign;
-  /** Whether this campaign has ever been queued. */
-  wasQueued: boolean;
-  /** Whether the current attempt is still waiting for its first reply. */
-  isUnanswered: boolean;
+/** One wait for an election, across all its attempts. Nothing refers to it after the win. */
+class Campaign {
+  readonly #core: LeaseContext;
+  readonly #options: GrantOptions;
+  readonly #who: Omit<CandidacyFacts, 'campaignId'>;
+  readonly #ttlMs: number;
+  readonly #stop: WaitLimit;
+  readonly #waiting: WaitingCampaign;
   /**
    * Withdrawals that the cluster has not confirmed. Each value is the pending request, or undefined
    * if the request failed.
    */
-  readonly unconfirmed: Map<CandidacyName, Promise<void> | undefined>;
-}
+  readonly #unconfirmed = new Map<CandidacyName, Promise<void> | undefined>();
+  /** Whether this campaign has ever been queued. */
+  #wasQueued = false;
+  /** Whether the current attempt is still waiting for its first reply. */
+  #isUnanswered = false;
 
-/**
- * Campaigns once. Withdraws the campaign on any failure, even if the outcome is unknown (K-051,
- * K-053).
- */
-async function campaignOnce(
-  core: LeaseContext,
-  line: Line,
-  who: Omit<CandidacyFacts, 'campaignId'>,
-): Promise<Grant> {
-  const { ttlMs, graceMs } = line;
-  const { signal } = line.stop;
-  const { election } = who;
-  line.waiting.place = undefined;
-  line.isUnanswered = true;
-  line.onLease?.signal.throwIfAborted();
-  const lease =
-    line.onLease === undefined
-      ? await grantLease(core, { ttlMs, graceMs, signal })
-      : new LeaseShare(core.ports, heldLeaseOf(core, line.onLease));
-  const campaignId = core.ports.randomId() as CampaignId;
-  let reported: number | undefined;
-  const onQueued = (position?: number): void => {
-    line.wasQueued = true;
-    line.isUnanswered = false;
-    if (position !== undefined) line.waiting.place = { campaignId, position };
-    line.stop.onQueued();
-    if (position === undefined || position === reported || signal.aborted) return;
-    reported = position;
-    try {
-      line.onQueued?.(position);
-    } catch (error) {
-      candidacy.fail(error);
-    }
-  };
-  const candidacy = new Candidacy(core, { campaignId, ...who }, { lease, onQueued });
-  const onAbort = (): void => candidacy.fail(signal.reason);
-  const unlisten = whenAborted(signal, onAbort);
-  void candidacy.start(signal);
-  try {
-    return await candidacy.outcome;
-  } catch (error) {
-    lease.lose('resigned');
-    const name = { election, lease: lease.id, campaignId };
-    // Withdraw before revoking the lease, because a withdrawal also cancels a campaign request that
-    // has not reached the cluster yet.
-    core.background(afterWithdrawal(core, lease, name, startWithdrawal(core, line, name)));
-    throw error;
-  } finally {
-    unlisten();
+  constructor(core: LeaseContext, election: string, options: GrantOptions) {
+    const { onLease, ttlMs = onLease?.ttlMs ?? TTL_DEFAULT_MS } = options;
+    const { candidate = core.options.label, onSuspect = 'pause' } = options;
+    const { shared = false, priority = 0, reclaims, calmMs = ttlMs } = options;
+    const metadata = encodeMetadata(options.metadata);
+    this.#core = core;
+    this.#options = options;
+    this.#who = { election, candidate, metadata, shared, priority, onSuspect, calmMs, reclaims };
+    this.#ttlMs = ttlMs;
+    this.#stop = sharedWaitLimit(core, election, options);
+    this.#waiting = core.metrics.wait({ election, candidate });
   }
-}
 
-function startWithdrawal(core: LeaseContext, line: Line, name: CandidacyName): Promise<void> {
-  const withdrawal = withdraw(core, name).then(
-    () => {
-      line.unconfirmed.delete(name);
-    },
-    (error: unknown) => {
-      line.unconfirmed.set(name, undefined);
+  async untilGranted(): Promise<Grant> {
+    const [core, options, stop] = [this.#core, this.#options, this.#stop];
+    const { election } = this.#who;
+    try {
+      for (let failures = 0; ; failures += 1) {
+        try {
+          // Skip the `await` if there is no health check, so that campaigns without one are sent in
+          // the order of their calls.
+          if (options.health !== undefined) await untilHealthy(core, options, this.#ttlMs, stop);
+          const grant = await this.#attempt();
+          if (options.health !== undefined) {
+            void keepHealthy(core, options, {
+              name: election,
+              ttlMs: grant.lease.ttlMs,
+              signal: grant.signal,
+              giveUp: (cause) => grant.stop('unhealthy', { renew: false, cause }),
+            });
+          }
+          core.metrics.follow(grant, core.ports.clock.monotonicMs() - this.#waiting.sinceMs);
+          return grant;
+        } catch (error) {
+          if (core.closing.aborted) throw core.closing.reason;
+          if (stop.signal.aborted || !this.#wasQueued || !isOutage(error)) throw error;
+          if (isLeaseUnusable(options, error)) throw error;
+          core.ports.log.warn(
+            { event: 'queue_position_lost', err: error, election },
+            'lost the queue position; campaigning again',
+          );
+          await pauseAfter(core, error, failures, stop.signal);
+          stop.signal.throwIfAborted();
+        }
+      }
+    } catch (error) {
+      throw error === stop.late ? await this.#notGranted() : error;
+    } finally {
+      core.metrics.waited(this.#waiting);
+      stop.unlink();
+    }
+  }
+
+  /**
+   * Campaigns once. Withdraws the campaign on any failure, even if the outcome is unknown (K-051,
+   * K-053).
+   */
+  async #attempt(): Promise<Grant> {
+    const core = this.#core;
+    const { onLease, graceMs } = this.#options;
+    const { signal } = this.#stop;
+    this.#waiting.place = undefined;
+    this.#isUnanswered = true;
+    onLease?.signal.throwIfAborted();
+    const lease =
+      onLease === undefined
+        ? await grantLease(core, { ttlMs: this.#ttlMs, graceMs, signal })
+        : new LeaseShare(core.ports, heldLeaseOf(core, onLease));
+    const campaignId = core.ports.randomId() as CampaignId;
+    let reported: number | undefined;
+    const onQueued = (position?: number): void => {
+      this.#wasQueued = true;
+      this.#isUnanswered = false;
+      if (position !== undefined) this.#waiting.place = { campaignId, position };
+      this.#stop.onQueued();
+      if (position === undefined || position === reported || signal.aborted) return;
+      reported = position;
+      try {
+        this.#options.onQueued?.(position);
+      } catch (error) {
+        candidacy.fail(error);
+      }
+    };
+    const candidacy = new Candidacy(core, { campaignId, ...this.#who }, lease, onQueued);
+    const unlisten = whenAborted(signal, () => candidacy.fail(signal.reason));
+    void candidacy.start(signal);
+    try {
+      return await candidacy.outcome;
+    } catch (error) {
+      lease.lose('resigned');
+      const name = { election: this.#who.election, lease: lease.id, campaignId };
+      // Withdraw before revoking the lease, because a withdrawal also cancels a campaign request
+      // that has not reached the cluster yet.
+      core.background(afterWithdrawal(core, lease, name, this.#withdraw(name)));
       throw error;
-    },
-  );
-  line.unconfirmed.set(name, withdrawal);
-  return withdrawal;
-}
+    } finally {
+      unlisten();
+    }
+  }
 
-/**
- * Builds the error for a campaign that timed out: UNAVAILABLE if no Raft leader answered, otherwise
- * TIMEOUT.
- */
-async function notGranted(core: LeaseContext, line: Line, late: RaftdError): Promise<RaftdError> {
-  const withdrawals = [...line.unconfirmed].map(
-    ([name, under]) => under ?? startWithdrawal(core, line, name),
-  );
-  await Promise.allSettled(withdrawals);
-  const isWithdrawn = line.unconfirmed.size === 0;
-  const end = isWithdrawn
-    ? 'the request was withdrawn'
-    : 'the withdrawal is not confirmed, so the request may still be granted until its lease ends';
-  const options = { class: isWithdrawn ? 'rejected' : 'indeterminate' } as const;
-  const why = line.wasQueued ? ' because it is held, paused or changing holders' : '';
-  if (!line.isUnanswered)
-    return new RaftdError('TIMEOUT', `${late.message}${why}: ${end}`, options);
-  const message = `${late.message} because no Raft leader answered: ${end}`;
-  const { connectionErrors } = core.requests;
-  return new RaftdError('UNAVAILABLE', message, { ...options, attempts: connectionErrors });
+  #withdraw(name: CandidacyName): Promise<void> {
+    const withdrawal = withdraw(this.#core, name).then(
+      () => void this.#unconfirmed.delete(name),
+      (error: unknown) => {
+        this.#unconfirmed.set(name, undefined);
+        throw error;
+      },
+    );
+    this.#unconfirmed.set(name, withdrawal);
+    return withdrawal;
+  }
+
+  /** The error after the timeout: UNAVAILABLE if no Raft leader answered, otherwise TIMEOUT. */
+  async #notGranted(): Promise<RaftdError> {
+    const { late } = this.#stop;
+    const withdrawals = [...this.#unconfirmed].map(([name, sent]) => sent ?? this.#withdraw(name));
+    await Promise.allSettled(withdrawals);
+    const isWithdrawn = this.#unconfirmed.size === 0;
+    const end = isWithdrawn
+      ? 'the request was withdrawn'
+      : 'the withdrawal is not confirmed, so the request may still be granted until its lease ends';
+    const options = { class: isWithdrawn ? 'rejected' : 'indeterminate' } as const;
+    const why = this.#wasQueued ? ' because it is held, paused or changing holders' : '';
+    if (!this.#isUnanswered)
+      return new RaftdError('TIMEOUT', `${late.message}${why}: ${end}`, options);
+    const message = `${late.message} because no Raft leader answered: ${end}`;
+    const { connectionErrors } = this.#core.requests;
+    return new RaftdError('UNAVAILABLE', message, { ...options, attempts: connectionErrors });
+  }
 }
 
 /**
@@ -335,4 +298,36 @@ export function pauseAfter(
   const options = crowded ? LIMIT_BACK_OFF : DEFAULT_BACK_OFF;
   const delayMs = backOffMs(failures, core.ports.random, options);
   return pause(core.ports.timers, delayMs, [signal, core.closing]);
+}
+
+/**
+ * Campaigns and returns the leadership or lock (a `Grant`), which the caller must release. If
+ * `options.signal` aborts after the win, the grant's own signal aborts and renewals stop, but the
+ * grant is not released.
+ */
+export function win(core: LeaseContext, election: string, options: GrantOptions): Promise<Grant> {
+  return core.untilClosed(won(core, election, options));
+}
+
+async function won(core: LeaseContext, election: string, options: GrantOptions): Promise<Grant> {
+  const grant = await campaign(core, election, options);
+  const { signal } = options;
+  if (core.closing.aborted) {
+    grant.stop('closed', { renew: false });
+    core.background(grant.resign());
+    throw core.ended(false);
+  }
+  if (signal?.aborted) {
+    grant.stop('aborted', { renew: false, cause: signal.reason });
+    core.background(grant.resign());
+    throw signal.reason;
+  }
+  const onAbort = (): void => grant.stop('aborted', { renew: false, cause: signal?.reason });
+  const unlisten = whenAborted(signal, onAbort);
+  const untrack = core.track({ close: () => grant.lose('closed') });
+  grant.whenEnded(() => {
+    unlisten();
+    untrack();
+  });
+  return grant;
 }

@@ -7,14 +7,14 @@ import type {
   LiveGrant,
   Revision,
 } from '@raftd/protocol';
-import { type BackOffOptions, backOffMs } from '../calls/back-off.js';
+import { backOffMs, type BackOffOptions } from '../calls/back-off.js';
 import { command, controlCommand, query } from '../calls/caller.js';
 import type { LeaseContext } from '../contexts.js';
 import { mayHaveHappened, RaftdError } from '../errors.js';
-import { Grant, type SuspectPolicy } from './grant.js';
 import type { HeldLease } from '../leases/held-lease.js';
 import type { Cancel } from '../ports.js';
 import { WatchStream } from '../watches/watch-stream.js';
+import { Grant, type SuspectPolicy } from './grant.js';
 
 export interface CandidacyFacts {
   readonly election: string;
@@ -43,11 +43,8 @@ interface CampaignStatus {
   readonly state: CampaignState;
 }
 
-export interface CandidacyPorts {
-  readonly lease: HeldLease;
-  /** Called whenever the campaign is seen in the queue. The position may be unknown. */
-  onQueued(position?: number): void;
-}
+/** Called whenever the campaign is seen in the queue. The position may be unknown. */
+type OnQueued = (position?: number) => void;
 
 /**
  * Tracks one campaign until it wins. The client learns of the win from the reply to the campaign
@@ -58,10 +55,14 @@ export class Candidacy {
   readonly #facts: CandidacyFacts;
   readonly #lease: HeldLease;
   /** Cleared once the campaign is granted, to free the state that was needed only for waiting. */
-  #onQueued: ((position?: number) => void) | undefined;
+  #onQueued: OnQueued | undefined;
   #unlisten: Cancel | undefined;
-  readonly #settle: (outcome: Grant | { readonly error: unknown }) => void;
-  readonly outcome: Promise<Grant>;
+  #resolve!: (grant: Grant) => void;
+  #reject!: (error: unknown) => void;
+  readonly outcome: Promise<Grant> = new Promise((resolve, reject) => {
+    this.#resolve = resolve;
+    this.#reject = reject;
+  });
   #stream: WatchStream | undefined;
   #opened = 0;
   /** Consecutive watch failures. */
@@ -70,19 +71,11 @@ export class Candidacy {
   #grant: Grant | undefined;
   #over = false;
 
-  constructor(core: LeaseContext, facts: CandidacyFacts, { lease, onQueued }: CandidacyPorts) {
+  constructor(core: LeaseContext, facts: CandidacyFacts, lease: HeldLease, onQueued: OnQueued) {
     this.#core = core;
     this.#facts = facts;
     this.#lease = lease;
     this.#onQueued = onQueued;
-    let settle: (outcome: Grant | { readonly error: unknown }) => void = () => undefined;
-    this.outcome = new Promise((resolve, reject) => {
-      settle = (outcome) => {
-        if (outcome instanceof Grant) resolve(outcome);
-        else reject(outcome.error);
-      };
-    });
-    this.#settle = settle;
     this.#unlisten = lease.listen({
       onGrants: (grants) => this.#onGrants(grants),
       onLost: (reason) => {
@@ -137,7 +130,7 @@ export class Candidacy {
     if (this.#over) return;
     this.#over = true;
     this.#unfollow();
-    this.#settle({ error });
+    this.#reject(error);
   }
 
   /** Handles the campaign's state at `revision`. Later changes arrive through the watch. */
@@ -267,6 +260,6 @@ export class Candidacy {
     this.#grant = new Grant(this.#core, facts, this.#lease, options);
     // Watch from the revision after the win, so that the end of the leadership cannot be missed.
     this.#follow(revision === undefined ? undefined : (((revision as number) + 1) as Revision));
-    this.#settle(this.#grant);
+    this.#resolve(this.#grant);
   }
 }

@@ -1,30 +1,89 @@
-import type { CampaignId, ElectionHistory, ElectionRecord } from '@raftd/protocol';
+import {
+  type CampaignId,
+  DEFAULT_WIRE_LIMITS,
+  type ElectionHistory,
+  type ElectionRecord,
+  type FencingToken,
+} from '@raftd/protocol';
+import { checkOptions } from '../arguments/options.js';
+import * as shapes from '../arguments/shapes.js';
+import {
+  checkInteger,
+  checkLeaseId,
+  checkName,
+  checkText,
+  toLimit,
+  toToken,
+} from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
-import type { CampaignOptions } from './campaign.js';
-import { query } from '../calls/caller.js';
-import { checkCall } from '../calls/check-call.js';
+import { command, controlCommand, query } from '../calls/caller.js';
 import type { LeaseContext } from '../contexts.js';
-import { bind, configure, type ElectionOptions } from './configure.js';
-import { evict, history, move, setPaused } from './interventions.js';
-import type {
-  EvictOptions,
-  HistoryOptions,
-  Intervened,
-  InterventionOptions,
-  MoveOptions,
-} from './interventions.js';
-import { type Bytes, checkName } from '../keys/keys.js';
-import { checkLeaseId, type ReadOptions } from '../keys/kv.js';
-import { Leadership } from './leadership.js';
-import { type ElectionView, type ObserveOptions, observe } from './observe.js';
-import { type WithdrawResult, withdraw } from '../leases/release.js';
-import { type RunBody, type RunOptions, run } from './run.js';
-import type { Subscription } from '../watches/subscription.js';
-import { win } from './win.js';
-import { optionsAndBody, type RunArguments } from './work.js';
+import { type Bytes, toKey } from '../keys/keys.js';
+import type { ReadOptions } from '../keys/kv.js';
+import { withdraw, type WithdrawResult } from '../leases/lease-commands.js';
 import { serializable } from '../serializable.js';
-import { checked, checkOptions } from '../options/check-options.js';
-import * as shapes from '../options/shapes.js';
+import type { Subscription } from '../watches/subscription.js';
+import { type CampaignOptions, checkCampaign, win } from './campaign.js';
+import { Leadership } from './leadership.js';
+import { type ElectionView, observe, type ObserveOptions } from './observe.js';
+import { run, type RunBody, type RunOptions } from './run.js';
+import { optionsAndBody, type RunArguments } from './work.js';
+
+export interface ElectionOptions extends CallOptions {
+  /**
+   * The maximum number of shared holders, or 0 (default) for no limit. Lowering it does not evict
+   * current holders.
+   */
+  readonly permits?: number | undefined;
+  /**
+   * How long to delay the next holder after a holder fails without releasing. This gives the failed
+   * holder's last writes time to reach resources that do not check fencing tokens. Default: 0.
+   */
+  readonly lockDelayMs?: number | undefined;
+}
+
+/** Options of operator commands, which are recorded in the election's history. */
+export interface InterventionOptions extends CallOptions {
+  /** A note for the history, of at most 1,024 characters. */
+  readonly reason?: string | undefined;
+}
+
+export interface EvictOptions extends InterventionOptions {
+  /** The fencing token of the holder to evict. The call fails with FENCED if it is not current. */
+  readonly expectToken: bigint;
+  /**
+   * Elects the successor immediately, so that it may overlap with the old leader for up to the
+   * returned `overlapMs`. Default: false.
+   */
+  readonly now?: boolean | undefined;
+}
+
+export interface MoveOptions extends Omit<EvictOptions, 'expectToken'> {
+  /** The name of a waiting candidate, or its campaign id if the name is not unique. */
+  readonly to: string;
+  /**
+   * The fencing token of the holder to evict. The call fails with FENCED if it is not current.
+   * Default: the current leader's token.
+   */
+  readonly expectToken?: bigint | undefined;
+}
+
+export interface Intervened {
+  /** The longest time until the old holder has stopped and a successor can lead. */
+  readonly waitMs: number;
+  /** How long the old holder may still act after its successor was elected. */
+  readonly overlapMs: number;
+}
+
+export interface HistoryOptions extends ReadOptions {
+  /** How many of the latest changes to return. Default: 1,000. */
+  readonly limit?: number | undefined;
+}
+
+type Intervention =
+  | { type: 'election-pause' | 'election-resume' }
+  | { type: 'election-evict'; expectToken: FencingToken; now: boolean }
+  | { type: 'election-transfer'; expectToken: FencingToken | undefined; now: boolean; to: string };
 
 /** A handle for a named election. Each campaign on it is independent. */
 export class Election {
@@ -42,6 +101,7 @@ export class Election {
    */
   async campaign(options: CampaignOptions = {}): Promise<Leadership> {
     checkOptions(this.#core, shapes.CAMPAIGN, options);
+    checkCampaign(this.#core, this.name, options);
     return new Leadership(this.#core, await win(this.#core, this.name, options));
   }
 
@@ -53,10 +113,8 @@ export class Election {
   run(body: RunBody): Promise<void>;
   run(options: RunOptions, body: RunBody): Promise<void>;
   run(...args: RunArguments<RunOptions, RunBody>): Promise<void> {
-    const [options, body] = optionsAndBody(args);
-    return checked(this.#core, shapes.RUN, options, () =>
-      run(this.#core, this.name, options, body),
-    );
+    // Make `close()` wait until the callback has finished and the leadership is released.
+    return this.#core.untilClosed(run(this.#core, this.name, ...optionsAndBody(args)));
   }
 
   /** Yields the current leader or vacancy, and then every change. */
@@ -68,7 +126,7 @@ export class Election {
   /** Returns the holders and the queue, or undefined if the election does not exist. */
   async show(options: ReadOptions = {}): Promise<ElectionRecord | undefined> {
     checkOptions(this.#core, shapes.READ, options);
-    const asked = { type: 'election-show', election: checkName('election', this.name) } as const;
+    const asked = { type: 'election-show', election: this.#name } as const;
     const { election } = await query(this.#core.requests, 'election-show', asked, options);
     return serializable(election);
   }
@@ -77,36 +135,49 @@ export class Election {
    * Ends the leadership whose fencing token is `expectToken`. The next candidate leads once the
    * holder confirms that it has stopped, or after the returned `waitMs`.
    */
-  evict(options: EvictOptions): Promise<Intervened> {
-    return checked(this.#core, shapes.EVICT, options, () => evict(this.#core, this.name, options));
+  async evict(options: EvictOptions): Promise<Intervened> {
+    checkOptions(this.#core, shapes.EVICT, options);
+    const expectToken = toToken('expectToken', options.expectToken);
+    const now = options.now === true;
+    return this.#intervene({ type: 'election-evict', expectToken, now }, options);
   }
 
   /** Ends the current leadership and moves the named candidate to the front of the queue. */
-  transfer(options: MoveOptions): Promise<Intervened> {
-    return checked(this.#core, shapes.MOVE, options, () => move(this.#core, this.name, options));
+  async transfer(options: MoveOptions): Promise<Intervened> {
+    checkOptions(this.#core, shapes.MOVE, options);
+    const to = checkName('to', options.to);
+    const { expectToken: expected, now = false } = options;
+    const expectToken = expected === undefined ? undefined : toToken('expectToken', expected);
+    return this.#intervene({ type: 'election-transfer', to, expectToken, now }, options);
   }
 
   /**
    * Ends the current leadership and elects no leader until `resume()`. The election need not exist
    * yet.
    */
-  pause(options: InterventionOptions = {}): Promise<Intervened> {
-    return checked(this.#core, shapes.PAUSE, options, () =>
-      setPaused(this.#core, this.name, 'election-pause', options),
-    );
+  async pause(options: InterventionOptions = {}): Promise<Intervened> {
+    checkOptions(this.#core, shapes.PAUSE, options);
+    return this.#intervene({ type: 'election-pause' }, options);
   }
 
   /** Ends a pause. The next candidate leads once the previous holder is known to have stopped. */
   async resume(options: InterventionOptions = {}): Promise<void> {
     checkOptions(this.#core, shapes.PAUSE, options);
-    await setPaused(this.#core, this.name, 'election-resume', options);
+    await this.#intervene({ type: 'election-resume' }, options);
   }
 
   /** Changes the election's settings. Omitted settings keep their values. */
-  configure(options: ElectionOptions): Promise<void> {
-    return checked(this.#core, shapes.CONFIGURE, options, () =>
-      configure(this.#core, this.name, options),
-    );
+  async configure(options: ElectionOptions): Promise<void> {
+    checkOptions(this.#core, shapes.CONFIGURE, options);
+    const { permits, lockDelayMs, ...call } = options;
+    if (permits !== undefined) checkInteger('permits', permits, 0);
+    const asked = {
+      type: 'election-configure',
+      election: this.#name,
+      permits,
+      lockDelayMs,
+    } as const;
+    await command(this.#core.requests, 'done', controlCommand(asked), call);
   }
 
   /**
@@ -114,22 +185,20 @@ export class Election {
    * token in their `guard` option. A key under `prefix` is still deleted when its lease ends.
    */
   bind(prefix: Bytes, options: CallOptions = {}): Promise<void> {
-    return checked(this.#core, shapes.CALL, options, () =>
-      bind(this.#core, this.name, { prefix, bound: true }, options),
-    );
+    return this.#bind(prefix, true, options);
   }
 
   unbind(prefix: Bytes, options: CallOptions = {}): Promise<void> {
-    return checked(this.#core, shapes.CALL, options, () =>
-      bind(this.#core, this.name, { prefix, bound: false }, options),
-    );
+    return this.#bind(prefix, false, options);
   }
 
   /** Returns past leaders and the reason for each change, or undefined for an unknown election. */
-  history(options: HistoryOptions = {}): Promise<ElectionHistory | undefined> {
-    return checked(this.#core, shapes.LIST, options, () =>
-      history(this.#core, this.name, options).then(serializable),
-    );
+  async history(options: HistoryOptions = {}): Promise<ElectionHistory | undefined> {
+    checkOptions(this.#core, shapes.LIST, options);
+    const limit = toLimit(options.limit);
+    const asked = { type: 'election-history', election: this.#name, limit } as const;
+    const { history } = await query(this.#core.requests, 'election-history', asked, options);
+    return serializable(history);
   }
 
   /** Ends a campaign or leadership by its lease id and holder id, without a `Leadership` object. */
@@ -139,15 +208,39 @@ export class Election {
     options: CallOptions = {},
   ): Promise<WithdrawResult> {
     checkOptions(this.#core, shapes.CALL, options);
-    const election = checkName('election', this.name);
+    const election = this.#name;
     const name = {
       lease: checkLeaseId('lease', lease),
       campaignId: checkName('holder', holder) as CampaignId,
     };
-    checkCall(options);
     this.#core.keepAlive.loseBefore(name.lease);
     // Send the withdrawal as a third party instead of as the holder, because the holder's work may
     // still be running. For a third party's withdrawal, the cluster makes the next holder wait.
     return withdraw(this.#core, { election, ...name }, options, 'anybody');
+  }
+
+  /** An invalid name fails each call, not `client.election()`. */
+  get #name(): string {
+    return checkName('election', this.name);
+  }
+
+  async #bind(given: Bytes, bound: boolean, options: CallOptions): Promise<void> {
+    checkOptions(this.#core, shapes.CALL, options);
+    const election = this.#name;
+    const asked = {
+      type: 'election-bind',
+      election,
+      prefix: toKey(given, 'prefix'),
+      bound,
+    } as const;
+    await command(this.#core.requests, 'done', controlCommand(asked), options);
+  }
+
+  async #intervene(what: Intervention, options: InterventionOptions): Promise<Intervened> {
+    const { reason = '' } = options;
+    checkText('reason', reason, DEFAULT_WIRE_LIMITS.reasonCharsMax);
+    const body = controlCommand({ ...what, election: this.#name, reason });
+    const { waitMs, overlapMs } = await command(this.#core.requests, 'intervention', body, options);
+    return { waitMs, overlapMs };
   }
 }

@@ -1,27 +1,25 @@
-import type { LeadershipState } from './leadership-state.js';
 import type { CampaignId, ChangeEvent, FencingToken, LiveGrant } from '@raftd/protocol';
 import type { CallOptions } from '../calls/call.js';
 import type { LeaseContext } from '../contexts.js';
-import { SuspectState } from './suspect-state.js';
 import { LeadershipLostError, type LossReason, RaftdError } from '../errors.js';
-import type { HeldLease } from '../leases/held-lease.js';
-import { afterReading, type Cancel, timerDelayMs } from '../ports.js';
-import { LeaseShare } from '../leases/lease-share.js';
-import { afterWithdrawal, own, revoke, withdraw } from '../leases/release.js';
-import { callListener } from '../call-listener.js';
+import { type HeldLease, LeaseShare } from '../leases/held-lease.js';
+import { afterWithdrawal, own, revoke, withdraw } from '../leases/lease-commands.js';
+import { afterReading, callListener, type Cancel, timerDelayMs } from '../ports.js';
 import { traced, type TracedOperation } from '../tracing.js';
+import type { LeadershipState } from './leadership-state.js';
+import { SuspectState } from './suspect-state.js';
 
 /** What the client does while renewals go unacknowledged but the lease has not yet expired. */
 export type SuspectPolicy = 'pause' | 'continue-fenced' | 'abort';
 
-export interface GrantTerms {
+interface GrantTerms {
   readonly onSuspect: SuspectPolicy;
   readonly calmMs: number;
   /** Closes the campaign's watch. */
   readonly stopWatch: () => void;
 }
 
-export interface GrantFacts {
+interface GrantFacts {
   readonly election: string;
   readonly candidate: string;
   readonly campaignId: CampaignId;

@@ -1,8 +1,7 @@
 import type { LeaseContext } from '../contexts.js';
 import { invalidArgument } from '../errors.js';
-import type { Grant } from './grant.js';
-import { checkWait } from '../calls/wait-limit.js';
 import { type Cancel, timerDelayMs } from '../ports.js';
+import type { Grant } from './grant.js';
 
 /** What to do if a `run()` callback keeps running after its leadership or lock has ended. */
 export type StuckPolicy = 'leave-to-expire' | 'exit';
@@ -30,21 +29,17 @@ const CHECKS_PER_TTL = 20;
 
 /** Throws INVALID_ARGUMENT if this client cannot enforce the policy. */
 export function checkKillSwitch(core: LeaseContext, options: KillSwitchOptions): void {
-  const { onStuck = 'leave-to-expire', exitAfterMs } = options;
-  if (onStuck !== 'leave-to-expire' && onStuck !== 'exit') {
-    throw invalidArgument('onStuck', `must be 'leave-to-expire' or 'exit', not ${String(onStuck)}`);
-  }
-  checkWait('exitAfterMs', exitAfterMs);
-  if (onStuck === 'exit' && core.ports.endProcess === undefined) {
+  if (options.onStuck !== 'exit') return;
+  if (core.ports.endProcess === undefined) {
     throw invalidArgument(
       'onStuck',
       'cannot be "exit", because this client cannot end the process',
     );
   }
-  if (onStuck === 'exit' && core.worker !== undefined && 'onLease' in options && options.onLease) {
+  if (core.worker !== undefined && 'onLease' in options && options.onLease) {
     throw invalidArgument('onStuck', "cannot be 'exit' with both onLease and keepAlive: 'worker'");
   }
-  if (onStuck === 'exit' && core.worker?.canKill === false) {
+  if (core.worker?.canKill === false) {
     const remedy = 'start the program under an init process, such as docker run --init';
     throw invalidArgument('onStuck', `cannot be 'exit' as PID 1 on this runtime: ${remedy}`);
   }

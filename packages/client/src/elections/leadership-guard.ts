@@ -1,12 +1,21 @@
+import { isHandle } from '../arguments/options.js';
+import { checkObject } from '../arguments/values.js';
+import type { LeaseContext } from '../contexts.js';
+import { RaftdError } from '../errors.js';
+import { toGuards } from '../keys/guards.js';
 import type { Bytes, KeyRange } from '../keys/keys.js';
-import type {
-  DeleteRangeResult,
-  DeleteResult,
-  PutOptions,
-  PutResult,
-  WriteOptions,
+import {
+  deleteKey,
+  deleteRange,
+  type DeleteRangeResult,
+  type DeleteResult,
+  put,
+  type PutOptions,
+  type PutResult,
+  type WriteOptions,
 } from '../keys/kv.js';
-import type { Txn, TxnResult } from '../keys/txn.js';
+import { guardPlaces, txn, type Txn, type TxnResult } from '../keys/txn.js';
+import type { Grant } from './grant.js';
 
 /**
  * Write methods that commit only while this leadership is current, and fail with FENCED otherwise.
@@ -17,4 +26,50 @@ export interface LeadershipGuard {
   delete(key: Bytes, options?: WriteOptions): Promise<DeleteResult>;
   deleteRange(range: KeyRange, options?: WriteOptions): Promise<DeleteRangeResult>;
   txn(asked: Txn, options?: WriteOptions): Promise<TxnResult>;
+}
+
+export function guardOf(core: LeaseContext, grant: Grant): LeadershipGuard {
+  /** `places` returns the write's other arguments, which may name further tokens to check. */
+  async function guarded<T>(
+    options: PutOptions,
+    write: (all: PutOptions) => Promise<T>,
+    places: () => readonly object[] = () => [],
+  ): Promise<T> {
+    checkObject('options', options);
+    grant.assertWritable();
+    const { election, token } = grant.facts;
+    const given = isHandle(options) ? {} : options;
+    const guard = toGuards({ guard: { election, token } }, given);
+    try {
+      return await write({ ...given, guard });
+    } catch (error) {
+      if (error instanceof RaftdError && error.code === 'FENCED') {
+        core.metrics.fencedWrites += 1;
+        // FENCED means that this leadership is lost, unless the write also carried another token
+        // for the election that the error names. In that case, the error may be about the other
+        // token.
+        const others = toGuards(given, ...places()).filter(
+          (it) => it.election !== election || it.token !== token,
+        );
+        if (!others.some((it) => it.election === error.details['election'])) grant.onFenced();
+      }
+      throw error;
+    }
+  }
+  return {
+    put: (key, value, options = {}) => guarded(options, (all) => put(core, key, value, all)),
+    delete: (key, options = {}) => guarded(options, (all) => deleteKey(core, key, all)),
+    deleteRange: (range, options = {}) =>
+      guarded(
+        options,
+        (all) => deleteRange(core, range, all),
+        () => [range],
+      ),
+    txn: (asked, options = {}) =>
+      guarded(
+        options,
+        (all) => txn(core, asked, all),
+        () => guardPlaces(asked),
+      ),
+  };
 }

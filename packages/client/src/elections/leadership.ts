@@ -1,21 +1,18 @@
-import type { LeadershipGuard } from './leadership-guard.js';
 import type { CampaignId, FencingToken, LeaseId } from '@raftd/protocol';
+import { checkOptions } from '../arguments/options.js';
+import * as shapes from '../arguments/shapes.js';
+import { checkFunction, checkWait } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
-import { checkCall } from '../calls/check-call.js';
-import type { LeaseContext } from '../contexts.js';
-import { stopBudgetMs, workMs } from '../leases/deadline.js';
+import type { CallContext, LeaseContext } from '../contexts.js';
 import { invalidArgument, type LeadershipLostError, RaftdError } from '../errors.js';
+import { stopBudgetMs, workMs } from '../leases/deadline.js';
+import { afterReading } from '../ports.js';
+import { whenAborted } from '../waiting.js';
 import type { Grant } from './grant.js';
+import { guardOf, type LeadershipGuard } from './leadership-guard.js';
 import type { LeadershipState } from './leadership-state.js';
-import { deleteKey, deleteRange, type PutOptions } from '../keys/kv.js';
-import { checkWait } from '../calls/wait-limit.js';
 import { type Progress, resume } from './progress.js';
-import { guardPlaces, txn } from '../keys/txn.js';
-import { untilHeld } from './until-held.js';
-import { checkOptions, isHandle } from '../options/check-options.js';
-import * as shapes from '../options/shapes.js';
-import { toGuards } from '../keys/guards.js';
-import { put } from '../keys/put.js';
+import { AsyncLocalStorage } from 'node:async_hooks';
 
 export interface LeadershipEvents {
   /** Emitted with the new state on each change. */
@@ -37,23 +34,7 @@ export class Leadership {
     this.#core = core;
     this.#grant = grant;
     Object.defineProperty(this, GUARDED, { value: () => (grant.isGuarded = true) });
-    this.guard = {
-      put: (key, value, options = {}) =>
-        this.#guarded(options, (all) => put(core, key, value, all)),
-      delete: (key, options = {}) => this.#guarded(options, (all) => deleteKey(core, key, all)),
-      deleteRange: (range, options = {}) =>
-        this.#guarded(
-          options,
-          (all) => deleteRange(core, range, all),
-          () => [range],
-        ),
-      txn: (asked, options = {}) =>
-        this.#guarded(
-          options,
-          (all) => txn(core, asked, all),
-          () => guardPlaces(asked),
-        ),
-    };
+    this.guard = guardOf(core, grant);
   }
 
   get election(): string {
@@ -151,7 +132,6 @@ export class Leadership {
    */
   async untilHeld(options: CallOptions = {}): Promise<void> {
     checkOptions(this.#core, shapes.CALL, options);
-    checkCall(options);
     checkWait('timeoutMs', options.timeoutMs);
     return untilHeld(this.#core, this.#grant, options);
   }
@@ -159,7 +139,6 @@ export class Leadership {
   /** Reads the election's last checkpoint. Call it before you start working. */
   async resume<T>(options: CallOptions = {}): Promise<Progress<T>> {
     checkOptions(this.#core, shapes.CALL, options);
-    checkCall(options);
     this.#grant.assertAlive();
     const { election, guard } = this;
     const signal = this.#grant.writing;
@@ -178,7 +157,7 @@ export class Leadership {
     event: T,
     listener: (value: LeadershipEvents[T]) => void,
   ): () => void {
-    checkListener(listener);
+    checkFunction('listener', listener);
     let last = this.#grant.state;
     return this.#grant.onChange(() => {
       const { state, loss } = this.#grant;
@@ -195,7 +174,7 @@ export class Leadership {
 
   /** Calls `listener` when the deadline or state changes. Returns a function that removes it. */
   onChange(listener: () => void): () => void {
-    checkListener(listener);
+    checkFunction('listener', listener);
     return this.#grant.onChange(listener);
   }
 
@@ -208,7 +187,6 @@ export class Leadership {
    */
   async resign(options: CallOptions = {}): Promise<void> {
     checkOptions(this.#core, shapes.CALL, options);
-    checkCall(options);
     return this.#grant.resign(options);
   }
 
@@ -221,40 +199,61 @@ export class Leadership {
       );
     });
   }
-
-  /**
-   * Runs a write that is conditional on this leadership's fencing token. `places` returns the
-   * write's other arguments, which may name further tokens to check.
-   */
-  async #guarded<T>(
-    options: PutOptions,
-    write: (all: PutOptions) => Promise<T>,
-    places: () => readonly object[] = () => [],
-  ): Promise<T> {
-    checkCall(options);
-    const grant = this.#grant;
-    grant.assertWritable();
-    const { election, token } = grant.facts;
-    const given = isHandle(options) ? {} : options;
-    const guard = toGuards({ guard: { election, token } }, given);
-    try {
-      return await write({ ...given, guard });
-    } catch (error) {
-      if (error instanceof RaftdError && error.code === 'FENCED') {
-        this.#core.metrics.fencedWrites += 1;
-        // FENCED means that this leadership is lost, unless the write also carried another token
-        // for the election that the error names. In that case, the error may be about the other
-        // token.
-        const others = toGuards(given, ...places()).filter(
-          (it) => it.election !== election || it.token !== token,
-        );
-        if (!others.some((it) => it.election === error.details['election'])) grant.onFenced();
-      }
-      throw error;
-    }
-  }
 }
 
-function checkListener(listener: unknown): void {
-  if (typeof listener !== 'function') throw invalidArgument('listener', 'must be a function');
+const leaderships = new AsyncLocalStorage<Leadership>();
+
+/** Runs `work` with this leadership as its asynchronous context. */
+export function within<L extends Leadership, T>(leadership: L, work: (leadership: L) => T): T {
+  return leaderships.run(leadership, work, leadership);
+}
+
+/** Returns the leadership or lock of the enclosing `run` body, if any. It may have been lost. */
+export function currentLeadership(): Leadership | undefined {
+  return leaderships.getStore();
+}
+
+/** Returns the fencing token of the enclosing `run` body, if any. */
+export function currentToken(): FencingToken | undefined {
+  return leaderships.getStore()?.token;
+}
+
+/**
+ * Resolves once work may continue (`grant.isPaused` is false). Work pauses while lease renewals are
+ * not acknowledged. Rejects if the leadership or lock ends.
+ */
+function untilHeld(
+  core: CallContext,
+  grant: Grant,
+  { signal, timeoutMs }: CallOptions,
+): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const finish = (settle: () => void): void => {
+      unlisten();
+      cancel?.();
+      unlistenAbort();
+      settle();
+    };
+    const refresh = (): void => {
+      const { loss } = grant;
+      if (loss !== undefined) finish(() => reject(loss));
+      else if (!grant.isPaused) finish(resolve);
+    };
+    const onAbort = (): void => finish(() => reject(signal?.reason));
+    const onTimeout = (): void => {
+      const message =
+        `lease renewals for election ${grant.facts.election} are still not reliably confirmed ` +
+        `after ${timeoutMs} ms`;
+      finish(() => reject(new RaftdError('TIMEOUT', message, { class: 'rejected' })));
+    };
+    const unlisten = grant.onChange(refresh);
+    const { timers } = core.ports;
+    const cancel =
+      timeoutMs === undefined
+        ? undefined
+        : afterReading(timers, timeoutMs, onTimeout, { ref: true });
+    const unlistenAbort = whenAborted(signal, onAbort);
+    if (signal?.aborted) onAbort();
+    else refresh();
+  });
 }

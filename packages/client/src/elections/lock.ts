@@ -1,22 +1,18 @@
+import { checkOptions } from '../arguments/options.js';
+import * as shapes from '../arguments/shapes.js';
+import { checkFunction, checkName } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
-import { type CampaignOptions, campaign, checkCampaign, type GrantOptions } from './campaign.js';
-import { checkCall } from '../calls/check-call.js';
 import type { LeaseContext } from '../contexts.js';
-import { checkFlag, checkName } from '../keys/keys.js';
-import { Leadership } from './leadership.js';
-import { checkWait } from '../calls/wait-limit.js';
-import { win } from './win.js';
 import {
-  checkBody,
-  checkWork,
-  isEndedBy,
-  optionsAndBody,
-  type RunArguments,
-  type WorkOptions,
-  work,
-} from './work.js';
-import { checkOptions } from '../options/check-options.js';
-import * as shapes from '../options/shapes.js';
+  campaign,
+  type CampaignOptions,
+  checkCampaign,
+  type GrantOptions,
+  win,
+} from './campaign.js';
+import { checkKillSwitch } from './kill-switch.js';
+import { Leadership, within } from './leadership.js';
+import { isEndedBy, optionsAndBody, type RunArguments, work, type WorkOptions } from './work.js';
 
 export interface LockOptions extends Omit<CampaignOptions, 'candidate' | 'timeoutMs'> {
   /** Takes a read lock. It queues behind any writer that is already waiting. Default: false. */
@@ -64,19 +60,17 @@ export class Lock {
   run<T>(body: LockBody<T>): Promise<T>;
   run<T>(options: LockRunOptions, body: LockBody<T>): Promise<T>;
   run<T>(...args: RunArguments<LockRunOptions, LockBody<T>>): Promise<T> {
-    const running = this.#run(...optionsAndBody(args));
     // Make `close()` wait until the callback has finished and the lock is released.
-    this.#core.background(running.catch(() => undefined));
-    return running;
+    return this.#core.untilClosed(this.#run(...optionsAndBody(args)));
   }
 
   async #run<T>(options: LockRunOptions, body: (lock: HeldLock) => Promise<T> | T): Promise<T> {
     checkOptions(this.#core, shapes.LOCK_RUN, options);
     const core = this.#core;
-    checkBody(body);
-    checkWork(core, options);
+    checkFunction('body', body);
+    checkKillSwitch(core, options);
     const grant = await campaign(core, this.name, toCampaign(core, this.name, options));
-    const end = await work(core, grant, options, () => body(new HeldLock(core, grant)));
+    const end = await work(core, grant, options, () => within(new HeldLock(core, grant), body));
     const { loss } = end;
     const over = loss?.reason === 'aborted' ? loss.cause : loss;
     if (end.type === 'threw') throw isEndedBy(loss, end.error) ? over : end.error;
@@ -85,17 +79,10 @@ export class Lock {
   }
 }
 
-/** Validates the arguments of `acquire` or `run`. Throws INVALID_ARGUMENT or LIMIT_EXCEEDED. */
-export function checkLock(core: LeaseContext, name: string, options: LockRunOptions): void {
-  checkWork(core, options);
-  checkCampaign(core, name, toCampaign(core, name, options));
-}
-
-function toCampaign(core: LeaseContext, name: string, options: LockOptions): GrantOptions {
-  checkCall(options);
+/** Validates a lock's name and options, and returns the options of its campaign. */
+export function toCampaign(core: LeaseContext, name: string, options: LockOptions): GrantOptions {
   const { waitMs, candidate, ...rest } = options;
-  checkName('lock', name);
-  checkWait('waitMs', waitMs);
-  checkFlag('shared', rest.shared);
-  return { ...rest, candidate: candidate ?? core.options.label, timeoutMs: waitMs };
+  const asked = { ...rest, candidate: candidate ?? core.options.label, timeoutMs: waitMs };
+  checkCampaign(core, checkName('lock', name), asked);
+  return asked;
 }

@@ -1,18 +1,18 @@
 import { DEFAULT_WIRE_LIMITS, type Revision } from '@raftd/protocol';
+import { checkOptions, isHandle } from '../arguments/options.js';
+import * as shapes from '../arguments/shapes.js';
+import { checkList } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
-import { checkCall } from '../calls/check-call.js';
 import type { Caller } from '../calls/caller.js';
 import { invalidArgument, limitExceeded, RaftdError } from '../errors.js';
+import { toGuards } from '../keys/guards.js';
 import type { KeyValue } from '../keys/key-value.js';
 import { get, type WriteOptions } from '../keys/kv.js';
+import type { Txn, TxnOperation } from '../keys/txn.js';
+import { type Logger, SILENT } from '../ports.js';
+import { withEitherSignal } from '../waiting.js';
 import type { LeadershipGuard } from './leadership-guard.js';
 import { toJson } from './metadata.js';
-import type { Txn, TxnOperation } from '../keys/txn.js';
-import { toGuards } from '../keys/guards.js';
-import { type Logger, SILENT } from '../ports.js';
-import { withEitherSignal } from '../when-aborted.js';
-import { checkOptions, isHandle } from '../options/check-options.js';
-import * as shapes from '../options/shapes.js';
 
 export interface CheckpointOptions extends WriteOptions {
   /** Up to 126 operations that commit atomically with the checkpoint. */
@@ -61,12 +61,11 @@ export class Progress<T> {
    * write may still commit. After CHECKPOINT_MOVED or an unknown outcome, call `resume()` again.
    */
   async checkpoint(value: T, given: CheckpointOptions = {}): Promise<void> {
-    checkCall(given);
     const { election, guard, signal, log = SILENT } = this.#ports;
     checkOptions({ ports: { log } }, shapes.CHECKPOINT, given);
     const { then = [], ...options } = isHandle(given) ? {} : given;
     const key = checkpointKey(election);
-    if (!Array.isArray(then)) throw invalidArgument('then', 'must be an array');
+    checkList('then', then);
     if (then.length > OPERATIONS_MAX) throw limitExceeded('then', OPERATIONS_MAX, 'operations');
     // The fencing token keeps earlier leaders from writing. The revision comparison keeps a delayed
     // call of this leader from overwriting a newer checkpoint.

@@ -1,26 +1,22 @@
-import { type BackOffOptions, backOffMs } from '../calls/back-off.js';
+import { checkOptions } from '../arguments/options.js';
+import * as shapes from '../arguments/shapes.js';
+import { checkFunction } from '../arguments/values.js';
+import { backOffMs, type BackOffOptions } from '../calls/back-off.js';
 import { query } from '../calls/caller.js';
+import type { LeaseContext } from '../contexts.js';
+import { hasCode, isTransient, type LeadershipLostError, RaftdError } from '../errors.js';
+import { pause } from '../waiting.js';
 import {
-  type CampaignOptions,
   campaign,
+  type CampaignOptions,
   checkCampaign,
   isLeaseUnusable,
   pauseAfter,
 } from './campaign.js';
-import type { LeaseContext } from '../contexts.js';
-import { isTransient, type LeadershipLostError, RaftdError } from '../errors.js';
 import type { Grant } from './grant.js';
-import { Leadership } from './leadership.js';
-import { pause } from '../pause.js';
-import { hasCode } from '../has-code.js';
-import {
-  checkBody,
-  checkWork,
-  isEndedBy,
-  type ReclaimOptions,
-  type WorkOptions,
-  work,
-} from './work.js';
+import { checkKillSwitch } from './kill-switch.js';
+import { Leadership, within } from './leadership.js';
+import { isEndedBy, type ReclaimOptions, work, type WorkOptions } from './work.js';
 
 export interface RunOptions
   extends Omit<CampaignOptions, 'timeoutMs'>,
@@ -40,27 +36,16 @@ export type RunBody = (leadership: Leadership) => Promise<void> | void;
  * aborts or `body` returns while still leading. Rejects if `body` throws an error that the loss of
  * leadership did not cause, other than a guard's FENCE_BUSY.
  */
-export function run(
+export async function run(
   core: LeaseContext,
   election: string,
   options: RunOptions,
   body: RunBody,
 ): Promise<void> {
-  const running = runLoop(core, election, options, body);
-  // Make `close()` wait until the callback has finished and the leadership is released.
-  core.background(running.catch(() => undefined));
-  return running;
-}
-
-async function runLoop(
-  core: LeaseContext,
-  election: string,
-  options: RunOptions,
-  body: RunBody,
-): Promise<void> {
+  checkOptions(core, shapes.RUN, options);
   checkCampaign(core, election, options);
-  checkBody(body);
-  checkWork(core, options);
+  checkFunction('body', body);
+  checkKillSwitch(core, options);
   /**
    * The previous leadership, if this client considers it lost but the cluster may not have ended it
    * yet. The next campaign tries to regain it.
@@ -118,7 +103,7 @@ async function runLoop(
  */
 async function lead(core: LeaseContext, grant: Grant, body: RunBody): Promise<void> {
   try {
-    await body(new Leadership(core, grant));
+    await within(new Leadership(core, grant), body);
   } catch (error) {
     if (!grant.held || !hasCode(error, 'FENCED')) throw error;
     const { election, token } = grant.facts;

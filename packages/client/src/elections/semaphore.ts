@@ -1,20 +1,20 @@
-import { checkCall } from '../calls/check-call.js';
+import { checkOptions } from '../arguments/options.js';
+import * as shapes from '../arguments/shapes.js';
+import { checkFunction, checkInteger } from '../arguments/values.js';
+import { waitLimit } from '../calls/wait-limit.js';
 import type { LeaseContext } from '../contexts.js';
+import { RaftdError } from '../errors.js';
 import { Election } from './election.js';
-import { invalidArgument, RaftdError } from '../errors.js';
+import { checkKillSwitch } from './kill-switch.js';
 import {
-  checkLock,
   type HeldLock,
   Lock,
   type LockBody,
   type LockOptions,
   type LockRunOptions,
+  toCampaign,
 } from './lock.js';
-import { checkObject } from '../keys/keys.js';
-import { waitLimit } from '../calls/wait-limit.js';
-import { checkBody, optionsAndBody, type RunArguments } from './work.js';
-import { checkOptions } from '../options/check-options.js';
-import * as shapes from '../options/shapes.js';
+import { optionsAndBody, type RunArguments } from './work.js';
 
 export interface SemaphoreOptions {
   /**
@@ -38,11 +38,8 @@ export class Semaphore {
 
   /** Throws INVALID_ARGUMENT if `permits` is given and is not a positive integer. */
   constructor(core: LeaseContext, name: string, options: SemaphoreOptions) {
-    checkObject('options', options);
     const { permits } = options;
-    if (permits !== undefined && !(Number.isSafeInteger(permits) && permits > 0)) {
-      throw invalidArgument('permits', 'must be an integer of at least 1');
-    }
+    if (permits !== undefined) checkInteger('permits', permits, 1);
     this.name = name;
     this.#core = core;
     this.#election = new Election(core, name);
@@ -61,9 +58,7 @@ export class Semaphore {
   run<T>(body: LockBody<T>): Promise<T>;
   run<T>(options: SemaphoreRunOptions, body: LockBody<T>): Promise<T>;
   run<T>(...args: RunArguments<SemaphoreRunOptions, LockBody<T>>): Promise<T> {
-    const running = this.#run(...optionsAndBody(args));
-    this.#core.background(running.catch(() => undefined));
-    return running;
+    return this.#core.untilClosed(this.#run(...optionsAndBody(args)));
   }
 
   async #run<T>(
@@ -71,7 +66,7 @@ export class Semaphore {
     body: (permit: HeldLock) => Promise<T> | T,
   ): Promise<T> {
     checkOptions(this.#core, shapes.LOCK_RUN, options);
-    checkBody(body);
+    checkFunction('body', body);
     const waitMs = await this.#configure(options);
     return this.#lock.run({ ...options, waitMs, shared: true }, body);
   }
@@ -82,13 +77,13 @@ export class Semaphore {
    */
   async #configure(options: SemaphoreRunOptions): Promise<number | undefined> {
     const core = this.#core;
-    checkCall(options);
     const { signal, waitMs } = options;
     const permits = this.#permits;
     if (permits === undefined) return waitMs;
     // Validate first, so that an invalid call cannot change the number of permits, which all
     // clients share.
-    checkLock(core, this.name, options);
+    checkKillSwitch(core, options);
+    toCampaign(core, this.name, options);
     const startedAtMs = core.ports.clock.monotonicMs();
     const stop = waitLimit(core, this.name, { signal, timeoutMs: waitMs });
     try {

@@ -1,12 +1,8 @@
 import type { LeaseContext } from '../contexts.js';
-import { within } from './context.js';
-import { invalidArgument, LeadershipLostError } from '../errors.js';
+import { LeadershipLostError } from '../errors.js';
+import { whenAborted } from '../waiting.js';
 import type { Grant } from './grant.js';
-import { armKillSwitch, checkKillSwitch, type KillSwitchOptions } from './kill-switch.js';
-import { checkFlag, checkObject } from '../keys/keys.js';
-import { Leadership } from './leadership.js';
-import { checkWait } from '../calls/wait-limit.js';
-import { whenAborted } from '../when-aborted.js';
+import { armKillSwitch, type KillSwitchOptions } from './kill-switch.js';
 
 export interface WorkOptions extends KillSwitchOptions {
   /**
@@ -55,17 +51,6 @@ export type RunArguments<Options, Body> = [body: Body] | [options: Options, body
 
 export function optionsAndBody<Options, Body>(args: RunArguments<Options, Body>): [Options, Body] {
   return (args.length === 1 ? [{}, ...args] : args) as [Options, Body];
-}
-
-export function checkBody(body: unknown): void {
-  if (typeof body !== 'function') throw invalidArgument('body', 'must be a function');
-}
-
-export function checkWork(core: LeaseContext, options: WorkOptions & ReclaimOptions): void {
-  checkObject('options', options);
-  checkKillSwitch(core, options);
-  checkWait('stuckAfterMs', options.stuckAfterMs);
-  checkFlag('reclaim', options.reclaim);
 }
 
 /**
@@ -163,7 +148,7 @@ function settled<T>(
       grant.assertAlive();
       return body();
     };
-    within(new Leadership(core, grant), working).then(
+    working().then(
       (value) => finish({ type: 'returned', value }),
       (error: unknown) => finish({ type: 'threw', error }),
     );

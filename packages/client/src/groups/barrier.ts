@@ -1,14 +1,14 @@
-import { checkCall } from '../calls/check-call.js';
+import { checkOptions } from '../arguments/options.js';
+import * as shapes from '../arguments/shapes.js';
+import { checkInteger, checkWait } from '../arguments/values.js';
+import { waitLimit, type WaitLimit } from '../calls/wait-limit.js';
 import type { LeaseContext } from '../contexts.js';
-import { invalidArgument, RaftdError } from '../errors.js';
-import { joinGroup, type JoinOptions, type Membership, observeRecords, prefixOf } from './group.js';
-import type { KeyValue } from '../keys/key-value.js';
 import type { ObserveOptions } from '../elections/observe.js';
-import { checkWait, type WaitLimit, waitLimit } from '../calls/wait-limit.js';
-import type { Subscription } from '../watches/subscription.js';
+import { RaftdError } from '../errors.js';
+import type { KeyValue } from '../keys/key-value.js';
 import { txn } from '../keys/txn.js';
-import { checkOptions } from '../options/check-options.js';
-import * as shapes from '../options/shapes.js';
+import type { Subscription } from '../watches/subscription.js';
+import { joinGroup, type JoinOptions, type Membership, observeRecords, prefixOf } from './group.js';
 
 export interface EnterOptions extends JoinOptions {
   /** The maximum wait for the other parties; 0 does not wait. Default: no limit. */
@@ -26,9 +26,7 @@ export class Barrier {
   readonly #core: LeaseContext;
 
   constructor(core: LeaseContext, name: string, parties: number) {
-    if (!Number.isSafeInteger(parties) || parties < 1) {
-      throw invalidArgument('parties', 'must be a whole number of at least 1');
-    }
+    checkInteger('parties', parties, 1);
     this.name = name;
     this.parties = parties;
     this.#core = core;
@@ -47,7 +45,6 @@ export class Barrier {
   async enter(options: EnterOptions = {}): Promise<Entered> {
     checkOptions(this.#core, shapes.JOIN, options);
     const core = this.#core;
-    checkCall(options);
     const { timeoutMs, ...join } = options;
     checkWait('timeoutMs', timeoutMs);
     const prefix = prefixOf(this.name);
@@ -216,7 +213,6 @@ export class Entered {
    */
   async leave(options: ObserveOptions = {}): Promise<void> {
     checkOptions(this.#core, shapes.SIGNAL, options);
-    checkCall(options);
     const { signal } = options;
     if (this.#isOver) return;
     await this.#membership.leave();

@@ -1,24 +1,28 @@
+import { checkOptions } from '../arguments/options.js';
+import * as shapes from '../arguments/shapes.js';
+import { checkFunction, checkName } from '../arguments/values.js';
+import { backOffMs } from '../calls/back-off.js';
 import type { CallOptions } from '../calls/call.js';
-import { checkCall } from '../calls/check-call.js';
+import { waitLimit } from '../calls/wait-limit.js';
 import type { LeaseContext } from '../contexts.js';
-import { invalidArgument, RaftdError } from '../errors.js';
-import { stayJoined } from './rejoin.js';
-import { checkBody } from '../elections/work.js';
-import { get } from '../keys/kv.js';
-import { pause } from '../pause.js';
-import { withEitherSignal } from '../when-aborted.js';
-import type { KeyValue } from '../keys/key-value.js';
-import { checkName } from '../keys/keys.js';
-import { type Lease, lease, type LeaseOptions } from '../leases/lease.js';
-import { checkWait, waitLimit } from '../calls/wait-limit.js';
 import { encodeMetadata, type Metadata } from '../elections/metadata.js';
 import type { ObserveOptions } from '../elections/observe.js';
+import {
+  invalidArgument,
+  isStuck,
+  isTransient,
+  type LeaseLostError,
+  RaftdError,
+} from '../errors.js';
+import type { KeyValue } from '../keys/key-value.js';
+import { get } from '../keys/kv.js';
 import { rangeAll } from '../keys/range.js';
+import { txn } from '../keys/txn.js';
+import { lease, type Lease, type LeaseOptions } from '../leases/lease.js';
+import type { ClientPorts } from '../ports.js';
+import { pause, withEitherSignal } from '../waiting.js';
 import { observeView } from '../watches/observe-keys.js';
 import type { Subscription } from '../watches/subscription.js';
-import { txn } from '../keys/txn.js';
-import { checkOptions } from '../options/check-options.js';
-import * as shapes from '../options/shapes.js';
 
 export interface JoinOptions extends Omit<LeaseOptions, 'id'> {
   /** The member id. It must be unique in the group and contain no slash. Default: random. */
@@ -62,9 +66,7 @@ export class Group {
   /** Joins the group. Rejects with MEMBER_EXISTS if the id is still taken after `waitMs`. */
   async join(options: JoinWaitOptions = {}): Promise<Membership> {
     checkOptions(this.#core, shapes.JOIN_WAIT, options);
-    checkCall(options);
     const { id, timeoutMs, waitMs = 0 } = options;
-    checkWait('waitMs', waitMs);
     const stop = waitLimit(this.#core, `group ${this.name}`, { signal: options.signal });
     const { signal } = stop;
     try {
@@ -84,8 +86,7 @@ export class Group {
   async run(options: JoinOptions, body: MemberBody): Promise<void> {
     const core = this.#core;
     checkOptions(core, shapes.JOIN, options);
-    checkCall(options);
-    checkBody(body);
+    checkFunction('body', body);
     const join = (): Promise<Membership> => this.join({ ...options, waitMs: RUN_WAIT_MS });
     const stay = (stop: AbortSignal): Promise<void> => stayJoined(core.ports, join, body, stop);
     await core.untilClosed(withEitherSignal(core.closing, options.signal, stay));
@@ -241,4 +242,55 @@ function toMembers(prefix: string, records: Iterable<KeyValue>): readonly GroupM
 function taken(group: string, id: string): RaftdError {
   const message = `${id} is already a member of ${group}; pass waitMs to wait, or use another id`;
   return new RaftdError('MEMBER_EXISTS', message, { details: { group, id } });
+}
+
+interface Member extends AsyncDisposable {
+  readonly signal: AbortSignal;
+}
+
+/** Joins, runs the body and leaves. Repeats after a lost membership, until `stop` aborts. */
+async function stayJoined<M extends Member>(
+  { timers, random, log }: ClientPorts,
+  join: () => Promise<M>,
+  body: (membership: M, signal: AbortSignal) => Promise<void> | void,
+  stop: AbortSignal,
+): Promise<void> {
+  for (let failures = 0; !stop.aborted; ) {
+    let membership: M;
+    try {
+      membership = await join();
+    } catch (error) {
+      if (stop.aborted) return;
+      if (!mayJoinLater(error)) throw error;
+      log.warn({ event: 'join_retry', err: error }, 'could not join the group; retrying');
+      await pause(timers, backOffMs(failures++, random), [stop]);
+      continue;
+    }
+    failures = 0;
+    let hasStuckWork = false;
+    try {
+      await withEitherSignal(membership.signal, stop, async (signal) => body(membership, signal));
+      if ((lossOf(membership) ?? 'resigned') === 'resigned') return;
+    } catch (error) {
+      const loss = lossOf(membership) ?? 'resigned';
+      hasStuckWork = loss === 'stuck' || (loss !== 'resigned' && isStuck(error));
+      if (hasStuckWork || (loss === 'resigned' && !stop.aborted)) throw error;
+    } finally {
+      // Leave, unless work is stuck: revoking the lease would release locks that the work still
+      // uses.
+      if (!hasStuckWork && lossOf(membership) !== 'stuck') await membership[Symbol.asyncDispose]();
+    }
+  }
+}
+
+function lossOf({ signal }: Member): LeaseLostError['reason'] | undefined {
+  return (signal.reason as LeaseLostError | undefined)?.reason;
+}
+
+const JOIN_AGAIN_AFTER: readonly string[] = ['MEMBER_EXISTS', 'LEASE_LOST', 'LEASE_NOT_FOUND'];
+
+function mayJoinLater(error: unknown): boolean {
+  return (
+    isTransient(error) || (error instanceof RaftdError && JOIN_AGAIN_AFTER.includes(error.code))
+  );
 }

@@ -3,13 +3,13 @@ import type { Connection } from '../calls/connection.js';
 import { RaftdError } from '../errors.js';
 import type { HeldLease } from '../leases/held-lease.js';
 import type { Granted, Renewals } from '../leases/keep-alive.js';
-import type { WorkerReport, WorkerTask } from './messages.js';
-import { LeaseMemory } from './lease-memory.js';
 import type { Metrics } from '../metrics.js';
 import { warnProcess } from '../own-process.js';
 import type { Cancel, KeeperThread, StartKeeper } from '../ports.js';
-import { Heartbeat } from './heartbeat.js';
 import type { CorePorts } from '../timekeeper.js';
+import { Heartbeat } from './heartbeat.js';
+import { LeaseMemory } from './lease-memory.js';
+import type { WorkerReport, WorkerTask } from './messages.js';
 
 /**
  * How many times per `blockedMaxMs` the main thread tells the keep-alive thread that it is running.

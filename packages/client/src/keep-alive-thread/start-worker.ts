@@ -1,7 +1,7 @@
 import { Worker } from 'node:worker_threads';
-import type { WorkerCommand, WorkerReport, WorkerTask } from './messages.js';
 import { uptimeMs } from '../own-process.js';
 import type { StartKeeper } from '../ports.js';
+import type { WorkerCommand, WorkerReport, WorkerTask } from './messages.js';
 
 export interface WorkerStart {
   readonly task: WorkerTask;

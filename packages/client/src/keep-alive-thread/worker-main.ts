@@ -1,11 +1,11 @@
 import { parentPort, workerData } from 'node:worker_threads';
-import { prepareAbort } from './abort.js';
-import { KeepAliveWorker } from './worker.js';
-import type { WorkerCommand } from './messages.js';
-import type { WorkerStart } from './start-worker.js';
 import { isInitProcess, killProcess, uptimeMs } from '../own-process.js';
 import { SILENT } from '../ports.js';
 import { realPorts } from '../real-ports.js';
+import { prepareAbort } from './abort.js';
+import type { WorkerCommand } from './messages.js';
+import type { WorkerStart } from './start-worker.js';
+import { KeepAliveWorker } from './worker.js';
 
 /** The entry point of the keep-alive thread. It uses the main thread's monotonic clock. */
 const { task, originMs } = workerData as WorkerStart;

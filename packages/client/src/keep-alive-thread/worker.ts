@@ -1,14 +1,14 @@
-import type { WorkerCommand, WorkerReport, WorkerTask } from './messages.js';
 import type { LeaseId, RenewalResult } from '@raftd/protocol';
-import { ClientCore } from '../core.js';
-import { holdMs } from '../leases/deadline.js';
 import { Endpoints } from '../calls/endpoints.js';
-import { HeldLease } from '../leases/held-lease.js';
-import { LeaseMemory } from './lease-memory.js';
-import { type ClientPorts, timerDelayMs } from '../ports.js';
-import { Heartbeat } from './heartbeat.js';
-import type { CorePorts } from '../timekeeper.js';
+import { ClientCore } from '../core.js';
 import type { Instant } from '../instant.js';
+import { holdMs } from '../leases/deadline.js';
+import { HeldLease } from '../leases/held-lease.js';
+import { type ClientPorts, timerDelayMs } from '../ports.js';
+import type { CorePorts } from '../timekeeper.js';
+import { Heartbeat } from './heartbeat.js';
+import { LeaseMemory } from './lease-memory.js';
+import type { WorkerCommand, WorkerReport, WorkerTask } from './messages.js';
 
 export interface WorkerPorts extends ClientPorts {
   report(report: WorkerReport): void;

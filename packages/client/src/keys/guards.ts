@@ -1,9 +1,9 @@
-import type { FencingToken, Guard } from '@raftd/protocol';
+import type { Guard } from '@raftd/protocol';
+import { isHandle } from '../arguments/options.js';
+import { checkName, toToken } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
 import { type Caller, command, dataCommand } from '../calls/caller.js';
 import { invalidArgument } from '../errors.js';
-import { isHandle } from '../options/check-options.js';
-import { checkName } from './keys.js';
 
 /** Makes a write fail with FENCED unless this fencing token is the election's current one. */
 export interface WriteGuard {
@@ -50,17 +50,6 @@ function toGuard(guard: unknown): Guard {
   }
   const { election, token } = guard as Partial<GuardInput>;
   return { election: checkName('guard.election', election), token: toToken('guard.token', token) };
-}
-
-const TOKEN_MAX = 2n ** 53n - 1n;
-
-export function toToken(field: string, given: unknown): FencingToken {
-  const token =
-    typeof given === 'string' && /^\d{1,20}$/.test(given.trim()) ? BigInt(given) : given;
-  if (typeof token !== 'bigint' || token < 1n || token > TOKEN_MAX) {
-    throw invalidArgument(field, `must be a bigint or a decimal string from 1 to ${TOKEN_MAX}`);
-  }
-  return token as FencingToken;
 }
 
 /**

@@ -1,12 +1,13 @@
-import type { ByteString } from '@raftd/protocol';
 import {
-  byteString,
   bytesOf,
+  byteString,
+  type ByteString,
   DEFAULT_WIRE_LIMITS,
   prefixEnd,
   utf8ByteString,
 } from '@raftd/protocol';
-import { invalidArgument, limitExceeded, RaftdError } from '../errors.js';
+import { checkObject, checkText } from '../arguments/values.js';
+import { invalidArgument, limitExceeded } from '../errors.js';
 
 /** A key or a value. Strings are encoded as UTF-8. */
 export type Bytes = string | Uint8Array;
@@ -19,45 +20,6 @@ export type KeyRange =
 export interface ByteRange {
   readonly start: ByteString;
   readonly end: ByteString | undefined;
-}
-
-/**
- * Matches an unpaired surrogate. UTF-8 encodes all of them as U+FFFD, so different strings would
- * become the same bytes.
- */
-const LONE_SURROGATE = /\p{Surrogate}/u;
-
-/** Throws INVALID_ARGUMENT if the text cannot be encoded losslessly. */
-export function checkText(field: string, text: string): void {
-  if (LONE_SURROGATE.test(text)) throw invalidArgument(field, 'has a lone surrogate');
-}
-
-/** Throws INVALID_ARGUMENT unless the value is an object. */
-export function checkObject(field: string, value: unknown, expected = 'an object'): void {
-  if (typeof value === 'object' && value !== null) return;
-  throw invalidArgument(field, `must be ${expected}`);
-}
-
-export function checkCallback(field: string, value: unknown): void {
-  if (value === undefined || typeof value === 'function') return;
-  throw invalidArgument(field, 'must be a function');
-}
-
-/** Accepts only booleans and undefined, because the string 'false' would be truthy. */
-export function checkFlag(field: string, value: unknown): void {
-  if (value === undefined || typeof value === 'boolean') return;
-  throw invalidArgument(field, 'must be true or false');
-}
-
-export function checkName(field: string, name: unknown): string {
-  if (name === undefined) throw invalidArgument(field, 'is required');
-  if (typeof name !== 'string' || name === '') {
-    throw invalidArgument(field, 'must be a non-empty string');
-  }
-  const limit = DEFAULT_WIRE_LIMITS.nameCharsMax;
-  if (name.length > limit) throw limitExceeded(field, limit);
-  checkText(field, name);
-  return name;
 }
 
 function checkBytes(field: string, bytes: unknown): void {
@@ -115,9 +77,4 @@ export function keyBytes(key: ByteString): Uint8Array {
 export function textOf(bytes: Uint8Array): string {
   const { buffer, byteOffset, byteLength } = bytes;
   return Buffer.from(buffer, byteOffset, byteLength).toString('utf8');
-}
-
-/** The error for a reply whose type does not match the request. */
-export function mismatch(asked: string, answered: string): RaftdError {
-  return new RaftdError('MALFORMED_FRAME', `expected a ${asked} reply, got ${answered}`);
 }

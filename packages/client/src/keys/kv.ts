@@ -1,22 +1,15 @@
 import type { ClientCommand, Consistency, LeaseId, Revision } from '@raftd/protocol';
+import { checkFields, checkOptions, isHandle, warnIgnored } from '../arguments/options.js';
+import * as shapes from '../arguments/shapes.js';
+import { checkInteger, checkLeaseId } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
-import { checkCall } from '../calls/check-call.js';
 import { type Caller, command, dataCommand, query } from '../calls/caller.js';
-import { invalidArgument } from '../errors.js';
-import { KeyValue } from './key-value.js';
-import {
-  type ByteRange,
-  type Bytes,
-  checkName,
-  type KeyRange,
-  toKey,
-  toRange,
-  toValue,
-} from './keys.js';
 import type { CallContext } from '../contexts.js';
+import { invalidArgument, mayHaveHappened } from '../errors.js';
+import { revoke } from '../leases/lease-commands.js';
 import { type Guarded, readGuard, toGuards } from './guards.js';
-import { checkOptions } from '../options/check-options.js';
-import * as shapes from '../options/shapes.js';
+import { KeyValue } from './key-value.js';
+import { type ByteRange, type Bytes, type KeyRange, toKey, toRange, toValue } from './keys.js';
 
 /** A lease, or its id. */
 export type LeaseRef = string | { readonly id: string };
@@ -59,10 +52,6 @@ export interface DeleteRangeResult extends DeleteResult {
   readonly more: boolean;
 }
 
-export function checkLeaseId(field: string, id: unknown): LeaseId {
-  return checkName(field, id) as LeaseId;
-}
-
 /**
  * Returns the id of `lease`, or undefined if it is undefined. Throws for an invalid value, because
  * ignoring it would write a key that never expires.
@@ -76,23 +65,11 @@ export function toLeaseId(lease: LeaseRef | undefined): LeaseId | undefined {
 
 export type PutCommand = Extract<ClientCommand, { readonly type: 'put' }>;
 
-/** Validates the arguments of a put. */
-export function toPut(key: Bytes, value: Bytes, options: PutOptions): PutCommand {
-  return {
-    type: 'put',
-    key: toKey(key),
-    value: toValue(value),
-    lease: toLeaseId(options.lease),
-    guards: toGuards(options),
-  };
-}
-
 export async function get(
   caller: Caller,
   key: Bytes,
   options: GetOptions,
 ): Promise<KeyValue | undefined> {
-  checkCall(options);
   const confirm = readGuard(caller, options);
   const { record } = await query(caller, 'get', { type: 'get', key: toKey(key) }, options);
   if (confirm !== undefined) await confirm();
@@ -104,7 +81,6 @@ export async function deleteKey(
   key: Bytes,
   options: WriteOptions,
 ): Promise<DeleteResult> {
-  checkCall(options);
   checkOptions(core, shapes.WRITE, options);
   const asked = dataCommand({ type: 'delete', key: toKey(key), guards: toGuards(options) });
   const { revision, deleted } = await command(core.requests, 'delete', asked, options);
@@ -116,7 +92,6 @@ export async function deleteRange(
   range: KeyRange,
   options: WriteOptions,
 ): Promise<DeleteRangeResult> {
-  checkCall(options);
   checkOptions(core, shapes.DELETE_RANGE, options);
   const bounds = toDeletedRange(core, range);
   const guards = toGuards(options, range);
@@ -130,11 +105,89 @@ export async function deleteRange(
  * either would delete more keys than the caller intended.
  */
 export function toDeletedRange(core: CallContext, range: KeyRange): ByteRange {
-  checkOptions(core, shapes.DELETED_BOUNDS, range);
+  checkFields(core, shapes.DELETED_BOUNDS, range);
   const bounds = toRange(range);
   const { start, end } = range as { readonly start?: Bytes; readonly end?: Bytes };
   if ('prefix' in range && (start !== undefined || end !== undefined)) {
     throw invalidArgument('prefix', 'cannot be combined with start or end');
   }
   return bounds;
+}
+
+export async function put(
+  core: CallContext,
+  key: Bytes,
+  value: Bytes,
+  options: PutOptions,
+): Promise<PutResult> {
+  checkOptions(core, shapes.PUT, options);
+  const asked: PutCommand = {
+    type: 'put',
+    key: toKey(key),
+    value: toValue(value),
+    lease: toLeaseId(options.lease),
+    guards: toGuards(options),
+  };
+  const write = options.ifAbsent === true ? putIfAbsent : putAlways;
+  const { ttlMs } = options;
+  if (ttlMs !== undefined) {
+    if (asked.lease === undefined && !isHandle(options)) {
+      return await withTtl(core, ttlMs, options, (lease, call) =>
+        write(core.requests, { ...asked, lease }, call),
+      );
+    }
+    warnIgnored(core.ports.log, 'ttlMs', 'pass either { lease } or { ttlMs }');
+  }
+  return await write(core.requests, asked, options);
+}
+
+async function putAlways(caller: Caller, asked: PutCommand, call: CallOptions): Promise<PutResult> {
+  const { revision, version } = await command(caller, 'put', dataCommand(asked), call);
+  return { revision, version };
+}
+
+async function putIfAbsent(
+  caller: Caller,
+  { key, value, lease, guards }: PutCommand,
+  call: CallOptions,
+): Promise<PutResult> {
+  const body = dataCommand({
+    type: 'txn',
+    compares: [{ target: 'version', key, operator: '=', operand: 0 }],
+    success: [{ type: 'put', key, value, lease }],
+    failure: [{ type: 'get', key }],
+    guards,
+  });
+  const { revision, succeeded, results } = await command(caller, 'txn', body, call);
+  const existing = results[0]?.type === 'get' ? results[0].record : undefined;
+  return { revision, version: existing?.version ?? 1, succeeded };
+}
+
+/**
+ * Creates a lease and calls `write` with it. `timeoutMs` covers both steps. Revokes the lease if
+ * the write certainly did not happen.
+ */
+async function withTtl(
+  core: CallContext,
+  ttlMs: number,
+  { signal, timeoutMs = core.options.timeoutMs }: CallOptions,
+  write: (lease: LeaseId, call: CallOptions) => Promise<PutResult>,
+): Promise<PutResult> {
+  checkInteger('ttlMs', ttlMs, 1);
+  const { clock } = core.ports;
+  const startMs = clock.monotonicMs();
+  const lease = core.ports.randomId() as LeaseId;
+  const grant = dataCommand({ type: 'lease-grant', lease, ttlMs });
+  await command(core.requests, 'lease-grant', grant, { signal, timeoutMs });
+  try {
+    const leftMs = Math.max(1, Math.ceil(timeoutMs - (clock.monotonicMs() - startMs)));
+    const result = await write(lease, { signal, timeoutMs: leftMs });
+    if (result.succeeded === false) core.background(revoke(core, lease));
+    return result;
+  } catch (error) {
+    // Revoke the lease only if the write certainly failed, because revoking it would delete a
+    // written key before its TTL ends.
+    if (!mayHaveHappened(error)) core.background(revoke(core, lease));
+    throw error;
+  }
 }

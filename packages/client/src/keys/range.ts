@@ -1,12 +1,12 @@
-import type { KeyRecord, QueryResult, Revision } from '@raftd/protocol';
-import type { Answer, CallBody, CallOptions } from '../calls/call.js';
-import type { Caller, SubmitOptions } from '../calls/caller.js';
-import { checkCall, checkConsistency, checkLimit } from '../calls/check-call.js';
+import type { QueryResult, Revision } from '@raftd/protocol';
+import { toConsistency, toLimit } from '../arguments/values.js';
+import type { Answer, CallBody, CallOptions, SubmitOptions } from '../calls/call.js';
+import type { Caller } from '../calls/caller.js';
 import type { Connection } from '../calls/connection.js';
-import { RaftdError } from '../errors.js';
-import { KeyValue } from './key-value.js';
-import { type KeyRange, mismatch, toRange } from './keys.js';
+import { mismatch, RaftdError } from '../errors.js';
 import { readGuard } from './guards.js';
+import { KeyValue } from './key-value.js';
+import { type KeyRange, toRange } from './keys.js';
 import type { GetOptions } from './kv.js';
 
 export interface RangeOptions extends GetOptions {
@@ -31,7 +31,6 @@ export interface TracedCaller extends Caller {
   ): Promise<{ readonly answer: Answer; readonly from: Connection | undefined }>;
 }
 
-const LIMIT_DEFAULT = 1_000;
 const RESTARTS_MAX = 3;
 
 /**
@@ -43,10 +42,8 @@ export async function* range(
   keys: KeyRange,
   options: RangeOptions,
 ): AsyncGenerator<RangePage, void, undefined> {
-  checkCall(options);
-  const { limit = LIMIT_DEFAULT, consistency = 'linearizable' } = options;
-  checkLimit(limit);
-  checkConsistency(consistency);
+  const limit = toLimit(options.limit);
+  const consistency = toConsistency(options.consistency);
   const asked = { type: 'range', ...toRange(keys), limit } as const;
   const confirm = readGuard(caller, options);
   const first = await caller.submitTraced({ type: 'query', consistency, query: asked }, options);
@@ -54,7 +51,7 @@ export async function* range(
   if (confirm !== undefined) await confirm();
   const via = first.from;
   for (;;) {
-    yield { revision: page.revision, records: page.records.map(toKeyValue) };
+    yield { revision: page.revision, records: page.records.map((record) => new KeyValue(record)) };
     if (page.cursor === undefined) return;
     page = await nextPage(caller, page.cursor, via, options);
   }
@@ -100,8 +97,4 @@ function expectPage(answer: { readonly type: string }): Page {
   if (answer.type === 'range') return answer as Page;
   if (answer.type !== 'cursor-expired') throw mismatch('range', answer.type);
   throw new RaftdError('CURSOR_EXPIRED', 'the cursor has expired; read the range again');
-}
-
-function toKeyValue(record: KeyRecord): KeyValue {
-  return new KeyValue(record);
 }

@@ -1,21 +1,21 @@
-import type {
-  Compare,
-  CompareOperator,
-  Operation,
-  OperationResult,
-  Revision,
+import {
+  type Compare,
+  type CompareOperator,
+  DEFAULT_WIRE_LIMITS,
+  type Operation,
+  type OperationResult,
+  type Revision,
 } from '@raftd/protocol';
-import { DEFAULT_WIRE_LIMITS } from '@raftd/protocol';
-import { checkCall } from '../calls/check-call.js';
+import { checkFields, checkOptions } from '../arguments/options.js';
+import * as shapes from '../arguments/shapes.js';
+import { checkList, checkObject } from '../arguments/values.js';
 import { command, dataCommand } from '../calls/caller.js';
-import { invalidArgument, limitExceeded } from '../errors.js';
-import { KeyValue } from './key-value.js';
-import { type Bytes, checkObject, type KeyRange, toKey, toValue } from './keys.js';
-import { type LeaseRef, toDeletedRange, toLeaseId, type WriteOptions } from './kv.js';
 import type { CallContext } from '../contexts.js';
+import { invalidArgument, limitExceeded } from '../errors.js';
 import { type Guarded, toGuards } from './guards.js';
-import { checkOptions } from '../options/check-options.js';
-import * as shapes from '../options/shapes.js';
+import { KeyValue } from './key-value.js';
+import { type Bytes, type KeyRange, toKey, toValue } from './keys.js';
+import { type LeaseRef, toDeletedRange, toLeaseId, type WriteOptions } from './kv.js';
 
 /**
  * A condition on one key. For a missing key, the version and both revisions are 0, and a `value`
@@ -66,8 +66,7 @@ export async function txn(
   options: WriteOptions,
 ): Promise<TxnResult> {
   checkObject('txn', asked);
-  checkCall(options);
-  checkOptions(core, shapes.TXN, asked);
+  checkFields(core, shapes.TXN, asked);
   checkOptions(core, shapes.WRITE, options);
   const compares = listOf('compare', asked.compare).map((one) => toCompare(core, one));
   const success = listOf('then', asked.then).map((one) => toOperation(core, 'then', one));
@@ -91,8 +90,7 @@ export function guardPlaces(asked: Txn): readonly object[] {
 }
 
 function listOf<T>(field: string, list: readonly T[] = []): readonly T[] {
-  if (!Array.isArray(list)) throw invalidArgument(field, 'must be an array');
-  for (const one of list) checkObject(field, one);
+  for (const one of checkList(field, list)) checkObject(field, one);
   return list;
 }
 
@@ -105,7 +103,7 @@ const TARGETS: ReadonlySet<unknown> = new Set<TxnCompare['target']>([
 ]);
 
 function toCompare(core: CallContext, compare: TxnCompare): Compare {
-  checkOptions(core, shapes.COMPARISON, compare);
+  checkFields(core, shapes.COMPARISON, compare);
   const key = toKey(compare.key);
   const { operator, target } = compare;
   if (!OPERATORS.has(operator)) {
@@ -130,13 +128,13 @@ function unknownChoice(field: string, value: unknown, choices: ReadonlySet<unkno
 function toOperation(core: CallContext, field: string, operation: TxnOperation): Operation {
   switch (operation.type) {
     case 'put': {
-      checkOptions(core, shapes.PUT_OPERATION, operation);
+      checkFields(core, shapes.PUT_OPERATION, operation);
       const { key, value, lease } = operation;
       return { type: 'put', key: toKey(key), value: toValue(value), lease: toLeaseId(lease) };
     }
     case 'get':
     case 'delete':
-      checkOptions(core, shapes.KEY_OPERATION, operation);
+      checkFields(core, shapes.KEY_OPERATION, operation);
       return { type: operation.type, key: toKey(operation.key) };
     case 'delete-range':
       return { type: 'delete-range', ...toDeletedRange(core, operation) };

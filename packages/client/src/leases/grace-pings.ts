@@ -1,5 +1,5 @@
-import type { HeldLease } from './held-lease.js';
 import { afterReading, type Cancel, type ClientPorts, timerDelayMs } from '../ports.js';
+import type { HeldLease } from './held-lease.js';
 
 /** How many pings are sent within the shortest grace period. */
 const PINGS = 4;

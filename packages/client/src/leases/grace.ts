@@ -1,10 +1,10 @@
 import type { Call } from '../calls/call.js';
 import type { Connection } from '../calls/connection.js';
-import type { ClientPorts } from '../ports.js';
-import { checkSpan, holdMs, stopBudgetMs } from './deadline.js';
 import { invalidArgument } from '../errors.js';
-import { elapsedMs } from '../timekeeper.js';
 import type { Instant } from '../instant.js';
+import type { ClientPorts } from '../ports.js';
+import { elapsedMs } from '../timekeeper.js';
+import { checkSpan, holdMs, stopBudgetMs } from './deadline.js';
 
 /** When and on which connection a request to create or renew a lease was sent. */
 export type Sending = Pick<Call, 'firstSentAt' | 'sentOver'>;

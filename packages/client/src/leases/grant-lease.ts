@@ -1,14 +1,13 @@
 import type { LeaseId } from '@raftd/protocol';
 import type { Answer, Call, CallOptions } from '../calls/call.js';
-import type { LeaseContext } from '../contexts.js';
-import { LeaseLostError, mayHaveHappened } from '../errors.js';
-import { checkGrace, Grace } from './grace.js';
-import { checkSpan } from './deadline.js';
-import { HeldLease, warnIfShort } from './held-lease.js';
-import { mismatch } from '../keys/keys.js';
 import { sharedWaitLimit } from '../calls/wait-limit.js';
-import { revoke } from './release.js';
+import type { LeaseContext } from '../contexts.js';
+import { LeaseLostError, mayHaveHappened, mismatch } from '../errors.js';
 import { traced } from '../tracing.js';
+import { checkSpan } from './deadline.js';
+import { checkGrace, Grace } from './grace.js';
+import { HeldLease, warnIfShort } from './held-lease.js';
+import { revoke } from './lease-commands.js';
 
 export interface GrantOptions extends CallOptions {
   readonly ttlMs: number;

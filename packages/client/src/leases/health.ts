@@ -1,9 +1,8 @@
+import type { WaitLimit } from '../calls/wait-limit.js';
 import type { CallContext } from '../contexts.js';
 import { RaftdError } from '../errors.js';
-import { checkWait, type WaitLimit } from '../calls/wait-limit.js';
-import { checkCallback } from '../keys/keys.js';
-import { pause } from '../pause.js';
 import { afterReading, timerDelayMs } from '../ports.js';
+import { pause } from '../waiting.js';
 
 /** The check fails if it returns false, throws or times out. `signal` aborts on a timeout. */
 export type HealthCheck = (options: {
@@ -30,11 +29,6 @@ export interface HealthCheckTarget {
   giveUp(failure: unknown): void;
 }
 
-export function checkHealth({ health, healthTimeoutMs }: HealthOptions): void {
-  checkCallback('health', health);
-  checkWait('healthTimeoutMs', healthTimeoutMs);
-}
-
 interface HealthCheckRun {
   readonly check: HealthCheck;
   readonly timeoutMs: number;
@@ -46,7 +40,8 @@ interface HealthCheckRun {
 export async function untilHealthy(
   core: CallContext,
   { health: check, healthTimeoutMs }: HealthOptions,
-  { ttlMs, stop }: { readonly ttlMs: number; readonly stop: WaitLimit },
+  ttlMs: number,
+  stop: WaitLimit,
 ): Promise<void> {
   if (check === undefined) return;
   const ended = stop.signal;

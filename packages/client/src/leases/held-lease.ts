@@ -1,11 +1,11 @@
 import type { LeaseId, LiveGrant, RenewalResult } from '@raftd/protocol';
-import { Deadline } from './deadline.js';
 import type { LossReason } from '../errors.js';
-import type { Grace, Sending } from './grace.js';
+import type { Instant } from '../instant.js';
 import type { LeaseMemory } from '../keep-alive-thread/lease-memory.js';
 import { type Cancel, type Logger, timerDelayMs } from '../ports.js';
 import type { CorePorts } from '../timekeeper.js';
-import type { Instant } from '../instant.js';
+import { Deadline } from './deadline.js';
+import type { Grace, Sending } from './grace.js';
 
 export interface LeaseListener {
   /**
@@ -269,5 +269,29 @@ export class HeldLease {
 
   #onSuspect(): void {
     if (this.check() && this.suspect) this.#changed();
+  }
+}
+
+/**
+ * One campaign's view of a lease that several campaigns share. Renewals of the shared lease extend
+ * the view, but the view has its own deadline, so that one leadership or lock can end while the
+ * others on the lease continue.
+ */
+export class LeaseShare extends HeldLease {
+  readonly whole: HeldLease;
+
+  constructor(ports: CorePorts, whole: HeldLease) {
+    super(ports, whole.id, whole.ttlMs, whole.acknowledgedAt, whole.grace);
+    this.whole = whole;
+    const unlisten = whole.listen({
+      onRenewed: (result, sentAt) => void this.renewed(result, sentAt),
+      onShaken: () => this.shake(),
+      onLost: (reason, cause) => this.lose(reason, cause),
+    });
+    this.listen({ onLost: unlisten });
+  }
+
+  override get attempt(): number {
+    return this.whole.attempt;
   }
 }

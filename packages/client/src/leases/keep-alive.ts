@@ -1,11 +1,8 @@
-import type { LeaseId } from '@raftd/protocol';
-import { DEFAULT_WIRE_LIMITS } from '@raftd/protocol';
+import { DEFAULT_WIRE_LIMITS, type LeaseId } from '@raftd/protocol';
 import { backOffMs } from '../calls/back-off.js';
-import type { Answer, Call, CallBody } from '../calls/call.js';
+import type { Answer, Call, CallBody, StartOptions } from '../calls/call.js';
 import type { Connection } from '../calls/connection.js';
 import { RaftdError } from '../errors.js';
-import type { HeldLease, LeaseListener } from './held-lease.js';
-import { TtlCounts } from './ttl-counts.js';
 import type { Metrics } from '../metrics.js';
 import {
   afterReading,
@@ -14,10 +11,10 @@ import {
   TIMER_MAX_MS,
   timerDelayMs,
 } from '../ports.js';
-import type { StartOptions } from '../calls/requests.js';
 import { GracePings } from './grace-pings.js';
+import type { HeldLease, LeaseListener } from './held-lease.js';
 
-export interface RenewalPath {
+interface RenewalPath {
   start(body: CallBody, options: StartOptions): Call;
   /** Tries another node if the current one has not answered for `silenceMs`. */
   suspect(silenceMs: number): void;
@@ -309,5 +306,23 @@ export class KeepAlive implements Renewals {
 
   #nowMs(): number {
     return this.#ports.clock.monotonicMs();
+  }
+}
+
+/** Finds the shortest TTL of many leases without visiting each of them. */
+export class TtlCounts {
+  readonly #counts = new Map<number, number>();
+
+  /** Infinity if there is no lease. */
+  get shortestMs(): number {
+    let shortestMs = Number.POSITIVE_INFINITY;
+    for (const ttlMs of this.#counts.keys()) shortestMs = Math.min(shortestMs, ttlMs);
+    return shortestMs;
+  }
+
+  change(ttlMs: number, by: 1 | -1): void {
+    const count = (this.#counts.get(ttlMs) ?? 0) + by;
+    if (count === 0) this.#counts.delete(ttlMs);
+    else this.#counts.set(ttlMs, count);
   }
 }

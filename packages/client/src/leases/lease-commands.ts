@@ -1,10 +1,11 @@
-import type { LeaseId, LiveGrant } from '@raftd/protocol';
-import type { CallOptions } from '../calls/call.js';
-import { checkCall } from '../calls/check-call.js';
+import type { CampaignId, LeaseId, LiveGrant } from '@raftd/protocol';
+import { checkInteger, checkLeaseId } from '../arguments/values.js';
+import type { CallOptions, SubmitOptions } from '../calls/call.js';
 import { command, controlCommand, dataCommand, query } from '../calls/caller.js';
 import type { CallContext } from '../contexts.js';
-import { invalidArgument, RaftdError } from '../errors.js';
-import { checkLeaseId } from '../keys/kv.js';
+import { RaftdError } from '../errors.js';
+import { pause } from '../waiting.js';
+import { type HeldLease, LeaseShare } from './held-lease.js';
 
 export interface GrantOptions extends CallOptions {
   readonly ttlMs: number;
@@ -24,12 +25,9 @@ export interface RenewedLease extends GrantedLease {
 }
 
 export async function grant(core: CallContext, options: GrantOptions): Promise<GrantedLease> {
-  checkCall(options);
   const { id: name = core.ports.randomId(), ttlMs: askedMs } = options;
   // Check only for a positive integer here, because the cluster enforces its configured TTL range.
-  if (!Number.isSafeInteger(askedMs) || askedMs < 1) {
-    throw invalidArgument('ttlMs', 'must be a positive whole number of ms');
-  }
+  checkInteger('ttlMs', askedMs, 1);
   const id = checkLeaseId('id', name);
   const asked = controlCommand({ type: 'lease-grant', lease: id, ttlMs: askedMs });
   const { lease, ttlMs } = await command(core.requests, 'lease-grant', asked, options);
@@ -60,4 +58,130 @@ export async function renew(
   }
   const { ttlMs, ending, grants } = result;
   return { id: lease, ttlMs, ending, grants };
+}
+
+export interface CandidacyName {
+  readonly election: string;
+  readonly lease: LeaseId;
+  readonly campaignId: CampaignId;
+}
+
+export interface WithdrawResult {
+  /**
+   * The outcome `ending` means that the holder's token is already invalid, but the next holder
+   * waits up to `waitMs` for the old holder to stop.
+   */
+  readonly outcome: 'not-found' | 'removed' | 'resigned' | 'ending';
+  readonly waitMs: number;
+}
+
+/**
+ * Who releases a leadership or lock. If the `holder` does, its work has stopped, so the next holder
+ * starts at once. If `anybody` else does, the next holder waits until the old one confirms that it
+ * has stopped or its lease expires.
+ */
+export type Releaser = 'holder' | 'anybody';
+
+/**
+ * The cluster treats a command as the holder's only if it comes from the session that created the
+ * lease. A client has two sessions, `control` and `data`, and creates leases in `control`. It
+ * therefore uses `control` to release as the holder, and `data` to release as a third party.
+ */
+const COMMAND_OF = { holder: controlCommand, anybody: dataCommand } as const;
+
+export interface RevokedLease {
+  /**
+   * `ending` means that the lease's fencing tokens are already invalid, but the next holders wait
+   * up to `waitMs` for the old holder to stop.
+   */
+  readonly outcome: 'revoked' | 'ending';
+  readonly waitMs: number;
+}
+
+/** Whether the error means that nothing is left to release. */
+function isGone(error: unknown): boolean {
+  if (!(error instanceof RaftdError)) return false;
+  const { code } = error;
+  return code === 'LEASE_NOT_FOUND' || code === 'REPLY_DROPPED' || code === 'CAMPAIGN_WITHDRAWN';
+}
+
+/**
+ * Returns the options for a call that releases a lease or campaign. The call is sent ahead of other
+ * queued calls, and its default timeout is `releaseTimeoutMs`.
+ */
+export function own(core: CallContext, { signal, timeoutMs }: CallOptions = {}): SubmitOptions {
+  return { signal, timeoutMs: timeoutMs ?? core.options.releaseTimeoutMs, urgent: true };
+}
+
+/**
+ * Withdraws a campaign, whether it is waiting or has won. The default `options` have their own
+ * timeout and no signal, because the caller's signal may already have aborted.
+ */
+export async function withdraw(
+  core: CallContext,
+  name: CandidacyName,
+  options: SubmitOptions = own(core),
+  releaser: Releaser = 'holder',
+): Promise<WithdrawResult> {
+  const asked = COMMAND_OF[releaser]({ type: 'withdraw', ...name });
+  try {
+    const { outcome, waitMs } = await command(core.requests, 'withdraw', asked, options);
+    return { outcome, waitMs };
+  } catch (error) {
+    if (!isGone(error)) throw error;
+    return { outcome: 'not-found', waitMs: 0 };
+  }
+}
+
+/** Rejects with LEASE_NOT_FOUND if the lease does not exist. */
+export async function revokeLease(
+  core: CallContext,
+  lease: LeaseId,
+  options: CallOptions,
+  releaser: Releaser = 'holder',
+): Promise<RevokedLease> {
+  const asked = COMMAND_OF[releaser]({ type: 'lease-revoke', lease });
+  const { outcome, waitMs } = await command(core.requests, 'lease-revoke', asked, options);
+  return { outcome, waitMs };
+}
+
+/** Revokes a lease if it still exists. */
+export async function revoke(
+  core: CallContext,
+  lease: LeaseId,
+  options: CallOptions = {},
+): Promise<void> {
+  try {
+    await revokeLease(core, lease, own(core, options));
+  } catch (error) {
+    if (!isGone(error)) throw error;
+  }
+}
+
+const WITHDRAW_AGAIN_MS = 250;
+
+/**
+ * Cleans up after a campaign is withdrawn. If the campaign has its own lease, revokes that lease. A
+ * shared lease stays alive and would keep the campaign queued, so in that case a failed withdrawal
+ * is retried until it succeeds or the lease ends.
+ */
+export async function afterWithdrawal(
+  core: CallContext,
+  lease: HeldLease,
+  name: CandidacyName,
+  withdrawal: Promise<unknown>,
+): Promise<void> {
+  if (!(lease instanceof LeaseShare)) {
+    await withdrawal.finally(() => revoke(core, name.lease));
+    return;
+  }
+  for (let attempt = withdrawal; ; attempt = withdraw(core, name)) {
+    try {
+      await attempt;
+      return;
+    } catch (error) {
+      if (!lease.whole.check()) throw error;
+    }
+    await pause(core.ports.timers, WITHDRAW_AGAIN_MS, [core.closing]);
+  }
 }

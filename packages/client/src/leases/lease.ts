@@ -1,17 +1,16 @@
 import type { LeaseId } from '@raftd/protocol';
+import { checkOptions } from '../arguments/options.js';
+import * as shapes from '../arguments/shapes.js';
+import { checkLeaseId } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
-import { checkCall } from '../calls/check-call.js';
 import { waitLimit } from '../calls/wait-limit.js';
 import type { LeaseContext } from '../contexts.js';
 import { invalidArgument, LeaseLostError, type LossReason } from '../errors.js';
-import { grantLease } from './grant-lease.js';
-import { checkHealth, type HealthOptions, keepHealthy, untilHealthy } from './health.js';
-import type { HeldLease } from './held-lease.js';
-import { checkLeaseId } from '../keys/kv.js';
-import { revoke } from './release.js';
 import { traced, type TracedOperation } from '../tracing.js';
-import { checkOptions } from '../options/check-options.js';
-import * as shapes from '../options/shapes.js';
+import { grantLease } from './grant-lease.js';
+import { type HealthOptions, keepHealthy, untilHealthy } from './health.js';
+import type { HeldLease } from './held-lease.js';
+import { revoke } from './lease-commands.js';
 
 export interface LeaseOptions extends CallOptions, HealthOptions {
   /**
@@ -82,7 +81,6 @@ export class Lease {
   /** Ends the lease, and resolves once the cluster confirms. It is safe to retry on failure. */
   async revoke(options: CallOptions = {}): Promise<void> {
     checkOptions(this.#core, shapes.CALL, options);
-    checkCall(options);
     this.#held.lose('resigned');
     if (this.#revoked) return;
     const describe = (): TracedOperation => ({ operation: 'revoke' });
@@ -127,8 +125,6 @@ async function leased(
   options: LeaseOptions,
   revokedMessage?: string,
 ): Promise<Lease> {
-  checkCall(options);
-  checkHealth(options);
   const { ttlMs = TTL_DEFAULT_MS, graceMs, health } = options;
   const id = options.id === undefined ? undefined : checkLeaseId('id', options.id);
   const asked = { ttlMs, graceMs, id };
@@ -138,7 +134,7 @@ async function leased(
   const { signal, timeoutMs = core.options.timeoutMs } = options;
   const stop = waitLimit(core, 'the lease', { signal, timeoutMs });
   try {
-    await untilHealthy(core, options, { ttlMs, stop });
+    await untilHealthy(core, options, ttlMs, stop);
     const held = await grantLease(core, { ...asked, signal: stop.signal, timeoutMs });
     const granted = own(core, held, revokedMessage);
     void keepHealthy(core, options, {

@@ -1,6 +1,6 @@
-import type { HeldLease, LeaseListener } from './held-lease.js';
-import { TtlCounts } from './ttl-counts.js';
 import { type Cancel, type ClientPorts, timerDelayMs } from '../ports.js';
+import type { HeldLease, LeaseListener } from './held-lease.js';
+import { TtlCounts } from './keep-alive.js';
 
 /** How many times per TTL the event loop is checked for a stall. */
 const TICKS = 20;

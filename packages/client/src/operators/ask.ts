@@ -5,7 +5,7 @@ import type { NodeId } from '../calls/endpoints.js';
 import type { OperatorContext } from '../contexts.js';
 import { fromBody, RaftdError } from '../errors.js';
 import { afterReading } from '../ports.js';
-import { whenAborted } from '../when-aborted.js';
+import { whenAborted } from '../waiting.js';
 
 export interface AskOptions {
   readonly timeoutMs: number;

@@ -3,8 +3,8 @@ import {
   ACCESSES,
   type AuthAction,
   type AuthChange,
-  type ByteString,
   bytesOf,
+  type ByteString,
   formatApiToken,
   type Hashes,
   parseApiToken,
@@ -12,15 +12,15 @@ import {
   type Secret,
   utf8ByteString,
 } from '@raftd/protocol';
+import { checkFields, checkOptions } from '../arguments/options.js';
+import * as shapes from '../arguments/shapes.js';
+import { checkChoice, checkList, checkName, checkObject, checkText } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
 import { command, controlCommand, query } from '../calls/caller.js';
 import type { CallContext } from '../contexts.js';
 import { invalidArgument, RaftdError } from '../errors.js';
-import { checkName, checkObject, checkText } from '../keys/keys.js';
-import { checkOptions } from '../options/check-options.js';
-import * as shapes from '../options/shapes.js';
-import { pause } from '../pause.js';
 import { checkCredential } from '../security/options.js';
+import { pause } from '../waiting.js';
 
 export interface RolePermission {
   readonly access: Access;
@@ -108,7 +108,7 @@ export class Auth {
 
   async addUser(user: NewUser, options: CallOptions = {}): Promise<void> {
     checkObject('user', user, '{ name, roles, password }');
-    checkOptions(this.#core, shapes.NEW_USER, user);
+    checkFields(this.#core, shapes.NEW_USER, user);
     const { name, roles = [], password } = user;
     const secret = password === undefined ? undefined : await this.#hashPassword(password);
     await this.#change('user-add', { name, roles, secret }, options);
@@ -226,18 +226,11 @@ export class Auth {
   }
 }
 
-function checkList<T>(field: string, items: readonly T[]): readonly T[] {
-  const isList: boolean = Array.isArray(items);
-  if (!isList) throw invalidArgument(field, 'must be an array');
-  return items;
-}
-
 function stored(permissions: Permissions): readonly Permission[] {
   return checkList('permissions', permissions).map((permission) => {
     checkObject('permission', permission, '{ access, prefix }');
     const { access, prefix } = permission;
-    if (!ACCESSES.includes(access))
-      throw invalidArgument('access', `must be one of ${ACCESSES.join(', ')}`);
+    checkChoice('access', access, ACCESSES);
     if (access === 'monitor' || access === 'admin') {
       if (prefix) throw invalidArgument('prefix', `is not allowed with access '${access}'`);
       return { access, prefix: '' };

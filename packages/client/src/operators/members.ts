@@ -5,15 +5,14 @@ import type {
   MemberAddress,
   MemberChange,
 } from '@raftd/protocol';
+import { checkOptions } from '../arguments/options.js';
+import * as shapes from '../arguments/shapes.js';
+import { checkFlag, checkName, checkObject } from '../arguments/values.js';
 import type { AdministrationAnswer, AdministrationRequest, CallOptions } from '../calls/call.js';
-import { checkCall } from '../calls/check-call.js';
 import { administer } from '../calls/caller.js';
-import type { OperatorContext } from '../contexts.js';
 import { isAddress, type NodeId } from '../calls/endpoints.js';
+import type { OperatorContext } from '../contexts.js';
 import { invalidArgument, RaftdError } from '../errors.js';
-import { checkFlag, checkName, checkObject } from '../keys/keys.js';
-import { checked, checkOptions } from '../options/check-options.js';
-import * as shapes from '../options/shapes.js';
 
 /** The cluster's membership according to its leader. */
 export interface MemberList {
@@ -51,10 +50,9 @@ export class Members {
     return this.#core.endpoints.members;
   }
 
-  list(options: CallOptions = {}): Promise<MemberList> {
-    return checked(this.#core, shapes.CALL, options, () =>
-      this.#ask({ type: 'member-list' }, options),
-    );
+  async list(options: CallOptions = {}): Promise<MemberList> {
+    checkOptions(this.#core, shapes.CALL, options);
+    return this.#ask({ type: 'member-list' }, options);
   }
 
   /** Adds a node, which must then start with `--join`. It becomes a voter once it has caught up. */
@@ -79,9 +77,7 @@ export class Members {
     options: CallOptions & { readonly force?: boolean | undefined } = {},
   ): Promise<MemberList> {
     checkOptions(this.#core, shapes.REMOVE_MEMBER, options);
-    checkCall(options);
     const { force = false } = options;
-    checkFlag('force', force);
     return this.#change({ type: 'remove', id: checkName('id', id) as NodeId, force }, options);
   }
 

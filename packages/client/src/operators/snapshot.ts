@@ -1,15 +1,13 @@
 import type { ReplyBody, Snapshot } from '@raftd/protocol';
-import { ask, type AskOptions } from './ask.js';
+import { checkWait } from '../arguments/values.js';
 import { backOffMs } from '../calls/back-off.js';
 import type { CallOptions } from '../calls/call.js';
-import { checkCall } from '../calls/check-call.js';
 import type { Connection } from '../calls/connection.js';
-import type { OperatorContext } from '../contexts.js';
 import type { NodeId } from '../calls/endpoints.js';
-import { RaftdError } from '../errors.js';
-import { mismatch } from '../keys/keys.js';
-import { checkWait } from '../calls/wait-limit.js';
-import { pause } from '../pause.js';
+import type { OperatorContext } from '../contexts.js';
+import { mismatch, RaftdError } from '../errors.js';
+import { pause } from '../waiting.js';
+import { ask, type AskOptions } from './ask.js';
 
 /** Identifies a backup's state and the node that serves it. */
 export interface SnapshotSource extends Snapshot {
@@ -44,7 +42,6 @@ export async function* snapshot(
   core: OperatorContext,
   called: CallOptions,
 ): AsyncGenerator<SnapshotPart, void, undefined> {
-  checkCall(called);
   const { signal, timeoutMs = core.options.timeoutMs } = called;
   checkWait('timeoutMs', timeoutMs, 1);
   const options = { signal, timeoutMs };

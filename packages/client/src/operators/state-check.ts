@@ -1,15 +1,13 @@
 import type { MemberAddress, StateCheck } from '@raftd/protocol';
-import { ask, askThroughRelays } from './ask.js';
-import type { Connection } from '../calls/connection.js';
+import { checkWait } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
-import { checkCall } from '../calls/check-call.js';
 import { administer } from '../calls/caller.js';
-import type { OperatorContext } from '../contexts.js';
+import type { Connection } from '../calls/connection.js';
 import type { NodeId } from '../calls/endpoints.js';
-import { fromBody, RaftdError } from '../errors.js';
-import { mismatch } from '../keys/keys.js';
-import { checkWait } from '../calls/wait-limit.js';
-import { pause } from '../pause.js';
+import type { OperatorContext } from '../contexts.js';
+import { fromBody, mismatch, RaftdError } from '../errors.js';
+import { pause } from '../waiting.js';
+import { ask, askThroughRelays } from './ask.js';
 
 export interface CheckedNode {
   /** Undefined if only the address is known. */
@@ -51,7 +49,6 @@ export async function checkState(
   core: OperatorContext,
   options: CallOptions,
 ): Promise<ClusterCheck> {
-  checkCall(options);
   const { signal, timeoutMs = core.options.timeoutMs } = options;
   checkWait('timeoutMs', timeoutMs, 1);
   const deadlineMs = core.ports.clock.monotonicMs() + timeoutMs;

@@ -1,13 +1,11 @@
 import type { MemberAddress, NodeStatus } from '@raftd/protocol';
-import { ask, askThroughRelays } from './ask.js';
-import type { Connection } from '../calls/connection.js';
+import { checkWait } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
-import { checkCall } from '../calls/check-call.js';
-import type { OperatorContext } from '../contexts.js';
+import type { Connection } from '../calls/connection.js';
 import type { NodeId } from '../calls/endpoints.js';
-import { RaftdError } from '../errors.js';
-import { mismatch } from '../keys/keys.js';
-import { checkWait } from '../calls/wait-limit.js';
+import type { OperatorContext } from '../contexts.js';
+import { mismatch, RaftdError } from '../errors.js';
+import { ask, askThroughRelays } from './ask.js';
 
 export type NodeReport = ReachableNode | UnreachableNode;
 
@@ -71,7 +69,6 @@ export async function clusterStatus(
   options: CallOptions,
 ): Promise<ClusterStatus> {
   core.assertOpen();
-  checkCall(options);
   checkWait('timeoutMs', options.timeoutMs, 1);
   options.signal?.throwIfAborted();
   const answers = new Map<string, Answer>();

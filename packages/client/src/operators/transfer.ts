@@ -1,13 +1,11 @@
 import type { ConfigurationMember } from '@raftd/protocol';
-import type { CallOptions } from '../calls/call.js';
+import { checkName, checkWait } from '../arguments/values.js';
 import { backOffMs } from '../calls/back-off.js';
-import { checkCall } from '../calls/check-call.js';
-import type { OperatorContext } from '../contexts.js';
+import type { CallOptions } from '../calls/call.js';
 import type { NodeId } from '../calls/endpoints.js';
-import { RaftdError } from '../errors.js';
-import { checkName, mismatch } from '../keys/keys.js';
-import { checkWait } from '../calls/wait-limit.js';
-import { pause } from '../pause.js';
+import type { OperatorContext } from '../contexts.js';
+import { mismatch, RaftdError } from '../errors.js';
+import { pause } from '../waiting.js';
 
 export interface TransferOptions extends CallOptions {
   /** The node to transfer to. Default: the leader chooses. */
@@ -27,7 +25,6 @@ export async function transferLeadership(
   core: OperatorContext,
   options: TransferOptions,
 ): Promise<{ readonly leader: NodeId }> {
-  checkCall(options);
   const { to, signal, timeoutMs = core.options.timeoutMs } = options;
   checkWait('timeoutMs', timeoutMs, 1);
   if (to !== undefined) checkName('to', to);

@@ -1,8 +1,8 @@
 import type { CallOptions } from '../calls/call.js';
 import { RaftdError } from '../errors.js';
-import { pause } from '../pause.js';
 import type { Clock } from '../ports.js';
-import { retryTransient, type RecipeHost } from './host.js';
+import { pause } from '../waiting.js';
+import { type RecipeHost, retryTransient } from './host.js';
 
 const SAMPLE_EVERY_MS = 60_000;
 

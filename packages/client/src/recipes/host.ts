@@ -9,8 +9,8 @@ import type { Txn, TxnResult } from '../keys/txn.js';
 import type { Auth } from '../operators/auth.js';
 import type { Members } from '../operators/members.js';
 import type { ClusterStatus } from '../operators/status.js';
-import { pause } from '../pause.js';
 import type { ClientPorts } from '../ports.js';
+import { pause } from '../waiting.js';
 import type { ConnectionState } from '../watches/connection-states.js';
 
 /** What `schedule()` and `shards()` need: part of the public client API, a clock and a logger. */

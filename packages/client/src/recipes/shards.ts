@@ -1,16 +1,14 @@
 import { createHash } from 'node:crypto';
-import { callListener } from '../call-listener.js';
-import { checkCall } from '../calls/check-call.js';
+import { checkFunction, checkInteger, checkName } from '../arguments/values.js';
 import { isLeaseUnusable } from '../elections/campaign.js';
 import type { Leadership } from '../elections/leadership.js';
-import { checkBody, type WorkOptions } from '../elections/work.js';
+import type { WorkOptions } from '../elections/work.js';
 import { invalidArgument, isStuck, RaftdError } from '../errors.js';
 import { isMember, type JoinOptions, type Membership } from '../groups/group.js';
 import type { KeyValue } from '../keys/key-value.js';
-import { checkCallback, checkName } from '../keys/keys.js';
-import { pause } from '../pause.js';
-import { whenAborted, withEitherSignal } from '../when-aborted.js';
-import { retryDelayMs, retryTransient, type RecipeHost } from './host.js';
+import { callListener } from '../ports.js';
+import { pause, whenAborted, withEitherSignal } from '../waiting.js';
+import { type RecipeHost, retryDelayMs, retryTransient } from './host.js';
 import { rebalance } from './rebalance.js';
 
 export interface ShardOptions extends Omit<JoinOptions, 'metadata'>, WorkOptions {
@@ -63,13 +61,9 @@ export async function shards(
   options: ShardOptions,
   body: ShardBody,
 ): Promise<void> {
-  checkCall(options);
-  checkBody(body);
+  checkFunction('body', body);
   const { count, stuckAfterMs, onStuck, exitAfterMs, onError, ...join } = options;
-  if (!Number.isInteger(count) || count < 1 || count > COUNT_MAX) {
-    throw invalidArgument('count', `must be an integer from 1 to ${COUNT_MAX}`);
-  }
-  checkCallback('onError', onError);
+  checkInteger('count', count, 1, COUNT_MAX);
   const task = { name, count, body, onError, work: { stuckAfterMs, onStuck, exitAfterMs } };
   const group = host.client.group(`shards/${checkName('name', name)}`);
   while (options.signal?.aborted !== true) {

@@ -1,7 +1,5 @@
-import { checkCall } from '../calls/check-call.js';
 import type { WatchContext } from '../contexts.js';
-import { ItemQueue } from './item-queue.js';
-import { whenAborted } from '../when-aborted.js';
+import { whenAborted } from '../waiting.js';
 
 /** Produces a subscription's items. It is paused while the buffer is full. */
 export interface Source {
@@ -16,28 +14,33 @@ export interface Sink<T> {
   end(error?: { readonly error: unknown }): void;
 }
 
+interface Reader<T> {
+  readonly resolve: (result: IteratorResult<T, undefined>) => void;
+  readonly reject: (error: unknown) => void;
+}
+
 /** The source is paused when this many items are buffered. None are dropped. */
 const BUFFER_ITEMS = 1_000;
 
 /** An async iterator that ends on `return()`, disposal, abort or client shutdown. */
 export class Subscription<T> implements AsyncIterableIterator<T> {
-  readonly #queue: ItemQueue<T>;
   readonly #source: Source;
   readonly #release: () => void;
+  readonly #items: T[] = [];
+  /** The index of the first item that has not been read. */
+  #head = 0;
+  #isFull = false;
+  readonly #readers: Reader<T>[] = [];
+  #ended: { readonly error: unknown } | 'done' | undefined;
 
   constructor(
     core: WatchContext,
     options: { readonly signal?: AbortSignal | undefined },
     open: (sink: Sink<T>) => Source,
   ) {
-    checkCall(options);
     const { signal } = options;
     core.assertOpen();
     signal?.throwIfAborted();
-    this.#queue = new ItemQueue<T>(BUFFER_ITEMS, {
-      onFull: () => this.#source.pause(),
-      onDrained: () => this.#source.resume(),
-    });
     const onAbort = (): void => this.#end({ error: signal?.reason });
     const unlisten = whenAborted(signal, onAbort);
     const untrack = core.track({ close: (error) => this.#end(error && { error }) });
@@ -46,17 +49,22 @@ export class Subscription<T> implements AsyncIterableIterator<T> {
       untrack();
     };
     this.#source = open({
-      push: (item) => this.#queue.push(item),
+      push: (item) => this.#push(item),
       end: (error) => this.#end(error),
     });
   }
 
   next(): Promise<IteratorResult<T, undefined>> {
-    return this.#queue.next();
+    return new Promise((resolve, reject) => {
+      if (this.#head < this.#items.length) resolve({ value: this.#take(), done: false });
+      else if (this.#ended !== undefined) this.#reportEnd({ resolve, reject });
+      else this.#readers.push({ resolve, reject });
+    });
   }
 
   return(): Promise<IteratorResult<T, undefined>> {
-    this.#queue.discard();
+    this.#items.length = 0;
+    this.#head = 0;
     this.#end();
     return Promise.resolve({ value: undefined, done: true });
   }
@@ -69,9 +77,43 @@ export class Subscription<T> implements AsyncIterableIterator<T> {
     await this.return();
   }
 
+  #push(item: T): void {
+    if (this.#ended !== undefined) return;
+    const reader = this.#readers.shift();
+    if (reader !== undefined) return reader.resolve({ value: item, done: false });
+    this.#items.push(item);
+    if (this.#isFull || this.#items.length - this.#head < BUFFER_ITEMS) return;
+    this.#isFull = true;
+    this.#source.pause();
+  }
+
+  #take(): T {
+    const item = this.#items[this.#head] as T;
+    this.#head += 1;
+    if (this.#head * 2 > this.#items.length) {
+      this.#items.splice(0, this.#head);
+      this.#head = 0;
+    }
+    if (this.#isFull && this.#items.length - this.#head <= BUFFER_ITEMS / 2) {
+      this.#isFull = false;
+      this.#source.resume();
+    }
+    return item;
+  }
+
+  /** Items that are already buffered are still delivered. */
   #end(error?: { readonly error: unknown }): void {
     this.#source.close();
-    this.#queue.end(error);
+    this.#ended ??= error ?? 'done';
+    for (const reader of this.#readers.splice(0)) this.#reportEnd(reader);
     this.#release();
+  }
+
+  #reportEnd({ resolve, reject }: Reader<T>): void {
+    const ended = this.#ended;
+    // The iterator throws once and is done afterwards.
+    this.#ended = 'done';
+    if (typeof ended === 'object') reject(ended.error);
+    else resolve({ value: undefined, done: true });
   }
 }

@@ -8,7 +8,7 @@ import type {
   WatchTarget,
   WatchView,
 } from '@raftd/protocol';
-import { type BackOffOptions, backOffMs, DEFAULT_BACK_OFF } from '../calls/back-off.js';
+import { backOffMs, type BackOffOptions, DEFAULT_BACK_OFF } from '../calls/back-off.js';
 import type { Connection } from '../calls/connection.js';
 import type { Idle } from '../calls/router.js';
 import { fromBody, type RaftdError } from '../errors.js';

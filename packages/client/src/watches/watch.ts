@@ -1,27 +1,16 @@
-import type {
-  ChangeEvent,
-  Changes,
-  EndReason,
-  KeyRecord,
-  Revision,
-  WatchView,
-} from '@raftd/protocol';
-import { checkCall } from '../calls/check-call.js';
+import type { ChangeEvent, Changes, EndReason, KeyRecord, Revision } from '@raftd/protocol';
+import { checkObject } from '../arguments/values.js';
 import type { WatchContext } from '../contexts.js';
-import { invalidArgument } from '../errors.js';
 import { KeyValue } from '../keys/key-value.js';
 import {
   type Bytes,
-  checkCallback,
-  checkFlag,
-  checkObject,
   keyBytes,
   type KeyRange,
   textOf,
   toRange,
   toSingleRange,
 } from '../keys/keys.js';
-import { callListener } from '../call-listener.js';
+import { callListener } from '../ports.js';
 import { Subscription } from './subscription.js';
 import { type WatchHandlers, WatchStream } from './watch-stream.js';
 
@@ -89,12 +78,11 @@ export function watch(
   options: WatchOptions | WatchProgressOptions,
 ): Subscription<WatchEvent | WatchProgress> {
   const target = { type: 'range', ...toScope(scope) } as const;
-  checkCall(options);
-  checkCallback('onOpened', options.onOpened);
-  const fromRevision = toRevision(options.fromRevision);
-  const view = toView(options);
+  const { only, previous = false } = options;
+  const fromRevision = options.fromRevision as Revision | undefined;
+  // Send no view if neither option is set, so that older nodes accept the request.
+  const view = only === undefined && !previous ? undefined : { only, previous };
   const progress = 'progress' in options && options.progress;
-  checkFlag('progress', progress);
   return new Subscription<WatchEvent | WatchProgress>(core, options, (sink) => {
     let isOpened = false;
     const handlers: WatchHandlers = {
@@ -165,28 +153,8 @@ function toKeyValue(record: KeyRecord | undefined): KeyValue | undefined {
   return record === undefined ? undefined : new KeyValue(record);
 }
 
-/**
- * Converts `only` and `previous` to request options. Returns undefined if neither is set, so that
- * older nodes accept the request.
- */
-function toView({ only, previous = false }: WatchOptions): WatchView | undefined {
-  if (only !== undefined && only !== 'put' && only !== 'delete') {
-    throw invalidArgument('only', "must be 'put' or 'delete'");
-  }
-  checkFlag('previous', previous);
-  return only === undefined && !previous ? undefined : { only, previous };
-}
-
 function toScope(scope: WatchScope): ReturnType<typeof toRange> {
   checkObject('scope', scope, '{ key }, { prefix } or { start, end }');
   if ('key' in scope) return toSingleRange(scope.key);
   return toRange('range' in scope ? scope.range : scope);
-}
-
-function toRevision(revision: number | undefined): Revision | undefined {
-  if (revision === undefined) return undefined;
-  if (!Number.isSafeInteger(revision) || revision < 1) {
-    throw invalidArgument('fromRevision', 'must be a whole number of at least 1');
-  }
-  return revision as Revision;
 }

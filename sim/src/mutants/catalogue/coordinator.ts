@@ -293,8 +293,8 @@ export const LOCK_BUGS: readonly Mutant[] = [
   }),
   mutant('P144', 'a', 'requests an exclusive lock as shared', {
     file: LOCK,
-    anchor: 'return { ...rest, candidate: candidate ??',
-    replacement: 'return { ...rest, shared: true, candidate: candidate ??',
+    anchor: 'const asked = { ...rest, candidate: candidate ??',
+    replacement: 'const asked = { ...rest, shared: true, candidate: candidate ??',
     caughtBy: ['L4'],
   }),
   mutant('P145', 'a', 'grants an election that is paused', {

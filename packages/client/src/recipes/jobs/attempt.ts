@@ -1,9 +1,8 @@
 import { inspect } from 'node:util';
 import type { Leadership } from '../../elections/leadership.js';
-import { RaftdError } from '../../errors.js';
+import { hasCode, RaftdError } from '../../errors.js';
 import type { Cancel } from '../../ports.js';
-import { whenAborted } from '../../when-aborted.js';
-import { hasCode } from '../../has-code.js';
+import { whenAborted } from '../../waiting.js';
 import type { RecipeHost } from '../host.js';
 import type { Plan, Tick } from './plan.js';
 import { iso, type RunStart } from './records.js';

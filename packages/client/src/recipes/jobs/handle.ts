@@ -1,10 +1,9 @@
+import { checkOptions, type Shape } from '../../arguments/options.js';
+import * as shapes from '../../arguments/shapes.js';
+import { checkName, checkText, toLimit } from '../../arguments/values.js';
 import type { CallOptions } from '../../calls/call.js';
-import { checkCall, checkLimit } from '../../calls/check-call.js';
-import type { Intervened, InterventionOptions } from '../../elections/interventions.js';
+import type { Intervened, InterventionOptions } from '../../elections/election.js';
 import { invalidArgument, limitExceeded, RaftdError } from '../../errors.js';
-import { checkName, checkObject, checkText } from '../../keys/keys.js';
-import { checkOptions, type Shape } from '../../options/check-options.js';
-import * as shapes from '../../options/shapes.js';
 import { readClusterTime } from '../cluster-clock.js';
 import type { RecipeHost } from '../host.js';
 import { readElection, readHistory, readRecord, readRequests } from './read.js';
@@ -28,7 +27,7 @@ import {
   toTimeMs,
   triggerTick,
 } from './requests.js';
-import { isLedByOlder, type JobStatus, jobStatus, fullHistory } from './status.js';
+import { fullHistory, isLedByOlder, jobStatus, type JobStatus } from './status.js';
 
 export interface JobDetail extends JobStatus {
   /** The requests that are waiting or in progress, oldest first, with their remaining ticks. */
@@ -87,8 +86,7 @@ export class JobHandle {
   /** Returns the history with the run in progress, newest first. Undefined for an unknown job. */
   async runs(options: JobRunsOptions = {}): Promise<readonly JobHistoryEntry[] | undefined> {
     const call = this.#check(shapes.JOB_RUNS, options);
-    const { limit = HISTORY_SIZE } = options;
-    checkLimit(limit);
+    const limit = options.limit === undefined ? HISTORY_SIZE : toLimit(options.limit);
     const record = await readRecord(this.#host, this.name, call);
     const election = await readElection(this.#host, this.name, call);
     const history = await readHistory(this.#host, this.name, call);
@@ -123,7 +121,6 @@ export class JobHandle {
 
   /** Requests the ticks of a past period, except those that the history shows as succeeded. */
   async backfill(options: BackfillOptions): Promise<JobRequested> {
-    checkObject('options', options);
     this.#check(shapes.JOB_BACKFILL, options);
     const fromMs = toTimeMs('from', options.from);
     const toMs = options.to === undefined ? undefined : toTimeMs('to', options.to);
@@ -178,7 +175,6 @@ export class JobHandle {
   ): CallOptions {
     checkName('job', this.name);
     checkOptions<Options>(this.#host, shape, options);
-    checkCall(options);
     return { signal: options.signal, timeoutMs: options.timeoutMs };
   }
 
@@ -213,7 +209,7 @@ export class JobHandle {
     { reason, signal, timeoutMs }: JobRequestOptions,
     choose: (view: JobView) => readonly number[],
   ): Promise<JobRequested> {
-    checkReason(reason);
+    if (reason !== undefined) checkText('reason', reason, REASON_CHARS_MAX);
     const { client, ports } = this.#host;
     const call = { signal, timeoutMs };
     const view = (await this.#read(call)) ?? this.#notFound();
@@ -230,12 +226,6 @@ export class JobHandle {
     const warnings = [whyWaiting(view), action === 'backfill' && repeatWarning(full, ticksMs)];
     return { id, ...request, warning: warnings.filter(Boolean).join('; ') || undefined };
   }
-}
-
-function checkReason(reason: unknown = ''): void {
-  if (typeof reason !== 'string') throw invalidArgument('reason', 'must be a string');
-  if (reason.length > REASON_CHARS_MAX) throw limitExceeded('reason', REASON_CHARS_MAX);
-  checkText('reason', reason);
 }
 
 function whyWaiting({ record, election }: Omit<JobView, 'history'>): string | undefined {

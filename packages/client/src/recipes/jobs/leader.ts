@@ -1,11 +1,10 @@
 import type { Leadership } from '../../elections/leadership.js';
-import { pause } from '../../pause.js';
-import { whenAborted } from '../../when-aborted.js';
+import { hasCode } from '../../errors.js';
+import { pause, whenAborted } from '../../waiting.js';
 import { ClusterClock } from '../cluster-clock.js';
-import { hasCode } from '../../has-code.js';
 import { type RecipeHost, retryDelayMs, retryTransient } from '../host.js';
 import { type AttemptEnd, Attempts, errorFields } from './attempt.js';
-import type { Plan } from './plan.js';
+import { type Job, makePlan, type Plan, type ScheduleOptions } from './plan.js';
 import { readHistory, readRequests, requestsIn, type StoredRequest } from './read.js';
 import {
   iso,
@@ -19,6 +18,7 @@ import {
   type Unfinished,
   unfinishedOf,
 } from './records.js';
+import { JobReporter } from './reporter.js';
 import { JobStore, RecordChanged } from './store.js';
 import { takeOver } from './take-over.js';
 import { finished, hasSucceeded, NO_RUN, runsOf } from './ticks.js';
@@ -33,7 +33,7 @@ const RESULTS: Readonly<Record<AttemptEnd['type'], RunResult>> = {
 };
 
 /** Runs a job's scheduled and requested ticks, one at a time, during one leadership. */
-export class JobLeader {
+class JobLeader {
   readonly #host: RecipeHost;
   readonly #plan: Plan;
   readonly #leadership: Leadership;
@@ -324,4 +324,18 @@ function skipOf<Request extends JobRequest>(
 
 function isStopping({ loss }: Leadership): boolean {
   return loss?.reason === 'aborted' || loss?.reason === 'closed';
+}
+
+export async function schedule(
+  host: RecipeHost,
+  name: string,
+  options: ScheduleOptions,
+  job: Job,
+): Promise<void> {
+  const plan = makePlan(host, name, options, job);
+  using reporter = new JobReporter(host, plan);
+  await host.client.election(name).run(plan.run, (leadership) => {
+    leadership.on('lost', (loss) => reporter.onLost(loss));
+    return new JobLeader(host, plan, leadership).lead();
+  });
 }

@@ -1,10 +1,8 @@
-import { checkWait } from '../../calls/wait-limit.js';
-import { callListener } from '../../call-listener.js';
+import { checkFunction, checkName } from '../../arguments/values.js';
 import type { Leadership } from '../../elections/leadership.js';
 import type { RunOptions } from '../../elections/run.js';
-import { invalidArgument } from '../../errors.js';
-import { checkCallback, checkName } from '../../keys/keys.js';
 import { warnProcess } from '../../own-process.js';
+import { callListener } from '../../ports.js';
 import { Calendar } from '../calendar.js';
 import type { RecipeHost } from '../host.js';
 
@@ -100,7 +98,6 @@ export interface Plan {
   notify(level: JobNotice['level'], event: string, text: string): void;
 }
 
-const POLICIES: readonly MissedPolicy[] = ['skip', 'latest', 'all'];
 const CRASHES_DEFAULT = 10;
 
 export function makePlan(host: RecipeHost, name: string, options: ScheduleOptions, job: Job): Plan {
@@ -117,17 +114,7 @@ export function makePlan(host: RecipeHost, name: string, options: ScheduleOption
     ...run
   } = options;
   const calendar = new Calendar(cron, timezone);
-  if (!POLICIES.includes(missed))
-    throw invalidArgument('missed', "must be 'skip', 'latest' or 'all'");
-  if (typeof retries !== 'number' || !(retries >= 0))
-    throw invalidArgument('retries', 'must be a number of at least 0');
-  if (typeof maxCrashes !== 'number' || !(maxCrashes >= 1))
-    throw invalidArgument('maxCrashes', 'must be a number of at least 1');
-  if (typeof job !== 'function') throw invalidArgument('job', 'must be a function');
-  checkWait('lateMs', lateMs, 1);
-  checkWait('runTimeoutMs', runTimeoutMs, 1);
-  checkCallback('onError', onError);
-  checkCallback('onNotice', onNotice);
+  checkFunction('job', job);
   checkName('election', name);
   const { log } = host.ports;
   return {

@@ -15,7 +15,7 @@ import {
   recordKey,
   requestPrefix,
 } from './records.js';
-import { type JobElection, type JobStatus, jobStatus } from './status.js';
+import { type JobElection, jobStatus, type JobStatus } from './status.js';
 
 export interface StoredRequest extends JobRequest {
   readonly key: string;

@@ -1,12 +1,12 @@
 import { type LeadershipLostError, RaftdError } from '../../errors.js';
-import { pause } from '../../pause.js';
+import { pause } from '../../waiting.js';
 import { readClusterTime } from '../cluster-clock.js';
 import { ambiguities, describe } from '../cron-expression.js';
 import type { RecipeHost } from '../host.js';
 import type { Plan } from './plan.js';
 import { readElection, readRecord } from './read.js';
 import { iso, NO_COUNTS } from './records.js';
-import { type JobStatus, jobStatus, OVERDUE_AFTER_MS } from './status.js';
+import { jobStatus, type JobStatus, OVERDUE_AFTER_MS } from './status.js';
 
 const TIMEOUT_MS = 3_000;
 /** The delay after the start or an outage, in which a leader can start the ticks that are due. */

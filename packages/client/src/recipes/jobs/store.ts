@@ -2,7 +2,7 @@ import type { Leadership } from '../../elections/leadership.js';
 import { RaftdError } from '../../errors.js';
 import type { KeyValue } from '../../keys/key-value.js';
 import type { TxnOperation } from '../../keys/txn.js';
-import { pause } from '../../pause.js';
+import { pause } from '../../waiting.js';
 import { type RecipeHost, retryTransient } from '../host.js';
 import type { Plan } from './plan.js';
 import { recordOf } from './read.js';

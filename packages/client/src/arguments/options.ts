@@ -1,6 +1,17 @@
 import { invalidArgument } from '../errors.js';
 import { warnProcess } from '../own-process.js';
 import type { Logger } from '../ports.js';
+import {
+  checkAtLeast,
+  checkChoice,
+  checkFlag,
+  checkFunction,
+  checkInteger,
+  checkName,
+  checkObject,
+  checkSignal,
+  checkWait,
+} from './values.js';
 
 /** The properties that an argument may have. */
 export interface Shape<Name extends PropertyKey> {
@@ -21,12 +32,67 @@ interface Host {
   readonly ports: { readonly log: Logger };
 }
 
+type Check = (field: string, value: unknown) => void;
+
+const checkDuration: Check = (field, value) => checkWait(field, value, 1);
+
 /**
- * Throws INVALID_ARGUMENT for a misspelled option, and for a fencing token or write condition that
- * the call does not support. Warns of other unknown properties. Option values are checked later,
- * where they are used.
+ * The checks of options that mean the same in every call. Other options, such as `timeoutMs`, keys
+ * and names, are checked by the function that converts them.
  */
+const CHECKS: Readonly<Record<string, Check>> = {
+  signal: checkSignal,
+  ...each(checkFlag, 'ifAbsent', 'now', 'force', 'shared', 'reclaim', 'previous', 'progress'),
+  ...each(checkFunction, 'health', 'onQueued', 'onOpened', 'onError', 'onNotice'),
+  ...each(checkWait, 'waitMs', 'calmMs', 'healthTimeoutMs', 'stuckAfterMs', 'exitAfterMs'),
+  ...each(checkDuration, 'callTimeoutMs', 'connectTimeoutMs', 'releaseTimeoutMs'),
+  ...each(checkDuration, 'silenceMs', 'probeMs', 'lateMs', 'runTimeoutMs'),
+  ...each((field, value) => checkInteger(field, value, 0), 'priority', 'lockDelayMs'),
+  ...each(
+    (field, value) => checkAtLeast(field, value, 0),
+    'waitingMax',
+    'pendingBytesMax',
+    'retries',
+  ),
+  maxCrashes: (field, value) => checkAtLeast(field, value, 1),
+  fromRevision: (field, value) => checkInteger(field, value, 1),
+  label: checkName,
+  only: oneOf('put', 'delete'),
+  keepAlive: oneOf('main', 'worker'),
+  missed: oneOf('skip', 'latest', 'all'),
+  onStuck: oneOf('leave-to-expire', 'exit'),
+  onSuspect: oneOf('pause', 'continue-fenced', 'abort'),
+};
+
+function each(check: Check, ...names: readonly string[]): Record<string, Check> {
+  return Object.fromEntries(names.map((name) => [name, check]));
+}
+
+function oneOf(...choices: readonly string[]): Check {
+  return (field, value) => checkChoice(field, value, choices);
+}
+
+/** Validates the options of a public method: their names, and the values that `CHECKS` covers. */
 export function checkOptions<Options>(
+  host: Host,
+  shape: Shape<keyof NoInfer<Options>>,
+  options: Options,
+): void {
+  checkObject('options', options);
+  checkFields(host, shape, options);
+  for (const name of shape.known) {
+    const check = CHECKS[name];
+    if (check === undefined) continue;
+    const value = (options as Readonly<Record<string, unknown>>)[name];
+    if (value !== undefined) check(name, value);
+  }
+}
+
+/**
+ * Throws INVALID_ARGUMENT for a misspelled property, and for a fencing token or write condition
+ * that the call does not support. Warns of other unknown properties.
+ */
+export function checkFields<Options>(
   { ports }: Host,
   shape: Shape<keyof NoInfer<Options>>,
   options: Options,
@@ -57,21 +123,6 @@ export function checkOptions<Options>(
     const hint = adviceFor(typed, shape.hints) ?? `supported here: ${shape.known.join(', ')}`;
     warnIgnored(ports.log, name, hint);
   }
-}
-
-/** Runs `call` after `checkOptions`. Rejects instead of throwing. */
-export function checked<Options, T>(
-  host: Host,
-  shape: Shape<keyof NoInfer<Options>>,
-  options: Options,
-  call: () => Promise<T>,
-): Promise<T> {
-  try {
-    checkOptions(host, shape, options);
-  } catch (error) {
-    return Promise.reject(error);
-  }
-  return call();
 }
 
 /**

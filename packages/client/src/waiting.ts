@@ -1,3 +1,5 @@
+import type { Timers } from './ports.js';
+
 type Callback = () => void;
 
 interface Waiting {
@@ -61,5 +63,23 @@ export function withEitherSignal<T>(
   });
   return use(either.signal).finally(() => {
     for (const unlink of unlinks) unlink();
+  });
+}
+
+/** Resolves after the delay or when any signal aborts. It never rejects. */
+export function pause(
+  timers: Timers,
+  delayMs: number,
+  signals: readonly (AbortSignal | undefined)[],
+): Promise<void> {
+  return new Promise((resolve) => {
+    const finish = (): void => {
+      cancel();
+      for (const unlisten of listening) unlisten();
+      resolve();
+    };
+    const cancel = timers.after(delayMs, finish, { ref: true });
+    const listening = signals.map((signal) => whenAborted(signal, finish));
+    if (signals.some((signal) => signal?.aborted)) finish();
   });
 }

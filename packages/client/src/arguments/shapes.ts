@@ -1,4 +1,4 @@
-import type { Advice, Shape } from './check-options.js';
+import type { Advice, Shape } from './options.js';
 
 // Each `Shape` lists the options that a public method accepts. A call to `checkOptions` compiles
 // only if the shape lists every property of the options type.
