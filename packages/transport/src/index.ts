@@ -1,9 +1,16 @@
-export type { ClientDial, ClientDialOptions } from './client-dial.js';
-export { dialClient } from './client-dial.js';
-export type { BoundAddress, ListenError, Listener, ListenerOptions } from './listener.js';
-export { createListener } from './listener.js';
-export type { PeerNetwork, PeerNetworkOptions } from './peer-network.js';
-export { createPeerNetwork } from './peer-network.js';
+export { type ClientDial, type ClientDialOptions, dialClient } from './clients/client-dial.js';
+export {
+  type BoundAddress,
+  createListener,
+  type Listener,
+  type ListenerOptions,
+  type ListenError,
+} from './listener/listener.js';
+export {
+  createPeerNetwork,
+  type PeerNetwork,
+  type PeerNetworkOptions,
+} from './peers/peer-network.js';
 export type {
   ClientConnection,
   ClientHandlers,
@@ -17,11 +24,17 @@ export type {
 export type { TransportSettings } from './settings.js';
 export { DEFAULT_TRANSPORT_SETTINGS } from './settings.js';
 export type { ClientDialHandlers, SnapshotFetchOptions, SnapshotResult } from '@raftd/protocol';
-export type { Caller, Gateway, HttpRoute, Presented } from './gateway.js';
-export { parseAuthorization, presentedBy } from './gateway.js';
+export {
+  type Caller,
+  type Gateway,
+  type HttpRoute,
+  parseAuthorization,
+  type Presented,
+  presentedBy,
+} from './listener/gateway.js';
 export { hashes } from './hashes.js';
-export { dialLocal } from './local-dial.js';
-export type { ListenerTls } from './port-multiplexer.js';
+export { dialLocal } from './clients/local-dial.js';
+export type { ListenerTls } from './listener/port-multiplexer.js';
 export type { LoadedCertificates, Pems, TlsSources } from './tls/certificates.js';
 export { CertificateError, isSamePems, loadCertificates, readPems } from './tls/certificates.js';
 export {
@@ -34,5 +47,5 @@ export {
 export { TlsDialer } from './tls/tls-dialer.js';
 export type { HandshakeFailure } from './tls/trial-handshake.js';
 export { trialHandshake } from './tls/trial-handshake.js';
-export { browserRefusal, hostOf } from './browser-check.js';
-export { verboseReadiness } from './http-routes.js';
+export { browserRefusal, hostOf } from './listener/browser-check.js';
+export { verboseReadiness } from './listener/http-routes.js';

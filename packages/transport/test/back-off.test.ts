@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { BackOff } from '../src/back-off.js';
+import { BackOff } from '../src/peers/back-off.js';
 
 test('redial delays stay between the floor and a bound that doubles up to the cap', () => {
   const random = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });

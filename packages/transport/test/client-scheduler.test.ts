@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { ClientInbox } from '../src/client-inbox.js';
-import { ClientScheduler } from '../src/client-scheduler.js';
-import { UnfinishedFrames } from '../src/unfinished-frames.js';
+import { ClientInbox } from '../src/clients/client-inbox.js';
+import { ClientScheduler } from '../src/clients/client-scheduler.js';
+import { UnfinishedFrames } from '../src/sockets/unfinished-frames.js';
 import { dialNode, n1, startNode } from './support.js';
 
 const TURN_MS = 10;

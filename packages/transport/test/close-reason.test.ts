@@ -1,7 +1,7 @@
 import { ERRORS, type ErrorCode, errorBody } from '@raftd/protocol';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { closeCode, closeReason } from '../src/close-reason.js';
+import { closeCode, closeReason } from '../src/sockets/close-reason.js';
 
 test('a reason fits a close frame whatever the message, and is never cut inside a character', () => {
   fc.assert(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CommitNotices } from '../src/commit-notices.js';
+import { CommitNotices } from '../src/peers/commit-notices.js';
 import type { Message } from '../src/ports.js';
 import { append, heartbeat } from './messages.js';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { KeepAlive } from '../src/keep-alive.js';
+import { KeepAlive } from '../src/sockets/keep-alive.js';
 
 /** Fake timers that run only when the test calls `fire()`. */
 function manual(): {

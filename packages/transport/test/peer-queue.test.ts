@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { messageBytes, PeerQueue } from '../src/peer-queue.js';
+import { messageBytes, PeerQueue } from '../src/peers/peer-queue.js';
 import { append } from './messages.js';
 
 test('batches keep the order and the size limit, which only a single message may exceed', () => {

@@ -1,6 +1,6 @@
 import dns from 'node:dns';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { lookup } from '../src/resolver.js';
+import { lookup } from '../src/peers/resolver.js';
 import {
   Arrivals,
   connected,

@@ -1,4 +1,4 @@
-import type { Clock, Timers } from './ports.js';
+import type { Clock, Timers } from '../ports.js';
 
 /** One client's queued frames. */
 export interface WaitingFrames {

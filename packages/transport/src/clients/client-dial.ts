@@ -1,7 +1,7 @@
 import type { ClientRequest as HttpRequest, IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
-import type { ClientDialHandlers } from '@raftd/protocol';
 import {
+  type ClientDialHandlers,
   type ClientHello,
   type ClientRequest,
   type ClientToServerFrame,
@@ -13,19 +13,19 @@ import {
   type Welcome,
   type WireLimits,
 } from '@raftd/protocol';
-import { endError, FrameSocket, type SocketEnd } from './frame-socket.js';
-import { KeepAlive } from './keep-alive.js';
-import type { Timers } from './ports.js';
-import { pendingLookup } from './resolver.js';
-import type { TransportSettings } from './settings.js';
-import { TLS_REQUIRED_HEADER, tlsRequired } from './tls/problems.js';
+import { endError, FrameSocket, type SocketEnd } from '../sockets/frame-socket.js';
+import { KeepAlive } from '../sockets/keep-alive.js';
+import { pendingLookup } from '../peers/resolver.js';
+import type { Timers } from '../ports.js';
+import type { TransportSettings } from '../settings.js';
+import { TLS_REQUIRED_HEADER, tlsRequired } from '../tls/problems.js';
 import {
   dial,
   type DialSecurity,
   type NamedCloseSocket,
   socketLimits,
   zeroMask,
-} from './web-socket.js';
+} from '../sockets/web-socket.js';
 
 export interface ClientDialOptions extends DialSecurity {
   /** HOST:PORT, or HOST:PORT/PATH behind a reverse proxy. */

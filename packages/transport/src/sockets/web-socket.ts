@@ -1,11 +1,11 @@
 import { errorBody, type ErrorBody, SUBPROTOCOLS } from '@raftd/protocol';
 import { type ClientOptions, type RawData, WebSocket } from 'ws';
 import { closeReason } from './close-reason.js';
-import { lookup } from './resolver.js';
-import type { TlsDialer } from './tls/tls-dialer.js';
+import { lookup } from '../peers/resolver.js';
+import type { TlsDialer } from '../tls/tls-dialer.js';
 
 /** Options for the `ws` library's client and server. Its published types lack some of them. */
-export interface SocketLimits {
+interface SocketLimits {
   readonly perMessageDeflate: false;
   readonly maxPayload: number;
   readonly maxFragments: number;

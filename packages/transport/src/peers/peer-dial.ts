@@ -9,14 +9,14 @@ import {
   type PeerLane,
   type ProtocolVersion,
 } from '@raftd/protocol';
-import { endError, FrameSocket, type SocketEnd } from './frame-socket.js';
-import { KeepAlive } from './keep-alive.js';
-import type { PeerContext } from './ports.js';
+import { endError, FrameSocket, type SocketEnd } from '../sockets/frame-socket.js';
+import { KeepAlive } from '../sockets/keep-alive.js';
+import type { PeerContext } from '../ports.js';
 import { pendingLookup } from './resolver.js';
-import { TLS_REQUIRED_HEADER } from './tls/problems.js';
-import { dial, type NamedCloseSocket, socketLimits, zeroMask } from './web-socket.js';
+import { TLS_REQUIRED_HEADER } from '../tls/problems.js';
+import { dial, type NamedCloseSocket, socketLimits, zeroMask } from '../sockets/web-socket.js';
 
-export interface PeerDialOptions extends PeerContext {
+interface PeerDialOptions extends PeerContext {
   readonly peer: MemberAddress;
   readonly lane: PeerLane;
   /** Called after the handshake, when frames may be sent. */

@@ -7,7 +7,7 @@ import type {
   Credentials,
   Query,
 } from '@raftd/protocol';
-import { verifiedCertificate } from './tls/identity.js';
+import { verifiedCertificate } from '../tls/identity.js';
 
 // The interface between a node and the APIs that it serves over HTTP and gRPC.
 

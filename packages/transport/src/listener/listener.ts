@@ -10,16 +10,11 @@ import {
   type WireLimits,
 } from '@raftd/protocol';
 import { type Server as UpgradeServer, WebSocketServer } from 'ws';
-import { Admission } from './admission.js';
-import { ClientScheduler } from './client-scheduler.js';
-import { ConnectionLimits } from './connection-limits.js';
-import { answerHttp, endWith, pathOf, upgradeRefusal } from './http-routes.js';
-import { createHttpServer } from './http-server.js';
-import { InboundClient } from './inbound-client.js';
-import { InboundLog } from './inbound-log.js';
-import { InboundPeer } from './inbound-peer.js';
+import { ClientScheduler } from '../clients/client-scheduler.js';
 import type { HttpRoute } from './gateway.js';
-import { type ListenerTls, PortMultiplexer } from './port-multiplexer.js';
+import { InboundClient } from '../clients/inbound-client.js';
+import { InboundLog } from './inbound-log.js';
+import { InboundPeer } from '../peers/inbound-peer.js';
 import type {
   ClientConnection,
   ClientHandlers,
@@ -27,18 +22,23 @@ import type {
   Logger,
   PeerHandlers,
   Timers,
-} from './ports.js';
-import type { TransportSettings } from './settings.js';
+} from '../ports.js';
+import type { TransportSettings } from '../settings.js';
 import {
   certificateRefusal,
   isEncrypted,
   NODE_UNIT,
   remoteOf,
   verifiedCertificate,
-} from './tls/identity.js';
-import { TLS_REQUIRED_HEADER } from './tls/problems.js';
-import { UnfinishedFrames } from './unfinished-frames.js';
-import { NamedCloseSocket, socketLimits } from './web-socket.js';
+} from '../tls/identity.js';
+import { TLS_REQUIRED_HEADER } from '../tls/problems.js';
+import { UnfinishedFrames } from '../sockets/unfinished-frames.js';
+import { NamedCloseSocket, socketLimits } from '../sockets/web-socket.js';
+import { Admission } from './admission.js';
+import { ConnectionLimits } from './connection-limits.js';
+import { answerHttp, endWith, pathOf, upgradeRefusal } from './http-routes.js';
+import { createHttpServer } from './http-server.js';
+import { type ListenerTls, PortMultiplexer } from './port-multiplexer.js';
 
 export interface ListenerOptions {
   /** The name or address to bind, or undefined for all interfaces. */

@@ -9,10 +9,10 @@ import {
   type Remote,
   type ServerToClientFrame,
 } from '@raftd/protocol';
+import type { ClientConnection, ClientHandlers } from '../ports.js';
 import type { ClientDial } from './client-dial.js';
-import type { ClientConnection, ClientHandlers } from './ports.js';
 
-export interface LocalDialOptions {
+interface LocalDialOptions {
   readonly accept: (connection: ClientConnection) => ClientHandlers;
   readonly remote: Remote;
   /** True if the server forwards the requests to another member, which then validates them. */

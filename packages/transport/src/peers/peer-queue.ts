@@ -1,4 +1,4 @@
-import type { Message } from './ports.js';
+import type { Message } from '../ports.js';
 
 /** Upper bounds for encoding overhead, excluding payloads and node ids. */
 const OVERHEAD_BYTES = 128;

@@ -1,6 +1,6 @@
 import { describeError, type ErrorBody } from '@raftd/protocol';
-import type { Clock, Logger } from './ports.js';
-import type { TransportSettings } from './settings.js';
+import type { Clock, Logger } from '../ports.js';
+import type { TransportSettings } from '../settings.js';
 
 /** Logged error text is truncated to this length, because the remote side may control it. */
 const ERROR_CHARS_MAX = 500;

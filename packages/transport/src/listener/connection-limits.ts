@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { errorBody, type ErrorBody } from '@raftd/protocol';
 import type { InboundLog } from './inbound-log.js';
-import type { TransportSettings } from './settings.js';
+import type { TransportSettings } from '../settings.js';
 
 /** One TCP connection. */
 interface Slot {

@@ -1,13 +1,13 @@
 import type { Duplex } from 'node:stream';
 import { errorBody, type ErrorBody, type ProtocolVersion } from '@raftd/protocol';
-import { FrameSocket, type Goodbye } from './frame-socket.js';
 import { KeepAlive } from './keep-alive.js';
-import type { Timers } from './ports.js';
-import type { TransportSettings } from './settings.js';
+import type { Timers } from '../ports.js';
+import type { TransportSettings } from '../settings.js';
 import type { UnfinishedFrames } from './unfinished-frames.js';
+import { FrameSocket, type Goodbye } from './frame-socket.js';
 import type { NamedCloseSocket } from './web-socket.js';
 
-export interface InboundSocketOptions {
+interface InboundSocketOptions {
   readonly socket: NamedCloseSocket;
   /** The underlying TCP stream. */
   readonly stream: Duplex;

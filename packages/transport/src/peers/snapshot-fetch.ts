@@ -1,14 +1,15 @@
-import type { SnapshotFetchOptions, SnapshotResult } from '@raftd/protocol';
 import {
   encodePeerFrame,
   errorBody,
   type ErrorBody,
   type PeerFrame,
   type SnapshotEnd,
+  type SnapshotFetchOptions,
   type SnapshotPartFrame,
+  type SnapshotResult,
 } from '@raftd/protocol';
+import type { PeerContext } from '../ports.js';
 import { dialPeer, type PeerDial } from './peer-dial.js';
-import type { PeerContext } from './ports.js';
 
 /** A download fails if its unwritten data exceeds this multiple of `snapshotWindowBytes`. */
 const WINDOWS_MAX = 16;

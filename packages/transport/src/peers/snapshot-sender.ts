@@ -6,11 +6,11 @@ import {
   type SnapshotRequest,
   type WireLimits,
 } from '@raftd/protocol';
-import type { InboundSocket } from './inbound-socket.js';
-import type { SnapshotStream, Timers } from './ports.js';
-import type { TransportSettings } from './settings.js';
+import type { InboundSocket } from '../sockets/inbound-socket.js';
+import type { SnapshotStream, Timers } from '../ports.js';
+import type { TransportSettings } from '../settings.js';
 
-export interface SnapshotSenderOptions {
+interface SnapshotSenderOptions {
   readonly socket: InboundSocket;
   readonly request: SnapshotRequest;
   readonly limits: WireLimits;

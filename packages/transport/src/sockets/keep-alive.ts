@@ -1,6 +1,6 @@
-import type { Timers } from './ports.js';
+import type { Timers } from '../ports.js';
 
-export interface KeepAliveOptions {
+interface KeepAliveOptions {
   readonly everyMs: number;
   /** Consecutive silent intervals after which the connection counts as dead. */
   readonly missesMax: number;

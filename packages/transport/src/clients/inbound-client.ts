@@ -10,15 +10,15 @@ import {
   type ServerToClientFrame,
   type WireLimits,
 } from '@raftd/protocol';
+import { InboundSocket } from '../sockets/inbound-socket.js';
+import type { ClientConnection, ClientHandlers, Timers } from '../ports.js';
+import type { TransportSettings } from '../settings.js';
+import type { UnfinishedFrames } from '../sockets/unfinished-frames.js';
+import type { NamedCloseSocket } from '../sockets/web-socket.js';
 import { ClientInbox, type FramePart } from './client-inbox.js';
 import type { ClientScheduler } from './client-scheduler.js';
-import { InboundSocket } from './inbound-socket.js';
-import type { ClientConnection, ClientHandlers, Timers } from './ports.js';
-import type { TransportSettings } from './settings.js';
-import type { UnfinishedFrames } from './unfinished-frames.js';
-import type { NamedCloseSocket } from './web-socket.js';
 
-export interface InboundClientOptions {
+interface InboundClientOptions {
   readonly socket: NamedCloseSocket;
   readonly stream: Duplex;
   readonly remote: Remote;

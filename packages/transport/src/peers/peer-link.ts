@@ -7,11 +7,11 @@ import {
   type PeerReport,
 } from '@raftd/protocol';
 import { BackOff } from './back-off.js';
-import { dialPeer, type PeerDial } from './peer-dial.js';
 import { PeerQueue } from './peer-queue.js';
-import type { Message, PeerContext } from './ports.js';
+import type { Message, PeerContext } from '../ports.js';
+import { dialPeer, type PeerDial } from './peer-dial.js';
 
-export interface PeerLinkOptions extends PeerContext {
+interface PeerLinkOptions extends PeerContext {
   readonly peer: PeerAddress;
   readonly lane: 'control' | 'bulk';
   /** Called when the peer stops answering pings. */

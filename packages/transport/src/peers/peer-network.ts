@@ -1,16 +1,17 @@
-import type { ClientDialHandlers, SnapshotFetchOptions } from '@raftd/protocol';
 import {
+  type ClientDialHandlers,
   type ClientHello,
   errorBody,
   type MemberAddress,
   type PeerAddress,
   type PeerReport,
+  type SnapshotFetchOptions,
 } from '@raftd/protocol';
-import { type ClientDial, dialClient } from './client-dial.js';
+import { type ClientDial, dialClient } from '../clients/client-dial.js';
 import { CommitNotices } from './commit-notices.js';
-import { PeerLink } from './peer-link.js';
-import type { Message, NodeId, PeerContext } from './ports.js';
+import type { Message, NodeId, PeerContext } from '../ports.js';
 import { SnapshotFetch } from './snapshot-fetch.js';
+import { PeerLink } from './peer-link.js';
 
 export interface PeerNetworkOptions extends PeerContext {
   readonly self: NodeId;

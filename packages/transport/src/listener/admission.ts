@@ -1,6 +1,6 @@
 import { errorBody, type ErrorBody } from '@raftd/protocol';
-import type { Clock } from './ports.js';
-import type { TransportSettings } from './settings.js';
+import type { Clock } from '../ports.js';
+import type { TransportSettings } from '../settings.js';
 
 /**
  * Limits handshakes before the WebSocket upgrade, when rejecting is cheapest. Peers are

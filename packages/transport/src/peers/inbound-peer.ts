@@ -10,15 +10,15 @@ import {
   type SnapshotRequest,
   type WireLimits,
 } from '@raftd/protocol';
-import type { InboundLog } from './inbound-log.js';
-import { InboundSocket } from './inbound-socket.js';
-import type { PeerHandlers, Timers } from './ports.js';
-import type { TransportSettings } from './settings.js';
+import { InboundSocket } from '../sockets/inbound-socket.js';
+import type { InboundLog } from '../listener/inbound-log.js';
+import type { PeerHandlers, Timers } from '../ports.js';
+import type { TransportSettings } from '../settings.js';
 import { SnapshotSender } from './snapshot-sender.js';
-import type { UnfinishedFrames } from './unfinished-frames.js';
-import type { NamedCloseSocket } from './web-socket.js';
+import type { UnfinishedFrames } from '../sockets/unfinished-frames.js';
+import type { NamedCloseSocket } from '../sockets/web-socket.js';
 
-export interface InboundPeerOptions {
+interface InboundPeerOptions {
   readonly socket: NamedCloseSocket;
   readonly stream: Duplex;
   /** The id in the peer's certificate. Undefined without TLS. */

@@ -7,7 +7,7 @@ import {
 } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { endWith } from './http-routes.js';
-import type { TransportSettings } from './settings.js';
+import type { TransportSettings } from '../settings.js';
 
 /** The limit on the request line and the headers together. */
 const HEADER_BYTES_MAX = 16 * 1024;

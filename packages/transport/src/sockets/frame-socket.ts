@@ -1,13 +1,13 @@
 import { errorBody, type ErrorBody, type ProtocolVersion, versionOf } from '@raftd/protocol';
 import { WebSocket } from 'ws';
 import { closeCode, closeReason } from './close-reason.js';
-import type { Timers } from './ports.js';
-import { tlsError } from './tls/problems.js';
+import type { Timers } from '../ports.js';
+import { tlsError } from '../tls/problems.js';
 import { type NamedCloseSocket, receivedBytes } from './web-socket.js';
 
 export type Goodbye = (error: ErrorBody, version: ProtocolVersion) => Uint8Array;
 
-export interface FrameSocketOptions {
+interface FrameSocketOptions {
   readonly socket: NamedCloseSocket;
   readonly timers: Timers;
   readonly closeTimeoutMs: number;

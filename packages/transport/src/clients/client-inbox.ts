@@ -1,8 +1,8 @@
 import type { ErrorBody } from '@raftd/protocol';
 import type { ClientScheduler, WaitingFrames } from './client-scheduler.js';
-import type { Sender, UnfinishedFrames } from './unfinished-frames.js';
+import type { Sender, UnfinishedFrames } from '../sockets/unfinished-frames.js';
 
-export interface InboxSource {
+interface InboxSource {
   /** The connection is closing, so its input is ignored. */
   readonly isEnding: boolean;
   pause(): void;
@@ -18,7 +18,7 @@ interface WaitingFrame {
   part: FramePart;
 }
 
-export interface ClientInboxOptions {
+interface ClientInboxOptions {
   readonly source: InboxSource;
   readonly scheduler: ClientScheduler;
   readonly unfinished: UnfinishedFrames;

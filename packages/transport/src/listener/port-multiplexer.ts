@@ -1,9 +1,9 @@
 import type { Socket } from 'node:net';
 import type { Server, TLSSocket } from 'node:tls';
+import type { Pems } from '../tls/certificates.js';
+import { certificateRefusal } from '../tls/identity.js';
+import { createTlsServer } from '../tls/tls-server.js';
 import { idOf } from './connection-limits.js';
-import type { Pems } from './tls/certificates.js';
-import { certificateRefusal } from './tls/identity.js';
-import { createTlsServer } from './tls/tls-server.js';
 
 export interface ListenerTls {
   /** Returns the current certificates. Return a new object to change them for new connections. */
@@ -13,7 +13,7 @@ export interface ListenerTls {
   isMember(id: string): boolean;
 }
 
-export interface MultiplexerOptions {
+interface MultiplexerOptions {
   readonly tls: ListenerTls | undefined;
   /** The time limit for the first bytes to arrive, and again for the TLS handshake. */
   readonly timeoutMs: number;

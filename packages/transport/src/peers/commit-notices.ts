@@ -1,4 +1,4 @@
-import type { Message, Timers } from './ports.js';
+import type { Message, Timers } from '../ports.js';
 
 /**
  * The longest time that a commit index update is held back. Watch events on a follower can be
