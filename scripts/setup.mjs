@@ -91,7 +91,9 @@ function compileSources(installStamp) {
   say('compiling …');
   const tsc = join(modules, 'typescript', 'lib', 'tsc.js');
   const stdio = ['ignore', typesLater ? 'ignore' : 2, 2];
-  const run = spawnSync(process.execPath, [tsc, '-b'], { cwd: root, stdio });
+  // Checking the types takes most of the time. An install from git does not need it.
+  const noCheck = typesLater || npmScript === 'prepare' ? ['--noCheck'] : [];
+  const run = spawnSync(process.execPath, [tsc, '-b', ...noCheck], { cwd: root, stdio });
   if (run.status !== 0) {
     if (typesLater) return;
     fail('the sources do not compile; the errors are above.');

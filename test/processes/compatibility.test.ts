@@ -209,6 +209,14 @@ describe.each([FIRST_RELEASE, LAST_RELEASE])('%s', (commit) => {
     await held.resign();
     expect((await waiting).token).toBeGreaterThan(held.token);
   });
+});
+
+// The last release has every name of the earlier ones, because it passed these tests.
+describe('the names of the last release', () => {
+  let released: Checkout;
+  beforeEach(async (context) => {
+    released = await buildRelease(context, LAST_RELEASE);
+  }, BUILD_MS);
 
   test('every released export and class member still exists', async () => {
     const before = await released.exportedNames();

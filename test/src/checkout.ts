@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 
@@ -24,7 +24,10 @@ export class Checkout {
     const archive = join(directory, 'source.tar');
     await execute(this.#root, 'git', 'archive', '--output', archive, commit);
     await execute(directory, 'tar', '-xf', archive);
-    await execute(directory, process.execPath, 'scripts/setup.mjs');
+    // Checking the types takes most of the time, and does not change the output.
+    const setup = join(directory, 'scripts/setup.mjs');
+    writeFileSync(setup, readFileSync(setup, 'utf8').replace("'-b']", "'-b', '--noCheck']"));
+    await execute(directory, process.execPath, setup);
     return new Checkout(directory);
   }
 
