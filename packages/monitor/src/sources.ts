@@ -12,6 +12,8 @@ export interface NodeSources {
   readonly tlsMode: 'off' | 'optional' | 'required';
   /** Unix time at which the node's certificate expires. Undefined without TLS. */
   certificateExpiryMs(): number | undefined;
+  /** Unix time from which the certificate should have been replaced. */
+  certificateWarningMs?(): number | undefined;
   /** Why the certificate files on disk cannot be loaded. */
   certificateProblem(): string | undefined;
 }

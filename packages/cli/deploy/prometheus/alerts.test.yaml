@@ -171,6 +171,10 @@ tests:
     input_series:
       - series: 'raftd_certificate_expiry_time_seconds{job="raftd",instance="a"}'
         values: 2593260x41
+      - series: 'raftd_certificate_expiry_time_seconds{job="raftd",instance="b"}'
+        values: 86400x41
+      - series: 'raftd_certificate_warning_time_seconds{job="raftd",instance="b"}'
+        values: 1260x41
     alert_rule_test:
       - { alertname: RaftdCertificateExpiring, eval_time: 20m, exp_alerts: [] }
       - alertname: RaftdCertificateExpiring
@@ -178,7 +182,11 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: raftd, instance: a }
             exp_annotations:
-              summary: The certificate of a expires within 30 days.
+              summary: The certificate of a expires soon.
+              runbook_url: docs/runbook.md#raftdcertificateexpiring
+          - exp_labels: { severity: warning, job: raftd, instance: b }
+            exp_annotations:
+              summary: The certificate of b expires soon.
               runbook_url: docs/runbook.md#raftdcertificateexpiring
   - interval: 1m
     input_series:

@@ -80,11 +80,14 @@ groups:
           summary: "{{ $labels.instance }} is running out of disk space."
           runbook_url: docs/runbook.md#raftddisknearlyfull
       - alert: RaftdCertificateExpiring
-        expr: raftd_certificate_expiry_time_seconds - time() < 30 * 86400
+        # Older nodes report only the expiry time.
+        expr: >-
+          (raftd_certificate_warning_time_seconds or raftd_certificate_expiry_time_seconds - 30 * 86400)
+          < time()
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "The certificate of {{ $labels.instance }} expires within 30 days."
+          summary: "The certificate of {{ $labels.instance }} expires soon."
           runbook_url: docs/runbook.md#raftdcertificateexpiring
       - alert: RaftdStaleWritesRefused
         expr: max by (job) (increase(raftd_fencing_rejections_total[10m])) > 0

@@ -96,6 +96,7 @@ function addProcess(metrics: Instruments, sources: Sources): void {
   const { user, system } = sources.process.cpuUsage();
   const heap = getHeapStatistics();
   const expiryMs = sources.certificateExpiryMs();
+  const warningMs = sources.certificateWarningMs?.();
   metrics.counter('process_cpu_seconds_total', 'CPU time used.').inc((user + system) / 1e6);
   const gauges = [
     [
@@ -110,6 +111,11 @@ function addProcess(metrics: Instruments, sources: Sources): void {
       'certificate_expiry_time_seconds',
       'Unix time at which the certificate expires.',
       expiryMs && expiryMs / 1_000,
+    ],
+    [
+      'certificate_warning_time_seconds',
+      'Unix time from which the certificate counts as expiring soon.',
+      warningMs && warningMs / 1_000,
     ],
   ] as const;
   for (const [name, help, value] of gauges) metrics.value(name, help, value);

@@ -30,7 +30,11 @@ export function certificateValidity({
   return first && issuer && issuer.expiryMs < first.expiryMs ? issuer : first;
 }
 
-/** Whether less than a fifth of the lifetime is left, and less than 30 days. */
-export function expiresSoon({ fromMs, expiryMs }: Validity, nowMs: number): boolean {
-  return expiryMs - nowMs < Math.min(WARN_MS_MAX, (expiryMs - fromMs) * WARN_SHARE);
+/** The time from which less than a fifth of the lifetime is left, and less than 30 days. */
+export function warningTimeMs({ fromMs, expiryMs }: Validity): number {
+  return expiryMs - Math.min(WARN_MS_MAX, (expiryMs - fromMs) * WARN_SHARE);
+}
+
+export function expiresSoon(validity: Validity, nowMs: number): boolean {
+  return nowMs > warningTimeMs(validity);
 }

@@ -2,7 +2,7 @@ import { hostname } from 'node:os';
 import type { Monitor } from '@raftd/monitor';
 import type { Logger, Server } from '@raftd/server';
 import { type Gateway, hostOf, type HttpRoute, verboseReadiness } from '@raftd/transport';
-import { certificateValidity } from '../certificates/certificate-expiry.js';
+import { certificateValidity, warningTimeMs } from '../certificates/certificate-expiry.js';
 import type { NodeCertificates } from '../certificates/node-certificates.js';
 import type { RaftdSettings } from '../settings/settings.js';
 
@@ -31,6 +31,10 @@ export function startMonitoring(monitor: Monitor | undefined, node: MonitoredNod
     process,
     clusterName: settings.clusterName,
     certificateExpiryMs: () => certificates && certificateValidity(certificates.current)?.expiryMs,
+    certificateWarningMs: () => {
+      const validity = certificates && certificateValidity(certificates.current);
+      return validity && warningTimeMs(validity);
+    },
     certificateProblem: () => certificates?.problem,
     tlsMode: settings.tls === undefined ? 'off' : settings.tls.optional ? 'optional' : 'required',
   } as const;
