@@ -12,7 +12,9 @@ const PASSWORD = 'corrèct horse';
 let cluster, admin;
 
 beforeAll(async () => {
-  cluster = await startCluster({ nodes: 3, secure: true, flags: ['--snapshot-log', '1MiB'] });
+  // The audit log must not depend on monitoring.
+  const flags = ['--snapshot-log', '1MiB', '--monitoring', 'off'];
+  cluster = await startCluster({ nodes: 3, secure: true, flags });
   admin = await connect(cluster.endpoints, cluster.admin);
 });
 afterAll(async () => {

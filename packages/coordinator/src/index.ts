@@ -75,7 +75,7 @@ export type {
   SnapshotRecord,
   SnapshotRecords,
 } from './snapshot/snapshot-parts.js';
-export type { Applied, CoordinatorOptions } from './state-machine.js';
+export type { Applied, CommandObserver, CoordinatorOptions } from './state-machine.js';
 export { Coordinator } from './state-machine.js';
 export { DEFAULT_SETTINGS, FEATURE_LEVEL, GRACE_MIN_MS, HTTP_LEASE_PREFIX } from './settings.js';
 export {

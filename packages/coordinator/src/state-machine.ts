@@ -9,11 +9,12 @@ import type {
   CarriedLease,
   ClientCommand,
   CommandCodec,
+  LoggedCommand,
   Query,
   Stamp,
   SystemCommand,
 } from './commands/commands.js';
-import type { Changes } from './commands/events.js';
+import type { ChangeEvent, Changes } from './commands/events.js';
 import { levelRefusal } from './commands/feature-level.js';
 import { answerQuery } from './commands/queries.js';
 import { refused } from './commands/refusals.js';
@@ -93,6 +94,22 @@ export interface CoordinatorOptions {
    * `DEFAULT_SETTINGS`.
    */
   readonly settings?: Settings;
+  readonly observer?: CommandObserver | undefined;
+  /**
+   * Describes a client's command for the audit log, if its changes have an administrative meaning
+   * that the state machine does not know. Called only for commands that changed something.
+   */
+  readonly auditChanges?: (
+    command: ClientCommand,
+    events: readonly ChangeEvent[],
+  ) => Audited | undefined;
+}
+
+/** Sees each command that is applied, for example to record metrics. It must change nothing. */
+export interface CommandObserver {
+  /** The state has the entry's index and time, but none of the command's effects. */
+  beforeCommand(logged: LoggedCommand, state: Readonly<State>): void;
+  afterCommand(logged: LoggedCommand, applied: Applied, state: Readonly<State>): void;
 }
 
 export interface Applied {
@@ -122,6 +139,8 @@ export class Coordinator {
   readonly #snapshotCodec: SnapshotCodec;
   readonly #featureLevelMax: number;
   readonly #initialSettings: Settings;
+  readonly #observer: CommandObserver | undefined;
+  readonly #auditChanges: CoordinatorOptions['auditChanges'];
   #state: State = createState();
   #cursors = new Cursors();
 
@@ -130,6 +149,8 @@ export class Coordinator {
     this.#snapshotCodec = options.snapshotCodec;
     this.#featureLevelMax = options.featureLevelMax ?? FEATURE_LEVEL;
     this.#initialSettings = options.settings ?? DEFAULT_SETTINGS;
+    this.#observer = options.observer;
+    this.#auditChanges = options.auditChanges;
   }
 
   /**
@@ -151,6 +172,22 @@ export class Coordinator {
     if (clusterTimeMs > state.clusterTimeMs) state.clusterTimeMs = clusterTimeMs;
     this.#cursors.dropIdle(state.clusterTimeMs);
     if (logged === undefined) return { result: { type: 'done' }, changes: undefined };
+    this.#observer?.beforeCommand(logged, state);
+    const applied = this.#withAudit(logged, this.#applyCommand(logged));
+    this.#observer?.afterCommand(logged, applied, state);
+    return applied;
+  }
+
+  #withAudit(logged: LoggedCommand, applied: Applied): Applied {
+    if (logged.stamp === undefined || applied.changes === undefined) return applied;
+    const act = this.#auditChanges?.(logged.command, applied.changes.events);
+    if (act === undefined) return applied;
+    const atWallMs = this.#state.clusterTimeMs + this.#state.wallOffsetMs;
+    return { ...applied, audited: { ...act, user: logged.principal?.user, atWallMs } };
+  }
+
+  #applyCommand(logged: LoggedCommand): Applied {
+    const state = this.#state;
     const entry = beginEntry(state);
     const result =
       logged.stamp === undefined

@@ -1,2 +1,3 @@
+export { VALUE_BYTES_MAX as JOB_VALUE_BYTES_MAX } from './jobs.js';
 export { Monitor } from './monitor.js';
 export type { StatusDocument } from './views/status.js';

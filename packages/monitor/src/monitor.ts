@@ -1,11 +1,10 @@
-import type { CoordinatorOptions } from '@raftd/coordinator';
 import { lastIndex, Raft } from '@raftd/raft';
 import type { Logger, PeerHandlers, Ports } from '@raftd/server';
 import type { HttpRoute } from '@raftd/transport';
+import { CoordinatorObserver } from './metrics/coordinator-observer.js';
 import { countFailures } from './metrics/failures.js';
 import { Instruments } from './metrics/instruments.js';
 import { Latency } from './metrics/latency.js';
-import { ObservedCoordinator } from './metrics/observed-coordinator.js';
 import { RaftObserver } from './metrics/raft-observer.js';
 import { countRefusals } from './metrics/refusals.js';
 import { type Access, createRoute } from './routes.js';
@@ -15,9 +14,9 @@ const LOOP_SAMPLE_MS = 100;
 
 /** Collects one node's metrics by wrapping the server's dependencies, and serves them over HTTP. */
 export class Monitor {
-  /** The state machine, wrapped to record metrics. Pass this one to the server. */
-  readonly machine: ObservedCoordinator;
   readonly #recorded = new Instruments();
+  /** Pass this to the coordinator as its `observer`. */
+  readonly commands: CoordinatorObserver = new CoordinatorObserver(this.#recorded);
   readonly #consensus = new RaftObserver(this.#recorded);
   readonly #fsync = new Latency(
     this.#recorded.histogram('fsync_duration_seconds', 'Time to write and sync a log batch.'),
@@ -26,10 +25,6 @@ export class Monitor {
     this.#recorded.histogram('event_loop_delay_seconds', 'How late a 100 ms timer runs.'),
   );
   #loopTimer: NodeJS.Timeout | undefined;
-
-  constructor(options: CoordinatorOptions) {
-    this.machine = new ObservedCoordinator(options, this.#recorded);
-  }
 
   observeLog(log: Logger): Logger {
     return countFailures(log, this.#recorded);
@@ -43,7 +38,7 @@ export class Monitor {
       log: countRefusals(ports.log, this.#recorded),
       createRaft: (options, loaded, nowMs) => {
         consensus.raft = new Raft(options, loaded, nowMs);
-        this.machine.replayedIndex = lastIndex(consensus.raft.state.log);
+        this.commands.replayedIndex = lastIndex(consensus.raft.state.log);
         return consensus.raft;
       },
       storage: {
@@ -87,7 +82,7 @@ export class Monitor {
     const sources: Sources = {
       ...node,
       recorded: this.#recorded,
-      machine: this.machine,
+      commands: this.commands,
       consensus: this.#consensus,
       fsync: this.#fsync,
       loopDelay: this.#loopDelay,

@@ -1,12 +1,14 @@
+import type { Coordinator } from '@raftd/coordinator';
 import type { Server } from '@raftd/server';
+import type { CoordinatorObserver } from './metrics/coordinator-observer.js';
 import type { Instruments } from './metrics/instruments.js';
 import type { Latency } from './metrics/latency.js';
-import type { ObservedCoordinator } from './metrics/observed-coordinator.js';
 import type { RaftObserver } from './metrics/raft-observer.js';
 
 /** What the daemon tells the monitor about its node. */
 export interface NodeSources {
   readonly server: Pick<Server, 'status' | 'notReady' | 'hasState'>;
+  readonly machine: Coordinator;
   readonly clusterName: string;
   readonly process: Pick<NodeJS.Process, 'cpuUsage' | 'memoryUsage'>;
   readonly tlsMode: 'off' | 'optional' | 'required';
@@ -21,7 +23,7 @@ export interface NodeSources {
 /** The data sources that the monitoring HTTP routes read. */
 export interface Sources extends NodeSources {
   readonly recorded: Instruments;
-  readonly machine: ObservedCoordinator;
+  readonly commands: CoordinatorObserver;
   readonly consensus: RaftObserver;
   readonly fsync: Latency;
   readonly loopDelay: Latency;

@@ -37,7 +37,7 @@ test('an expiry without a candidate, or a revocation, is not a failover', async 
 });
 
 test('refused writes count once, not on replay, and their list is bounded', async () => {
-  const { machine, campaign, advance, run, metric } = observed();
+  const { machine, commands, campaign, advance, run, metric } = observed();
   campaign('e', 'a', { ttlMs: 1_000 });
   const { token } = machine.state;
   const write = (token: bigint) => ({
@@ -46,14 +46,14 @@ test('refused writes count once, not on replay, and their list is bounded', asyn
     guards: [{ election: 'e', token }],
   });
   advance(2_000);
-  machine.replayedIndex = machine.appliedIndex + 1;
+  commands.replayedIndex = machine.appliedIndex + 1;
   run(write(token));
   run(write(token));
   run(write(token), { isRetry: true });
   expect(await metric('fencing_rejections_total')).toBe(1);
-  expect([...machine.refused.values()]).toMatchObject([{ candidate: 'a', count: 2 }]);
+  expect([...commands.refused.values()]).toMatchObject([{ candidate: 'a', count: 2 }]);
   for (let other = 1n; other < 1_100n; other += 1n) run(write(other));
-  expect(machine.refused.size).toBe(1_000);
+  expect(commands.refused.size).toBe(1_000);
 });
 
 test('a scrape is bounded with the longest names, and prefixes choose the elections', async () => {

@@ -1,18 +1,16 @@
-import { FEATURE_LEVEL } from '@raftd/coordinator';
+import { Coordinator, FEATURE_LEVEL } from '@raftd/coordinator';
 import { commandCodec, snapshotCodec } from '@raftd/protocol';
+import { CoordinatorObserver } from '../src/metrics/coordinator-observer.js';
 import { Instruments } from '../src/metrics/instruments.js';
-import { ObservedCoordinator } from '../src/metrics/observed-coordinator.js';
 import { RaftObserver } from '../src/metrics/raft-observer.js';
 
 const WALL_MS = Date.UTC(2026, 0, 1);
 
-/**
- * Creates a state machine that records metrics (`ObservedCoordinator`), for a test to drive
- * directly.
- */
+/** Creates a state machine with an observer that records metrics, for a test to drive directly. */
 export function observed() {
   const recorded = new Instruments();
-  const machine = new ObservedCoordinator({ codec: commandCodec, snapshotCodec }, recorded);
+  const commands = new CoordinatorObserver(recorded);
+  const machine = new Coordinator({ codec: commandCodec, snapshotCodec, observer: commands });
   let nowMs = 0;
   let sequence = 0;
   const apply = (payload) => machine.apply(machine.appliedIndex + 1, nowMs, payload).result;
@@ -40,5 +38,5 @@ export function observed() {
   apply(machine.raiseFeatureLevel(FEATURE_LEVEL));
   const query = { state: machine.state, viewer: { may: () => true }, search: '', from: '' };
   const consensus = new RaftObserver(recorded);
-  return { machine, recorded, consensus, query, apply, advance, run, campaign, metric };
+  return { machine, commands, recorded, consensus, query, apply, advance, run, campaign, metric };
 }

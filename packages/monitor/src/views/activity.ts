@@ -18,7 +18,7 @@ export interface ActivityQuery extends ListQuery {
  * events.
  */
 export async function listActivity(
-  { machine, consensus }: Pick<Sources, 'machine' | 'consensus'>,
+  { commands, consensus }: Pick<Sources, 'commands' | 'consensus'>,
   query: ActivityQuery,
 ): Promise<Page<ActivityEvent>> {
   const { state, viewer, election, incidentsOnly, from } = query;
@@ -35,7 +35,7 @@ export async function listActivity(
     if (isShown(change.election)) changes.push(eventOf(change));
     return changes.length <= skip + PAGE_ROWS;
   });
-  const refused = [...machine.refused.values()].filter((write) => isShown(write.election));
+  const refused = [...commands.refused.values()].filter((write) => isShown(write.election));
   const events = [...refused.reverse(), ...changes, ...(election ? [] : consensus.leaderChanges)]
     .filter(({ atMs }) => atMs <= untilMs)
     .sort((a, b) => b.atMs - a.atMs);

@@ -29,6 +29,7 @@ import { type EnteredCluster, enterCluster } from '../cluster/enter-cluster.js';
 import { warnIfUnsecured } from './exposure.js';
 import { createGateway } from './gateway.js';
 import { tuneHeapForGrowth } from '../host/heap-tuning.js';
+import { auditedJobRequest } from './job-audit.js';
 import { ListenFailure } from './listen-failure.js';
 import { startMonitoring } from './monitoring.js';
 import type { NodeCertificates } from '../certificates/node-certificates.js';
@@ -41,8 +42,6 @@ import { clusterHash, systemClock, systemRandom, systemTimers } from '../host/sy
 /** How long to retry listening. At boot, raftd may start before its address or DNS name exists. */
 const LISTEN_RETRY_FOR_MS = 30_000;
 const LISTEN_RETRY_EVERY_MS = 250;
-
-const CODECS = { codec: commandCodec, snapshotCodec };
 
 export interface NodeContext {
   readonly log: Logger;
@@ -71,7 +70,7 @@ export async function runNode(settings: RaftdSettings, context: NodeContext): Pr
   logWarnings(settings, context);
   context.certificates?.watch(context.log);
   const limits = chooseLimits(settings, context.log);
-  const monitor = settings.monitoring === false ? undefined : new Monitor(CODECS);
+  const monitor = settings.monitoring === false ? undefined : new Monitor();
   const entered = await enterCluster(settings, context.log);
   try {
     const log = monitor?.observeLog(context.log) ?? context.log;
@@ -87,7 +86,7 @@ async function assemble(
   context: LimitedContext,
   entered: EnteredCluster,
 ): Promise<RunningNode> {
-  const machine = context.monitor?.machine ?? new Coordinator(CODECS);
+  const machine = makeCoordinator(context.monitor);
   tuneHeapForGrowth(() => machine.state.keyBytes);
   // The closures below use these fields instead of `entered`, because a closure that referred to
   // `entered` would keep the whole loaded log in memory.
@@ -129,7 +128,7 @@ async function assemble(
   const listener: Listener = makeListener(settings, context, server, {
     routes: [
       apis.route,
-      ...startMonitoring(context.monitor, { ...context, settings, server, gateway }),
+      ...startMonitoring(context.monitor, { ...context, settings, server, machine, gateway }),
     ],
     http2: apis.http2,
     tls: certificates && { pems: () => certificates.current.normalized, optional, isMember },
@@ -151,6 +150,15 @@ async function assemble(
       await closeStorage(store);
     },
   };
+}
+
+function makeCoordinator(monitor: Monitor | undefined): Coordinator {
+  return new Coordinator({
+    codec: commandCodec,
+    snapshotCodec,
+    observer: monitor?.commands,
+    auditChanges: auditedJobRequest,
+  });
 }
 
 function makeServer(

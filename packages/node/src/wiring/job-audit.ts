@@ -1,6 +1,6 @@
 import { JOB_PREFIX, parseRequest } from '@raftd/client/job-records';
-import type { Audited, ChangeEvent, LoggedCommand } from '@raftd/coordinator';
-import { VALUE_BYTES_MAX } from './jobs.js';
+import type { Audited, ChangeEvent, ClientCommand } from '@raftd/coordinator';
+import { JOB_VALUE_BYTES_MAX } from '@raftd/monitor';
 
 const REQUEST = '#request/';
 const HISTORY = '#history/';
@@ -10,7 +10,7 @@ const HISTORY = '#history/';
  * state machine does not know them. Returns undefined for any other command.
  */
 export function auditedJobRequest(
-  { command }: LoggedCommand,
+  command: ClientCommand,
   events: readonly ChangeEvent[],
 ): Audited | undefined {
   const [first] = events;
@@ -18,7 +18,7 @@ export function auditedJobRequest(
   for (const event of events) {
     if (event.type !== 'put' || !isRequestKey(event.record.key)) continue;
     const { key, value, createRevision } = event.record;
-    const request = value.length <= VALUE_BYTES_MAX && parseRequest(value, createRevision);
+    const request = value.length <= JOB_VALUE_BYTES_MAX && parseRequest(value, createRevision);
     if (!request) continue;
     const { id, action, ticksMs, reason } = request;
     const ticks = { ticks: ticksMs.length, firstTickMs: ticksMs[0], lastTickMs: ticksMs.at(-1) };
