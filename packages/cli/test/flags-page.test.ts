@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { allCommands, makeProgram } from '../src/raftctl/program.js';
-import { StandardOutput } from '../src/raftctl/standard-output.js';
+import { allCommands, makeProgram } from '../src/raftctl/program/program.js';
+import { StandardOutput } from '../src/raftctl/output/standard-output.js';
 import { makeCommand } from '../src/raftd/flags.js';
 
 const HEADER = `<!-- Generated: npx vitest run packages/cli/test/flags-page.test.ts -u -->

@@ -77,9 +77,10 @@ function separateBundles(root: string): Plugin {
     name: 'separate-bundles',
     setup(plugin) {
       plugin.onResolve({ filter: /./ }, ({ path, resolveDir }) => {
-        // The command definitions import only the coordinator's limits. Any other name that they
-        // import from it fails the build.
-        if (path === '@raftd/coordinator' && resolveDir === join(root, DIRECTORY)) {
+        // Except for the snapshot commands, the commands import only the coordinator's limits. Any
+        // other name that they import from it fails the build.
+        const topic = relative(join(root, DIRECTORY), resolveDir);
+        if (path === '@raftd/coordinator' && !topic.startsWith('..') && topic !== 'snapshot') {
           return { path: join(root, 'packages/coordinator/dist/settings.js') };
         }
         const separate = SEPARATE.find(({ specifier }) => specifier === path);

@@ -1,13 +1,13 @@
 import { CommanderError } from 'commander';
 
 import { EXIT } from '../exit-codes.js';
-import { assertUtf8Arguments, normalizeArguments } from './command-line.js';
+import { assertUtf8Arguments, normalizeArguments } from './program/command-line.js';
 import { ExitError, exitCodeOf, Interrupted } from './exit.js';
-import { withFlagName } from './flag-names.js';
-import { printable, printableLines } from './printable.js';
-import { allCommands, makeProgram } from './program.js';
-import { StandardOutput } from './standard-output.js';
-import { withHint } from './usage-hints.js';
+import { withFlagName } from './program/flag-names.js';
+import { printable, printableLines } from './output/printable.js';
+import { allCommands, makeProgram } from './program/program.js';
+import { StandardOutput } from './output/standard-output.js';
+import { withHint } from './program/usage-hints.js';
 
 /**
  * Runs the command in `process.argv`. A failure prints to stderr and sets a documented exit code.

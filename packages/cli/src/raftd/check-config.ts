@@ -6,13 +6,13 @@ import {
   readResources,
   startsSingleNodeCluster,
 } from '@raftd/node/internal';
-import type { LoadedSettings } from './load-settings.js';
 import {
   certificateValidity,
   expiresSoon,
   formatSize,
   UsageError,
 } from '@raftd/node/internal/values';
+import type { LoadedSettings } from './load-settings.js';
 
 /**
  * Returns the effective settings and any warnings. It opens no port and writes nothing, so it is

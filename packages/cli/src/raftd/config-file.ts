@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { type Key, KEYS, type RawSettings, suggestion } from '@raftd/node/internal';
+import { expandHome, UsageError } from '@raftd/node/internal/values';
 import type * as Yaml from 'yaml';
 import { decodeText, type ParsedDocument, parseJson, type RepeatedKey } from '../json-text.js';
-import { expandHome, UsageError } from '@raftd/node/internal/values';
 
 export interface ConfigFile {
   readonly path: string;

@@ -8,10 +8,10 @@ import {
   startsSingleNodeCluster,
   variableOf,
 } from '@raftd/node/internal';
+import { UsageError } from '@raftd/node/internal/values';
 import { repeatedWarning } from '../repeated-flags.js';
 import { type ConfigFile, readConfigFile } from './config-file.js';
 import type { Flags } from './flags.js';
-import { UsageError } from '@raftd/node/internal/values';
 import { unknownVariables } from './unknown-variables.js';
 
 export interface LoadedSettings {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { aborted } from '../../src/raftctl/aborted.js';
+import { aborted } from '../../src/raftctl/session/aborted.js';
 
 test('waiting for a grant to end returns if it has already ended', async () => {
   const lost = new AbortController();

@@ -1,10 +1,10 @@
 import { RaftdError } from '@raftd/client';
 import { expect, test } from 'vitest';
 
-import { withFlagName } from '../../src/raftctl/flag-names.js';
-import { priority } from '../../src/raftctl/option-values.js';
-import { parseGuard, tokenArgument } from '../../src/raftctl/kv-arguments.js';
-import { graceMs, ttlMs, ttlOption } from '../../src/raftctl/lease-options.js';
+import { withFlagName } from '../../src/raftctl/program/flag-names.js';
+import { priority } from '../../src/raftctl/arguments/option-values.js';
+import { parseGuard, tokenArgument } from '../../src/raftctl/arguments/kv-arguments.js';
+import { graceMs, ttlMs, ttlOption } from '../../src/raftctl/arguments/lease-options.js';
 import { assertNamed } from '../../src/raftctl/snapshot/file-name.js';
 
 test.each([

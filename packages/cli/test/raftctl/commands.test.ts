@@ -5,10 +5,10 @@ import { ERRORS } from '@raftd/protocol';
 import { StorageError } from '@raftd/storage';
 import { expect, test, vi } from 'vitest';
 
-import { EXAMPLES } from '../../src/raftctl/examples.js';
-import { allCommands, makeProgram } from '../../src/raftctl/program.js';
+import { EXAMPLES } from '../../src/raftctl/program/examples.js';
+import { allCommands, makeProgram } from '../../src/raftctl/program/program.js';
 import { runRaftctl } from '../../src/raftctl/run.js';
-import { StandardOutput } from '../../src/raftctl/standard-output.js';
+import { StandardOutput } from '../../src/raftctl/output/standard-output.js';
 import { STORAGE_EXITS } from '../../src/storage-exits.js';
 
 // These tests run whole command lines against a fake client. Each client method adds its name and
@@ -30,7 +30,7 @@ const fake = vi.hoisted(() => {
   });
   return Object.assign(state, { client, method });
 });
-vi.mock('../../src/raftctl/connect.js', () => ({ connectTo: async () => fake.client }));
+vi.mock('../../src/raftctl/session/connect.js', () => ({ connectTo: async () => fake.client }));
 vi.mock('../../src/raftctl/snapshot/restore.js', () => ({ restore: fake.method('restore') }));
 vi.mock('@raftd/gateway/import', () => ({ importFromEtcd: fake.method('importFromEtcd') }));
 vi.mock('../../src/raftctl/security/cert-files.js', () => ({
@@ -39,7 +39,7 @@ vi.mock('../../src/raftctl/security/cert-files.js', () => ({
   issueClient: fake.method('issueClient'),
 }));
 vi.mock('../../../client/src/security/environment.js', () => ({ readSecretFile: () => 'secret' }));
-vi.mock('../../src/raftctl/txn-document.js', () => ({
+vi.mock('../../src/raftctl/keys/txn-document.js', () => ({
   readTxn: () => ({ txn: {}, guards: [{ election: 'file', token: 1n }] }),
 }));
 vi.mock('../../src/raftctl/elect/watchdog.js', () => ({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 
-import { connectTo } from '../../src/raftctl/connect.js';
+import { connectTo } from '../../src/raftctl/session/connect.js';
 
 /** Nothing listens on this port. */
 const endpoints = 'ws://127.0.0.1:9';

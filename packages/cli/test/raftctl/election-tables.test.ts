@@ -1,8 +1,8 @@
 import type { ElectionRecord } from '@raftd/protocol';
 import { expect, test } from 'vitest';
 
-import { queueTable } from '../../src/raftctl/election-tables.js';
-import { table } from '../../src/raftctl/table.js';
+import { queueTable } from '../../src/raftctl/elections/election-tables.js';
+import { table } from '../../src/raftctl/output/table.js';
 
 async function lines(waiting: number) {
   const queue = Array.from({ length: waiting }, (_, at) => {

@@ -1,7 +1,11 @@
 import type { HolderRecord } from '@raftd/protocol';
 import { expect, test } from 'vitest';
 
-import { describeEnd, describePause, describeTransfer } from '../../src/raftctl/intervened.js';
+import {
+  describeEnd,
+  describePause,
+  describeTransfer,
+} from '../../src/raftctl/elections/intervened.js';
 
 const holders = [{ candidate: 'a' } as HolderRecord];
 const atOnce = { waitMs: 0, overlapMs: 0 };

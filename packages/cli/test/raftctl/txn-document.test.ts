@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
-import { readTxn } from '../../src/raftctl/txn-document.js';
+import { readTxn } from '../../src/raftctl/keys/txn-document.js';
 
 let directory: string;
 beforeAll(async () => {

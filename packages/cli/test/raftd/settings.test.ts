@@ -2,8 +2,6 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type RaftdSettings, settingsWarnings } from '@raftd/node/internal';
-import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
-import { parseFlags } from '../../src/raftd/flags.js';
 import {
   normalizeEndpoints,
   parseDurationMs,
@@ -11,6 +9,8 @@ import {
   parsePeers,
   UsageError,
 } from '@raftd/node/internal/values';
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
+import { parseFlags } from '../../src/raftd/flags.js';
 import { loadSettings } from '../../src/raftd/load-settings.js';
 
 const scratch = mkdtempSync(join(tmpdir(), 'raftd-settings-'));

@@ -5,7 +5,7 @@ import type { Command } from 'commander';
 
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
-import { type GlobalOptions, withSession } from '../session.js';
+import { type GlobalOptions, withSession } from '../session/session.js';
 import { diagnose } from './checks.js';
 import { jobFindings } from './jobs.js';
 import { probePeers } from './peer-probe.js';

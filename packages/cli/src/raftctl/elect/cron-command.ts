@@ -1,9 +1,9 @@
 import type { Command } from 'commander';
 
-import { ttlOption } from '../lease-options.js';
-import { choiceOption, durationMs, priority as countFromZero } from '../option-values.js';
+import { ttlOption } from '../arguments/lease-options.js';
+import { choiceOption, durationMs, priority as countFromZero } from '../arguments/option-values.js';
 import { passCredentialsOption } from '../security/credential-flags.js';
-import type { GlobalOptions } from '../session.js';
+import type { GlobalOptions } from '../session/session.js';
 import type { CronOptions } from './cron.js';
 
 export function addCronCommand(program: Command, globals: () => GlobalOptions): void {

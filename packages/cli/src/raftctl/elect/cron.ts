@@ -2,8 +2,8 @@ import type { Client, JobNotice, MissedPolicy, Tick } from '@raftd/client';
 
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
-import { printable } from '../printable.js';
-import type { GlobalOptions } from '../session.js';
+import { printable } from '../output/printable.js';
+import type { GlobalOptions } from '../session/session.js';
 import { candidateName } from './candidate.js';
 import { supervise } from './hold.js';
 import { runWhileHeld } from './run-while-held.js';

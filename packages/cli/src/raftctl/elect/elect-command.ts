@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 
-import type { GlobalOptions } from '../session.js';
-import { ttlOption } from '../lease-options.js';
+import type { GlobalOptions } from '../session/session.js';
+import { ttlOption } from '../arguments/lease-options.js';
 import { addHoldOptions, type HoldOptions } from './hold-options.js';
 
 export function addElectCommand(program: Command, globals: () => GlobalOptions): void {

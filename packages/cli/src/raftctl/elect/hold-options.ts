@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 
-import { choiceOption, priority, waitMs } from '../option-values.js';
-import { graceOption } from '../lease-options.js';
+import { choiceOption, priority, waitMs } from '../arguments/option-values.js';
+import { graceOption } from '../arguments/lease-options.js';
 import { passCredentialsOption } from '../security/credential-flags.js';
 import type { AcquireOptions } from './acquire.js';
 import { RESTART_POLICIES, type RestartPolicy } from './restart.js';

@@ -4,11 +4,11 @@ import { type Client, RaftdError } from '@raftd/client';
 
 import { EXIT } from '../../exit-codes.js';
 import { codeOfSignal, onSignals, STOP_SIGNALS } from '../../signals.js';
-import { connectTo } from '../connect.js';
+import { connectTo } from '../session/connect.js';
 import { ExitError } from '../exit.js';
-import { printable } from '../printable.js';
+import { printable } from '../output/printable.js';
 import { hideCredentials } from '../security/credential-flags.js';
-import type { GlobalOptions } from '../session.js';
+import type { GlobalOptions } from '../session/session.js';
 import { acquire, acquireAgain } from './acquire.js';
 import { candidateName } from './candidate.js';
 import type { HoldOptions } from './hold-options.js';

@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
 
-import { wholeNumber } from '../option-values.js';
-import type { GlobalOptions } from '../session.js';
-import { ttlOption } from '../lease-options.js';
+import { wholeNumber } from '../arguments/option-values.js';
+import type { GlobalOptions } from '../session/session.js';
+import { ttlOption } from '../arguments/lease-options.js';
 import { addHoldOptions, type HoldOptions } from './hold-options.js';
 
 export function addLockCommand(program: Command, globals: () => GlobalOptions): void {

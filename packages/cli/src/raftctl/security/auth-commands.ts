@@ -1,7 +1,7 @@
 import type { Auth } from '@raftd/client';
 import type { Command } from 'commander';
 
-import { type GlobalOptions, withSession } from '../session.js';
+import { type GlobalOptions, withSession } from '../session/session.js';
 
 export function addAuthCommands(program: Command, globals: () => GlobalOptions): void {
   const auth = program.command('auth').description('turn authentication on or off');

@@ -1,8 +1,8 @@
 import { type Command, InvalidArgumentError } from 'commander';
 
-import { appendList } from '../option-values.js';
-import { outputTo } from '../output.js';
-import type { GlobalOptions } from '../session.js';
+import { appendList } from '../arguments/option-values.js';
+import { outputTo } from '../output/output.js';
+import type { GlobalOptions } from '../session/session.js';
 import type * as CertFiles from './cert-files.js';
 
 const DAYS_MAX = 3_650;

@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
-import { type GlobalOptions, withSession } from '../session.js';
+import { type GlobalOptions, withSession } from '../session/session.js';
 import { changeAuth } from './auth-commands.js';
 
 type PermissionFlags = Readonly<Partial<Record<Access, true | readonly string[]>>>;

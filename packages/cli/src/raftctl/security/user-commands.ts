@@ -1,8 +1,8 @@
 import { readSecretFile } from '@raftd/client/internal';
 import type { Command } from 'commander';
 
-import { appendList } from '../option-values.js';
-import { type GlobalOptions, withSession } from '../session.js';
+import { appendList } from '../arguments/option-values.js';
+import { type GlobalOptions, withSession } from '../session/session.js';
 import { changeAuth } from './auth-commands.js';
 
 const PASSWORD_FLAG = '--new-password-file';

@@ -15,8 +15,8 @@ import { retireDirectory } from '@raftd/storage';
 import { EXIT } from '../../exit-codes.js';
 import { readConfigFile } from '../../raftd/config-file.js';
 import { ExitError } from '../exit.js';
-import type { Output } from '../output.js';
-import { Progress } from '../progress.js';
+import type { Output } from '../output/output.js';
+import { Progress } from '../output/progress.js';
 import { assertNamed } from './file-name.js';
 import { BackupReader } from './file-reader.js';
 

@@ -1,8 +1,8 @@
 import { type Client, RaftdError, type SnapshotPart } from '@raftd/client';
 import { formatSize } from '@raftd/node/internal/values';
-import { formatChecksum } from '../bytes.js';
-import { Progress } from '../progress.js';
-import { type GlobalOptions, withSession } from '../session.js';
+import { formatChecksum } from '../output/bytes.js';
+import { Progress } from '../output/progress.js';
+import { type GlobalOptions, withSession } from '../session/session.js';
 import { assertNamed } from './file-name.js';
 import { type SavedFile, writeBackup } from './file-writer.js';
 import type { SnapshotHeader } from './file-header.js';

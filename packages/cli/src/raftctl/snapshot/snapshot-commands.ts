@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 
-import { outputTo } from '../output.js';
-import type { GlobalOptions } from '../session.js';
+import { outputTo } from '../output/output.js';
+import type { GlobalOptions } from '../session/session.js';
 import type { RestoreOptions } from './restore.js';
 
 export function addSnapshotCommands(program: Command, globals: () => GlobalOptions): void {

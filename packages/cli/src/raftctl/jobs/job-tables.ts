@@ -1,6 +1,6 @@
 import type { JobDetail, JobHistoryEntry, JobRequest, JobRun, JobStatus } from '@raftd/client';
 
-import type { Cell, Table } from './table.js';
+import type { Cell, Table } from '../output/table.js';
 
 export function isoTime(timeMs: number): string {
   return new Date(timeMs).toISOString().replace('.000Z', 'Z');

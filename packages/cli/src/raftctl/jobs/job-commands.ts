@@ -2,8 +2,8 @@ import { type JobHandle, type JobRequested, RaftdError } from '@raftd/client';
 import { ambiguities, Calendar, describeSchedule, toTimeMs } from '@raftd/client/internal';
 import { type Command, InvalidArgumentError } from 'commander';
 
-import { EXIT } from '../exit-codes.js';
-import { ExitError } from './exit.js';
+import { EXIT } from '../../exit-codes.js';
+import { ExitError } from '../exit.js';
 import {
   describeRequest,
   historyTable,
@@ -12,10 +12,10 @@ import {
   jobTables,
   jsonOf,
 } from './job-tables.js';
-import { wholeNumber } from './option-values.js';
-import { type Output, outputTo } from './output.js';
-import { printable } from './printable.js';
-import { type GlobalOptions, withSession } from './session.js';
+import { wholeNumber } from '../arguments/option-values.js';
+import { type Output, outputTo } from '../output/output.js';
+import { printable } from '../output/printable.js';
+import { type GlobalOptions, withSession } from '../session/session.js';
 
 type Globals = () => GlobalOptions;
 

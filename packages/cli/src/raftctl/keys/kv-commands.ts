@@ -1,12 +1,12 @@
 import type { Client, WriteGuard, WriteOptions as WriteGuarded } from '@raftd/client';
 import type { Command } from 'commander';
 
-import { guardOption, keyOrPrefix, type PrefixFlag, readValue } from './kv-arguments.js';
+import { guardOption, keyOrPrefix, type PrefixFlag, readValue } from '../arguments/kv-arguments.js';
 import { addRangeCommand, consistencyOf, type ReadOptions, staleOption } from './range-command.js';
-import { jsonRecord } from './records.js';
-import { type GlobalOptions, withSession } from './session.js';
-import { EXIT } from '../exit-codes.js';
-import { ExitError } from './exit.js';
+import { jsonRecord } from '../output/records.js';
+import { type GlobalOptions, withSession } from '../session/session.js';
+import { EXIT } from '../../exit-codes.js';
+import { ExitError } from '../exit.js';
 
 interface WriteOptions {
   readonly lease?: string;

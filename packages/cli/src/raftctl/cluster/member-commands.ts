@@ -8,9 +8,9 @@ import {
 } from '@raftd/node/internal/values';
 import type { Command } from 'commander';
 
-import { EXIT } from '../exit-codes.js';
-import { ExitError } from './exit.js';
-import { type GlobalOptions, withSession } from './session.js';
+import { EXIT } from '../../exit-codes.js';
+import { ExitError } from '../exit.js';
+import { type GlobalOptions, withSession } from '../session/session.js';
 
 export function addMemberCommands(program: Command, globals: () => GlobalOptions): void {
   const member = program.command('member').description('manage cluster members');

@@ -1,8 +1,8 @@
 import { Argument, type Command } from 'commander';
 
-import { tokenArgument } from './kv-arguments.js';
-import { outputTo } from './output.js';
-import { type GlobalOptions, withSession } from './session.js';
+import { tokenArgument } from '../arguments/kv-arguments.js';
+import { outputTo } from '../output/output.js';
+import { type GlobalOptions, withSession } from '../session/session.js';
 
 export function addFenceCommand(program: Command, globals: () => GlobalOptions): void {
   const fence = program.command('fence').description('protect a resource with fencing tokens');

@@ -1,6 +1,6 @@
 import { type Client, type ConnectOptions, connect, RaftdError } from '@raftd/client';
 
-import { printable } from './printable.js';
+import { printable } from '../output/printable.js';
 
 export interface ConnectionOptions {
   readonly endpoints: string;

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 
 import type { Command } from 'commander';
 
-import { EXIT } from '../exit-codes.js';
-import { ExitError } from './exit.js';
+import { EXIT } from '../../exit-codes.js';
+import { ExitError } from '../exit.js';
 
 /**
  * Rejects arguments that are not valid UTF-8. Node.js replaces invalid bytes with U+FFFD, so two

@@ -1,7 +1,7 @@
 import { Argument, type Command, type Option } from 'commander';
 
-import { outputTo } from './output.js';
-import type { GlobalOptions } from './session.js';
+import { outputTo } from '../output/output.js';
+import type { GlobalOptions } from '../session/session.js';
 
 /**
  * The scripts run raftctl to get completions, so an installed script still works after upgrades.

@@ -2,13 +2,13 @@ import type { Command } from 'commander';
 
 import type { WatchEvent, WatchProgress } from '@raftd/client';
 
-import { jsonBytes, formatBytes } from './bytes.js';
-import { keyOrPrefix, keyRange, type PrefixFlag } from './kv-arguments.js';
-import { jsonRecord } from './records.js';
-import { type GlobalOptions, withStream } from './session.js';
-import { EXIT } from '../exit-codes.js';
-import { ExitError } from './exit.js';
-import { choiceOption, wholeNumber } from './option-values.js';
+import { jsonBytes, formatBytes } from '../output/bytes.js';
+import { keyOrPrefix, keyRange, type PrefixFlag } from '../arguments/kv-arguments.js';
+import { jsonRecord } from '../output/records.js';
+import { type GlobalOptions, withStream } from '../session/session.js';
+import { EXIT } from '../../exit-codes.js';
+import { ExitError } from '../exit.js';
+import { choiceOption, wholeNumber } from '../arguments/option-values.js';
 
 interface WatchOptions {
   readonly prefix?: PrefixFlag;

@@ -4,10 +4,10 @@ import type { Txn, WriteGuard } from '@raftd/client';
 import { parseToken, TOKEN_MAX } from '@raftd/node/internal/values';
 import { z } from 'zod';
 
-import { readValue } from './kv-arguments.js';
-import { EXIT } from '../exit-codes.js';
-import { decodeText, type ParsedDocument, parseJson } from '../json-text.js';
-import { ExitError } from './exit.js';
+import { readValue } from '../arguments/kv-arguments.js';
+import { EXIT } from '../../exit-codes.js';
+import { decodeText, type ParsedDocument, parseJson } from '../../json-text.js';
+import { ExitError } from '../exit.js';
 
 const bytes = z.union(
   [

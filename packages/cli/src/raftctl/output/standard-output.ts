@@ -3,8 +3,8 @@ import { Socket } from 'node:net';
 import type { Writable } from 'node:stream';
 import { isatty } from 'node:tty';
 
-import { EXIT } from '../exit-codes.js';
-import { ExitError } from './exit.js';
+import { EXIT } from '../../exit-codes.js';
+import { ExitError } from '../exit.js';
 import type { Sink } from './output.js';
 
 const STDOUT = 1;

@@ -1,14 +1,14 @@
 import type { Client, KeyRange, KeyValue } from '@raftd/client';
 import { type Command, Option } from 'commander';
 
-import { formatBytes } from './bytes.js';
-import { wholeNumber } from './option-values.js';
-import { keyOrPrefix, keyRange, type PrefixFlag } from './kv-arguments.js';
-import type { LongList } from './long-list.js';
-import { warnTruncated } from './more.js';
-import { jsonRecord } from './records.js';
-import { type GlobalOptions, withSession } from './session.js';
-import type { Cell } from './table.js';
+import { formatBytes } from '../output/bytes.js';
+import { wholeNumber } from '../arguments/option-values.js';
+import { keyOrPrefix, keyRange, type PrefixFlag } from '../arguments/kv-arguments.js';
+import type { LongList } from '../output/long-list.js';
+import { warnTruncated } from '../output/more.js';
+import { jsonRecord } from '../output/records.js';
+import { type GlobalOptions, withSession } from '../session/session.js';
+import type { Cell } from '../output/table.js';
 
 export interface ReadOptions {
   readonly stale?: true;

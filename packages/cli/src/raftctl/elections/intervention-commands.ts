@@ -1,12 +1,12 @@
 import type { HandOver, PastLeader } from '@raftd/protocol';
 import { type Command, InvalidArgumentError } from 'commander';
 
-import { EXIT } from '../exit-codes.js';
-import { ExitError } from './exit.js';
+import { EXIT } from '../../exit-codes.js';
+import { ExitError } from '../exit.js';
 import { describeEnd, describePause, describeTransfer } from './intervened.js';
-import { tokenArgument } from './kv-arguments.js';
-import { jsonHistory } from './records.js';
-import { type GlobalOptions, withSession } from './session.js';
+import { tokenArgument } from '../arguments/kv-arguments.js';
+import { jsonHistory } from '../output/records.js';
+import { type GlobalOptions, withSession } from '../session/session.js';
 
 interface ReasonOption {
   readonly reason: string;

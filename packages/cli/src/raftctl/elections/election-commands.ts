@@ -1,19 +1,19 @@
 import type { LeaderRecord } from '@raftd/protocol';
 import type { Command } from 'commander';
 
-import { aborted } from './aborted.js';
-import { candidateName } from './elect/candidate.js';
+import { aborted } from '../session/aborted.js';
+import { candidateName } from '../elect/candidate.js';
 import { addConfigureCommand } from './configure-command.js';
 import { holdersTable, queueTable } from './election-tables.js';
 import { addInterventionCommands } from './intervention-commands.js';
-import { keyOrPrefix, type PrefixFlag } from './kv-arguments.js';
-import { LIST_MAX, warnTruncated } from './more.js';
-import type { Output } from './output.js';
-import { jsonElection, jsonLeader } from './records.js';
-import { type GlobalOptions, withSession, withStream } from './session.js';
-import { graceOption, ttlOption } from './lease-options.js';
-import { EXIT } from '../exit-codes.js';
-import { ExitError } from './exit.js';
+import { keyOrPrefix, type PrefixFlag } from '../arguments/kv-arguments.js';
+import { LIST_MAX, warnTruncated } from '../output/more.js';
+import type { Output } from '../output/output.js';
+import { jsonElection, jsonLeader } from '../output/records.js';
+import { type GlobalOptions, withSession, withStream } from '../session/session.js';
+import { graceOption, ttlOption } from '../arguments/lease-options.js';
+import { EXIT } from '../../exit-codes.js';
+import { ExitError } from '../exit.js';
 
 export function addElectionCommands(program: Command, globals: () => GlobalOptions): void {
   const election = program.command('election').description('inspect and manage elections');

@@ -1,6 +1,6 @@
 import type { ElectionRecord, HolderRecord } from '@raftd/protocol';
 
-import type { Cell, Table } from './table.js';
+import type { Cell, Table } from '../output/table.js';
 
 const SHOWN_WAITING = 20;
 

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 
-import { type GlobalOptions, withSession } from './session.js';
+import { type GlobalOptions, withSession } from '../session/session.js';
 
 export function addLeaderCommands(program: Command, globals: () => GlobalOptions): void {
   program

@@ -3,12 +3,12 @@ import type { ImportPhase, ImportResult, SourceOptions } from '@raftd/gateway/im
 import { parseHostPort } from '@raftd/node/internal/values';
 import type { Command } from 'commander';
 
-import { EXIT } from '../exit-codes.js';
-import { jsonBytes, formatBytes } from './bytes.js';
-import { ExitError } from './exit.js';
-import { printable } from './printable.js';
-import { Progress } from './progress.js';
-import { type GlobalOptions, withSession } from './session.js';
+import { EXIT } from '../../exit-codes.js';
+import { jsonBytes, formatBytes } from '../output/bytes.js';
+import { ExitError } from '../exit.js';
+import { printable } from '../output/printable.js';
+import { Progress } from '../output/progress.js';
+import { type GlobalOptions, withSession } from '../session/session.js';
 
 interface ImportFlags {
   readonly from: string;

@@ -3,13 +3,13 @@ import { DEFAULT_SETTINGS } from '@raftd/coordinator';
 import { bytesOf, type ElectionSettings, utf8ByteString } from '@raftd/protocol';
 import type { Command } from 'commander';
 
-import { EXIT } from '../exit-codes.js';
-import { formatBytes } from './bytes.js';
-import { ExitError } from './exit.js';
-import { durationWithin, wholeNumber } from './option-values.js';
-import type { Output } from './output.js';
-import { jsonSettings } from './records.js';
-import { type GlobalOptions, withSession } from './session.js';
+import { EXIT } from '../../exit-codes.js';
+import { formatBytes } from '../output/bytes.js';
+import { ExitError } from '../exit.js';
+import { durationWithin, wholeNumber } from '../arguments/option-values.js';
+import type { Output } from '../output/output.js';
+import { jsonSettings } from '../output/records.js';
+import { type GlobalOptions, withSession } from '../session/session.js';
 
 interface ConfigureOptions {
   readonly permits?: number;

@@ -1,8 +1,8 @@
 import type { KeyRange, WriteGuard } from '@raftd/client';
 import { parseToken, TOKEN_MAX } from '@raftd/node/internal/values';
 import { Option } from 'commander';
-import { EXIT } from '../exit-codes.js';
-import { ExitError } from './exit.js';
+import { EXIT } from '../../exit-codes.js';
+import { ExitError } from '../exit.js';
 
 /** The `--guard` option. It can be repeated, and every value is kept. */
 export function guardOption(): Option {

@@ -1,11 +1,11 @@
 import type { Client } from '@raftd/client';
 
-import { codeOfSignal, onSignals, STOP_SIGNALS } from '../signals.js';
+import { codeOfSignal, onSignals, STOP_SIGNALS } from '../../signals.js';
 import { aborted } from './aborted.js';
 import { type ConnectionOptions, connectTo } from './connect.js';
-import { Interrupted } from './exit.js';
-import { type Output, type OutputFormat, outputTo } from './output.js';
-import type { StandardOutput } from './standard-output.js';
+import { Interrupted } from '../exit.js';
+import { type Output, type OutputFormat, outputTo } from '../output/output.js';
+import type { StandardOutput } from '../output/standard-output.js';
 
 /** The options that all commands share. */
 export interface GlobalOptions extends ConnectionOptions {

@@ -3,11 +3,11 @@ import type { ClusterStatus, NodeReport } from '@raftd/client';
 import { formatSize } from '@raftd/node/internal/values';
 import type { Command } from 'commander';
 
-import type { Cell } from './table.js';
-import type { Output } from './output.js';
-import { type GlobalOptions, withSession, withStream } from './session.js';
-import { EXIT } from '../exit-codes.js';
-import { ExitError } from './exit.js';
+import type { Cell } from '../output/table.js';
+import type { Output } from '../output/output.js';
+import { type GlobalOptions, withSession, withStream } from '../session/session.js';
+import { EXIT } from '../../exit-codes.js';
+import { ExitError } from '../exit.js';
 
 export function addStatusCommand(program: Command, globals: () => GlobalOptions): void {
   program

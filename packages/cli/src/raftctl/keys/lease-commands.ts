@@ -3,12 +3,12 @@ import { randomBytes } from 'node:crypto';
 import type { LeaseRecord } from '@raftd/protocol';
 import type { Command } from 'commander';
 
-import { LIST_MAX, warnTruncated } from './more.js';
-import { jsonLease } from './records.js';
-import { type GlobalOptions, withSession } from './session.js';
-import { ttlOption } from './lease-options.js';
-import { EXIT } from '../exit-codes.js';
-import { ExitError } from './exit.js';
+import { LIST_MAX, warnTruncated } from '../output/more.js';
+import { jsonLease } from '../output/records.js';
+import { type GlobalOptions, withSession } from '../session/session.js';
+import { ttlOption } from '../arguments/lease-options.js';
+import { EXIT } from '../../exit-codes.js';
+import { ExitError } from '../exit.js';
 
 export function addLeaseCommands(program: Command, globals: () => GlobalOptions): void {
   const lease = program.command('lease').description('manage leases');

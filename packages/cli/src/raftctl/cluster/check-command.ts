@@ -1,10 +1,10 @@
 import type { CheckedNode, ClusterCheck } from '@raftd/client';
 import type { Command } from 'commander';
 
-import { EXIT } from '../exit-codes.js';
-import { formatChecksum } from './bytes.js';
-import { ExitError } from './exit.js';
-import { type GlobalOptions, withSession } from './session.js';
+import { EXIT } from '../../exit-codes.js';
+import { formatChecksum } from '../output/bytes.js';
+import { ExitError } from '../exit.js';
+import { type GlobalOptions, withSession } from '../session/session.js';
 
 export function addCheckCommand(program: Command, globals: () => GlobalOptions): void {
   program
