@@ -1,12 +1,13 @@
 import { defineConfig } from 'vitest/config';
 import { COUNTS_VARIABLE, CountingReporter } from './scripts/src/test/counts.js';
-import { PROJECTS } from './scripts/src/test/projects.js';
+import { BRANCHES_VARIABLE, PROJECTS } from './scripts/src/test/projects.js';
 
 // Sources, not dist: one truth while developing. Real processes (test/) run dist.
 const source = { conditions: ['@raftd/source', 'node'] };
 
 // Set by npm test, which ends with the counts.
 const countsFile = process.env[COUNTS_VARIABLE];
+const branches = Object.entries<number>(JSON.parse(process.env[BRANCHES_VARIABLE] ?? '{}'));
 
 export default defineConfig({
   ssr: { resolve: source },
@@ -34,7 +35,12 @@ export default defineConfig({
     })),
     coverage: {
       provider: 'v8',
+      enabled: branches.length > 0,
       include: ['packages/raft/src/**', 'packages/coordinator/src/**'],
+      reporter: ['text-summary'],
+      thresholds: Object.fromEntries(
+        branches.map(([name, percentage]) => [`packages/${name}/src/**`, { branches: percentage }]),
+      ),
     },
   },
 });

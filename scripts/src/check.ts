@@ -1,21 +1,14 @@
 // npm run check: static checks of the whole project. All steps run even if one fails, two at a
 // time, and report in order. `npm run check -- tidy` runs only the named steps.
 
-import { spawn } from 'node:child_process';
-import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { type CloseEvent, concurrently } from 'concurrently';
 
 interface Step {
   readonly name: string;
   /** Commands to run in order: a script path relative to the root, then its arguments. */
   readonly commands: readonly (readonly string[])[];
   readonly hint: string;
-}
-
-interface Outcome {
-  readonly ok: boolean;
-  readonly output: string;
-  readonly milliseconds: number;
 }
 
 const TSC = 'node_modules/typescript/lib/tsc.js';
@@ -77,66 +70,17 @@ async function check(names: readonly string[]): Promise<boolean> {
     process.stderr.write(`unknown step ${unknown}; expected one of ${known}\n`);
     return false;
   }
-  let ok = true;
-  let summary = '';
   const wanted = STEPS.filter((step) => names.length === 0 || names.includes(step.name));
-  for (const { step, outcome } of startTwoAtATime(wanted)) {
-    const { ok: passed, output, milliseconds } = await outcome;
-    if (!passed) process.stdout.write(`\n${step.name}\n${output}\n`);
-    summary += describeOutcome(step, passed, milliseconds);
-    ok &&= passed;
+  const tasks = wanted.map(({ name, commands }) => ({
+    name,
+    command: commands.map((words) => `"${process.execPath}" ${words.join(' ')}`).join(' && '),
+  }));
+  const { result } = concurrently(tasks, { cwd: root, maxProcesses: 2, group: true });
+  const ends = await result.catch((all: CloseEvent[]) => all);
+  for (const { index, exitCode, timings } of ends.sort((one, other) => one.index - other.index)) {
+    const { name, hint } = wanted[index] as Step;
+    const what = `${name.padEnd(7)} ${timings.durationSeconds.toFixed(1).padStart(5)} s`;
+    process.stdout.write(exitCode === 0 ? `ok     ${what}\n` : `FAILED ${what}  (${hint})\n`);
   }
-  process.stdout.write(summary);
-  return ok;
-}
-
-interface Running {
-  readonly step: Step;
-  readonly outcome: Promise<Outcome>;
-}
-
-/** Starts each step once the one two places before it has ended. */
-function startTwoAtATime(steps: readonly Step[]): readonly Running[] {
-  const running: Running[] = [];
-  for (const step of steps) {
-    const before = running.at(-2)?.outcome ?? Promise.resolve();
-    running.push({ step, outcome: before.then(() => runStep(step)) });
-  }
-  return running;
-}
-
-async function runStep(step: Step): Promise<Outcome> {
-  const started = Date.now();
-  let ok = true;
-  let output = '';
-  for (const command of step.commands) {
-    const [script = '', ...args] = command;
-    const result = await run(join(root, script), args);
-    ok &&= result.ok;
-    output += result.output;
-  }
-  return { ok, output, milliseconds: Date.now() - started };
-}
-
-function run(script: string, args: readonly string[]): Promise<{ ok: boolean; output: string }> {
-  const child = spawn(process.execPath, [script, ...args], {
-    cwd: root,
-    stdio: ['ignore', 'pipe', 'pipe'],
-  });
-  let output = '';
-  const keep = (chunk: Buffer): void => {
-    output += chunk.toString();
-  };
-  child.stdout.on('data', keep);
-  child.stderr.on('data', keep);
-  return new Promise((resolve, reject) => {
-    child.on('error', reject);
-    child.on('close', (code) => resolve({ ok: code === 0, output }));
-  });
-}
-
-function describeOutcome(step: Step, ok: boolean, milliseconds: number): string {
-  const seconds = (milliseconds / 1000).toFixed(1);
-  const hint = ok ? '' : `  (${step.hint})`;
-  return `${ok ? 'ok    ' : 'FAILED'} ${step.name.padEnd(7)} ${seconds.padStart(5)} s${hint}\n`;
+  return ends.length === wanted.length && ends.every(({ exitCode }) => exitCode === 0);
 }

@@ -4,24 +4,15 @@
 // The last line is always `N passed, N failed`.
 
 import { spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { getPriority, setPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { FileCoverage } from './test/branches.js';
-import { branchPercentage, describeBranches, reportBranches } from './test/branches.js';
 import type { Counts } from './test/counts.js';
 import { COUNTS_VARIABLE, describeCounts, readCounts } from './test/counts.js';
-import { type Percentages, SIM_BRANCHES, SUITES, type TestRun } from './test/projects.js';
+import { BRANCHES_VARIABLE, SIM_BRANCHES, SUITES, type TestRun } from './test/projects.js';
 
 type Settings = Omit<TestRun, 'projects'>;
-
-const MISSED_SHOWN = 30;
-
-/** Insufficient coverage of a package counts as a failed test. */
-function failure(reason: string): Counts {
-  return { passed: 0, failed: 1, failures: [reason] };
-}
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const directory = mkdtempSync(join(tmpdir(), 'raftd-test-'));
@@ -60,21 +51,13 @@ function runProjects(run: TestRun): Promise<void> {
 }
 
 async function runTests(name: string, selection: string[], settings: Settings): Promise<void> {
-  const { branches } = settings;
-  const reports = join(directory, `coverage-${name}`);
-  const coverage = [
-    '--coverage.enabled',
-    '--coverage.reporter=json',
-    `--coverage.reportsDirectory=${reports}`,
-  ];
   const started = performance.now();
-  counts.push(await runVitest(name, branches ? [...selection, ...coverage] : selection, settings));
+  counts.push(await runVitest(name, selection, settings));
   times.push(`${name} ${Math.round((performance.now() - started) / 1_000)} s`);
-  if (branches) checkBranches(name, branches, join(reports, 'coverage-final.json'));
 }
 
 async function runVitest(name: string, vitestArgs: string[], settings: Settings): Promise<Counts> {
-  const { workers, backgroundNice } = settings;
+  const { workers, backgroundNice, branches } = settings;
   const countsFile = join(directory, `${name}.json`);
   const vitest = join(root, 'node_modules', 'vitest', 'vitest.mjs');
   const output = isBackground(settings) ? 'pipe' : 'inherit';
@@ -85,6 +68,7 @@ async function runVitest(name: string, vitestArgs: string[], settings: Settings)
       ...(workers !== undefined && { VITEST_MAX_WORKERS: String(workers) }),
       ...process.env,
       [COUNTS_VARIABLE]: countsFile,
+      [BRANCHES_VARIABLE]: JSON.stringify(branches ?? {}),
     },
   });
   if (backgroundNice && child.pid) setPriority(child.pid, Math.max(getPriority(), backgroundNice));
@@ -96,28 +80,7 @@ async function runVitest(name: string, vitestArgs: string[], settings: Settings)
     child.on('close', resolve);
   });
   const run = readCounts(countsFile);
-  // If the run failed for another reason, the summary must still report a failure.
-  const isTold = code === 0 || run.failed > 0;
-  return isTold ? run : { ...failure(`${name}: exited with code ${code}`), passed: run.passed };
-}
-
-function checkBranches(project: string, branches: Percentages, file: string): void {
-  if (!existsSync(file)) {
-    process.stdout.write('\nbranches covered: not measured, since tests failed\n');
-    if (counts.at(-1)?.failed === 0) counts.push(failure(`${project}: no branches measured`));
-    return;
-  }
-  const files = Object.values(
-    JSON.parse(readFileSync(file, 'utf8')) as Record<string, FileCoverage>,
-  );
-  for (const [name, required] of Object.entries(branches)) {
-    const report = reportBranches(name, files, (path) => readFileSync(path, 'utf8'));
-    const is = describeBranches(report);
-    process.stdout.write(`\nbranches covered by ${project} alone: ${is}; required ${required} %\n`);
-    if (branchPercentage(report) >= required) continue;
-    counts.push(failure(`branches of ${name} covered by ${project} alone: ${is}`));
-    if (report.missed.length === 0) continue;
-    process.stdout.write(`${name} is below the required coverage; uncovered branches include:\n`);
-    for (const place of report.missed.slice(0, MISSED_SHOWN)) process.stdout.write(`  ${place}\n`);
-  }
+  if (code === 0 || run.failed > 0) return run;
+  // The run failed for another reason, such as too little coverage.
+  return { ...run, failed: 1, failures: [`${name}: exited with code ${code}; see its output`] };
 }

@@ -43,7 +43,8 @@ function countTests(
     failures.push(...failed.map(describeTest));
     // An error in an import, `describe` or hook counts as a failure.
     if (module.ok() || failed.length > 0) continue;
-    failures.push(describeFailure(module.relativeModuleId, module.errors()[0]));
+    const errors = [module, ...module.children.allSuites()].flatMap((group) => group.errors());
+    failures.push(describeFailure(module.relativeModuleId, errors[0]));
   }
   return { passed, failed: failures.length, failures };
 }

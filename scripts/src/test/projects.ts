@@ -23,6 +23,9 @@ export interface TestRun {
 /** By package, the percentage of branches that a set of tests alone must cover. */
 export type Percentages = Readonly<Record<string, number>>;
 
+/** The variable that passes a run's `branches` to vitest.config.ts, as JSON. */
+export const BRANCHES_VARIABLE = 'RAFTD_TEST_BRANCHES';
+
 /** Coverage slows the simulator too much for CI, so only `npm run soak` requires this. */
 export const SIM_BRANCHES: Percentages = { raft: 98, coordinator: 95 };
 
