@@ -1,11 +1,29 @@
-import { planCalm } from '../harnesses/storm/index.js';
+import type { Command } from 'commander';
 import type { StormEngine } from '../harnesses/replay/engine.js';
-import { showSeed } from './arguments.js';
+import { planCalm } from '../harnesses/storm/index.js';
+import { type Dependencies, firstSeed, type RunSeed } from './dependencies.js';
 import { EXIT, exitCodeOf } from './exit-codes.js';
-import type { RunSeed } from './run-seed.js';
+import { countOption, seedOption, showSeed } from './flags.js';
 import type { Terminal } from './terminal.js';
 
-export interface CalmRequest {
+const CALM_HOURS = 24;
+const CALM_HOURS_MAX = 8_760;
+
+export function addCalm(program: Command, dependencies: Dependencies): void {
+  const hours = countOption('--hours', 'N', 'simulated hours', CALM_HOURS_MAX);
+  program
+    .command('calm')
+    .description('check that the leader never changes without faults')
+    .addOption(hours.default(CALM_HOURS))
+    .addOption(seedOption())
+    .action(async (flags: { readonly hours: number; readonly seed?: number }) => {
+      const { engine, terminal, finish } = dependencies;
+      const request = { first: firstSeed(flags.seed, dependencies), hours: flags.hours };
+      finish(await runCalm(request, engine, terminal));
+    });
+}
+
+interface CalmRequest {
   readonly first: RunSeed;
   /** Simulated hours. */
   readonly hours: number;
@@ -14,7 +32,7 @@ export interface CalmRequest {
 const MS_PER_HOUR = 3_600_000;
 
 /** Checks that the leader never changes without faults. Resolves to the exit code. */
-export async function runCalm(
+async function runCalm(
   { first, hours }: CalmRequest,
   engine: StormEngine,
   terminal: Terminal,

@@ -1,9 +1,18 @@
-import type { Verdict } from '../checkers/linearizability/index.js';
-import { checkHistoryText } from '../checkers/linearizability/index.js';
-import { EXIT } from './exit-codes.js';
+import type { Command } from 'commander';
+import type { Verdict } from '../checkers/linearizability/model.js';
+import { checkHistoryText } from '../checkers/linearizability/report.js';
+import type { Dependencies } from './dependencies.js';
+import { EXIT, UsageError } from './exit-codes.js';
 import { readText } from './files.js';
 import type { Terminal } from './terminal.js';
-import { UsageError } from './usage-error.js';
+
+export function addCheckHistory(program: Command, { terminal, finish }: Dependencies): void {
+  program
+    .command('check-history')
+    .description('check a history file for linearizability')
+    .argument('<FILE>', 'JSON lines; see docs/internals/simulator.md')
+    .action((path: string) => finish(runCheckHistory(path, terminal)));
+}
 
 const CODES: Readonly<Record<Verdict['type'], number>> = {
   linearizable: EXIT.ok,
@@ -12,7 +21,7 @@ const CODES: Readonly<Record<Verdict['type'], number>> = {
 };
 
 /** Checks a history file for linearizability and returns the exit code. */
-export function runCheckHistory(path: string, terminal: Terminal): number {
+function runCheckHistory(path: string, terminal: Terminal): number {
   const report = judge(path);
   terminal.print(report.text);
   return CODES[report.verdict.type];

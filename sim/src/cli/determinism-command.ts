@@ -1,18 +1,34 @@
-import { checkDeterminism } from '../harnesses/replay/determinism.js';
-import type { Determinism } from '../harnesses/replay/determinism.js';
+import type { Command } from 'commander';
+import { checkDeterminism, type Determinism } from '../harnesses/replay/determinism.js';
 import type { StormEngine } from '../harnesses/replay/engine.js';
-import { seedAt, showSeed } from './arguments.js';
+import { type Dependencies, firstSeed, type RunSeed } from './dependencies.js';
 import { EXIT } from './exit-codes.js';
-import type { RunSeed } from './run-seed.js';
+import { countOption, seedAt, seedOption, SEEDS_MAX, showSeed } from './flags.js';
 import type { Terminal } from './terminal.js';
 
-export interface DeterminismRequest {
+const DETERMINISM_SEEDS = 200;
+
+export function addDeterminism(program: Command, dependencies: Dependencies): void {
+  const seeds = countOption('--seeds', 'N', 'number of seeds', SEEDS_MAX);
+  program
+    .command('determinism')
+    .description('run each seed twice and report the first event that differs')
+    .addOption(seeds.default(DETERMINISM_SEEDS))
+    .addOption(seedOption())
+    .action(async (flags: { readonly seeds: number; readonly seed?: number }) => {
+      const { engine, terminal, finish } = dependencies;
+      const request = { first: firstSeed(flags.seed, dependencies), seeds: flags.seeds };
+      finish(await runDeterminism(request, engine, terminal));
+    });
+}
+
+interface DeterminismRequest {
   readonly first: RunSeed;
   readonly seeds: number;
 }
 
 /** Runs each seed twice and compares the events. Resolves to the exit code. */
-export async function runDeterminism(
+async function runDeterminism(
   { first, seeds }: DeterminismRequest,
   engine: StormEngine,
   terminal: Terminal,

@@ -8,7 +8,7 @@ export const EXIT: SimExitCodes = {
   correctness: 129,
 };
 
-export interface SimExitCodes {
+interface SimExitCodes {
   readonly ok: number;
   /**
    * No invariant was violated, but the run was too slow, injected too few faults, missed a planted
@@ -25,7 +25,7 @@ export interface SimExitCodes {
   readonly correctness: number;
 }
 
-export type ExitClass = 'gate' | 'assertion' | 'liveness' | 'correctness';
+type ExitClass = 'gate' | 'assertion' | 'liveness' | 'correctness';
 
 /** The class of a failure, from the id of the checker that found it. */
 export function exitClassOf(checker: string): ExitClass {
@@ -45,4 +45,28 @@ export function exitClassOf(checker: string): ExitClass {
 
 export function exitCodeOf(checker: string): number {
   return EXIT[exitClassOf(checker)];
+}
+
+/** The kind of error in the command line or in a file that it names. */
+type UsageErrorCode =
+  | 'INVALID_NUMBER'
+  | 'INVALID_SEED'
+  | 'OUT_OF_RANGE'
+  | 'UNKNOWN_NAME'
+  | 'NOTHING_CHOSEN'
+  | 'TOO_MANY_CHOSEN'
+  | 'BUG_NOT_PLANTED'
+  | 'FILE_UNREADABLE'
+  | 'FILE_UNWRITABLE'
+  | 'INVALID_FILE';
+
+/** Makes the CLI exit with code 2. The message names the argument, its value and the limit. */
+export class UsageError extends Error {
+  readonly code: UsageErrorCode;
+
+  constructor(code: UsageErrorCode, message: string) {
+    super(message);
+    this.name = 'UsageError';
+    this.code = code;
+  }
 }

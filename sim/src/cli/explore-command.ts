@@ -1,12 +1,45 @@
-import type { Exploration, FoundViolation, ScopeName } from '../harnesses/explore/index.js';
-import { goldenOf, unlikeGolden } from '../harnesses/explore/index.js';
-import { runPool } from './worker-pool.js';
+import { type Command, Option } from 'commander';
+import {
+  type Exploration,
+  type FoundViolation,
+  goldenOf,
+  SCOPE_NAMES,
+  type ScopeName,
+  unlikeGolden,
+} from '../harnesses/explore/index.js';
+import type { Dependencies } from './dependencies.js';
 import { EXIT, exitCodeOf } from './exit-codes.js';
-import type { Explored, ExploreJob } from './explore-job.js';
-import { table } from './table.js';
-import type { Terminal } from './terminal.js';
+import type { Explored, ExploreJob } from './explore-worker.js';
+import { coresOption, jsonOption, oneOf } from './flags.js';
+import { table, type Terminal } from './terminal.js';
+import { runPool } from './worker-pool.js';
 
-export interface ExploreRequest {
+export function addExplore(program: Command, { terminal, finish }: Dependencies): void {
+  const choices = ['all', ...SCOPE_NAMES] as const;
+  const scope = new Option('--scope <NAME>', choices.join(' | ')).argParser(
+    oneOf('--scope', choices),
+  );
+  program
+    .command('explore')
+    .description('check every reachable state within fixed bounds')
+    .addOption(scope.default('all'))
+    .option('--large', 'use wider bounds (slow)', false)
+    .addOption(coresOption())
+    .addOption(jsonOption())
+    .action(async (flags: ExploreFlags) => {
+      const scopes = flags.scope === 'all' ? SCOPE_NAMES : [flags.scope];
+      finish(await runExplore({ ...flags, scopes }, terminal));
+    });
+}
+
+interface ExploreFlags {
+  readonly scope: 'all' | ScopeName;
+  readonly large: boolean;
+  readonly cores: number;
+  readonly json: boolean;
+}
+
+interface ExploreRequest {
   readonly scopes: readonly ScopeName[];
   /** Uses larger bounds, which take hours instead of minutes. */
   readonly large: boolean;
@@ -19,7 +52,7 @@ const LIMIT_MS = 86_400_000;
 const WORKER = new URL('./explore-worker.js', import.meta.url);
 
 /** Searches the chosen scopes exhaustively. Resolves to the exit code. */
-export async function runExplore(request: ExploreRequest, terminal: Terminal): Promise<number> {
+async function runExplore(request: ExploreRequest, terminal: Terminal): Promise<number> {
   const startedCpu = process.cpuUsage();
   const results = await exploreAll(request, terminal);
   const { user, system } = process.cpuUsage(startedCpu);
@@ -55,20 +88,14 @@ async function exploreAll(
 ): Promise<readonly Explored[]> {
   const results: Explored[] = [];
   terminal.progress(`exploring ${scopes.join(', ')} …`);
-  await runPool<ExploreJob, Explored>({
+  const jobs = scopes.map((scope): ExploreJob => ({ scope, size: large ? 'large' : 'ci' }));
+  const explored = runPool<ExploreJob, Explored>(jobs, {
     worker: WORKER,
     cores: Math.min(cores, scopes.length),
-    jobAt: (index) => {
-      const scope = scopes[index];
-      return scope === undefined ? undefined : { scope, size: large ? 'large' : 'ci' };
-    },
-    onResult: (result) => {
-      results.push(result);
-      return true;
-    },
     onLost: ({ scope }, { reason }) => ({ exploration: brokenOff(scope, reason), wallMs: 0 }),
     limitMs: LIMIT_MS,
   });
+  for await (const result of explored) results.push(result);
   return results;
 }
 

@@ -1,11 +1,18 @@
-import { parentPort } from 'node:worker_threads';
-import type { PoolJob, PoolResult } from './worker-pool.js';
-import type { Explored, ExploreJob } from './explore-job.js';
-import { exploreJob } from './explore-job.js';
+import { type Exploration, exploreScope, type ScopeName } from '../harnesses/explore/index.js';
 
-// A worker thread that runs the model checker on one bounded state space (scope) at a time.
+export interface ExploreJob {
+  readonly scope: ScopeName;
+  readonly size: 'ci' | 'large';
+}
 
-parentPort?.on('message', ({ index, job }: PoolJob<ExploreJob>) => {
-  const answer: PoolResult<Explored> = { index, result: exploreJob(job) };
-  parentPort?.postMessage(answer);
-});
+export interface Explored {
+  readonly exploration: Exploration;
+  readonly wallMs: number;
+}
+
+/** Runs the model checker on one bounded state space (scope), in a worker thread. */
+export function work({ scope, size }: ExploreJob): Explored {
+  const startedMs = performance.now();
+  const exploration = exploreScope(scope, size);
+  return { exploration, wallMs: performance.now() - startedMs };
+}

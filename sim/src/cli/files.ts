@@ -8,7 +8,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { UsageError } from './usage-error.js';
+import { UsageError } from './exit-codes.js';
 
 /**
  * Reads a text file. Rejects anything but a regular file, because a pipe might never end.

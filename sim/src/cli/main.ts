@@ -1,9 +1,8 @@
 import { CommanderError } from 'commander';
 import { STORM_ENGINE } from '../harnesses/replay/storm-engine.js';
-import { EXIT } from './exit-codes.js';
+import { EXIT, UsageError } from './exit-codes.js';
 import { simProgram } from './program.js';
 import { processTerminal } from './terminal.js';
-import { UsageError } from './usage-error.js';
 
 /** Runs the simulator's command line. Prints a usage error as one line on stderr. */
 async function main(): Promise<void> {

@@ -1,35 +1,56 @@
-import type {
-  Ablated,
-  BugClass,
-  BugOutcome,
-  Mutant,
-  PlantedOptions,
-  PlantedReport,
-} from '../mutants/index.js';
+import { type Command, Option } from 'commander';
+import { type Ablated, isAblated, runAblation } from '../mutants/ablation.js';
+import { type BugClass, type Mutant, SEED_BUDGET } from '../mutants/bug.js';
+import { CATALOGUE } from '../mutants/catalogue/catalogue.js';
+import { type DetectionResult, usesSeeds } from '../mutants/orders.js';
 import {
-  CATALOGUE,
+  type BugOutcome,
   checkersOf,
   cpuSecondsOf,
-  medianSeeds,
-  runAblation,
-  usesSeeds,
-  isAblated,
-  isFoundByBoth,
   markdownRows,
   markdownTable,
-  runPlanted,
-  runShrinking,
-} from '../mutants/index.js';
-import { EXIT } from './exit-codes.js';
-import { describeCatch, describeMiss } from './planted-report.js';
-import { table } from './table.js';
-import type { Terminal } from './terminal.js';
-import { UsageError } from './usage-error.js';
+  medianSeeds,
+} from '../mutants/outcome.js';
+import { type PlantedOptions, type PlantedReport, runPlanted, worldOf } from '../mutants/run.js';
+import { isFoundByBoth, runShrinking } from '../mutants/shrinking.js';
+import { type Dependencies, firstSeed } from './dependencies.js';
+import { EXIT, UsageError } from './exit-codes.js';
+import { coresOption, jsonOption, minutesOption, oneOf, planFlags, showSeed } from './flags.js';
+import { type Colors, table, type Terminal } from './terminal.js';
+import { bugNamed } from './with-bug.js';
 
-export interface PlantedRequest {
-  readonly bugClass: BugClass | undefined;
+const CLASSES: readonly BugClass[] = ['a', 'b', 'c'];
+
+export function addPlanted(program: Command, dependencies: Dependencies): void {
+  const { terminal, finish } = dependencies;
+  const budgets = CLASSES.map((name) => `${name} within ${SEED_BUDGET[name]} seeds`).join(', ');
+  const classes = new Option('--class <CLASS>', `run one class: ${budgets}`);
+  program
+    .command('planted')
+    .description('check that each planted bug (mutant) is detected')
+    .addOption(classes.argParser(oneOf('--class', CLASSES)))
+    .option('--bug <ID>', 'run one mutant')
+    .option('--once', 'detect each mutant in one seed range, and do not repeat the failure', false)
+    .option('--ablation', 'show which mutants need each fault kind and checker', false)
+    .option('--shrink', 'compare shrunk plans with the shortest counterexamples', false)
+    .option('--table', 'print a Markdown table', false)
+    .addOption(minutesOption('bugs'))
+    .addOption(coresOption())
+    .addOption(jsonOption())
+    .action(async (flags: Omit<PlantedRequest, 'turn'>) => {
+      const request = { ...flags, turn: firstSeed(undefined, dependencies).seed };
+      if (flags.ablation) finish(await runAblations(request, terminal));
+      else if (flags.shrink) finish(await runShrinkings(request, terminal));
+      else finish(await runMutants(request, terminal));
+    });
+}
+
+interface PlantedRequest {
+  readonly class: BugClass | undefined;
   readonly bug: string | undefined;
   readonly once: boolean;
+  readonly ablation: boolean;
+  readonly shrink: boolean;
   /** Print a Markdown table. */
   readonly table: boolean;
   readonly cores: number;
@@ -39,15 +60,8 @@ export interface PlantedRequest {
   readonly turn: number;
 }
 
-/** The output of `planted --json`. */
-interface PlantedDocument {
-  readonly bugs: number;
-  readonly found: number;
-  readonly missed: readonly string[];
-}
-
 /** Runs each mutant and reports which checkers detect it. Resolves to the exit code. */
-export async function runMutants(request: PlantedRequest, terminal: Terminal): Promise<number> {
+async function runMutants(request: PlantedRequest, terminal: Terminal): Promise<number> {
   const chosen = chosenBugs(request);
   const { minutes, turn } = request;
   const endsMs = performance.now() + (minutes ?? Number.POSITIVE_INFINITY) * 60_000;
@@ -74,7 +88,7 @@ export async function runMutants(request: PlantedRequest, terminal: Terminal): P
 }
 
 /** Runs mutants without the fault kind or checker that they need. Resolves to the exit code. */
-export async function runAblations(request: PlantedRequest, terminal: Terminal): Promise<number> {
+async function runAblations(request: PlantedRequest, terminal: Terminal): Promise<number> {
   const { ablations, idle } = await runAblation(chosenBugs(request, isAblated));
   const head = ['without', 'bug', 'found with it', 'without it'];
   const rows = ablations.map(({ ablated, bug, seedsWith, noticedBy, survived }) => [
@@ -93,7 +107,7 @@ export async function runAblations(request: PlantedRequest, terminal: Terminal):
 }
 
 /** Compares shrunk plans with the shortest counterexamples. Resolves to the exit code. */
-export async function runShrinkings(request: PlantedRequest, terminal: Terminal): Promise<number> {
+async function runShrinkings(request: PlantedRequest, terminal: Terminal): Promise<number> {
   const report = await runShrinking(chosenBugs(request, isFoundByBoth));
   const rows = report.rows.map((row) => [
     row.bug,
@@ -126,7 +140,7 @@ function nameOf(ablated: Ablated): string {
 
 /** Throws if no mutant matches, so that an empty run cannot pass. */
 function chosenBugs(
-  { bugClass, bug, cores }: PlantedRequest,
+  { class: bugClass, bug, cores }: PlantedRequest,
   suits: (candidate: Mutant) => boolean = () => true,
 ): PlantedOptions & { readonly bugs: readonly string[] } {
   const named = bug === undefined ? CATALOGUE : [bugNamed(bug)];
@@ -137,13 +151,6 @@ function chosenBugs(
   const called = bug === undefined ? '' : ` called ${bug}`;
   const ofClass = bugClass === undefined ? '' : ` of class ${bugClass}`;
   throw new UsageError('NOTHING_CHOSEN', `no bug${called}${ofClass} applies to this command`);
-}
-
-function bugNamed(id: string): Mutant {
-  const bug = CATALOGUE.find((candidate) => candidate.id === id);
-  if (bug !== undefined) return bug;
-  const ids = CATALOGUE.map((known) => known.id).join(' ');
-  throw new UsageError('UNKNOWN_NAME', `--bug ${id}: expected one of ${ids}`);
 }
 
 /** Formats a progress line, such as `M27 found by S13, 15`. */
@@ -183,16 +190,8 @@ function effortOf(outcome: BugOutcome): string {
   return search === undefined || usesSeeds(search.hunt) ? '–' : `${search.tried} states`;
 }
 
-function documentOf({ bugs, found, missed, outcomes }: PlantedReport): PlantedDocument & {
-  readonly outcomes: readonly {
-    readonly id: string;
-    readonly class: BugClass;
-    readonly found: boolean;
-    readonly checkers: readonly string[];
-    readonly medianSeeds: number | undefined;
-    readonly cpuSeconds: number;
-  }[];
-} {
+/** The output of `planted --json`. */
+function documentOf({ bugs, found, missed, outcomes }: PlantedReport): object {
   return {
     bugs,
     found,
@@ -206,4 +205,50 @@ function documentOf({ bugs, found, missed, outcomes }: PlantedReport): PlantedDo
       cpuSeconds: cpuSecondsOf(outcome),
     })),
   };
+}
+
+/**
+ * Describes how a deliberately injected bug was detected: the checker, its message and the command
+ * that reproduces the failure.
+ */
+function describeCatch(bug: Mutant, { hunts }: BugOutcome, paint: Colors): string {
+  return hunts.flatMap((hunt) => storyOf(bug, hunt, paint)).join('\n');
+}
+
+function storyOf(bug: Mutant, hunt: DetectionResult, paint: Colors): readonly string[] {
+  const { found, checker, sentence, trace } = hunt;
+  // Only storms have a command that replays a single seed.
+  const seed = hunt.hunt === 'storm' ? hunt.seed : undefined;
+  if (!found || checker === undefined) return [];
+  const said = sentence?.startsWith(`${checker}: `) ? sentence : `${checker}: ${sentence ?? ''}`;
+  return [
+    '',
+    paint.bad(`${hunt.hunt.replace(':', ' ')}: ${said}`),
+    ...(seed === undefined ? [] : [`  repeat  ${paint.strong(repeatOf(bug, seed))}`]),
+    ...(trace ?? []).map((step) => `  ${step}`),
+  ];
+}
+
+function repeatOf(bug: Mutant, seed: number): string {
+  if (bug.directed !== undefined) return `npm run sim -- planted --bug ${bug.id}`;
+  const flags = planFlags(worldOf(bug)).join(' ');
+  return `npm run sim -- storm --bug ${bug.id} --seeds 1 --seed ${showSeed(seed)} ${flags}`;
+}
+
+/** Explains a missed mutant: which searches ran, and which other checkers failed. */
+function describeMiss({ id, broken, hunts }: BugOutcome): readonly string[] {
+  const lines = hunts
+    .filter(({ found }) => !found)
+    .map(({ hunt, tried, first, others }) => {
+      const found = Object.entries(others).map(([checker, count]) => nameOther(checker, count));
+      const rest =
+        found.length === 0 ? 'no checker failed' : `other checkers failed: ${found.join(', ')}`;
+      const where = first === undefined ? `${tried} states` : `${tried} seeds from ${first}`;
+      return `${id}: missed by ${hunt} in ${where}; ${rest}`;
+    });
+  return broken === undefined ? lines : [...lines, `${id}: ${broken}`];
+}
+
+function nameOther(checker: string, { times, seed }: DetectionResult['others'][string]): string {
+  return `${checker} ${times}×${seed === undefined ? '' : ` (first at seed ${seed})`}`;
 }

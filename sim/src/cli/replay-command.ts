@@ -1,25 +1,50 @@
 import { dirname } from 'node:path';
-import type { StormEngine } from '../harnesses/replay/engine.js';
-import type { PlanFile } from '../harnesses/replay/plan-file.js';
-import { parsePlanFile } from '../harnesses/replay/plan-file.js';
-import { tracePlan } from '../harnesses/replay/trace-plan.js';
-import type { TracedRun } from '../harnesses/replay/trace-plan.js';
-import { PlanInvalid } from '../harnesses/replay/shapes.js';
-import type { StormPlan } from '../harnesses/storm/plan.js';
+import type { Command } from 'commander';
 import { drawPlan } from '../harnesses/replay/draw-plan.js';
+import type { StormEngine } from '../harnesses/replay/engine.js';
+import { parsePlanFile, type PlanFile } from '../harnesses/replay/plan-file.js';
+import { PlanInvalid } from '../harnesses/replay/shapes.js';
+import { type TracedRun, tracePlan } from '../harnesses/replay/trace-plan.js';
+import type { StormPlan } from '../harnesses/storm/plan.js';
 import {
   countOf,
   describeFaults,
   describeLiveness,
   describeSize,
 } from '../report/describe-plan.js';
-import { looksLikeSeed, parseSeed, showSeed } from './arguments.js';
-import { EXIT, exitClassOf, exitCodeOf } from './exit-codes.js';
+import { type Dependencies, plantedBug } from './dependencies.js';
+import { EXIT, exitClassOf, exitCodeOf, UsageError } from './exit-codes.js';
 import { prepareDirectory, readText, writeText } from './files.js';
+import { bugOption, countOption, looksLikeSeed, parseSeed, showSeed } from './flags.js';
 import type { Terminal } from './terminal.js';
-import { UsageError } from './usage-error.js';
+import { runWithBug } from './with-bug.js';
 
-export interface ReplayRequest {
+const EVENTS_DEFAULT = 3_000;
+const EVENTS_MAX = 100_000;
+const TIMES_MAX = 100;
+
+export function addReplay(program: Command, dependencies: Dependencies): void {
+  const events = countOption('--events', 'N', 'how many of the last events to draw', EVENTS_MAX);
+  const times = countOption('--times', 'N', 'run N times and require equal results', TIMES_MAX);
+  program
+    .command('replay')
+    .description('repeat one storm from its seed or plan file')
+    .argument('<SEED|FILE>')
+    .option('--trace', 'print every event', false)
+    .option('--html <FILE>', 'draw it as a sequence diagram')
+    .addOption(events.default(EVENTS_DEFAULT))
+    .option('--heartbeats', 'include heartbeats in the diagram', false)
+    .addOption(times.default(1))
+    .addOption(bugOption())
+    .action(async (source: string, flags: Omit<ReplayRequest, 'source'>) => {
+      const { engine, terminal, args, finish } = dependencies;
+      const request = { ...flags, source, bug: plantedBug(dependencies) };
+      if (flags.bug !== undefined) finish(await runWithBug(flags.bug, args));
+      else finish(await runReplay(request, engine, terminal));
+    });
+}
+
+interface ReplayRequest {
   /** A seed, or a file that holds a plan. */
   readonly source: string;
   readonly trace: boolean;
@@ -36,7 +61,7 @@ export interface ReplayRequest {
 const EVENTS_SHOWN = 30;
 
 /** Replays one storm. Resolves to the exit code. */
-export async function runReplay(
+async function runReplay(
   request: ReplayRequest,
   engine: StormEngine,
   terminal: Terminal,

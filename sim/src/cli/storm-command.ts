@@ -1,20 +1,116 @@
-import type { StormEngine } from '../harnesses/replay/engine.js';
-import { showSeed, seedAt } from './arguments.js';
-import { runPool } from './worker-pool.js';
-import { exitCodeOf, EXIT } from './exit-codes.js';
-import { describeFailure } from './failure-report.js';
+import type { Command } from 'commander';
+import type { PlanOptions, StormEngine } from '../harnesses/replay/engine.js';
+import { FAULT_KINDS, type FaultKind } from '../harnesses/storm/fault-kind.js';
+import { type Dependencies, firstSeed, plantedBug, type RunSeed } from './dependencies.js';
+import { EXIT, exitCodeOf, UsageError } from './exit-codes.js';
+import { describeFailure, investigate } from './failure-report.js';
 import { prepareDirectory } from './files.js';
-import { planFlags } from './plan-flags.js';
-import { investigate } from './investigate.js';
-import type { SeedReport, StormOrders } from './seed-report.js';
-import { lostSeed } from './seed-report.js';
+import {
+  bugOption,
+  coresOption,
+  countOption,
+  faultsOption,
+  jsonOption,
+  minutesOption,
+  planFlags,
+  seedAt,
+  seedOption,
+  SEEDS_MAX,
+  showSeed,
+} from './flags.js';
+import {
+  type FailedSeed,
+  lostSeed,
+  type SeedReport,
+  StormTally,
+  type StormTotals,
+} from './storm-totals.js';
 import { stormDocument } from './storm-document.js';
-import type { FailedSeed, StormTotals } from './storm-totals.js';
-import { StormTally } from './storm-totals.js';
+import type { StormJob } from './storm-worker.js';
 import { complaints, describeTotals } from './summary.js';
-import { showNumber } from './table.js';
-import type { Terminal } from './terminal.js';
-import type { StormRequest } from './storm-request.js';
+import { showNumber, type Terminal } from './terminal.js';
+import { runWithBug } from './with-bug.js';
+import { runPool } from './worker-pool.js';
+
+const SEEDS_DEFAULT = 200;
+const STORM_MAX_MS = 86_400_000;
+const NODES_MAX = 7;
+const CLIENTS_MAX = 8;
+
+interface StormFlags {
+  readonly seeds?: number;
+  readonly seed?: number;
+  readonly minutes?: number;
+  readonly stormMs?: number;
+  readonly nodes?: number;
+  readonly clients?: number;
+  readonly cores: number;
+  readonly faults?: readonly FaultKind[];
+  readonly without?: readonly FaultKind[];
+  readonly keepGoing: boolean;
+  readonly shrink: boolean;
+  readonly speedGates: boolean;
+  readonly out?: string;
+  readonly bug?: string | undefined;
+  readonly json: boolean;
+}
+
+interface StormRequest extends StormFlags {
+  readonly first: RunSeed;
+  readonly seeds: number;
+  readonly plan: PlanOptions;
+}
+
+export function addStorm(program: Command, dependencies: Dependencies): void {
+  program
+    .command('storm')
+    .description('run storms: simulated clusters and clients under random faults')
+    .addOption(countOption('--seeds', 'N', `number of seeds (default ${SEEDS_DEFAULT})`, SEEDS_MAX))
+    .addOption(seedOption())
+    .addOption(minutesOption('seeds'))
+    .addOption(coresOption())
+    .addOption(countOption('--storm-ms', 'N', 'storm length (default: random)', STORM_MAX_MS))
+    .addOption(countOption('--nodes', 'N', 'nodes per cluster (default: random)', NODES_MAX))
+    .addOption(countOption('--clients', 'N', 'clients per cluster (default: random)', CLIENTS_MAX))
+    .addOption(faultsOption('--faults', `none, or only these kinds: ${FAULT_KINDS.join(', ')}`))
+    .addOption(faultsOption('--without', 'exclude these fault kinds'))
+    .option('--keep-going', 'continue after a failure', false)
+    .option('--no-shrink', 'do not shrink failing plans')
+    .option('--no-speed-gates', 'report the speed and CPU time gates without failing on them')
+    .option('--out <DIR>', 'where failing plans are written (default: a temporary directory)')
+    .addOption(bugOption())
+    .addOption(jsonOption())
+    .action(async (flags: StormFlags) => {
+      const { engine, terminal, args, finish } = dependencies;
+      if (flags.bug !== undefined) finish(await runWithBug(flags.bug, args));
+      else finish(await runStorms(requestOf(flags, dependencies), engine, terminal));
+    });
+}
+
+function requestOf(flags: StormFlags, dependencies: Dependencies): StormRequest {
+  if (flags.seeds !== undefined && flags.minutes !== undefined) {
+    throw new UsageError('TOO_MANY_CHOSEN', '--seeds and --minutes cannot be used together');
+  }
+  const plan: PlanOptions = {
+    ...(flags.faults === undefined ? {} : { faults: flags.faults }),
+    ...(flags.without === undefined ? {} : { without: flags.without }),
+    ...(flags.stormMs === undefined ? {} : { stormMs: flags.stormMs }),
+    ...(flags.nodes === undefined ? {} : { nodeCount: flags.nodes }),
+    ...(flags.clients === undefined ? {} : { clientCount: flags.clients }),
+  };
+  const first = firstSeed(flags.seed, dependencies);
+  const seeds = flags.seeds ?? defaultSeeds(flags);
+  return { ...flags, first, seeds, bug: plantedBug(dependencies), plan };
+}
+
+/**
+ * The default number of seeds to run: `SEEDS_MAX` if `--minutes` is given, 1 if only `--seed` is
+ * given, and `SEEDS_DEFAULT` otherwise.
+ */
+function defaultSeeds({ seed, minutes }: StormFlags): number {
+  if (minutes !== undefined) return SEEDS_MAX;
+  return seed === undefined ? SEEDS_DEFAULT : 1;
+}
 
 /** The maximum number of failures that get a full report. Each further failure gets one line. */
 const PAGES_MAX = 5;
@@ -23,7 +119,7 @@ const SEED_LIMIT_MS = 180_000;
 const WORKER = new URL('./storm-worker.js', import.meta.url);
 
 /** Runs many storms and prints a summary. Resolves to the exit code. */
-export async function runStorms(
+async function runStorms(
   request: StormRequest,
   engine: StormEngine,
   terminal: Terminal,
@@ -35,7 +131,8 @@ export async function runStorms(
   await printFailures(request, totals.failed, engine, terminal);
   const broken = complaints(totals, request.speedGates);
   for (const sentence of broken) terminal.print(terminal.paint.bad(sentence));
-  if (request.json) terminal.print(JSON.stringify(stormDocument(request, totals, broken)));
+  if (request.json)
+    terminal.print(JSON.stringify(stormDocument(request.first.seed, totals, broken)));
   const [failed] = totals.failed;
   if (failed !== undefined) return exitCodeOf(failed.failure.checker);
   return broken.length > 0 ? EXIT.gate : EXIT.ok;
@@ -50,30 +147,27 @@ async function stormAll(request: StormRequest, terminal: Terminal): Promise<Stor
   const startedCpu = process.cpuUsage();
   const startedMs = performance.now();
   const tally = new StormTally();
-  const orders: StormOrders = { plan: request.plan };
-  await runPool<number, SeedReport>({
+  const reports = runPool<StormJob, SeedReport>(jobsOf(request, startedMs), {
     worker: WORKER,
-    workerData: orders,
     cores: Math.min(request.cores, request.seeds),
-    jobAt: (index) => {
-      const isOver = isTimeUp(request, startedMs) || index >= request.seeds;
-      return isOver ? undefined : seedAt(request.first.seed, index);
-    },
-    onLost: (seed, { type, reason }) =>
+    onLost: ({ seed }, { type, reason }) =>
       lostSeed(seed, reason, type === 'silent' ? 'liveness' : 'assertion'),
     limitMs: SEED_LIMIT_MS,
-    onResult: (report) => {
-      tally.add(report);
-      terminal.progress(describeProgress(request, tally, performance.now() - startedMs));
-      return request.keepGoing || report.failure === undefined;
-    },
   });
+  for await (const report of reports) {
+    tally.add(report);
+    terminal.progress(describeProgress(request, tally, performance.now() - startedMs));
+    if (report.failure !== undefined && !request.keepGoing) break;
+  }
   const { user, system } = process.cpuUsage(startedCpu);
   return tally.totals((user + system) / 1e6);
 }
 
-function isTimeUp({ minutes }: StormRequest, startedMs: number): boolean {
-  return minutes !== undefined && performance.now() - startedMs >= minutes * 60_000;
+function* jobsOf(request: StormRequest, startedMs: number): Generator<StormJob> {
+  const endsMs = startedMs + (request.minutes ?? Infinity) * 60_000;
+  for (let index = 0; index < request.seeds && performance.now() < endsMs; index += 1) {
+    yield { seed: seedAt(request.first.seed, index), options: request.plan };
+  }
 }
 
 function describeProgress(request: StormRequest, tally: StormTally, passedMs: number): string {

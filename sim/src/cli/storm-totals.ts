@@ -1,15 +1,37 @@
-import { FAULT_KINDS } from '../harnesses/storm/fault-kind.js';
-import type { FaultKind } from '../harnesses/storm/fault-kind.js';
 import type { StormFailure } from '../harnesses/storm/failure.js';
+import { FAULT_KINDS, type FaultKind } from '../harnesses/storm/fault-kind.js';
+import type { StormResult } from '../harnesses/storm/result.js';
 import { SOMETIMES } from '../harnesses/storm/sometimes/sometimes.js';
-import type { SeedReport } from './seed-report.js';
+
+/** The result and statistics of one seed. */
+export interface SeedReport {
+  readonly seed: number;
+  /** Undefined if the run crashed or timed out. */
+  readonly result: StormResult | undefined;
+  readonly failure: StormFailure | undefined;
+  readonly nodeCount: number;
+  readonly clientCount: number;
+  readonly wallMs: number;
+  /** The CPU time of the calibration run before this seed, if there was one. */
+  readonly yardstickMs?: number | undefined;
+}
+
+/** The report for a seed that crashed or timed out. */
+export function lostSeed(
+  seed: number,
+  reason: string,
+  checker: 'assertion' | 'liveness',
+): SeedReport {
+  const failure: StormFailure = { checker, sentence: `The run was aborted: ${reason}`, atMs: 0 };
+  return { seed, result: undefined, failure, nodeCount: 0, clientCount: 0, wallMs: 0 };
+}
 
 export interface FailedSeed {
   readonly seed: number;
   readonly failure: StormFailure;
 }
 
-export interface SlowSeed {
+interface SlowSeed {
   readonly seed: number;
   readonly wallMs: number;
   readonly events: number;
@@ -43,7 +65,9 @@ const MS_PER_HOUR = 3_600_000;
 
 /** Sums the results of a run in seed order. */
 export class StormTally {
-  readonly #failed: FailedSeed[] = [];
+  seeds = 0;
+  simulatedMs = 0;
+  readonly failed: FailedSeed[] = [];
   readonly #faults: Record<FaultKind, number> = noFaults();
   /** Starts with every expected situation, so that those that never occur are reported. */
   readonly #sometimes: Record<string, number> = Object.fromEntries(
@@ -53,32 +77,18 @@ export class StormTally {
   readonly #nodeCounts: number[] = [];
   readonly #clientCounts: number[] = [];
   #slowest: SlowSeed[] = [];
-  #seeds = 0;
-  #simulatedMs = 0;
   #events = 0;
   #leaderChanges = 0;
   #operations = 0;
   #slowestRecovery = 0;
 
-  get seeds(): number {
-    return this.#seeds;
-  }
-
-  get failed(): readonly FailedSeed[] {
-    return this.#failed;
-  }
-
-  get simulatedMs(): number {
-    return this.#simulatedMs;
-  }
-
   add(report: SeedReport): void {
     const { seed, failure, result, nodeCount, clientCount, wallMs } = report;
-    this.#seeds += 1;
+    this.seeds += 1;
     if (report.yardstickMs !== undefined) this.#calibrationsMs.push(report.yardstickMs);
-    if (failure !== undefined) this.#failed.push({ seed, failure });
+    if (failure !== undefined) this.failed.push({ seed, failure });
     if (result === undefined) return;
-    this.#simulatedMs += result.simulatedMs;
+    this.simulatedMs += result.simulatedMs;
     this.#events += result.events;
     this.#leaderChanges += result.leaderChanges;
     this.#operations += result.operations;
@@ -96,10 +106,10 @@ export class StormTally {
 
   totals(cpuSeconds: number): StormTotals {
     return {
-      seeds: this.#seeds,
-      failed: this.#failed,
-      simulatedMs: this.#simulatedMs,
-      clusterHours: this.#simulatedMs / MS_PER_HOUR,
+      seeds: this.seeds,
+      failed: this.failed,
+      simulatedMs: this.simulatedMs,
+      clusterHours: this.simulatedMs / MS_PER_HOUR,
       cpuSeconds,
       yardstickMs: medianOf(this.#calibrationsMs),
       events: this.#events,

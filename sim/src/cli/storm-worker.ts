@@ -1,9 +1,7 @@
-import { parentPort, workerData } from 'node:worker_threads';
+import type { PlanOptions } from '../harnesses/replay/engine.js';
 import { STORM_ENGINE } from '../harnesses/replay/storm-engine.js';
-import type { PoolJob, PoolResult } from './worker-pool.js';
-import type { SeedReport, StormOrders } from './seed-report.js';
-import { runSeed } from './seed-report.js';
 import { measureCalibration } from './calibration.js';
+import type { SeedReport } from './storm-totals.js';
 
 // A worker thread that runs one seed at a time.
 
@@ -14,15 +12,21 @@ Error.stackTraceLimit = 2;
 const CALIBRATE_EVERY = 16;
 const WARM_UP_CALIBRATIONS = 3;
 
-const orders = workerData as StormOrders;
 for (let cold = 0; cold < WARM_UP_CALIBRATIONS; cold += 1) measureCalibration();
 let seeds = 0;
 
-parentPort?.on('message', ({ index, job }: PoolJob<number>) => {
+export interface StormJob {
+  readonly seed: number;
+  readonly options: PlanOptions;
+}
+
+export async function work({ seed, options }: StormJob): Promise<SeedReport> {
   const yardstickMs = seeds % CALIBRATE_EVERY === 0 ? measureCalibration() : undefined;
   seeds += 1;
-  void runSeed(STORM_ENGINE, job, orders).then((report) => {
-    const answer: PoolResult<SeedReport> = { index, result: { ...report, yardstickMs } };
-    parentPort?.postMessage(answer);
-  });
-});
+  const startedMs = performance.now();
+  const plan = STORM_ENGINE.plan(seed, options);
+  const result = await STORM_ENGINE.run(plan);
+  const wallMs = performance.now() - startedMs;
+  const { nodeCount, clientCount } = plan.profile;
+  return { seed, result, failure: result.failure, nodeCount, clientCount, wallMs, yardstickMs };
+}

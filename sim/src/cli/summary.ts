@@ -1,10 +1,14 @@
 import { FAULT_KINDS } from '../harnesses/storm/fault-kind.js';
-import { showSeed } from './arguments.js';
-import type { GateVerdict } from './gates.js';
-import { describeGate, judgeGates, onReferenceCore, SOMETIMES_FROM_SEEDS } from './gates.js';
-import type { Colors } from './colors.js';
+import { showSeed } from './flags.js';
+import {
+  describeGate,
+  type GateVerdict,
+  judgeGates,
+  onReferenceCore,
+  SOMETIMES_FROM_SEEDS,
+} from './gates.js';
+import { bar, type Colors, showNumber, table } from './terminal.js';
 import type { StormTotals } from './storm-totals.js';
-import { bar, showNumber, table } from './table.js';
 
 const BAR_WIDTH = 24;
 

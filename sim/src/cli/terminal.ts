@@ -1,5 +1,28 @@
-import type { Colors } from './colors.js';
-import { colorsFor, PLAIN } from './colors.js';
+/** Adds colors on a terminal, but not in files and pipes. */
+export interface Colors {
+  bad(text: string): string;
+  good(text: string): string;
+  strong(text: string): string;
+  faint(text: string): string;
+}
+
+export const PLAIN: Colors = {
+  bad: (text) => text,
+  good: (text) => text,
+  strong: (text) => text,
+  faint: (text) => text,
+};
+
+const COLOURED: Colors = {
+  bad: (text) => `\u001b[31m${text}\u001b[0m`,
+  good: (text) => `\u001b[32m${text}\u001b[0m`,
+  strong: (text) => `\u001b[1m${text}\u001b[0m`,
+  faint: (text) => `\u001b[2m${text}\u001b[0m`,
+};
+
+function colorsFor(stream: { readonly isTTY?: boolean }): Colors {
+  return stream.isTTY === true && process.env['NO_COLOR'] === undefined ? COLOURED : PLAIN;
+}
 
 /** The output of a command: results go to stdout, and progress goes to stderr. */
 export interface Terminal {
@@ -53,23 +76,42 @@ function leaveWithReader(error: NodeJS.ErrnoException): void {
   process.exit();
 }
 
-/** A terminal that buffers its output. */
-export class BufferedTerminal implements Terminal {
-  readonly paint: Colors = PLAIN;
-  printed = '';
-  said = '';
+type Cell = string | number;
 
-  print(text: string): void {
-    this.printed += text.endsWith('\n') ? text : `${text}\n`;
-  }
+/** Formats rows as aligned columns, two spaces apart. Numbers are right-aligned. */
+export function table(rows: readonly (readonly Cell[])[]): readonly string[] {
+  const columns = Math.max(0, ...rows.map((row) => row.length));
+  const widths = Array.from({ length: columns }, (_, column) =>
+    Math.max(...rows.map((row) => showCell(row[column]).length)),
+  );
+  return rows.map((row) =>
+    row
+      .map((cell, column) => {
+        const width = widths[column] ?? 0;
+        return typeof cell === 'number' ? showCell(cell).padStart(width) : cell.padEnd(width);
+      })
+      .join('  ')
+      .trimEnd(),
+  );
+}
 
-  progress(): void {}
+/** Adds thousands separators. Fractions keep two decimals below 10, and one below 100. */
+export function showNumber(value: number): string {
+  if (!Number.isFinite(value)) return '-';
+  if (Number.isInteger(value) || Math.abs(value) >= 100) return groupDigits(Math.round(value));
+  return value.toFixed(Math.abs(value) < 10 ? 2 : 1);
+}
 
-  milestone(text: string): void {
-    this.say(text);
-  }
+/** Draws a bar such as `▇▇▇▇▇` that fills `share` (0 to 1) of `width`. */
+export function bar(share: number, width: number): string {
+  return '▇'.repeat(Math.round(share * width));
+}
 
-  say(text: string): void {
-    this.said += `${text}\n`;
-  }
+function showCell(cell: Cell | undefined): string {
+  if (cell === undefined) return '';
+  return typeof cell === 'number' ? showNumber(cell) : cell;
+}
+
+function groupDigits(value: number): string {
+  return String(value).replace(/\B(?=(\d{3})+$)/g, ',');
 }

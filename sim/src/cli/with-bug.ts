@@ -1,43 +1,34 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Patch } from '../mutants/patch.js';
-import { PATCH_VARIABLE } from '../mutants/patch-variable.js';
+import type { Mutant } from '../mutants/bug.js';
+import { CATALOGUE } from '../mutants/catalogue/catalogue.js';
+import { isUnplantable, withPatch } from '../mutants/patch.js';
 import { BUG_VARIABLE } from './dependencies.js';
-import { UsageError } from './usage-error.js';
+import { UsageError } from './exit-codes.js';
 
-const REGISTER = new URL('../mutants/register.js', import.meta.url);
-const MAIN = new URL('./main.js', import.meta.url);
+const MAIN = fileURLToPath(new URL('./main.js', import.meta.url));
+
+export function bugNamed(id: string): Mutant {
+  const bug = CATALOGUE.find((candidate) => candidate.id === id);
+  if (bug !== undefined) return bug;
+  const ids = CATALOGUE.map((known) => known.id).join(' ');
+  throw new UsageError('UNKNOWN_NAME', `--bug ${id}: expected one of ${ids}`);
+}
 
 /** Reruns this program in a child process with a mutant loaded. Resolves to its exit code. */
 export async function runWithBug(id: string, args: readonly string[]): Promise<number> {
-  // Loaded on demand, because they import the TypeScript compiler.
-  const { CATALOGUE } = await import('../mutants/index.js');
-  const { isUnplantable, patchOf } = await import('../mutants/patch.js');
-  const bug = CATALOGUE.find((candidate) => candidate.id === id);
-  if (bug === undefined) {
-    const ids = CATALOGUE.map((known) => known.id).join(' ');
-    throw new UsageError('UNKNOWN_NAME', `--bug ${id}: expected one of ${ids}`);
-  }
-  let patch: Patch;
   try {
-    patch = patchOf(bug);
+    return await withPatch(bugNamed(id), ({ execArgv, env }) => {
+      const { status } = spawnSync(process.execPath, [...execArgv, MAIN, ...withoutBug(args)], {
+        env: { ...env, [BUG_VARIABLE]: id },
+        stdio: 'inherit',
+      });
+      return status ?? 1;
+    });
   } catch (error) {
     if (!isUnplantable(error)) throw error;
     throw new UsageError('BUG_NOT_PLANTED', `${id}: ${error.message}`);
   }
-  const directory = mkdtempSync(join(tmpdir(), 'raftd-sim-bug-'));
-  const patchFile = join(directory, 'patch.json');
-  writeFileSync(patchFile, JSON.stringify(patch));
-  const script = [fileURLToPath(MAIN), ...args];
-  const { status } = spawnSync(process.execPath, ['--import', REGISTER.href, ...script], {
-    env: { ...process.env, [PATCH_VARIABLE]: patchFile, [BUG_VARIABLE]: id },
-    stdio: 'inherit',
-  });
-  rmSync(directory, { recursive: true, force: true });
-  return status ?? 1;
 }
 
 /** Removes `--bug ID`, which only the parent process handles. */

@@ -1,8 +1,9 @@
+import pMap from 'p-map';
 import type { Mutant } from './bug.js';
 import { CATALOGUE } from './catalogue/catalogue.js';
 import type { DetectionResult } from './orders.js';
 import type { BugOutcome } from './outcome.js';
-import { hunt, inParallel, ordersFor, type PlantedOptions } from './run.js';
+import { hunt, ordersFor, type PlantedOptions } from './run.js';
 
 /**
  * The fault kind or checker to disable, in order to test that a planted bug (a mutant) goes
@@ -38,9 +39,8 @@ const SEEDS = 100;
  * counts as detection.
  */
 export async function runAblation(options: PlantedOptions = {}): Promise<AblationReport> {
-  const ablations = await inParallel(trialsOf(options), options.cores, (trial) =>
-    ablate(trial, options),
-  );
+  const concurrency = options.cores ?? 1;
+  const ablations = await pMap(trialsOf(options), (one) => ablate(one, options), { concurrency });
   const idle = ablations.filter(({ survived }) => !survived).map(({ ablated }) => ablated);
   return { ablations, idle };
 }

@@ -1,7 +1,11 @@
-import type { Exploration, Violation } from '../harnesses/explore/scope.js';
+import { exploreScope, SCOPE_NAMES } from '../harnesses/explore/index.js';
+import { cpuSecondsSince } from './detect-seeds.js';
+import type { Violation } from '../harnesses/explore/scope.js';
 import type { Detector } from './bug.js';
-import type { DetectionRequest, DetectionResult } from './orders.js';
-import { isCatch } from './orders.js';
+import { type DetectionRequest, type DetectionResult, isCatch } from './orders.js';
+
+/** The maximum number of states to explore, because a mutant may make the state space infinite. */
+const STATES_MAX = 4_000_000;
 
 /**
  * Runs the model checker on one bounded state space (scope) until it finds a counterexample. That
@@ -9,12 +13,13 @@ import { isCatch } from './orders.js';
  */
 export function detectByScope(
   hunt: Detector,
-  search: () => Exploration,
   caughtBy: DetectionRequest['caughtBy'],
 ): DetectionResult {
+  const scope = SCOPE_NAMES.find((name) => hunt === `explore:${name}`);
+  if (scope === undefined) throw new RangeError(`${hunt} names no scope`);
   const startedAt = process.cpuUsage();
-  const { states, violations } = search();
-  const used = process.cpuUsage(startedAt);
+  const { states, violations } = exploreScope(scope, 'ci', { statesMax: STATES_MAX });
+  const cpuSeconds = cpuSecondsSince(startedAt);
   const [violation] = violations;
   const found = violation !== undefined && isCatch(caughtBy, violation.invariant);
   return {
@@ -25,7 +30,7 @@ export function detectByScope(
     seed: undefined,
     checker: found ? violation.invariant : undefined,
     sentence: violation?.sentence,
-    cpuSeconds: (used.user + used.system) / 1e6,
+    cpuSeconds,
     trace: violation?.trace,
     others: violation === undefined || found ? {} : otherCatch(violation),
   };

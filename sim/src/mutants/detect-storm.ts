@@ -1,86 +1,121 @@
 import { DIRECTED_STORMS } from '../harnesses/directed/storms.js';
 import type { StormEngine } from '../harnesses/replay/engine.js';
+import { shrinkPlan } from '../harnesses/replay/shrink.js';
+import { STORM_ENGINE } from '../harnesses/replay/storm-engine.js';
+import type { TimedCommand } from '../harnesses/storm/command.js';
 import type { StormFailure } from '../harnesses/storm/failure.js';
 import type { StormPlan } from '../harnesses/storm/plan.js';
-import type { DetectionRequest, DetectionResult, OtherCatch, SeedRange } from './orders.js';
-import { isCatch } from './orders.js';
-import { type Ended, failsAlike, runForFailure } from './repeat.js';
-import { shrinkSchedule } from './shrink-schedule.js';
+import { cpuSecondsSince, type Details, type Noticed } from './detect-seeds.js';
+import type { DetectionRequest, SeedRange, ShrunkSchedule } from './orders.js';
 
-/**
- * Runs one randomized fault simulation per seed. Stops when one of the checkers in
- * `orders.caughtBy` detects the mutant.
- */
-export async function detectByStorm(
-  engine: StormEngine,
+/** Runs one storm. Only a failure in the first range of seeds is repeated and shrunk. */
+export async function tryStorm(
+  seed: number,
   orders: DetectionRequest,
   range: SeedRange,
-  onSeed: () => void,
-): Promise<DetectionResult> {
-  const startedAt = process.cpuUsage();
-  const others: Record<string, OtherCatch> = {};
-  let found: Found | undefined;
-  let tried = 0;
-  while (found === undefined && tried < range.count) {
-    const seed = range.first + tried;
-    const plan = planOf(engine, orders, seed);
-    const ended = await runForFailure(engine, plan, orders.except);
-    const { failure } = ended;
-    tried += 1;
-    onSeed();
-    if (failure === undefined) continue;
-    const { checker, sentence } = failure;
-    if (isCatch(orders.caughtBy, checker)) found = { plan, failure, ended };
-    else
-      others[checker] = {
-        seed,
-        sentence,
-        ...others[checker],
-        times: (others[checker]?.times ?? 0) + 1,
-      };
-  }
-  const used = process.cpuUsage(startedAt);
-  return {
-    hunt: 'storm',
-    found: found !== undefined,
-    tried,
-    first: range.first,
-    seed: found?.plan.seed,
-    checker: found?.failure.checker,
-    sentence: found?.failure.sentence,
-    cpuSeconds: (used.user + used.system) / 1e6,
-    others,
-    ...(found === undefined || orders.once === true || range !== orders.ranges[0]
-      ? {}
-      : await lookCloser(engine, orders, found, onSeed)),
-  };
-}
-
-interface Found {
-  readonly plan: StormPlan;
-  readonly failure: StormFailure;
-  readonly ended: Ended;
-}
-
-/** Checks that a failure is repeatable, and optionally shrinks it. */
-async function lookCloser(
-  engine: StormEngine,
-  { except, shrink = false }: DetectionRequest,
-  { plan, failure, ended }: Found,
   onRun: () => void,
-): Promise<Pick<DetectionResult, 'isRepeatable' | 'shrunk'>> {
-  const isRepeatable = await failsAlike(engine, plan, ended, except);
-  if (!shrink) return { isRepeatable };
-  return { isRepeatable, shrunk: await shrinkSchedule(engine, plan, failure, onRun) };
+): Promise<Noticed | undefined> {
+  const plan = planOf(seed, orders);
+  const ended = await runForFailure(STORM_ENGINE, plan, orders.except);
+  const { failure } = ended;
+  if (failure === undefined) return undefined;
+  const lookCloser = async (): Promise<Details> => {
+    if (range !== orders.ranges[0]) return {};
+    const isRepeatable = await failsAlike(STORM_ENGINE, plan, ended, orders.except);
+    if (orders.shrink !== true) return { isRepeatable };
+    return { isRepeatable, shrunk: await shrinkSchedule(STORM_ENGINE, plan, failure, onRun) };
+  };
+  return { ...failure, lookCloser };
 }
 
-function planOf(engine: StormEngine, orders: DetectionRequest, seed: number): StormPlan {
+function planOf(seed: number, orders: DetectionRequest): StormPlan {
   const { world, faults, without, except, directed } = orders;
   if (directed?.storm !== undefined) return DIRECTED_STORMS[directed.storm](seed);
-  const plan = engine.plan(seed, {
+  const plan = STORM_ENGINE.plan(seed, {
     ...world,
     ...(faults === undefined ? {} : { faults }),
     ...(without === undefined ? {} : { without }),
   });
   return except?.includes('liveness') === true ? { ...plan, liveness: undefined } : plan;
+}
+
+/** The checker id for a run that threw an exception. */
+const CRASH = 'crash';
+
+/** The number of extra runs that must reproduce a failure. */
+const MORE_TIMES = 2;
+
+export interface Ended {
+  readonly failure: StormFailure | undefined;
+  /** Undefined after a crash. */
+  readonly traceHash: number | undefined;
+  readonly events: number;
+}
+
+export async function runForFailure(
+  engine: StormEngine,
+  plan: StormPlan,
+  except?: readonly string[],
+): Promise<Ended> {
+  try {
+    return await engine.run(plan, except === undefined ? {} : { except });
+  } catch (error) {
+    const failure = { checker: CRASH, sentence: String(error), atMs: 0 };
+    return { failure, traceHash: undefined, events: 0 };
+  }
+}
+
+/** Whether two more runs fail with exactly the same events as `first`. */
+export async function failsAlike(
+  engine: StormEngine,
+  plan: StormPlan,
+  first: Ended,
+  except?: readonly string[],
+): Promise<boolean> {
+  for (let time = 0; time < MORE_TIMES; time += 1) {
+    const again = await runForFailure(engine, plan, except);
+    if (again.traceHash !== first.traceHash || !isSame(again.failure, first.failure)) return false;
+  }
+  return first.failure !== undefined;
+}
+
+function isSame(one: StormFailure | undefined, other: StormFailure | undefined): boolean {
+  return (
+    one?.checker === other?.checker &&
+    one?.sentence === other?.sentence &&
+    one?.atMs === other?.atMs
+  );
+}
+
+/**
+ * Reduces a failing simulation plan to a smaller one that still fails, and reports the commands
+ * that remain.
+ */
+export async function shrinkSchedule(
+  engine: StormEngine,
+  plan: StormPlan,
+  failure: StormFailure,
+  onRun: () => void,
+): Promise<ShrunkSchedule> {
+  const startedAt = process.cpuUsage();
+  const shrunk = await shrinkPlan(plan, failure, (candidate) => {
+    onRun();
+    return runForFailure(engine, candidate);
+  });
+  const cpuSeconds = cpuSecondsSince(startedAt);
+  const { commandsBefore, commandsAfter, runs, isMinimal } = shrunk;
+  return {
+    commandsBefore,
+    commandsAfter,
+    commands: shrunk.plan.commands.map(shown),
+    runs,
+    cpuSeconds,
+    isMinimal,
+    isRepeatable: await failsAlike(engine, shrunk.plan, await runForFailure(engine, shrunk.plan)),
+  };
+}
+
+/** Formats a command by its type, such as `crash` or `operate put`. */
+function shown({ command }: TimedCommand): string {
+  return command.type === 'operate' ? `operate ${command.operation.type}` : command.type;
 }

@@ -1,6 +1,5 @@
 import type { BugClass } from './bug.js';
-import type { DetectionResult, OtherCatch } from './orders.js';
-import { usesSeeds } from './orders.js';
+import { type DetectionResult, usesSeeds } from './orders.js';
 
 /** The result of running one mutant. */
 export interface BugOutcome {
@@ -35,14 +34,41 @@ export function checkersOf({ hunts }: Pick<BugOutcome, 'hunts'>): readonly strin
   return [...new Set(checkers)];
 }
 
-/** The failures of unexpected checkers, over all attempts. */
-export function othersOf({ hunts }: Pick<BugOutcome, 'hunts'>): DetectionResult['others'] {
-  const sum: Record<string, OtherCatch> = {};
-  for (const { others } of hunts) {
-    for (const [checker, one] of Object.entries(others)) {
-      const known = sum[checker];
-      sum[checker] = { ...one, ...known, times: (known?.times ?? 0) + one.times };
-    }
-  }
-  return sum;
+
+const HEAD = ['bug', 'class', 'the code …', 'found by', 'seeds', 'CPU s'];
+
+/**
+ * The output of `planted --table`. The `seeds` column shows how many seeds were run until the bug
+ * was detected. If several kinds of simulation detected it, the column shows the median.
+ */
+export function markdownTable(outcomes: readonly BugOutcome[]): string {
+  const rows = outcomes.map((outcome) => [
+    outcome.id,
+    outcome.class,
+    outcome.title,
+    outcome.found ? finders(outcome) : '**missed**',
+    `${medianSeeds(outcome) ?? '–'}`,
+    cpuSecondsOf(outcome).toFixed(1),
+  ]);
+  return `${markdownRows(HEAD, rows).join('\n')}\n`;
+}
+
+export function markdownRows(
+  head: readonly string[],
+  rows: readonly (readonly string[])[],
+): readonly string[] {
+  return [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`);
+}
+
+/**
+ * Formats the detectors: `S3` for storms, `S2 (also elections)` for storms and a search, `S16
+ * (elections)` for only a search, and `S22 (schedule)` for schedules.
+ */
+function finders(outcome: BugOutcome): string {
+  const searches = outcome.hunts.filter(({ hunt }) => hunt !== 'storm');
+  const checkers = checkersOf(outcome).join(', ');
+  if (searches.length === 0) return checkers;
+  const names = searches.map(({ hunt }) => hunt.replace('explore:', ''));
+  const scopes = [...new Set(names)].join(', ');
+  return `${checkers} (${searches.length === outcome.hunts.length ? '' : 'also '}${scopes})`;
 }

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { register } from 'node:module';
-import { PATCH_VARIABLE } from './patch-variable.js';
-import type { Patch } from './patch.js';
+import { type Patch, PATCH_VARIABLE } from './hooks.js';
 
 // Preloaded with `--import`. It registers a loader hook that substitutes the mutated modules.
 const file = process.env[PATCH_VARIABLE];

@@ -1,15 +1,18 @@
-import { availableParallelism } from 'node:os';
+import pMap from 'p-map';
+import { fork } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
 import type { PlanOptions } from '../harnesses/replay/engine.js';
-import type { BugClass, Detector, Mutant } from './bug.js';
-import { SEED_BUDGET } from './bug.js';
+import { type BugClass, type Detector, type Mutant, SEED_BUDGET } from './bug.js';
 import { CATALOGUE } from './catalogue/catalogue.js';
-import type { ChildResult } from './child.js';
-import { detectInChild } from './child.js';
-import type { DetectionRequest, DetectionResult, SeedRange } from './orders.js';
-import { usesSeeds } from './orders.js';
+import {
+  type DetectionMessage,
+  type DetectionRequest,
+  type DetectionResult,
+  type SeedRange,
+  usesSeeds,
+} from './orders.js';
 import type { BugOutcome } from './outcome.js';
-import type { Patch } from './patch.js';
-import { isUnplantable, patchOf } from './patch.js';
+import { isUnplantable, type Launch, withPatch } from './patch.js';
 
 export interface PlantedOptions {
   /** The mutant classes to run. Default: all. */
@@ -31,7 +34,7 @@ export interface PlantedOptions {
   readonly stormMs?: number | undefined;
   /** Whether to shrink the failing plan of the first range. Default: false. */
   readonly shrink?: boolean | undefined;
-  /** The number of concurrent child processes. Default: one per core. */
+  /** The number of concurrent child processes. Default: 1. */
   readonly cores?: number | undefined;
   /** Called as each mutant finishes, in any order. */
   readonly onOutcome?: ((outcome: BugOutcome) => void) | undefined;
@@ -62,30 +65,16 @@ const RANGE_STRIDE = 1_000_000;
 
 /** Runs each mutant in its own processes and reports which checkers detect it. */
 export async function runPlanted(options: PlantedOptions = {}): Promise<PlantedReport> {
-  const results = await inParallel(inTurn(options), options.cores, async (bug) => {
+  const run = async (bug: Mutant): Promise<BugOutcome | undefined> => {
     if (options.isTimeUp?.() === true) return undefined;
     const outcome = await hunt(bug, ordersFor(bug, options));
     options.onOutcome?.(outcome);
     return outcome;
-  });
+  };
+  const results = await pMap(inTurn(options), run, { concurrency: options.cores ?? 1 });
   const outcomes = results.filter((outcome) => outcome !== undefined);
   const missed = outcomes.filter(({ found }) => !found).map(({ id }) => id);
   return { bugs: outcomes.length, found: outcomes.length - missed.length, missed, outcomes };
-}
-
-/** Runs jobs with limited concurrency, and returns the results in job order. */
-export async function inParallel<Job, Result>(
-  jobs: readonly Job[],
-  cores: number = availableParallelism(),
-  work: (job: Job) => Promise<Result>,
-): Promise<readonly Result[]> {
-  const results: Result[] = [];
-  const waiting = jobs.entries();
-  const member = async (): Promise<void> => {
-    for (const [at, job] of waiting) results[at] = await work(job);
-  };
-  await Promise.all(Array.from({ length: cores }, member));
-  return results;
 }
 
 function inTurn(options: PlantedOptions): readonly Mutant[] {
@@ -113,14 +102,12 @@ export function worldOf(bug: Mutant, stormMs: number = STORM_MS): PlanOptions {
 type Hunted = Omit<DetectionRequest, 'urls'>;
 
 async function plantAndHunt(bug: Mutant, orders: Hunted): Promise<ChildResult> {
-  let patch: Patch;
   try {
-    patch = patchOf(bug);
+    return await withPatch(bug, (launch) => detectInChild(launch, orders));
   } catch (error) {
     if (!isUnplantable(error)) throw error;
     return { results: [], broken: error.message };
   }
-  return detectInChild(patch, { ...orders, urls: patch.map(([url]) => url) });
 }
 
 export function ordersFor(bug: Mutant, options: PlantedOptions): Hunted {
@@ -160,4 +147,52 @@ export async function hunt(bug: Mutant, orders: Hunted): Promise<BugOutcome> {
     hunts: results,
     broken,
   };
+}
+
+// The child process always runs the built file, even if this module runs from source.
+const WORKER = new URL('../../dist/mutants/worker.js', import.meta.url);
+
+/** The timeout of one seed. A mutant may cause an endless loop, for example. */
+const SEED_MAX_MS = 120_000;
+
+/** The timeout of an exhaustive search, which reports no progress. */
+const SEARCH_MAX_MS = 900_000;
+
+interface ChildResult {
+  readonly results: readonly DetectionResult[];
+  /** Why the child process did not finish, if it did not. */
+  readonly broken: string | undefined;
+}
+
+/** Runs the searches in a child process with the mutant loaded. */
+function detectInChild({ execArgv, env, urls }: Launch, orders: Hunted): Promise<ChildResult> {
+  const silenceMaxMs = orders.by.every(usesSeeds) ? SEED_MAX_MS : SEARCH_MAX_MS;
+  return new Promise<ChildResult>((resolve) => {
+    const results: DetectionResult[] = [];
+    let complaint = '';
+    let isSilent = false;
+    const child = fork(fileURLToPath(WORKER), [], {
+      // V8's helper threads would only compete with the other child processes.
+      execArgv: ['--single-threaded', ...execArgv],
+      env,
+      stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+    });
+    const watchdog = setTimeout(() => {
+      isSilent = true;
+      child.kill('SIGKILL');
+    }, silenceMaxMs);
+    child.on('message', (message: DetectionMessage) => {
+      watchdog.refresh();
+      if (message.type === 'result') results.push(message.result);
+    });
+    child.stderr?.on('data', (text: Buffer) => {
+      complaint = `${complaint}${text.toString()}`.slice(-4_000);
+    });
+    child.on('exit', (code) => {
+      clearTimeout(watchdog);
+      const reason = isSilent ? `silent for ${silenceMaxMs} ms` : `exit ${code}: ${complaint}`;
+      resolve({ results, broken: code === 0 ? undefined : reason });
+    });
+    child.send({ ...orders, urls });
+  });
 }

@@ -1,16 +1,17 @@
+import { electionBounds } from '../harnesses/explore/elections.js';
+import { preVoteBounds } from '../harnesses/explore/prevote.js';
+import { replicationBounds } from '../harnesses/explore/replication.js';
 import type { Mutant } from './bug.js';
 import { CATALOGUE } from './catalogue/catalogue.js';
-import { lengthOf } from './counterexample.js';
-import { usesSeeds, storms } from './orders.js';
+import { storms, usesSeeds } from './orders.js';
 import type { BugOutcome } from './outcome.js';
-import type { PlantedOptions } from './run.js';
-import { runPlanted } from './run.js';
+import { type PlantedOptions, runPlanted } from './run.js';
 
 /**
  * Compares two reproductions of one deliberate bug (mutant): a failing random simulation plan after
  * shrinking, and the model checker's shortest counterexample.
  */
-export interface ShrinkRow {
+interface ShrinkRow {
   readonly bug: string;
   readonly seed: number;
   readonly commandsBefore: number;
@@ -27,7 +28,7 @@ export interface ShrinkRow {
   readonly ratio: number;
 }
 
-export interface ShrinkReport {
+interface ShrinkReport {
   readonly rows: readonly ShrinkRow[];
   /** The mutants that at least one of the two harnesses missed. */
   readonly missed: readonly string[];
@@ -87,4 +88,52 @@ function rowsOf({ id, hunts }: BugOutcome): readonly ShrinkRow[] {
 function median(numbers: readonly number[]): number {
   const sorted = numbers.toSorted((one, other) => one - other);
   return sorted[Math.floor((sorted.length - 1) / 2)] ?? Number.NaN;
+}
+
+/**
+ * Matches the routine steps of a counterexample: message deliveries, write completions, request
+ * handling and the passing of time. `CounterexampleLength.decisions` excludes them, because a
+ * randomized simulation derives such steps from its seed instead of listing them in its plan.
+ */
+const COURSE: readonly RegExp[] = [
+  /^\S+ receives /,
+  /^\S+: the write completes$/,
+  /^time passes: /,
+  /^the reply to .+ arrives$/,
+  / is notified of its grant$/,
+  / asks for a lease$/,
+  / sends renewal \d+$/,
+  / resigns$/,
+  /^applied: /,
+  /^the write of \S+ with \S+: /,
+  /^the leader decides /,
+  /^then the code threw: /,
+];
+
+/** The length of a counterexample that `explore` found. */
+interface CounterexampleLength {
+  /** The total number of steps. */
+  readonly steps: number;
+  /**
+   * The injected events: elections, proposals, crashes, silences, requests and duplicates. They
+   * correspond to the commands of a storm plan.
+   */
+  readonly decisions: number;
+}
+
+/** Whether the step only selects one of the scope's variants. */
+function isWorld(step: string): boolean {
+  return WORLDS.has(step) || /^variant \d+$/.test(step);
+}
+
+const WORLDS: ReadonlySet<string> = new Set(
+  [electionBounds('ci'), preVoteBounds('ci'), replicationBounds('ci')]
+    .flat()
+    .map(({ name }) => name),
+);
+
+export function lengthOf(trace: readonly string[]): CounterexampleLength {
+  const steps = trace.filter((step) => !isWorld(step));
+  const decisions = steps.filter((step) => !COURSE.some((course) => course.test(step)));
+  return { steps: steps.length, decisions: decisions.length };
 }

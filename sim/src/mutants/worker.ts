@@ -1,10 +1,6 @@
-import type { Exploration } from '../harnesses/explore/scope.js';
+import { detectBySeeds } from './detect-seeds.js';
 import type { Detector } from './bug.js';
-import { detectBySchedule } from './detect-schedule.js';
-import { detectByScope } from './detect-scope.js';
-import { detectByStorm } from './detect-storm.js';
-import { loadedModules } from './loaded.js';
-import { searchOf, STORMS } from './detectors.js';
+import { loadedModules } from './hooks.js';
 import type { DetectionMessage, DetectionRequest, DetectionResult } from './orders.js';
 
 // A child process that runs the checkers against the mutant that register.js loaded.
@@ -28,18 +24,23 @@ async function hunt(orders: DetectionRequest): Promise<void> {
   }
 }
 
+/** Loads only the harness that it needs, which shortens the start of each process. */
 async function* resultsOf(by: Detector, orders: DetectionRequest): AsyncGenerator<DetectionResult> {
   if (by.startsWith('explore:')) {
-    const search = (): Exploration => searchOf(by.slice('explore:'.length));
-    yield detectByScope(by, search, orders.caughtBy);
+    const { detectByScope } = await import('./detect-scope.js');
+    yield detectByScope(by, orders.caughtBy);
     return;
   }
-  const onSeed = (): void => {
-    tell({ type: 'progress' });
-  };
+  const trySeed =
+    by === 'storm'
+      ? (await import('./detect-storm.js')).tryStorm
+      : (await import('./detect-schedule.js')).trySchedule;
+  const onRun = (): void => tell({ type: 'progress' });
   for (const range of orders.ranges) {
-    if (by !== 'storm') yield detectBySchedule({ ...orders, by: [by] }, range, onSeed);
-    else yield await detectByStorm(STORMS, orders, range, onSeed);
+    yield await detectBySeeds(by, orders, range, (seed) => {
+      onRun();
+      return trySeed(seed, { ...orders, by: [by] }, range, onRun);
+    });
   }
 }
 

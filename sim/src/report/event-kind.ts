@@ -1,4 +1,4 @@
-import type { Message } from '@raftd/raft';
+import type { Message, NodeId } from '@raftd/raft';
 import type { StormEvent } from '../harnesses/storm/events.js';
 import type { FaultKind } from '../harnesses/storm/fault-kind.js';
 import type { Kind } from './picture.js';
@@ -53,4 +53,55 @@ export function kindOf(event: StormEvent): Kind {
 
 export function isHeartbeat(message: Message): boolean {
   return message.type === 'heartbeat' || message.type === 'heartbeat-response';
+}
+
+/** Whether a step changed nothing of interest, like most ticks and heartbeats. */
+export function isQuiet(event: StormEvent): boolean {
+  if (event.type !== 'stepped') return false;
+  const { before, after, log } = event;
+  return (
+    before !== undefined &&
+    before.role === after.role &&
+    before.term === after.term &&
+    before.commitIndex === after.commitIndex &&
+    before.votedFor === after.votedFor &&
+    before.lastIndex === after.lastIndex &&
+    log.truncatedFrom === undefined
+  );
+}
+
+/** The node or client that an event belongs to, or `world` for global events. */
+type Where =
+  | { readonly type: 'node'; readonly node: NodeId }
+  | { readonly type: 'client'; readonly client: string }
+  | { readonly type: 'world' };
+
+const WORLD: Where = { type: 'world' };
+
+/** Maps each event to its node or client, and tracks the owner of each watch. */
+export class Locator {
+  readonly #watchers = new Map<number, string>();
+
+  locate(event: StormEvent): Where {
+    switch (event.type) {
+      case 'sent':
+        return { type: 'node', node: event.message.from };
+      case 'delivered':
+      case 'lost':
+        return { type: 'node', node: event.message.to };
+      case 'watch-opened':
+        this.#watchers.set(event.watch, event.client);
+        return { type: 'client', client: event.client };
+      case 'watch-stands':
+      case 'watch-event':
+      case 'watch-closed': {
+        const client = this.#watchers.get(event.watch);
+        return client === undefined ? WORLD : { type: 'client', client };
+      }
+      default:
+        if ('node' in event) return { type: 'node', node: event.node };
+        if ('client' in event) return { type: 'client', client: event.client };
+        return WORLD;
+    }
+  }
 }

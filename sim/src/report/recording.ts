@@ -1,16 +1,11 @@
-import type { NodeId } from '@raftd/raft';
+import { describeMessage, type Message, type NodeId } from '@raftd/raft';
 import type { StormEvent, StormObserver } from '../harnesses/storm/events.js';
 import type { ClusterProbe } from '../kernel/cluster-probe.js';
-import { Arrows } from './arrows.js';
-import type { WorldSize } from './describe-command.js';
-import { describeStormEvent } from './describe-event.js';
-import { kindOf } from './event-kind.js';
-import type { NodeState } from './node-states.js';
-import { NodeStates } from './node-states.js';
-import type { DrawnEvent, Picture } from './picture.js';
-import { isQuiet } from './quiet.js';
-import { Spans } from './spans.js';
-import { Locator } from './where.js';
+import { describeCall, describeOutcome, describeStormEvent } from './describe-event.js';
+import type { WorldSize } from './describe-plan.js';
+import { isHeartbeat, isQuiet, kindOf, Locator } from './event-kind.js';
+import { type NodeState, NodeStates } from './node-states.js';
+import type { Arrow, DrawnEvent, Picture, Span, SpanType } from './picture.js';
 
 const COMPARED = ['role', 'term', 'logLast', 'commit', 'applied', 'synced'] as const;
 const NAMES: Readonly<Record<(typeof COMPARED)[number], string>> = {
@@ -106,5 +101,186 @@ export class Recording implements StormObserver {
     return COMPARED.filter((name) => before[name] !== after[name]).map(
       (name) => `${NAMES[name]} ${before[name]} → ${after[name]}`,
     );
+  }
+}
+
+/**
+ * Builds the diagram's arrows, each from the sending of a message to its delivery or loss. Sent and
+ * delivered messages are matched by content and order, because decoding creates a new object.
+ */
+class Arrows {
+  readonly #underWay = new Map<string, number[]>();
+  /** The last send of each message, which is the origin of any duplicates. */
+  readonly #lastSent = new Map<string, number>();
+  readonly #arrows: Arrow[] = [];
+
+  see(event: StormEvent, index: number): void {
+    if (event.type === 'sent') {
+      const key = describeMessage(event.message);
+      const waiting = this.#underWay.get(key);
+      if (waiting === undefined) this.#underWay.set(key, [index]);
+      else waiting.push(index);
+      this.#lastSent.set(key, index);
+      return;
+    }
+    if (event.type === 'delivered') {
+      this.#arrive(event.message, index, undefined, event.copy === 'original' ? '' : event.copy);
+    }
+    if (event.type === 'lost') this.#arrive(event.message, index, event.reason, '');
+  }
+
+  /** The arrows that end at or after event `first`. */
+  since(first: number): readonly Arrow[] {
+    return this.#arrows.filter(({ endIndex }) => endIndex >= first);
+  }
+
+  #arrive(message: Message, index: number, lost: string | undefined, copy: string): void {
+    const key = describeMessage(message);
+    const sentIndex = this.#underWay.get(key)?.shift() ?? this.#lastSent.get(key);
+    if (sentIndex === undefined) return;
+    this.#arrows.push({
+      from: message.from,
+      to: message.to,
+      sentIndex,
+      endIndex: index,
+      term: message.term,
+      kind: isHeartbeat(message) ? 'heartbeat' : 'message',
+      lost,
+      words: [key, copy, lost === undefined ? '' : `lost: ${lost}`]
+        .filter((it) => it !== '')
+        .join(', '),
+    });
+  }
+}
+
+interface OpenSpan {
+  readonly type: SpanType;
+  readonly lane: string;
+  readonly fromIndex: number;
+  readonly term: number;
+  readonly words: string;
+}
+
+/**
+ * Uses the events of a run to track when each role, crash, freeze, partition, client call and
+ * leadership begins and ends.
+ */
+class Spans {
+  readonly #open = new Map<string, OpenSpan>();
+  readonly #closed: Span[] = [];
+
+  see(event: StormEvent, index: number): void {
+    switch (event.type) {
+      case 'stepped':
+        this.#seeRole(event, index);
+        return;
+      case 'crashed':
+      case 'node-ended':
+      case 'node-refused':
+        this.#close(`role ${event.node}`, index);
+        this.#close(`frozen ${event.node}`, index);
+        this.#start(`down ${event.node}`, { type: 'down', lane: event.node, words: 'down' }, index);
+        return;
+      case 'restarted':
+        this.#close(`down ${event.node}`, index);
+        return;
+      case 'frozen':
+        this.#start(
+          `frozen ${event.node}`,
+          { type: 'frozen', lane: event.node, words: 'frozen' },
+          index,
+        );
+        return;
+      case 'thawed':
+        this.#close(`frozen ${event.node}`, index);
+        return;
+      case 'rewired':
+        this.#close('cut', index);
+        if (event.cuts.length > 0) {
+          const words = `cut ${event.cuts.join(' ')}`;
+          this.#start('cut', { type: 'cut', lane: '', words }, index);
+        }
+        return;
+      default:
+        this.#seeClient(event, index);
+    }
+  }
+
+  /** The spans that are still open at or after event `first`. */
+  since(first: number): readonly Span[] {
+    const open = [...this.#open.values()].map((span) => ({
+      ...span,
+      toIndex: undefined,
+      outcome: 'open',
+    }));
+    return [...this.#closed.filter(({ toIndex }) => (toIndex ?? first) >= first), ...open];
+  }
+
+  #seeRole(event: Extract<StormEvent, { type: 'stepped' }>, index: number): void {
+    const { node, after } = event;
+    const key = `role ${node}`;
+    const open = this.#open.get(key);
+    if (open?.type === after.role && open.term === after.term) return;
+    this.#close(key, index);
+    const words = `${after.role} of term ${after.term}`;
+    this.#start(key, { type: after.role, lane: node, term: after.term, words }, index);
+  }
+
+  #seeClient(event: StormEvent, index: number): void {
+    switch (event.type) {
+      case 'client-killed':
+      case 'client-frozen': {
+        const type = event.type === 'client-killed' ? 'down' : 'frozen';
+        const words = type === 'down' ? 'killed' : 'frozen';
+        this.#start(`${type} ${event.client}`, { type, lane: event.client, words }, index);
+        return;
+      }
+      case 'client-started':
+        this.#close(`down ${event.client}`, index);
+        this.#close(`frozen ${event.client}`, index);
+        return;
+      case 'client-thawed':
+        this.#close(`frozen ${event.client}`, index);
+        return;
+      case 'operation-invoked': {
+        const words = `#${event.operation} ${describeCall(event.call)}`;
+        const span = { type: 'operation', lane: event.client, words } as const;
+        this.#start(`operation ${event.operation}`, span, index);
+        return;
+      }
+      case 'operation-returned': {
+        const { outcome } = event;
+        const verdict = outcome.type === 'answered' ? 'answered' : outcome.class;
+        this.#close(`operation ${event.operation}`, index, verdict, describeOutcome(outcome));
+        return;
+      }
+      case 'leadership-won': {
+        const words = `leads ${event.election}, token ${event.token}`;
+        const key = `leads ${event.client} ${event.token}`;
+        this.#start(key, { type: 'leads', lane: event.client, words }, index);
+        return;
+      }
+      case 'leadership-ended':
+        this.#close(`leads ${event.client} ${event.token}`, index);
+        return;
+      default:
+    }
+  }
+
+  #start(
+    key: string,
+    span: Pick<OpenSpan, 'type' | 'lane' | 'words'> & { readonly term?: number },
+    index: number,
+  ): void {
+    if (this.#open.has(key)) return;
+    this.#open.set(key, { ...span, term: span.term ?? 0, fromIndex: index });
+  }
+
+  #close(key: string, index: number, outcome = '', more = ''): void {
+    const open = this.#open.get(key);
+    if (open === undefined) return;
+    this.#open.delete(key);
+    const words = more === '' ? open.words : `${open.words} … ${more}`;
+    this.#closed.push({ ...open, words, outcome, toIndex: index });
   }
 }

@@ -1,13 +1,10 @@
 import type { NodeId } from '@raftd/raft';
 import type { StormEvent, StormObserver } from '../harnesses/storm/events.js';
 import type { ClusterProbe } from '../kernel/cluster-probe.js';
-import type { WorldSize } from './describe-command.js';
 import { describeStormEvent } from './describe-event.js';
-import { kindOf } from './event-kind.js';
-import { isQuiet } from './quiet.js';
-import { eventMark, LEGEND } from './marks.js';
-import { NodeStates } from './node-states.js';
-import { Locator } from './where.js';
+import type { WorldSize } from './describe-plan.js';
+import { isQuiet, kindOf, Locator } from './event-kind.js';
+import { eventMark, LEGEND, NodeStates } from './node-states.js';
 
 const TIME_WIDTH = 12;
 const CLIENT_WIDTH = 8;
@@ -16,7 +13,7 @@ const NODE_WIDTH = 4;
 const ROLE_WIDTH = 14;
 const NO_STATE = ' '.repeat(49);
 
-export interface TracePrinterOptions {
+interface TracePrinterOptions {
   /** Resolves the positions in commands to names. */
   readonly size: WorldSize;
   /** Whether to print heartbeats. Default true. */
@@ -81,5 +78,32 @@ export class TracePrinter implements StormObserver {
     const term = String(state.term).padStart(3);
     const name = `${node.padEnd(NODE_WIDTH)}  ${state.role.padEnd(ROLE_WIDTH)}`;
     return `${name}${term} ${log} ${progress}  ${synced}`;
+  }
+}
+
+/** Keeps the last lines of a trace. */
+export class LastLines {
+  readonly #limit: number;
+  readonly #ring: string[] = [];
+  #count = 0;
+
+  constructor(limit: number) {
+    this.#limit = limit;
+  }
+
+  /** The total number of lines, including dropped ones. */
+  get count(): number {
+    return this.#count;
+  }
+
+  add(line: string): void {
+    this.#ring[this.#count % this.#limit] = line;
+    this.#count += 1;
+  }
+
+  lines(): readonly string[] {
+    const start = this.#count % this.#limit;
+    if (this.#count <= this.#limit) return this.#ring;
+    return [...this.#ring.slice(start), ...this.#ring.slice(0, start)];
   }
 }

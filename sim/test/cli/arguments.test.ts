@@ -1,13 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  decimal,
-  oneOf,
-  parseSeed,
-  seedAt,
-  showSeed,
-  wholeNumber,
-} from '../../src/cli/arguments.js';
-import { defaultSeed, seedOfCommit } from '../../src/cli/run-seed.js';
+import { decimal, oneOf, parseSeed, seedAt, showSeed, wholeNumber } from '../../src/cli/flags.js';
+import { defaultSeed, seedOfCommit } from '../../src/cli/dependencies.js';
 
 describe('arguments', () => {
   it('a seed is decimal or hexadecimal, and shown as the latter', () => {

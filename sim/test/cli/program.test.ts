@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { simProgram } from '../../src/cli/program.js';
-import { currentCommit } from '../../src/cli/run-seed.js';
-import { BufferedTerminal } from '../../src/cli/terminal.js';
+import { currentCommit } from '../../src/cli/dependencies.js';
+import { BufferedTerminal } from './buffered-terminal.js';
 import { showPlanFile } from '../../src/harnesses/replay/plan-file.js';
 import { CoreEngine } from '../support/core-engine.js';
 

@@ -2,12 +2,14 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { describeFailure } from '../../src/cli/failure-report.js';
 import { GATES, judgeGates, onReferenceCore, SOMETIMES_FROM_SEEDS } from '../../src/cli/gates.js';
-import { PLAIN } from '../../src/cli/colors.js';
-import type { SeedReport } from '../../src/cli/seed-report.js';
-import { lostSeed } from '../../src/cli/seed-report.js';
+import { PLAIN } from '../../src/cli/terminal.js';
+import {
+  lostSeed,
+  type SeedReport,
+  StormTally,
+  type StormTotals,
+} from '../../src/cli/storm-totals.js';
 import { stormDocument } from '../../src/cli/storm-document.js';
-import type { StormTotals } from '../../src/cli/storm-totals.js';
-import { StormTally } from '../../src/cli/storm-totals.js';
 import { complaints, describeTotals } from '../../src/cli/summary.js';
 import { runCalibration, measureCalibration, CALIBRATION_MS } from '../../src/cli/calibration.js';
 import { FAULT_KINDS } from '../../src/harnesses/storm/fault-kind.js';
@@ -89,19 +91,7 @@ describe('the summary of a run', () => {
   });
 
   it('is one document for scripts', () => {
-    const request = {
-      first: { seed: 1, origin: '--seed' },
-      seeds: 8,
-      minutes: undefined,
-      cores: 2,
-      json: true,
-      keepGoing: false,
-      shrink: true,
-      out: undefined,
-      bug: undefined,
-      plan: {},
-    };
-    expect(stormDocument(request, totalsOf(8, 2), [])).toMatchObject({
+    expect(stormDocument(1, totalsOf(8, 2), [])).toMatchObject({
       seeds: 8,
       failures: 0,
       clusterHours: 0.004,

@@ -1,9 +1,6 @@
 import { utf8ByteString } from '@raftd/protocol';
 import { describe, expect, it } from 'vitest';
-import {
-  type DeletedKeys,
-  UnclaimedDeletes,
-} from '../../src/checkers/history/unclaimed-deletes.js';
+import { type DeletedKeys, UnclaimedDeletes } from '../../src/checkers/history/kv-history.js';
 
 type Entry = Parameters<UnclaimedDeletes['follow']>[0];
 

@@ -1,18 +1,19 @@
 import type { LogIndex } from '@raftd/raft';
 import { describe, expect, it } from 'vitest';
 import {
-  acknowledgedDurable,
   appliedAlike,
-  commitDurable,
-  committedImmutable,
   commitOwnTerm,
+  committedImmutable,
+  leaderCompleteness,
+} from '../../src/checkers/invariants/commitment.js';
+import { acknowledgedDurable, commitDurable } from '../../src/checkers/invariants/durability.js';
+import {
   electionQuorum,
   electionSafety,
-  emptyHistory,
-  leaderCompleteness,
-  logMatching,
   voteUpToDate,
-} from '../../src/index.js';
+} from '../../src/checkers/invariants/elections.js';
+import { logMatching } from '../../src/checkers/invariants/replication.js';
+import { emptyHistory } from '../../src/index.js';
 import {
   applied,
   committedHistory,

@@ -1,24 +1,26 @@
 import { DEFAULT_LIMITS, type LogIndex, type NodeId } from '@raftd/raft';
 import { describe, it } from 'vitest';
+import { bounded } from '../../src/checkers/invariants/bounded.js';
+import { commitDurable } from '../../src/checkers/invariants/durability.js';
 import {
-  bounded,
-  commitDurable,
-  configurationFollowsLog,
   electionQuorum,
-  emptyHistory,
-  transferQuiet,
-  leaderStartsClean,
-  leaseCovered,
-  leaseGivenUp,
-  progressTrue,
-  promiseKept,
-  quorumsIntersect,
-  readConfirmed,
   roleConsistent,
   termMonotonic,
+  transferQuiet,
   voteOnce,
-  type WorldEvent,
-} from '../../src/index.js';
+} from '../../src/checkers/invariants/elections.js';
+import {
+  configurationFollowsLog,
+  quorumsIntersect,
+} from '../../src/checkers/invariants/membership.js';
+import {
+  leaseCovered,
+  leaseGivenUp,
+  promiseKept,
+  readConfirmed,
+} from '../../src/checkers/invariants/reads.js';
+import { leaderStartsClean, progressTrue } from '../../src/checkers/invariants/replication.js';
+import { emptyHistory, type WorldEvent } from '../../src/index.js';
 import {
   configured,
   entry,

@@ -1,21 +1,22 @@
 import type { LogIndex, NodeId, Term } from '@raftd/raft';
 import { describe, it } from 'vitest';
+import { bounded } from '../../src/checkers/invariants/bounded.js';
+import { appliedInOrder, commitMonotonic } from '../../src/checkers/invariants/commitment.js';
+import { durableBeforeSent } from '../../src/checkers/invariants/durability.js';
 import {
-  appliedInOrder,
-  bounded,
-  commitMonotonic,
-  durableBeforeSent,
-  emptyHistory,
+  preVoteHarmless,
+  roleConsistent,
+  termMonotonic,
+  voteOnce,
+} from '../../src/checkers/invariants/elections.js';
+import {
   leaderAppendOnly,
   leaderStartsClean,
   logOrdered,
-  preVoteHarmless,
   progressTrue,
-  roleConsistent,
-  termMonotonic,
   truncationJustified,
-  voteOnce,
-} from '../../src/index.js';
+} from '../../src/checkers/invariants/replication.js';
+import { emptyHistory } from '../../src/index.js';
 import {
   applied,
   crashed,

@@ -3,13 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { Checkers } from '../../src/checkers/invariants/checkers.js';
 import { InvariantBroken } from '../../src/checkers/invariants/invariant.js';
 import type { ReadKind } from '../../src/kernel/events.js';
-import {
-  emptyHistory,
-  leaseExclusive,
-  promiseKept,
-  readFresh,
-  type WorldEvent,
-} from '../../src/index.js';
+import { leaseExclusive, promiseKept, readFresh } from '../../src/checkers/invariants/reads.js';
+import { emptyHistory, type WorldEvent } from '../../src/index.js';
 import {
   committedHistory,
   crashed,

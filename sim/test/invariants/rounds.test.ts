@@ -1,6 +1,7 @@
 import type { LogIndex, NodeId } from '@raftd/raft';
 import { describe, expect, it } from 'vitest';
-import { type Invariant, leaseCovered, readConfirmed, type WorldEvent } from '../../src/index.js';
+import { leaseCovered, readConfirmed } from '../../src/checkers/invariants/reads.js';
+import type { Invariant, WorldEvent } from '../../src/index.js';
 import { expectBroken, HandCluster, leading, received, sent } from '../support/cluster-by-hand.js';
 
 const READ = { type: 'read' } as const;

@@ -1,18 +1,23 @@
-import { DEFAULT_LIMITS, type LogIndex, type LogStart, type NodeId, type Term } from '@raftd/raft';
-import type { Entry, Snapshot } from '@raftd/raft';
-import { describe, it } from 'vitest';
-import type { Invariant, WorldEvent } from '../../src/index.js';
 import {
-  acknowledgedDurable,
+  DEFAULT_LIMITS,
+  type Entry,
+  type LogIndex,
+  type LogStart,
+  type NodeId,
+  type Snapshot,
+  type Term,
+} from '@raftd/raft';
+import { describe, it } from 'vitest';
+import { emptyHistory, type Invariant, type WorldEvent } from '../../src/index.js';
+import { bounded } from '../../src/checkers/invariants/bounded.js';
+import {
   appliedAlike,
   appliedInOrder,
-  bounded,
   commitMonotonic,
-  emptyHistory,
-  logOrdered,
   snapshotTrue,
-  truncationJustified,
-} from '../../src/index.js';
+} from '../../src/checkers/invariants/commitment.js';
+import { acknowledgedDurable } from '../../src/checkers/invariants/durability.js';
+import { logOrdered, truncationJustified } from '../../src/checkers/invariants/replication.js';
 import {
   applied,
   committedHistory,

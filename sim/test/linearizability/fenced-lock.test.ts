@@ -1,8 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { LockInput, LockOutput } from '../../src/checkers/linearizability/index.js';
-import { checkLinearizable, fencedLockModel } from '../../src/checkers/linearizability/index.js';
-import type { Line } from './support/by-hand.js';
-import { byHand } from './support/by-hand.js';
+import {
+  fencedLockModel,
+  type LockInput,
+  type LockOutput,
+} from '../../src/checkers/linearizability/fenced-lock.js';
+import { checkLinearizable } from '../../src/checkers/linearizability/check.js';
+import { byHand, type Line } from './support/by-hand.js';
 
 type LockLine = Line<LockInput, LockOutput>;
 type Times = readonly [owner: string, callMs: number, returnMs: number | undefined];

@@ -1,23 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import type {
-  KvInput,
-  KvOutput,
-  Model,
-  Operation,
-} from '../../src/checkers/linearizability/index.js';
-import {
-  checkLinearizable,
-  fencedLockModel,
-  keyValueModel,
-  registerModel,
-} from '../../src/checkers/linearizability/index.js';
+import type { KvInput, KvOutput } from '../../src/checkers/linearizability/kv-operations.js';
+import type { Model, Operation } from '../../src/checkers/linearizability/model.js';
+import { checkLinearizable } from '../../src/checkers/linearizability/check.js';
+import { fencedLockModel } from '../../src/checkers/linearizability/fenced-lock.js';
+import { keyValueModel } from '../../src/checkers/linearizability/key-value.js';
+import { registerModel } from '../../src/checkers/linearizability/register.js';
 import { RandomStream } from '../../src/kernel/random.js';
 import { isLinearizable } from './support/brute-force.js';
-import type { KvTwinShape } from './support/kv-twin.js';
-import { kvTwin } from './support/kv-twin.js';
+import { kvTwin, type KvTwinShape } from './support/kv-twin.js';
 import { lockTwin } from './support/lock-twin.js';
-import type { HistoryShape } from './support/random-history.js';
-import { randomHistory, withOneChange } from './support/random-history.js';
+import { type HistoryShape, randomHistory, withOneChange } from './support/random-history.js';
 import { registerTwin } from './support/register-twin.js';
 import type { Twin } from './support/twin.js';
 

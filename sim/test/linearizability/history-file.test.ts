@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { RandomStream } from '../../src/kernel/random.js';
+import { checkHistoryText } from '../../src/checkers/linearizability/report.js';
 import {
-  checkHistoryText,
   DEFAULT_HISTORY_FILE_LIMITS,
   HistoryFileError,
   readHistory,
-  writeHistory,
-} from '../../src/checkers/linearizability/index.js';
+} from '../../src/checkers/linearizability/history-file.js';
+import { writeHistory } from './support/history-writer.js';
 import { kvTwin } from './support/kv-twin.js';
 import { randomHistory } from './support/random-history.js';
 import { registerTwin } from './support/register-twin.js';

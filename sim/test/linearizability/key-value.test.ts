@@ -6,10 +6,10 @@ import type {
   KvInput,
   KvOutput,
   KvRecordShown,
-} from '../../src/checkers/linearizability/index.js';
-import { checkLinearizable, keyValueModel } from '../../src/checkers/linearizability/index.js';
-import type { Line } from './support/by-hand.js';
-import { byHand } from './support/by-hand.js';
+} from '../../src/checkers/linearizability/kv-operations.js';
+import { checkLinearizable } from '../../src/checkers/linearizability/check.js';
+import { keyValueModel } from '../../src/checkers/linearizability/key-value.js';
+import { byHand, type Line } from './support/by-hand.js';
 import { kvTwin } from './support/kv-twin.js';
 import { randomHistory } from './support/random-history.js';
 

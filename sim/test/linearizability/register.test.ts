@@ -1,16 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type {
-  RegisterInput,
-  RegisterOutput,
-  Value,
-} from '../../src/checkers/linearizability/index.js';
 import {
-  checkLinearizable,
-  DEFAULT_CHECK_LIMITS,
+  type RegisterInput,
   registerModel,
-} from '../../src/checkers/linearizability/index.js';
-import type { Line } from './support/by-hand.js';
-import { byHand } from './support/by-hand.js';
+  type RegisterOutput,
+} from '../../src/checkers/linearizability/register.js';
+import type { Value } from '../../src/checkers/linearizability/value.js';
+import { checkLinearizable } from '../../src/checkers/linearizability/check.js';
+import { DEFAULT_CHECK_LIMITS } from '../../src/checkers/linearizability/model.js';
+import { byHand, type Line } from './support/by-hand.js';
 
 type RegisterLine = Line<RegisterInput, RegisterOutput>;
 

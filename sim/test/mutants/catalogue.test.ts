@@ -7,16 +7,16 @@ import { CATALOGUE } from '../../src/mutants/catalogue/catalogue.js';
 import { UNDETECTED_BUGS } from '../../src/mutants/catalogue/special-cases.js';
 import { usesSeeds } from '../../src/mutants/orders.js';
 import { patchOf } from '../../src/mutants/patch.js';
-import { markdownRows } from '../../src/mutants/table.js';
+import { markdownRows } from '../../src/mutants/outcome.js';
 import { planStorm } from '../../src/harnesses/storm/index.js';
 import { PERMISSION_RULES } from '../../src/harnesses/machines/permission-rules.js';
 import { NODE_RULES } from '../../src/harnesses/storm/run.js';
 
 describe('every planted bug', () => {
   for (const bug of [...CATALOGUE, ...UNDETECTED_BUGS]) {
-    it(`${bug.id} stands on text that the source has exactly once, and builds`, () => {
+    it(`${bug.id} stands on text that the source has exactly once, and builds`, async () => {
       const files = new Set(bug.edits.map(({ file }) => file));
-      expect(patchOf(bug).map(([url]) => url)).toHaveLength(files.size);
+      expect(await patchOf(bug)).toHaveLength(files.size);
     });
   }
 });

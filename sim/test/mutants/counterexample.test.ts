@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { lengthOf } from '../../src/mutants/counterexample.js';
+import { lengthOf } from '../../src/mutants/shrinking.js';
 
 describe('the length of a counterexample', () => {
   it('counts all that happened, and what an adversary decided of it', () => {

@@ -5,11 +5,10 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import ts from 'typescript';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { PATCH_VARIABLE } from '../../src/mutants/patch-variable.js';
-import type { Patch } from '../../src/mutants/patch.js';
+import { type Patch, PATCH_VARIABLE } from '../../src/mutants/hooks.js';
 
 /** What runs before everything else in a process with a bug; built here, as nothing else may be. */
-const LOADER = ['hooks', 'register', 'patch-variable'];
+const LOADER = ['hooks', 'register'];
 
 let directory = '';
 

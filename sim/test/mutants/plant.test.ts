@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { AnchorLost, plant } from '../../src/mutants/plant.js';
+import { AnchorLost, plant } from '../../src/mutants/patch.js';
 
 const SOURCE = 'if (term > known) adopt(term);\nif (index > known) commit(index);\n';
 const FILE = 'packages/raft/src/any.ts';

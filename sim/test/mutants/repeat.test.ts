@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { failsAlike, runForFailure } from '../../src/mutants/repeat.js';
+import { failsAlike, runForFailure } from '../../src/mutants/detect-storm.js';
 import type { StormEngine } from '../../src/harnesses/replay/engine.js';
 import type { StormFailure } from '../../src/harnesses/storm/failure.js';
 import { planStorm } from '../../src/harnesses/storm/index.js';

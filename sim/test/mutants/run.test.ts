@@ -42,8 +42,8 @@ const BROKEN: Mutant = {
   ],
 };
 
-async function hunt(bug: Mutant): ReturnType<typeof runPlanted> {
-  return runPlanted({ catalogue: [bug], ranges: 1, seedsMax: 2, stormMs: 6_000, cores: 1 });
+async function hunt(bug: Mutant, stormMs = 6_000): ReturnType<typeof runPlanted> {
+  return runPlanted({ catalogue: [bug], ranges: 1, seedsMax: 2, stormMs, cores: 1 });
 }
 
 describe('a hunt', { timeout: 180_000 }, () => {
@@ -63,7 +63,7 @@ describe('a hunt', { timeout: 180_000 }, () => {
   });
 
   it('finds nothing where the change is none', async () => {
-    const { missed, outcomes } = await hunt(HARMLESS);
+    const { missed, outcomes } = await hunt(HARMLESS, 1_000);
     expect(missed).toEqual(['T2']);
     expect(outcomes[0]?.hunts[0]).toMatchObject({ tried: 2, others: {} });
   });

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { Mutant } from '../../src/mutants/bug.js';
 import { CATALOGUE } from '../../src/mutants/catalogue/catalogue.js';
 import { UNDETECTED_BUGS } from '../../src/mutants/catalogue/special-cases.js';
-import { plant } from '../../src/mutants/plant.js';
+import { plant } from '../../src/mutants/patch.js';
 
 type Bug = Pick<Mutant, 'id' | 'edits'>;
 

@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { describeCommand } from '../../src/report/describe-command.js';
-import { describeFaults, describeLiveness, describeSize } from '../../src/report/describe-plan.js';
+import {
+  describeCommand,
+  describeFaults,
+  describeLiveness,
+  describeSize,
+} from '../../src/report/describe-plan.js';
 import type { StormCommand } from '../../src/harnesses/storm/command.js';
 import { planOf } from '../support/core-engine.js';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { drawPlan } from '../../src/harnesses/replay/draw-plan.js';
 import { tracePlan } from '../../src/harnesses/replay/trace-plan.js';
-import { LastLines } from '../../src/report/last-lines.js';
+import { LastLines } from '../../src/report/trace-printer.js';
 import { CoreEngine, planOf } from '../support/core-engine.js';
 
 const engine = new CoreEngine((done) =>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { PAGE_STYLE } from '../../src/report/page-style.js';
-import { termColour } from '../../src/report/term-colour.js';
+import { PAGE_STYLE } from '../../src/report/page.js';
+import { termColour } from '../../src/report/page-drawing.js';
 
 function hueOf(red: number, green: number, blue: number): number {
   const max = Math.max(red, green, blue);

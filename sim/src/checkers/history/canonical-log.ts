@@ -6,25 +6,19 @@ import {
   type Settings,
 } from '@raftd/protocol';
 import type { MachineApplied, StateSeen, StormEvent } from '../../harnesses/storm/events.js';
-import type { Broken, HistoryProbe, StormChecker } from './checker.js';
-import { nothingLeft } from './checker.js';
+import type { StormProfile } from '../../harnesses/storm/profile.js';
+import {
+  at,
+  type Broken,
+  type CanonicalEntry,
+  describeCommand,
+  type HistoryProbe,
+  type StormChecker,
+} from './checker.js';
 import { ElectionTable } from './election-table.js';
 import { KeyTable } from './key-table.js';
 import { LeaseTable } from './lease-table.js';
 import { isSameBytes, isSameContent } from './same-content.js';
-import { at, describeCommand } from './sentence.js';
-import type { CanonicalEntry } from './canonical-entry.js';
-
-/**
- * Receives each entry once, in log order, as soon as any node applies it. The tables mentioned
- * below are `CanonicalLog`'s own copies of the keys, leases and elections.
- */
-export interface EntryReader {
-  /** Called before the tables are updated. */
-  onEntry?(entry: CanonicalEntry): void;
-  /** Called after the tables are updated. */
-  onSettled?(entry: CanonicalEntry): void;
-}
 
 /**
  * The sequence that all nodes apply. Detects a node that applies different bytes (I7), or the same
@@ -33,14 +27,13 @@ export interface EntryReader {
 export class CanonicalLog implements StormChecker {
   readonly ids = ['I7', 'L5', 'C25'] as const;
   readonly wants = ['machine-applied', 'state-seen'] as const;
-  readonly finish: () => void = nothingLeft;
   readonly keys: KeyTable = new KeyTable();
   readonly leases: LeaseTable = new LeaseTable((lease) => this.#weightOf(lease));
   readonly elections: ElectionTable = new ElectionTable(this.leases);
   readonly #probe: HistoryProbe;
   readonly #broken: Broken;
   readonly #entries: CanonicalEntry[] = [];
-  readonly #readers: EntryReader[] = [];
+  readonly #readers: StormChecker[] = [];
   readonly #states = new Map<number, StateSeen>();
   /** The results of executed requests, by session and sequence. */
   readonly #ran = new Map<string, Map<number, CommandResult>>();
@@ -53,7 +46,7 @@ export class CanonicalLog implements StormChecker {
   }
 
   /** Readers are called in registration order. */
-  read(reader: EntryReader): void {
+  read(reader: StormChecker): void {
     this.#readers.push(reader);
   }
 
@@ -117,6 +110,7 @@ export class CanonicalLog implements StormChecker {
       firstResult,
       result,
       changes,
+      events: changes?.events ?? [],
       leasesGone: event.leasesGone,
     };
   }
@@ -215,4 +209,13 @@ function outcomeOf({ result, changes }: Pick<MachineApplied, 'result' | 'changes
   const count = changes === undefined ? '' : ` with ${changes.events.length} changes`;
   const code = result.type === 'refused' ? ` ${result.refusal.code}` : '';
   return `${result.type}${code}, ${revision}${count},`;
+}
+
+/** The state that all history checkers of one simulation run share. */
+export interface HistoryContext {
+  readonly probe: HistoryProbe;
+  readonly profile: StormProfile;
+  readonly log: CanonicalLog;
+  /** Reports a violation by throwing, unless the invariant is disabled for this run. */
+  readonly broken: Broken;
 }

@@ -1,21 +1,77 @@
+import type { ChangeEvent, Changes, CommandResult, LeaseId, LoggedCommand } from '@raftd/protocol';
+import type { NodeId } from '@raftd/raft';
+import type { Call, OperationReturned, StormEvent } from '../../harnesses/storm/events.js';
 import { InvariantBroken, type InvariantId } from '../invariants/invariant.js';
-import type { StormEvent, StormObserver } from '../../harnesses/storm/events.js';
+
+/**
+ * A log entry and its outcome on the node that applied it first. All other nodes must get the same
+ * outcome.
+ */
+export interface CanonicalEntry {
+  readonly index: number;
+  /** The node that applied it first, and when. */
+  readonly node: NodeId;
+  readonly appliedAtMs: number;
+  /** The entry's own timestamp. Cluster time is the highest timestamp so far. */
+  readonly stampMs: number;
+  readonly clusterTimeMs: number;
+  readonly payload: Uint8Array;
+  /** Undefined if the entry only advances time. */
+  readonly logged: LoggedCommand | undefined;
+  /** Whether an earlier entry ran the same session and sequence, so this one repeats its reply. */
+  readonly isRepeat: boolean;
+  /** The first reply, if this is a repeated request. */
+  readonly firstResult: CommandResult | undefined;
+  readonly result: CommandResult;
+  readonly changes: Changes | undefined;
+  /** The events of `changes`, or none. */
+  readonly events: readonly ChangeEvent[];
+  readonly leasesGone: readonly LeaseId[];
+}
+
+export function isFenced({ result }: CanonicalEntry): boolean {
+  return result.type === 'refused' && result.refusal.code === 'FENCED';
+}
 
 /** The simulator state that checkers may read. */
 export interface HistoryProbe {
   readonly trueMs: number;
 }
 
-/** A checker throws `InvariantBroken` from `observe` at the first violation, or from `finish`. */
-export interface StormChecker extends StormObserver {
+/** A client's call, with the position of the log when the call began. */
+export interface ClientCall {
+  readonly client: string;
+  readonly operation: number;
+  readonly call: Call;
+  readonly callMs: number;
+  /** The last entry that any node had applied, and the revision and cluster time after it. */
+  readonly floorIndex: number;
+  readonly floorRevision: number;
+  readonly floorClusterTimeMs: number;
+}
+
+export type Outcome = OperationReturned['outcome'];
+
+/** A checker has the handlers that it needs, and throws `InvariantBroken` at a violation. */
+export interface StormChecker {
   /** The invariants that it checks. */
   readonly ids: readonly InvariantId[];
-  /** The event types that it receives. */
-  readonly wants: readonly StormEvent['type'][];
+  /** The event types that `observe` receives. */
+  readonly wants?: readonly StormEvent['type'][];
+  observe?(event: StormEvent): void;
+  /**
+   * Receives each entry once, in log order, as soon as any node applies it. The tables of keys,
+   * leases and elections in `CanonicalLog` still have the state before the entry.
+   */
+  onEntry?(entry: CanonicalEntry): void;
+  /** Like `onEntry`, but called after the tables are updated. */
+  onSettled?(entry: CanonicalEntry): void;
+  onCalled?(asked: ClientCall): void;
+  onReturned?(asked: ClientCall, outcome: Outcome): void;
   /** Whether a watch still lacks events after the healthy nodes have converged. */
   isUnshown?(): boolean;
   /** Called after the last event of the run. */
-  finish(): void;
+  finish?(): void;
 }
 
 export type Broken = (id: InvariantId, sentence: string) => void;
@@ -26,7 +82,39 @@ export function reporter(except: readonly string[]): Broken {
   };
 }
 
-/** The final step of checkers that have nothing to check at the end of a run. */
-export function nothingLeft(): void {
-  return;
+/** Formats a time on the simulator's own clock, which has no skew, for messages. */
+export function at(trueMs: number): string {
+  return `t=${(trueMs / 1000).toFixed(3)} s`;
+}
+
+export function describeCommand(logged: LoggedCommand | undefined): string {
+  if (logged === undefined) return 'time only';
+  const { stamp, command } = logged;
+  if (stamp === undefined) return command.type;
+  const who = `${stamp.session}#${stamp.sequence}`;
+  switch (command.type) {
+    case 'put':
+    case 'delete':
+      return `${command.type} ${command.key} (${who})`;
+    case 'campaign':
+    case 'withdraw':
+      return `${command.type} ${command.election} ${command.campaignId} (${who})`;
+    case 'lease-grant':
+    case 'lease-revoke':
+      return `${command.type} ${command.lease} (${who})`;
+    default:
+      return `${command.type} (${who})`;
+  }
+}
+
+export function nameEntry({ index, appliedAtMs }: CanonicalEntry): string {
+  return `entry ${index} (${at(appliedAtMs)})`;
+}
+
+export function by({ client, operation }: ClientCall): string {
+  return `of ${client} (operation ${operation})`;
+}
+
+export function byText(one: string, other: string): number {
+  return one < other ? -1 : one > other ? 1 : 0;
 }

@@ -1,13 +1,13 @@
-import type {
-  ByteString,
-  CampaignId,
-  ChangeEvent,
-  EndReason,
-  LeaseId,
-  LoggedCommand,
+import type { CanonicalEntry } from './checker.js';
+import {
+  byteString,
+  type ByteString,
+  type CampaignId,
+  type ChangeEvent,
+  type EndReason,
+  type LeaseId,
+  type LoggedCommand,
 } from '@raftd/protocol';
-import { byteString } from '@raftd/protocol';
-import type { CanonicalEntry } from './canonical-entry.js';
 import type { LeaseTable } from './lease-table.js';
 
 /** The arguments of a campaign. */
@@ -116,7 +116,7 @@ export class ElectionTable {
     if (logged !== undefined && result.type !== 'refused' && !isRepeat) {
       this.#followCommand(entry, logged.command);
     }
-    for (const event of entry.changes?.events ?? NO_EVENTS) this.#followEvent(entry, event);
+    for (const event of entry.events) this.#followEvent(entry, event);
   }
 
   #followCommand(entry: CanonicalEntry, command: LoggedCommand['command']): void {
@@ -286,8 +286,6 @@ export class ElectionTable {
 
 type GrantedLeader = Extract<ChangeEvent, { readonly type: 'granted' }>['leader'];
 type GrantEnded = Extract<ChangeEvent, { readonly type: 'ended' }>;
-
-const NO_EVENTS = [] as const;
 
 function isForced({ logged }: CanonicalEntry): boolean {
   const command = logged?.command;

@@ -1,38 +1,26 @@
+import { type ClientCall, type HistoryProbe, reporter, type StormChecker } from './checker.js';
 import type { StormEvent, StormObserver } from '../../harnesses/storm/events.js';
 import type { StormProfile } from '../../harnesses/storm/profile.js';
 import { hasUnboundedClocks } from '../../harnesses/storm/unbounded-clocks.js';
-import { AnswersAsApplied } from './answers-as-applied.js';
-import { appliedRight } from './applied-right.js';
-import { CanonicalLog, type EntryReader } from './canonical-log.js';
-import type { HistoryProbe, StormChecker } from './checker.js';
-import type { HistoryContext } from './context.js';
-import { reporter } from './checker.js';
-import { clusterTimeAdvances } from './cluster-time-advances.js';
-import { clusterTimeTrue } from './cluster-time.js';
-import { errorsDocumented } from './errors-documented.js';
-import { ExactlyOnce } from './exactly-once.js';
-import { grantsLive } from './grants-live.js';
-import { GuardedWrites } from './guarded-writes.js';
-import { HeldInTrueTime } from './held-in-true-time.js';
-import { interventionsExact } from './interventions.js';
-import { leaseFrees } from './lease-frees.js';
-import { leasesKept } from './leases.js';
+import { AnswersAsApplied, errorsDocumented, ExactlyOnce } from './replies.js';
+import { appliedRight } from './key-commands.js';
+import { CanonicalLog, type HistoryContext } from './canonical-log.js';
+import { clusterTimeAdvances, clusterTimeTrue } from './cluster-time.js';
+import { grantsLive, leaseFrees, leasesKept } from './leases.js';
+import { GuardedWrites, resourceGuard } from './fencing.js';
+import { HeldInTrueTime, StopBudget, winsGranted } from './holders.js';
+import {
+  interventionsExact,
+  oneHolder,
+  promotion,
+  reclaimsOwn,
+  tokensIncrease,
+  withdrawnGone,
+} from './elections.js';
 import { Linearizability } from './linearizability.js';
-import { ObserversGapless } from './observers-gapless.js';
-import { QueriesFresh } from './queries-fresh.js';
-import { oneHolder } from './one-holder.js';
-import { ProgressKept } from './progress-kept.js';
-import { promotion } from './promotion.js';
-import { ReadsFresh } from './reads-fresh.js';
-import { reclaimsOwn } from './reclaims.js';
-import { resourceGuard } from './resource-guard.js';
-import { StopBudget } from './stop-budget.js';
-import { tokensIncrease } from './tokens.js';
-import { WatchGapless } from './watch-gapless.js';
-import { winsGranted } from './wins-granted.js';
-import { withdrawnGone } from './withdrawn-gone.js';
-
-export type { HistoryProbe, StormChecker } from './checker.js';
+import { ObserversGapless, WatchGapless } from './watches.js';
+import { queriesFresh, ReadsFresh } from './reads.js';
+import { ProgressKept } from './checkpoints.js';
 
 /**
  * The checkers of the applied log and of client results. Causes are checked before effects, so that
@@ -49,7 +37,7 @@ export function historyCheckers(
   const broken = reporter(except);
   const log = new CanonicalLog(probe, broken);
   const context: HistoryContext = { probe, profile, log, broken };
-  const readers: (StormChecker & EntryReader)[] = [
+  const readers: StormChecker[] = [
     new ExactlyOnce(context),
     tokensIncrease(context),
     clusterTimeTrue(context),
@@ -70,13 +58,45 @@ export function historyCheckers(
     resourceGuard(context),
     errorsDocumented(context),
     new ReadsFresh(context),
-    new QueriesFresh(context),
+    queriesFresh(context),
     new WatchGapless(context),
     new ObserversGapless(context),
     new Linearizability(context),
   ];
   for (const reader of readers) log.read(reader);
-  return [log, clusterTimeAdvances(context), ...readers];
+  return [log, clusterTimeAdvances(context), pendingCalls(context, readers), ...readers];
+}
+
+/** Matches each returned call to its start, and passes both to the checkers. */
+function pendingCalls(
+  { log, probe }: HistoryContext,
+  checkers: readonly StormChecker[],
+): StormChecker {
+  const pending = new Map<number, ClientCall>();
+  return {
+    ids: [],
+    wants: ['operation-invoked', 'operation-returned'],
+    observe: (event) => {
+      if (event.type === 'operation-invoked') {
+        const asked: ClientCall = {
+          client: event.client,
+          operation: event.operation,
+          call: event.call,
+          callMs: probe.trueMs,
+          floorIndex: log.lastIndex,
+          floorRevision: log.keys.lastRevision,
+          floorClusterTimeMs: log.clusterTimeMs,
+        };
+        pending.set(event.operation, asked);
+        for (const checker of checkers) checker.onCalled?.(asked);
+      } else if (event.type === 'operation-returned') {
+        const asked = pending.get(event.operation);
+        if (asked === undefined) return;
+        pending.delete(event.operation);
+        for (const checker of checkers) checker.onReturned?.(asked, event.outcome);
+      }
+    },
+  };
 }
 
 /** Dispatches each event to the checkers that subscribe to its type. */
@@ -88,7 +108,7 @@ export class HistoryObserver implements StormObserver {
   constructor(checkers: readonly StormChecker[]) {
     this.#checkers = checkers;
     for (const checker of checkers) {
-      for (const type of checker.wants) {
+      for (const type of checker.wants ?? []) {
         const wanting = this.#byType.get(type);
         if (wanting === undefined) this.#byType.set(type, [checker]);
         else wanting.push(checker);
@@ -100,7 +120,7 @@ export class HistoryObserver implements StormObserver {
   observe(event: StormEvent): void {
     const wanting = this.#byType.get(event.type);
     if (wanting === undefined) return;
-    for (const checker of wanting) checker.observe(event);
+    for (const checker of wanting) checker.observe?.(event);
   }
 
   /** Whether a watch still lacks events that it must deliver. */
@@ -109,6 +129,6 @@ export class HistoryObserver implements StormObserver {
   }
 
   finish(): void {
-    for (const checker of this.#checkers) checker.finish();
+    for (const checker of this.#checkers) checker.finish?.();
   }
 }

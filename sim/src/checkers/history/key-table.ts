@@ -1,3 +1,4 @@
+import type { CanonicalEntry } from './checker.js';
 import {
   byteString,
   type ByteString,
@@ -6,7 +7,6 @@ import {
   type KeyRecord,
   type LeaseId,
 } from '@raftd/protocol';
-import type { CanonicalEntry } from './canonical-entry.js';
 
 /** A key's state from one revision until its next change. */
 export interface KeyVersion {

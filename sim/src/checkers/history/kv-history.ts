@@ -1,4 +1,5 @@
-import { utf8ByteString } from '@raftd/protocol';
+import { type ByteString, type LoggedCommand, utf8ByteString } from '@raftd/protocol';
+import type { Answer, Call, SeenRecord } from '../../harnesses/storm/events.js';
 import type {
   KvAction,
   KvActionOutput,
@@ -7,19 +8,13 @@ import type {
   KvOutput,
   KvPut,
   KvRecordShown,
-} from '../linearizability/index.js';
-import type { Answer, Call, SeenRecord, StormEvent } from '../../harnesses/storm/events.js';
-import type { CanonicalEntry } from './canonical-entry.js';
-import type { HistoryContext } from './context.js';
+} from '../linearizability/kv-operations.js';
+import type { HistoryContext } from './canonical-log.js';
+import { byText, type CanonicalEntry, type ClientCall, type Outcome } from './checker.js';
 import type { KeyVersion } from './key-table.js';
-import { type DeletedKeys, type LoggedDelete, UnclaimedDeletes } from './unclaimed-deletes.js';
 
 /** A client call that reads or writes keys, with its outcome. */
-interface KvCall {
-  readonly client: string;
-  readonly operation: number;
-  readonly call: Call;
-  readonly callMs: number;
+interface KvCall extends ClientCall {
   returned: Returned | undefined;
   /** Whether to omit the call, because it was rejected or has neither an effect nor a reply. */
   isOut: boolean;
@@ -55,22 +50,18 @@ export class KvHistory {
     this.#context = context;
   }
 
-  follow(event: StormEvent): void {
-    if (event.type === 'operation-invoked') {
-      const { client, operation, call } = event;
-      if (isOfNoModel(call)) return;
-      const callMs = this.#context.probe.trueMs;
-      const made = { client, operation, call, callMs, returned: undefined, isOut: false };
-      this.#calls.set(operation, made);
-      this.#noteKeys(call);
-    } else if (event.type === 'operation-returned') {
-      const made = this.#calls.get(event.operation);
-      if (made === undefined) return;
-      const { outcome } = event;
-      if (outcome.type === 'answered') {
-        made.returned = { atMs: this.#context.probe.trueMs, answer: outcome.answer };
-      } else made.isOut = outcome.class !== 'indeterminate' || isRead(made.call);
-    }
+  onCalled(asked: ClientCall): void {
+    if (isOfNoModel(asked.call)) return;
+    this.#calls.set(asked.operation, { ...asked, returned: undefined, isOut: false });
+    this.#noteKeys(asked.call);
+  }
+
+  onReturned({ operation }: ClientCall, outcome: Outcome): void {
+    const made = this.#calls.get(operation);
+    if (made === undefined) return;
+    if (outcome.type === 'answered') {
+      made.returned = { atMs: this.#context.probe.trueMs, answer: outcome.answer };
+    } else made.isOut = outcome.class !== 'indeterminate' || isRead(made.call);
   }
 
   followEntry(entry: CanonicalEntry): void {
@@ -189,16 +180,8 @@ export class KvHistory {
         const deletes = keys.map((key): KvAction => ({ type: 'delete', key }));
         return { type: 'txn', compare: [], then: deletes, else: [] };
       }
-      case 'range':
-      case 'odd-transaction':
-      case 'fence-advance':
-      case 'resume':
-      case 'checkpoint':
-      case 'look':
-      case 'other':
-        return undefined;
       default:
-        return call satisfies never;
+        return undefined;
     }
   }
 
@@ -231,15 +214,8 @@ export class KvHistory {
         const results = succeeded ? resultsOf(input, records) : [];
         return { type: 'txn', succeeded, results, revision };
       }
-      case 'steps':
-      case 'page':
-      case 'elections':
-      case 'leases':
-      case 'progress':
-      case 'nothing':
-        throw new Error('assertion failed: expected the result of a single-operation call');
       default:
-        return answer satisfies never;
+        throw new Error('assertion failed: expected the result of a single-operation call');
     }
   }
 
@@ -326,10 +302,6 @@ function lastOf(keys: readonly string[]): string | undefined {
   return keys.toSorted(byText).at(-1);
 }
 
-function byText(one: string, other: string): number {
-  return one < other ? -1 : one > other ? 1 : 0;
-}
-
 /** A transaction's reads come first. Its puts have no recorded result. */
 function resultsOf(
   input: KvInput,
@@ -349,4 +321,69 @@ function shown(record: SeenRecord | undefined): KvRecordShown | undefined {
   if (record === undefined) return undefined;
   const { value, version, createRevision, modRevision } = record;
   return { value, version, createRevision, modRevision };
+}
+
+/** The target of a delete: one key, or the range [start, end). */
+export interface DeletedKeys {
+  readonly start: ByteString;
+  readonly end: ByteString | undefined;
+}
+
+/** A log entry in which a client's command deleted keys. */
+interface LoggedDelete {
+  readonly revision: number;
+  /** True time of the first apply. */
+  readonly appliedAtMs: number;
+  readonly asked: DeletedKeys;
+  /** The deleted keys, up to the limit per entry. */
+  readonly keys: readonly ByteString[];
+  /** Whether keys remained because of that limit. */
+  readonly more: boolean;
+}
+
+/**
+ * The log does not identify the call behind a delete. Each call with an unknown outcome takes the
+ * first matching delete that no reply accounts for; such calls are interchangeable. A leftover
+ * delete ran twice, or ran although it was reported as rejected.
+ */
+export class UnclaimedDeletes {
+  readonly #logged: LoggedDelete[] = [];
+  readonly #taken = new Set<LoggedDelete>();
+
+  follow({ logged, result, changes, appliedAtMs }: CanonicalEntry): void {
+    const asked = logged === undefined ? undefined : keysOfCommand(logged.command);
+    if (asked === undefined || changes === undefined) return;
+    const { revision, events } = changes;
+    const keys = events.flatMap((event) => (event.type === 'delete' ? [event.key] : []));
+    const more = result.type === 'delete-range' && result.more;
+    this.#logged.push({ revision, appliedAtMs, asked, keys, more });
+  }
+
+  /**
+   * Takes a delete that matches a call made at `callMs`, if any. `claimed` holds the revisions that
+   * replies already account for.
+   */
+  take(asked: DeletedKeys, callMs: number, claimed: ReadonlySet<number>): LoggedDelete | undefined {
+    const found = this.#logged.find(
+      (one) =>
+        one.appliedAtMs >= callMs &&
+        one.asked.start === asked.start &&
+        one.asked.end === asked.end &&
+        !claimed.has(one.revision) &&
+        !this.#taken.has(one),
+    );
+    if (found !== undefined) this.#taken.add(found);
+    return found;
+  }
+
+  /** The first delete that no reply or call accounts for. */
+  leftOver(claimed: ReadonlySet<number>): LoggedDelete | undefined {
+    return this.#logged.find((one) => !claimed.has(one.revision) && !this.#taken.has(one));
+  }
+}
+
+function keysOfCommand(command: LoggedCommand['command']): DeletedKeys | undefined {
+  if (command.type === 'delete') return { start: command.key, end: undefined };
+  if (command.type === 'delete-range') return { start: command.start, end: command.end };
+  return undefined;
 }

@@ -1,5 +1,5 @@
+import type { CanonicalEntry } from './checker.js';
 import type { CampaignId, LeaseId, LoggedCommand, SessionId } from '@raftd/protocol';
-import type { CanonicalEntry } from './canonical-entry.js';
 
 export interface LeaseState {
   readonly id: LeaseId;
@@ -53,7 +53,6 @@ export class LeaseTable {
   /** The leases that the last entry ended. */
   endedNow: readonly EndedLease[] = [];
   renewedNow: readonly ExpectedRenewal[] = [];
-  #endedBy: EndedLease[] = [];
   /** Counts a lease's keys and campaigns before the entry. */
   readonly #weightOf: (lease: LeaseId) => number;
   /** The most keys and campaigns that one entry may end. A single lease may exceed it. */
@@ -81,12 +80,11 @@ export class LeaseTable {
   }
 
   follow(entry: CanonicalEntry): void {
-    this.#endedBy = NONE;
-    this.renewedNow = NONE_RENEWED;
+    this.endedNow = [];
+    this.renewedNow = [];
     const { logged } = entry;
     if (logged !== undefined) this.#followCommand(entry, logged);
-    if (entry.changes !== undefined) this.#followGrants(entry);
-    this.endedNow = this.#endedBy;
+    this.#followGrants(entry);
   }
 
   #followCommand(entry: CanonicalEntry, { stamp, command }: LoggedCommand): void {
@@ -188,7 +186,7 @@ export class LeaseTable {
 
   /** A lease that another session revoked ends with its last grant. */
   #followGrants(entry: CanonicalEntry): void {
-    for (const event of entry.changes?.events ?? []) {
+    for (const event of entry.events) {
       if (event.type === 'granted') {
         this.#live.get(event.leader.lease)?.grants.add(event.leader.holder);
       } else if (event.type === 'ended') {
@@ -205,9 +203,6 @@ export class LeaseTable {
     const ended: EndedLease = { lease, reason, index, endedAtMs };
     this.#live.delete(lease.id);
     this.#ended.set(lease.id, ended);
-    this.#endedBy = [...this.#endedBy, ended];
+    this.endedNow = [...this.endedNow, ended];
   }
 }
-
-const NONE: EndedLease[] = [];
-const NONE_RENEWED: readonly ExpectedRenewal[] = [];

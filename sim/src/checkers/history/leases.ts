@@ -1,10 +1,9 @@
-import type { ChangeEvent, LeaseId } from '@raftd/protocol';
-import type { EntryReader } from './canonical-log.js';
-import type { CanonicalEntry } from './canonical-entry.js';
-import type { StormChecker } from './checker.js';
-import type { HistoryContext } from './context.js';
-import { nothingLeft } from './checker.js';
-import { at } from './sentence.js';
+import type { ByteString, ChangeEvent, LeaseId } from '@raftd/protocol';
+import { CLOCK_RATE_BOUND } from '../../kernel/clock-rate-bound.js';
+import type { HistoryContext } from './canonical-log.js';
+import { at, type CanonicalEntry, nameEntry, type StormChecker } from './checker.js';
+import type { GrantState } from './election-table.js';
+import type { EndedLease, ExpectedRenewal } from './lease-table.js';
 
 /**
  * Checks three lease invariants:
@@ -17,16 +16,13 @@ import { at } from './sentence.js';
  * Clients rely on that list. A holder stops if its lock is missing from the list, and keeps
  * working if the list still has a lock that has ended.
  */
-export function leasesKept(context: HistoryContext): StormChecker & EntryReader {
+export function leasesKept(context: HistoryContext): StormChecker {
   const { log } = context;
   return {
     ids: ['L6', 'L7', 'L8'],
-    wants: [],
-    observe: () => undefined,
-    finish: nothingLeft,
     onEntry: (entry) => {
       if (entry.logged?.command.type !== 'expire-leases') return;
-      for (const event of entry.changes?.events ?? NO_EVENTS) {
+      for (const event of entry.events) {
         const id = leaseThatLost(context, event);
         if (id !== undefined) checkExpiry(context, entry, id);
       }
@@ -50,8 +46,6 @@ export function leasesKept(context: HistoryContext): StormChecker & EntryReader 
   };
 }
 
-const NO_EVENTS = [] as const;
-
 /** Returns the lease whose expiry caused this event, if any. */
 function leaseThatLost({ log }: HistoryContext, event: ChangeEvent): LeaseId | undefined {
   switch (event.type) {
@@ -70,7 +64,7 @@ function checkExpiry({ log, broken }: HistoryContext, entry: CanonicalEntry, id:
   const lease = log.leases.get(id);
   const command = entry.logged?.command;
   if (lease === undefined || command?.type !== 'expire-leases') return;
-  const what = `entry ${entry.index} (${at(entry.appliedAtMs)}) expired lease ${id}`;
+  const what = `${nameEntry(entry)} expired lease ${id}`;
   const named = command.leases.find(({ lease: other }) => other === id);
   if (named === undefined) {
     broken('L6', `${what}, which the entry does not list`);
@@ -85,19 +79,17 @@ function checkExpiry({ log, broken }: HistoryContext, entry: CanonicalEntry, id:
 }
 
 type Told = Extract<CanonicalEntry['result'], { readonly type: 'lease-renew' }>['renewals'][number];
-type Expected = HistoryContext['log']['leases']['renewedNow'][number];
 
 function checkRenewal(
   { log, broken }: HistoryContext,
   entry: CanonicalEntry,
-  expected: Expected,
+  expected: ExpectedRenewal,
   told: Told,
 ): void {
   const { id, attempt } = expected;
   const isFound = told.outcome === 'renewed';
   if (isFound === expected.isAlive && (!isFound || told.applied === expected.isApplied)) return;
-  const where = `entry ${entry.index} (${at(entry.appliedAtMs)})`;
-  const what = `renewal ${attempt} of lease ${id}, ${where},`;
+  const what = `renewal ${attempt} of lease ${id}, ${nameEntry(entry)},`;
   if (told.outcome === 'not-found') {
     const left = `it is valid until cluster time ${log.leases.get(id)?.expiresAtMs ?? 0} ms`;
     broken('L6', `${what} returned not-found; ${left}`);
@@ -117,7 +109,7 @@ function checkRenewal(
 function checkNamed({ log, broken }: HistoryContext, entry: CanonicalEntry, told: Told): void {
   const lease = told.outcome === 'renewed' ? log.leases.get(told.lease) : undefined;
   if (told.outcome !== 'renewed' || lease === undefined) return;
-  const what = `entry ${entry.index} (${at(entry.appliedAtMs)}), a renewal of ${lease.id},`;
+  const what = `${nameEntry(entry)}, a renewal of ${lease.id},`;
   const unnamed = new Set(lease.grants);
   for (const { campaignId, token, ending } of told.grants) {
     const grant = log.elections.grantOf(token);
@@ -130,14 +122,123 @@ function checkNamed({ log, broken }: HistoryContext, entry: CanonicalEntry, told
     broken('L7', `${what} did not report ${id}, which holds a grant on that lease`);
 }
 
-function endedWhen({
-  reason,
-  index,
-  endedAtMs,
-}: {
-  readonly reason: string;
-  readonly index: number;
-  readonly endedAtMs: number;
-}): string {
+function endedWhen({ reason, index, endedAtMs }: EndedLease): string {
   return `that was ${reason} by entry ${index} (${at(endedAtMs)})`;
+}
+
+interface Since {
+  readonly clusterTimeMs: number;
+  readonly trueMs: number;
+}
+
+/**
+ * A lease must be removed within this many election timeouts after its deadline, measured in
+ * cluster time (the leader's time, stored in each log entry).
+ */
+const SLACK_TIMEOUTS = 20;
+
+/**
+ * L11: in the liveness phase, an unrenewed lease and its keys are removed soon after the TTL, in
+ * both cluster time and true time, regardless of leader changes.
+ */
+export function leaseFrees({ log, probe, profile, broken }: HistoryContext): StormChecker {
+  const slackMs = SLACK_TIMEOUTS * profile.electionTimeoutMs + 2 * profile.slowMs;
+  const slowestRate = 1 - CLOCK_RATE_BOUND * Math.max(0, ...profile.nodeSkews.map((one) => -one));
+  /** The cluster time and true time of the first entry in the liveness phase. */
+  let since: Since | undefined;
+  let isLiveness = false;
+  const checkKeys = keysOfEnded({ log, broken });
+
+  const check = (entry: CanonicalEntry, { clusterTimeMs, trueMs }: Since): void => {
+    if (entry.appliedAtMs <= trueMs + slackMs) return;
+    for (const lease of log.leases.live()) {
+      const overdueMs = entry.clusterTimeMs - Math.max(lease.expiresAtMs, clusterTimeMs);
+      if (overdueMs <= slackMs) continue;
+      const still = `but still exists after ${nameEntry(entry)}`;
+      const what = `lease ${lease.id} expired at cluster time ${lease.expiresAtMs} ms`;
+      broken('L11', `${what} ${still}, stamped ${entry.clusterTimeMs} ms`);
+    }
+    checkTrueTime(entry.appliedAtMs, trueMs);
+  };
+
+  const checkTrueTime = (nowMs: number, sinceMs: number): void => {
+    for (const lease of log.leases.live()) {
+      const aliveMs = nowMs - Math.max(lease.movedAtMs, sinceMs);
+      if (aliveMs <= lease.ttlMs / slowestRate + slackMs) continue;
+      const what = `lease ${lease.id} of ${lease.ttlMs} ms was last renewed at`;
+      const still = `${at(lease.movedAtMs)} and still exists at ${at(nowMs)}`;
+      broken('L11', `${what} ${still}, ${aliveMs.toFixed(0)} ms later`);
+    }
+  };
+
+  return {
+    ids: ['L11'],
+    wants: ['phase'],
+    observe: (event) => {
+      if (event.type === 'phase' && event.phase === 'liveness') isLiveness = true;
+    },
+    // Also check at the end, because a leader that ignores its leases proposes no entry.
+    finish: () => {
+      if (since !== undefined) checkTrueTime(probe.trueMs, since.trueMs);
+    },
+    onSettled: (entry) => {
+      checkKeys(entry);
+      if (!isLiveness) return;
+      since ??= { clusterTimeMs: entry.clusterTimeMs, trueMs: entry.appliedAtMs };
+      check(entry, since);
+    },
+  };
+}
+
+/** A key must be deleted with the lease of its last put, and with no other. */
+function keysOfEnded({
+  log,
+  broken,
+}: Pick<HistoryContext, 'log' | 'broken'>): (entry: CanonicalEntry) => void {
+  const checkLeft = (entry: CanonicalEntry, ended: LeaseId): void => {
+    for (const key of log.keys.keysIn('', undefined)) {
+      if (log.keys.current(key)?.record?.lease !== ended) continue;
+      const what = `${nameEntry(entry)} ended lease ${ended}`;
+      broken('L11', `${what} but did not delete its key ${key}`);
+    }
+  };
+
+  const checkTaken = (entry: CanonicalEntry, key: ByteString): void => {
+    const before = log.keys.versions(key).at(-2)?.record;
+    if (log.leases.endedNow.some(({ lease }) => lease.id === before?.lease)) return;
+    const ended = log.leases.endedNow.map(({ lease }) => lease.id).join(' and ');
+    const what = `${nameEntry(entry)} ended lease ${ended || 'none'}`;
+    const bound =
+      before?.lease === undefined ? 'not attached to a lease' : `attached to lease ${before.lease}`;
+    broken('L11', `${what} and deleted ${key}, which was ${bound}`);
+  };
+
+  return (entry) => {
+    for (const { lease } of log.leases.endedNow) checkLeft(entry, lease.id);
+    for (const event of entry.events) {
+      if (event.type === 'delete' && event.reason !== 'user') checkTaken(entry, event.key);
+    }
+  };
+}
+
+/** Checks invariant C1: the lease of every current holder of a leadership or lock still exists. */
+export function grantsLive({ log, broken }: HistoryContext): StormChecker {
+  const check = (index: number, { election, campaignId, token, lease }: GrantState): void => {
+    if (log.leases.get(lease) !== undefined) return;
+    const ended = log.leases.ended(lease);
+    const why =
+      ended === undefined ? 'was never granted' : `${ended.reason} at entry ${ended.index}`;
+    const who = `${campaignId} holds ${election} with token ${token}`;
+    broken('C1', `after entry ${index} ${who}, but its lease ${lease} ${why}`);
+  };
+
+  return {
+    ids: ['C1'],
+    onSettled: ({ index, changes }) => {
+      if (changes === undefined && log.leases.endedNow.length === 0) return;
+      for (const { grants } of log.elections.all()) {
+        for (const grant of grants.values()) check(index, grant);
+      }
+    },
+  };
 }

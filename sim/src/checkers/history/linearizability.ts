@@ -1,46 +1,50 @@
 import {
-  type CheckLimits,
-  checkLinearizable,
+  at,
+  type CanonicalEntry,
+  type ClientCall,
+  type Outcome,
+  type StormChecker,
+} from './checker.js';
+import { checkLinearizable } from '../linearizability/check.js';
+import {
   DEFAULT_CHECK_LIMITS,
-  fencedLockModel,
-  keyValueModel,
   type Model,
   type Operation,
   type Verdict,
-} from '../linearizability/index.js';
+} from '../linearizability/model.js';
+import { fencedLockModel } from '../linearizability/fenced-lock.js';
+import { keyValueModel } from '../linearizability/key-value.js';
 import type { StormEvent } from '../../harnesses/storm/events.js';
-import type { EntryReader } from './canonical-log.js';
-import type { CanonicalEntry } from './canonical-entry.js';
-import type { StormChecker } from './checker.js';
-import type { HistoryContext } from './context.js';
+import type { HistoryContext } from './canonical-log.js';
 import { callOf, KvHistory } from './kv-history.js';
 import { LockHistory } from './lock-history.js';
-import { at } from './sentence.js';
 
 /** Checks at the end of a run that the key and election histories are linearizable (I12, L10). */
-export class Linearizability implements StormChecker, EntryReader {
+export class Linearizability implements StormChecker {
   readonly ids = ['linearizability', 'undecided', 'I14'] as const;
-  readonly wants = [
-    'operation-invoked',
-    'operation-returned',
-    'leadership-won',
-    'resource-write',
-  ] as const;
+  readonly wants = ['leadership-won', 'resource-write'] as const;
   readonly #context: HistoryContext;
-  readonly #limits: CheckLimits;
   readonly #keys: KvHistory;
   readonly #locks: LockHistory;
 
-  constructor(context: HistoryContext, limits: CheckLimits = DEFAULT_CHECK_LIMITS) {
+  constructor(context: HistoryContext) {
     this.#context = context;
-    this.#limits = limits;
     this.#keys = new KvHistory(context);
     this.#locks = new LockHistory(context);
   }
 
   observe(event: StormEvent): void {
-    this.#keys.follow(event);
     this.#locks.follow(event);
+  }
+
+  onCalled(asked: ClientCall): void {
+    this.#keys.onCalled(asked);
+    this.#locks.onCalled(asked);
+  }
+
+  onReturned(asked: ClientCall, outcome: Outcome): void {
+    this.#keys.onReturned(asked, outcome);
+    this.#locks.onReturned(asked, outcome);
   }
 
   onSettled(entry: CanonicalEntry): void {
@@ -68,7 +72,7 @@ export class Linearizability implements StormChecker, EntryReader {
     model: Model<State, Input, Output, Added>,
     history: readonly Operation<Input, Output>[],
   ): void {
-    const verdict = checkLinearizable(model, history, this.#limits);
+    const verdict = checkLinearizable(model, history, DEFAULT_CHECK_LIMITS);
     if (verdict.type === 'undecided') {
       const what = `whether the history of ${verdict.partition} (${model.name}) is linearizable`;
       this.#context.broken('undecided', `${what} was not decided in ${verdict.steps} steps`);

@@ -1,31 +1,18 @@
-import type { LockInput, LockOperation, LockOutput } from '../linearizability/index.js';
+import type { CanonicalEntry, ClientCall, Outcome } from './checker.js';
+import type { LockInput, LockOperation, LockOutput } from '../linearizability/fenced-lock.js';
 import type {
   GuardSeen,
   LeadershipWon,
-  OperationInvoked,
-  OperationReturned,
   SeenElection,
   StormEvent,
 } from '../../harnesses/storm/events.js';
-import type { CanonicalEntry } from './canonical-entry.js';
-import type { HistoryContext } from './context.js';
+import type { HistoryContext } from './canonical-log.js';
 import type { GrantState } from './election-table.js';
 
 interface Won {
   readonly won: LeadershipWon;
   readonly callMs: number;
   readonly wonAtMs: number;
-}
-
-/** An election query, or a write that carries a fencing token. */
-interface Asked {
-  readonly client: string;
-  readonly callMs: number;
-  readonly guarded: GuardSeen | undefined;
-  /**
-   * Whether a refusal proves that the grant has ended. A fence may belong to another election (C3).
-   */
-  readonly tells: boolean;
 }
 
 /** Campaigns that were answered at the same time, with the earliest call time. */
@@ -65,7 +52,6 @@ export class LockHistory {
   /** Each client's most recently answered campaigns. Their wins are reported right afterwards. */
   readonly #answered = new Map<string, Answered>();
   readonly #won: Won[] = [];
-  readonly #asked = new Map<number, Asked>();
   readonly #operations: LockOperation[] = [];
   /** Grants that another session asked to end, and grants that their holders released. */
   readonly #marked: Moment[] = [];
@@ -77,18 +63,15 @@ export class LockHistory {
 
   follow(event: StormEvent): void {
     if (event.type === 'leadership-won') this.#onWon(event);
-    else if (event.type === 'operation-returned') this.#onReturned(event);
-    else if (event.type === 'operation-invoked') this.#onInvoked(event);
     else if (event.type === 'resource-write' && !event.accepted) {
       this.#addWrite(event.client, momentOf(this.#context.probe.trueMs), event, false);
     }
   }
 
   /** Called after the tables are updated. */
-  followEntry({ changes, appliedAtMs: atMs }: CanonicalEntry): void {
-    if (changes === undefined) return;
+  followEntry({ events, appliedAtMs: atMs }: CanonicalEntry): void {
     const { elections } = this.#context.log;
-    for (const event of changes.events) {
+    for (const event of events) {
       if (event.type === 'ending') {
         const grant = elections.grantOf(event.leader.token);
         if (grant !== undefined) this.#marked.push({ grant, atMs });
@@ -135,17 +118,10 @@ export class LockHistory {
     add(history, process, times, { type: 'acquire', lock, owner, heldUntilMs }, output);
   }
 
-  #onInvoked({ client, operation, call }: OperationInvoked): void {
-    const callMs = this.#context.probe.trueMs;
-    if ('guarded' in call && call.guarded !== undefined) {
-      const tells = call.type !== 'fence-advance';
-      this.#asked.set(operation, { client, callMs, guarded: call.guarded, tells });
-    } else if (call.type === 'look' && !call.stale) {
-      this.#asked.set(operation, { client, callMs, guarded: undefined, tells: false });
-    } else if (call.type === 'other' && CAMPAIGNS.has(call.name)) {
-      const under = this.#campaigns.get(client) ?? new Map<number, number>();
-      this.#campaigns.set(client, under.set(operation, callMs));
-    }
+  onCalled({ client, operation, call, callMs }: ClientCall): void {
+    if (call.type !== 'other' || !CAMPAIGNS.has(call.name)) return;
+    const under = this.#campaigns.get(client) ?? new Map<number, number>();
+    this.#campaigns.set(client, under.set(operation, callMs));
   }
 
   #onWon(won: LeadershipWon): void {
@@ -158,22 +134,17 @@ export class LockHistory {
     this.#won.push({ won, callMs, wonAtMs });
   }
 
-  #onReturned({ client, operation, outcome }: OperationReturned): void {
-    const calledMs = this.#campaigns.get(client)?.get(operation);
-    if (calledMs !== undefined) {
-      this.#campaigns.get(client)?.delete(operation);
-      this.#noteAnswered(client, calledMs);
-    }
-    const asked = this.#asked.get(operation);
-    if (asked === undefined) return;
-    this.#asked.delete(operation);
-    const times = { callMs: asked.callMs, returnMs: this.#context.probe.trueMs };
-    const { guarded } = asked;
-    if (guarded !== undefined) {
-      const isRefused = asked.tells && outcome.type === 'failed' && outcome.code === 'FENCED';
-      if (outcome.type === 'answered') this.#addWrite(client, times, guarded, true);
-      else if (isRefused) this.#addWrite(client, times, guarded, false);
-    } else if (outcome.type === 'answered' && outcome.answer.type === 'elections') {
+  onReturned({ client, operation, call, callMs }: ClientCall, outcome: Outcome): void {
+    if (this.#campaigns.get(client)?.delete(operation) === true) this.#noteAnswered(client, callMs);
+    const times = { callMs, returnMs: this.#context.probe.trueMs };
+    if ('guarded' in call && call.guarded !== undefined) {
+      // A refused fence does not prove that the grant has ended: it may belong to another election.
+      const isRefused =
+        call.type !== 'fence-advance' && outcome.type === 'failed' && outcome.code === 'FENCED';
+      if (outcome.type === 'answered') this.#addWrite(client, times, call.guarded, true);
+      else if (isRefused) this.#addWrite(client, times, call.guarded, false);
+    } else if (call.type === 'look' && !call.stale && outcome.type === 'answered') {
+      if (outcome.answer.type !== 'elections') return;
       for (const shown of outcome.answer.elections) this.#addLook(client, times, shown);
     }
   }

@@ -1,8 +1,7 @@
 import type { NodeId } from '@raftd/raft';
 import type { ClusterProbe } from '../../kernel/cluster-probe.js';
 import type { CoreView, ProgressView } from '../../kernel/core-view.js';
-import type { Invariant } from './invariant.js';
-import { InvariantBroken } from './invariant.js';
+import { type Invariant, InvariantBroken } from './invariant.js';
 
 export interface Bounds {
   readonly inflightMessagesMax: number;

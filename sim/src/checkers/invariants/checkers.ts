@@ -1,41 +1,45 @@
 import type { ClusterProbe } from '../../kernel/cluster-probe.js';
 import type { WorldEvent, WorldObserver } from '../../kernel/events.js';
-import { acknowledgedDurable } from './acknowledged-durable.js';
-import { appliedAlike } from './applied-alike.js';
-import { appliedInOrder } from './applied-in-order.js';
-import type { Bounds } from './bounded.js';
-import { bounded } from './bounded.js';
-import { commitDurable } from './commit-durable.js';
-import { commitMonotonic } from './commit-monotonic.js';
-import { commitOwnTerm } from './commit-own-term.js';
-import { committedImmutable } from './committed-immutable.js';
-import { configurationFollowsLog } from './configuration-follows-log.js';
-import { durableBeforeSent } from './durable-before-sent.js';
-import { electionQuorum } from './election-quorum.js';
-import { electionSafety } from './election-safety.js';
-import { transferQuiet } from './transfer-quiet.js';
-import type { History, Invariant } from './invariant.js';
-import { emptyHistory } from './invariant.js';
-import { leaderAppendOnly } from './leader-append-only.js';
-import { leaderCompleteness } from './leader-completeness.js';
-import { leaderStartsClean } from './leader-starts-clean.js';
-import { leaseCovered } from './lease-covered.js';
-import { leaseExclusive } from './lease-exclusive.js';
-import { leaseGivenUp } from './lease-given-up.js';
-import { logMatching } from './log-matching.js';
-import { logOrdered } from './log-ordered.js';
-import { preVoteHarmless } from './pre-vote-harmless.js';
-import { progressTrue } from './progress-true.js';
-import { promiseKept } from './promise-kept.js';
-import { quorumsIntersect } from './quorums-intersect.js';
-import { readConfirmed } from './read-confirmed.js';
-import { leaseReadFresh, readFresh } from './read-fresh.js';
-import { roleConsistent } from './role-consistent.js';
-import { snapshotTrue } from './snapshot-true.js';
-import { termMonotonic } from './term-monotonic.js';
-import { truncationJustified } from './truncation-justified.js';
-import { voteOnce } from './vote-once.js';
-import { voteUpToDate } from './vote-up-to-date.js';
+import { acknowledgedDurable, commitDurable, durableBeforeSent } from './durability.js';
+import {
+  appliedAlike,
+  appliedInOrder,
+  commitMonotonic,
+  commitOwnTerm,
+  committedImmutable,
+  leaderCompleteness,
+  snapshotTrue,
+} from './commitment.js';
+import { bounded, type Bounds } from './bounded.js';
+import { configurationFollowsLog, quorumsIntersect } from './membership.js';
+import {
+  electionQuorum,
+  electionSafety,
+  preVoteHarmless,
+  roleConsistent,
+  termMonotonic,
+  transferQuiet,
+  voteOnce,
+  voteUpToDate,
+} from './elections.js';
+import { emptyHistory, type History, type Invariant } from './invariant.js';
+import {
+  leaderAppendOnly,
+  leaderStartsClean,
+  logMatching,
+  logOrdered,
+  progressTrue,
+  truncationJustified,
+} from './replication.js';
+import {
+  leaseCovered,
+  leaseExclusive,
+  leaseGivenUp,
+  leaseReadFresh,
+  promiseKept,
+  readConfirmed,
+  readFresh,
+} from './reads.js';
 
 /**
  * Returns all invariants. If one step violates several, the first is reported, so the most

@@ -1,9 +1,16 @@
-import type { Conflict, Hint, Model, Partition } from './model.js';
-import type { History, Operation } from './operation.js';
-import type { SearchEnd } from './search.js';
-import { Search } from './search.js';
-import type { CheckLimits, NotLinearizable, Verdict } from './verdict.js';
-import { DEFAULT_CHECK_LIMITS } from './verdict.js';
+import {
+  type CheckLimits,
+  type Conflict,
+  DEFAULT_CHECK_LIMITS,
+  type Hint,
+  type History,
+  type Model,
+  type NotLinearizable,
+  type Operation,
+  type Partition,
+  type Verdict,
+} from './model.js';
+import { Search, type SearchEnd } from './search.js';
 
 /**
  * The linearizability checker's step limit for a whole history, as a multiple of its limit for one

@@ -1,4 +1,4 @@
-import { mix } from './hash.js';
+import { mix } from './value.js';
 
 /**
  * The checker's progress in finding a linearization: the operations that it has linearized so far,

@@ -1,9 +1,120 @@
-import { describeLock } from './lock-describe.js';
-import type { Expire, LockInput, LockOperation, LockOutput } from './lock-operations.js';
-import type { LockState } from './lock-state.js';
-import { describeLockState, coversLock, FREE, hashLock } from './lock-state.js';
-import { expiryOf, stepLock } from './lock-step.js';
-import type { Hint, Model, Partition } from './model.js';
+import type { Hint, Model, Operation, Partition, Spontaneous } from './model.js';
+import { hashNumber, mix } from './value.js';
+
+/**
+ * A request to acquire a lock. The fencing token that it returns is a whole number above 0 and
+ * below 2^53.
+ */
+export interface Acquire {
+  readonly type: 'acquire';
+  readonly lock: string;
+  /** An owner may acquire the lock again after releasing it. */
+  readonly owner: string;
+  /**
+   * The earliest true time at which the grant may expire, given the last known renewal. If
+   * undefined, it may expire at any time.
+   */
+  readonly heldUntilMs?: number | undefined;
+}
+
+export type LockInput =
+  | Acquire
+  /** A release by the owner or another client. Without a token, it means the grant of `owner`. */
+  | {
+      readonly type: 'release';
+      readonly lock: string;
+      readonly owner: string;
+      readonly token?: number | undefined;
+    }
+  /** A write that commits only while the grant of this token is current. */
+  | {
+      readonly type: 'write';
+      readonly lock: string;
+      readonly owner: string;
+      readonly token: number;
+    }
+  | { readonly type: 'holder'; readonly lock: string };
+
+/** A spontaneous operation: the grant's lease expires. */
+export interface Expire {
+  readonly type: 'expire';
+  readonly acquire: Acquire;
+}
+
+export type LockOutput =
+  | { readonly type: 'acquire'; readonly token: number }
+  /** The acquire failed because the lock was held. */
+  | { readonly type: 'busy' }
+  /**
+   * `released`: the lock is now free. `ending`: another client revoked the grant, so writes are
+   * refused and the lock is free once the lease ends. `not-held`: the grant was not current.
+   */
+  | { readonly type: 'release'; readonly outcome: 'released' | 'ending' | 'not-held' }
+  /** `current` is the current token, or undefined if there is none or it was not recorded. */
+  | {
+      readonly type: 'write';
+      readonly accepted: boolean;
+      readonly current?: number | undefined;
+    }
+  | {
+      readonly type: 'holder';
+      readonly holder: { readonly owner: string; readonly token: number } | undefined;
+    };
+
+export type LockOperation = Operation<LockInput, LockOutput>;
+
+/**
+ * The lock's current holder: the acquire operation that obtained the lock, and its fencing token.
+ */
+interface LockGrant {
+  readonly acquire: Acquire;
+  /** Undefined after an acquire with an unknown outcome. It is then at least `lastToken`. */
+  readonly token: number | undefined;
+  /** Whether another client asked to end the grant. */
+  readonly ending: boolean;
+}
+
+interface LockState {
+  readonly grant: LockGrant | undefined;
+  /** The highest token granted, or a lower bound if that is unknown. 0 before the first grant. */
+  readonly lastToken: number;
+  /**
+   * Set after an expiry, when a release of that grant may still report success. Its token is
+   * `lastToken` (`last`), or at least that (`unknown`).
+   */
+  readonly ranOut: 'no' | 'last' | 'unknown';
+}
+
+const FREE: LockState = { grant: undefined, lastToken: 0, ranOut: 'no' };
+
+/** A lock state covers another if it differs only by a lower token. */
+function coversLock(state: LockState, other: LockState): boolean {
+  const { grant, ranOut, lastToken } = state;
+  if (ranOut !== other.ranOut || lastToken > other.lastToken) return false;
+  if (ranOut === 'last' && lastToken !== other.lastToken) return false;
+  const { grant: otherGrant } = other;
+  if (grant === undefined || otherGrant === undefined) return grant === otherGrant;
+  return (
+    grant.acquire.owner === otherGrant.acquire.owner &&
+    (grant.acquire.heldUntilMs ?? -Infinity) <= (otherGrant.acquire.heldUntilMs ?? -Infinity) &&
+    grant.token === otherGrant.token &&
+    grant.ending === otherGrant.ending
+  );
+}
+
+function hashLock({ grant, ranOut }: LockState): number {
+  if (grant === undefined) return ranOut.length;
+  return mix(grant.ending ? 1 : 0, hashNumber(grant.token ?? 0));
+}
+
+function describeLockState({ grant, lastToken }: LockState): string {
+  if (grant === undefined) return `nobody holds the lock; last token ${lastToken}`;
+  const { acquire, token, ending } = grant;
+  const named = token === undefined ? `a token of ${lastToken} or above` : `token ${token}`;
+  const until =
+    acquire.heldUntilMs === undefined ? '' : `, at least until ${acquire.heldUntilMs} ms`;
+  return `${acquire.owner} holds the lock with ${named}${until}${ending ? ', and is ending' : ''}`;
+}
 
 export type FencedLockModel = Model<LockState, LockInput, LockOutput, Expire>;
 
@@ -70,6 +181,195 @@ function isLockRead(_input: LockInput, output: LockOutput): boolean {
       return output.outcome === 'not-held';
     case 'acquire':
       return false;
+    default:
+      return output satisfies never;
+  }
+}
+
+function stepLock(
+  state: LockState,
+  input: LockInput,
+  output: LockOutput | undefined,
+): LockState | undefined {
+  switch (input.type) {
+    case 'acquire':
+      return acquire(state, input, output);
+    case 'release':
+      return release(state, input, output);
+    case 'write':
+      return write(state, input, output);
+    case 'holder':
+      return holder(state, output);
+    default:
+      return input satisfies never;
+  }
+}
+
+function acquire(
+  state: LockState,
+  input: Acquire,
+  output: LockOutput | undefined,
+): LockState | undefined {
+  const { grant, lastToken } = state;
+  if (output?.type === 'busy') return grant === undefined ? undefined : state;
+  if (grant !== undefined) return undefined;
+  const token = output?.type === 'acquire' ? output.token : undefined;
+  if (token !== undefined && token <= lastToken) return undefined;
+  return {
+    grant: { acquire: input, token, ending: false },
+    lastToken: token ?? lastToken + 1,
+    ranOut: 'no',
+  };
+}
+
+function release(
+  state: LockState,
+  { owner, token }: Extract<LockInput, { type: 'release' }>,
+  output: LockOutput | undefined,
+): LockState | undefined {
+  const { grant } = state;
+  const outcome = output?.type === 'release' ? output.outcome : undefined;
+  const meant = grant !== undefined && isMeant(state, grant, owner, token) ? grant : undefined;
+  if (meant === undefined) {
+    if (outcome === 'not-held') return state;
+    return outcome === 'released' ? releasedLate(state, token) : undefined;
+  }
+  const isOwner = meant.acquire.owner === owner;
+  const learnt = learn(state, meant, token);
+  switch (outcome) {
+    case 'released':
+      return isOwner ? freed(learnt) : undefined;
+    case 'ending':
+      return isOwner ? undefined : ended(learnt);
+    case 'not-held':
+      return undefined;
+    case undefined:
+      return isOwner ? freed(learnt) : meant.ending ? undefined : ended(learnt);
+    default:
+      return outcome satisfies never;
+  }
+}
+
+/**
+ * Accepts a successful release of a lock that has just expired, because one log entry may cause
+ * both the expiry and the release.
+ */
+function releasedLate(state: LockState, token: number | undefined): LockState | undefined {
+  const { ranOut, lastToken } = state;
+  if (ranOut === 'no') return undefined;
+  if (token === undefined) return { ...state, ranOut: 'no' };
+  const isIt = ranOut === 'last' ? token === lastToken : token >= lastToken;
+  return isIt ? { ...state, lastToken: token, ranOut: 'no' } : undefined;
+}
+
+function write(
+  state: LockState,
+  { owner, token }: Extract<LockInput, { type: 'write' }>,
+  output: LockOutput | undefined,
+): LockState | undefined {
+  if (output?.type !== 'write') return undefined;
+  const { grant } = state;
+  const isInForce = grant !== undefined && !grant.ending && isMeant(state, grant, owner, token);
+  if (output.accepted) return isInForce ? learn(state, grant, token) : undefined;
+  const { current } = output;
+  if (isInForce && (grant.token !== undefined || current === token)) return undefined;
+  if (current === undefined) return state;
+  if (grant === undefined || !mayBe(state, grant, current)) return undefined;
+  return learn(state, grant, current);
+}
+
+function holder(state: LockState, output: LockOutput | undefined): LockState | undefined {
+  if (output?.type !== 'holder') return undefined;
+  const { grant } = state;
+  const shown = output.holder;
+  if (grant === undefined || shown === undefined) return grant === shown ? state : undefined;
+  if (grant.acquire.owner !== shown.owner || !mayBe(state, grant, shown.token)) return undefined;
+  return learn(state, grant, shown.token);
+}
+
+/** The model's only spontaneous operation: the current grant's lease expires. */
+function expiryOf(
+  { grant, lastToken }: LockState,
+  choice: number,
+): Spontaneous<LockState, Expire> | undefined {
+  if (grant === undefined || choice > 0) return undefined;
+  const { acquire: held, token } = grant;
+  return {
+    state: { grant: undefined, lastToken, ranOut: token === undefined ? 'unknown' : 'last' },
+    fromMs: held.heldUntilMs ?? -Infinity,
+    input: { type: 'expire', acquire: held },
+  };
+}
+
+function isMeant(
+  state: LockState,
+  grant: LockGrant,
+  owner: string,
+  token: number | undefined,
+): boolean {
+  if (token === undefined) return grant.acquire.owner === owner;
+  return mayBe(state, grant, token);
+}
+
+function mayBe({ lastToken }: LockState, grant: LockGrant, token: number): boolean {
+  return grant.token === undefined ? token >= lastToken : grant.token === token;
+}
+
+/** Records a token that a reply reveals for a grant whose acquire has an unknown outcome. */
+function learn(state: LockState, grant: LockGrant, token: number | undefined): LockState {
+  if (token === undefined || grant.token !== undefined) return state;
+  return { ...state, grant: { ...grant, token }, lastToken: token };
+}
+
+function freed({ lastToken }: LockState): LockState {
+  return { grant: undefined, lastToken, ranOut: 'no' };
+}
+
+function ended(state: LockState): LockState {
+  if (state.grant === undefined || state.grant.ending) return state;
+  return { ...state, grant: { ...state.grant, ending: true } };
+}
+
+function describeLock(input: LockInput | Expire, output: LockOutput | undefined): string {
+  if (input.type === 'expire') {
+    return `the lease of ${input.acquire.owner} on ${input.acquire.lock} ends`;
+  }
+  return `${describeCall(input)} → ${output === undefined ? 'unknown' : describeOutput(output)}`;
+}
+
+function describeCall(input: LockInput): string {
+  switch (input.type) {
+    case 'acquire': {
+      const until = input.heldUntilMs === undefined ? '' : `, held until ${input.heldUntilMs} ms`;
+      return `acquire(${input.lock}, by ${input.owner}${until})`;
+    }
+    case 'release':
+      return `release(${input.lock}, by ${input.owner}, token ${input.token ?? 'of the owner'})`;
+    case 'write':
+      return `write(${input.lock}, by ${input.owner}, token ${input.token})`;
+    case 'holder':
+      return `holder(${input.lock})`;
+    default:
+      return input satisfies never;
+  }
+}
+
+function describeOutput(output: LockOutput): string {
+  switch (output.type) {
+    case 'acquire':
+      return `token ${output.token}`;
+    case 'busy':
+      return 'busy';
+    case 'release':
+      return output.outcome;
+    case 'write': {
+      const current = output.current === undefined ? '' : `, current is ${output.current}`;
+      return output.accepted ? 'accepted' : `fenced${current}`;
+    }
+    case 'holder':
+      return output.holder === undefined
+        ? 'nobody'
+        : `${output.holder.owner} with token ${output.holder.token}`;
     default:
       return output satisfies never;
   }

@@ -1,23 +1,28 @@
-import { conflictBetween } from './kv-between.js';
-import type { Component } from './kv-components.js';
-import { componentsOf, keysOfTxn } from './kv-components.js';
-import { describeKv } from './kv-describe.js';
-import { Evidence } from './kv-evidence.js';
-import { hintOf, isKvRead } from './kv-hints.js';
-import type { KvInput, KvOperation, KvOutput, KvVanish } from './kv-operations.js';
-import { possibleActions, shownResults } from './kv-operations.js';
-import type { KvState } from './kv-state.js';
-import { describeState, emptyState, coversState, hashState } from './kv-state.js';
+import {
+  describeKv,
+  type KvAction,
+  type KvInput,
+  type KvOperation,
+  type KvOutput,
+  type KvPut,
+  type KvRecordShown,
+  type KvTxn,
+  type KvVanish,
+  possibleActions,
+  shownResults,
+} from './kv-operations.js';
+import { coversState, describeState, emptyState, hashState, type KvState } from './kv-state.js';
 import { choicesOfKv, stepKv, vanishingOf } from './kv-step.js';
-import type { Model, Partition } from './model.js';
+import type { Conflict, Hint, Model, Partition } from './model.js';
+import { UNSEEN, type Value } from './value.js';
 
 export type KeyValueModel = Model<KvState, KvInput, KvOutput, KvVanish>;
 
 /**
  * The model of the key-value store. The store starts empty, and each change increases its revision.
  * If a reply has no revision, the model tracks the possible revisions until later replies narrow
- * them down (`kv-draft.ts`). Each key is checked separately, unless a transaction uses it with
- * other keys. `kv-between.ts` has the checks across keys. The caller must remove rejected
+ * them down (`kv-step.ts`). Each key is checked separately, unless a transaction uses it with
+ * other keys. `conflictBetween` has the checks across keys. The caller must remove rejected
  * operations from the history, and rewrite each range operation as a transaction on the individual
  * keys.
  */
@@ -78,4 +83,347 @@ function hasCounts(operation: KvOperation): boolean {
     const { version, createRevision, modRevision } = result.record;
     return version !== undefined || createRevision !== undefined || modRevision !== undefined;
   });
+}
+
+interface Component {
+  readonly keys: readonly string[];
+  readonly operations: readonly KvOperation[];
+}
+
+/**
+ * Splits a history into independent groups of keys, in order of first appearance. Keys that occur
+ * in the same transaction are in the same group (union-find). Transactions without keys form the
+ * last group.
+ */
+function componentsOf(history: readonly KvOperation[]): readonly Component[] {
+  const parents = new Map<string, string>();
+  for (const { input } of history) {
+    if (input.type !== 'txn') {
+      if (!parents.has(input.key)) parents.set(input.key, input.key);
+      continue;
+    }
+    const [first, ...rest] = keysOfTxn(input);
+    if (first === undefined) continue;
+    for (const key of [first, ...rest]) if (!parents.has(key)) parents.set(key, key);
+    for (const key of rest) parents.set(rootOf(parents, key), rootOf(parents, first));
+  }
+  const components = new Map<string, { keys: string[]; operations: KvOperation[] }>();
+  for (const key of parents.keys()) {
+    const root = rootOf(parents, key);
+    const component = components.get(root);
+    if (component === undefined) components.set(root, { keys: [key], operations: [] });
+    else component.keys.push(key);
+  }
+  const keyless: KvOperation[] = [];
+  for (const operation of history) {
+    const { input } = operation;
+    const key = input.type === 'txn' ? keysOfTxn(input)[0] : input.key;
+    if (key === undefined) keyless.push(operation);
+    else components.get(rootOf(parents, key))?.operations.push(operation);
+  }
+  const others = keyless.length === 0 ? [] : [{ keys: [], operations: keyless }];
+  return [...components.values(), ...others];
+}
+
+function keysOfTxn(input: KvTxn): readonly string[] {
+  const named = [...input.compare, ...input.then, ...input.else];
+  return named.map(({ key }) => key);
+}
+
+function rootOf(parents: Map<string, string>, key: string): string {
+  const above = parents.get(key);
+  if (above === undefined || above === key) return key;
+  let root = key;
+  for (let parent = parents.get(root); parent !== undefined && parent !== root; ) {
+    root = parent;
+    parent = parents.get(root);
+  }
+  // Path compression: a long chain of keys is walked only once.
+  for (let at = key; at !== root; ) {
+    const parent = parents.get(at) ?? root;
+    parents.set(at, root);
+    at = parent;
+  }
+  return root;
+}
+
+interface Observation {
+  readonly record: KvRecordShown;
+  /** The return time of the first reply that shows the value. */
+  readonly returnMs: number;
+}
+
+interface ValueEvidence {
+  writers: number;
+  /** Whether a comparison uses the value. */
+  named: boolean;
+  sighting: Observation | undefined;
+}
+
+/** What the replies in a partition reveal about each value of each key. */
+class Evidence {
+  readonly #values = new Map<string, Map<Value, ValueEvidence>>();
+  /** Keys whose values are compared with `<` or `>`, so that any value may affect a result. */
+  readonly #ordered = new Set<string>();
+
+  constructor(operations: readonly KvOperation[]) {
+    for (const operation of operations) this.#note(operation);
+  }
+
+  /**
+   * Infers an unknown outcome from other replies. A unique value was written, at the revision shown
+   * with it, before the first reply that shows it. Values that are never read or compared are
+   * treated as equal.
+   */
+  settled(operation: KvOperation): KvOperation {
+    const { input, output } = operation;
+    if (output !== undefined) return operation;
+    if (input.type === 'get' || input.type === 'delete') return operation;
+    if (input.type === 'put') {
+      const sighting = this.#proof(operation, input);
+      if (sighting === undefined) return { ...operation, input: this.#hidden(input) };
+      const { version, modRevision: revision } = sighting.record;
+      return { ...operation, ...outcome(sighting), output: { type: 'put', version, revision } };
+    }
+    for (const [actions, succeeded] of [
+      [input.then, true],
+      [input.else, false],
+    ] as const) {
+      for (const action of actions) {
+        const sighting = action.type === 'put' ? this.#proof(operation, action) : undefined;
+        if (sighting === undefined) continue;
+        const revision = sighting.record.modRevision;
+        return {
+          ...operation,
+          ...outcome(sighting),
+          output: { type: 'txn', succeeded, results: undefined, revision },
+        };
+      }
+    }
+    const then = input.then.map((action) => this.#hidden(action));
+    const otherwise = input.else.map((action) => this.#hidden(action));
+    return { ...operation, input: { ...input, then, else: otherwise } };
+  }
+
+  /** Infers a write's revision from other replies. */
+  revisionOf(operation: KvOperation): number | undefined {
+    if (operation.output === undefined) return undefined;
+    for (const action of possibleActions(operation)) {
+      const proof = action.type === 'put' ? this.#proof(operation, action) : undefined;
+      if (proof?.record.modRevision !== undefined) return proof.record.modRevision;
+    }
+    return undefined;
+  }
+
+  #note(operation: KvOperation): void {
+    const { input, returnMs } = operation;
+    for (const action of possibleActions(operation)) {
+      if (action.type === 'put') this.#of(action.key, action.value).writers += 1;
+    }
+    for (const { action, result } of shownResults(operation)) {
+      if (result?.type !== 'get' || result.record === undefined) continue;
+      const evidence = this.#of(action.key, result.record.value);
+      const earlier = evidence.sighting?.returnMs ?? Infinity;
+      if (returnMs === undefined || returnMs >= earlier) continue;
+      evidence.sighting = { record: result.record, returnMs };
+    }
+    if (input.type !== 'txn') return;
+    for (const { key, target, operator, operand } of input.compare) {
+      if (target !== 'value') continue;
+      this.#of(key, operand).named = true;
+      if (operator === '<' || operator === '>') this.#ordered.add(key);
+    }
+  }
+
+  #of(key: string, value: Value): ValueEvidence {
+    const values = this.#values.get(key) ?? new Map<Value, ValueEvidence>();
+    this.#values.set(key, values);
+    const evidence = values.get(value) ?? { writers: 0, named: false, sighting: undefined };
+    values.set(value, evidence);
+    return evidence;
+  }
+
+  #proof({ callMs }: KvOperation, { key, value }: KvPut): Observation | undefined {
+    const { writers, sighting } = this.#of(key, value);
+    const isProof = writers === 1 && sighting !== undefined && sighting.returnMs >= callMs;
+    return isProof ? sighting : undefined;
+  }
+
+  #hidden<Action extends KvAction>(action: Action): Action {
+    if (action.type !== 'put') return action;
+    const { named, sighting } = this.#of(action.key, action.value);
+    const matters = named || sighting !== undefined || this.#ordered.has(action.key);
+    return matters ? action : { ...action, value: UNSEEN };
+  }
+}
+
+function outcome({ returnMs }: Observation): { readonly returnMs: number } {
+  return { returnMs };
+}
+
+/**
+ * Tells the linearizability checker where to order an operation, based on the revision in its
+ * reply. A read at revision N comes after the write that created revision N and before the next
+ * write.
+ */
+function hintOf(operation: KvOperation): Hint | undefined {
+  const { input, output } = operation;
+  if (output === undefined) return { likeness: JSON.stringify(input) };
+  if (output.revision === undefined) return undefined;
+  const changes = isChange(operation);
+  return changes === undefined ? undefined : { rank: output.revision + (changes ? 0 : 0.5) };
+}
+
+/** Whether the reply proves that nothing changed. */
+function isKvRead(input: KvInput, output: KvOutput): boolean {
+  if (input.type === 'get') return true;
+  if (output.type === 'delete') return output.deleted === 0;
+  if (input.type !== 'txn' || output.type !== 'txn') return false;
+  const actions = output.succeeded ? input.then : input.else;
+  return actions.every(({ type }, position) => {
+    const result = output.results?.[position];
+    return type === 'get' || (result?.type === 'delete' && result.deleted === 0);
+  });
+}
+
+/** Whether the operation changed a key, or undefined if the reply does not say. */
+function isChange(operation: KvOperation): boolean | undefined {
+  const { output } = operation;
+  switch (output?.type) {
+    case 'put':
+      return true;
+    case 'delete':
+      return output.deleted === undefined ? undefined : output.deleted > 0;
+    case 'txn': {
+      const actions = possibleActions(operation);
+      if (actions.some(({ type }) => type === 'put')) return true;
+      if (actions.every(({ type }) => type === 'get')) return false;
+      const { results } = output;
+      if (results === undefined) return undefined;
+      const counts = results.map((it) => (it.type === 'delete' ? it.deleted : 0));
+      if (counts.includes(undefined)) return undefined;
+      return counts.some((count) => count === 1);
+    }
+    default:
+      return false;
+  }
+}
+
+/**
+ * Finds conflicts between groups of keys that were checked separately. It reports two transactions
+ * that wrote at the same revision, or a reply whose revision is lower than the store's revision
+ * before the call. Every reported conflict is real, but the check can miss some, because it does
+ * not order concurrent operations on different keys.
+ */
+function conflictBetween(history: readonly KvOperation[]): Conflict<KvInput, KvOutput> | undefined {
+  const components = componentsOf(history);
+  if (components.length < 2) return undefined;
+  const steps = components.flatMap((component, part) => stepsOf(component, part));
+  return sharedRevision(steps) ?? revisionThatFell(steps);
+}
+
+interface Step {
+  /** If its outcome is unknown, the operation has the return that other replies imply, if any. */
+  readonly operation: KvOperation;
+  /** The index of its group of keys. */
+  readonly part: number;
+  /** Undefined if it is unknown whether the operation changed anything. */
+  readonly isChange: boolean | undefined;
+  /** The revision that it wrote or read. */
+  readonly revision: number | undefined;
+  /** The revisions of the changes that its reply or comparisons refer to. */
+  readonly shown: readonly number[];
+  /** A lower bound on the store's revision after the operation. */
+  readonly reached: number;
+}
+
+function stepsOf({ operations }: Component, part: number): readonly Step[] {
+  const evidence = new Evidence(operations);
+  return operations.map((recorded): Step => {
+    const operation = evidence.settled(recorded);
+    const change = operation.output === undefined ? undefined : isChange(operation);
+    const revision = operation.output?.revision ?? evidence.revisionOf(operation);
+    const shown = revisionsShown(operation);
+    const reached = Math.max(revision ?? 0, ...shown, leastCompared(operation));
+    return { operation, part, isChange: change, revision, shown, reached };
+  });
+}
+
+function revisionsShown(operation: KvOperation): readonly number[] {
+  const shown: number[] = [];
+  for (const { result } of shownResults(operation)) {
+    if (result?.type !== 'get' || result.record === undefined) continue;
+    const { createRevision, modRevision } = result.record;
+    if (createRevision !== undefined) shown.push(createRevision);
+    if (modRevision !== undefined) shown.push(modRevision);
+  }
+  const { input, output } = operation;
+  if (input.type !== 'txn' || output?.type !== 'txn' || !output.succeeded) return shown;
+  for (const { target, operator, operand } of input.compare) {
+    if (target === 'value' || target === 'version' || operator !== '=') continue;
+    if (operand > 0) shown.push(operand);
+  }
+  return shown;
+}
+
+/** Returns the lower bound on the revision that successful `>` comparisons imply. */
+function leastCompared({ input, output }: KvOperation): number {
+  let least = 0;
+  if (input.type !== 'txn' || output?.type !== 'txn' || !output.succeeded) return least;
+  for (const { target, operator, operand } of input.compare) {
+    if (target === 'value' || target === 'version' || operator !== '>') continue;
+    least = Math.max(least, operand + 1);
+  }
+  return least;
+}
+
+/** Finds a revision that two key groups share: a conflict, as no transaction spans groups. */
+function sharedRevision(steps: readonly Step[]): Conflict<KvInput, KvOutput> | undefined {
+  const firstOf = new Map<number, Step>();
+  for (const step of steps) {
+    const { isChange: changes, revision, shown } = step;
+    const own = changes === true && revision !== undefined ? [revision] : [];
+    for (const changed of [...own, ...shown]) {
+      const first = firstOf.get(changed);
+      if (first === undefined) firstOf.set(changed, step);
+      else if (first.part !== step.part) {
+        const state = `revision ${changed} belongs to a change of other keys`;
+        return { operation: step.operation, after: first.operation, state };
+      }
+    }
+  }
+  return undefined;
+}
+
+function revisionThatFell(steps: readonly Step[]): Conflict<KvInput, KvOutput> | undefined {
+  const byCall = steps.toSorted((a, b) => a.operation.callMs - b.operation.callMs);
+  const floors = new Map<Step, Floor>();
+  const byReturn = byCall
+    .filter(({ operation }) => operation.returnMs !== undefined)
+    .sort((a, b) => (a.operation.returnMs ?? 0) - (b.operation.returnMs ?? 0));
+  let floor: Floor = { revision: 0, by: undefined };
+  let returned = 0;
+  for (const step of byCall) {
+    const { callMs } = step.operation;
+    for (; returned < byReturn.length; returned += 1) {
+      const earlier = byReturn[returned];
+      if (earlier === undefined || (earlier.operation.returnMs ?? 0) >= callMs) break;
+      const met = floors.get(earlier)?.revision ?? 0;
+      const revision = Math.max(earlier.reached, earlier.isChange === true ? met + 1 : met);
+      if (revision > floor.revision) floor = { revision, by: earlier };
+    }
+    floors.set(step, floor);
+    if (step.revision === undefined || floor.by === undefined) continue;
+    const least = floor.revision + (step.isChange === true ? 1 : 0);
+    if (step.revision >= least) continue;
+    const state = `revision ${floor.revision} or later`;
+    return { operation: step.operation, after: floor.by.operation, state };
+  }
+  return undefined;
+}
+
+/** A lower bound on the store's revision, and the operation that proves it. */
+interface Floor {
+  readonly revision: number;
+  readonly by: Step | undefined;
 }

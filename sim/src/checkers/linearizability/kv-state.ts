@@ -1,12 +1,191 @@
-import { mix } from './hash.js';
-import type { KvRecord } from './kv-record.js';
-import { ABSENT, coversRecord, isPresent } from './kv-record.js';
-import type { RevisionRange } from './kv-revisions.js';
-import { isExact } from './kv-revisions.js';
-import { describeValue, hashValue } from './value.js';
+import type { KvCompare, KvOperator, KvPut, KvRecordShown } from './kv-operations.js';
+import { describeValue, hashValue, mix, UNSEEN, type Value } from './value.js';
+
+/**
+ * The revisions at which one write may have happened, as far as the checker knows. Usually there is
+ * exactly one.
+ */
+export interface RevisionRange {
+  /** The one-based position of the change in the order, or 0 if it is not tracked. */
+  readonly change: number;
+  readonly min: number;
+  /** Inclusive. */
+  readonly max: number;
+  /** Revisions in the range that are ruled out. */
+  readonly not: readonly number[];
+}
+
+const NOTHING: readonly number[] = [];
+
+/** The revision of a missing key. */
+const NEVER: RevisionRange = { change: 0, min: 0, max: 0, not: NOTHING };
+
+export function rangeOf(change: number, min: number, max: number): RevisionRange {
+  return { change, min, max, not: NOTHING };
+}
+
+export function exactly(change: number, revision: number): RevisionRange {
+  return rangeOf(change, revision, revision);
+}
+
+function anyBut(change: number, revision: number): RevisionRange {
+  return { change, min: -Infinity, max: Infinity, not: [revision] };
+}
+
+function isExact({ min, max }: RevisionRange): boolean {
+  return min === max;
+}
+
+function isWithin({ min, max, not }: RevisionRange, revision: number): boolean {
+  return revision >= min && revision <= max && !not.includes(revision);
+}
+
+/** Whether `range` includes all of `other`, ignoring constraints between changes. */
+function coversRange(range: RevisionRange, other: RevisionRange): boolean {
+  if (range.min > other.min || range.max < other.max) return false;
+  return range.not.length === 0 || range.not.every((revision) => !isWithin(other, revision));
+}
+
+/**
+ * Narrows a range by another, given that each change adds at least one. Returns the same object if
+ * nothing changes, and undefined on a contradiction.
+ */
+export function boundedBy(range: RevisionRange, by: RevisionRange): RevisionRange | undefined {
+  if (range.change === 0) return range;
+  const distance = range.change - by.change;
+  let { min, max, not } = range;
+  if (distance >= 0) min = Math.max(min, by.min + distance);
+  if (distance <= 0) max = Math.min(max, by.max + distance);
+  if (distance === 0 && by.not.some((revision) => !range.not.includes(revision))) {
+    not = [...range.not, ...by.not];
+  }
+  if (min === range.min && max === range.max && not === range.not) return range;
+  while (min <= max && not.includes(min)) min += 1;
+  while (min <= max && not.includes(max)) max -= 1;
+  if (min > max) return undefined;
+  return { change: range.change, min, max, not: within(not, min, max) };
+}
+
+function within(revisions: readonly number[], min: number, max: number): readonly number[] {
+  if (revisions.length === 0) return NOTHING;
+  return revisions.filter((revision) => revision > min && revision < max);
+}
+
+/** The model's state of one key. A missing key has version 0. */
+export interface KvRecord {
+  readonly value: Value;
+  readonly version: number;
+  readonly created: RevisionRange;
+  readonly modified: RevisionRange;
+  /** The last put, if it attached a lease. */
+  readonly leased: KvPut | undefined;
+}
+
+export const ABSENT: KvRecord = {
+  value: UNSEEN,
+  version: 0,
+  created: NEVER,
+  modified: NEVER,
+  leased: undefined,
+};
+
+export function isPresent({ version }: KvRecord): boolean {
+  return version > 0;
+}
+
+/** Whether `record` allows every possibility that `other` allows. */
+function coversRecord(record: KvRecord, other: KvRecord): boolean {
+  return (
+    record === other ||
+    (record.value === other.value &&
+      record.version === other.version &&
+      vanishesFrom(record) <= vanishesFrom(other) &&
+      coversRange(record.created, other.created) &&
+      coversRange(record.modified, other.modified))
+  );
+}
+
+/** When the key may expire, or Infinity if it has no lease. */
+export function vanishesFrom({ leased }: KvRecord): number {
+  return leased?.leaseEndsFromMs ?? Infinity;
+}
+
+/** Whether the record matches the reply, ignoring revisions. */
+export function isShownAs(record: KvRecord, { value, version }: KvRecordShown): boolean {
+  if (!isPresent(record) || record.value !== value) return false;
+  return version === undefined || version === record.version;
+}
+
+/** Evaluates a comparison. Returns undefined if the result depends on an uncertain revision. */
+export function holds(record: KvRecord, compare: KvCompare): boolean | undefined {
+  const { operator, operand } = compare;
+  switch (compare.target) {
+    case 'value':
+      return isPresent(record) ? compareValues(record.value, operator, operand) : operator === '!=';
+    case 'version':
+      return compareRange(exactly(0, record.version), operator, compare.operand);
+    case 'create-revision':
+      return compareRange(record.created, operator, compare.operand);
+    case 'mod-revision':
+      return compareRange(record.modified, operator, compare.operand);
+    default:
+      return compare satisfies never;
+  }
+}
+
+/** Orders strings by code unit and numbers by value. Other values are unordered. */
+function compareValues(value: Value, operator: KvOperator, operand: Value): boolean {
+  if (operator === '=') return value === operand;
+  if (operator === '!=') return value !== operand;
+  const areTexts = typeof value === 'string' && typeof operand === 'string';
+  const areNumbers = typeof value === 'number' && typeof operand === 'number';
+  if (!areTexts && !areNumbers) return false;
+  return operator === '<' ? value < operand : value > operand;
+}
+
+function compareRange(
+  range: RevisionRange,
+  operator: KvOperator,
+  operand: number,
+): boolean | undefined {
+  const { min, max } = range;
+  switch (operator) {
+    case '=':
+      return isWithin(range, operand) ? (isExact(range) ? true : undefined) : false;
+    case '!=':
+      return isWithin(range, operand) ? (isExact(range) ? false : undefined) : true;
+    case '<':
+      return max < operand ? true : min >= operand ? false : undefined;
+    case '>':
+      return min > operand ? true : max <= operand ? false : undefined;
+    default:
+      return operator satisfies never;
+  }
+}
+
+/** Narrows an uncertain revision from the result of a comparison. */
+export function narrowedBy(record: KvRecord, compare: KvCompare, held: boolean): RevisionRange {
+  const { target, operator, operand } = compare;
+  if (target === 'value' || target === 'version') {
+    throw new Error(`assertion failed: a ${target} is never uncertain`);
+  }
+  const { change } = target === 'mod-revision' ? record.modified : record.created;
+  switch (operator) {
+    case '=':
+      return held ? exactly(change, operand) : anyBut(change, operand);
+    case '!=':
+      return held ? anyBut(change, operand) : exactly(change, operand);
+    case '<':
+      return held ? rangeOf(change, 0, operand - 1) : rangeOf(change, operand, Infinity);
+    case '>':
+      return held ? rangeOf(change, operand + 1, Infinity) : rangeOf(change, 0, operand);
+    default:
+      return operator satisfies never;
+  }
+}
 
 /** Maps each key that is being checked to its index in the `KvState.records` array. */
-export type KvSlots = ReadonlyMap<string, number>;
+type KvSlots = ReadonlyMap<string, number>;
 
 export interface KvState {
   readonly slots: KvSlots;

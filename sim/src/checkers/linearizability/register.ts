@@ -1,9 +1,12 @@
-import { mix } from './hash.js';
-import type { Hint, Model, Partition } from './model.js';
-import type { History, Operation } from './operation.js';
-import { isUnknown } from './operation.js';
-import type { Value } from './value.js';
-import { describeValue, hashValue, UNSEEN } from './value.js';
+import { describeValue, hashValue, mix, UNSEEN, type Value } from './value.js';
+import {
+  type Hint,
+  type History,
+  isUnknown,
+  type Model,
+  type Operation,
+  type Partition,
+} from './model.js';
 
 export type RegisterInput =
   | { readonly type: 'read' }

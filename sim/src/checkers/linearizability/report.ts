@@ -1,13 +1,19 @@
 import { checkLinearizable } from './check.js';
-import type { HistoryFileLimits } from './history-file.js';
-import { DEFAULT_HISTORY_FILE_LIMITS } from './history-file.js';
-import { readHistory } from './history-reader.js';
+import {
+  DEFAULT_HISTORY_FILE_LIMITS,
+  type HistoryFileLimits,
+  readHistory,
+} from './history-file.js';
 import { keyValueModel } from './key-value.js';
-import type { Model } from './model.js';
-import type { Operation } from './operation.js';
+import {
+  type CheckLimits,
+  DEFAULT_CHECK_LIMITS,
+  type Model,
+  type NotLinearizable,
+  type Operation,
+  type Verdict,
+} from './model.js';
 import { registerModel } from './register.js';
-import type { CheckLimits, NotLinearizable, Verdict } from './verdict.js';
-import { DEFAULT_CHECK_LIMITS } from './verdict.js';
 
 export interface HistoryReport {
   readonly model: string;

@@ -1,12 +1,17 @@
 import { Configurations } from './configurations.js';
-import { bitKey } from './hash.js';
-import type { Hint, Model, Partition, Spontaneous } from './model.js';
-import type { History, Operation } from './operation.js';
-import { CLUSTER_PROCESS, isUnknown } from './operation.js';
-import { Ranks } from './ranks.js';
+import {
+  type CheckLimits,
+  CLUSTER_PROCESS,
+  type Hint,
+  type History,
+  isUnknown,
+  type Model,
+  type Operation,
+  type Partition,
+  type Spontaneous,
+} from './model.js';
 import { byCall, HEAD, Timeline } from './timeline.js';
-import { Unknowns } from './unknowns.js';
-import type { CheckLimits } from './verdict.js';
+import { bitKey } from './value.js';
 
 export type SearchEnd = 'found' | 'none' | 'spent';
 
@@ -14,7 +19,7 @@ export type SearchEnd = 'found' | 'none' | 'spent';
  * How far one attempt to linearize the history got. Attempts are ranked by the highest `entry`,
  * then by the highest `placed`, and then by the lowest `taken`.
  */
-export interface Reach {
+interface Reach {
   /** The position in the history's timeline of the response at which the attempt failed. */
   readonly entry: number;
   /** The number of linearized operations whose outcome is known. */
@@ -23,7 +28,7 @@ export interface Reach {
   readonly taken: number;
 }
 
-export interface Prefix<State, Input, Output> {
+interface Prefix<State, Input, Output> {
   /** Includes spontaneous operations. */
   readonly operations: History<Input, Output>;
   readonly state: State;
@@ -322,4 +327,111 @@ function sortByCall<Input, Output>({
 }: Partition<Input, Output>): { operation: Operation<Input, Output>; hint: Hint | undefined }[] {
   const placed = operations.map((operation, index) => ({ operation, hint: hints?.[index] }));
   return placed.sort((a, b) => byCall(a.operation, b.operation));
+}
+
+const UNRANKED = -1;
+
+/**
+ * Groups operations by rank (`Hint.rank`), the model's hint about their order. The linearizability
+ * checker places operations of lower rank first. Operations without a rank belong to no group.
+ */
+class Ranks {
+  /** Operation → group. */
+  readonly #groupOf: Int32Array;
+  /** The number of unplaced operations in each group. */
+  readonly #waiting: Int32Array;
+  readonly #lastCallMs: Float64Array;
+  /** Group → rank. */
+  readonly #ranks: Float64Array;
+  readonly #groups: number;
+  #turn = 0;
+
+  constructor(operations: History<unknown, unknown>, hints: readonly (Hint | undefined)[]) {
+    const rankOf = (number: number): number => hints[number]?.rank ?? Infinity;
+    const ranked = Int32Array.from(operations, (_, number) => number)
+      .filter((number) => rankOf(number) !== Infinity)
+      .sort((a, b) => rankOf(a) - rankOf(b));
+    this.#groupOf = new Int32Array(operations.length).fill(UNRANKED);
+    this.#waiting = new Int32Array(ranked.length);
+    this.#lastCallMs = new Float64Array(ranked.length).fill(-Infinity);
+    this.#ranks = new Float64Array(ranked.length).fill(Infinity);
+    let group = -1;
+    for (const number of ranked) {
+      if (this.#ranks[group] !== rankOf(number)) group += 1;
+      this.#ranks[group] = rankOf(number);
+      this.#groupOf[number] = group;
+      this.#waiting[group] = (this.#waiting[group] as number) + 1;
+      const { callMs } = operations[number] as Operation<unknown, unknown>;
+      this.#lastCallMs[group] = Math.max(this.#lastCallMs[group] as number, callMs);
+    }
+    this.#groups = group + 1;
+  }
+
+  /** The lowest rank with unplaced operations, or undefined if all are placed. */
+  get turn(): number | undefined {
+    return this.#turn < this.#groups ? this.#ranks[this.#turn] : undefined;
+  }
+
+  hasTurn(number: number): boolean {
+    const group = this.#groupOf[number] as number;
+    return group === UNRANKED || group === this.#turn;
+  }
+
+  /** Whether the operation must follow one that is called after `limitMs`. */
+  waitsBeyond(number: number, limitMs: number): boolean {
+    return !this.hasTurn(number) && (this.#lastCallMs[this.#turn] as number) > limitMs;
+  }
+
+  place(number: number): void {
+    const group = this.#groupOf[number] as number;
+    if (group === UNRANKED) return;
+    this.#waiting[group] = (this.#waiting[group] as number) - 1;
+    while (this.#turn < this.#groups && this.#waiting[this.#turn] === 0) this.#turn += 1;
+  }
+
+  unplace(number: number): void {
+    const group = this.#groupOf[number] as number;
+    if (group === UNRANKED) return;
+    this.#waiting[group] = (this.#waiting[group] as number) + 1;
+    this.#turn = group;
+  }
+}
+
+const NONE = -1;
+
+/** The operations with unknown outcomes, sorted by call time. Each takes effect at most once. */
+class Unknowns {
+  readonly size: number;
+  readonly callMs: Float64Array;
+  /** One bit per operation, set if it has taken effect. */
+  readonly taken: Int32Array;
+  /** The previous interchangeable operation, which must be taken first. */
+  readonly #before: Int32Array;
+
+  constructor(operations: History<unknown, unknown>, hints: readonly (Hint | undefined)[]) {
+    this.size = operations.length;
+    this.callMs = Float64Array.from(operations, ({ callMs }) => callMs);
+    this.taken = new Int32Array((this.size + 31) >>> 5);
+    this.#before = new Int32Array(this.size).fill(NONE);
+    const latest = new Map<string, number>();
+    hints.forEach((hint, number) => {
+      if (hint?.likeness === undefined) return;
+      this.#before[number] = latest.get(hint.likeness) ?? NONE;
+      latest.set(hint.likeness, number);
+    });
+  }
+
+  isTaken(number: number): boolean {
+    return (((this.taken[number >>> 5] as number) >>> (number & 31)) & 1) === 1;
+  }
+
+  flip(number: number): void {
+    const word = number >>> 5;
+    this.taken[word] = (this.taken[word] as number) ^ (1 << (number & 31));
+  }
+
+  isNext(number: number): boolean {
+    const before = this.#before[number] as number;
+    return !this.isTaken(number) && (before === NONE || this.isTaken(before));
+  }
 }

@@ -1,4 +1,4 @@
-import type { History, Operation } from './operation.js';
+import type { History, Operation } from './model.js';
 
 /** The index of the linked list's head. A link that points to it marks the end of the list. */
 export const HEAD = 0;

@@ -1,8 +1,7 @@
 import type { StormFailure } from '../storm/failure.js';
 import type { StormPlan } from '../storm/plan.js';
 import type { StormResult } from '../storm/result.js';
-import { LastLines } from '../../report/last-lines.js';
-import { TracePrinter } from '../../report/trace-printer.js';
+import { LastLines, TracePrinter } from '../../report/trace-printer.js';
 import type { StormEngine } from './engine.js';
 
 export interface TracedRun {

@@ -1,4 +1,4 @@
-import type { Operation } from '../../../src/checkers/linearizability/index.js';
+import type { Operation } from '../../../src/checkers/linearizability/model.js';
 import type { Twin } from './twin.js';
 
 /**

@@ -1,4 +1,4 @@
-import type { Operation } from '../../../src/checkers/linearizability/index.js';
+import type { Operation } from '../../../src/checkers/linearizability/model.js';
 
 /** [process, call, return (undefined: unknown), input, output]. */
 export type Line<Input, Output> = readonly [

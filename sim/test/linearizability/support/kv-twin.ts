@@ -6,10 +6,9 @@ import type {
   KvInput,
   KvOperator,
   KvOutput,
-  Value,
-} from '../../../src/checkers/linearizability/index.js';
-import type { Twin } from './twin.js';
-import { pick } from './twin.js';
+} from '../../../src/checkers/linearizability/kv-operations.js';
+import type { Value } from '../../../src/checkers/linearizability/value.js';
+import { pick, type Twin } from './twin.js';
 
 interface Shown {
   readonly value: Value;

@@ -2,9 +2,8 @@ import type {
   Acquire,
   LockInput,
   LockOutput,
-} from '../../../src/checkers/linearizability/index.js';
-import type { Twin } from './twin.js';
-import { pick } from './twin.js';
+} from '../../../src/checkers/linearizability/fenced-lock.js';
+import { pick, type Twin } from './twin.js';
 
 interface Lock {
   readonly held:

@@ -1,7 +1,6 @@
-import type { Operation } from '../../../src/checkers/linearizability/index.js';
+import type { Operation } from '../../../src/checkers/linearizability/model.js';
 import type { RandomStream } from '../../../src/kernel/random.js';
-import type { Twin } from './twin.js';
-import { pick } from './twin.js';
+import { pick, type Twin } from './twin.js';
 
 interface Pending<Input, Output> {
   readonly id: number;

@@ -1,10 +1,9 @@
 import type {
   RegisterInput,
   RegisterOutput,
-  Value,
-} from '../../../src/checkers/linearizability/index.js';
-import type { Twin } from './twin.js';
-import { pick } from './twin.js';
+} from '../../../src/checkers/linearizability/register.js';
+import type { Value } from '../../../src/checkers/linearizability/value.js';
+import { pick, type Twin } from './twin.js';
 
 const VALUES: readonly Value[] = [null, 1, 2, 'x'];
 

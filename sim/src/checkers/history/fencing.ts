@@ -1,0 +1,203 @@
+import { byteString, type Guard, type LoggedCommand, utf8ByteString } from '@raftd/protocol';
+import type { Call, GuardSeen, ResourceWrite } from '../../harnesses/storm/events.js';
+import type { HistoryContext } from './canonical-log.js';
+import {
+  at,
+  by,
+  type CanonicalEntry,
+  type ClientCall,
+  isFenced,
+  nameEntry,
+  type Outcome,
+  type StormChecker,
+} from './checker.js';
+import { writeName } from './replies.js';
+
+type Command = LoggedCommand['command'];
+type FenceAdvance = Extract<Command, { readonly type: 'fence-advance' }>;
+
+/**
+ * C3: a guarded write takes effect only if its grant is current and not ending, and fails with
+ * FENCED only otherwise. The logged guard equals the client's. A resource's fence advances exactly
+ * for such grants of the election that it was first bound to.
+ */
+export class GuardedWrites implements StormChecker {
+  readonly ids = ['C3'] as const;
+  readonly #context: HistoryContext;
+  /** Keyed by the key and value written. */
+  readonly #writes = new Map<string, ClientCall>();
+  /** The election to which each resource is bound. */
+  readonly #fences = new Map<string, string>();
+
+  constructor(context: HistoryContext) {
+    this.#context = context;
+  }
+
+  onCalled(asked: ClientCall): void {
+    for (const { key, value } of writesOf(asked.call)) {
+      this.#writes.set(writeName(utf8ByteString(key), utf8ByteString(value)), asked);
+    }
+  }
+
+  onEntry(entry: CanonicalEntry): void {
+    const command = entry.logged?.command;
+    if (command === undefined) return;
+    if ('guards' in command) {
+      this.#checkCarried(entry, command, command.guards);
+      if (!entry.isRepeat) this.#checkGuards(entry, command.guards);
+    }
+    if (command.type === 'fence-advance' && !entry.isRepeat) this.#checkFence(entry, command);
+  }
+
+  /** An ended grant never becomes current again, so FENCED is wrong if it is still current. */
+  onReturned(asked: ClientCall, outcome: Outcome): void {
+    const guarded = guardOf(asked.call);
+    if (guarded === undefined || asked.call.type === 'fence-advance') return;
+    if (outcome.type !== 'failed' || outcome.code !== 'FENCED' || !this.#isInForce(guarded)) return;
+    const told = `the write ${by(asked)} was FENCED (${at(this.#context.probe.trueMs)})`;
+    this.#broken(`${told} although ${this.#standing(guarded)}`);
+  }
+
+  #checkCarried(entry: CanonicalEntry, command: Command, guards: readonly Guard[]): void {
+    const asked = this.#writerOf(command);
+    if (asked === undefined) return;
+    const guarded = guardOf(asked.call);
+    const isCarried =
+      guarded === undefined
+        ? guards.length === 0
+        : guards.length === 1 && guards.every((guard) => isSameGuard(guard, guarded));
+    if (isCarried) return;
+    const inLog = guards.map(describeGuard).join(' and ');
+    const what = `${nameEntry(entry)}, the write ${by(asked)},`;
+    const given = guarded === undefined ? 'none' : describeGuard(guarded);
+    this.#broken(
+      `${what} is guarded by ${inLog === '' ? 'nothing' : inLog}; the client sent ${given}`,
+    );
+  }
+
+  #writerOf(command: Command): ClientCall | undefined {
+    for (const { key, value } of putsOf(command)) {
+      const asked = this.#writes.get(writeName(key, byteString(value)));
+      if (asked !== undefined) return asked;
+    }
+    return undefined;
+  }
+
+  #checkGuards(entry: CanonicalEntry, guards: readonly Guard[]): void {
+    const failing = guards.find((guard) => !this.#isInForce(guard));
+    if (failing === undefined ? !isFenced(entry) : entry.result.type === 'refused') return;
+    const what = nameEntry(entry);
+    if (failing === undefined) {
+      const all = guards.map((guard) => this.#standing(guard)).join(', ');
+      this.#broken(`${what} was FENCED although ${all === '' ? 'it has no guard' : all}`);
+    } else {
+      const sentence = `${what} wrote under token ${failing.token}`;
+      const when = `when ${this.#standing(failing)}`;
+      this.#broken(`${sentence}, ${when}: a guard must be valid when the entry is applied`);
+    }
+  }
+
+  #checkFence(entry: CanonicalEntry, command: FenceAdvance): void {
+    const { resource, election, token } = command;
+    const isMoved = entry.result.type === 'fence-advance';
+    if (!isMoved && !isFenced(entry)) return;
+    const bound = this.#fences.get(resource);
+    const isOfAnother = bound !== undefined && bound !== election;
+    const isShared = this.#context.log.elections.grantOf(token)?.shared === true;
+    const isDue = this.#isInForce(command) && !isOfAnother && !isShared;
+    if (isMoved) this.#fences.set(resource, bound ?? election);
+    if (isMoved === isDue) return;
+    const moving = `moving the fence of ${resource} to ${token}`;
+    const what = `${nameEntry(entry)}, ${moving},`;
+    const verdict = isMoved ? 'was accepted, when' : 'was FENCED although';
+    const standing = `${this.#standing(command)}${isShared ? ', shared with other holders' : ''}`;
+    const why = isOfAnother ? `${resource} is bound to ${bound}` : standing;
+    this.#broken(`${what} ${verdict} ${why}`);
+  }
+
+  #isInForce({ election, token }: GuardSeen): boolean {
+    const grant = this.#context.log.elections.get(election)?.grants.get(token);
+    return grant !== undefined && !grant.isEnding;
+  }
+
+  #standing({ election, token }: GuardSeen): string {
+    const grants = this.#context.log.elections.get(election)?.grants;
+    if (grants === undefined || grants.size === 0) return `nobody held ${election}`;
+    const grant = grants.get(token);
+    if (grant === undefined)
+      return `${election} was held by token ${[...grants.keys()].join(', ')}`;
+    return grant.isEnding
+      ? `token ${token} of ${election} was ending`
+      : `token ${token} was current`;
+  }
+
+  #broken(sentence: string): void {
+    this.#context.broken('C3', sentence);
+  }
+}
+
+function guardOf(call: Call): GuardSeen | undefined {
+  return 'guarded' in call ? call.guarded : undefined;
+}
+
+function writesOf(call: Call): readonly { readonly key: string; readonly value: string }[] {
+  switch (call.type) {
+    case 'put':
+      return [call];
+    case 'transact':
+      return call.writes;
+    case 'odd-transaction':
+      return [...call.then, ...call.otherwise].filter((one) => one.type === 'put');
+    default:
+      return [];
+  }
+}
+
+/** Returns the puts that a command may run, from both branches of a transaction. */
+function putsOf(command: Command): readonly Put[] {
+  if (command.type === 'put') return [command];
+  if (command.type !== 'txn') return [];
+  return [...command.success, ...command.failure].filter((one) => one.type === 'put');
+}
+
+type Put = Pick<Extract<Command, { readonly type: 'put' }>, 'key' | 'value'>;
+
+function isSameGuard(one: GuardSeen, other: GuardSeen): boolean {
+  return one.election === other.election && one.token === other.token;
+}
+
+function describeGuard({ election, token }: GuardSeen): string {
+  return `token ${token} of ${election}`;
+}
+
+/**
+ * L3: a resource that checks fencing tokens rejects a token if and only if it is below the highest
+ * token that the resource has seen.
+ */
+export function resourceGuard({ probe, broken }: HistoryContext): StormChecker {
+  /** The write with the highest token, accepted or not, by election. */
+  const highest = new Map<string, { readonly write: ResourceWrite; readonly atMs: number }>();
+
+  const onWrite = (write: ResourceWrite): void => {
+    const { client, election, token, accepted } = write;
+    const seen = highest.get(election);
+    const isStale = seen !== undefined && token < seen.write.token;
+    if (!isStale) highest.set(election, { write, atMs: probe.trueMs });
+    if (accepted !== isStale) return;
+    const what = `the resource of ${election} ${accepted ? 'accepted' : 'refused'} token ${token}`;
+    if (isStale) {
+      const newer = `token ${seen.write.token} of ${seen.write.client} (${at(seen.atMs)})`;
+      broken('L3', `${what} from ${client} (${at(probe.trueMs)}) after it had seen ${newer}`);
+    } else {
+      broken('L3', `${what} from ${client} (${at(probe.trueMs)}) but had seen no higher token`);
+    }
+  };
+
+  return {
+    ids: ['L3'],
+    wants: ['resource-write'],
+    observe: (event) => {
+      if (event.type === 'resource-write') onWrite(event);
+    },
+  };
+}
