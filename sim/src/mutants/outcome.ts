@@ -34,7 +34,6 @@ export function checkersOf({ hunts }: Pick<BugOutcome, 'hunts'>): readonly strin
   return [...new Set(checkers)];
 }
 
-
 const HEAD = ['bug', 'class', 'the code …', 'found by', 'seeds', 'CPU s'];
 
 /**
