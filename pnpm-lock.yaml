@@ -534,6 +534,9 @@ importers:
       typescript:
         specifier: 6.0.3
         version: 6.0.3
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
 
   test:
     dependencies:

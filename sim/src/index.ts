@@ -11,10 +11,8 @@ export { perform, recover } from './harnesses/schedule/perform.js';
 export type { TracedRun, RunOptions } from './harnesses/schedule/run.js';
 export { retell, runSchedule } from './harnesses/schedule/run.js';
 export type { Schedule } from './harnesses/schedule/schedule.js';
-export type { Occurrence, Tally } from './kernel/counts.js';
-export { Counts, emptyTally, OCCURRENCES } from './kernel/counts.js';
-export { CHANGES } from './kernel/change-counts.js';
-export { NodeClock, TrueClock } from './kernel/clock.js';
+export { TrueClock } from './kernel/clock.js';
+export { ProcessClock } from './kernel/process-clock.js';
 export type { ClusterProbe, DiskProbe, NodeProbe } from './kernel/cluster-probe.js';
 export type { CoreSnapshot, CoreView, ProgressView } from './kernel/core-view.js';
 export { snapshotOf } from './kernel/core-view.js';
@@ -31,20 +29,15 @@ export { Network } from './kernel/network.js';
 export type { WorldProfile } from './kernel/profile.js';
 export { CALM_PROFILE } from './kernel/profile.js';
 export { RandomStream } from './kernel/random.js';
-export type { SimulatedContent } from './kernel/simulated-store.js';
-export { SimulatedStore } from './kernel/simulated-store.js';
 export type { TimedSource } from './kernel/timeline.js';
 export { runUntil } from './kernel/timeline.js';
-export { Trace } from './kernel/trace.js';
 export type { WorldOptions } from './kernel/world.js';
 export { World } from './kernel/world.js';
 export type {
   ClientCommand,
-  ClientPool,
   ClientTarget,
   PoolDependencies,
   FaultKind,
-  CreateClientPool,
   Landed,
   LastingBreakage,
   Listeners,

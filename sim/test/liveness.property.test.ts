@@ -1,9 +1,9 @@
-import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
-import { converge, drawBreakage, emptyTally, runSchedule } from '../src/index.js';
+import { converge, drawBreakage, runSchedule } from '../src/index.js';
 import { assertHolds } from './support/assert-holds.js';
 import { profileArbitrary, scheduleArbitrary } from './support/schedule-arbitrary.js';
-import { expectHappened } from './support/suite.js';
+import { counting, emptyTally, expectHappened } from './support/situations.js';
+import * as fc from 'fast-check';
 
 /**
  * Elections are won by chance, and lost ones lengthen the next timer (to 8 times): two survivors
@@ -28,7 +28,7 @@ describe('after any storm, with a minority broken for ever', () => {
       schedules: scheduleArbitrary(profile),
       runs: RUNS,
       check: (schedule) => {
-        const world = runSchedule(schedule, { tally });
+        const world = runSchedule(schedule, counting(tally));
         const broken = drawBreakage(schedule);
         const { timeoutsToLeader } = converge(world, { broken, timeoutsMax: TIMEOUTS_MAX });
         waits.push(timeoutsToLeader);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { CHANGES, converge, drawBreakage, emptyTally, runSchedule } from '../src/index.js';
+import { converge, drawBreakage, runSchedule } from '../src/index.js';
 import { assertHolds } from './support/assert-holds.js';
 import { drawnSchedule } from './support/drawn-schedule.js';
-import { expectHappened } from './support/suite.js';
+import { CHANGES, counting, emptyTally, expectHappened } from './support/situations.js';
 
 /** Elections are won by chance; see liveness.property.test.ts. */
 const TIMEOUTS_MAX = 40;
@@ -19,7 +19,7 @@ describe('while members come and go, logs are compacted and leaders hand over', 
       schedules: drawnSchedule,
       runs: 600,
       check: (schedule) => {
-        runSchedule(schedule, { tally });
+        runSchedule(schedule, counting(tally));
       },
     });
     expectHappened(tally, CHANGES);

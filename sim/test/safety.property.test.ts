@@ -1,10 +1,15 @@
-import * as fc from 'fast-check';
 import { describe, it } from 'vitest';
-import type { Occurrence, WorldProfile } from '../src/index.js';
-import { emptyTally, OCCURRENCES, runSchedule } from '../src/index.js';
+import { runSchedule, type WorldProfile } from '../src/index.js';
 import { assertHolds } from './support/assert-holds.js';
 import { profileArbitrary, scheduleArbitrary } from './support/schedule-arbitrary.js';
-import { expectHappened } from './support/suite.js';
+import {
+  counting,
+  emptyTally,
+  expectHappened,
+  type Occurrence,
+  OCCURRENCES,
+} from './support/situations.js';
+import * as fc from 'fast-check';
 
 /** Runs schedules in worlds of this kind, and sees to it that they led somewhere. */
 function assertSafe(
@@ -17,7 +22,7 @@ function assertSafe(
     schedules: scheduleArbitrary(profile),
     runs,
     check: (schedule) => {
-      runSchedule(schedule, { tally });
+      runSchedule(schedule, counting(tally));
     },
   });
   expectHappened(tally, mustHappen);

@@ -1,15 +1,14 @@
 import type { LogIndex, LogWrite, NodeId, Term } from '@raftd/raft';
 import { describe, expect, it } from 'vitest';
-import type { Schedule } from '../src/index.js';
 import {
   CALM_PROFILE,
   Network,
-  NodeClock,
+  ProcessClock,
   RandomStream,
   retell,
   runUntil,
+  type Schedule,
   SimulatedDisk,
-  SimulatedStore,
   TrueClock,
   World,
 } from '../src/index.js';
@@ -56,20 +55,20 @@ describe('randomness by key', () => {
 describe('clocks', () => {
   it('run at their own rate, and a timer never fires before its local time', () => {
     const time = new TrueClock();
-    const fast = new NodeClock(time, 1.01, 500);
+    const fast = new ProcessClock(time, { rate: 1.01, bootOffsetMs: 500, wallOffsetMs: 0 });
     const dueMs = fast.trueMsAt(777);
     time.moveTo(dueMs);
-    expect(fast.nowMs).toBeGreaterThanOrEqual(777);
-    expect(fast.nowMs).toBeLessThan(777.01);
+    expect(fast.monotonicMs()).toBeGreaterThanOrEqual(777);
+    expect(fast.monotonicMs()).toBeLessThan(777.01);
   });
 
   it('get another zero at a reboot, and count elapsed time through it', () => {
     const time = new TrueClock();
-    const clock = new NodeClock(time, 1, 0);
+    const clock = new ProcessClock(time, { rate: 1, bootOffsetMs: 0, wallOffsetMs: 0 });
     time.moveTo(100);
     clock.reboot(5000);
     time.moveTo(130);
-    expect([clock.nowMs, clock.elapsedMs]).toEqual([5030, 130]);
+    expect([clock.monotonicMs(), clock.elapsedMs]).toEqual([5030, 130]);
     expect(() => time.moveTo(129)).toThrow(/went back/);
   });
 
@@ -162,42 +161,6 @@ describe('the disk', () => {
     disk.completeNext();
     disk.crash(0);
     expect([isTold, disk.lastIndex]).toEqual([true, 0]);
-  });
-});
-
-describe('the simulated store', () => {
-  it('fails for good with the first error, and keeps what was durable before', () => {
-    const work: (() => void)[] = [];
-    const disk = new SimulatedDisk();
-    const later = (complete: () => void): void => void work.push(complete);
-    const store = new SimulatedStore(disk, { incarnation: 'one', later });
-    const told: (Error | undefined)[] = [];
-    const append = (index: number): void => {
-      store.append(write({ entries: [entry(index, 1)] }), (error) => void told.push(error));
-      work.shift()?.();
-    };
-    append(1);
-    const full = new Error('disk full');
-    store.failNext(full);
-    append(2);
-    append(2);
-    expect(told).toEqual([undefined, full, full]);
-    expect(store.load().entries).toEqual([entry(1, 1)]);
-  });
-
-  it('holds one write at a time, and none once closed', () => {
-    const disk = new SimulatedDisk();
-    const store = new SimulatedStore(disk, { incarnation: 'one', later: () => {} });
-    store.append(write({}), () => {});
-    expect(() => store.append(write({}), () => {})).toThrow(/one write in flight/);
-    let isClosed = false;
-    store.close(() => {
-      isClosed = true;
-    });
-    expect(isClosed).toBe(false);
-    disk.completeNext();
-    expect(isClosed).toBe(true);
-    expect(() => store.append(write({}), () => {})).toThrow(/closed/);
   });
 });
 

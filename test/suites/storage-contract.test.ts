@@ -1,14 +1,14 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll } from 'vitest';
 import type { NodeId } from '@raftd/raft';
-import { SimulatedDisk, SimulatedStore } from '@raftd/sim';
-import type { StorageError } from '@raftd/storage';
+import { SimulatedDisk } from '@raftd/sim';
 import { MemoryStore, openLevelStorage } from '@raftd/storage';
-import { storageContract } from './storage-contract.js';
+import { afterAll } from 'vitest';
+import { SimulatedStore } from './simulated-store.js';
 import { snapshotContract } from './storage-contract-snapshots.js';
 import type { StorePlace } from './storage-contract-steps.js';
+import { storageContract } from './storage-contract.js';
 
 const root = mkdtempSync(join(tmpdir(), 'raftd-contract-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
@@ -42,7 +42,7 @@ storageContract('simulated', () => {
   const disk = new SimulatedDisk();
   return {
     open: async () => {
-      const store = new SimulatedStore<StorageError>(disk, {
+      const store = new SimulatedStore(disk, {
         incarnation: 'first-life',
         later: (complete) => setImmediate(complete),
       });

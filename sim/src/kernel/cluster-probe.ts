@@ -34,6 +34,12 @@ export interface ClusterProbe {
   node(id: NodeId): NodeProbe;
 }
 
-export function quorumOf(cluster: ClusterProbe): number {
-  return Math.floor(cluster.nodes.length / 2) + 1;
+/** The node with the highest term among those that believe that they lead. */
+export function leaderAmong<Node extends NodeProbe>(nodes: readonly Node[]): Node | undefined {
+  let best: Node | undefined;
+  for (const node of nodes) {
+    if (node.view?.role !== 'leader') continue;
+    if (best === undefined || node.view.term > (best.view?.term ?? 0)) best = node;
+  }
+  return best;
 }

@@ -1,53 +1,207 @@
-import type { NodeId, Raft } from '@raftd/raft';
-import { checkInvariants } from '@raftd/raft';
+import {
+  checkInvariants,
+  type ConfirmedRead,
+  type LogIndex,
+  type NodeId,
+  type Raft,
+  type Snapshot,
+} from '@raftd/raft';
+import type { ChainHash } from './committed-log.js';
 import { type CoreSnapshot, type CoreView, snapshotOf } from './core-view.js';
-import type { Cause, Stepped } from './events.js';
+import type { Cause, ReadKind, ReadOutcome, Requested, WorldEvent } from './events.js';
 import type { LogMirror } from './log-mirror.js';
 import { viewOf } from './raft-view.js';
 
-/** Compares a `Raft` instance's state before and after each input, and reports the changes. */
+export interface CoreDependencies {
+  readonly node: NodeId;
+  /** Kept across restarts, to detect entries that a restart lost. */
+  readonly log: LogMirror;
+  /** The highest commit index that any node has reached. A new read must include it. */
+  highestCommit(): LogIndex;
+  observe(event: WorldEvent): void;
+  /** Returns a hash that identifies the state machine's current state. */
+  machineState(): ChainHash;
+}
+
+/**
+ * Wraps the methods of a `Raft` instance to report its state around each input, and the index that
+ * each read must cover. It also checks Raft's own invariants after each input.
+ */
 export class CoreWatch {
   readonly view: CoreView;
-  readonly #node: NodeId;
+  /** Like the core's `leaseReadIndex`, but does not report a read. */
+  readonly leaseReadIndex: Raft['leaseReadIndex'];
   readonly #core: Raft;
-  readonly #log: LogMirror;
-  readonly #observe: (event: Stepped) => void;
+  readonly #around: CoreDependencies;
+  /** For each pending read, the highest commit index when it was registered. */
+  readonly #floors = new Map<number, LogIndex>();
+  #confirmed: ConfirmedRead[] = [];
+  /** The snapshot that is being restored. */
+  #restoring: Snapshot | undefined;
   #last: CoreSnapshot;
 
-  /** `log` is kept across restarts, to detect entries that a restart lost. */
-  constructor(node: NodeId, core: Raft, log: LogMirror, observe: (event: Stepped) => void) {
+  constructor(core: Raft, around: CoreDependencies) {
     this.view = viewOf(core);
-    this.#node = node;
+    this.leaseReadIndex = core.leaseReadIndex.bind(core);
     this.#core = core;
-    this.#log = log;
-    this.#observe = observe;
+    this.#around = around;
     this.#last = snapshotOf(this.view);
+    this.#wrapInputs(core);
+    this.#wrapReads(core);
+    this.#wrapOutput(core);
   }
 
-  /** Call this just before an input. It returns the current state. */
-  before(): CoreSnapshot {
-    return this.#look();
+  /** Reports the initial state. Call this once checkers can reach `view` through the node. */
+  booted(): void {
+    this.#stepped({ type: 'boot' }, undefined);
   }
 
-  /** Call this after an input. It checks Raft's own invariants. `before` is undefined at boot. */
-  stepped(cause: Cause, before: CoreSnapshot | undefined): void {
+  /** Reports that the node served a read from its current state. */
+  served(kind: ReadKind, readIndex: LogIndex): void {
+    this.#answer(kind, this.#servedAt(readIndex));
+  }
+
+  #wrapInputs(core: Raft): void {
+    const { node, observe } = this.#around;
+    const onAnswerTo = (request: Requested['request']) => (answer: Answer<Requested['outcome']>) =>
+      observe({ type: 'requested', node, request, outcome: outcomeOf(answer) });
+    core.step = this.#reported(core.step, (message) => ({ type: 'message', message }));
+    core.tick = this.#reported(core.tick, () => ({ type: 'tick' }));
+    core.peerDown = this.#reported(core.peerDown, () => ({ type: 'peer-down' }));
+    core.persisted = this.#reported(core.persisted, () => ({ type: 'persisted' }));
+    core.stepDown = this.#reported(core.stepDown, () => ({ type: 'step-down' }));
+    core.compact = this.#reported(core.compact, (snapshot) => ({ type: 'compact', snapshot }));
+    core.installSnapshot = this.#reported(core.installSnapshot, (snapshot) => ({
+      type: 'install',
+      snapshot,
+    }));
+    core.propose = this.#reported(
+      core.propose,
+      () => ({ type: 'propose' }),
+      (answer) => observe({ type: 'proposed', node, outcome: outcomeOf(answer) }),
+    );
+    core.changeConfiguration = this.#reported(
+      core.changeConfiguration,
+      () => ({ type: 'change' }),
+      onAnswerTo('change'),
+    );
+    core.transferLeadership = this.#reported(
+      core.transferLeadership,
+      () => ({ type: 'transfer' }),
+      onAnswerTo('transfer'),
+    );
+  }
+
+  #wrapReads(core: Raft): void {
+    const readIndex = core.readIndex.bind(core);
+    core.readIndex = (nowMs) => {
+      const before = this.#look();
+      const requested = readIndex(nowMs);
+      if (requested.type === 'accepted') {
+        this.#floors.set(requested.readId, this.#around.highestCommit());
+      }
+      this.#stepped({ type: 'read' }, before);
+      if (requested.type === 'rejected') this.#answer('quorum', { type: 'refused' });
+      return requested;
+    };
+    core.leaseReadIndex = (nowMs) => {
+      const index = this.leaseReadIndex(nowMs);
+      if (index !== undefined && index <= this.view.appliedIndex) this.served('lease', index);
+      else this.#answer('lease', { type: 'refused' });
+      return index;
+    };
+  }
+
+  #wrapOutput(core: Raft): void {
+    const { node, observe, machineState } = this.#around;
+    const ready = core.ready.bind(core);
+    const applied = core.applied.bind(core);
+    core.ready = () => {
+      if (this.#confirmed.length > 0) this.#serveConfirmed();
+      const before = this.#look();
+      const next = ready();
+      // A leader may change its configuration in `ready()`.
+      if (!isAsSeen(before, this.view)) this.#stepped({ type: 'ready' }, before);
+      if (next === undefined) return undefined;
+      this.#restoring = next.restore ?? this.#restoring;
+      for (const readId of next.abortedReads) this.#settle(readId, { type: 'aborted' });
+      for (const read of next.confirmedReads) this.#confirmed.push(read);
+      return next;
+    };
+    core.applied = (index) => {
+      const snapshot = this.#restoring;
+      if (snapshot === undefined) return applied(index);
+      this.#restoring = undefined;
+      observe({ type: 'restored', node, snapshot, state: machineState() });
+      const before = this.#look();
+      applied(index);
+      this.#stepped({ type: 'restored', snapshot }, before);
+    };
+  }
+
+  /** Returns a version of a method of the core that reports each call as a step. */
+  #reported<Args extends unknown[], Result>(
+    method: (...args: Args) => Result,
+    causeOf: (first: Args[0]) => Cause,
+    onResult?: (result: NoInfer<Result>) => void,
+  ): (...args: Args) => Result {
+    return (...args) => {
+      const before = this.#look();
+      const result = method.apply(this.#core, args);
+      onResult?.(result);
+      this.#stepped(causeOf(args[0]), before);
+      return result;
+    };
+  }
+
+  #stepped(cause: Cause, before: CoreSnapshot | undefined): void {
     const { view } = this;
+    const { node, observe } = this.#around;
     checkInvariants(this.#core.state);
-    const log = this.#log.follow(view);
-    const after = this.#look();
-    this.#observe({ type: 'stepped', node: this.#node, cause, before, after, view, log });
+    const log = this.#around.log.follow(view);
+    observe({ type: 'stepped', node, cause, before, after: this.#look(), view, log });
   }
 
-  /** Call this after `ready()`, in which a leader may change its configuration. */
-  readied(before: CoreSnapshot): void {
-    if (!isAsSeen(before, this.view)) this.stepped({ type: 'ready' }, before);
-  }
-
-  /** Reuses the previous copy if nothing changed. */
+  /** Returns the current state. Reuses the previous copy if nothing changed. */
   #look(): CoreSnapshot {
     if (!isAsSeen(this.#last, this.view)) this.#last = snapshotOf(this.view);
     return this.#last;
   }
+
+  /** Reports the confirmed reads whose index has been applied since the last `ready` call. */
+  #serveConfirmed(): void {
+    const waiting: ConfirmedRead[] = [];
+    for (const read of this.#confirmed) {
+      if (read.index > this.view.appliedIndex) waiting.push(read);
+      else this.#settle(read.readId, this.#servedAt(read.index));
+    }
+    this.#confirmed = waiting;
+  }
+
+  #servedAt(readIndex: LogIndex): ReadOutcome {
+    return { type: 'served', readIndex, appliedIndex: this.view.appliedIndex };
+  }
+
+  #settle(readId: number, outcome: ReadOutcome): void {
+    const floorIndex = this.#floors.get(readId);
+    if (floorIndex === undefined)
+      throw new Error(`${this.#around.node} settled an unknown read ${readId}`);
+    this.#floors.delete(readId);
+    this.#answer('quorum', outcome, floorIndex);
+  }
+
+  #answer(kind: ReadKind, outcome: ReadOutcome, floorIndex = this.#around.highestCommit()): void {
+    const { node, observe } = this.#around;
+    observe({ type: 'read-answered', node, kind, floorIndex, outcome });
+  }
+}
+
+type Answer<Code> =
+  | { readonly type: 'accepted' }
+  | { readonly type: 'rejected'; readonly code: Code };
+
+function outcomeOf<Code>(answer: Answer<Code>): Code | 'accepted' {
+  return answer.type === 'accepted' ? 'accepted' : answer.code;
 }
 
 function isAsSeen(seen: CoreSnapshot, view: CoreView): boolean {

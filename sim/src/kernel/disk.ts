@@ -1,14 +1,15 @@
-import type {
-  ClusterIdentity,
-  Entry,
-  HardState,
-  LogIndex,
-  LogStart,
-  LogWrite,
-  Snapshot,
+import {
+  type ClusterIdentity,
+  type Entry,
+  type HardState,
+  type LogIndex,
+  type LogStart,
+  type LogWrite,
+  NO_TERM,
+  type Snapshot,
 } from '@raftd/raft';
-import { NO_TERM } from '@raftd/raft';
 import type { ChainHash } from './committed-log.js';
+import type { DriverFault } from './driver-fault.js';
 
 /** The state that survives a power failure. */
 export interface Durable {
@@ -172,14 +173,11 @@ export class SimulatedDisk {
     this.#cutFrom(index);
   }
 
-  /** Changes the stored hard state, to inject a driver fault. */
-  alterHardState(change: Partial<HardState>): void {
-    this.#hardState = { ...this.#hardState, ...change };
-  }
-
-  /** Silently removes the last entry, to inject a driver fault. */
-  loseLastEntry(): void {
-    this.#entries.pop();
+  /** Injects the driver faults that lose durable state at a restart. */
+  forget(faults: ReadonlySet<DriverFault>): void {
+    if (faults.has('tail-forgotten')) this.#entries.pop();
+    if (faults.has('vote-forgotten')) this.#hardState = { ...this.#hardState, votedFor: undefined };
+    if (faults.has('promise-forgotten')) this.#hardState = { ...this.#hardState, promiseMs: 0 };
   }
 
   #land(content: DiskWrite): void {

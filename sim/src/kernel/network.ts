@@ -36,10 +36,6 @@ export class Network<Body> {
     return this.#held.length;
   }
 
-  get sentCount(): number {
-    return this.#sent.length;
-  }
-
   get nextDueMs(): number | undefined {
     return this.#inFlight[0]?.dueMs;
   }
@@ -99,11 +95,6 @@ export class Network<Body> {
   heal(nowMs: number): void {
     this.#cuts.clear();
     for (const packet of this.#held) this.#insert({ ...packet, dueMs: nowMs });
-    this.#held.length = 0;
-  }
-
-  clear(): void {
-    this.#inFlight.length = 0;
     this.#held.length = 0;
   }
 

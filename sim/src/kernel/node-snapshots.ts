@@ -1,5 +1,4 @@
 import type { Entry, NodeId, Snapshot, SnapshotFetch } from '@raftd/raft';
-import { FileTasks } from './file-tasks.js';
 import { type ChainHash, EMPTY_CHAIN } from './committed-log.js';
 import type { SimulatedDisk, SnapshotFile } from './disk.js';
 import type { WorldEvent } from './events.js';
@@ -30,7 +29,8 @@ export interface SnapshotDependencies {
 /** A node's state machine and its snapshots. The state is a hash of all applied entries. */
 export class NodeSnapshots {
   readonly #around: SnapshotDependencies;
-  readonly #chores = new FileTasks();
+  /** Pending file operations, ordered by completion time. A crash cancels them. */
+  #tasks: { readonly dueMs: number; readonly finish: () => void }[] = [];
   #state: ChainHash = EMPTY_CHAIN;
   #isFetching = false;
   /** The snapshot that is being restored. A newer one replaces it. */
@@ -40,12 +40,17 @@ export class NodeSnapshots {
     this.#around = around;
   }
 
+  get state(): ChainHash {
+    return this.#state;
+  }
+
+  /** The true time at which the next file operation completes, if one is pending. */
   get dueMs(): number | undefined {
-    return this.#chores.nextDueMs;
+    return this.#tasks[0]?.dueMs;
   }
 
   finishNext(): void {
-    this.#chores.finishNext();
+    this.#tasks.shift()?.finish();
   }
 
   apply(entry: Entry): void {
@@ -54,9 +59,9 @@ export class NodeSnapshots {
 
   /** Starts writing a snapshot of the current state. */
   take(snapshot: Snapshot): void {
-    const { node, disk, observe, give, snapshotDueMs } = this.#around;
+    const { node, disk, observe, give } = this.#around;
     const file = { snapshot, state: this.#state };
-    this.#chores.begin(snapshotDueMs(), () => {
+    this.#begin(() => {
       disk.saveFile(file);
       observe({ type: 'snapshot-taken', node, ...file });
       give({ type: 'compact', file });
@@ -67,8 +72,8 @@ export class NodeSnapshots {
   fetch(wanted: SnapshotFetch): void {
     if (this.#isFetching) return;
     this.#isFetching = true;
-    const { disk, give, snapshotDueMs, fetch, isFetchedTwice } = this.#around;
-    this.#chores.begin(snapshotDueMs(), () => {
+    const { disk, give, fetch, isFetchedTwice } = this.#around;
+    this.#begin(() => {
       this.#isFetching = false;
       const file = fetch(wanted);
       if (file === undefined) return;
@@ -76,17 +81,17 @@ export class NodeSnapshots {
       const install = (): void => {
         give({ type: 'install', file });
       };
-      if (isFetchedTwice()) this.#chores.begin(snapshotDueMs(), install);
+      if (isFetchedTwice()) this.#begin(install);
       install();
     });
   }
 
   restore(snapshot: Snapshot): void {
-    const { node, disk, give, snapshotDueMs } = this.#around;
+    const { node, disk, give } = this.#around;
     const file = disk.fileOf(snapshot);
     if (file === undefined) throw new Error(`${node} has no file of snapshot ${snapshot.index}`);
     this.#restoring = file;
-    this.#chores.begin(snapshotDueMs(), () => {
+    this.#begin(() => {
       give({ type: 'restored', file });
     });
   }
@@ -95,16 +100,19 @@ export class NodeSnapshots {
   restored(file: SnapshotFile): boolean {
     if (this.#restoring !== file) return false;
     this.#restoring = undefined;
-    const { snapshot, state } = file;
-    this.#state = state;
-    this.#around.observe({ type: 'restored', node: this.#around.node, snapshot, state });
+    this.#state = file.state;
     return true;
   }
 
   clear(): void {
-    this.#chores.clear();
+    this.#tasks = [];
     this.#state = EMPTY_CHAIN;
     this.#isFetching = false;
     this.#restoring = undefined;
+  }
+
+  #begin(finish: () => void): void {
+    this.#tasks.push({ dueMs: this.#around.snapshotDueMs(), finish });
+    this.#tasks.sort((one, other) => one.dueMs - other.dueMs);
   }
 }

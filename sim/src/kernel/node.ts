@@ -9,17 +9,15 @@ import type {
   Raft,
   Ready,
 } from '@raftd/raft';
-import { NO_INDEX } from '@raftd/raft';
-import type { NodeClock } from './clock.js';
 import type { NodeProbe } from './cluster-probe.js';
 import type { CoreView } from './core-view.js';
 import { CoreWatch } from './core-watch.js';
 import type { SimulatedDisk } from './disk.js';
 import type { DriverFault } from './driver-fault.js';
-import type { Cause, ReadKind, ReadOutcome } from './events.js';
+import type { ReadKind } from './events.js';
 import type { LogMirror } from './log-mirror.js';
-import { NodeReads } from './node-reads.js';
 import { type FileInput, NodeSnapshots, type SnapshotDependencies } from './node-snapshots.js';
+import type { ProcessClock } from './process-clock.js';
 
 /** An input to a node. A frozen node queues its inputs until it resumes. */
 export type Input =
@@ -30,21 +28,21 @@ export type Input =
       readonly payload: Uint8Array;
       readonly clusterTimeMs?: number;
     }
-  | { readonly type: 'read'; readonly kind: ReadKind; readonly floorIndex: LogIndex }
+  | { readonly type: 'read'; readonly kind: ReadKind }
   | { readonly type: 'written'; readonly write: LogWrite; readonly held: readonly Message[] }
   | { readonly type: 'change'; readonly target: Configuration }
   | { readonly type: 'transfer'; readonly to: NodeId | undefined }
   | { readonly type: 'step-down' }
   | FileInput;
 
-type Order = Extract<Input, { readonly type: 'change' | 'transfer' | 'step-down' }>;
-
 export interface NodeDependencies extends Omit<SnapshotDependencies, 'node' | 'give'> {
   /** The cluster's initial configuration. */
   readonly founding: Configuration;
-  readonly clock: NodeClock;
+  readonly clock: ProcessClock;
   readonly faults: ReadonlySet<DriverFault>;
   trueMs(): number;
+  /** The highest commit index that any node has reached. */
+  highestCommit(): LogIndex;
   /** Returns the true time at which a write started now completes. */
   writeDueMs(): number;
   send(message: Message): void;
@@ -65,6 +63,7 @@ const READY_MAX = 100;
 /** Drives a real core by the `Ready` contract, on a simulated disk and clock. */
 export class RaftNode implements NodeProbe {
   readonly id: NodeId;
+  readonly clock: ProcessClock;
   readonly #around: NodeDependencies;
   /** The contents of the node's wiped disks, by incarnation. */
   readonly #formerDisks = new Map<string, SimulatedDisk>();
@@ -74,22 +73,15 @@ export class RaftNode implements NodeProbe {
   #life = 0;
   #frozenAtMs: number | undefined;
   #inbox: Input[] = [];
-  readonly #reads: NodeReads;
   readonly #snapshots: NodeSnapshots;
   #wakeDueMs: number | undefined;
   #wokenAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(id: NodeId, identity: NodeIdentity, around: NodeDependencies) {
     this.id = id;
+    this.clock = around.clock;
     this.#identity = identity;
     this.#around = around;
-    this.#reads = new NodeReads({
-      node: id,
-      appliedIndex: () => this.#appliedIndex(),
-      answer: (kind, floorIndex, outcome) => {
-        this.#answer(kind, floorIndex, outcome);
-      },
-    });
     this.#snapshots = new NodeSnapshots({
       ...around,
       node: id,
@@ -125,7 +117,7 @@ export class RaftNode implements NodeProbe {
   }
 
   get elapsedMs(): number {
-    return this.#around.clock.elapsedMs;
+    return this.clock.elapsedMs;
   }
 
   get isUp(): boolean {
@@ -147,17 +139,21 @@ export class RaftNode implements NodeProbe {
   }
 
   leaseHeld(): boolean {
-    return this.#core?.leaseReadIndex(this.#around.clock.nowMs) !== undefined;
+    return this.#watch?.leaseReadIndex(this.clock.monotonicMs()) !== undefined;
   }
 
   /** Starts the node from its durable state. */
   boot(): void {
     this.#life += 1;
     this.#core = this.#around.createCore(this.#load(), this.#life);
-    this.#watch = new CoreWatch(this.id, this.#core, this.log, (event) => {
-      this.#around.observe(event);
+    this.#watch = new CoreWatch(this.#core, {
+      ...this.#around,
+      node: this.id,
+      log: this.log,
+      machineState: () => this.#snapshots.state,
     });
-    this.#turn({ type: 'boot' }, () => {});
+    this.#watch.booted();
+    this.#drain(this.#core);
   }
 
   /** Simulates a power failure, which loses memory and incomplete writes. */
@@ -168,11 +164,10 @@ export class RaftNode implements NodeProbe {
     this.#frozenAtMs = undefined;
     this.#wakeDueMs = undefined;
     this.#inbox = [];
-    this.#reads.clear();
     this.#snapshots.clear();
     const pending = this.disk.pendingCount;
     const lost = this.disk.crash(landed);
-    this.#forget();
+    this.disk.forget(this.#around.faults);
     this.#around.observe({
       type: 'crashed',
       node: this.id,
@@ -213,9 +208,9 @@ export class RaftNode implements NodeProbe {
 
   wake(): void {
     this.#wokenAtMs = this.#around.trueMs();
-    this.#turn({ type: 'tick' }, (core, nowMs) => {
-      core.tick(nowMs);
-    });
+    if (this.#core === undefined) return;
+    this.#core.tick(this.clock.monotonicMs());
+    this.#drain(this.#core);
   }
 
   finishFile(): void {
@@ -235,63 +230,64 @@ export class RaftNode implements NodeProbe {
       if (isOwn || this.#inbox.length < INBOX_MAX) this.#inbox.push(input);
       return;
     }
+    this.#handle(this.#core, input);
+    // A lease read has no output.
+    if (input.type !== 'read' || input.kind !== 'lease') this.#drain(this.#core);
+  }
+
+  #handle(core: Raft, input: Input): unknown {
+    const nowMs = this.clock.monotonicMs();
     switch (input.type) {
       case 'message':
-        this.#turn({ type: 'message', message: input.message }, (core, nowMs) => {
-          core.step(input.message, nowMs);
-        });
-        return;
-      case 'propose':
-        this.#propose(input.payload, input.clusterTimeMs ?? this.#nextClusterTimeMs());
-        return;
+        return core.step(input.message, nowMs);
+      case 'propose': {
+        const stampMs = input.clusterTimeMs ?? this.#nextClusterTimeMs();
+        return core.propose(input.payload, 'command', stampMs, nowMs);
+      }
       case 'read':
-        this.#read(input.kind, input.floorIndex);
-        return;
+        return this.#read(core, input.kind, nowMs);
       case 'written':
-        this.#onWritten(input.write, input.held);
-        return;
+        for (const message of input.held) this.#send(message);
+        return core.persisted(input.write.lastTerm, input.write.lastIndex, nowMs);
       case 'change':
+        return core.changeConfiguration(input.target, nowMs);
       case 'transfer':
+        return core.transferLeadership(input.to, nowMs);
       case 'step-down':
-        this.#obey(input);
-        return;
+        return core.stepDown(nowMs);
       case 'compact':
+        return core.compact(input.file.snapshot);
       case 'install':
+        return core.installSnapshot(input.file.snapshot, nowMs);
       case 'restored':
-        this.#onFile(input);
+        if (this.#snapshots.restored(input.file)) core.applied(input.file.snapshot.index);
         return;
     }
   }
 
-  /** Passes one input to Raft, notifies observers and processes the output. */
-  #turn(cause: Cause, act: (core: Raft, nowMs: number) => void): void {
-    const core = this.#core;
-    const watch = this.#watch;
-    if (core === undefined || watch === undefined) return;
-    const before = cause.type === 'boot' ? undefined : watch.before();
-    act(core, this.#around.clock.nowMs);
-    watch.stepped(cause, before);
-    this.#drain(core, watch);
-    this.#setTimer(core);
+  /** `CoreWatch` reports the answer. With a driver fault, a leader answers without asking Raft. */
+  #read(core: Raft, kind: ReadKind, nowMs: number): void {
+    const { view } = this;
+    const fault = kind === 'lease' ? 'lease-unchecked' : 'read-unconfirmed';
+    if (this.#around.faults.has(fault) && view?.role === 'leader') {
+      this.#watch?.served(kind, view.commitIndex);
+    } else if (kind === 'lease') core.leaseReadIndex(nowMs);
+    else core.readIndex(nowMs);
   }
 
   /** Processes each pending `Ready` in the order that the driver contract requires. */
-  #drain(core: Raft, watch: CoreWatch): void {
+  #drain(core: Raft): void {
     for (let count = 0; ; count += 1) {
-      const before = watch.before();
       const ready = core.ready();
-      watch.readied(before);
-      if (ready === undefined) return;
+      if (ready === undefined) break;
       if (count > READY_MAX) throw new Error(`${this.id} returned over ${READY_MAX} Ready batches`);
       this.#persist(core, ready);
       for (const message of ready.messages) this.#send(message);
       if (ready.restore !== undefined) this.#snapshots.restore(ready.restore);
       this.#apply(core, ready.committed);
       if (ready.fetch !== undefined) this.#snapshots.fetch(ready.fetch);
-      this.#reads.abort(ready.abortedReads);
-      this.#reads.confirm(ready.confirmedReads);
-      this.#reads.serve();
     }
+    this.#setTimer(core);
   }
 
   #persist(core: Raft, ready: Ready): void {
@@ -313,16 +309,7 @@ export class RaftNode implements NodeProbe {
       this.#around.observe({ type: 'write-done', node: this.id, write });
       if (life === this.#life) this.give({ type: 'written', write, held });
     });
-    if (isEarly) {
-      core.persisted(write.lastTerm, write.lastIndex, this.#around.clock.nowMs);
-    }
-  }
-
-  #onWritten(write: LogWrite, held: readonly Message[]): void {
-    for (const message of held) this.#send(message);
-    this.#turn({ type: 'persisted' }, (core, nowMs) => {
-      core.persisted(write.lastTerm, write.lastIndex, nowMs);
-    });
+    if (isEarly) core.persisted(write.lastTerm, write.lastIndex, this.clock.monotonicMs());
   }
 
   #send(message: Message): void {
@@ -342,86 +329,11 @@ export class RaftNode implements NodeProbe {
     if (last !== undefined) core.applied(last.index);
   }
 
-  #onFile({ type, file }: FileInput): void {
-    const { snapshot } = file;
-    if (type === 'restored' && !this.#snapshots.restored(file)) return;
-    this.#turn({ type, snapshot }, (core, nowMs) => {
-      if (type === 'restored') core.applied(snapshot.index);
-      else if (type === 'compact') core.compact(snapshot);
-      else core.installSnapshot(snapshot, nowMs);
-    });
-  }
-
-  /** Passes an operator's request to the core. */
-  #obey(order: Order): void {
-    this.#turn({ type: order.type }, (core, nowMs) => {
-      if (order.type === 'step-down') {
-        core.stepDown(nowMs);
-        return;
-      }
-      const answer =
-        order.type === 'change'
-          ? core.changeConfiguration(order.target, nowMs)
-          : core.transferLeadership(order.to, nowMs);
-      const outcome = answer.type === 'accepted' ? 'accepted' : answer.code;
-      this.#around.observe({ type: 'requested', node: this.id, request: order.type, outcome });
-    });
-  }
-
-  #propose(payload: Uint8Array, stampMs: number): void {
-    this.#turn({ type: 'propose' }, (core, nowMs) => {
-      const proposed = core.propose(payload, 'command', stampMs, nowMs);
-      const outcome = proposed.type === 'accepted' ? 'accepted' : proposed.code;
-      this.#around.observe({ type: 'proposed', node: this.id, outcome });
-    });
-  }
-
   /** Continues cluster time from the last timestamp in the log, as the real driver does. */
   #nextClusterTimeMs(): number {
     const { view } = this;
     const last = view?.entryAt(view.lastIndex) ?? view?.snapshot;
     return (last?.clusterTimeMs ?? 0) + 1;
-  }
-
-  #read(kind: ReadKind, floorIndex: LogIndex): void {
-    if (kind === 'lease') {
-      this.#answer(kind, floorIndex, this.#leaseRead());
-      return;
-    }
-    if (this.#around.faults.has('read-unconfirmed') && this.view?.role === 'leader') {
-      this.#answer(kind, floorIndex, this.#served(this.view.commitIndex));
-      return;
-    }
-    let accepted = false;
-    this.#turn({ type: 'read' }, (core, nowMs) => {
-      const requested = core.readIndex(nowMs);
-      accepted = requested.type === 'accepted';
-      if (requested.type === 'accepted') this.#reads.register(requested.readId, floorIndex);
-    });
-    if (!accepted) this.#answer(kind, floorIndex, { type: 'refused' });
-  }
-
-  /** Checks the lease again after building the reply, as the driver contract requires. */
-  #leaseRead(): ReadOutcome {
-    if (this.#around.faults.has('lease-unchecked') && this.view?.role === 'leader') {
-      return this.#served(this.view.commitIndex);
-    }
-    const readIndex = this.#core?.leaseReadIndex(this.#around.clock.nowMs);
-    if (readIndex === undefined || readIndex > this.#appliedIndex()) return { type: 'refused' };
-    const reply = this.#served(readIndex);
-    return this.leaseHeld() ? reply : { type: 'refused' };
-  }
-
-  #served(readIndex: LogIndex): ReadOutcome {
-    return { type: 'served', readIndex, appliedIndex: this.#appliedIndex() };
-  }
-
-  #appliedIndex(): LogIndex {
-    return this.view?.appliedIndex ?? NO_INDEX;
-  }
-
-  #answer(kind: ReadKind, floorIndex: LogIndex, outcome: ReadOutcome): void {
-    this.#around.observe({ type: 'read-answered', node: this.id, kind, floorIndex, outcome });
   }
 
   #setTimer(core: Raft): void {
@@ -431,19 +343,12 @@ export class RaftNode implements NodeProbe {
       return;
     }
     // A real timer fires at most once per ms. This also avoids an endless loop on a stuck deadline.
-    this.#wakeDueMs = Math.max(this.#around.clock.trueMsAt(deadlineMs), this.#wokenAtMs + 1);
+    this.#wakeDueMs = Math.max(this.clock.trueMsAt(deadlineMs), this.#wokenAtMs + 1);
   }
 
   #load(): LoadedState {
     const { hardState, start, entries } = this.disk.durable;
     const configuration = this.#around.founding;
     return { hardState, start, entries: entries.slice(), configuration };
-  }
-
-  #forget(): void {
-    const { faults } = this.#around;
-    if (faults.has('tail-forgotten')) this.disk.loseLastEntry();
-    if (faults.has('vote-forgotten')) this.disk.alterHardState({ votedFor: undefined });
-    if (faults.has('promise-forgotten')) this.disk.alterHardState({ promiseMs: 0 });
   }
 }

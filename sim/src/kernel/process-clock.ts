@@ -47,8 +47,12 @@ export class ProcessClock {
 
   /** Returns the true time at which `delayMs` has passed on this host, rounded up to a tick. */
   trueMsAfter(delayMs: number): number {
-    const exactMs = this.#time.nowMs + Math.max(0, delayMs) / this.#rate;
-    return (Math.floor(exactMs / TIMER_GRAIN_MS) + 1) * TIMER_GRAIN_MS;
+    return nextTickMs(this.#time.nowMs + Math.max(0, delayMs) / this.#rate);
+  }
+
+  /** Returns the true time at which the monotonic clock shows `localMs`, rounded up to a tick. */
+  trueMsAt(localMs: number): number {
+    return nextTickMs((localMs - this.#monotonicOffsetMs) / this.#rate);
   }
 
   /** Steps the wall clock forward or back, as an administrator or NTP would. */
@@ -60,4 +64,8 @@ export class ProcessClock {
   reboot(bootOffsetMs: number): void {
     this.#monotonicOffsetMs = bootOffsetMs - this.elapsedMs;
   }
+}
+
+function nextTickMs(exactMs: number): number {
+  return (Math.floor(exactMs / TIMER_GRAIN_MS) + 1) * TIMER_GRAIN_MS;
 }

@@ -1,3 +1,12 @@
+import {
+  DEFAULT_LIMITS,
+  DEFAULT_OPTIONS,
+  type NodeId,
+  type RaftLimits,
+  type RaftOptions,
+} from '@raftd/raft';
+import type { Bounds } from '../checkers/invariants/bounded.js';
+
 /**
  * The settings of one simulation run. They vary between runs, because with fixed settings one kind
  * of fault could always hide the effects of another. Times are in milliseconds on the simulator's
@@ -58,3 +67,25 @@ export const CALM_PROFILE: WorldProfile = {
   snapshotMs: [2, 10],
   logTailBytesMax: 1_024,
 };
+
+function limitsOf(profile: WorldProfile): RaftLimits {
+  const { appendBytesMax, inflightMessagesMax, logTailBytesMax } = profile;
+  return { ...DEFAULT_LIMITS, appendBytesMax, inflightMessagesMax, logTailBytesMax };
+}
+
+export function raftOptionsOf(
+  profile: WorldProfile,
+  { id, incarnation }: { readonly id: NodeId; readonly incarnation: string },
+  random: () => number,
+): RaftOptions {
+  const { heartbeatMs, electionTimeoutMs, leaseReads, clockRateBound } = profile;
+  const times = { heartbeatMs, electionTimeoutMs, leaseReads, clockRateBound };
+  const limits = limitsOf(profile);
+  return { ...DEFAULT_OPTIONS, ...times, id, incarnation, random, limits };
+}
+
+/** The configured limits, which S32 and S24 check. */
+export function boundsOf(profile: WorldProfile): Bounds {
+  const { clockRateBound } = profile;
+  return { ...limitsOf(profile), clockRateBound };
+}

@@ -1,34 +1,23 @@
-import type {
-  Configuration,
-  ConfirmedRead,
-  Entry,
-  LoadedState,
-  LogIndex,
-  LogPosition,
-  NodeId,
-  RaftLimits,
-  RaftOptions,
-  RaftState,
-  Role,
-  Snapshot,
-  Term,
+import {
+  type Configuration,
+  type ConfirmedRead,
+  type Entry,
+  type LoadedState,
+  type LogIndex,
+  type LogPosition,
+  type NodeId,
+  Raft,
+  type RaftOptions,
+  type RaftState,
+  type Role,
+  type Snapshot,
+  type Term,
 } from '@raftd/raft';
-import { DEFAULT_LIMITS, DEFAULT_OPTIONS, Raft } from '@raftd/raft';
-import type { Bounds } from '../checkers/invariants/bounded.js';
 import type { CoreView, ProgressView } from './core-view.js';
-import type { WorldProfile } from './profile.js';
-
-/**
- * The cache of follower progress views is cleared at this size, so that views from earlier terms do
- * not accumulate.
- */
-const VIEWS_MAX = 16;
 
 /** A live view of the real core's state for checkers. */
 class RaftView implements CoreView {
   readonly #raft: Raft;
-  /** The progress views of the current term. */
-  readonly #progress = new Map<Progress, ProgressView>();
 
   constructor(raft: Raft) {
     this.#raft = raft;
@@ -139,61 +128,20 @@ class RaftView implements CoreView {
   progressOf(peer: NodeId): ProgressView | undefined {
     const { role } = this.#state;
     if (role.type !== 'leader') return undefined;
-    for (const progress of role.progress) {
-      if (progress.id === peer) return this.#viewOf(progress);
-    }
-    return undefined;
-  }
-
-  #viewOf(progress: Progress): ProgressView {
-    const known = this.#progress.get(progress);
-    if (known !== undefined) return known;
-    if (this.#progress.size >= VIEWS_MAX) this.#progress.clear();
-    const view = new LiveProgress(progress);
-    this.#progress.set(progress, view);
-    return view;
-  }
-}
-
-/** A live view of one follower's progress. */
-class LiveProgress implements ProgressView {
-  readonly #progress: Progress;
-
-  constructor(progress: Progress) {
-    this.#progress = progress;
-  }
-
-  get match(): LogIndex {
-    return this.#progress.match;
-  }
-
-  get next(): LogIndex {
-    return this.#progress.next;
-  }
-
-  get inflightMessages(): number {
-    const { flow } = this.#progress;
-    if (flow.type !== 'replicate') return 0;
-    return flow.inflight.lastIndexes.length - flow.inflight.head;
-  }
-
-  get inflightBytes(): number {
-    const { flow } = this.#progress;
-    return flow.type === 'replicate' ? flow.inflight.bytes : 0;
-  }
-
-  get oldestInflight(): LogIndex | undefined {
-    const { flow } = this.#progress;
-    return flow.type === 'replicate' ? flow.inflight.lastIndexes[flow.inflight.head] : undefined;
-  }
-
-  get isFetching(): boolean {
-    return this.#progress.flow.type === 'snapshot';
+    const progress = role.progress.find(({ id }) => id === peer);
+    if (progress === undefined) return undefined;
+    const { match, next, flow } = progress;
+    const inflight = flow.type === 'replicate' ? flow.inflight : undefined;
+    return {
+      match,
+      next,
+      inflightMessages: inflight === undefined ? 0 : inflight.lastIndexes.length - inflight.head,
+      inflightBytes: inflight?.bytes ?? 0,
+      oldestInflight: inflight?.lastIndexes[inflight.head],
+      isFetching: flow.type === 'snapshot',
+    };
   }
 }
-
-type LeaderState = Extract<RaftState['role'], { readonly type: 'leader' }>;
-type Progress = LeaderState['progress'][number];
 
 export function viewOf(raft: Raft): CoreView {
   return new RaftView(raft);
@@ -201,26 +149,4 @@ export function viewOf(raft: Raft): CoreView {
 
 export function createRaft(options: RaftOptions, loaded: LoadedState, nowMs: number): Raft {
   return new Raft(options, loaded, nowMs);
-}
-
-function limitsOf(profile: WorldProfile): RaftLimits {
-  const { appendBytesMax, inflightMessagesMax, logTailBytesMax } = profile;
-  return { ...DEFAULT_LIMITS, appendBytesMax, inflightMessagesMax, logTailBytesMax };
-}
-
-export function raftOptionsOf(
-  profile: WorldProfile,
-  { id, incarnation }: { readonly id: NodeId; readonly incarnation: string },
-  random: () => number,
-): RaftOptions {
-  const { heartbeatMs, electionTimeoutMs, leaseReads, clockRateBound } = profile;
-  const times = { heartbeatMs, electionTimeoutMs, leaseReads, clockRateBound };
-  const limits = limitsOf(profile);
-  return { ...DEFAULT_OPTIONS, ...times, id, incarnation, random, limits };
-}
-
-/** The configured limits, which S32 and S24 check. */
-export function boundsOf(profile: WorldProfile): Bounds {
-  const { clockRateBound } = profile;
-  return { ...limitsOf(profile), clockRateBound };
 }

@@ -1,33 +1,32 @@
-import type {
-  Configuration,
-  LoadedState,
-  LogIndex,
-  Message,
-  NodeId,
-  Raft,
-  RaftOptions,
-  SnapshotFetch,
+import {
+  type Configuration,
+  type LoadedState,
+  type LogIndex,
+  type Message,
+  NO_INDEX,
+  type NodeId,
+  type Raft,
+  type RaftOptions,
+  type SnapshotFetch,
 } from '@raftd/raft';
-import { NO_INDEX } from '@raftd/raft';
-import { NodeClock, TrueClock } from './clock.js';
-import type { ClusterProbe } from './cluster-probe.js';
+import { TrueClock } from './clock.js';
+import { type ClusterProbe, leaderAmong } from './cluster-probe.js';
 import { CommittedLog } from './committed-log.js';
 import { SimulatedDisk, type SnapshotFile } from './disk.js';
 import type { DriverFault } from './driver-fault.js';
+import { type Envelope, envelopeOf, isAdmitted } from './envelope.js';
 import type { LostReason, ReadKind, WorldEvent, WorldObserver } from './events.js';
 import { freezeMessage } from './freeze-message.js';
-import { isAdmitted, type Envelope, envelopeOf } from './envelope.js';
 import { LogMirror } from './log-mirror.js';
 import { changed, type MemberChange, memberOf } from './members.js';
-import type { CutMode, Packet } from './network.js';
-import { Network } from './network.js';
-import { type NodeIdentity, RaftNode } from './node.js';
-import type { WorldProfile } from './profile.js';
-import { isQuorumOf } from './quorums.js';
-import { createRaft, raftOptionsOf } from './raft-view.js';
-import type { TimedSource } from './timeline.js';
-import { runUntil } from './timeline.js';
 import { NetworkConditions } from './network-conditions.js';
+import { type CutMode, Network, type Packet } from './network.js';
+import { type NodeIdentity, RaftNode } from './node.js';
+import { ProcessClock } from './process-clock.js';
+import { raftOptionsOf, type WorldProfile } from './profile.js';
+import { isQuorumOf } from './quorums.js';
+import { createRaft } from './raft-view.js';
+import { runUntil, type TimedSource } from './timeline.js';
 
 export interface WorldOptions {
   readonly profile: WorldProfile;
@@ -54,7 +53,6 @@ export class World implements ClusterProbe {
   readonly #conditions: NetworkConditions;
   readonly #options: WorldOptions;
   readonly #faults: ReadonlySet<DriverFault>;
-  readonly #clocks: NodeClock[] = [];
   readonly #observers: WorldObserver[] = [];
   readonly #sources: readonly TimedSource[];
   readonly #founding: Configuration;
@@ -125,12 +123,7 @@ export class World implements ClusterProbe {
 
   /** The running leader of the highest term, if any node believes that it leads. */
   leader(): RaftNode | undefined {
-    let best: RaftNode | undefined;
-    for (const node of this.nodes) {
-      if (node.view?.role !== 'leader') continue;
-      if (best === undefined || node.view.term > (best.view?.term ?? 0)) best = node;
-    }
-    return best;
+    return leaderAmong(this.nodes);
   }
 
   attach(observer: WorldObserver): void {
@@ -174,7 +167,7 @@ export class World implements ClusterProbe {
   }
 
   read(node: RaftNode, kind: ReadKind): void {
-    node.give({ type: 'read', kind, floorIndex: this.#highestCommit });
+    node.give({ type: 'read', kind });
   }
 
   /**
@@ -230,8 +223,7 @@ export class World implements ClusterProbe {
 
   restart(node: RaftNode): void {
     if (node.isUp) return;
-    const at = this.nodes.indexOf(node);
-    this.#clocks[at]?.reboot(this.#bootOffsetMs(node.id));
+    node.clock.reboot(this.#bootOffsetMs(node.id));
     this.#observe({ type: 'restarted', node: node.id });
     node.boot();
   }
@@ -285,15 +277,15 @@ export class World implements ClusterProbe {
   #createNode(id: NodeId, at: number): RaftNode {
     const { clockRateBound, clockSkews } = this.profile;
     const rate = 1 + clockRateBound * (clockSkews[at] ?? 0);
-    const clock = new NodeClock(this.#clock, rate, 0);
-    clock.reboot(this.#bootOffsetMs(id));
-    this.#clocks.push(clock);
+    const bootOffsetMs = this.#bootOffsetMs(id);
+    const clock = new ProcessClock(this.#clock, { rate, bootOffsetMs, wallOffsetMs: 0 });
     return new RaftNode(id, this.#identityOf(id, 1), {
       founding: this.#founding,
       clock,
       disk: new SimulatedDisk({ lies: this.#faults.has('lying-disk') }),
       faults: this.#faults,
       trueMs: () => this.trueMs,
+      highestCommit: () => this.#highestCommit,
       writeDueMs: () => this.trueMs + this.#conditions.writeMs(id),
       snapshotDueMs: () => this.trueMs + this.#conditions.snapshotMs(id),
       isFetchedTwice: () => this.#conditions.isFetchedTwice(id),
@@ -304,7 +296,7 @@ export class World implements ClusterProbe {
       observe: (event) => {
         this.#observe(event);
       },
-      createCore: (loaded, life) => this.#createCore(id, loaded, life, clock.nowMs),
+      createCore: (loaded, life) => this.#createCore(id, loaded, life, clock.monotonicMs()),
     });
   }
 

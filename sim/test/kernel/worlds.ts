@@ -1,8 +1,14 @@
 import { Raft, type RaftLimits, type RaftOptions } from '@raftd/raft';
-import type { WorldEvent, WorldOptions, WorldProfile } from '../../src/index.js';
-import { CALM_PROFILE, Checkers, World } from '../../src/index.js';
-import { boundsOf } from '../../src/kernel/raft-view.js';
+import {
+  CALM_PROFILE,
+  Checkers,
+  World,
+  type WorldEvent,
+  type WorldOptions,
+  type WorldProfile,
+} from '../../src/index.js';
 import type { RaftNode } from '../../src/kernel/node.js';
+import { boundsOf } from '../../src/kernel/profile.js';
 
 type CreateCore = NonNullable<WorldOptions['createCore']>;
 

@@ -1,7 +1,7 @@
 import { type CommandCodec, Coordinator } from '@raftd/coordinator';
 import { snapshotCodec } from '@raftd/protocol';
 import { expect, test } from 'vitest';
-import { runEtcd } from '../../src/harnesses/machines/run-etcd.js';
+import { runEtcd } from './run-etcd.js';
 
 const SEED = Number(process.env['RAFTD_SEED'] ?? 1);
 

@@ -6,11 +6,7 @@ import {
 } from '@raftd/coordinator';
 import { snapshotCodec } from '@raftd/protocol';
 import { beforeAll, describe, expect, it } from 'vitest';
-import {
-  type MachineRun,
-  runMachines,
-  SMALL_SETTINGS,
-} from '../../src/harnesses/machines/run-machines.js';
+import { type MachineRun, runMachines, SMALL_SETTINGS } from './run-machines.js';
 
 /** Seeds are fixed: a red build stays red. */
 const FIRST_SEED = 20_250_101;

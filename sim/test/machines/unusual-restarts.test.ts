@@ -12,7 +12,7 @@ import {
   MachineCluster,
   type MachineClusterOptions,
 } from '../../src/harnesses/machines/machine-cluster.js';
-import { SMALL_SETTINGS } from '../../src/harnesses/machines/run-machines.js';
+import { SMALL_SETTINGS } from './run-machines.js';
 
 const CURSORS_KEPT = 64;
 

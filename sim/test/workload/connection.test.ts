@@ -1,5 +1,5 @@
 import type { DialHandlers, Wire } from '@raftd/client';
-import { type ClientRequest, type ErrorBody, type Reply } from '@raftd/protocol';
+import type { ClientRequest, ErrorBody, Reply } from '@raftd/protocol';
 import type { ClientConnection } from '@raftd/server';
 import { describe, expect, it } from 'vitest';
 import type { NodeListener } from '../../src/harnesses/storm/listeners.js';
@@ -19,7 +19,7 @@ class Pair {
   readonly cable: Duplex;
   readonly replied: number[] = [];
   readonly requested: number[] = [];
-  readonly frames: object[] = [];
+  hello: object | undefined;
   closed: ErrorBody | undefined;
   serverClosed = 0;
   welcomes = 0;
@@ -30,14 +30,13 @@ class Pair {
   constructor(seed = 1, encoded = false) {
     const { eventQueue } = this;
     const drawn = planStorm(seed, { faults: [], clientCount: 1 });
-    const profile = { ...drawn.profile, latencyMs: [1, 20] as const };
+    const profile = { ...drawn.profile, latencyMs: [1, 20] as const, encoded };
     this.cable = new Duplex({
       client: 'c1',
       address: ADDRESS,
       plan: { ...drawn, profile },
       eventQueue,
       listeners: { listenerAt: () => (this.#listens ? this.#listener : undefined) },
-      carriage: { encoded, inspect: (frame) => this.frames.push(frame) },
     });
     this.client.start(() => undefined);
     this.node.start(() => undefined);
@@ -57,11 +56,7 @@ class Pair {
         this.closed = error;
       },
     };
-    const hello = {
-      type: 'client-hello',
-      clusterId: undefined,
-    } as const;
-    return this.cable.dial({ address: ADDRESS, hello, handlers }, this.client);
+    return this.cable.dial({ address: ADDRESS, hello: HELLO, handlers }, this.client);
   }
 
   /** Connected, with the welcome read. */
@@ -90,7 +85,10 @@ class Pair {
     accept: (connection) => {
       this.server = connection;
       return {
-        onHello: () => connection.send(WELCOME),
+        onHello: (hello) => {
+          this.hello = hello;
+          connection.send(WELCOME);
+        },
         onRequests: (requests) => this.#answer(connection, requests),
         onRefused: ([first]) => {
           throw new Error(`request ${first?.requestId} is invalid`);
@@ -120,6 +118,8 @@ class Pair {
   }
 }
 
+const HELLO = { type: 'client-hello', clusterId: undefined } as const;
+
 const WELCOME = {
   type: 'welcome',
   clusterId: 'cluster',
@@ -147,7 +147,7 @@ describe('a connection of a client', () => {
     pair.advance(1_000);
     expect(pair.requested).toEqual(ids);
     expect(pair.replied).toEqual(ids);
-    expect(pair.frames.length > 0).toBe(!encoded);
+    expect(pair.hello === HELLO).toBe(!encoded);
   });
 
   it('is refused where nobody listens', () => {

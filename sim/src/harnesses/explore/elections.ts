@@ -1,5 +1,5 @@
 import type { Message } from '@raftd/raft';
-import type { ClusterBounds } from './cluster/bounds.js';
+import { BASE_BOUNDS, type ClusterBounds } from './cluster/bounds.js';
 
 /**
  * The size of the state space that the model checker explores. Tests use `small`, CI uses `ci`, and
@@ -8,28 +8,17 @@ import type { ClusterBounds } from './cluster/bounds.js';
 export type ScopeSize = 'small' | 'ci' | 'large';
 
 const CRASHES: ClusterBounds = {
+  ...BASE_BOUNDS,
   name: 'three nodes, of which one crashes',
-  nodeCount: 3,
-  founderCount: 3,
   termsMax: 3,
   campaignsMax: 3,
   crashesMax: 1,
   crashesOfOneMax: 1,
   slowWritesMax: 1,
-  valuesMax: 0,
-  changesMax: 0,
-  changes: [],
-  snapshotsMax: 0,
   entriesMax: 9,
-  pipelineMax: 1,
-  beatsMax: 0,
-  contact: 'free',
-  silencesMax: 0,
   votes: 'messages',
   network: 'everything',
   carries: carriesGrants,
-  symmetric: true,
-  fault: undefined,
 };
 
 /** Four nodes expose a vote that is counted twice. With three, one peer already gives a quorum. */

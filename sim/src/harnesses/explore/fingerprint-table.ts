@@ -1,3 +1,4 @@
+import { avalanche } from '../../kernel/random.js';
 import type { StateWriter } from './state-writer.js';
 
 /** The load factor at which the table grows. */
@@ -31,9 +32,9 @@ export class FingerprintTable {
       first = mix(first ^ word, 0x85ebca6b);
       second = mix(second + Math.imul(word, 0x27d4eb2f), 0xc2b2ae35);
     }
-    first = finish(first ^ length);
+    first = avalanche(first ^ length);
     // The second word must not be 0, because zeros mark an empty slot.
-    second = finish(second ^ length) || 1;
+    second = avalanche(second ^ length) || 1;
     const isNew = insert(this.#slots, first, second);
     if (!isNew) return false;
     this.#size += 1;
@@ -68,13 +69,4 @@ function insert(slots: Int32Array, first: number, second: number): boolean {
 function mix(hash: number, factor: number): number {
   const product = Math.imul(hash, factor);
   return product ^ (product >>> 15);
-}
-
-/** The MurmurHash3 finalizer. Each input bit flips about half of the output bits. */
-export function finish(hash: number): number {
-  let h = hash ^ (hash >>> 16);
-  h = Math.imul(h, 0x85ebca6b);
-  h ^= h >>> 13;
-  h = Math.imul(h, 0xc2b2ae35);
-  return (h ^ (h >>> 16)) | 0;
 }

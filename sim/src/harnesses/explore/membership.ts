@@ -1,5 +1,4 @@
-import type { Message } from '@raftd/raft';
-import type { ClusterBounds } from './cluster/bounds.js';
+import { BASE_BOUNDS, type ClusterBounds } from './cluster/bounds.js';
 import type { ScopeSize } from './elections.js';
 
 /**
@@ -7,28 +6,13 @@ import type { ScopeSize } from './elections.js';
  * three terms.
  */
 const SINGLE: ClusterBounds = {
+  ...BASE_BOUNDS,
   name: 'voters are removed and added again, one at a time',
-  nodeCount: 3,
-  founderCount: 3,
   termsMax: 3,
   campaignsMax: 3,
-  crashesMax: 0,
-  crashesOfOneMax: 0,
-  slowWritesMax: 0,
-  valuesMax: 0,
   changesMax: 2,
   changes: ['add', 'remove'],
-  snapshotsMax: 0,
   entriesMax: 5,
-  pipelineMax: 1,
-  beatsMax: 0,
-  contact: 'free',
-  silencesMax: 0,
-  votes: 'at-once',
-  network: 'latest',
-  carries: carriesAppends,
-  symmetric: true,
-  fault: undefined,
 };
 
 /** A node that was never a member may also be added. */
@@ -70,9 +54,4 @@ export function membershipBounds(size: ScopeSize): readonly ClusterBounds[] {
         { ...JOINT, termsMax: 3, campaignsMax: 3 },
       ];
   }
-}
-
-/** Leadership transfers are modeled as ordinary elections. */
-function carriesAppends({ type }: Message): boolean {
-  return type === 'append-request' || type === 'append-accepted' || type === 'append-rejected';
 }

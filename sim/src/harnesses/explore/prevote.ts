@@ -1,33 +1,23 @@
 import type { Message } from '@raftd/raft';
-import type { ClusterBounds } from './cluster/bounds.js';
+import { BASE_BOUNDS, type ClusterBounds } from './cluster/bounds.js';
 import type { ScopeSize } from './elections.js';
 
 /** The link that drops all messages from `from` to `to`. The opposite direction works. */
 const DEAF = { from: 'n1', to: 'n3' };
 
 const BOUNDS: ClusterBounds = {
+  ...BASE_BOUNDS,
   name: 'contact is lost once',
-  nodeCount: 3,
-  founderCount: 3,
   termsMax: 2,
   campaignsMax: 2,
-  crashesMax: 0,
-  crashesOfOneMax: 0,
-  slowWritesMax: 0,
-  valuesMax: 0,
-  changesMax: 0,
-  changes: [],
-  snapshotsMax: 0,
   entriesMax: 9,
-  pipelineMax: 1,
   beatsMax: 1,
   contact: 'kept',
   silencesMax: 1,
   votes: 'messages',
   network: 'everything',
-  carries,
+  carries: carriesElections,
   symmetric: false,
-  fault: undefined,
 };
 
 /** Long enough for a leader to notice that no quorum answers it. */
@@ -45,7 +35,7 @@ const REPORTED: ClusterBounds = {
   loss: 'leader-down',
   silencesMax: 2,
   beatsMax: 0,
-  carries: (message) => message.type !== 'heartbeat-response' && carries(message),
+  carries: (message) => message.type !== 'heartbeat-response' && carriesElections(message),
 };
 
 /** Elections with PreVote, leader stickiness, CheckQuorum and a one-way link failure. */
@@ -64,7 +54,7 @@ export function preVoteBounds(size: ScopeSize): readonly ClusterBounds[] {
   }
 }
 
-function carries(message: Message): boolean {
+function carriesElections(message: Message): boolean {
   if (message.from === DEAF.from && message.to === DEAF.to) return false;
   switch (message.type) {
     case 'append-request':

@@ -1,5 +1,4 @@
-import type { Message } from '@raftd/raft';
-import type { ClusterBounds } from './cluster/bounds.js';
+import { BASE_BOUNDS, carriesAppends, type ClusterBounds } from './cluster/bounds.js';
 import type { ScopeSize } from './elections.js';
 
 /**
@@ -7,28 +6,14 @@ import type { ScopeSize } from './elections.js';
  * which logs hold entries of earlier leaders, including Figure 3.7 of the Raft dissertation.
  */
 const LEADERS: ClusterBounds = {
+  ...BASE_BOUNDS,
   name: 'three elections, three values, a crash',
-  nodeCount: 3,
-  founderCount: 3,
   termsMax: 3,
   campaignsMax: 3,
   crashesMax: 1,
   crashesOfOneMax: 1,
-  slowWritesMax: 0,
   valuesMax: 3,
-  changesMax: 0,
-  changes: [],
-  snapshotsMax: 0,
   entriesMax: 4,
-  pipelineMax: 1,
-  beatsMax: 0,
-  contact: 'free',
-  silencesMax: 0,
-  votes: 'at-once',
-  network: 'latest',
-  carries: carriesAppends,
-  symmetric: true,
-  fault: undefined,
 };
 
 /** A node may crash before, during or after a slow write. */
@@ -72,8 +57,4 @@ export function replicationBounds(size: ScopeSize): readonly ClusterBounds[] {
         { ...ORDER, valuesMax: 2 },
       ];
   }
-}
-
-function carriesAppends({ type }: Message): boolean {
-  return type === 'append-request' || type === 'append-accepted' || type === 'append-rejected';
 }

@@ -9,7 +9,7 @@ import type {
   SessionId,
   Stamp,
 } from '@raftd/coordinator';
-import type { Rng, Weighted } from '../storm/planner/rng.js';
+import type { Rng, Weighted } from '../../kernel/random.js';
 import { fuzzOperatorCommand } from './fuzz-operator.js';
 import { fuzzSystemCommand } from './fuzz-system.js';
 

@@ -5,7 +5,7 @@ import type {
   FencingToken,
   LeaseId,
 } from '@raftd/coordinator';
-import type { Rng } from '../storm/planner/rng.js';
+import type { Rng } from '../../kernel/random.js';
 
 /** The identifiers to use in a generated command. Each may be current, outdated or nonexistent. */
 export interface Named {

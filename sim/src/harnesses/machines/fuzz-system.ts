@@ -6,7 +6,7 @@ import {
   type SessionId,
   type SystemCommand,
 } from '@raftd/coordinator';
-import type { Rng } from '../storm/planner/rng.js';
+import type { Rng } from '../../kernel/random.js';
 
 /** The state machine values that `fuzzSystemCommand` uses to build commands. */
 export interface Knowledge {

@@ -10,7 +10,7 @@ import type {
   Query,
   SessionId,
 } from '@raftd/coordinator';
-import type { Rng } from '../storm/planner/rng.js';
+import type { Rng } from '../../kernel/random.js';
 
 const USERS = ['u1', 'u2', 'u3'] as const;
 const ROLES = ['r1', 'r2'] as const;

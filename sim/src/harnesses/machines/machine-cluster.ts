@@ -11,8 +11,8 @@ import { Checkers } from '../../checkers/invariants/checkers.js';
 import { InvariantBroken } from '../../checkers/invariants/invariant.js';
 import type { WorldEvent, WorldObserver } from '../../kernel/events.js';
 import type { RaftNode } from '../../kernel/node.js';
-import { CALM_PROFILE, type WorldProfile } from '../../kernel/profile.js';
-import { boundsOf } from '../../kernel/raft-view.js';
+import { boundsOf, CALM_PROFILE, type WorldProfile } from '../../kernel/profile.js';
+import type { Rng } from '../../kernel/random.js';
 import { World } from '../../kernel/world.js';
 import { CommandRegistry } from './command-registry.js';
 import { applyCheckingGrowth } from './growth-check.js';
@@ -137,4 +137,24 @@ export class MachineCluster implements WorldObserver {
     if (!isAlike)
       throw new InvariantBroken('L5', `${node} got a different result for entry ${index}`);
   }
+}
+
+export function injectFault(rng: Rng, { world }: MachineCluster): void {
+  const node = rng.pick(world.nodes);
+  const upCount = world.nodes.filter(({ isUp }) => isUp).length;
+  if (upCount > 1 && rng.percent(50)) world.crash(node, rng.whole(0, 1));
+  else world.partition((other) => other === node, 'drop');
+}
+
+export function recover(cluster: MachineCluster): void {
+  const { world } = cluster;
+  world.heal();
+  for (const node of world.nodes) world.restart(node);
+  world.advance(300);
+  cluster.advanceUntilLed();
+}
+
+export function someMachine(rng: Rng, cluster: MachineCluster): Coordinator {
+  const up = cluster.world.nodes.filter((node) => node.isUp);
+  return cluster.machineOf(rng.pick(up));
 }

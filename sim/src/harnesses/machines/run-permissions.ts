@@ -6,12 +6,11 @@ import {
   type LoggedCommand,
 } from '@raftd/coordinator';
 import { decodeCommand, encodeCommand } from '@raftd/protocol';
-import { Rng } from '../storm/planner/rng.js';
+import { Rng } from '../../kernel/random.js';
 import { FuzzClient } from './fuzz-client.js';
 import { FuzzUsers } from './fuzz-users.js';
-import { MachineCluster } from './machine-cluster.js';
+import { injectFault, MachineCluster, recover } from './machine-cluster.js';
 import { PermissionRules } from './permission-rules.js';
-import { injectFault, recover } from './run-machines.js';
 
 const STEPS = 500;
 

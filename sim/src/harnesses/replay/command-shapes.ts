@@ -1,7 +1,7 @@
+import { z } from 'zod';
 import type { StormCommand } from '../storm/command.js';
 import type { ClientOperation } from '../workload/operation.js';
-import type { Fields, Shape } from './shapes.js';
-import { either, listOf, number, optional, tagged, truth, whole, word } from './shapes.js';
+import { type Fields, listOf, number, type Shape, tagged, truth, whole, word } from './shapes.js';
 
 /**
  * The largest index that a plan may use for a node or client. An index may exceed the number of
@@ -12,8 +12,11 @@ const KEYS_MAX = 128;
 const DELAY_MAX_MS = 86_400_000;
 
 const position = whole(0, POSITION_MAX);
-const node: Shape = either(position, word('leader', 'old-leader', 'follower'));
-const client: Shape = either(position, word('holder'));
+const positionOr = (...names: readonly string[]): Shape =>
+  z.union([position, word(...names)], `expected a position or one of ${names.join(', ')}`);
+const ROLES = ['leader', 'old-leader', 'follower'];
+const node = positionOr(...ROLES);
+const client = positionOr('holder');
 const landed = word('nothing', 'torn', 'whole');
 const delay = number(0, DELAY_MAX_MS);
 const jump = number(-DELAY_MAX_MS * 365, DELAY_MAX_MS * 365);
@@ -38,28 +41,28 @@ const OPERATIONS: Readonly<Record<ClientOperation['type'], Fields>> = {
   lead: {
     election: position,
     ttlMs: delay,
-    graceMs: optional(delay),
+    graceMs: delay.nullish(),
     holdMs: delay,
     workEveryMs: delay,
     careless: truth,
-    waitMs: optional(delay),
+    waitMs: delay.nullish(),
     end: word('resign', 'abandon'),
   },
   run: {
     election: position,
     ttlMs: delay,
-    graceMs: optional(delay),
+    graceMs: delay.nullish(),
     holdMs: delay,
     workEveryMs: delay,
   },
   acquire: {
     election: position,
-    permits: optional(position),
+    permits: position.nullish(),
     ttlMs: delay,
-    graceMs: optional(delay),
+    graceMs: delay.nullish(),
     holdMs: delay,
     workEveryMs: delay,
-    waitMs: optional(delay),
+    waitMs: delay.nullish(),
     end: word('release', 'abandon'),
   },
   intervene: {
@@ -96,9 +99,9 @@ export const COMMANDS: Readonly<Record<StormCommand['type'], Fields>> = {
   wipe: { node: position },
   'corrupt-snapshot': { node: position, part: position, crash: truth },
   stop: { node },
-  join: { node, replaces: optional(node) },
+  join: { node, replaces: node.nullish() },
   'remove-member': { node },
-  transfer: { to: optional(node) },
+  transfer: { to: node.nullish() },
   'check-states': {},
   split: { mask: whole(0, 0xffff_ffff) },
   isolate: { node },
@@ -107,7 +110,7 @@ export const COMMANDS: Readonly<Record<StormCommand['type'], Fields>> = {
   deafen: { node },
   mend: { from: node, to: node },
   heal: {},
-  'cut-client': { client, node: either(node, word('all')) },
+  'cut-client': { client, node: positionOr(...ROLES, 'all') },
   'mend-client': { client },
   'reset-client': { client },
   'freeze-client': { client },

@@ -1,6 +1,7 @@
+import { z } from 'zod';
 import { CATALOGUE } from '../../mutants/catalogue/catalogue.js';
 import type { StormPlan } from '../storm/plan.js';
-import { PlanInvalid } from './shapes.js';
+import { check, PlanInvalid, record } from './shapes.js';
 import { planFrom } from './validate-plan.js';
 
 /**
@@ -16,6 +17,9 @@ export interface PlanFile {
   readonly bug?: string;
 }
 
+const note = z.string('expected a string').optional();
+const FILE = record({ plan: z.unknown(), checker: note, sentence: note, bug: note });
+
 /**
  * Parses `{ plan, checker?, sentence?, bug? }` or a bare plan; see docs/internals/simulator.md. The
  * last of duplicate fields counts.
@@ -23,16 +27,14 @@ export interface PlanFile {
  */
 export function parsePlanFile(text: string): PlanFile {
   const document = parseJson(text);
-  if (!isRecord(document)) throw new PlanInvalid('', 'expected an object');
-  if (!('plan' in document)) return { plan: planFrom(document) };
-  const unknown = Object.keys(document).find((key) => !FIELDS.includes(key));
-  if (unknown !== undefined) throw new PlanInvalid(unknown, `expected one of ${FIELDS.join(', ')}`);
-  return {
-    plan: planFrom(document['plan']),
-    ...textField(document, 'checker'),
-    ...textField(document, 'sentence'),
-    ...bugField(document),
-  };
+  const isBare = typeof document !== 'object' || document === null || !('plan' in document);
+  if (isBare) return { plan: planFrom(document) };
+  check(FILE, document);
+  const file = document as PlanFile;
+  if (file.bug !== undefined && !CATALOGUE.some(({ id }) => id === file.bug)) {
+    throw new PlanInvalid('bug', `no mutant is called ${JSON.stringify(file.bug)}`);
+  }
+  return { ...file, plan: planFrom(file.plan) };
 }
 
 /** Formats a plan file for `parsePlanFile`, with one command per line for easy editing. */
@@ -51,27 +53,6 @@ export function showPlanFile({ plan, checker, sentence, bug }: PlanFile): string
   return ['{', ...known, '  "plan": {', ...settings, ...body, '  }', '}', ''].join('\n');
 }
 
-const FIELDS = ['plan', 'checker', 'sentence', 'bug'];
-
-function textField<Name extends 'checker' | 'sentence' | 'bug'>(
-  document: Readonly<Record<string, unknown>>,
-  name: Name,
-): Partial<Record<Name, string>> {
-  const value = document[name];
-  if (value === undefined) return {};
-  if (typeof value !== 'string') throw new PlanInvalid(name, 'expected a string');
-  const field: Partial<Record<Name, string>> = {};
-  field[name] = value;
-  return field;
-}
-
-function bugField(document: Readonly<Record<string, unknown>>): { readonly bug?: string } {
-  const { bug } = textField(document, 'bug');
-  if (bug === undefined) return {};
-  if (CATALOGUE.some(({ id }) => id === bug)) return { bug };
-  throw new PlanInvalid('bug', `no mutant is called ${JSON.stringify(bug)}`);
-}
-
 function parseJson(text: string): unknown {
   try {
     return JSON.parse(text.startsWith('\uFEFF') ? text.slice(1) : text);
@@ -80,8 +61,4 @@ function parseJson(text: string): unknown {
     const reason = error instanceof Error ? error.message : String(error);
     throw new PlanInvalid('', reason.replaceAll(/\s+/g, ' '));
   }
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -1,3 +1,5 @@
+import { z } from 'zod';
+
 /** An invalid plan. The message names the field and the expected value. */
 export class PlanInvalid extends Error {
   readonly path: string;
@@ -9,109 +11,57 @@ export class PlanInvalid extends Error {
   }
 }
 
-/** A validator. Throws `PlanInvalid` if the value does not match. */
-export type Shape = (value: unknown, path: string) => void;
-
+/** The schemas below have messages that state the expected value. */
+export type Shape = z.ZodType;
 export type Fields = Readonly<Record<string, Shape>>;
 
-export function number(min: number, max: number): Shape {
-  return (value, path) => {
-    if (typeof value === 'number' && value >= min && value <= max) return;
-    throw new PlanInvalid(path, `expected a number from ${min} to ${max}`);
-  };
+/** @throws {PlanInvalid} naming the first field that does not match. */
+export function check(shape: Shape, value: unknown): void {
+  const issue = shape.safeParse(value).error?.issues[0];
+  if (issue === undefined) return;
+  const unknown = issue.code === 'unrecognized_keys' ? issue.keys.slice(0, 1) : [];
+  throw new PlanInvalid(z.core.toDotPath([...issue.path, ...unknown]), issue.message);
+}
+
+export function number(min: number, max: number): z.ZodNumber {
+  const error = `expected a number from ${min} to ${max}`;
+  return z.number(error).min(min, error).max(max, error);
 }
 
 export function whole(min: number, max: number): Shape {
-  return (value, path) => {
-    if (Number.isInteger(value) && Number(value) >= min && Number(value) <= max) return;
-    throw new PlanInvalid(path, `expected a whole number from ${min} to ${max}`);
-  };
+  const error = `expected a whole number from ${min} to ${max}`;
+  return z.number(error).min(min, error).max(max, error).int(error);
 }
 
-export const truth: Shape = (value, path) => {
-  if (typeof value !== 'boolean') throw new PlanInvalid(path, 'expected true or false');
-};
+export const truth: Shape = z.boolean('expected true or false');
 
 export function word(...choices: readonly string[]): Shape {
-  return (value, path) => {
-    if (choices.some((choice) => choice === value)) return;
-    throw new PlanInvalid(path, `expected one of ${choices.join(', ')}`);
-  };
+  return z.enum(choices, `expected one of ${choices.join(', ')}`);
 }
 
 export function listOf(item: Shape, maxLength: number): Shape {
-  return (value, path) => {
-    if (!Array.isArray(value)) throw new PlanInvalid(path, 'expected a list');
-    if (value.length > maxLength) throw new PlanInvalid(path, `at most ${maxLength} are allowed`);
-    value.forEach((element, at) => item(element, `${path}[${at}]`));
-  };
+  return z.array(item, 'expected a list').max(maxLength, `at most ${maxLength} are allowed`);
 }
 
 /** Accepts a range `[low, high]`. */
 export function span(max: number): Shape {
-  const bound = number(0, max);
-  return (value, path) => {
-    if (!Array.isArray(value) || value.length !== 2) {
-      throw new PlanInvalid(path, 'expected a list of two numbers, low and high');
-    }
-    bound(value[0], `${path}[0]`);
-    bound(value[1], `${path}[1]`);
-    if (Number(value[0]) > Number(value[1])) throw new PlanInvalid(path, 'low is above high');
-  };
-}
-
-/** Accepts a value that matches any of the shapes. Otherwise throws the last shape's error. */
-export function either(...shapes: readonly Shape[]): Shape {
-  return (value, path) => {
-    let last: unknown;
-    for (const shape of shapes) {
-      try {
-        shape(value, path);
-        return;
-      } catch (error) {
-        last = error;
-      }
-    }
-    throw last;
-  };
-}
-
-export function optional(shape: Shape): Shape {
-  return (value, path) => {
-    if (value !== undefined && value !== null) shape(value, path);
-  };
+  return z
+    .tuple([number(0, max), number(0, max)], 'expected a list of two numbers, low and high')
+    .refine(([low, high]) => low <= high, 'low is above high');
 }
 
 /** Accepts an object with these fields and no others. */
-export function record(fields: Fields): Shape {
-  return (value, path) => checkFields(asRecord(value, path), fields, path);
+export function record(fields: Fields): z.ZodObject {
+  const unknown = `unknown field; expected one of ${Object.keys(fields).join(', ')}`;
+  return z.strictObject(fields, {
+    error: ({ code }) => (code === 'unrecognized_keys' ? unknown : 'expected an object'),
+  });
 }
 
 /** Accepts an object whose `type` determines its other fields. */
 export function tagged(variants: Readonly<Record<string, Fields>>): Shape {
-  const names = word(...Object.keys(variants));
-  return (value, path) => {
-    const { type, ...rest } = asRecord(value, path);
-    names(type, below(path, 'type'));
-    checkFields(rest, variants[String(type)] ?? {}, path);
-  };
-}
-
-function checkFields(value: Readonly<Record<string, unknown>>, fields: Fields, path: string): void {
-  for (const [name, shape] of Object.entries(fields)) shape(value[name], below(path, name));
-  const unknown = Object.keys(value).find((name) => !Object.hasOwn(fields, name));
-  if (unknown === undefined) return;
-  const known = Object.keys(fields).join(', ');
-  throw new PlanInvalid(below(path, unknown), `unknown field; expected one of ${known}`);
-}
-
-function asRecord(value: unknown, path: string): Readonly<Record<string, unknown>> {
-  if (typeof value === 'object' && value !== null && !Array.isArray(value)) {
-    return value as Readonly<Record<string, unknown>>;
-  }
-  throw new PlanInvalid(path, 'expected an object');
-}
-
-function below(path: string, name: string): string {
-  return path === '' ? name : `${path}.${name}`;
+  const [first, ...others] = Object.entries(variants).map(([type, fields]) =>
+    record({ type: z.literal(type), ...fields }),
+  );
+  return z.discriminatedUnion('type', [first as z.ZodObject, ...others]);
 }

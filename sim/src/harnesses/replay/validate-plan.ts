@@ -1,16 +1,17 @@
 import { DEFAULT_SETTINGS } from '@raftd/coordinator';
 import { DEFAULT_LIMITS } from '@raftd/raft';
+import { z } from 'zod';
 import { FAULT_KINDS } from '../storm/fault-kind.js';
 import type { LivenessPlan, StormPlan } from '../storm/plan.js';
 import { machineCountOf, type StormProfile } from '../storm/profile.js';
 import { COMMANDS, POSITION_MAX } from './command-shapes.js';
-import type { Shape } from './shapes.js';
 import {
+  check,
   listOf,
   number,
-  optional,
   PlanInvalid,
   record,
+  type Shape,
   span,
   tagged,
   truth,
@@ -34,15 +35,15 @@ const DELAY_MAX_MS = 10_000;
 const skew = number(-100, 100);
 
 const limitsLike = (limits: object): Shape => {
-  const limit = optional(whole(1, Number.MAX_SAFE_INTEGER));
+  const limit = whole(1, Number.MAX_SAFE_INTEGER).nullish();
   return record(Object.fromEntries(Object.keys(limits).map((name) => [name, limit])));
 };
 
 const profile = record({
   nodeCount: whole(1, NODES_MAX),
-  spareCount: optional(whole(0, SPARES_MAX)),
+  spareCount: whole(0, SPARES_MAX).nullish(),
   clientCount: whole(1, CLIENTS_MAX),
-  balancedCount: optional(whole(0, CLIENTS_MAX)),
+  balancedCount: whole(0, CLIENTS_MAX).nullish(),
   stormMs: moment,
   faults: listOf(word(...FAULT_KINDS), FAULT_KINDS.length),
   heartbeatMs: whole(1, 60_000),
@@ -61,17 +62,16 @@ const profile = record({
   equalTimeouts: truth,
   windowEventsMax: whole(1, 1_000_000_000),
   pipelinedRequestsMax: whole(1, 1_000_000_000),
-  snapshots: optional(
-    record({
-      logBytesMin: bytes,
-      logBytesMax: bytes,
-      partBytesMax: bytes,
-      windowBytes: bytes,
-    }),
-  ),
-  tight: optional(
-    record({ settings: limitsLike(DEFAULT_SETTINGS), core: limitsLike(DEFAULT_LIMITS) }),
-  ),
+  snapshots: record({
+    logBytesMin: bytes,
+    logBytesMax: bytes,
+    partBytesMax: bytes,
+    windowBytes: bytes,
+  }).nullish(),
+  tight: record({
+    settings: limitsLike(DEFAULT_SETTINGS),
+    core: limitsLike(DEFAULT_LIMITS),
+  }).nullish(),
 });
 
 const liveness = record({
@@ -86,11 +86,11 @@ const liveness = record({
 });
 
 const plan: Shape = record({
-  version: word('1'),
+  version: z.literal(1, 'only version 1 is supported'),
   seed: whole(0, 0xffff_ffff),
   profile,
   commands: listOf(record({ atMs: moment, command: tagged(COMMANDS) }), COMMANDS_MAX),
-  liveness: optional(liveness),
+  liveness: liveness.nullish(),
 });
 
 /**
@@ -98,10 +98,7 @@ const plan: Shape = record({
  * @throws {PlanInvalid} naming the first invalid field.
  */
 export function planFrom(value: unknown): StormPlan {
-  if (typeof value !== 'object' || value === null) throw new PlanInvalid('', 'no plan');
-  const { version, ...rest } = value as Readonly<Record<string, unknown>>;
-  if (version !== 1) throw new PlanInvalid('version', 'only version 1 is supported');
-  plan({ version: '1', ...rest }, '');
+  check(plan, value);
   const found = value as StormPlan;
   demandOrder(found);
   demandPositions(found);

@@ -1,4 +1,4 @@
-import { Rng } from '../storm/planner/rng.js';
+import { Rng } from '../../kernel/random.js';
 import type { Command, Target, WantedMember } from './command.js';
 
 /**

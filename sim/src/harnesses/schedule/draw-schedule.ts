@@ -1,5 +1,5 @@
-import { Rng } from '../storm/planner/rng.js';
 import type { WorldProfile } from '../../kernel/profile.js';
+import { Rng } from '../../kernel/random.js';
 import type { Command } from './command.js';
 import { CommandGenerator, type Theme, THEMES } from './draw-commands.js';
 import type { Schedule } from './schedule.js';

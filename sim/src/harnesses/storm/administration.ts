@@ -18,21 +18,3 @@ export interface AdminHost {
   readonly id: string;
   readonly process: SimProcess;
 }
-
-/** Sends administrative requests over client connections. */
-export interface Administrators {
-  /** Sends an operator's request. Only one of each kind may be pending. */
-  ask(request: AdminRequest, onAnswer: (answer: AdminAnswer) => void): void;
-  /** Sends a request from a node's process, and retries until it succeeds. */
-  askFrom(
-    machine: AdminHost,
-    request: AdminRequest,
-    onAnswer: (answer: AdminAnswer) => void,
-  ): { vanish(): void };
-  /** Whether no pending operator request can still change the membership. */
-  readonly isQuiet: boolean;
-  /** Cancels pending operator requests and accepts no more. */
-  close(): void;
-  /** Stops random connection faults, for the liveness phase. */
-  becomeCalm(): void;
-}

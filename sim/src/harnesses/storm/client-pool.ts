@@ -31,23 +31,3 @@ export interface PoolDependencies extends Listeners {
   /** Call this after client code has run, so that its promises settle before the next event. */
   touched(): void;
 }
-
-/** All clients of a storm and their connections. */
-export interface ClientPool {
-  /** Starts every client for the first time. */
-  start(): void;
-  perform(command: ClientCommand): void;
-  /**
-   * Thaws all live clients, reconnects them to the nodes in `core` and stops random faults. Killed
-   * clients are not restarted.
-   */
-  heal(core: readonly string[]): void;
-  /** Ends all watches and observers, once no more events can occur. */
-  endWatches(): void;
-  /** No live client has an operation that is not settled; watches count once they are ended. */
-  readonly isIdle: boolean;
-  /** Describes the pending operations. */
-  pending(): readonly string[];
-}
-
-export type CreateClientPool = (dependencies: PoolDependencies) => ClientPool;

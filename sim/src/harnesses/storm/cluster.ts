@@ -1,24 +1,25 @@
 import type { Coordinator } from '@raftd/coordinator';
-import { type Configuration, type LogIndex, type NodeId, NO_INDEX, Raft } from '@raftd/raft';
-import type { EventQueue } from '../../kernel/event-queue.js';
-import type { ClusterProbe, NodeProbe } from '../../kernel/cluster-probe.js';
+import { type Configuration, type LogIndex, NO_INDEX, type NodeId } from '@raftd/raft';
+import { type ClusterProbe, leaderAmong, type NodeProbe } from '../../kernel/cluster-probe.js';
 import { CommittedLog } from '../../kernel/committed-log.js';
 import type { DriverFault } from '../../kernel/driver-fault.js';
+import type { EventQueue } from '../../kernel/event-queue.js';
 import type { Stepped } from '../../kernel/events.js';
 import { isJoint } from '../../kernel/quorums.js';
-import type { Administrators } from './administration.js';
+import { createRaft } from '../../kernel/raft-view.js';
+import { Administrators } from '../workload/operator/console.js';
 import type { NodeTarget, StormCommand } from './command.js';
 import type { StormEvent } from './events.js';
 import type { FaultKind } from './fault-kind.js';
 import type { Listeners, NodeListener } from './listeners.js';
 import { PeerNetwork } from './net/peer-network.js';
+import { addressOf, foundingConfiguration, isMember } from './node/identity.js';
 import type {
   ChangeOptions,
   CreateCore,
-  NodeRule,
   NodeDependencies,
+  NodeRule,
 } from './node/node-dependencies.js';
-import { addressOf, foundingConfiguration, isMember } from './node/identity.js';
 import { createSharedCodec } from './node/shared-codec.js';
 import { StormNode } from './node/storm-node.js';
 import type { StormPlan } from './plan.js';
@@ -39,7 +40,6 @@ export interface StormProbe extends ClusterProbe {
 export interface StormClusterOptions {
   readonly plan: StormPlan;
   readonly eventQueue: EventQueue;
-  readonly administrators: () => Administrators;
   /** Receives every event. Never throws. */
   readonly observe: (event: StormEvent) => void;
   /** Reports a failure that no injected fault explains. */
@@ -60,7 +60,7 @@ export class StormCluster implements StormProbe, Listeners {
   readonly network: PeerNetwork;
   readonly founding: Configuration;
   readonly committed: CommittedLog = new CommittedLog();
-  readonly #administrators: () => Administrators;
+  readonly administrators: Administrators;
   readonly #byId = new Map<NodeId, StormNode>();
   readonly #observe: (event: StormEvent) => void;
   #highestCommit: LogIndex = NO_INDEX;
@@ -75,19 +75,25 @@ export class StormCluster implements StormProbe, Listeners {
     this.#observe = options.observe;
     const ids = Array.from({ length: machineCountOf(profile) }, (_, at) => `n${at + 1}` as NodeId);
     this.founding = foundingConfiguration(ids.slice(0, profile.nodeCount));
-    this.#administrators = options.administrators;
+    this.administrators = new Administrators({
+      plan,
+      eventQueue,
+      addresses: ids.map(addressOf),
+      listenerAt: (address) => this.listenerAt(address),
+      observe: this.observe,
+    });
     const around: NodeDependencies = {
       eventQueue,
       seed,
       profile,
       founding: this.founding,
       driverFaults: new Set(options.driverFaults ?? []),
-      createCore: withTightLimits(options.createCore ?? createRealCore, profile),
+      createCore: withTightLimits(options.createCore ?? createRaft, profile),
       nodeOptions: options.nodeOptions,
       codec: createSharedCodec(),
       committed: this.committed,
       network: () => this.network,
-      administrators: () => this.administrators,
+      administrators: this.administrators,
       isMember: (node) => isMember(this.configuration, node),
       highestCommit: () => this.#highestCommit,
       observe: this.observe,
@@ -99,7 +105,7 @@ export class StormCluster implements StormProbe, Listeners {
     for (const node of this.nodes) this.#byId.set(node.id, node);
     const { observe, onFault } = this;
     this.network = new PeerNetwork(
-      { eventQueue, plan, listeners: this, seed, profile, observe, onFault },
+      { eventQueue, plan, listeners: this, observe, onFault },
       this.nodes,
     );
   }
@@ -122,10 +128,6 @@ export class StormCluster implements StormProbe, Listeners {
       ({ disk, isDoomed, isSpare }) => disk.hasIdentity || isDoomed || isSpare,
     );
     return this.#hasFormed;
-  }
-
-  get administrators(): Administrators {
-    return this.#administrators();
   }
 
   /** The last configuration committed on any node. */
@@ -188,12 +190,7 @@ export class StormCluster implements StormProbe, Listeners {
 
   /** The leader with the highest term, even if it is frozen. */
   leader(): StormNode | undefined {
-    let best: StormNode | undefined;
-    for (const node of this.nodes) {
-      if (node.view?.role !== 'leader') continue;
-      if (best === undefined || node.view.term > (best.view?.term ?? 0)) best = node;
-    }
-    return best;
+    return leaderAmong(this.nodes);
   }
 
   /** Crashes the next leader that starts a joint change. Undefined cancels this. */
@@ -242,5 +239,3 @@ function withTightLimits(create: CreateCore, { tight }: StormProfile): CreateCor
   return (options, loaded, nowMs) =>
     create({ ...options, limits: { ...options.limits, ...tight.core } }, loaded, nowMs);
 }
-
-const createRealCore: CreateCore = (options, loaded, nowMs) => new Raft(options, loaded, nowMs);

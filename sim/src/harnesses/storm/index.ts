@@ -1,8 +1,6 @@
 export type {
   ClientCommand,
-  ClientPool,
   PoolDependencies,
-  CreateClientPool,
 } from './client-pool.js';
 export type { StormProbe } from './cluster.js';
 export type { ClientTarget, Landed, NodeTarget, StormCommand, TimedCommand } from './command.js';

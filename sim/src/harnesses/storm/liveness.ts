@@ -1,6 +1,6 @@
 import type { Configuration } from '@raftd/raft';
 import { isJoint } from '../../kernel/quorums.js';
-import type { ClientPool } from './client-pool.js';
+import type { ClientPool } from '../workload/client-pool.js';
 import type { StormCluster } from './cluster.js';
 import { type CoreMember, leaderOfCore, progressOf } from './core-leader.js';
 import { chooseCore, votersOf } from './healthy-core.js';

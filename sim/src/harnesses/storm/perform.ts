@@ -1,10 +1,11 @@
 import { assertNever } from '../../assert-never.js';
-import type { ClientCommand, ClientPool } from './client-pool.js';
+import type { ClientPool } from '../workload/client-pool.js';
+import type { ClientCommand } from './client-pool.js';
 import type { StormCluster } from './cluster.js';
 import type { Landed, StormCommand } from './command.js';
 import { isExpendable } from './members.js';
-import { type MembershipCommand, performOnMembers } from './perform-membership.js';
 import type { StormNode } from './node/storm-node.js';
+import { type MembershipCommand, performOnMembers } from './perform-membership.js';
 import { type NetworkCommand, performOnNetwork } from './perform-network.js';
 
 type NodeCommand = Exclude<StormCommand, ClientCommand | NetworkCommand | MembershipCommand>;

@@ -1,11 +1,8 @@
-import { HistoryObserver, historyCheckers } from '../../checkers/history/index.js';
+import { historyCheckers, HistoryObserver } from '../../checkers/history/index.js';
 import { Checkers } from '../../checkers/invariants/checkers.js';
-import { EventQueue } from '../../kernel/event-queue.js';
-import { createClientPool } from '../workload/client-pool.js';
-import { Console } from '../workload/operator/console.js';
 import type { DriverFault } from '../../kernel/driver-fault.js';
-import type { Administrators } from './administration.js';
-import type { ClientPool, CreateClientPool } from './client-pool.js';
+import { EventQueue } from '../../kernel/event-queue.js';
+import { ClientPool } from '../workload/client-pool.js';
 import { StormCluster, type StormProbe } from './cluster.js';
 import { createDrain, loopTurn } from './drain.js';
 import type { StormObserver } from './events.js';
@@ -28,10 +25,6 @@ export interface StormOptions {
   readonly observers?: ((cluster: StormProbe) => readonly StormObserver[]) | undefined;
   /** Checkers to leave out, by id. */
   readonly except?: readonly string[] | undefined;
-  /** Resolves once the clients' ready promises have settled. Rejects on an unhandled rejection. */
-  readonly drain?: (() => Promise<void>) | undefined;
-  /** Creates the clients. Default: the real library. */
-  readonly clientPool?: CreateClientPool | undefined;
   /** Deliberate bugs in the driver or the Raft core, for testing the checkers. */
   readonly driverFaults?: readonly DriverFault[] | undefined;
   readonly createCore?: CreateCore | undefined;
@@ -53,11 +46,10 @@ class Storm {
   readonly #plan: StormPlan;
   readonly #cluster: StormCluster;
   readonly #clientPool: ClientPool;
-  readonly #administrators: Administrators;
   readonly #recorder: Recorder;
   readonly #history: HistoryObserver;
   readonly #tally = new SometimesTally();
-  readonly #drain: () => Promise<void>;
+  readonly #drain = createDrain();
   /** Whether client code has run since promises last settled. */
   #isTouched = false;
   #recoveryElections: number | undefined;
@@ -65,13 +57,11 @@ class Storm {
   constructor(plan: StormPlan, options: StormOptions) {
     const { driverFaults, createCore, nodeOptions, except = [] } = options;
     this.#plan = plan;
-    this.#drain = options.drain ?? createDrain();
     const eventQueue = new EventQueue();
     const recorder = new Recorder(() => eventQueue.nowMs);
     const cluster = new StormCluster({
       plan,
       eventQueue,
-      administrators: () => this.#administrators,
       observe: recorder.observe,
       onDefect: (sentence) => {
         recorder.fail('assertion', sentence);
@@ -98,14 +88,7 @@ class Storm {
     recorder.attach(new ElectionSometimes(this.#tally));
     recorder.attach(new MemberSometimes(cluster, this.#tally));
     recorder.attach(new SnapshotSometimes(this.#tally));
-    this.#administrators = new Console({
-      plan,
-      eventQueue,
-      addresses: cluster.addresses,
-      listenerAt: (address) => cluster.listenerAt(address),
-      observe: cluster.observe,
-    });
-    this.#clientPool = (options.clientPool ?? createClientPool)({
+    this.#clientPool = new ClientPool({
       plan,
       eventQueue,
       addresses: cluster.addresses,

@@ -1,4 +1,3 @@
-import { assertNever } from '../../assert-never.js';
 import type { DialHandlers, Wire } from '@raftd/client';
 import {
   type ClientHello,
@@ -8,7 +7,8 @@ import {
   errorBody,
   type ServerToClientFrame,
 } from '@raftd/protocol';
-import { bytesUp, type Carriage, type Carried, carryUp, readDown } from './frames.js';
+import { assertNever } from '../../assert-never.js';
+import { bytesUp, type Carried, carryUp, readDown } from './frames.js';
 import type { OneWay, Parcel } from './one-way.js';
 import { type Reader, SocketBuffer } from './socket-buffer.js';
 
@@ -22,7 +22,7 @@ export interface ClientEndOptions {
   readonly address: string;
   readonly handlers: DialHandlers;
   readonly reader: Reader;
-  readonly carriage: Carriage;
+  readonly encoded: boolean;
   readonly up: OneWay<Up>;
   readonly down: OneWay<Down>;
   /** Called on a local close, which completes once the other side confirms it. */
@@ -88,8 +88,8 @@ export class ClientEnd implements Wire {
   }
 
   #send(frame: ClientToServerFrame, extraMs: number): void {
-    const { carriage, up } = this.#options;
-    const carried = carryUp(carriage, frame);
+    const { encoded, up } = this.#options;
+    const carried = carryUp(encoded, frame);
     up.send(carried, bytesUp(carried), extraMs);
   }
 

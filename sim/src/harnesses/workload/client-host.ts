@@ -1,23 +1,22 @@
 import type { Dial } from '@raftd/client';
+import { CLOCK_RATE_BOUND } from '../../kernel/clock-rate-bound.js';
+import type { EventQueue } from '../../kernel/event-queue.js';
+import { ProcessClock } from '../../kernel/process-clock.js';
+import { SimProcess } from '../../kernel/process.js';
+import { RandomStream } from '../../kernel/random.js';
 import type { PoolDependencies } from '../storm/client-pool.js';
 import type { StormEvent } from '../storm/events.js';
 import type { StormPlan } from '../storm/plan.js';
-import type { EventQueue } from '../../kernel/event-queue.js';
-import { SimProcess } from '../../kernel/process.js';
-import { ProcessClock } from '../../kernel/process-clock.js';
-import { RandomStream } from '../../kernel/random.js';
-import { BALANCER_ADDRESS, Balancer } from './balancer.js';
-import { Duplex } from './duplex.js';
-import { ClientIncarnation } from './client-incarnation.js';
-import { PINGS_MISSED_MS } from './connection.js';
-import { withCompactionNotice } from './compaction-notice.js';
+import { Balancer, BALANCER_ADDRESS } from './balancer.js';
 import type { Numbering } from './call-log.js';
-import type { Carriage } from './frames.js';
+import { ClientIncarnation } from './client-incarnation.js';
+import { withCompactionNotice } from './compaction-notice.js';
+import { PINGS_MISSED_MS } from './connection.js';
+import { Duplex } from './duplex.js';
 import { Latency } from './latency.js';
 import type { ClientOperation } from './operation.js';
 import type { Resources } from './resource.js';
 import type { Reader } from './socket-buffer.js';
-import { CLOCK_RATE_BOUND } from '../../kernel/clock-rate-bound.js';
 
 /** The largest random offsets of a client's monotonic clock and of its wall clock. */
 const BOOT_OFFSET_MAX_MS = 1_000_000;
@@ -27,7 +26,6 @@ export interface ClientHostOptions {
   /** The zero-based position. Client 0 is named c1. */
   readonly position: number;
   readonly dependencies: PoolDependencies;
-  readonly carriage: Carriage;
   readonly numbering: Numbering;
   readonly resources: Resources;
 }
@@ -53,7 +51,7 @@ export class ClientHost {
   #freezes = 0;
 
   constructor(options: ClientHostOptions) {
-    const { dependencies, position, carriage } = options;
+    const { dependencies, position } = options;
     const { plan, eventQueue, addresses } = dependencies;
     const { profile, seed } = plan;
     const name = `c${position + 1}`;
@@ -68,7 +66,7 @@ export class ClientHost {
     this.#eventQueue = eventQueue;
     this.#dependencies = dependencies;
     this.#turns = new RandomStream(seed, `client/${name}/turns`);
-    this.#toResource = new Latency(profile, seed, `client/${name}/resource`);
+    this.#toResource = new Latency(profile, new RandomStream(seed, `client/${name}/resource`));
     this.#fate = new RandomStream(seed, `client/${name}/fate`);
     const skew = profile.clientSkews[position] ?? 0;
     const clock = new ProcessClock(eventQueue.clock, {
@@ -78,7 +76,7 @@ export class ClientHost {
     });
     this.process = new SimProcess(name, eventQueue, clock, () => dependencies.touched());
     const cableTo = (address: string): Duplex =>
-      new Duplex({ client: name, address, plan, eventQueue, listeners: dependencies, carriage });
+      new Duplex({ client: name, address, plan, eventQueue, listeners: dependencies });
     this.#cables = new Map(addresses.map((address) => [address, cableTo(address)]));
     const reader = this.#reader();
     const onCompacted = (): void => {

@@ -8,10 +8,10 @@ import {
   type Wire,
 } from '@raftd/client';
 import { RandomStream } from '../../kernel/random.js';
-import type { HostServices } from './host-services.js';
-import { clientPorts } from './client-ports.js';
 import { CallLog } from './call-log.js';
+import { clientPorts } from './client-ports.js';
 import { GrantHeld } from './grant-held.js';
+import type { HostServices } from './host-services.js';
 import { operate } from './operate.js';
 import { type ClientOperation, isSubscription, type SubscriptionType } from './operation.js';
 import { WatchingTime } from './watching-time.js';
@@ -185,8 +185,7 @@ export class ClientIncarnation implements Worker {
   }
 
   async #connect(): Promise<void> {
-    const at = Math.floor(this.rng.next() * CALL_TIMEOUTS_MS.length);
-    const callTimeoutMs = CALL_TIMEOUTS_MS[at];
+    const callTimeoutMs = this.rng.pick(CALL_TIMEOUTS_MS);
     for (;;) {
       try {
         this.#client = await connectWith(this.#ports, this.#host.addresses, { callTimeoutMs });

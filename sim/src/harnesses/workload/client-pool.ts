@@ -1,14 +1,9 @@
 import { assertNever } from '../../assert-never.js';
-import type {
-  ClientCommand,
-  ClientPool,
-  PoolDependencies,
-  CreateClientPool,
-} from '../storm/client-pool.js';
+import type { ClientCommand, PoolDependencies } from '../storm/client-pool.js';
 import type { ClientTarget, NodeTarget, StormCommand } from '../storm/command.js';
 import type { FaultKind } from '../storm/fault-kind.js';
-import { ClientHost } from './client-host.js';
 import { Numbering } from './call-log.js';
+import { ClientHost } from './client-host.js';
 import { Resources } from './resource.js';
 
 /**
@@ -18,28 +13,23 @@ import { Resources } from './resource.js';
  */
 const LIFT_PAUSES_AFTER_MS: readonly number[] = [1, 5_000, 15_000, 45_000];
 
-export interface PoolOptions {
-  /** Receives each frame that is passed by reference. Tests use it to freeze the object. */
-  readonly inspect?: ((frame: object) => void) | undefined;
-}
-
 /** All clients of a storm. They run the real library, and can be frozen, killed or cut off. */
-export class SimulatedClientPool implements ClientPool {
+export class ClientPool {
   readonly resources: Resources = new Resources();
   readonly #dependencies: PoolDependencies;
   readonly #hosts: readonly ClientHost[];
 
-  constructor(dependencies: PoolDependencies, { inspect }: PoolOptions = {}) {
+  constructor(dependencies: PoolDependencies) {
     this.#dependencies = dependencies;
-    const { clientCount, encoded } = dependencies.plan.profile;
-    const carriage = { encoded, inspect };
+    const { clientCount } = dependencies.plan.profile;
     const numbering = new Numbering();
     const { resources } = this;
     this.#hosts = Array.from({ length: clientCount }, (_, position) => {
-      return new ClientHost({ position, dependencies, carriage, numbering, resources });
+      return new ClientHost({ position, dependencies, numbering, resources });
     });
   }
 
+  /** Starts every client for the first time. */
   start(): void {
     if (this.#dependencies.plan.profile.clientSkews.some((skew) => skew !== 0)) {
       this.#injected('clock-rate', 'clients');
@@ -88,6 +78,10 @@ export class SimulatedClientPool implements ClientPool {
     }
   }
 
+  /**
+   * Thaws all live clients, reconnects them to the nodes in `core` and stops random faults. Killed
+   * clients are not restarted.
+   */
   heal(core: readonly string[]): void {
     for (const host of this.#hosts) {
       host.becomeCalm();
@@ -112,14 +106,17 @@ export class SimulatedClientPool implements ClientPool {
     }
   }
 
+  /** Ends all watches and observers, once no more events can occur. */
   endWatches(): void {
     for (const host of this.#hosts) host.endWatches();
   }
 
+  /** No live client has an operation that is not settled; watches count once they are ended. */
   get isIdle(): boolean {
     return this.#hosts.every(({ life }) => life?.isIdle ?? true);
   }
 
+  /** Describes the pending operations. */
   pending(): readonly string[] {
     return this.#hosts.flatMap(({ life }) => life?.pending ?? []);
   }
@@ -168,6 +165,3 @@ function pausedBy(command: StormCommand): readonly number[] {
   if (command.type !== 'operate' || command.operation.type !== 'intervene') return [];
   return command.operation.by === 'pause' ? [command.operation.election] : [];
 }
-
-export const createClientPool: CreateClientPool = (dependencies) =>
-  new SimulatedClientPool(dependencies);

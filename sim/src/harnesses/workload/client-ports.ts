@@ -1,5 +1,6 @@
-import type { ClientPorts, Dial, Logger } from '@raftd/client';
+import type { ClientPorts, Dial } from '@raftd/client';
 import { RandomStream } from '../../kernel/random.js';
+import { SILENT } from '../storm/node/silent-log.js';
 
 /**
  * The clocks, timers and network of one simulated client process, from its start until it is
@@ -13,9 +14,6 @@ export interface Inside {
   defer(callback: () => void): void;
   readonly dial: Dial;
 }
-
-const ignore = (): void => undefined;
-const SILENT: Logger = { debug: ignore, info: ignore, warn: ignore, error: ignore };
 
 /** The simulated dependencies of the real client, keyed by client and incarnation. */
 export function clientPorts(inside: Inside, seed: number, life: string): ClientPorts {

@@ -1,8 +1,7 @@
 import type { DialOptions, Wire } from '@raftd/client';
-import type { Listeners } from '../storm/listeners.js';
 import type { RandomStream } from '../../kernel/random.js';
+import type { Listeners } from '../storm/listeners.js';
 import { ClientEnd, type Down, END, type Up } from './client-end.js';
-import type { Carriage } from './frames.js';
 import type { Latency } from './latency.js';
 import { OneWay, type Parcel, type Way } from './one-way.js';
 import { ServerEnd } from './server-end.js';
@@ -30,7 +29,7 @@ export interface ConnectionOptions {
   readonly up: Latency;
   readonly down: Latency;
   readonly listeners: Listeners;
-  readonly carriage: Carriage;
+  readonly encoded: boolean;
   /** The random stream that decides how the connection ends. */
   readonly fate: RandomStream;
   readonly onOver: () => void;
@@ -54,7 +53,7 @@ export class Connection {
       address: dial.address,
       handlers: dial.handlers,
       reader: options.reader,
-      carriage: options.carriage,
+      encoded: options.encoded,
       up: this.#up,
       down: this.#down,
       onClosing: () => this.#onClientClosing(),
@@ -125,7 +124,7 @@ export class Connection {
   }
 
   #connect(): boolean {
-    const { listeners, dial, carriage } = this.#options;
+    const { listeners, dial, encoded } = this.#options;
     const listener = listeners.listenerAt(dial.address);
     if (listener === undefined) {
       this.#up.break();
@@ -134,7 +133,7 @@ export class Connection {
     }
     this.#server = new ServerEnd({
       listener,
-      carriage,
+      encoded,
       up: this.#up,
       down: this.#down,
       onDown: () => this.#onNodeDown(),

@@ -1,10 +1,9 @@
 import type { DialOptions, Wire } from '@raftd/client';
-import type { Listeners } from '../storm/listeners.js';
-import type { StormPlan } from '../storm/plan.js';
 import type { EventQueue } from '../../kernel/event-queue.js';
 import { RandomStream } from '../../kernel/random.js';
+import type { Listeners } from '../storm/listeners.js';
+import type { StormPlan } from '../storm/plan.js';
 import { Connection, PINGS_MISSED_MS } from './connection.js';
-import type { Carriage } from './frames.js';
 import { Latency } from './latency.js';
 import type { Way } from './one-way.js';
 import type { Reader } from './socket-buffer.js';
@@ -15,7 +14,6 @@ export interface DuplexOptions {
   readonly plan: StormPlan;
   readonly eventQueue: EventQueue;
   readonly listeners: Listeners;
-  readonly carriage: Carriage;
 }
 
 /** The link between one client and one node, with its connections. */
@@ -35,8 +33,8 @@ export class Duplex implements Way {
     this.eventQueue = options.eventQueue;
     const { client, address } = options;
     const { profile, seed } = options.plan;
-    this.#up = new Latency(profile, seed, `cable/${client}/${address}/up`);
-    this.#down = new Latency(profile, seed, `cable/${client}/${address}/down`);
+    this.#up = new Latency(profile, new RandomStream(seed, `cable/${client}/${address}/up`));
+    this.#down = new Latency(profile, new RandomStream(seed, `cable/${client}/${address}/down`));
     this.#fate = new RandomStream(seed, `cable/${client}/${address}/fate`);
   }
 
@@ -45,7 +43,7 @@ export class Duplex implements Way {
   }
 
   dial(dial: DialOptions, reader: Reader): Wire {
-    const { listeners, carriage } = this.#options;
+    const { listeners, plan } = this.#options;
     const connection = new Connection({
       dial,
       reader,
@@ -53,7 +51,7 @@ export class Duplex implements Way {
       up: this.#up,
       down: this.#down,
       listeners,
-      carriage,
+      encoded: plan.profile.encoded,
       fate: this.#fate,
       onOver: () => this.#connections.delete(connection),
     });

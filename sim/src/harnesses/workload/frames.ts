@@ -1,10 +1,10 @@
 import {
   type ClientToServerFrame,
-  type DecodedClientFrame,
-  DEFAULT_WIRE_LIMITS,
-  type Decoded,
   decodeClientFrame,
+  type Decoded,
+  type DecodedClientFrame,
   decodeServerFrame,
+  DEFAULT_WIRE_LIMITS,
   encodeClientFrame,
   encodeServerFrame,
   type Reply,
@@ -14,29 +14,19 @@ import {
 /** A frame in flight: encoded bytes as in production, or the object itself. */
 export type Carried<Frame> = Frame | Uint8Array;
 
-/** How frames travel: through the codec, or by reference, which is faster. */
-export interface Carriage {
-  readonly encoded: boolean;
-  /** Receives each frame that is passed by reference. Tests use it to freeze the object. */
-  readonly inspect?: ((frame: object) => void) | undefined;
-}
-
+/** Unless frames are `encoded`, they are passed by reference, which is faster. */
 export function carryUp(
-  { encoded, inspect }: Carriage,
+  encoded: boolean,
   frame: ClientToServerFrame,
 ): Carried<ClientToServerFrame> {
-  if (encoded) return fitting(encodeClientFrame(frame));
-  inspect?.(frame);
-  return frame;
+  return encoded ? fitting(encodeClientFrame(frame)) : frame;
 }
 
 export function carryDown(
-  { encoded, inspect }: Carriage,
+  encoded: boolean,
   frame: ServerToClientFrame,
 ): Carried<ServerToClientFrame> {
-  if (encoded) return fitting(encodeServerFrame(frame));
-  inspect?.(frame);
-  return frame;
+  return encoded ? fitting(encodeServerFrame(frame)) : frame;
 }
 
 /** Decodes a client's frame. The network never corrupts frames, so a failure is a bug. */

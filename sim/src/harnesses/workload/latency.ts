@@ -1,5 +1,5 @@
+import type { RandomStream } from '../../kernel/random.js';
 import type { StormProfile } from '../storm/profile.js';
-import { RandomStream } from '../../kernel/random.js';
 
 /**
  * Generates the latencies of one link. Each depends only on the profile, the seed, the link's name
@@ -8,11 +8,13 @@ import { RandomStream } from '../../kernel/random.js';
 export class Latency {
   readonly #profile: StormProfile;
   readonly #stream: RandomStream;
+  readonly #onSlow: (() => void) | undefined;
   #isCalm = false;
 
-  constructor(profile: StormProfile, seed: number, way: string) {
+  constructor(profile: StormProfile, stream: RandomStream, onSlow?: () => void) {
     this.#profile = profile;
-    this.#stream = new RandomStream(seed, way);
+    this.#stream = stream;
+    this.#onSlow = onSlow;
   }
 
   /** Stops the `delay` fault on this link. */
@@ -26,6 +28,8 @@ export class Latency {
     const [low, high] = latencyMs;
     const isSlow = this.#stream.percent(slowPercent) && !this.#isCalm;
     const share = this.#stream.next();
-    return isSlow ? high + share * slowMs : low + share * (high - low);
+    if (!isSlow) return low + share * (high - low);
+    this.#onSlow?.();
+    return high + share * slowMs;
   }
 }

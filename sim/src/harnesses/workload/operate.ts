@@ -1,4 +1,3 @@
-import { assertNever } from '../../assert-never.js';
 import type { ClientOperation } from './operation.js';
 import { acquire } from './operations/acquire.js';
 import { endGrant } from './operations/end-grant.js';
@@ -18,30 +17,24 @@ import { deleteKey, deleteRange, put } from './operations/write.js';
 import type { Worker } from './worker.js';
 
 /** Runs one operation with the real client library, and resolves when it has finished. */
-export async function operate(worker: Worker, operation: ClientOperation): Promise<void> {
+export function operate(worker: Worker, operation: ClientOperation): Promise<unknown> {
   switch (operation.type) {
     case 'get':
-      await get(worker, operation);
-      return;
+      return get(worker, operation);
     case 'get-leased':
-      await getLeased(worker, operation);
-      return;
+      return getLeased(worker, operation);
     case 'put':
-      await put(worker, operation);
-      return;
+      return put(worker, operation);
     case 'delete':
-      await deleteKey(worker, operation);
-      return;
+      return deleteKey(worker, operation);
     case 'compare-and-put':
       return compareAndPut(worker, operation);
     case 'transact':
       return transact(worker, operation);
     case 'range':
-      await range(worker);
-      return;
+      return range(worker);
     case 'delete-range':
-      await deleteRange(worker, operation);
-      return;
+      return deleteRange(worker, operation);
     case 'put-leased':
       return putLeased(worker, operation);
     case 'unbind':
@@ -66,7 +59,5 @@ export async function operate(worker: Worker, operation: ClientOperation): Promi
       return endGrant(worker, operation);
     case 'fence-advance':
       return fenceAdvance(worker, operation);
-    default:
-      assertNever(operation);
   }
 }

@@ -2,7 +2,7 @@ import type { DecodedClientFrame, ErrorBody, ServerToClientFrame } from '@raftd/
 import type { ClientConnection, ClientHandlers } from '@raftd/server';
 import type { NodeListener } from '../storm/listeners.js';
 import { type Down, END, type Up } from './client-end.js';
-import { bytesDown, type Carriage, carryDown, readUp } from './frames.js';
+import { bytesDown, carryDown, readUp } from './frames.js';
 import type { OneWay, Parcel } from './one-way.js';
 import { SocketBuffer } from './socket-buffer.js';
 
@@ -17,7 +17,7 @@ const CLOSE_TIMEOUT_MS = 1_000;
 
 export interface ServerEndOptions {
   readonly listener: NodeListener;
-  readonly carriage: Carriage;
+  readonly encoded: boolean;
   readonly up: OneWay<Up>;
   readonly down: OneWay<Down>;
   /** Called when the node's process exits. */
@@ -77,8 +77,8 @@ export class ServerEnd implements ClientConnection {
   }
 
   #send(frame: ServerToClientFrame): void {
-    const { carriage, down } = this.#options;
-    const carried = carryDown(carriage, frame);
+    const { encoded, down } = this.#options;
+    const carried = carryDown(encoded, frame);
     down.send(carried, bytesDown(carried));
   }
 

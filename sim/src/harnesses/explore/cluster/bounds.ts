@@ -66,3 +66,31 @@ export interface ClusterBounds {
   readonly symmetric: boolean;
   readonly fault: PlantedDriverFault | undefined;
 }
+
+/** Three voters that only elect leaders and replicate. Each scope adds the steps that it tests. */
+export const BASE_BOUNDS: Omit<ClusterBounds, 'name' | 'termsMax' | 'campaignsMax' | 'entriesMax'> =
+  {
+    nodeCount: 3,
+    founderCount: 3,
+    crashesMax: 0,
+    crashesOfOneMax: 0,
+    slowWritesMax: 0,
+    valuesMax: 0,
+    changesMax: 0,
+    changes: [],
+    snapshotsMax: 0,
+    pipelineMax: 1,
+    beatsMax: 0,
+    contact: 'free',
+    silencesMax: 0,
+    votes: 'at-once',
+    network: 'latest',
+    carries: carriesAppends,
+    symmetric: true,
+    fault: undefined,
+  };
+
+/** Drops all messages but those of log replication. Transfers are modeled as ordinary elections. */
+export function carriesAppends({ type }: Message): boolean {
+  return type === 'append-request' || type === 'append-accepted' || type === 'append-rejected';
+}

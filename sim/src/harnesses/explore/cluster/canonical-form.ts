@@ -1,4 +1,4 @@
-import { finish } from '../fingerprint-table.js';
+import { avalanche } from '../../../kernel/random.js';
 import type { StateWriter } from '../state-writer.js';
 import type { ClusterState } from './cluster-state.js';
 import { renamedCode } from './facts.js';
@@ -87,8 +87,8 @@ export class CanonicalForm {
     let second = 0;
     for (const message of sent) {
       const number = this.#space.renamedMessage(message, renaming);
-      first = (first + finish(number + 0x51ed270b)) | 0;
-      second = (second + finish(Math.imul(number, 0x27d4eb2f) ^ 0x165667b1)) | 0;
+      first = (first + avalanche(number + 0x51ed270b)) | 0;
+      second = (second + avalanche(Math.imul(number, 0x27d4eb2f) ^ 0x165667b1)) | 0;
     }
     words.push(sent.length, first, second);
   }

@@ -1,5 +1,6 @@
-import type { ClientPorts, Clock } from '@raftd/client';
+import type { ClientPorts } from '@raftd/client';
 import { type CorePorts, type Instant, Timekeeper } from '@raftd/client/internal';
+import { SILENT } from '../../storm/node/silent-log.js';
 import { clientStepMs, type LeaseConfig } from './lease-config.js';
 
 /**
@@ -17,27 +18,8 @@ const IDLE_PORTS: Omit<ClientPorts, 'clock'> = {
   random: () => 0.5,
   randomId: () => 'id',
   dial: () => ({ send: () => undefined, close: () => undefined }),
-  log: {
-    debug: () => undefined,
-    info: () => undefined,
-    warn: () => undefined,
-    error: () => undefined,
-  },
+  log: SILENT,
 };
-
-/** A clock that the caller sets. */
-class HandClock implements Clock {
-  monotonic = 0;
-  wall = 0;
-
-  monotonicMs(): number {
-    return this.monotonic;
-  }
-
-  wallMs(): number {
-    return this.wall;
-  }
-}
 
 /** The real client's clock dependencies at a fixed time. */
 export class ClientClock {
@@ -62,10 +44,12 @@ export class ClientClock {
 
   /** The monotonic clock stops during a suspension. The wall clock runs on, unless `#wallStops`. */
   #portsOf({ step, slept }: Moment): CorePorts {
-    const clock = new HandClock();
+    let monotonicMs = 0;
+    let wallMs = 0;
+    const clock = { monotonicMs: () => monotonicMs, wallMs: () => wallMs };
     const time = new Timekeeper(clock);
-    clock.monotonic = (step - slept) * this.#stepMs;
-    clock.wall = clock.monotonic + (this.#wallStops ? 0 : slept * this.#stepMs);
+    monotonicMs = (step - slept) * this.#stepMs;
+    wallMs = monotonicMs + (this.#wallStops ? 0 : slept * this.#stepMs);
     time.now();
     return { ...IDLE_PORTS, clock, time };
   }

@@ -4,13 +4,13 @@ import {
   type LogIndex,
   type LogStart,
   type LogWrite,
-  type NodeId,
   NO_INDEX,
+  type NodeId,
 } from '@raftd/raft';
-import type { EventQueue, Booking } from '../../../kernel/event-queue.js';
 import type { DiskProbe } from '../../../kernel/cluster-probe.js';
 import { type DiskWrite, SimulatedDisk } from '../../../kernel/disk.js';
 import type { DriverFault } from '../../../kernel/driver-fault.js';
+import type { Booking, EventQueue } from '../../../kernel/event-queue.js';
 import type { RandomStream } from '../../../kernel/random.js';
 import type { Landed } from '../command.js';
 import type { FaultKind } from '../fault-kind.js';
@@ -147,10 +147,6 @@ export class StormDisk implements DiskProbe {
     return this.#damagedIndex !== undefined || this.#sealedBatch < this.#markedBatch;
   }
 
-  get isWriting(): boolean {
-    return this.#pending !== undefined;
-  }
-
   // ---- operations of the process ----
 
   /** Opens the data directory and recovers it as the real storage does, dropping a torn batch. */
@@ -218,7 +214,7 @@ export class StormDisk implements DiskProbe {
       this.#options.onFault('torn-write');
     }
     const lostWrites = this.#content.crash(0) + (pending === undefined || hasLanded ? 0 : 1);
-    this.#forget();
+    this.#content.forget(this.#options.faults);
     return { lostWrites, landed: hasLanded ? pending.content : undefined };
   }
 
@@ -375,13 +371,6 @@ export class StormDisk implements DiskProbe {
   #apply(content: DiskWrite): void {
     this.#content.append(content, 0, () => undefined);
     this.#content.completeNext();
-  }
-
-  #forget(): void {
-    const { faults } = this.#options;
-    if (faults.has('tail-forgotten')) this.#content.loseLastEntry();
-    if (faults.has('vote-forgotten')) this.#content.alterHardState({ votedFor: undefined });
-    if (faults.has('promise-forgotten')) this.#content.alterHardState({ promiseMs: 0 });
   }
 }
 

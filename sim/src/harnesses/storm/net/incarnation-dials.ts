@@ -1,11 +1,11 @@
 import type { MemberAddress, PeerReport } from '@raftd/protocol';
 import type { Message, NodeId } from '@raftd/raft';
-import type { SnapshotFetchOptions } from '@raftd/server';
+import type { PeerTransport, SnapshotFetchOptions } from '@raftd/server';
 import { RandomStream } from '../../../kernel/random.js';
 import type { SnapshotFetched } from '../events.js';
 import { Dial } from './dial.js';
 import type { PeerEnd, PeerSide } from './peer-end.js';
-import type { PeerDials, PeerNetworkOptions } from './peer-ports.js';
+import type { PeerNetworkOptions } from './peer-ports.js';
 import { SnapshotConnection } from './snapshot-connection.js';
 import type { Wire } from './wire.js';
 
@@ -25,7 +25,7 @@ interface Peer {
 }
 
 /** The outbound peer connections of one process, added and removed by its server. */
-export class IncarnationDials implements PeerDials {
+export class IncarnationDials implements Omit<PeerTransport, 'dialClient'> {
   readonly #from: PeerEnd;
   readonly #side: PeerSide;
   readonly #around: IncarnationDependencies;
@@ -40,9 +40,9 @@ export class IncarnationDials implements PeerDials {
     this.#side = side;
     this.#around = around;
     const life = `${from.id}/${from.process.life}`;
-    this.#redials = new RandomStream(around.seed, `dial/${life}`);
-    this.#detections = new RandomStream(around.seed, `detect/${life}`);
-    this.#parts = new RandomStream(around.seed, `parts/${life}`);
+    this.#redials = new RandomStream(around.plan.seed, `dial/${life}`);
+    this.#detections = new RandomStream(around.plan.seed, `detect/${life}`);
+    this.#parts = new RandomStream(around.plan.seed, `parts/${life}`);
   }
 
   start(): void {
@@ -70,17 +70,17 @@ export class IncarnationDials implements PeerDials {
   }
 
   fetchSnapshot(fetch: SnapshotFetchOptions): { cancel(): void } {
-    const { eventQueue, profile, isCalm, onFault } = this.#around;
+    const { eventQueue, plan, isCalm, onFault } = this.#around;
     const wires = this.#around.wiresTo(fetch.from.address);
     if (wires === undefined) throw new Error(`${fetch.from.address} is not a node address`);
-    const { lossPercent, encoded, snapshots } = profile;
+    const { lossPercent, encoded, snapshots, faults } = plan.profile;
     const tell = (outcome: SnapshotFetched['outcome']): void => {
       const { from, position, fromPart } = fetch;
       const fetched = { node: this.#from.id, from: from.id, index: position.index, fromPart };
       this.#around.observe({ type: 'snapshot-fetched', ...fetched, outcome });
     };
     tell('begun');
-    const isAltering = profile.faults.includes('altered-part') && !isCalm();
+    const isAltering = faults.includes('altered-part') && !isCalm();
     const line = new SnapshotConnection({
       from: this.#from,
       handlers: this.#side.handlers,
@@ -112,7 +112,7 @@ export class IncarnationDials implements PeerDials {
   #connect(id: NodeId, address: string): void {
     const wires = this.#around.wiresTo(address);
     if (wires === undefined) return;
-    const { encoded } = this.#around.profile;
+    const { encoded } = this.#around.plan.profile;
     const { handlers } = this.#side;
     const dial = new Dial({
       from: this.#from,

@@ -1,12 +1,10 @@
-import { RandomStream } from '../../../kernel/random.js';
 import { addressOf } from '../node/identity.js';
 import { IncarnationDials } from './incarnation-dials.js';
-import { linkProfileOf, LinkConditions } from './link-conditions.js';
 import { Links } from './links.js';
 import type { PeerEnd, PeerSide } from './peer-end.js';
+import type { PeerNetworkOptions } from './peer-ports.js';
 import { RelayNetwork } from './relay-network.js';
 import { Wire } from './wire.js';
-import type { PeerNetworkOptions, PeerDials } from './peer-ports.js';
 
 /** The simulated network between nodes. Each pair of nodes has one `Wire` for each direction. */
 export class PeerNetwork {
@@ -23,11 +21,12 @@ export class PeerNetwork {
     this.#ends = ends;
     this.links = new Links(ends.length);
     this.relays = new RelayNetwork({ ...options, links: this.links, nodes: ends });
-    this.#wires = ends.map((from) => ends.map((to) => this.#makeWire(from, to)));
+    const around = { ...options, links: this.links };
+    this.#wires = ends.map((from) => ends.map((to) => new Wire(from, to, around)));
   }
 
   /** Creates the connections for a new process of `from`. They dial only after `start`. */
-  connect(from: PeerEnd, side: PeerSide): PeerDials {
+  connect(from: PeerEnd, side: PeerSide): IncarnationDials {
     return new IncarnationDials(from, side, {
       ...this.#options,
       wiresTo: (address) => {
@@ -51,15 +50,5 @@ export class PeerNetwork {
     const wire = this.#wires[from.position]?.[to.position];
     if (wire === undefined) throw new Error(`no wire from ${from.id} to ${to.id}`);
     return wire;
-  }
-
-  #makeWire(from: PeerEnd, to: PeerEnd): Wire {
-    const { eventQueue, seed, profile, observe, onFault } = this.#options;
-    const draws = new RandomStream(seed, `link/${from.id}/${to.id}`);
-    const linkConditions = new LinkConditions(linkProfileOf(profile), draws, onFault);
-    const around = { eventQueue, links: this.links, encoded: profile.encoded, observe };
-    return new Wire(from, to, around, linkConditions, () => {
-      onFault('reorder');
-    });
   }
 }

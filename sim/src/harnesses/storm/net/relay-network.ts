@@ -1,7 +1,7 @@
 import type { DialClient } from '@raftd/server';
-import { Duplex } from '../../workload/duplex.js';
 import type { EventQueue } from '../../../kernel/event-queue.js';
 import { RandomStream } from '../../../kernel/random.js';
+import { Duplex } from '../../workload/duplex.js';
 import type { Listeners } from '../listeners.js';
 import { addressOf } from '../node/identity.js';
 import type { StormPlan } from '../plan.js';
@@ -70,8 +70,7 @@ export class RelayNetwork {
     if (to === undefined) throw new Error(`assertion failed: no node has the address ${address}`);
     const known = this.#routes.find((route) => route.from === from && route.to === to);
     if (known !== undefined) return known;
-    const carriage = { encoded: plan.profile.encoded };
-    const cable = new Duplex({ ...this.#options, client: from.id, address, carriage });
+    const cable = new Duplex({ ...this.#options, client: from.id, address });
     const route = { from, to, cable };
     this.#routes.push(route);
     this.#followLinks(route);

@@ -1,12 +1,15 @@
 import type { PeerReport } from '@raftd/protocol';
 import type { Message } from '@raftd/raft';
-import type { EventQueue } from '../../../kernel/event-queue.js';
 import type { PeerHandlers } from '@raftd/server';
-import { freezeMessage } from '../../../kernel/freeze-message.js';
+import type { EventQueue } from '../../../kernel/event-queue.js';
 import type { Lost } from '../../../kernel/events.js';
+import { freezeMessage } from '../../../kernel/freeze-message.js';
+import { RandomStream } from '../../../kernel/random.js';
+import { Latency } from '../../workload/latency.js';
 import type { StormEvent } from '../events.js';
+import type { FaultKind } from '../fault-kind.js';
+import type { StormPlan } from '../plan.js';
 import type { InboundHandler } from './inbound-handlers.js';
-import type { LinkConditions } from './link-conditions.js';
 import type { Links } from './links.js';
 import { messagesAcross } from './peer-codec.js';
 import type { PeerEnd } from './peer-end.js';
@@ -15,9 +18,9 @@ import type { PeerEnd } from './peer-end.js';
 export interface WireDependencies {
   readonly eventQueue: EventQueue;
   readonly links: Links;
-  /** Whether frames are encoded and decoded. */
-  readonly encoded: boolean;
+  readonly plan: StormPlan;
   observe(event: StormEvent): void;
+  onFault(kind: FaultKind): void;
 }
 
 /** Appends have their own lane, because large ones must not delay other messages (R-085). */
@@ -40,29 +43,30 @@ export class Wire {
   readonly to: PeerEnd;
   readonly #from: PeerEnd;
   readonly #around: WireDependencies;
-  readonly #linkConditions: LinkConditions;
-  readonly #onReorder: () => void;
+  /** Every frame consumes the same draws, so the k-th frame is independent of other links. */
+  readonly #draws: RandomStream;
+  readonly #latency: Latency;
+  #isCalm = false;
   /** For each lane, the current frame and the latest arrival time so far. */
   readonly #frames: [Frame | undefined, Frame | undefined] = [undefined, undefined];
   readonly #latestMs: [number, number] = [0, 0];
 
-  constructor(
-    from: PeerEnd,
-    to: PeerEnd,
-    around: WireDependencies,
-    linkConditions: LinkConditions,
-    onReorder: () => void,
-  ) {
+  constructor(from: PeerEnd, to: PeerEnd, around: WireDependencies) {
     this.#from = from;
     this.to = to;
     this.#around = around;
-    this.#linkConditions = linkConditions;
-    this.#onReorder = onReorder;
+    const { seed, profile } = around.plan;
+    const slowPercent = this.#has('delay') ? profile.slowPercent : 0;
+    this.#draws = new RandomStream(seed, `link/${from.id}/${to.id}`);
+    this.#latency = new Latency({ ...profile, slowPercent }, this.#draws, () =>
+      around.onFault('delay'),
+    );
   }
 
   /** Stops random faults. Frames that are already delayed do not hold up new ones. */
   becomeCalm(): void {
-    this.#linkConditions.becomeCalm();
+    this.#isCalm = true;
+    this.#latency.becomeCalm();
     this.#latestMs.fill(0);
   }
 
@@ -72,7 +76,7 @@ export class Wire {
 
   /** Draws the latency of the next packet. */
   latencyMs(): number {
-    return this.#linkConditions.latencyMs();
+    return this.#latency.nextMs();
   }
 
   /** Sends a handshake packet. It is lost only on a cut link, because TCP retransmits. */
@@ -123,30 +127,28 @@ export class Wire {
     this.#around.observe({ type: 'lost', message, reason });
   }
 
+  /** Whether this kind of fault currently affects the link. */
+  #has(kind: FaultKind): boolean {
+    return !this.#isCalm && this.#around.plan.profile.faults.includes(kind);
+  }
+
   #depart(frame: Frame, lane: Lane): void {
-    const { eventQueue } = this.#around;
-    const { isLost, delayMs, copyDelayMs } = this.#linkConditions.next();
-    let arrivesMs = eventQueue.nowMs + delayMs;
-    const latestMs = this.#latestMs[lane];
-    if (arrivesMs < latestMs) {
-      if (this.#linkConditions.reorders) this.#onReorder();
-      else arrivesMs = latestMs;
-    } else {
-      this.#latestMs[lane] = arrivesMs;
-    }
-    if (isLost) {
-      eventQueue.at(arrivesMs, () => {
-        this.#loseAll(frame, 'chance');
-      });
-      return;
-    }
+    const { eventQueue, plan, onFault } = this.#around;
+    const { lossPercent, duplicatePercent, latencyMs } = plan.profile;
+    const isLost = this.#draws.percent(lossPercent) && this.#has('drop');
+    const isDoubled = this.#draws.percent(duplicatePercent) && this.#has('duplicate') && !isLost;
+    let arrivesMs = eventQueue.nowMs + this.latencyMs();
+    const copyDelayMs = this.#draws.between(0, 4 * latencyMs[1]);
+    if (isLost) onFault('drop');
+    if (isDoubled) onFault('duplicate');
+    if (arrivesMs >= this.#latestMs[lane]) this.#latestMs[lane] = arrivesMs;
+    else if (this.#has('reorder')) onFault('reorder');
+    else arrivesMs = this.#latestMs[lane];
     eventQueue.at(arrivesMs, () => {
-      this.#arrive(frame, 'original');
+      if (isLost) this.#loseAll(frame, 'chance');
+      else this.#arrive(frame, 'original');
     });
-    if (copyDelayMs === undefined) return;
-    eventQueue.at(arrivesMs + copyDelayMs, () => {
-      this.#arrive(frame, 'duplicate');
-    });
+    if (isDoubled) eventQueue.at(arrivesMs + copyDelayMs, () => this.#arrive(frame, 'duplicate'));
   }
 
   #arrive(frame: Frame, copy: Copy): void {
@@ -161,8 +163,8 @@ export class Wire {
       frame.onReset(frame.inbound);
       return;
     }
-    const { observe, encoded } = this.#around;
-    const messages = encoded ? messagesAcross(frame.messages) : frame.messages;
+    const { observe, plan } = this.#around;
+    const messages = plan.profile.encoded ? messagesAcross(frame.messages) : frame.messages;
     for (const message of messages) observe({ type: 'delivered', message, copy });
     process.deliver(() => {
       handlers.onMessages(this.#from.id, messages);

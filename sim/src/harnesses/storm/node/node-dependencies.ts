@@ -8,10 +8,10 @@ import type {
   RaftOptions,
 } from '@raftd/raft';
 import type { ServerOptions } from '@raftd/server';
-import type { EventQueue } from '../../../kernel/event-queue.js';
 import type { CommittedLog } from '../../../kernel/committed-log.js';
 import type { DriverFault } from '../../../kernel/driver-fault.js';
-import type { Administrators } from '../administration.js';
+import type { EventQueue } from '../../../kernel/event-queue.js';
+import type { Administrators } from '../../workload/operator/console.js';
 import type { StormEvent } from '../events.js';
 import type { FaultKind } from '../fault-kind.js';
 import type { PeerNetwork } from '../net/peer-network.js';
@@ -43,7 +43,7 @@ export interface NodeDependencies {
   /** The committed entries of all nodes, including compacted ones. */
   readonly committed: CommittedLog;
   readonly network: () => PeerNetwork;
-  readonly administrators: () => Administrators;
+  readonly administrators: Administrators;
   /** Whether the last committed configuration includes the node's current incarnation. */
   isMember(node: Pick<ConfigurationMember, 'id' | 'incarnation'>): boolean;
   /** The highest commit index that any node ever reached. */

@@ -20,18 +20,17 @@ import type { SimProcess } from '../../../kernel/process.js';
 import { RandomStream } from '../../../kernel/random.js';
 import { checksum } from '../checksum.js';
 import type { DiskFault } from '../disk/disk-fault.js';
-import { SnapshotFiles } from '../disk/snapshot-files.js';
 import type { DiskContent } from '../disk/recover.js';
+import { SnapshotFiles } from '../disk/snapshot-files.js';
 import type { StormDisk } from '../disk/storm-disk.js';
 import type { NodeListener } from '../listeners.js';
 import { InboundHandlers } from '../net/inbound-handlers.js';
+import type { IncarnationDials } from '../net/incarnation-dials.js';
 import type { PeerEnd, PeerSide } from '../net/peer-end.js';
-import type { PeerDials } from '../net/peer-ports.js';
 import { serverLimitsOf } from '../profile.js';
 import { clusterHash } from './cluster-hash.js';
-import type { NodeDependencies } from './node-dependencies.js';
 import { addressOf } from './identity.js';
-import { observeCore } from './observe-core.js';
+import type { NodeDependencies } from './node-dependencies.js';
 import { ObservedMachine } from './observed-machine.js';
 import { SILENT } from './silent-log.js';
 import { indexIn } from './sliced-state.js';
@@ -54,11 +53,10 @@ export class NodeIncarnation implements NodeListener {
   readonly #around: NodeDependencies;
   readonly #server: Server;
   readonly #peerSide: PeerSide;
-  readonly #dials: PeerDials;
+  readonly #dials: IncarnationDials;
   readonly #turns: RandomStream;
   readonly #onDown: Set<() => void> = new Set();
-  #view: CoreView | undefined;
-  #leaseHeld: () => boolean = () => false;
+  #watch: CoreWatch | undefined;
 
   constructor(
     host: IncarnationHost,
@@ -76,7 +74,7 @@ export class NodeIncarnation implements NodeListener {
     this.observed = new ObservedMachine(machine, {
       node: host.id,
       partBytesMax: profile.snapshots?.partBytesMax ?? Number.POSITIVE_INFINITY,
-      view: () => this.#view,
+      view: () => this.view,
       observe,
     });
     this.#turns = new RandomStream(seed, `turn/${host.id}/${host.process.life}`);
@@ -99,11 +97,11 @@ export class NodeIncarnation implements NodeListener {
 
   /** Undefined until the node belongs to a cluster. */
   get view(): CoreView | undefined {
-    return this.#view;
+    return this.#watch?.view;
   }
 
   leaseHeld(): boolean {
-    return this.#leaseHeld();
+    return this.#watch?.leaseReadIndex(this.process.clock.monotonicMs()) !== undefined;
   }
 
   start(): void {
@@ -183,18 +181,13 @@ export class NodeIncarnation implements NodeListener {
   }
 
   #watched(core: Raft): Raft {
-    const { observe } = this.#around;
-    const { clock } = this.process;
-    const leaseReadIndex = core.leaseReadIndex.bind(core);
-    const watch = new CoreWatch(this.node, core, this.#host.log, observe);
-    this.#leaseHeld = () => leaseReadIndex(clock.monotonicMs()) !== undefined;
-    this.#view = watch.view;
-    observeCore(core, watch, {
+    this.#watch = new CoreWatch(core, {
+      ...this.#around,
       node: this.node,
-      highestCommit: () => this.#around.highestCommit(),
-      observe,
+      log: this.#host.log,
       machineState: () => this.#stateAt(this.observed.machine.appliedIndex),
     });
+    this.#watch.booted();
     return core;
   }
 

@@ -2,6 +2,7 @@ import type { Coordinator } from '@raftd/coordinator';
 import type { MemberAddress } from '@raftd/protocol';
 import type { NodeId } from '@raftd/raft';
 import { NodeFault } from '@raftd/server';
+import { CLOCK_RATE_BOUND } from '../../../kernel/clock-rate-bound.js';
 import type { DiskProbe, NodeProbe } from '../../../kernel/cluster-probe.js';
 import type { CoreView } from '../../../kernel/core-view.js';
 import { LogMirror } from '../../../kernel/log-mirror.js';
@@ -13,10 +14,9 @@ import type { DiskContent } from '../disk/recover.js';
 import { StormDisk } from '../disk/storm-disk.js';
 import type { NodeListener } from '../listeners.js';
 import type { PeerSide } from '../net/peer-end.js';
-import { type IncarnationHost, NodeIncarnation } from './node-incarnation.js';
-import type { NodeDependencies } from './node-dependencies.js';
 import { addressOf } from './identity.js';
-import { CLOCK_RATE_BOUND } from '../../../kernel/clock-rate-bound.js';
+import type { NodeDependencies } from './node-dependencies.js';
+import { type IncarnationHost, NodeIncarnation } from './node-incarnation.js';
 
 /**
  * The largest offset between the monotonic clocks of two hosts. Each clock counts from the boot of
@@ -316,7 +316,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
     const { id, incarnation } = this;
     const change = { type: 'join', id, address: addressOf(id), incarnation, rejoin } as const;
     const request = { type: 'member-change', change } as const;
-    this.#joining = this.#around.administrators().askFrom(this, request, (answer) => {
+    this.#joining = this.#around.administrators.askFrom(this, request, (answer) => {
       this.#joining = undefined;
       if (answer.type !== 'members') throw new Error(`${id}: unexpected reply ${answer.type}`);
       const { cluster } = answer;

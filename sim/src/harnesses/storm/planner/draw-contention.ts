@@ -1,7 +1,7 @@
+import { Rng } from '../../../kernel/random.js';
 import type { ClientOperation } from '../../workload/operation.js';
 import type { TimedCommand } from '../command.js';
 import type { StormProfile } from '../profile.js';
-import { Rng } from './rng.js';
 
 /** The mean time between two planned contests, in which two clients compete for one election. */
 const GAP_MS = 10_000;

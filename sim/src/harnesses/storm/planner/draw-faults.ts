@@ -1,7 +1,7 @@
+import { Rng } from '../../../kernel/random.js';
 import type { TimedCommand } from '../command.js';
 import type { StormProfile } from '../profile.js';
 import { CLIENT_EPISODES } from './client-episodes.js';
-import { Rng } from './rng.js';
 import { DISK_EPISODES } from './disk-episodes.js';
 import { type Episode, Script } from './episode.js';
 import { MEMBERSHIP_EPISODES } from './membership-episodes.js';

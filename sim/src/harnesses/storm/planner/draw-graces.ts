@@ -1,5 +1,5 @@
+import { Rng } from '../../../kernel/random.js';
 import type { TimedCommand } from '../command.js';
-import { Rng } from './rng.js';
 
 const GRACE_PERCENT = 35;
 const GRACE_MIN_MS = 200;

@@ -1,7 +1,7 @@
+import { Rng, type Weighted } from '../../../kernel/random.js';
 import type { ClientOperation } from '../../workload/operation.js';
 import type { TimedCommand } from '../command.js';
 import type { StormProfile } from '../profile.js';
-import { Rng, type Weighted } from './rng.js';
 import { SEMAPHORE, SHARED_LOCK } from './draw-locks.js';
 
 type Intervene = Extract<ClientOperation, { readonly type: 'intervene' }>;

@@ -1,6 +1,6 @@
+import { Rng } from '../../../kernel/random.js';
 import type { TimedCommand } from '../command.js';
 import type { StormProfile } from '../profile.js';
-import { Rng } from './rng.js';
 
 /** The minimum and maximum number of reads to generate for each put of a leased key. */
 const READS: readonly [least: number, most: number] = [1, 3];

@@ -1,7 +1,7 @@
 import type { Settings } from '@raftd/coordinator';
 import type { RaftLimits } from '@raftd/raft';
+import { Rng } from '../../../kernel/random.js';
 import type { SnapshotProfile, TightLimits } from '../profile.js';
-import { Rng } from './rng.js';
 
 /**
  * The percentages of seeds that run with low limits: `SMALL_CLUSTER_PERCENT` for the state

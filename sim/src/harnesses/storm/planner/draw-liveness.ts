@@ -1,6 +1,6 @@
+import { Rng } from '../../../kernel/random.js';
 import type { LastingBreakage, LivenessPlan } from '../plan.js';
 import { machineCountOf, type StormProfile } from '../profile.js';
-import { Rng } from './rng.js';
 
 const BREAKAGES: readonly LastingBreakage[] = ['down', 'frozen', 'isolated', 'mute', 'deaf'];
 

@@ -1,7 +1,7 @@
+import { Rng } from '../../../kernel/random.js';
 import type { ClientOperation } from '../../workload/operation.js';
 import type { TimedCommand } from '../command.js';
 import type { StormProfile } from '../profile.js';
-import { Rng } from './rng.js';
 
 /**
  * The simulator identifies elections by number. The exclusive elections use 0 to 2, and the shared

@@ -1,7 +1,7 @@
+import { Rng, type Weighted } from '../../../kernel/random.js';
 import type { ClientOperation } from '../../workload/operation.js';
 import type { ClientTarget, TimedCommand } from '../command.js';
 import type { StormProfile } from '../profile.js';
-import { Rng, type Weighted } from './rng.js';
 
 /**
  * The percentage of `fenceAdvance` calls that pick a random resource instead of the one that their

@@ -1,6 +1,6 @@
+import { Rng } from '../../../kernel/random.js';
 import { FAULT_KINDS, type FaultKind } from '../fault-kind.js';
 import type { StormProfile } from '../profile.js';
-import { Rng } from './rng.js';
 import { drawSnapshots, drawTightLimits } from './draw-limits.js';
 
 /** The settings of a simulation plan that the caller can choose. All other settings are random. */

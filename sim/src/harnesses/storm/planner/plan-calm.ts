@@ -1,7 +1,7 @@
+import { Rng } from '../../../kernel/random.js';
 import type { ClientOperation } from '../../workload/operation.js';
 import type { TimedCommand } from '../command.js';
 import type { StormPlan } from '../plan.js';
-import { Rng } from './rng.js';
 import { drawProfile } from './draw-profile.js';
 
 /**

@@ -1,7 +1,7 @@
+import { Rng } from '../../../kernel/random.js';
 import type { TimedCommand } from '../command.js';
 import type { StormPlan } from '../plan.js';
 import type { StormProfile } from '../profile.js';
-import { Rng } from './rng.js';
 import { drawContention } from './draw-contention.js';
 import { drawFaults } from './draw-faults.js';
 import { drawGraces } from './draw-graces.js';

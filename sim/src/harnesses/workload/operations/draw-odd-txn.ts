@@ -1,6 +1,6 @@
 import type { KeyValue } from '@raftd/client';
-import type { AskedCompare, AskedStep } from '../../storm/events.js';
 import type { RandomStream } from '../../../kernel/random.js';
+import type { AskedCompare, AskedStep } from '../../storm/events.js';
 import { keyName, oddKeyName } from '../names.js';
 
 /** An arbitrary transaction. The values of its puts are filled in later. */
@@ -35,53 +35,49 @@ const NUMBER_MAX = 1_000;
 
 /** Picks a key to compare or read. Prefers plain keys, because they have changed many times. */
 export function drawComparedKey(rng: RandomStream): string {
-  return rng.percent(PLAIN_PERCENT) ? keyName(draw(rng, KEYS)) : drawOddKey(rng);
+  return rng.percent(PLAIN_PERCENT) ? keyName(rng.whole(0, KEYS - 1)) : drawOddKey(rng);
 }
 
 function drawOddKey(rng: RandomStream): string {
-  return oddKeyName(draw(rng, KEYS));
+  return oddKeyName(rng.whole(0, KEYS - 1));
 }
 
 /** Generates an arbitrary transaction. It may read ordinary keys, but writes only its own set. */
 export function drawOddTxn(rng: RandomStream, known: Known): OddTxn {
   const arm = (): readonly AskedStep[] =>
-    Array.from({ length: draw(rng, STEPS_MAX + 1) }, () => drawStep(rng, known));
+    Array.from({ length: rng.whole(0, STEPS_MAX) }, () => drawStep(rng, known));
   return {
-    compares: Array.from({ length: pick(rng, COMPARES) }, () => drawCompare(rng, known)),
+    compares: Array.from({ length: rng.pick(COMPARES) }, () => drawCompare(rng, known)),
     then: arm(),
     otherwise: arm(),
   };
 }
 
 function drawCompare(rng: RandomStream, known: Known): AskedCompare {
-  const target = pick(rng, TARGETS);
-  const operator = pick(rng, OPERATORS);
+  const target = rng.pick(TARGETS);
+  const operator = rng.pick(OPERATORS);
   const isOfKnown = rng.percent(OF_KNOWN_PERCENT);
   const key = isOfKnown ? known.key : drawOddKey(rng);
   const record = isOfKnown ? known.record : undefined;
   if (target === 'value') {
-    return { target, key, operator, operand: record?.valueText ?? String(draw(rng, NUMBER_MAX)) };
+    return {
+      target,
+      key,
+      operator,
+      operand: record?.valueText ?? String(rng.whole(0, NUMBER_MAX - 1)),
+    };
   }
   // Use either revision as the operand, to detect code that confuses them.
   const { version = 0, createRevision = 0, modRevision = 0 } = record ?? {};
-  const number = target === 'version' ? version : pick(rng, [createRevision, modRevision]);
-  const near = Math.max(0, number + pick(rng, OFF_BY));
-  return { target, key, operator, operand: isOfKnown ? near : draw(rng, NUMBER_MAX) };
+  const number = target === 'version' ? version : rng.pick([createRevision, modRevision]);
+  const near = Math.max(0, number + rng.pick(OFF_BY));
+  return { target, key, operator, operand: isOfKnown ? near : rng.whole(0, NUMBER_MAX - 1) };
 }
 
 function drawStep(rng: RandomStream, { lease }: Known): AskedStep {
-  const type = pick(rng, STEPS);
+  const type = rng.pick(STEPS);
   const key = type === 'get' ? drawComparedKey(rng) : drawOddKey(rng);
   if (type === 'delete-range') return { type, start: key, end: oddKeyName(KEYS) };
   if (type !== 'put') return { type, key };
   return { type, key, value: '', lease: rng.percent(LEASED_PERCENT) ? lease : undefined };
-}
-
-function pick<Item>(rng: RandomStream, items: readonly [Item, ...Item[]]): Item {
-  return items[draw(rng, items.length)] ?? items[0];
-}
-
-/** Returns a random integer in [0, end). */
-function draw(rng: RandomStream, end: number): number {
-  return Math.floor(rng.next() * end);
 }

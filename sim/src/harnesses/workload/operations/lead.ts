@@ -43,7 +43,7 @@ export async function lead(worker: Worker, operation: Lead): Promise<void> {
 }
 
 export function drawPolicy(worker: Worker): SuspectPolicy {
-  return POLICIES[Math.floor(worker.rng.next() * POLICIES.length)] ?? 'pause';
+  return worker.rng.pick(POLICIES);
 }
 
 async function resign(worker: Worker, leadership: Leadership): Promise<boolean> {

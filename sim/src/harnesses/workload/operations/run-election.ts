@@ -23,7 +23,7 @@ export async function runElection(worker: Worker, operation: Run): Promise<void>
   const cancel = worker.afterRest(operation.holdMs + PATIENCE_MS, () => {
     stop.abort(new Stopped('the operation timed out'));
   });
-  const stuckAfterMs = STUCK_AFTER_MS[Math.floor(worker.rng.next() * STUCK_AFTER_MS.length)];
+  const stuckAfterMs = worker.rng.pick(STUCK_AFTER_MS);
   const { ttlMs, graceMs } = operation;
   const onSuspect = drawPolicy(worker);
   const { signal } = stop;

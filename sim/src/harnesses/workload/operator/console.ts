@@ -1,20 +1,15 @@
-import type {
-  AdminAnswer,
-  Administrators,
-  AdminRequest,
-  AdminHost,
-} from '../../storm/administration.js';
-import type { StormEvent } from '../../storm/events.js';
-import type { Listeners } from '../../storm/listeners.js';
-import type { StormPlan } from '../../storm/plan.js';
 import type { EventQueue } from '../../../kernel/event-queue.js';
 import { ProcessClock } from '../../../kernel/process-clock.js';
 import { SimProcess } from '../../../kernel/process.js';
 import { RandomStream } from '../../../kernel/random.js';
+import type { AdminAnswer, AdminHost, AdminRequest } from '../../storm/administration.js';
+import type { StormEvent } from '../../storm/events.js';
+import type { Listeners } from '../../storm/listeners.js';
+import type { StormPlan } from '../../storm/plan.js';
 import { Duplex } from '../duplex.js';
 import { AdminCall } from './admin-call.js';
 
-export interface ConsoleDependencies extends Listeners {
+export interface AdminDependencies extends Listeners {
   readonly plan: StormPlan;
   readonly eventQueue: EventQueue;
   /** The addresses of all hosts, including spare ones. */
@@ -39,8 +34,8 @@ interface Desk {
 }
 
 /** Sends operators' requests and nodes' join requests. */
-export class Console implements Administrators {
-  readonly #around: ConsoleDependencies;
+export class Administrators {
+  readonly #around: AdminDependencies;
   readonly #process: SimProcess;
   readonly #desks = new Map<string, Desk>();
   readonly #open = new Set<AdminCall>();
@@ -48,7 +43,7 @@ export class Console implements Administrators {
   #isClosed = false;
   #isCalm = false;
 
-  constructor(around: ConsoleDependencies) {
+  constructor(around: AdminDependencies) {
     this.#around = around;
     const clock = new ProcessClock(around.eventQueue.clock, {
       rate: 1,
@@ -59,10 +54,12 @@ export class Console implements Administrators {
     this.#process.start(() => undefined);
   }
 
+  /** Whether no pending operator request can still change the membership. */
   get isQuiet(): boolean {
     return this.#open.size === 0 && this.#around.eventQueue.nowMs >= this.#quietFromMs;
   }
 
+  /** Sends an operator's request. Only one of each kind may be pending. */
   ask(request: AdminRequest, onAnswer: (answer: AdminAnswer) => void): void {
     if (this.#isClosed) return;
     const process = this.#process;
@@ -81,6 +78,7 @@ export class Console implements Administrators {
     this.#disturb(desk);
   }
 
+  /** Sends a request from a node's process, and retries until it succeeds. */
   askFrom(
     machine: AdminHost,
     request: AdminRequest,
@@ -97,6 +95,7 @@ export class Console implements Administrators {
     };
   }
 
+  /** Cancels pending operator requests and accepts no more. */
   close(): void {
     this.#isClosed = true;
     for (const question of this.#open) question.abandon();
@@ -104,6 +103,7 @@ export class Console implements Administrators {
     this.#open.clear();
   }
 
+  /** Stops random connection faults, for the liveness phase. */
   becomeCalm(): void {
     this.#isCalm = true;
     for (const { cables } of this.#desks.values()) {
@@ -131,14 +131,6 @@ export class Console implements Administrators {
     { process }: AdminHost,
     { cables, draws }: Desk,
   ): Pick<ConstructorParameters<typeof AdminCall>[0], 'process' | 'addresses' | 'dial' | 'draws'> {
-    const reader = {
-      get isFrozen(): boolean {
-        return process.isFrozen;
-      },
-      deliver: (input: () => void) => {
-        process.deliver(input);
-      },
-    };
     return {
       process,
       addresses: this.#around.addresses,
@@ -146,7 +138,7 @@ export class Console implements Administrators {
       dial: (options) => {
         const cable = cables.get(options.address);
         if (cable === undefined) throw new Error(`${options.address} is not a node address`);
-        return cable.dial(options, reader);
+        return cable.dial(options, process);
       },
     };
   }
@@ -155,9 +147,8 @@ export class Console implements Administrators {
     const known = this.#desks.get(client);
     if (known !== undefined) return known;
     const { plan, eventQueue, addresses } = this.#around;
-    const carriage = { encoded: plan.profile.encoded };
     const cableTo = (address: string): Duplex =>
-      new Duplex({ client, address, plan, eventQueue, listeners: this.#around, carriage });
+      new Duplex({ client, address, plan, eventQueue, listeners: this.#around });
     const cables = new Map(addresses.map((address) => [address, cableTo(address)]));
     const desk: Desk = { cables, draws: new RandomStream(plan.seed, `desk/${client}`) };
     this.#desks.set(client, desk);

@@ -10,7 +10,7 @@ import {
   type KeyRange,
   type LeaseId,
 } from '@raftd/coordinator';
-import type { Rng } from '../storm/planner/rng.js';
+import type { Rng } from '../../src/kernel/random.js';
 
 const KEYS = ['a', 'aa', 'ab', 'b', 'c', 'd', 'e'] as ByteString[];
 export const FUZZED_LEASES = [etcdLeaseId(1n), etcdLeaseId(-2n), 'native', 'http:1'] as LeaseId[];

@@ -1,5 +1,5 @@
 import type { ClusterIdentity, Entry, HardState, LogWrite } from '@raftd/raft';
-import type { DiskWrite, SimulatedDisk } from './disk.js';
+import type { DiskWrite, SimulatedDisk } from '@raftd/sim';
 
 /** The contents of the store when it was opened. */
 export interface SimulatedContent {
@@ -10,22 +10,20 @@ export interface SimulatedContent {
   readonly entries: readonly Entry[];
 }
 
-type Done<Failure> = (error: Failure | undefined) => void;
+type Done = (error: undefined) => void;
 
 /** The due time of the store's writes, which complete through `later` and never by timer. */
 const NEVER_MS = Number.POSITIVE_INFINITY;
 
 /**
- * The replica's store on a simulated disk. Like the real one, it has one write in flight, calls
- * `done` once and asynchronously, and fails permanently. `Failure` is the port's error type.
+ * The replica's store on a simulated disk. Like the real one, it has one write in flight, and calls
+ * `done` once and asynchronously.
  */
-export class SimulatedStore<Failure extends Error = Error> {
+export class SimulatedStore {
   readonly #disk: SimulatedDisk;
   readonly #incarnation: string;
   /** Schedules a write's completion to run after the current call has returned. */
   readonly #later: (complete: () => void) => void;
-  #failure: Failure | undefined;
-  #failNext: Failure | undefined;
   #isBusy = false;
   #isClosed = false;
   #onClosed: (() => void) | undefined;
@@ -50,17 +48,12 @@ export class SimulatedStore<Failure extends Error = Error> {
     };
   }
 
-  append(write: LogWrite, done: Done<Failure>): void {
+  append(write: LogWrite, done: Done): void {
     this.#submit({ type: 'log', write }, done);
   }
 
-  saveIdentity(identity: ClusterIdentity, done: Done<Failure>): void {
+  saveIdentity(identity: ClusterIdentity, done: Done): void {
     this.#submit({ type: 'identity', identity }, done);
-  }
-
-  /** Makes the next write and all later ones fail with this error. */
-  failNext(failure: Failure): void {
-    this.#failNext = failure;
   }
 
   close(done: () => void): void {
@@ -70,29 +63,21 @@ export class SimulatedStore<Failure extends Error = Error> {
     else this.#later(done);
   }
 
-  #submit(content: DiskWrite, done: Done<Failure>): void {
+  #submit(content: DiskWrite, done: Done): void {
     if (this.#isClosed) throw new Error('cannot write to a closed store');
     if (this.#isBusy) throw new Error('only one write in flight at a time');
     this.#isBusy = true;
-    const failure = this.#failure ?? this.#failNext;
-    if (failure !== undefined) {
-      this.#failure = failure;
-      this.#later(() => {
-        this.#finish(done, failure);
-      });
-      return;
-    }
     this.#disk.append(content, NEVER_MS, () => {
-      this.#finish(done, undefined);
+      this.#finish(done);
     });
     this.#later(() => {
       this.#disk.completeNext();
     });
   }
 
-  #finish(done: Done<Failure>, failure: Failure | undefined): void {
+  #finish(done: Done): void {
     this.#isBusy = false;
-    done(failure);
+    done(undefined);
     this.#onClosed?.();
     this.#onClosed = undefined;
   }

@@ -1,7 +1,7 @@
 import type { ByteString, Coordinator, KeyRecord } from '@raftd/coordinator';
-import { isSameContent } from '../../checkers/history/same-content.js';
-import { InvariantBroken } from '../../checkers/invariants/invariant.js';
-import type { Rng } from '../storm/planner/rng.js';
+import { isSameContent } from '../../src/checkers/history/same-content.js';
+import { InvariantBroken } from '../../src/checkers/invariants/invariant.js';
+import type { Rng } from '../../src/kernel/random.js';
 
 interface Bookmark {
   readonly machine: Coordinator;
@@ -36,20 +36,14 @@ export class RangePager {
     if (page.type === 'range') this.#read(machine, page, whole);
   }
 
-  /** On the node that issued it, a cursor must continue correctly or report that it expired. */
-  turn(): void {
+  /**
+   * A cursor must continue correctly or report that it expired, both on the node that issued it
+   * and on `other`, which may be another node or the same one after a restart.
+   */
+  turn(other?: Coordinator): void {
     const bookmark = this.#take();
     if (bookmark === undefined) return;
-    const { machine, cursor, rest } = bookmark;
-    const page = machine.query({ type: 'range-next', cursor });
-    if (page.type === 'cursor-expired') this.seen.expired += 1;
-    else if (page.type === 'range') this.#read(machine, page, rest);
-  }
-
-  /** On another node or after a restart, a cursor must return the same keys or report expiry. */
-  carryTo(machine: Coordinator): void {
-    const bookmark = this.#take();
-    if (bookmark === undefined) return;
+    const machine = other ?? bookmark.machine;
     const page = machine.query({ type: 'range-next', cursor: bookmark.cursor });
     if (page.type === 'cursor-expired') this.seen.expired += 1;
     else if (page.type === 'range') this.#read(machine, page, bookmark.rest);

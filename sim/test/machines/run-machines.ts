@@ -7,12 +7,18 @@ import {
   type Query,
   type Settings,
 } from '@raftd/coordinator';
-import { isSameContent } from '../../checkers/history/same-content.js';
-import { InvariantBroken } from '../../checkers/invariants/invariant.js';
-import { Rng, type Weighted } from '../storm/planner/rng.js';
-import { MachineCluster, type MachineClusterOptions } from './machine-cluster.js';
+import { isSameContent } from '../../src/checkers/history/same-content.js';
+import { InvariantBroken } from '../../src/checkers/invariants/invariant.js';
+import { FuzzClient } from '../../src/harnesses/machines/fuzz-client.js';
+import {
+  injectFault,
+  MachineCluster,
+  type MachineClusterOptions,
+  recover,
+  someMachine,
+} from '../../src/harnesses/machines/machine-cluster.js';
+import { Rng, type Weighted } from '../../src/kernel/random.js';
 import { RangePager } from './range-pager.js';
-import { FuzzClient } from './fuzz-client.js';
 
 /** Limits small enough that random commands reach all of them. */
 export const SMALL_SETTINGS: Settings = {
@@ -134,7 +140,7 @@ function takeStep(rng: Rng, cluster: MachineCluster, client: FuzzClient, turner:
 function turnPages(rng: Rng, turner: RangePager, machine: Coordinator): void {
   turner.open(machine);
   turner.turn();
-  if (rng.percent(30)) turner.carryTo(machine);
+  if (rng.percent(30)) turner.turn(machine);
   if (rng.percent(20)) turner.makeUp(machine);
 }
 
@@ -211,24 +217,4 @@ function placeOf(
   const record = shown.type === 'election-show' ? shown.election : undefined;
   if (record?.holders.some(({ holder }) => holder === campaignId) === true) return 'granted';
   return record?.queue.find((queued) => queued.campaignId === campaignId)?.position ?? 'absent';
-}
-
-export function injectFault(rng: Rng, { world }: MachineCluster): void {
-  const node = rng.pick(world.nodes);
-  const upCount = world.nodes.filter(({ isUp }) => isUp).length;
-  if (upCount > 1 && rng.percent(50)) world.crash(node, rng.whole(0, 1));
-  else world.partition((other) => other === node, 'drop');
-}
-
-export function recover(cluster: MachineCluster): void {
-  const { world } = cluster;
-  world.heal();
-  for (const node of world.nodes) world.restart(node);
-  world.advance(300);
-  cluster.advanceUntilLed();
-}
-
-export function someMachine(rng: Rng, cluster: MachineCluster): Coordinator {
-  const up = cluster.world.nodes.filter((node) => node.isUp);
-  return cluster.machineOf(rng.pick(up));
 }

@@ -10,14 +10,19 @@ import {
   type SessionId,
 } from '@raftd/coordinator';
 import { commandCodec, snapshotCodec } from '@raftd/protocol';
-import { isSameContent } from '../../checkers/history/same-content.js';
-import { InvariantBroken } from '../../checkers/invariants/invariant.js';
-import { Rng } from '../storm/planner/rng.js';
+import { isSameContent } from '../../src/checkers/history/same-content.js';
+import { InvariantBroken } from '../../src/checkers/invariants/invariant.js';
+import {
+  injectFault,
+  MachineCluster,
+  type MachineClusterOptions,
+  recover,
+  someMachine,
+} from '../../src/harnesses/machines/machine-cluster.js';
+import type { MachineEntry } from '../../src/harnesses/machines/machine-rules.js';
+import { Rng } from '../../src/kernel/random.js';
 import { EtcdModel } from './etcd-model.js';
 import { FUZZED_LEASES, FuzzEtcd } from './fuzz-etcd.js';
-import { MachineCluster, type MachineClusterOptions } from './machine-cluster.js';
-import type { MachineEntry } from './machine-rules.js';
-import { injectFault, recover, someMachine } from './run-machines.js';
 
 const SETTINGS = {
   ...DEFAULT_SETTINGS,
