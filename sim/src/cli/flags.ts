@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { Option } from 'commander';
-import type { PlanOptions } from '../harnesses/replay/engine.js';
 import { FAULT_KINDS, type FaultKind } from '../harnesses/storm/fault-kind.js';
+import type { PlanOptions } from '../harnesses/storm/planner/draw-profile.js';
 import { UsageError } from './exit-codes.js';
 
 /** The simulator's random number generator takes 32-bit seeds. */

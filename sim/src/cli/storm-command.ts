@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
-import type { PlanOptions, StormEngine } from '../harnesses/replay/engine.js';
+import type { StormEngine } from '../harnesses/replay/engine.js';
 import { FAULT_KINDS, type FaultKind } from '../harnesses/storm/fault-kind.js';
+import type { PlanOptions } from '../harnesses/storm/planner/draw-profile.js';
 import { type Dependencies, firstSeed, plantedBug, type RunSeed } from './dependencies.js';
 import { EXIT, exitCodeOf, UsageError } from './exit-codes.js';
 import { describeFailure, investigate } from './failure-report.js';
@@ -18,6 +19,7 @@ import {
   SEEDS_MAX,
   showSeed,
 } from './flags.js';
+import { stormDocument } from './storm-document.js';
 import {
   type FailedSeed,
   lostSeed,
@@ -25,7 +27,6 @@ import {
   StormTally,
   type StormTotals,
 } from './storm-totals.js';
-import { stormDocument } from './storm-document.js';
 import type { StormJob } from './storm-worker.js';
 import { complaints, describeTotals } from './summary.js';
 import { showNumber, type Terminal } from './terminal.js';

@@ -1,5 +1,5 @@
-import type { PlanOptions } from '../harnesses/replay/engine.js';
 import { STORM_ENGINE } from '../harnesses/replay/storm-engine.js';
+import type { PlanOptions } from '../harnesses/storm/planner/draw-profile.js';
 import { measureCalibration } from './calibration.js';
 import type { SeedReport } from './storm-totals.js';
 

@@ -5,7 +5,6 @@ import {
   type RaftLimits,
   type RaftOptions,
 } from '@raftd/raft';
-import type { Bounds } from '../checkers/invariants/bounded.js';
 
 /**
  * The settings of one simulation run. They vary between runs, because with fixed settings one kind
@@ -85,7 +84,7 @@ export function raftOptionsOf(
 }
 
 /** The configured limits, which S32 and S24 check. */
-export function boundsOf(profile: WorldProfile): Bounds {
+export function boundsOf(profile: WorldProfile): RaftLimits & { readonly clockRateBound: number } {
   const { clockRateBound } = profile;
   return { ...limitsOf(profile), clockRateBound };
 }

@@ -1,7 +1,7 @@
 import type { DirectedSchedule } from '../harnesses/directed/schedules.js';
 import type { DirectedStorm } from '../harnesses/directed/storms.js';
-import type { PlanOptions } from '../harnesses/replay/engine.js';
 import type { FaultKind } from '../harnesses/storm/fault-kind.js';
+import type { PlanOptions } from '../harnesses/storm/planner/draw-profile.js';
 
 /**
  * How hard a deliberate bug (mutant) is to detect, from `a` (easiest) to `c`. The simulator must

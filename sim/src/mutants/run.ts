@@ -1,7 +1,6 @@
-import pMap from 'p-map';
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import type { PlanOptions } from '../harnesses/replay/engine.js';
+import type { PlanOptions } from '../harnesses/storm/planner/draw-profile.js';
 import { type BugClass, type Detector, type Mutant, SEED_BUDGET } from './bug.js';
 import { CATALOGUE } from './catalogue/catalogue.js';
 import {
@@ -13,6 +12,7 @@ import {
 } from './orders.js';
 import type { BugOutcome } from './outcome.js';
 import { isUnplantable, type Launch, withPatch } from './patch.js';
+import pMap from 'p-map';
 
 export interface PlantedOptions {
   /** The mutant classes to run. Default: all. */

@@ -1,13 +1,13 @@
-import type { PlanOptions, RunOptions, StormEngine } from '../../src/harnesses/replay/engine.js';
-import type { StormEvent, StormObserver } from '../../src/harnesses/storm/events.js';
-import { FAULT_KINDS } from '../../src/harnesses/storm/fault-kind.js';
-import type { FaultKind } from '../../src/harnesses/storm/fault-kind.js';
-import type { StormPlan } from '../../src/harnesses/storm/plan.js';
-import type { StormResult } from '../../src/harnesses/storm/result.js';
+import { calmProfile } from '../../src/harnesses/directed/calm-profile.js';
+import type { RunOptions, StormEngine } from '../../src/harnesses/replay/engine.js';
 import type { StormCommand } from '../../src/harnesses/storm/command.js';
+import type { StormEvent, StormObserver } from '../../src/harnesses/storm/events.js';
+import { FAULT_KINDS, type FaultKind } from '../../src/harnesses/storm/fault-kind.js';
+import type { StormPlan } from '../../src/harnesses/storm/plan.js';
+import type { PlanOptions } from '../../src/harnesses/storm/planner/draw-profile.js';
+import type { StormResult } from '../../src/harnesses/storm/result.js';
 import { CALM_PROFILE } from '../../src/kernel/profile.js';
 import { World } from '../../src/kernel/world.js';
-import { calmProfile } from '../../src/harnesses/directed/calm-profile.js';
 
 /**
  * Storms of bare cores, without servers and clients: enough to try what shows, repeats and shrinks

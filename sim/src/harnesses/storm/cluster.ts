@@ -1,6 +1,6 @@
 import type { Coordinator } from '@raftd/coordinator';
 import { type Configuration, type LogIndex, NO_INDEX, type NodeId } from '@raftd/raft';
-import { type ClusterProbe, leaderAmong, type NodeProbe } from '../../kernel/cluster-probe.js';
+import { type ClusterProbe, leaderAmong } from '../../kernel/cluster-probe.js';
 import { CommittedLog } from '../../kernel/committed-log.js';
 import type { DriverFault } from '../../kernel/driver-fault.js';
 import type { EventQueue } from '../../kernel/event-queue.js';
@@ -135,8 +135,10 @@ export class StormCluster implements StormProbe, Listeners {
     return this.committed.configurations.at(-1)?.configuration ?? this.founding;
   }
 
-  node(id: NodeId): NodeProbe {
-    return this.#nodeOf(id);
+  node(id: NodeId): StormNode {
+    const found = this.#byId.get(id);
+    if (found === undefined) throw new Error(`no node ${id}`);
+    return found;
   }
 
   find(id: NodeId): StormNode | undefined {
@@ -148,12 +150,12 @@ export class StormCluster implements StormProbe, Listeners {
   }
 
   isAwake(node: NodeId): boolean {
-    const { isUp, process } = this.#nodeOf(node);
+    const { isUp, process } = this.node(node);
     return isUp && !process.isFrozen;
   }
 
   isCut(from: NodeId, to: NodeId): boolean {
-    return this.network.links.isCut(this.#nodeOf(from).position, this.#nodeOf(to).position);
+    return this.network.links.isCut(this.node(from).position, this.node(to).position);
   }
 
   listenerAt(address: string): NodeListener | undefined {
@@ -213,19 +215,13 @@ export class StormCluster implements StormProbe, Listeners {
     if (after.role !== 'leader' || !isJoint(view.configuration)) return;
     this.#ambush = undefined;
     this.eventQueue.at(this.trueMs + afterMs, () => {
-      if (this.#nodeOf(node).crash(landed)) this.onFault('crash');
+      if (this.node(node).crash(landed)) this.onFault('crash');
     });
   }
 
   readonly onFault = (kind: FaultKind): void => {
     this.#observe({ type: 'fault-injected', kind });
   };
-
-  #nodeOf(id: NodeId): StormNode {
-    const found = this.#byId.get(id);
-    if (found === undefined) throw new Error(`no node ${id}`);
-    return found;
-  }
 
   #oldLeader(): StormNode | undefined {
     let latestTerm = 0;

@@ -1,7 +1,8 @@
-import { InvariantBroken, becameLeader } from '../../checkers/invariants/invariant.js';
+import { becameLeader, InvariantBroken } from '../../checkers/invariants/invariant.js';
 import type { StormEvent, StormObserver } from './events.js';
 import type { StormFailure } from './failure.js';
 import { FAULT_KINDS, type FaultKind } from './fault-kind.js';
+import { zeroCounts } from './sometimes/sometimes.js';
 import { TraceHash } from './trace-hash.js';
 
 /**
@@ -10,29 +11,22 @@ import { TraceHash } from './trace-hash.js';
  * could catch the exception.
  */
 export class Recorder {
+  readonly faults: Record<FaultKind, number> = zeroCounts(FAULT_KINDS);
   readonly #nowMs: () => number;
   readonly #observers: StormObserver[] = [];
   /** The observers of each event type, computed on first use. */
   readonly #concerned = new Map<StormEvent['type'], readonly StormObserver[]>();
   readonly #hash = new TraceHash();
-  readonly #faults: Record<FaultKind, number>;
   #failure: StormFailure | undefined;
   #victories = 0;
   #operations = 0;
 
   constructor(nowMs: () => number) {
     this.#nowMs = nowMs;
-    const faults: Partial<Record<FaultKind, number>> = {};
-    for (const kind of FAULT_KINDS) faults[kind] = 0;
-    this.#faults = faults as Record<FaultKind, number>;
   }
 
   get failure(): StormFailure | undefined {
     return this.#failure;
-  }
-
-  get faults(): Readonly<Record<FaultKind, number>> {
-    return this.#faults;
   }
 
   /** The number of Raft elections won after the first one. */
@@ -93,18 +87,9 @@ export class Recorder {
   }
 
   #count(event: StormEvent): void {
-    switch (event.type) {
-      case 'stepped':
-        if (becameLeader(event)) this.#victories += 1;
-        return;
-      case 'fault-injected':
-        this.#faults[event.kind] += 1;
-        return;
-      case 'operation-invoked':
-        this.#operations += 1;
-        return;
-      default:
-    }
+    if (event.type === 'stepped' && becameLeader(event)) this.#victories += 1;
+    else if (event.type === 'fault-injected') this.faults[event.kind] += 1;
+    else if (event.type === 'operation-invoked') this.#operations += 1;
   }
 }
 

@@ -23,6 +23,6 @@ export class Balancer {
   /** Picks a node. Returns undefined for any other address, as if a firewall dropped the dial. */
   route(address: string): string | undefined {
     if (address !== BALANCER_ADDRESS) return undefined;
-    return this.#backends[Math.floor(this.#random.next() * this.#backends.length)];
+    return this.#backends[this.#random.whole(0, this.#backends.length - 1)];
   }
 }

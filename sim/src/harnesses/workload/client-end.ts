@@ -1,4 +1,4 @@
-import type { DialHandlers, Wire } from '@raftd/client';
+import type { DialOptions, Wire } from '@raftd/client';
 import {
   type ClientHello,
   type ClientRequest,
@@ -7,10 +7,8 @@ import {
   errorBody,
   type ServerToClientFrame,
 } from '@raftd/protocol';
-import { assertNever } from '../../assert-never.js';
 import { bytesUp, type Carried, carryUp, readDown } from './frames.js';
-import type { OneWay, Parcel } from './one-way.js';
-import { type Reader, SocketBuffer } from './socket-buffer.js';
+import type { OneWay, Parcel, Reader } from './one-way.js';
 
 /** Marks the end of the stream, like a TCP FIN. */
 export const END = 'end';
@@ -18,28 +16,29 @@ export const END = 'end';
 export type Up = Carried<ClientToServerFrame> | typeof END;
 export type Down = Carried<ServerToClientFrame> | typeof END;
 
-export interface ClientEndOptions {
-  readonly address: string;
-  readonly handlers: DialHandlers;
-  readonly reader: Reader;
-  readonly encoded: boolean;
+/** What the two ends of a connection share. */
+export interface Streams {
   readonly up: OneWay<Up>;
   readonly down: OneWay<Down>;
+  readonly encoded: boolean;
+  /** Called when either end has closed. */
+  readonly onClosed: () => void;
+}
+
+export interface ClientEndOptions extends Streams, DialOptions {
+  readonly reader: Reader;
   /** Called on a local close, which completes once the other side confirms it. */
   readonly onClosing: () => void;
-  readonly onClosed: () => void;
 }
 
 /** The client's end of a connection. Models the transport's `dialClient`. */
 export class ClientEnd implements Wire {
   readonly #options: ClientEndOptions;
-  readonly #buffer: SocketBuffer<Down>;
   #state: 'open' | 'closing' | 'closed' = 'open';
   #goodbye: ErrorBody | undefined;
 
   constructor(options: ClientEndOptions) {
     this.#options = options;
-    this.#buffer = new SocketBuffer(options.reader, (parcel) => this.#read(parcel));
   }
 
   get isClosed(): boolean {
@@ -68,13 +67,14 @@ export class ClientEnd implements Wire {
   }
 
   arrive(parcel: Parcel<Down>): void {
-    if (this.#state !== 'closed') this.#buffer.arrive(parcel);
+    const { down, reader } = this.#options;
+    if (this.#state !== 'closed') down.receive(parcel, reader, (item) => this.#read(item));
   }
 
   /** Simulates a connection reset, which discards unread replies. */
   fail(reason: string): void {
     if (this.#state === 'closed') return;
-    this.#buffer.clear();
+    this.#options.down.discardReceived();
     const { address, reader } = this.#options;
     const message = `${address} cannot be reached: ${reason}`;
     const error = errorBody('UNAVAILABLE', message, { address, reason });
@@ -84,7 +84,7 @@ export class ClientEnd implements Wire {
   /** Called when the process is killed. No handler runs afterwards. */
   vanish(): void {
     this.#state = 'closed';
-    this.#buffer.clear();
+    this.#options.down.discardReceived();
   }
 
   #send(frame: ClientToServerFrame, extraMs: number): void {
@@ -93,9 +93,7 @@ export class ClientEnd implements Wire {
     up.send(carried, bytesUp(carried), extraMs);
   }
 
-  #read(parcel: Parcel<Down>): void {
-    this.#options.down.read(parcel);
-    const { item } = parcel;
+  #read(item: Down): void {
     if (this.#state === 'closed') return;
     if (item === END) this.#onEnd();
     else if (this.#state === 'open')
@@ -104,25 +102,11 @@ export class ClientEnd implements Wire {
 
   #onFrame(frame: ServerToClientFrame): void {
     const { handlers } = this.#options;
-    switch (frame.type) {
-      case 'welcome':
-        handlers.onWelcome(frame);
-        return;
-      case 'replies':
-        handlers.onReplies(frame.replies);
-        return;
-      case 'events':
-        handlers.onEvents(frame);
-        return;
-      case 'watch-ended':
-        handlers.onWatchEnded(frame);
-        return;
-      case 'goodbye':
-        this.#goodbye = frame.error;
-        return;
-      default:
-        assertNever(frame);
-    }
+    if (frame.type === 'welcome') handlers.onWelcome(frame);
+    else if (frame.type === 'replies') handlers.onReplies(frame.replies);
+    else if (frame.type === 'events') handlers.onEvents(frame);
+    else if (frame.type === 'watch-ended') handlers.onWatchEnded(frame);
+    else this.#goodbye = frame.error;
   }
 
   #onEnd(): void {

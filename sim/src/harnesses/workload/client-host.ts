@@ -14,9 +14,9 @@ import { withCompactionNotice } from './compaction-notice.js';
 import { PINGS_MISSED_MS } from './connection.js';
 import { Duplex } from './duplex.js';
 import { Latency } from './latency.js';
+import type { Reader } from './one-way.js';
 import type { ClientOperation } from './operation.js';
 import type { Resources } from './resource.js';
-import type { Reader } from './socket-buffer.js';
 
 /** The largest random offsets of a client's monotonic clock and of its wall clock. */
 const BOOT_OFFSET_MAX_MS = 1_000_000;

@@ -2,14 +2,13 @@ import {
   type Client,
   type ClientPorts,
   connectWith,
-  type DialOptions,
   type Leadership,
   RaftdError,
   type Wire,
 } from '@raftd/client';
 import { RandomStream } from '../../kernel/random.js';
+import { SILENT } from '../storm/node/silent-log.js';
 import { CallLog } from './call-log.js';
-import { clientPorts } from './client-ports.js';
 import { GrantHeld } from './grant-held.js';
 import type { HostServices } from './host-services.js';
 import { operate } from './operate.js';
@@ -62,19 +61,9 @@ export class ClientIncarnation implements Worker {
       if (!this.#isOver) host.observe(event);
     });
     this.rng = new RandomStream(plan.seed, `client/${life}/dice`);
-    const { clock } = host.process;
-    const inside = {
-      monotonicMs: () => clock.monotonicMs(),
-      wallMs: () => clock.wallMs(),
-      after: (delayMs: number, callback: () => void) => this.#after(delayMs, callback),
-      defer: (callback: () => void) => {
-        if (!this.#isOver) host.defer(callback);
-      },
-      dial: (dial: DialOptions) => (this.#isOver ? NO_WIRE : host.dial(dial)),
-    };
-    this.#ports = clientPorts(inside, plan.seed, life);
+    this.#ports = this.#createPorts(life);
     const isKept = plan.liveness !== undefined;
-    this.#watching = new WatchingTime(inside.after, { isKept });
+    this.#watching = new WatchingTime((ms, callback) => this.#after(ms, callback), { isKept });
   }
 
   begin(): void {
@@ -182,6 +171,31 @@ export class ClientIncarnation implements Worker {
 
   connect(): Promise<Client> {
     return connectWith(this.#ports, this.#host.addresses, { timeoutMs: 3_000 });
+  }
+
+  /** The simulated dependencies of the real client, keyed by client and incarnation. */
+  #createPorts(life: string): ClientPorts {
+    const host = this.#host;
+    const jitter = new RandomStream(host.plan.seed, `client/${life}/jitter`);
+    const ids = new RandomStream(host.plan.seed, `client/${life}/ids`);
+    let count = 0;
+    return {
+      clock: host.process.clock,
+      timers: {
+        after: (delayMs, callback) => this.#after(delayMs, callback),
+        defer: (callback) => {
+          if (!this.#isOver) host.defer(callback);
+        },
+      },
+      random: () => jitter.next(),
+      // Ids are unordered like real ones, but always unique, and include the client's name.
+      randomId: () => {
+        count += 1;
+        return `${ids.whole(0, 0xffff_ffff).toString(16).padStart(8, '0')}-${life}-${count}`;
+      },
+      dial: (dial) => (this.#isOver ? NO_WIRE : host.dial(dial)),
+      log: SILENT,
+    };
   }
 
   async #connect(): Promise<void> {

@@ -1,11 +1,10 @@
-import type { DialOptions, Wire } from '@raftd/client';
+import type { DialOptions } from '@raftd/client';
 import type { RandomStream } from '../../kernel/random.js';
 import type { Listeners } from '../storm/listeners.js';
-import { ClientEnd, type Down, END, type Up } from './client-end.js';
+import { ClientEnd, END, type Streams, type Up } from './client-end.js';
 import type { Latency } from './latency.js';
-import { OneWay, type Parcel, type Way } from './one-way.js';
+import { OneWay, type Parcel, type Reader, type Way } from './one-way.js';
 import { ServerEnd } from './server-end.js';
-import type { Reader } from './socket-buffer.js';
 
 /** The number of one-way network trips that the TCP handshake and HTTP upgrade take. */
 const WAYS_BEFORE_HELLO = 4;
@@ -22,82 +21,71 @@ const DEATH_UNNOTICED_PERCENT = 25;
 const RESENT_AFTER_MS = 400;
 const RESET_AT_MEND_PERCENT = 30;
 
-export interface ConnectionOptions {
-  readonly dial: DialOptions;
-  readonly reader: Reader;
-  readonly way: Way;
+/** The state of a link that its connections share. */
+export interface Link extends Way {
   readonly up: Latency;
   readonly down: Latency;
   readonly listeners: Listeners;
   readonly encoded: boolean;
-  /** The random stream that decides how the connection ends. */
+  /** The random stream that decides how connections end. */
   readonly fate: RandomStream;
-  readonly onOver: () => void;
+  /** A connection removes itself once both of its ends have closed. */
+  readonly connections: Set<Connection>;
 }
 
 /** Both ends of a client connection. A cut connection stays open until one end times out. */
 export class Connection {
-  readonly #options: ConnectionOptions;
-  readonly #up: OneWay<Up>;
-  readonly #down: OneWay<Down>;
-  readonly #client: ClientEnd;
+  readonly client: ClientEnd;
+  readonly #link: Link;
+  readonly #address: string;
+  readonly #streams: Streams;
   #server: ServerEnd | undefined;
-  #isOver = false;
 
-  constructor(options: ConnectionOptions) {
-    this.#options = options;
-    const { way, dial } = options;
-    this.#up = new OneWay<Up>(way, options.up, (parcel) => this.#onArrivalUp(parcel));
-    this.#down = new OneWay<Down>(way, options.down, (parcel) => this.#client.arrive(parcel));
-    this.#client = new ClientEnd({
-      address: dial.address,
-      handlers: dial.handlers,
-      reader: options.reader,
-      encoded: options.encoded,
-      up: this.#up,
-      down: this.#down,
-      onClosing: () => this.#onClientClosing(),
+  constructor(link: Link, dial: DialOptions, reader: Reader) {
+    this.#link = link;
+    this.#address = dial.address;
+    this.#streams = {
+      up: new OneWay(link, link.up, (parcel) => this.#onArrivalUp(parcel)),
+      down: new OneWay(link, link.down, (parcel) => this.client.arrive(parcel)),
+      encoded: link.encoded,
       onClosed: () => this.#onEndClosed(),
-    });
-    const extraMs = WAYS_BEFORE_HELLO * options.up.nextMs();
-    this.#client.open(dial.hello, extraMs);
-  }
-
-  get wire(): Wire {
-    return this.#client;
+    };
+    const onClosing = (): void => this.#onClientClosing(reader);
+    this.client = new ClientEnd({ ...dial, ...this.#streams, reader, onClosing });
+    this.client.open(dial.hello, WAYS_BEFORE_HELLO * link.up.nextMs());
   }
 
   /** Called when the client is killed. The server sees a close, unless the whole host failed. */
   clientVanished(): void {
-    const { fate, way } = this.#options;
+    const { fate, eventQueue } = this.#link;
     const isSilent = fate.percent(DEATH_UNNOTICED_PERCENT);
     const silenceMs = fate.between(...PINGS_MISSED_MS);
-    this.#client.vanish();
+    this.client.vanish();
     this.#onEndClosed();
-    if (isSilent) way.eventQueue.at(way.eventQueue.nowMs + silenceMs, () => this.#server?.fail());
-    else this.#up.send(END, 0);
+    if (isSilent) eventQueue.at(eventQueue.nowMs + silenceMs, () => this.#server?.fail());
+    else this.#streams.up.send(END, 0);
   }
 
   /** Called when the link is repaired. Held data is delivered unless one side has timed out. */
   mended({ isCalm }: { readonly isCalm: boolean }): void {
-    const { fate } = this.#options;
+    const { fate } = this.#link;
     const isReset = fate.percent(RESET_AT_MEND_PERCENT) && !isCalm;
     const resentAfterMs = fate.between(0, RESENT_AFTER_MS);
     if (isReset) {
       this.reset();
       return;
     }
-    this.#up.release(resentAfterMs);
-    this.#down.release(resentAfterMs);
+    this.#streams.up.release(resentAfterMs);
+    this.#streams.down.release(resentAfterMs);
   }
 
   /** Resets the connection and notifies both sides. Data in flight is lost. */
   reset(): void {
-    const { way, up, down } = this.#options;
-    this.#up.break();
-    this.#down.break();
-    way.eventQueue.at(way.eventQueue.nowMs + down.nextMs(), () => this.#client.fail('ECONNRESET'));
-    way.eventQueue.at(way.eventQueue.nowMs + up.nextMs(), () => this.#server?.fail());
+    const { eventQueue, up, down } = this.#link;
+    this.#streams.up.break();
+    this.#streams.down.break();
+    eventQueue.at(eventQueue.nowMs + down.nextMs(), () => this.client.fail('ECONNRESET'));
+    eventQueue.at(eventQueue.nowMs + up.nextMs(), () => this.#server?.fail());
   }
 
   /** Leaves the connection half-open: only the server sees it close. */
@@ -107,7 +95,7 @@ export class Connection {
 
   /** Closes both ends as if their pings had timed out. */
   timeOut(): void {
-    this.#client.fail('ETIMEDOUT');
+    this.client.fail('ETIMEDOUT');
     this.#server?.fail();
   }
 
@@ -118,55 +106,45 @@ export class Connection {
       return;
     }
     // A running host answers with a reset. A failed host does not answer.
-    const { listeners, dial } = this.#options;
-    const isThere = listeners.listenerAt(dial.address) !== undefined;
+    const isThere = this.#link.listeners.listenerAt(this.#address) !== undefined;
     if (isThere && parcel.item !== END) this.#tellClient('ECONNRESET');
   }
 
   #connect(): boolean {
-    const { listeners, dial, encoded } = this.#options;
-    const listener = listeners.listenerAt(dial.address);
+    const listener = this.#link.listeners.listenerAt(this.#address);
     if (listener === undefined) {
-      this.#up.break();
+      this.#streams.up.break();
       this.#tellClient('ECONNREFUSED');
       return false;
     }
-    this.#server = new ServerEnd({
-      listener,
-      encoded,
-      up: this.#up,
-      down: this.#down,
-      onDown: () => this.#onNodeDown(),
-      onClosed: () => this.#onEndClosed(),
-    });
+    this.#server = new ServerEnd({ ...this.#streams, listener, onDown: () => this.#onNodeDown() });
     return true;
   }
 
   #tellClient(reason: string): void {
-    const { way, down } = this.#options;
-    way.eventQueue.at(way.eventQueue.nowMs + down.nextMs(), () => {
-      if (!way.isCut) this.#client.fail(reason);
+    const { eventQueue, down } = this.#link;
+    eventQueue.at(eventQueue.nowMs + down.nextMs(), () => {
+      if (!this.#link.isCut) this.client.fail(reason);
     });
   }
 
   /** Data in flight still arrives, followed by a close or by silence. */
   #onNodeDown(): void {
-    const { fate } = this.#options;
+    const { fate } = this.#link;
     const isSilent = fate.percent(DOWN_UNNOTICED_PERCENT);
     const silenceMs = fate.between(0, DOWN_UNNOTICED_MS);
-    this.#down.send(END, 0, isSilent ? silenceMs : 0);
+    this.#streams.down.send(END, 0, isSilent ? silenceMs : 0);
     this.#onEndClosed();
   }
 
-  #onClientClosing(): void {
-    const { way, up, down, reader } = this.#options;
-    const agreedMs = way.eventQueue.nowMs + up.nextMs() + down.nextMs();
-    way.eventQueue.at(agreedMs, () => reader.deliver(() => this.#client.closed()));
+  #onClientClosing(reader: Reader): void {
+    const { eventQueue, up, down } = this.#link;
+    const agreedMs = eventQueue.nowMs + up.nextMs() + down.nextMs();
+    eventQueue.at(agreedMs, () => reader.deliver(() => this.client.closed()));
   }
 
   #onEndClosed(): void {
-    if (this.#isOver || !this.#client.isClosed || this.#server?.isClosed === false) return;
-    this.#isOver = true;
-    this.#options.onOver();
+    if (this.client.isClosed && this.#server?.isClosed !== false)
+      this.#link.connections.delete(this);
   }
 }

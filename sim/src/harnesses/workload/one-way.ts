@@ -7,6 +7,12 @@ export interface Way {
   readonly isCut: boolean;
 }
 
+/** The process that reads from a socket. */
+export interface Reader {
+  readonly isFrozen: boolean;
+  deliver(input: () => void): void;
+}
+
 /** An item in flight and its size. */
 export interface Parcel<Item> {
   readonly item: Item;
@@ -15,13 +21,15 @@ export interface Parcel<Item> {
 
 /**
  * One direction of a TCP connection. Data is held while the link is cut, and delivered in order
- * after repair.
+ * after repair. Received data is buffered until the process reads it, for example after a freeze.
  */
 export class OneWay<Item> {
   readonly #way: Way;
   readonly #latency: Latency;
   readonly #arrive: (parcel: Parcel<Item>) => void;
   #held: Parcel<Item>[] = [];
+  #received: Parcel<Item>[] = [];
+  #isReaderNotified = false;
   #latestMs = 0;
   #unreadBytes = 0;
   #isBroken = false;
@@ -48,9 +56,24 @@ export class OneWay<Item> {
     eventQueue.at(arrivesMs, () => this.#onArrival(parcel));
   }
 
-  /** Frees buffer space after the receiver has read the data. */
-  read(parcel: Parcel<Item>): void {
-    this.#unreadBytes -= parcel.bytes;
+  /** Buffers data that has arrived. The reader gets all buffered data in one turn. */
+  receive(parcel: Parcel<Item>, reader: Reader, read: (item: Item) => void): void {
+    this.#received.push(parcel);
+    // Queue only one wake-up, because a frozen process's inbox is bounded.
+    if (this.#isReaderNotified && reader.isFrozen) return;
+    this.#isReaderNotified = true;
+    reader.deliver(() => {
+      this.#isReaderNotified = false;
+      for (const { item, bytes } of this.#received.splice(0)) {
+        this.#unreadBytes -= bytes;
+        read(item);
+      }
+    });
+  }
+
+  /** Drops the data that has arrived but was not read. */
+  discardReceived(): void {
+    this.#received = [];
   }
 
   /** After a repair, delivers the held data in `afterMs`, ahead of anything sent later. */

@@ -1,10 +1,9 @@
 import type { DecodedClientFrame, ErrorBody, ServerToClientFrame } from '@raftd/protocol';
 import type { ClientConnection, ClientHandlers } from '@raftd/server';
 import type { NodeListener } from '../storm/listeners.js';
-import { type Down, END, type Up } from './client-end.js';
+import { END, type Streams, type Up } from './client-end.js';
 import { bytesDown, carryDown, readUp } from './frames.js';
-import type { OneWay, Parcel } from './one-way.js';
-import { SocketBuffer } from './socket-buffer.js';
+import type { Parcel } from './one-way.js';
 
 /**
  * The size of the simulated kernel's send buffer. `bufferedBytes` counts only the unread data
@@ -15,31 +14,24 @@ const KERNEL_BYTES = 64 * 1024;
 /** How long the client may take to confirm a close. The real transport uses the same value. */
 const CLOSE_TIMEOUT_MS = 1_000;
 
-export interface ServerEndOptions {
+export interface ServerEndOptions extends Streams {
   readonly listener: NodeListener;
-  readonly encoded: boolean;
-  readonly up: OneWay<Up>;
-  readonly down: OneWay<Down>;
   /** Called when the node's process exits. */
   readonly onDown: () => void;
-  readonly onClosed: () => void;
 }
 
 /** The server's end of a client connection. */
 export class ServerEnd implements ClientConnection {
   readonly #options: ServerEndOptions;
-  readonly #buffer: SocketBuffer<Up>;
   readonly #cancelDown: () => void;
   #handlers: ClientHandlers | undefined;
   #state: 'open' | 'closing' | 'closed' = 'open';
 
   constructor(options: ServerEndOptions) {
     this.#options = options;
-    const { listener } = options;
-    this.#buffer = new SocketBuffer(listener.process, (parcel) => this.#read(parcel));
-    this.#cancelDown = listener.onDown(() => {
+    this.#cancelDown = options.listener.onDown(() => {
       this.#state = 'closed';
-      this.#buffer.clear();
+      this.#options.up.discardReceived();
       options.onDown();
     });
   }
@@ -66,13 +58,14 @@ export class ServerEnd implements ClientConnection {
   }
 
   arrive(parcel: Parcel<Up>): void {
-    if (this.#state !== 'closed') this.#buffer.arrive(parcel);
+    const { up, listener } = this.#options;
+    if (this.#state !== 'closed') up.receive(parcel, listener.process, (item) => this.#read(item));
   }
 
   /** Called when the connection breaks or the client has been silent for too long. */
   fail(): void {
     if (this.#state === 'closed') return;
-    this.#buffer.clear();
+    this.#options.up.discardReceived();
     this.#options.listener.process.deliver(() => this.#finish());
   }
 
@@ -82,9 +75,7 @@ export class ServerEnd implements ClientConnection {
     down.send(carried, bytesDown(carried));
   }
 
-  #read(parcel: Parcel<Up>): void {
-    this.#options.up.read(parcel);
-    const { item } = parcel;
+  #read(item: Up): void {
     if (this.#state === 'closed') return;
     if (item === END) {
       this.#finish();

@@ -8,7 +8,6 @@ import type { ClusterState } from './cluster-state.js';
 import type { NodeSet } from './facts.js';
 import { describeInput, type Input, type LocalInput } from './input.js';
 import { type KnownNode, NodeSpace, type Turn } from './node-space.js';
-
 import { winningSets } from './winning-sets.js';
 
 /**
@@ -24,6 +23,14 @@ type Spent = Partial<Omit<ClusterState, 'nodes' | 'sent' | 'votes' | 'leaders' |
 type Cause =
   | { readonly position: number; readonly message: number; readonly input?: undefined }
   | { readonly position: number; readonly input: Input };
+
+/** One node of one cluster state, whose steps are passed to `visit`. */
+interface Actor {
+  readonly state: ClusterState;
+  readonly position: number;
+  readonly node: KnownNode;
+  readonly visit: Visit<ClusterState>;
+}
 
 /** A cluster of real cores with every event order that the bounds allow. */
 export class ClusterScope implements Scope<ClusterState> {
@@ -72,7 +79,8 @@ export class ClusterScope implements Scope<ClusterState> {
   successors(state: ClusterState, visit: Visit<ClusterState>): void {
     for (const message of state.sent) this.#visitMessage(state, message, visit);
     for (let position = 0; position < state.nodes.length; position += 1) {
-      this.#visitLocal(state, position, visit);
+      const node = this.space.node(state.nodes[position] as number);
+      this.#visitLocal({ state, position, node, visit });
     }
   }
 
@@ -83,21 +91,21 @@ export class ClusterScope implements Scope<ClusterState> {
     if (next !== undefined) this.#visitWrite(state, next, { position, message }, visit);
   }
 
-  #visitLocal(state: ClusterState, position: number, visit: Visit<ClusterState>): void {
-    const node = this.space.node(state.nodes[position] as number);
-    if (node.pending !== undefined) this.#give(state, position, { type: 'land' }, {}, visit);
-    this.#visitCrashes(state, position, node, visit);
-    this.#visitTimers(state, position, node, visit);
-    this.#visitSnapshots(state, position, node, visit);
+  #visitLocal(actor: Actor): void {
+    const { state, node } = actor;
+    if (node.pending !== undefined) this.#give(actor, { type: 'land' }, {});
+    this.#visitCrashes(actor);
+    this.#visitTimers(actor);
+    this.#visitSnapshots(actor);
     if (node.facts.role !== 'leader') return;
-    this.#visitChanges(state, position, node, visit);
+    this.#visitChanges(actor);
     const values = state.values + 1;
     if (values <= this.#bounds.valuesMax && this.#hasRoom(node) && this.#mayPropose(state, node)) {
-      this.#give(state, position, { type: 'propose', value: values }, { values }, visit);
+      this.#give(actor, { type: 'propose', value: values }, { values });
     }
     const beats = state.beats + 1;
     if (beats <= this.#bounds.beatsMax) {
-      this.#give(state, position, { type: 'beat' }, { beats }, visit);
+      this.#give(actor, { type: 'beat' }, { beats });
     }
   }
 
@@ -113,79 +121,59 @@ export class ClusterScope implements Scope<ClusterState> {
     return facts.log.length < this.#bounds.entriesMax;
   }
 
-  #visitSnapshots(
-    state: ClusterState,
-    position: number,
-    { wanted, facts }: KnownNode,
-    visit: Visit<ClusterState>,
-  ): void {
-    if (wanted !== undefined) this.#give(state, position, { type: 'install' }, {}, visit);
+  #visitSnapshots(actor: Actor): void {
+    const { state, node } = actor;
+    if (node.wanted !== undefined) this.#give(actor, { type: 'install' }, {});
     const snapshots = state.snapshots + 1;
-    if (snapshots > this.#bounds.snapshotsMax || facts.appliedIndex === 0) return;
-    this.#give(state, position, { type: 'compact' }, { snapshots }, visit);
+    if (snapshots > this.#bounds.snapshotsMax || node.facts.appliedIndex === 0) return;
+    this.#give(actor, { type: 'compact' }, { snapshots });
   }
 
-  #visitChanges(
-    state: ClusterState,
-    position: number,
-    node: KnownNode,
-    visit: Visit<ClusterState>,
-  ): void {
+  #visitChanges(actor: Actor): void {
+    const { state, node } = actor;
     const changes = state.changes + 1;
     if (changes > this.#bounds.changesMax || !this.#hasRoom(node)) return;
     if (!this.#mayPropose(state, node)) return;
     const [voters = 0] = node.facts.voters;
     for (const target of targetsOf(voters, this.#bounds)) {
-      this.#give(state, position, { type: 'change', voters: target }, { changes }, visit);
+      this.#give(actor, { type: 'change', voters: target }, { changes });
     }
   }
 
-  #visitCrashes(
-    state: ClusterState,
-    position: number,
-    { pending }: KnownNode,
-    visit: Visit<ClusterState>,
-  ): void {
+  #visitCrashes(actor: Actor): void {
+    const { state, position, node } = actor;
     const { crashesMax, crashesOfOneMax } = this.#bounds;
     if ((state.crashes[position] as number) >= crashesOfOneMax) return;
     if (state.crashes.reduce((sum, count) => sum + count, 0) >= crashesMax) return;
     const crashes = state.crashes.slice();
     crashes[position] = (crashes[position] as number) + 1;
-    this.#give(state, position, { type: 'crash', landed: false }, { crashes }, visit);
-    if (pending === undefined) return;
-    this.#give(state, position, { type: 'crash', landed: true }, { crashes }, visit);
+    this.#give(actor, { type: 'crash', landed: false }, { crashes });
+    if (node.pending === undefined) return;
+    this.#give(actor, { type: 'crash', landed: true }, { crashes });
   }
 
-  #visitTimers(
-    state: ClusterState,
-    position: number,
-    node: KnownNode,
-    visit: Visit<ClusterState>,
-  ): void {
+  #visitTimers(actor: Actor): void {
+    const { state, node } = actor;
     const { contact, votes, campaignsMax, silencesMax, termsMax } = this.#bounds;
     const campaigns = state.campaigns + 1;
     if (campaigns <= campaignsMax && node.facts.term < termsMax && this.#hasRoom(node)) {
-      if (votes === 'at-once') this.#visitElections(state, position, node, visit);
+      if (votes === 'at-once') this.#visitElections(actor);
       else if (contact === 'free') {
-        this.#give(state, position, { type: 'campaign' }, { campaigns }, visit);
+        this.#give(actor, { type: 'campaign' }, { campaigns });
       } else if (isUnheard(node)) {
-        this.#give(state, position, { type: 'timer' }, { campaigns }, visit);
+        this.#give(actor, { type: 'timer' }, { campaigns });
       }
     }
     const silences = state.silences + 1;
     if (contact === 'free' || silences > silencesMax || isUnheard(node)) return;
     if (node.facts.role !== 'follower') return;
-    this.#give(state, position, { type: this.#bounds.loss ?? 'silence' }, { silences }, visit);
+    this.#give(actor, { type: this.#bounds.loss ?? 'silence' }, { silences });
   }
 
-  #visitElections(
-    state: ClusterState,
-    position: number,
-    { facts }: KnownNode,
-    visit: Visit<ClusterState>,
-  ): void {
+  #visitElections(actor: Actor): void {
+    const { state, position, node, visit } = actor;
     const { nodeCount } = this.#bounds;
-    for (const set of winningSets(facts.voters, position, nodeCount)) {
+    for (const set of winningSets(node.facts.voters, position, nodeCount)) {
       const voters = this.space.ids.flatMap((_, at) => (((set >> at) & 1) === 1 ? [at] : []));
       const next = this.#elected(state, position, voters);
       if (next === undefined) continue;
@@ -243,13 +231,7 @@ export class ClusterScope implements Scope<ClusterState> {
     );
   }
 
-  #give(
-    state: ClusterState,
-    position: number,
-    input: LocalInput,
-    spent: Spent,
-    visit: Visit<ClusterState>,
-  ): void {
+  #give({ state, position, visit }: Actor, input: LocalInput, spent: Spent): void {
     const turn = this.space.turn(state.nodes[position] as number, input);
     const next = this.#after(state, position, turn);
     if (next === undefined) return;

@@ -22,10 +22,6 @@ export class Interner<Thing> {
     this.#renamed = renamings.map(() => new Int32Array(1024).fill(-1));
   }
 
-  get size(): number {
-    return this.#things.length;
-  }
-
   numberOf(thing: Thing): number {
     const number = this.#numberOfText(this.#textOf(thing, this.#renamings[0] as Renaming));
     this.#things[number] ??= thing;

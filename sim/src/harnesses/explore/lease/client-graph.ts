@@ -41,10 +41,6 @@ export class ClientGraph {
     this.#countsFromReceipt = config.mistake === 'deadline-from-receipt';
   }
 
-  get size(): number {
-    return this.#nodes.size;
-  }
-
   first(): ClientNode {
     return this.#intern(NEW_CLIENT);
   }

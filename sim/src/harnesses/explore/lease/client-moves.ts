@@ -1,25 +1,14 @@
 import type { CommandResult } from '@raftd/coordinator';
-import type { Visit } from '../scope.js';
-import { sentOf, type ClientNode } from './client-node.js';
-import type { ClientGraph } from './client-graph.js';
+import { type ClientNode, sentOf } from './client-node.js';
 import { clientName, type Request } from './lease-commands.js';
-import type { LeaseState } from './lease-state.js';
-import { graphOf, type LeaseParts } from './parts.js';
-import { describe, withClient } from './request-moves.js';
+import { type Actor, describe, withClient } from './request-moves.js';
 
 /**
  * Calls `visit` for each step that a client can take by itself. A suspended client's only step is
  * to resume.
  */
-export function clientMoves(
-  parts: LeaseParts,
-  state: LeaseState,
-  client: number,
-  visit: Visit<LeaseState>,
-): void {
-  const node = state.clients[client];
-  if (node === undefined) return;
-  const graph = graphOf(parts, client);
+export function clientMoves(actor: Actor): void {
+  const { parts, state, client, node, graph, visit } = actor;
   const name = clientName(client);
   const go = (label: () => string, next: ClientNode): void =>
     visit(label, withClient(state, client, next));
@@ -27,8 +16,8 @@ export function clientMoves(
     go(() => `${name} wakes`, graph.wake(node, state.step));
     return;
   }
-  act({ parts, state, client, node, graph }, go);
-  hear({ parts, state, client, node, graph }, go);
+  act(actor, go);
+  hear(actor, go);
   const isPausable = node.standing.type === 'waiting' || node.standing.type === 'granted';
   if (client === 0 && isPausable && state.pauses < parts.config.pausesMax) {
     parts.sightings.note('client-suspended');
@@ -38,14 +27,6 @@ export function clientMoves(
 }
 
 type Go = (label: () => string, next: ClientNode) => void;
-
-interface Actor {
-  readonly parts: LeaseParts;
-  readonly state: LeaseState;
-  readonly client: number;
-  readonly node: ClientNode;
-  readonly graph: ClientGraph;
-}
 
 function act({ parts, state, client, node, graph }: Actor, go: Go): void {
   const { config } = parts;

@@ -2,8 +2,8 @@ import { holdMs } from '@raftd/client/internal';
 import type { Scope, Violation, Visit } from '../scope.js';
 import type { StateWriter } from '../state-writer.js';
 import { ClientGraph } from './client-graph.js';
-import { believes } from './client-node.js';
 import { clientMoves } from './client-moves.js';
+import { believes } from './client-node.js';
 import { clusterMoves } from './cluster-moves.js';
 import { LeaseCommands } from './lease-commands.js';
 import {
@@ -17,10 +17,10 @@ import {
 } from './lease-config.js';
 import { encodeLeaseState, type LeaseState } from './lease-state.js';
 import { broken, overlap } from './machine-rules.js';
-import type { LeaseParts } from './parts.js';
+import { Observations } from './observations.js';
+import { graphOf, type LeaseParts } from './parts.js';
 import { ReplicatedMachine } from './replicated-machine.js';
 import { requestMoves } from './request-moves.js';
-import { Observations } from './observations.js';
 
 export interface LeaseScope extends Scope<LeaseState> {
   readonly sightings: Observations;
@@ -66,9 +66,10 @@ class BoundedLeaseScope implements LeaseScope {
     }
     const seen: LeaseState = state.isInitial ? { ...state, isInitial: false } : state;
     clusterMoves(parts, seen, visit);
-    for (const client of seen.clients.keys()) {
-      requestMoves(parts, seen, client, visit);
-      clientMoves(parts, seen, client, visit);
+    for (const [client, node] of seen.clients.entries()) {
+      const actor = { parts, state: seen, client, node, graph: graphOf(parts, client), visit };
+      requestMoves(actor);
+      clientMoves(actor);
     }
   }
 

@@ -1,5 +1,4 @@
-import type { CommandResult, LoggedCommand } from '@raftd/coordinator';
-import { Coordinator } from '@raftd/coordinator';
+import { type CommandResult, Coordinator, type LoggedCommand } from '@raftd/coordinator';
 import { snapshotCodec } from '@raftd/protocol';
 import {
   CommandTable,
@@ -47,10 +46,6 @@ export class ReplicatedMachine {
   constructor(config: LeaseConfig) {
     this.#config = config;
     this.#forget = forgetting(config.clients).map((command) => this.#table.encode(command));
-  }
-
-  get size(): number {
-    return this.#nodes.size;
   }
 
   first(): MachineNode {

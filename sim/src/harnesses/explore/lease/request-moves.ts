@@ -1,47 +1,41 @@
 import type { Visit } from '../scope.js';
-import { sentOf, type ClientNode } from './client-node.js';
+import type { ClientGraph } from './client-graph.js';
+import { type ClientNode, sentOf } from './client-node.js';
 import { clientName, type Request, type WriteTarget } from './lease-commands.js';
 import type { LeaseState } from './lease-state.js';
 import { append } from './log-entries.js';
 import { broken } from './machine-rules.js';
 import { graphOf, type LeaseParts } from './parts.js';
 
-/**
- * Visits each transition in which one of `client`'s requests arrives. Requests can arrive in any
- * order.
- */
-export function requestMoves(
-  parts: LeaseParts,
-  state: LeaseState,
-  client: number,
-  visit: Visit<LeaseState>,
-): void {
-  const node = state.clients[client];
-  if (node === undefined) return;
-  arrive(parts, state, client, { type: 'lease-grant' }, visit);
-  arrive(parts, state, client, { type: 'campaign' }, visit);
-  for (const at of node.renewals.keys()) {
-    arrive(parts, state, client, { type: 'renew', attempt: at + 1 }, visit);
-  }
-  arrive(parts, state, client, { type: 'withdraw' }, visit);
-  if (node.write.type !== 'under-way') return;
-  const { token } = node.write;
-  for (const target of ['key', 'fence'] as const) {
-    writeArrives(parts, state, { client, token, target }, visit);
-  }
-  reachResource(parts, state, client, token, visit);
+/** One client in one state, whose steps are passed to `visit`. */
+export interface Actor {
+  readonly parts: LeaseParts;
+  readonly state: LeaseState;
+  readonly client: number;
+  readonly node: ClientNode;
+  readonly graph: ClientGraph;
+  readonly visit: Visit<LeaseState>;
 }
 
-function arrive(
-  parts: LeaseParts,
-  state: LeaseState,
-  client: number,
-  request: Request,
-  visit: Visit<LeaseState>,
-): void {
-  const node = state.clients[client];
-  const sent = node === undefined ? undefined : sentOf(node, request);
-  if (node === undefined || sent === undefined) return;
+/**
+ * Visits each transition in which one of the client's requests arrives. Requests can arrive in any
+ * order.
+ */
+export function requestMoves(actor: Actor): void {
+  const { renewals, write } = actor.node;
+  arrive(actor, { type: 'lease-grant' });
+  arrive(actor, { type: 'campaign' });
+  for (const at of renewals.keys()) arrive(actor, { type: 'renew', attempt: at + 1 });
+  arrive(actor, { type: 'withdraw' });
+  if (write.type !== 'under-way') return;
+  writeArrives(actor, write.token, 'key');
+  writeArrives(actor, write.token, 'fence');
+  reachResource(actor, write.token);
+}
+
+function arrive({ parts, state, client, node, graph, visit }: Actor, request: Request): void {
+  const sent = sentOf(node, request);
+  if (sent === undefined) return;
   const isFirst = sent.type === 'under-way' || sent.type === 'unheeded';
   if (!isFirst && state.duplicates >= parts.config.duplicatesMax) return;
   const appended = append(parts, state, parts.commands.request(client, request));
@@ -56,17 +50,15 @@ function arrive(
   // An immediate grant arrives in the reply, before any watch exists.
   const isOwn = request.type === 'campaign';
   const told = isOwn ? node : (appended.state.clients[client] ?? node);
-  const answered = graphOf(parts, client).applied(told, request, appended.applied.reply);
+  const answered = graph.applied(told, request, appended.applied.reply);
   visit(() => `${name} is applied`, withClient(appended.state, client, answered));
 }
 
 function writeArrives(
-  parts: LeaseParts,
-  state: LeaseState,
-  write: { readonly client: number; readonly token: number; readonly target: WriteTarget },
-  visit: Visit<LeaseState>,
+  { parts, state, client, visit }: Actor,
+  token: number,
+  target: WriteTarget,
 ): void {
-  const { client, token, target } = write;
   const appended = append(parts, state, parts.commands.write(client, token, target));
   if (appended === undefined) return;
   const refused = appended.applied.reply.result.type === 'refused';
@@ -77,13 +69,7 @@ function writeArrives(
 }
 
 /** Delivers a write to the external resource, which rejects tokens below the highest seen. */
-function reachResource(
-  parts: LeaseParts,
-  state: LeaseState,
-  client: number,
-  token: number,
-  visit: Visit<LeaseState>,
-): void {
+function reachResource({ parts, state, client, visit }: Actor, token: number): void {
   const isStale = token < state.resource;
   const isTaken = !isStale || parts.config.mistake === 'resource-unguarded';
   if (!isTaken) parts.sightings.note('stale-write-refused-by-resource');

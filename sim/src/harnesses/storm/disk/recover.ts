@@ -2,11 +2,7 @@ import type { ClusterIdentity, Entry, HardState } from '@raftd/raft';
 import type { DiskWrite } from '../../../kernel/disk.js';
 
 /** The contents of a data directory at startup, as the real storage would find them. */
-export interface DiskImage {
-  readonly incarnation: string;
-  readonly cluster: ClusterIdentity | undefined;
-  readonly hardState: HardState;
-  readonly entries: readonly Entry[];
+export interface DiskImage extends DiskContent {
   /** The number of the last batch in the log, according to the seal record that ends it. */
   readonly sealedBatch: number;
   /** The number of the last acknowledged batch, according to the mark file. */

@@ -1,25 +1,25 @@
 import type { LogPosition, Snapshot } from '@raftd/raft';
 import type { SnapshotReader, SnapshotStore, SnapshotWriter } from '@raftd/server';
-import type { DiskFault } from './disk-fault.js';
 import {
   emptyFile,
-  type SnapshotFile,
   type SnapshotDirectory,
+  type SnapshotFile,
   withPart,
 } from './snapshot-directory.js';
 
 type Done = (error: Error | undefined) => void;
 
+/** An operation on a file other than the log. */
+export interface FileOperation {
+  /** Whether the operation waits for the disk, and not only for the page cache. */
+  readonly synced: boolean;
+  readonly land: () => void;
+}
+
 /** Runs the file operations of one simulated node process. */
 export interface FileWork {
-  /**
-   * Calls `land` on success, and `done` later unless the process has exited. With `synced`, the
-   * operation waits for the disk.
-   */
-  run(
-    work: { readonly synced: boolean; readonly land: () => void },
-    done: (error: DiskFault | undefined) => void,
-  ): void;
+  /** Calls `land` on success, and `done` later unless the process has exited. */
+  run(work: FileOperation, done: Done): void;
   /** Called when a local snapshot is complete and durable. */
   onMade(snapshot: Snapshot, file: SnapshotFile): void;
 }

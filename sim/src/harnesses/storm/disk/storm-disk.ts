@@ -18,6 +18,7 @@ import { incarnationOf } from '../node/identity.js';
 import { DiskFault } from './disk-fault.js';
 import { type DiskContent, recover, type Recovered } from './recover.js';
 import { SnapshotDirectory } from './snapshot-directory.js';
+import type { FileOperation } from './snapshot-files.js';
 
 export interface StormDiskOptions {
   readonly id: NodeId;
@@ -36,13 +37,6 @@ interface PendingWrite {
   readonly content: DiskWrite;
   readonly done: (error: DiskFault | undefined) => void;
   readonly booking: Booking;
-}
-
-/** An operation on a file other than the log. */
-export interface FileOperation {
-  /** Whether the operation waits for the disk, and not only for the page cache. */
-  readonly synced: boolean;
-  readonly land: () => void;
 }
 
 /** The duration of a file operation that does not wait for the disk. */

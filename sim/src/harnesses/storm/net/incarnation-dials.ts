@@ -81,7 +81,7 @@ export class IncarnationDials implements Omit<PeerTransport, 'dialClient'> {
     };
     tell('begun');
     const isAltering = faults.includes('altered-part') && !isCalm();
-    const line = new SnapshotConnection({
+    return new SnapshotConnection({
       from: this.#from,
       handlers: this.#side.handlers,
       ...wires,
@@ -95,18 +95,11 @@ export class IncarnationDials implements Omit<PeerTransport, 'dialClient'> {
         },
       },
       windowBytes: snapshots?.windowBytes ?? WINDOW_BYTES,
-      linkConditions: {
-        draws: this.#parts,
-        breakPercent: isCalm() ? 0 : lossPercent,
-        alterPercent: isAltering ? ALTERED_PERCENT : 0,
-        onFault,
-      },
+      draws: this.#parts,
+      breakPercent: isCalm() ? 0 : lossPercent,
+      alterPercent: isAltering ? ALTERED_PERCENT : 0,
+      onFault,
     });
-    return {
-      cancel: () => {
-        line.cancel();
-      },
-    };
   }
 
   #connect(id: NodeId, address: string): void {

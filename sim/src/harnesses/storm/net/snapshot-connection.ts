@@ -9,23 +9,18 @@ import type { PeerSide } from './peer-end.js';
 import { Pipe } from './pipe.js';
 import { type PartsWay, SnapshotOwner } from './snapshot-owner.js';
 
-/** The faults that affect the parts of a snapshot while they are being sent. */
-export interface PartsConditions {
-  readonly draws: RandomStream;
-  /** The chance, per part, that the connection breaks instead of delivering the part. */
-  readonly breakPercent: number;
-  /** The chance, per part, that one byte is corrupted. The TCP checksum can miss such errors. */
-  readonly alterPercent: number;
-  readonly onFault: (kind: FaultKind) => void;
-}
-
 export interface SnapshotConnectionOptions
   extends Omit<PeerConnectionOptions, 'lane' | 'onOpen' | 'onClosed'> {
   readonly eventQueue: EventQueue;
   readonly fetch: SnapshotFetchOptions;
   /** The maximum number of unacknowledged bytes that the sender may have in flight. */
   readonly windowBytes: number;
-  readonly linkConditions: PartsConditions;
+  readonly draws: RandomStream;
+  /** The chance, per part, that the connection breaks instead of delivering the part. */
+  readonly breakPercent: number;
+  /** The chance, per part, that one byte is corrupted. The TCP checksum can miss such errors. */
+  readonly alterPercent: number;
+  readonly onFault: (kind: FaultKind) => void;
 }
 
 const RESET = errorBody('UNAVAILABLE', 'the connection was reset');
@@ -73,8 +68,7 @@ export class SnapshotConnection implements PartsWay {
   // ---- called by the sender ----
 
   carryPart(part: number, bytes: Uint8Array): void {
-    const { eventQueue, linkConditions } = this.#options;
-    const { draws, breakPercent, alterPercent, onFault } = linkConditions;
+    const { eventQueue, draws, breakPercent, alterPercent, onFault } = this.#options;
     const isLast = draws.percent(breakPercent);
     const isAltered = draws.percent(alterPercent) && bytes.length > 0;
     const at = Math.floor(draws.next() * bytes.length);
@@ -127,8 +121,8 @@ export class SnapshotConnection implements PartsWay {
   }
 
   #loseWith(owner: PeerSide): void {
-    const { eventQueue, linkConditions } = this.#options;
-    const unnoticedMs = linkConditions.draws.between(0, UNNOTICED_MS);
+    const { eventQueue, draws } = this.#options;
+    const unnoticedMs = draws.between(0, UNNOTICED_MS);
     owner.onDown(() => {
       eventQueue.at(eventQueue.nowMs + unnoticedMs, this.#break);
     });

@@ -49,10 +49,10 @@ export class NodeIncarnation implements NodeListener {
   readonly node: NodeId;
   readonly process: SimProcess;
   readonly observed: ObservedMachine;
+  readonly peerSide: PeerSide;
   readonly #host: IncarnationHost;
   readonly #around: NodeDependencies;
   readonly #server: Server;
-  readonly #peerSide: PeerSide;
   readonly #dials: IncarnationDials;
   readonly #turns: RandomStream;
   readonly #onDown: Set<() => void> = new Set();
@@ -82,17 +82,13 @@ export class NodeIncarnation implements NodeListener {
     const changed = around.nodeOptions?.(options, host.process.life) ?? options;
     this.#server = createServer(changed, this.#ports());
     const handlers = this.#server.peerHandlers;
-    this.#peerSide = {
+    this.peerSide = {
       handlers,
       accepted: new InboundHandlers(handlers),
       onDown: (callback) => this.onDown(callback),
     };
-    this.#dials = around.network().connect(host, this.#peerSide);
+    this.#dials = around.network().connect(host, this.peerSide);
     this.#dials.setPeers(options.members);
-  }
-
-  get peerSide(): PeerSide {
-    return this.#peerSide;
   }
 
   /** Undefined until the node belongs to a cluster. */
@@ -132,11 +128,10 @@ export class NodeIncarnation implements NodeListener {
 
   #ports(): Ports {
     const { process } = this;
-    const { clock } = process;
     const { turnMs } = this.#around.profile;
     const random = new RandomStream(this.#around.seed, this.#randomName());
     return {
-      clock: { monotonicMs: () => clock.monotonicMs(), wallMs: () => clock.wallMs() },
+      clock: process.clock,
       timers: {
         after: (delayMs, callback) => process.after(delayMs, callback),
         defer: (callback) => {

@@ -27,35 +27,27 @@ function freezeClient(script: Script): void {
   script.do({ type: 'freeze-client', client: target(script) });
   script.wait(script.rng.skewed(50, 15_000));
   const timersFirst = script.rng.percent(50);
-  for (let client = 0; client < script.profile.clientCount; client += 1) {
-    script.do({ type: 'thaw-client', client, timersFirst });
-  }
+  script.doForClients((client) => ({ type: 'thaw-client', client, timersFirst }));
 }
 
 function killClient(script: Script): void {
   script.do({ type: 'kill-client', client: target(script) });
   script.wait(script.rng.skewed(20, 8_000));
-  for (let client = 0; client < script.profile.clientCount; client += 1) {
-    script.do({ type: 'start-client', client });
-  }
+  script.doForClients((client) => ({ type: 'start-client', client }));
 }
 
 function cutClient(script: Script): void {
   const node = script.rng.pick(['all', 'leader', script.anyNode()] as const);
   script.do({ type: 'cut-client', client: target(script), node });
   script.wait(script.rng.skewed(50, 12_000));
-  for (let client = 0; client < script.profile.clientCount; client += 1) {
-    script.do({ type: 'mend-client', client });
-  }
+  script.doForClients((client) => ({ type: 'mend-client', client }));
 }
 
 /** Isolates a holder until long after another has won, so that only its own clock can stop it. */
 function outlastLease(script: Script): void {
   script.do({ type: 'cut-client', client: 'holder', node: 'all' });
   script.wait(script.rng.between(2_000, 8_000));
-  for (let client = 0; client < script.profile.clientCount; client += 1) {
-    script.do({ type: 'mend-client', client });
-  }
+  script.doForClients((client) => ({ type: 'mend-client', client }));
 }
 
 /** Resets connections repeatedly, which loses replies and causes retries. */

@@ -10,12 +10,14 @@ export const DISK_EPISODES: readonly Episode[] = [
 ];
 
 function stall(script: Script): void {
-  const node = script.target();
-  script.do({ type: 'stall-disk', node, extraMs: Math.round(script.rng.skewed(20, 3_000)) });
+  const target = script.target();
+  script.do({
+    type: 'stall-disk',
+    node: target,
+    extraMs: Math.round(script.rng.skewed(20, 3_000)),
+  });
   script.wait(script.rng.skewed(100, 6_000));
-  for (let each = 0; each < script.machineCount; each += 1) {
-    script.do({ type: 'stall-disk', node: each, extraMs: 0 });
-  }
+  script.doForNodes((node) => ({ type: 'stall-disk', node, extraMs: 0 }));
 }
 
 /**
@@ -30,9 +32,7 @@ function fill(script: Script): void {
   }
   if (script.rng.percent(70)) script.do({ type: 'fill-disk', node });
   script.wait(script.rng.skewed(100, 6_000));
-  for (let each = 0; each < script.machineCount; each += 1) {
-    script.do({ type: 'free-disk', node: each });
-  }
+  script.doForNodes((each) => ({ type: 'free-disk', node: each }));
   script.do({ type: 'restart-all' });
 }
 

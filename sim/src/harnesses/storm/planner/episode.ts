@@ -28,6 +28,16 @@ export class Script {
     this.commands.push({ atMs: this.#atMs, command });
   }
 
+  /** Adds a command for each host, because roles may have changed since the fault began. */
+  doForNodes(commandFor: (node: number) => StormCommand): void {
+    for (let node = 0; node < this.machineCount; node += 1) this.do(commandFor(node));
+  }
+
+  doForClients(commandFor: (client: number) => StormCommand): void {
+    for (let client = 0; client < this.profile.clientCount; client += 1)
+      this.do(commandFor(client));
+  }
+
   wait(ms: number): void {
     this.#atMs += ms;
   }

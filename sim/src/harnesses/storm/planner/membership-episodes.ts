@@ -1,6 +1,6 @@
+import type { StormProfile } from '../profile.js';
 import type { Episode, Script } from './episode.js';
 import { landed } from './node-episodes.js';
-import type { StormProfile } from '../profile.js';
 
 /** Membership changes and leadership transfers. */
 export const MEMBERSHIP_EPISODES: readonly Episode[] = [
@@ -95,9 +95,7 @@ function leaderRemovesItself(script: Script): void {
 }
 
 function stallDisks(script: Script, extraMs: number): void {
-  for (let node = 0; node < script.machineCount; node += 1) {
-    script.do({ type: 'stall-disk', node, extraMs });
-  }
+  script.doForNodes((node) => ({ type: 'stall-disk', node, extraMs }));
 }
 
 function checkStates(script: Script): void {

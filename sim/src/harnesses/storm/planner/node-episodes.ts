@@ -89,10 +89,7 @@ function frozenWhileOthersRestart(script: Script): void {
  * disconnected too, because a call would make it read the clock.
  */
 function overtakenTwice(script: Script): void {
-  const { clientCount } = script.profile;
-  for (let client = 0; client < clientCount; client += 1) {
-    script.do({ type: 'cut-client', client, node: 'leader' });
-  }
+  script.doForClients((client) => ({ type: 'cut-client', client, node: 'leader' }));
   script.do({ type: 'isolate', node: 'leader' });
   script.wait(30);
   script.do({ type: 'freeze', node: 'leader' });
@@ -102,20 +99,14 @@ function overtakenTwice(script: Script): void {
   script.wait(script.rng.between(1, 50));
   script.do({ type: 'restart-all' });
   script.waitElections(1.5, 3);
-  for (let node = 0; node < script.machineCount; node += 1) {
-    script.do({ type: 'thaw', node, timersFirst: false });
-  }
-  for (let client = 0; client < clientCount; client += 1) {
-    script.do({ type: 'mend-client', client });
-  }
+  script.doForNodes((node) => ({ type: 'thaw', node, timersFirst: false }));
+  script.doForClients((client) => ({ type: 'mend-client', client }));
 }
 
 /** Thaws every node, because roles may have changed since the freeze. */
 function thawAll(script: Script): void {
   const timersFirst = script.rng.percent(50);
-  for (let node = 0; node < script.machineCount; node += 1) {
-    script.do({ type: 'thaw', node, timersFirst });
-  }
+  script.doForNodes((node) => ({ type: 'thaw', node, timersFirst }));
 }
 
 function jump(script: Script): void {

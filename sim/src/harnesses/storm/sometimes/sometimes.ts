@@ -95,19 +95,13 @@ export type Sometimes = (typeof SOMETIMES)[number];
 
 /** The number of times that each situation occurred. */
 export class SometimesTally {
-  readonly #counts: Record<Sometimes, number>;
-
-  constructor() {
-    const counts: Partial<Record<Sometimes, number>> = {};
-    for (const name of SOMETIMES) counts[name] = 0;
-    this.#counts = counts as Record<Sometimes, number>;
-  }
+  readonly counts: Record<Sometimes, number> = zeroCounts(SOMETIMES);
 
   count(name: Sometimes): void {
-    this.#counts[name] += 1;
+    this.counts[name] += 1;
   }
+}
 
-  get counts(): Readonly<Record<Sometimes, number>> {
-    return this.#counts;
-  }
+export function zeroCounts<Name extends string>(names: readonly Name[]): Record<Name, number> {
+  return Object.fromEntries(names.map((name) => [name, 0])) as Record<Name, number>;
 }
