@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { DIRECTED_SCHEDULES } from '../src/harnesses/directed/schedules.js';
 import { DIRECTED_STORMS } from '../src/harnesses/directed/storms.js';
 import { converge } from '../src/harnesses/schedule/converge.js';
-import { drawBreakage } from '../src/harnesses/schedule/draw-breakage.js';
+import { drawBreakage } from '../src/harnesses/schedule/draw-schedule.js';
 import { runSchedule } from '../src/harnesses/schedule/run.js';
-import { runStorm } from '../src/harnesses/storm/index.js';
+import { runStorm } from '../src/harnesses/storm/run.js';
 
 const SEEDS = [1, 2, 3, 4, 5, 6];
 

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { StormEngine } from '../harnesses/replay/engine.js';
-import { planCalm } from '../harnesses/storm/index.js';
+import { planCalm } from '../harnesses/storm/planner/plan-storm.js';
 import { type Dependencies, firstSeed, type RunSeed } from './dependencies.js';
 import { EXIT, exitCodeOf } from './exit-codes.js';
 import { countOption, seedOption, showSeed } from './flags.js';

@@ -1,12 +1,11 @@
 import { type Command, Option } from 'commander';
 import {
-  type Exploration,
-  type FoundViolation,
   goldenOf,
   SCOPE_NAMES,
   type ScopeName,
   unlikeGolden,
-} from '../harnesses/explore/index.js';
+} from '../harnesses/explore/scopes.js';
+import type { Exploration, FoundViolation } from '../harnesses/explore/scope.js';
 import type { Dependencies } from './dependencies.js';
 import { EXIT, exitCodeOf } from './exit-codes.js';
 import type { Explored, ExploreJob } from './explore-worker.js';
@@ -68,7 +67,7 @@ async function runExplore(request: ExploreRequest, terminal: Terminal): Promise<
   return isWhole && changed.length === 0 ? EXIT.ok : EXIT.gate;
 }
 
-/** Compares the state counts with those in golden.ts. */
+/** Compares the state counts with those in scopes.ts. */
 function unlikeAllGolden(
   scopes: readonly ScopeName[],
   explorations: readonly Exploration[],

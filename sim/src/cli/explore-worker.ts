@@ -1,4 +1,5 @@
-import { type Exploration, exploreScope, type ScopeName } from '../harnesses/explore/index.js';
+import type { Exploration } from '../harnesses/explore/scope.js';
+import { exploreScope, type ScopeName } from '../harnesses/explore/scopes.js';
 
 export interface ExploreJob {
   readonly scope: ScopeName;

@@ -4,9 +4,8 @@ import { join } from 'node:path';
 import type { StormEngine } from '../harnesses/replay/engine.js';
 import { showPlanFile } from '../harnesses/replay/plan-file.js';
 import { shrinkPlan, type Shrunk } from '../harnesses/replay/shrink.js';
-import { tracePlan } from '../harnesses/replay/trace-plan.js';
-import { tryPlan } from '../harnesses/replay/trial.js';
-import type { StormFailure } from '../harnesses/storm/failure.js';
+import { tracePlan, tryPlan } from '../harnesses/replay/rerun.js';
+import type { StormFailure } from '../harnesses/storm/recorder.js';
 import type { StormPlan } from '../harnesses/storm/plan.js';
 import {
   describeCommand,

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { Option } from 'commander';
-import { FAULT_KINDS, type FaultKind } from '../harnesses/storm/fault-kind.js';
+import { FAULT_KINDS, type FaultKind } from '../harnesses/storm/plan.js';
 import type { PlanOptions } from '../harnesses/storm/planner/draw-profile.js';
 import { UsageError } from './exit-codes.js';
 

@@ -1,5 +1,5 @@
 import { CommanderError } from 'commander';
-import { STORM_ENGINE } from '../harnesses/replay/storm-engine.js';
+import { STORM_ENGINE } from '../harnesses/replay/engine.js';
 import { EXIT, UsageError } from './exit-codes.js';
 import { simProgram } from './program.js';
 import { processTerminal } from './terminal.js';

@@ -1,10 +1,9 @@
 import { dirname } from 'node:path';
 import type { Command } from 'commander';
-import { drawPlan } from '../harnesses/replay/draw-plan.js';
+import { drawPlan, type TracedRun, tracePlan } from '../harnesses/replay/rerun.js';
 import type { StormEngine } from '../harnesses/replay/engine.js';
 import { parsePlanFile, type PlanFile } from '../harnesses/replay/plan-file.js';
 import { PlanInvalid } from '../harnesses/replay/shapes.js';
-import { type TracedRun, tracePlan } from '../harnesses/replay/trace-plan.js';
 import type { StormPlan } from '../harnesses/storm/plan.js';
 import {
   countOf,

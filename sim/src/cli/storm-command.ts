@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { StormEngine } from '../harnesses/replay/engine.js';
-import { FAULT_KINDS, type FaultKind } from '../harnesses/storm/fault-kind.js';
+import { FAULT_KINDS, type FaultKind } from '../harnesses/storm/plan.js';
 import type { PlanOptions } from '../harnesses/storm/planner/draw-profile.js';
 import { type Dependencies, firstSeed, plantedBug, type RunSeed } from './dependencies.js';
 import { EXIT, exitCodeOf, UsageError } from './exit-codes.js';

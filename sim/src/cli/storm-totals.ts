@@ -1,6 +1,5 @@
-import type { StormFailure } from '../harnesses/storm/failure.js';
-import { FAULT_KINDS, type FaultKind } from '../harnesses/storm/fault-kind.js';
-import type { StormResult } from '../harnesses/storm/result.js';
+import type { StormFailure, StormResult } from '../harnesses/storm/recorder.js';
+import { FAULT_KINDS, type FaultKind } from '../harnesses/storm/plan.js';
 import { SOMETIMES } from '../harnesses/storm/sometimes/sometimes.js';
 
 /** The result and statistics of one seed. */

@@ -1,4 +1,4 @@
-import { STORM_ENGINE } from '../harnesses/replay/storm-engine.js';
+import { STORM_ENGINE } from '../harnesses/replay/engine.js';
 import type { PlanOptions } from '../harnesses/storm/planner/draw-profile.js';
 import { measureCalibration } from './calibration.js';
 import type { SeedReport } from './storm-totals.js';

@@ -1,4 +1,4 @@
-import { FAULT_KINDS } from '../harnesses/storm/fault-kind.js';
+import { FAULT_KINDS } from '../harnesses/storm/plan.js';
 import { showSeed } from './flags.js';
 import {
   describeGate,

@@ -6,11 +6,9 @@ import {
   type Raft,
   type Snapshot,
 } from '@raftd/raft';
-import type { ChainHash } from './committed-log.js';
-import { type CoreSnapshot, type CoreView, snapshotOf } from './core-view.js';
+import type { ChainHash, LogMirror } from './log-mirror.js';
+import { type CoreSnapshot, type CoreView, snapshotOf, viewOf } from './core-view.js';
 import type { Cause, ReadKind, ReadOutcome, Requested, WorldEvent } from './events.js';
-import type { LogMirror } from './log-mirror.js';
-import { viewOf } from './raft-view.js';
 
 export interface CoreDependencies {
   readonly node: NodeId;

@@ -1,7 +1,6 @@
 import type { Entry, LogIndex, LogWrite, Message, NodeId, Snapshot } from '@raftd/raft';
-import type { ChainHash } from './committed-log.js';
+import type { ChainHash, LogChange } from './log-mirror.js';
 import type { CoreSnapshot, CoreView } from './core-view.js';
-import type { LogChange } from './log-mirror.js';
 import type { PacketCopy } from './network.js';
 
 /** The input that a Raft node has just handled. */

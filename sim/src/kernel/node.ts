@@ -8,19 +8,19 @@ import type {
   NodeId,
   Raft,
   Ready,
+  Snapshot,
+  SnapshotFetch,
 } from '@raftd/raft';
+import type { ProcessClock } from './clock.js';
 import type { NodeProbe } from './cluster-probe.js';
 import type { CoreView } from './core-view.js';
 import { CoreWatch } from './core-watch.js';
-import type { SimulatedDisk } from './disk.js';
-import type { DriverFault } from './driver-fault.js';
-import type { ReadKind } from './events.js';
-import type { LogMirror } from './log-mirror.js';
-import { type FileInput, NodeSnapshots, type SnapshotDependencies } from './node-snapshots.js';
-import type { ProcessClock } from './process-clock.js';
+import type { DriverFault, SimulatedDisk, SnapshotFile } from './disk.js';
+import type { ReadKind, WorldEvent } from './events.js';
+import { type ChainHash, EMPTY_CHAIN, extendChain, type LogMirror } from './log-mirror.js';
 
 /** An input to a node. A frozen node queues its inputs until it resumes. */
-export type Input =
+type Input =
   | { readonly type: 'message'; readonly message: Message }
   /** `clusterTimeMs` defaults to the last entry's timestamp plus 1 ms. */
   | {
@@ -35,7 +35,7 @@ export type Input =
   | { readonly type: 'step-down' }
   | FileInput;
 
-export interface NodeDependencies extends Omit<SnapshotDependencies, 'node' | 'give'> {
+interface NodeDependencies extends Omit<SnapshotDependencies, 'node' | 'give'> {
   /** The cluster's initial configuration. */
   readonly founding: Configuration;
   readonly clock: ProcessClock;
@@ -350,5 +350,118 @@ export class RaftNode implements NodeProbe {
     const { hardState, start, entries } = this.disk.durable;
     const configuration = this.#around.founding;
     return { hardState, start, entries: entries.slice(), configuration };
+  }
+}
+
+/**
+ * An input that tells a node that a snapshot was written (`compact`), downloaded (`install`) or
+ * loaded into the state machine (`restored`).
+ */
+interface FileInput {
+  readonly type: 'compact' | 'install' | 'restored';
+  readonly file: SnapshotFile;
+}
+
+interface SnapshotDependencies {
+  readonly node: NodeId;
+  readonly disk: SimulatedDisk;
+  /** Returns the true time at which a snapshot write, fetch or restore started now completes. */
+  snapshotDueMs(): number;
+  /** Decides whether a fetched snapshot is delivered a second time later. */
+  isFetchedTwice(): boolean;
+  /** Requests a snapshot from another node. Returns undefined on failure. */
+  fetch(wanted: SnapshotFetch): SnapshotFile | undefined;
+  observe(event: WorldEvent): void;
+  give(input: FileInput): void;
+}
+
+/** A node's state machine and its snapshots. The state is a hash of all applied entries. */
+class NodeSnapshots {
+  readonly #around: SnapshotDependencies;
+  /** Pending file operations, ordered by completion time. A crash cancels them. */
+  #tasks: { readonly dueMs: number; readonly finish: () => void }[] = [];
+  #state: ChainHash = EMPTY_CHAIN;
+  #isFetching = false;
+  /** The snapshot that is being restored. A newer one replaces it. */
+  #restoring: SnapshotFile | undefined;
+
+  constructor(around: SnapshotDependencies) {
+    this.#around = around;
+  }
+
+  get state(): ChainHash {
+    return this.#state;
+  }
+
+  /** The true time at which the next file operation completes, if one is pending. */
+  get dueMs(): number | undefined {
+    return this.#tasks[0]?.dueMs;
+  }
+
+  finishNext(): void {
+    this.#tasks.shift()?.finish();
+  }
+
+  apply(entry: Entry): void {
+    this.#state = extendChain(this.#state, entry);
+  }
+
+  /** Starts writing a snapshot of the current state. */
+  take(snapshot: Snapshot): void {
+    const { node, disk, observe, give } = this.#around;
+    const file = { snapshot, state: this.#state };
+    this.#begin(() => {
+      disk.saveFile(file);
+      observe({ type: 'snapshot-taken', node, ...file });
+      give({ type: 'compact', file });
+    });
+  }
+
+  /** Fetches one snapshot at a time. Other offers are ignored, because the leader repeats them. */
+  fetch(wanted: SnapshotFetch): void {
+    if (this.#isFetching) return;
+    this.#isFetching = true;
+    const { disk, give, fetch, isFetchedTwice } = this.#around;
+    this.#begin(() => {
+      this.#isFetching = false;
+      const file = fetch(wanted);
+      if (file === undefined) return;
+      disk.saveFile(file);
+      const install = (): void => {
+        give({ type: 'install', file });
+      };
+      if (isFetchedTwice()) this.#begin(install);
+      install();
+    });
+  }
+
+  restore(snapshot: Snapshot): void {
+    const { node, disk, give } = this.#around;
+    const file = disk.fileOf(snapshot);
+    if (file === undefined) throw new Error(`${node} has no file of snapshot ${snapshot.index}`);
+    this.#restoring = file;
+    this.#begin(() => {
+      give({ type: 'restored', file });
+    });
+  }
+
+  /** Completes a restore. Returns false if a newer one has superseded it. */
+  restored(file: SnapshotFile): boolean {
+    if (this.#restoring !== file) return false;
+    this.#restoring = undefined;
+    this.#state = file.state;
+    return true;
+  }
+
+  clear(): void {
+    this.#tasks = [];
+    this.#state = EMPTY_CHAIN;
+    this.#isFetching = false;
+    this.#restoring = undefined;
+  }
+
+  #begin(finish: () => void): void {
+    this.#tasks.push({ dueMs: this.#around.snapshotDueMs(), finish });
+    this.#tasks.sort((one, other) => one.dueMs - other.dueMs);
   }
 }

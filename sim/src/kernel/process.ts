@@ -1,5 +1,6 @@
-import type { EventQueue, Booking } from './event-queue.js';
-import type { ProcessClock } from './process-clock.js';
+import type { Logger } from '@raftd/server';
+import type { ProcessClock } from './clock.js';
+import type { Booking, EventQueue } from './event-queue.js';
 
 /** A frozen process queues this many inputs, as its socket buffers would, and drops the rest. */
 const INBOX_MAX = 4_096;
@@ -114,3 +115,8 @@ export class SimProcess {
     this.#afterRun?.();
   }
 }
+
+const ignore = (): void => undefined;
+
+/** Discards log lines. Traces are built from events instead. */
+export const SILENT: Logger = { debug: ignore, info: ignore, warn: ignore, error: ignore };

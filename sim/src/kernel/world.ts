@@ -1,32 +1,29 @@
 import {
   type Configuration,
+  type ConfigurationMember,
+  isLater,
   type LoadedState,
   type LogIndex,
+  type LogPosition,
   type Message,
   NO_INDEX,
+  NO_TERM,
   type NodeId,
   type Raft,
   type RaftOptions,
   type SnapshotFetch,
+  type Term,
 } from '@raftd/raft';
-import { TrueClock } from './clock.js';
+import { ProcessClock, TrueClock } from './clock.js';
 import { type ClusterProbe, leaderAmong } from './cluster-probe.js';
-import { CommittedLog } from './committed-log.js';
-import { SimulatedDisk, type SnapshotFile } from './disk.js';
-import type { DriverFault } from './driver-fault.js';
-import { type Envelope, envelopeOf, isAdmitted } from './envelope.js';
+import { createRaft } from './core-view.js';
+import { type DriverFault, SimulatedDisk, type SnapshotFile } from './disk.js';
 import type { LostReason, ReadKind, WorldEvent, WorldObserver } from './events.js';
-import { freezeMessage } from './freeze-message.js';
-import { LogMirror } from './log-mirror.js';
-import { changed, type MemberChange, memberOf } from './members.js';
-import { NetworkConditions } from './network-conditions.js';
-import { type CutMode, Network, type Packet } from './network.js';
+import { CommittedLog, LogMirror } from './log-mirror.js';
+import { type CutMode, freezeMessage, Network, NetworkConditions, type Packet } from './network.js';
 import { type NodeIdentity, RaftNode } from './node.js';
-import { ProcessClock } from './process-clock.js';
 import { raftOptionsOf, type WorldProfile } from './profile.js';
-import { isQuorumOf } from './quorums.js';
-import { createRaft } from './raft-view.js';
-import { runUntil, type TimedSource } from './timeline.js';
+import { halvesOf, isQuorumOf } from './quorums.js';
 
 export interface WorldOptions {
   readonly profile: WorldProfile;
@@ -372,4 +369,125 @@ export class World implements ClusterProbe {
 
 function incarnationOf(id: NodeId, life: number): string {
   return `${id}.${life}`;
+}
+
+/** A source of timed events, such as the network, a disk or a timer. */
+export interface TimedSource {
+  /** Returns the true time of this source's next event, or undefined if it has none. */
+  nextDueMs(): number | undefined;
+  runDue(): void;
+}
+
+/** More events than this in one call indicate an endless loop. */
+const EVENTS_MAX = 200_000;
+
+/** Runs events in time order until `endMs`. Ties go to the source listed first. */
+export function runUntil(clock: TrueClock, sources: readonly TimedSource[], endMs: number): void {
+  for (let count = 0; ; count += 1) {
+    if (count > EVENTS_MAX) throw new Error(`too many events before ${endMs} ms`);
+    let earliest: TimedSource | undefined;
+    let earliestMs = endMs;
+    for (const source of sources) {
+      const dueMs = source.nextDueMs();
+      if (dueMs === undefined || dueMs > endMs) continue;
+      if (earliest !== undefined && dueMs >= earliestMs) continue;
+      earliest = source;
+      earliestMs = dueMs;
+    }
+    if (earliest === undefined) break;
+    // Overdue events run now, because time never goes back.
+    clock.moveTo(Math.max(clock.nowMs, earliestMs));
+    earliest.runDue();
+  }
+  clock.moveTo(endMs);
+}
+
+/** The identity that a node sends in the connection handshake. */
+interface Hello {
+  readonly id: NodeId;
+  readonly incarnation: string;
+  /** The log position of the sender's configuration. */
+  readonly configuredAt: LogPosition;
+}
+
+/** A message in flight between two incarnations. It is not valid for later ones (S35). */
+interface Envelope {
+  readonly message: Message;
+  /** The actual sender, which may differ from the one in the message. */
+  readonly from: Hello;
+  /** The receiver's incarnation, or undefined if there is no connection. */
+  readonly to: string | undefined;
+}
+
+function envelopeOf(message: Message, sender: RaftNode, to: RaftNode | undefined): Envelope {
+  const isLetIn = to !== undefined && letsIn(sender, helloOf(to));
+  return { message, from: helloOf(sender), to: isLetIn ? to.incarnation : undefined };
+}
+
+function isAdmitted({ message, from, to }: Envelope, receiver: RaftNode): boolean {
+  return message.from === from.id && to === receiver.incarnation && letsIn(receiver, from);
+}
+
+/**
+ * Admits known members and unknown nodes. A known id with another incarnation is admitted only if
+ * it has a newer configuration.
+ */
+function letsIn(node: RaftNode, { id, incarnation, configuredAt }: Hello): boolean {
+  const { configuration } = node.log.configuration;
+  const known = configuration.members.find((member) => member.id === id);
+  if (known === undefined || known.incarnation === incarnation) return true;
+  return isLater(configuredAt, configuredAtIn(node));
+}
+
+function helloOf(node: RaftNode): Hello {
+  return { id: node.id, incarnation: node.incarnation, configuredAt: configuredAtIn(node) };
+}
+
+function configuredAtIn({ log }: RaftNode): LogPosition {
+  const { index } = log.configuration;
+  return { index, term: (log.termAt(index) ?? NO_TERM) as Term };
+}
+
+/** A member's new role. `gone` removes it. */
+interface MemberChange {
+  readonly id: NodeId;
+  readonly incarnation: string;
+  readonly role: 'voter' | 'learner' | 'gone';
+}
+
+function memberOf(
+  { id, incarnation }: Omit<MemberChange, 'role'>,
+  role: 'voter' | 'learner' = 'voter',
+): ConfigurationMember {
+  return { id, incarnation, address: '', role, replaces: undefined };
+}
+
+/**
+ * Returns the members after a change, or undefined if it leaves no voter or combines a demotion
+ * with other changes. A member that lost its disk returns as a learner.
+ */
+function changed(from: Configuration, changes: readonly MemberChange[]): Configuration | undefined {
+  let members = from.members.filter(({ role }) => role !== 'leaving').map(settled);
+  for (const change of changes) {
+    const { id, incarnation, role } = change;
+    const known = members.find((member) => member.id === id);
+    const others = members.filter((member) => member !== known);
+    const isStranger = known !== undefined && known.incarnation !== incarnation;
+    if (role === 'gone') members = others;
+    else if (isStranger) members = [...others, memberOf(change, 'learner')];
+    else if (known === undefined) members = [...others, memberOf(change, role)];
+    else members = members.map((member) => (member === known ? { ...member, role } : member));
+  }
+  const target = { members };
+  const [before = []] = halvesOf(from);
+  const [after = []] = halvesOf(target);
+  const coming = after.filter((id) => !before.includes(id));
+  const going = before.filter((id) => !after.includes(id));
+  const isDemotion = going.some((id) => members.some((member) => member.id === id));
+  if (after.length === 0 || (isDemotion && coming.length + going.length > 1)) return undefined;
+  return target;
+}
+
+function settled(member: ConfigurationMember): ConfigurationMember {
+  return member.role === 'joining' ? { ...member, role: 'voter' } : member;
 }

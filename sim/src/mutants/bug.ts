@@ -1,6 +1,6 @@
 import type { DirectedSchedule } from '../harnesses/directed/schedules.js';
 import type { DirectedStorm } from '../harnesses/directed/storms.js';
-import type { FaultKind } from '../harnesses/storm/fault-kind.js';
+import type { FaultKind } from '../harnesses/storm/plan.js';
 import type { PlanOptions } from '../harnesses/storm/planner/draw-profile.js';
 
 /**

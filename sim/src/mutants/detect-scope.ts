@@ -1,7 +1,7 @@
-import { exploreScope, SCOPE_NAMES } from '../harnesses/explore/index.js';
-import { cpuSecondsSince } from './detect-seeds.js';
 import type { Violation } from '../harnesses/explore/scope.js';
+import { exploreScope, SCOPE_NAMES } from '../harnesses/explore/scopes.js';
 import type { Detector } from './bug.js';
+import { cpuSecondsSince } from './detect-seeds.js';
 import { type DetectionRequest, type DetectionResult, isCatch } from './orders.js';
 
 /** The maximum number of states to explore, because a mutant may make the state space infinite. */

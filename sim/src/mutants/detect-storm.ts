@@ -1,10 +1,8 @@
 import { DIRECTED_STORMS } from '../harnesses/directed/storms.js';
-import type { StormEngine } from '../harnesses/replay/engine.js';
+import { STORM_ENGINE, type StormEngine } from '../harnesses/replay/engine.js';
 import { shrinkPlan } from '../harnesses/replay/shrink.js';
-import { STORM_ENGINE } from '../harnesses/replay/storm-engine.js';
-import type { TimedCommand } from '../harnesses/storm/command.js';
-import type { StormFailure } from '../harnesses/storm/failure.js';
-import type { StormPlan } from '../harnesses/storm/plan.js';
+import type { StormPlan, TimedCommand } from '../harnesses/storm/plan.js';
+import type { StormFailure } from '../harnesses/storm/recorder.js';
 import { cpuSecondsSince, type Details, type Noticed } from './detect-seeds.js';
 import type { DetectionRequest, SeedRange, ShrunkSchedule } from './orders.js';
 

@@ -1,4 +1,4 @@
-import type { FaultKind } from '../harnesses/storm/fault-kind.js';
+import type { FaultKind } from '../harnesses/storm/plan.js';
 import type { BugWorld, Detector, Mutant } from './bug.js';
 
 /** Seeds from `first` on, at most `count` of them. */

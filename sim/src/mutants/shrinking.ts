@@ -1,6 +1,8 @@
-import { electionBounds } from '../harnesses/explore/elections.js';
-import { preVoteBounds } from '../harnesses/explore/prevote.js';
-import { replicationBounds } from '../harnesses/explore/replication.js';
+import {
+  electionBounds,
+  preVoteBounds,
+  replicationBounds,
+} from '../harnesses/explore/raft-bounds.js';
 import type { Mutant } from './bug.js';
 import { CATALOGUE } from './catalogue/catalogue.js';
 import { storms, usesSeeds } from './orders.js';

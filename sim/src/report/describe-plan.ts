@@ -1,9 +1,13 @@
-import type { StormCommand } from '../harnesses/storm/command.js';
-import type { FaultKind } from '../harnesses/storm/fault-kind.js';
-import type { LivenessPlan, StormPlan } from '../harnesses/storm/plan.js';
-import { machineCountOf, type StormProfile } from '../harnesses/storm/profile.js';
+import {
+  type ClientOperation,
+  type FaultKind,
+  type LivenessPlan,
+  machineCountOf,
+  type StormCommand,
+  type StormPlan,
+  type StormProfile,
+} from '../harnesses/storm/plan.js';
 import { electionName, keyName, leasedKeyName, resourceName } from '../harnesses/workload/names.js';
-import type { ClientOperation } from '../harnesses/workload/operation.js';
 import { describeFields } from './describe-fields.js';
 
 /**

@@ -1,6 +1,6 @@
 import type { Message, NodeId } from '@raftd/raft';
 import type { StormEvent } from '../harnesses/storm/events.js';
-import type { FaultKind } from '../harnesses/storm/fault-kind.js';
+import type { FaultKind } from '../harnesses/storm/plan.js';
 import type { Kind } from './picture.js';
 
 /** Frequent faults that affect a single message. */

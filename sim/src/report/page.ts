@@ -1,4 +1,4 @@
-import type { StormFailure } from '../harnesses/storm/failure.js';
+import type { StormFailure } from '../harnesses/storm/recorder.js';
 import type { StormPlan } from '../harnesses/storm/plan.js';
 import { countOf, describeFaults, describeSize } from './describe-plan.js';
 import {

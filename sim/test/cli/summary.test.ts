@@ -12,7 +12,7 @@ import {
 import { stormDocument } from '../../src/cli/storm-document.js';
 import { complaints, describeTotals } from '../../src/cli/summary.js';
 import { runCalibration, measureCalibration, CALIBRATION_MS } from '../../src/cli/calibration.js';
-import { FAULT_KINDS } from '../../src/harnesses/storm/fault-kind.js';
+import { FAULT_KINDS } from '../../src/harnesses/storm/plan.js';
 import { SOMETIMES } from '../../src/harnesses/storm/sometimes/sometimes.js';
 import { CoreEngine, planOf } from '../support/core-engine.js';
 

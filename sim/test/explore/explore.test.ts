@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { FingerprintTable } from '../../src/harnesses/explore/fingerprint-table.js';
-import type { Scope } from '../../src/harnesses/explore/index.js';
-import { explore, oneOf, StateWriter } from '../../src/harnesses/explore/index.js';
+import { explore, FingerprintTable } from '../../src/harnesses/explore/explore.js';
+import { oneOf, type Scope, StateWriter } from '../../src/harnesses/explore/scope.js';
 
 interface Place {
   readonly x: number;

@@ -1,15 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import type { ClusterBounds } from '../../src/harnesses/explore/cluster/bounds.js';
 import { ClusterScope } from '../../src/harnesses/explore/cluster/cluster-scope.js';
-import type { ClusterState } from '../../src/harnesses/explore/cluster/cluster-state.js';
+import type { ClusterState } from '../../src/harnesses/explore/cluster/cluster-rules.js';
 import { factsOf } from '../../src/harnesses/explore/cluster/facts.js';
 import type { KnownNode } from '../../src/harnesses/explore/cluster/node-space.js';
 import { keyOf, LEFT_OUT, TIMERS } from '../../src/harnesses/explore/cluster/state-key.js';
-import type { ClusterBounds } from '../../src/harnesses/explore/index.js';
-import {
-  preVoteBounds,
-  replicationBounds,
-  StateWriter,
-} from '../../src/harnesses/explore/index.js';
+import { preVoteBounds, replicationBounds } from '../../src/harnesses/explore/raft-bounds.js';
+import { StateWriter } from '../../src/harnesses/explore/scope.js';
 
 /** Criterion B9: two states that a rule can tell apart are never taken for one. */
 

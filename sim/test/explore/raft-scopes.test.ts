@@ -1,20 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import type {
   ClusterBounds,
-  Exploration,
-  Golden,
   PlantedDriverFault,
-} from '../../src/harnesses/explore/index.js';
+} from '../../src/harnesses/explore/cluster/bounds.js';
 import {
   electionBounds,
-  explore,
   membershipBounds,
   preVoteBounds,
-  raftScope,
   replicationBounds,
   snapshotBounds,
-  unlikeGolden,
-} from '../../src/harnesses/explore/index.js';
+} from '../../src/harnesses/explore/raft-bounds.js';
+import { explore } from '../../src/harnesses/explore/explore.js';
+import { type Golden, raftScope, unlikeGolden } from '../../src/harnesses/explore/scopes.js';
+import type { Exploration } from '../../src/harnesses/explore/scope.js';
 
 function search(
   worlds: readonly ClusterBounds[],

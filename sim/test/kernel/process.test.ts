@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { EventQueue } from '../../src/kernel/event-queue.js';
-import { ProcessClock } from '../../src/kernel/process-clock.js';
+import { ProcessClock } from '../../src/kernel/clock.js';
 import { SimProcess } from '../../src/kernel/process.js';
 
 function createProcess(rate = 1): {

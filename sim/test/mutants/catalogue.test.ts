@@ -3,14 +3,14 @@ import { describe, expect, it } from 'vitest';
 import { historyCheckers } from '../../src/checkers/history/index.js';
 import { allInvariants } from '../../src/checkers/invariants/checkers.js';
 import { emptyHistory } from '../../src/checkers/invariants/invariant.js';
+import { PERMISSION_RULES } from '../../src/harnesses/machines/permission-rules.js';
+import { planStorm } from '../../src/harnesses/storm/planner/plan-storm.js';
+import { NODE_RULES } from '../../src/harnesses/storm/run.js';
 import { CATALOGUE } from '../../src/mutants/catalogue/catalogue.js';
 import { UNDETECTED_BUGS } from '../../src/mutants/catalogue/special-cases.js';
 import { usesSeeds } from '../../src/mutants/orders.js';
-import { patchOf } from '../../src/mutants/patch.js';
 import { markdownRows } from '../../src/mutants/outcome.js';
-import { planStorm } from '../../src/harnesses/storm/index.js';
-import { PERMISSION_RULES } from '../../src/harnesses/machines/permission-rules.js';
-import { NODE_RULES } from '../../src/harnesses/storm/run.js';
+import { patchOf } from '../../src/mutants/patch.js';
 
 describe('every planted bug', () => {
   for (const bug of [...CATALOGUE, ...UNDETECTED_BUGS]) {

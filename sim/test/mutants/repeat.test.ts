@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { failsAlike, runForFailure } from '../../src/mutants/detect-storm.js';
 import type { StormEngine } from '../../src/harnesses/replay/engine.js';
-import type { StormFailure } from '../../src/harnesses/storm/failure.js';
-import { planStorm } from '../../src/harnesses/storm/index.js';
-import type { StormResult } from '../../src/harnesses/storm/result.js';
+import type { StormFailure, StormResult } from '../../src/harnesses/storm/recorder.js';
+import { planStorm } from '../../src/harnesses/storm/planner/plan-storm.js';
+import { failsAlike, runForFailure } from '../../src/mutants/detect-storm.js';
 
 const plan = planStorm(1, { stormMs: 1_000 });
 const FAILURE: StormFailure = { checker: 'S2', sentence: 'two votes', atMs: 700 };

@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { checkDeterminism } from '../../src/harnesses/replay/determinism.js';
-import type { RunOptions, StormEngine } from '../../src/harnesses/replay/engine.js';
-import { STORM_ENGINE } from '../../src/harnesses/replay/storm-engine.js';
+import {
+  type RunOptions,
+  STORM_ENGINE,
+  type StormEngine,
+} from '../../src/harnesses/replay/engine.js';
 import type { StormPlan } from '../../src/harnesses/storm/plan.js';
 import { CoreEngine, planOf } from '../support/core-engine.js';
 

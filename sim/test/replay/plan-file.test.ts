@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parsePlanFile, showPlanFile } from '../../src/harnesses/replay/plan-file.js';
-import type { StormCommand } from '../../src/harnesses/storm/command.js';
-import { planStorm } from '../../src/harnesses/storm/index.js';
-import type { ClientOperation } from '../../src/harnesses/workload/operation.js';
+import type { ClientOperation, StormCommand } from '../../src/harnesses/storm/plan.js';
+import { planStorm } from '../../src/harnesses/storm/planner/plan-storm.js';
 import { planOf } from '../support/core-engine.js';
 
 const OPERATION: ClientOperation = {

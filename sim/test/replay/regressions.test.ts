@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { parsePlanFile } from '../../src/harnesses/replay/plan-file.js';
-import { STORM_ENGINE } from '../../src/harnesses/replay/storm-engine.js';
+import { STORM_ENGINE } from '../../src/harnesses/replay/engine.js';
 
 const FOLDER = new URL('../regressions/storms/', import.meta.url);
 const PROGRAM = fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url));

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Trial } from '../../src/harnesses/replay/shrink.js';
 import { shrinkPlan } from '../../src/harnesses/replay/shrink.js';
-import type { StormCommand } from '../../src/harnesses/storm/command.js';
-import type { StormPlan } from '../../src/harnesses/storm/plan.js';
+import type { StormCommand, StormPlan } from '../../src/harnesses/storm/plan.js';
 import { planOf } from '../support/core-engine.js';
 
 const NOISE: StormCommand = { type: 'operate', client: 0, operation: { type: 'put', key: 1 } };

@@ -5,7 +5,7 @@ import {
   describeLiveness,
   describeSize,
 } from '../../src/report/describe-plan.js';
-import type { StormCommand } from '../../src/harnesses/storm/command.js';
+import type { StormCommand } from '../../src/harnesses/storm/plan.js';
 import { planOf } from '../support/core-engine.js';
 
 const SIZE = { nodeCount: 3, clientCount: 1 };

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { drawPlan } from '../../src/harnesses/replay/draw-plan.js';
-import { tracePlan } from '../../src/harnesses/replay/trace-plan.js';
+import { drawPlan, tracePlan } from '../../src/harnesses/replay/rerun.js';
 import { LastLines } from '../../src/report/trace-printer.js';
 import { CoreEngine, planOf } from '../support/core-engine.js';
 

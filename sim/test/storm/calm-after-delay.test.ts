@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runStorm } from '../../src/harnesses/storm/index.js';
+import { runStorm } from '../../src/harnesses/storm/run.js';
 import { handMadePlan } from './hand-made-plan.js';
 
 // Seed 0x16c317c7: heartbeats of a healthy core stood in line behind what the storm had delayed,

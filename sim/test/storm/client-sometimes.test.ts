@@ -9,8 +9,7 @@ import {
 import type { NodeId } from '@raftd/raft';
 import { describe, expect, it } from 'vitest';
 import type { StormProbe } from '../../src/harnesses/storm/cluster.js';
-import type { StormCommand } from '../../src/harnesses/storm/command.js';
-import type { StormProfile } from '../../src/harnesses/storm/profile.js';
+import type { StormCommand, StormProfile } from '../../src/harnesses/storm/plan.js';
 import { runStorm } from '../../src/harnesses/storm/run.js';
 import { ClientSometimes } from '../../src/harnesses/storm/sometimes/client-sometimes.js';
 import { SometimesTally } from '../../src/harnesses/storm/sometimes/sometimes.js';

@@ -1,10 +1,6 @@
 import type { LogIndex, NodeId, Term } from '@raftd/raft';
 import { describe, expect, it } from 'vitest';
-import {
-  type CoreMember,
-  leaderOfCore,
-  progressOf,
-} from '../../src/harnesses/storm/core-leader.js';
+import { type CoreMember, leaderOfCore, progressOf } from '../../src/harnesses/storm/liveness.js';
 
 interface Given {
   readonly role?: 'leader' | 'follower';

@@ -1,7 +1,7 @@
 import type { LogIndex, Message, NodeId, Term } from '@raftd/raft';
 import { describe, expect, it } from 'vitest';
 import type { Invariant } from '../../src/checkers/invariants/invariant.js';
-import { CoreSometimes } from '../../src/harnesses/storm/sometimes/core-sometimes.js';
+import { CoreSometimes } from '../../src/harnesses/storm/sometimes/raft-sometimes.js';
 import { type Sometimes, SometimesTally } from '../../src/harnesses/storm/sometimes/sometimes.js';
 import { type HandNode, HandCluster, leading, log } from '../support/cluster-by-hand.js';
 

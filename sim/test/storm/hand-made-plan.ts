@@ -1,8 +1,12 @@
-import type { StormCommand, TimedCommand } from '../../src/harnesses/storm/command.js';
+import type {
+  LivenessPlan,
+  StormCommand,
+  StormPlan,
+  StormProfile,
+  TimedCommand,
+} from '../../src/harnesses/storm/plan.js';
 import type { StormEvent, StormObserver } from '../../src/harnesses/storm/events.js';
-import type { LivenessPlan, StormPlan } from '../../src/harnesses/storm/plan.js';
-import type { StormProfile } from '../../src/harnesses/storm/profile.js';
-import { calmProfile } from '../../src/harnesses/directed/calm-profile.js';
+import { calmProfile } from '../../src/harnesses/directed/storms.js';
 
 export const ALL_HEALTHY: LivenessPlan = { core: [0, 1, 2], broken: [] };
 

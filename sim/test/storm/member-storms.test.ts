@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { StormCommand } from '../../src/harnesses/storm/command.js';
+import type { StormCommand } from '../../src/harnesses/storm/plan.js';
 import { runStorm } from '../../src/harnesses/storm/run.js';
 import { handMadePlan } from './hand-made-plan.js';
 

@@ -1,7 +1,7 @@
 import { Raft } from '@raftd/raft';
 import type { ServerOptions } from '@raftd/server';
 import { describe, expect, it } from 'vitest';
-import type { ChangeOptions } from '../../src/harnesses/storm/node/node-dependencies.js';
+import type { ChangeOptions } from '../../src/harnesses/storm/node/node-incarnation.js';
 import { runStorm } from '../../src/harnesses/storm/run.js';
 import { Collector, handMadePlan } from './hand-made-plan.js';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runStorm } from '../../src/harnesses/storm/index.js';
+import { runStorm } from '../../src/harnesses/storm/run.js';
 import { handMadePlan } from './hand-made-plan.js';
 
 it('a leader that slept through two terms meets a term two above its own', async () => {

@@ -1,7 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { FAULT_KINDS } from '../../src/harnesses/storm/fault-kind.js';
-import { machineCountOf } from '../../src/harnesses/storm/profile.js';
-import type { StormPlan } from '../../src/harnesses/storm/plan.js';
+import { FAULT_KINDS, machineCountOf, type StormPlan } from '../../src/harnesses/storm/plan.js';
 import { planStorm } from '../../src/harnesses/storm/planner/plan-storm.js';
 
 const PLANS: readonly StormPlan[] = Array.from({ length: 400 }, (_, seed) => planStorm(seed + 1));

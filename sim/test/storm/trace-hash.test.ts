@@ -1,7 +1,7 @@
 import type { LogIndex, Message, NodeId, Term } from '@raftd/raft';
 import { describe, expect, it } from 'vitest';
 import type { Answer, OperationReturned, StormEvent } from '../../src/harnesses/storm/events.js';
-import { TraceHash } from '../../src/harnesses/storm/trace-hash.js';
+import { TraceHash } from '../../src/harnesses/storm/recorder.js';
 
 const n1 = 'n1' as NodeId;
 const n2 = 'n2' as NodeId;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { ClientOperation } from '../../src/harnesses/workload/operation.js';
-import { runStorm } from '../../src/harnesses/storm/index.js';
+import { runStorm } from '../../src/harnesses/storm/run.js';
+import type { ClientOperation } from '../../src/harnesses/storm/plan.js';
 import { handMadePlan } from './hand-made-plan.js';
 
 const LEAD: ClientOperation = {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { StormCommand } from '../../src/harnesses/storm/command.js';
+import type { StormCommand } from '../../src/harnesses/storm/plan.js';
 import type { StormEvent } from '../../src/harnesses/storm/events.js';
 import { READY_MS, type Seen, operate, playScript } from '../workload/scripted-storm.js';
 

@@ -1,11 +1,14 @@
-import { calmProfile } from '../../src/harnesses/directed/calm-profile.js';
+import { calmProfile } from '../../src/harnesses/directed/storms.js';
 import type { RunOptions, StormEngine } from '../../src/harnesses/replay/engine.js';
-import type { StormCommand } from '../../src/harnesses/storm/command.js';
+import {
+  FAULT_KINDS,
+  type FaultKind,
+  type StormCommand,
+  type StormPlan,
+} from '../../src/harnesses/storm/plan.js';
 import type { StormEvent, StormObserver } from '../../src/harnesses/storm/events.js';
-import { FAULT_KINDS, type FaultKind } from '../../src/harnesses/storm/fault-kind.js';
-import type { StormPlan } from '../../src/harnesses/storm/plan.js';
 import type { PlanOptions } from '../../src/harnesses/storm/planner/draw-profile.js';
-import type { StormResult } from '../../src/harnesses/storm/result.js';
+import type { StormResult } from '../../src/harnesses/storm/recorder.js';
 import { CALM_PROFILE } from '../../src/kernel/profile.js';
 import { World } from '../../src/kernel/world.js';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { OperationReturned } from '../../src/harnesses/storm/events.js';
 import { OPERATIONS_MAX } from '../../src/harnesses/workload/client-incarnation.js';
-import type { ClientOperation } from '../../src/harnesses/workload/operation.js';
+import type { ClientOperation } from '../../src/harnesses/storm/plan.js';
 import { operate, playScript, READY_MS, type Scripted, type Seen } from './scripted-storm.js';
 
 const LEAD: ClientOperation = {

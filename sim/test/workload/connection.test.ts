@@ -2,11 +2,11 @@ import type { DialHandlers, Wire } from '@raftd/client';
 import type { ClientRequest, ErrorBody, Reply } from '@raftd/protocol';
 import type { ClientConnection } from '@raftd/server';
 import { describe, expect, it } from 'vitest';
-import type { NodeListener } from '../../src/harnesses/storm/listeners.js';
+import type { NodeListener } from '../../src/harnesses/storm/net/connection-ends.js';
 import { planStorm } from '../../src/harnesses/storm/planner/plan-storm.js';
-import { Duplex } from '../../src/harnesses/workload/duplex.js';
+import { Duplex } from '../../src/harnesses/storm/net/duplex.js';
 import { EventQueue } from '../../src/kernel/event-queue.js';
-import { ProcessClock } from '../../src/kernel/process-clock.js';
+import { ProcessClock } from '../../src/kernel/clock.js';
 import { SimProcess } from '../../src/kernel/process.js';
 
 const ADDRESS = 'n1:7400';

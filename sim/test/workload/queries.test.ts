@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ClientOperation } from '../../src/harnesses/workload/operation.js';
+import type { ClientOperation } from '../../src/harnesses/storm/plan.js';
 import { operate, playScript, READY_MS, type Seen } from './scripted-storm.js';
 
 const PUT_LEASED: ClientOperation = {

@@ -1,13 +1,13 @@
-import {
-  planStorm,
-  runStorm,
-  type StormEvent,
-  type StormResult,
-} from '../../src/harnesses/storm/index.js';
-import type { StormCommand } from '../../src/harnesses/storm/command.js';
-import type { StormPlan } from '../../src/harnesses/storm/plan.js';
-import type { StormProfile } from '../../src/harnesses/storm/profile.js';
-import type { ClientOperation } from '../../src/harnesses/workload/operation.js';
+import type {
+  ClientOperation,
+  StormCommand,
+  StormPlan,
+  StormProfile,
+} from '../../src/harnesses/storm/plan.js';
+import type { StormEvent } from '../../src/harnesses/storm/events.js';
+import { planStorm } from '../../src/harnesses/storm/planner/plan-storm.js';
+import type { StormResult } from '../../src/harnesses/storm/recorder.js';
+import { runStorm } from '../../src/harnesses/storm/run.js';
 
 /** A moment of true time, ms, and what is done then. */
 export type Scripted = readonly [atMs: number, command: StormCommand];

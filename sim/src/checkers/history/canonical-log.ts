@@ -6,7 +6,7 @@ import {
   type Settings,
 } from '@raftd/protocol';
 import type { MachineApplied, StateSeen, StormEvent } from '../../harnesses/storm/events.js';
-import type { StormProfile } from '../../harnesses/storm/profile.js';
+import type { StormProfile } from '../../harnesses/storm/plan.js';
 import {
   at,
   type Broken,

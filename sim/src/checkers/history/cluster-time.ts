@@ -1,6 +1,6 @@
 import type { Entry } from '@raftd/raft';
 import type { StormEvent } from '../../harnesses/storm/events.js';
-import { CLOCK_RATE_BOUND } from '../../kernel/clock-rate-bound.js';
+import { CLOCK_RATE_BOUND } from '../../kernel/clock.js';
 import type { HistoryContext } from './canonical-log.js';
 import { at, type CanonicalEntry, type StormChecker } from './checker.js';
 import { isSameBytes } from './same-content.js';

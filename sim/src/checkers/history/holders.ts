@@ -1,6 +1,6 @@
 import type { LeaseId } from '@raftd/protocol';
 import type { LeadershipEnded, LeadershipWon, StormEvent } from '../../harnesses/storm/events.js';
-import { CLOCK_RATE_BOUND } from '../../kernel/clock-rate-bound.js';
+import { CLOCK_RATE_BOUND } from '../../kernel/clock.js';
 import type { HistoryContext } from './canonical-log.js';
 import { at, type CanonicalEntry, type StormChecker } from './checker.js';
 import type { GrantState } from './election-table.js';

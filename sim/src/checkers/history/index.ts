@@ -1,7 +1,6 @@
 import { type ClientCall, type HistoryProbe, reporter, type StormChecker } from './checker.js';
 import type { StormEvent, StormObserver } from '../../harnesses/storm/events.js';
-import type { StormProfile } from '../../harnesses/storm/profile.js';
-import { hasUnboundedClocks } from '../../harnesses/storm/unbounded-clocks.js';
+import { hasUnboundedClocks, type StormProfile } from '../../harnesses/storm/plan.js';
 import { AnswersAsApplied, errorsDocumented, ExactlyOnce } from './replies.js';
 import { appliedRight } from './key-commands.js';
 import { CanonicalLog, type HistoryContext } from './canonical-log.js';

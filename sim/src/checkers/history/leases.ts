@@ -1,5 +1,5 @@
 import type { ByteString, ChangeEvent, LeaseId } from '@raftd/protocol';
-import { CLOCK_RATE_BOUND } from '../../kernel/clock-rate-bound.js';
+import { CLOCK_RATE_BOUND } from '../../kernel/clock.js';
 import type { HistoryContext } from './canonical-log.js';
 import { at, type CanonicalEntry, nameEntry, type StormChecker } from './checker.js';
 import type { GrantState } from './election-table.js';

@@ -8,8 +8,7 @@ import {
   type Term,
 } from '@raftd/raft';
 import type { ClusterProbe } from '../../kernel/cluster-probe.js';
-import { type ChainHash, EMPTY_CHAIN } from '../../kernel/committed-log.js';
-import { extendChain } from '../../kernel/log-mirror.js';
+import { type ChainHash, EMPTY_CHAIN, extendChain } from '../../kernel/log-mirror.js';
 import {
   becameLeader,
   type CreateInvariant,

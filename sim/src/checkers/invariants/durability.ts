@@ -1,6 +1,6 @@
 import type { AppendAccepted, ConfigurationMember, LogIndex, Message, Term } from '@raftd/raft';
 import type { DiskProbe } from '../../kernel/cluster-probe.js';
-import type { ChainHash } from '../../kernel/committed-log.js';
+import type { ChainHash } from '../../kernel/log-mirror.js';
 import { isQuorumOf } from '../../kernel/quorums.js';
 import {
   becameLeader,

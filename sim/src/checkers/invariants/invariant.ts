@@ -1,6 +1,6 @@
 import type { LogIndex, NodeId, Term } from '@raftd/raft';
 import type { ClusterProbe } from '../../kernel/cluster-probe.js';
-import type { ChainHash } from '../../kernel/committed-log.js';
+import type { ChainHash } from '../../kernel/log-mirror.js';
 import type {
   Applied,
   Crashed,

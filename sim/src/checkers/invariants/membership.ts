@@ -1,6 +1,6 @@
 import type { Configuration } from '@raftd/raft';
 import type { ClusterProbe, NodeProbe } from '../../kernel/cluster-probe.js';
-import type { ConfigurationAt } from '../../kernel/committed-log.js';
+import type { ConfigurationAt } from '../../kernel/log-mirror.js';
 import type { Stepped } from '../../kernel/events.js';
 import { alwaysMeet, halvesOf, isJoint } from '../../kernel/quorums.js';
 import { type Invariant, InvariantBroken } from './invariant.js';

@@ -1,7 +1,7 @@
 import type { Heartbeat, HeartbeatResponse, LogIndex, NodeId, Term } from '@raftd/raft';
-import { CLOCK_RATE_BOUND } from '../../kernel/clock-rate-bound.js';
+import { CLOCK_RATE_BOUND } from '../../kernel/clock.js';
 import type { ClusterProbe, NodeProbe } from '../../kernel/cluster-probe.js';
-import type { ConfigurationAt } from '../../kernel/committed-log.js';
+import type { ConfigurationAt } from '../../kernel/log-mirror.js';
 import type { CoreView } from '../../kernel/core-view.js';
 import type { Cause, ReadKind, Stepped } from '../../kernel/events.js';
 import { halvesOf, isQuorumOf } from '../../kernel/quorums.js';

@@ -1,6 +1,6 @@
 import type { Entry, LogIndex, NodeId } from '@raftd/raft';
 import type { ClusterProbe } from '../../kernel/cluster-probe.js';
-import type { ChainHash } from '../../kernel/committed-log.js';
+import type { ChainHash } from '../../kernel/log-mirror.js';
 import type { CoreView, ProgressView } from '../../kernel/core-view.js';
 import type { Stepped } from '../../kernel/events.js';
 import { durableTermAt } from './durability.js';

@@ -1,7 +1,12 @@
-import { Ancestry } from './ancestry.js';
-import { FingerprintTable } from './fingerprint-table.js';
-import type { Exploration, ExploreLimits, FoundViolation, Scope, Violation } from './scope.js';
-import { StateWriter } from './state-writer.js';
+import { avalanche } from '../../kernel/random.js';
+import {
+  type Exploration,
+  type ExploreLimits,
+  type FoundViolation,
+  type Scope,
+  StateWriter,
+  type Violation,
+} from './scope.js';
 
 const DEFAULT_LIMITS: ExploreLimits = { statesMax: 100_000_000, violationsMax: 1 };
 
@@ -141,4 +146,122 @@ function violationOf(thrown: unknown): Violation {
 
 function invariantOf(thrown: Error): string {
   return thrown.name === 'InvariantViolation' ? 'assertion' : 'crash';
+}
+
+/** The load factor at which the table grows. */
+const LOAD_MAX = 0.625;
+const SLOTS_AT_FIRST = 1 << 12;
+
+/**
+ * An open-addressing set of 64-bit fingerprints in a typed array, because a JavaScript Set holds
+ * only about 2^24 items. A collision would merge two states; among 10^7 states its chance is about
+ * 3 in 10^6.
+ */
+export class FingerprintTable {
+  #slots = new Int32Array(2 * SLOTS_AT_FIRST);
+  #size = 0;
+
+  get size(): number {
+    return this.#size;
+  }
+
+  get bytes(): number {
+    return this.#slots.byteLength;
+  }
+
+  /** Adds the fingerprint of an encoded state. Returns true if it is new. */
+  add(written: StateWriter): boolean {
+    let first = 0x9e3779b9 | 0;
+    let second = 0x7f4a7c15 | 0;
+    const { length } = written;
+    for (let at = 0; at < length; at += 1) {
+      const word = written.at(at);
+      first = mix(first ^ word, 0x85ebca6b);
+      second = mix(second + Math.imul(word, 0x27d4eb2f), 0xc2b2ae35);
+    }
+    first = avalanche(first ^ length);
+    // The second word must not be 0, because zeros mark an empty slot.
+    second = avalanche(second ^ length) || 1;
+    const isNew = insert(this.#slots, first, second);
+    if (!isNew) return false;
+    this.#size += 1;
+    if (this.#size > (this.#slots.length / 2) * LOAD_MAX) this.#grow();
+    return true;
+  }
+
+  #grow(): void {
+    const old = this.#slots;
+    const slots = new Int32Array(2 * old.length);
+    for (let at = 0; at < old.length; at += 2) {
+      const second = old[at + 1] as number;
+      if (second !== 0) insert(slots, old[at] as number, second);
+    }
+    this.#slots = slots;
+  }
+}
+
+function insert(slots: Int32Array, first: number, second: number): boolean {
+  const mask = slots.length / 2 - 1;
+  for (let slot = first & mask; ; slot = (slot + 1) & mask) {
+    const known = slots[2 * slot + 1] as number;
+    if (known === 0) {
+      slots[2 * slot] = first;
+      slots[2 * slot + 1] = second;
+      return true;
+    }
+    if (known === second && slots[2 * slot] === first) return false;
+  }
+}
+
+function mix(hash: number, factor: number): number {
+  const product = Math.imul(hash, factor);
+  return product ^ (product >>> 15);
+}
+
+const STATES_AT_FIRST = 1 << 12;
+
+/**
+ * The limit on successors per state, because a successor's position among them is stored in 16
+ * bits.
+ */
+const SUCCESSORS_MAX = 1 << 16;
+
+/** The parent of each state. The search is breadth-first, so parents form a shortest path. */
+class Ancestry {
+  #parents = new Uint32Array(STATES_AT_FIRST);
+  #ordinals = new Uint16Array(STATES_AT_FIRST);
+  #size = 0;
+
+  get bytes(): number {
+    return this.#parents.byteLength + this.#ordinals.byteLength;
+  }
+
+  /** Adds a state and returns its number. States count from 0, and state 0 is its own parent. */
+  add(parent: number, ordinal: number): number {
+    if (ordinal >= SUCCESSORS_MAX) throw new RangeError(`a state has ${ordinal} successors`);
+    if (this.#size === this.#parents.length) this.#grow();
+    const number = this.#size;
+    this.#parents[number] = parent;
+    this.#ordinals[number] = ordinal;
+    this.#size += 1;
+    return number;
+  }
+
+  /** The ordinals that lead from the initial state to `state`. */
+  wayTo(state: number): readonly number[] {
+    const ordinals: number[] = [];
+    for (let at = state; at !== 0; at = this.#parents[at] as number) {
+      ordinals.push(this.#ordinals[at] as number);
+    }
+    return ordinals.reverse();
+  }
+
+  #grow(): void {
+    const parents = new Uint32Array(2 * this.#parents.length);
+    parents.set(this.#parents);
+    this.#parents = parents;
+    const ordinals = new Uint16Array(2 * this.#ordinals.length);
+    ordinals.set(this.#ordinals);
+    this.#ordinals = ordinals;
+  }
 }

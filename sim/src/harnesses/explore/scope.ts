@@ -1,5 +1,3 @@
-import type { StateWriter } from './state-writer.js';
-
 /** A violated invariant: its id in docs/internals/invariants.md, and a description. */
 export interface Violation {
   readonly invariant: string;
@@ -58,4 +56,99 @@ export interface Exploration {
   /** The size of the tables that store each state's fingerprint, parent and ordinal. */
   readonly tableBytes: number;
   readonly violations: readonly FoundViolation[];
+}
+
+/**
+ * Collects the encoding of a state as 32-bit words. The model checker stores only the hash of these
+ * words.
+ */
+export class StateWriter {
+  #words = new Int32Array(256);
+  #length = 0;
+
+  get length(): number {
+    return this.#length;
+  }
+
+  clear(): void {
+    this.#length = 0;
+  }
+
+  /** Writes a 32-bit integer. The caller splits larger ones. */
+  word(value: number): void {
+    if (this.#length === this.#words.length) this.#grow();
+    this.#words[this.#length] = value;
+    this.#length += 1;
+  }
+
+  flag(value: boolean): void {
+    this.word(value ? 1 : 0);
+  }
+
+  /** Writes the length first, so that the boundary between two strings is unambiguous. */
+  text(value: string): void {
+    this.word(value.length);
+    for (let at = 0; at < value.length; at += 1) this.word(value.charCodeAt(at));
+  }
+
+  /** Writes an optional number. Undefined differs from every value. */
+  optional(value: number | undefined): void {
+    this.flag(value !== undefined);
+    if (value !== undefined) this.word(value);
+  }
+
+  at(position: number): number {
+    return this.#words[position] ?? 0;
+  }
+
+  #grow(): void {
+    const larger = new Int32Array(2 * this.#words.length);
+    larger.set(this.#words);
+    this.#words = larger;
+  }
+}
+
+/**
+ * A state of the scope (bounded state space) that `oneOf` builds from several scopes. The first
+ * step chooses one of them, and `world` is its index. Before that step, `world` is undefined.
+ */
+export type Chosen<State> =
+  | { readonly world: number; readonly state: State }
+  | { readonly world: undefined; readonly state: undefined };
+
+/**
+ * Combines scopes into one whose first step chooses among them. Use it when combined bounds would
+ * be too large.
+ */
+export function oneOf<State>(
+  name: string,
+  worlds: readonly { readonly what: string; readonly scope: Scope<State> }[],
+): Scope<Chosen<State>> {
+  const scopeOf = (world: number): Scope<State> => {
+    const chosen = worlds[world];
+    if (chosen === undefined) throw new RangeError(`${name} has no world ${world}`);
+    return chosen.scope;
+  };
+  return {
+    name,
+    initial: () => ({ world: undefined, state: undefined }),
+    successors: (chosen, visit) => {
+      if (chosen.world === undefined) {
+        for (const [world, { what, scope }] of worlds.entries()) {
+          visit(() => what, { world, state: scope.initial() });
+        }
+        return;
+      }
+      const { world } = chosen;
+      scopeOf(world).successors(chosen.state, (label, state) => {
+        visit(label, { world, state });
+      });
+    },
+    encode: (chosen, into) => {
+      into.word(chosen.world ?? -1);
+      if (chosen.world !== undefined) scopeOf(chosen.world).encode(chosen.state, into);
+    },
+    violation: ({ world, state }) =>
+      world === undefined ? undefined : scopeOf(world).violation(state),
+  };
 }

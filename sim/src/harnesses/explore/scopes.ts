@@ -1,13 +1,18 @@
-import { electionBounds, type ScopeSize } from './elections.js';
+import type { ClusterBounds } from './cluster/bounds.js';
+import { ClusterScope } from './cluster/cluster-scope.js';
+import type { ClusterState } from './cluster/cluster-rules.js';
+import {
+  electionBounds,
+  membershipBounds,
+  preVoteBounds,
+  replicationBounds,
+  type ScopeSize,
+  snapshotBounds,
+} from './raft-bounds.js';
 import { explore } from './explore.js';
 import { LEASE_VARIANTS, LEASE_VARIANTS_LARGE } from './lease/lease-config.js';
 import { leaseScope } from './lease/lease-scope.js';
-import { membershipBounds } from './membership.js';
-import { preVoteBounds } from './prevote.js';
-import { raftScope } from './raft-scope.js';
-import { replicationBounds } from './replication.js';
-import type { Exploration, ExploreLimits } from './scope.js';
-import { snapshotBounds } from './snapshot.js';
+import { type Chosen, type Exploration, type ExploreLimits, oneOf, type Scope } from './scope.js';
 
 /**
  * The names of the bounded state spaces (scopes) that the model checker can explore. Workers take
@@ -44,4 +49,56 @@ export function exploreScope(
     case 'lease':
       return explore(leaseScope(size === 'ci' ? LEASE_VARIANTS : LEASE_VARIANTS_LARGE), limits);
   }
+}
+
+/**
+ * Combines several cluster setups (`worlds`) into one state space for the model checker. The first
+ * transition chooses the setup.
+ */
+export function raftScope(
+  name: string,
+  worlds: readonly ClusterBounds[],
+): Scope<Chosen<ClusterState>> {
+  return oneOf(
+    name,
+    worlds.map((bounds) => ({ what: bounds.name, scope: new ClusterScope(bounds) })),
+  );
+}
+
+/**
+ * The counts that the model checker is expected to report for one bounded state space (scope). They
+ * change only if the code's behavior or the bounds change.
+ */
+export interface Golden {
+  readonly states: number;
+  readonly transitions: number;
+  readonly depth: number;
+}
+
+/** The expected counts at the `ci` size. A commit that changes one must say why. */
+const GOLDEN: Partial<Record<ScopeName, Golden>> = {
+  elections: { states: 347_320, transitions: 1_490_959, depth: 24 },
+  prevote: { states: 936_374, transitions: 6_565_362, depth: 29 },
+  replication: { states: 2_950_875, transitions: 8_125_295, depth: 29 },
+  membership: { states: 2_340_068, transitions: 7_275_840, depth: 35 },
+  snapshot: { states: 664_679, transitions: 1_865_711, depth: 26 },
+  lease: { states: 1_568_780, transitions: 4_681_767, depth: 30 },
+};
+
+/** Returns undefined if the scope has no expected counts yet. */
+export function goldenOf(name: ScopeName): Golden | undefined {
+  return GOLDEN[name];
+}
+
+/** Describes how the counts differ from the expected ones. Returns undefined if they match. */
+export function unlikeGolden(
+  { scope, states, transitions, depth }: Exploration,
+  golden: Golden,
+): string | undefined {
+  const isAlike =
+    states === golden.states && transitions === golden.transitions && depth === golden.depth;
+  if (isAlike) return undefined;
+  const found = `${states} states, ${transitions} transitions, depth ${depth}`;
+  const known = `${golden.states}, ${golden.transitions} and ${golden.depth}`;
+  return `${scope} has ${found}; expected ${known}`;
 }

@@ -1,20 +1,20 @@
-import type {
-  ByteString,
-  CampaignId,
-  ClientCommand,
-  FencingToken,
-  LeaseId,
-  LoggedCommand,
-  Operation,
-  SessionId,
-  Stamp,
+import {
+  type ByteString,
+  type CampaignId,
+  type ClientCommand,
+  DEFAULT_SETTINGS,
+  type FencingToken,
+  type LeaseId,
+  type LoggedCommand,
+  type Operation,
+  type SessionId,
+  type Stamp,
+  type SystemCommand,
 } from '@raftd/coordinator';
 import type { Rng, Weighted } from '../../kernel/random.js';
-import { fuzzOperatorCommand } from './fuzz-operator.js';
-import { fuzzSystemCommand } from './fuzz-system.js';
 
 /** The cluster state that the fuzzer may read when it generates client commands. */
-export interface Dependencies {
+interface Dependencies {
   readonly clusterTimeMs: number;
   tokenOf(election: string): bigint;
 }
@@ -310,3 +310,65 @@ export class FuzzClient {
 const NEVER_GRANTED = 1n << 60n;
 
 const ODD_TTLS: readonly number[] = [0, -5, 1.5, 1e9, Number.NaN];
+
+/** The identifiers to use in a generated command. Each may be current, outdated or nonexistent. */
+interface Named {
+  readonly election: string;
+  readonly token: FencingToken;
+  readonly lease: LeaseId;
+  readonly campaignId: CampaignId;
+  readonly key: ByteString;
+}
+
+const REASONS = ['', 'because', 'x'.repeat(60)] as const;
+
+/** Generates a random command that evicts, transfers, pauses, configures or reclaims. */
+function fuzzOperatorCommand(rng: Rng, named: Named): ClientCommand {
+  const { election, token, lease, campaignId, key } = named;
+  const reason = rng.pick(REASONS);
+  const now = rng.percent(30);
+  const to = rng.pick([campaignId, 'x', 'nobody']);
+  const expectToken = rng.percent(50) ? token : undefined;
+  const permits = rng.percent(30) ? undefined : rng.pick([0, 1, 2, -1]);
+  const lockDelayMs = rng.percent(30) ? undefined : rng.pick([0, 50, 1e12]);
+  return rng.pick<ClientCommand>([
+    { type: 'election-evict', election, expectToken: token, now, reason },
+    { type: 'election-transfer', election, to, expectToken, now, reason },
+    { type: 'election-pause', election, reason },
+    { type: 'election-resume', election, reason },
+    { type: 'election-resume', election, reason },
+    { type: 'election-configure', election, permits, lockDelayMs },
+    { type: 'election-bind', election, prefix: key, bound: rng.percent(40) },
+    { type: 'reclaim', election, token, lease, campaignId },
+    { type: 'reclaim', election, token, lease, campaignId },
+  ]);
+}
+
+/** The state machine values that `fuzzSystemCommand` uses to build commands. */
+interface Knowledge {
+  readonly clusterTimeMs: number;
+  readonly lastSession: SessionId | undefined;
+  tokenOf(election: string): bigint;
+}
+
+/** Generates a system command that may be outdated, as if a deposed leader had proposed it. */
+function fuzzSystemCommand(rng: Rng, around: Knowledge): LoggedCommand {
+  const lease = `l${rng.whole(1, 5)}` as LeaseId;
+  const session = around.lastSession ?? ('s1' as SessionId);
+  const election = `e${rng.whole(1, 4)}`;
+  const latest = around.tokenOf(election) as FencingToken;
+  const token = rng.pick([latest, latest - 1n]) as FencingToken;
+  const touchedAtMs = rng.pick([0, around.clusterTimeMs]);
+  const command = rng.pick<SystemCommand>([
+    { type: 'expire-leases', leases: [{ lease, renewals: rng.whole(0, 3) }] },
+    { type: 'expire-sessions', sessions: [{ session, touchedAtMs }] },
+    { type: 'shorten-leases', leases: [{ lease, renewals: rng.whole(0, 3) }] },
+    { type: 'end-lock-delays', elections: [election, 'never heard of'] },
+    { type: 'end-grants', grants: [{ election, token }] },
+    { type: 'remove-elections', elections: [election, 'never heard of'] },
+    { type: 'set-wall-offset', wallOffsetMs: rng.whole(-5_000, 5_000) },
+    { type: 'raise-feature-level', level: 1 },
+    { type: 'initialize', tokenBase: token, settings: DEFAULT_SETTINGS, featureLevel: 1 },
+  ]);
+  return { stamp: undefined, command };
+}

@@ -1,4 +1,5 @@
 import {
+  type Applied,
   type CommandCodec,
   Coordinator,
   type LoggedCommand,
@@ -14,8 +15,6 @@ import type { RaftNode } from '../../kernel/node.js';
 import { boundsOf, CALM_PROFILE, type WorldProfile } from '../../kernel/profile.js';
 import type { Rng } from '../../kernel/random.js';
 import { World } from '../../kernel/world.js';
-import { CommandRegistry } from './command-registry.js';
-import { applyCheckingGrowth } from './growth-check.js';
 import { type MachineEntry, MachineRules } from './machine-rules.js';
 
 export interface MachineClusterOptions {
@@ -28,7 +27,7 @@ export interface MachineClusterOptions {
   readonly createMachine?: CreateMachine;
 }
 
-export type CreateMachine = (codec: CommandCodec, node: NodeId) => Coordinator;
+type CreateMachine = (codec: CommandCodec, node: NodeId) => Coordinator;
 
 interface Outcome extends MachineEntry {
   readonly hash: string;
@@ -157,4 +156,55 @@ export function recover(cluster: MachineCluster): void {
 export function someMachine(rng: Rng, cluster: MachineCluster): Coordinator {
   const up = cluster.world.nodes.filter((node) => node.isUp);
   return cluster.machineOf(rng.pick(up));
+}
+
+const NUMBER_BYTES = 4;
+
+/**
+ * A codec that keeps commands in memory and encodes each as its index, so that the log can hold
+ * commands that the real codec would reject.
+ */
+class CommandRegistry implements CommandCodec {
+  readonly #commands: LoggedCommand[] = [];
+
+  encode(command: LoggedCommand): Uint8Array {
+    const payload = new Uint8Array(NUMBER_BYTES);
+    new DataView(payload.buffer).setUint32(0, this.#commands.length);
+    this.#commands.push(command);
+    return payload;
+  }
+
+  decode(payload: Uint8Array): LoggedCommand {
+    const view = new DataView(payload.buffer, payload.byteOffset, payload.byteLength);
+    const command = this.#commands[view.getUint32(0)];
+    if (command === undefined) throw new RangeError('unknown command number');
+    return command;
+  }
+}
+
+/**
+ * A command may add this many bytes more than the state quota check estimated. Every item in the
+ * state is larger than this margin, so the margin cannot hide an item that the estimate left out.
+ */
+const SLACK_BYTES = 256;
+
+/** Applies one entry, and checks that it adds no data that the state quota would have missed. */
+function applyCheckingGrowth(
+  machine: Coordinator,
+  logged: LoggedCommand | undefined,
+  apply: () => Applied,
+): Applied {
+  const growth = logged?.stamp && machine.growthOf(logged.stamp, logged.command);
+  const expected = growth?.kind === 'data' ? growth.bytes : 0;
+  const before = dataBytes(machine);
+  const applied = apply();
+  const added = dataBytes(machine) - before;
+  if (added <= expected + SLACK_BYTES) return applied;
+  const message = `${logged?.command.type} added ${added} bytes; the quota expected ${expected}`;
+  throw new InvariantBroken('I14', message);
+}
+
+function dataBytes(machine: Coordinator): number {
+  const { total, leadership, sessions, history } = machine.memoryUse();
+  return total - leadership - sessions - history;
 }

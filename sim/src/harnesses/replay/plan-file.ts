@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { CATALOGUE } from '../../mutants/catalogue/catalogue.js';
 import type { StormPlan } from '../storm/plan.js';
 import { check, PlanInvalid, record } from './shapes.js';
-import { planFrom } from './validate-plan.js';
+import { planFrom } from './plan-shapes.js';
 
 /**
  * The contents of a file that stores a simulation plan, either from a failed run or for a

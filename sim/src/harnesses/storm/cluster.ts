@@ -1,29 +1,39 @@
 import type { Coordinator } from '@raftd/coordinator';
-import { type Configuration, type LogIndex, NO_INDEX, type NodeId } from '@raftd/raft';
+import {
+  type Configuration,
+  type ConfigurationMember,
+  type LogIndex,
+  NO_INDEX,
+  type NodeId,
+} from '@raftd/raft';
 import { type ClusterProbe, leaderAmong } from '../../kernel/cluster-probe.js';
-import { CommittedLog } from '../../kernel/committed-log.js';
-import type { DriverFault } from '../../kernel/driver-fault.js';
+import { createRaft } from '../../kernel/core-view.js';
+import type { DriverFault } from '../../kernel/disk.js';
 import type { EventQueue } from '../../kernel/event-queue.js';
 import type { Stepped } from '../../kernel/events.js';
-import { isJoint } from '../../kernel/quorums.js';
-import { createRaft } from '../../kernel/raft-view.js';
-import { Administrators } from '../workload/operator/console.js';
-import type { NodeTarget, StormCommand } from './command.js';
+import { CommittedLog } from '../../kernel/log-mirror.js';
+import { isJoint, isQuorumOf } from '../../kernel/quorums.js';
+import { Administrators } from './administrators.js';
 import type { StormEvent } from './events.js';
-import type { FaultKind } from './fault-kind.js';
-import type { Listeners, NodeListener } from './listeners.js';
+import type { Listeners, NodeListener } from './net/connection-ends.js';
 import { PeerNetwork } from './net/peer-network.js';
 import { addressOf, foundingConfiguration, isMember } from './node/identity.js';
-import type {
-  ChangeOptions,
-  CreateCore,
-  NodeDependencies,
-  NodeRule,
-} from './node/node-dependencies.js';
-import { createSharedCodec } from './node/shared-codec.js';
+import {
+  type ChangeOptions,
+  type CreateCore,
+  createSharedCodec,
+  type NodeDependencies,
+  type NodeRule,
+} from './node/node-incarnation.js';
 import { StormNode } from './node/storm-node.js';
-import type { StormPlan } from './plan.js';
-import { machineCountOf, type StormProfile } from './profile.js';
+import {
+  type FaultKind,
+  machineCountOf,
+  type NodeTarget,
+  type StormCommand,
+  type StormPlan,
+  type StormProfile,
+} from './plan.js';
 
 /** The cluster state that observers can read in addition to the events. */
 export interface StormProbe extends ClusterProbe {
@@ -37,7 +47,7 @@ export interface StormProbe extends ClusterProbe {
   isCut(from: NodeId, to: NodeId): boolean;
 }
 
-export interface StormClusterOptions {
+interface StormClusterOptions {
   readonly plan: StormPlan;
   readonly eventQueue: EventQueue;
   /** Receives every event. Never throws. */
@@ -234,4 +244,46 @@ function withTightLimits(create: CreateCore, { tight }: StormProfile): CreateCor
   if (tight === undefined) return create;
   return (options, loaded, nowMs) =>
     create({ ...options, limits: { ...options.limits, ...tight.core } }, loaded, nowMs);
+}
+
+/**
+ * Returns every configuration that may still take effect: the last committed one, and any later one
+ * in the log of a node that could become leader.
+ */
+export function possibleConfigurations(cluster: StormCluster): readonly Configuration[] {
+  const found = new Map<number, Configuration>();
+  for (const { log } of cluster.nodes) {
+    if (!log.hasAllCommitted) continue;
+    for (const { index, configuration } of log.configurationsFrom(cluster.committed.lastIndex)) {
+      found.set(index, configuration);
+    }
+  }
+  return found.size > 0 ? [...found.values()] : [cluster.founding];
+}
+
+/** Whether the member still has its original, undamaged disk. */
+function isIntact(cluster: StormCluster, { id, incarnation }: ConfigurationMember): boolean {
+  const node = cluster.find(id);
+  return node !== undefined && node.incarnation === incarnation && !node.isLost;
+}
+
+/** The voters that lost their disks. Operators handle these first. */
+export function lostVoters(cluster: StormCluster): readonly NodeId[] {
+  const lost = possibleConfigurations(cluster).flatMap(({ members }) =>
+    members.filter((one) => one.role !== 'learner' && !isIntact(cluster, one)),
+  );
+  return [...new Set(lost.map(({ id }) => id))];
+}
+
+/**
+ * Whether a node's disk may be lost: no membership change is pending, and the other nodes form a
+ * quorum.
+ */
+export function isExpendable(cluster: StormCluster, lost: StormNode): boolean {
+  if (!cluster.administrators.isQuiet) return false;
+  const [inForce, ...others] = possibleConfigurations(cluster);
+  if (inForce === undefined || others.length > 0 || isJoint(inForce)) return false;
+  if (inForce.members.some((one) => one.role === 'learner' && isIntact(cluster, one))) return false;
+  const intact = inForce.members.filter((one) => one.id !== lost.id && isIntact(cluster, one));
+  return isQuorumOf(inForce, (id) => intact.some((member) => member.id === id));
 }

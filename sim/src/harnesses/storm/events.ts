@@ -1,8 +1,7 @@
 import type { ByteString, Changes, CommandResult, LeaseId } from '@raftd/protocol';
 import type { NodeId } from '@raftd/raft';
 import type { WorldEvent } from '../../kernel/events.js';
-import type { StormCommand } from './command.js';
-import type { FaultKind } from './fault-kind.js';
+import type { FaultKind, StormCommand } from './plan.js';
 
 /**
  * A node's state machine applied an entry. An entry with an empty `payload` only advances the state

@@ -1,15 +1,12 @@
-import type { Configuration } from '@raftd/raft';
-import { isJoint } from '../../kernel/quorums.js';
+import type { Configuration, NodeId } from '@raftd/raft';
+import type { CoreView } from '../../kernel/core-view.js';
+import { isJoint, isQuorumOf, isVoterOf } from '../../kernel/quorums.js';
 import type { ClientPool } from '../workload/client-pool.js';
-import type { StormCluster } from './cluster.js';
-import { type CoreMember, leaderOfCore, progressOf } from './core-leader.js';
-import { chooseCore, votersOf } from './healthy-core.js';
-import { possibleConfigurations } from './members.js';
+import { possibleConfigurations, type StormCluster } from './cluster.js';
 import { addressOf, isMember } from './node/identity.js';
 import type { StormNode } from './node/storm-node.js';
-import { aroundOf, cutLinks } from './perform-network.js';
-import type { LastingBreakage, LivenessPlan } from './plan.js';
-import type { StormProfile } from './profile.js';
+import { aroundOf, cutLinks } from './perform.js';
+import type { LastingBreakage, LivenessPlan, StormProfile } from './plan.js';
 
 /**
  * The simulator ends all faults on a quorum of nodes (the "core"). These nodes must then elect a
@@ -26,9 +23,9 @@ const SHOWN_MS = 60_000;
 const LOOK_EVERY_MS = 20;
 
 /** Runs until the given true time. Returns false if the storm failed meanwhile. */
-export type Advance = (toMs: number) => Promise<boolean>;
+type Advance = (toMs: number) => Promise<boolean>;
 
-export interface LivenessRun {
+interface LivenessRun {
   readonly cluster: StormCluster;
   readonly clientPool: ClientPool;
   readonly profile: StormProfile;
@@ -235,4 +232,95 @@ async function waitFor(
     if (!(await run.advance(Math.min(endMs, nowMs + LOOK_EVERY_MS)))) return false;
   }
   return true;
+}
+
+/**
+ * Chooses the nodes whose faults end before the liveness check: the voters listed in the plan,
+ * joining nodes, and enough other voters for a quorum in every configuration that may still take
+ * effect. Returns undefined if too many nodes are permanently lost to form such a quorum.
+ */
+function chooseCore(cluster: StormCluster, plan: LivenessPlan): readonly StormNode[] | undefined {
+  const configurations = possibleConfigurations(cluster);
+  const standing = cluster.nodes.filter(({ isLost }) => !isLost);
+  const isNew = (node: StormNode): boolean =>
+    node.isJoining || configurations.some((one) => isLearner(one, node));
+  const voters = standing.filter((node) => configurations.some((one) => isVoter(one, node)));
+  const isPlanned = ({ position }: StormNode): boolean => plan.core.includes(position);
+  const core = new Set(standing.filter(isNew));
+  for (const node of voters.filter(isPlanned)) core.add(node);
+  for (const node of voters) {
+    if (isQuorum(configurations, core)) break;
+    core.add(node);
+  }
+  if (!isQuorum(configurations, core)) return undefined;
+  return cluster.nodes.filter((node) => core.has(node));
+}
+
+/** The repaired nodes that are currently voters. */
+function votersOf(
+  { configuration }: StormCluster,
+  core: readonly StormNode[],
+): readonly StormNode[] {
+  return core.filter((node) => isVoter(configuration, node));
+}
+
+function isQuorum(configurations: readonly Configuration[], core: ReadonlySet<StormNode>): boolean {
+  return configurations.every((configuration) => {
+    const members = [...core].filter((node) => isMember(configuration, node));
+    return isQuorumOf(configuration, (id) => members.some((member) => member.id === id));
+  });
+}
+
+function isVoter(configuration: Configuration, node: StormNode): boolean {
+  return isMember(configuration, node) && isVoterOf(configuration, node.id);
+}
+
+function isLearner(configuration: Configuration, node: StormNode): boolean {
+  return isMember(configuration, node) && !isVoterOf(configuration, node.id);
+}
+
+/**
+ * The Raft state of one node in the "core": the quorum of nodes on which the simulator ends all
+ * faults, to check that the cluster makes progress again.
+ */
+export interface CoreMember {
+  readonly id: NodeId;
+  /** Undefined while the node is down. */
+  readonly view: Pick<CoreView, 'role' | 'term' | 'commitIndex' | 'leaderId'> | undefined;
+  /** The term of the entry at its commit index. */
+  readonly commitTerm: number | undefined;
+}
+
+/** The highest commit index and term in the repaired quorum at one point in time. */
+interface CoreProgress {
+  readonly commitIndex: number;
+  readonly term: number;
+}
+
+export function progressOf(core: readonly CoreMember[]): CoreProgress {
+  return {
+    commitIndex: Math.max(...core.map(({ view }) => view?.commitIndex ?? 0)),
+    term: Math.max(...core.map(({ view }) => view?.term ?? 0)),
+  };
+}
+
+/**
+ * Returns the leader that all healthy nodes follow. Its term and commit index must be at least
+ * those in `before`, and it must have committed an entry of its own term. This excludes a deposed
+ * leader.
+ */
+export function leaderOfCore(
+  core: readonly CoreMember[],
+  before: CoreProgress,
+): NodeId | undefined {
+  const leader = core.find(({ id, view, commitTerm }) => {
+    if (view?.role !== 'leader' || view.term < before.term) return false;
+    if (view.commitIndex < before.commitIndex || commitTerm !== view.term) return false;
+    return core.every((other) => other.id === id || follows(other, id, view.term));
+  });
+  return leader?.id;
+}
+
+function follows({ view }: CoreMember, leader: NodeId, term: number): boolean {
+  return view?.term === term && view.leaderId === leader;
 }

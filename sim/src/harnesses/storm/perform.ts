@@ -1,12 +1,12 @@
+import type { MemberChange } from '@raftd/protocol';
 import { assertNever } from '../../assert-never.js';
 import type { ClientPool } from '../workload/client-pool.js';
-import type { ClientCommand } from './client-pool.js';
-import type { StormCluster } from './cluster.js';
-import type { Landed, StormCommand } from './command.js';
-import { isExpendable } from './members.js';
+import type { AdminRequest } from './administrators.js';
+import type { ClientCommand } from '../workload/client-host.js';
+import { isExpendable, lostVoters, possibleConfigurations, type StormCluster } from './cluster.js';
+import { addressOf, isMember } from './node/identity.js';
 import type { StormNode } from './node/storm-node.js';
-import { type MembershipCommand, performOnMembers } from './perform-membership.js';
-import { type NetworkCommand, performOnNetwork } from './perform-network.js';
+import type { FaultKind, Landed, StormCommand } from './plan.js';
 
 type NodeCommand = Exclude<StormCommand, ClientCommand | NetworkCommand | MembershipCommand>;
 
@@ -156,4 +156,172 @@ function jumpClock(cluster: StormCluster, { node, byMs }: ClockCommand): void {
   if (target === undefined) return;
   target.process.clock.jumpWall(byMs);
   cluster.onFault('clock-jump');
+}
+
+type NetworkCommandType = 'split' | 'isolate' | 'cut-one-way' | 'mute' | 'deafen' | 'mend' | 'heal';
+
+type NetworkCommand = Extract<StormCommand, { readonly type: NetworkCommandType }>;
+
+type Cut = readonly [from: StormNode, to: StormNode];
+
+/** Cuts or repairs links between nodes. */
+function performOnNetwork(cluster: StormCluster, command: NetworkCommand): void {
+  switch (command.type) {
+    case 'split':
+      cut(cluster, 'partition', splitBy(cluster, command.mask));
+      return;
+    case 'isolate':
+      cut(cluster, 'partition', aroundOf(cluster, cluster.resolve(command.node), 'both'));
+      return;
+    case 'mute':
+      cut(cluster, 'one-way-cut', aroundOf(cluster, cluster.resolve(command.node), 'out'));
+      return;
+    case 'deafen':
+      cut(cluster, 'one-way-cut', aroundOf(cluster, cluster.resolve(command.node), 'in'));
+      return;
+    case 'cut-one-way': {
+      const from = cluster.resolve(command.from);
+      const to = cluster.resolve(command.to);
+      if (from !== undefined && to !== undefined) cut(cluster, 'one-way-cut', [[from, to]]);
+      return;
+    }
+    case 'mend': {
+      const from = cluster.resolve(command.from);
+      const to = cluster.resolve(command.to);
+      if (from !== undefined && to !== undefined) mend(cluster, from, to);
+      return;
+    }
+    case 'heal':
+      cluster.network.links.heal();
+      cluster.observe({ type: 'rewired', cuts: [] });
+      return;
+    default:
+      assertNever(command);
+  }
+}
+
+/** Returns the links between a node and all other nodes, in one direction or both. */
+export function aroundOf(
+  cluster: StormCluster,
+  node: StormNode | undefined,
+  direction: 'in' | 'out' | 'both',
+): readonly Cut[] {
+  if (node === undefined) return [];
+  const cuts: Cut[] = [];
+  for (const other of cluster.nodes) {
+    if (other === node) continue;
+    if (direction !== 'in') cuts.push([node, other]);
+    if (direction !== 'out') cuts.push([other, node]);
+  }
+  return cuts;
+}
+
+/** Cuts the given links. Returns false if all were already cut. */
+export function cutLinks(cluster: StormCluster, links: readonly Cut[]): boolean {
+  const cuts: string[] = [];
+  for (const [from, to] of links) {
+    if (cluster.network.links.cut(from.position, to.position)) cuts.push(`${from.id}>${to.id}`);
+  }
+  if (cuts.length === 0) return false;
+  cluster.observe({ type: 'rewired', cuts });
+  return true;
+}
+
+function cut(cluster: StormCluster, kind: FaultKind, links: readonly Cut[]): void {
+  if (cutLinks(cluster, links)) cluster.onFault(kind);
+}
+
+/** Repairing some links while others stay cut counts as the `swizzle` fault. */
+function mend(cluster: StormCluster, from: StormNode, to: StormNode): void {
+  const { links } = cluster.network;
+  if (!links.mend(from.position, to.position)) return;
+  if (links.cutCount > 0) cluster.onFault('swizzle');
+}
+
+function splitBy(cluster: StormCluster, mask: number): readonly Cut[] {
+  const isSet = ({ position }: StormNode): boolean => ((mask >> position) & 1) === 1;
+  const cuts: Cut[] = [];
+  for (const from of cluster.nodes) {
+    for (const to of cluster.nodes) if (isSet(from) !== isSet(to)) cuts.push([from, to]);
+  }
+  return cuts;
+}
+
+type MembershipCommandType = 'join' | 'remove-member' | 'transfer' | 'check-states';
+
+type MembershipCommand = Extract<StormCommand, { readonly type: MembershipCommandType }>;
+
+/** Executes a membership or leadership command. */
+function performOnMembers(cluster: StormCluster, command: MembershipCommand): void {
+  if (!cluster.hasFormed) return;
+  switch (command.type) {
+    case 'join':
+      join(cluster, command);
+      return;
+    case 'remove-member':
+      remove(cluster, cluster.resolve(command.node));
+      return;
+    case 'transfer': {
+      const to = command.to === undefined ? undefined : cluster.resolve(command.to)?.id;
+      cluster.onFault('transfer');
+      ask(cluster, `transfer to ${to ?? 'any voter'}`, { type: 'transfer', to });
+      return;
+    }
+    case 'check-states':
+      ask(cluster, 'check of states', { type: 'state-check', begin: true });
+      return;
+  }
+}
+
+type JoinCommand = Extract<StormCommand, { readonly type: 'join' }>;
+
+function join(cluster: StormCluster, { node: target, replaces }: JoinCommand): void {
+  const node = cluster.resolve(target);
+  if (node === undefined || node.isJoining) return;
+  const isStanding =
+    !node.isLost && possibleConfigurations(cluster).some((one) => isMember(one, node));
+  if (isStanding && !isExpendable(cluster, node)) return;
+  cluster.onFault(isStanding || node.isLost ? 'rejoin' : 'member-change');
+  const replaced = replaces === undefined ? undefined : cluster.resolve(replaces);
+  if (replaced === undefined || replaced === node || isStanding) {
+    node.join();
+    return;
+  }
+  const [lost = replaced.id] = lostVoters(cluster);
+  const { id } = node;
+  const change = { type: 'add', id, address: addressOf(id), replaces: lost } as const;
+  changeMembers(cluster, `add ${id} to replace ${lost}`, change, () => {
+    if (!node.isUp) node.join();
+  });
+}
+
+/** Removes a member that lost its disk first, because removing another could cost the quorum. */
+function remove(cluster: StormCluster, node: StormNode | undefined): void {
+  const [lost] = lostVoters(cluster);
+  const id = lost ?? node?.id;
+  if (id === undefined) return;
+  cluster.onFault('member-change');
+  changeMembers(cluster, `remove ${id}`, { type: 'remove', id, force: lost !== undefined });
+}
+
+function changeMembers(
+  cluster: StormCluster,
+  request: string,
+  change: MemberChange,
+  then: () => void = () => undefined,
+): void {
+  ask(cluster, request, { type: 'member-change', change }, then);
+}
+
+function ask(
+  cluster: StormCluster,
+  request: string,
+  asked: AdminRequest,
+  then: () => void = () => undefined,
+): void {
+  cluster.administrators.ask(asked, (answer) => {
+    const outcome = answer.type === 'error' ? answer.error.code : 'done';
+    cluster.observe({ type: 'administered', request, outcome });
+    then();
+  });
 }

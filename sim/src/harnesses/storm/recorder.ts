@@ -1,9 +1,39 @@
 import { becameLeader, InvariantBroken } from '../../checkers/invariants/invariant.js';
+import { hashName } from '../../kernel/random.js';
 import type { StormEvent, StormObserver } from './events.js';
-import type { StormFailure } from './failure.js';
-import { FAULT_KINDS, type FaultKind } from './fault-kind.js';
+import { FAULT_KINDS, type FaultKind } from './plan.js';
 import { zeroCounts } from './sometimes/sometimes.js';
-import { TraceHash } from './trace-hash.js';
+
+/**
+ * A failed run. `checker` is an invariant id, `linearizability`, `liveness`, `assertion` (including
+ * crashes) or `determinism`.
+ */
+export interface StormFailure {
+  readonly checker: string;
+  /** The failure message. */
+  readonly sentence: string;
+  /** The true time at which the failure was detected. */
+  readonly atMs: number;
+}
+
+/** The result of one run, fully determined by its plan. */
+export interface StormResult {
+  readonly seed: number;
+  readonly failure: StormFailure | undefined;
+  /** The simulated duration of the fault phase and the liveness phase together. */
+  readonly simulatedMs: number;
+  /** The number of events run. */
+  readonly events: number;
+  readonly leaderChanges: number;
+  /** The time from the repair until the repaired quorum had a leader, in election timeouts. */
+  readonly recoveryElections: number | undefined;
+  readonly operations: number;
+  readonly faults: Readonly<Record<FaultKind, number>>;
+  /** How often each counted situation occurred, by name. */
+  readonly sometimes: Readonly<Record<string, number>>;
+  /** A hash of every event and its time. Equal runs have equal hashes. */
+  readonly traceHash: number;
+}
 
 /**
  * Counts each event, adds it to the run's trace hash and passes it to the observers. If an observer
@@ -98,4 +128,58 @@ function sentenceOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const place = error.stack?.split('\n').find((line) => line.trimStart().startsWith('at '));
   return place === undefined ? String(error) : `${String(error)} ${place.trim()}`;
+}
+
+const MIX = 0x01000193;
+
+/**
+ * A hash of a run's events and their times. It skips events that add no information, such as the
+ * sending of a message. Only the length of a payload is hashed, because hashing its bytes would be
+ * too slow.
+ */
+export class TraceHash {
+  readonly #float = new Float64Array(1);
+  readonly #words = new Int32Array(this.#float.buffer);
+  #hash = 0x811c9dc5 | 0;
+
+  get value(): number {
+    return (this.#hash ^ (this.#hash >>> 15)) >>> 0;
+  }
+
+  add(event: StormEvent, nowMs: number): void {
+    if (event.type === 'sent' || event.type === 'write-started') return;
+    this.#add(nowMs);
+    if (event.type === 'stepped') {
+      this.#add(event.node);
+      this.#add(event.cause.type);
+      // Most steps change nothing, and need no hashing.
+      if (event.before !== event.after) this.#add(event.after);
+    } else if (event.type === 'machine-applied') {
+      // The changed records are left out, because every node would repeat them.
+      const { node, index, result, changes } = event;
+      const outcome = result.type === 'refused' ? result.refusal.code : result.type;
+      this.#add([node, index, outcome, changes?.revision, changes?.events.length]);
+    } else this.#add(event);
+  }
+
+  #add(value: unknown): void {
+    if (typeof value === 'string') this.#word(hashName(value));
+    else if (typeof value === 'number' || typeof value === 'bigint') this.#number(Number(value));
+    else if (typeof value === 'boolean') this.#word(value ? 1 : 2);
+    else if (typeof value !== 'object' || value === null) this.#word(0);
+    else if (value instanceof Uint8Array) this.#word(value.length);
+    else if (Array.isArray(value)) for (const item of value) this.#add(item);
+    else for (const field in value) this.#add((value as Record<string, unknown>)[field]);
+  }
+
+  #number(value: number): void {
+    this.#float[0] = value;
+    this.#word(this.#words[0] ?? 0);
+    this.#word(this.#words[1] ?? 0);
+  }
+
+  #word(word: number): void {
+    const mixed = Math.imul(this.#hash ^ word, MIX);
+    this.#hash = mixed ^ (mixed >>> 13);
+  }
 }

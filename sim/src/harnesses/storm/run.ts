@@ -1,23 +1,18 @@
 import { historyCheckers, HistoryObserver } from '../../checkers/history/index.js';
 import { Checkers } from '../../checkers/invariants/checkers.js';
-import type { DriverFault } from '../../kernel/driver-fault.js';
+import type { DriverFault } from '../../kernel/disk.js';
 import { EventQueue } from '../../kernel/event-queue.js';
 import { ClientPool } from '../workload/client-pool.js';
 import { StormCluster, type StormProbe } from './cluster.js';
 import { createDrain, loopTurn } from './drain.js';
 import type { StormObserver } from './events.js';
 import { demandLiveness } from './liveness.js';
-import type { ChangeOptions, CreateCore, NodeRule } from './node/node-dependencies.js';
+import type { ChangeOptions, CreateCore, NodeRule } from './node/node-incarnation.js';
 import { perform } from './perform.js';
-import type { StormPlan } from './plan.js';
-import { coreLimitsOf, type StormProfile } from './profile.js';
-import { Recorder } from './recorder.js';
-import type { StormResult } from './result.js';
-import { ClientSometimes } from './sometimes/client-sometimes.js';
-import { CoreSometimes } from './sometimes/core-sometimes.js';
-import { ElectionSometimes } from './sometimes/election-sometimes.js';
-import { MemberSometimes } from './sometimes/member-sometimes.js';
-import { SnapshotSometimes } from './sometimes/snapshot-sometimes.js';
+import { coreLimitsOf, type StormPlan, type StormProfile } from './plan.js';
+import { Recorder, type StormResult } from './recorder.js';
+import { ClientSometimes, ElectionSometimes } from './sometimes/client-sometimes.js';
+import { CoreSometimes, MemberSometimes, SnapshotSometimes } from './sometimes/raft-sometimes.js';
 import { SometimesTally } from './sometimes/sometimes.js';
 
 export interface StormOptions {

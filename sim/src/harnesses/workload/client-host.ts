@@ -1,28 +1,51 @@
-import type { Dial } from '@raftd/client';
-import { CLOCK_RATE_BOUND } from '../../kernel/clock-rate-bound.js';
+import type { Dial, DialHandlers } from '@raftd/client';
+import type { ErrorBody, Reply } from '@raftd/protocol';
+import { CLOCK_RATE_BOUND, ProcessClock } from '../../kernel/clock.js';
 import type { EventQueue } from '../../kernel/event-queue.js';
-import { ProcessClock } from '../../kernel/process-clock.js';
 import { SimProcess } from '../../kernel/process.js';
 import { RandomStream } from '../../kernel/random.js';
-import type { PoolDependencies } from '../storm/client-pool.js';
 import type { StormEvent } from '../storm/events.js';
-import type { StormPlan } from '../storm/plan.js';
-import { Balancer, BALANCER_ADDRESS } from './balancer.js';
-import type { Numbering } from './call-log.js';
+import type { Listeners } from '../storm/net/connection-ends.js';
+import { Duplex, PINGS_MISSED_MS } from '../storm/net/duplex.js';
+import { Latency, type Reader } from '../storm/net/stream.js';
+import type { ClientOperation, NodeTarget, StormCommand, StormPlan } from '../storm/plan.js';
+import type { Numbering } from './worker.js';
 import { ClientIncarnation } from './client-incarnation.js';
-import { withCompactionNotice } from './compaction-notice.js';
-import { PINGS_MISSED_MS } from './connection.js';
-import { Duplex } from './duplex.js';
-import { Latency } from './latency.js';
-import type { Reader } from './one-way.js';
-import type { ClientOperation } from './operation.js';
 import type { Resources } from './resource.js';
+
+type ClientCommandType =
+  | 'operate'
+  | 'cut-client'
+  | 'mend-client'
+  | 'reset-client'
+  | 'freeze-client'
+  | 'thaw-client'
+  | 'kill-client'
+  | 'start-client'
+  | 'jump-client-clock';
+
+/** The simulation commands that act on clients. All other commands act on the simulated cluster. */
+export type ClientCommand = Extract<StormCommand, { readonly type: ClientCommandType }>;
+
+export interface PoolDependencies extends Listeners {
+  /** `seed` determines the clients' random choices, and `profile` their number and network. */
+  readonly plan: StormPlan;
+  readonly eventQueue: EventQueue;
+  /** The node addresses, by position. */
+  readonly addresses: readonly string[];
+  /** The address of a command's current target, if there is one. */
+  addressOf(target: NodeTarget): string | undefined;
+  /** Counts, checks and records; never throws. */
+  observe(event: StormEvent): void;
+  /** Call this after client code has run, so that its promises settle before the next event. */
+  touched(): void;
+}
 
 /** The largest random offsets of a client's monotonic clock and of its wall clock. */
 const BOOT_OFFSET_MAX_MS = 1_000_000;
 const WALL_OFFSET_MAX_MS = 5_000;
 
-export interface ClientHostOptions {
+interface ClientHostOptions {
   /** The zero-based position. Client 0 is named c1. */
   readonly position: number;
   readonly dependencies: PoolDependencies;
@@ -223,4 +246,64 @@ export class ClientHost {
     if (this.#isThawing) this.process.defer(act);
     else act();
   }
+}
+
+const BALANCER_ADDRESS = 'balancer:80';
+
+/**
+ * A simulated TCP load balancer. Until `keep` is called, it picks among all nodes, including those
+ * that are down or unreachable.
+ */
+class Balancer {
+  #backends: readonly string[];
+  readonly #random: RandomStream;
+
+  constructor(backends: readonly string[], random: RandomStream) {
+    this.#backends = backends;
+    this.#random = random;
+  }
+
+  /** Restricts routing to these nodes, as if all others failed their health checks. */
+  keep(healthy: readonly string[]): void {
+    this.#backends = healthy;
+  }
+
+  /** Picks a node. Returns undefined for any other address, as if a firewall dropped the dial. */
+  route(address: string): string | undefined {
+    if (address !== BALANCER_ADDRESS) return undefined;
+    return this.#backends[this.#random.whole(0, this.#backends.length - 1)];
+  }
+}
+
+/**
+ * Wraps `handlers` to call `onCompacted` for each COMPACTED error. The checkers need to know of
+ * these errors, because a client that observes an election may skip changes only after it has
+ * received one.
+ */
+function withCompactionNotice(handlers: DialHandlers, onCompacted: () => void): DialHandlers {
+  const look = ({ code }: ErrorBody): void => {
+    if (code === 'COMPACTED') onCompacted();
+  };
+  const lookAt = ({ body }: Reply): void => {
+    if (body.type === 'error') look(body.error);
+  };
+  return {
+    onWelcome: (welcome) => {
+      handlers.onWelcome(welcome);
+    },
+    onReplies: (replies) => {
+      replies.forEach(lookAt);
+      handlers.onReplies(replies);
+    },
+    onEvents: (frame) => {
+      handlers.onEvents(frame);
+    },
+    onWatchEnded: (frame) => {
+      look(frame.error);
+      handlers.onWatchEnded(frame);
+    },
+    onClose: (error) => {
+      handlers.onClose(error);
+    },
+  };
 }

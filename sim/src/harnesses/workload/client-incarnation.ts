@@ -2,19 +2,41 @@ import {
   type Client,
   type ClientPorts,
   connectWith,
+  type Dial,
   type Leadership,
   RaftdError,
   type Wire,
 } from '@raftd/client';
+import { SILENT, type SimProcess } from '../../kernel/process.js';
 import { RandomStream } from '../../kernel/random.js';
-import { SILENT } from '../storm/node/silent-log.js';
-import { CallLog } from './call-log.js';
-import { GrantHeld } from './grant-held.js';
-import type { HostServices } from './host-services.js';
+import type { StormEvent } from '../storm/events.js';
+import {
+  type ClientOperation,
+  isSubscription,
+  type StormPlan,
+  type SubscriptionType,
+} from '../storm/plan.js';
+import { CallLog, type Holding, type Numbering, type Worker } from './worker.js';
 import { operate } from './operate.js';
-import { type ClientOperation, isSubscription, type SubscriptionType } from './operation.js';
-import { WatchingTime } from './watching-time.js';
-import type { Holding, Worker } from './worker.js';
+import type { Resources } from './resource.js';
+
+/** What a simulated machine provides to a client process that runs on it. */
+interface HostServices {
+  readonly name: string;
+  readonly plan: StormPlan;
+  readonly addresses: readonly string[];
+  readonly numbering: Numbering;
+  readonly resources: Resources;
+  readonly process: SimProcess;
+  readonly dial: Dial;
+  readonly trueNowMs: number;
+  after(delayMs: number, callback: () => void): () => void;
+  defer(callback: () => void): void;
+  afterTravel(callback: () => void): void;
+  observe(event: StormEvent): void;
+  touched(): void;
+  crash(error: unknown): void;
+}
 
 /** Concurrent operations per client. Further ones are skipped. */
 export const OPERATIONS_MAX = 12;
@@ -219,5 +241,157 @@ export class ClientIncarnation implements Worker {
 
   #after(delayMs: number, callback: () => void): () => void {
     return this.#isOver ? () => undefined : this.#host.after(delayMs, callback);
+  }
+}
+
+/**
+ * The simulated client process that won the leadership. `isOver` is true once it has been killed.
+ */
+interface Life {
+  readonly isOver: boolean;
+}
+
+/** Records one leadership and the writes made under it. */
+class GrantHeld implements Holding {
+  readonly leadership: Leadership;
+  readonly #host: HostServices;
+  readonly #life: Life;
+  readonly #onEnded: () => void;
+  #isFenced = false;
+
+  constructor(host: HostServices, life: Life, leadership: Leadership, onEnded: () => void) {
+    this.#host = host;
+    this.#life = life;
+    this.leadership = leadership;
+    this.#onEnded = onEnded;
+  }
+
+  get isFenced(): boolean {
+    return this.#isFenced;
+  }
+
+  /** Records the win now, and the loss when the process notices it. */
+  tell(permits: number | undefined): void {
+    const { election, token, holder, lease, ttlMs, signal } = this.leadership;
+    const client = this.#host.name;
+    this.#host.observe({
+      type: 'leadership-won',
+      client,
+      election,
+      token,
+      holder,
+      lease,
+      ttlMs,
+      permits,
+      isHeld: () => this.#isHeld(),
+    });
+    const onAbort = (): void => {
+      if (this.#life.isOver) return;
+      this.#onEnded();
+      const reason = this.leadership.loss?.reason ?? 'unknown';
+      this.#host.observe({ type: 'leadership-ended', client, election, token, reason });
+    };
+    if (signal.aborted) onAbort();
+    else signal.addEventListener('abort', onAbort, { once: true });
+  }
+
+  /** Sends a write, which arrives later even if the process freezes. */
+  write(asked: boolean): void {
+    const { election, token, holder } = this.leadership;
+    const host = this.#host;
+    host.afterTravel(() => {
+      const accepted = host.resources.write(election, token, holder);
+      const client = host.name;
+      host.observe({ type: 'resource-write', client, election, token, accepted, asked });
+      if (accepted) return;
+      host.afterTravel(() => {
+        this.#isFenced = true;
+      });
+    });
+  }
+
+  /** Whether `assertHeld()` passes now. False for a killed process. */
+  #isHeld(): boolean {
+    if (this.#life.isOver) return false;
+    // The check itself may end the grant and run client code.
+    this.#host.touched();
+    try {
+      this.leadership.assertHeld();
+      return true;
+    } catch (error) {
+      if (error instanceof RaftdError) return false;
+      throw error;
+    }
+  }
+}
+
+interface Watching {
+  readonly kind: SubscriptionType;
+  readonly callback: () => void;
+  /** Undefined if the subscription stays open until the end of the run. */
+  cancelTimer: (() => void) | undefined;
+}
+
+/** Decides when a client's subscriptions end. */
+class WatchingTime {
+  readonly #after: (delayMs: number, callback: () => void) => () => void;
+  readonly #isKept: boolean;
+  readonly #open = new Set<Watching>();
+  #isKeepingAll = false;
+  #isEnded = false;
+
+  /** With `isKept`, one subscription of each kind stays open until the end of the run. */
+  constructor(
+    after: (delayMs: number, callback: () => void) => () => void,
+    { isKept }: { readonly isKept: boolean },
+  ) {
+    this.#after = after;
+    this.#isKept = isKept;
+  }
+
+  get isEnded(): boolean {
+    return this.#isEnded;
+  }
+
+  after(kind: SubscriptionType, ms: number, callback: () => void): () => void {
+    const one: Watching = { kind, callback, cancelTimer: undefined };
+    if (this.#isEnded || !this.#goesOn(kind)) {
+      one.cancelTimer = this.#after(this.#isEnded ? 1 : ms, () => this.#finish(one));
+    }
+    this.#open.add(one);
+    return () => this.#forget(one);
+  }
+
+  /** Keeps all subscriptions open until the end of the run. */
+  keepAll(): void {
+    this.#isKeepingAll = true;
+    for (const one of this.#open) {
+      one.cancelTimer?.();
+      one.cancelTimer = undefined;
+    }
+  }
+
+  end(): void {
+    this.#isEnded = true;
+    for (const one of [...this.#open]) this.#finish(one);
+  }
+
+  #goesOn(kind: SubscriptionType): boolean {
+    if (this.#isKeepingAll) return true;
+    if (!this.#isKept) return false;
+    for (const other of this.#open) {
+      if (other.kind === kind && other.cancelTimer === undefined) return false;
+    }
+    return true;
+  }
+
+  #finish(one: Watching): void {
+    this.#forget(one);
+    one.callback();
+  }
+
+  #forget(one: Watching): void {
+    one.cancelTimer?.();
+    this.#open.delete(one);
   }
 }

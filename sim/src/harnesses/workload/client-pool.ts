@@ -1,9 +1,7 @@
 import { assertNever } from '../../assert-never.js';
-import type { ClientCommand, PoolDependencies } from '../storm/client-pool.js';
-import type { ClientTarget, NodeTarget, StormCommand } from '../storm/command.js';
-import type { FaultKind } from '../storm/fault-kind.js';
-import { Numbering } from './call-log.js';
-import { ClientHost } from './client-host.js';
+import { type ClientCommand, ClientHost, type PoolDependencies } from './client-host.js';
+import type { ClientTarget, FaultKind, NodeTarget, StormCommand } from '../storm/plan.js';
+import { Numbering } from './worker.js';
 import { Resources } from './resource.js';
 
 /**

@@ -1,19 +1,11 @@
-import type { ClientOperation } from './operation.js';
-import { acquire } from './operations/acquire.js';
-import { endGrant } from './operations/end-grant.js';
-import { fenceAdvance } from './operations/fence-advance.js';
-import { intervene, resumeElection } from './operations/intervene.js';
-import { lead } from './operations/lead.js';
-import { observe } from './operations/observe.js';
-import { putLeased } from './operations/put-leased.js';
-import { range } from './operations/range.js';
-import { get, getLeased } from './operations/read.js';
-import { runElection } from './operations/run-election.js';
-import { showElection } from './operations/show-election.js';
-import { compareAndPut, transact } from './operations/transact.js';
-import { unbind } from './operations/unbind.js';
-import { watch } from './operations/watch.js';
-import { deleteKey, deleteRange, put } from './operations/write.js';
+import type { ClientOperation } from '../storm/plan.js';
+import { acquire, lead, runElection } from './operations/leadership.js';
+import { endGrant, fenceAdvance, intervene, resumeElection } from './operations/interventions.js';
+import { observe, watch } from './operations/subscriptions.js';
+import { putLeased, unbind } from './operations/leased-keys.js';
+import { deleteKey, deleteRange, get, getLeased, put, range } from './operations/keys.js';
+import { showElection } from './operations/queries.js';
+import { compareAndPut, transact } from './operations/transactions.js';
 import type { Worker } from './worker.js';
 
 /** Runs one operation with the real client library, and resolves when it has finished. */

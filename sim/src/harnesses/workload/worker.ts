@@ -1,7 +1,13 @@
-import type { Client, Leadership } from '@raftd/client';
+import {
+  type CallOptions,
+  type Client,
+  type KeyValue,
+  type Leadership,
+  RaftdError,
+} from '@raftd/client';
 import type { RandomStream } from '../../kernel/random.js';
-import type { CallLog } from './call-log.js';
-import type { SubscriptionType } from './operation.js';
+import type { Answer, Call, SeenRecord, StormEvent, WatchSeen } from '../storm/events.js';
+import type { SubscriptionType } from '../storm/plan.js';
 
 /**
  * A leadership that a simulated client has won. The client uses it to write to a simulated resource
@@ -45,4 +51,149 @@ export interface Worker {
   readonly holdings: readonly Holding[];
   /** Connects a second client in the same process. */
   connect(): Promise<Client>;
+}
+
+/** The abort reason that the workload uses when it cancels a call on purpose. */
+export class Stopped extends Error {
+  override readonly name: string = 'Stopped';
+
+  constructor(message: string) {
+    super(message);
+  }
+}
+
+/** Assigns operation ids and watch ids that are unique within a run. */
+export class Numbering {
+  #operations = 0;
+  #watches = 0;
+
+  nextOperation(): number {
+    this.#operations += 1;
+    return this.#operations;
+  }
+
+  nextWatch(): number {
+    this.#watches += 1;
+    return this.#watches;
+  }
+}
+
+export type Outcome<Value> =
+  | { readonly ok: true; readonly value: Value }
+  | { readonly ok: false; readonly code: string };
+
+type WatchScopeSeen = Extract<WatchSeen, { readonly type: 'watch-opened' }>['scope'];
+export type WatchEventSeen = Extract<WatchSeen, { readonly type: 'watch-event' }>['event'];
+
+export const NOTHING: Answer = { type: 'nothing' };
+
+/** Records the calls of one client process until it exits. */
+export class CallLog {
+  readonly #client: string;
+  readonly #numbering: Numbering;
+  readonly #tell: (event: StormEvent) => void;
+
+  constructor(client: string, numbering: Numbering, tell: (event: StormEvent) => void) {
+    this.#client = client;
+    this.#numbering = numbering;
+    this.#tell = tell;
+  }
+
+  /** Records one call. Throws if it ends with an unexpected error. */
+  async record<Value>(
+    describe: (operation: number) => Call,
+    act: (operation: number) => Promise<Value>,
+    answerOf: (value: Value) => Answer,
+  ): Promise<Outcome<Value>> {
+    const client = this.#client;
+    const operation = this.#numbering.nextOperation();
+    this.#tell({ type: 'operation-invoked', client, operation, call: describe(operation) });
+    let value: Value;
+    try {
+      value = await act(operation);
+    } catch (error) {
+      const failed = failureOf(error);
+      const outcome = { type: 'failed', ...failed } as const;
+      this.#tell({ type: 'operation-returned', client, operation, outcome });
+      return { ok: false, code: failed.code };
+    }
+    const outcome = { type: 'answered', answer: answerOf(value) } as const;
+    this.#tell({ type: 'operation-returned', client, operation, outcome });
+    return { ok: true, value };
+  }
+
+  /** Records a call for which only the error class and code are checked. */
+  other<Value>(name: string, act: (operation: number) => Promise<Value>): Promise<Outcome<Value>> {
+    return this.record(
+      () => ({ type: 'other', name }),
+      act,
+      () => NOTHING,
+    );
+  }
+
+  /** Returns the watch's number. */
+  watchOpened(scope: WatchScopeSeen): number {
+    const watch = this.#numbering.nextWatch();
+    this.#tell({ type: 'watch-opened', client: this.#client, watch, scope });
+    return watch;
+  }
+
+  watchStands(watch: number, fromRevision: number): void {
+    this.#tell({ type: 'watch-stands', watch, fromRevision });
+  }
+
+  watchEvent(watch: number, event: WatchEventSeen): void {
+    this.#tell({ type: 'watch-event', watch, event });
+  }
+
+  watchClosed(watch: number, code: string | undefined): void {
+    this.#tell({ type: 'watch-closed', watch, code });
+  }
+}
+
+/** An aborted call has an unknown outcome. */
+function failureOf(error: unknown): {
+  readonly class: 'rejected' | 'indeterminate' | 'invalid';
+  readonly code: string;
+} {
+  if (error instanceof RaftdError) return { class: error.class, code: error.code };
+  if (error instanceof Stopped) return { class: 'indeterminate', code: 'ABORTED' };
+  throw error;
+}
+
+const IMPATIENT_PERCENT = 12;
+const IMPATIENT_MS: readonly [low: number, high: number] = [20, 1_500];
+const ABORTED_PERCENT = 3;
+const ABORTED_MS: readonly [low: number, high: number] = [0, 400];
+
+const PATIENT: CallOptions = {};
+
+/** Generates call options: usually the defaults, sometimes a short timeout or an abort. */
+export function callOptions(worker: Worker): CallOptions {
+  const drawn = worker.rng.next() * 100;
+  if (drawn >= IMPATIENT_PERCENT + ABORTED_PERCENT) return PATIENT;
+  if (drawn < IMPATIENT_PERCENT) {
+    return { timeoutMs: Math.ceil(worker.rng.between(...IMPATIENT_MS)) };
+  }
+  const controller = new AbortController();
+  worker.afterRest(worker.rng.between(...ABORTED_MS), () => {
+    controller.abort(new Stopped('the caller aborted the call'));
+  });
+  return { signal: controller.signal };
+}
+
+export function seenRecord(record: KeyValue): SeenRecord {
+  return {
+    key: record.keyText,
+    value: record.valueText,
+    version: record.version,
+    createRevision: record.createRevision,
+    modRevision: record.modRevision,
+    lease: record.lease,
+  };
+}
+
+/** Records a revision from which this process may start later watches. */
+export function sawRevision(worker: Worker, revision: number): void {
+  if (revision > worker.revisionSeen) worker.revisionSeen = revision;
 }

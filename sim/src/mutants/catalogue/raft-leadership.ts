@@ -412,7 +412,7 @@ export const MEMBER_BUGS: readonly Mutant[] = [
     needs: 'rejoin',
   }),
   mutant('P110', 'b', 'accepts replies from a former incarnation of a member', {
-    file: 'sim/src/kernel/envelope.ts',
+    file: 'sim/src/kernel/world.ts',
     anchor: 'to === receiver.incarnation && letsIn(receiver, from);',
     replacement: 'to !== undefined;',
     caughtBy: ['S18', 'S25'],

@@ -7,7 +7,7 @@ import type {
 } from '../../../src/harnesses/explore/lease/lease-config.js';
 import { leaseScope } from '../../../src/harnesses/explore/lease/lease-scope.js';
 import type { LeaseState } from '../../../src/harnesses/explore/lease/lease-state.js';
-import { StateWriter } from '../../../src/harnesses/explore/state-writer.js';
+import { StateWriter } from '../../../src/harnesses/explore/scope.js';
 import {
   DenyingMachine,
   lying,

@@ -28,8 +28,8 @@ import type {
   StormEvent,
 } from '../../../src/harnesses/storm/events.js';
 import { leasesGone } from '../../../src/harnesses/storm/node/observed-machine.js';
-import type { StormProfile } from '../../../src/harnesses/storm/profile.js';
-import { calmProfile } from '../../../src/harnesses/directed/calm-profile.js';
+import type { StormProfile } from '../../../src/harnesses/storm/plan.js';
+import { calmProfile } from '../../../src/harnesses/directed/storms.js';
 
 /** Nothing here takes any time. */
 export const PROFILE: StormProfile = calmProfile({

@@ -1,6 +1,5 @@
 import type { NodeId } from '@raftd/raft';
 import type { Violation } from '../scope.js';
-import type { ClusterState, CommittedEntry } from './cluster-state.js';
 import {
   agreeUpTo,
   describeCode,
@@ -13,11 +12,44 @@ import {
 import type { Acknowledged, Vote } from './node-space.js';
 
 /**
+ * An immutable state of the whole cluster. Node states and messages are interned, and stored here
+ * as numeric ids.
+ */
+export interface ClusterState {
+  /** The id of each node's state, by position. */
+  readonly nodes: readonly number[];
+  /** Messages that may still arrive, in the order of sending. */
+  readonly sent: readonly number[];
+  /** At `term · nodes + position`: the position of the node voted for plus 1, or 0. */
+  readonly votes: readonly number[];
+  /** By term: the leader's position plus 1, or 0. */
+  readonly leaders: readonly number[];
+  /** The entries that any node has reported as committed, from index 1 on. */
+  readonly committed: readonly CommittedEntry[];
+  /** The number of crashes of each node, by position. */
+  readonly crashes: readonly number[];
+  readonly slowWrites: number;
+  readonly campaigns: number;
+  readonly values: number;
+  readonly changes: number;
+  readonly snapshots: number;
+  readonly beats: number;
+  readonly silences: number;
+  readonly broken: Violation | undefined;
+}
+
+interface CommittedEntry {
+  readonly code: number;
+  /** The term of the node that reported it first. */
+  readonly committedIn: number;
+}
+
+/**
  * The result of checking one input to a node. It lists the run's leaders, committed entries and
  * votes up to and including that input. `broken` is the first cluster invariant that the input
  * violated.
  */
-export interface Judged {
+interface Judged {
   readonly leaders: readonly number[];
   readonly committed: readonly CommittedEntry[];
   readonly votes: readonly number[];
@@ -25,7 +57,7 @@ export interface Judged {
 }
 
 /** One input to the node at `position`, with the cluster `state` before it and `nodes` after it. */
-export interface ClusterTurn {
+interface ClusterTurn {
   readonly state: ClusterState;
   readonly position: number;
   readonly nodes: readonly number[];
@@ -33,7 +65,7 @@ export interface ClusterTurn {
 }
 
 /** Looks up a node's facts by its state id. */
-export interface FactsSource {
+interface FactsSource {
   readonly ids: readonly NodeId[];
   node(number: number): { readonly position: number; readonly facts: NodeFacts };
 }

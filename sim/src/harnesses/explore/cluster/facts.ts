@@ -1,11 +1,15 @@
-import type { Entry, LogIndex, NodeId, RaftState } from '@raftd/raft';
-import { decodeConfiguration } from '@raftd/raft';
+import {
+  decodeConfiguration,
+  type Entry,
+  type LogIndex,
+  type NodeId,
+  type RaftState,
+} from '@raftd/raft';
 import { halvesOf } from '../../../kernel/quorums.js';
-import type { DurableDisk } from './disk.js';
-import type { ExploredNode } from './node.js';
+import type { DurableDisk, ExploredNode } from './node.js';
 
 /** An entry's term and content, encoded as one number. Equal codes mean equal entries. */
-export type EntryCode = number;
+type EntryCode = number;
 
 const CODES_A_TERM = 1 << 16;
 const NO_OP = 0;
@@ -16,13 +20,13 @@ const CONFIGURATION = 1 << 15;
 const POSITIONS = 7;
 
 /** A compacted entry. It is committed, but its content is unknown. */
-export const GONE: EntryCode = -1;
+const GONE: EntryCode = -1;
 
 /** A set of nodes, with one bit per position. */
 export type NodeSet = number;
 
 /** The voters: one set, or two in a joint configuration. */
-export type VoterSets = readonly NodeSet[];
+type VoterSets = readonly NodeSet[];
 
 export function codeOf(entry: Entry, ids: readonly NodeId[]): EntryCode {
   return entry.term * CODES_A_TERM + contentOf(entry, ids);
@@ -56,7 +60,7 @@ export function shapeOf(code: EntryCode, position: number): number {
   return termOf(code) * CODES_A_TERM + CONFIGURATION + (shapes[0] ?? 0) * 64 + (shapes[1] ?? 0);
 }
 
-export function setsOf(halves: readonly (readonly NodeId[])[], ids: readonly NodeId[]): VoterSets {
+function setsOf(halves: readonly (readonly NodeId[])[], ids: readonly NodeId[]): VoterSets {
   return halves.map((half) => half.reduce((set, id) => set | (1 << ids.indexOf(id)), 0));
 }
 
@@ -159,7 +163,7 @@ export function isQuorumOf(voters: VoterSets, nodes: NodeSet): boolean {
   return voters.every((set) => 2 * sizeOf(set & nodes) > sizeOf(set));
 }
 
-export function sizeOf(set: NodeSet): number {
+function sizeOf(set: NodeSet): number {
   let size = 0;
   for (let left = set; left !== 0; left &= left - 1) size += 1;
   return size;
@@ -169,4 +173,34 @@ function heardBy({ role, nowMs, options }: Readonly<RaftState>): string | undefi
   if (role.type !== 'follower' || role.leader === undefined) return undefined;
   const { id, contactMs } = role.leader;
   return nowMs - contactMs < options.electionTimeoutMs ? id : undefined;
+}
+
+/**
+ * Caches the results of `winningSets`. It needs no size limit, because there are few combinations
+ * of configuration and candidate.
+ */
+const WINNING_SETS = new Map<string, readonly NodeSet[]>();
+
+/**
+ * Returns the minimal sets of other voters that give a candidate a quorum. The only set is empty if
+ * the candidate's own vote is enough.
+ */
+export function winningSets(
+  voters: VoterSets,
+  position: number,
+  nodeCount: number,
+): readonly NodeSet[] {
+  const key = `${voters.join(' ')}/${position}/${nodeCount}`;
+  const known = WINNING_SETS.get(key);
+  if (known !== undefined) return known;
+  const self = 1 << position;
+  const winning: NodeSet[] = [];
+  for (let others = 0; others < 1 << nodeCount; others += 1) {
+    if ((others & self) === 0 && isQuorumOf(voters, others | self)) winning.push(others);
+  }
+  const least = winning.filter(
+    (set) => !winning.some((other) => other !== set && (other & set) === other),
+  );
+  WINNING_SETS.set(key, least);
+  return least;
 }

@@ -1,6 +1,6 @@
 import type { Message, NodeId } from '@raftd/raft';
 import type { Violation } from '../scope.js';
-import { lastIndexOf } from './disk.js';
+import { type Carried, lastIndexOf, type SentMessage } from './node.js';
 import {
   agreeUpTo,
   codeOf,
@@ -10,7 +10,6 @@ import {
   termOf,
 } from './facts.js';
 import type { Input } from './input.js';
-import type { Carried, SentMessage } from './node.js';
 
 /** One input to one node, with the node's state before and after it. */
 export interface Turned {

@@ -1,14 +1,10 @@
-import type { Message, NodeId } from '@raftd/raft';
-import { InvariantViolation } from '@raftd/raft';
+import { InvariantViolation, type Message, type NodeId } from '@raftd/raft';
 import type { Violation } from '../scope.js';
 import type { ClusterBounds } from './bounds.js';
-import { EMPTY_DISK } from './disk.js';
 import { factsOf, type NodeFacts, shapeOf } from './facts.js';
 import { giveTo, type LocalInput, type NodeInput } from './input.js';
-import { Interner } from './interner.js';
-import { type Carried, Driver, type ExploredNode } from './node.js';
 import { brokenByNode, voteIn } from './node-rules.js';
-import { allRenamings, identityOf, type Renaming } from './renaming.js';
+import { type Carried, Driver, EMPTY_DISK, type ExploredNode } from './node.js';
 import { keyOf } from './state-key.js';
 
 /** The cached result of giving one input to a node that is in a given state. */
@@ -314,4 +310,91 @@ function thrownBy(node: ExploredNode, ids: readonly NodeId[], thrown: unknown): 
   const sentence = thrown instanceof Error ? thrown.message : String(thrown);
   const invariant = thrown instanceof InvariantViolation ? 'assertion' : 'crash';
   return { invariant, sentence: `${ids[node.position] ?? ''}: ${sentence}` };
+}
+
+/**
+ * Assigns an id to each distinct value, such as a node state or a message. Values are compared by a
+ * string key. `renamed` returns the id that a value has after the node ids in it are permuted, and
+ * assigns a new id if needed.
+ */
+class Interner<Thing> {
+  readonly #renamings: readonly Renaming[];
+  readonly #textOf: (thing: Thing, renaming: Renaming) => string;
+  readonly #numbers = new Map<string, number>();
+  readonly #things: (Thing | undefined)[] = [];
+  /** By renaming, then by id. −1 if not computed yet. */
+  readonly #renamed: Int32Array[];
+
+  constructor(
+    renamings: readonly Renaming[],
+    textOf: (thing: Thing, renaming: Renaming) => string,
+  ) {
+    this.#renamings = renamings;
+    this.#textOf = textOf;
+    this.#renamed = renamings.map(() => new Int32Array(1024).fill(-1));
+  }
+
+  numberOf(thing: Thing): number {
+    const number = this.#numberOfText(this.#textOf(thing, this.#renamings[0] as Renaming));
+    this.#things[number] ??= thing;
+    return number;
+  }
+
+  thing(number: number): Thing {
+    const thing = this.#things[number];
+    if (thing === undefined) throw new RangeError(`no value has id ${number}`);
+    return thing;
+  }
+
+  /** Returns the id of the value after applying the renaming with index `renaming`. */
+  renamed(number: number, renaming: number): number {
+    const known = this.#renamed[renaming]?.[number] ?? -1;
+    return known === -1 ? this.#rename(number, renaming) : known;
+  }
+
+  #rename(number: number, renaming: number): number {
+    const text = this.#textOf(this.thing(number), this.#renamings[renaming] as Renaming);
+    const other = this.#numberOfText(text);
+    let table = this.#renamed[renaming] as Int32Array;
+    if (number >= table.length) {
+      const larger = new Int32Array(Math.max(2 * table.length, number + 1)).fill(-1);
+      larger.set(table);
+      this.#renamed[renaming] = larger;
+      table = larger;
+    }
+    table[number] = other;
+    return other;
+  }
+
+  #numberOfText(text: string): number {
+    const known = this.#numbers.get(text);
+    if (known !== undefined) return known;
+    const number = this.#things.push(undefined) - 1;
+    this.#numbers.set(text, number);
+    return number;
+  }
+}
+
+/** A permutation of the nodes: element i is the new index of node i. */
+type Renaming = readonly number[];
+
+/** Returns all permutations of the first `alikeCount` nodes, starting with the identity. */
+function allRenamings(nodeCount: number, alikeCount: number): readonly Renaming[] {
+  let partial: number[][] = [[]];
+  for (let node = 0; node < alikeCount; node += 1) {
+    partial = partial.flatMap((renaming) => extensions(renaming, alikeCount));
+  }
+  return partial.map((renaming) => [...renaming, ...identityOf(nodeCount).slice(alikeCount)]);
+}
+
+function identityOf(nodeCount: number): Renaming {
+  return Array.from({ length: nodeCount }, (_, position) => position);
+}
+
+function extensions(renaming: readonly number[], nodeCount: number): number[][] {
+  const longer: number[][] = [];
+  for (let position = 0; position < nodeCount; position += 1) {
+    if (!renaming.includes(position)) longer.push([...renaming, position]);
+  }
+  return longer;
 }

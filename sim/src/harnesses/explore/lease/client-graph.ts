@@ -1,12 +1,13 @@
 import { HeldLease, holdMs, type Instant, stopBudgetMs } from '@raftd/client/internal';
 import type { LiveGrant, RenewalResult } from '@raftd/coordinator';
-import { ClientClock, type Moment } from './client-clock.js';
 import {
+  ClientClock,
   type ClientFacts,
   type ClientNode,
   DONE,
   type Held,
   lost,
+  type Moment,
   NEW_CLIENT,
   type Sent,
   sentOf,
@@ -17,7 +18,7 @@ import {
 } from './client-node.js';
 import { campaignOf, leaseOf, type Request } from './lease-commands.js';
 import { type LeaseConfig, STEP_MS } from './lease-config.js';
-import type { Reply } from './machine-node.js';
+import type { Reply } from './machine-rules.js';
 
 /** The tolerance for floating-point error between two clock readings. */
 const SAME_MS = 1e-6;

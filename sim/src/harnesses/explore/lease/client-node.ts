@@ -1,7 +1,9 @@
-import type { Instant } from '@raftd/client/internal';
-import type { Moment } from './client-clock.js';
+import type { ClientPorts } from '@raftd/client';
+import { type CorePorts, type Instant, Timekeeper } from '@raftd/client/internal';
+import { SILENT } from '../../../kernel/process.js';
 import type { Request } from './lease-commands.js';
-import type { Reply } from './machine-node.js';
+import { clientStepMs, type LeaseConfig } from './lease-config.js';
+import type { Reply } from './machine-rules.js';
 
 /** A request and its reply. Each may arrive after any delay, or never. */
 export type Sent =
@@ -21,7 +23,7 @@ export interface Held {
   readonly attempt: number;
 }
 
-export type Standing =
+type Standing =
   | { readonly type: 'none' }
   /** The client has requested a lease, or holds one but has no grant. */
   | { readonly type: 'waiting' }
@@ -29,7 +31,7 @@ export type Standing =
   | { readonly type: 'granted'; readonly token: number; readonly knownAtAttempt: number }
   | { readonly type: 'lost' };
 
-export type Write =
+type Write =
   | { readonly type: 'none' }
   | { readonly type: 'under-way'; readonly token: number }
   | { readonly type: 'arrived' };
@@ -171,4 +173,56 @@ function momentText({ step, slept }: Moment): string {
 
 function instantText({ monotonicMs, asleepMs, aheadMs }: Instant): string {
   return `${monotonicMs.toFixed(6)}/${asleepMs.toFixed(6)}/${aheadMs.toFixed(6)}`;
+}
+
+/**
+ * The current time (`step`) and how much of it the client spent suspended (`slept`), both in time
+ * steps.
+ */
+export interface Moment {
+  readonly step: number;
+  readonly slept: number;
+}
+
+/** Timers never fire, because every action reads the clocks. */
+const IDLE_PORTS: Omit<ClientPorts, 'clock'> = {
+  timers: { after: () => () => undefined, defer: () => undefined },
+  random: () => 0.5,
+  randomId: () => 'id',
+  dial: () => ({ send: () => undefined, close: () => undefined }),
+  log: SILENT,
+};
+
+/** The real client's clock dependencies at a fixed time. */
+export class ClientClock {
+  readonly #stepMs: number;
+  readonly #wallStops: boolean;
+  readonly #ports: CorePorts[] = [];
+
+  constructor(config: LeaseConfig) {
+    this.#stepMs = clientStepMs(config);
+    this.#wallStops = config.pauseShowsOn === 'neither';
+  }
+
+  portsAt(moment: Moment): CorePorts {
+    const at = moment.step * 64 + moment.slept;
+    this.#ports[at] ??= this.#portsOf(moment);
+    return this.#ports[at];
+  }
+
+  at(moment: Moment): Instant {
+    return this.portsAt(moment).time.now();
+  }
+
+  /** The monotonic clock stops during a suspension. The wall clock runs on, unless `#wallStops`. */
+  #portsOf({ step, slept }: Moment): CorePorts {
+    let monotonicMs = 0;
+    let wallMs = 0;
+    const clock = { monotonicMs: () => monotonicMs, wallMs: () => wallMs };
+    const time = new Timekeeper(clock);
+    monotonicMs = (step - slept) * this.#stepMs;
+    wallMs = monotonicMs + (this.#wallStops ? 0 : slept * this.#stepMs);
+    time.now();
+    return { ...IDLE_PORTS, clock, time };
+  }
 }

@@ -71,7 +71,7 @@ export const LEASE_CONFIG: LeaseConfig = {
 };
 
 /**
- * The variants that `explore` runs and golden.ts counts. Each combines a few faults.
+ * The variants that `explore` runs and scopes.ts counts. Each combines a few faults.
  * `LEASE_VARIANTS_LARGE` combines all of them.
  */
 export const LEASE_VARIANTS: readonly Partial<LeaseConfig>[] = [

@@ -1,10 +1,8 @@
 import { holdMs } from '@raftd/client/internal';
-import type { Scope, Violation, Visit } from '../scope.js';
-import type { StateWriter } from '../state-writer.js';
+import type { Scope, StateWriter, Violation, Visit } from '../scope.js';
 import { ClientGraph } from './client-graph.js';
-import { clientMoves } from './client-moves.js';
+import { clientMoves, clusterMoves, requestMoves } from './moves.js';
 import { believes } from './client-node.js';
-import { clusterMoves } from './cluster-moves.js';
 import { LeaseCommands } from './lease-commands.js';
 import {
   clientStepMs,
@@ -15,12 +13,15 @@ import {
   promisesExclusion,
   STEP_MS,
 } from './lease-config.js';
-import { encodeLeaseState, type LeaseState } from './lease-state.js';
+import {
+  encodeLeaseState,
+  graphOf,
+  type LeaseParts,
+  type LeaseState,
+  Observations,
+} from './lease-state.js';
 import { broken, overlap } from './machine-rules.js';
-import { Observations } from './observations.js';
-import { graphOf, type LeaseParts } from './parts.js';
 import { ReplicatedMachine } from './replicated-machine.js';
-import { requestMoves } from './request-moves.js';
 
 export interface LeaseScope extends Scope<LeaseState> {
   readonly sightings: Observations;

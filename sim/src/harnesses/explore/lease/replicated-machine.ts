@@ -9,15 +9,16 @@ import {
   plain,
 } from './lease-commands.js';
 import { type LeaseConfig, type LeaseMachine, STEP_MS } from './lease-config.js';
-import type {
-  Applied,
-  LogEntry,
-  LogPast,
-  MachineNode,
-  MachineView,
-  Reply,
-} from './machine-node.js';
-import { broken, judge } from './machine-rules.js';
+import {
+  type Applied,
+  broken,
+  judge,
+  type LogEntry,
+  type LogPast,
+  type MachineNode,
+  type MachineView,
+  type Reply,
+} from './machine-rules.js';
 
 const TIME_ONLY = new Uint8Array();
 

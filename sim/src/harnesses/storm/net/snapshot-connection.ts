@@ -1,15 +1,13 @@
-import { type ErrorBody, errorBody } from '@raftd/protocol';
-import type { SnapshotFetchOptions, SnapshotResult } from '@raftd/server';
+import { errorBody, type ErrorBody } from '@raftd/protocol';
+import type { SnapshotFetchOptions, SnapshotResult, SnapshotStream } from '@raftd/server';
 import type { EventQueue } from '../../../kernel/event-queue.js';
+import type { SimProcess } from '../../../kernel/process.js';
 import type { RandomStream } from '../../../kernel/random.js';
-import type { FaultKind } from '../fault-kind.js';
-import type { InboundHandler } from './inbound-handlers.js';
+import type { FaultKind } from '../plan.js';
 import { PeerConnection, type PeerConnectionOptions } from './peer-connection.js';
-import type { PeerSide } from './peer-end.js';
-import { Pipe } from './pipe.js';
-import { type PartsWay, SnapshotOwner } from './snapshot-owner.js';
+import type { InboundHandler, PeerSide, Wire } from './wire.js';
 
-export interface SnapshotConnectionOptions
+interface SnapshotConnectionOptions
   extends Omit<PeerConnectionOptions, 'lane' | 'onOpen' | 'onClosed'> {
   readonly eventQueue: EventQueue;
   readonly fetch: SnapshotFetchOptions;
@@ -60,10 +58,10 @@ export class SnapshotConnection implements PartsWay {
     });
   }
 
-  cancel(): void {
+  readonly cancel = (): void => {
     this.#isOver = true;
     this.#hangUp();
-  }
+  };
 
   // ---- called by the sender ----
 
@@ -186,4 +184,143 @@ function altered(bytes: Uint8Array, at: number): Uint8Array {
   const copy = bytes.slice();
   copy[at] = (copy[at] ?? 0) ^ 1;
   return copy;
+}
+
+/** The channel from a snapshot's sender to its receiver. */
+interface PartsWay {
+  carryPart(part: number, bytes: Uint8Array): void;
+  carryEnd(parts: number, checksum: number): void;
+  carryFailure(error: ErrorBody): void;
+}
+
+/** The sending end of a snapshot download. It sends one part per turn, within a window. */
+class SnapshotOwner implements SnapshotStream {
+  readonly #process: SimProcess;
+  readonly #life: number;
+  readonly #windowBytes: number;
+  readonly #way: PartsWay;
+  /** The sizes of the unacknowledged parts, oldest first. */
+  readonly #underWay: number[] = [];
+  #next: (() => void) | undefined;
+  #isClosed = false;
+  #onClosed: (() => void) | undefined;
+
+  constructor(process: SimProcess, windowBytes: number, way: PartsWay) {
+    this.#process = process;
+    this.#life = process.life;
+    this.#windowBytes = windowBytes;
+    this.#way = way;
+  }
+
+  send(part: number, bytes: Uint8Array, next: () => void): void {
+    if (this.#isClosed) return;
+    this.#underWay.push(bytes.length);
+    this.#next = next;
+    this.#way.carryPart(part, bytes);
+    this.#askForNext();
+  }
+
+  end(parts: number, checksum: number): void {
+    if (!this.#isClosed) this.#way.carryEnd(parts, checksum);
+  }
+
+  fail(error: ErrorBody): void {
+    if (!this.#isClosed) this.#way.carryFailure(error);
+  }
+
+  onClosed(callback: () => void): void {
+    if (this.#isClosed) callback();
+    else this.#onClosed = callback;
+  }
+
+  /** Called when the receiver has written another part. */
+  onTaken(): void {
+    this.#inside(() => {
+      this.#underWay.shift();
+      this.#askForNext();
+    });
+  }
+
+  /** Called when the connection closes. */
+  onHungUp(): void {
+    this.#inside(() => {
+      if (this.#isClosed) return;
+      this.#isClosed = true;
+      this.#next = undefined;
+      this.#onClosed?.();
+    });
+  }
+
+  #askForNext(): void {
+    const next = this.#next;
+    const bytes = this.#underWay.reduce((sum, size) => sum + size, 0);
+    if (next === undefined || bytes >= this.#windowBytes) return;
+    this.#next = undefined;
+    this.#process.defer(() => {
+      if (!this.#isClosed) next();
+    });
+  }
+
+  #inside(input: () => void): void {
+    if (this.#process.life === this.#life) this.#process.deliver(input);
+  }
+}
+
+/** How often data is retransmitted while the link is cut. It approximates TCP's interval. */
+const RESENT_MS = 250;
+
+/** A connection breaks after this long without an answer. */
+const SILENCE_MS = 10_000;
+
+/** One direction of a TCP connection: data arrives once and in order until it closes. */
+class Pipe {
+  readonly #wire: Wire;
+  readonly #eventQueue: EventQueue;
+  readonly #onBroken: () => void;
+  #underWay: (() => void)[] = [];
+  #latestMs = 0;
+  #silentSinceMs: number | undefined;
+  #isBroken = false;
+
+  constructor(wire: Wire, eventQueue: EventQueue, onBroken: () => void) {
+    this.#wire = wire;
+    this.#eventQueue = eventQueue;
+    this.#onBroken = onBroken;
+  }
+
+  send(arrive: () => void): void {
+    if (this.#isBroken) return;
+    const { nowMs } = this.#eventQueue;
+    this.#latestMs = Math.max(this.#latestMs, nowMs + this.#wire.latencyMs());
+    this.#underWay.push(arrive);
+    if (this.#underWay.length === 1) this.#arriveAt(this.#latestMs);
+  }
+
+  /** Drops all data in flight. */
+  break(): void {
+    this.#isBroken = true;
+    this.#underWay = [];
+  }
+
+  #arriveAt(atMs: number): void {
+    this.#eventQueue.at(atMs, () => {
+      if (this.#isBroken) return;
+      if (this.#wire.isCut) this.#waitForMending();
+      else this.#arrive();
+    });
+  }
+
+  #arrive(): void {
+    this.#silentSinceMs = undefined;
+    const arrived = this.#underWay.shift();
+    if (this.#underWay.length > 0) this.#arriveAt(Math.max(this.#eventQueue.nowMs, this.#latestMs));
+    arrived?.();
+  }
+
+  #waitForMending(): void {
+    const { nowMs } = this.#eventQueue;
+    this.#silentSinceMs ??= nowMs;
+    if (nowMs - this.#silentSinceMs < SILENCE_MS) this.#arriveAt(nowMs + RESENT_MS);
+    else this.#onBroken();
+  }
 }

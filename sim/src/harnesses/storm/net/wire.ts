@@ -1,21 +1,86 @@
-import type { PeerReport } from '@raftd/protocol';
-import type { Message } from '@raftd/raft';
+import {
+  decodePeerFrame,
+  DEFAULT_WIRE_LIMITS,
+  encodePeerFrame,
+  type ErrorBody,
+  type PeerHello,
+  type PeerReport,
+} from '@raftd/protocol';
+import type { Message, NodeId } from '@raftd/raft';
 import type { PeerHandlers } from '@raftd/server';
 import type { EventQueue } from '../../../kernel/event-queue.js';
 import type { Lost } from '../../../kernel/events.js';
-import { freezeMessage } from '../../../kernel/freeze-message.js';
+import { freezeMessage } from '../../../kernel/network.js';
+import type { SimProcess } from '../../../kernel/process.js';
 import { RandomStream } from '../../../kernel/random.js';
-import { Latency } from '../../workload/latency.js';
 import type { StormEvent } from '../events.js';
-import type { FaultKind } from '../fault-kind.js';
-import type { StormPlan } from '../plan.js';
-import type { InboundHandler } from './inbound-handlers.js';
-import type { Links } from './links.js';
-import { messagesAcross } from './peer-codec.js';
-import type { PeerEnd } from './peer-end.js';
+import type { FaultKind, StormPlan } from '../plan.js';
+import { Latency } from './stream.js';
+
+/** A node's process from one start to its exit, as seen by its peers. */
+export interface PeerSide {
+  readonly handlers: PeerHandlers;
+  readonly accepted: InboundHandlers;
+  /** Calls back when the process exits. Returns a function that cancels this. */
+  onDown(callback: () => void): () => void;
+}
+
+/** A node's interface to the network. */
+export interface PeerEnd {
+  readonly id: NodeId;
+  readonly position: number;
+  readonly process: SimProcess;
+  /** Undefined while the node is not listening. */
+  readonly peerSide: PeerSide | undefined;
+}
+
+/** The accepting side of a peer connection. It stays open until either side closes it. */
+export interface InboundHandler {
+  readonly hello: PeerHello;
+  /** The number of the process run that accepted the connection. */
+  readonly life: number;
+  isOpen: boolean;
+  /** Tells the dialing side that the connection closed, with an error if it was rejected. */
+  readonly onClosed: (error: ErrorBody | undefined) => void;
+}
+
+/** The inbound connections of one process. The newest connection per peer and lane wins. */
+export class InboundHandlers {
+  readonly #handlers: PeerHandlers;
+  readonly #byPeer = new Map<string, InboundHandler>();
+
+  constructor(handlers: PeerHandlers) {
+    this.#handlers = handlers;
+  }
+
+  admit(inbound: InboundHandler): void {
+    const { from, lane } = inbound.hello;
+    const name = `${from.id} ${lane === 'snapshot' ? lane : 'messages'}`;
+    const former = this.#byPeer.get(name);
+    this.#byPeer.set(name, inbound);
+    if (former !== undefined) close(former, undefined);
+  }
+
+  /** Rechecks whether each connected peer would still be admitted. */
+  review(): void {
+    for (const [name, inbound] of this.#byPeer) {
+      if (!inbound.isOpen) continue;
+      const error = this.#handlers.onHello(inbound.hello);
+      if (error === undefined) continue;
+      this.#byPeer.delete(name);
+      close(inbound, error);
+    }
+  }
+}
+
+function close(inbound: InboundHandler, error: ErrorBody | undefined): void {
+  if (!inbound.isOpen) return;
+  inbound.isOpen = false;
+  inbound.onClosed(error);
+}
 
 /** The dependencies shared by all `Wire`s (one-way paths between two nodes) of a simulation run. */
-export interface WireDependencies {
+interface WireDependencies {
   readonly eventQueue: EventQueue;
   readonly links: Links;
   readonly plan: StormPlan;
@@ -180,4 +245,64 @@ export class Wire {
     const { process, peerSide } = this.to;
     return inbound.isOpen && process.life === inbound.life ? peerSide?.handlers : undefined;
   }
+}
+
+/** Records which directed links between nodes are cut. Nodes are identified by their index. */
+export class Links {
+  onChange: (() => void) | undefined;
+  readonly #count: number;
+  readonly #cuts: Uint8Array;
+
+  constructor(count: number) {
+    this.#count = count;
+    this.#cuts = new Uint8Array(count * count);
+  }
+
+  get cutCount(): number {
+    let count = 0;
+    for (const cut of this.#cuts) count += cut;
+    return count;
+  }
+
+  isCut(from: number, to: number): boolean {
+    return this.#cuts[from * this.#count + to] === 1;
+  }
+
+  /** Returns false if the link was already cut. */
+  cut(from: number, to: number): boolean {
+    return this.#set(from, to, 1);
+  }
+
+  /** Returns false if the link was not cut. */
+  mend(from: number, to: number): boolean {
+    return this.#set(from, to, 0);
+  }
+
+  heal(): void {
+    this.#cuts.fill(0);
+    this.onChange?.();
+  }
+
+  #set(from: number, to: number, cut: 0 | 1): boolean {
+    const at = from * this.#count + to;
+    if (from === to || this.#cuts[at] === cut) return false;
+    this.#cuts[at] = cut;
+    this.onChange?.();
+    return true;
+  }
+}
+
+/** Encodes and decodes messages, as a real connection would. */
+function messagesAcross(messages: readonly Message[]): readonly Message[] {
+  const bytes = encodePeerFrame({ type: 'peer-messages', messages });
+  const decoded = decodePeerFrame(bytes, DEFAULT_WIRE_LIMITS);
+  if (decoded.ok && decoded.value.type === 'peer-messages') return decoded.value.messages;
+  throw new Error('peer messages fail an encode/decode round trip');
+}
+
+/** Encodes and decodes a hello, as a real connection would. */
+export function helloAcross(hello: PeerHello): PeerHello {
+  const decoded = decodePeerFrame(encodePeerFrame(hello), DEFAULT_WIRE_LIMITS);
+  if (decoded.ok && decoded.value.type === 'peer-hello') return decoded.value;
+  throw new Error('a hello fails an encode/decode round trip');
 }

@@ -1,6 +1,20 @@
 import { Coordinator, DEFAULT_SETTINGS, FEATURE_LEVEL } from '@raftd/coordinator';
-import { type MemberAddress, snapshotCodec } from '@raftd/protocol';
-import type { LogIndex, LogWrite, NodeId, Raft } from '@raftd/raft';
+import {
+  commandCodec,
+  type CommandCodec,
+  type MemberAddress,
+  snapshotCodec,
+} from '@raftd/protocol';
+import type {
+  Configuration,
+  ConfigurationMember,
+  LoadedState,
+  LogIndex,
+  LogWrite,
+  NodeId,
+  Raft,
+  RaftOptions,
+} from '@raftd/raft';
 import {
   type ClientConnection,
   type ClientHandlers,
@@ -11,29 +25,67 @@ import {
   type ServerOptions,
   type Storage,
 } from '@raftd/server';
-import { type ChainHash, UNKNOWN_CHAIN } from '../../../kernel/committed-log.js';
 import type { CoreView } from '../../../kernel/core-view.js';
 import { CoreWatch } from '../../../kernel/core-watch.js';
-import type { DiskWrite } from '../../../kernel/disk.js';
-import type { LogMirror } from '../../../kernel/log-mirror.js';
-import type { SimProcess } from '../../../kernel/process.js';
+import type { DiskWrite, DriverFault } from '../../../kernel/disk.js';
+import type { EventQueue } from '../../../kernel/event-queue.js';
+import {
+  type ChainHash,
+  type CommittedLog,
+  type LogMirror,
+  UNKNOWN_CHAIN,
+} from '../../../kernel/log-mirror.js';
+import { SILENT, type SimProcess } from '../../../kernel/process.js';
 import { RandomStream } from '../../../kernel/random.js';
-import { checksum } from '../checksum.js';
-import type { DiskFault } from '../disk/disk-fault.js';
-import type { DiskContent } from '../disk/recover.js';
-import { SnapshotFiles } from '../disk/snapshot-files.js';
-import type { StormDisk } from '../disk/storm-disk.js';
-import type { NodeListener } from '../listeners.js';
-import { InboundHandlers } from '../net/inbound-handlers.js';
-import type { IncarnationDials } from '../net/incarnation-dials.js';
-import type { PeerEnd, PeerSide } from '../net/peer-end.js';
-import { serverLimitsOf } from '../profile.js';
-import { clusterHash } from './cluster-hash.js';
+import type { Administrators } from '../administrators.js';
+import type { StormEvent } from '../events.js';
+import type { NodeListener } from '../net/connection-ends.js';
+import { InboundHandlers, type PeerEnd, type PeerSide } from '../net/wire.js';
+import type { IncarnationDials, PeerNetwork } from '../net/peer-network.js';
+import { type FaultKind, serverLimitsOf, type StormProfile } from '../plan.js';
 import { addressOf } from './identity.js';
-import type { NodeDependencies } from './node-dependencies.js';
-import { ObservedMachine } from './observed-machine.js';
-import { SILENT } from './silent-log.js';
-import { indexIn } from './sliced-state.js';
+import { indexIn, ObservedMachine } from './observed-machine.js';
+import { checksum, SnapshotFiles } from './snapshot-files.js';
+import type { DiskContent, DiskFault, StormDisk } from './storm-disk.js';
+
+/** Creates a node's Raft instance. Tests supply faulty ones. */
+export type CreateCore = (options: RaftOptions, loaded: LoadedState, nowMs: number) => Raft;
+
+/**
+ * I13: a node with corrupt acknowledged data neither votes nor acknowledges.
+ * I16: a node exits as removed only after its removal commits.
+ * I17: a node's snapshot can be restored unless the disk corrupted it.
+ */
+export type NodeRule = 'I13' | 'I16' | 'I17';
+
+/** Changes a node's options for its n-th start, counted from 1. */
+export type ChangeOptions = (options: ServerOptions, life: number) => ServerOptions;
+
+export interface NodeDependencies {
+  readonly eventQueue: EventQueue;
+  readonly seed: number;
+  readonly profile: StormProfile;
+  /** The initial members, by position. */
+  readonly founding: Configuration;
+  readonly driverFaults: ReadonlySet<DriverFault>;
+  readonly createCore: CreateCore;
+  readonly nodeOptions: ChangeOptions | undefined;
+  readonly codec: CommandCodec;
+  /** The committed entries of all nodes, including compacted ones. */
+  readonly committed: CommittedLog;
+  readonly network: () => PeerNetwork;
+  readonly administrators: Administrators;
+  /** Whether the last committed configuration includes the node's current incarnation. */
+  isMember(node: Pick<ConfigurationMember, 'id' | 'incarnation'>): boolean;
+  /** The highest commit index that any node ever reached. */
+  highestCommit(): LogIndex;
+  observe(event: StormEvent): void;
+  onFault(kind: FaultKind): void;
+  /** Reports a failure that no injected fault explains. */
+  onDefect(sentence: string): void;
+  /** Reports a violation of a single-node invariant. */
+  onBroken(rule: NodeRule, sentence: string): void;
+}
 
 /** The simulated host on which a node's server process runs. */
 export interface IncarnationHost extends PeerEnd {
@@ -286,4 +338,42 @@ function optionsOf(
       ...serverLimitsOf(snapshots),
     },
   };
+}
+
+type Logged = ReturnType<CommandCodec['decode']>;
+
+/**
+ * A log codec that decodes each buffer only once. Simulated nodes share the buffers of log entries,
+ * and apply them again after a restart. The nodes can also share the decoded command, because the
+ * state machine never modifies it.
+ */
+export function createSharedCodec(): CommandCodec {
+  const known = new Map<Uint8Array, Logged>();
+  return {
+    encode: (command) => commandCodec.encode(command),
+    decode: (payload) => {
+      const earlier = known.get(payload);
+      if (earlier !== undefined) return earlier;
+      const decoded = commandCodec.decode(payload);
+      known.set(payload, decoded);
+      return decoded;
+    },
+  };
+}
+
+/** One salt for each 32-bit word of the hash. Any distinct values would work. */
+const SALTS = [0x811c9dc5, 0x9e3779b9, 0x85ebca6b, 0xc2b2ae35] as const;
+
+/** A non-cryptographic 128-bit hash in hexadecimal. */
+function clusterHash(text: string): string {
+  return SALTS.map((salt) => word(text, salt)).join('');
+}
+
+function word(text: string, salt: number): string {
+  let hash = salt;
+  for (let at = 0; at < text.length; at += 1) {
+    hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+    hash ^= hash >>> 15;
+  }
+  return (hash >>> 0).toString(16).padStart(8, '0');
 }

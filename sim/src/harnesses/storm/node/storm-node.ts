@@ -2,21 +2,22 @@ import type { Coordinator } from '@raftd/coordinator';
 import type { MemberAddress } from '@raftd/protocol';
 import type { NodeId } from '@raftd/raft';
 import { NodeFault } from '@raftd/server';
-import { CLOCK_RATE_BOUND } from '../../../kernel/clock-rate-bound.js';
+import { CLOCK_RATE_BOUND, ProcessClock } from '../../../kernel/clock.js';
 import type { DiskProbe, NodeProbe } from '../../../kernel/cluster-probe.js';
 import type { CoreView } from '../../../kernel/core-view.js';
 import { LogMirror } from '../../../kernel/log-mirror.js';
-import { ProcessClock } from '../../../kernel/process-clock.js';
 import { SimProcess } from '../../../kernel/process.js';
 import { RandomStream } from '../../../kernel/random.js';
-import type { Landed } from '../command.js';
-import type { DiskContent } from '../disk/recover.js';
-import { StormDisk } from '../disk/storm-disk.js';
-import type { NodeListener } from '../listeners.js';
-import type { PeerSide } from '../net/peer-end.js';
+import type { Landed } from '../plan.js';
+import { type DiskContent, StormDisk } from './storm-disk.js';
+import type { NodeListener } from '../net/connection-ends.js';
+import type { PeerSide } from '../net/wire.js';
 import { addressOf } from './identity.js';
-import type { NodeDependencies } from './node-dependencies.js';
-import { type IncarnationHost, NodeIncarnation } from './node-incarnation.js';
+import {
+  type IncarnationHost,
+  type NodeDependencies,
+  NodeIncarnation,
+} from './node-incarnation.js';
 
 /**
  * The largest offset between the monotonic clocks of two hosts. Each clock counts from the boot of

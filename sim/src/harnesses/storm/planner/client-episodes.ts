@@ -1,5 +1,4 @@
-import type { ClientTarget } from '../command.js';
-import { hasUnboundedClocks } from '../unbounded-clocks.js';
+import { type ClientTarget, hasUnboundedClocks } from '../plan.js';
 import type { Episode, Script } from './episode.js';
 
 /** Client faults: freezes, kills, network failures and clock jumps. */

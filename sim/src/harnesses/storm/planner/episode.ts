@@ -1,7 +1,12 @@
 import type { Rng } from '../../../kernel/random.js';
-import type { NodeTarget, StormCommand, TimedCommand } from '../command.js';
-import type { FaultKind } from '../fault-kind.js';
-import { machineCountOf, type StormProfile } from '../profile.js';
+import {
+  type FaultKind,
+  machineCountOf,
+  type NodeTarget,
+  type StormCommand,
+  type StormProfile,
+  type TimedCommand,
+} from '../plan.js';
 
 /** Collects the timed commands of one episode, which is a fault and its later repair. */
 export class Script {

@@ -1,4 +1,4 @@
-import type { StormProfile } from '../profile.js';
+import type { StormProfile } from '../plan.js';
 import type { Episode, Script } from './episode.js';
 import { landed } from './node-episodes.js';
 

@@ -1,4 +1,4 @@
-import type { Landed, NodeTarget } from '../command.js';
+import type { Landed, NodeTarget } from '../plan.js';
 import type { Episode, Script } from './episode.js';
 
 /** Crashes, restarts and freezes. */
@@ -113,4 +113,144 @@ function jump(script: Script): void {
   const sign = script.rng.pick([-1, 1]);
   const byMs = Math.round(sign * script.rng.skewed(100, 3_600_000));
   script.do({ type: 'jump-node-clock', node: script.target(), byMs });
+}
+
+/** Disks that are slow, full, failing or lost. */
+export const DISK_EPISODES: readonly Episode[] = [
+  { weight: 2, needs: ['disk-stall'], write: stall },
+  { weight: 1, needs: ['disk-full'], write: fill },
+  { weight: 1, needs: ['write-failure'], write: failWrite },
+  { weight: 2, needs: ['corrupt-record'], write: corrupt },
+  { weight: 2, needs: ['wipe'], write: wipe },
+];
+
+function stall(script: Script): void {
+  const target = script.target();
+  script.do({
+    type: 'stall-disk',
+    node: target,
+    extraMs: Math.round(script.rng.skewed(20, 3_000)),
+  });
+  script.wait(script.rng.skewed(100, 6_000));
+  script.doForNodes((node) => ({ type: 'stall-disk', node, extraMs: 0 }));
+}
+
+/**
+ * Fills the disk, usually after a low-space period. The node exits, and restarts once space is
+ * freed.
+ */
+function fill(script: Script): void {
+  const node = script.target();
+  if (script.rng.percent(60)) {
+    script.do({ type: 'crowd-disk', node });
+    script.wait(script.rng.skewed(500, 5_000));
+  }
+  if (script.rng.percent(70)) script.do({ type: 'fill-disk', node });
+  script.wait(script.rng.skewed(100, 6_000));
+  script.doForNodes((each) => ({ type: 'free-disk', node: each }));
+  script.do({ type: 'restart-all' });
+}
+
+function failWrite(script: Script): void {
+  script.do({ type: 'fail-write', node: script.target() });
+  script.wait(script.rng.skewed(100, 4_000));
+  script.do({ type: 'restart-all' });
+}
+
+function corrupt(script: Script): void {
+  if (script.victims.length === 0) return;
+  const node = script.rng.pick(script.victims);
+  // Picks the first record and the end of the log one time in seven each, as they have their own
+  // checks.
+  const fraction = Math.min(1, Math.max(0, script.rng.between(-0.2, 1.2)));
+  script.do({ type: 'corrupt', node, fraction });
+  script.wait(script.rng.skewed(1, 3_000));
+  script.do({ type: 'restart', node });
+}
+
+function wipe(script: Script): void {
+  if (script.victims.length === 0) return;
+  const node = script.rng.pick(script.victims);
+  script.do({ type: 'wipe', node });
+  script.wait(script.rng.skewed(1, 3_000));
+  script.do({ type: 'restart', node });
+}
+
+/** Network partitions and link failures. */
+export const NETWORK_EPISODES: readonly Episode[] = [
+  { weight: 3, needs: ['partition'], write: isolateAndHeal },
+  { weight: 2, needs: ['partition'], write: splitAndHeal },
+  { weight: 2, needs: ['partition'], write: staleLeader },
+  { weight: 2, needs: ['one-way-cut'], write: silence },
+  { weight: 2, needs: ['one-way-cut'], write: fewFollowers },
+  { weight: 1, needs: ['swizzle'], write: swizzle },
+];
+
+function isolateAndHeal(script: Script): void {
+  script.do({ type: 'isolate', node: script.target() });
+  script.waitElections(0.3, 8);
+  script.do({ type: 'heal' });
+}
+
+function splitAndHeal(script: Script): void {
+  script.do({ type: 'split', mask: script.rng.whole(1, 2 ** script.machineCount - 2) });
+  script.waitElections(0.5, 10);
+  script.do({ type: 'heal' });
+}
+
+/** A partitioned leader keeps running, and meets its successor after the repair. */
+function staleLeader(script: Script): void {
+  script.do({ type: 'isolate', node: 'leader' });
+  script.waitElections(1, 3);
+  if (script.rng.percent(50)) {
+    script.do({ type: 'isolate', node: 'leader' });
+    script.waitElections(1, 3);
+  }
+  script.do({ type: 'heal' });
+}
+
+/** Cuts a node's links in one direction only, as a firewall rule or a failing switch can. */
+function silence(script: Script): void {
+  const node = script.target();
+  if (script.rng.percent(50)) script.do({ type: 'mute', node });
+  else script.do({ type: 'deafen', node });
+  script.waitElections(0.5, 8);
+  script.do({ type: 'heal' });
+}
+
+/** The leader reaches only one follower, so its entries lack a majority (Raft paper, Figure 8). */
+function fewFollowers(script: Script): void {
+  const spared = script.anyNode();
+  for (let node = 0; node < script.machineCount; node += 1) {
+    if (node !== spared) script.do({ type: 'cut-one-way', from: 'leader', to: node });
+  }
+  script.waitElections(0.1, 1.5);
+  if (script.has('crash') && script.rng.percent(60)) {
+    script.do({ type: 'crash', node: 'leader', landed: 'nothing' });
+    script.waitElections(0.5, 3);
+    script.do({ type: 'restart-all' });
+  }
+  script.do({ type: 'heal' });
+}
+
+/** Isolates nodes one by one and reconnects them in another order (FoundationDB's swizzle). */
+function swizzle(script: Script): void {
+  const { machineCount } = script;
+  const clogged = script.rng.shuffled(machineCount).slice(0, script.rng.whole(1, machineCount));
+  for (const node of clogged) {
+    script.do({ type: 'isolate', node });
+    script.wait(script.rng.between(50, 1_000));
+  }
+  for (const at of script.rng.shuffled(clogged.length)) {
+    const node = clogged[at] ?? 0;
+    for (let other = 0; other < machineCount; other += 1) {
+      if (other !== node) mendBothWays(script, node, other);
+    }
+    script.wait(script.rng.between(50, 1_000));
+  }
+}
+
+function mendBothWays(script: Script, one: NodeTarget, other: NodeTarget): void {
+  script.do({ type: 'mend', from: one, to: other });
+  script.do({ type: 'mend', from: other, to: one });
 }

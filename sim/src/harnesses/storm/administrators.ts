@@ -1,0 +1,290 @@
+import type { Dial, Wire } from '@raftd/client';
+import { type ClientRequest, errorBody, type ErrorBody, ERRORS, type Reply } from '@raftd/protocol';
+import { ProcessClock } from '../../kernel/clock.js';
+import type { EventQueue } from '../../kernel/event-queue.js';
+import { SimProcess } from '../../kernel/process.js';
+import { RandomStream } from '../../kernel/random.js';
+import type { StormEvent } from './events.js';
+import type { Listeners } from './net/connection-ends.js';
+import { Duplex } from './net/duplex.js';
+import type { StormPlan } from './plan.js';
+
+type Unnumbered<Request> = Request extends { readonly requestId: number }
+  ? Omit<Request, 'requestId'>
+  : never;
+
+/** A request that an operator or a joining node sends to the leader. */
+export type AdminRequest = Unnumbered<
+  Extract<ClientRequest, { readonly type: 'member-change' | 'transfer' | 'state-check' }>
+>;
+
+/** After a TIMEOUT error, the outcome is unknown. */
+type AdminAnswer = Reply['body'];
+
+/** A host that sends admin requests. It may lose connections or crash. */
+interface AdminHost {
+  readonly id: string;
+  readonly process: SimProcess;
+}
+
+interface AdminDependencies extends Listeners {
+  readonly plan: StormPlan;
+  readonly eventQueue: EventQueue;
+  /** The addresses of all hosts, including spare ones. */
+  readonly addresses: readonly string[];
+  observe(event: StormEvent): void;
+}
+
+/** The timeout of an operator's request. */
+const PATIENCE_MS: readonly [low: number, high: number] = [2_000, 10_000];
+
+/** The chance of a reset during a request, if resets are enabled. */
+const RESET_PERCENT = 30;
+const RESET_AFTER_MS = 300;
+
+/** After a reset, no request that was in flight can arrive later than this. */
+const LINGERING_MS = 3_000;
+
+/** The links from one host to all nodes. */
+interface Desk {
+  readonly cables: ReadonlyMap<string, Duplex>;
+  readonly draws: RandomStream;
+}
+
+/** Sends operators' requests and nodes' join requests. */
+export class Administrators {
+  readonly #around: AdminDependencies;
+  readonly #process: SimProcess;
+  readonly #desks = new Map<string, Desk>();
+  readonly #open = new Set<AdminCall>();
+  #quietFromMs = 0;
+  #isClosed = false;
+  #isCalm = false;
+
+  constructor(around: AdminDependencies) {
+    this.#around = around;
+    const clock = new ProcessClock(around.eventQueue.clock, {
+      rate: 1,
+      bootOffsetMs: 0,
+      wallOffsetMs: 0,
+    });
+    this.#process = new SimProcess('operators', around.eventQueue, clock);
+    this.#process.start(() => undefined);
+  }
+
+  /** Whether no pending operator request can still change the membership. */
+  get isQuiet(): boolean {
+    return this.#open.size === 0 && this.#around.eventQueue.nowMs >= this.#quietFromMs;
+  }
+
+  /** Sends an operator's request. Only one of each kind may be pending. */
+  ask(request: AdminRequest, onAnswer: (answer: AdminAnswer) => void): void {
+    if (this.#isClosed) return;
+    const process = this.#process;
+    const desk = this.#deskOf(process.name);
+    const question = new AdminCall({
+      ...this.#waysOf({ id: process.name, process }, desk),
+      request,
+      timeoutMs: desk.draws.between(...PATIENCE_MS),
+      onAnswer: (answer) => {
+        this.#open.delete(question);
+        if (answer.type === 'error') this.#letNothingLinger(desk);
+        onAnswer(answer);
+      },
+    });
+    this.#open.add(question);
+    this.#disturb(desk);
+  }
+
+  /** Sends a request from a node's process, and retries until it succeeds. */
+  askFrom(
+    machine: AdminHost,
+    request: AdminRequest,
+    onAnswer: (answer: AdminAnswer) => void,
+  ): { vanish(): void } {
+    const desk = this.#deskOf(machine.id);
+    const ways = this.#waysOf(machine, desk);
+    const question = new AdminCall({ ...ways, request, timeoutMs: undefined, onAnswer });
+    return {
+      vanish: () => {
+        question.abandon();
+        for (const cable of desk.cables.values()) cable.clientVanished();
+      },
+    };
+  }
+
+  /** Cancels pending operator requests and accepts no more. */
+  close(): void {
+    this.#isClosed = true;
+    for (const question of this.#open) question.abandon();
+    if (this.#open.size > 0) this.#letNothingLinger(this.#deskOf(this.#process.name));
+    this.#open.clear();
+  }
+
+  /** Stops random connection faults, for the liveness phase. */
+  becomeCalm(): void {
+    this.#isCalm = true;
+    for (const { cables } of this.#desks.values()) {
+      for (const cable of cables.values()) cable.becomeCalm();
+    }
+  }
+
+  #letNothingLinger({ cables }: Desk): void {
+    for (const cable of cables.values()) cable.reset();
+    this.#quietFromMs = this.#around.eventQueue.nowMs + LINGERING_MS;
+  }
+
+  #disturb({ cables, draws }: Desk): void {
+    const { eventQueue, plan, observe } = this.#around;
+    const isReset = draws.percent(RESET_PERCENT);
+    const afterMs = draws.between(0, RESET_AFTER_MS);
+    if (!isReset || !plan.profile.faults.includes('client-cut')) return;
+    eventQueue.at(eventQueue.nowMs + afterMs, () => {
+      const broken = [...cables.values()].filter((cable) => cable.reset());
+      if (broken.length > 0) observe({ type: 'fault-injected', kind: 'client-cut' });
+    });
+  }
+
+  #waysOf(
+    { process }: AdminHost,
+    { cables, draws }: Desk,
+  ): Pick<ConstructorParameters<typeof AdminCall>[0], 'process' | 'addresses' | 'dial' | 'draws'> {
+    return {
+      process,
+      addresses: this.#around.addresses,
+      draws,
+      dial: (options) => {
+        const cable = cables.get(options.address);
+        if (cable === undefined) throw new Error(`${options.address} is not a node address`);
+        return cable.dial(options, process);
+      },
+    };
+  }
+
+  #deskOf(client: string): Desk {
+    const known = this.#desks.get(client);
+    if (known !== undefined) return known;
+    const { plan, eventQueue, addresses } = this.#around;
+    const cableTo = (address: string): Duplex =>
+      new Duplex({ client, address, plan, eventQueue, listeners: this.#around });
+    const cables = new Map(addresses.map((address) => [address, cableTo(address)]));
+    const desk: Desk = { cables, draws: new RandomStream(plan.seed, `desk/${client}`) };
+    this.#desks.set(client, desk);
+    if (this.#isCalm) for (const cable of cables.values()) cable.becomeCalm();
+    return desk;
+  }
+}
+
+interface AdminCallOptions {
+  readonly process: SimProcess;
+  readonly addresses: readonly string[];
+  readonly dial: Dial;
+  readonly draws: RandomStream;
+  readonly request: AdminRequest;
+  /** If undefined, the call retries forever, even after a refusal. */
+  readonly timeoutMs: number | undefined;
+  /** Called once. After a timeout, the outcome is unknown. */
+  readonly onAnswer: (answer: AdminAnswer) => void;
+}
+
+const PAUSE_MS: readonly [low: number, high: number] = [50, 500];
+const SILENT_MS = 3_000;
+const REQUEST_ID = 1;
+
+/** One admin request to the leader, retried when a connection closes. */
+class AdminCall {
+  readonly #options: AdminCallOptions;
+  #position: number;
+  #wire: Wire | undefined;
+  /** Numbers the connections, so that events from earlier ones are ignored. */
+  #attempt = 0;
+  #isOver = false;
+
+  /** Runs inside the process that sends the request. */
+  constructor(options: AdminCallOptions) {
+    this.#options = options;
+    const { process, addresses, draws, timeoutMs } = options;
+    this.#position = Math.floor(draws.next() * addresses.length);
+    if (timeoutMs !== undefined) {
+      process.after(timeoutMs, () => {
+        this.#finish({ type: 'error', error: errorBody('TIMEOUT', 'the request timed out') });
+      });
+    }
+    this.#ask(undefined);
+  }
+
+  abandon(): void {
+    this.#isOver = true;
+    this.#wire?.close();
+  }
+
+  #ask(hinted: string | undefined): void {
+    if (this.#isOver) return;
+    this.#attempt += 1;
+    const attempt = this.#attempt;
+    const isCurrent = (): boolean => !this.#isOver && this.#attempt === attempt;
+    const { process, request, dial } = this.#options;
+    const wire = dial({
+      address: hinted ?? this.#next(),
+      hello: { type: 'client-hello', clusterId: undefined },
+      handlers: {
+        onWelcome: () => {
+          wire.send([{ ...request, requestId: REQUEST_ID }]);
+        },
+        onReplies: ([reply]) => {
+          if (reply !== undefined && isCurrent()) this.#onReply(reply);
+        },
+        onEvents: () => undefined,
+        onWatchEnded: () => undefined,
+        onClose: () => {
+          if (isCurrent()) this.#askLater();
+        },
+      },
+    });
+    this.#wire = wire;
+    // Retrying a slow change is safe, because the retry waits for the same change.
+    process.after(SILENT_MS, () => {
+      if (isCurrent()) this.#askLater();
+    });
+  }
+
+  #onReply({ body }: Reply): void {
+    if (body.type !== 'error') return this.#finish(body);
+    const { code, details } = body.error;
+    const { address } = details;
+    if (code === 'NOT_LEADER' && typeof address === 'string') this.#askNow(address);
+    else if (this.#isWorthAsking(body.error)) this.#askLater();
+    else this.#finish(body);
+  }
+
+  #isWorthAsking({ code }: ErrorBody): boolean {
+    if (code === 'NOT_LEADER' || code === 'UNAVAILABLE' || code === 'OUTCOME_UNKNOWN') return true;
+    return this.#options.timeoutMs === undefined && ERRORS[code].class !== 'invalid';
+  }
+
+  #askNow(address: string): void {
+    this.#wire?.close();
+    this.#ask(address);
+  }
+
+  #askLater(): void {
+    this.#attempt += 1;
+    this.#wire?.close();
+    const { process, draws } = this.#options;
+    process.after(draws.between(...PAUSE_MS), () => {
+      this.#ask(undefined);
+    });
+  }
+
+  #next(): string {
+    const { addresses } = this.#options;
+    this.#position += 1;
+    return addresses[this.#position % addresses.length] ?? '';
+  }
+
+  #finish(answer: AdminAnswer): void {
+    if (this.#isOver) return;
+    this.abandon();
+    this.#options.onAnswer(answer);
+  }
+}

@@ -1,0 +1,241 @@
+import type { DialOptions, Wire } from '@raftd/client';
+import type { EventQueue } from '../../../kernel/event-queue.js';
+import { RandomStream } from '../../../kernel/random.js';
+import type { StormPlan } from '../plan.js';
+import {
+  ClientEnd,
+  END,
+  type Listeners,
+  ServerEnd,
+  type Streams,
+  type Up,
+} from './connection-ends.js';
+import { Latency, OneWay, type Parcel, type Reader, type Way } from './stream.js';
+
+interface DuplexOptions {
+  readonly client: string;
+  readonly address: string;
+  readonly plan: StormPlan;
+  readonly eventQueue: EventQueue;
+  readonly listeners: Listeners;
+}
+
+/** The link between one client and one node, with its connections. */
+export class Duplex implements Link {
+  readonly eventQueue: EventQueue;
+  readonly up: Latency;
+  readonly down: Latency;
+  readonly listeners: Listeners;
+  readonly encoded: boolean;
+  readonly fate: RandomStream;
+  readonly connections: Set<Connection> = new Set();
+  #isCut = false;
+  #cuts = 0;
+  #isCalm = false;
+
+  constructor({ client, address, plan: { profile, seed }, eventQueue, listeners }: DuplexOptions) {
+    this.eventQueue = eventQueue;
+    this.listeners = listeners;
+    this.encoded = profile.encoded;
+    this.up = new Latency(profile, new RandomStream(seed, `cable/${client}/${address}/up`));
+    this.down = new Latency(profile, new RandomStream(seed, `cable/${client}/${address}/down`));
+    this.fate = new RandomStream(seed, `cable/${client}/${address}/fate`);
+  }
+
+  get isCut(): boolean {
+    return this.#isCut;
+  }
+
+  dial(dial: DialOptions, reader: Reader): Wire {
+    const connection = new Connection(this, dial, reader);
+    this.connections.add(connection);
+    return connection.client;
+  }
+
+  /** Cuts the link silently. Returns false if it was already cut. */
+  cut(): boolean {
+    if (this.#isCut) return false;
+    this.#isCut = true;
+    this.#cuts += 1;
+    const cuts = this.#cuts;
+    const missedMs = this.fate.between(...PINGS_MISSED_MS);
+    this.eventQueue.at(this.eventQueue.nowMs + missedMs, () => {
+      if (this.#isCut && this.#cuts === cuts) this.timeOut();
+    });
+    return true;
+  }
+
+  mend(): void {
+    if (!this.#isCut) return;
+    this.#isCut = false;
+    for (const connection of [...this.connections]) connection.mended({ isCalm: this.#isCalm });
+  }
+
+  /** Resets all connections. Returns false if there were none. */
+  reset(): boolean {
+    for (const connection of [...this.connections]) connection.reset();
+    return this.connections.size > 0;
+  }
+
+  /** Closes all connections as if their pings had timed out. */
+  timeOut(): void {
+    for (const connection of [...this.connections]) connection.timeOut();
+  }
+
+  closeAtServer(): void {
+    for (const connection of [...this.connections]) connection.closeAtServer();
+  }
+
+  clientVanished(): void {
+    for (const connection of [...this.connections]) connection.clientVanished();
+  }
+
+  becomeCalm(): void {
+    this.#isCalm = true;
+    this.up.becomeCalm();
+    this.down.becomeCalm();
+  }
+}
+
+/** The number of one-way network trips that the TCP handshake and HTTP upgrade take. */
+const WAYS_BEFORE_HELLO = 4;
+
+/** The percentage of crashes that clients notice only by a reset after the restart. */
+const DOWN_UNNOTICED_PERCENT = 25;
+const DOWN_UNNOTICED_MS = 5_000;
+
+/** The time to detect a dead client by missed pings: two to three intervals of 10 s. */
+export const PINGS_MISSED_MS: readonly [low: number, high: number] = [20_000, 30_000];
+const DEATH_UNNOTICED_PERCENT = 25;
+
+/** TCP's retransmission delay after a repair, which grows with the length of the cut. */
+const RESENT_AFTER_MS = 400;
+const RESET_AT_MEND_PERCENT = 30;
+
+/** The state of a link that its connections share. */
+interface Link extends Way {
+  readonly up: Latency;
+  readonly down: Latency;
+  readonly listeners: Listeners;
+  readonly encoded: boolean;
+  /** The random stream that decides how connections end. */
+  readonly fate: RandomStream;
+  /** A connection removes itself once both of its ends have closed. */
+  readonly connections: Set<Connection>;
+}
+
+/** Both ends of a client connection. A cut connection stays open until one end times out. */
+class Connection {
+  readonly client: ClientEnd;
+  readonly #link: Link;
+  readonly #address: string;
+  readonly #streams: Streams;
+  #server: ServerEnd | undefined;
+
+  constructor(link: Link, dial: DialOptions, reader: Reader) {
+    this.#link = link;
+    this.#address = dial.address;
+    this.#streams = {
+      up: new OneWay(link, link.up, (parcel) => this.#onArrivalUp(parcel)),
+      down: new OneWay(link, link.down, (parcel) => this.client.arrive(parcel)),
+      encoded: link.encoded,
+      onClosed: () => this.#onEndClosed(),
+    };
+    const onClosing = (): void => this.#onClientClosing(reader);
+    this.client = new ClientEnd({ ...dial, ...this.#streams, reader, onClosing });
+    this.client.open(dial.hello, WAYS_BEFORE_HELLO * link.up.nextMs());
+  }
+
+  /** Called when the client is killed. The server sees a close, unless the whole host failed. */
+  clientVanished(): void {
+    const { fate, eventQueue } = this.#link;
+    const isSilent = fate.percent(DEATH_UNNOTICED_PERCENT);
+    const silenceMs = fate.between(...PINGS_MISSED_MS);
+    this.client.vanish();
+    this.#onEndClosed();
+    if (isSilent) eventQueue.at(eventQueue.nowMs + silenceMs, () => this.#server?.fail());
+    else this.#streams.up.send(END, 0);
+  }
+
+  /** Called when the link is repaired. Held data is delivered unless one side has timed out. */
+  mended({ isCalm }: { readonly isCalm: boolean }): void {
+    const { fate } = this.#link;
+    const isReset = fate.percent(RESET_AT_MEND_PERCENT) && !isCalm;
+    const resentAfterMs = fate.between(0, RESENT_AFTER_MS);
+    if (isReset) {
+      this.reset();
+      return;
+    }
+    this.#streams.up.release(resentAfterMs);
+    this.#streams.down.release(resentAfterMs);
+  }
+
+  /** Resets the connection and notifies both sides. Data in flight is lost. */
+  reset(): void {
+    const { eventQueue, up, down } = this.#link;
+    this.#streams.up.break();
+    this.#streams.down.break();
+    eventQueue.at(eventQueue.nowMs + down.nextMs(), () => this.client.fail('ECONNRESET'));
+    eventQueue.at(eventQueue.nowMs + up.nextMs(), () => this.#server?.fail());
+  }
+
+  /** Leaves the connection half-open: only the server sees it close. */
+  closeAtServer(): void {
+    this.#server?.fail();
+  }
+
+  /** Closes both ends as if their pings had timed out. */
+  timeOut(): void {
+    this.client.fail('ETIMEDOUT');
+    this.#server?.fail();
+  }
+
+  #onArrivalUp(parcel: Parcel<Up>): void {
+    if (this.#server === undefined && !this.#connect()) return;
+    if (this.#server?.isClosed === false) {
+      this.#server.arrive(parcel);
+      return;
+    }
+    // A running host answers with a reset. A failed host does not answer.
+    const isThere = this.#link.listeners.listenerAt(this.#address) !== undefined;
+    if (isThere && parcel.item !== END) this.#tellClient('ECONNRESET');
+  }
+
+  #connect(): boolean {
+    const listener = this.#link.listeners.listenerAt(this.#address);
+    if (listener === undefined) {
+      this.#streams.up.break();
+      this.#tellClient('ECONNREFUSED');
+      return false;
+    }
+    this.#server = new ServerEnd({ ...this.#streams, listener, onDown: () => this.#onNodeDown() });
+    return true;
+  }
+
+  #tellClient(reason: string): void {
+    const { eventQueue, down } = this.#link;
+    eventQueue.at(eventQueue.nowMs + down.nextMs(), () => {
+      if (!this.#link.isCut) this.client.fail(reason);
+    });
+  }
+
+  /** Data in flight still arrives, followed by a close or by silence. */
+  #onNodeDown(): void {
+    const { fate } = this.#link;
+    const isSilent = fate.percent(DOWN_UNNOTICED_PERCENT);
+    const silenceMs = fate.between(0, DOWN_UNNOTICED_MS);
+    this.#streams.down.send(END, 0, isSilent ? silenceMs : 0);
+    this.#onEndClosed();
+  }
+
+  #onClientClosing(reader: Reader): void {
+    const { eventQueue, up, down } = this.#link;
+    const agreedMs = eventQueue.nowMs + up.nextMs() + down.nextMs();
+    eventQueue.at(agreedMs, () => reader.deliver(() => this.client.closed()));
+  }
+
+  #onEndClosed(): void {
+    if (this.client.isClosed && this.#server?.isClosed !== false)
+      this.#link.connections.delete(this);
+  }
+}

@@ -1,0 +1,281 @@
+import type { LogPosition, Snapshot } from '@raftd/raft';
+import type { SnapshotReader, SnapshotStore, SnapshotWriter } from '@raftd/server';
+
+/** Extends the checksum `before` with `bytes`. Like `crc32`, it detects any single changed byte. */
+export function checksum(bytes: Uint8Array, before = 0): number {
+  let hash = before ^ 0x811c9dc5;
+  for (const byte of bytes) hash = Math.imul(hash ^ byte, 0x01000193);
+  return hash >>> 0;
+}
+
+/** A snapshot on a simulated disk, stored as an ordered list of chunks (`parts`). */
+interface SnapshotFile extends LogPosition {
+  readonly parts: readonly Uint8Array[];
+  /** The chained checksum of all parts. */
+  readonly checksum: number;
+  /** The part with a wrong checksum. In a truncated file, no part is valid. */
+  readonly damagedPart: number | undefined;
+}
+
+function emptyFile({ index, term }: LogPosition): SnapshotFile {
+  return { index, term, parts: [], checksum: 0, damagedPart: undefined };
+}
+
+function withPart(file: SnapshotFile, part: Uint8Array): SnapshotFile {
+  return { ...file, parts: [...file.parts, part], checksum: checksum(part, file.checksum) };
+}
+
+/** A host's snapshot directory, which survives restarts. */
+export class SnapshotDirectory {
+  #finished: readonly SnapshotFile[] = [];
+  /** A partial download, which the next attempt resumes. */
+  #received: SnapshotFile | undefined;
+
+  find({ index, term }: LogPosition): SnapshotFile | undefined {
+    return this.#finished.findLast((file) => file.index === index && file.term === term);
+  }
+
+  /** Gives the file its final name. */
+  finish(file: SnapshotFile): void {
+    const others = this.#finished.filter((one) => !isSame(one, file));
+    this.#finished = [...others, file];
+    if (this.#received !== undefined && isSame(this.#received, file)) this.#received = undefined;
+  }
+
+  /** Deletes snapshots older than `index`. */
+  keepFrom(index: number): void {
+    this.#finished = this.#finished.filter((file) => file.index >= index);
+  }
+
+  receive(file: SnapshotFile | undefined): void {
+    this.#received = file;
+  }
+
+  received(position: LogPosition): SnapshotFile | undefined {
+    const file = this.#received;
+    return file !== undefined && isSame(file, position) ? file : undefined;
+  }
+
+  /** Simulates a power failure, which may lose the last unsynced parts. */
+  cut(share: number): void {
+    const file = this.#received;
+    if (file === undefined) return;
+    const parts = file.parts.slice(0, Math.round(share * file.parts.length));
+    this.#received = parts.reduce(withPart, emptyFile(file));
+  }
+
+  /** At startup, keeps only the current snapshot and any newer partial download. */
+  open(current: LogPosition | undefined): void {
+    this.#finished = this.#finished.filter(
+      (file) => current !== undefined && isSame(file, current),
+    );
+    const { index = 0 } = current ?? {};
+    if (this.#received !== undefined && this.#received.index <= index) this.#received = undefined;
+  }
+
+  damage(position: LogPosition, part: number): boolean {
+    const file = this.find(position);
+    if (file === undefined) return false;
+    const damagedPart = part % file.parts.length;
+    this.#finished = this.#finished.map((one) => (one === file ? { ...one, damagedPart } : one));
+    return true;
+  }
+
+  clear(): void {
+    this.#finished = [];
+    this.#received = undefined;
+  }
+}
+
+function isSame(one: LogPosition, other: LogPosition): boolean {
+  return one.index === other.index && one.term === other.term;
+}
+
+type Done = (error: Error | undefined) => void;
+
+/** An operation on a file other than the log. */
+export interface FileOperation {
+  /** Whether the operation waits for the disk, and not only for the page cache. */
+  readonly synced: boolean;
+  readonly land: () => void;
+}
+
+/** Runs the file operations of one simulated node process. */
+interface FileWork {
+  /** Calls `land` on success, and `done` later unless the process has exited. */
+  run(work: FileOperation, done: Done): void;
+  /** Called when a local snapshot is complete and durable. */
+  onMade(snapshot: Snapshot, file: SnapshotFile): void;
+}
+
+/** Implements `SnapshotStore` for one process on the simulated directory. */
+export class SnapshotFiles implements SnapshotStore {
+  readonly #directory: SnapshotDirectory;
+  readonly #work: FileWork;
+  #own: Writer | undefined;
+  #received: Writer | undefined;
+
+  constructor(directory: SnapshotDirectory, work: FileWork) {
+    this.#directory = directory;
+    this.#work = work;
+  }
+
+  create(snapshot: Snapshot): SnapshotWriter {
+    this.#own?.abort();
+    const writer = new Writer(emptyFile(snapshot), this.#work, {
+      onPart: () => undefined,
+      onFinished: (file) => {
+        this.#directory.finish(file);
+        this.#work.onMade(snapshot, file);
+      },
+      onDropped: () => undefined,
+    });
+    this.#own = writer;
+    return writer;
+  }
+
+  resume(
+    snapshot: Snapshot,
+    done: (error: Error | undefined, writer: SnapshotWriter | undefined) => void,
+  ): void {
+    this.#received?.leave();
+    this.#received = undefined;
+    const open = (): void => {
+      const left = this.#directory.received(snapshot) ?? emptyFile(snapshot);
+      this.#directory.receive(left);
+      this.#received = new Writer(left, this.#work, {
+        onPart: (file) => this.#directory.receive(file),
+        onFinished: (file) => this.#directory.finish(file),
+        onDropped: () => this.#directory.receive(undefined),
+      });
+    };
+    this.#work.run({ synced: false, land: open }, (error) => {
+      done(error, error === undefined ? this.#received : undefined);
+    });
+  }
+
+  open(
+    position: LogPosition,
+    done: (error: Error | undefined, reader: SnapshotReader | undefined) => void,
+  ): void {
+    const file = this.#directory.find(position);
+    this.#work.run({ synced: false, land: () => undefined }, () => {
+      done(undefined, file && new Reader(file, this.#work));
+    });
+  }
+}
+
+interface Place {
+  onPart(file: SnapshotFile): void;
+  onFinished(file: SnapshotFile): void;
+  onDropped(): void;
+}
+
+class Writer implements SnapshotWriter {
+  readonly #work: FileWork;
+  readonly #place: Place;
+  #file: SnapshotFile;
+  #isBusy = false;
+  #isOver = false;
+
+  constructor(file: SnapshotFile, work: FileWork, place: Place) {
+    this.#file = file;
+    this.#work = work;
+    this.#place = place;
+  }
+
+  get parts(): number {
+    return this.#file.parts.length;
+  }
+
+  get checksum(): number {
+    return this.#file.checksum;
+  }
+
+  write(part: Uint8Array, done: Done): void {
+    this.#call({ synced: false, done }, () => {
+      this.#file = withPart(this.#file, part);
+      this.#place.onPart(this.#file);
+    });
+  }
+
+  finish(done: Done): void {
+    this.#call({ synced: true, done }, () => {
+      this.#isOver = true;
+      this.#place.onFinished(this.#file);
+    });
+  }
+
+  abort(): void {
+    if (this.#isOver) return;
+    this.#isOver = true;
+    this.#place.onDropped();
+  }
+
+  /** Closes the writer and keeps the file, so that another writer can resume it. */
+  leave(): void {
+    this.#isOver = true;
+  }
+
+  /** Deletes the file after a failure, because its contents are unknown (R-073). */
+  #call(
+    { synced, done }: { readonly synced: boolean; readonly done: Done },
+    act: () => void,
+  ): void {
+    if (this.#isOver) throw new Error('the snapshot writer is finished, aborted or replaced');
+    if (this.#isBusy) throw new Error('the snapshot writer already has a call in flight');
+    this.#isBusy = true;
+    const land = (): void => {
+      if (!this.#isOver) act();
+    };
+    this.#work.run({ synced, land }, (error) => {
+      this.#isBusy = false;
+      if (error !== undefined) this.abort();
+      done(error);
+    });
+  }
+}
+
+class Reader implements SnapshotReader {
+  readonly #file: SnapshotFile;
+  readonly #work: FileWork;
+  #next = 0;
+  #isBusy = false;
+  #isClosed = false;
+
+  constructor(file: SnapshotFile, work: FileWork) {
+    this.#file = file;
+    this.#work = work;
+  }
+
+  get parts(): number {
+    return this.#file.parts.length;
+  }
+
+  get checksum(): number {
+    return this.#file.checksum;
+  }
+
+  skipTo(part: number): void {
+    if (part < this.#next) throw new Error(`cannot skip back to part ${part}`);
+    this.#next = part;
+  }
+
+  next(done: (error: Error | undefined, part: Uint8Array | undefined) => void): void {
+    if (this.#isClosed) throw new Error('the snapshot reader is closed');
+    if (this.#isBusy) throw new Error('the snapshot reader already has a call in flight');
+    this.#isBusy = true;
+    const at = this.#next;
+    this.#next += 1;
+    this.#work.run({ synced: false, land: () => undefined }, () => {
+      this.#isBusy = false;
+      const isDamaged = at === this.#file.damagedPart;
+      if (isDamaged) done(new Error(`part ${at} of the snapshot is damaged`), undefined);
+      else done(undefined, this.#file.parts[at]);
+    });
+  }
+
+  close(): void {
+    this.#isClosed = true;
+  }
+}
