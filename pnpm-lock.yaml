@@ -552,6 +552,9 @@ importers:
       '@raftd/fencing':
         specifier: workspace:*
         version: link:../packages/fencing
+      '@raftd/node':
+        specifier: workspace:*
+        version: link:../packages/node
       '@raftd/protocol':
         specifier: workspace:*
         version: link:../packages/protocol

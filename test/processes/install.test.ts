@@ -6,13 +6,15 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
-import { findDatabaseProgram, startCluster, startPostgres } from '@raftd/scripts';
+import { connect } from '@raftd/client';
+import { allocatePorts, findDatabaseProgram, startCluster, startPostgres } from '@raftd/scripts';
 import { build } from 'esbuild';
 import pg from 'pg';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 
 import { execute } from '../src/execute.js';
-import { PATIENT, requireProgram } from '../src/index.js';
+import { httpGet } from '../src/http-get.js';
+import { isRunning, leaderOf, logged, PATIENT, requireProgram } from '../src/index.js';
 import { isStopped } from '../src/process-state.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -159,6 +161,112 @@ describe('installed from npm pack', () => {
     },
   );
 
+  describe('a service with an embedded node', () => {
+    let cluster;
+    let client;
+    const daemons = new Set();
+    beforeAll(async () => {
+      cluster = await startCluster({
+        nodes: 3,
+        // An election starts after 2 to 4 s, which is less than the time that the services block.
+        flags: [...PATIENT, '--election-timeout', '2s', '--log-level', 'info'],
+        bin: (id) => join(project, daemons.has(id) ? 'node_modules/.bin/raftd' : 'service.mjs'),
+      });
+      client = await connect(cluster.endpoints, { timeoutMs: 60_000, callTimeoutMs: 60_000 });
+    });
+    afterAll(async () => {
+      await client?.close();
+      await cluster?.stop();
+    });
+    const events = (id: string, event: string) => logged(cluster.node(id), event);
+    const service = (id: string) => vi.waitUntil(() => events(id, 'service_ready')[0], 60_000);
+    const call = async (id: string, route: string) =>
+      (await httpGet(`http://127.0.0.1:${(await service(id)).port}/${route}`)).body;
+
+    test('blocking all three event loops for 5 s causes no Raft election', async () => {
+      const elections = () => cluster.ids.flatMap((id) => events(id, 'leader_elected'));
+      await client.put('before', 'blocking');
+      await expect.poll(elections).not.toEqual([]);
+      const before = elections();
+      const calls = cluster.ids.map((id) => call(id, 'block'));
+      for (const id of cluster.ids)
+        await expect.poll(() => events(id, 'blocked_for_5s')).toHaveLength(1);
+      await client.put('while', 'blocked');
+      for (const id of cluster.ids) writeFileSync(`${cluster.dataDirectory(id)}.unblock`, '');
+      expect(await Promise.all(calls)).toEqual(['unblocked', 'unblocked', 'unblocked']);
+      expect(elections()).toEqual(before);
+    });
+
+    test('three copies elect a leader and fence it after a freeze', async () => {
+      const firstToken = BigInt(await call('n1', 'campaign'));
+      expect(await call('n1', 'write')).toBe('written');
+      // Freeze the node too, as a paused container would.
+      const pids = [cluster.node('n1').pid, (await service('n1')).nodePid];
+      const signal = (name: string) => pids.forEach((pid) => process.kill(pid, name));
+      signal('SIGSTOP');
+      try {
+        expect(BigInt(await call('n2', 'campaign'))).toBeGreaterThan(firstToken);
+        expect(await call('n2', 'write')).toBe('written');
+      } finally {
+        signal('SIGCONT');
+      }
+      expect(await call('n1', 'write')).toBe('FENCED');
+      expect(Buffer.from((await client.get('ledger')).value).toString()).toBe('n2');
+    });
+
+    test('close hands over the Raft leadership, and lets the service exit', async () => {
+      await client.put('before', 'closing');
+      const id = await leaderOf(cluster);
+      await cluster.kill(id, 'SIGTERM');
+      expect(await cluster.node(id).exited).toEqual({ code: 0, signal: null });
+      expect(cluster.node(id).stderr).toMatch(/"stopping".*"leader_stepped_down"/s);
+      await cluster.startNode(id);
+    });
+
+    test('kill -9 loses no acknowledged write, and raftd opens the directory', async () => {
+      await client.put('before', 'killing');
+      const id = await leaderOf(cluster);
+      const { nodePid } = await service(id);
+      const keys = Array.from({ length: 400 }, (_, at) => `written/${1_000 + at}`);
+      const waiting = [...keys];
+      const write = async () => {
+        for (let key = waiting.shift(); key !== undefined; key = waiting.shift()) {
+          await client.put(key, key);
+          if (key === keys[200]) cluster.node(id).kill('SIGKILL');
+        }
+      };
+      await Promise.all(Array.from({ length: 8 }, write));
+      await expect.poll(() => isRunning(nodePid)).toBe(false);
+      await cluster.node(id).exited;
+
+      // The daemon leads the two embedded nodes, so it serves the read.
+      daemons.add(id);
+      await cluster.startNode(id);
+      const transfer = () => client.transferLeadership({ to: id });
+      await expect.poll(transfer).toEqual({ leader: id });
+      const { records } = await client.rangeAll({ prefix: 'written/' });
+      expect(records.map(({ value }) => Buffer.from(value).toString())).toEqual(keys);
+    });
+  });
+
+  test('an embedded node starts from CommonJS, and a bundle must keep it external', async () => {
+    const [port] = await allocatePorts(1);
+    const options = { listen: `127.0.0.1:${port}`, dataDir: 'bundled.raftd', logLevel: 'silent' };
+    // It exits without closing the node.
+    const contents = `require('raftd/node').startNode(${JSON.stringify(options)})
+      .then(({ id }) => id, ({ code }) => code)
+      .then((text) => process.stdout.write(text, () => process.exit()));`;
+    const outfile = join(project, 'embedding.cjs');
+    const stdin = { contents, resolveDir: project };
+    const common = { stdin, outfile, bundle: true, platform: 'node', logLevel: 'error' } as const;
+    await build(common);
+    expect(await node(outfile)).toBe('BUNDLED');
+    await build({ ...common, external: ['raftd/node'] });
+    // The node's process would fail if it ran this hook.
+    const hook = 'data:text/javascript,if (process.send) process.exit(3)';
+    expect(await node('--import', hook, outfile)).toBe('n1');
+  });
+
   describe('with TypeScript and the database drivers', () => {
     beforeAll(async () => {
       const fencing = JSON.parse(readFileSync(join(ROOT, 'packages/fencing/package.json'), 'utf8'));
@@ -232,6 +340,11 @@ describe('installed from npm pack', () => {
       const reexports = subpaths.map((path, at) => `export * as m${at} from '${path}';`);
       const program = `${reexports.join('\n')}
         import { connect } from 'raftd';
+        import { startNode } from 'raftd/node';
+        export async function embed(peers?: string): Promise<string> {
+          await using node = await startNode({ peers, onError: ({ code }) => code.length });
+          return node.endpoints;
+        }
         export async function firstChange(): Promise<number | undefined> {
           const client = await connect('localhost:7400');
           for await (const event of client.watch({ key: 'k' })) return event.revision;

@@ -21,8 +21,9 @@ export {
   type Key,
   KEYS,
   type RawSettings,
+  settingText,
   variableOf,
 } from './settings/settings-sources.js';
-export { editDistance, suggestion } from './settings/suggestion.js';
+export { describeFailure } from './wiring/failure.js';
 export { ListenFailure } from './wiring/listen-failure.js';
 export { type RunningNode, runNode } from './wiring/node.js';

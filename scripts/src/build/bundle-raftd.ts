@@ -13,11 +13,19 @@ const EXTERNAL_LIBRARIES: Plugin = {
 };
 
 /**
- * Bundles the server's own code as CommonJS, which starts faster and takes less memory than several
- * hundred ES modules. It is not minified, so stack traces stay readable.
+ * Bundles the daemon and the process of an embedded node as CommonJS, which starts faster and takes
+ * less memory than several hundred ES modules. They are not minified, so stack traces stay
+ * readable.
  */
 export async function bundleRaftd(root: string): Promise<void> {
-  const directory = join(root, 'packages/cli/dist/raftd');
+  await Promise.all([
+    bundle(root, 'packages/cli/dist/raftd', 'main.cjs'),
+    bundle(root, 'packages/node/dist/embedded', 'raftd-node.cjs'),
+  ]);
+}
+
+async function bundle(root: string, folder: string, name: string): Promise<void> {
+  const directory = join(root, folder);
   const { outputFiles } = await build({
     bundle: true,
     platform: 'node',
@@ -25,7 +33,7 @@ export async function bundleRaftd(root: string): Promise<void> {
     target: 'node20.19',
     absWorkingDir: root,
     entryPoints: [join(directory, 'main.js')],
-    outfile: join(directory, 'main.cjs'),
+    outfile: join(directory, name),
     write: false,
     banner: { js: '"use strict";' },
     logOverride: { 'empty-import-meta': 'error' },

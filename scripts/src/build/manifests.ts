@@ -16,10 +16,10 @@ export interface PackageManifest {
 export type Packages = ReadonlyMap<string, PackageManifest>;
 
 /** The packages that `raftd` exports, each with the subpath that its exports go under. */
-const PUBLIC = { client: '.', fencing: './fencing', testing: './testing' };
+const PUBLIC = { client: '.', fencing: './fencing', node: './node', testing: './testing' };
 
 /** Subpaths that only other workspace packages use. */
-const INTERNAL = ['./internal', './job-records'];
+const INTERNAL = /^\.\/(internal|job-records)(\/|$)/;
 
 export function readManifest(directory: string): PackageManifest {
   return JSON.parse(readFileSync(join(directory, 'package.json'), 'utf8')) as PackageManifest;
@@ -35,7 +35,7 @@ export function readPackages(root: string): Packages {
 export function derivedFields(packages: Packages): Record<string, unknown> {
   const entries = Object.entries(PUBLIC).flatMap(([name, prefix]) =>
     Object.entries(packages.get(name)?.exports ?? {}).flatMap(([subpath, target]) => {
-      if (typeof target === 'string' || INTERNAL.includes(subpath)) return [];
+      if (typeof target === 'string' || INTERNAL.test(subpath)) return [];
       const files = { types: copyOf(name, target.types), default: copyOf(name, target.default) };
       return [[prefix + subpath.slice(1), files] as const];
     }),

@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { type Key, KEYS, type RawSettings, suggestion } from '@raftd/node/internal';
+import { type Key, KEYS, type RawSettings, settingText } from '@raftd/node/internal';
 import { expandHome, UsageError } from '@raftd/node/internal/values';
 import type * as Yaml from 'yaml';
 import { decodeText, type ParsedDocument, parseJson, type RepeatedKey } from '../json-text.js';
+import { suggestion } from './suggestion.js';
 
 export interface ConfigFile {
   readonly path: string;
@@ -26,7 +27,7 @@ export function readConfigFile(path: string, source: string): ConfigFile {
       const hint = `${suggestion(name, KEYS)}; keys are flag names without the leading --`;
       throw new UsageError('UNKNOWN_KEY', `${name} in ${path}: unknown key${hint}`);
     }
-    const text = textOf(key, value);
+    const text = settingText(key, value);
     if (text === undefined) {
       const message = `${name} in ${path}: the value must be a string in the format of --${key}`;
       throw new UsageError('INVALID_VALUE', message);
@@ -34,20 +35,6 @@ export function readConfigFile(path: string, source: string): ConfigFile {
     values[key] = text;
   }
   return { path, values, repeated };
-}
-
-/**
- * Converts a config value to the text that its flag takes, or undefined if the type is wrong. A
- * comma-separated setting may also be a list, or a map from id to address.
- */
-function textOf(key: Key, value: unknown): string | undefined {
-  if (typeof value === 'string') return value;
-  if (['etcd-api', 'monitoring'].includes(key) && typeof value === 'boolean') return String(value);
-  if (!['peers', 'join', 'http-hosts'].includes(key) || typeof value !== 'object' || !value)
-    return undefined;
-  const entries = Object.entries(value);
-  if (entries.some(([, item]) => typeof item !== 'string')) return undefined;
-  return (Array.isArray(value) ? value : entries.map((entry) => entry.join('='))).join(',');
 }
 
 function isMap(value: unknown): value is object {

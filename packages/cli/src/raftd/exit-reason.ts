@@ -1,8 +1,8 @@
 import { RaftdError } from '@raftd/client';
-import { ListenFailure } from '@raftd/node/internal';
+import { describeFailure, ListenFailure } from '@raftd/node/internal';
 import { UsageError } from '@raftd/node/internal/values';
 import { InvalidOption } from '@raftd/raft';
-import { NodeFault } from '@raftd/server';
+import { type FaultCode, NodeFault } from '@raftd/server';
 import { StorageError } from '@raftd/storage';
 import { EXIT } from '../exit-codes.js';
 import { STORAGE_EXITS } from '../storage-exits.js';
@@ -21,16 +21,19 @@ const LISTEN_EXITS: Readonly<Record<ListenFailure['code'], number>> = {
   LISTEN_FAILED: EXIT.internal,
 };
 
+const FAULT_EXITS: Readonly<Record<FaultCode, number>> = {
+  WRONG_IDENTITY: EXIT.wrongIdentity,
+  REMOVED: EXIT.wrongIdentity,
+  SNAPSHOT_UNUSABLE: EXIT.damaged,
+  DATA_ROLLED_BACK: EXIT.damaged,
+  STATE_DIVERGED: EXIT.damaged,
+  APPLY_FAILED: EXIT.internal,
+  STORAGE_FAILED: EXIT.diskFailed,
+};
+
 export function exitReason(error: unknown): ExitReason {
-  if (error instanceof UsageError) return reason(EXIT.usage, error.code, error);
-  if (error instanceof InvalidOption) return reason(EXIT.usage, error.code, error);
-  if (error instanceof StorageError) return reason(STORAGE_EXITS[error.code], error.code, error);
-  if (error instanceof NodeFault) return faultReason(error);
-  // A `RaftdError` here means that the cluster refused this node's request to join.
-  if (error instanceof RaftdError) return reason(EXIT.wrongIdentity, error.code, error);
-  if (error instanceof ListenFailure) return reason(LISTEN_EXITS[error.code], error.code, error);
-  if (error instanceof Error) return reason(EXIT.internal, 'INTERNAL', error);
-  return { exitCode: EXIT.internal, name: 'INTERNAL', message: String(error) };
+  const { code, message } = describeFailure(error);
+  return { exitCode: exitCodeOf(error), name: code, message };
 }
 
 /** Formats the reason as a single line. */
@@ -38,25 +41,14 @@ export function describeExit({ name, message }: ExitReason): string {
   return `raftd: ${name}: ${message.replace(/\s*\n\s*/g, ' ')}\n`;
 }
 
-function faultReason(fault: NodeFault): ExitReason {
-  switch (fault.code) {
-    case 'WRONG_IDENTITY':
-      return reason(EXIT.wrongIdentity, fault.code, fault);
-    case 'REMOVED':
-      return reason(EXIT.wrongIdentity, fault.code, fault);
-    case 'SNAPSHOT_UNUSABLE':
-    case 'DATA_ROLLED_BACK':
-    case 'STATE_DIVERGED':
-      return reason(EXIT.damaged, fault.code, fault);
-    case 'APPLY_FAILED':
-      return reason(EXIT.internal, fault.code, fault);
-    case 'STORAGE_FAILED':
-      return fault.cause instanceof StorageError
-        ? exitReason(fault.cause)
-        : reason(EXIT.diskFailed, fault.code, fault);
+function exitCodeOf(error: unknown): number {
+  if (error instanceof UsageError || error instanceof InvalidOption) return EXIT.usage;
+  if (error instanceof StorageError) return STORAGE_EXITS[error.code];
+  if (error instanceof NodeFault) {
+    const isWrapper = error.code === 'STORAGE_FAILED' && error.cause instanceof StorageError;
+    return isWrapper ? exitCodeOf(error.cause) : FAULT_EXITS[error.code];
   }
-}
-
-function reason(exitCode: number, name: string, error: Error): ExitReason {
-  return { exitCode, name, message: error.message };
+  // A `RaftdError` here means that the cluster refused this node's request to join.
+  if (error instanceof RaftdError) return EXIT.wrongIdentity;
+  return error instanceof ListenFailure ? LISTEN_EXITS[error.code] : EXIT.internal;
 }

@@ -1,4 +1,5 @@
-import { editDistance, type Environment, KEYS, variableOf } from '@raftd/node/internal';
+import { type Environment, KEYS, variableOf } from '@raftd/node/internal';
+import { editDistance } from './suggestion.js';
 
 const SETTINGS: readonly string[] = [...KEYS, 'config'];
 

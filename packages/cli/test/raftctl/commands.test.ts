@@ -9,6 +9,7 @@ import { EXAMPLES } from '../../src/raftctl/program/examples.js';
 import { allCommands, makeProgram } from '../../src/raftctl/program/program.js';
 import { runRaftctl } from '../../src/raftctl/run.js';
 import { StandardOutput } from '../../src/raftctl/output/standard-output.js';
+import { connectTo } from '../../src/raftctl/session/connect.js';
 import { STORAGE_EXITS } from '../../src/storage-exits.js';
 
 // These tests run whole command lines against a fake client. Each client method adds its name and
@@ -30,7 +31,11 @@ const fake = vi.hoisted(() => {
   });
   return Object.assign(state, { client, method });
 });
-vi.mock('../../src/raftctl/session/connect.js', () => ({ connectTo: async () => fake.client }));
+vi.mock('../../src/raftctl/session/connect.js', () => ({
+  connectTo: vi.fn(async () => fake.client),
+}));
+// A mock of a wrong path is ignored, and the examples would then connect to their addresses.
+if (!vi.isMockFunction(connectTo)) throw new Error('connectTo is not mocked');
 vi.mock('../../src/raftctl/snapshot/restore.js', () => ({ restore: fake.method('restore') }));
 vi.mock('@raftd/gateway/import', () => ({ importFromEtcd: fake.method('importFromEtcd') }));
 vi.mock('../../src/raftctl/security/cert-files.js', () => ({

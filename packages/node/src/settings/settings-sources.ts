@@ -51,6 +51,20 @@ export function camelCase(name: string): string {
   return name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
 }
 
+/**
+ * Converts a config value or an option to the text that its flag takes, or undefined if the type is
+ * wrong. A comma-separated setting may also be a list, or a map from id to address.
+ */
+export function settingText(key: Key, value: unknown): string | undefined {
+  if (typeof value === 'string') return value;
+  if (['etcd-api', 'monitoring'].includes(key) && typeof value === 'boolean') return String(value);
+  if (!['peers', 'join', 'http-hosts'].includes(key) || typeof value !== 'object' || !value)
+    return undefined;
+  const entries = Object.entries(value);
+  if (entries.some(([, item]) => typeof item !== 'string')) return undefined;
+  return (Array.isArray(value) ? value : entries.map((entry) => entry.join('='))).join(',');
+}
+
 export function collectSettings(
   flags: RawSettings,
   environment: Environment,

@@ -1,0 +1,15 @@
+// The process of an embedded node. It ends when the application closes it, or with the application.
+
+import { withHeapTuning } from '../host/heap-tuning.js';
+
+// A terminal or a process manager sends these signals to the application's children too. The node
+// must outlive them, because the application still needs the cluster to release its locks.
+const SIGNALS = ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2'] as const;
+for (const signal of SIGNALS) process.on(signal, () => undefined);
+
+// Exit without a transfer of leadership, so that a restarted application finds the port and the
+// data directory free. The other nodes see the closed connections and elect a leader at once.
+process.on('disconnect', () => process.exit(0));
+if (!process.connected) process.exit(0);
+
+void withHeapTuning(() => import('./run.js')).then(({ runEmbedded }) => runEmbedded(SIGNALS));

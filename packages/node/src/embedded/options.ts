@@ -1,0 +1,60 @@
+import type { NodeError } from './node-error.js';
+
+/**
+ * The settings of `raftd`, with the flag names in camel case and the same defaults. Durations and
+ * sizes are strings with a unit, such as `'500ms'` and `'64MiB'`.
+ */
+export interface NodeOptions {
+  /** The id of this node, as listed in `peers`. */
+  readonly id?: string | undefined;
+  /** All initial nodes: `'n1=HOST:PORT,…'`, a list of such items, or a map from id to address. */
+  readonly peers?: string | readonly string[] | Readonly<Record<string, string>> | undefined;
+  /** Joins the running cluster at these endpoints, instead of `peers`. Needs `advertise`. */
+  readonly join?: string | readonly string[] | undefined;
+  /** Must survive restarts and deployments. Default: `./ID.raftd`. */
+  readonly dataDir?: string | undefined;
+  /** The HOST:PORT to bind. Default: that of this node in `peers`. */
+  readonly listen?: string | undefined;
+  /** The HOST:PORT for clients. Default: that of this node in `peers`. */
+  readonly advertise?: string | undefined;
+  /** The cluster's name, which must match on all nodes. */
+  readonly cluster?: string | undefined;
+  readonly reads?: 'quorum' | 'lease' | undefined;
+  readonly heartbeat?: string | undefined;
+  readonly electionTimeout?: string | undefined;
+  readonly snapshotLog?: string | undefined;
+  readonly stateQuota?: string | undefined;
+  readonly etcdApi?: boolean | undefined;
+  /** The path of this node's certificate. */
+  readonly tlsCert?: string | undefined;
+  /** The path of the private key. */
+  readonly tlsKey?: string | undefined;
+  /** The path of the CAs that sign the certificates of nodes and clients. */
+  readonly tlsCa?: string | undefined;
+  readonly tlsMode?: 'required' | 'optional' | undefined;
+  readonly monitoring?: boolean | 'on' | 'off' | undefined;
+  readonly httpHosts?: string | readonly string[] | undefined;
+  readonly logLevel?:
+    | 'trace'
+    | 'debug'
+    | 'info'
+    | 'warn'
+    | 'error'
+    | 'fatal'
+    | 'silent'
+    | undefined;
+
+  /** Recovery: moves unusable data aside and joins as a new member. Set it for one start only. */
+  readonly rejoin?: boolean | undefined;
+  /** Recovery: starts a one-node cluster from this node's data. Set it for one start only. */
+  readonly forceNewCluster?: boolean | undefined;
+  /** With `forceNewCluster`: new fencing tokens start above this one. */
+  readonly fenceAbove?: bigint | string | undefined;
+
+  /** Called once if the node stops because of an error. Default: emits a process warning. */
+  readonly onError?: ((error: NodeError) => unknown) | undefined;
+  /** Cancels the start. It has no effect once the node has started. */
+  readonly signal?: AbortSignal | undefined;
+  /** Node.js flags for the node's process. The application's own flags do not apply to it. */
+  readonly execArgv?: readonly string[] | undefined;
+}

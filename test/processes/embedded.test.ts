@@ -1,0 +1,177 @@
+// The API of raftd/node. install.test.ts runs whole services with it.
+
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+import { connect } from '@raftd/client';
+import { NodeError, startNode } from '@raftd/node';
+import { allocatePorts, startCluster } from '@raftd/scripts';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
+
+import { childrenOf, isRunning, PATIENT, run, untilVoters } from '../src/index.js';
+
+const SLOW = { timeoutMs: 60_000, callTimeoutMs: 60_000 };
+const scratch = mkdtempSync(join(tmpdir(), 'raftd-embedded-'));
+afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+
+const freeAddress = async () => `127.0.0.1:${(await allocatePorts(1))[0]}`;
+const directory = () => mkdtempSync(join(scratch, 'data-'));
+const single = async () => ({
+  id: 'n1',
+  peers: { n1: await freeAddress() },
+  dataDir: directory(),
+  logLevel: 'silent',
+});
+
+async function start(options) {
+  const node = await startNode(options);
+  onTestFinished(() => node.close());
+  return node;
+}
+
+function stubEnv(name, value) {
+  vi.stubEnv(name, value);
+  onTestFinished(() => void vi.unstubAllEnvs());
+}
+
+test.each([
+  [{ datadir: 'x' }, 'UNKNOWN_KEY', '`datadir` is not an option; the options are id, peers,'],
+  [{ peers: undefined }, 'INVALID_VALUE', '`peers` must be a list of nodes, not undefined'],
+  [{ dataDir: undefined }, 'INVALID_VALUE', '`dataDir` must be a directory, not undefined'],
+  [{ tlsCa: Buffer.of(1) }, 'INVALID_VALUE', '`tlsCa` must be a string, as for raftd --tls-ca'],
+  [{ rejoin: 'false' }, 'INVALID_VALUE', '`rejoin` must be true or false'],
+  [{ execArgv: ['app.js'] }, 'INVALID_VALUE', '`execArgv` must be an array of Node.js flags'],
+  [{ electionTimeout: 500 }, 'INVALID_VALUE', '`electionTimeout`: "500" has no unit; write 500ms'],
+  [{ id: 'n2' }, 'ID_NOT_IN_PEERS', '`id`: n2 is not one of `peers` (n1)'],
+  [{ fenceAbove: 7n }, 'INVALID_VALUE', '`fenceAbove` requires `forceNewCluster`'],
+  [{ forceNewCluster: true }, 'NO_DATA', 'holds no data; check `dataDir`'],
+  [{ execArgv: ['--eval=process.exit(0)'] }, 'CRASHED', 'exited with code 0'],
+])('%o is refused with %s', async (wrong, code, message) => {
+  const error = await start({ ...(await single()), ...wrong }).catch((error) => error);
+  expect(error).toBeInstanceOf(NodeError);
+  expect(error).toMatchObject({ code, message: expect.stringContaining(message) });
+});
+
+test("the application's variables are not settings, and its signals are its own", async () => {
+  stubEnv('RAFTD_PEERS', 'n1=a:1,n2=b:2');
+  stubEnv('RAFTD_HEARTBEAT', 'invalid');
+  stubEnv('NODE_OPTIONS', '--require ./missing.cjs');
+  const { peers, ...rest } = await single();
+  await expect(start({ ...rest, listen: peers.n1 })).rejects.toMatchObject({
+    code: 'SETTING_IGNORED',
+  });
+  const listeners = () => process.eventNames().map((name) => [name, process.listenerCount(name)]);
+  const before = listeners();
+  const node = await start({ ...rest, peers });
+  expect(listeners()).toEqual(before);
+  expect(node).toMatchObject({ id: 'n1', address: peers.n1, endpoints: peers.n1 });
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.kill(node.pid, signal);
+  await node.close();
+  expect(await node.closed).toBeUndefined();
+});
+
+test('a second start is refused, and the node can be closed twice and started again', async () => {
+  const onError = vi.fn();
+  const cancel = new AbortController();
+  const options = { ...(await single()), onError };
+  const node = await start({ ...options, signal: cancel.signal });
+  cancel.abort();
+  const listen = await freeAddress();
+  await expect(start({ ...options, listen })).rejects.toMatchObject({ code: 'DATA_LOCKED' });
+  await expect(start({ ...options, dataDir: directory() })).rejects.toMatchObject({
+    code: 'ADDRESS_IN_USE',
+  });
+  // The refused start has not released the first node's lock.
+  const daemon = await run('raftd', ['--listen', listen, '--data-dir', options.dataDir]);
+  expect(daemon.stderr).toContain('DATA_LOCKED');
+
+  await using client = await connect(node.endpoints, SLOW);
+  await client.put('key', 'kept');
+  await Promise.all([node.close(), node.close()]);
+  expect(isRunning(node.pid)).toBe(false);
+  await start(options);
+  await node.close();
+  expect(Buffer.from((await client.get('key')).value).toString()).toBe('kept');
+  expect(onError).not.toHaveBeenCalled();
+});
+
+test('a first start does not wait for the other members', async () => {
+  const peers = [await freeAddress(), await freeAddress(), await freeAddress()];
+  const nodes = [];
+  for (const id of ['n0', 'n1', 'n2']) {
+    const list = peers.map((address, at) => `n${at}=${address}`);
+    nodes.push(await start({ ...(await single()), id, peers: list, electionTimeout: '1s' }));
+  }
+  expect(nodes[1].endpoints).toBe([peers[1], peers[0], peers[2]].join());
+  await using client = await connect(nodes[0].endpoints, SLOW);
+  await untilVoters(client, ['n0', 'n1', 'n2']);
+});
+
+test('a signal cancels a start that waits to join, and leaves no process', async () => {
+  const silent = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
+  onTestFinished(() => void silent.close());
+  await once(silent, 'listening');
+  const { peers, ...rest } = await single();
+  const options = { ...rest, advertise: peers.n1, join: `127.0.0.1:${silent.address().port}` };
+  const before = childrenOf(process.pid);
+  const cancel = new AbortController();
+  const reason = new Error('shutting down');
+  silent.once('connection', () => cancel.abort(reason));
+  await expect(start({ ...options, signal: cancel.signal })).rejects.toBe(reason);
+  await expect(start({ ...options, signal: cancel.signal })).rejects.toBe(reason);
+  expect(before).toEqual(expect.arrayContaining(childrenOf(process.pid)));
+});
+
+test.each([
+  ['no onError', undefined],
+  ['an onError that throws', () => Promise.reject(new Error('a bug'))],
+])('with %s, a crash is a warning', async (_, onError) => {
+  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  const node = await start({ ...(await single()), onError });
+  process.kill(node.pid, 'SIGKILL');
+  await expect.poll(() => warn.mock.calls).toHaveLength(1);
+  expect(warn).toHaveBeenCalledWith(
+    expect.stringMatching(/CRASHED.*SIGKILL/),
+    expect.objectContaining({ code: 'RAFTD_NODE_STOPPED' }),
+  );
+});
+
+test('close kills a node that does not stop', async () => {
+  const onError = vi.fn();
+  const node = await start({ ...(await single()), onError });
+  process.kill(node.pid, 'SIGSTOP');
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  const closing = node.close();
+  vi.advanceTimersByTime(8_000);
+  vi.useRealTimers();
+  await closing;
+  expect(onError.mock.calls).toMatchObject([[{ code: 'STOP_TIMED_OUT' }]]);
+});
+
+test('a node joins raftd over TLS, reports its removal, and rejoins', async () => {
+  await using cluster = await startCluster({ nodes: 1, secure: true, flags: PATIENT });
+  const advertise = await freeAddress();
+  await cluster.certificates.create('node', 'n2', advertise);
+  const { ca: tlsCa, cert: tlsCert, key: tlsKey } = cluster.certificates.of('n2');
+  const onError = vi.fn();
+  const options = {
+    ...{ id: 'n2', advertise, join: cluster.endpoints, dataDir: directory(), logLevel: 'silent' },
+    ...{ tlsCa, tlsCert, tlsKey, heartbeat: '100ms', electionTimeout: '1s', onError },
+  };
+  const node = await start(options);
+  expect(node.endpoints).toBe(`wss://${advertise},${cluster.endpoints}`);
+  await using client = await connect(node.endpoints, { ...cluster.admin, ...SLOW });
+  await untilVoters(client, ['n1', 'n2']);
+
+  await client.members.remove('n2');
+  const error = await node.closed;
+  expect(error).toMatchObject({ code: 'REMOVED', message: expect.stringContaining('`rejoin`') });
+  expect(onError.mock.calls).toEqual([[error]]);
+  await untilVoters(client, ['n1']);
+  await start({ ...options, rejoin: true });
+  await untilVoters(client, ['n1', 'n2']);
+});
