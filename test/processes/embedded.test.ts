@@ -98,15 +98,17 @@ test('a second start is refused, and the node can be closed twice and started ag
   expect(onError).not.toHaveBeenCalled();
 });
 
-test('a first start does not wait for the other members', async () => {
+test('a first start does not wait for the other members, and its client does', async () => {
   const peers = [await freeAddress(), await freeAddress(), await freeAddress()];
   const nodes = [];
+  let connecting;
   for (const id of ['n0', 'n1', 'n2']) {
     const list = peers.map((address, at) => `n${at}=${address}`);
     nodes.push(await start({ ...(await single()), id, peers: list, electionTimeout: '1s' }));
+    connecting ??= connect(nodes[0].endpoints, { ...SLOW, timeoutMs: 600_000 });
   }
   expect(nodes[1].endpoints).toBe([peers[1], peers[0], peers[2]].join());
-  await using client = await connect(nodes[0].endpoints, SLOW);
+  await using client = await connecting;
   await untilVoters(client, ['n0', 'n1', 'n2']);
 });
 
