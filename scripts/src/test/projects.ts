@@ -56,10 +56,17 @@ const SMOKE_PROCESSES = ['test/processes/leader-kill.test.ts', 'test/processes/r
 const SAFETY = 'sim/test/safety.property.test.ts';
 
 /**
- * Only `npm run soak -- coverage` runs these: a sample of storms, of which CI runs more with
- * `npm run sim -- storm`, and 100,000 random histories for the linearizability checker.
+ * Random samples that only `npm run soak -- coverage` runs. CI relies on its storms, mutants and
+ * regression tests instead.
  */
-const SOAK = ['sim/test/storm/storms.test.ts', 'sim/test/linearizability/fuzz.test.ts'];
+const SOAK = [
+  'sim/test/broken.property.test.ts',
+  'sim/test/liveness.property.test.ts',
+  'sim/test/membership.property.test.ts',
+  'sim/test/linearizability/fuzz.test.ts',
+  'sim/test/machines/fuzz-commands.test.ts',
+  'sim/test/storm/storms.test.ts',
+];
 
 const SIM = 'sim/test/**/*.test.ts';
 const PROCESSES = 'test/processes/**/*.test.ts';
