@@ -39,6 +39,11 @@ export interface Mutant {
   readonly caughtBy: readonly string[];
   /** The harnesses to run. Each of them must detect the mutant. Default: storms. */
   readonly by: readonly Detector[];
+  /**
+   * Where `planted --once` starts its search, to skip seeds that miss the mutant. If this seed
+   * stops detecting it, the search only takes longer. Default: 1.
+   */
+  readonly quickSeed?: number;
   /** A fixed scenario to run instead of random ones. The seed only varies its timing. */
   readonly directed?: { readonly storm?: DirectedStorm; readonly schedule?: DirectedSchedule };
   /** The only fault kinds in its storms. Default: chosen by the seed. */

@@ -19,14 +19,12 @@ export interface PlantedOptions {
   readonly classes?: readonly BugClass[] | undefined;
   /** The mutant ids to run. Default: all mutants of the selected classes. */
   readonly bugs?: readonly string[] | undefined;
-  /** The first seed of the first range. Default: 1. */
-  readonly firstSeed?: number | undefined;
   /**
    * The number of disjoint seed ranges, each of which must detect the mutant. Default: 3 for class
    * a, otherwise 1.
    */
   readonly ranges?: number | undefined;
-  /** Whether to use one seed range and skip the repeats of the failure. Default: false. */
+  /** Whether to search only from `quickSeed` and not repeat the failure. Default: false. */
   readonly once?: boolean | undefined;
   /** The number of seeds per range. Default: the seed budget of the mutant's class. */
   readonly seedsMax?: number | undefined;
@@ -111,7 +109,8 @@ async function plantAndHunt(bug: Mutant, orders: Hunted): Promise<ChildResult> {
 }
 
 export function ordersFor(bug: Mutant, options: PlantedOptions): Hunted {
-  const { firstSeed = 1, once = false, ranges = bug.class === 'a' && !once ? 3 : 1 } = options;
+  const { once = false, ranges = bug.class === 'a' && !once ? 3 : 1 } = options;
+  const firstSeed = once ? (bug.quickSeed ?? 1) : 1;
   const { faults, ...world } = worldOf(bug, options.stormMs);
   const count = options.seedsMax ?? SEED_BUDGET[bug.class];
   return {

@@ -28,7 +28,8 @@ export function describeFields(
     if (typeof field === 'function') return [];
     if (field === true) return [name];
     const shown = showField(name, field, show);
-    return [NAMELESS.has(name) || name === type ? shown : `${name} ${shown}`];
+    const isPlain = NAMELESS.has(name) || (name === type && typeof field === 'object');
+    return [isPlain ? shown : `${name} ${shown}`];
   });
   return (type === undefined ? parts : [type, ...parts]).join(' ');
 }

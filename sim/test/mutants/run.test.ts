@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Mutant } from '../../src/mutants/bug.js';
-import { isProof, runPlanted } from '../../src/mutants/run.js';
+import { isProof, ordersFor, runPlanted } from '../../src/mutants/run.js';
 
 /** A few votes short of a majority: nothing is easier to find. */
 const HALF_A_QUORUM: Mutant = {
@@ -45,6 +45,12 @@ const BROKEN: Mutant = {
 async function hunt(bug: Mutant, stormMs = 6_000): ReturnType<typeof runPlanted> {
   return runPlanted({ catalogue: [bug], ranges: 1, seedsMax: 2, stormMs, cores: 1 });
 }
+
+it('starts at `quickSeed` only with `once`, and keeps the seed budget', () => {
+  const bug = { ...HALF_A_QUORUM, quickSeed: 9 };
+  expect(ordersFor(bug, { once: true }).ranges).toEqual([{ first: 9, count: 100 }]);
+  expect(ordersFor(bug, {}).ranges.map(({ first }) => first)).toEqual([1, 1_000_001, 2_000_001]);
+});
 
 describe('a hunt', { timeout: 180_000 }, () => {
   it('with `once`, finds a bug in one seed range and does not repeat it', async () => {

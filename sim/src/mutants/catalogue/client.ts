@@ -46,6 +46,7 @@ export const CLIENT_BUGS: readonly Mutant[] = [
     if (minRemainingMs === 0) return;
     const { remainingMs } = this.lease;`,
     caughtBy: ['L4'],
+    quickSeed: 3,
     faults: ['freeze-client'],
     needs: 'freeze-client',
     only: 'L4',
@@ -85,24 +86,28 @@ export const CLIENT_BUGS: readonly Mutant[] = [
           : this.#send(call, leader),
       );`,
     caughtBy: ['I14', 'linearizability'],
+    quickSeed: 4,
   }),
   mutant('P64', 'a', 'reports a timed-out command as rejected', {
     file: OUTCOME,
     anchor: `if (call.changes && call.uncertainAttempts > 0) {`,
     replacement: `if (call.changes && call.uncertainAttempts > 1_000) {`,
     caughtBy: ['linearizability', 'I14'],
+    quickSeed: 4,
   }),
   mutant('P65', 'a', 'forgets that an earlier attempt had an unknown outcome', {
     file: REQUESTS,
     anchor: 'if (!inDoubt) call.uncertainAttempts -= 1;',
     replacement: 'call.uncertainAttempts -= inDoubt ? 1 : 1;',
     caughtBy: ['linearizability', 'I14'],
+    quickSeed: 4,
   }),
   mutant('P67', 'a', 'resumes a watch after the revision that it should resume from', {
     file: WATCH_STREAM,
     anchor: 'this.#from = ((revision as number) + 1) as Revision;',
     replacement: 'this.#from = ((revision as number) + 2) as Revision;',
     caughtBy: ['L9'],
+    quickSeed: 2,
     only: 'L9',
   }),
   mutant('P68', 'a', 'resumes a watch with the revision it has delivered already', {
@@ -110,6 +115,7 @@ export const CLIENT_BUGS: readonly Mutant[] = [
     anchor: 'this.#from = ((revision as number) + 1) as Revision;',
     replacement: 'this.#from = revision;',
     caughtBy: ['L9'],
+    quickSeed: 2,
   }),
   mutant('P69', 'b', 'observes an election from one revision too late after its snapshot', {
     file: STATE_STREAM,
@@ -144,6 +150,7 @@ export const CLIENT_BUGS: readonly Mutant[] = [
     replacement:
       'return { session: this.id, openedAtMs: this.openedAtMs, sequence, mark: sequence };',
     caughtBy: ['C20'],
+    quickSeed: 11,
     faults: ['client-cut'],
   }),
   mutant('P76', 'a', 'puts a key without the lease that was asked for', {
@@ -151,6 +158,7 @@ export const CLIENT_BUGS: readonly Mutant[] = [
     anchor: '    lease: toLeaseId(options.lease),',
     replacement: '    lease: undefined,',
     caughtBy: ['I14'],
+    quickSeed: 2,
     only: 'I14',
   }),
   mutant('P77', 'a', 'never opens a watch again whose connection has failed', {
@@ -159,6 +167,7 @@ export const CLIENT_BUGS: readonly Mutant[] = [
     replacement: `    if (this.#connection?.ready !== true) return;
     if (ELSEWHERE.has(error.code))`,
     caughtBy: ['L9'],
+    quickSeed: 2,
   }),
   mutant('P78', 'b', 'resumes a watch with no events yet from the current revision', {
     file: WATCH_STREAM,
@@ -172,6 +181,7 @@ export const CLIENT_BUGS: readonly Mutant[] = [
     anchor: 'return this.remainingMs(now) - stopBudgetMs(this.#ttlMs);',
     replacement: 'return this.remainingMs(now);',
     caughtBy: ['L4'],
+    quickSeed: 3,
     faults: ['client-cut'],
   }),
   mutant('P94', 'b', 'ignores the grace period when its connection closes', {

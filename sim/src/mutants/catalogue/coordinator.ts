@@ -23,6 +23,7 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
     anchor: 'const kept = session.replies.get(sequence);\n  if (kept === undefined) return',
     replacement: 'const kept = undefined;\n  if (kept === undefined) return',
     caughtBy: ['I14', 'linearizability'],
+    quickSeed: 9,
     faults: ['client-cut'],
     needs: 'client-cut',
   }),
@@ -32,6 +33,7 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
     replacement: `if (result.type === 'txn') return;
   const bytes = replyBytes(result);`,
     caughtBy: ['I14', 'linearizability'],
+    quickSeed: 4,
   }),
   mutant('P21', 'b', 'runs a late duplicate from below the session watermark', {
     file: SESSIONS,
@@ -146,6 +148,7 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
       },
     ],
     caughtBy: ['L2'],
+    quickSeed: 2,
   }),
   mutant('P28', 'a', 'accepts a guarded write of any grant while the election has a leader', {
     file: FENCES,
@@ -153,6 +156,7 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
     replacement: `const current = oldestGrant(state.elections.get(election));
     if (current === undefined || token < 0n) return fenced`,
     caughtBy: ['C3', 'L3'],
+    quickSeed: 2,
     by: ['storm', 'explore:lease'],
   }),
   mutant('P29', 'b', 'checks the guard of a write when it is proposed, not when it is applied', {
@@ -182,6 +186,7 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
     anchor: 'return grant?.leader.election === election && !grant.leader.ending ?',
     replacement: 'return grant?.leader.election === election ?',
     caughtBy: ['C3'],
+    quickSeed: 2,
   }),
   mutant('N09', 'b', 'lets a renewal revive a lease that has expired', {
     file: LEASES,
@@ -205,6 +210,7 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
     anchor: 'if (session === lease.owner || !hasGrants || waitMs <= 0) {',
     replacement: 'if (session !== undefined || !hasGrants || waitMs <= 0) {',
     caughtBy: ['L4', 'L10'],
+    quickSeed: 6,
   }),
   mutant('P31', 'b', 'keeps the grant of a revoked holder that never releases it', {
     file: GRANTS,
@@ -240,6 +246,7 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
     anchor: 'const expired = leases.due(clusterTimeMs, SYSTEM_BATCH_MAX);',
     replacement: 'const expired = leases.due(clusterTimeMs - 3_600_000, SYSTEM_BATCH_MAX);',
     caughtBy: ['L11'],
+    quickSeed: 2,
   }),
   mutant('N08a', 'b', 'advances the fence of a resource for a grant that has ended', {
     file: FENCES,
@@ -272,48 +279,56 @@ export const LOCK_BUGS: readonly Mutant[] = [
     anchor: 'settings.permits > 0 && grants.size >= settings.permits;',
     replacement: 'settings.permits > 0 && grants.size > settings.permits;',
     caughtBy: ['L2'],
+    quickSeed: 3,
   }),
   mutant('P141', 'a', 'grants an exclusive lock beside shared holders', {
     file: GRANTS,
     anchor: 'return shared && oldest.leader.shared && !isFull;',
     replacement: 'return (shared || grants.size > 0) && oldest.leader.shared && !isFull;',
     caughtBy: ['L2'],
+    quickSeed: 12,
   }),
   mutant('P142', 'a', 'lets shared requests overtake a waiting exclusive request', {
     file: GRANTS,
     anchor: 'if (!hasRoomFor(election, candidate)) break;',
     replacement: 'if (!hasRoomFor(election, candidate)) continue;',
     caughtBy: ['C5'],
+    quickSeed: 28,
   }),
   mutant('P143', 'a', 'requests a permit without setting the permit count', {
     file: SEMAPHORE,
     anchor: 'if (permits === undefined) return waitMs;',
     replacement: 'if (permits === undefined || permits > 0) return waitMs;',
     caughtBy: ['L4'],
+    quickSeed: 3,
   }),
   mutant('P144', 'a', 'requests an exclusive lock as shared', {
     file: LOCK,
     anchor: 'const asked = { ...rest, candidate: candidate ??',
     replacement: 'const asked = { ...rest, shared: true, candidate: candidate ??',
     caughtBy: ['L4'],
+    quickSeed: 12,
   }),
   mutant('P145', 'a', 'grants an election that is paused', {
     file: GRANTS,
     anchor: 'election.pause !== undefined || election.delayedSinceMs !== undefined;',
     replacement: 'election.delayedSinceMs !== undefined;',
     caughtBy: ['C5'],
+    quickSeed: 2,
   }),
   mutant('P146', 'a', 'ends a lock delay early', {
     file: GRANTS,
     anchor: 'if (sinceMs === undefined || entry.timeMs < sinceMs + settings.lockDelayMs) return;',
     replacement: 'if (sinceMs === undefined || settings.lockDelayMs === 0) return;',
     caughtBy: ['C5'],
+    quickSeed: 30,
   }),
   mutant('P147', 'a', 'does not wait for an evicted holder to stop', {
     file: INTERVENTIONS,
     anchor: 'if (leftMs > 0 && !now) {',
     replacement: 'if (leftMs > 3_600_000 && !now) {',
     caughtBy: ['L4', 'L10'],
+    quickSeed: 28,
   }),
   mutant('P148', 'b', 'evicts the current holder instead of the named one', {
     file: INTERVENTIONS,
@@ -329,6 +344,7 @@ export const LOCK_BUGS: readonly Mutant[] = [
     anchor: 'new Map([[chosen.campaignId, first], ...others]);',
     replacement: 'new Map([...others, [chosen.campaignId, first]]);',
     caughtBy: ['C5'],
+    quickSeed: 10,
   }),
   mutant('P150', 'a', 'lets a former leader reclaim the grant of another client', {
     file: RECLAIM,
@@ -342,6 +358,7 @@ export const LOCK_BUGS: readonly Mutant[] = [
       },
     ],
     caughtBy: ['L13'],
+    quickSeed: 57,
     faults: ['freeze-client'],
     world: { stormMs: 40_000 },
   }),
@@ -350,6 +367,7 @@ export const LOCK_BUGS: readonly Mutant[] = [
     anchor: "compare: [{ key, target: 'mod-revision', operator: '=', operand }],",
     replacement: 'compare: [],',
     caughtBy: ['L12'],
+    quickSeed: 17,
   }),
   mutant('P153', 'b', 'reports an in-flight checkpoint as not written when leadership is lost', {
     file: PROGRESS,
@@ -374,5 +392,6 @@ export const RECORD_BUGS: readonly Mutant[] = [
     anchor: '    leader.metadata,\n',
     replacement: '    leader.metadata.subarray(0, 0),\n',
     caughtBy: ['I12'],
+    quickSeed: 9,
   }),
 ];

@@ -16,6 +16,7 @@ export const QUERY_BUGS: readonly Mutant[] = [
   }
 `,
     caughtBy: ['L11'],
+    quickSeed: 2,
   }),
   mutant('P34', 'a', 'treats every transaction comparison as true', {
     file: 'packages/coordinator/src/keys/txn.ts',
@@ -34,6 +35,7 @@ export const QUERY_BUGS: readonly Mutant[] = [
     anchor: '    if (lease !== undefined) state.leases.get(lease)?.keys.add(key);\n',
     replacement: '',
     caughtBy: ['L11'],
+    quickSeed: 2,
   }),
   mutant('P38', 'b', 'reports the last renewal sequence as the renewal count', {
     file: QUERIES,
@@ -47,12 +49,14 @@ export const QUERY_BUGS: readonly Mutant[] = [
     anchor: '    remainingMs: lease.expiresAtMs - state.clusterTimeMs,',
     replacement: '    remainingMs: lease.ttlMs,',
     caughtBy: ['I12'],
+    quickSeed: 5,
   }),
   mutant('P80', 'a', 'reads later pages of a range from live keys instead of a copy', {
     file: 'packages/coordinator/src/keys/cursors.ts',
     anchor: 'keys: pinned?.keys ?? keys.clone()',
     replacement: 'keys: pinned?.keys ?? keys',
     caughtBy: ['I12', 'linearizability'],
+    quickSeed: 10,
   }),
 ];
 
@@ -63,6 +67,7 @@ export const ANSWER_BUGS: readonly Mutant[] = [
     anchor: 'isOrdered((record?.modRevision ?? 0) - compare.operand',
     replacement: 'isOrdered((record?.createRevision ?? 0) - compare.operand',
     caughtBy: ['I15'],
+    quickSeed: 6,
     only: 'I15',
   }),
   mutant('P101', 'a', 'evaluates > as >=', {
@@ -70,6 +75,7 @@ export const ANSWER_BUGS: readonly Mutant[] = [
     anchor: 'return difference > 0;',
     replacement: 'return difference >= 0;',
     caughtBy: ['I15'],
+    quickSeed: 6,
     only: 'I15',
   }),
   mutant('P102', 'b', 'compares values by their length first', {
@@ -97,6 +103,7 @@ export const ANSWER_BUGS: readonly Mutant[] = [
     anchor: '  if (previous?.lease !== lease) {',
     replacement: '  if (lease !== undefined && previous?.lease !== lease) {',
     caughtBy: ['L11'],
+    quickSeed: 2,
   }),
   mutant('P106', 'a', 'hands its caller the results of a transaction in the reverse order', {
     file: 'packages/client/src/keys/txn.ts',

@@ -134,6 +134,7 @@ export const ELECTION_BUGS: readonly Mutant[] = [
     anchor: 'return candidate.lastIndex >= own.lastIndex;',
     replacement: 'return true;',
     caughtBy: ['S17', 'S12'],
+    quickSeed: 4,
     by: ['storm', 'explore:replication'],
   }),
   mutant('M11', 'a', 'treats half of the cluster as a quorum', {
@@ -149,6 +150,7 @@ export const ELECTION_BUGS: readonly Mutant[] = [
     anchor: 'return Math.floor(voterCount / 2) + 1;',
     replacement: 'return Math.ceil(voterCount / 2);',
     caughtBy: ['S10', 'S15', 'S16'],
+    quickSeed: 3,
   }),
   mutant('P02', 'a', 'counts pre-votes as votes', {
     file: ROLES,
@@ -180,6 +182,7 @@ export const ELECTION_BUGS: readonly Mutant[] = [
     anchor: 'addVoter(message.granted ? role.granted : role.refused, message.from);',
     replacement: 'addVoter(role.granted, message.from);',
     caughtBy: ['S10', 'S16'],
+    quickSeed: 3,
     by: ['storm', 'explore:elections'],
   }),
   mutant('M22', 'b', 'goes back to the term of a stale leader', {
@@ -264,6 +267,7 @@ export const READ_BUGS: readonly Mutant[] = [
       },
     ],
     caughtBy: ['S23', 'I12', 'linearizability'],
+    quickSeed: 3,
   }),
   mutant('M36', 'b', 'serves lease reads as an isolated leader', {
     seenIn: 'Consul 2014',
@@ -295,6 +299,7 @@ export const READ_BUGS: readonly Mutant[] = [
       },
     ],
     caughtBy: ['S23', 'I12', 'linearizability'],
+    quickSeed: 2,
   }),
   mutant('P13', 'b', 'votes despite a live leader or a lease promise', {
     file: LEASE,
@@ -345,6 +350,7 @@ export const READ_BUGS: readonly Mutant[] = [
     anchor: 'progress.ackedRound = message.round;',
     replacement: 'progress.ackedRound = role.reads.startedRound;',
     caughtBy: ['S23'],
+    quickSeed: 2,
     only: 'S23',
   }),
   mutant('P90', 'a', 'lets a read join the round that is already under way', {
@@ -352,6 +358,7 @@ export const READ_BUGS: readonly Mutant[] = [
     anchor: 'round: reads.startedRound + 1 });',
     replacement: 'round: reads.startedRound + (reads.pending.length > 0 ? 0 : 1) });',
     caughtBy: ['S23'],
+    quickSeed: 2,
   }),
   mutant('P11', 'a', 'starts its leader lease when a reply arrives', {
     file: LEASE,

@@ -31,12 +31,14 @@ export const SERVER_BUGS: readonly Mutant[] = [
     this.#raft.persisted(write.lastTerm, write.lastIndex, nowMs);
     this.#ports.storage.append(write, this.#onWritten);`,
     caughtBy: ['S3', 'S7', 'S15', 'S16', 'S33'],
+    quickSeed: 4,
   }),
   mutant('P42', 'a', 'answers a confirmed read before its index is applied', {
     file: REPLICA,
     anchor: 'if (read.index <= this.#appliedIndex) this.#handlers.readConfirmed(read.readId);',
     replacement: 'if (read.index >= 0) this.#handlers.readConfirmed(read.readId);',
     caughtBy: ['I12', 'linearizability'],
+    quickSeed: 8,
     faults: ['disk-stall'],
     needs: 'disk-stall',
   }),
@@ -65,6 +67,7 @@ export const SERVER_BUGS: readonly Mutant[] = [
       },
     ],
     caughtBy: ['I12', 'linearizability'],
+    quickSeed: 6,
   }),
   mutant('P44', 'b', 'answers an overwritten proposal with the result of its replacement', {
     file: PROPOSALS,
@@ -121,12 +124,14 @@ export const SERVER_BUGS: readonly Mutant[] = [
       },
     ],
     caughtBy: ['L9'],
+    quickSeed: 3,
   }),
   mutant('P53', 'a', 'keeps its watches though it is cut off from the cluster or left behind', {
     file: CLUSTER_NODE,
     anchor: 'if (this.#isLeftBehind(nowMs) && this.#watches.count > 0)',
     replacement: 'if (nowMs < 0)',
     caughtBy: ['L9'],
+    quickSeed: 2,
     faults: [],
     world: { nodeCount: 3, clientCount: 8 },
   }),
@@ -212,6 +217,7 @@ export const SERVER_MEMBER_BUGS: readonly Mutant[] = [
 
   #begin(`,
     caughtBy: ['L11'],
+    quickSeed: 12,
     faults: ['crash-all'],
   }),
   mutant('P132', 'a', 'does not verify a downloaded snapshot', {
@@ -219,6 +225,7 @@ export const SERVER_MEMBER_BUGS: readonly Mutant[] = [
     anchor: 'writer.checksum !== result.checksum || writer.parts',
     replacement: 'writer.parts',
     caughtBy: ['I17', 'L5'],
+    quickSeed: 2,
     faults: ['altered-part', 'partition', 'rejoin'],
     needs: 'altered-part',
   }),
@@ -248,6 +255,7 @@ export const SERVER_MEMBER_BUGS: readonly Mutant[] = [
     anchor: 'this.#watches.restartAfter(this.#machine.revision, this.#machine.lastChanges);',
     replacement: '',
     caughtBy: ['L9'],
+    quickSeed: 16,
     faults: ['crash', 'partition'],
   }),
   mutant('P137', 'b', 'reports undecided commands as rejected when it shuts down', {
@@ -271,6 +279,7 @@ export const RELAY_BUGS: readonly Mutant[] = [
       replacement: `const isPing = requests.every(({ type }) => type === 'status');
         if (relay !== undefined && !isPing) relay.forward(requests);`,
       caughtBy: ['L4'],
+      quickSeed: 5,
       directed: { storm: 'isolated-relay' },
     },
   ),

@@ -60,6 +60,7 @@ export const ONE_CHECKER_BUGS: readonly Mutant[] = [
       },
     ],
     caughtBy: ['S32'],
+    quickSeed: 9,
     faults: ['partition'],
     only: 'S32',
   }),
@@ -68,6 +69,7 @@ export const ONE_CHECKER_BUGS: readonly Mutant[] = [
     anchor: '...(isUnapplied && {',
     replacement: `class: 'indeterminate', ...(isUnapplied && {`,
     caughtBy: ['C20'],
+    quickSeed: 2,
     only: 'C20',
   }),
   mutant('D06', 'a', 'accepts every token at a resource', {
@@ -75,6 +77,7 @@ export const ONE_CHECKER_BUGS: readonly Mutant[] = [
     anchor: 'return token === maximum.token && holder === maximum.holder;',
     replacement: 'return token > 0n || holder === maximum.holder;',
     caughtBy: ['L3'],
+    quickSeed: 7,
     faults: ['freeze-client'],
     only: 'L3',
   }),
@@ -84,6 +87,7 @@ export const ONE_CHECKER_BUGS: readonly Mutant[] = [
     replacement: `new Session(
       this.#ports.randomId().replace(/^[^-]*-([^.]*)[.][0-9]+/, '$1') as SessionId,`,
     caughtBy: ['C20', 'I14', 'linearizability'],
+    quickSeed: 2,
     faults: ['client-death'],
     needs: 'client-death',
   }),
@@ -125,6 +129,7 @@ export const DIRECTED_BUGS: readonly Mutant[] = [
     call.at = connection;
     call.uncertainAttempts += 1;`,
     caughtBy: ['L4'],
+    quickSeed: 2,
     directed: { storm: 'resent-lease-grant' },
   }),
   mutant('P51', 'a', 'reports one more revision of watch history than it retains', {
@@ -132,6 +137,7 @@ export const DIRECTED_BUGS: readonly Mutant[] = [
     anchor: 'this.#lowestRevision = first.revision + 1;',
     replacement: 'this.#lowestRevision = first.revision;',
     caughtBy: ['L9'],
+    quickSeed: 4,
     directed: { storm: 'short-event-window' },
   }),
   mutant('P86', 'a', 'skips compacted events that a watch has not received', {
@@ -144,6 +150,7 @@ export const DIRECTED_BUGS: readonly Mutant[] = [
     }
     const stop =`,
     caughtBy: ['L9'],
+    quickSeed: 4,
     directed: { storm: 'short-event-window' },
   }),
 ];
