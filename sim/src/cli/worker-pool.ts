@@ -1,6 +1,9 @@
 import { pMapIterable } from 'p-map';
 import { Piscina } from 'piscina';
 
+// Threads always run the built file, even if this module runs from source.
+const ENTRY = new URL('../../dist/cli/pool-worker.js', import.meta.url);
+
 export interface PoolOptions<Job, Result> {
   /** A module that exports `work`, which takes a job and returns its result. */
   readonly worker: URL;
@@ -24,7 +27,7 @@ export async function* runPool<Job, Result>(
   { worker, cores, onLost, limitMs }: PoolOptions<Job, Result>,
 ): AsyncIterable<Result> {
   const pool = new Piscina({
-    filename: worker.href,
+    filename: ENTRY.href,
     name: 'work',
     minThreads: cores,
     maxThreads: cores,
@@ -36,7 +39,7 @@ export async function* runPool<Job, Result>(
   const run = async (job: Job): Promise<Result> => {
     const signal = AbortSignal.timeout(limitMs);
     try {
-      return (await pool.run(job, { signal })) as Result;
+      return (await pool.run({ url: worker.href, job }, { signal })) as Result;
     } catch (error) {
       const reason = signal.aborted ? `no answer within ${limitMs} ms` : stackOf(error);
       return onLost(job, { type: signal.aborted ? 'silent' : 'died', reason });

@@ -1,4 +1,9 @@
-import { describe, expect, it } from 'vitest';
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { type PoolOptions, runPool } from '../../src/cli/worker-pool.js';
 
 /** Answers job n with n squared. Early jobs take longest, and jobs 13, 14 and 99 go wrong. */
@@ -35,5 +40,16 @@ describe('the worker pool', () => {
 
   it('stops when its caller leaves the loop, even if a thread is still busy', async () => {
     expect(await squares([20, 49, 99, 47, 46, 45], 60_000, 2401)).toEqual([400, 2401]);
+  });
+
+  it('runs the mutant of `storm --bug` in its threads', () => {
+    const out = mkdtempSync(join(tmpdir(), 'raftd-sim-test-'));
+    onTestFinished(() => rmSync(out, { recursive: true }));
+    const main = fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url));
+    const flags = '--bug M01 --seed 1 --seeds 10 --cores 1 --storm-ms 5000 --no-shrink'.split(' ');
+    const args = [main, 'storm', ...flags, '--out', out];
+    const { status, stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
+    expect(stdout).toMatch(/checker +S[23] /);
+    expect(status).toBe(129);
   });
 });
