@@ -106,6 +106,17 @@ describe('a semaphore', () => {
     expect(errorOf(waiting)).toMatchObject({ code: 'TIMEOUT', class: 'rejected' });
   });
 
+  it('keeps the `onQueued` of a campaign whose options object is reused', async () => {
+    watchOutcome(client.lock('e').acquire());
+    await world.advance(50);
+    const calls: string[] = [];
+    const options = { onQueued: () => void calls.push('first') };
+    watchOutcome(client.election('e').campaign(options));
+    options.onQueued = () => void calls.push('second');
+    await world.advance(50);
+    expect(calls).toEqual(['first']);
+  });
+
   it('rejects its wait with the error that `onQueued` throws', async () => {
     watchOutcome(client.lock('e').acquire());
     await world.advance(50);

@@ -118,6 +118,8 @@ class Campaign {
   readonly #core: LeaseContext;
   readonly #options: GrantOptions;
   readonly #who: Omit<CandidacyFacts, 'campaignId'>;
+  /** Read once, because the caller may reuse its options object for another campaign. */
+  readonly #given: Pick<GrantOptions, 'onLease' | 'graceMs' | 'onQueued'>;
   readonly #ttlMs: number;
   readonly #stop: WaitLimit;
   readonly #waiting: WaitingCampaign;
@@ -132,13 +134,14 @@ class Campaign {
   #isUnanswered = false;
 
   constructor(core: LeaseContext, election: string, options: GrantOptions) {
-    const { onLease, ttlMs = onLease?.ttlMs ?? TTL_DEFAULT_MS } = options;
+    const { onLease, graceMs, onQueued, ttlMs = onLease?.ttlMs ?? TTL_DEFAULT_MS } = options;
     const { candidate = core.options.label, onSuspect = 'pause' } = options;
     const { shared = false, priority = 0, reclaims, calmMs = ttlMs } = options;
     const metadata = encodeMetadata(options.metadata);
     this.#core = core;
     this.#options = options;
     this.#who = { election, candidate, metadata, shared, priority, onSuspect, calmMs, reclaims };
+    this.#given = { onLease, graceMs, onQueued };
     this.#ttlMs = ttlMs;
     this.#stop = sharedWaitLimit(core, election, options);
     this.#waiting = core.metrics.wait({ election, candidate });
@@ -190,7 +193,7 @@ class Campaign {
    */
   async #attempt(): Promise<Grant> {
     const core = this.#core;
-    const { onLease, graceMs } = this.#options;
+    const { onLease, graceMs } = this.#given;
     const { signal } = this.#stop;
     this.#waiting.place = undefined;
     this.#isUnanswered = true;
@@ -209,7 +212,7 @@ class Campaign {
       if (position === undefined || position === reported || signal.aborted) return;
       reported = position;
       try {
-        this.#options.onQueued?.(position);
+        this.#given.onQueued?.(position);
       } catch (error) {
         candidacy.fail(error);
       }
