@@ -1,3 +1,4 @@
+import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { Agent } from 'node:https';
@@ -55,14 +56,14 @@ async function relay(from, target) {
   return refusal?.message;
 }
 
-const doctor = () =>
+const doctor = (ca = 'n1.ca') =>
   run('raftctl', [
     'doctor',
     '--endpoints',
     cluster.endpoints,
     ...cluster.certificates.flags('admin'),
     '--tls-ca',
-    pathOf('n1.ca'),
+    pathOf(ca),
   ]);
 
 beforeAll(async () => {
@@ -115,6 +116,13 @@ test('doctor accepts a new certificate for six days, and finds nodes that cannot
   const { stdout } = await doctor();
   expect(stdout).toMatch(/n1 +certificate +ok/);
   expect(stdout).toMatch(/n1 +peers +ok/);
+  const { validFrom, validTo } = new X509Certificate(short.cert);
+  const [from, to] = [validFrom, validTo].map((time) => Date.parse(time) / 1_000);
+  const { body } = await httpGet(`https://${cluster.address('n1')}/metrics`, {
+    ...readPems(cluster.admin.tls),
+  });
+  const time = (name) => Number(body.match(`\nraftd_certificate_${name}_time_seconds (.+)`)?.[1]);
+  expect([time('warning'), time('expiry')]).toEqual([to - (to - from) / 5, to]);
 
   // The new CA has reached n1, but not the other nodes.
   const next = ssl.issue('next', { extensions: CA });
@@ -122,6 +130,11 @@ test('doctor accepts a new certificate for six days, and finds nodes that cannot
   await expect.poll(() => reload(early), WAIT).toBeUndefined();
   expect(logged(cluster.node('n1'), 'tls_trust_changed')).not.toEqual([]);
   expect(await doctor()).toMatchObject({
+    code: 5,
+    stdout: expect.stringMatching(/n2 +peers +failed +cannot relay to n1: .*trusted CA/),
+  });
+  // Nor has it reached doctor, which therefore cannot connect to n1 either.
+  expect(await doctor('ca.crt')).toMatchObject({
     code: 5,
     stdout: expect.stringMatching(/n2 +peers +failed +cannot relay to n1: .*trusted CA/),
   });

@@ -53,3 +53,15 @@ test.each([
   const problems = diagnose(nodes, 0).filter(({ remedy }) => remedy);
   expect(problems.map(({ check, result }) => `${check} ${result}`).join()).toBe(expected);
 });
+
+test('a leader that only doctor cannot reach is not reported as a lost majority', () => {
+  const unreachable = { node: { reachable: false, error: new Error('refused') } };
+  const follower = { node: { role: 'follower', leader: 'n1' } };
+  const [quorum] = diagnose([examined('n1', unreachable), examined('n2', follower)], 0);
+  expect(quorum).toMatchObject({
+    check: 'quorum',
+    result: 'failed',
+    detail: 'n2 follows n1, which doctor cannot reach',
+    remedy: expect.not.stringContaining('recovery'),
+  });
+});

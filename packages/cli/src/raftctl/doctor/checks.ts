@@ -58,7 +58,12 @@ const REMEDIES = {
   authentication: 'Any client has full access. Run raftctl auth enable; see docs/security.md.',
 };
 
-type Check = readonly [check: keyof typeof REMEDIES, result: Finding['result'], detail: string];
+type Check = readonly [
+  check: keyof typeof REMEDIES,
+  result: Finding['result'],
+  detail: string,
+  remedy?: string,
+];
 
 function grade(isWarning: boolean, isFailure = false): Finding['result'] {
   return isFailure ? 'failed' : isWarning ? 'warning' : 'ok';
@@ -70,8 +75,8 @@ export function diagnose(
   clientValidity?: Validity,
 ): readonly Finding[] {
   const findings = (node: string | null, checks: readonly Check[]): Finding[] =>
-    checks.map(([check, result, detail]) => {
-      return { check, node, result, detail, remedy: result === 'ok' ? null : REMEDIES[check] };
+    checks.map(([check, result, detail, remedy = REMEDIES[check]]) => {
+      return { check, node, result, detail, remedy: result === 'ok' ? null : remedy };
     });
   const general = clusterChecks(examined.flatMap(({ node }) => (node.reachable ? [node] : [])));
   if (clientValidity !== undefined)
@@ -88,7 +93,7 @@ function clusterChecks(nodes: readonly ReachableNode[]): Check[] {
   const leader = nodes.find(({ role }) => role === 'leader');
   const versions = nodes.map(({ id, version }) => `${id} ${version}`).join(', ');
   const checks: Check[] = [
-    ['quorum', grade(false, !leader), leader ? `${leader.id} is the leader` : 'there is no leader'],
+    leader ? ['quorum', 'ok', `${leader.id} is the leader`] : withoutLeader(nodes),
     ['version', grade(new Set(nodes.map(({ version }) => version)).size > 1), versions],
   ];
   const { quotaUsedBytes, quotaBytes } = leader ?? nodes[0] ?? {};
@@ -96,6 +101,14 @@ function clusterChecks(nodes: readonly ReachableNode[]): Check[] {
   const percent = Math.floor((100 * quotaUsedBytes) / quotaBytes);
   const detail = `${percent}% of ${formatSize(quotaBytes)} used`;
   return [...checks, ['quota', grade(percent >= 80, percent >= 95), detail]];
+}
+
+function withoutLeader(nodes: readonly ReachableNode[]): Check {
+  const follower = nodes.find(({ leader }) => leader && !nodes.some(({ id }) => id === leader));
+  if (follower === undefined) return ['quorum', 'failed', 'there is no leader'];
+  const detail = `${follower.id} follows ${follower.leader}, which doctor cannot reach`;
+  const remedy = 'The cluster may be working. Make the leader reachable, and run doctor again.';
+  return ['quorum', 'failed', detail, remedy];
 }
 
 function nodeChecks({ node, probe }: ProbedNode, nowMs: number): readonly Check[] {

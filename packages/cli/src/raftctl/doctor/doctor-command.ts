@@ -32,14 +32,13 @@ function doctor(globals: GlobalOptions): Promise<void> {
     const probed = await Promise.all(
       nodes.map(async (node) => ({ node, probe: await probe(node.address, options) })),
     );
-    const reachable = nodes.filter((node) => node.reachable);
     const examined = await Promise.all(
       probed.map(async ({ node, probe }) => {
         const isDirect = node.reachable && probe.type !== 'failed';
         return {
           node,
           probe,
-          peerFailures: isDirect ? await probePeers(client, node, reachable) : undefined,
+          peerFailures: isDirect ? await probePeers(client, node, nodes) : undefined,
         };
       }),
     );

@@ -1,4 +1,4 @@
-import type { Client, ReachableNode } from '@raftd/client';
+import type { Client, NodeReport, ReachableNode } from '@raftd/client';
 import { coreOf } from '@raftd/client/internal';
 
 /**
@@ -11,9 +11,9 @@ import { coreOf } from '@raftd/client/internal';
 export async function probePeers(
   client: Client,
   from: ReachableNode,
-  nodes: readonly ReachableNode[],
+  nodes: readonly NodeReport[],
 ): Promise<readonly string[] | undefined> {
-  const relayTo = ({ id }: ReachableNode): Promise<string | undefined> =>
+  const relayTo = ({ id }: NodeReport): Promise<string | undefined> =>
     new Promise((resolve) => {
       const wire = coreOf(client).ports.dial({
         address: from.address,
@@ -32,7 +32,13 @@ export async function probePeers(
         },
       });
     });
-  const results = await Promise.all(nodes.filter(({ id }) => id !== from.id).map(relayTo));
+  const others = nodes.filter((node) => node.id !== undefined && node.id !== from.id);
+  const results = await Promise.all(others.filter(isRunning).map(relayTo));
   const tested = results.filter((result) => result !== undefined);
   return tested.length === 0 ? undefined : tested.filter((reason) => reason !== '');
+}
+
+/** A node whose TLS handshake with this client fails is running, and may reject its peers too. */
+function isRunning(node: NodeReport): boolean {
+  return node.reachable || node.error.code === 'TLS_FAILED';
 }
