@@ -1,7 +1,7 @@
 // The API of raftd/node. install.test.ts runs whole services with it.
 
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ import { NodeError, startNode } from '@raftd/node';
 import { allocatePorts, startCluster } from '@raftd/scripts';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 
-import { childrenOf, isRunning, PATIENT, run, untilVoters } from '../src/index.js';
+import { childrenOf, commandLineOf, isRunning, PATIENT, run, untilVoters } from '../src/index.js';
 
 const SLOW = { timeoutMs: 60_000, callTimeoutMs: 60_000 };
 const scratch = mkdtempSync(join(tmpdir(), 'raftd-embedded-'));
@@ -40,6 +40,8 @@ function stubEnv(name, value) {
 test.each([
   [{ datadir: 'x' }, 'UNKNOWN_KEY', '`datadir` is not an option; the options are id, peers,'],
   [{ peers: undefined }, 'INVALID_VALUE', '`peers` must be a list of nodes, not undefined'],
+  [{ peers: { n1: undefined } }, 'INVALID_VALUE', '`peers.n1` must be a string, not undefined'],
+  [{ peers: new Map() }, 'INVALID_VALUE', '`peers` must be a string, an array or a plain object'],
   [{ dataDir: undefined }, 'INVALID_VALUE', '`dataDir` must be a directory, not undefined'],
   [{ tlsCa: Buffer.of(1) }, 'INVALID_VALUE', '`tlsCa` must be a string, as for raftd --tls-ca'],
   [{ rejoin: 'false' }, 'INVALID_VALUE', '`rejoin` must be true or false'],
@@ -88,7 +90,10 @@ test('a second start is refused, and the node can be closed twice and started ag
   const daemon = await run('raftd', ['--listen', listen, '--data-dir', options.dataDir]);
   expect(daemon.stderr).toContain('DATA_LOCKED');
 
-  await using client = await connect(node.endpoints, SLOW);
+  const warn = vi.spyOn(process, 'emitWarning');
+  onTestFinished(() => warn.mockRestore());
+  await using client = await connect(node, SLOW);
+  expect(warn).not.toHaveBeenCalled();
   await client.put('key', 'kept');
   await Promise.all([node.close(), node.close()]);
   expect(isRunning(node.pid)).toBe(false);
@@ -158,7 +163,10 @@ test('a node joins raftd over TLS, reports its removal, and rejoins', async () =
   await using cluster = await startCluster({ nodes: 1, secure: true, flags: PATIENT });
   const advertise = await freeAddress();
   await cluster.certificates.create('node', 'n2', advertise);
-  const { ca: tlsCa, cert: tlsCert, key: tlsKey } = cluster.certificates.of('n2');
+  const { ca, cert: tlsCert, key } = cluster.certificates.of('n2');
+  // PEM text, longer than the system's limit on a command-line argument.
+  const tlsCa = readFileSync(ca, 'utf8') + '# comment\n'.repeat(30_000);
+  const tlsKey = readFileSync(key, 'utf8');
   const onError = vi.fn();
   const options = {
     ...{ id: 'n2', advertise, join: cluster.endpoints, dataDir: directory(), logLevel: 'silent' },
@@ -166,6 +174,8 @@ test('a node joins raftd over TLS, reports its removal, and rejoins', async () =
   };
   const node = await start(options);
   expect(node.endpoints).toBe(`wss://${advertise},${cluster.endpoints}`);
+  // Every user of the machine can read a command line.
+  expect(String(commandLineOf(node.pid))).toMatch(/raftd-node\.cjs\W*$/);
   await using client = await connect(node.endpoints, { ...cluster.admin, ...SLOW });
   await untilVoters(client, ['n1', 'n2']);
 

@@ -124,6 +124,8 @@ async function connected(
 
 /** Warns about options in the first argument of `connect()` that have no effect there. */
 function checkTarget(log: Logger, target: object, options: ConnectOptions): void {
+  // The properties of a running node or cluster, as in `connect(node)`, are not meant as options.
+  if (Symbol.asyncDispose in target) return;
   for (const [name, value] of Object.entries(target)) {
     if (name === 'endpoints' || value === undefined || value === Reflect.get(options, name))
       continue;

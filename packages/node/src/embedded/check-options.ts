@@ -3,6 +3,7 @@ import {
   type Environment,
   type Key,
   KEYS,
+  LIST_KEYS,
   settingText,
 } from '../settings/settings-sources.js';
 import type { Launch } from './messages.js';
@@ -54,6 +55,7 @@ export function checkOptions(options: NodeOptions, environment: Environment): La
   for (const key of KEYS) {
     const value = given[camelCase(key)];
     if (value === undefined) continue;
+    if (LIST_KEYS.includes(key) && typeof value !== 'string') checkItems(camelCase(key), value);
     const lacksUnit = typeof value === 'number' && WITH_UNIT.includes(key);
     const text = lacksUnit ? String(value) : settingText(key, value);
     if (text === undefined) throw invalid(camelCase(key), `a string, as for raftd --${key}`);
@@ -62,6 +64,15 @@ export function checkOptions(options: NodeOptions, environment: Environment): La
   checkDefaults(options, environment);
   const { rejoin = false, forceNewCluster = false, fenceAbove } = options;
   return { values, rejoin, forceNewCluster, fenceAbove: fenceAbove?.toString() };
+}
+
+function checkItems(name: string, list: unknown): void {
+  if (typeof list !== 'object' || !list || (Symbol.iterator in list && !Array.isArray(list))) {
+    throw invalid(name, 'a string, an array or a plain object');
+  }
+  for (const [at, item] of Object.entries(list)) {
+    if (typeof item !== 'string') throw invalid(`${name}.${at}`, `a string, not ${typeof item}`);
+  }
 }
 
 /**

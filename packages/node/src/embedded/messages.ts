@@ -1,6 +1,9 @@
 import type { RawSettings } from '../settings/settings-sources.js';
 
-/** The argument of the node's process, as JSON. The only message that it receives means "close". */
+/**
+ * The first message to the node's process. The only other one means "close". The settings are not
+ * passed on the command line, where other users could read a key that is given as PEM text.
+ */
 export interface Launch {
   readonly values: RawSettings;
   readonly rejoin: boolean;

@@ -25,11 +25,11 @@ export interface NodeOptions {
   readonly snapshotLog?: string | undefined;
   readonly stateQuota?: string | undefined;
   readonly etcdApi?: boolean | undefined;
-  /** The path of this node's certificate. */
+  /** This node's certificate, as a path or PEM text. Only a path is reloaded. */
   readonly tlsCert?: string | undefined;
-  /** The path of the private key. */
+  /** The private key, as a path or PEM text. */
   readonly tlsKey?: string | undefined;
-  /** The path of the CAs that sign the certificates of nodes and clients. */
+  /** The CAs that sign the certificates of nodes and clients, as a path or PEM text. */
   readonly tlsCa?: string | undefined;
   readonly tlsMode?: 'required' | 'optional' | undefined;
   readonly monitoring?: boolean | 'on' | 'off' | undefined;

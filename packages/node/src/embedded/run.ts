@@ -18,13 +18,14 @@ import type { Launch, Report } from './messages.js';
 const output = new LogOutput(openStderr());
 let log: Logger | undefined;
 
-/** Runs the node that the process's argument describes, and reports to the application. */
+/** Runs the node that the application's first message describes, and reports to it. */
 export function runEmbedded(ignoredSignals: readonly NodeJS.Signals[]): void {
   process.on('uncaughtException', fatal);
   for (const signal of ignoredSignals) {
     process.on(signal, () => log?.info({ event: 'signal_ignored', signal }, 'signal ignored'));
   }
-  run(JSON.parse(process.argv[2] ?? '') as Launch).catch(fatal);
+  // Node.js keeps a message that arrives before there is a listener.
+  process.once('message', (launch: Launch) => void run(launch).catch(fatal));
 }
 
 async function run({ values, rejoin, forceNewCluster, fenceAbove }: Launch): Promise<void> {

@@ -78,7 +78,7 @@ class NodeProcess {
   #hasTimedOut = false;
 
   constructor(launch: Launch, execArgv: readonly string[]) {
-    const child = fork(programPath(), [JSON.stringify(launch)], {
+    const child = fork(programPath(), [], {
       execArgv: [...execArgv],
       // NODE_OPTIONS may load the application's hooks or open its inspector port again. With the
       // default of four threads, slow name look-ups could hold up fsync.
@@ -87,6 +87,8 @@ class NodeProcess {
       stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
     });
     this.#child = child;
+    // If the process could not start or has exited, `closed` reports that.
+    if (child.connected) child.send(launch, () => undefined);
     child.on('error', (cause) => {
       const message = `could not run the node's process: ${cause.message}`;
       this.#failure ??= new NodeError('CRASHED', message, { cause });

@@ -24,6 +24,9 @@ export const KEYS = [
 
 export type Key = (typeof KEYS)[number];
 
+/** The settings whose values are separated by commas. */
+export const LIST_KEYS: readonly Key[] = ['peers', 'join', 'http-hosts'];
+
 /** Settings as strings, before validation. */
 export type RawSettings = Readonly<Partial<Record<Key, string>>>;
 
@@ -58,8 +61,7 @@ export function camelCase(name: string): string {
 export function settingText(key: Key, value: unknown): string | undefined {
   if (typeof value === 'string') return value;
   if (['etcd-api', 'monitoring'].includes(key) && typeof value === 'boolean') return String(value);
-  if (!['peers', 'join', 'http-hosts'].includes(key) || typeof value !== 'object' || !value)
-    return undefined;
+  if (!LIST_KEYS.includes(key) || typeof value !== 'object' || !value) return undefined;
   const entries = Object.entries(value);
   if (entries.some(([, item]) => typeof item !== 'string')) return undefined;
   return (Array.isArray(value) ? value : entries.map((entry) => entry.join('='))).join(',');
