@@ -201,6 +201,26 @@ const START_GROUP = 3;
 
 const TOO_MANY_FIELDS = `too many fields (limit ${ETCD_SHAPE.itemsMax})`;
 
+/** What follows a tag: a single value, a packed list of numbers or a nested message. */
+type Content = 'value' | 'packed' | protobuf.Type;
+
+/** The results of `contentOf` by message type and tag. */
+const CONTENTS = new Map<protobuf.Type, Content[]>();
+const CACHED_TAGS = 1_024;
+
+function contentOf(type: protobuf.Type, tag: number): Content {
+  const wireType = tag & 7;
+  // Skipping a group would bypass both limits, and proto3 has no groups.
+  if (wireType === START_GROUP) throw new TypeError('groups are not supported');
+  const field = type.fieldsById[tag >>> 3];
+  if (field === undefined) return 'value';
+  const nested = field.resolvedType instanceof protobuf.Type ? field.resolvedType : undefined;
+  const expected = nested || field.bytes || field.type === 'string' ? DELIMITED : VARINT;
+  if (wireType === expected) return nested ?? 'value';
+  if (field.repeated && wireType === DELIMITED) return 'packed';
+  throw new TypeError(`${field.name} has the wrong wire type`);
+}
+
 /**
  * Throws if a field has the wrong wire type, or there are too many fields or levels. protobufjs
  * does not check wire types: it decodes every known field as its declared type.
@@ -213,26 +233,21 @@ function checkWireTypes(
 ): void {
   budget.levels -= 1;
   if (budget.levels < 0) throw new RangeError(`too many levels (limit ${ETCD_SHAPE.depthMax})`);
+  const contents = CONTENTS.get(type) ?? [];
+  CONTENTS.set(type, contents);
   while (reader.pos < end) {
     budget.fields -= 1;
     if (budget.fields < 0) throw new RangeError(TOO_MANY_FIELDS);
     const tag = reader.uint32();
-    const wireType = tag & 7;
-    // Skipping a group would bypass both limits, and proto3 has no groups.
-    if (wireType === START_GROUP) throw new TypeError('groups are not supported');
-    const field = type.fieldsById[tag >>> 3];
-    const nested = field?.resolvedType instanceof protobuf.Type ? field.resolvedType : undefined;
-    const expected = nested || field?.bytes || field?.type === 'string' ? DELIMITED : VARINT;
-    const isPacked = field?.repeated && wireType === DELIMITED;
-    if (field && wireType !== expected && !isPacked)
-      throw new TypeError(`${field.name} has the wrong wire type`);
-    if (isPacked && expected === VARINT) {
+    const content = contents[tag] ?? contentOf(type, tag);
+    if (content === 'value') reader.skipType(tag & 7);
+    else if (content === 'packed') {
       // Count each byte of a packed list as one field, because an element can be as short as one
       // byte.
       budget.fields -= reader.bytes().length;
       if (budget.fields < 0) throw new RangeError(TOO_MANY_FIELDS);
-    } else if (nested === undefined) reader.skipType(wireType);
-    else checkWireTypes(nested, reader, reader.uint32() + reader.pos, budget);
+    } else checkWireTypes(content, reader, reader.uint32() + reader.pos, budget);
+    if (tag < CACHED_TAGS) contents[tag] = content;
   }
   if (reader.pos > end) throw new RangeError(`a field exceeds its ${type.name}`);
   budget.levels += 1;
