@@ -1,3 +1,4 @@
+import { Coordinator, type CoordinatorOptions } from '@raftd/coordinator';
 import { lastIndex, Raft } from '@raftd/raft';
 import type { Logger, PeerHandlers, Ports } from '@raftd/server';
 import type { HttpRoute } from '@raftd/transport';
@@ -14,9 +15,10 @@ const LOOP_SAMPLE_MS = 100;
 
 /** Collects one node's metrics by wrapping the server's dependencies, and serves them over HTTP. */
 export class Monitor {
+  /** The state machine that this monitor observes. Pass this one to the server. */
+  readonly machine: Coordinator;
   readonly #recorded = new Instruments();
-  /** Pass this to the coordinator as its `observer`. */
-  readonly commands: CoordinatorObserver = new CoordinatorObserver(this.#recorded);
+  readonly #commands = new CoordinatorObserver(this.#recorded);
   readonly #consensus = new RaftObserver(this.#recorded);
   readonly #fsync = new Latency(
     this.#recorded.histogram('fsync_duration_seconds', 'Time to write and sync a log batch.'),
@@ -25,6 +27,10 @@ export class Monitor {
     this.#recorded.histogram('event_loop_delay_seconds', 'How late a 100 ms timer runs.'),
   );
   #loopTimer: NodeJS.Timeout | undefined;
+
+  constructor(options: CoordinatorOptions) {
+    this.machine = new Coordinator({ ...options, observer: this.#commands });
+  }
 
   observeLog(log: Logger): Logger {
     return countFailures(log, this.#recorded);
@@ -38,7 +44,7 @@ export class Monitor {
       log: countRefusals(ports.log, this.#recorded),
       createRaft: (options, loaded, nowMs) => {
         consensus.raft = new Raft(options, loaded, nowMs);
-        this.commands.replayedIndex = lastIndex(consensus.raft.state.log);
+        this.#commands.replayedIndex = lastIndex(consensus.raft.state.log);
         return consensus.raft;
       },
       storage: {
@@ -82,7 +88,8 @@ export class Monitor {
     const sources: Sources = {
       ...node,
       recorded: this.#recorded,
-      commands: this.commands,
+      machine: this.machine,
+      commands: this.#commands,
       consensus: this.#consensus,
       fsync: this.#fsync,
       loopDelay: this.#loopDelay,

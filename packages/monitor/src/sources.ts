@@ -8,7 +8,6 @@ import type { RaftObserver } from './metrics/raft-observer.js';
 /** What the daemon tells the monitor about its node. */
 export interface NodeSources {
   readonly server: Pick<Server, 'status' | 'notReady' | 'hasState'>;
-  readonly machine: Coordinator;
   readonly clusterName: string;
   readonly process: Pick<NodeJS.Process, 'cpuUsage' | 'memoryUsage'>;
   readonly tlsMode: 'off' | 'optional' | 'required';
@@ -23,6 +22,7 @@ export interface NodeSources {
 /** The data sources that the monitoring HTTP routes read. */
 export interface Sources extends NodeSources {
   readonly recorded: Instruments;
+  readonly machine: Coordinator;
   readonly commands: CoordinatorObserver;
   readonly consensus: RaftObserver;
   readonly fsync: Latency;

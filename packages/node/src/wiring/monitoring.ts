@@ -1,5 +1,4 @@
 import { hostname } from 'node:os';
-import type { Coordinator } from '@raftd/coordinator';
 import type { Monitor } from '@raftd/monitor';
 import type { Logger, Server } from '@raftd/server';
 import { type Gateway, hostOf, type HttpRoute, verboseReadiness } from '@raftd/transport';
@@ -10,7 +9,6 @@ import type { RaftdSettings } from '../settings/settings.js';
 export interface MonitoredNode {
   readonly settings: RaftdSettings;
   readonly server: Server;
-  readonly machine: Coordinator;
   readonly gateway: Gateway;
   readonly log: Logger;
   readonly certificates?: NodeCertificates | undefined;
@@ -30,7 +28,6 @@ export function startMonitoring(monitor: Monitor | undefined, node: MonitoredNod
   if (monitor === undefined) return [readiness];
   const sources = {
     server,
-    machine: node.machine,
     process,
     clusterName: settings.clusterName,
     certificateExpiryMs: () => certificates && certificateValidity(certificates.current)?.expiryMs,

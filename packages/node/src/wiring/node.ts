@@ -39,6 +39,8 @@ import { closeStorage } from '../host/storage.js';
 import { StoredAuth } from './stored-auth.js';
 import { clusterHash, systemClock, systemRandom, systemTimers } from '../host/system.js';
 
+const MACHINE_OPTIONS = { codec: commandCodec, snapshotCodec, auditChanges: auditedJobRequest };
+
 /** How long to retry listening. At boot, raftd may start before its address or DNS name exists. */
 const LISTEN_RETRY_FOR_MS = 30_000;
 const LISTEN_RETRY_EVERY_MS = 250;
@@ -70,7 +72,7 @@ export async function runNode(settings: RaftdSettings, context: NodeContext): Pr
   logWarnings(settings, context);
   context.certificates?.watch(context.log);
   const limits = chooseLimits(settings, context.log);
-  const monitor = settings.monitoring === false ? undefined : new Monitor();
+  const monitor = settings.monitoring === false ? undefined : new Monitor(MACHINE_OPTIONS);
   const entered = await enterCluster(settings, context.log);
   try {
     const log = monitor?.observeLog(context.log) ?? context.log;
@@ -86,7 +88,7 @@ async function assemble(
   context: LimitedContext,
   entered: EnteredCluster,
 ): Promise<RunningNode> {
-  const machine = makeCoordinator(context.monitor);
+  const machine = context.monitor?.machine ?? new Coordinator(MACHINE_OPTIONS);
   tuneHeapForGrowth(() => machine.state.keyBytes);
   // The closures below use these fields instead of `entered`, because a closure that referred to
   // `entered` would keep the whole loaded log in memory.
@@ -128,7 +130,7 @@ async function assemble(
   const listener: Listener = makeListener(settings, context, server, {
     routes: [
       apis.route,
-      ...startMonitoring(context.monitor, { ...context, settings, server, machine, gateway }),
+      ...startMonitoring(context.monitor, { ...context, settings, server, gateway }),
     ],
     http2: apis.http2,
     tls: certificates && { pems: () => certificates.current.normalized, optional, isMember },
@@ -150,15 +152,6 @@ async function assemble(
       await closeStorage(store);
     },
   };
-}
-
-function makeCoordinator(monitor: Monitor | undefined): Coordinator {
-  return new Coordinator({
-    codec: commandCodec,
-    snapshotCodec,
-    observer: monitor?.commands,
-    auditChanges: auditedJobRequest,
-  });
 }
 
 function makeServer(
