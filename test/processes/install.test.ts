@@ -86,7 +86,10 @@ async function expectFrozenWorkerFenced(project: string) {
   );
 }
 
-describe('installed from the git URL of HEAD', { timeout: INSTALL_MS }, () => {
+// It clones and builds the whole project, so only `npm run soak -- install` runs it.
+const FROM_GIT = { timeout: INSTALL_MS, skip: process.env['RAFTD_INSTALL_FROM_GIT'] !== '1' };
+
+describe('installed from the git URL of HEAD', FROM_GIT, () => {
   test('three nodes start, two workers campaign, and the frozen one is fenced', async (context) => {
     requireProgram(context, 'git', ['-C', ROOT, 'rev-parse', 'HEAD']);
     await expectFrozenWorkerFenced(await install(`git+${pathToFileURL(ROOT).href}`));

@@ -56,6 +56,11 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: [TEST, 'test/processes/port.test.ts'],
     environment: { RAFTD_PORT_CONNECTIONS: '50000' },
   },
+  install: {
+    about: 'an install from the git URL of HEAD, which builds the package',
+    args: [TEST, 'test/processes/install.test.ts', '-t', 'git URL'],
+    environment: { RAFTD_INSTALL_FROM_GIT: '1' },
+  },
   fuzz: {
     about: 'one million mutated frames, each given to every decoder',
     args: [TEST, 'packages/protocol/test/fuzz.test.ts'],

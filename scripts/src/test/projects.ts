@@ -34,19 +34,24 @@ export const SIM_BRANCHES: Percentages = { raft: 98, coordinator: 95 };
  * coverage.
  */
 const SLOW = [
+  'packages/cli/test/raftctl/commands.test.ts',
   'packages/client/test/crowd.test.ts',
   'packages/client/test/fail-closed.test.ts',
+  'packages/gateway/test/parsers.test.ts',
   'packages/protocol/test/fuzz.test.ts',
   'packages/server/test/catching-up.test.ts',
   'packages/server/test/state-checks.test.ts',
   'packages/storage/test/random-damage.test.ts',
   'packages/testing/test/grace-faults.test.ts',
+  'packages/testing/test/jobs/control.test.ts',
+  'packages/testing/test/jobs/limits.test.ts',
   'packages/testing/test/jobs/model.test.ts',
   'packages/testing/test/leases.test.ts',
   'packages/testing/test/lost-replies.test.ts',
   'packages/testing/test/reclaim.test.ts',
   'packages/testing/test/settlement.test.ts',
   'packages/testing/test/shards.test.ts',
+  'packages/testing/test/stale-knowledge.test.ts',
 ];
 
 /** Real three-node clusters. These must need no program other than Node.js. */
@@ -64,7 +69,9 @@ const SOAK = [
   'sim/test/liveness.property.test.ts',
   'sim/test/membership.property.test.ts',
   'sim/test/linearizability/fuzz.test.ts',
+  'sim/test/machines/etcd.property.test.ts',
   'sim/test/machines/fuzz-commands.test.ts',
+  'sim/test/machines/permissions.property.test.ts',
   'sim/test/storm/storms.test.ts',
 ];
 
@@ -96,7 +103,7 @@ export const PROJECTS: readonly TestProject[] = [
   },
   { name: 'pure', include: PURE, timeoutMs: 120_000, sharesProcess: true },
   { name: 'smoke', include: [SAFETY, ...SMOKE_PROCESSES], timeoutMs: 300_000 },
-  { name: 'slow', include: SLOW, timeoutMs: 300_000 },
+  { name: 'slow', include: SLOW, timeoutMs: 900_000 },
   {
     name: 'sim',
     include: [SIM],
@@ -115,9 +122,9 @@ export const SUITES: Readonly<Record<'quick' | 'full', readonly TestRun[]>> = {
     { projects: ['smoke'], workers: 1, backgroundNice: 0 },
   ],
   full: [
-    { projects: ['slow'] },
-    // Tests of real processes mostly wait, and the simulator's tests use the time that they leave.
+    // Tests of real processes mostly wait, and the others use the time that they leave.
     { projects: ['processes'], workers: 3 },
+    { projects: ['slow'], workers: 1, backgroundNice: 5 },
     { projects: ['sim'], workers: 1, backgroundNice: 5 },
   ],
 };
