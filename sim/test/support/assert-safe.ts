@@ -1,0 +1,22 @@
+import type * as fc from 'fast-check';
+import { runSchedule, type WorldProfile } from '../../src/index.js';
+import { assertHolds } from './assert-holds.js';
+import { scheduleArbitrary } from './schedule-arbitrary.js';
+import { counting, emptyTally, expectHappened, type Occurrence } from './situations.js';
+
+/** Runs schedules in worlds of this kind, and sees to it that they led somewhere. */
+export function assertSafe(
+  profile: fc.Arbitrary<WorldProfile>,
+  runs: number,
+  mustHappen: readonly Occurrence[],
+): void {
+  const tally = emptyTally();
+  assertHolds({
+    schedules: scheduleArbitrary(profile),
+    runs,
+    check: (schedule) => {
+      runSchedule(schedule, counting(tally));
+    },
+  });
+  expectHappened(tally, mustHappen);
+}
