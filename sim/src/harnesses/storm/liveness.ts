@@ -60,9 +60,8 @@ export async function demandLiveness(run: LivenessRun): Promise<void> {
   const unled = 'the healthy nodes have no common leader that commits entries';
   if (!(await waitFor(run, ELECTIONS_MAX * electionMs, leads, unled))) return;
   run.elected((cluster.trueMs - healedMs) / electionMs);
-  const settled = (): boolean => run.clientPool.isIdle;
   const open = (): string => `calls are still pending: ${run.clientPool.pending().join(', ')}`;
-  if (!(await waitFor(run, SETTLE_MS, settled, open))) return;
+  if (!(await waitForCalls(run, core, open))) return;
   const isSettled = (): boolean => hasSettled(cluster, core);
   const unsettled = (): string =>
     `the membership has not settled: ${describe(cluster.configuration)}`;
@@ -70,11 +69,37 @@ export async function demandLiveness(run: LivenessRun): Promise<void> {
   const isEqual = (): boolean => isConverged(votersOf(cluster, core));
   if (!(await waitFor(run, CONVERGE_MS, isEqual, 'the healthy nodes do not converge'))) return;
   demandEqualStates(run, votersOf(cluster, core));
-  if (!(await demandShown(run))) return;
+  if (!(await demandShown(run, core))) return;
   const changes = run.leaderChanges();
   if (!(await run.advance(cluster.trueMs + 2 * ELECTIONS_MAX * electionMs))) return;
   if (run.leaderChanges() === changes) return;
   run.fail('liveness', 'the healthy nodes changed their leader without a fault');
+}
+
+function waitForCalls(
+  run: LivenessRun,
+  core: readonly StormNode[],
+  complaint: () => string,
+): Promise<boolean> {
+  const endMs = run.cluster.trueMs + SETTLE_MS;
+  const isDone = (): boolean =>
+    run.clientPool.isIdle || (run.cluster.trueMs >= endMs && waitsForRoom(run, core));
+  return waitFor(run, SETTLE_MS, isDone, complaint);
+}
+
+/**
+ * Whether only campaigns are pending, and configured elections, which are never removed, use up
+ * `electionsMax`. A campaign that lost its queue position then retries until there is room.
+ */
+function waitsForRoom({ cluster, clientPool }: LivenessRun, core: readonly StormNode[]): boolean {
+  const state = votersOf(cluster, core)[0]?.machine?.state;
+  if (state?.settings === undefined) return false;
+  const kept = [...state.elections.values()].filter(
+    ({ settings, grants, queue }) =>
+      settings.permits + settings.lockDelayMs > 0 && grants.size + queue.size === 0,
+  );
+  const areCampaigns = clientPool.pending().every((call) => /: (lead|acquire),/.test(call));
+  return areCampaigns && kept.length >= state.settings.electionsMax;
 }
 
 /** Lets an unfinished bootstrap complete, which needs every node. */
@@ -200,7 +225,7 @@ function demandEqualStates({ fail }: LivenessRun, core: readonly StormNode[]): v
 }
 
 /** Requires every watch, on any node, to deliver all logged events. */
-async function demandShown(run: LivenessRun): Promise<boolean> {
+async function demandShown(run: LivenessRun, core: readonly StormNode[]): Promise<boolean> {
   const { cluster, clientPool } = run;
   cluster.observe({ type: 'phase', phase: 'converged' });
   const endMs = cluster.trueMs + SHOWN_MS;
@@ -211,7 +236,7 @@ async function demandShown(run: LivenessRun): Promise<boolean> {
   cluster.observe({ type: 'phase', phase: 'all-shown' });
   clientPool.endWatches();
   const open = (): string => `watches do not end: ${clientPool.pending().join(', ')}`;
-  return waitFor(run, SETTLE_MS, () => clientPool.isIdle, open);
+  return waitForCalls(run, core, open);
 }
 
 async function waitFor(
