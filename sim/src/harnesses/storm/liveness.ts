@@ -141,8 +141,11 @@ function healCore({ cluster, clientPool, plan }: LivenessRun, core: readonly Sto
     node.disk.free();
     if (core.includes(node)) continue;
     const broken = plan.broken.find(({ node: position }) => position === node.position);
+    const isDamaged = node.disk.isDamaged || node.disk.hasDamagedSnapshot;
     // A healthy node that was removed must not disrupt the cluster.
     if (broken !== undefined) breakForGood(cluster, node, broken.how);
+    // A node runs on with damaged files, and could lead although the core excludes it.
+    else if (isDamaged && node.view !== undefined) breakForGood(cluster, node, 'down');
   }
   const { links } = cluster.network;
   for (const from of core) for (const to of core) links.mend(from.position, to.position);
