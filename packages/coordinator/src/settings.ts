@@ -9,8 +9,9 @@ import type { ElectionSettings, HistoryLimits, Settings } from './types.js';
  * - 5: users and roles, and commands that name their sender.
  * - 6: the commands of the etcd and HTTP APIs.
  * - 7: removing a user disowns its leases, and large replies need not stay cached.
+ * - 8: locks in two commands, and renewals of several clients in one entry.
  */
-export const FEATURE_LEVEL = 7;
+export const FEATURE_LEVEL = 8;
 
 /**
  * The feature level (the version of the state machine's behavior) at which each feature becomes

@@ -25,7 +25,7 @@ export interface PackedRequests {
   readonly rows: readonly unknown[];
 }
 
-const HELLO_FIELDS: Readonly<Record<ProtocolVersion, number>> = { 1: 3, 2: 3, 3: 4, 4: 6 };
+const HELLO_FIELDS: Readonly<Record<ProtocolVersion, number>> = { 1: 3, 2: 3, 3: 4, 4: 6, 5: 6 };
 
 export function encodeClientFrame(
   frame: ClientToServerFrame,

@@ -33,7 +33,13 @@ import { packMessage, readMessage } from './peer-messages.js';
 
 const LANES: readonly PeerLane[] = ['control', 'bulk', 'snapshot'];
 const ANY = Number.MAX_SAFE_INTEGER;
-const HELLO_FIELDS: Readonly<Record<ProtocolVersion, number>> = { 1: 8, 2: 11, 3: 13, 4: 13 };
+const HELLO_FIELDS: Readonly<Record<ProtocolVersion, number>> = {
+  1: 8,
+  2: 11,
+  3: 13,
+  4: 13,
+  5: 13,
+};
 
 export function encodePeerFrame(
   frame: PeerFrame,

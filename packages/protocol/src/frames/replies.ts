@@ -93,7 +93,13 @@ function readBody(fields: readonly unknown[], version: ProtocolVersion): ReplyBo
 const ROLES: readonly Role[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
 const VERSION_CHARS_MAX = 64;
 const ADDRESS_CHARS_MAX = 512;
-const STATUS_FIELDS: Readonly<Record<ProtocolVersion, number>> = { 1: 11, 2: 15, 3: 18, 4: 18 };
+const STATUS_FIELDS: Readonly<Record<ProtocolVersion, number>> = {
+  1: 11,
+  2: 15,
+  3: 18,
+  4: 18,
+  5: 18,
+};
 
 function packStatus(status: NodeStatus, version: ProtocolVersion): readonly unknown[] {
   const fields = [

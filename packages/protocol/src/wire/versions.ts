@@ -3,12 +3,18 @@
  * offers one subprotocol per version and the other picks the newest that it supports. Fields that
  * the negotiated version lacks are not sent.
  */
-export type ProtocolVersion = 1 | 2 | 3 | 4;
+export type ProtocolVersion = 1 | 2 | 3 | 4 | 5;
 
-export const PROTOCOL_VERSION: ProtocolVersion = 4;
+export const PROTOCOL_VERSION: ProtocolVersion = 5;
 
 /** The WebSocket subprotocol of each supported version, newest first. */
-export const SUBPROTOCOLS: readonly string[] = ['raftd.v4', 'raftd.v3', 'raftd.v2', 'raftd.v1'];
+export const SUBPROTOCOLS: readonly string[] = [
+  'raftd.v5',
+  'raftd.v4',
+  'raftd.v3',
+  'raftd.v2',
+  'raftd.v1',
+];
 
 /** The newest supported subprotocol among those offered, if any. */
 export function chooseSubprotocol(offered: readonly string[]): string | undefined {
@@ -18,5 +24,6 @@ export function chooseSubprotocol(offered: readonly string[]): string | undefine
 export function versionOf(subprotocol: string): ProtocolVersion {
   if (subprotocol === 'raftd.v1') return 1;
   if (subprotocol === 'raftd.v2') return 2;
-  return subprotocol === 'raftd.v3' ? 3 : PROTOCOL_VERSION;
+  if (subprotocol === 'raftd.v3') return 3;
+  return subprotocol === 'raftd.v4' ? 4 : PROTOCOL_VERSION;
 }
