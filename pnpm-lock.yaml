@@ -144,6 +144,9 @@ importers:
       '@raftd/scripts':
         specifier: workspace:*
         version: link:../scripts
+      '@raftd/test':
+        specifier: workspace:*
+        version: link:../test
       etcd3:
         specifier: 1.1.2
         version: 1.1.2

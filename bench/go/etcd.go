@@ -19,9 +19,13 @@ func (e etcd) put(key string, value []byte)    { must(e.Put(e.Ctx(), key, string
 func (e etcd) get(key string)                  { must(e.Get(e.Ctx(), key)) }
 func (e etcd) close()                          { e.Close() }
 
-func (e etcd) lock(name string) (func(), func()) {
-	mutex := concurrency.NewMutex(must(concurrency.NewSession(e.Client)), name)
-	return func() { check(mutex.Lock(e.Ctx())) }, func() { check(mutex.Unlock(e.Ctx())) }
+func (e etcd) locker() func(string) func() {
+	session := must(concurrency.NewSession(e.Client))
+	return func(name string) func() {
+		mutex := concurrency.NewMutex(session, name)
+		check(mutex.Lock(e.Ctx()))
+		return func() { check(mutex.Unlock(e.Ctx())) }
+	}
 }
 
 // Uses one stream for all renewals, because KeepAliveOnce opens a new one for each.

@@ -24,7 +24,7 @@ type driver interface {
 	create(key string, value []byte)
 	put(key string, value []byte)
 	get(key string)
-	lock(name string) (acquire, release func())
+	locker() (acquire func(name string) (release func()))
 	lease() (renew func())
 	watch(key string, onChange func())
 	close()
@@ -74,6 +74,7 @@ func prepare(j job, drivers []driver) []func(turn int) time.Time {
 	released := make(chan time.Time, 1)
 	released <- time.Now()
 	steps := make([]func(int) time.Time, j.InFlight)
+	unique := time.Now().UnixMilli()
 	for worker := range steps {
 		d := drivers[worker%len(drivers)]
 		timed := func(run func(key int)) func(int) time.Time {
@@ -97,10 +98,20 @@ func prepare(j job, drivers []driver) []func(turn int) time.Time {
 				d.put(keys[key], value)
 				pending[key].Wait()
 			})
-		case "lock":
-			acquire, release := d.lock("/contended")
+		case "lock", "lock-new-names":
+			acquire, name := d.locker(), fmt.Sprintf("/own-%d", worker)
+			steps[worker] = func(turn int) time.Time {
+				start := time.Now()
+				if j.Operation == "lock-new-names" {
+					name = fmt.Sprintf("/new-%d-%d", unique, turn)
+				}
+				acquire(name)()
+				return start
+			}
+		case "handover":
+			acquire := d.locker()
 			steps[worker] = func(int) time.Time {
-				acquire()
+				release := acquire("/contended")
 				handover := time.Since(<-released)
 				released <- time.Now()
 				release()

@@ -39,10 +39,13 @@ func (z zooKeeper) get(key string) {
 	check(err)
 }
 
-func (z zooKeeper) lock(name string) (func(), func()) {
-	z.create(name, nil)
-	lock := zk.NewLock(z.Conn, name, everyone)
-	return func() { check(lock.Lock()) }, func() { check(lock.Unlock()) }
+// The library creates the parent node of a new name, and leaves it behind.
+func (z zooKeeper) locker() func(string) func() {
+	return func(name string) func() {
+		lock := zk.NewLock(z.Conn, name, everyone)
+		check(lock.Lock())
+		return func() { check(lock.Unlock()) }
+	}
 }
 
 // A notification has no value, so a change counts once the read that renews the watch returns.

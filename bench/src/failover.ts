@@ -14,10 +14,18 @@ export interface Fault {
   readonly keepsClient?: boolean;
 }
 
-export const KILL: Fault = { title: 'kill -9', signal: 'SIGKILL' };
+const KILL: Fault = { title: 'kill -9', signal: 'SIGKILL' };
 export const STOP: Fault = { title: 'SIGSTOP', signal: 'SIGSTOP' };
+export const STOP_CLIENT: Fault = withClient(STOP);
 
-export function withClient(fault: Fault): Fault {
+export const FAULTS: Readonly<Record<string, Fault>> = {
+  kill: KILL,
+  stop: STOP,
+  'kill-client': withClient(KILL),
+  'stop-client': STOP_CLIENT,
+};
+
+function withClient(fault: Fault): Fault {
   return { ...fault, title: `${fault.title}, connected client`, keepsClient: true };
 }
 

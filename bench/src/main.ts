@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { availableParallelism, cpus } from 'node:os';
 import { resolve } from 'node:path';
 import { inspect, parseArgs } from 'node:util';
@@ -6,10 +7,11 @@ import type { Context } from './context.js';
 import { measureDelay } from './delay.js';
 import { measureElections } from './elections.js';
 import { measureEtcdApi } from './etcd-api.js';
-import { KILL, measureFailover, STOP, withClient } from './failover.js';
+import { FAULTS, measureFailover } from './failover.js';
 import { measureFencing } from './fencing.js';
 import { measureGrowth } from './growth/growth.js';
 import { measureHandOvers } from './handover/handover.js';
+import { soakLocks } from './lock-soak.js';
 import { measureMonitoringJobs } from './monitoring-jobs.js';
 import { measureMonitoringCost, measureMonitoringScale } from './monitoring.js';
 import { tablesOf, writeDocument } from './report/document.js';
@@ -20,21 +22,34 @@ import { measureSecurity } from './security.js';
 import { measureStartup } from './startup.js';
 import { countSyncs } from './syncs.js';
 import { startEtcd } from './systems/etcd.js';
-import { startFloor } from './systems/floor.js';
 import { arePeersInstalled, INSTALL_PEERS, PEERS } from './systems/peers.js';
-import { startRaftd } from './systems/raftd.js';
+import { BASELINE, startRaftd } from './systems/raftd.js';
 import type { Start, System } from './systems/system.js';
 import { measureThroughput, WORKLOADS } from './throughput.js';
 
-const DEFAULT_PARTS = 'throughput,delay,failover,large-state,elections';
+const DEFAULT_PARTS = 'idle,throughput,delay,failover,large-state,elections';
+
+/** The options that `--targets` stands for. */
+const TARGETS = {
+  only: 'idle,throughput,failover,large-state',
+  workloads: 'memory,connections-256,put-1,renew,lock,handover,lock-new-names',
+  faults: 'stop,stop-client',
+};
+
+/** `memory` is sustained writes, which also warm up the servers for the other workloads. */
+const LOADS = { memory: 'memory' as const, ...WORKLOADS };
 
 /** A part adds to `context.figures`, or returns its own result for `--json`. */
 const PARTS: Readonly<Record<string, () => Promise<unknown>>> = {
+  idle,
   throughput,
   delay: () => eachSystem(measureDelay),
   failover,
-  'large-state': () => measureLargeState(context),
+  'large-state': async () => {
+    for (const start of ownStarts) await measureLargeState(context, start, positive('keys'));
+  },
   elections: () => measureElections(context, positive('elections')),
+  'lock-soak': () => soakLocks(context, lockMinutes()),
   'etcd-api': () => measureEtcdApi(context),
   syncs: () => eachSystem(countSyncs),
   'monitoring-cost': () => measureMonitoringCost(context),
@@ -50,27 +65,35 @@ const PARTS: Readonly<Record<string, () => Promise<unknown>>> = {
 const HELP = `npm run bench -- [options]
   --only LIST       ${Object.keys(PARTS).join(', ')}
                     (default: ${DEFAULT_PARTS})
-  --peers LIST      etcd, zookeeper or none (default: both, if installed)
-  --baseline FILE   also measure this bin/raftd.js of another checkout
-  --workloads LIST  ${Object.keys(WORKLOADS).join(', ')}
+  --targets         only the rows that have a target
+  --workloads LIST  only these rows of throughput:
+                    ${Object.keys(LOADS).join(', ')}
+  --faults LIST     only these rows of failover: ${Object.keys(FAULTS).join(', ')}
+  --peers LIST      ${Object.keys(PEERS).join(', ')} or none (default: all, if installed)
+  --baseline REF    also measure a commit, or the bin/raftd.js of a checkout, with its own client
   --seconds N       measured time of one round; warm-ups scale with it (default 1)
   --rounds N        rounds of each workload (default 5)
   --failover N      times that each leader is killed (default 5)
   --elections N     elections held through a failover (default 100000)
   --puts N          growth: writes to one cluster (default 5000000)
-  --keys N          growth: keys of 256 bytes (default 1000000)
+  --keys N          large-state, growth: keys of 256 bytes (default 1000000)
   --waiting LIST    queue: candidates that wait while a leader resigns (default 1,10000)
   --raftctl FILE    startup: an installed raftctl to measure (default: this checkout's)
   --write           update docs/benchmarks.md with the default parts that this run completes
-  --json            print all samples as one JSON document instead of the tables`;
+  --json            print all samples as one JSON document instead of the tables
+
+One row for raftd alone: --peers none --rounds 1 --workloads lock
+lock-soak runs for RAFTD_LOCK_MINUTES (default 10).`;
 
 const { values: flags, tokens } = parseArgs({
   tokens: true,
   options: {
-    only: { type: 'string', default: DEFAULT_PARTS },
+    only: { type: 'string' },
+    targets: { type: 'boolean', default: false },
+    faults: { type: 'string' },
     peers: { type: 'string' },
     baseline: { type: 'string' },
-    workloads: { type: 'string', default: Object.keys(WORKLOADS).join() },
+    workloads: { type: 'string' },
     seconds: { type: 'string', default: '1' },
     rounds: { type: 'string', default: '5' },
     failover: { type: 'string', default: '5' },
@@ -107,7 +130,8 @@ function choose<Item>(flag: string, list: string, known: Readonly<Record<string,
 }
 
 function peerNames(): string {
-  if (flags.peers === 'none' || arePeersInstalled()) return flags.peers ?? 'etcd,zookeeper';
+  if (flags.peers === 'none' || arePeersInstalled())
+    return flags.peers ?? Object.keys(PEERS).join();
   const message = `the peers are not installed; on Debian: ${INSTALL_PEERS}`;
   if (flags.peers !== undefined || flags.write) usageError(message);
   say(message);
@@ -118,32 +142,66 @@ async function eachSystem(measure: (context: Context, start: Start) => Promise<v
   for (const start of starts) await measure(context, start);
 }
 
-async function throughput(): Promise<void> {
+function partNames(): string {
+  const implied = [flags.workloads && 'throughput', flags.faults && 'failover'].filter(Boolean);
+  return flags.only ?? preset?.only ?? (implied.join() || DEFAULT_PARTS);
+}
+
+function lockMinutes(): number {
+  const minutes = Number(process.env['RAFTD_LOCK_MINUTES'] || 10);
+  return minutes > 0 ? minutes : usageError('RAFTD_LOCK_MINUTES must be a number above 0');
+}
+
+async function baselineBin(reference: string): Promise<string> {
+  if (existsSync(reference)) return resolve(reference);
+  if (!/^[0-9a-f]{7,40}$/.test(reference)) usageError('--baseline must be a commit id or a file');
+  const { buildRelease } = await import('@raftd/test/releases');
+  return (await buildRelease({ skip: usageError }, reference)).bin('raftd');
+}
+
+async function withSystems(
+  chosen: readonly (() => Promise<System>)[],
+  measure: (systems: readonly System[]) => Promise<void>,
+): Promise<void> {
   const systems: System[] = [];
   try {
-    for (const start of [...starts, startFloor]) systems.push(await start());
-    await measureIdle(context, systems);
-    for (const system of systems.slice(0, -1)) await measureLoaded(context, system);
-    await measureThroughput(context, systems, workloads);
+    for (const start of chosen) systems.push(await start());
+    await measure(systems);
   } finally {
     for (const system of systems) await system[Symbol.asyncDispose]();
   }
+}
+
+function idle(): Promise<void> {
+  return withSystems(starts, (systems) => measureIdle(context, systems));
+}
+
+function throughput(): Promise<void> {
+  const plain = peers.flatMap((peer) => peer.startPlain ?? []);
+  return withSystems([...starts, ...plain], async (systems) => {
+    const clusters = loads.includes('memory') ? systems.slice(0, starts.length) : [];
+    for (const cluster of clusters) await measureLoaded(context, cluster);
+    await measureThroughput(
+      context,
+      systems,
+      loads.filter((load) => load !== 'memory'),
+    );
+  });
 }
 
 async function failover(): Promise<void> {
   const kills = positive('failover');
   const timeouts = ['--heartbeat-interval=50', '--election-timeout=300'];
   const tuned: Start = () => startEtcd({ name: 'etcd, raftd timeouts', flags: timeouts });
-  for (const start of starts.includes(startEtcd) ? [...starts, tuned] : starts) {
+  for (const start of starts.includes(startEtcd) && !preset ? [...starts, tuned] : starts) {
     await using cluster = await start();
     const { protocol } = await cluster.target();
     // ZooKeeper waits ten seconds for a frozen leader.
-    const stops = Math.ceil(kills / (protocol === 'zookeeper' ? 5 : 2));
-    await measureFailover(context, cluster, KILL, kills);
-    await measureFailover(context, cluster, STOP, stops);
-    if (protocol !== 'raftd') continue;
-    await measureFailover(context, cluster, withClient(KILL), kills);
-    await measureFailover(context, cluster, withClient(STOP), stops);
+    const stops = protocol === 'zookeeper' ? Math.ceil(kills / 5) : kills;
+    for (const fault of faults) {
+      if (fault.keepsClient === true && protocol !== 'raftd') continue;
+      await measureFailover(context, cluster, fault, fault.signal === 'SIGSTOP' ? stops : kills);
+    }
   }
 }
 
@@ -157,7 +215,10 @@ async function startup(): Promise<unknown> {
 }
 
 function describeMachine(): string {
-  const versions = [`Node.js ${process.versions.node}`, ...peers.map((peer) => peer.version())];
+  const versions = [
+    `Node.js ${process.versions.node}`,
+    ...peers.flatMap((peer) => peer.version?.() ?? []),
+  ];
   const cores = `${availableParallelism()} cores (${cpus()[0]?.model})`;
   return `Measured on ${cores}:\n${versions.join(', ')}.`;
 }
@@ -166,7 +227,8 @@ function describeMachine(): string {
 function publisher(): (part: string, measured: readonly Figure[]) => void {
   const names = DEFAULT_PARTS.split(',');
   for (const token of tokens) {
-    if (token.kind !== 'option' || ['write', 'only', 'json'].includes(token.name)) continue;
+    if (token.kind !== 'option' || ['write', 'only', 'json', 'baseline'].includes(token.name))
+      continue;
     usageError(`--write publishes the default settings, so it cannot take --${token.name}`);
   }
   const machine = describeMachine();
@@ -174,7 +236,10 @@ function publisher(): (part: string, measured: readonly Figure[]) => void {
   const published = new Published(file, machine, names);
   return (part, measured) => {
     if (!names.includes(part)) return;
-    published.replace(part, measured);
+    published.replace(
+      part,
+      measured.filter(({ system }) => system !== BASELINE),
+    );
     if (published.missing.length === 0) writeDocument(published.figures, machine);
     else say(`saved ${part}; the page still needs ${published.missing.join()}`);
   };
@@ -190,16 +255,27 @@ process.on('SIGINT', () => process.exit(130)).on('SIGTERM', () => process.exit(1
 const figures = new Figures();
 const measureMs = positive('seconds') * 1000;
 const context: Context = { figures, rounds: positive('rounds'), measureMs, say };
-const workloads = choose('workloads', flags.workloads, WORKLOADS);
+const preset = flags.targets ? TARGETS : undefined;
+const loads = choose(
+  'workloads',
+  flags.workloads ?? preset?.workloads ?? Object.keys(LOADS).join(),
+  LOADS,
+);
+const faults = choose(
+  'faults',
+  flags.faults ?? preset?.faults ?? Object.keys(FAULTS).join(),
+  FAULTS,
+);
 const peers = choose('peers', peerNames(), PEERS);
-const starts: Start[] = [startRaftd, ...peers.map((peer) => peer.start)];
+const ownStarts: Start[] = [startRaftd];
 if (flags.baseline !== undefined) {
-  const bin = resolve(flags.baseline);
-  starts.push((options) => startRaftd({ ...options, name: 'baseline', bin }));
+  const bin = await baselineBin(flags.baseline);
+  ownStarts.push((options) => startRaftd({ ...options, name: BASELINE, bin }));
 }
+const starts = [...ownStarts, ...peers.flatMap((peer) => peer.start ?? [])];
 const results: Record<string, unknown> = { figures: figures.all };
 const publish = flags.write ? publisher() : undefined;
-for (const part of choose('only', flags.only, PARTS)) {
+for (const part of choose('only', partNames(), PARTS)) {
   const first = figures.all.length;
   try {
     results[part.name] = await part();

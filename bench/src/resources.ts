@@ -1,10 +1,10 @@
+import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import type { Context } from './context.js';
 import { cpuMs, largestMB } from './growth/usage.js';
 import { LoadGenerator } from './load/generator.js';
-import { startRaftd } from './systems/raftd.js';
-import type { System } from './systems/system.js';
+import type { Cluster, Start, System } from './systems/system.js';
 import { PUT_MANY } from './throughput.js';
 
 export const RESOURCES = {
@@ -12,9 +12,11 @@ export const RESOURCES = {
   idleCpu: 'Idle CPU of three nodes, % of a core',
   loadedMemory: 'Peak memory under puts to 1,000 keys, MB',
   largeMemory: 'Peak memory under puts to 1,000,000 keys, MB',
-  smallCost: 'Server CPU per put at 1,000 keys, µs',
   largeCost: 'Server CPU per put at 1,000,000 keys, µs',
+  restart: 'Restart of all nodes with 1,000,000 keys, s',
 } as const;
+
+const RESTART_MAX_MS = 300_000;
 
 /** Measures newly started systems side by side. */
 export async function measureIdle(context: Context, systems: readonly System[]): Promise<void> {
@@ -44,14 +46,41 @@ export async function measureLoaded(
   figures.add('resources', RESOURCES.loadedMemory, system.name, largestMB(system.pids(), 'VmHWM'));
 }
 
-export async function measureLargeState({ figures, measureMs }: Context): Promise<void> {
-  await using system = await startRaftd();
-  await using load = new LoadGenerator(system);
-  const add = (row: string, value: number): void => figures.add('resources', row, 'raftd', value);
-  const small = await load.run(PUT_MANY, { warmupMs: 12 * measureMs, measureMs: 20 * measureMs });
-  add(RESOURCES.smallCost, small.cpuMicros);
+export async function measureLargeState(
+  { figures, measureMs }: Context,
+  start: Start,
+  keys: number,
+): Promise<void> {
+  await using cluster = await start();
+  await using load = new LoadGenerator(cluster);
+  const add = (row: string, value: number): void =>
+    figures.add(
+      'resources',
+      row.replace('1,000,000', keys.toLocaleString('en')),
+      cluster.name,
+      value,
+    );
   // Long enough to include a snapshot of the large state.
   const timing = { warmupMs: 0, measureMs: 20 * measureMs };
-  add(RESOURCES.largeCost, (await load.run({ ...PUT_MANY, keys: 1_000_000 }, timing)).cpuMicros);
-  add(RESOURCES.largeMemory, largestMB(system.pids(), 'VmHWM'));
+  add(RESOURCES.largeCost, (await load.run({ ...PUT_MANY, keys }, timing)).cpuMicros);
+  add(RESOURCES.largeMemory, largestMB(cluster.pids(), 'VmHWM'));
+  add(RESOURCES.restart, await restartSeconds(cluster));
+}
+
+/** Kills all nodes, and returns the time from their start to the first acknowledged write. */
+async function restartSeconds(cluster: Cluster): Promise<number> {
+  const pids = cluster.pids();
+  for (const pid of pids) process.kill(pid, 'SIGKILL');
+  while (pids.some((pid) => existsSync(`/proc/${pid}`))) await sleep(10);
+  const started = performance.now();
+  await Promise.all(pids.map((_, node) => cluster.restart(node)));
+  for (let attempt = 0; ; attempt += 1) {
+    try {
+      await cluster.probe(attempt % pids.length, '/restarted');
+      return (performance.now() - started) / 1000;
+    } catch (error) {
+      if (performance.now() - started > RESTART_MAX_MS) throw error;
+      await sleep(50);
+    }
+  }
 }

@@ -21,37 +21,47 @@ function workload(
 export const PUT_ONE: NamedWorkload = workload('Put, 1 in flight', 'put', 1);
 export const PUT_MANY: NamedWorkload = workload('Put, 1,000 in flight', 'put', 1_000);
 export const PUT_CONNECTIONS: NamedWorkload = workload('Put, 256 connections', 'put', 256, 256);
-export const LOCK: NamedWorkload = workload('Lock handover, lease reused', 'lock', 8, 8, 1);
-export const LOCK_NEW_LEASE: NamedWorkload = {
-  ...LOCK,
-  title: 'Lock handover, new lease each time',
-  operation: 'lock-new-lease',
-};
+export const LOCK: NamedWorkload = workload('Lock and release, fixed names', 'lock', 64, 8, 0);
+export const LOCK_NEW_NAMES: NamedWorkload = workload(
+  'Lock and release, new names',
+  'lock-new-names',
+  64,
+  8,
+  0,
+);
+export const HANDOVER: NamedWorkload = workload('Lock handover', 'handover', 8, 8, 0);
+export const RENEW: NamedWorkload = workload('Lease renewal, 64 in flight', 'renew', 64, 1, 0);
 
+/** New lock names come last, because they leave state behind. */
 export const WORKLOADS: Readonly<Record<string, NamedWorkload>> = {
   'put-1000': PUT_MANY,
   'connections-256': PUT_CONNECTIONS,
   'put-1': PUT_ONE,
   'get-1': workload('Get, 1 in flight', 'get', 1, 1, 64),
-  lock: LOCK,
-  'lock-new-lease': LOCK_NEW_LEASE,
-  renew: workload('Lease renewal, 64 in flight', 'renew', 64, 1, 1),
+  renew: RENEW,
   watch: workload('Put seen by 100 of 10,000 watches', 'watch', 10, 100, 100),
   'connections-2000': workload('Put, 2,000 connections', 'put', 2_000, 2_000),
+  lock: LOCK,
+  handover: HANDOVER,
+  'handover-on-lease': workload('Lock handover with `onLease`', 'handover-on-lease', 8, 8, 0),
+  'lock-new-names': LOCK_NEW_NAMES,
 };
 
+const LOCKS = ['lock', 'lock-new-names'];
 const OPERATIONS = {
-  raftd: ['put', 'get', 'lock', 'lock-new-lease', 'renew', 'watch'],
-  etcd: ['put', 'get', 'lock', 'renew', 'watch'],
-  zookeeper: ['put', 'get', 'lock', 'watch'],
+  raftd: ['put', 'get', ...LOCKS, 'handover', 'handover-on-lease', 'renew', 'watch'],
+  etcd: ['put', 'get', ...LOCKS, 'handover', 'renew', 'watch'],
+  zookeeper: ['put', 'get', ...LOCKS, 'handover', 'watch'],
   floor: ['put'],
+  redis: LOCKS,
+  postgres: [...LOCKS, 'handover'],
 };
 
 export function record(
   { figures, say }: Context,
   row: string,
   system: string,
-  { perSecond, p50Ms, p99Ms, cpuMicros }: Sample,
+  { perSecond, p50Ms, p99Ms, cpuMicros, clientCpuMicros }: Sample,
   client = '',
 ): void {
   figures.add('rate', row, system, perSecond, client);
@@ -59,7 +69,9 @@ export function record(
   figures.add('p50', row, system, p50Ms, client);
   figures.add('p99', row, system, p99Ms, client);
   figures.add('cpu', row, system, cpuMicros, client);
-  const cost = `p50 ${format(p50Ms)} ms, ${format(cpuMicros)} µs of server CPU`;
+  figures.add('client', row, system, clientCpuMicros, client);
+  const cpu = `servers ${format(cpuMicros)} µs, client ${format(clientCpuMicros)} µs`;
+  const cost = `p50 ${format(p50Ms)} ms, CPU: ${cpu}`;
   say(`${row}: ${system} ${client}: ${format(perSecond)}/s, ${cost}`);
 }
 
@@ -77,15 +89,17 @@ export async function measureThroughput(
     for (const one of workloads) {
       // Opening thousands of connections or watches takes longer than measuring them.
       const isLarge = one.connections > 1_000 || one.operation === 'watch';
-      // Puts do not warm up the lock code, and handovers are too slow to do so in two seconds.
-      const firstWarmupMs = (one === LOCK ? 15 : 2) * measureMs;
+      // Puts do not warm up the lock code.
+      const firstWarmupMs = (one === LOCK || one === HANDOVER ? 6 : 2) * measureMs;
       for (let round = 0; round < (isLarge ? 1 : rounds); round += 1) {
         for (const { system, client, load } of runners) {
-          if (!OPERATIONS[(await system.target()).protocol].includes(one.operation)) continue;
+          const { protocol } = await system.target();
+          if (!OPERATIONS[protocol].includes(one.operation)) continue;
+          const isDatabase = protocol === 'redis' || protocol === 'postgres';
           const isPlainPut = one.operation === 'put' && one.connections === 1;
           if (client !== system.clients[0] && !isPlainPut) continue;
           const timing = {
-            warmupMs: round === 0 ? firstWarmupMs : measureMs / 4,
+            warmupMs: round === 0 ? (isDatabase ? measureMs : firstWarmupMs) : measureMs / 4,
             measureMs: isLarge ? rounds * measureMs : measureMs,
           };
           record(context, one.title, system.name, await load.run(one, timing), client);

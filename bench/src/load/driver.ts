@@ -1,10 +1,10 @@
-/** One connected client. Only raftd's has the optional methods; other systems run those from Go. */
+/** One connected client. etcd and ZooKeeper run the optional methods from Go. */
 export interface Driver {
   put(key: string, value: Uint8Array): Promise<unknown>;
   /** Resolves to undefined if the key is missing. */
   get(key: string): Promise<Uint8Array | undefined>;
-  /** Returns a function that acquires the lock and resolves to its release function. */
-  lock?(name: string, reusesLease: boolean): () => Promise<() => Promise<void>>;
+  /** Returns a function that acquires a lock and resolves to its release function. */
+  locker?(reusesLease: boolean): (name: string) => Promise<() => Promise<void>>;
   /** Grants a lease and returns a function that renews it. */
   lease?(): Promise<() => Promise<unknown>>;
   watch?(key: string, onChange: () => void): Promise<unknown>;

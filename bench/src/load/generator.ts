@@ -16,6 +16,7 @@ export interface Sample extends JobResult {
   readonly perSecond: number;
   /** CPU time of all servers together, per operation. */
   readonly cpuMicros: number;
+  readonly clientCpuMicros: number;
 }
 
 /** A client process. It runs many jobs, so that its code stays compiled between them. */
@@ -34,21 +35,26 @@ export class LoadGenerator {
     this.#closed = once(this.#child, 'close');
   }
 
+  get pid(): number {
+    return this.#child.pid as number;
+  }
+
   /** `onMark` is called at the start and at the end of the measured time. */
   async run(workload: Workload, timing: Timing, onMark?: () => void): Promise<Sample> {
     const job: Job = { ...(await this.#system.target()), ...workload, ...timing, valueBytes: 256 };
     this.#child.stdin.write(`${JSON.stringify(job)}\n`);
-    const mark = async (): Promise<number> => {
+    const mark = async (): Promise<{ servers: number; client: number }> => {
       await this.#line();
       onMark?.();
-      return totalCpuMs(this.#system.pids());
+      return { servers: totalCpuMs(this.#system.pids()), client: totalCpuMs([this.pid]) };
     };
     const [before, after] = [await mark(), await mark()];
     const result = JSON.parse(await this.#line()) as JobResult;
     return {
       ...result,
       perSecond: (result.operations / timing.measureMs) * 1000,
-      cpuMicros: ((after - before) * 1000) / result.operations,
+      cpuMicros: ((after.servers - before.servers) * 1000) / result.operations,
+      clientCpuMicros: ((after.client - before.client) * 1000) / result.operations,
     };
   }
 

@@ -2,17 +2,28 @@ import type { ConnectOptions } from '@raftd/client';
 
 /** What a client needs to connect. It must survive JSON encoding. */
 export interface Target {
-  readonly protocol: 'raftd' | 'etcd' | 'zookeeper' | 'floor';
+  readonly protocol: 'raftd' | 'etcd' | 'zookeeper' | 'floor' | 'redis' | 'postgres';
   /** The endpoints, with the leader's first. */
   readonly addresses: readonly string[];
   readonly clientOptions?: ConnectOptions | undefined;
+  /** The URL of another checkout's `@raftd/client`. */
+  readonly clientModule?: string | undefined;
 }
 
 export interface Workload {
-  readonly operation: 'put' | 'get' | 'lock' | 'lock-new-lease' | 'renew' | 'watch';
+  readonly operation:
+    | 'put'
+    | 'get'
+    | 'lock'
+    | 'lock-new-names'
+    | 'handover'
+    | 'handover-on-lease'
+    | 'renew'
+    | 'watch';
   readonly connections: number;
   /** Workers with one request each, spread over the connections. */
   readonly inFlight: number;
+  /** Keys that are written before the warm-up. */
   readonly keys: number;
 }
 

@@ -28,6 +28,8 @@ async function run(job: Job): Promise<JobResult> {
       }
     }),
   ]);
+  // The servers' CPU time is read first, because PostgreSQL's processes end with the connections.
+  await sleep(50);
   await Promise.all(drivers.map((driver) => driver.close()));
   return {
     operations: microseconds.count,

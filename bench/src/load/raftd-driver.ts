@@ -1,22 +1,25 @@
-import { connect, type ConnectOptions, type Lease } from '@raftd/client';
+import * as own from '@raftd/client';
 
 import type { Driver } from './driver.js';
+import type { Target } from './job.js';
 
 /** Below the cluster's limit of campaigns per lease. */
 const ACQUIRES_PER_LEASE = 5_000;
 
 export async function connectRaftd(
   addresses: readonly string[],
-  options?: ConnectOptions,
+  { clientOptions, clientModule }: Target,
 ): Promise<Driver> {
-  const client = await connect(addresses, options);
+  const { connect } =
+    clientModule === undefined ? own : ((await import(clientModule)) as typeof own);
+  const client = await connect(addresses, clientOptions);
   return {
     put: (key, value) => client.put(key, value),
     get: async (key) => (await client.get(key))?.value,
-    lock: (name, reusesLease) => {
-      let onLease: Lease | undefined;
+    locker: (reusesLease) => {
+      let onLease: own.Lease | undefined;
       let acquires = 0;
-      return async () => {
+      return async (name) => {
         if (reusesLease && acquires % ACQUIRES_PER_LEASE === 0) onLease = await client.lease();
         acquires += 1;
         const held = await client.lock(name).acquire({ onLease });

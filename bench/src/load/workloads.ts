@@ -32,6 +32,7 @@ export async function prepare(job: Job, drivers: readonly Driver[]): Promise<Ste
       });
     });
   let releasedAt = performance.now();
+  const unique = Date.now();
   return parallel(job.inFlight, 32, async (worker): Promise<Step> => {
     const driver = driverAt(worker);
     switch (job.operation) {
@@ -45,11 +46,20 @@ export async function prepare(job: Job, drivers: readonly Driver[]): Promise<Ste
       case 'watch':
         return (turn) => Promise.all([seenByAll(keyAt(turn)), driver.put(keyAt(turn), value)]);
       case 'lock':
-      case 'lock-new-lease': {
-        assert(driver.lock !== undefined);
-        const acquire = driver.lock('contended', job.operation === 'lock');
+      case 'lock-new-names': {
+        assert(driver.locker !== undefined);
+        const acquire = driver.locker(false);
+        return async (turn) => {
+          const name = job.operation === 'lock' ? `own-${worker}` : `new-${unique}-${turn}`;
+          await (await acquire(name))();
+        };
+      }
+      case 'handover':
+      case 'handover-on-lease': {
+        assert(driver.locker !== undefined);
+        const acquire = driver.locker(job.operation === 'handover-on-lease');
         return async () => {
-          const release = await acquire();
+          const release = await acquire('contended');
           const handoverMs = performance.now() - releasedAt;
           releasedAt += handoverMs;
           await release();

@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 
 import { type Figure, type Figures, format, median, type Table } from './figures.js';
 import { plot } from './plot.js';
-import { targetRows } from './targets.js';
+import { baselineRows, targetRows } from './targets.js';
 
 const DOCS = new URL('../../../docs/', import.meta.url);
 
@@ -11,6 +11,7 @@ const TITLES: Readonly<Record<Table, string>> = {
   p50: 'Median latency, ms',
   p99: '99th percentile latency, ms',
   cpu: 'Server CPU per operation, µs',
+  client: 'Client CPU per operation, µs',
   failover: 'Write outage, ms',
   resources: 'Resource',
   elections: 'Count',
@@ -39,7 +40,9 @@ export function tablesOf(figures: Figures): Record<string, string> {
       .map((row) => [row, ...systems.map((system) => cell(figures.best(table, row, system)))]);
     return [table, markdown([TITLES[table], ...systems], rows)];
   });
-  tables.push(['targets', markdown(['raftd', 'Measured', 'Target', 'Met'], targetRows(figures))]);
+  const verdict = ['Measured', 'Target', 'Met'];
+  tables.push(['baseline', markdown(['raftd ÷ baseline', ...verdict], baselineRows(figures))]);
+  tables.push(['targets', markdown(['raftd', ...verdict], targetRows(figures))]);
   return Object.fromEntries(tables.filter(([, text]) => text !== ''));
 }
 

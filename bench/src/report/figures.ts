@@ -8,7 +8,15 @@ export interface Figure {
   readonly samples: number[];
 }
 
-export type Table = 'rate' | 'p50' | 'p99' | 'cpu' | 'failover' | 'resources' | 'elections';
+export type Table =
+  | 'rate'
+  | 'p50'
+  | 'p99'
+  | 'cpu'
+  | 'client'
+  | 'failover'
+  | 'resources'
+  | 'elections';
 
 export function median(samples: readonly number[]): number {
   const sorted = samples.toSorted((a, b) => a - b);

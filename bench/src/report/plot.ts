@@ -1,9 +1,9 @@
 import { type Figures, format, median, type Table } from './figures.js';
 
-const COLORS = ['#0969da', '#bc4c00', '#57ab5a', '#8c959f'];
+const COLORS = ['#0969da', '#bc4c00', '#57ab5a', '#8c959f', '#a40e26', '#8250df'];
 const PANEL_WIDTH = 420;
-const LABEL_WIDTH = 140;
-const BAR_WIDTH = 220;
+const LABEL_WIDTH = 160;
+const BAR_WIDTH = 200;
 const LINE = 18;
 
 /** Draws one bar chart per row, each with its own scale from zero. Lines show the sample range. */

@@ -1,18 +1,25 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 
+import { findDatabaseProgram } from '@raftd/scripts';
+
+import { startPostgresSystem, startRedisSystem } from './databases.js';
 import { startEtcd } from './etcd.js';
-import type { Start } from './system.js';
+import { startFloor } from './floor.js';
+import type { Start, System } from './system.js';
 import { startZooKeeper, ZOOKEEPER_JAR } from './zookeeper.js';
 
 export interface Peer {
-  readonly start: Start;
-  readonly version: () => string;
+  /** Starts a cluster, which runs every part. */
+  readonly start?: Start;
+  /** Starts a system without elections, which runs only some workloads. */
+  readonly startPlain?: () => Promise<System>;
+  readonly version?: () => string;
 }
 
 export const INSTALL_PEERS: string =
   'apt-get install etcd-server zookeeper golang-go golang-etcd-server-dev ' +
-  'golang-github-samuel-go-zookeeper-dev';
+  'golang-github-samuel-go-zookeeper-dev redis-server postgresql';
 
 function versionOf(command: string, ...args: string[]): string {
   return /\d+(\.\d+)+/.exec(execFileSync(command, args, { encoding: 'utf8' }))?.[0] ?? 'unknown';
@@ -27,11 +34,25 @@ export const PEERS: Readonly<Record<string, Peer>> = {
       return `ZooKeeper ${own} on Java ${versionOf('java', '--version')}`;
     },
   },
+  floor: { startPlain: startFloor },
+  redis: {
+    startPlain: startRedisSystem,
+    version: () => `Redis ${databaseVersion('redis-server')}`,
+  },
+  postgres: {
+    startPlain: startPostgresSystem,
+    version: () => `PostgreSQL ${databaseVersion('postgres')}`,
+  },
 };
+
+function databaseVersion(name: string): string {
+  return versionOf(findDatabaseProgram(name) ?? name, '--version');
+}
 
 export function arePeersInstalled(): boolean {
   const libraries = ['go.etcd.io/etcd/clientv3', 'github.com/samuel/go-zookeeper'];
   return (
+    ['redis-server', 'postgres'].every((name) => findDatabaseProgram(name) !== undefined) &&
     ['etcd', 'java', 'go'].every((name) => spawnSync(name, ['--version']).error === undefined) &&
     [ZOOKEEPER_JAR, ...libraries.map((name) => `/usr/share/gocode/src/${name}`)].every(existsSync)
   );

@@ -1,4 +1,4 @@
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 
 import { connect, type ConnectOptions } from '@raftd/client';
 import { allocatePorts } from '@raftd/scripts';
@@ -8,6 +8,9 @@ import { awaitLeader, type Cluster, leaderFirst, type SystemOptions } from './sy
 
 const BIN = fileURLToPath(new URL('../bin/raftd.js', import.meta.resolve('@raftd/cli')));
 
+/** The name of another commit's results. */
+export const BASELINE = 'baseline';
+
 /** A failover probe gives up this soon, so that waiting clients do not add load. */
 const PROBE_TIMEOUT_MS = 200;
 
@@ -16,7 +19,7 @@ export interface RaftdOptions extends SystemOptions {
   readonly clientOptions?: ConnectOptions;
   /** Default: `ws`. */
   readonly scheme?: string;
-  /** The `raftd` script. Default: this checkout's. */
+  /** The `raftd` script. The load uses the client of its checkout. Default: this checkout's. */
   readonly bin?: string;
 }
 
@@ -50,6 +53,7 @@ export async function startRaftd(options: RaftdOptions = {}): Promise<Cluster> {
         protocol: 'raftd',
         addresses: leaderFirst(addresses, await leader()),
         clientOptions,
+        clientModule: options.bin && new URL('../../client/dist/index.js', pathToFileURL(bin)).href,
       };
     },
     pids: processes.pids,

@@ -4,7 +4,7 @@ import type { Target } from '../load/job.js';
 
 export type ClientLanguage = 'Node.js' | 'Go';
 
-/** Three server processes. Disposing it kills them and deletes their data. */
+/** The server processes of one product. Disposing it kills them and deletes their data. */
 export interface System extends AsyncDisposable {
   readonly name: string;
   /** The first client runs every workload. Others run puts on one connection. */

@@ -71,6 +71,11 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: [TEST, 'test/processes/overload.test.ts'],
     environment: { RAFTD_OVERLOAD_SECONDS: '60' },
   },
+  locks: {
+    about: 'ten minutes of locks on new names at full speed: no error or election, flat memory',
+    args: ['bench/dist/main.js', '--only', 'lock-soak', '--peers', 'none'],
+    environment: { RAFTD_LOCK_MINUTES: '10' },
+  },
   overlap: {
     about: '100 failovers of real workers for each kind of fault',
     args: [TEST, 'test/processes/overlap.test.ts'],
