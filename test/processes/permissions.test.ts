@@ -58,6 +58,8 @@ const COMMANDS = [
   ['campaign', OWNER],
   ['campaign', WORKERS, { lease: 'unknown' }],
   ['withdraw', ['owner', 'operator']],
+  ['acquire', WORKERS, () => ({ lease: randomUUID(), campaignId: randomUUID() })],
+  ['release', OWNER],
   ['reclaim', OWNER],
   ['fence-advance', ['owner', 'operator'], ({ election }) => ({ resource: election })],
   ['election-evict', OPERATOR, ({ token }) => ({ expectToken: token })],

@@ -1,4 +1,5 @@
 /** The `*Context` interfaces list the members of `ClientCore` that each module may use. */
+import type { LeaseId } from '@raftd/protocol';
 import type { Connection } from './calls/connection.js';
 import type { Endpoints } from './calls/endpoints.js';
 import type { Requests } from './calls/requests.js';
@@ -23,6 +24,8 @@ export interface CallContext {
   readonly options: CoreOptions;
   readonly requests: Pick<Requests, 'submit' | 'submitTraced' | 'start' | 'connectionErrors'>;
   readonly closing: AbortSignal;
+  /** The last attempt number of each lease that was renewed by its id. It may be outdated. */
+  readonly lastAttempts: Map<LeaseId, number>;
   assertOpen(): void;
   background(work: Promise<unknown>): void;
 }
@@ -44,6 +47,8 @@ export interface LeaseContext extends WatchContext {
   readonly worker: { readonly canKill: boolean } | undefined;
   readonly loop: LoopWatch;
   readonly metrics: Metrics;
+  /** When the `acquire` command may be tried again, on the monotonic clock. */
+  acquireFromMs: number;
   ended(inDoubt: boolean): RaftdError;
   untilClosed<T>(asking: Promise<T>): Promise<T>;
 }

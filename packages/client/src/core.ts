@@ -1,5 +1,5 @@
 import { setMaxListeners } from 'node:events';
-import type { ErrorBody } from '@raftd/protocol';
+import type { ErrorBody, LeaseId } from '@raftd/protocol';
 import { ClusterTime } from './calls/cluster-time.js';
 import type { Connection } from './calls/connection.js';
 import type { Endpoints } from './calls/endpoints.js';
@@ -31,6 +31,8 @@ export class ClientCore implements LeaseContext, OperatorContext {
   readonly metrics: Metrics;
   readonly idle = { ref: true };
   readonly resumes: ResumeQueue;
+  readonly lastAttempts: Map<LeaseId, number> = new Map();
+  acquireFromMs: number = Number.NEGATIVE_INFINITY;
   readonly #waiters = new Set<() => void>();
   readonly #tracked = new Set<Closable>();
   readonly #background = new Set<Promise<void>>();

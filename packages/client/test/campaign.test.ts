@@ -3,6 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { Client } from '../src/client.js';
 import { decodeMetadata } from '../src/elections/metadata.js';
 import { FakeCluster } from './harness/cluster.js';
+import { does } from './harness/coordinator.js';
 import { lead, TTL } from './harness/lead.js';
 import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
@@ -12,16 +13,16 @@ let cluster: FakeCluster;
 let client: Client;
 let other: Client;
 
-beforeEach(async () => {
+async function start(featureLevel: number): Promise<void> {
   world = new World();
-  cluster = new FakeCluster(world);
+  cluster = new FakeCluster(world, 3, featureLevel);
   client = await cluster.connect({ to: [1], silenceMs: 1_000 });
   other = await cluster.connect({ to: [1], silenceMs: 1_000 });
-});
+}
 
 const queue = () => cluster.state.election('e')?.queue ?? [];
 const leader = () => cluster.state.election('e')?.leader;
-const campaigns = () => cluster.state.applied.filter(({ type }) => type === 'campaign');
+const campaigns = () => cluster.state.applied.filter((one) => does(one, 'campaign'));
 const wait = (candidate: string, options: object = {}) =>
   watchOutcome(client.election('e').campaign({ candidate, ttlMs: TTL, ...options }));
 
@@ -32,7 +33,16 @@ async function occupied() {
 
 const FULL = { code: 'CAPACITY_REACHED', what: 'queueMax', limit: 1 } as const;
 
-describe('a campaign', () => {
+// Below level 8, the lease and the campaign are separate commands.
+describe.each([7, 8])('a campaign at feature level %i', (level) => {
+  beforeEach(async () => {
+    await start(level);
+    for (const one of [client, other])
+      if (level < 8) (await lead(world, one)).resign().catch(() => undefined);
+    await world.advance(20);
+    cluster.state.applied.length = 0;
+  });
+
   it('wins a vacant election with the token the state machine gave', async () => {
     const leadership = await lead(world, client, { metadata: { host: 'h' } });
     expect(leadership.token).toBe(leader()?.token);
@@ -243,7 +253,7 @@ describe('a campaign', () => {
     cluster.node(1).script = (request, usual) => {
       const body = usual();
       if (request.type !== 'command') return body;
-      if (request.logged.command.type !== 'campaign') return body;
+      if (!does(request.logged.command, 'campaign')) return body;
       const refusal = { code: 'REPLY_DROPPED', sequence: 2 } as const;
       return { type: 'command', result: { type: 'refused', refusal } };
     };
@@ -262,7 +272,7 @@ describe('a campaign', () => {
     const limit = { type: 'refused', refusal: FULL } as const;
     const tries: number[] = [];
     cluster.node(1).script = (request, usual) => {
-      if (request.type !== 'command' || request.logged.command.type !== 'campaign') return usual();
+      if (request.type !== 'command' || !does(request.logged.command, 'campaign')) return usual();
       tries.push(world.nowMs);
       return { type: 'command', result: limit };
     };
@@ -289,7 +299,7 @@ describe('a campaign', () => {
     async (code) => {
       const refusal = { code, field: 'candidate', limit: 1, reason: 'as the test has it' };
       cluster.node(1).script = (request, usual) =>
-        request.type === 'command' && request.logged.command.type === 'campaign'
+        request.type === 'command' && does(request.logged.command, 'campaign')
           ? { type: 'command', result: { type: 'refused', refusal } }
           : usual();
       const running = watchOutcome(
@@ -319,7 +329,7 @@ describe('a campaign', () => {
     const stop = new AbortController();
     cluster.node(1).script = (request, usual) => {
       const body = usual();
-      const lost = request.type === 'command' && request.logged.command.type === 'campaign';
+      const lost = request.type === 'command' && does(request.logged.command, 'campaign');
       return lost ? undefined : body;
     };
     const waiting = wait('b', { signal: stop.signal });
@@ -336,7 +346,7 @@ describe('a campaign', () => {
     const stop = new AbortController();
     const held: (() => ReplyBody)[] = [];
     cluster.node(1).script = (request, usual) => {
-      const late = request.type === 'command' && request.logged.command.type === 'campaign';
+      const late = request.type === 'command' && does(request.logged.command, 'campaign');
       if (!late) return usual();
       held.push(usual);
       return undefined;

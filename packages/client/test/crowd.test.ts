@@ -2,6 +2,7 @@ import type { ClientRequest } from '@raftd/protocol';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Client } from '../src/client.js';
 import { FakeCluster } from './harness/cluster.js';
+import { does } from './harness/coordinator.js';
 import { lead } from './harness/lead.js';
 import { valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
@@ -21,7 +22,7 @@ beforeEach(async () => {
 });
 
 const isGrant = (request: ClientRequest): boolean =>
-  request.type === 'command' && request.logged.command.type === 'lease-grant';
+  request.type === 'command' && does(request.logged.command, 'lease-grant');
 
 /** Like an overloaded server, rejects new work but still serves existing leases. */
 function overload(): void {
@@ -81,7 +82,7 @@ describe('while an overloaded leader rejects many lock requests', () => {
     for (const { request } of cluster.received) {
       if (request.type !== 'command') continue;
       const { command } = request.logged;
-      if (command.type === 'lease-grant') asked.add(command.lease);
+      if (does(command, 'lease-grant')) asked.add(command.lease);
     }
     expect(asked.size).toBe(CROWD);
   });

@@ -190,6 +190,7 @@ describe('a leadership', () => {
 
   it('ends immediately when the server marks it as ending, and releases the grant', async () => {
     const leadership = await lead(world, client);
+    await world.advance(50);
     cluster.state.evict('e');
     cluster.publish();
     await world.advance(5);
@@ -242,6 +243,9 @@ describe('a leadership', () => {
   });
 
   it('ends when a renewal built before its grant was known finds it ending', async () => {
+    // Only a lease with a command of its own is renewed before the campaign is answered.
+    cluster = new FakeCluster(world, 3, 7);
+    client = await cluster.connect({ to: [1] });
     const late: (() => void)[] = [];
     cluster.node(1).script = (request, usual, connection) => {
       const body = usual();

@@ -115,7 +115,7 @@ describe('a job run under a lock', () => {
     });
     await world.advance(20);
     evict();
-    await world.advance(20);
+    await world.advance(60);
     expect(losing.now).toEqual({ state: 'rejected', error: own });
   });
 

@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { Client } from '../src/client.js';
 import type { HeldLock, LockOptions } from '../src/elections/lock.js';
 import { FakeCluster } from './harness/cluster.js';
+import { does } from './harness/coordinator.js';
 import { TTL } from './harness/lead.js';
 import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
@@ -174,7 +175,7 @@ describe('the wait for a lock', () => {
       if (request.type === 'query') return undefined;
       const body = usual();
       if (request.type !== 'command') return body;
-      if (request.logged.command.type !== 'campaign') return body;
+      if (!does(request.logged.command, 'campaign')) return body;
       const refusal = { code: 'REPLY_DROPPED', sequence: 2 } as const;
       return { type: 'command', result: { type: 'refused', refusal } };
     };

@@ -2,6 +2,7 @@ import type { ClientCommand, ReplyBody } from '@raftd/protocol';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Client } from '../src/client.js';
 import { FakeCluster } from './harness/cluster.js';
+import { does } from './harness/coordinator.js';
 import { errorOf, type Outcome, valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
 
@@ -47,7 +48,7 @@ describe('a semaphore', () => {
     await world.advance(50);
     const asked = { type: 'election-configure', election: 'e', permits: 2, lockDelayMs: undefined };
     expect(configured).toEqual([asked]);
-    const campaigns = cluster.state.applied.filter(({ type }) => type === 'campaign');
+    const campaigns = cluster.state.applied.filter((one) => does(one, 'campaign'));
     expect(campaigns).toMatchObject([
       { shared: true, priority: 0 },
       { shared: true, priority: 3 },

@@ -65,7 +65,7 @@ describe('after a stall the client reads pending input before it checks timeouts
 
   it('a lock that was granted in time is acquired, though the wait limit has passed', async () => {
     const acquiring = watchOutcome(client.lock('l').acquire({ ttlMs: TTL, waitMs: 1_000 }));
-    await world.advance(3);
+    await world.advance(1);
     expect(acquiring.now.state).toBe('pending');
     await world.blockClients(BLOCK_MS);
     await world.advance(5);

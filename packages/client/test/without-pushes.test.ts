@@ -36,6 +36,7 @@ function asked(): number {
 it('a candidate without a watch polls with backoff, reports its position once and wins', async () => {
   const other = await cluster.connect({ to: [1] });
   const first = await lead(world, other);
+  await world.advance(100);
   refuseWatches();
   const places: number[] = [];
   const onQueued = (place: number): void => void places.push(place);

@@ -32,6 +32,8 @@ export const AUTH_BYTES_MAX: number = 1024 * 1024;
 export const GATEWAY_FROM_LEVEL = 6;
 export const DISOWN_FROM_LEVEL = 7;
 export const LARGE_REPLIES_FROM_LEVEL = 7;
+export const ACQUIRE_FROM_LEVEL = 8;
+export const EARLY_REMOVAL_FROM_LEVEL = 8;
 
 /** A larger reply need not stay cached. Changing this requires a new feature level. */
 export const LARGE_REPLY_BYTES = 4_096;
@@ -101,7 +103,8 @@ export const ELECTION_VACANT_MS: number = 24 * 60 * 60 * 1000;
 /**
  * Replaces `ELECTION_VACANT_MS` once the number of elections exceeds half of `electionsMax`, so
  * that many short-lived locks do not exhaust the limit. Removing an election deletes its history,
- * but its fencing tokens are never reused.
+ * but its fencing tokens are never reused. Above three quarters of `electionsMax`, unused
+ * elections are removed at once.
  */
 export const ELECTION_VACANT_CROWDED_MS = 10_000;
 

@@ -19,6 +19,7 @@ import { levelRefusal } from './commands/feature-level.js';
 import { answerQuery } from './commands/queries.js';
 import { refused } from './commands/refusals.js';
 import type { CommandResult, QueryResult, Refusal } from './commands/results.js';
+import { onAcquire, onRelease } from './elections/acquire.js';
 import { guardMissing, onBind } from './elections/binds.js';
 import { onConfigure } from './elections/configure.js';
 import {
@@ -439,11 +440,8 @@ export class Coordinator {
   ): CommandResult {
     const state = this.#state;
     const act = audited(state, stamp, command);
-    entry.audited = act && {
-      ...act,
-      user: entry.user,
-      atWallMs: entry.timeMs + state.wallOffsetMs,
-    };
+    const atWallMs = entry.timeMs + state.wallOffsetMs;
+    entry.audited = act && { ...act, user: entry.user, atWallMs };
     const denial = entry.rights && checkCommand(entry.rights, command, state);
     if (denial !== undefined) return refused(denial);
     if ('guards' in command) {
@@ -476,6 +474,10 @@ export class Coordinator {
         return onCampaign(state, entry, settings, command);
       case 'withdraw':
         return onWithdraw(state, entry, settings, stamp.session, command);
+      case 'acquire':
+        return onAcquire(state, entry, settings, stamp, command);
+      case 'release':
+        return onRelease(state, entry, settings, stamp, command);
       case 'reclaim':
         return onReclaim(state, entry, settings, stamp.session, command);
       case 'fence-advance':

@@ -60,6 +60,7 @@ const MUST_HAPPEN = [
   'fence refused to a shared grant',
   'promotion held back by a lock delay',
   'promotion after a lock delay',
+  'acquired',
   'reclaimed',
   'reclaimed before somebody who waits',
   'reclaim refused to another session',

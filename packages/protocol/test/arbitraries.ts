@@ -94,6 +94,22 @@ export const clientCommand = as<ClientCommand>(
       ...campaignOptions,
     }),
     variant('withdraw', { election: name, lease: name, campaignId: name }),
+    variant('acquire', {
+      election: name,
+      lease: name,
+      candidate: name,
+      metadata: bytes,
+      campaignId: name,
+      ttlMs: positive,
+      graceMs: option(positive),
+      ...campaignOptions,
+    }),
+    variant('release', {
+      election: name,
+      lease: name,
+      campaignId: name,
+      cancels: option(fc.record({ session: name, sequence: positive })),
+    }),
     variant('fence-advance', { resource: name, election: name, token }),
     variant('election-evict', {
       election: name,

@@ -119,3 +119,15 @@ test('options are optional, and records with tokens can be written as JSON', () 
     expect(leader).toMatchObject({ candidate: 'host', token: String(token) });
     expect(JSON.stringify(await client.election('job').history())).toContain(`"${token}"`);
   }));
+
+test('a lock takes two log entries, and leaves no lease', () =>
+  withTestCluster({}, async (cluster) => {
+    const client = await cluster.connect();
+    await cluster.advance(1_000);
+    const committed = async () =>
+      Math.max(...(await client.status()).nodes.map(({ commitIndex }) => commitIndex));
+    const before = await committed();
+    for (let at = 0; at < 20; at += 1) await client.lock(`order-${at}`).run(() => undefined);
+    expect((await committed()) - before).toBe(40);
+    expect((await client.listLeases()).leases).toEqual([]);
+  }));

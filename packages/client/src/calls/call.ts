@@ -211,7 +211,7 @@ function bytesOfBody(body: CallBody): number {
   if (body.type !== 'command') return 0;
   const { command } = body;
   if (command.type === 'put') return command.key.length + command.value.length;
-  if (command.type === 'campaign') return command.metadata.length;
+  if (command.type === 'campaign' || command.type === 'acquire') return command.metadata.length;
   if (command.type === 'etcd-txn') return etcdBytes(command.txn);
   if (command.type !== 'txn') return 0;
   let bytes = 0;

@@ -1,4 +1,4 @@
-import type { CampaignId } from '@raftd/protocol';
+import type { CampaignId, LeaseId } from '@raftd/protocol';
 import { checkName, checkWait } from '../arguments/values.js';
 import { backOffMs, type BackOffOptions, DEFAULT_BACK_OFF } from '../calls/back-off.js';
 import { sharedWaitLimit, type WaitLimit } from '../calls/wait-limit.js';
@@ -9,11 +9,12 @@ import { checkGrace } from '../leases/grace.js';
 import { grantLease } from '../leases/grant-lease.js';
 import { type HealthOptions, keepHealthy, untilHealthy } from '../leases/health.js';
 import { LeaseShare } from '../leases/held-lease.js';
-import { afterWithdrawal, type CandidacyName, withdraw } from '../leases/lease-commands.js';
+import { afterWithdrawal, endCampaign, release, type RequestId } from '../leases/lease-commands.js';
 import { heldLeaseOf, type Lease, TTL_DEFAULT_MS } from '../leases/lease.js';
 import type { WaitingCampaign } from '../metrics.js';
 import { traced, type TracedOperation } from '../tracing.js';
 import { pause, whenAborted } from '../waiting.js';
+import { acquire, type Acquired, mayAcquire } from './acquire.js';
 import { Candidacy, type CandidacyFacts } from './candidacy.js';
 import type { Grant, SuspectPolicy } from './grant.js';
 import { encodeMetadata, type Metadata } from './metadata.js';
@@ -113,6 +114,9 @@ export function campaign(
   });
 }
 
+/** Sends the command that withdraws one attempt. */
+type Withdrawal = () => Promise<unknown>;
+
 /** One wait for an election, across all its attempts. Nothing refers to it after the win. */
 class Campaign {
   readonly #core: LeaseContext;
@@ -127,7 +131,7 @@ class Campaign {
    * Withdrawals that the cluster has not confirmed. Each value is the pending request, or undefined
    * if the request failed.
    */
-  readonly #unconfirmed = new Map<CandidacyName, Promise<void> | undefined>();
+  readonly #unconfirmed = new Map<Withdrawal, Promise<void> | undefined>();
   /** Whether this campaign has ever been queued. */
   #wasQueued = false;
   /** Whether the current attempt is still waiting for its first reply. */
@@ -198,11 +202,13 @@ class Campaign {
     this.#waiting.place = undefined;
     this.#isUnanswered = true;
     onLease?.signal.throwIfAborted();
+    const isPlain = onLease === undefined && this.#who.reclaims === undefined;
+    const acquired = isPlain && mayAcquire(core) ? await this.#acquire() : undefined;
     const lease =
       onLease === undefined
-        ? await grantLease(core, { ttlMs: this.#ttlMs, graceMs, signal })
+        ? (acquired?.lease ?? (await grantLease(core, { ttlMs: this.#ttlMs, graceMs, signal })))
         : new LeaseShare(core.ports, heldLeaseOf(core, onLease));
-    const campaignId = core.ports.randomId() as CampaignId;
+    const campaignId = acquired?.campaignId ?? (core.ports.randomId() as CampaignId);
     let reported: number | undefined;
     const onQueued = (position?: number): void => {
       this.#wasQueued = true;
@@ -219,7 +225,8 @@ class Campaign {
     };
     const candidacy = new Candidacy(core, { campaignId, ...this.#who }, lease, onQueued);
     const unlisten = whenAborted(signal, () => candidacy.fail(signal.reason));
-    void candidacy.start(signal);
+    if (acquired === undefined) void candidacy.start(signal);
+    else candidacy.adopt(acquired.status, signal);
     try {
       return await candidacy.outcome;
     } catch (error) {
@@ -227,29 +234,58 @@ class Campaign {
       const name = { election: this.#who.election, lease: lease.id, campaignId };
       // Withdraw before revoking the lease, because a withdrawal also cancels a campaign request
       // that has not reached the cluster yet.
-      core.background(afterWithdrawal(core, lease, name, this.#withdraw(name)));
+      const withdrawal = this.#withdraw(() => endCampaign(core, lease, name));
+      core.background(afterWithdrawal(core, lease, name, withdrawal));
       throw error;
     } finally {
       unlisten();
     }
   }
 
-  #withdraw(name: CandidacyName): Promise<void> {
-    const withdrawal = withdraw(this.#core, name).then(
-      () => void this.#unconfirmed.delete(name),
+  #acquire(): Promise<Acquired | undefined> {
+    const core = this.#core;
+    const { election, candidate, metadata, shared, priority } = this.#who;
+    const lease = core.ports.randomId() as LeaseId;
+    const campaignId = core.ports.randomId() as CampaignId;
+    const [ttlMs, graceMs] = [this.#ttlMs, this.#given.graceMs];
+    const name = { election, lease, campaignId };
+    const undo = (request: RequestId): void =>
+      core.background(this.#withdraw(() => release(core, name, request)));
+    return acquire(
+      core,
+      // Every field is listed, because object spread is slow on Node.js 20.
+      {
+        type: 'acquire',
+        election,
+        lease,
+        campaignId,
+        ttlMs,
+        graceMs,
+        candidate,
+        metadata,
+        shared,
+        priority,
+      },
+      { signal: this.#stop.signal, undo },
+    );
+  }
+
+  #withdraw(send: Withdrawal): Promise<void> {
+    const withdrawal = send().then(
+      () => void this.#unconfirmed.delete(send),
       (error: unknown) => {
-        this.#unconfirmed.set(name, undefined);
+        this.#unconfirmed.set(send, undefined);
         throw error;
       },
     );
-    this.#unconfirmed.set(name, withdrawal);
+    this.#unconfirmed.set(send, withdrawal);
     return withdrawal;
   }
 
   /** The error after the timeout: UNAVAILABLE if no Raft leader answered, otherwise TIMEOUT. */
   async #notGranted(): Promise<RaftdError> {
     const { late } = this.#stop;
-    const withdrawals = [...this.#unconfirmed].map(([name, sent]) => sent ?? this.#withdraw(name));
+    const withdrawals = [...this.#unconfirmed].map(([send, sent]) => sent ?? this.#withdraw(send));
     await Promise.allSettled(withdrawals);
     const isWithdrawn = this.#unconfirmed.size === 0;
     const end = isWithdrawn
@@ -285,7 +321,7 @@ function isOutage(error: unknown): boolean {
 }
 
 /**
- * The backoff after finding an election's queue full. It is long, because each attempt adds four
+ * The backoff after finding an election's queue full. It is long, because each attempt adds
  * entries to the Raft log.
  */
 const LIMIT_BACK_OFF: BackOffOptions = { floorMs: 100, baseMs: 500, capMs: 10_000 };

@@ -10,10 +10,11 @@ import type {
 import { backOffMs, type BackOffOptions } from '../calls/back-off.js';
 import { command, controlCommand, query } from '../calls/caller.js';
 import type { LeaseContext } from '../contexts.js';
-import { mayHaveHappened, RaftdError } from '../errors.js';
+import { type LossReason, mayHaveHappened, RaftdError } from '../errors.js';
 import type { HeldLease } from '../leases/held-lease.js';
 import type { Cancel } from '../ports.js';
 import { WatchStream } from '../watches/watch-stream.js';
+import type { CampaignStatus } from './acquire.js';
 import { Grant, type SuspectPolicy } from './grant.js';
 
 export interface CandidacyFacts {
@@ -38,10 +39,11 @@ export interface CandidacyFacts {
  */
 const REWATCH_BACK_OFF: BackOffOptions = { floorMs: 10, baseMs: 25, capMs: 10_000 };
 
-interface CampaignStatus {
-  readonly revision: Revision;
-  readonly state: CampaignState;
-}
+/**
+ * A campaign that wins at once starts its watch after this time, so that a short lock needs none.
+ * The watch replays what happened in between, so an eviction is noticed at most this much later.
+ */
+const WATCH_AFTER_MS = 50;
 
 /** Called whenever the campaign is seen in the queue. The position may be unknown. */
 type OnQueued = (position?: number) => void;
@@ -78,12 +80,16 @@ export class Candidacy {
     this.#onQueued = onQueued;
     this.#unlisten = lease.listen({
       onGrants: (grants) => this.#onGrants(grants),
-      onLost: (reason) => {
-        if (this.#over) return;
-        const message = `the lease of this campaign is lost: ${reason}`;
-        this.fail(new RaftdError('LEASE_LOST', message, { details: { reason } }));
-      },
+      onLost: (reason) => this.#onLeaseLost(reason),
     });
+  }
+
+  /** Continues a campaign that the `acquire` command has started, in place of `start`. */
+  adopt(status: CampaignStatus | undefined, signal: AbortSignal): void {
+    if (signal.aborted) this.fail(signal.reason);
+    else if (this.#lease.lost !== undefined) this.#onLeaseLost(this.#lease.lost);
+    else if (status === undefined) this.#ask();
+    else this.#onState(status.state, status.revision);
   }
 
   async start(signal: AbortSignal): Promise<void> {
@@ -237,6 +243,12 @@ export class Candidacy {
     }
   }
 
+  #onLeaseLost(reason: LossReason): void {
+    if (this.#over) return;
+    const message = `the lease of this campaign is lost: ${reason}`;
+    this.fail(new RaftdError('LEASE_LOST', message, { details: { reason } }));
+  }
+
   #failAsLost(reason: 'expired' | 'revoked'): void {
     const { election } = this.#facts;
     const message = `this campaign is no longer queued in ${election}`;
@@ -258,8 +270,16 @@ export class Candidacy {
     const stopWatch = (): void => this.#unfollow();
     const options = { onSuspect, calmMs, stopWatch };
     this.#grant = new Grant(this.#core, facts, this.#lease, options);
-    // Watch from the revision after the win, so that the end of the leadership cannot be missed.
-    this.#follow(revision === undefined ? undefined : (((revision as number) + 1) as Revision));
+    if (revision === undefined) this.#follow(undefined);
+    else if (this.#stream === undefined) this.#followLater(revision);
     this.#resolve(this.#grant);
+  }
+
+  /** Watches from the revision after the win, so that the grant's end cannot be missed. */
+  #followLater(wonAt: Revision): void {
+    const { timers } = this.#core.ports;
+    const follow = (): void => this.#follow(((wonAt as number) + 1) as Revision);
+    this.#cancelPause?.();
+    this.#cancelPause = (timers.shared ?? timers).after(WATCH_AFTER_MS, follow, { ref: true });
   }
 }

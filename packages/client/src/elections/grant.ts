@@ -3,7 +3,7 @@ import type { CallOptions } from '../calls/call.js';
 import type { LeaseContext } from '../contexts.js';
 import { LeadershipLostError, type LossReason, RaftdError } from '../errors.js';
 import { type HeldLease, LeaseShare } from '../leases/held-lease.js';
-import { afterWithdrawal, own, revoke, withdraw } from '../leases/lease-commands.js';
+import { afterWithdrawal, endCampaign, own, revoke } from '../leases/lease-commands.js';
 import { afterReading, callListener, type Cancel, timerDelayMs } from '../ports.js';
 import { traced, type TracedOperation } from '../tracing.js';
 import type { LeadershipState } from './leadership-state.js';
@@ -250,7 +250,7 @@ export class Grant {
   releaseInBackground(): void {
     if (this.#released) return;
     this.#released = true;
-    this.#cleanUp(withdraw(this.#core, this.#name()));
+    this.#cleanUp(endCampaign(this.#core, this.lease, this.#name()));
   }
 
   /**
@@ -267,14 +267,15 @@ export class Grant {
   }
 
   async #confirm(options: CallOptions): Promise<void> {
-    const withdrawal = withdraw(this.#core, this.#name(), own(this.#core, options));
+    const withdrawal = endCampaign(this.#core, this.lease, this.#name(), own(this.#core, options));
     const isShared = this.lease instanceof LeaseShare;
     if (isShared) this.#cleanUp(withdrawal);
     await withdrawal;
     this.#end = 'resigned';
     this.#released = true;
     this.#notify();
-    if (!isShared) this.#core.background(revoke(this.#core, this.lease.id));
+    if (isShared || this.lease.isAcquired) return;
+    this.#core.background(revoke(this.#core, this.lease.id));
   }
 
   #name(): { election: string; lease: HeldLease['id']; campaignId: CampaignId } {

@@ -40,20 +40,15 @@ async function granted(core: LeaseContext, options: GrantOptions): Promise<HeldL
   try {
     return await new Promise<HeldLease>((resolve, reject) => {
       const onAnswer = (answer: Answer): void => {
-        const call = granting;
-        const firstSentAt = call?.firstSentAt;
-        if (answer.type !== 'lease-grant' || call === undefined || firstSentAt === undefined) {
+        if (answer.type !== 'lease-grant' || granting === undefined) {
           return reject(mismatch('lease-grant', answer.type));
         }
         // Use the granted TTL, which may differ from the requested one (K-011).
-        const grace = graceMs === undefined ? undefined : new Grace(graceMs, call);
-        const lease = new HeldLease(ports, id, answer.ttlMs, firstSentAt, grace);
-        if (!lease.check()) {
+        const lease = holdLease(core, { lease: id, ttlMs: answer.ttlMs, graceMs }, granting);
+        if (lease === undefined) {
           core.background(revoke(core, id));
           return reject(new LeaseLostError(id, 'expired'));
         }
-        core.keepAlive.add(lease, call);
-        core.loop.watch(lease);
         resolve(lease);
       };
       granting = core.requests.start(
@@ -73,4 +68,23 @@ async function granted(core: LeaseContext, options: GrantOptions): Promise<HeldL
   } finally {
     stop.unlink();
   }
+}
+
+/**
+ * Starts renewing the lease that `call` created. Returns undefined if the reply arrived after the
+ * lease's local deadline (K-054).
+ */
+export function holdLease(
+  core: LeaseContext,
+  terms: { readonly lease: LeaseId; readonly ttlMs: number; readonly graceMs?: number | undefined },
+  call: Call,
+): HeldLease | undefined {
+  const { firstSentAt } = call;
+  if (firstSentAt === undefined) return undefined;
+  const grace = terms.graceMs === undefined ? undefined : new Grace(terms.graceMs, call);
+  const lease = new HeldLease(core.ports, terms.lease, terms.ttlMs, firstSentAt, grace);
+  if (!lease.check()) return undefined;
+  core.keepAlive.add(lease, call);
+  core.loop.watch(lease);
+  return lease;
 }

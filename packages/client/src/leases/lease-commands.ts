@@ -1,4 +1,4 @@
-import type { CampaignId, LeaseId, LiveGrant } from '@raftd/protocol';
+import type { CampaignId, LeaseId, LiveGrant, RenewalResult, Stamp } from '@raftd/protocol';
 import { checkInteger, checkLeaseId } from '../arguments/values.js';
 import type { CallOptions, SubmitOptions } from '../calls/call.js';
 import { command, controlCommand, dataCommand, query } from '../calls/caller.js';
@@ -34,18 +34,38 @@ export async function grant(core: CallContext, options: GrantOptions): Promise<G
   return { id: lease, ttlMs };
 }
 
+/** The most leases whose last attempt number `renew` remembers. */
+const REMEMBERED_MAX = 10_000;
+
 export async function renew(
   core: CallContext,
   id: string,
   options: CallOptions,
 ): Promise<RenewedLease> {
   const lease = checkLeaseId('id', id);
-  // A renewal needs a higher attempt number than the lease's last one, so read the last number
-  // first. If another client uses the same new number in between, this renewal is ignored. That is
-  // harmless, because the other client has renewed the lease.
-  const asked = { type: 'lease-show', lease } as const;
-  const shown = (await query(core.requests, 'lease-show', asked, options)).lease;
-  const attempt = (shown?.attempt ?? 0) + 1;
+  const known = core.lastAttempts.get(lease);
+  let result = known === undefined ? undefined : await renewAfter(core, lease, known, options);
+  // A renewal needs a higher attempt number than the lease's last one. Unless the remembered number
+  // was still right, use a current one. If another client uses the same new number in between, this
+  // renewal is ignored. That is harmless, because the other client has renewed the lease.
+  if (result?.applied !== true) {
+    const asked = { type: 'lease-show', lease } as const;
+    const shown = (await query(core.requests, 'lease-show', asked, options)).lease;
+    result = await renewAfter(core, lease, shown?.attempt ?? 0, options);
+  }
+  if (core.lastAttempts.size >= REMEMBERED_MAX && known === undefined) core.lastAttempts.clear();
+  core.lastAttempts.set(lease, result.lastAttempt);
+  const { ttlMs, ending, grants } = result;
+  return { id: lease, ttlMs, ending, grants };
+}
+
+async function renewAfter(
+  core: CallContext,
+  lease: LeaseId,
+  lastAttempt: number,
+  options: CallOptions,
+): Promise<Extract<RenewalResult, { readonly outcome: 'renewed' }>> {
+  const attempt = lastAttempt + 1;
   // Renew through the client's `data` session, not the `control` session that creates leases. A
   // renewal from the creating session would tie the lease to this connection, and closing the
   // connection would then shorten the lease to its grace period (`graceMs`).
@@ -54,10 +74,10 @@ export async function renew(
   const [result] = renewals;
   if (result === undefined || result.outcome === 'not-found') {
     const details = { lease };
+    core.lastAttempts.delete(lease);
     throw new RaftdError('LEASE_NOT_FOUND', `lease ${lease} does not exist`, { details });
   }
-  const { ttlMs, ending, grants } = result;
-  return { id: lease, ttlMs, ending, grants };
+  return result;
 }
 
 export interface CandidacyName {
@@ -133,6 +153,44 @@ export async function withdraw(
   }
 }
 
+/** Identifies one command of a session. */
+export type RequestId = Pick<Stamp, 'session' | 'sequence'>;
+
+/** Whether the command was refused because a member of the cluster runs an older release. */
+export function isUnsupported(error: unknown): boolean {
+  if (!(error instanceof RaftdError)) return false;
+  return error.code === 'UNKNOWN_REQUEST' || error.code === 'FEATURE_UNAVAILABLE';
+}
+
+/**
+ * Ends a campaign and its lease, which the `acquire` command created. `cancels` names that command
+ * if it may still be on its way.
+ */
+export async function release(
+  core: CallContext,
+  { election, lease, campaignId }: CandidacyName,
+  cancels: RequestId | undefined,
+  options: SubmitOptions = own(core),
+): Promise<void> {
+  const asked = controlCommand({ type: 'release', election, lease, campaignId, cancels });
+  try {
+    await command(core.requests, 'withdraw', asked, options);
+  } catch (error) {
+    // A cluster that lacks this command cannot have applied the `acquire` either.
+    if (!isGone(error) && !(cancels !== undefined && isUnsupported(error))) throw error;
+  }
+}
+
+/** Ends a campaign as its holder. `afterWithdrawal` ends its lease, unless this already does. */
+export function endCampaign(
+  core: CallContext,
+  lease: HeldLease,
+  name: CandidacyName,
+  options?: SubmitOptions,
+): Promise<unknown> {
+  return lease.isAcquired ? release(core, name, undefined, options) : withdraw(core, name, options);
+}
+
 /** Rejects with LEASE_NOT_FOUND if the lease does not exist. */
 export async function revokeLease(
   core: CallContext,
@@ -172,7 +230,13 @@ export async function afterWithdrawal(
   withdrawal: Promise<unknown>,
 ): Promise<void> {
   if (!(lease instanceof LeaseShare)) {
-    await withdrawal.finally(() => revoke(core, name.lease));
+    let isEnded = false;
+    try {
+      await withdrawal;
+      isEnded = lease.isAcquired;
+    } finally {
+      if (!isEnded) await revoke(core, name.lease);
+    }
     return;
   }
   for (let attempt = withdrawal; ; attempt = withdraw(core, name)) {

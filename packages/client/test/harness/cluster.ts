@@ -12,7 +12,7 @@ import { VirtualProcess } from '@raftd/testing/internal';
 import type { Client } from '../../src/client.js';
 import { type ConnectOptions, connectWith } from '../../src/connect.js';
 import type { DialOptions, Wire } from '../../src/ports.js';
-import { TestCoordinator } from './coordinator.js';
+import { does, TestCoordinator } from './coordinator.js';
 import { CLIENT_HOST, type World } from './world.js';
 
 /** Fake nodes whose replies a test can script. They share one real state machine. */
@@ -29,9 +29,9 @@ export class FakeCluster {
   /** The member ids. Default: all nodes. */
   memberIds: readonly string[] | undefined;
 
-  constructor(world: World, size = 3) {
+  constructor(world: World, size = 3, featureLevel?: number) {
     this.world = world;
-    this.state = new TestCoordinator(() => world.nowMs);
+    this.state = new TestCoordinator(() => world.nowMs, featureLevel);
     this.nodes = Array.from({ length: size }, (_, index) => new FakeNode(this, index + 1));
     this.leader = this.nodes[0];
   }
@@ -78,7 +78,7 @@ export class FakeCluster {
 
   /** The commands of one type that reached some node, retries included. */
   commands(type: string): { readonly payload: Uint8Array; readonly atMs: number }[] {
-    return this.#commands.filter((one) => one.type === type);
+    return this.#commands.filter((one) => does(one, type));
   }
 
   readonly #commands: { type: string; payload: Uint8Array; atMs: number }[] = [];

@@ -6,6 +6,13 @@ import { START_WALL_MS } from './world.js';
 const START_MS = 1_000;
 const LIST_LIMIT = 10_000;
 
+const PARTS = { acquire: ['lease-grant', 'campaign'], release: ['withdraw', 'lease-revoke'] };
+
+/** Whether the command is of this type, or includes the work of such a command. */
+export function does(command: { readonly type: string }, type: string): boolean {
+  return command.type === type || PARTS[command.type]?.includes(type) === true;
+}
+
 /** Drives the real coordinator without Raft. Leases expire only when a test asks for it. */
 export class TestCoordinator {
   readonly machine = new Coordinator({ codec: commandCodec, snapshotCodec });
@@ -21,12 +28,12 @@ export class TestCoordinator {
   readonly #now: () => number;
   readonly #stamps = new Map<string, Stamp>();
 
-  constructor(now: () => number) {
+  constructor(now: () => number, featureLevel = FEATURE_LEVEL) {
     this.#now = now;
     // `tokenBase` is small so that tokens are easy to assert. The TTL limit is raised because one
     // test needs a TTL above the longest Node.js timer.
     const settings = { ...DEFAULT_SETTINGS, leaseTtlMaxMs: 2 ** 33 };
-    const command = { type: 'initialize', tokenBase: 100n, settings, featureLevel: FEATURE_LEVEL };
+    const command = { type: 'initialize', tokenBase: 100n, settings, featureLevel };
     this.#append(commandCodec.encode({ stamp: undefined, command }));
   }
 
@@ -50,7 +57,7 @@ export class TestCoordinator {
   }
 
   get withdrawn(): string[] {
-    return this.applied.filter(({ type }) => type === 'withdraw').map((one) => one.campaignId);
+    return this.applied.filter((one) => does(one, 'withdraw')).map((one) => one.campaignId);
   }
 
   election(election: string) {
@@ -60,7 +67,7 @@ export class TestCoordinator {
   apply(logged: LoggedCommand): CommandResult {
     const { stamp, command } = logged;
     const result = this.#append(commandCodec.encode(logged));
-    if (result.refusal?.code === 'SESSION_EXPIRED') return result;
+    if (['SESSION_EXPIRED', 'FEATURE_UNAVAILABLE'].includes(result.refusal?.code)) return result;
     if (result.type === 'lease-renew') {
       this.superseded += result.renewals.filter(({ applied }) => applied === false).length;
     }

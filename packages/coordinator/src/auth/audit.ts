@@ -12,7 +12,8 @@ export function audited(state: State, stamp: Stamp, command: ClientCommand): Aud
     const { action, name, roles, permissions, secret } = command;
     return { action, name, roles, permissions, secretId: secret?.id, secretKind: secret?.kind };
   }
-  const isRelease = command.type === 'lease-revoke' || command.type === 'withdraw';
+  const isRelease =
+    command.type === 'lease-revoke' || command.type === 'withdraw' || command.type === 'release';
   const lease = isRelease ? state.leases.get(command.lease) : undefined;
   const endsOthers =
     lease !== undefined && lease.campaigns.size > 0 && lease.owner !== stamp.session;

@@ -59,6 +59,8 @@ const COMMANDS: Rules<ClientCommand> = {
     const isLive = state.leases.get(lease)?.campaigns.get(campaignId) === election;
     return isLive && rights.has('operate', election) ? undefined : checkLease(rights, state, lease);
   },
+  acquire: (rights, { election }) => rights.check('campaign', election),
+  release: (rights, { lease }, state) => checkLease(rights, state, lease),
   reclaim: (rights, command, state) =>
     rights.check('campaign', command.election) ??
     checkGuard(rights, state, command) ??

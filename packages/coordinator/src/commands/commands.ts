@@ -104,6 +104,31 @@ export interface CarriedLease {
   readonly renewals: number;
 }
 
+export interface LeaseTerms {
+  readonly lease: LeaseId;
+  readonly ttlMs: number;
+  /**
+   * If set, the lease expires this long after its client's connection closes, unless it is renewed.
+   * If undefined, only the TTL applies.
+   */
+  readonly graceMs?: number | undefined;
+}
+
+export interface CampaignName {
+  readonly election: string;
+  readonly lease: LeaseId;
+  readonly campaignId: CampaignId;
+}
+
+export interface CampaignTerms extends CampaignName {
+  readonly candidate: string;
+  readonly metadata: Uint8Array;
+  /** Requests shared access (a read lock or semaphore permit) instead of exclusive access. */
+  readonly shared: boolean;
+  /** Higher priorities go first in the queue, but never preempt a holder. The minimum is 0. */
+  readonly priority: number;
+}
+
 /** Commands that clients send. Each is logged with its request id. */
 export type ClientCommand =
   | (PutOperation & { readonly guards: readonly Guard[] })
@@ -116,16 +141,7 @@ export type ClientCommand =
       readonly failure: readonly Operation[];
       readonly guards: readonly Guard[];
     }
-  | {
-      readonly type: 'lease-grant';
-      readonly lease: LeaseId;
-      readonly ttlMs: number;
-      /**
-       * If set, the lease expires this long after its client's connection closes, unless it is
-       * renewed. If undefined, only the TTL applies.
-       */
-      readonly graceMs?: number | undefined;
-    }
+  | (LeaseTerms & { readonly type: 'lease-grant' })
   | { readonly type: 'lease-renew'; readonly renewals: readonly Renewal[] }
   | { readonly type: 'lease-revoke'; readonly lease: LeaseId }
   /**
@@ -135,24 +151,19 @@ export type ClientCommand =
    */
   | { readonly type: 'lease-release'; readonly lease: LeaseId }
   | EtcdCommand
-  | {
-      readonly type: 'campaign';
-      readonly election: string;
-      readonly lease: LeaseId;
-      readonly candidate: string;
-      readonly metadata: Uint8Array;
-      readonly campaignId: CampaignId;
-      /** Requests shared access (a read lock or semaphore permit) instead of exclusive access. */
-      readonly shared: boolean;
-      /** Higher priorities go first in the queue, but never preempt a holder. The minimum is 0. */
-      readonly priority: number;
-    }
-  | {
-      readonly type: 'withdraw';
-      readonly election: string;
-      readonly lease: LeaseId;
-      readonly campaignId: CampaignId;
-    }
+  | (CampaignTerms & { readonly type: 'campaign' })
+  | (CampaignName & { readonly type: 'withdraw' })
+  /** Creates a lease and campaigns on it. A refusal leaves neither. */
+  | (LeaseTerms & CampaignTerms & { readonly type: 'acquire' })
+  /** Withdraws a campaign and revokes its lease. */
+  | (CampaignName & {
+      readonly type: 'release';
+      /**
+       * The campaign's `acquire` command, if the client got no reply to it. That command is
+       * refused if it arrives later.
+       */
+      readonly cancels: Pick<Stamp, 'session' | 'sequence'> | undefined;
+    })
   | {
       /**
        * Lets the current holder, identified by `token`, replace its leadership with a new one,

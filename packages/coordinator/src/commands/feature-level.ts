@@ -1,4 +1,5 @@
 import {
+  ACQUIRE_FROM_LEVEL,
   AUTH_FROM_LEVEL,
   GATEWAY_FROM_LEVEL,
   GRACE_FROM_LEVEL,
@@ -30,6 +31,8 @@ const LEVELS: { readonly [C in ClientCommand as C['type']]: Level<C> } = {
   'etcd-advance': GATEWAY_FROM_LEVEL,
   campaign: ({ shared, priority }) => (shared || priority > 0 ? SHARING_FROM_LEVEL : 0),
   withdraw: 0,
+  acquire: ACQUIRE_FROM_LEVEL,
+  release: ACQUIRE_FROM_LEVEL,
   reclaim: SHARING_FROM_LEVEL,
   'fence-advance': 0,
   'election-evict': INTERVENTIONS_FROM_LEVEL,

@@ -1,10 +1,11 @@
-import type { ClientCommand, SystemCommand } from '../commands/commands.js';
+import type { CampaignName, ClientCommand, SystemCommand } from '../commands/commands.js';
 import { levelRefusal } from '../commands/feature-level.js';
 import { capacityReached, emptyName, outOfRange, refused } from '../commands/refusals.js';
 import type { CampaignState, CommandResult, Refusal } from '../commands/results.js';
 import { endLeaseIfReleased } from '../leases/leases.js';
 import {
   DEFAULT_ELECTION,
+  EARLY_REMOVAL_FROM_LEVEL,
   ELECTION_VACANT_CROWDED_MS,
   ELECTION_VACANT_MS,
   PRIORITY_MAX,
@@ -18,8 +19,8 @@ import type { CampaignId, SessionId, Settings } from '../types.js';
 import { endGrant, leaveQueue, markEnding, settleElections, touchElection } from './grants.js';
 import { forgetHistory } from './history.js';
 
-type Campaign = Extract<ClientCommand, { type: 'campaign' }>;
-type Withdraw = Extract<ClientCommand, { type: 'withdraw' }>;
+type Campaign = Extract<ClientCommand, { type: 'campaign' | 'acquire' }>;
+type Withdrawn = Extract<CommandResult, { type: 'withdraw' }>;
 
 /**
  * Adds a candidate to the election's queue and replies without waiting for it to win. Idempotent
@@ -166,8 +167,8 @@ export function onWithdraw(
   entry: Entry,
   settings: Settings,
   session: SessionId,
-  command: Withdraw,
-): CommandResult {
+  command: CampaignName,
+): Withdrawn {
   const { election: name, campaignId } = command;
   const lease = state.leases.get(command.lease);
   const election = state.elections.get(name);
@@ -190,7 +191,7 @@ function withdrawGrant(
   entry: Entry,
   session: SessionId,
   held: { readonly lease: Lease; readonly election: Election; readonly grant: Grant },
-): CommandResult {
+): Withdrawn {
   const { lease, election, grant } = held;
   const endsAtMs = grant.ending?.endsAtMs ?? lease.expiresAtMs;
   if (session !== lease.owner && endsAtMs > entry.timeMs) {
@@ -222,7 +223,7 @@ function withdrawn(
   entry: Entry,
   outcome: 'not-found' | 'removed' | 'resigned' | 'ending',
   waitMs: number,
-): CommandResult {
+): Withdrawn {
   return { type: 'withdraw', revision: revisionAfter(state, entry), outcome, waitMs };
 }
 
@@ -290,6 +291,8 @@ export function removeVacant(
 export function removedAfterMs({ elections, settings, featureLevel }: State): number {
   const isCrowded = settings !== undefined && elections.size > settings.electionsMax / 2;
   const isKnown = featureLevel >= SHARING_FROM_LEVEL;
+  const isNearlyFull = isCrowded && elections.size > (settings.electionsMax * 3) / 4;
+  if (isNearlyFull && featureLevel >= EARLY_REMOVAL_FROM_LEVEL) return 0;
   return isCrowded && isKnown ? ELECTION_VACANT_CROWDED_MS : ELECTION_VACANT_MS;
 }
 

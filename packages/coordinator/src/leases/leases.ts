@@ -1,6 +1,6 @@
 import { assert } from '../assert.js';
 import { mayRenew } from '../auth/ownership.js';
-import type { ClientCommand, Renewal, SystemCommand } from '../commands/commands.js';
+import type { ClientCommand, LeaseTerms, Renewal, SystemCommand } from '../commands/commands.js';
 import { levelRefusal } from '../commands/feature-level.js';
 import { capacityReached, emptyName, invalidArgument, refused } from '../commands/refusals.js';
 import type { CommandResult, LiveGrant, RenewalResult } from '../commands/results.js';
@@ -27,7 +27,7 @@ export function onLeaseGrant(
   entry: Entry,
   settings: Settings,
   session: SessionId,
-  command: CommandOf<'lease-grant'>,
+  command: LeaseTerms,
 ): CommandResult {
   const { lease: id, ttlMs, graceMs } = command;
   const unnamed = emptyName({ lease: id });
@@ -166,7 +166,7 @@ export function onLeaseRevoke(
   state: State,
   entry: Entry,
   session: SessionId,
-  command: CommandOf<'lease-revoke'>,
+  command: { readonly lease: LeaseId },
 ): CommandResult {
   const lease = state.leases.get(command.lease);
   if (lease === undefined) return refused({ code: 'LEASE_NOT_FOUND', lease: command.lease });

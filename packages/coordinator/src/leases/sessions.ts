@@ -1,3 +1,4 @@
+import { assert } from '../assert.js';
 import { maySee } from '../auth/rules.js';
 import type { Stamp, SystemCommand } from '../commands/commands.js';
 import { capacityReached, invalidArgument, refused } from '../commands/refusals.js';
@@ -62,6 +63,19 @@ export function keepReply(
   }
   replies.set(sequence, result);
   state.sessions.addBytes(session, bytes);
+}
+
+/** Caches a refusal for an earlier request of the sender's session, unless that request has run. */
+export function refuseIfLate(
+  state: State,
+  settings: Settings,
+  { session: id, sequence }: Pick<Stamp, 'session' | 'sequence'>,
+  refusal: Refusal,
+): void {
+  const session = state.sessions.get(id);
+  assert(session !== undefined, 'a command runs without its session');
+  if (sequence < session.mark || session.replies.has(sequence)) return;
+  keepReply(state, session, settings, sequence, refused(refusal));
 }
 
 /**

@@ -86,8 +86,10 @@ function commandGrowth(state: State, command: ClientCommand): Growth | 'exempt' 
     }
     case 'lease-grant':
       return { kind: 'leadership', bytes: LEASE_BYTES };
+    case 'acquire':
     case 'campaign': {
-      const bytes = OVERHEAD_BYTES + campaignBytes(command) * CANDIDACY_FACTOR;
+      const leaseBytes = command.type === 'acquire' ? LEASE_BYTES : 0;
+      const bytes = leaseBytes + OVERHEAD_BYTES + campaignBytes(command) * CANDIDACY_FACTOR;
       const created = electionBytes(state, command.election);
       return created > 0 ? data(created + bytes) : { kind: 'leadership', bytes };
     }
@@ -110,6 +112,7 @@ function commandGrowth(state: State, command: ClientCommand): Growth | 'exempt' 
     case 'etcd-compact':
     case 'etcd-advance':
     case 'withdraw':
+    case 'release':
     case 'reclaim':
     case 'election-evict':
     case 'election-transfer':

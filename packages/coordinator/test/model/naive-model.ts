@@ -150,6 +150,13 @@ export class NaiveModel {
         return this.#campaign(command);
       case 'withdraw':
         return this.#withdraw(stamp, command);
+      case 'acquire':
+        return this.#acquire(stamp, command);
+      case 'release': {
+        const reply = this.#withdraw(stamp, command);
+        this.#revoke(stamp, command);
+        return reply;
+      }
       case 'reclaim':
         return reclaim(this, stamp, command);
       case 'fence-advance':
@@ -191,6 +198,15 @@ export class NaiveModel {
       usedIds: [],
     });
     return `lease-grant ${command.ttlMs}`;
+  }
+
+  #acquire(stamp: Stamp, command: Command<'acquire'>): string {
+    const granted = this.#grantLease(stamp, command);
+    if (granted === 'LEASE_EXISTS') return granted;
+    const reply = this.#campaign(command);
+    if (reply.startsWith('campaign')) this.happened.push('acquired');
+    else this.leases.pop();
+    return reply;
   }
 
   #renew(command: Command<'lease-renew'>): string {

@@ -113,7 +113,7 @@ const leases: readonly fc.Arbitrary<Step>[] = [
       graceMs: fc.constantFrom(undefined, 300, 900),
     }),
     (world, model, { client: by, id, ttlMs, graceMs }) => {
-      if (model.lease(id) === undefined) world.renewers.forget(id);
+      if (model.lease(id) === undefined) world.forgetLease(id);
       send(world, model, by, { type: 'lease-grant', lease: id, ttlMs, graceMs });
     },
   ),
@@ -180,6 +180,15 @@ const elections: readonly fc.Arbitrary<Step>[] = [
     },
   ),
   step(
+    'acquire',
+    fc.record({ client, election, id: leaseId, campaign: fc.nat(5), wish }),
+    (world, model, { client: by, election: name, id, campaign, wish: asked }) => {
+      if (model.lease(id) === undefined) world.forgetLease(id);
+      const fields = campaignOf(name, id, `campaign-${campaign}`, asked);
+      send(world, model, by, { ...fields, type: 'acquire', ttlMs: 5000 });
+    },
+  ),
+  step(
     'reclaim',
     fc.record({ client, foreign, election, grantsBack, nth: fc.nat(LEASES - 1) }),
     (world, model, { client: by, foreign: isForeign, election: name, grantsBack: back, nth }) => {
@@ -195,13 +204,15 @@ const elections: readonly fc.Arbitrary<Step>[] = [
   ),
   step(
     'withdraw',
-    fc.record({ client, foreign, nth: fc.nat(9) }),
-    (world, model, { client: by, foreign: isForeign, nth }) => {
+    fc.record({ client, foreign, nth: fc.nat(9), withLease: fc.boolean() }),
+    (world, model, { client: by, foreign: isForeign, nth, withLease }) => {
       const chosen = model.campaigns[nth % Math.max(1, model.campaigns.length)];
       if (chosen === undefined) return;
+      // The model promotes between a release's two steps, so it needs a lease with one campaign.
+      const isAlone = model.campaigns.filter((one) => one.lease === chosen.lease).length === 1;
       const at = isForeign ? by : ownerOf(world, model, chosen.lease, by);
       send(world, model, at, {
-        type: 'withdraw',
+        type: withLease && isAlone ? 'release' : 'withdraw',
         election: chosen.election,
         lease: lease(chosen.lease),
         campaignId: campaignId(chosen.id),

@@ -75,7 +75,7 @@ export class World {
     };
     this.#append({
       stamp: undefined,
-      command: { type: 'initialize', tokenBase: token(TOKEN_BASE), settings, featureLevel: 3 },
+      command: { type: 'initialize', tokenBase: token(TOKEN_BASE), settings, featureLevel: 8 },
     });
   }
 
@@ -85,6 +85,18 @@ export class World {
     client.id = `client-${at}-${client.generation}`;
     client.openedAtMs = this.nowMs;
     client.sequence = 0;
+  }
+
+  /**
+   * Called before a lease id is used again. Ids must be unique, so nothing about the earlier lease
+   * may still be on its way: a grace period would start for the wrong lease.
+   */
+  forgetLease(id: string): void {
+    this.renewers.forget(id);
+    const kept = this.decided.filter(
+      (command) => command.type !== 'shorten-leases' || command.leases[0]?.lease !== id,
+    );
+    this.decided.splice(0, this.decided.length, ...kept);
   }
 
   stampFor(at: number): Stamp {

@@ -171,6 +171,57 @@ const CODECS = new CodecTable<ClientCommand>(CLIENT_COMMAND, {
       campaignId: name<CampaignId>(f[2], 'campaignId', limits.nameCharsMax),
     }),
   },
+  acquire: {
+    count: 7,
+    extra: 2,
+    pack: (c) => [
+      c.election,
+      c.lease,
+      c.candidate,
+      c.metadata,
+      c.campaignId,
+      c.ttlMs,
+      c.graceMs,
+      ...packCampaignOptions(c),
+    ],
+    read: (f, limits) => {
+      const { shared, priority } = readCampaignOptions(f, 'acquire', 7);
+      return {
+        type: 'acquire',
+        election: name(f[0], 'election', limits.nameCharsMax),
+        lease: leaseId(f[1], limits),
+        candidate: name(f[2], 'candidate', limits.nameCharsMax),
+        metadata: bytes(f[3], 'metadata', limits.metadataBytesMax),
+        campaignId: name<CampaignId>(f[4], 'campaignId', limits.nameCharsMax),
+        ttlMs: positive(f[5], 'ttlMs'),
+        graceMs: optional(f[6], (value) => positive(value, 'graceMs')),
+        shared,
+        priority,
+      };
+    },
+  },
+  release: {
+    count: 4,
+    pack: ({ election, lease, campaignId, cancels }) => [
+      election,
+      lease,
+      campaignId,
+      cancels && [cancels.session, cancels.sequence],
+    ],
+    read: (f, limits) => ({
+      type: 'release',
+      election: name(f[0], 'election', limits.nameCharsMax),
+      lease: leaseId(f[1], limits),
+      campaignId: name<CampaignId>(f[2], 'campaignId', limits.nameCharsMax),
+      cancels: optional(f[3], (value) => {
+        const [session, sequence] = row(value, 'cancels', 2);
+        return {
+          session: name<SessionId>(session, 'session', limits.nameCharsMax),
+          sequence: positive(sequence, 'sequence'),
+        };
+      }),
+    }),
+  },
   reclaim: {
     count: 4,
     pack: (c) => [c.election, packToken(c.token), c.lease, c.campaignId],

@@ -113,6 +113,8 @@ export const CLIENT_COMMAND: Tags<ClientCommand> = {
   'election-bind': 18,
   reclaim: 19,
   'auth-change': 20,
+  acquire: 21,
+  release: 22,
   'etcd-enable': 48,
   'etcd-txn': 49,
   'etcd-compact': 50,

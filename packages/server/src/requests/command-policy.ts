@@ -25,6 +25,8 @@ const POLICIES: Readonly<Record<ClientCommand['type'], Policy>> = {
   'etcd-advance': { urgent: false, needsSpace: false },
   campaign: { urgent: false, needsSpace: true },
   withdraw: { urgent: true, needsSpace: false },
+  acquire: { urgent: false, needsSpace: true },
+  release: { urgent: true, needsSpace: false },
   reclaim: { urgent: false, needsSpace: true },
   'fence-advance': { urgent: false, needsSpace: true },
   'election-evict': { urgent: true, needsSpace: false },

@@ -98,6 +98,8 @@ export function describeCommand(logged: LoggedCommand | undefined): string {
       return `${command.type} ${command.key} (${who})`;
     case 'campaign':
     case 'withdraw':
+    case 'acquire':
+    case 'release':
       return `${command.type} ${command.election} ${command.campaignId} (${who})`;
     case 'lease-grant':
     case 'lease-revoke':

@@ -121,6 +121,7 @@ export class ElectionTable {
 
   #followCommand(entry: CanonicalEntry, command: LoggedCommand['command']): void {
     switch (command.type) {
+      case 'acquire':
       case 'campaign': {
         const { campaignId, candidate, metadata, shared } = command;
         if (this.#candidacies.has(campaignId)) return;
@@ -196,7 +197,8 @@ export class ElectionTable {
 
   #queue(entry: CanonicalEntry, name: string, campaignId: CampaignId): void {
     const command = entry.logged?.command;
-    const isOwn = command?.type === 'campaign' && command.campaignId === campaignId;
+    const isCampaign = command?.type === 'campaign' || command?.type === 'acquire';
+    const isOwn = isCampaign && command.campaignId === campaignId;
     const lease = isOwn ? command.lease : undefined;
     const { shared } = this.#candidacies.get(campaignId) ?? UNKNOWN;
     this.#arrivals += 1;
@@ -260,7 +262,7 @@ export class ElectionTable {
   #isReleased({ logged }: CanonicalEntry, lease: LeaseId): boolean {
     const type = logged?.command.type;
     if (type === 'reclaim') return true;
-    const isByName = type === 'withdraw' || type === 'lease-revoke';
+    const isByName = type === 'withdraw' || type === 'release' || type === 'lease-revoke';
     return isByName && logged?.stamp?.session === this.#leases.ever(lease)?.owner;
   }
 

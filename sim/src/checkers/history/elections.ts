@@ -285,12 +285,12 @@ export function withdrawnGone({ broken }: HistoryContext): StormChecker {
 
   const checkGhost = (entry: CanonicalEntry): void => {
     const command = entry.logged?.command;
-    if (command?.type === 'withdraw' && entry.result.type === 'withdraw') {
+    const isEnd = command?.type === 'withdraw' || command?.type === 'release';
+    if (isEnd && entry.result.type === 'withdraw') {
       withdrawn.add(`${command.lease} ${command.campaignId}`);
     }
-    if (command?.type !== 'campaign' || !withdrawn.has(`${command.lease} ${command.campaignId}`)) {
-      return;
-    }
+    const isStart = command?.type === 'campaign' || command?.type === 'acquire';
+    if (!isStart || !withdrawn.has(`${command.lease} ${command.campaignId}`)) return;
     for (const event of entry.events) {
       if (event.type !== 'queued' && event.type !== 'granted') continue;
       const who = event.type === 'queued' ? event.campaignId : event.leader.holder;

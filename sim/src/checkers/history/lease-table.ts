@@ -92,6 +92,15 @@ export class LeaseTable {
       case 'lease-grant':
         if (entry.result.type !== 'lease-grant' || entry.isRepeat || stamp === undefined) return;
         return this.#grant(entry, command, stamp.session);
+      case 'acquire':
+        if (entry.result.type !== 'campaign' || entry.isRepeat || stamp === undefined) return;
+        return this.#grant(entry, command, stamp.session);
+      case 'release': {
+        if (entry.result.type !== 'withdraw' || entry.isRepeat) return;
+        const isOwner = stamp?.session === this.#live.get(command.lease)?.owner;
+        const isGone = isOwner || entry.leasesGone.includes(command.lease);
+        return this.#revoke(entry, command.lease, isGone ? 'revoked' : 'ending');
+      }
       case 'lease-renew':
         if (entry.result.type !== 'lease-renew') return;
         this.renewedNow = command.renewals.map(({ lease, attempt }) =>
@@ -116,7 +125,11 @@ export class LeaseTable {
 
   #grant(
     entry: CanonicalEntry,
-    { lease: id, ttlMs, graceMs }: Extract<LoggedCommand['command'], { type: 'lease-grant' }>,
+    {
+      lease: id,
+      ttlMs,
+      graceMs,
+    }: Pick<LeaseState, 'ttlMs'> & { lease: LeaseId; graceMs?: number | undefined },
     owner: SessionId,
   ): void {
     this.#live.set(id, {

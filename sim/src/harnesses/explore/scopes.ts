@@ -10,7 +10,7 @@ import {
   snapshotBounds,
 } from './raft-bounds.js';
 import { explore } from './explore.js';
-import { LEASE_VARIANTS, LEASE_VARIANTS_LARGE } from './lease/lease-config.js';
+import { LEASE_VARIANTS, LEASE_VARIANTS_LARGE, LOCK_VARIANTS } from './lease/lease-config.js';
 import { leaseScope } from './lease/lease-scope.js';
 import { type Chosen, type Exploration, type ExploreLimits, oneOf, type Scope } from './scope.js';
 
@@ -25,6 +25,7 @@ export const SCOPE_NAMES = [
   'membership',
   'lease',
   'snapshot',
+  'lock',
 ] as const;
 
 export type ScopeName = (typeof SCOPE_NAMES)[number];
@@ -48,6 +49,10 @@ export function exploreScope(
       return explore(raftScope(name, snapshotBounds(size)), limits);
     case 'lease':
       return explore(leaseScope(size === 'ci' ? LEASE_VARIANTS : LEASE_VARIANTS_LARGE), limits);
+    case 'lock': {
+      const large = LEASE_VARIANTS_LARGE.map((one) => ({ ...one, acquires: true, resigners: 2 }));
+      return explore(leaseScope(size === 'ci' ? LOCK_VARIANTS : large), limits);
+    }
   }
 }
 
@@ -83,6 +88,7 @@ const GOLDEN: Partial<Record<ScopeName, Golden>> = {
   membership: { states: 2_340_068, transitions: 7_275_840, depth: 35 },
   snapshot: { states: 664_679, transitions: 1_865_711, depth: 26 },
   lease: { states: 1_568_780, transitions: 4_681_767, depth: 30 },
+  lock: { states: 266_594, transitions: 694_447, depth: 23 },
 };
 
 /** Returns undefined if the scope has no expected counts yet. */

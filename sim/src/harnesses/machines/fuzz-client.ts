@@ -44,6 +44,8 @@ const KINDS: readonly Weighted<Kind>[] = [
   [6, 'lease-revoke'],
   [18, 'campaign'],
   [8, 'withdraw'],
+  [6, 'acquire'],
+  [4, 'release'],
   [10, 'fence-advance'],
   [3, 'session-touch'],
   [3, 'session-close'],
@@ -86,7 +88,8 @@ export class FuzzClient {
       const last = this.#recent.at(-1)?.stamp?.session;
       return fuzzSystemCommand(rng, { ...this.#known(), lastSession: last });
     }
-    const logged = { stamp: this.#stamp(), command: this.#command(kind) };
+    const stamp = this.#stamp();
+    const logged = { stamp, command: this.#command(kind, stamp) };
     if (kind === 'session-close' && rng.percent(OVER_PERCENT)) this.#leave(logged.stamp.session);
     this.#recent.push(logged);
     if (this.#recent.length > REMEMBERED) this.#recent.shift();
@@ -155,7 +158,7 @@ export class FuzzClient {
     ]);
   }
 
-  #command(type: Asked): ClientCommand {
+  #command(type: Asked, stamp: Stamp): ClientCommand {
     const rng = this.#rng;
     switch (type) {
       case 'put':
@@ -167,30 +170,22 @@ export class FuzzClient {
       case 'txn':
         return this.#txn();
       case 'lease-grant':
-        return {
-          type,
-          lease: this.#lease(),
-          ttlMs: this.#odd() ? rng.pick(ODD_TTLS) : rng.pick([5, 300, 2_000, 2_000]),
-          graceMs: rng.percent(20) ? rng.pick([200, 200, 5, 1.5]) : undefined,
-        };
+        return { type, lease: this.#lease(), ...this.#leaseTerms() };
       case 'lease-renew':
         return { type, renewals: this.#renewals() };
       case 'lease-revoke':
         return { type, lease: this.#lease() };
-      case 'campaign': {
-        const named = { election: this.#election(), lease: this.#lease() };
-        const metadata = new Uint8Array(rng.whole(0, 8));
-        const wish = { shared: rng.percent(25), priority: rng.pick([0, 0, 0, 0, 0, 0, 1, -1]) };
-        const campaignId = this.#campaign();
-        return { type, ...named, candidate: 'x', metadata, campaignId, ...wish };
-      }
+      case 'campaign':
+        return { type, ...this.#campaignName(), ...this.#campaignTerms() };
+      case 'acquire':
+        return { type, ...this.#campaignName(), ...this.#campaignTerms(), ...this.#leaseTerms() };
       case 'withdraw':
-        return {
-          type,
-          election: this.#election(),
-          lease: this.#lease(),
-          campaignId: this.#campaign(),
-        };
+        return { type, ...this.#campaignName() };
+      case 'release': {
+        const { session } = stamp;
+        const cancels = { session, sequence: stamp.sequence - rng.whole(-1, 3) };
+        return { type, ...this.#campaignName(), cancels: rng.percent(50) ? cancels : undefined };
+      }
       case 'fence-advance': {
         const election = this.#election();
         const resource = this.#odd() ? '' : `r${rng.whole(1, 4)}`;
@@ -208,6 +203,28 @@ export class FuzzClient {
       default:
         return type satisfies never;
     }
+  }
+
+  #leaseTerms(): { ttlMs: number; graceMs: number | undefined } {
+    const rng = this.#rng;
+    return {
+      ttlMs: this.#odd() ? rng.pick(ODD_TTLS) : rng.pick([5, 300, 2_000, 2_000]),
+      graceMs: rng.percent(20) ? rng.pick([200, 200, 5, 1.5]) : undefined,
+    };
+  }
+
+  #campaignName(): { election: string; lease: LeaseId; campaignId: CampaignId } {
+    return { election: this.#election(), lease: this.#lease(), campaignId: this.#campaign() };
+  }
+
+  #campaignTerms(): { candidate: string; metadata: Uint8Array; shared: boolean; priority: number } {
+    const rng = this.#rng;
+    return {
+      candidate: 'x',
+      metadata: new Uint8Array(rng.whole(0, 8)),
+      shared: rng.percent(25),
+      priority: rng.pick([0, 0, 0, 0, 0, 0, 1, -1]),
+    };
   }
 
   #txn(): ClientCommand {

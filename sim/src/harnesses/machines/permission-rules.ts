@@ -66,7 +66,8 @@ export class PermissionRules {
           this.#owners.set(id, 'a removed user');
     }
     this.#sessions.add(session);
-    if (command.type === 'lease-grant') this.#owners.set(command.lease, user);
+    if (command.type === 'lease-grant' || command.type === 'acquire')
+      this.#owners.set(command.lease, user);
     if (command.type !== 'lease-renew')
       this.#owners.set(session, this.#owners.get(session) ?? user);
   }
@@ -118,10 +119,11 @@ export class PermissionRules {
       if (outcome === 'renewed') this.#requireOwner(user, lease);
     }
     const { type } = command;
-    if (type === 'put' || type === 'campaign' || type === 'lease-revoke')
+    if (type === 'put' || type === 'campaign' || type === 'lease-revoke' || type === 'release')
       this.#requireOwner(user, command.lease);
     if (type === 'auth-change') this.#require('A1', user, 'admin');
-    if (type === 'campaign') this.#require('A1', user, 'campaign', command.election);
+    if (type === 'campaign' || type === 'acquire')
+      this.#require('A1', user, 'campaign', command.election);
     if ('reason' in command) this.#require('A1', user, 'operate', command.election);
   }
 

@@ -168,6 +168,7 @@ const profile = record({
   spareCount: whole(0, SPARES_MAX).nullish(),
   clientCount: whole(1, CLIENTS_MAX),
   balancedCount: whole(0, CLIENTS_MAX).nullish(),
+  upgradeAtMs: moment.nullish(),
   stormMs: moment,
   faults: listOf(word(...FAULT_KINDS), FAULT_KINDS.length),
   heartbeatMs: whole(1, 60_000),

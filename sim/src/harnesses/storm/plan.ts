@@ -82,6 +82,11 @@ export interface StormProfile {
   readonly clientCount: number;
   /** How many clients, from the first, reach the nodes only through a load balancer. Default: 0. */
   readonly balancedCount?: number;
+  /**
+   * Nodes that start before this time announce feature level 7, so clients use the older commands
+   * until every node has restarted after it. Default: 0.
+   */
+  readonly upgradeAtMs?: number;
   /** The duration of the fault phase, before the liveness phase. */
   readonly stormMs: number;
   /** The enabled fault kinds. */

@@ -1,5 +1,6 @@
 import { mutant, type Mutant } from '../bug.js';
 
+const ACQUIRE = 'packages/coordinator/src/elections/acquire.ts';
 const ELECTIONS = 'packages/coordinator/src/elections/elections.ts';
 const FENCES = 'packages/coordinator/src/elections/fences.ts';
 const GRANTS = 'packages/coordinator/src/elections/grants.ts';
@@ -374,6 +375,27 @@ export const LOCK_BUGS: readonly Mutant[] = [
     anchor: 'throw wasOver || error !== signal.reason ? error : lostInFlight(election, error);',
     replacement: 'throw wasOver ? lostInFlight(election, error) : error;',
     caughtBy: ['I14'],
+  }),
+  mutant('P160', 'b', 'runs an acquire that its release has overtaken', {
+    file: ACQUIRE,
+    anchor: 'if (cancels?.session === stamp.session && cancels.sequence < stamp.sequence) {',
+    replacement: 'if (cancels?.session === stamp.session && cancels.sequence > stamp.sequence) {',
+    caughtBy: ['L8'],
+    by: ['explore:lock'],
+  }),
+  mutant('P161', 'b', 'keeps the lease of a released lock', {
+    file: ACQUIRE,
+    anchor: '  onLeaseRevoke(state, entry, stamp.session, command);\n',
+    replacement: '',
+    caughtBy: ['L8'],
+    by: ['explore:lock'],
+  }),
+  mutant('P162', 'b', 'counts the lease of an acquired lock from the reply', {
+    file: 'packages/client/src/leases/grant-lease.ts',
+    anchor: 'terms.ttlMs, firstSentAt, grace);',
+    replacement: 'terms.ttlMs, core.ports.time.now(), grace);',
+    caughtBy: ['L4'],
+    faults: ['delay', 'client-cut', 'freeze-client'],
   }),
 ];
 

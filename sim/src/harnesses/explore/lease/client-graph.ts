@@ -32,6 +32,7 @@ export class ClientGraph {
   readonly #ttlMs: number;
   readonly #clock: ClientClock;
   readonly #countsFromReceipt: boolean;
+  readonly #acquires: boolean;
   readonly #nodes = new Map<string, ClientNode>();
   readonly #moves = new Map<number, Map<number, ClientNode>>();
 
@@ -40,6 +41,7 @@ export class ClientGraph {
     this.#ttlMs = config.ttlSteps * STEP_MS;
     this.#clock = new ClientClock(config);
     this.#countsFromReceipt = config.mistake === 'deadline-from-receipt';
+    this.#acquires = config.acquires;
   }
 
   first(): ClientNode {
@@ -62,8 +64,9 @@ export class ClientGraph {
   }
 
   askForLease(client: ClientNode, step: number): ClientNode {
-    const grant = sent(momentOf(client, step));
-    return this.#intern({ ...client, grant, standing: { type: 'waiting' } });
+    const asked = sent(momentOf(client, step));
+    const request = this.#acquires ? { campaign: asked } : { grant: asked };
+    return this.#intern({ ...client, ...request, standing: { type: 'waiting' } });
   }
 
   renew(client: ClientNode, step: number): ClientNode {
@@ -139,10 +142,13 @@ export class ClientGraph {
       }
       case 'campaign': {
         const { state } = result;
-        if (state.state === 'queued') return facts;
-        const lease = this.#lease(facts, now);
+        // The reply to `acquire` also starts the lease.
+        const held = facts.held ?? { acknowledgedAt: counted, attempt: 0 };
+        const leased = { ...facts, held };
+        if (state.state === 'queued') return this.#acquires ? this.#looked(leased, now) : facts;
+        const lease = this.#lease(leased, now);
         if (state.state === 'absent' || state.leader.ending || !lease.check()) return lost(facts);
-        return won(facts, Number(state.leader.token), lease.attempt);
+        return won(leased, Number(state.leader.token), lease.attempt);
       }
       case 'lease-renew': {
         const renewal = result.renewals[0];

@@ -8,7 +8,8 @@ import type {
   LoggedCommand,
   SessionId,
 } from '@raftd/coordinator';
-import { DEFAULT_SETTINGS } from '@raftd/coordinator';
+import { DEFAULT_SETTINGS, FEATURE_LEVEL } from '@raftd/coordinator';
+import { type LeaseConfig, STEP_MS } from './lease-config.js';
 
 export const ELECTION = 'billing';
 const RESOURCE = 'ledger';
@@ -51,35 +52,35 @@ export function sessionOf(client: number): SessionId {
 }
 
 /** The first entry of the log. Tokens count from 1. */
-export const INITIALIZE: LoggedCommand = {
-  stamp: undefined,
-  command: {
-    type: 'initialize',
-    tokenBase: 0n as FencingToken,
-    settings: DEFAULT_SETTINGS,
-    featureLevel: 1,
-  },
-};
+export function initialize({ acquires }: LeaseConfig): LoggedCommand {
+  const featureLevel = acquires ? FEATURE_LEVEL : 1;
+  const fields = { tokenBase: 0n as FencingToken, settings: DEFAULT_SETTINGS, featureLevel };
+  return { stamp: undefined, command: { type: 'initialize', ...fields } };
+}
 
-function requestOf(client: number, request: Request, ttlMs: number): LoggedCommand {
+function requestOf(client: number, request: Request, config: LeaseConfig): LoggedCommand {
   const lease = leaseOf(client);
   const campaignId = campaignOf(client);
+  const ttlMs = config.ttlSteps * STEP_MS;
   switch (request.type) {
     case 'lease-grant':
       return stamped(sessionOf(client), 1, { type: 'lease-grant', lease, ttlMs });
     case 'campaign': {
       const candidate = clientName(client);
-      const command = { type: 'campaign', election: ELECTION, lease, candidate } as const;
+      const kind = config.acquires
+        ? ({ type: 'acquire', ttlMs } as const)
+        : ({ type: 'campaign' } as const);
       const asked = { metadata: NOTHING, campaignId, shared: false, priority: 0 };
-      return stamped(sessionOf(client), 2, { ...command, ...asked });
+      const command = { ...kind, election: ELECTION, lease, candidate, ...asked };
+      return stamped(sessionOf(client), 2, command);
     }
-    case 'withdraw':
-      return stamped(sessionOf(client), 3, {
-        type: 'withdraw',
-        election: ELECTION,
-        lease,
-        campaignId,
-      });
+    case 'withdraw': {
+      const session = sessionOf(client);
+      const kind = config.acquires
+        ? ({ type: 'release', cancels: { session, sequence: 2 } } as const)
+        : ({ type: 'withdraw' } as const);
+      return stamped(session, 3, { ...kind, election: ELECTION, lease, campaignId });
+    }
     case 'renew': {
       const { attempt } = request;
       const renewals = [{ lease, attempt }];
@@ -124,16 +125,16 @@ function stamped(session: SessionId, sequence: number, command: ClientCommand): 
 
 /** Caches the commands that owners and non-owners send. */
 export class LeaseCommands {
-  readonly #ttlMs: number;
+  readonly #config: LeaseConfig;
   readonly #made = new Map<number, LoggedCommand>();
 
-  constructor(ttlMs: number) {
-    this.#ttlMs = ttlMs;
+  constructor(config: LeaseConfig) {
+    this.#config = config;
   }
 
   request(client: number, request: Request): LoggedCommand {
     const kind = request.type === 'renew' ? 8 + request.attempt : REQUESTS.indexOf(request.type);
-    return this.#once(client, kind, () => requestOf(client, request, this.#ttlMs));
+    return this.#once(client, kind, () => requestOf(client, request, this.#config));
   }
 
   write(client: number, token: number, target: WriteTarget): LoggedCommand {

@@ -41,6 +41,11 @@ export interface LeaseConfig {
   readonly leaderChangesMax: number;
   /** Revocations and withdrawals by another session. */
   readonly foreignEndsMax: number;
+  /**
+   * Whether clients send `acquire` and `release` in place of separate lease and campaign commands.
+   * Those that may resign may then also give up before they have a reply.
+   */
+  readonly acquires: boolean;
   /** With `beyond`, client clocks run at half speed and L4 does not apply. */
   readonly clocks: 'within-bound' | 'beyond';
   /** With `neither`, no clock shows a suspension and L4 does not apply. */
@@ -64,6 +69,7 @@ export const LEASE_CONFIG: LeaseConfig = {
   pausesMax: 0,
   leaderChangesMax: 0,
   foreignEndsMax: 0,
+  acquires: false,
   clocks: 'within-bound',
   pauseShowsOn: 'wall-clock',
   mistake: undefined,
@@ -87,6 +93,15 @@ export const LEASE_VARIANTS: readonly Partial<LeaseConfig>[] = [
   // L4 does not apply here, but tokens and guards must still hold.
   { clocks: 'beyond', writers: 2, renewers: 0 },
   { pauseShowsOn: 'neither', pausesMax: 1, writers: 2, renewers: 0 },
+];
+
+/** The variants of the `lock` scope. */
+export const LOCK_VARIANTS: readonly Partial<LeaseConfig>[] = [
+  // A release overtakes its acquire, or a duplicate of either arrives late.
+  { acquires: true, resigners: 2, duplicatesMax: 1, horizon: 3, asksUntil: 1 },
+  { acquires: true, leaderChangesMax: 1, horizon: 5 },
+  { acquires: true, pausesMax: 1, writers: 1 },
+  { acquires: true, foreignEndsMax: 1, asksUntil: 1, resigners: 1, horizon: 3 },
 ];
 
 /** These take hours. */

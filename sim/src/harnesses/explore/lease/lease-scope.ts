@@ -37,11 +37,12 @@ export function leaseScope(variants: readonly Partial<LeaseConfig>[] = LEASE_VAR
 }
 
 class BoundedLeaseScope implements LeaseScope {
-  readonly name = 'lease';
+  readonly name: string;
   readonly sightings: Observations = new Observations();
   readonly #variants: readonly LeaseParts[];
 
   constructor(configs: readonly LeaseConfig[]) {
+    this.name = configs[0]?.acquires === true ? 'lock' : 'lease';
     const { sightings } = this;
     this.#variants = configs.map((config) => {
       const machine = new ReplicatedMachine(config);
@@ -49,7 +50,7 @@ class BoundedLeaseScope implements LeaseScope {
         { length: config.clients },
         (_, at) => new ClientGraph(config, at),
       );
-      const commands = new LeaseCommands(config.ttlSteps * STEP_MS);
+      const commands = new LeaseCommands(config);
       return { config, commands, machine, clients, sightings };
     });
   }

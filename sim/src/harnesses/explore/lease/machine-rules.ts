@@ -178,9 +178,12 @@ function answeredAfter({ past, command }: Step): readonly string[] {
 
 function leasePast(step: Step, past: LeasePast, client: number): LeasePast {
   const lives = step.after.leases[client] !== undefined;
+  // A release also ends a lease that its delayed `acquire` has yet to create.
+  const asked = step.command?.command;
+  const isReleased = asked?.type === 'release' && asked.lease === leaseOf(client);
   return {
     granted: past.granted || lives,
-    ended: past.ended || (past.granted && !lives),
+    ended: past.ended || isReleased || (past.granted && !lives),
     renewals: past.renewals + (renewalOf(step, client)?.applied === true ? 1 : 0),
   };
 }

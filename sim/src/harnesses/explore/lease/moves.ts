@@ -235,6 +235,9 @@ function act({ parts, state, client, node, graph }: Actor, go: Go): void {
   if (node.held !== undefined && mayRenew) {
     go(() => `${name} sends renewal ${node.renewals.length + 1}`, graph.renew(node, step));
   }
+  if (node.standing.type === 'waiting' && config.acquires && client < config.resigners) {
+    go(() => `${name} gives up`, graph.resign(node));
+  }
   if (node.standing.type !== 'granted') return;
   const { token } = node.standing;
   if (node.write.type === 'none' && client < config.writers) {

@@ -4,7 +4,7 @@ import {
   CommandTable,
   ELECTION,
   forgetting,
-  INITIALIZE,
+  initialize,
   leaseOf,
   plain,
 } from './lease-commands.js';
@@ -51,7 +51,7 @@ export class ReplicatedMachine {
 
   first(): MachineNode {
     const machine = this.#replay([]);
-    const payload = this.#table.encode(INITIALIZE);
+    const payload = this.#table.encode(initialize(this.#config));
     machine.apply(1, 0, payload);
     const leases = Array.from({ length: this.#config.clients }, () => ({
       granted: false,

@@ -313,7 +313,7 @@ function optionsOf(
   { id, disk }: IncarnationHost,
   content: DiskContent,
   members: readonly MemberAddress[],
-  { profile }: NodeDependencies,
+  { profile, eventQueue }: NodeDependencies,
 ): ServerOptions {
   const { hardState, entries, incarnation, cluster } = content;
   const { windowEventsMax, pipelinedRequestsMax, snapshots } = profile;
@@ -328,7 +328,7 @@ function optionsOf(
     reads: profile.reads,
     heartbeatMs: profile.heartbeatMs,
     electionTimeoutMs: profile.electionTimeoutMs,
-    featureLevel: FEATURE_LEVEL,
+    featureLevel: eventQueue.nowMs < (profile.upgradeAtMs ?? 0) ? 7 : FEATURE_LEVEL,
     version: 'storm',
     hash: clusterHash,
     limits: {

@@ -87,11 +87,15 @@ export function drawProfile(seed: number, options: PlanOptions): StormProfile {
     has('clock-rate') ? drawSkews(new Rng(seed, theme), count) : Array<number>(count).fill(0);
   const balancer = new Rng(seed, 'balancer');
   const spareCount = has('member-change') ? new Rng(seed, 'spares').whole(0, SPARES_MAX) : 0;
+  const upgrade = new Rng(seed, 'upgrade');
+  // A spare that still announced the older level could not join an upgraded cluster.
+  const isOld = spareCount === 0 && upgrade.percent(30);
   return {
     nodeCount,
     ...(spareCount > 0 && { spareCount }),
     clientCount,
     ...(balancer.percent(25) && { balancedCount: balancer.whole(1, clientCount) }),
+    ...(isOld && { upgradeAtMs: upgrade.whole(1, stormMs) }),
     stormMs,
     faults,
     heartbeatMs: Math.round(electionTimeoutMs / rng.pick([5, 5, 6])),
