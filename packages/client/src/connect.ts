@@ -26,8 +26,8 @@ export interface ConnectOptions extends SecurityOptions {
   /** Timeout for connecting to one node. Default: 2,000. */
   readonly connectTimeoutMs?: number | undefined;
   /**
-   * How long to wait for any reply before trying another node. A lower value detects a frozen
-   * leader sooner, but may give up on a slow one. Default: 1,500.
+   * How long to wait for any reply before trying another node. The client leaves a silent leader
+   * sooner if another node names a newer one. Default: 1,500.
    */
   readonly silenceMs?: number | undefined;
   /** Ping interval of a connection that carries only watches. Default: 5,000. */

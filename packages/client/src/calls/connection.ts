@@ -32,6 +32,8 @@ export interface ConnectionEvents {
   onClosed(connection: Connection, error: ErrorBody): void;
   /** Called for every status reply, with the member list that it contains. */
   onMembers(members: readonly MemberAddress[]): void;
+  /** Called repeatedly while requests are pending and nothing has arrived for `lateMs`. */
+  onLate(connection: Connection): void;
   /** Called when requests are pending and nothing has arrived for `silenceMs`. */
   onSilent(connection: Connection): void;
 }
@@ -51,6 +53,11 @@ export interface ConnectionOptions {
 const FRAME_BYTES = DEFAULT_WIRE_LIMITS.frameBytesMax / 4;
 const FRAME_REQUESTS = DEFAULT_WIRE_LIMITS.requestsPerFrameMax;
 
+/** With the default election timeout of 300 ms, no other node can lead sooner. */
+const LATE_MIN_MS = 200;
+/** The share of the longest recent wait that is remembered after each frame of replies. */
+const WAIT_DECAY = 0.75;
+
 /** A connection to one node. Requests are pipelined, and batched per event-loop turn. */
 export class Connection {
   readonly address: string;
@@ -69,6 +76,10 @@ export class Connection {
   readonly #watches = new Map<number, WatchSink>();
   #holders = 0;
   #heardAtMs: number;
+  #longestWaitMs = 0;
+  #framesReceived = 0;
+  /** The request id of the unanswered `pingAside()`. */
+  #asideId: number | undefined;
   #answeredAt: Instant | undefined;
   #cancelWatchdog: (() => void) | undefined;
   /**
@@ -164,6 +175,30 @@ export class Connection {
     this.send({ type: 'status', requestId }, { onReply, onLost: () => undefined });
   }
 
+  /**
+   * Sends a ping whose reply counts only in `framesReceived`. A node that answers nothing else is
+   * still left after `silenceMs`.
+   */
+  pingAside(): void {
+    if (!this.ready || this.#asideId !== undefined) return;
+    this.#asideId = this.#options.nextRequestId();
+    this.#wire.send([{ type: 'status', requestId: this.#asideId }]);
+  }
+
+  get framesReceived(): number {
+    return this.#framesReceived;
+  }
+
+  /** Whether any request awaits its reply. */
+  get isWaiting(): boolean {
+    return this.#pending.size > 0;
+  }
+
+  /** The silence after which a reply is late. It is longer for a node that has been slow. */
+  get lateMs(): number {
+    return Math.max(LATE_MIN_MS, 2 * this.#longestWaitMs);
+  }
+
   /** How long the connection has been waiting for a reply without receiving anything. */
   silentMs(nowMs: number): number {
     const due = !this.ready || this.#pending.size > 0;
@@ -180,7 +215,7 @@ export class Connection {
     if (this.#pending.size === 0) this.#heardAtMs = this.#ports.clock.monotonicMs();
     this.#pending.set(request.requestId, sink);
     if (this.#outgoing.push(request) === 1) this.#ports.timers.defer(() => this.#flush());
-    if (!this.#awaitsReply) this.#armWatchdog('silence', this.#options.silenceMs);
+    if (!this.#awaitsReply) this.#awaitReply(0);
   }
 
   /** Drops any later reply to the request. */
@@ -280,6 +315,7 @@ export class Connection {
     }
     this.#welcomedAt = this.#ports.time.now();
     this.#heardAtMs = this.#welcomedAt.monotonicMs;
+    this.#longestWaitMs = (this.#heardAtMs - this.startedAtMs) / 2;
     this.#welcome = welcome;
     this.#events.onWelcome(this, welcome);
     this.#flush();
@@ -287,8 +323,14 @@ export class Connection {
 
   #onReplies(replies: readonly Reply[]): void {
     if (this.#closed) return;
-    this.#heardAtMs = this.#ports.clock.monotonicMs();
+    this.#framesReceived += 1;
+    if (replies.length > 1 || replies[0]?.requestId !== this.#asideId) {
+      const nowMs = this.#ports.clock.monotonicMs();
+      this.#longestWaitMs = Math.max(this.silentMs(nowMs), WAIT_DECAY * this.#longestWaitMs);
+      this.#heardAtMs = nowMs;
+    }
     for (const { requestId, body } of replies) {
+      if (requestId === this.#asideId) this.#asideId = undefined;
       const sink = this.#pending.get(requestId);
       if (sink === undefined) continue;
       this.#pending.delete(requestId);
@@ -300,12 +342,14 @@ export class Connection {
 
   #onEvents(frame: EventsFrame): void {
     if (this.#closed) return;
+    this.#framesReceived += 1;
     this.#heardAtMs = this.#ports.clock.monotonicMs();
     this.#watches.get(frame.watchId)?.onEvents(frame.changes);
   }
 
   #onWatchEnded(frame: WatchEndedFrame): void {
     if (this.#closed) return;
+    this.#framesReceived += 1;
     this.#heardAtMs = this.#ports.clock.monotonicMs();
     const sink = this.#watches.get(frame.watchId);
     this.#watches.delete(frame.watchId);
@@ -341,6 +385,12 @@ export class Connection {
     this.#cancelWatchdog = afterReading(this.#ports.timers, delay, fire, { ref: false });
   }
 
+  /** Sets the timer for the next time that the node counts as late or as silent. */
+  #awaitReply(quietMs: number): void {
+    const until = (limitMs: number): number => (quietMs >= limitMs ? limitMs : limitMs - quietMs);
+    this.#armWatchdog('silence', Math.min(until(this.#options.silenceMs), until(this.lateMs)));
+  }
+
   #onWatchdog(): void {
     this.#cancelWatchdog = undefined;
     this.#awaitsReply = false;
@@ -349,8 +399,8 @@ export class Connection {
     const quietMs = this.#ports.clock.monotonicMs() - this.#heardAtMs;
     if (this.#pending.size > 0) {
       if (quietMs >= silenceMs) this.#events.onSilent(this);
-      if (this.#closed || this.#awaitsReply) return;
-      this.#armWatchdog('silence', quietMs >= silenceMs ? silenceMs : silenceMs - quietMs);
+      else if (quietMs >= this.lateMs) this.#events.onLate(this);
+      if (!this.#closed && !this.#awaitsReply) this.#awaitReply(quietMs);
     } else if (this.#watches.size > 0) {
       if (quietMs >= probeMs) this.#probe();
       else this.#armWatchdog('probe', probeMs - quietMs);

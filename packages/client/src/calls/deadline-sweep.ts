@@ -32,11 +32,18 @@ export class DeadlineSweep<T extends Expiring> {
     if (item.deadlineMs < this.#atMs) this.#arm(item.deadlineMs);
   }
 
-  /** Records that an item settled, and cancels the timer after the last one. */
+  /**
+   * Records that an item settled. After the last one, the timer is cancelled, unless another item
+   * follows in this event-loop turn. A series of calls therefore shares one timer.
+   */
   settled(): void {
     this.#count -= 1;
-    if (this.#count === 0) this.#rest();
+    if (this.#count === 0) this.#timers.defer(this.#restIfEmpty);
   }
+
+  readonly #restIfEmpty = (): void => {
+    if (this.#count === 0) this.#rest();
+  };
 
   #rest(): void {
     this.#cancel?.();

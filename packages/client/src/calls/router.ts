@@ -5,6 +5,7 @@ import type { CorePorts } from '../timekeeper.js';
 import { backOffMs, type BackOffOptions, DEFAULT_BACK_OFF } from './back-off.js';
 import { Connection, type ConnectionEvents } from './connection.js';
 import type { Endpoints, NodeId } from './endpoints.js';
+import { LeaderCheck, type LeaderCheckHost } from './leader-check.js';
 import { Replacement } from './replacement.js';
 
 export interface RouterOptions {
@@ -92,6 +93,7 @@ export class Router {
   #clusterId: string | undefined;
   #hasSeenLeader = false;
   readonly #replacement = new Replacement();
+  #check: LeaderCheck | undefined;
   #closed = false;
 
   constructor(
@@ -322,6 +324,7 @@ export class Router {
       },
       onClosed: (connection, error) => this.#onClosed(connection, error),
       onMembers: (members) => this.#endpoints.learned(members),
+      onLate: (connection) => this.#onLate(connection),
       onSilent: (connection) => this.#onSilent(connection),
     };
     const { connectTimeoutMs } = this.#options;
@@ -432,6 +435,19 @@ export class Router {
     this.#cancelBackOff = undefined;
     this.#phase = 'idle';
     if (!this.#closed && this.#events.wanted()) this.#seek();
+  }
+
+  #onLate(connection: Connection): void {
+    const { welcome, abandoned } = connection;
+    if (abandoned || this.#check?.isOver === false) return;
+    if (welcome === undefined || welcome.nodeId !== this.#endpoints.leader?.id) return;
+    const host: LeaderCheckHost = {
+      nextRequestId: this.#options.nextRequestId,
+      isConnected: (address) => this.#connections.get(address)?.ready === true,
+      connectionTo: (address) => this.connectionTo(address),
+      abandon: (late, message) => this.#abandon(late, message),
+    };
+    this.#check = new LeaderCheck(this.#ports, this.#endpoints, host, connection);
   }
 
   #onSilent(connection: Connection): void {
