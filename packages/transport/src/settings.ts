@@ -35,14 +35,15 @@ export interface TransportSettings {
   readonly clientPingMs: number;
   readonly pingMissesMax: number;
   /**
-   * The ping interval for outbound peer connections, and the number of unanswered intervals after
+   * The ping intervals of outbound peer connections, and the number of unanswered intervals after
    * which each is closed. With the defaults, the control connection (heartbeats and votes) detects
-   * an unresponsive peer in 2 to 2.5 s, and both connections are then reopened. The bulk connection
+   * an unresponsive peer in 2 to 3 s, and both connections are then reopened. The bulk connection
    * (appends) waits longer, because its pings queue behind appends. The accepting side closes a
-   * connection after `peerSilenceMissesMax` silent intervals.
+   * connection after `peerSilenceMissesMax` silent intervals of `bulkPingMs`.
    */
   readonly peerPingMs: number;
   readonly controlMissesMax: number;
+  readonly bulkPingMs: number;
   readonly bulkMissesMax: number;
   readonly peerSilenceMissesMax: number;
   /** Minimum and maximum delay of the reconnect back-off. */
@@ -87,10 +88,11 @@ export const DEFAULT_TRANSPORT_SETTINGS: TransportSettings = {
   handshakeWindowMs: 50,
   clientPingMs: 10_000,
   pingMissesMax: 2,
-  peerPingMs: 500,
-  controlMissesMax: 4,
-  bulkMissesMax: 20,
-  peerSilenceMissesMax: 24,
+  peerPingMs: 1_000,
+  controlMissesMax: 2,
+  bulkPingMs: 2_500,
+  bulkMissesMax: 4,
+  peerSilenceMissesMax: 5,
   redialFloorMs: 50,
   redialCapMs: 1_000,
   controlBytesMax: 4 * 1024 * 1024,

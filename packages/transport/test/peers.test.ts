@@ -213,7 +213,7 @@ test('a peer that answers no pings is dialed again, on both lanes', async () => 
 });
 
 test('the listener disconnects a peer that goes silent after the handshake', async () => {
-  const fast = { ...settings, peerPingMs: 10, peerSilenceMissesMax: 2 };
+  const fast = { ...settings, bulkPingMs: 10, peerSilenceMissesMax: 2 };
   const node = await startNode(n2, { settings: fast });
   const raw = await rawSocket(node.address, '/peer');
   raw.socket.send(encodePeerFrame(new PeerSide(n1).hello(n2, 'control')));

@@ -47,6 +47,7 @@ export class InboundClient implements ClientConnection {
   readonly #socket: InboundSocket;
   readonly #inbox: ClientInbox;
   #handlers: ClientHandlers | undefined;
+  #hasWatched = false;
 
   constructor(options: InboundClientOptions) {
     this.#options = options;
@@ -86,12 +87,13 @@ export class InboundClient implements ClientConnection {
   send(frame: ServerToClientFrame): void {
     if (!this.#socket.isOpen) return;
     if (frame.type === 'welcome') this.#socket.accepted();
+    this.#hasWatched ||= 'watchId' in frame;
     const bytes = encodeServerFrame(frame, this.#socket.version);
     const { frameBytesMax } = this.#options.limits;
     if (bytes.length > frameBytesMax) this.#sendOversize(frame, bytes.length);
-    // Batch watch frames. Each watch gets its own frame, so one connection may get thousands at
-    // once.
-    else if ('watchId' in frame) this.#socket.sendBatched(bytes);
+    // Each watch gets its own frame, so a connection with watches may get thousands at once, right
+    // after its replies.
+    else if (this.#hasWatched) this.#socket.sendBatched(bytes);
     else this.#socket.send(bytes);
   }
 

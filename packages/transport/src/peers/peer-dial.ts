@@ -67,6 +67,7 @@ export class PeerDial {
     });
     this.#frames = new FrameSocket({
       socket,
+      hasZeroMask: true,
       timers,
       closeTimeoutMs: settings.closeTimeoutMs,
       goodbye: (error, version) => encodePeerFrame({ type: 'goodbye', error }, version),
@@ -147,7 +148,7 @@ export class PeerDial {
     }
     this.#cancelHandshake();
     this.#keepAlive = new KeepAlive({
-      everyMs: settings.peerPingMs,
+      everyMs: lane === 'control' ? settings.peerPingMs : settings.bulkPingMs,
       missesMax: lane === 'control' ? settings.controlMissesMax : settings.bulkMissesMax,
       timers,
       ping: () => this.#frames.ping(),

@@ -93,7 +93,8 @@ export class PeerLink {
       this.#dropped += 1;
       return;
     }
-    if (wasEmpty) queueMicrotask(this.#flush);
+    // Cheaper than `queueMicrotask`, which creates an AsyncResource for each call.
+    if (wasEmpty) void Promise.resolve().then(this.#flush);
   }
 
   /** Sends a report now, or drops it if that is not possible. Reports are repeated periodically. */

@@ -1,14 +1,19 @@
+import type { Duplex } from 'node:stream';
 import { errorBody, type ErrorBody, type ProtocolVersion, versionOf } from '@raftd/protocol';
 import { WebSocket } from 'ws';
 import { closeCode, closeReason } from './close-reason.js';
 import type { Timers } from '../ports.js';
 import { tlsError } from '../tls/problems.js';
-import { type NamedCloseSocket, receivedBytes } from './web-socket.js';
+import { type NamedCloseSocket, receivedBytes, wholeMessage } from './web-socket.js';
 
 export type Goodbye = (error: ErrorBody, version: ProtocolVersion) => Uint8Array;
 
 interface FrameSocketOptions {
   readonly socket: NamedCloseSocket;
+  /** The TCP stream of an accepted connection. */
+  readonly stream?: Duplex;
+  /** Set for an outbound connection that was dialed with `zeroMask`. */
+  readonly hasZeroMask?: boolean;
   readonly timers: Timers;
   readonly closeTimeoutMs: number;
   /** Encodes the goodbye frame sent before closing. If undefined, only a close code is sent. */
@@ -30,10 +35,18 @@ export interface SocketEnd {
   readonly reason: string;
 }
 
+/**
+ * `ws` writes the header and the payload of an unmasked message separately, which takes Node.js
+ * longer than one write. Up to this size, it is cheaper to copy them into one buffer.
+ */
+const COPIED_BYTES_MAX = 4_000;
+
 /** A WebSocket that carries one protocol frame per message. */
 export class FrameSocket {
   readonly #options: FrameSocketOptions;
   readonly #socket: NamedCloseSocket;
+  /** Undefined if messages are masked, because `ws` then joins header and payload itself. */
+  #stream: Duplex | undefined;
   #refusal: ErrorBody | undefined;
   #failure: Error | undefined;
   #closing = false;
@@ -43,6 +56,10 @@ export class FrameSocket {
     this.#options = options;
     this.#socket = options.socket;
     const socket = options.socket;
+    this.#stream = options.stream;
+    if (options.hasZeroMask === true) {
+      socket.on('upgrade', (response) => (this.#stream = response.socket));
+    }
     socket.refuse = (error) => this.refuse(error);
     socket.on('open', options.onOpen);
     socket.on('ping', options.onBeat);
@@ -88,9 +105,11 @@ export class FrameSocket {
   }
 
   send(bytes: Uint8Array): void {
-    // Pass a callback, because `ws` otherwise throws on a failed write. The callback can ignore the
-    // failure, because the close event reports it.
-    if (this.isOpen) this.#socket.send(bytes, ignoreFailure);
+    if (!this.isOpen) return;
+    // The close event reports a failed write. Without compression, `ws` has no queue of its own, so
+    // both ways of writing keep the order.
+    if (this.#stream === undefined || bytes.length > COPIED_BYTES_MAX) this.#socket.send(bytes);
+    else this.#stream.write(wholeMessage(bytes, this.#options.hasZeroMask === true));
   }
 
   bufferedBytes(): number {

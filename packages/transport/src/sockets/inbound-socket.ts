@@ -48,6 +48,7 @@ export class InboundSocket {
     const { socket, settings, timers, who } = options;
     this.#frames = new FrameSocket({
       socket,
+      stream: options.stream,
       timers,
       closeTimeoutMs: settings.closeTimeoutMs,
       goodbye: options.goodbye,
@@ -69,7 +70,7 @@ export class InboundSocket {
     // Peers ping the connections that they dial, so only clients are pinged from this side.
     const isPeer = who === 'peer';
     this.#keepAlive = new KeepAlive({
-      everyMs: isPeer ? settings.peerPingMs : settings.clientPingMs,
+      everyMs: isPeer ? settings.bulkPingMs : settings.clientPingMs,
       missesMax: isPeer ? settings.peerSilenceMissesMax : settings.pingMissesMax,
       timers,
       ping: () => (isPeer ? undefined : this.#frames.ping()),
@@ -118,7 +119,7 @@ export class InboundSocket {
     const { stream } = this.#options;
     if (stream.writableCorked === 0) {
       stream.cork();
-      queueMicrotask(() => stream.uncork());
+      void Promise.resolve().then(() => stream.uncork());
     }
     this.send(bytes);
   }

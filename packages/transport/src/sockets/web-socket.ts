@@ -66,6 +66,24 @@ export function zeroMask(mask: Buffer): void {
   mask.fill(0);
 }
 
+const FINAL_BINARY = 0x82;
+const MASKED = 0x80;
+const LENGTH_IN_16_BITS = 126;
+
+/** Encodes a binary message of less than 64 KiB as one WebSocket frame (RFC 6455, section 5.2). */
+export function wholeMessage(payload: Uint8Array, hasZeroMask: boolean): Buffer {
+  const { length } = payload;
+  const maskAt = length < LENGTH_IN_16_BITS ? 2 : 4;
+  const payloadAt = hasZeroMask ? maskAt + 4 : maskAt;
+  const frame = Buffer.allocUnsafe(payloadAt + length);
+  frame[0] = FINAL_BINARY;
+  frame[1] = (hasZeroMask ? MASKED : 0) | Math.min(length, LENGTH_IN_16_BITS);
+  if (length >= LENGTH_IN_16_BITS) frame.writeUInt16BE(length, 2);
+  if (hasZeroMask) frame.writeUInt32BE(0, maskAt);
+  frame.set(payload, payloadAt);
+  return frame;
+}
+
 export interface DialSecurity {
   readonly tls?: TlsDialer | undefined;
   /** The node id that the other side's certificate must name. Default: the dialed host. */
