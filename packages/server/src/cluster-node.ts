@@ -39,6 +39,12 @@ import { Watches } from './watches/watches.js';
 const TICK_MS = 50;
 
 /**
+ * Loop iterations run the periodic work when it is due. While heartbeats cause enough iterations,
+ * its own timer is needed only in case they stop, and fires at this interval.
+ */
+const FALLBACK_TICK_MS = 250;
+
+/**
  * A node closes its watches once it has lagged behind the leader for this many election timeouts.
  */
 const LEFT_BEHIND_ELECTIONS = 2;
@@ -69,6 +75,9 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   #caughtUp = false;
   #behindSinceMs: number | undefined;
   #cancelTick: (() => void) | undefined;
+  #tickDueMs = Number.NEGATIVE_INFINITY;
+  /** Set during a loop iteration, until it sends the queued replies. */
+  #willFlush = false;
   #stopped = false;
 
   constructor(
@@ -228,7 +237,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
 
   /** Schedules a loop iteration, which sends queued replies. */
   wake(): void {
-    this.#replica.wake();
+    if (!this.#willFlush) this.#replica.wake();
   }
 
   /**
@@ -272,6 +281,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   }
 
   beforePump(): void {
+    this.#willFlush = true;
     this.#reads.register(this.#replica);
   }
 
@@ -303,6 +313,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   afterPump(nowMs: number): void {
     this.#quota.settle(this.#replica.appliedIndex);
     this.#backlog.settle(this.#replica.appliedIndex);
+    if (nowMs >= this.#tickDueMs) return this.#tick(nowMs);
     this.#observe(nowMs);
     this.#flush();
   }
@@ -388,13 +399,21 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
    */
   #flush(): void {
     const moreAnswers = this.#reads.flush();
+    this.#willFlush = false;
     this.#connections.flush();
     if (this.#watches.flush() || moreAnswers) this.#replica.wake();
   }
 
-  readonly #tick = (): void => {
-    this.#armTick();
+  readonly #onTickTimer = (): void => {
     const nowMs = this.#ports.clock.monotonicMs();
+    this.#armTick();
+    // A timer may fire slightly early.
+    if (nowMs >= this.#tickDueMs - TICK_MS / 2) this.#tick(nowMs);
+  };
+
+  #tick(nowMs: number): void {
+    // Keep the average interval although heartbeats arrive unevenly, but skip missed ticks.
+    this.#tickDueMs = Math.max(this.#tickDueMs + TICK_MS, nowMs + TICK_MS / 2);
     this.#proposals.sweep(nowMs);
     this.#reads.sweep(nowMs);
     this.#administration.sweep(nowMs);
@@ -406,10 +425,13 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#flush();
     this.#watches.sendProgress(nowMs);
     this.#endWatchesLeftBehind(nowMs);
-  };
+  }
 
   #armTick(): void {
-    this.#cancelTick = this.#ports.timers.after(TICK_MS, this.#tick);
+    const hasHeartbeats =
+      this.#options.heartbeatMs <= TICK_MS && this.#replica.leader !== undefined;
+    const delayMs = hasHeartbeats ? FALLBACK_TICK_MS : TICK_MS;
+    this.#cancelTick = this.#ports.timers.after(delayMs, this.#onTickTimer);
   }
 
   /**

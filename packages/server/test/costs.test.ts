@@ -47,6 +47,19 @@ test('an idle second', () => {
   `);
 });
 
+test('an idle second has few timers besides those for heartbeats and elections', () => {
+  const time = new Scheduler(1_000);
+  const cluster = new TestCluster(time, 3);
+  const leader = cluster.start();
+  time.advance(1_010);
+  const nodes = [leader, ...cluster.others(leader)];
+  const timers = nodes.map(({ peers }) => vi.spyOn(peers.process, 'after'));
+  time.advance(1_000);
+  const [own, ...others] = timers.map(({ mock }) => mock.calls.length);
+  expect(own).toBeLessThanOrEqual(20 + 5);
+  for (const count of others) expect(count).toBeLessThanOrEqual(4 + 5);
+});
+
 test('one put', () => {
   expect(costsOf((connect) => connect().put('key', stamp(1)))).toMatchInlineSnapshot(`
     {

@@ -97,7 +97,7 @@ describe('a follower that needs compacted entries', () => {
     write(leader, 40);
     time.until('there is a newer one', () => leader.disk.start?.snapshot.index !== before, 1_000);
     expect(hasAll(away)).toBe(false);
-    time.until('it has caught up', () => hasAll(away));
+    time.until('it has caught up', () => hasAll(away), 20_000);
     expect(leader.disk.snapshots.openFiles.size).toBe(0);
   });
 

@@ -120,3 +120,12 @@ test('a worker keeps its grant if a Raft failover takes less than its grace peri
     expect(leadership.held).toBe(true);
     await leadership.guard.put('cursor', '1');
   }));
+
+test.each([1, 2, 3, 4])(
+  'the first call to a new cluster can use a grace period (seed %i)',
+  (seed) =>
+    withTestCluster({ seed }, async (cluster) => {
+      const client = await cluster.connect();
+      await expect(client.lease({ ttlMs: 5_000, graceMs: 500 })).resolves.toHaveProperty('id');
+    }),
+);

@@ -45,6 +45,8 @@ export class Leadership {
   readonly #quota: Pick<StateQuota, 'bytes'>;
   #phase: Phase = { type: 'none' };
   #serving = false;
+  /** Whether this leader found the cluster uninitialized. */
+  #isFirst = false;
   /** Highest term among the entries applied here. */
   #appliedTerm = 0;
   #appliedIndex = 0;
@@ -128,14 +130,16 @@ export class Leadership {
     if (this.#phase.type === 'none') this.#elected(replica, nowMs);
     if (this.#phase.type === 'elected' && this.#appliedTerm === this.#phase.term) {
       this.#phase = { type: 'serving', term: this.#phase.term };
+      this.#isFirst = !this.#machine.initialized;
       this.#log.info({ event: 'leader_ready', term: this.#phase.term }, 'serving as leader');
     }
     if (this.#phase.type !== 'serving') return;
     this.#proposeDue(replica, nowMs);
-    if (!this.#serving && this.#machine.initialized) {
-      this.#serving = true;
-      listener.onServing();
-    }
+    if (this.#serving || !this.#machine.initialized) return;
+    // The first commands of a new cluster may need the feature level that is about to be set.
+    if (this.#isFirst && this.#dueIndex > this.#appliedIndex) return;
+    this.#serving = true;
+    listener.onServing();
   }
 
   #logLeader({ leader, term }: Replica): void {
