@@ -14,14 +14,15 @@ export interface Fault {
   readonly keepsClient?: boolean;
 }
 
-const KILL: Fault = { title: 'kill -9', signal: 'SIGKILL' };
+export const KILL: Fault = { title: 'kill -9', signal: 'SIGKILL' };
 export const STOP: Fault = { title: 'SIGSTOP', signal: 'SIGSTOP' };
+export const KILL_CLIENT: Fault = withClient(KILL);
 export const STOP_CLIENT: Fault = withClient(STOP);
 
 export const FAULTS: Readonly<Record<string, Fault>> = {
   kill: KILL,
   stop: STOP,
-  'kill-client': withClient(KILL),
+  'kill-client': KILL_CLIENT,
   'stop-client': STOP_CLIENT,
 };
 

@@ -72,14 +72,14 @@ const HELP = `npm run bench -- [options]
   --peers LIST      ${Object.keys(PEERS).join(', ')} or none (default: all, if installed)
   --baseline REF    also measure a commit, or the bin/raftd.js of a checkout, with its own client
   --seconds N       measured time of one round; warm-ups scale with it (default 1)
-  --rounds N        rounds of each workload (default 5)
+  --rounds N        rounds of each workload (default 3)
   --failover N      times that each leader is killed (default 5)
   --elections N     elections held through a failover (default 100000)
   --puts N          growth: writes to one cluster (default 5000000)
   --keys N          large-state, growth: keys of 256 bytes (default 1000000)
   --waiting LIST    queue: candidates that wait while a leader resigns (default 1,10000)
   --raftctl FILE    startup: an installed raftctl to measure (default: this checkout's)
-  --write           update docs/benchmarks.md with the default parts that this run completes
+  --write           update docs/benchmarks.md and README.md with the default parts of this run
   --json            print all samples as one JSON document instead of the tables
 
 One row for raftd alone: --peers none --rounds 1 --workloads lock
@@ -95,7 +95,7 @@ const { values: flags, tokens } = parseArgs({
     baseline: { type: 'string' },
     workloads: { type: 'string' },
     seconds: { type: 'string', default: '1' },
-    rounds: { type: 'string', default: '5' },
+    rounds: { type: 'string', default: '3' },
     failover: { type: 'string', default: '5' },
     elections: { type: 'string', default: '100000' },
     puts: { type: 'string', default: '5000000' },
@@ -220,14 +220,17 @@ function describeMachine(): string {
     ...peers.flatMap((peer) => peer.version?.() ?? []),
   ];
   const cores = `${availableParallelism()} cores (${cpus()[0]?.model})`;
-  return `Measured on ${cores}:\n${versions.join(', ')}.`;
+  return `Measured in ${context.rounds} rounds on ${cores}:\n${versions.join(', ')}.`;
 }
 
 /** Returns a function that saves one part, and updates the page once no part is missing. */
 function publisher(): (part: string, measured: readonly Figure[]) => void {
   const names = DEFAULT_PARTS.split(',');
   for (const token of tokens) {
-    if (token.kind !== 'option' || ['write', 'only', 'json', 'baseline'].includes(token.name))
+    if (
+      token.kind !== 'option' ||
+      ['write', 'only', 'json', 'baseline', 'rounds'].includes(token.name)
+    )
       continue;
     usageError(`--write publishes the default settings, so it cannot take --${token.name}`);
   }

@@ -2,6 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 
 import { type Figure, type Figures, format, median, type Table } from './figures.js';
 import { plot } from './plot.js';
+import { COMPARED, headlineRows, lossRows } from './summaries.js';
 import { baselineRows, targetRows } from './targets.js';
 
 const DOCS = new URL('../../../docs/', import.meta.url);
@@ -46,15 +47,22 @@ export function tablesOf(figures: Figures): Record<string, string> {
   return Object.fromEntries(tables.filter(([, text]) => text !== ''));
 }
 
-/** Redraws the plots, and replaces each `<!-- NAME -->` … `<!-- /NAME -->` part of the page. */
+/** Redraws the plots, and replaces each `<!-- NAME -->` … `<!-- /NAME -->` part of the pages. */
 export function writeDocument(figures: Figures, machine: string): void {
-  const page = new URL('benchmarks.md', DOCS);
-  const parts: Record<string, string> = { ...tablesOf(figures), machine };
-  const text = readFileSync(page, 'utf8').replace(
-    /<!-- (\w+) -->.*?<!-- \/\1 -->/gs,
-    (_, name: string) => `<!-- ${name} -->\n${parts[name] ?? 'Not measured.'}\n<!-- /${name} -->`,
-  );
-  writeFileSync(page, text);
+  const setting = 'Three nodes on shared cores, default settings';
+  const parts: Record<string, string> = {
+    ...tablesOf(figures),
+    machine,
+    headline: markdown([setting, 'raftd', ...COMPARED], headlineRows(figures)),
+    losses: markdown(['Measurement', 'Best', 'Better by a factor of'], lossRows(figures)),
+  };
+  for (const page of [new URL('benchmarks.md', DOCS), new URL('../README.md', DOCS)]) {
+    const text = readFileSync(page, 'utf8').replace(
+      /<!-- (\w+) -->.*?<!-- \/\1 -->/gs,
+      (_, name: string) => `<!-- ${name} -->\n${parts[name] ?? 'Not measured.'}\n<!-- /${name} -->`,
+    );
+    writeFileSync(page, text);
+  }
   mkdirSync(new URL('plots/', DOCS), { recursive: true });
   for (const table of ['rate', 'failover'] as const) {
     writeFileSync(new URL(`plots/${table}.svg`, DOCS), plot(figures, table, TITLES[table]));
