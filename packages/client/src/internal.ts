@@ -20,3 +20,14 @@ export { Calendar } from './recipes/calendar.js';
 export { onNodeClocksJumped } from './recipes/cluster-clock.js';
 export { ambiguities, describe as describeSchedule } from './recipes/cron-expression.js';
 export { toTimeMs } from './recipes/jobs/requests.js';
+export { keyPermission, passwordSecret } from './operators/auth.js';
+export {
+  backupHeader,
+  backupPair,
+  BACKUP_TITLE,
+  encodeBackupHeader,
+} from './operators/backup-file.js';
+export type { BackupHeader } from './operators/backup-file.js';
+export { snapshot } from './operators/snapshot.js';
+export { transferLeadership } from './operators/transfer.js';
+export { checkCredential } from './security/options.js';

@@ -12,6 +12,7 @@ export type {
   Secret,
   UserRecord,
 } from './auth/records.js';
+export { isAuthName } from './auth/changes.js';
 export type { Rights } from './auth/rights.js';
 export type {
   CarriedLease,
@@ -50,6 +51,7 @@ export type {
 export { etcdAccesses, etcdOperations } from './etcd/accesses.js';
 export { ETCD_REASONS } from './etcd/evaluation.js';
 export { etcdLeaseId, etcdLeaseNumber } from './etcd/lease-ids.js';
+export { ETCD_LIMITS } from './etcd/limits.js';
 export { needsScan } from './etcd/ranges.js';
 export type {
   ChangeHistory,

@@ -268,3 +268,60 @@ test('a snapshot keeps users, owners and who evicted a holder', () => {
   const { history } = machine.query({ type: 'election-history', election: 'a/job', limit: 1 });
   expect(history.handOvers).toMatchObject([{ cause: 'evicted', user: 'operator' }]);
 });
+
+const keys = (access, prefix, end) => ({ permissions: [{ access, prefix, end }] });
+
+test('permissions for one key and for ranges allow those keys only', () => {
+  const { send, admin } = setUp();
+  admin('role-add', 'ranges', allow('e', 'operate'));
+  admin('user-grant', 'other', { roles: ['ranges'] });
+  for (const [start, end] of [
+    ['k', ''],
+    ['m', 'p'],
+    ['n', 'o'],
+    ['p', undefined],
+    ['x', '\0'],
+  ])
+    admin('role-set-keys', 'ranges', keys('write', start, end));
+  const allowed = (command) => outcome(send('other', command)) === 'ok';
+  const all = ['j', 'k', 'k\0', 'kk', 'm', 'oz', 'p', 'pz', 'q', 'x', '\xff'];
+  expect(all.filter((key) => allowed(put(key)))).toEqual(['k', 'm', 'oz', 'p', 'pz', 'x', '\xff']);
+  const deletes = (start, end) => allowed({ type: 'delete-range', start, end, guards: [] });
+  expect([deletes('m', 'q'), deletes('y'), deletes('m', 'q\0'), deletes('k', 'n')]).toEqual([
+    true,
+    true,
+    false,
+    false,
+  ]);
+  const binds = (prefix) => allowed({ type: 'election-bind', election: 'e', prefix, bound: false });
+  expect([binds('k'), binds('n')]).toEqual([false, true]);
+  expect(allowed({ type: 'lease-grant', lease: 'own', ttlMs: 1_000 })).toBe(true);
+  admin('role-set-keys', 'ranges', keys('read', 'k', ''));
+  expect(allowed(put('k'))).toBe(false);
+  const unset = () => outcome(admin('role-unset-keys', 'ranges', keys('write', 'k', '')));
+  expect([unset(), unset()]).toEqual(['ok', 'INVALID_ARGUMENT']);
+});
+
+test.each([
+  [7, ['FEATURE_UNAVAILABLE', 'write']],
+  [8, ['ok', 'ok']],
+])('ranges, and deletes across two prefixes, at level %i', (level, expected) => {
+  const { send, admin } = setUp(undefined, level);
+  admin('role-grant', 'worker', allow('a0', 'write'));
+  const across = { type: 'delete-range', start: 'a/', end: 'a1', guards: [] };
+  const results = [admin('role-grant', 'worker', keys('read', 'k', '')), send('peer', across)];
+  expect(results.map(outcome)).toEqual(expected);
+});
+
+test("etcd's enable needs an administrator of that name, and does not make the sender one", () => {
+  const { send, admin, machine } = setUp();
+  const enable = (name) => outcome(send('stranger', change('auth-enable-root', name)));
+  expect(outcome(admin('auth-enable-root', 'nobody'))).toBe('ok');
+  admin('auth-disable');
+  expect(['nobody', 'peer', 'admin'].map(enable)).toEqual([
+    'INVALID_ARGUMENT',
+    'INVALID_ARGUMENT',
+    'ok',
+  ]);
+  expect([machine.auth.record.enabled, machine.auth.users.has('stranger')]).toEqual([true, false]);
+});

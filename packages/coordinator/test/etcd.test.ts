@@ -35,8 +35,8 @@ const txn = (success, compares = [], failure = []) => ({ type: 'txn', compares, 
 const shown = ({ records }) => records.map((record) => record.key + text(record.value)).join(' ');
 
 /** Creates a store in which revisions 2 to 5 write b=0, a=3, c=1 and b=2, in that order. */
-function filled(settings = {}) {
-  const log = new TestLog({ featureLevel: FEATURE_LEVEL, settings });
+function filled(settings = {}, featureLevel = FEATURE_LEVEL) {
+  const log = new TestLog({ featureLevel, settings });
   log.run({ type: 'etcd-enable' });
   const changes = ['b0', 'a3', 'c1', 'b2'].map(([at, value]) => {
     log.put(at, value);
@@ -161,8 +161,8 @@ test('a query is cut at the reply limit and cannot write', () => {
   expect(codeOf(read(txn([put('a')])))).toBe('INVALID_ARGUMENT');
 });
 
-test('one request compares or sorts at most 100,000 keys', () => {
-  const { read, write } = filled();
+test('at level 7, one request compares or filters at most 100,000 keys', () => {
+  const { read, write } = filled({}, 7);
   write(...Array.from({ length: 1_000 }, (_, at) => put(`k${at}`)));
   const compares = Array(100).fill({ ...ALL, target: 'version', operator: '>', operand: 0 });
   for (const whole of [txn([], compares), txn([range({ minMod: 1 })], compares.slice(1))]) {
@@ -239,4 +239,36 @@ test('the work of one request is bounded by value bytes and by undone events', (
   const past = (count) => read(txn(Array(count).fill(range({ revision: 5, returns: 'count' }))));
   expect(past(5).type).toBe('etcd-result');
   expect(past(6).refusal.field).toBe('undoneEvents');
+});
+
+test('first and last keys are found in more keys than may be sorted', () => {
+  const { read, write } = filled();
+  write(...Array.from({ length: 1_000 }, (_, at) => put(`k${at}`)));
+  const times = (count, options) =>
+    read(txn(Array(count).fill(range({ returns: 'keys', ...options }))));
+  const first = (options) => shown(times(101, { limit: 1, ...options }).outputs[100]);
+  expect(first({ descending: true })).toBe('k999');
+  expect(first({ descending: true, end: 'k0' })).toBe('c');
+  expect(first({ sortBy: 'modRevision', descending: true })).toBe('k0');
+  expect(first({ sortBy: 'createRevision' })).toBe('b');
+  expect(first({ maxMod: 3, limit: 0 })).toBe('a');
+  expect(times(101, { sortBy: 'version', limit: 9 }).refusal.field).toBe('scannedKeys');
+  for (const options of [{ maxMod: 1 }, { sortBy: 'version', limit: 1 }])
+    expect(times(800, options).refusal.field).toBe('scannedKeys');
+});
+
+test.each([
+  [7, ['INVALID_ARGUMENT', 'FEATURE_UNAVAILABLE', 'FEATURE_UNAVAILABLE', 'LIMIT_EXCEEDED']],
+  [8, ['lease-grant', 'etcd-result', 'etcd-result', 'etcd-result']],
+])('the limits of etcd calls at level %i', (level, expected) => {
+  const { log, write } = filled({}, level);
+  const grant = (id) => log.run({ type: 'lease-grant', lease: id, ttlMs: 9e12 });
+  const results = [
+    grant(etcdLeaseId(1n)),
+    write(put('k'.repeat(4_097))),
+    write(put('k', { value: new Uint8Array(2 ** 20 + 1) })),
+    write(...Array.from({ length: 10_001 }, (_, at) => put(`k${at}`))),
+  ];
+  expect(results.map(codeOf)).toEqual(expected);
+  expect(codeOf(grant('native'))).toBe('INVALID_ARGUMENT');
 });

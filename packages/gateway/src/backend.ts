@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { RaftdError } from '@raftd/client';
 import {
   ClientCore,
+  type Connection,
   DEFAULT_CORE_OPTIONS,
   Endpoints,
   query,
@@ -9,12 +10,14 @@ import {
 } from '@raftd/client/internal';
 import type {
   ClientCommand,
+  ClientRequest,
   CommandResult,
   ErrorCode,
   LeaseId,
   Query,
   QueryResult,
   RenewalResult,
+  ReplyBody,
 } from '@raftd/protocol';
 import type { Caller } from '@raftd/transport';
 import { LOCAL_ADDRESS, type LocalNode } from './local-node.js';
@@ -114,25 +117,43 @@ export class Backend {
   }
 
   /** Reads this node's local state. The read needs no quorum, and its result may be stale. */
-  queryLocally<T extends QueryResult['type']>(
+  async queryLocally<T extends QueryResult['type']>(
     type: T,
     asked: Query,
   ): Promise<Result<QueryResult, T>> {
-    const connection = this.core.router.connectionTo(LOCAL_ADDRESS);
+    const requestId = this.core.nextRequestId();
+    const request = { type: 'query', requestId, consistency: 'stale', query: asked } as const;
+    const body = await this.#ask(this.core.router.connectionTo(LOCAL_ADDRESS), request);
+    if (body.type === 'query' && body.result.type === type)
+      return body.result as Result<QueryResult, T>;
+    if (body.type === 'query' && body.result.type === 'cursor-expired')
+      throw new RaftdError('COMPACTED', 'the revision of the range is no longer kept');
+    throw new Error(`unexpected reply to ${asked.type}`);
+  }
+
+  /** Waits a few seconds at most until this node has applied all that the leader has. */
+  async catchUp(): Promise<void> {
+    const { node, core } = this;
+    const { leader } = node.status();
+    if (leader === undefined) return;
+    let index = Number.POSITIVE_INFINITY;
+    const request = { type: 'status', requestId: core.nextRequestId() } as const;
+    void this.#ask(core.router.connectionTo(leader.address), request).then(
+      (body) => (index = body.type === 'status' ? body.status.appliedIndex : 0),
+      () => (index = 0),
+    );
+    await node.until(() => node.status().appliedIndex >= index);
+  }
+
+  #ask(connection: Connection, request: ClientRequest): Promise<ReplyBody> {
     return new Promise((resolve, reject) => {
-      connection.send(
-        { type: 'query', requestId: this.core.nextRequestId(), consistency: 'stale', query: asked },
-        {
-          onReply: (body) => {
-            if (body.type === 'error')
-              reject(new RaftdError(body.error.code, body.error.message, body.error));
-            else if (body.type === 'query' && body.result.type === type)
-              resolve(body.result as Result<QueryResult, T>);
-            else reject(new Error(`unexpected reply to ${asked.type}`));
-          },
-          onLost: ({ code, message }) => reject(new RaftdError(code, message)),
+      connection.send(request, {
+        onReply: (body) => {
+          if (body.type !== 'error') resolve(body);
+          else reject(new RaftdError(body.error.code, body.error.message, body.error));
         },
-      );
+        onLost: ({ code, message }) => reject(new RaftdError(code, message)),
+      });
     });
   }
 

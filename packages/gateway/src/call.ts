@@ -16,8 +16,6 @@ export interface StreamCall extends Call {
 
 export interface Output {
   readonly unsentBytes: number;
-  /** Whether the client can send more requests after it has read a response. */
-  readonly isDuplex: boolean;
   /**
    * Sends one response message. Returns false if the caller should wait for `drained()` before it
    * sends more.
@@ -25,6 +23,15 @@ export interface Output {
   send(message: object): boolean;
   /** Resolves when the send buffer has drained or the client has disconnected. */
   drained(): Promise<void>;
+}
+
+/** An incoming gRPC or HTTP call. Its request messages are read only after authentication. */
+export interface Incoming extends Output {
+  readonly memory: CallMemory;
+  /** Returns the call's abort signal. It is created on demand, because few unary calls need one. */
+  readonly signal: () => AbortSignal;
+  request(): Promise<object>;
+  requests(): AsyncIterable<object>;
 }
 
 /**

@@ -21,7 +21,6 @@ const HEADERS = {
 
 /** One HTTP request, answered with a JSON document or a stream of JSON lines. */
 export class HttpExchange implements Output {
-  readonly isDuplex = false;
   readonly memory: CallMemory;
   readonly signal: AbortSignal;
   readonly drained: () => Promise<void>;

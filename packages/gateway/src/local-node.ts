@@ -1,5 +1,7 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeStatus } from '@raftd/protocol';
 import type { GatewayOptions } from './options.js';
+import { RepeatLog } from './repeat-log.js';
 
 /**
  * A placeholder address that stands for this node. `Caller.dial` connects in-process to the local
@@ -7,9 +9,13 @@ import type { GatewayOptions } from './options.js';
  */
 export const LOCAL_ADDRESS = 'this-node.invalid:1';
 
+const CATCH_UP_MS = 3_000;
+const CATCH_UP_POLL_MS = 5;
+
 /** State that all callers share: the node's status and the newest revision in any response. */
 export class LocalNode {
   readonly options: GatewayOptions;
+  readonly refusals: RepeatLog;
   /**
    * The newest revision in any reply from the leader. It can be ahead of this node's own revision.
    */
@@ -20,6 +26,7 @@ export class LocalNode {
 
   constructor(options: GatewayOptions) {
     this.options = options;
+    this.refusals = new RepeatLog(options.log);
   }
 
   /**
@@ -32,6 +39,22 @@ export class LocalNode {
       this.#status = undefined;
     });
     return this.#status;
+  }
+
+  /** Waits until this node's state meets a condition. Returns false after three seconds. */
+  async until(isMet: () => boolean): Promise<boolean> {
+    const deadlineMs = performance.now() + CATCH_UP_MS;
+    while (!isMet()) {
+      if (performance.now() >= deadlineMs) return false;
+      await sleep(CATCH_UP_POLL_MS);
+    }
+    return true;
+  }
+
+  /** Logs that an etcd call or watch was refused because of a limit. */
+  limitReached(method: string, user: string | undefined, reason: string): void {
+    const line = { event: 'etcd_limit_reached', method, user, reason };
+    this.refusals.warn(line, 'refused an etcd request because of a limit');
   }
 
   /** Logs an unexpected error. The node counts these lines in a metric. */

@@ -7,6 +7,8 @@ export interface GatewayOptions extends Gateway {
   readonly log: Logger;
   /** If false, only `/v1` is served. */
   readonly etcdApi: boolean;
+  /** The etcd version to report, such as 3.5.24. */
+  readonly etcdVersion: string;
   /** The scheme of the members' URLs. */
   readonly scheme: 'http' | 'https';
   readonly electionTimeoutMs: number;

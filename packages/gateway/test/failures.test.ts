@@ -70,9 +70,10 @@ test("an exception in a watch's timer is logged, and ends its stream", async () 
   const call = {
     backend: { node: new LocalNode(options) },
     signal: () => signal,
-    output: { isDuplex: true },
   };
-  const ended = watch(call, []).catch((error) => error);
+  const ended = watch(call, {
+    [Symbol.asyncIterator]: () => ({ next: () => new Promise(ignore) }),
+  }).catch((error) => error);
   vi.advanceTimersByTime(10_000);
   expect(await ended).toMatchObject({ status: 'Internal' });
   expect(options.log.error).toHaveBeenCalledOnce();

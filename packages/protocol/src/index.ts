@@ -91,6 +91,7 @@ export {
   encodeCommand,
   withPrincipal,
 } from './commands/command-codec.js';
+export { ETCD_KEY_BYTES_MAX } from './wire/limits.js';
 export { ETCD_TXN_DEPTH_MAX, etcdBytes } from './commands/etcd.js';
 export type { Decoded } from './wire/decoded.js';
 export { ERRORS, isErrorCode, isRefusalCode } from './errors/error-table.js';

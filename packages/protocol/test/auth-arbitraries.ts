@@ -6,12 +6,13 @@ const permission = fc.oneof(
     access: fc.constantFrom('read', 'write', 'observe', 'campaign', 'operate'),
     prefix: name,
   }),
+  fc.record({ access: fc.constantFrom('read', 'write'), prefix: name, end: name }),
   fc.record({ access: fc.constantFrom('monitor', 'admin'), prefix: fc.constant('') }),
 );
 const secret = fc.record({ id: name, kind: fc.constantFrom('password', 'token'), digest: name });
 
 export const authChange = variant('auth-change', {
-  action: fc.constantFrom('auth-enable', 'user-add', 'secret-remove', 'role-revoke'),
+  action: fc.constantFrom('auth-enable', 'user-add', 'secret-remove', 'role-unset-keys'),
   name,
   roles: few(name),
   permissions: few(permission),

@@ -1,4 +1,6 @@
-import { writeFile } from 'node:fs/promises';
+import { once } from 'node:events';
+import { readFile, writeFile } from 'node:fs/promises';
+import { request as httpsRequest } from 'node:https';
 import { join } from 'node:path';
 import { connect } from '@raftd/client';
 import { startCluster } from '@raftd/scripts';
@@ -6,6 +8,7 @@ import { beforeAll, expect, test, vi } from 'vitest';
 import { base64, GRPC_METHODS, GrpcClient, JsonClient } from '../../src/etcd/clients.js';
 import { EVENTUALLY, Program } from '../../src/etcd/program.js';
 import { followerAddress } from '../../src/etcd/servers.js';
+import { logged } from '../../src/logged.js';
 import { requireProgram, run, SharedCluster } from '../../src/index.js';
 
 const shared = new SharedCluster();
@@ -130,20 +133,41 @@ test.for([
   await allowed('MemberList', 'cluster/member/list', {}, anyUser);
   for (const method of ['Status', 'Alarm', 'Defragment'])
     await allowed(method, `maintenance/${method.toLowerCase()}`, {}, anyUser);
+  const admin = { right: 'root' };
+  for (const method of ['Hash', 'HashKV', 'Snapshot'])
+    await allowed(method, `maintenance/${method.toLowerCase()}`, {}, admin);
+  await allowed(
+    '/etcdserverpb.Auth/AuthStatus',
+    'auth/status',
+    {},
+    { ...anyUser, raw: Buffer.alloc(0) },
+  );
+  const [user, role] = [`user${ID}`, `role${ID}`];
+  for (const [method, route, request] of [
+    ['AuthEnable', 'enable', {}],
+    ['UserAdd', 'user/add', { name: user, options: { no_password: true } }],
+    ['UserChangePassword', 'user/changepw', { name: user, password }],
+    ['RoleAdd', 'role/add', { name: role }],
+    ['RoleGrantPermission', 'role/grant', { name: role, perm: { key } }],
+    ['UserGrantRole', 'user/grant', { user, role }],
+    ['UserGet', 'user/get', { name: user }],
+    ['RoleGet', 'role/get', { role }],
+    ['UserList', 'user/list', {}],
+    ['RoleList', 'role/list', {}],
+    ['UserRevokeRole', 'user/revoke', { name: user, role }],
+    ['RoleRevokePermission', 'role/revoke', { role, key }],
+    ['RoleDelete', 'role/delete', { role }],
+    ['UserDelete', 'user/delete', { name: user }],
+  ])
+    await allowed(method, `auth/${route}`, request, admin);
+  for (const route of ['auth/disable', 'maintenance/transfer-leadership'])
+    expect(textOf(await http('app').call(`/v3/${route}`))).toMatch('permission denied');
 });
 
 test('all other calls need a user and name a raftctl command', async () => {
-  const methods = GRPC_METHODS.filter((name) =>
-    /^(User|Role|Auth[A-Z]|Hash|Snapshot|Move|Member(?!List))/.test(name),
-  );
-  const routes = Object.entries({
-    'cluster/member': 'add remove update promote',
-    maintenance: 'hash snapshot transfer-leadership',
-    auth: 'enable disable status',
-    'auth/user': 'add get list delete changepw grant revoke',
-    'auth/role': 'add get list delete grant revoke',
-  }).flatMap(([group, names]) => names.split(' ').map((name) => `/v3/${group}/${name}`));
-  expect(methods.length).toBeGreaterThan(20);
+  const methods = GRPC_METHODS.filter((name) => /^Member(?!List)/.test(name));
+  const routes = ['add', 'remove', 'update', 'promote'].map((it) => `/v3/cluster/member/${it}`);
+  expect(methods).toHaveLength(4);
   for (const user of ['none', 'guest', 'root']) {
     using client = grpc(user);
     const responses = await Promise.all([
@@ -153,6 +177,94 @@ test('all other calls need a user and name a raftctl command', async () => {
     for (const response of responses)
       expect(textOf(response)).toMatch(user === 'none' ? 'user name is empty' : 'use `raftctl ');
   }
+});
+
+test('gRPC health needs no user, and a linearizable member list is served', async () => {
+  using client = grpc('none');
+  const health = (method, ...fields) =>
+    client.call(`/grpc.health.v1.Health/${method}`, encoded(...fields));
+  for (const method of ['Check', 'Watch']) expect((await health(method)).bytes).toEqual(encoded(1));
+  expect(await health('Check', 'other')).toMatchObject({ code: 5 });
+  expect((await health('Watch', 'other')).bytes).toEqual(encoded(3));
+  const { members } = await http('guest').call('/v3/cluster/member/list', { linearizable: true });
+  expect(members).toHaveLength(3);
+});
+
+test('both APIs show and revoke the same permissions for keys and ranges', async () => {
+  await using root = await connect(shared.cluster.endpoints, { auth: { token: tokens.root } });
+  const permissions = [
+    { access: 'read', key: 'a' },
+    { access: 'write', range: { start: 'b', end: 'd' } },
+    { access: 'read', range: { start: 'x' } },
+  ];
+  await root.auth.addRole('root', [...permissions, { access: 'write', prefix: 'y/' }]);
+  const { perm } = await http('root').call('/v3/auth/role/get', { role: 'raftd.root' });
+  const text = (bytes = '') => Buffer.from(bytes, 'base64').toString();
+  expect(perm.map((it) => [it.permType, text(it.key), text(it.range_end)])).toEqual([
+    [undefined, 'a', ''],
+    ['WRITE', 'b', 'd'],
+    [undefined, 'x', '\0'],
+    ['WRITE', 'y/', 'y0'],
+  ]);
+  await http('root').call('/v3/auth/role/revoke', { role: 'raftd.root', ...perm[3] });
+  expect((await root.auth.status()).roles).toContainEqual({ name: 'root', permissions });
+  const environment = { RAFTD_ENDPOINTS: shared.cluster.endpoints, RAFTD_API_TOKEN: tokens.root };
+  expect((await run('raftctl', ['role', 'list'], { environment })).stdout).toMatch(
+    /\(only a\).*\(from b to before d\).*\(from x\)/s,
+  );
+  await root.auth.revokePermissions('root', permissions);
+  await expect(
+    root.auth.grantPermissions('root', [{ ...permissions[0], prefix: '' }]),
+  ).rejects.toThrow('only one of');
+});
+
+test('--client-cert-auth refuses clients without a certificate, except probes', async (context) => {
+  const flags = ['--client-cert-auth', '--etcd-version', '3.4.23'];
+  await using cluster = await startCluster({ nodes: 1, secure: true, flags });
+  await using admin = await connect(cluster.endpoints, cluster.admin);
+  await admin.auth.disable();
+  const { ca, cert, key } = cluster.certificates.of('admin');
+  const url = `https://${cluster.address('n1')}`;
+  const ctl = (...args) =>
+    new Program(requireProgram(context, 'etcdctl'), [
+      `--endpoints=${url}`,
+      `--cacert=${ca}`,
+      ...args,
+    ]).finish();
+  const patient = ['--dial-timeout=60s', '--command-timeout=60s'];
+  expect(await ctl(...patient, `--cert=${cert}`, `--key=${key}`, 'endpoint', 'status')).toContain(
+    '3.4.23',
+  );
+  const refused = new Program(requireProgram(context, 'etcdctl'), [
+    `--endpoints=${url}`,
+    `--cacert=${ca}`,
+    ...patient,
+    'put',
+    'k',
+    'v',
+  ]);
+  await expect
+    .poll(() => logged(cluster.node('n1'), 'login_refused'), EVENTUALLY)
+    .toContainEqual(
+      expect.objectContaining({ reason: expect.stringContaining('requires a client') }),
+    );
+  await refused[Symbol.asyncDispose]();
+  const put = async () => {
+    await using native = await connect(cluster.endpoints, { tls: { ca } });
+    await native.put('k', 'v');
+  };
+  await expect(put()).rejects.toThrow('requires a client certificate');
+  const statusOf = async (path, method) => {
+    const [response] = await once(
+      httpsRequest(url + path, { method, ca: await readFile(ca) }).end(),
+      'response',
+    );
+    return response.resume().statusCode;
+  };
+  expect(await statusOf('/v3/kv/range', 'POST')).toBe(403);
+  expect(await statusOf('/metrics', 'GET')).toBe(403);
+  expect(await statusOf('/livez', 'GET')).toBe(200);
+  expect(await admin.get('k')).toBeUndefined();
 });
 
 test('every /v1 route checks the user and the role', async () => {
@@ -226,7 +338,7 @@ test('etcdctl, import and the Python worker log in over TLS', async (context) =>
   expect(await ctl(user, 'put', 'app/k', 'v')).toBe('OK');
   expect(await ctl(user, 'lock', 'app/lock', 'echo', 'held')).toBe('held');
   expect(await ctl(user, 'member', 'list')).toContain(url);
-  expect(await ctl(user, 'endpoint', 'status')).toContain('3.4.23');
+  expect(await ctl(user, 'endpoint', 'status')).toContain('3.5.24');
   expect(await ctl(user, 'endpoint', 'health')).toContain('is healthy');
   expect(await ctl(`--cert=${cert}`, `--key=${key}`, 'get', 'app/k')).toBe('app/k\nv');
   await expect(ctl(user, 'get', 'k')).rejects.toThrow('permission denied');

@@ -8,6 +8,7 @@ import {
   JsonClient,
 } from '../../src/etcd/clients.js';
 import { EVENTUALLY } from '../../src/etcd/program.js';
+import { RandomAuthCalls, USERS } from '../../src/etcd/random-auth-calls.js';
 import { RandomCalls } from '../../src/etcd/random-calls.js';
 import { followerAddress, startEtcd } from '../../src/etcd/servers.js';
 import { requireProgram } from '../../src/index.js';
@@ -178,9 +179,77 @@ test('elections, locks and limits get the same responses as from etcd', async (c
   await same('Put', '');
   await same('/v3/auth/authenticate', { name: 'a', password: 'b' });
   await same('LeaseGrant', { ID: 5, TTL: -1 });
+  for (const TTL of [172_800, 9e9, 9e9 + 1]) await same('LeaseGrant', { ID: TTL, TTL });
+  await same('LeaseKeepAlive', { ID: 9e9 });
+  const large = { key: base64('k'.repeat(5_000)), value: base64('x'.repeat(1_560_000)) };
+  for (const prev_kv of [false, true]) await same('Put', { ...large, prev_kv });
+  await same('DeleteRange', { key: large.key, prev_kv: true });
   // Difference: a repeated Lock call writes its key again.
   const first = await same('/v3/lock/lock', { name, lease });
   const again = await Promise.all(clients.map((it) => it.call('/v3/lock/lock', { name, lease })));
   expect(again.map((it) => it.key)).toEqual([key, key]);
   expect(again.map((it) => it.header.revision - first.header.revision)).toEqual([0, 1]);
+});
+
+test('users, roles and permissions work as in etcd, across restarts', async (context) => {
+  await using etcd = await startEtcd(requireProgram(context, 'etcd'));
+  await using cluster = await startCluster({ nodes: 3 });
+  const addresses = [etcd.url, await followerAddress(cluster)];
+  const open = (address, metadata) => {
+    const client = new GrpcClient(address, metadata);
+    context.onTestFinished(() => client[Symbol.dispose]());
+    return client;
+  };
+  const logins = { none: addresses.map((address) => open(address, {})) };
+  const outcomes = new Set();
+  const same = async (user, method, request = {}) => {
+    const [expected, actual] = await Promise.all(
+      logins[user].map((it) => it.call(method, request)),
+    );
+    // Difference: etcd leaves the header out of some Auth responses.
+    const shown = (response) => comparable({ ...response, header: undefined, token: undefined });
+    const place = `seed ${FIRST_SEED}: ${user} ${method} ${JSON.stringify(request)}`;
+    expect(shown(actual), place).toEqual(shown(expected));
+    outcomes.add(`${method} ${expected.code ? 'refused' : 'ok'}`).add(expected.message);
+    return [expected, actual];
+  };
+  const logIn = async (name) => {
+    const tokens = await same('none', 'Authenticate', { name, password: `${name} secret` });
+    logins[name] = addresses.map((address, at) => open(address, { token: tokens[at].token }));
+  };
+  const names = ['root', ...USERS];
+  await same('none', 'AuthEnable');
+  for (const name of names) await same('none', 'UserAdd', { name, password: `${name} secret` });
+  await same('none', 'AuthEnable');
+  await same('none', 'RoleAdd', { name: 'root' });
+  await same('none', 'UserGrantRole', { user: 'root', role: 'root' });
+  await same('none', 'AuthEnable');
+  await same('none', 'Range', { key: base64('a') });
+  await same('none', 'Authenticate', { name: 'u1', password: 'wrong' });
+  const random = new RandomAuthCalls(FIRST_SEED);
+  for (let round = 0; round < SEEDS.length; round += 1) {
+    if (round > 0) {
+      await Promise.all([etcd.restart(), cluster.killAll().then(() => cluster.start())]);
+      for (const client of logins.none) {
+        const serves = async () => (await client.call('Range', { key: base64('a') })).message;
+        await expect.poll(serves, EVENTUALLY).toContain('user name is empty');
+      }
+    }
+    // Difference: etcd's logins end when it restarts.
+    for (const name of names) await logIn(name);
+    for (let call = 0; call < 400; call += 1) {
+      const isChange = random.below(3) === 0;
+      const user = random.below(10) < (isChange ? 9 : 1) ? 'root' : random.pick(USERS);
+      await same(user, ...(isChange ? random.management() : random.access()));
+    }
+  }
+  await same('root', 'UserChangePassword', { name: 'u1', password: 'new' });
+  await same('u1', 'Range', { key: base64('a') });
+  await same('none', 'Authenticate', { name: 'u1', password: 'new' });
+  await same('root', 'RoleDelete', { role: 'root' });
+  await same('root', 'AuthDisable');
+  await same('none', 'Range', { key: base64('\0'), range_end: base64('\0') });
+  const methods = ['Range', 'Put', 'DeleteRange', 'Txn', 'RoleGet', 'RoleRevokePermission'];
+  const wanted = methods.flatMap((method) => [`${method} ok`, `${method} refused`]);
+  expect([...outcomes]).toEqual(expect.arrayContaining(wanted));
 });

@@ -1,9 +1,12 @@
+import { once } from 'node:events';
+import { connect } from 'node:http2';
 import { startCluster } from '@raftd/scripts';
 import { beforeAll, expect, test } from 'vitest';
 import { base64, GrpcClient, JsonClient } from '../../src/etcd/clients.js';
 import { EVENTUALLY } from '../../src/etcd/program.js';
 import { followerAddress } from '../../src/etcd/servers.js';
 import { SharedCluster } from '../../src/index.js';
+import { logged } from '../../src/logged.js';
 
 const shared = new SharedCluster();
 const under = (name: string) => ({ key: base64(`${name}/`), range_end: base64(`${name}0`) });
@@ -46,7 +49,10 @@ test('malformed, oversized and browser requests change nothing', async () => {
   ]) {
     expect(await json.call('Put', body)).toMatchObject({ status: 400, code: 3 });
   }
-  for (const request of [{ key: Buffer.alloc(4_097) }, { key, value: Buffer.alloc(2 ** 20 + 1) }]) {
+  for (const request of [
+    { key: Buffer.alloc(16_001) },
+    { key, value: Buffer.alloc(1.5 * 2 ** 20) },
+  ]) {
     expect(await grpc.call('Put', request)).toEqual({
       code: 3,
       message: 'etcdserver: request is too large',
@@ -69,12 +75,21 @@ test('malformed, oversized and browser requests change nothing', async () => {
 });
 
 test('the longest key and the deepest transaction work', async () => {
-  const longest = { key: base64('k'.repeat(4_096)) };
+  const longest = { key: base64('k'.repeat(16_000)) };
+  const watch = grpc.stream('Watch', { create_request: longest });
+  await expect.poll(() => watch.responses, EVENTUALLY).toHaveLength(1);
   const nested = (depth) => ({
     success: depth === 1 ? [{ request_put: longest }] : [{ request_txn: nested(depth - 1) }],
   });
   expect(await json.call('Txn', nested(17))).toMatchObject({ code: 3 });
   expect(await json.call('Txn', nested(16))).toMatchObject({ succeeded: true });
+  await expect.poll(() => watch.responses[1]?.events, EVENTUALLY).toMatchObject([{ kv: longest }]);
+  watch.close();
+  await shared.client.put('kk', '');
+  const listed = [];
+  for await (const { records } of shared.client.range({ prefix: 'kk' }, { limit: 1 }))
+    listed.push(...records.map((record) => record.key.length));
+  expect(listed).toEqual([2, 16_000]);
   expect(await grpc.call('DeleteRange', longest)).toMatchObject({ deleted: '1' });
 });
 
@@ -147,11 +162,12 @@ test('a JSON watch ends when its revision is compacted', async () => {
   ]);
 });
 
-test('more than 10,000 keys are deleted in batches, but not in a transaction', async () => {
-  for (let batch = 0; batch < 80; batch += 1) {
+test('more than 30,000 keys are deleted in batches, but not in a transaction', async () => {
+  await grpc.call('LeaseGrant', { ID: 30, TTL: 600 });
+  for (let batch = 0; batch < 235; batch += 1) {
     await grpc.call('Txn', {
       success: Array.from({ length: 128 }, (_, at) => ({
-        request_put: { key: base64(`many/${batch}/${at}`) },
+        request_put: { key: base64(`many/${batch}/${at}`), lease: batch < 100 ? 30 : 0 },
       })),
     });
   }
@@ -169,7 +185,125 @@ test('more than 10,000 keys are deleted in batches, but not in a transaction', a
     code: 3,
   });
   expect((await grpc.call('Range', { key })).header.revision).toBe(before.header.revision);
-  expect(await grpc.call('DeleteRange', under('many'))).toMatchObject({ deleted: '10240' });
+  expect(await grpc.call('DeleteRange', under('many'))).toMatchObject({ deleted: '30080' });
+});
+
+test('a delete returns previous records that do not fit in one reply', async () => {
+  const value = Buffer.alloc(900_000);
+  for (const count of [2, 5]) {
+    for (let at = 0; at < count; at += 1)
+      await grpc.call('Put', { key: base64(`prev/${at}`), value });
+    const { deleted, prev_kvs } = await grpc.call('DeleteRange', {
+      ...under('prev'),
+      prev_kv: true,
+    });
+    expect([Number(deleted), prev_kvs.length]).toEqual([count, count]);
+  }
+});
+
+test('HashKV is equal on all nodes, and depends on the keys at the revision', async () => {
+  const hashes = async (revision) => {
+    const all = shared.cluster.ids.map((id) =>
+      new JsonClient(shared.cluster.address(id)).call('/v3/maintenance/hashkv', { revision }),
+    );
+    return [...new Set((await Promise.all(all)).map((it) => it.hash ?? it.message))];
+  };
+  for (let batch = 0; batch < 17; batch += 1) {
+    const put = (_, at) => ({ request_put: { key: base64(`hash/${batch}/${at}`) } });
+    await grpc.call('Txn', { success: Array.from({ length: 128 }, put) });
+  }
+  const { revision } = (await grpc.call('Put', { key })).header;
+  const before = await hashes(0);
+  expect(before).toEqual([expect.any(Number)]);
+  await grpc.call('Put', { key });
+  expect(await hashes(0)).toEqual([expect.not.toBeOneOf(before)]);
+  expect(await hashes(revision)).toEqual(before);
+  expect(await hashes(1e9)).toEqual([expect.stringContaining('future revision')]);
+  expect(await json.call('/v3/maintenance/transfer-leadership', { targetID: 1 })).toMatchObject({
+    code: 9,
+  });
+});
+
+test('a watch stream ends once it has no watches and can get no requests', async () => {
+  const watch = grpc.stream(
+    'Watch',
+    { create_request: { key } },
+    { cancel_request: { watch_id: 0 } },
+  );
+  watch.call.end();
+  expect(await watch.ended).toMatchObject({ code: 0 });
+  expect(watch.responses).toMatchObject([{ created: true }, { canceled: true }]);
+});
+
+test('open streams never make a call wait, and too many are refused and logged', async () => {
+  await using cluster = await startCluster({ nodes: 1 });
+  const session = connect(`http://${cluster.address('n1')}`, { maxSessionMemory: 1_000 });
+  const start = (path, message) => {
+    const headers = {
+      ':method': 'POST',
+      ':path': `/etcdserverpb.${path}`,
+      'content-type': 'application/grpc',
+    };
+    const call = session
+      .request(headers)
+      .on('error', () => undefined)
+      .resume();
+    return message === undefined
+      ? call
+      : call.end(Buffer.of(0, 0, 0, 0, message.length, ...message));
+  };
+  const put = async () => (await once(start('KV/Put', [10, 1, 97]), 'trailers'))[0]['grpc-status'];
+  for (let streams = 0; streams < 5_000; streams += 1) {
+    if (streams % 250 === 0) expect(await put()).toBe('0');
+    start('Lease/LeaseKeepAlive');
+  }
+  expect((await once(start('Watch/Watch'), 'response'))[0]['grpc-status']).toBe('8');
+  expect(await put()).toBe('0');
+  await new JsonClient(cluster.address('n1')).call('LeaseGrant', { TTL: 1e10 });
+  session.destroy();
+  await expect
+    .poll(() => logged(cluster.node('n1'), 'etcd_limit_reached'), EVENTUALLY)
+    .toMatchObject([
+      {
+        method: '/etcdserverpb.Watch/Watch',
+        reason: expect.stringContaining('5000 open streams'),
+      },
+      { reason: 'etcdserver: too large lease TTL' },
+    ]);
+});
+
+test('without a quorum, only the serializable health check passes', async () => {
+  await using cluster = await startCluster({ nodes: 2 });
+  await cluster.kill('n2');
+  const get = (path) => fetch(`http://${cluster.address('n1')}${path}`);
+  await expect.poll(async () => (await get('/health')).status, EVENTUALLY).toBe(503);
+  expect(await (await get('/health?exclude=NOSPACE&serializable=true')).json()).toMatchObject({
+    health: 'true',
+  });
+  expect(await (await get('/version')).json()).toEqual({
+    etcdserver: '3.5.24',
+    etcdcluster: '3.5.0',
+  });
+});
+
+test('canceling the later of two Lock calls with one lease does not fail the earlier', async () => {
+  const request = { name: base64('twice'), lease: 73 };
+  const version = async () =>
+    (await grpc.call('Range', { key: base64('twice/49') })).kvs[0]?.version;
+  const held = await json.call('/v3/lock/lock', { name: request.name });
+  await grpc.call('LeaseGrant', { ID: 73, TTL: 600 });
+  const earlier = json.call('/v3/lock/lock', request);
+  await expect.poll(version, EVENTUALLY).toBe('1');
+  const [later, other] = [request, { name: request.name }].map((it) =>
+    json.stream('/v3/lock/lock', it),
+  );
+  const count = async () => (await grpc.call('Range', under('twice'))).count;
+  await expect.poll(async () => [await version(), await count()], EVENTUALLY).toEqual(['2', '3']);
+  // Once the other call's key is gone, the node has seen both cancellations.
+  for (const call of [later, other]) call.close();
+  await expect.poll(count, EVENTUALLY).not.toBe('3');
+  await json.call('/v3/lock/unlock', { key: held.key });
+  expect(await earlier).toMatchObject({ key: base64('twice/49') });
 });
 
 test('a waiter that disconnects or loses its lease does not get the lock', async () => {

@@ -20,7 +20,7 @@ test("import copies a prefix, skips leased keys and ends above etcd's revision",
   await source.call('LeaseGrant', { ID: 1, TTL: 600 });
   await source.call('Put', { key: base64('app/leader'), lease: 1 });
   await source.call('Put', { key: base64('app/mode'), value: base64('theirs') });
-  await source.call('Put', { key: base64('large'), value: Buffer.alloc(1_100_000) });
+  await source.call('Put', { key: base64('large'), value: Buffer.alloc(1_572_800) });
   await shared.client.put('app/mode', 'ours');
 
   expect(await importing('--overwrite')).toMatchObject({
@@ -48,15 +48,73 @@ test("import copies a prefix, skips leased keys and ends above etcd's revision",
   expect(ours.map(content)).toEqual(theirs.slice(1, -1).map(content));
   expect(Math.min(...ours.map((kv) => kv.mod_revision))).toBeGreaterThan(25);
   await source.call('DeleteRange', { key: base64('app/mode') });
-  expect((await importing('--prefix', 'app/')).stdout).toContain(
-    'skipped (has a lease): app/leader\nkept (not in etcd): app/mode\nkeys copied',
-  );
+  expect(await importing('--prefix', 'app/')).toMatchObject({
+    stderr: '',
+    stdout: expect.stringContaining(
+      'skipped (has a lease): app/leader\nkept (not in etcd): app/mode\nkeys copied',
+    ),
+  });
 
   expect((await importing('--prefix', '/app')).stderr).toContain('no keys with the prefix "/app"');
+
+  const long = { key: base64(`long${'k'.repeat(5_000)}`), value: base64('v'.repeat(1_200_000)) };
+  await source.call('Put', long);
+  expect(await importing('--prefix', 'long')).toMatchObject({ code: 0 });
+  expect((await target.call('Range', { key: long.key })).kvs).toMatchObject([long]);
 
   await etcd.stop();
   expect(await importing()).toMatchObject({
     code: 5,
     stderr: expect.stringMatching(/cannot read from etcd(?!.*Resolution note)/),
+  });
+});
+
+test('import copies roles and users, gives existing ones nothing, and has a dry run', async (context) => {
+  await using etcd = await startEtcd(requireProgram(context, 'etcd'));
+  using source = new GrpcClient(etcd.url);
+  const { auth } = shared.client;
+  await source.call('Put', { key: base64('dry') });
+  for (const name of ['admin', 'held', 'a/b']) {
+    await source.call('RoleAdd', { name });
+    await source.call('RoleGrantPermission', { name, perm: { key: base64('k'), permType: 1 } });
+  }
+  const holders = { root: 'root', app: 'admin', old: 'admin', late: 'held' };
+  for (const [user, role] of Object.entries(holders)) {
+    await source.call('UserAdd', { name: user, password: 'secret' });
+    await source.call('UserGrantRole', { user, role });
+  }
+  await auth.addRole('held');
+  await auth.addUser({ name: 'old', roles: ['held'] });
+  const importing = (...args) =>
+    shared.raftctl(['import', 'etcd', '--from', etcd.url, '--prefix', 'dry', ...args]);
+  const state = async () => [await auth.status(), await shared.client.get('dry')];
+  const before = await state();
+  const { stdout } = await importing('--dry-run', '-o', 'json');
+  expect(JSON.parse(stdout)).toMatchObject({
+    dryRun: true,
+    keys: 1,
+    auth: {
+      roles: ['etcd.admin'],
+      needPassword: ['app', 'root'],
+      skipped: ['a/b', 'held', 'late', 'old'].map((name) => ({ name })),
+    },
+  });
+  expect(await state()).toEqual(before);
+  await importing('--no-users');
+  expect(await state()).toEqual([before[0], expect.anything()]);
+  for (let runs = 0; runs < 2; runs += 1)
+    expect((await importing()).stdout).toContain('needs a password: raftctl user password app\n');
+  expect(await auth.status()).toMatchObject({
+    enabled: false,
+    users: [
+      { name: 'app', roles: ['etcd.admin'], hasPassword: false },
+      { name: 'old', roles: ['held'] },
+      { name: 'root', roles: ['admin'] },
+    ],
+    roles: [
+      { name: 'admin' },
+      { name: 'etcd.admin', permissions: [{ access: 'write', key: 'k' }] },
+      { name: 'held', permissions: [] },
+    ],
   });
 });

@@ -22,8 +22,7 @@ export class RandomCalls extends Random {
     if (roll < 55) return ['DeleteRange', { ...this.#keys(), prev_kv: this.#chance(50) }];
     if (roll < 80) return ['Txn', this.#txn(this.#chance(70), 0)];
     if (roll < 82) return ['Compact', { revision: this.#near(), physical: true }];
-    // Difference: the longest TTL is one day.
-    if (roll < 87) return ['LeaseGrant', { ID, TTL: this.pick([3_600, 86_400, 86_400, 1e10]) }];
+    if (roll < 87) return ['LeaseGrant', { ID, TTL: this.pick([3_600, 86_400, 9e9, 1e10]) }];
     if (roll < 89) return ['LeaseRevoke', { ID }];
     if (roll < 92) return ['LeaseKeepAlive', { ID }];
     if (roll < 96) return ['LeaseTimeToLive', { ID, keys: this.#chance(70) }];

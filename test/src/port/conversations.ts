@@ -70,7 +70,7 @@ const GRPC_CALLS: readonly (readonly [method: string, request: Buffer, answer?: 
   ['KV/Txn', field(2, field(1, field(1, FIXED.key))), FIXED.value],
   ['Watch/Watch', field(1, field(1, `${SCRATCH}key`))],
   ['Lease/LeaseKeepAlive', Buffer.of(8, 7)],
-  ['Maintenance/Status', Buffer.alloc(0), '3.4.23'],
+  ['Maintenance/Status', Buffer.alloc(0), '3.5.24'],
   ['Cluster/MemberList', Buffer.alloc(0), '127.0.0.1'],
   ['Auth/Authenticate', Buffer.concat([field(1, 'nobody'), field(2, 'wrong')])],
   ['Unknown/Method', Buffer.alloc(0)],

@@ -41,6 +41,8 @@ export async function checkConfig({ settings, warnings }: LoadedSettings): Promi
     'state-quota': formatSize(limitsFor(settings, readResources()).server.stateQuotaBytes),
     'log-level': settings.logLevel,
     'etcd-api': settings.etcdApi === false ? 'off' : 'on',
+    ...(settings.etcdVersion && { 'etcd-version': settings.etcdVersion }),
+    ...(tls?.requiresCertificate && { 'client-cert-auth': 'on' }),
     monitoring: settings.monitoring === false ? 'off' : 'on',
     tls: tls === undefined ? 'off' : `${tls.optional ? 'optional' : 'required'}; ${expiry}`,
   };

@@ -60,10 +60,12 @@ export function makeCommand(version: string): Command {
       '--no-etcd-api',
       'do not serve the etcd API (same as "etcd-api: false" in a config file)',
     )
+    .option('--etcd-version <version>', 'etcd version to report, such as 3.4.23 (default: 3.5.24)')
     .option('--tls-cert <file>', 'certificate of this node; its common name is the node id')
     .option('--tls-key <file>', 'private key for --tls-cert')
     .option('--tls-ca <file>', 'CAs that sign the certificates of nodes and clients')
     .option('--tls-mode <mode>', 'required (default), or optional while migrating a cluster to TLS')
+    .option('--client-cert-auth', 'refuse clients without a certificate signed by --tls-ca')
     .option('--monitoring <mode>', 'serve /metrics, /status and the dashboard: on (default) or off')
     .option('--http-hosts <list>', 'extra host names to accept in HTTP requests without TLS')
     .option('--check-config', 'validate and print the settings, then exit')

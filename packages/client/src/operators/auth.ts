@@ -9,6 +9,7 @@ import {
   type Hashes,
   parseApiToken,
   type Permission,
+  prefixEnd,
   type Secret,
   utf8ByteString,
 } from '@raftd/protocol';
@@ -26,9 +27,16 @@ export interface RolePermission {
   readonly access: Access;
   /**
    * A prefix of keys or election names; `''` matches all. Omit it for `monitor` and `admin`, and
-   * give it for every other access.
+   * give it, `key` or `range` for every other access.
    */
   readonly prefix?: string | undefined;
+  /** For `read` and `write`, instead of `prefix`: exactly this key. */
+  readonly key?: string | undefined;
+  /**
+   * For `read` and `write`, instead of `prefix`: the keys from `start` to before `end`, or all from
+   * `start` on.
+   */
+  readonly range?: { readonly start: string; readonly end?: string | undefined } | undefined;
 }
 
 export interface AuthStatus {
@@ -209,11 +217,7 @@ export class Auth {
 
   async #hashPassword(password: string): Promise<Secret> {
     checkCredential('password', password);
-    const hashes = this.#hashes();
-    const id = this.#core.ports.randomId();
-    const key = await new Promise<string | undefined>((done) => hashes.derive(password, id, done));
-    if (key === undefined) throw new RaftdError('UNAVAILABLE', 'could not hash the password');
-    return { id, kind: 'password', digest: hashes.digest(key) };
+    return passwordSecret(this.#hashes(), this.#core.ports.randomId(), password);
   }
 
   #hashes(): Hashes {
@@ -226,11 +230,24 @@ export class Auth {
   }
 }
 
+/** Hashes a password. `id` must be random, because it is also the salt. */
+export async function passwordSecret(
+  hashes: Hashes,
+  id: string,
+  password: string,
+): Promise<Secret> {
+  const key = await new Promise<string | undefined>((done) => hashes.derive(password, id, done));
+  if (key === undefined) throw new RaftdError('UNAVAILABLE', 'could not hash the password');
+  return { id, kind: 'password', digest: hashes.digest(key) };
+}
+
 function stored(permissions: Permissions): readonly Permission[] {
   return checkList('permissions', permissions).map((permission) => {
     checkObject('permission', permission, '{ access, prefix }');
     const { access, prefix } = permission;
     checkChoice('access', access, ACCESSES);
+    if (permission.key !== undefined || permission.range !== undefined)
+      return storedKeys(permission);
     if (access === 'monitor' || access === 'admin') {
       if (prefix) throw invalidArgument('prefix', `is not allowed with access '${access}'`);
       return { access, prefix: '' };
@@ -244,13 +261,43 @@ function stored(permissions: Permissions): readonly Permission[] {
   });
 }
 
-function shown({ access, prefix }: Permission): RolePermission {
-  if (access === 'monitor' || access === 'admin') return { access };
-  const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
-  return {
-    access,
-    prefix: isKeyAccess(access) ? decoder.decode(bytesOf(prefix as ByteString)) : prefix,
+function storedKeys({ access, prefix, key, range }: RolePermission): Permission {
+  const field = range === undefined ? 'key' : 'range';
+  if (!isKeyAccess(access)) throw invalidArgument(field, `is not allowed with access '${access}'`);
+  if ([prefix, key, range].filter((given) => given !== undefined).length > 1)
+    throw invalidArgument('permission', 'must have only one of prefix, key and range');
+  const bytes = (name: string, text: unknown): ByteString => {
+    if (typeof text !== 'string' || text === '')
+      throw invalidArgument(name, 'must be a non-empty string');
+    checkText(name, text);
+    return utf8ByteString(text);
   };
+  if (range === undefined) return { access, prefix: bytes('key', key), end: '' };
+  checkObject('range', range, '{ start, end }');
+  const start = bytes('range.start', range.start);
+  const end = range.end === undefined ? undefined : bytes('range.end', range.end);
+  if (end !== undefined && end <= start) throw invalidArgument('range.end', 'must be after start');
+  return keyPermission(access, start, end ?? '\0');
+}
+
+/**
+ * Converts etcd's key and range end to a permission. A range that is a prefix becomes a prefix, so
+ * that the same keys always have the same form.
+ */
+export function keyPermission(access: Access, start: string, end: string): Permission {
+  if (start <= '\0' && end === '\0') return { access, prefix: '' };
+  const prefix = (start || '\0') as ByteString;
+  return end === (prefixEnd(prefix) ?? '\0') ? { access, prefix } : { access, prefix, end };
+}
+
+function shown({ access, prefix, end }: Permission): RolePermission {
+  if (access === 'monitor' || access === 'admin') return { access };
+  if (!isKeyAccess(access)) return { access, prefix };
+  const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
+  const text = (key: string): string => decoder.decode(bytesOf(key as ByteString));
+  if (end === undefined) return { access, prefix: text(prefix) };
+  if (end === '') return { access, key: text(prefix) };
+  return { access, range: { start: text(prefix), ...(end === '\0' ? {} : { end: text(end) }) } };
 }
 
 function isKeyAccess(access: Access): boolean {

@@ -69,7 +69,10 @@ export function authBytes({ users, roles }: AuthRecord): number {
   const texts = [
     ...users.flatMap((user) => [user.name, ...user.roles]),
     ...users.flatMap((user) => user.secrets.map(({ id, digest }) => id + digest)),
-    ...roles.flatMap((role) => [role.name, ...role.permissions.map(({ prefix }) => prefix)]),
+    ...roles.flatMap((role) => [
+      role.name,
+      ...role.permissions.map(({ prefix, end = '' }) => prefix + end),
+    ]),
   ];
   return texts.reduce((sum, text) => sum + OVERHEAD_BYTES + text.length, 0);
 }

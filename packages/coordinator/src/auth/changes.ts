@@ -15,6 +15,10 @@ import type { AuthChange, AuthRecord, Permission, RoleRecord, UserRecord } from 
 const NAME = /^[A-Za-z0-9_][\w.@+-]{0,63}$/;
 const NAME_RULE = 'must be 1 to 64 letters, digits or _.@+-, and must not start with .@+-';
 
+export function isAuthName(name: string): boolean {
+  return NAME.test(name);
+}
+
 export function onAuthChange(state: State, entry: Entry, change: AuthChange): CommandResult {
   const changed = levelRefusal(state, change) ?? changeOf(state.auth, entry.user, change);
   if ('code' in changed) return refused(changed);
@@ -40,6 +44,8 @@ function changeOf(table: AuthTable, sender: string | undefined, change: AuthChan
   switch (change.action) {
     case 'auth-enable':
       return enable(table, sender);
+    case 'auth-enable-root':
+      return enableWith(table, change.name);
     case 'auth-disable':
       return { enabled: false };
     case 'user-add':
@@ -53,6 +59,8 @@ function changeOf(table: AuthTable, sender: string | undefined, change: AuthChan
     case 'role-remove':
     case 'role-grant':
     case 'role-revoke':
+    case 'role-set-keys':
+    case 'role-unset-keys':
       return changeRole(table, change);
   }
 }
@@ -65,6 +73,14 @@ function enable(table: AuthTable, sender: string | undefined): Changed {
   if (sender === undefined || table.users.has(sender)) return { enabled: true };
   const admin = { name: sender, roles: [ADMIN_ROLE.name], secrets: [] };
   return { enabled: true, users: [...table.record.users, admin] };
+}
+
+function enableWith(table: AuthTable, name: string): Changed {
+  if (table.record.enabled) return {};
+  const rights = table.rightsOf({ user: name, secret: undefined });
+  if (rights === undefined) return invalidArgument('user', `${name} does not exist`);
+  if (rights.isAdmin) return { enabled: true };
+  return invalidArgument('role', `${ADMIN_ROLE.name} is not granted to ${name}`);
 }
 
 function changeUser(table: AuthTable, change: AuthChange): Changed {
@@ -117,7 +133,14 @@ function changeRole(table: AuthTable, { action, name, permissions }: AuthChange)
     return { users, roles: others };
   }
   const granted = byText(table.roles.get(name)?.permissions ?? []);
-  for (const [text, permission] of byText(permissions)) {
+  if (action === 'role-set-keys' || action === 'role-unset-keys') {
+    const { size } = granted;
+    for (const one of permissions)
+      for (const access of ['read', 'write'] as const) granted.delete(textOf({ ...one, access }));
+    if (action === 'role-unset-keys' && granted.size === size)
+      return invalidArgument('role', `${name} has no such key permission`);
+  }
+  for (const [text, permission] of byText(action === 'role-unset-keys' ? [] : permissions)) {
     if (action !== 'role-revoke') granted.set(text, permission);
     else if (!granted.delete(text)) {
       return invalidArgument('role', `${name} has no such ${permission.access} permission`);
@@ -128,7 +151,11 @@ function changeRole(table: AuthTable, { action, name, permissions }: AuthChange)
 }
 
 function byText(permissions: readonly Permission[]): Map<string, Permission> {
-  return new Map(permissions.map((one) => [`${one.access} ${one.prefix}`, one]));
+  return new Map(permissions.map((one) => [textOf(one), one]));
+}
+
+function textOf({ access, prefix, end }: Permission): string {
+  return JSON.stringify([access, prefix, end]);
 }
 
 function nameRefusal(
@@ -139,5 +166,5 @@ function nameRefusal(
 ): Refusal | undefined {
   if (!isNew) return exists ? undefined : invalidArgument(field, `${name} does not exist`);
   if (exists) return invalidArgument(field, `${name} already exists`);
-  return NAME.test(name) ? undefined : invalidArgument(field, NAME_RULE);
+  return isAuthName(name) ? undefined : invalidArgument(field, NAME_RULE);
 }

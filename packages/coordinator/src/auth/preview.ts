@@ -1,4 +1,4 @@
-import { AUTH_FROM_LEVEL } from '../settings.js';
+import { FEATURE_LEVEL } from '../settings.js';
 import { beginEntry } from '../state/entry.js';
 import { createState } from '../state/state.js';
 import type { AuthTable } from './auth-table.js';
@@ -14,7 +14,7 @@ export function previewAuth(
   user: string | undefined,
   change: AuthChange,
 ): AuthTable {
-  const state = { ...createState(), auth, featureLevel: AUTH_FROM_LEVEL };
+  const state = { ...createState(), auth, featureLevel: FEATURE_LEVEL };
   onAuthChange(state, { ...beginEntry(state), user }, change);
   return state.auth;
 }

@@ -9,6 +9,11 @@ export interface Permission {
   readonly access: Access;
   /** A key prefix (as a `ByteString`) or election name prefix. Empty for `monitor` and `admin`. */
   readonly prefix: string;
+  /**
+   * Only for `read` and `write`. If set, `prefix` is instead the first key of a range that ends
+   * before this key. As in etcd, `''` means only the first key, and `'\0'` means no upper bound.
+   */
+  readonly end?: string;
 }
 
 export interface RoleRecord {
@@ -57,7 +62,13 @@ export type AuthAction =
   | 'role-add'
   | 'role-remove'
   | 'role-grant'
-  | 'role-revoke';
+  | 'role-revoke'
+  /** Turns authentication on if the user `name` is an administrator. It creates no user. */
+  | 'auth-enable-root'
+  /** Replaces a role's `read` and `write` permissions for the same keys as the given ones. */
+  | 'role-set-keys'
+  /** Removes a role's `read` and `write` permissions for the same keys as the given ones. */
+  | 'role-unset-keys';
 
 /** Changes a user or role, or turns authentication on or off. Unused fields are empty. */
 export interface AuthChange {
@@ -68,6 +79,14 @@ export interface AuthChange {
   readonly roles: readonly string[];
   readonly permissions: readonly Permission[];
   readonly secret: Secret | undefined;
+}
+
+/** Whether the change has an action or a key range that was added for the etcd API. */
+export function isEtcdChange({ action, permissions }: AuthChange): boolean {
+  return (
+    ['auth-enable-root', 'role-set-keys', 'role-unset-keys'].includes(action) ||
+    permissions.some(({ end }) => end !== undefined)
+  );
 }
 
 /**

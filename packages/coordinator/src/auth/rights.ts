@@ -7,11 +7,19 @@ import type { Access, Lacking, Permission } from './records.js';
  */
 const QUOTED_KEY_BYTES = 128;
 
+/** The names in [start, end). An undefined `end` means no upper bound. */
+interface Span {
+  readonly start: string;
+  readonly end: string | undefined;
+}
+
 /** The combined permissions of one user's roles. Each check returns the refusal, if any. */
 export class Rights {
   readonly user: string;
   readonly isAdmin: boolean;
   readonly #prefixes = new Map<Access, string[]>();
+  /** The keys that may be read or written, as sorted ranges that neither overlap nor touch. */
+  readonly #keys: Partial<Record<Access, readonly Span[]>>;
 
   constructor(user: string, permissions: readonly Permission[]) {
     this.user = user;
@@ -20,12 +28,15 @@ export class Rights {
       .filter(({ access }) => access === 'campaign' || access === 'operate')
       .map(({ prefix }): Permission => ({ access: 'observe', prefix }));
     const sorted = [...permissions, ...observed].sort((a, b) => (a.prefix < b.prefix ? -1 : 1));
-    for (const { access, prefix } of sorted) {
+    for (const { access, prefix } of sorted.filter(({ end }) => end === undefined)) {
       const prefixes = this.#prefixes.get(access) ?? [];
       const last = prefixes.at(-1);
       if (last === undefined || !prefix.startsWith(last)) prefixes.push(prefix);
       this.#prefixes.set(access, prefixes);
     }
+    const keys = (wanted: Access): readonly Span[] =>
+      joined(sorted.filter(({ access }) => access === wanted).map(spanOf));
+    this.#keys = { read: keys('read'), write: keys('write') };
   }
 
   /** The prefixes for which the user has this access, sorted and without overlaps. */
@@ -33,19 +44,44 @@ export class Rights {
     return this.isAdmin ? [''] : (this.#prefixes.get(access) ?? []);
   }
 
-  /** Whether the user has this access to `name`, and so to all names that start with it. */
+  /** Whether the user has this access to any name. */
+  hasAny(access: Access): boolean {
+    return this.prefixes(access).length > 0 || (this.#keys[access]?.length ?? 0) > 0;
+  }
+
+  /**
+   * Whether the user has this access to `name`. For an election, that includes all names that start
+   * with it. For a key it does not: use `checkRange`.
+   */
   has(access: Access, name = ''): boolean {
-    return this.prefixes(access).some((prefix) => name.startsWith(prefix));
+    return (
+      this.prefixes(access).some((prefix) => name.startsWith(prefix)) ||
+      this.#spanAt(access, name) !== undefined
+    );
   }
 
   check(access: Access, name = ''): Refusal | undefined {
     return this.has(access, name) ? undefined : this.denied(access, name);
   }
 
-  /** Returns a refusal unless all of [start, end) is within one granted prefix. */
+  /** Returns a refusal unless the user has this access to all keys in [start, end). */
   checkRange(access: Access, start: string, end: string | undefined): Refusal | undefined {
+    const span = this.#spanAt(access, start);
+    const isAllowed = this.isAdmin || (span !== undefined && endsWithin(span.end, end));
+    return isAllowed ? undefined : this.denied(access, start);
+  }
+
+  /** Like `checkRange`, but the range must lie within one granted prefix. */
+  checkWithinPrefix(access: Access, start: string, end: string | undefined): Refusal | undefined {
     const prefix = this.prefixes(access).find((granted) => start.startsWith(granted));
-    return prefix !== undefined && endsWithin(prefix, end) ? undefined : this.denied(access, start);
+    const isAllowed = prefix !== undefined && endsWithin(endOfPrefix(prefix), end);
+    return isAllowed ? undefined : this.denied(access, start);
+  }
+
+  #spanAt(access: Access, key: string): Span | undefined {
+    return this.#keys[access]?.find(
+      ({ start, end }) => start <= key && (end === undefined || key < end),
+    );
   }
 
   denied(lacking: Lacking, name: string): Refusal {
@@ -55,9 +91,30 @@ export class Rights {
   }
 }
 
-function endsWithin(prefix: string, end: string | undefined): boolean {
-  const stem = prefix.replace(/\xff+$/, '');
-  if (stem === '') return true;
-  const after = stem.slice(0, -1) + String.fromCharCode(stem.charCodeAt(stem.length - 1) + 1);
-  return end !== undefined && end <= after;
+function endsWithin(limit: string | undefined, end: string | undefined): boolean {
+  return limit === undefined || (end !== undefined && end <= limit);
+}
+
+/** The first key after all keys with this prefix, if there is one. */
+export function endOfPrefix(prefix: string): string | undefined {
+  let last = prefix.length - 1;
+  while (prefix[last] === '\xff') last -= 1;
+  if (last < 0) return undefined;
+  return prefix.slice(0, last) + String.fromCharCode(prefix.charCodeAt(last) + 1);
+}
+
+function spanOf({ prefix: start, end }: Permission): Span {
+  if (end === undefined) return { start, end: endOfPrefix(start) };
+  return { start, end: end === '\0' ? undefined : end || `${start}\0` };
+}
+
+/** Joins the ranges that overlap or touch. They must be sorted by their start. */
+function joined(spans: readonly Span[]): readonly Span[] {
+  const result: Span[] = [];
+  for (const span of spans) {
+    const last = result.at(-1);
+    if (last === undefined || !endsWithin(last.end, span.start)) result.push(span);
+    else if (!endsWithin(last.end, span.end)) result.splice(-1, 1, { ...last, end: span.end });
+  }
+  return result;
 }

@@ -1,11 +1,12 @@
 import type { ClientCommand, Operation, Query } from '../commands/commands.js';
 import type { CommandResult, Refusal } from '../commands/results.js';
 import { etcdAccesses, etcdOperations } from '../etcd/accesses.js';
+import { ETCD_LIMITS_FROM_LEVEL } from '../etcd/limits.js';
 import type { EtcdTxn } from '../etcd/types.js';
 import { parseCursor } from '../keys/cursors.js';
 import type { State } from '../state/state.js';
 import { checkGuard, checkLease } from './ownership.js';
-import type { Rights } from './rights.js';
+import { endOfPrefix, type Rights } from './rights.js';
 
 // Permission rules. Changing a command's rule changes how log entries are applied, so it requires
 // raising `FEATURE_LEVEL`, the version of the state machine's behavior.
@@ -19,12 +20,24 @@ const observe: Rule<{ election: string }> = (rights, { election }) =>
 const operate: Rule<{ election: string }> = (rights, { election }) =>
   rights.check('operate', election);
 
+/** From `ETCD_LIMITS_FROM_LEVEL`, a range may span several permissions that leave no gap. */
+function checkKeys(
+  rights: Rights,
+  { featureLevel }: State,
+  access: 'read' | 'write',
+  { start, end }: { readonly start: string; readonly end: string | undefined },
+): Refusal | undefined {
+  return featureLevel < ETCD_LIMITS_FROM_LEVEL
+    ? rights.checkWithinPrefix(access, start, end)
+    : rights.checkRange(access, start, end);
+}
+
 const etcdTxn: Rule<{ txn: EtcdTxn }> = (rights, { txn }, state) =>
   first(
     etcdAccesses(txn),
-    ({ start, end, reads, writes }) =>
-      (reads ? rights.checkRange('read', start, end) : undefined) ??
-      (writes ? rights.checkRange('write', start, end) : undefined),
+    (keys) =>
+      (keys.reads ? checkKeys(rights, state, 'read', keys) : undefined) ??
+      (keys.writes ? checkKeys(rights, state, 'write', keys) : undefined),
   ) ??
   first(etcdOperations(txn), (one) =>
     one.type === 'put' ? checkLease(rights, state, one.lease) : undefined,
@@ -35,7 +48,7 @@ const OPERATIONS: Rules<Operation> = {
   put: (rights, { key, lease }, state) =>
     rights.check('write', key) ?? checkLease(rights, state, lease),
   delete: (rights, { key }) => rights.check('write', key),
-  'delete-range': (rights, { start, end }) => rights.checkRange('write', start, end),
+  'delete-range': (rights, keys, state) => checkKeys(rights, state, 'write', keys),
 };
 
 const COMMANDS: Rules<ClientCommand> = {
@@ -47,9 +60,7 @@ const COMMANDS: Rules<ClientCommand> = {
     first(compares, ({ key }) => rights.check('read', key)) ??
     first([...success, ...failure], (operation) => run(OPERATIONS, rights, operation, state)),
   'lease-grant': (rights) =>
-    rights.prefixes('write').length + rights.prefixes('campaign').length > 0
-      ? undefined
-      : rights.denied('campaign', ''),
+    rights.hasAny('write') || rights.hasAny('campaign') ? undefined : rights.denied('campaign', ''),
   // The renewal code checks each lease, so that one denied lease does not fail the whole batch.
   'lease-renew': anyUser,
   'lease-revoke': (rights, { lease }, state) => checkLease(rights, state, lease),
@@ -85,8 +96,9 @@ const COMMANDS: Rules<ClientCommand> = {
     const mayResize = isFirstSize && rights.has('campaign', election);
     return mayResize ? undefined : operate(rights, command, state);
   },
-  'election-bind': (rights, { election, prefix }) =>
-    rights.check('operate', election) ?? rights.check('write', prefix),
+  'election-bind': (rights, { election, prefix }, state) =>
+    rights.check('operate', election) ??
+    checkKeys(rights, state, 'write', { start: prefix, end: endOfPrefix(prefix) }),
   'session-touch': anyUser,
   'session-close': anyUser,
   'auth-change': (rights) => rights.check('admin'),
@@ -99,10 +111,10 @@ const COMMANDS: Rules<ClientCommand> = {
 
 const QUERIES: Rules<Query> = {
   get: OPERATIONS.get,
-  range: (rights, { start, end }) => rights.checkRange('read', start, end),
-  'range-next': (rights, { cursor }) => {
+  range: (rights, keys, state) => checkKeys(rights, state, 'read', keys),
+  'range-next': (rights, { cursor }, state) => {
     const from = parseCursor(cursor);
-    return from && rights.checkRange('read', from.start, from.end);
+    return from && checkKeys(rights, state, 'read', from);
   },
   'lease-show': (rights, { lease }, state) =>
     rights.has('monitor') ? undefined : checkLease(rights, state, lease),

@@ -1,3 +1,5 @@
+import { isEtcdChange } from '../auth/records.js';
+import { ETCD_LIMITS_FROM_LEVEL, hasLargePut } from '../etcd/limits.js';
 import {
   ACQUIRE_FROM_LEVEL,
   AUTH_FROM_LEVEL,
@@ -26,7 +28,7 @@ const LEVELS: { readonly [C in ClientCommand as C['type']]: Level<C> } = {
   'lease-revoke': 0,
   'lease-release': GATEWAY_FROM_LEVEL,
   'etcd-enable': GATEWAY_FROM_LEVEL,
-  'etcd-txn': GATEWAY_FROM_LEVEL,
+  'etcd-txn': ({ txn }) => (hasLargePut(txn) ? ETCD_LIMITS_FROM_LEVEL : GATEWAY_FROM_LEVEL),
   'etcd-compact': GATEWAY_FROM_LEVEL,
   'etcd-advance': GATEWAY_FROM_LEVEL,
   campaign: ({ shared, priority }) => (shared || priority > 0 ? SHARING_FROM_LEVEL : 0),
@@ -41,7 +43,7 @@ const LEVELS: { readonly [C in ClientCommand as C['type']]: Level<C> } = {
   'election-resume': INTERVENTIONS_FROM_LEVEL,
   'election-configure': SHARING_FROM_LEVEL,
   'election-bind': SHARING_FROM_LEVEL,
-  'auth-change': AUTH_FROM_LEVEL,
+  'auth-change': (change) => (isEtcdChange(change) ? ETCD_LIMITS_FROM_LEVEL : AUTH_FROM_LEVEL),
   'session-touch': 0,
   'session-close': 0,
 };

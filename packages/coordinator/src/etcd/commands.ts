@@ -7,6 +7,7 @@ import type { Entry } from '../state/entry.js';
 import type { State } from '../state/state.js';
 import type { Revision, Settings } from '../types.js';
 import { ETCD_REASONS, Evaluation } from './evaluation.js';
+import { etcdSettings } from './limits.js';
 import type { EtcdCommand, EtcdTxn } from './types.js';
 
 export function onEtcdCommand(
@@ -45,7 +46,7 @@ export function raiseRevisions(state: State, atLeast: number, compacted: number)
 }
 
 function onEtcdTxn(state: State, entry: Entry, settings: Settings, txn: EtcdTxn): CommandResult {
-  const evaluation = new Evaluation(state, settings, { type: 'command' });
+  const evaluation = new Evaluation(state, etcdSettings(state, settings), { type: 'command' });
   const result = evaluation.run(txn);
   if ('code' in result) return refused(result);
   for (const write of evaluation.writes) {

@@ -6,7 +6,8 @@ import { nextRecord, putRefusal } from '../keys/kv.js';
 import { recordBytes } from '../state/sizes.js';
 import type { KeyTable, State } from '../state/state.js';
 import type { KeyRecord, LeaseId, Revision, Settings } from '../types.js';
-import { countIn, needsScan, passes, pastKeys, recordsIn, scan } from './ranges.js';
+import { ETCD_LIMITS_FROM_LEVEL } from './limits.js';
+import { type Budget, countIn, needsScan, passes, pastKeys, recordsIn, scan } from './ranges.js';
 import type {
   ChangeHistory,
   EtcdDelete,
@@ -40,6 +41,11 @@ const SCAN_TOO_LARGE: Refusal = {
  * block of this many bytes.
  */
 const BYTES_PER_SCANNED_KEY = 128;
+
+/** From `ETCD_LIMITS_FROM_LEVEL`, a key that is visited but not sorted counts as this much. */
+const VISITED_KEY = 1 / 8;
+
+const NO_BUDGET: Budget = { visit: () => true, keep: () => true };
 
 /** A past revision is read by undoing later events. One request may undo at most this many. */
 const UNDONE_EVENTS_MAX = 500_000;
@@ -190,20 +196,29 @@ export class Evaluation {
     const records: KeyRecord[] = [];
     let truncated: EtcdOutput['truncated'];
     if (range.returns !== 'count') {
-      if (needsScan(range) && !this.#mayScan(count)) return SCAN_TOO_LARGE;
+      const budget = this.#budgetFor(range, count);
+      if (budget === undefined) return SCAN_TOO_LARGE;
       for (const { value } of range.sortBy === 'value' ? recordsIn(keys, range) : []) {
         if (!this.#mayScan(weightOf(value))) return SCAN_TOO_LARGE;
       }
-      for (const found of needsScan(range) ? scan(keys, range) : recordsIn(keys, range)) {
+      for (const found of needsScan(range) ? scan(keys, range, budget) : recordsIn(keys, range)) {
         const record = range.returns === 'keys' ? { ...found, value: NO_VALUE } : found;
         if (range.limit > 0 && records.length === range.limit) truncated = 'limit';
         else if (!this.#charge(record)) truncated = 'size';
         if (truncated !== undefined) break;
         records.push(record);
       }
+      if (this.#scanned > SCANNED_KEYS_MAX) return SCAN_TOO_LARGE;
     }
     this.#outputs.push({ revision: this.#revision, records, count, truncated });
     return undefined;
+  }
+
+  /** Below `ETCD_LIMITS_FROM_LEVEL`, all keys of a filtered or sorted range count in advance. */
+  #budgetFor(range: EtcdRange, count: number): Budget | undefined {
+    if (this.#state.featureLevel < ETCD_LIMITS_FROM_LEVEL)
+      return !needsScan(range) || this.#mayScan(count) ? NO_BUDGET : undefined;
+    return { visit: () => this.#mayScan(VISITED_KEY), keep: () => this.#mayScan(1) };
   }
 
   /**

@@ -19,7 +19,7 @@ export function countIn(keys: KeyTable, { start, end }: KeyRange): number {
   return keys.forRange(start, last, end === undefined);
 }
 
-/** Whether all keys of the range must be visited, even if the request has a limit. */
+/** Whether the range has a filter, a `skip`, or an order other than ascending keys. */
 export function needsScan(range: EtcdRange): boolean {
   const { sortBy, descending, skip, minMod, maxMod, minCreate, maxCreate } = range;
   return (
@@ -27,20 +27,78 @@ export function needsScan(range: EtcdRange): boolean {
   );
 }
 
-/** Returns a range's records after its filters, sort order and `skip`. Ties stay in key order. */
-export function scan(keys: KeyTable, range: EtcdRange): readonly KeyRecord[] {
-  const within = (value: number, min: number, max: number): boolean =>
-    value >= min && (max === 0 || value <= max);
-  const { sortBy } = range;
+/** Counts the work of a read. Each method returns false if the request has done too much. */
+export interface Budget {
+  /** One key was checked against the filters. */
+  visit(): boolean;
+  /** One record will be sorted. */
+  keep(): boolean;
+}
+
+/** A sorted range of up to this many records is selected in one pass, without a full sort. */
+const SELECTED_MAX = 8;
+
+/**
+ * Yields a range's records after its filters, sort order and `skip`. Ties stay in key order. It
+ * yields at least one more record than `limit` if there is one, and ends if `budget` runs out.
+ */
+export function* scan(
+  keys: KeyTable,
+  range: EtcdRange,
+  budget: Budget,
+): Generator<KeyRecord, void> {
+  if (range.sortBy !== 'key') return yield* sorted(keys, range, budget).slice(range.skip);
+  let { skip } = range;
+  for (const record of range.descending ? reversed(keys, range) : recordsIn(keys, range)) {
+    if (!budget.visit()) return;
+    if (!matches(record, range)) continue;
+    if (skip === 0) yield record;
+    else skip -= 1;
+  }
+}
+
+function* reversed(keys: KeyTable, { start, end }: KeyRange): Generator<KeyRecord, void> {
+  for (const [key, record] of keys.entriesReversed(end)) {
+    if (key < start) return;
+    if (key !== end) yield record;
+  }
+}
+
+function matches({ modRevision, createRevision }: KeyRecord, range: EtcdRange): boolean {
+  const { minMod, maxMod, minCreate, maxCreate } = range;
+  return (
+    modRevision >= minMod &&
+    createRevision >= minCreate &&
+    (maxMod === 0 || modRevision <= maxMod) &&
+    (maxCreate === 0 || createRevision <= maxCreate)
+  );
+}
+
+function sorted(keys: KeyTable, range: EtcdRange, budget: Budget): readonly KeyRecord[] {
+  const { sortBy, start, end, skip, limit } = range;
+  const sign = range.descending ? -1 : 1;
   const order = (a: KeyRecord, b: KeyRecord): number => {
-    if (sortBy === 'key') return byCodeUnits(a.key, b.key);
-    return sortBy === 'value' ? compareBytes(a.value, b.value) : a[sortBy] - b[sortBy];
+    if (sortBy === 'key') return sign * byCodeUnits(a.key, b.key);
+    return sign * (sortBy === 'value' ? compareBytes(a.value, b.value) : a[sortBy] - b[sortBy]);
   };
-  return Array.from(recordsIn(keys, range))
-    .filter(({ modRevision }) => within(modRevision, range.minMod, range.maxMod))
-    .filter(({ createRevision }) => within(createRevision, range.minCreate, range.maxCreate))
-    .sort(range.descending ? (a, b) => order(b, a) : order)
-    .slice(range.skip);
+  const wanted = skip + limit + 1;
+  const selects = limit > 0 && wanted <= SELECTED_MAX && sortBy !== 'value';
+  const kept: KeyRecord[] = [];
+  const last = end ?? keys.maxKey();
+  if (last === undefined || last < start) return kept;
+  let isOver = false;
+  keys.forRange(start, last, end === undefined, (_, record) => {
+    const isMatch = matches(record, range);
+    isOver = !(isMatch && !selects ? budget.keep() : budget.visit());
+    if (isOver) return { break: 0 };
+    if (!isMatch) return undefined;
+    let at = kept.length;
+    for (; selects && at > 0 && order(record, kept[at - 1] as KeyRecord) < 0; at -= 1)
+      if (at < wanted) kept[at] = kept[at - 1] as KeyRecord;
+    if (!selects || at < wanted) kept[at] = record;
+    return undefined;
+  });
+  return isOver ? [] : kept.sort(order);
 }
 
 /**

@@ -13,6 +13,7 @@ import {
   touchElection,
 } from '../elections/grants.js';
 import { deleteKey } from '../keys/kv.js';
+import { leaseLimits } from '../etcd/limits.js';
 import { GRACE_MIN_MS, HTTP_LEASE_PREFIX } from '../settings.js';
 import { type Entry, noteCarried } from '../state/entry.js';
 import { byCodeUnits } from '../state/ordered-map.js';
@@ -32,7 +33,7 @@ export function onLeaseGrant(
   const { lease: id, ttlMs, graceMs } = command;
   const unnamed = emptyName({ lease: id });
   if (unnamed !== undefined) return refused(unnamed);
-  const { leaseTtlMinMs, leaseTtlMaxMs } = settings;
+  const { leaseTtlMinMs, leaseTtlMaxMs } = leaseLimits(state, settings, command);
   if (!Number.isSafeInteger(ttlMs) || ttlMs < leaseTtlMinMs || ttlMs > leaseTtlMaxMs) {
     const reason = `must be an integer from ${leaseTtlMinMs} to ${leaseTtlMaxMs} ms, not ${ttlMs}`;
     return refused(invalidArgument('ttlMs', reason));

@@ -1,17 +1,22 @@
 import { administer } from '@raftd/client/internal';
+import type { BackendPool } from '../backend-pool.js';
 import { hasCode } from '../backend.js';
-import type { Call } from '../call.js';
-import type { LocalNode } from '../local-node.js';
+import type { Call, Incoming } from '../call.js';
 import { EtcdError, etcdError } from './errors.js';
 import { header, numericId } from './responses.js';
-
-/** The etcd version that the gateway reports. Clients parse it, so it has no raftd suffix. */
-export const VERSIONS = { etcdserver: '3.4.23', etcdcluster: '3.4.0' } as const;
+import { storeStatus } from './store.js';
 
 const LEARNERS_TIMEOUT_MS = 500;
 
-export async function memberList(call: Call): Promise<object> {
+export async function memberList(
+  call: Call,
+  { linearizable }: { readonly linearizable: boolean },
+): Promise<object> {
   const { node } = call.backend;
+  if (linearizable) {
+    await call.backend.query('etcd-status', { type: 'etcd-status', progress: false });
+    await call.backend.catchUp();
+  }
   const learners = await learnerIds(call);
   const members = node.status().members.map(({ id, address }) => {
     const urls = [`${node.options.scheme}://${address}`];
@@ -32,7 +37,7 @@ export async function status(call: Call): Promise<object> {
   const { id, leader, stateBytes, term, commitIndex, appliedIndex } = node.status();
   return {
     header: header(node),
-    version: VERSIONS.etcdserver,
+    version: node.options.etcdVersion,
     dbSize: stateBytes,
     dbSizeInUse: stateBytes,
     leader: leader && numericId(leader.id),
@@ -82,11 +87,14 @@ export async function alarm(
 }
 
 export async function authenticate(
-  node: LocalNode,
+  incoming: Incoming,
+  pool: BackendPool,
   address: string,
-  { name, password }: { readonly name: string; readonly password: string },
 ): Promise<object> {
-  if (!node.options.isAuthEnabled()) throw etcdError('authDisabled');
+  const { node } = pool;
+  const { name, password } = (await incoming.request()) as { name: string; password: string };
+  if (!node.options.isAuthEnabled() && !(await isEnabledAtLeader(pool, address)))
+    throw etcdError('authDisabled');
   const authorization = `Basic ${Buffer.from(`${name}:${password}`).toString('base64')}`;
   const { user, token } = await node.options
     .identify({ address, authorization })
@@ -98,4 +106,19 @@ export async function authenticate(
   if (!node.options.isAuthEnabled()) throw etcdError('authDisabled');
   if (user !== name) throw etcdError('authFailed');
   return { header: header(node), token };
+}
+
+/**
+ * Asks the leader whether authentication is on, and if so waits until this node knows it too. A
+ * client that is told that it is off sends no credentials afterwards.
+ */
+async function isEnabledAtLeader(pool: BackendPool, address: string): Promise<boolean> {
+  const { node } = pool;
+  if (!node.hasLeader) return false;
+  try {
+    await pool.use(await node.options.identify({ address }), storeStatus);
+    return false;
+  } catch (error) {
+    return hasCode(error, 'UNAUTHENTICATED') && node.until(() => node.options.isAuthEnabled());
+  }
 }

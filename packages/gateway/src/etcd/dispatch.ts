@@ -1,24 +1,13 @@
 import type { Presented } from '@raftd/transport';
 import type { BackendPool } from '../backend-pool.js';
 import { hasCode } from '../backend.js';
-import { type Output, type StreamCall, untilAborted } from '../call.js';
-import type { CallMemory } from '../memory-limit.js';
-import { authenticate } from './cluster.js';
-import { etcdError, INTERNAL_ERROR, toEtcdError } from './errors.js';
+import { type Incoming, type StreamCall, untilAborted } from '../call.js';
+import { etcdError, INTERNAL_ERROR, isLimit, toEtcdError } from './errors.js';
 import type { Method } from './methods.js';
 import { enableEtcd } from './store.js';
 
 /** A stream that requires a leader ends after this many election timeouts without one. */
 const LEADERLESS_TIMEOUTS = 3;
-
-/** An incoming gRPC or HTTP call. Its request messages are read only after authentication. */
-export interface Incoming extends Output {
-  readonly memory: CallMemory;
-  /** Returns the call's abort signal. It is created on demand, because few unary calls need one. */
-  readonly signal: () => AbortSignal;
-  request(): Promise<object>;
-  requests(): AsyncIterable<object>;
-}
 
 /**
  * Authenticates and runs an etcd call. Resolves with the response, or with undefined when a stream
@@ -33,10 +22,11 @@ export async function dispatch(
 ): Promise<object | undefined> {
   const { node } = pool;
   const { memory, signal } = incoming;
+  let user: string | undefined;
   try {
-    if (method.kind === 'login')
-      return await authenticate(node, presented.address, (await incoming.request()) as never);
+    if (method.kind === 'open') return await method.run(incoming, pool, presented.address);
     const caller = await node.options.identify(presented);
+    ({ user } = caller);
     pool.admit(memory.connection, caller);
     const input = method.kind === 'stream' ? incoming.requests() : await incoming.request();
     return await pool.use(caller, async (backend) => {
@@ -51,6 +41,13 @@ export async function dispatch(
   } catch (err) {
     if (hasCode(err, 'UNAUTHENTICATED') && !presented.authorization) throw etcdError('noUser');
     const error = toEtcdError(err);
+    if (isLimit(err)) node.limitReached(method.grpcPath, user, (err as Error).message);
+    // The server logs the denials that it decides itself.
+    if (error.status === 'PermissionDenied' && error === err) {
+      const reason = `user ${user} lacks the admin permission`;
+      const line = { event: 'request_denied', user, address: presented.address, reason };
+      node.refusals.warn(line, 'denied a request');
+    }
     if (error.status === 'Internal' && error !== err && !incoming.signal().aborted) {
       node.options.log.error(
         { event: 'gateway_failed', method: method.grpcPath, err },

@@ -3,6 +3,7 @@ import { type ByteString, type KeyRecord, prefixEnd } from '@raftd/protocol';
 import { type Backend, hasCode } from '../backend.js';
 import type { Call, StreamCall } from '../call.js';
 import { nextChange } from '../feed.js';
+import type { LocalNode } from '../local-node.js';
 import { EtcdError, etcdError } from './errors.js';
 import { grant } from './leases.js';
 import type { Int64 } from './messages.js';
@@ -36,6 +37,33 @@ interface LeaderRequest {
   readonly leader: LeaderKey | null;
 }
 
+/** The calls on this node that wait with one key, and the key as the latest of them wrote it. */
+interface Waiters {
+  count: number;
+  latest: KeyRecord;
+}
+
+const waitersByNode = new WeakMap<LocalNode, Map<string, Waiters>>();
+
+/**
+ * Counts a call that waits with the key `own`. Returns the function to call when it stops waiting.
+ * That returns the key's latest record, or undefined while other calls on this node still wait.
+ */
+function joinWaiters(node: LocalNode, own: KeyRecord): () => KeyRecord | undefined {
+  const all = waitersByNode.get(node) ?? new Map<string, Waiters>();
+  const id = `${own.createRevision} ${own.key}`;
+  const waiters = all.get(id) ?? { count: 0, latest: own };
+  waitersByNode.set(node, all.set(id, waiters));
+  waiters.count += 1;
+  if (own.modRevision > waiters.latest.modRevision) waiters.latest = own;
+  return () => {
+    waiters.count -= 1;
+    if (waiters.count > 0) return undefined;
+    all.delete(id);
+    return waiters.latest;
+  };
+}
+
 export async function campaign(
   call: Call,
   request: Candidate,
@@ -56,6 +84,7 @@ export async function campaign(
   });
   const own = entered.outputs.at(-1)?.records[0] as KeyRecord;
   const ifOwn = ifCreatedAt(key, own.createRevision);
+  const leave = joinWaiters(backend.node, own);
   let predecessor: KeyRecord | undefined;
   try {
     const ahead = firstOf(candidates, { descending: true, maxCreate: own.createRevision - 1 });
@@ -71,15 +100,17 @@ export async function campaign(
           rev: String(own.createRevision),
           lease,
         };
+        leave();
         return { header: header(backend.node, result.revision), leader };
       }
       await nextChange(call, { type: 'range', ...oneKey(predecessor.key) }, result.revision);
     }
   } catch (error) {
-    // Delete the key if this call created it. A key that already existed may be holding the lock
-    // for an earlier call, so delete it only if another candidate is still ahead of it.
-    if (entered.branches[0]) await withdraw(backend, own);
-    else if (predecessor !== undefined) await withdraw(backend, own, predecessor);
+    // The last call that waits with the key deletes it. A key that was written more than once may
+    // be holding the lock for another call, so delete it only if a candidate is still ahead of it.
+    const latest = leave();
+    if (latest?.version === 1) await withdraw(backend, latest);
+    else if (latest && predecessor) await withdraw(backend, latest, predecessor);
     throw error;
   }
 }

@@ -52,13 +52,28 @@ const KNOWN = {
   authDisabled: ['FailedPrecondition', 'authentication is not enabled'],
   invalidToken: ['Unauthenticated', 'invalid auth token'],
   permissionDenied: ['PermissionDenied', 'permission denied'],
+  roleEmpty: ['InvalidArgument', 'role name is empty'],
+  invalidAuthChange: ['InvalidArgument', 'invalid auth management'],
+  noRootUser: ['FailedPrecondition', 'root user does not exist'],
+  noRootRole: ['FailedPrecondition', 'root user does not have root role'],
+  userExists: ['FailedPrecondition', 'user name already exists'],
+  userNotFound: ['FailedPrecondition', 'user name not found'],
+  roleExists: ['FailedPrecondition', 'role name already exists'],
+  roleNotFound: ['FailedPrecondition', 'role name not found'],
+  roleNotGranted: ['FailedPrecondition', 'role is not granted to the user'],
+  noPermission: ['InvalidArgument', 'permission not given'],
+  permissionNotGranted: ['FailedPrecondition', 'permission is not granted to the role'],
+  notLeader: ['FailedPrecondition', 'not leader'],
+  badTransferee: ['FailedPrecondition', 'bad leader transferee'],
   noLeader: ['Unavailable', 'no leader'],
   notCapable: ['Unavailable', 'not capable'],
   stopped: ['Unavailable', 'server stopped'],
   timedOut: ['Unavailable', 'request timed out'],
 } as const;
 
-export function etcdError(name: keyof typeof KNOWN): EtcdError {
+export type KnownError = keyof typeof KNOWN;
+
+export function etcdError(name: KnownError): EtcdError {
   const [status, text] = KNOWN[name];
   return new EtcdError(status, `etcdserver: ${text}`);
 }
@@ -96,13 +111,26 @@ const NATIVE: Partial<Record<ErrorCode, keyof typeof STATUSES>> = {
   TOO_MANY_WATCHES: 'ResourceExhausted',
 };
 
+const LIMIT_MESSAGES = (['tooLarge', 'tooManyOperations', 'ttlTooLarge'] as const).map(
+  (name) => etcdError(name).message,
+);
+
+/** Whether the error, of raftd or of the gateway, says that a limit was reached. */
+export function isLimit(error: unknown): boolean {
+  if (error instanceof RaftdError && error.code === 'LIMIT_EXCEEDED') return true;
+  const { status, message } = toEtcdError(error);
+  return status === 'ResourceExhausted' || LIMIT_MESSAGES.includes(message);
+}
+
+const CANCELED = new EtcdError('Canceled', 'context canceled');
+
 export const INTERNAL_ERROR: EtcdError = new EtcdError('Internal', 'raftd: internal error');
 
 export function toEtcdError(error: unknown): EtcdError {
   if (error instanceof EtcdError) return error;
   if (!(error instanceof RaftdError)) {
     const isAbort = error instanceof Error && error.name === 'AbortError';
-    return isAbort ? new EtcdError('Canceled', 'context canceled') : INTERNAL_ERROR;
+    return isAbort ? CANCELED : INTERNAL_ERROR;
   }
   // If the write may have been applied, report a timeout. To etcd clients, a timeout means that the
   // outcome is unknown.

@@ -2,16 +2,20 @@ import type { IncomingHttpHeaders, ServerHttp2Stream } from 'node:http2';
 import type { Socket } from 'node:net';
 import type { Presented } from '@raftd/transport';
 import type { BackendPool } from '../backend-pool.js';
+import type { Incoming } from '../call.js';
 import { LOGIN_BYTES_MAX } from '../input-limits.js';
 import { CALL_BYTES, type CallMemory, ITEM_BYTES } from '../memory-limit.js';
-import { dispatch, type Incoming } from './dispatch.js';
-import { EtcdError } from './errors.js';
+import { dispatch } from './dispatch.js';
+import { EtcdError, isLimit } from './errors.js';
 import { frameMessage, MessageReader, parseTimeout } from './grpc-framing.js';
 import { type Method, METHODS } from './methods.js';
 import { decode, encode } from './schema.js';
+import type { StreamLimit } from './stream-limit.js';
+import type { WriteBatch } from './write-batch.js';
 
 export interface GrpcConnection extends Omit<Presented, 'authorization'> {
   readonly socket: Socket;
+  readonly batch: WriteBatch;
   /** Wraps a callback, so that an exception closes this connection instead of stopping the node. */
   readonly guard: <A extends unknown[]>(action: (...args: A) => void) => (...args: A) => void;
 }
@@ -28,7 +32,12 @@ const RESPONSE_HEADERS = {
   'grpc-accept-encoding': 'identity',
 };
 
+const RESPONSE_OPTIONS = { waitForTrailers: true, sendDate: false };
+
 const BY_PATH = new Map(METHODS.map((method) => [method.grpcPath, method]));
+
+/** All calls share one abort reason, because creating an error costs more than ending a call. */
+const ENDED = new DOMException('the call has ended', 'AbortError');
 
 const ignore = (): void => undefined;
 
@@ -36,6 +45,7 @@ const ignore = (): void => undefined;
 export function serveCall(
   pool: BackendPool,
   connection: GrpcConnection,
+  limit: StreamLimit,
   stream: ServerHttp2Stream,
   headers: IncomingHttpHeaders,
 ): void {
@@ -44,16 +54,18 @@ export function serveCall(
   // The client may have reset the stream in the same packet that opened it.
   if (!isOpen(stream)) return void stream.resume();
   // Node.js applies the limit on headers only once the client has acknowledged it.
-  if (headerBytes(headers) > HEADER_BYTES_MAX)
-    return stream.respond({ ':status': 431 }, { endStream: true });
+  const bytes = headerBytes(headers);
+  if (bytes > HEADER_BYTES_MAX) return stream.respond({ ':status': 431 }, { endStream: true });
   if (!headers['content-type']?.startsWith('application/grpc'))
     return stream.respond({ ':status': 415 }, { endStream: true });
   try {
     const method = methodOf(headers);
     const timeoutMs = parseTimeout(headers['grpc-timeout']?.toString());
-    new GrpcCall(pool, method, connection, stream).start(headers, timeoutMs);
+    if (method.isLasting) limit.addLasting(stream);
+    new GrpcCall(pool, method, connection, stream).start(headers, bytes, timeoutMs);
   } catch (error) {
     if (!(error instanceof EtcdError)) throw error;
+    if (isLimit(error)) pool.node.limitReached(`${headers[':path']}`, undefined, error.message);
     sendStatus(stream, error, connection);
   }
 }
@@ -97,7 +109,6 @@ function sendStatus(
  * towards the gateway's memory limit.
  */
 class GrpcCall implements Incoming {
-  readonly isDuplex = true;
   readonly memory: CallMemory;
   unsentBytes = 0;
   readonly #pool: BackendPool;
@@ -132,13 +143,13 @@ class GrpcCall implements Incoming {
     this.#method = method;
     this.#connection = connection;
     this.#stream = stream;
-    this.#reader = new MessageReader(method.kind === 'login' ? LOGIN_BYTES_MAX : MESSAGE_BYTES_MAX);
+    this.#reader = new MessageReader(method.kind === 'open' ? LOGIN_BYTES_MAX : MESSAGE_BYTES_MAX);
     this.memory = pool.memory.open(connection.socket);
   }
 
-  start(headers: IncomingHttpHeaders, timeoutMs: number | undefined): void {
+  start(headers: IncomingHttpHeaders, bytes: number, timeoutMs: number | undefined): void {
     const { address, certificate, guard } = this.#connection;
-    this.memory.add(CALL_BYTES + headerBytes(headers));
+    this.memory.add(CALL_BYTES + bytes);
     this.#pause();
     const onData = guard((chunk: Buffer) => this.#onData(chunk));
     const onEnd = (): void => {
@@ -148,6 +159,7 @@ class GrpcCall implements Incoming {
       else this.#abort();
     };
     const onClose = guard(() => {
+      this.#connection.batch.streamClosed();
       this.#abort();
       this.#closePart();
     });
@@ -161,7 +173,7 @@ class GrpcCall implements Incoming {
     const authorization = (headers['token'] ?? headers.authorization)?.toString();
     const presented = { address, certificate, authorization };
     const finish = guard((response: object | undefined, error?: EtcdError) => {
-      if (response !== undefined) this.send(response);
+      if (response !== undefined) this.send(response, true);
       this.#end(error);
       this.#closePart();
     });
@@ -173,7 +185,7 @@ class GrpcCall implements Incoming {
 
   readonly signal = (): AbortSignal => {
     this.#ended ??= new AbortController();
-    if (this.#isEnded) this.#ended.abort();
+    if (this.#isEnded) this.#ended.abort(ENDED);
     return this.#ended.signal;
   };
 
@@ -193,13 +205,14 @@ class GrpcCall implements Incoming {
     return this.#decodeAll();
   }
 
-  send(message: object): boolean {
+  send(message: object, isLast = false): boolean {
     const stream = this.#stream;
     if (this.#isEnded || this.memory.isClosed || !isOpen(stream)) return true;
     const framed = frameMessage(encode(this.#method.response, message));
     const bytes = ITEM_BYTES + framed.length;
     this.unsentBytes += bytes;
-    if (!stream.headersSent) stream.respond(RESPONSE_HEADERS, { waitForTrailers: true });
+    if (!stream.headersSent) stream.respond(RESPONSE_HEADERS, RESPONSE_OPTIONS);
+    if (isLast) this.#connection.batch.expectTrailers(framed);
     stream.write(framed, () => {
       this.unsentBytes -= bytes;
       this.memory.add(-bytes);
@@ -294,9 +307,17 @@ class GrpcCall implements Incoming {
 
   /** Aborts the call's signal and wakes any code that waits for a request or for `drained()`. */
   #abort(): void {
+    if (this.#isEnded) return;
     this.#isEnded = true;
     clearTimeout(this.#deadline);
-    this.#ended?.abort();
+    // Thousands of lasting calls can end with their connection, so each waits for its turn.
+    const turn = this.#method.isLasting ? this.#pool.turn() : undefined;
+    if (turn === undefined) this.#wake();
+    else void turn.then(this.#connection.guard(() => this.#wake()));
+  }
+
+  #wake(): void {
+    this.#ended?.abort(ENDED);
     this.#onInput?.();
     this.#onDrained?.();
   }

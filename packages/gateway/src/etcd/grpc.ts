@@ -5,14 +5,16 @@ import { verifiedCertificate } from '@raftd/transport';
 import type { BackendPool } from '../backend-pool.js';
 import { Http2Filter } from './http2-filter.js';
 import { type GrpcConnection, HEADER_BYTES_MAX, serveCall } from './grpc-call.js';
+import { SHORT_CALLS_MAX, StreamLimit } from './stream-limit.js';
+import { WriteBatch } from './write-batch.js';
 
 const SERVER_OPTIONS = {
   settings: {
-    // Limit the streams per connection, because Node.js blocks the event loop while it parses all
-    // of a connection's pending requests.
-    maxConcurrentStreams: 1_000,
+    maxConcurrentStreams: SHORT_CALLS_MAX,
     maxHeaderListSize: HEADER_BYTES_MAX,
   },
+  // Node.js closes a connection that has more changes of the stream limit unacknowledged.
+  maxOutstandingSettings: 32,
   // In MB. Node.js refuses new streams above this limit, even for one large response. The gateway's
   // own memory limit applies instead.
   maxSessionMemory: 2 ** 20,
@@ -42,14 +44,16 @@ export function serveGrpc(pool: BackendPool): (socket: Socket) => void {
     if (address === undefined) return void socket.destroy();
     const connection: GrpcConnection = {
       socket,
+      batch: new WriteBatch(socket),
       address,
       certificate: verifiedCertificate(socket),
       guard: (action) => pool.node.guard(action, () => socket.destroy()),
     };
     const session = openSession(server, filtered(connection));
+    const limit = new StreamLimit(session);
     session.on(
       'stream',
-      connection.guard((stream, headers) => serveCall(pool, connection, stream, headers)),
+      connection.guard((stream, headers) => serveCall(pool, connection, limit, stream, headers)),
     );
     keepAlive(session, connection);
   };
@@ -67,12 +71,14 @@ function openSession(server: Http2Server, stream: Duplex): ServerHttp2Session {
  * Wraps a socket in a stream that filters its input. Given a socket, the HTTP/2 server would take
  * over its native handle. This way the socket has one reader and one writer for its whole life.
  */
-function filtered({ socket, guard }: GrpcConnection): Duplex {
+function filtered({ socket, batch, guard }: GrpcConnection): Duplex {
   const filter = new Http2Filter();
   let turnBytes = 0;
   let isFull = false;
-  const flow = (): void =>
-    void (isFull || turnBytes >= TURN_BYTES ? socket.pause() : socket.resume());
+  const flow = (): void => {
+    if (isFull || turnBytes >= TURN_BYTES) socket.pause();
+    else if (socket.readableFlowing !== true) socket.resume();
+  };
   const nextTurn = (): void => {
     turnBytes = 0;
     flow();
@@ -82,12 +88,12 @@ function filtered({ socket, guard }: GrpcConnection): Duplex {
       isFull = false;
       flow();
     },
-    writev: (chunks, done) => {
-      const bytes = Buffer.concat(chunks.map(({ chunk }) => chunk as Buffer));
-      // A failed write closes the socket, and with it this stream.
-      socket.write(bytes, () => done());
+    writev: (chunks, done) =>
+      batch.write(Buffer.concat(chunks.map(({ chunk }) => chunk as Buffer)), done),
+    final: (done) => {
+      batch.flush();
+      socket.end(done);
     },
-    final: (done) => void socket.end(done),
     destroy: (error, done) => {
       socket.destroy();
       done(error);

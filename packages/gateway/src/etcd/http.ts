@@ -2,22 +2,27 @@ import { STATUS_CODES } from 'node:http';
 import { presentedBy } from '@raftd/transport';
 import type { BackendPool } from '../backend-pool.js';
 import { hasCode } from '../backend.js';
+import type { Incoming } from '../call.js';
 import { HttpExchange, type HttpHandler } from '../http-exchange.js';
 import { BODY_BYTES_MAX, LOGIN_BYTES_MAX } from '../input-limits.js';
 import { ITEM_BYTES } from '../memory-limit.js';
-import { VERSIONS } from './cluster.js';
-import { dispatch, type Incoming } from './dispatch.js';
+import { dispatch } from './dispatch.js';
 import { EtcdError, etcdError } from './errors.js';
 import { parseMessages, toJson } from './json.js';
 import { type Method, METHODS } from './methods.js';
 
-const ROUTES = new Map(METHODS.map((method) => [method.route, method]));
+const ROUTES = new Map(
+  METHODS.filter(({ route }) => route !== '').map((method) => [method.route, method]),
+);
 
 /** Serves `/version` and the JSON form of the etcd API. */
 export function serveJson(pool: BackendPool): HttpHandler {
   return async (request, response, path) => {
     const exchange = new HttpExchange(request, response, pool.memory);
-    if (path === '/version') return exchange.end(200, VERSIONS);
+    if (path === '/version') {
+      const etcdserver = pool.node.options.etcdVersion;
+      return exchange.end(200, { etcdserver, etcdcluster: etcdserver.replace(/\d+$/, '0') });
+    }
     // Strip the version prefix. As in etcd, `kv/lease/…` is an alias of `lease/…`.
     const method = ROUTES.get(path.replace(/^\/\w+\/(kv\/(?=lease\/))?/, ''));
     if (method === undefined)
@@ -49,7 +54,7 @@ function incomingOf(method: Method, exchange: HttpExchange): Incoming {
   const parse = async (max: number): Promise<readonly object[]> => {
     let messages: readonly object[];
     try {
-      const body = await exchange.body(method.kind === 'login' ? LOGIN_BYTES_MAX : BODY_BYTES_MAX);
+      const body = await exchange.body(method.kind === 'open' ? LOGIN_BYTES_MAX : BODY_BYTES_MAX);
       messages = parseMessages(method.request, body, max);
     } catch (error) {
       throw hasCode(error, 'LIMIT_EXCEEDED') ? etcdError('tooLarge') : error;
@@ -64,7 +69,6 @@ function incomingOf(method: Method, exchange: HttpExchange): Incoming {
     get unsentBytes() {
       return exchange.unsentBytes;
     },
-    isDuplex: false,
     send: (message) => exchange.send({ result: toJson(method.response, message) }),
     drained: exchange.drained,
     async *requests() {

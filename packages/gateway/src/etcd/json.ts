@@ -80,9 +80,10 @@ function readValue({ name, type, resolvedType }: protobuf.Field, value: unknown)
     if (typeof value === 'string' && isBase64(value)) return Buffer.from(value, 'base64');
     throw invalid(name, 'must be base64 with padding');
   }
-  if (type === 'int64') {
+  if (type === 'int64' || type === 'uint64') {
     const text = typeof value === 'object' ? '' : String(value);
-    if (/^-?\d{1,19}$/.test(text) && BigInt.asIntN(64, BigInt(text)) === BigInt(text)) return text;
+    const wrap = type === 'int64' ? BigInt.asIntN : BigInt.asUintN;
+    if (/^-?\d{1,20}$/.test(text) && wrap(64, BigInt(text)) === BigInt(text)) return text;
     throw invalid(name, 'must be a 64-bit integer');
   }
   const expected = type === 'bool' ? 'boolean' : 'string';

@@ -5,6 +5,7 @@ import {
   type EtcdResult,
   type KeyRange,
 } from '@raftd/coordinator';
+import { DEFAULT_WIRE_LIMITS } from '@raftd/protocol';
 import { type Backend, hasCode } from '../backend.js';
 import type { Call } from '../call.js';
 import { etcdError } from './errors.js';
@@ -16,9 +17,11 @@ import type {
   RequestOp,
   TxnRequest,
 } from './messages.js';
-import { toDelete, toNumber, toPut, toRange, toTxn, txnOf } from './operations.js';
+import { rangeOf, toDelete, toNumber, toPut, toRange, toTxn, txnOf } from './operations.js';
 import { header, keyValue } from './responses.js';
 import { Pager, read, write } from './store.js';
+
+const { keyBytesMax, valueBytesMax } = DEFAULT_WIRE_LIMITS;
 
 const RESPONSE_FIELDS = {
   range: 'response_range',
@@ -41,8 +44,10 @@ export async function put(call: Call, request: PutRequest): Promise<object> {
     const shown = await backend.query('lease-show', { type: 'lease-show', lease });
     if (shown.lease === undefined) throw etcdError('leaseNotFound');
   }
-  if (value === undefined || keepLease || previous) return run(call, operation, false);
-  // A put without options can use raftd's own put command, which is cheaper than a transaction.
+  const hasOptions = value === undefined || keepLease || previous || lease !== undefined;
+  if (hasOptions || key.length > keyBytesMax || value.length > valueBytesMax)
+    return run(call, operation, false);
+  // raftd's own put command is cheaper than a transaction, but has lower limits.
   const { revision } = await backend.command('put', { type: 'put', key, value, lease, guards: [] });
   return { header: header(backend.node, revision) };
 }
@@ -52,9 +57,30 @@ export async function deleteRange(call: Call, request: DeleteRangeRequest): Prom
   try {
     return await run(call, operation, false);
   } catch (error) {
-    if (operation.previous || !hasCode(error, 'LIMIT_EXCEEDED')) throw error;
-    return deleteInBatches(call.backend, operation);
+    if (!hasCode(error, 'LIMIT_EXCEEDED')) throw error;
+    if (!operation.previous) return deleteInBatches(call.backend, operation);
+    if (error.details['field'] !== 'txnReplyBytesMax') throw error;
+    return deleteAndRead(call, operation);
   }
+}
+
+/** Deletes a range whose records do not fit in the reply to a write, and reads them separately. */
+async function deleteAndRead(call: Call, { start, end }: KeyRange): Promise<object> {
+  const { backend } = call;
+  type Read = { readonly header: { readonly revision: number }; readonly kvs: readonly object[] };
+  const readAt = (revision: number): Promise<Read> =>
+    run(call, rangeOf({ start, end }, { revision }), false) as Promise<Read>;
+  // Read first, so that a response that is too large is refused before anything is deleted.
+  let before = await readAt(0);
+  const deletion = { type: 'delete-range', start, end, previous: false } as const;
+  const { revision, outputs } = await write(backend, txnOf(deletion));
+  const deleted = outputs[0]?.count;
+  if (deleted === 0) return { header: header(backend.node, revision) };
+  if (before.header.revision !== revision - 1) {
+    // The keys are deleted, so report any failure as a timeout, which means "outcome unknown".
+    before = await readAt(revision - 1).catch(() => Promise.reject(etcdError('timedOut')));
+  }
+  return { header: header(backend.node, revision), deleted, prev_kvs: before.kvs };
 }
 
 /** Deletes a large range in several log entries, so that applying one cannot stall the nodes. */

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { DEFAULT_SETTINGS, etcdLeaseId, etcdLeaseNumber } from '@raftd/coordinator';
+import { ETCD_LIMITS, etcdLeaseId, etcdLeaseNumber } from '@raftd/coordinator';
 import type { ByteString, Query } from '@raftd/protocol';
 import { type Call, type StreamCall, untilAborted } from '../call.js';
 import { etcdError } from './errors.js';
@@ -29,7 +29,7 @@ export async function grant(
   request: LeaseRequest & { readonly TTL: Int64 },
 ): Promise<{ header: object; ID: Int64; TTL: number }> {
   const TTL = Math.max(Number(request.TTL), TTL_MIN_SECONDS);
-  if (TTL * 1000 > DEFAULT_SETTINGS.leaseTtlMaxMs) throw etcdError('ttlTooLarge');
+  if (TTL * 1000 > ETCD_LIMITS.leaseTtlMaxMs) throw etcdError('ttlTooLarge');
   const id = BigInt(request.ID) || (randomBytes(8).readBigUInt64BE() >> 1n) | 1n;
   await backend.command('lease-grant', {
     type: 'lease-grant',

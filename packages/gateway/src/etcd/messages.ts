@@ -9,6 +9,10 @@ export interface Keys {
   readonly range_end: Buffer;
 }
 
+export interface EtcdPermission extends Keys {
+  readonly permType: number;
+}
+
 export interface RangeRequest extends Keys {
   readonly limit: Int64;
   readonly revision: Int64;

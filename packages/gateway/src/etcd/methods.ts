@@ -1,10 +1,14 @@
 import type protobuf from 'protobufjs';
-import type { Call, StreamCall } from '../call.js';
+import type { BackendPool } from '../backend-pool.js';
+import type { Call, Incoming, StreamCall } from '../call.js';
+import * as auth from './auth.js';
 import * as cluster from './cluster.js';
 import * as elections from './elections.js';
 import { EtcdError } from './errors.js';
+import * as health from './health.js';
 import * as kv from './kv.js';
 import * as leases from './leases.js';
+import * as maintenance from './maintenance.js';
 import { messageType } from './schema.js';
 import { watch } from './watch.js';
 
@@ -18,22 +22,38 @@ type Handler =
       readonly kind: 'stream';
       readonly run: (call: StreamCall, requests: AsyncIterable<never>) => Promise<void>;
     }
-  /** The only call that needs no credentials. */
-  | { readonly kind: 'login' };
+  /** `open` calls need no credentials. */
+  | {
+      readonly kind: 'open';
+      readonly run: (
+        incoming: Incoming,
+        pool: BackendPool,
+        address: string,
+      ) => Promise<object | undefined>;
+    };
 
 export type Method = Handler & {
   readonly grpcPath: string;
-  /** The JSON route, without `/v3/`. */
+  /** The JSON route, without `/v3/`. It is empty if there is none. */
   readonly route: string;
+  /** Whether the call can stay open for any length of time. */
+  readonly isLasting: boolean;
   readonly request: protobuf.Type;
   readonly response: protobuf.Type;
 };
 
-const PACKAGES: Readonly<Record<string, string>> = { Election: 'v3electionpb', Lock: 'v3lockpb' };
+const PACKAGES: Readonly<Record<string, string>> = {
+  Election: 'v3electionpb',
+  Lock: 'v3lockpb',
+  Health: 'grpc.health.v1',
+};
+
+const WAITING = ['Election/Campaign', 'Lock/Lock', 'Health/Watch'];
 
 /**
  * Defines a method from a signature of the form `SERVICE/METHOD ROUTE [REQUEST RESPONSE]`. The two
- * message types are optional, and default to the method name plus `Request` and `Response`.
+ * message types are optional, and default to the method name plus `Request` and `Response`. The
+ * route is `-` if there is none.
  */
 function method(signature: string, handler: Handler): Method {
   const [name = '', route = '', request, response] = signature.split(' ');
@@ -41,7 +61,8 @@ function method(signature: string, handler: Handler): Method {
   return {
     ...handler,
     grpcPath: `/${PACKAGES[service] ?? 'etcdserverpb'}.${name}`,
-    route,
+    route: route === '-' ? '' : route,
+    isLasting: handler.kind === 'stream' || WAITING.includes(name),
     request: messageType(request ?? `${short}Request`),
     response: messageType(response ?? `${short}Response`),
   };
@@ -57,26 +78,6 @@ const UNIMPLEMENTED: Readonly<Record<string, string>> = {
   'Cluster/MemberRemove cluster/member/remove': 'member remove',
   'Cluster/MemberUpdate cluster/member/update': 'member replace',
   'Cluster/MemberPromote cluster/member/promote': 'member promote',
-  'Maintenance/Hash maintenance/hash': 'check',
-  'Maintenance/HashKV maintenance/hashkv': 'check',
-  'Maintenance/Snapshot maintenance/snapshot': 'snapshot save',
-  'Maintenance/MoveLeader maintenance/transfer-leadership': 'leader transfer',
-  'Auth/AuthEnable auth/enable': 'auth enable',
-  'Auth/AuthDisable auth/disable': 'auth disable',
-  'Auth/AuthStatus auth/status': 'auth status',
-  'Auth/UserAdd auth/user/add': 'user',
-  'Auth/UserGet auth/user/get': 'user',
-  'Auth/UserList auth/user/list': 'user',
-  'Auth/UserDelete auth/user/delete': 'user',
-  'Auth/UserChangePassword auth/user/changepw': 'user',
-  'Auth/UserGrantRole auth/user/grant': 'user',
-  'Auth/UserRevokeRole auth/user/revoke': 'user',
-  'Auth/RoleAdd auth/role/add': 'role',
-  'Auth/RoleGet auth/role/get': 'role',
-  'Auth/RoleList auth/role/list': 'role',
-  'Auth/RoleDelete auth/role/delete': 'role',
-  'Auth/RoleGrantPermission auth/role/grant': 'role',
-  'Auth/RoleRevokePermission auth/role/revoke': 'role',
 };
 
 export const METHODS: readonly Method[] = [
@@ -104,11 +105,51 @@ export const METHODS: readonly Method[] = [
   unary('Election/Resign election/resign ResignRequest HeaderOnly', elections.resign),
   unary('Lock/Lock lock/lock', elections.lock),
   unary('Lock/Unlock lock/unlock UnlockRequest HeaderOnly', elections.unlock),
-  info('Cluster/MemberList cluster/member/list Empty MemberListResponse', cluster.memberList),
+  info('Cluster/MemberList cluster/member/list', cluster.memberList),
   info('Maintenance/Status maintenance/status Empty StatusResponse', cluster.status),
   info('Maintenance/Alarm maintenance/alarm AlarmRequest HeaderOnly', cluster.alarm),
   info('Maintenance/Defragment maintenance/defragment Empty HeaderOnly', cluster.defragment),
-  method('Auth/Authenticate auth/authenticate', { kind: 'login' }),
+  unary('Maintenance/Hash maintenance/hash HashKVRequest HashKVResponse', maintenance.hashKeys),
+  unary('Maintenance/HashKV maintenance/hashkv', maintenance.hashKeys),
+  method('Maintenance/Snapshot maintenance/snapshot Empty SnapshotResponse', {
+    kind: 'stream',
+    run: maintenance.snapshot,
+  }),
+  info(
+    'Maintenance/MoveLeader maintenance/transfer-leadership MoveLeaderRequest HeaderOnly',
+    maintenance.moveLeader,
+  ),
+  info('Maintenance/Downgrade maintenance/downgrade Empty Empty', () => {
+    throw new EtcdError('Unimplemented', 'raftd cannot be downgraded; restore a backup instead');
+  }),
+  method('Health/Check - HealthRequest HealthResponse', { kind: 'open', run: health.check }),
+  method('Health/Watch - HealthRequest HealthResponse', { kind: 'open', run: health.watch }),
+  method('Auth/Authenticate auth/authenticate', { kind: 'open', run: cluster.authenticate }),
+  unary('Auth/AuthEnable auth/enable Empty HeaderOnly', auth.enable),
+  unary('Auth/AuthDisable auth/disable Empty HeaderOnly', auth.disable),
+  unary('Auth/AuthStatus auth/status Empty AuthStatusResponse', auth.status),
+  unary('Auth/UserAdd auth/user/add UserAddRequest HeaderOnly', auth.addUser),
+  unary('Auth/UserGet auth/user/get', auth.getUser),
+  unary('Auth/UserList auth/user/list', auth.listUsers),
+  unary('Auth/UserDelete auth/user/delete UserGetRequest HeaderOnly', auth.deleteUser),
+  unary(
+    'Auth/UserChangePassword auth/user/changepw AuthenticateRequest HeaderOnly',
+    auth.changePassword,
+  ),
+  unary('Auth/UserGrantRole auth/user/grant UserGrantRoleRequest HeaderOnly', auth.grantRole),
+  unary('Auth/UserRevokeRole auth/user/revoke UserRevokeRoleRequest HeaderOnly', auth.revokeRole),
+  unary('Auth/RoleAdd auth/role/add RoleAddRequest HeaderOnly', auth.addRole),
+  unary('Auth/RoleGet auth/role/get', auth.getRole),
+  unary('Auth/RoleList auth/role/list', auth.listRoles),
+  unary('Auth/RoleDelete auth/role/delete RoleGetRequest HeaderOnly', auth.deleteRole),
+  unary(
+    'Auth/RoleGrantPermission auth/role/grant RoleGrantRequest HeaderOnly',
+    auth.grantPermission,
+  ),
+  unary(
+    'Auth/RoleRevokePermission auth/role/revoke RoleRevokeRequest HeaderOnly',
+    auth.revokePermission,
+  ),
   ...Object.entries(UNIMPLEMENTED).map(([signature, command]) =>
     info(`${signature} Empty Empty`, () => {
       throw new EtcdError(

@@ -12,9 +12,9 @@ import {
   type ByteString,
   byteString,
   DEFAULT_WIRE_LIMITS,
+  ETCD_KEY_BYTES_MAX,
   ETCD_TXN_DEPTH_MAX,
   type LeaseId,
-  prefixEnd,
 } from '@raftd/protocol';
 import { EtcdError, etcdError } from './errors.js';
 import type {
@@ -30,7 +30,7 @@ import type {
 
 // Validates etcd requests and converts them to the state machine's operations.
 
-const { keyBytesMax, valueBytesMax, txnOperationsMax } = DEFAULT_WIRE_LIMITS;
+const { txnBytesMax, txnOperationsMax } = DEFAULT_WIRE_LIMITS;
 
 // Indexed by the values of etcd's enums.
 const SORT_TARGETS = ['key', 'version', 'createRevision', 'modRevision', 'value'] as const;
@@ -49,21 +49,18 @@ export function toLease(id: Int64 = '0'): LeaseId | undefined {
 
 export function toKey(key: Uint8Array): ByteString {
   if (key.length === 0) throw etcdError('emptyKey');
-  if (key.length > keyBytesMax) throw etcdError('tooLarge');
+  if (key.length > ETCD_KEY_BYTES_MAX) throw etcdError('tooLarge');
   return byteString(key);
 }
 
 export function toValue(value: Uint8Array): Uint8Array {
-  if (value.length > valueBytesMax) throw etcdError('tooLarge');
+  if (value.length > txnBytesMax) throw etcdError('tooLarge');
   return value;
 }
 
 /** The range of exactly one key. Its end is the next possible key. */
 export function oneKey(key: ByteString): KeyRange {
-  return {
-    start: key,
-    end: key.length < keyBytesMax ? (`${key}\0` as ByteString) : prefixEnd(key),
-  };
+  return { start: key, end: `${key}\0` as ByteString };
 }
 
 export function toKeyRange({ key, range_end }: Keys): KeyRange {

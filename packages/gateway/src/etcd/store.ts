@@ -1,10 +1,4 @@
-import {
-  type EtcdOutput,
-  type EtcdRange,
-  type EtcdResult,
-  type EtcdTxn,
-  needsScan,
-} from '@raftd/coordinator';
+import type { EtcdOutput, EtcdRange, EtcdResult, EtcdTxn } from '@raftd/coordinator';
 import { type ByteString, DEFAULT_WIRE_LIMITS, etcdBytes, type QueryResult } from '@raftd/protocol';
 import type { Backend } from '../backend.js';
 import type { Call } from '../call.js';
@@ -96,14 +90,9 @@ export class Pager {
     const revision = range.revision || first.revision;
     let page = first;
     while (page.truncated === 'size') {
-      const last = records.at(-1);
-      const position =
-        needsScan(range) || last === undefined
-          ? { skip: records.length }
-          : { start: oneKey(last.key).end as ByteString };
       const rest = {
         ...range,
-        ...position,
+        ...positionAfter(range, records),
         revision,
         limit: range.limit && range.limit - records.length,
       };
@@ -117,4 +106,10 @@ export class Pager {
   #count({ records }: EtcdOutput): void {
     this.#size.add(records.reduce((sum, record) => sum + recordBytes(record), 0));
   }
+}
+
+function positionAfter(range: EtcdRange, records: EtcdOutput['records']): Partial<EtcdRange> {
+  const last = records.at(-1);
+  if (range.sortBy !== 'key' || last === undefined) return { skip: records.length };
+  return range.descending ? { end: last.key } : { start: oneKey(last.key).end as ByteString };
 }

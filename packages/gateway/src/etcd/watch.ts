@@ -3,12 +3,14 @@ import type { KeyRange } from '@raftd/coordinator';
 import type { ChangeEvent, Changes } from '@raftd/protocol';
 import { type StreamCall, untilAborted } from '../call.js';
 import { Feed } from '../feed.js';
-import { EtcdError, etcdError, INTERNAL_ERROR, toEtcdError } from './errors.js';
+import { EtcdError, etcdError, INTERNAL_ERROR, isLimit, toEtcdError } from './errors.js';
 import type { Int64, WatchCreateRequest, WatchRequest } from './messages.js';
 import { rangeOf, toKeyRange, toNumber, txnOf } from './operations.js';
 import { recordBytes, sizeRefusal } from './response-size.js';
 import { header, keyBytes, keyValue } from './responses.js';
 import { read, storeStatus } from './store.js';
+
+const METHOD = '/etcdserverpb.Watch/Watch';
 
 /** The watch id of responses that concern the whole stream. */
 const NO_WATCH = '-1';
@@ -114,7 +116,7 @@ class WatchSet {
   async #create(request: WatchCreateRequest): Promise<void> {
     const { backend } = this.#call;
     const { revision, compacted = -1 } = await storeStatus(backend);
-    const keys = await this.#admit(request).catch(toEtcdError);
+    const keys = await this.#admit(request).catch((error: unknown) => this.#refusal(error));
     if (this.#isClosed) return;
     if (keys instanceof EtcdError) {
       if (keys.status === 'Unavailable') throw keys;
@@ -169,6 +171,13 @@ class WatchSet {
     return keys;
   }
 
+  /** Converts the error that ends one watch, and logs it if a limit was reached. */
+  #refusal(error: unknown): EtcdError {
+    const { node, caller } = this.#call.backend;
+    if (isLimit(error)) node.limitReached(METHOD, caller.user, (error as Error).message);
+    return toEtcdError(error);
+  }
+
   #guard(action: () => void): () => void {
     return this.#call.backend.node.guard(action, () => this.#fail(INTERNAL_ERROR));
   }
@@ -191,7 +200,8 @@ class WatchSet {
       .filter(({ type }) => !filters.includes(EVENT_TYPES.indexOf(type)));
     const bytes = shown.reduce((sum, event) => sum + eventBytes(event), 0);
     const refusal = sizeRefusal(this.#call.backend.node, bytes, 'watch fewer keys or omit prev_kv');
-    if (refusal !== undefined) return this.#cancel(id, { cancel_reason: reasonOf(refusal) });
+    if (refusal !== undefined)
+      return this.#cancel(id, { cancel_reason: reasonOf(this.#refusal(refusal)) });
     for (const event of shown) {
       const type = EVENT_TYPES.indexOf(event.type);
       if (this.#batch?.watch !== watch) this.#flush();
@@ -226,7 +236,7 @@ class WatchSet {
     if (error.code === 'UNAUTHENTICATED') this.#fail(error);
     else if (error.code === 'COMPACTED')
       this.#cancel(id, { compact_revision: error.details['revision'] }, 0);
-    else this.#cancel(id, { cancel_reason: reasonOf(toEtcdError(error)) });
+    else this.#cancel(id, { cancel_reason: reasonOf(this.#refusal(error)) });
   }
 
   #cancel(id: Int64, fields: object, revision?: number): void {
@@ -239,12 +249,11 @@ class WatchSet {
   }
 
   /**
-   * Ends an HTTP stream that has no watches left. Patroni, an etcd client, ignores watch
-   * cancellations and would keep a stale cache if the stream stayed open.
+   * Ends a stream that has no watches left and can get no more requests. jetcd never cancels such a
+   * stream. Patroni ignores watch cancellations and would keep a stale cache if it stayed open.
    */
   #endIfUnused(): void {
-    if (!this.#call.output.isDuplex && this.#hasAllRequests && this.#watches.size === 0)
-      this.#end();
+    if (this.#hasAllRequests && this.#watches.size === 0) this.#end();
   }
 
   async #requestProgress(): Promise<void> {

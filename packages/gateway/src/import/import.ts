@@ -1,16 +1,24 @@
 import { type Client, RaftdError } from '@raftd/client';
-import { command, controlCommand, coreOf } from '@raftd/client/internal';
+import { command, controlCommand, coreOf, query } from '@raftd/client/internal';
+import type { EtcdTxn } from '@raftd/coordinator';
 import {
   type ByteString,
   bytesOf,
   byteString,
   DEFAULT_WIRE_LIMITS,
+  ETCD_KEY_BYTES_MAX,
+  etcdBytes,
   prefixEnd,
   utf8ByteString,
 } from '@raftd/protocol';
+import { oneKey, rangeOf, txnOf } from '../etcd/operations.js';
 import { Source, type SourceKey, type SourceOptions } from './source.js';
+import { type CopiedAuth, copyAuth, planAuth } from './users.js';
 
-export type { SourceOptions };
+export type { CopiedAuth, SourceOptions };
+
+const { keyBytesMax, valueBytesMax, txnBytesMax } = DEFAULT_WIRE_LIMITS;
+
 export type ImportPhase = 'checking' | 'copying' | 'verifying';
 
 export interface ImportOptions extends SourceOptions {
@@ -20,6 +28,10 @@ export interface ImportOptions extends SourceOptions {
    * import fail.
    */
   readonly overwrite: boolean;
+  /** Whether to copy users and roles. Default: false. */
+  readonly users?: boolean;
+  /** If true, nothing is changed, and the result says what an import would copy. */
+  readonly dryRun?: boolean;
   /** Reports progress. `totalBytes` is undefined during the `checking` phase. */
   onProgress(phase: ImportPhase, bytes: number, totalBytes: number | undefined): void;
 }
@@ -35,8 +47,10 @@ export interface ImportResult {
   /** The etcd revision that was copied. `etcdRevisionAfter` is etcd's revision after the import. */
   readonly etcdRevision: number;
   readonly etcdRevisionAfter: number;
-  /** raftd's revision after the import. It is higher than both etcd revisions. */
+  /** raftd's revision after the import. Except in a dry run, it is above both etcd revisions. */
   readonly revision: number;
+  /** Undefined if users and roles were not asked for, or etcd does not show them to this login. */
+  readonly auth: CopiedAuth | undefined;
 }
 
 /**
@@ -76,38 +90,78 @@ async function copy(client: Client, source: Source, options: ImportOptions): Pro
       for (const { key, value, lease } of page) {
         existing.delete(byteString(key));
         bytes += key.length + value.length;
-        if (phase === 'copying' && lease !== '0') skipped.push(Buffer.from(key));
+        if (phase === 'checking' && lease !== '0') skipped.push(Buffer.from(key));
       }
       options.onProgress(phase, bytes, totalBytes);
     }
     totalBytes = bytes;
     return keys;
   };
-  await forEachKey('checking', (key) => check(client, key, options.overwrite));
+  const keys = await forEachKey('checking', (key) => check(client, key, options.overwrite));
+  const users = options.users ? await source.auth() : undefined;
+  const plan = users && (await planAuth(client, users));
+  const found = {
+    keys,
+    skipped,
+    extra: Array.from(existing, bytesOf),
+    mismatched,
+    etcdRevision,
+    auth: plan?.result,
+  };
+  if (options.dryRun) {
+    const status = { type: 'etcd-status', progress: false } as const;
+    const { revision } = await query(coreOf(client).requests, 'etcd-status', status, {});
+    return { ...found, etcdRevisionAfter: etcdRevision, revision };
+  }
   // Raise raftd's revision first, so that each copied key's revision is higher than in etcd.
   await advance(client, etcdRevision + 1);
-  const keys = await forEachKey('copying', ({ key, value }) => client.put(key, value));
+  await forEachKey('copying', (key) => put(client, key));
   await forEachKey('verifying', async ({ key, value }) => {
-    const stored = await client.get(key);
+    const stored = await get(client, key);
     if (stored === undefined || !value.equals(stored.value)) mismatched.push(Buffer.from(key));
   });
+  if (plan !== undefined) await copyAuth(client, plan);
   const etcdRevisionAfter = await source.revision();
   const revision = await advance(client, etcdRevisionAfter + 1);
-  const extra = Array.from(existing, bytesOf);
-  return { keys, skipped, extra, mismatched, etcdRevision, etcdRevisionAfter, revision };
+  return { ...found, etcdRevisionAfter, revision };
 }
 
 async function check(client: Client, { key, value }: SourceKey, overwrite: boolean): Promise<void> {
-  const { keyBytesMax, valueBytesMax } = DEFAULT_WIRE_LIMITS;
   const refuse = (reason: string): never => {
     const name = JSON.stringify(key.toString('utf8', 0, 200));
     throw new RaftdError('INVALID_ARGUMENT', `nothing was imported: key ${name} ${reason}`);
   };
-  if (key.length > keyBytesMax) refuse(`is longer than ${keyBytesMax} bytes`);
-  if (value.length > valueBytesMax) refuse(`has a value of more than ${valueBytesMax} bytes`);
-  const stored = overwrite ? undefined : await client.get(key);
+  if (key.length > ETCD_KEY_BYTES_MAX) refuse(`is longer than ${ETCD_KEY_BYTES_MAX} bytes`);
+  const excess = etcdBytes(txnOfPut(key, value)) - txnBytesMax;
+  if (excess > 0) refuse(`has a value of more than ${value.length - excess} bytes`);
+  const stored = overwrite ? undefined : await get(client, key);
   if (stored !== undefined && !value.equals(stored.value))
     refuse('has a different value in raftd; use --overwrite to replace it');
+}
+
+/** Keys and values that are too large for the native calls go through etcd transactions. */
+function put(client: Client, { key, value }: SourceKey): Promise<unknown> {
+  if (key.length <= keyBytesMax && value.length <= valueBytesMax) return client.put(key, value);
+  const body = {
+    type: 'command',
+    lane: 'data',
+    command: { type: 'etcd-txn', txn: txnOfPut(key, value) },
+  } as const;
+  return command(coreOf(client).requests, 'etcd-result', body, {});
+}
+
+async function get(
+  client: Client,
+  key: Buffer,
+): Promise<{ readonly value: Uint8Array } | undefined> {
+  if (key.length <= keyBytesMax) return client.get(key);
+  const asked = { type: 'etcd-read', txn: txnOf(rangeOf(oneKey(byteString(key)))) } as const;
+  return (await query(coreOf(client).requests, 'etcd-result', asked, {})).outputs[0]?.records[0];
+}
+
+function txnOfPut(key: Buffer, value: Buffer): EtcdTxn {
+  const options = { lease: undefined, keepLease: false, previous: false };
+  return txnOf({ type: 'put', key: byteString(key), value, ...options });
 }
 
 async function advance(client: Client, revision: number): Promise<number> {

@@ -4,6 +4,7 @@ import { Client, credentials, Metadata, type ServiceError, status } from '@grpc/
 import { RaftdError } from '@raftd/client';
 import type { KeyRange } from '@raftd/coordinator';
 import { etcdError } from '../etcd/errors.js';
+import type { EtcdPermission } from '../etcd/messages.js';
 import { decode, encode, messageType } from '../etcd/schema.js';
 
 export interface SourceOptions {
@@ -20,6 +21,12 @@ export interface SourceKey {
   readonly lease: string;
 }
 
+export interface SourceAuth {
+  readonly roles: ReadonlyMap<string, readonly EtcdPermission[]>;
+  /** The roles of each user. */
+  readonly users: ReadonlyMap<string, readonly string[]>;
+}
+
 interface RangeResponse {
   readonly header: { readonly revision: string };
   readonly kvs: readonly SourceKey[];
@@ -29,7 +36,7 @@ interface RangeResponse {
 const PAGE_KEYS = 2_000;
 const PAGE_BYTES_MAX = 32 * 1024 * 1024;
 
-/** Reads a range of keys from an etcd cluster. */
+/** Reads a range of keys, and the users and roles, from an etcd cluster. */
 export class Source {
   readonly #options: SourceOptions;
   readonly #range: { readonly key: Buffer; readonly range_end: Buffer };
@@ -66,7 +73,33 @@ export class Source {
     for (const client of this.#clients) client.close();
   }
 
-  async #read(request: object): Promise<RangeResponse> {
+  /** Reads all users and roles. Returns undefined if etcd does not show them to this login. */
+  async auth(): Promise<SourceAuth | undefined> {
+    const ask = <T>(method: string, request = {}): Promise<T> =>
+      this.#retried(() => this.#call<T>('Auth', method, request));
+    try {
+      const roles = new Map<string, readonly EtcdPermission[]>();
+      const users = new Map<string, readonly string[]>();
+      for (const role of (await ask<{ roles: string[] }>('RoleList')).roles)
+        roles.set(role, (await ask<{ perm: EtcdPermission[] }>('RoleGet', { role })).perm);
+      for (const name of (await ask<{ users: string[] }>('UserList')).users)
+        users.set(name, (await ask<{ roles: string[] }>('UserGet', { name })).roles);
+      return { roles, users };
+    } catch (error) {
+      const { code } = (error as RaftdError).cause as ServiceError;
+      if (code === status.PERMISSION_DENIED || code === status.UNIMPLEMENTED) return undefined;
+      throw error;
+    }
+  }
+
+  #read(request: object): Promise<RangeResponse> {
+    return this.#retried(() =>
+      this.#call('KV', 'Range', { ...this.#range, limit: this.#pageKeys, ...request }),
+    );
+  }
+
+  /** Logs in and makes a call. After a temporary failure, it tries the next endpoint. */
+  async #retried<T>(call: () => Promise<T>): Promise<T> {
     const { user, addresses } = this.#options;
     for (let failures = 0; ; ) {
       try {
@@ -74,11 +107,7 @@ export class Source {
           const { token } = await this.#call<{ token: string }>('Auth', 'Authenticate', user);
           this.#metadata.set('token', token);
         }
-        return await this.#call('KV', 'Range', {
-          ...this.#range,
-          limit: this.#pageKeys,
-          ...request,
-        });
+        return await call();
       } catch (cause) {
         const { code, details } = cause as ServiceError;
         if (code === status.RESOURCE_EXHAUSTED && this.#pageKeys > 1) {

@@ -25,6 +25,7 @@ export interface NodeOptions {
   readonly snapshotLog?: string | undefined;
   readonly stateQuota?: string | undefined;
   readonly etcdApi?: boolean | undefined;
+  readonly etcdVersion?: string | undefined;
   /** This node's certificate, as a path or PEM text. Only a path is reloaded. */
   readonly tlsCert?: string | undefined;
   /** The private key, as a path or PEM text. */
@@ -32,6 +33,7 @@ export interface NodeOptions {
   /** The CAs that sign the certificates of nodes and clients, as a path or PEM text. */
   readonly tlsCa?: string | undefined;
   readonly tlsMode?: 'required' | 'optional' | undefined;
+  readonly clientCertAuth?: boolean | undefined;
   readonly monitoring?: boolean | 'on' | 'off' | undefined;
   readonly httpHosts?: string | readonly string[] | undefined;
   readonly logLevel?:

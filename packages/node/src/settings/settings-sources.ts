@@ -13,10 +13,12 @@ export const KEYS = [
   'snapshot-log',
   'state-quota',
   'etcd-api',
+  'etcd-version',
   'tls-cert',
   'tls-key',
   'tls-ca',
   'tls-mode',
+  'client-cert-auth',
   'monitoring',
   'http-hosts',
   'log-level',
@@ -60,7 +62,8 @@ export function camelCase(name: string): string {
  */
 export function settingText(key: Key, value: unknown): string | undefined {
   if (typeof value === 'string') return value;
-  if (['etcd-api', 'monitoring'].includes(key) && typeof value === 'boolean') return String(value);
+  if (['etcd-api', 'client-cert-auth', 'monitoring'].includes(key) && typeof value === 'boolean')
+    return String(value);
   if (!LIST_KEYS.includes(key) || typeof value !== 'object' || !value) return undefined;
   const entries = Object.entries(value);
   if (entries.some(([, item]) => typeof item !== 'string')) return undefined;

@@ -49,6 +49,8 @@ export interface RaftdSettings {
   readonly stateQuotaBytes?: number | undefined;
   /** Whether to serve the etcd API. Default: true. */
   readonly etcdApi?: boolean | undefined;
+  /** The version that the etcd API reports. Default: `DEFAULT_ETCD_VERSION`. */
+  readonly etcdVersion?: string | undefined;
   readonly tls?: TlsSettings | undefined;
   /** Whether to serve /metrics, /status and the dashboard. Default: true. */
   readonly monitoring?: boolean | undefined;
@@ -56,6 +58,9 @@ export interface RaftdSettings {
   readonly httpHosts?: readonly string[] | undefined;
   readonly logLevel: LogLevel;
 }
+
+/** Clients parse the etcd version, so it has no raftd suffix. */
+export const DEFAULT_ETCD_VERSION = '3.5.24';
 
 const DEFAULT_ADDRESS = '127.0.0.1:7400';
 const DEFAULT_ID = 'n1';
@@ -125,6 +130,10 @@ const schema = z.object({
     .default(64 * 1024 * 1024),
   'state-quota': size.optional(),
   'etcd-api': keyword.pipe(z.stringbool({ error: 'is neither true nor false' })).optional(),
+  'etcd-version': keyword
+    .regex(/^3\.[45]\.(0|[1-9]\d{0,2})$/, 'is not a version of etcd 3.4 or 3.5, such as 3.4.23')
+    .optional(),
+  'client-cert-auth': keyword.pipe(z.stringbool({ error: 'is neither true nor false' })).optional(),
   'tls-mode': keyword
     .pipe(z.enum(['required', 'optional'], { error: 'is neither "required" nor "optional"' }))
     .optional(),
@@ -181,7 +190,8 @@ export function checkSettings(sourced: SourcedSettings, repair: Repair): RaftdSe
     snapshotLogBytes: data['snapshot-log'],
     stateQuotaBytes: data['state-quota'],
     etcdApi: data['etcd-api'],
-    tls: tlsSettings(sourced, data['tls-mode'] === 'optional'),
+    etcdVersion: data['etcd-version'],
+    tls: tlsSettings(sourced, data['tls-mode'] === 'optional', data['client-cert-auth']),
     monitoring: data.monitoring,
     httpHosts: data['http-hosts'],
     logLevel: data['log-level'],

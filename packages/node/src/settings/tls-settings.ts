@@ -11,6 +11,8 @@ export interface TlsSettings {
    * that do not use TLS.
    */
   readonly optional: boolean;
+  /** Whether every client must present a certificate, even if it logs in another way. */
+  readonly requiresCertificate?: boolean;
   /** The flag, variable or config key that named each file. */
   readonly sources: Readonly<Record<'cert' | 'key' | 'ca', string>>;
 }
@@ -19,9 +21,18 @@ const TLS_KEYS: readonly Key[] = ['tls-cert', 'tls-key', 'tls-ca', 'tls-mode'];
 const ADDRESS_KEYS: readonly Key[] = ['peers', 'join', 'listen', 'advertise'];
 
 /** @throws {UsageError} if TLS is asked for, but one of its files is not named. */
-export function tlsSettings(sourced: SourcedSettings, optional: boolean): TlsSettings | undefined {
+export function tlsSettings(
+  sourced: SourcedSettings,
+  optional: boolean,
+  requiresCertificate = false,
+): TlsSettings | undefined {
+  if (requiresCertificate && optional) {
+    const message = '--client-cert-auth needs TLS for all clients; remove --tls-mode optional';
+    throw new UsageError('INVALID_VALUE', message);
+  }
   const hasScheme = ADDRESS_KEYS.some((key) => /wss:\/\//i.test(sourced.get(key)?.value ?? ''));
-  if (!hasScheme && !TLS_KEYS.some((key) => sourced.has(key))) return undefined;
+  if (!hasScheme && !requiresCertificate && !TLS_KEYS.some((key) => sourced.has(key)))
+    return undefined;
   const file = (key: Key): string => {
     const path = sourced.get(key)?.value.trim();
     if (path) return expandHome(path);
@@ -30,5 +41,6 @@ export function tlsSettings(sourced: SourcedSettings, optional: boolean): TlsSet
   };
   const source = (key: Key): string => sourced.get(key)?.source ?? `--${key}`;
   const sources = { cert: source('tls-cert'), key: source('tls-key'), ca: source('tls-ca') };
-  return { cert: file('tls-cert'), key: file('tls-key'), ca: file('tls-ca'), optional, sources };
+  const files = { cert: file('tls-cert'), key: file('tls-key'), ca: file('tls-ca') };
+  return { ...files, optional, ...(requiresCertificate && { requiresCertificate }), sources };
 }

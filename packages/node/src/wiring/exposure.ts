@@ -22,6 +22,7 @@ export function warnIfUnsecured({ host, tls, server, gateway }: Exposed, log: Lo
     );
   if (tls === undefined) return warn('without TLS', 'see docs/security.md');
   if (tls.optional) return warn('with optional TLS', 'remove --tls-mode once everything uses TLS');
+  if (tls.requiresCertificate) return;
   // Whether authentication is on is known only once the log has been applied.
   const timer = setInterval(() => {
     if (server.notReady() !== undefined) return;

@@ -34,7 +34,11 @@ import { ListenFailure } from './listen-failure.js';
 import { startMonitoring } from './monitoring.js';
 import type { NodeCertificates } from '../certificates/node-certificates.js';
 import { limitsFor, type NodeLimits, readResources } from '../host/resources.js';
-import { type RaftdSettings, startsSingleNodeCluster } from '../settings/settings.js';
+import {
+  DEFAULT_ETCD_VERSION,
+  type RaftdSettings,
+  startsSingleNodeCluster,
+} from '../settings/settings.js';
 import { closeStorage } from '../host/storage.js';
 import { StoredAuth } from './stored-auth.js';
 import { clusterHash, systemClock, systemRandom, systemTimers } from '../host/system.js';
@@ -115,14 +119,14 @@ async function assemble(
   });
   const network = makeNetwork(settings, context, server, entered);
   const gateway = createGateway(server, machine, storedAuth, isMember, context.log);
-  const { certificates } = context;
-  const optional = settings.tls?.optional === true;
+  const tls = listenerTls(settings, context, isMember);
   const apis = createApis({
     ...gateway,
     log: context.log,
     etcdApi: settings.etcdApi ?? true,
+    etcdVersion: settings.etcdVersion ?? DEFAULT_ETCD_VERSION,
     memoryBytesMax: context.limits.gatewayBytesMax,
-    scheme: certificates === undefined || optional ? 'http' : 'https',
+    scheme: tls === undefined || tls.optional ? 'http' : 'https',
     electionTimeoutMs: settings.electionTimeoutMs,
     status: () => server.status(),
     admit: (socket, user) => listener.admit(socket, user),
@@ -133,7 +137,7 @@ async function assemble(
       ...startMonitoring(context.monitor, { ...context, settings, server, gateway }),
     ],
     http2: apis.http2,
-    tls: certificates && { pems: () => certificates.current.normalized, optional, isMember },
+    tls,
   });
   await listening(listener, context.log);
   const host = listener.address()?.host ?? settings.listen.host;
@@ -283,6 +287,16 @@ function makeNetwork(
     log: context.log,
   });
   return context.wrapNetwork?.(network) ?? network;
+}
+
+function listenerTls(
+  { tls }: RaftdSettings,
+  { certificates }: NodeContext,
+  isMember: (id: string) => boolean,
+): ListenerOptions['tls'] {
+  if (certificates === undefined) return undefined;
+  const { optional = false, requiresCertificate = false } = tls ?? {};
+  return { pems: () => certificates.current.normalized, optional, requiresCertificate, isMember };
 }
 
 function makeListener(

@@ -24,7 +24,7 @@ import {
   row,
   taggedRow,
 } from '../wire/fields.js';
-import type { WireLimits } from '../wire/limits.js';
+import { boundBytesMax, ETCD_KEY_BYTES_MAX, type WireLimits } from '../wire/limits.js';
 import { pack, retain, unpack } from '../wire/pack.js';
 import { optionalLease } from './operations.js';
 
@@ -70,7 +70,8 @@ function packBounds({ start, end }: KeyRange): readonly unknown[] {
   return [bytesOf(start), end === undefined ? undefined : bytesOf(end)];
 }
 
-function readBounds(f: readonly unknown[], { keyBytesMax }: WireLimits): KeyRange {
+function readBounds(f: readonly unknown[], limits: WireLimits): KeyRange {
+  const keyBytesMax = boundBytesMax(limits);
   return {
     start: bound(f[1], 'start', keyBytesMax),
     end: optional(f[2], (end) => bound(end, 'end', keyBytesMax)),
@@ -109,8 +110,8 @@ function readOperation(value: unknown, limits: WireLimits): EtcdOperation {
       expectLength(f, type, 6);
       return {
         type,
-        key: key(f[1], 'key', limits.keyBytesMax),
-        value: optional(f[2], (present) => bytes(present, 'value', limits.valueBytesMax)),
+        key: key(f[1], 'key', Math.max(limits.keyBytesMax, ETCD_KEY_BYTES_MAX)),
+        value: optional(f[2], (present) => bytes(present, 'value', limits.txnBytesMax)),
         lease: optionalLease(f[3], limits),
         keepLease: flag(f[4], 'keepLease'),
         previous: flag(f[5], 'previous'),
@@ -159,7 +160,7 @@ function readCompare(value: unknown, limits: WireLimits): EtcdCompare {
   const shared = { ...readBounds(f, limits), operator: choice(f[3], 'operator', OPERATORS) };
   if (target === 'lease') return { ...shared, target, operand: optionalLease(f[4], limits) };
   if (target !== 'value') return { ...shared, target, operand: integer(f[4], 'operand') };
-  return { ...shared, target, operand: bytes(f[4], 'operand', limits.valueBytesMax) };
+  return { ...shared, target, operand: bytes(f[4], 'operand', limits.txnBytesMax) };
 }
 
 /** Encodes the fields of an etcd result, without the leading tag. */

@@ -13,7 +13,7 @@ import {
   taggedRow,
   text,
 } from '../wire/fields.js';
-import type { WireLimits } from '../wire/limits.js';
+import { boundBytesMax, type WireLimits } from '../wire/limits.js';
 import { QUERY } from '../wire/tags.js';
 import { packEtcdTxn, readEtcdTxn } from './etcd.js';
 import { leaseId } from './operations.js';
@@ -77,7 +77,7 @@ export function readQuery(value: unknown, limits: WireLimits): Query {
       return {
         type: 'etcd-lease-keys',
         lease: leaseId(fields[1], limits),
-        after: bound(fields[2], 'after', limits.keyBytesMax),
+        after: bound(fields[2], 'after', boundBytesMax(limits)),
       };
     case QUERY['etcd-leases']:
       expectLength(fields, 'etcd-leases', 2);
@@ -117,8 +117,8 @@ function readKeyQuery(fields: readonly unknown[], limits: WireLimits): Query {
  * The maximum length of a range cursor, which holds three numbers, the next key and the end of the
  * range.
  */
-function cursorCharsMax({ keyBytesMax }: WireLimits): number {
-  return 2 * keyBytesMax + 64;
+function cursorCharsMax(limits: WireLimits): number {
+  return 2 * boundBytesMax(limits) + 64;
 }
 
 function readElectionQuery(fields: readonly unknown[], limits: WireLimits): Query {

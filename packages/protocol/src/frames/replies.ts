@@ -1,5 +1,6 @@
 import type { Role } from '@raftd/raft';
 import { assertNever } from '../assert.js';
+import { withoutRanges } from '../records/auth.js';
 import { packCommandResult, readCommandResult } from '../commands/command-results.js';
 import { packQueryResult, readQueryResult } from '../commands/query-results.js';
 import { packError, readError } from '../errors/error-fields.js';
@@ -29,8 +30,12 @@ export function packReply(reply: Reply, version: ProtocolVersion): readonly unkn
   switch (body.type) {
     case 'command':
       return [tag, requestId, packCommandResult(body.result)];
-    case 'query':
-      return [tag, requestId, packQueryResult(body.result)];
+    case 'query': {
+      const { result } = body;
+      const isOlder = version < 5 && result.type === 'auth-show';
+      const shown = isOlder ? { ...result, auth: withoutRanges(result.auth) } : result;
+      return [tag, requestId, packQueryResult(shown)];
+    }
     case 'watching':
       return [tag, requestId, body.revision];
     case 'unwatched':

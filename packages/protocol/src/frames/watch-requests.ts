@@ -13,7 +13,7 @@ import {
   text,
   unknownTag,
 } from '../wire/fields.js';
-import type { WireLimits } from '../wire/limits.js';
+import { boundBytesMax, type WireLimits } from '../wire/limits.js';
 import { WATCH_TARGET } from '../wire/tags.js';
 import type { WatchTarget, WatchView } from './frames.js';
 
@@ -55,7 +55,8 @@ export function packTarget(target: WatchTarget): readonly unknown[] {
 
 export function readTarget(value: unknown, limits: WireLimits): WatchTarget {
   const fields = taggedRow(value, 'target');
-  const { keyBytesMax, nameCharsMax } = limits;
+  const { nameCharsMax } = limits;
+  const keyBytesMax = boundBytesMax(limits);
   switch (fields[0]) {
     case WATCH_TARGET.range:
       expectLength(fields, 'target', 3);

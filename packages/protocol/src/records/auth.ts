@@ -7,8 +7,9 @@ import type {
   Permission,
   Secret,
 } from '@raftd/coordinator';
+import { invalid } from '../wire/decoded.js';
 import { choice, flag, list, name, optional, row, text } from '../wire/fields.js';
-import type { WireLimits } from '../wire/limits.js';
+import { boundBytesMax, type WireLimits } from '../wire/limits.js';
 
 const ANY = Number.MAX_SAFE_INTEGER;
 
@@ -37,6 +38,9 @@ const ACTIONS: readonly AuthAction[] = [
   'role-remove',
   'role-grant',
   'role-revoke',
+  'auth-enable-root',
+  'role-set-keys',
+  'role-unset-keys',
 ];
 
 export function packAuthChange(change: AuthChange): readonly unknown[] {
@@ -51,14 +55,14 @@ export function packAuthChange(change: AuthChange): readonly unknown[] {
 }
 
 export function readAuthChange(fields: readonly unknown[], limits: WireLimits): AuthChange {
-  const { nameCharsMax, keyBytesMax, txnOperationsMax: itemsMax } = limits;
+  const { nameCharsMax, txnOperationsMax: itemsMax } = limits;
   return {
     type: 'auth-change',
     action: choice(fields[0], 'action', ACTIONS),
     name: text(fields[1], 'name', nameCharsMax),
     roles: list(fields[2], 'roles', itemsMax, (role) => name(role, 'role', nameCharsMax)),
     permissions: list(fields[3], 'permissions', itemsMax, (one) =>
-      readPermission(one, keyBytesMax),
+      readPermission(one, boundBytesMax(limits)),
     ),
     secret: optional(fields[4], (secret) => readSecret(secret, nameCharsMax)),
   };
@@ -70,6 +74,15 @@ export function packAuth({ enabled, users, roles }: AuthRecord): readonly unknow
     users.map((user) => [user.name, user.roles, user.secrets.map(packSecret)]),
     roles.map((role) => [role.name, role.permissions.map(packPermission)]),
   ];
+}
+
+/** Leaves out the permissions for key ranges, which protocol versions before 5 cannot carry. */
+export function withoutRanges(auth: AuthRecord): AuthRecord {
+  const roles = auth.roles.map(({ name: role, permissions }) => ({
+    name: role,
+    permissions: permissions.filter(({ end }) => end === undefined),
+  }));
+  return { ...auth, roles };
 }
 
 /** Decodes the three fields that `packAuth` encodes. */
@@ -111,13 +124,19 @@ export function rowWithUser(value: unknown, field: string, length: number): read
   return row(value, field, Array.isArray(value) && value.length > length ? length + 1 : length);
 }
 
-function packPermission({ access, prefix }: Permission): readonly unknown[] {
-  return [ACCESSES.indexOf(access), prefix];
+function packPermission({ access, prefix, end }: Permission): readonly unknown[] {
+  return [ACCESSES.indexOf(access), prefix, ...(end === undefined ? [] : [end])];
 }
 
 function readPermission(value: unknown, charsMax: number): Permission {
-  const fields = row(value, 'permission', 2);
+  const isRange = Array.isArray(value) && value.length === 3;
+  const fields = row(value, 'permission', isRange ? 3 : 2);
   const access = choice(fields[0], 'access', ACCESSES);
+  if (isRange) {
+    if (access !== 'read' && access !== 'write') throw invalid('end', 'needs read or write access');
+    const prefix = text(fields[1], 'prefix', charsMax);
+    return { access, prefix, end: text(fields[2], 'end', charsMax) };
+  }
   const hasPrefix = access !== 'monitor' && access !== 'admin';
   return { access, prefix: text(fields[1], 'prefix', hasPrefix ? charsMax : 0) };
 }

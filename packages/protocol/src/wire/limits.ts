@@ -47,3 +47,14 @@ export const UNLIMITED: WireLimits = {
   renewalsMax: Number.MAX_SAFE_INTEGER,
   requestsPerFrameMax: Number.MAX_SAFE_INTEGER,
 };
+
+/**
+ * The longest key of the etcd API. V8 hashes only the length of a string of 16,384 characters or
+ * more, so a set of such keys would be slow.
+ */
+export const ETCD_KEY_BYTES_MAX = 16_000;
+
+/** The limit on a position among the keys, such as the end of a range of one etcd key. */
+export function boundBytesMax({ keyBytesMax }: WireLimits): number {
+  return Math.max(keyBytesMax, ETCD_KEY_BYTES_MAX + 1);
+}

@@ -9,7 +9,7 @@ export function pathOf(request: IncomingMessage): string {
   return query < 0 ? url : url.slice(0, query);
 }
 
-const PROBES: readonly string[] = ['/livez', '/readyz', '/health'];
+export const PROBES: readonly string[] = ['/livez', '/readyz', '/health'];
 const SUPPORTED_SUBPROTOCOLS = SUBPROTOCOLS.join(' or ');
 
 /**
@@ -61,7 +61,10 @@ export function answerHttp(
     });
   }
   if (notReady === undefined || !PROBES.includes(path)) return send(404, 'not found');
-  const reason = path === '/livez' ? undefined : notReady();
+  // As in etcd, `serializable` asks about this process only, not about the cluster.
+  const isLiveness =
+    path === '/livez' || /^\/health\?(.*&)?serializable=true(&|$)/.test(request.url ?? '');
+  const reason = isLiveness ? undefined : notReady();
   const status = reason === undefined ? 200 : 503;
   if (path !== '/health') return send(status, reason ?? 'ok');
   const health = JSON.stringify({ health: String(reason === undefined), reason: reason ?? '' });

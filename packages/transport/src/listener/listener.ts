@@ -36,7 +36,7 @@ import { UnfinishedFrames } from '../sockets/unfinished-frames.js';
 import { NamedCloseSocket, socketLimits } from '../sockets/web-socket.js';
 import { Admission } from './admission.js';
 import { ConnectionLimits } from './connection-limits.js';
-import { answerHttp, endWith, pathOf, upgradeRefusal } from './http-routes.js';
+import { answerHttp, endWith, pathOf, PROBES, upgradeRefusal } from './http-routes.js';
 import { createHttpServer } from './http-server.js';
 import { type ListenerTls, PortMultiplexer } from './port-multiplexer.js';
 
@@ -103,6 +103,8 @@ const NOT_A_NODE = errorBody(
   `/peer requires a node certificate: extended key usage serverAuth and OU=${NODE_UNIT}`,
 );
 
+const NO_CERTIFICATE = errorBody('TLS_FAILED', 'this node requires a client certificate');
+
 interface Inbound {
   refuse(error: ErrorBody): void;
 }
@@ -126,7 +128,7 @@ class NodeListener implements Listener {
     this.#options = options;
     this.#admission = new Admission(options.settings, options.clock);
     this.#unfinished = new UnfinishedFrames(options.settings.unfinishedBytesMax);
-    const { clock, timers, settings, log } = options;
+    const { clock, timers, settings, log, http2 } = options;
     this.#inboundLog = new InboundLog(settings, clock, log);
     this.#limits = new ConnectionLimits(settings, new InboundLog(settings, clock, log));
     this.#scheduler = new ClientScheduler(settings.clientTurnMs, clock, timers);
@@ -150,7 +152,8 @@ class NodeListener implements Listener {
       lingerMs: settings.bodyStallMs,
       onSecured: (socket) => this.#limits.secured(socket),
       http1: http1.bind(this.#http),
-      http2: options.http2,
+      http2:
+        http2 && ((socket) => (this.#checkCertificate(socket) ? socket.destroy() : http2(socket))),
     });
     this.#http.off('connection', http1);
     this.#http.on('connection', (socket: Socket) => {
@@ -218,7 +221,7 @@ class NodeListener implements Listener {
   #onRequest(request: IncomingMessage, response: ServerResponse): void {
     const { socket } = request;
     if (this.#refusePlain(socket)) return;
-    const invalid = this.#checkCertificate(socket);
+    const invalid = this.#checkCertificate(socket, PROBES.includes(pathOf(request)));
     if (invalid !== undefined) return endWith(socket, 403, invalid.message);
     const { routes = [], notReady } = this.#options;
     if (!routes.some((route) => route(request, response))) answerHttp(request, response, notReady);
@@ -242,8 +245,10 @@ class NodeListener implements Listener {
     return true;
   }
 
-  #checkCertificate(socket: Socket): ErrorBody | undefined {
-    const error = certificateRefusal(socket);
+  #checkCertificate(socket: Socket, isProbe = false): ErrorBody | undefined {
+    const isRequired = this.#options.tls?.requiresCertificate === true && !isProbe;
+    const isMissing = isRequired && !(isEncrypted(socket) && socket.authorized);
+    const error = certificateRefusal(socket) ?? (isMissing ? NO_CERTIFICATE : undefined);
     if (error !== undefined) this.#inboundLog.loginRefused(socket.remoteAddress, error);
     return error;
   }

@@ -10,6 +10,8 @@ export interface ListenerTls {
   pems(): Pems;
   /** Whether unencrypted connections are accepted too. */
   readonly optional: boolean;
+  /** Whether a client without a certificate is refused, except for health probes. */
+  readonly requiresCertificate?: boolean;
   isMember(id: string): boolean;
 }
 

@@ -27,6 +27,13 @@ const PERMISSIONS = Object.entries(PREFIXES).flatMap(([access, prefixes]) =>
   prefixes.map((prefix) => ({ access: access as Access, prefix })),
 );
 
+/** One key, a range with an end, and a range without one. */
+const RANGES = [
+  ['a', ''],
+  ['ab', 'b'],
+  ['b', '\0'],
+] as const;
+
 /**
  * Generates random changes to users and roles. It also picks the user who sends each command, and
  * that user often lacks the required permission.
@@ -101,7 +108,11 @@ export class FuzzUsers {
     const permissions = [rng.pick(PERMISSIONS)];
     const id = rng.pick(SECRETS);
     const secret = { id, kind: id.startsWith('token') ? 'token' : 'password', digest: id } as const;
+    const [prefix, end] = rng.pick(RANGES);
+    const range = { permissions: [{ access: rng.pick<Access>(['read', 'write']), prefix, end }] };
     return rng.weighted<AuthChange>([
+      [4, change('role-set-keys', role, range)],
+      [2, change('role-unset-keys', role, range)],
       [6, change('auth-enable', '')],
       [0.3, change('auth-disable', '')],
       [5, change('user-add', user, { roles: [role] })],

@@ -159,6 +159,9 @@ function isCached(result: CommandResult): boolean {
     : refusal.code !== 'UNAUTHENTICATED';
 }
 
+/** Stands for the missing end of a permission for a prefix. */
+const PREFIX = '(prefix)';
+
 /**
  * A reference model of users and roles. It stores them as a list of facts and does not use the
  * coordinator's tables.
@@ -178,9 +181,11 @@ class PermissionModel {
     const enough = ['admin', access, ...(access === 'observe' ? ['campaign', 'operate'] : [])];
     return this.#find('member', user)
       .flatMap(([, , role = '']) => this.#find('allows', role))
-      .some(
-        ([, , granted = '', prefix = '']) => enough.includes(granted) && name.startsWith(prefix),
-      );
+      .some(([, , granted = '', start = '', end]) => {
+        if (!enough.includes(granted)) return false;
+        if (end === PREFIX || end === undefined) return name.startsWith(start);
+        return end === '' ? name === start : name >= start && (end === '\0' || name < end);
+      });
   }
 
   /** Applies a change that the state machine accepted. */
@@ -188,9 +193,20 @@ class PermissionModel {
     const { action, name, roles, permissions, secret } = change;
     const listed = [
       ...roles.map((role) => ['member', name, role]),
-      ...permissions.map(({ access, prefix }) => ['allows', name, access, prefix]),
+      ...permissions.map(({ access, prefix, end = PREFIX }) => [
+        'allows',
+        name,
+        access,
+        prefix,
+        end,
+      ]),
       ...(secret ? [['secret', name, secret.kind, secret.id]] : []),
     ];
+    if (action.endsWith('set-keys')) {
+      for (const { prefix, end = PREFIX } of permissions)
+        for (const access of ['read', 'write']) this.#drop('allows', name, access, prefix, end);
+    }
+    if (action === 'role-unset-keys') return;
     if (action === 'auth-disable') this.isEnabled = false;
     else if (action === 'auth-enable') this.#enable(sender);
     else if (action === 'user-remove' || action === 'role-remove') {

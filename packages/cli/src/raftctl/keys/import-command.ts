@@ -1,5 +1,5 @@
 import { readSecretFile } from '@raftd/client/internal';
-import type { ImportPhase, ImportResult, SourceOptions } from '@raftd/gateway/import';
+import type { CopiedAuth, ImportPhase, ImportResult, SourceOptions } from '@raftd/gateway/import';
 import { parseHostPort } from '@raftd/node/internal/values';
 import type { Command } from 'commander';
 
@@ -14,6 +14,8 @@ interface ImportFlags {
   readonly from: string;
   readonly prefix?: string;
   readonly overwrite?: true;
+  readonly dryRun?: true;
+  readonly users: boolean;
   readonly fromCa?: string;
   readonly fromCert?: string;
   readonly fromKey?: string;
@@ -26,10 +28,12 @@ export function addImportCommand(program: Command, globals: () => GlobalOptions)
     .command('import')
     .description('copy data from another system')
     .command('etcd')
-    .description('copy and verify the keys of an etcd cluster, except those with a lease')
+    .description('copy the keys of an etcd cluster, except those with a lease, and its users')
     .requiredOption('--from <LIST>', 'etcd endpoints: [http[s]://]HOST:PORT,…')
     .option('--prefix <PREFIX>', 'copy only the keys with this prefix')
     .option('--overwrite', 'overwrite keys that already have a different value in raftd')
+    .option('--dry-run', 'check and report what would be copied, but change nothing')
+    .option('--no-users', 'do not copy users and roles')
     .option('--from-ca <FILE>', 'CA certificate for verifying etcd')
     .option('--from-cert <FILE>', 'client certificate for etcd')
     .option('--from-key <FILE>', 'private key for --from-cert')
@@ -47,11 +51,13 @@ function importEtcd(globals: GlobalOptions, flags: ImportFlags): Promise<void> {
       if (shown?.phase !== phase) shown = { phase, progress: new Progress(phase, total) };
       shown.progress.at(bytes);
     };
-    const { prefix = '', overwrite = false } = flags;
+    const { prefix = '', overwrite = false, dryRun = false, users } = flags;
     const { mismatched, ...result } = await importFromEtcd(client, {
       ...source,
       prefix,
       overwrite,
+      dryRun,
+      users,
       onProgress,
     }).finally(() => shown?.progress.done());
     if (mismatched[0] !== undefined) {
@@ -62,8 +68,14 @@ function importEtcd(globals: GlobalOptions, flags: ImportFlags): Promise<void> {
       );
     }
     await output.text(
-      { ...result, skipped: result.skipped.map(jsonBytes), extra: result.extra.map(jsonBytes) },
-      summaryOf(result),
+      {
+        ...result,
+        dryRun,
+        auth: result.auth ?? null,
+        skipped: result.skipped.map(jsonBytes),
+        extra: result.extra.map(jsonBytes),
+      },
+      [summaryOf(result, dryRun), ...(users ? authLines(result.auth, dryRun) : [])].join('\n'),
     );
     if (result.keys + result.skipped.length === 0) {
       const where = prefix && ` with the prefix ${JSON.stringify(prefix)}; check --prefix`;
@@ -77,19 +89,29 @@ function importEtcd(globals: GlobalOptions, flags: ImportFlags): Promise<void> {
   });
 }
 
-function summaryOf({
-  keys,
-  extra,
-  skipped,
-  etcdRevision,
-  revision,
-}: Omit<ImportResult, 'mismatched'>): string {
+function summaryOf(
+  { keys, extra, skipped, etcdRevision, revision }: Omit<ImportResult, 'mismatched'>,
+  dryRun: boolean,
+): string {
+  const copied = dryRun ? 'dry run, nothing was changed; keys to copy' : 'keys copied and verified';
   return [
     ...skipped.map((key) => `skipped (has a lease): ${printable(formatBytes(key))}`),
     ...extra.map((key) => `kept (not in etcd): ${printable(formatBytes(key))}`),
-    `keys copied and verified: ${keys}, skipped: ${skipped.length}, not in etcd: ${extra.length}`,
+    `${copied}: ${keys}, skipped: ${skipped.length}, not in etcd: ${extra.length}`,
     `etcd revision: ${etcdRevision}, raftd revision: ${revision}`,
   ].join('\n');
+}
+
+function authLines(auth: CopiedAuth | undefined, dryRun: boolean): readonly string[] {
+  if (auth === undefined) return ["users and roles were not copied: that needs etcd's root role"];
+  const { roles, users, needPassword, skipped } = auth;
+  if (roles.length + users.length + skipped.length === 0) return [];
+  const copied = dryRun ? 'to copy' : 'copied';
+  return [
+    ...skipped.map(({ kind, name, reason }) => printable(`skipped ${kind} ${name}: ${reason}`)),
+    `roles ${copied}: ${roles.length}, users: ${users.length}, skipped: ${skipped.length}`,
+    ...needPassword.map((name) => `needs a password: raftctl user password ${name}`),
+  ];
 }
 
 function sourceOf(flags: ImportFlags, timeoutMs: number): SourceOptions {

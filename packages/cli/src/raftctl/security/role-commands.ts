@@ -84,13 +84,19 @@ function permissionsOf(flags: PermissionFlags): readonly RolePermission[] {
   });
 }
 
+function scopeOf({ prefix, key, range }: RolePermission): string | undefined {
+  if (key !== undefined) return `(only ${key})`;
+  if (range === undefined) return prefix === '' ? '(all)' : prefix;
+  return `(from ${range.start}${range.end === undefined ? '' : ` to before ${range.end}`})`;
+}
+
 function list(globals: GlobalOptions): Promise<void> {
   return withSession(globals, async ({ client, output }) => {
     const { roles } = await client.auth.status();
     const rows = roles.flatMap(({ name, permissions }) =>
       permissions.length === 0
         ? [[name, '-', '-']]
-        : permissions.map(({ access, prefix }) => [name, access, prefix === '' ? '(all)' : prefix]),
+        : permissions.map((one) => [name, one.access, scopeOf(one)]),
     );
     await output.rows({ roles }, ['ROLE', 'PERMISSION', 'PREFIX'], rows);
   });

@@ -1,36 +1,13 @@
 import { crc32 } from 'node:zlib';
+import { BACKUP_TITLE as TITLE, type BackupHeader } from '@raftd/client/internal';
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
 
-/**
- * The first line of a backup file. A JSON header line follows, then the CRC-32 of both lines, then
- * length-prefixed parts with a running checksum. See "Backups" in docs/raftctl.md.
- */
-const TITLE = 'raftd snapshot 1\n';
 const TITLE_START = 'raftd snapshot ';
 export const HEADER_BYTES_MAX: number = 1024 * 1024;
 
-export interface SnapshotHeader {
-  readonly cluster: string;
-  /** The node that served the backup. */
-  readonly node: string;
-  /** The last log index that the state includes. */
-  readonly index: number;
-  readonly term: number;
-  readonly members: readonly { readonly id: string; readonly address: string }[];
-  /** When the backup was taken, in ISO 8601 format. */
-  readonly takenAt: string;
-}
-
-export function encodeHeader(header: SnapshotHeader): Buffer {
-  const lines = Buffer.from(`${TITLE}${JSON.stringify(header)}\n`);
-  const checksum = Buffer.alloc(4);
-  checksum.writeUInt32BE(crc32(lines));
-  return Buffer.concat([lines, checksum]);
-}
-
 export interface FoundHeader {
-  readonly header: SnapshotHeader;
+  readonly header: BackupHeader;
   /** The file offset at which the header ends and the snapshot data begins. */
   readonly endsAt: number;
 }
@@ -49,7 +26,7 @@ export function decodeHeader(bytes: Buffer, file: string): FoundHeader {
   if (!isWhole || bytes.readUInt32BE(lineEnd) !== crc32(bytes.subarray(0, lineEnd))) {
     throw damaged(file, 'its header');
   }
-  const header = JSON.parse(bytes.toString('utf8', TITLE.length, lineEnd)) as SnapshotHeader;
+  const header = JSON.parse(bytes.toString('utf8', TITLE.length, lineEnd)) as BackupHeader;
   return { header, endsAt };
 }
 

@@ -1,13 +1,19 @@
+import { createHash } from 'node:crypto';
 import { type FileHandle, open } from 'node:fs/promises';
 import { crc32 } from 'node:zlib';
+import type { BackupHeader } from '@raftd/client/internal';
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
-import { damaged, decodeHeader, HEADER_BYTES_MAX, type SnapshotHeader } from './file-header.js';
+import { damaged, decodeHeader, HEADER_BYTES_MAX } from './file-header.js';
 
 const LEAD_BYTES = 8;
 
+/** A file from `etcdctl snapshot save` is padded to whole blocks, and ends with its SHA-256. */
+const BLOCK_BYTES = 512;
+const DIGEST_BYTES = 32;
+
 export class BackupReader {
-  readonly header: SnapshotHeader;
+  readonly header: BackupHeader;
   readonly bytes: number;
   readonly #file: string;
   readonly #handle: FileHandle;
@@ -16,7 +22,7 @@ export class BackupReader {
   private constructor(
     file: string,
     handle: FileHandle,
-    found: { readonly header: SnapshotHeader; readonly endsAt: number; readonly bytes: number },
+    found: { readonly header: BackupHeader; readonly endsAt: number; readonly bytes: number },
   ) {
     this.#file = file;
     this.#handle = handle;
@@ -52,8 +58,8 @@ export class BackupReader {
       const length = lead.readUInt32BE(0);
       const expected = lead.readUInt32BE(4);
       if (length === 0) {
-        if (expected !== part || this.#position !== this.bytes)
-          throw damaged(this.#file, 'its end');
+        const isWhole = this.#position === this.bytes || (await this.#endsWithDigest(part));
+        if (expected !== part || !isWhole) throw damaged(this.#file, 'its end');
         return;
       }
       const bytes = await this.#read(length, part);
@@ -65,6 +71,15 @@ export class BackupReader {
 
   close(): Promise<void> {
     return this.#handle.close();
+  }
+
+  async #endsWithDigest(part: number): Promise<boolean> {
+    const padded = Math.ceil(this.#position / BLOCK_BYTES) * BLOCK_BYTES;
+    if (this.bytes !== padded + DIGEST_BYTES) return false;
+    const hash = createHash('sha256');
+    for (this.#position = 0; this.#position < padded; )
+      hash.update(await this.#read(Math.min(HEADER_BYTES_MAX, padded - this.#position), part));
+    return hash.digest().equals(await this.#read(DIGEST_BYTES, part));
   }
 
   /** Reads `length` bytes. The length may be corrupted, so it is checked before allocating. */

@@ -2,10 +2,10 @@ import { type FileHandle, lstat, open, realpath, rename, rm, stat } from 'node:f
 import { dirname } from 'node:path';
 import { crc32 } from 'node:zlib';
 import type { SnapshotPart } from '@raftd/client';
+import { type BackupHeader, backupPair, encodeBackupHeader } from '@raftd/client/internal';
 import { syncDirectory } from '@raftd/storage';
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
-import { encodeHeader, type SnapshotHeader } from './file-header.js';
 
 export interface SavedFile {
   readonly parts: number;
@@ -19,7 +19,7 @@ export interface SavedFile {
 /** Writes to a temporary file and renames it, so that a partial backup is never visible. */
 export async function writeBackup(
   name: string,
-  header: SnapshotHeader,
+  header: BackupHeader,
   parts: AsyncIterable<SnapshotPart>,
   mode = 0o666,
 ): Promise<SavedFile> {
@@ -74,10 +74,10 @@ function writeFailure(file: string, error: unknown): unknown {
 
 async function writeParts(
   handle: FileHandle,
-  header: SnapshotHeader,
+  header: BackupHeader,
   parts: AsyncIterable<SnapshotPart>,
 ): Promise<Omit<SavedFile, 'replaced'>> {
-  const head = encodeHeader(header);
+  const head = encodeBackupHeader(header);
   await handle.writeFile(head);
   let [count, bytes, checksum] = [0, head.length, 0];
   for await (const part of parts) {
@@ -86,19 +86,12 @@ async function writeParts(
       const fact = `part ${part.part} from ${part.source.node} has a wrong checksum`;
       throw new ExitError(EXIT.damaged, `${fact}: run snapshot save again`);
     }
-    const lead = pair(part.bytes.length, checksum);
+    const lead = backupPair(part.bytes.length, checksum);
     await handle.writeFile(Buffer.concat([lead, part.bytes]));
     bytes += lead.length + part.bytes.length;
     count += 1;
   }
-  const end = pair(0, count);
+  const end = backupPair(0, count);
   await handle.writeFile(end);
   return { parts: count, bytes: bytes + end.length, checksum };
-}
-
-function pair(first: number, second: number): Buffer {
-  const bytes = Buffer.alloc(8);
-  bytes.writeUInt32BE(first, 0);
-  bytes.writeUInt32BE(second, 4);
-  return bytes;
 }

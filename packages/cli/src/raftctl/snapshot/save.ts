@@ -1,11 +1,11 @@
 import { type Client, RaftdError, type SnapshotPart } from '@raftd/client';
+import { type BackupHeader, backupHeader } from '@raftd/client/internal';
 import { formatSize } from '@raftd/node/internal/values';
 import { formatChecksum } from '../output/bytes.js';
 import { Progress } from '../output/progress.js';
 import { type GlobalOptions, withSession } from '../session/session.js';
 import { assertNamed } from './file-name.js';
 import { type SavedFile, writeBackup } from './file-writer.js';
-import type { SnapshotHeader } from './file-header.js';
 
 /** How many times to try a backup. It starts again if the node that serves it is lost. */
 const ATTEMPTS = 3;
@@ -26,7 +26,7 @@ export function save(file: string, globals: GlobalOptions): Promise<void> {
 }
 
 interface Saved {
-  readonly header: SnapshotHeader;
+  readonly header: BackupHeader;
   readonly saved: SavedFile;
 }
 
@@ -58,14 +58,7 @@ async function saveOnce(client: Client, file: string): Promise<Saved> {
   if (first.done === true) throw new Error('the snapshot has no parts');
   const { source } = first.value;
   const progress = new Progress('saving', source.sizeBytes);
-  const header: SnapshotHeader = {
-    cluster: source.cluster,
-    node: source.node,
-    index: source.index,
-    term: source.term,
-    members: source.configuration.members.map(({ id, address }) => ({ id, address })),
-    takenAt: new Date().toISOString(),
-  };
+  const header = backupHeader(source, new Date());
   try {
     const mode = (await hasUsers(client)) ? 0o600 : 0o666;
     return { header, saved: await writeBackup(file, header, counted(first.value), mode) };

@@ -1,0 +1,41 @@
+import { crc32 } from 'node:zlib';
+import type { SnapshotSource } from './snapshot.js';
+
+/**
+ * The first line of a backup file. A JSON header line follows, then the CRC-32 of both lines, then
+ * length-prefixed parts with a running checksum. See "Backups" in docs/raftctl.md.
+ */
+export const BACKUP_TITLE = 'raftd snapshot 1\n';
+
+export interface BackupHeader {
+  readonly cluster: string;
+  /** The node that served the backup. */
+  readonly node: string;
+  /** The last log index that the state includes. */
+  readonly index: number;
+  readonly term: number;
+  readonly members: readonly { readonly id: string; readonly address: string }[];
+  /** When the backup was taken, in ISO 8601 format. */
+  readonly takenAt: string;
+}
+
+export function backupHeader(source: SnapshotSource, takenAt: Date): BackupHeader {
+  const { cluster, node, index, term } = source;
+  const members = source.configuration.members.map(({ id, address }) => ({ id, address }));
+  return { cluster, node, index, term, members, takenAt: takenAt.toISOString() };
+}
+
+export function encodeBackupHeader(header: BackupHeader): Buffer {
+  const lines = Buffer.from(`${BACKUP_TITLE}${JSON.stringify(header)}\n`);
+  const checksum = Buffer.alloc(4);
+  checksum.writeUInt32BE(crc32(lines));
+  return Buffer.concat([lines, checksum]);
+}
+
+/** Encodes a part's length and checksum, or 0 and the number of parts at the end of the file. */
+export function backupPair(first: number, second: number): Buffer {
+  const bytes = Buffer.alloc(8);
+  bytes.writeUInt32BE(first, 0);
+  bytes.writeUInt32BE(second, 4);
+  return bytes;
+}
