@@ -16,9 +16,11 @@ export async function allocatePorts(count: number): Promise<number[]> {
   for (let tries = 0; ports.length < count; tries += 1) {
     if (tries > LAST_PORT - FIRST_PORT) throw new Error('no free port between 20000 and 29999');
     next = next >= LAST_PORT ? FIRST_PORT : next + 1;
-    if (given.has(next) || !(await isFree(next))) continue;
-    given.add(next);
-    ports.push(next);
+    // A concurrent call may advance `next` during the test.
+    const port = next;
+    if (given.has(port) || !(await isFree(port))) continue;
+    given.add(port);
+    ports.push(port);
   }
   return ports;
 }
