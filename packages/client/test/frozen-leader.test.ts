@@ -120,7 +120,7 @@ describe('a client whose leader is only slow', () => {
     const client = await cluster.connect({ to: [1] });
     const stalls = 5;
     for (let stall = 0; stall < stalls; stall += 1) {
-      for (let count = 0; count < 10; count += 1) {
+      for (let count = 0; count < 30; count += 1) {
         void client.get('k');
         await world.advance(10);
       }

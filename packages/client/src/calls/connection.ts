@@ -56,7 +56,7 @@ const FRAME_REQUESTS = DEFAULT_WIRE_LIMITS.requestsPerFrameMax;
 /** With the default election timeout of 300 ms, no other node can lead sooner. */
 const LATE_MIN_MS = 200;
 /** The share of the longest recent wait that is remembered after each frame of replies. */
-const WAIT_DECAY = 0.75;
+const WAIT_DECAY = 0.9;
 
 /** A connection to one node. Requests are pipelined, and batched per event-loop turn. */
 export class Connection {
