@@ -27,6 +27,7 @@ const KINDS = {
   'log/LOG': /^log\/LOG(\.old)?$/,
   mark: /^mark$/,
   'snapshots/*': /^snapshots\/[\da-f-]+$/,
+  'history/*': /^history\/[\da-f-]+$/,
   ballast: /^ballast$/,
 } as const;
 type Kind = keyof typeof KINDS;
@@ -127,8 +128,8 @@ async function filesIn(directory: string): Promise<readonly string[]> {
     .map((one) => join(one.parentPath, one.name));
   const sizes = await Promise.all(paths.map(async (path) => (await stat(path)).size));
   const named = paths.filter((_, at) => sizes[at] !== 0).map((path) => relative(directory, path));
-  // Skip unfinished snapshots, because nothing depends on them.
-  return named.filter((path) => !/^snapshots\/(making|receiving)/.test(path));
+  // Skip unfinished files, because nothing depends on them.
+  return named.filter((path) => !/^snapshots\/(making|receiving)|\.part$/.test(path));
 }
 
 async function flipOneBit(path: string): Promise<void> {

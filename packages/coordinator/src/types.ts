@@ -33,6 +33,8 @@ export interface KeyRecord {
    * bytes, so that callers can get the length without that copy.
    */
   readonly valueBytes?: number;
+  /** `value` with one character per byte. It is set on the same records as `valueBytes`. */
+  readonly valueLatin1?: string;
   readonly createRevision: Revision;
   readonly modRevision: Revision;
   /** Starts at 1 when the key is created, and increases by 1 with each put. */

@@ -13,7 +13,9 @@ test('values and metadata do not retain the buffer that they arrived in', () => 
   log.grantLease('l');
   log.run(put('k', view));
   log.run(campaign('e', 'c', view));
-  expect(log.get('k')?.value.buffer.byteLength).toBe(10);
+  log.run(put('large', new Uint8Array(view.buffer, 0, 1_000)));
+  expect(log.get('large')?.value.buffer.byteLength).toBe(1_000);
+  expect(log.get('k')?.value.buffer).not.toBe(view.buffer);
   expect(log.show('e')?.leader?.metadata.buffer.byteLength).toBe(10);
 });
 

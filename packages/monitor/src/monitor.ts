@@ -56,7 +56,9 @@ export class Monitor {
           });
         },
         saveIdentity: (identity, done) => storage.saveIdentity(identity, done),
+        read: storage.read?.bind(storage),
         snapshots: storage.snapshots,
+        history: storage.history,
         freeBytes: (done) => storage.freeBytes(done),
       },
       peers: {

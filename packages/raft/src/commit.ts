@@ -1,4 +1,13 @@
-import { lastIndex, maxIndex, minIndex, sliceEntries, termAt } from './log.js';
+import { loadEntries } from './loads.js';
+import {
+  bytesBetween,
+  lastIndex,
+  lastUnloaded,
+  maxIndex,
+  minIndex,
+  sliceEntries,
+  termAt,
+} from './log.js';
 import { agreedValue } from './membership.js';
 import type { FollowedLeader, LeaderState, RaftState } from './state.js';
 import type { Entry, LogIndex } from './types.js';
@@ -50,8 +59,25 @@ export function takeCommitted(state: RaftState): readonly Entry[] {
   const from = state.handedIndex;
   const through = committedEnd(state);
   if (through <= from) return [];
+  if (from < lastUnloaded(state.log)) return takeUnloaded(state, through);
   state.handedIndex = through;
   return sliceEntries(state.log, from, through);
+}
+
+/** How much of the log one read from disk replays, as a multiple of `appendBytesMax`. */
+const REPLAY_BATCHES = 4;
+
+/**
+ * Returns committed entries from disk, up to `through`. The next read starts while these are
+ * applied, but no sooner, so that a replay holds only a small part of the log in memory.
+ */
+function takeUnloaded(state: RaftState, through: LogIndex): readonly Entry[] {
+  const { log, appliedIndex, handedIndex } = state;
+  const bytesMax = REPLAY_BATCHES * state.options.limits.appendBytesMax;
+  if (bytesBetween(log, appliedIndex, handedIndex) > 2 * bytesMax) return [];
+  const entries = loadEntries(state, handedIndex, bytesMax)?.slice(0, through - handedIndex) ?? [];
+  state.handedIndex = (handedIndex + entries.length) as LogIndex;
+  return entries;
 }
 
 export function isWithinLog(state: RaftState, index: LogIndex): boolean {

@@ -21,7 +21,7 @@ export interface RaftLimits {
    */
   readonly uncommittedBytesMax: number;
   /**
-   * The limit on the in-memory log after the last snapshot. Above it, the leader returns
+   * The limit on the log after the last snapshot. Above it, the leader returns
    * OVERLOADED, and at 12.5% above it followers stop accepting entries. No-ops are exempt, because
    * a new leader must commit one. `limitLog` changes the limit at run time.
    */

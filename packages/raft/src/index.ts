@@ -27,7 +27,7 @@ export type {
 } from './messages.js';
 export type { Proposed, ProposeOptions } from './proposal.js';
 export { Raft } from './raft.js';
-export type { ConfirmedRead, LogWrite, Ready, SnapshotFetch } from './ready.js';
+export type { ConfirmedRead, LogLoad, LogWrite, Ready, SnapshotFetch } from './ready.js';
 export type { RaftState } from './state.js';
 export type { TransferRequested } from './transfer.js';
 export type {
@@ -46,5 +46,6 @@ export type {
   Role,
   Snapshot,
   Term,
+  UnloadedEntries,
 } from './types.js';
 export { NO_INDEX, NO_TERM } from './types.js';

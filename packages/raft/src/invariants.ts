@@ -1,6 +1,6 @@
 import { assert, assertNever } from './assert.js';
 import { inflightCount } from './inflight.js';
-import { lastIndex, lastTerm, termAt } from './log.js';
+import { lastIndex, lastTerm, lastUnloaded, termAt } from './log.js';
 import type { Progress } from './progress.js';
 import type { CandidateState, LeaderState, RaftState } from './state.js';
 import { NO_INDEX } from './types.js';
@@ -39,12 +39,16 @@ function checkOrder(state: Readonly<RaftState>): void {
  * only the first and last entry, because each entry was checked when appended.
  */
 function checkLog(state: Readonly<RaftState>): void {
-  const { entries, bytesThrough } = state.log;
+  const { entries, bytesThrough, unloadedTerms } = state.log;
   const { base } = state.log;
-  assert(entries.length === bytesThrough.length, 'entries and bytesThrough differ in length');
+  const count = unloadedTerms.length + entries.length;
+  assert(count === bytesThrough.length, 'entries and bytesThrough differ in length');
+  const unloaded = lastUnloaded(state.log);
+  const isOnDisk = unloaded === base.index || unloaded <= state.persistence.durableIndex;
+  assert(isOnDisk, 'an entry was unloaded before it was durable');
   assert(lastTerm(state.log) <= state.hardState.term, 'last log term exceeds the current term');
   const [first] = entries;
-  assert(first === undefined || first.index === base.index + 1, 'log has a gap at its start');
+  assert(first === undefined || first.index === unloaded + 1, 'log has a gap at its start');
   const last = entries.at(-1);
   assert(last === undefined || last.index === lastIndex(state.log), 'log has a gap');
   const snapshotIndex = state.start?.snapshot.index ?? NO_INDEX;

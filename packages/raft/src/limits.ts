@@ -18,7 +18,7 @@ export type MetLimit = 'uncommittedBytesMax' | 'logBytesMax';
 
 /**
  * Returns the limit that appending `payload` would exceed, if any. Urgent entries, such as lease
- * renewals, have higher limits. They still need a limit, because the log is held in memory.
+ * renewals, have higher limits. They still need a limit, because the log takes disk space.
  */
 export function metLimit(
   state: RaftState,

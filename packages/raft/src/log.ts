@@ -6,12 +6,12 @@ import {
   NO_INDEX,
   NO_TERM,
   type Term,
+  type UnloadedEntries,
 } from './types.js';
 
 /**
- * Memory per entry in addition to its payload, measured on Node 20. It counts towards the log's
- * size. Otherwise a log of many small entries would use more memory than its limit allows, and
- * would take longer to replay.
+ * Memory per loaded entry in addition to its payload, measured on Node 20. It counts towards the
+ * log's size. Otherwise a log of many small entries would take longer to replay.
  */
 export const ENTRY_OVERHEAD_BYTES = 192;
 
@@ -19,27 +19,50 @@ export const ENTRY_OVERHEAD_BYTES = 192;
 export const LOG_ORIGIN: LogPosition = { index: NO_INDEX, term: NO_TERM };
 
 /**
- * The in-memory log. It holds the entries after `base` without gaps, so the array position of entry
- * `i` is `i − base.index − 1`. Only the functions in this file may modify it.
+ * The log after `base`, without gaps. Its older entries may be unloaded: they are on disk, and only
+ * their terms, times and sizes are in memory. Only the functions in this file may modify it.
  */
 export interface RaftLog {
   /** Index and term of the last compacted entry. */
   base: LogPosition;
+  /** The term and cluster time of each unloaded entry, starting after `base`. */
+  readonly unloadedTerms: Term[];
+  readonly unloadedTimesMs: number[];
+  /** The entries that follow the unloaded ones. */
   readonly entries: Entry[];
-  /** Cumulative entry sizes, so that the size of a range takes one subtraction. */
+  /** Cumulative sizes of all entries, so that the size of a range takes one subtraction. */
   readonly bytesThrough: number[];
   /** The cumulative size at `base`, from which the sums in `bytesThrough` continue. */
   bytesBefore: number;
 }
 
-export function makeLog(base: LogPosition, entries: readonly Entry[]): RaftLog {
-  const log: RaftLog = { base, entries: [], bytesThrough: [], bytesBefore: 0 };
+export function makeLog(
+  base: LogPosition,
+  entries: readonly Entry[],
+  unloaded?: UnloadedEntries,
+): RaftLog {
+  let bytes = 0;
+  const log: RaftLog = {
+    base,
+    unloadedTerms: unloaded?.terms.slice() ?? [],
+    unloadedTimesMs: unloaded?.clusterTimesMs.slice() ?? [],
+    entries: [],
+    bytesThrough:
+      unloaded?.payloadBytes.map((size) => (bytes += size + ENTRY_OVERHEAD_BYTES)) ?? [],
+    bytesBefore: 0,
+  };
   for (const entry of entries) appendEntry(log, entry);
   return log;
 }
 
 export function forkLog(log: RaftLog): RaftLog {
-  return { ...log, entries: log.entries.slice(), bytesThrough: log.bytesThrough.slice() };
+  return {
+    ...log,
+    unloadedTerms: log.unloadedTerms.slice(),
+    unloadedTimesMs: log.unloadedTimesMs.slice(),
+    entries: log.entries.slice(),
+    bytesThrough: log.bytesThrough.slice(),
+  };
 }
 
 export function nextIndex(index: LogIndex): LogIndex {
@@ -63,16 +86,23 @@ export function entryBytes(payload: Uint8Array): number {
 }
 
 export function lastIndex(log: RaftLog): LogIndex {
-  return (log.base.index + log.entries.length) as LogIndex;
+  return (lastUnloaded(log) + log.entries.length) as LogIndex;
+}
+
+/** The index just before the first entry that is in memory. */
+export function lastUnloaded(log: RaftLog): LogIndex {
+  return (log.base.index + log.unloadedTerms.length) as LogIndex;
 }
 
 export function lastTerm(log: RaftLog): Term {
-  return log.entries.at(-1)?.term ?? log.base.term;
+  return log.entries.at(-1)?.term ?? log.unloadedTerms.at(-1) ?? log.base.term;
 }
 
 /** Returns undefined if the entry is compacted or beyond the end of the log. */
-export function entryAt(log: RaftLog, index: LogIndex): Entry | undefined {
-  return log.entries[index - log.base.index - 1];
+export function clusterTimeAt(log: RaftLog, index: LogIndex): number | undefined {
+  const position = index - lastUnloaded(log) - 1;
+  if (position >= 0) return log.entries[position]?.clusterTimeMs;
+  return log.unloadedTimesMs[index - log.base.index - 1];
 }
 
 /**
@@ -80,7 +110,9 @@ export function entryAt(log: RaftLog, index: LogIndex): Entry | undefined {
  * entry (R-018).
  */
 export function termAt(log: RaftLog, index: LogIndex): Term | undefined {
-  return index === log.base.index ? log.base.term : entryAt(log, index)?.term;
+  const position = index - lastUnloaded(log) - 1;
+  if (position >= 0) return log.entries[position]?.term;
+  return index === log.base.index ? log.base.term : log.unloadedTerms[index - log.base.index - 1];
 }
 
 /** Bytes of the entries in (after, through]. */
@@ -105,8 +137,19 @@ export function appendEntry(log: RaftLog, entry: Entry): void {
 export function truncateEntries(log: RaftLog, from: LogIndex): void {
   const kept = from - log.base.index - 1;
   assert(kept >= 0, 'cannot truncate compacted entries');
-  log.entries.length = kept;
+  const unloaded = Math.min(kept, log.unloadedTerms.length);
+  log.unloadedTerms.length = unloaded;
+  log.unloadedTimesMs.length = unloaded;
+  log.entries.length = kept - unloaded;
   log.bytesThrough.length = kept;
+}
+
+/** Frees the entries up to and including `through`, which must be durable. */
+export function unloadEntries(log: RaftLog, through: LogIndex): void {
+  for (const { term, clusterTimeMs } of log.entries.splice(0, through - lastUnloaded(log))) {
+    log.unloadedTerms.push(term);
+    log.unloadedTimesMs.push(clusterTimeMs);
+  }
 }
 
 /**
@@ -119,7 +162,9 @@ export function dropEntries(log: RaftLog, through: LogIndex): void {
   const count = through - log.base.index;
   log.bytesBefore = bytesThrough(log, through);
   log.base = { index: through, term };
-  log.entries.splice(0, count);
+  log.entries.splice(0, count - log.unloadedTerms.length);
+  log.unloadedTerms.splice(0, count);
+  log.unloadedTimesMs.splice(0, count);
   log.bytesThrough.splice(0, count);
 }
 
@@ -132,14 +177,16 @@ export function isLater(one: LogPosition, other: LogPosition): boolean {
 export function restartLog(log: RaftLog, base: LogPosition): void {
   log.base = base;
   log.bytesBefore = 0;
+  log.unloadedTerms.length = 0;
+  log.unloadedTimesMs.length = 0;
   log.entries.length = 0;
   log.bytesThrough.length = 0;
 }
 
 /** Returns the entries in the range (after, through]. Payloads are shared, not copied. */
 export function sliceEntries(log: RaftLog, after: LogIndex, through: LogIndex): readonly Entry[] {
-  const { index } = log.base;
-  assert(after >= index, 'cannot read compacted entries');
+  const index = lastUnloaded(log);
+  assert(after >= index, 'cannot read compacted or unloaded entries');
   return log.entries.slice(after - index, through - index);
 }
 

@@ -103,8 +103,8 @@ export function adoptConfiguration(state: RaftState, entry: Entry): void {
 }
 
 /** At startup, adopts the configuration entries that follow the snapshot. */
-export function adoptConfigurations(state: RaftState): void {
-  for (const entry of state.log.entries) {
+export function adoptConfigurations(state: RaftState, entries: readonly Entry[]): void {
+  for (const entry of entries) {
     const isLater = entry.index > state.membership.index;
     if (entry.kind === 'configuration' && isLater) adoptConfiguration(state, entry);
   }

@@ -52,6 +52,7 @@ export function appendToLog(state: RaftState, entries: readonly Entry[]): void {
 export function truncateLog(state: RaftState, from: LogIndex): void {
   assert(from > state.commitIndex, 'cannot truncate a committed entry');
   truncateEntries(state.log, from);
+  state.loads = [];
   rollBackConfiguration(state, from);
   clipWrites(state.persistence, previousIndex(from));
 }
@@ -65,6 +66,7 @@ export function replaceLog(state: RaftState, snapshot: Snapshot): void {
   const base = { index: snapshot.index, term: snapshot.term };
   clipWrites(state.persistence, state.commitIndex);
   restartLog(state.log, base);
+  state.loads = [];
   state.start = { snapshot, base };
   state.commitIndex = snapshot.index;
 }

@@ -1,6 +1,6 @@
 import { sendScheduledHeartbeats } from './heartbeat.js';
 import { metLimit, type MetLimit } from './limits.js';
-import { lastIndex, nextIndex } from './log.js';
+import { clusterTimeAt, lastIndex, nextIndex } from './log.js';
 import { appendToLog } from './persistence.js';
 import { becomeLeader } from './roles.js';
 import type { LeaderState, RaftState } from './state.js';
@@ -69,7 +69,7 @@ export function appendOwn(
 
 /** The timestamp of the last log entry, or of the snapshot if the log is empty. */
 export function lastClusterTimeMs({ log, start }: Readonly<RaftState>): number {
-  return log.entries.at(-1)?.clusterTimeMs ?? start?.snapshot.clusterTimeMs ?? 0;
+  return clusterTimeAt(log, lastIndex(log)) ?? start?.snapshot.clusterTimeMs ?? 0;
 }
 
 /**

@@ -19,6 +19,7 @@ import {
 import { onPeerDown } from './leader-loss.js';
 import { mayServeLeaseReads, restorePromise } from './lease.js';
 import { appliedLogBytes, logBytes } from './limits.js';
+import { dropLoaded, onLoaded, unloadApplied } from './loads.js';
 import { changeConfiguration, type ChangeProposed, settleMembership } from './membership-change.js';
 import { adoptConfigurations, agreedValue, isSingleVoter } from './membership.js';
 import type { AppendAccepted, AppendRejected, HeartbeatResponse, Message } from './messages.js';
@@ -35,7 +36,7 @@ import {
   type ProposeOptions,
 } from './proposal.js';
 import { type ReadRequested, registerRead } from './read-index.js';
-import type { Ready } from './ready.js';
+import type { LogLoad, Ready } from './ready.js';
 import { onAppendAccepted, onAppendRejected, onAppendRequest, sendAppends } from './replication.js';
 import { becomeFollower, followLeader } from './roles.js';
 import {
@@ -58,6 +59,7 @@ import { advanceTime, checkQuorum, fireTimers, nextDeadlineMs } from './timers.j
 import { onTimeoutNow, resign, startTransfer, type TransferRequested } from './transfer.js';
 import type {
   Configuration,
+  Entry,
   EntryKind,
   LoadedState,
   LogIndex,
@@ -80,7 +82,8 @@ export class Raft {
     const waitMs = options.electionTimeoutMs * (1 + options.random());
     const state = makeState(options, loaded, { nowMs, electionDeadlineMs: nowMs + waitMs });
     this.#state = state;
-    adoptConfigurations(state);
+    adoptConfigurations(state, loaded.unloaded?.selected ?? []);
+    adoptConfigurations(state, loaded.entries);
     restorePromise(state);
     // A single voter can campaign immediately.
     const { role } = state;
@@ -258,6 +261,19 @@ export class Raft {
     }
   }
 
+  /**
+   * Frees the applied entries. From then on, the caller must serve `Ready.loads`. A leader keeps up
+   * to `lagBytesMax` of applied entries that it has yet to send to a peer.
+   */
+  unload(lagBytesMax: number): void {
+    unloadApplied(this.#state, lagBytesMax);
+  }
+
+  /** Delivers the entries for an item of `Ready.loads`. Pass that same object as `load`. */
+  loaded(load: LogLoad, entries: readonly Entry[]): void {
+    onLoaded(this.#state, load, entries);
+  }
+
   /** Takes the pending work that the caller must perform, or returns undefined if there is none. */
   ready(): Ready | undefined {
     const state = this.#state;
@@ -268,11 +284,12 @@ export class Raft {
     const messagesAfterWrite = write === undefined ? [] : takeMessagesAfterWrite(state);
     const restore = takeInstallation(state);
     const committed = takeCommitted(state);
+    dropLoaded(state);
     const { outbox } = state;
     const isIdle = write === undefined && restore === undefined && committed.length === 0;
     if (isIdle && isEmpty(outbox)) return undefined;
     state.outbox = makeOutbox();
-    const { messages, confirmedReads, abortedReads, fetch } = outbox;
+    const { messages, confirmedReads, abortedReads, fetch, loads } = outbox;
     return {
       write,
       messages,
@@ -282,6 +299,7 @@ export class Raft {
       confirmedReads,
       abortedReads,
       fetch,
+      loads,
     };
   }
 

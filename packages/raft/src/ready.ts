@@ -37,6 +37,12 @@ export interface SnapshotFetch {
   readonly snapshot: Snapshot;
 }
 
+/** A request to read the durable entries in (after, through] from disk. */
+export interface LogLoad {
+  readonly after: LogIndex;
+  readonly through: LogIndex;
+}
+
 /** The writes, messages and entries that the caller of `Raft.ready()` must process. */
 export interface Ready {
   /**
@@ -64,4 +70,9 @@ export interface Ready {
    * repeated until the node no longer needs the snapshot.
    */
   readonly fetch: SnapshotFetch | undefined;
+  /**
+   * Read each range as it is on disk now, then call `loaded`. Present only if entries were
+   * unloaded, at startup or by `unload`.
+   */
+  readonly loads?: readonly LogLoad[] | undefined;
 }

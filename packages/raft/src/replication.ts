@@ -2,11 +2,13 @@ import { assert, violated } from './assert.js';
 import { advanceCommit, followCommit } from './commit.js';
 import { freeInflight } from './inflight.js';
 import { isLogFull } from './limits.js';
+import { loadEntries } from './loads.js';
 import {
   batchEnd,
   bytesBetween,
   highestIndexWithin,
   lastIndex,
+  lastUnloaded,
   maxIndex,
   minIndex,
   nextIndex,
@@ -20,7 +22,7 @@ import { becomeProbe, becomeReplicate, hasRoom, noteSent, type Progress } from '
 import { offerSnapshot } from './snapshot.js';
 import type { FollowedLeader, LeaderState, RaftState } from './state.js';
 import { continueTransfer } from './transfer.js';
-import type { Entry, LogIndex, Term } from './types.js';
+import { type Entry, type LogIndex, NO_INDEX, type Term } from './types.js';
 import { noteGoal } from './up-to-date.js';
 
 /**
@@ -45,7 +47,8 @@ function sendAppendsTo(state: RaftState, progress: Progress, batch: Batch): void
     offerSnapshot(state, progress);
     return;
   }
-  const last = lastIndex(log);
+  if (progress.next <= lastUnloaded(log)) sendUnloaded(state, progress);
+  const last = progress.next > lastUnloaded(log) ? lastIndex(log) : NO_INDEX;
   while (progress.next <= last && hasRoom(progress.flow, options.limits)) {
     const after = previousIndex(progress.next);
     const through = batchEnd(log, after, options.limits.appendBytesMax);
@@ -59,6 +62,28 @@ function sendAppendsTo(state: RaftState, progress: Progress, batch: Batch): void
   if (progress.nudge) {
     const after = previousIndex(progress.next);
     sendAppend(state, progress, { after, through: after, entries: [] });
+  }
+}
+
+/** Sends entries that are only on disk, once the driver has read them. */
+function sendUnloaded(state: RaftState, progress: Progress): void {
+  const { log } = state;
+  const { limits } = state.options;
+  const { flow } = progress;
+  while (progress.next <= lastUnloaded(log) && hasRoom(flow, limits)) {
+    const first = previousIndex(progress.next);
+    // Read half of the free window, so that the next read overlaps with sending this one.
+    const room =
+      flow.type === 'replicate' ? (limits.inflightBytesMax - flow.inflight.bytes) / 2 : 0;
+    const loaded = loadEntries(state, first, Math.max(room, limits.appendBytesMax));
+    if (loaded === undefined) return;
+    const end = (first + loaded.length) as LogIndex;
+    while (progress.next <= end && hasRoom(flow, limits)) {
+      const after = previousIndex(progress.next);
+      const through = minIndex(batchEnd(log, after, limits.appendBytesMax), end);
+      const entries = loaded.slice(after - first, through - first);
+      sendAppend(state, progress, { after, through, entries });
+    }
   }
 }
 

@@ -1,6 +1,6 @@
 import { assert } from './assert.js';
 import { followCommit } from './commit.js';
-import { dropEntries, entryAt, maxIndex, tailStart, termAt } from './log.js';
+import { clusterTimeAt, dropEntries, maxIndex, tailStart, termAt } from './log.js';
 import { makeMembership } from './membership-state.js';
 import { forgetConfigurations, membershipAt } from './membership.js';
 import type { SnapshotOffer } from './messages.js';
@@ -18,13 +18,16 @@ const FETCHED_TAIL = 0.5;
 /** Metadata for a snapshot of the applied state (§5.1), or undefined if nothing is applied. */
 export function snapshotPoint(state: RaftState): Snapshot | undefined {
   const { log, appliedIndex: index, start } = state;
-  const entry = entryAt(log, index);
-  if (entry === undefined) return start?.snapshot.index === index ? start.snapshot : undefined;
+  const clusterTimeMs = clusterTimeAt(log, index);
+  const term = termAt(log, index);
+  if (clusterTimeMs === undefined || term === undefined) {
+    return start?.snapshot.index === index ? start.snapshot : undefined;
+  }
   const membership = membershipAt(state, index);
   return {
     index,
-    term: entry.term,
-    clusterTimeMs: entry.clusterTimeMs,
+    term,
+    clusterTimeMs,
     configuration: membership.configuration,
     configurationIndex: membership.index,
   };

@@ -6,9 +6,10 @@ import type { Message } from './messages.js';
 import { forkPersistence, makePersistence, type Persistence } from './persistence-state.js';
 import { forkProgress, type Progress } from './progress.js';
 import { forkReads, type Reads } from './reads-state.js';
-import type { ConfirmedRead, SnapshotFetch } from './ready.js';
+import type { ConfirmedRead, LogLoad, SnapshotFetch } from './ready.js';
 import type { Snapshot } from './types.js';
 import {
+  type Entry,
   type HardState,
   type LoadedState,
   type LogIndex,
@@ -35,6 +36,8 @@ export interface RaftState {
    */
   hardState: HardState;
   readonly log: RaftLog;
+  /** The reads of unloaded entries that are in progress. Replace the array to change it. */
+  loads: readonly PendingLoad[];
   /**
    * The latest snapshot and the last compacted entry, or undefined if there is no snapshot. Never
    * modify this object, because the persistence code detects a change by comparing object identity.
@@ -158,6 +161,12 @@ export interface VoterPromise {
   to: NodeId | undefined;
 }
 
+export interface PendingLoad {
+  readonly load: LogLoad;
+  /** Undefined until the driver has read them. */
+  readonly entries: readonly Entry[] | undefined;
+}
+
 /** A snapshot from which the state machine has yet to be restored. */
 export interface Installation {
   readonly snapshot: Snapshot;
@@ -178,15 +187,16 @@ export interface Outbox {
   confirmedReads: ConfirmedRead[];
   abortedReads: number[];
   fetch: SnapshotFetch | undefined;
+  loads: readonly LogLoad[] | undefined;
 }
 
 export function makeOutbox(): Outbox {
-  return { messages: [], confirmedReads: [], abortedReads: [], fetch: undefined };
+  return { messages: [], confirmedReads: [], abortedReads: [], fetch: undefined, loads: undefined };
 }
 
-export function isEmpty({ messages, confirmedReads, abortedReads, fetch }: Outbox): boolean {
+export function isEmpty({ messages, confirmedReads, abortedReads, fetch, loads }: Outbox): boolean {
   const count = messages.length + confirmedReads.length + abortedReads.length;
-  return count === 0 && fetch === undefined;
+  return count === 0 && fetch === undefined && loads === undefined;
 }
 
 /** Builds a follower's initial state from storage. */
@@ -196,7 +206,7 @@ export function makeState(
   times: { readonly nowMs: number; readonly electionDeadlineMs: number },
 ): RaftState {
   const { start, hardState } = loaded;
-  const log = makeLog(start?.base ?? LOG_ORIGIN, loaded.entries);
+  const log = makeLog(start?.base ?? LOG_ORIGIN, loaded.entries, loaded.unloaded);
   const { electionDeadlineMs, nowMs } = times;
   return {
     options,
@@ -205,6 +215,7 @@ export function makeState(
     nowMs,
     hardState,
     log,
+    loads: [],
     start,
     installation: start && { snapshot: start.snapshot, isHandedOver: false },
     logBytesMax: options.limits.logBytesMax,

@@ -101,14 +101,24 @@ export interface LogStart {
   readonly base: LogPosition;
 }
 
+/** A summary of consecutive entries that are on disk. Each array has one item per entry. */
+export interface UnloadedEntries {
+  readonly terms: readonly Term[];
+  readonly clusterTimesMs: readonly number[];
+  readonly payloadBytes: readonly number[];
+  /** Some of the entries in full, in log order. They must include all configuration entries. */
+  readonly selected: readonly Entry[];
+}
+
 /** The state read from storage at startup, already checked for gaps. */
 export interface LoadedState {
   readonly hardState: HardState;
   /** Undefined if there is no snapshot. */
   readonly start: LogStart | undefined;
+  /** The first entries of the log, if they were left on disk. `Ready.loads` asks for them. */
+  readonly unloaded?: UnloadedEntries | undefined;
   /**
-   * The log entries, without gaps. They begin after `start.base`, or at index 1 if there is no
-   * snapshot.
+   * The log entries, without gaps. They begin after `unloaded`, after `start.base`, or at index 1.
    */
   readonly entries: readonly Entry[];
   /** The initial configuration, used unless the snapshot or log contains a later one. */

@@ -12,6 +12,7 @@ import type { ClusterIdentity, Entry, Message, NodeId, Snapshot, SnapshotFetch }
 import { AccessControl } from './auth/access-control.js';
 import { UserBacklog } from './auth/user-backlog.js';
 import type { NodeFault } from './faults.js';
+import { NodeHistory } from './history/node-history.js';
 import { Members } from './membership/members.js';
 import type { PeerAnnouncements } from './membership/peer-announcements.js';
 import { PeerReports } from './membership/peer-reports.js';
@@ -59,6 +60,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   readonly #leadership: Leadership;
   readonly #proposals: Proposals;
   readonly #reads: Reads;
+  readonly #history: NodeHistory;
   readonly #watches: Watches;
   readonly #requests: Requests;
   readonly #applier: Applier;
@@ -96,9 +98,10 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     const clusterClock = new ClusterClock();
     this.#quota = new StateQuota(ports, announcements);
     this.#leadership = new Leadership(ports, clusterClock, announcements, limits, this.#quota);
-    this.#watches = new Watches(limits);
+    this.#history = this.#makeHistory();
+    this.#watches = new Watches(limits, this.#history.changes);
     this.#access = new AccessControl(options, ports, connections, this.#watches);
-    const answers = new ReplyQueue(this.#access, limits);
+    const answers = new ReplyQueue(this.#access, limits, this.#history.pastReads);
     this.#proposals = new Proposals(answers, limits.proposalTimeoutMs);
     const readTimeoutMs = limits.readTimeoutElections * options.electionTimeoutMs;
     this.#reads = new Reads(answers, options.reads, readTimeoutMs);
@@ -127,9 +130,24 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
       addressOf: (peer) => this.members.addressOf(peer),
       onRestored: (snapshot) => this.#onRestored(snapshot),
       onFault,
+      history: this.#history,
     });
     this.#administration = this.#makeAdministration();
     this.#requests = this.#makeRequests();
+  }
+
+  #makeHistory(): NodeHistory {
+    const { id, limits } = this.#options;
+    return new NodeHistory(limits, this.#ports, {
+      wake: () => this.wake(),
+      peers: () => {
+        const members = this.#isUpToDate() ? this.#replica.membership.configuration.members : [];
+        return members.flatMap((one) => {
+          const address = one.id === id ? undefined : this.members.addressOf(one.id);
+          return address === undefined ? [] : [{ id: one.id, address }];
+        });
+      },
+    });
   }
 
   #makeAdministration(): Administration {
@@ -341,6 +359,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#proposeLost(nowMs);
     this.members.observe(this.#replica);
     this.#administration.observe();
+    this.#history.observe();
     this.#settleQueued();
   }
 

@@ -29,3 +29,4 @@ export type {
 } from './snapshots/snapshot-ports.js';
 export type { DialClient, Upstream, UpstreamHandlers } from './ports.js';
 export type { Login } from './auth/logins.js';
+export type { HistoryBlock, HistoryStore } from './history/history-ports.js';

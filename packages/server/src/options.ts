@@ -77,10 +77,17 @@ export interface ServerLimits {
    * count as one range, because one lookup covers them all.
    */
   readonly watchedRangesMax: number;
-  /** Events kept for resuming watches. Older revisions fail with COMPACTED. */
+  /** The limit on past events in memory. If storage keeps no history, there are no others. */
   readonly windowEventsMax: number;
-  /** Total size of the events kept for resuming watches. */
+  /**
+   * The limit on the size of the past events in memory. It also applies to history that waits to be
+   * written, and to the old records that one read of a past revision collects.
+   */
   readonly windowBytesMax: number;
+  /** Events kept on disk for watches and past revisions. Older revisions fail with COMPACTED. */
+  readonly historyEventsMax?: number | undefined;
+  /** The limit on the size of the events on disk, including previous values. */
+  readonly historyBytesMax?: number | undefined;
   /** The limit on backups in progress on this node. Further requests fail with OVERLOADED. */
   readonly backupsMax: number;
   /** If a connection has more unsent bytes than this, its watches end with SLOW_CONSUMER. */
@@ -138,6 +145,9 @@ export interface ServerLimits {
   readonly readTimeoutElections: number;
 }
 
+export const HISTORY_EVENTS: number = 100_000;
+export const HISTORY_BYTES: number = 128 * 1024 * 1024;
+
 export const DEFAULT_SERVER_LIMITS: ServerLimits = {
   relaysMax: 10_000,
   pipelinedRequestsMax: 10_000,
@@ -148,6 +158,8 @@ export const DEFAULT_SERVER_LIMITS: ServerLimits = {
   watchedRangesMax: 1_000,
   windowEventsMax: 100_000,
   windowBytesMax: 64 * 1024 * 1024,
+  historyEventsMax: HISTORY_EVENTS,
+  historyBytesMax: HISTORY_BYTES,
   backupsMax: 4,
   watchBufferedBytesMax: 16 * 1024 * 1024,
   answersBufferedBytesMax: 8 * 1024 * 1024,

@@ -27,12 +27,15 @@ import type {
 } from '@raftd/protocol';
 import type {
   ClusterIdentity,
+  Entry,
   LoadedState,
+  LogLoad,
   LogWrite,
   Message,
   Raft,
   RaftOptions,
 } from '@raftd/raft';
+import type { HistoryStore } from './history/history-ports.js';
 import type { SnapshotStore, StateRestore, StateSnapshot } from './snapshots/snapshot-ports.js';
 
 export type {
@@ -84,8 +87,17 @@ export interface Clock {
 /** The part of `LogStore` that the server uses. Only one write may be in flight. */
 export interface Storage {
   append(write: LogWrite, done: (error: Error | undefined) => void): void;
+  /**
+   * Reads durable entries as they are at the time of the call. Without this method, the whole log
+   * stays in memory.
+   */
+  readonly read?:
+    | ((load: LogLoad, done: (error: Error | undefined, entries: readonly Entry[]) => void) => void)
+    | undefined;
   saveIdentity(identity: ClusterIdentity, done: (error: Error | undefined) => void): void;
   readonly snapshots: SnapshotStore;
+  /** Without it, the event history is in memory and restarts at the snapshot. */
+  readonly history?: HistoryStore | undefined;
   /** Reports free disk space, or undefined if unknown. */
   freeBytes(done: (bytes: number | undefined) => void): void;
 }

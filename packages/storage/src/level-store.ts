@@ -1,13 +1,15 @@
-import type { ClusterIdentity, HardState, LogStart, LogWrite } from '@raftd/raft';
+import type { ClusterIdentity, Entry, HardState, LogLoad, LogStart, LogWrite } from '@raftd/raft';
 import { assert } from './assert.js';
 import type { Space } from './directory/space.js';
 import { diskError } from './disk-error.js';
+import type { HistoryDirectory } from './history/history-directory.js';
 import type { Database, Operation } from './leveldb/database.js';
 import { IDENTITY_KEY, SEAL_KEY } from './log/keys.js';
 import type { MarkFile } from './log/mark.js';
 import { encodeDocument, recordChecksum } from './log/meta.js';
 import { Purge } from './log/purge.js';
 import type { RunIndex } from './log/run-index.js';
+import { readEntries } from './log/scan.js';
 import type { Seal } from './log/seal.js';
 import { encodeSeal } from './log/seal.js';
 import type { LogChange } from './log/stored-log.js';
@@ -25,6 +27,7 @@ export interface LevelStoreParts {
   readonly mark: Pick<MarkFile, 'write' | 'sync' | 'close'>;
   readonly snapshots: SnapshotStore & Pick<SnapshotDirectory, 'finished' | 'keep' | 'close'>;
   readonly space: Pick<Space, 'freeBytes' | 'close'>;
+  readonly history?: HistoryDirectory;
   readonly runs: RunIndex;
   /**
    * The LevelDB records that hold only compacted entries and have not been deleted yet. Each is
@@ -38,6 +41,7 @@ export interface LevelStoreParts {
 /** The durable store of one node. */
 export class LevelStore implements LogStore {
   readonly snapshots: SnapshotStore;
+  readonly history: HistoryDirectory | undefined;
   readonly #parts: LevelStoreParts;
   readonly #log: StoredLog;
   readonly #purge: Purge;
@@ -52,6 +56,7 @@ export class LevelStore implements LogStore {
   constructor(parts: LevelStoreParts) {
     const { database, runs, start, compacted, seal } = parts;
     this.snapshots = parts.snapshots;
+    this.history = parts.history;
     this.#parts = parts;
     this.#log = new StoredLog(database, runs, start);
     this.#purge = new Purge(database, compacted);
@@ -78,6 +83,16 @@ export class LevelStore implements LogStore {
       if (error === undefined && record !== undefined) snapshots.keep(record.file);
       done(error);
     });
+  }
+
+  read(load: LogLoad, done: (error: Error | undefined, entries: readonly Entry[]) => void): void {
+    const { database, runs } = this.#parts;
+    const read = async (): Promise<readonly Entry[]> =>
+      readEntries(database, runs.placeBefore(load.after + 1), load);
+    read().then(
+      (entries) => done(undefined, entries),
+      (cause: unknown) => done(diskError(cause, 'reading the log'), []),
+    );
   }
 
   saveIdentity(identity: ClusterIdentity, done: Done): void {
@@ -189,7 +204,7 @@ export class LevelStore implements LogStore {
       done();
     };
     // All acknowledged data is synced, so errors on close can be ignored.
-    Promise.all([this.#purge.pause(), snapshots.close(), space.close()])
+    Promise.all([this.#purge.pause(), snapshots.close(), space.close(), this.history?.close()])
       .then(() => database.close())
       .then(release, release);
   }

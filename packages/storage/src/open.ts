@@ -1,17 +1,19 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
-import type { NodeId } from '@raftd/raft';
+import type { Entry, NodeId } from '@raftd/raft';
 import { Ballast, withDiskSpace } from './directory/ballast.js';
 import { settleContent } from './directory/content.js';
 import { makeDirectory, syncDirectory } from './directory/directory.js';
 import { Space } from './directory/space.js';
 import { diskError } from './disk-error.js';
+import { HistoryDirectory } from './history/history-directory.js';
 import { LevelStore } from './level-store.js';
 import { Checkpoint, lacksLinks } from './leveldb/checkpoint.js';
 import { LevelDatabase } from './leveldb/database.js';
 import { whileLocked } from './leveldb/lock.js';
 import { META_KEY, SEAL_KEY } from './log/keys.js';
+import { LogSummary } from './log/log-summary.js';
 import { MarkFile } from './log/mark.js';
 import type { Meta } from './log/meta.js';
 import { encodeDocument, FORMAT_VERSION } from './log/meta.js';
@@ -33,8 +35,8 @@ import { EMPTY_HARD_STATE } from './store.js';
 
 export interface LevelStorageOptions {
   /**
-   * Created if missing. Contains `log/` (LevelDB), `snapshots/`, `mark` (records the log's last
-   * write) and `ballast` (reserves disk space).
+   * Created if missing. Contains `log/` (LevelDB), `snapshots/`, `history/`, `mark` (records the
+   * log's last write) and `ballast` (reserves disk space).
    */
   readonly directory: string;
   readonly nodeId: NodeId;
@@ -51,6 +53,11 @@ export interface LevelStorageOptions {
    * memtables of that size to disk.
    */
   readonly ballastBytes?: number;
+  /**
+   * If set, the log is verified but left on disk. `loaded.unloaded` then describes it, and holds
+   * the configuration entries and those for which this function returns true.
+   */
+  readonly select?: ((entry: Entry) => boolean) | undefined;
 }
 
 export interface OpenStorage {
@@ -137,7 +144,7 @@ async function openLocked(
   place: Place,
   checkpoint: Checkpoint,
 ): Promise<OpenStorage> {
-  const { directory, nodeId } = place.options;
+  const { directory, nodeId, select } = place.options;
   checkpoint.assertRecovered();
   if (await isUninitialized(database, place)) await make(database, place);
   const meta = readMeta(database, directory, nodeId);
@@ -147,19 +154,33 @@ async function openLocked(
   const begun = readStart(database, found);
   const whole = { ...UNCOMPACTED, chain: crc32(meta.incarnation) };
   const origin = begun === undefined ? whole : found.origin;
-  const { entries, runs, compacted } = await scanLog(database, found, origin, begun?.start.base);
+  const entries: Entry[] = [];
+  const unloaded = select && new LogSummary();
+  const { runs, compacted } = await scanLog(database, found, origin, begun?.start.base, (entry) => {
+    if (select === undefined) entries.push(entry);
+    else unloaded?.add(entry, select(entry));
+  });
   const cluster = readIdentity(database, found);
   checkpoint.discard();
   const snapshots = await SnapshotDirectory.open(place.snapshots, begun?.file);
   const seal = meta.format === FORMAT_VERSION ? found : await upgradeFormat(database, meta, found);
+  const history = await HistoryDirectory.open(join(directory, 'history'), meta.incarnation);
   const mark = MarkFile.open(place.mark, content);
   if (seal.sequence > content.seal.sequence) catchUp(mark, seal);
   const space = new Space(directory, place.ballast);
   const start = begun?.start;
   const { incarnation } = meta;
+  const parts = { database, mark, snapshots, history, space, runs, compacted, start, seal };
   return {
-    store: new LevelStore({ database, mark, snapshots, space, runs, compacted, start, seal }),
-    loaded: { incarnation, cluster, hardState: seal.hardState, start, entries },
+    store: new LevelStore(parts),
+    loaded: {
+      incarnation,
+      cluster,
+      hardState: seal.hardState,
+      start,
+      entries,
+      ...(unloaded && { unloaded }),
+    },
   };
 }
 

@@ -1,4 +1,14 @@
-import type { ClusterIdentity, Entry, HardState, LogStart, LogWrite, Term } from '@raftd/raft';
+import type {
+  ClusterIdentity,
+  Entry,
+  HardState,
+  LogLoad,
+  LogStart,
+  LogWrite,
+  Term,
+  UnloadedEntries,
+} from '@raftd/raft';
+import type { HistoryDirectory } from './history/history-directory.js';
 import type { SnapshotStore } from './snapshots/snapshot-store.js';
 import type { StorageError } from './storage-error.js';
 
@@ -9,11 +19,18 @@ import type { StorageError } from './storage-error.js';
  */
 export interface LogStore {
   readonly snapshots: SnapshotStore;
+  /** The event history. Its failures do not affect the log. Only a durable store has one. */
+  readonly history?: HistoryDirectory | undefined;
   /**
    * Persists `write` atomically. A snapshot that it refers to must already be finished. Compacted
    * entries are deleted later in the background.
    */
   append(write: LogWrite, done: (error: StorageError | undefined) => void): void;
+  /**
+   * Reads durable entries as they are at the time of the call, even if a write is in flight. A
+   * store that keeps its log in memory does not have this method.
+   */
+  read?(load: LogLoad, done: (error: Error | undefined, entries: readonly Entry[]) => void): void;
   /** Persists the cluster identity. Allowed once per data directory. */
   saveIdentity(identity: ClusterIdentity, done: (error: StorageError | undefined) => void): void;
   /**
@@ -39,6 +56,8 @@ export interface LoadedStore {
    * never decrease. A payload may be a view of a larger buffer.
    */
   readonly entries: readonly Entry[];
+  /** If the store was opened with `select`, this describes the log, and `entries` is empty. */
+  readonly unloaded?: UnloadedEntries | undefined;
 }
 
 export const EMPTY_HARD_STATE: HardState = { term: 0 as Term, votedFor: undefined, promiseMs: 0 };

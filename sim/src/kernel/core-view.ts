@@ -91,12 +91,18 @@ export function snapshotOf(view: CoreView): CoreSnapshot {
   };
 }
 
+/** The disk, which holds the entries that a core has unloaded. */
+export type StoredEntries = Pick<CoreView, 'entryAt'>;
+
 /** A live view of the real core's state for checkers. */
 class RaftView implements CoreView {
   readonly #raft: Raft;
 
-  constructor(raft: Raft) {
+  readonly #stored: StoredEntries | undefined;
+
+  constructor(raft: Raft, stored: StoredEntries | undefined) {
     this.#raft = raft;
+    this.#stored = stored;
   }
 
   get #state(): Readonly<RaftState> {
@@ -128,8 +134,8 @@ class RaftView implements CoreView {
   }
 
   get lastIndex(): LogIndex {
-    const { base, entries } = this.#state.log;
-    return (base.index + entries.length) as LogIndex;
+    const { base, unloadedTerms, entries } = this.#state.log;
+    return (base.index + unloadedTerms.length + entries.length) as LogIndex;
   }
 
   get base(): LogPosition {
@@ -197,8 +203,15 @@ class RaftView implements CoreView {
   }
 
   entryAt(index: LogIndex): Entry | undefined {
-    const { base, entries } = this.#state.log;
-    return entries[index - base.index - 1];
+    const { base, unloadedTerms, unloadedTimesMs, entries } = this.#state.log;
+    const at = index - base.index - 1;
+    if (at >= unloadedTerms.length) return entries[at - unloadedTerms.length];
+    const entry = at < 0 ? undefined : this.#stored?.entryAt(index);
+    if (entry === undefined) return undefined;
+    // Show the term and time that the core remembers, so that the checkers detect wrong ones.
+    const [term = entry.term, clusterTimeMs = 0] = [unloadedTerms[at], unloadedTimesMs[at]];
+    const isSame = term === entry.term && clusterTimeMs === entry.clusterTimeMs;
+    return isSame ? entry : { ...entry, term, clusterTimeMs };
   }
 
   progressOf(peer: NodeId): ProgressView | undefined {
@@ -219,8 +232,8 @@ class RaftView implements CoreView {
   }
 }
 
-export function viewOf(raft: Raft): CoreView {
-  return new RaftView(raft);
+export function viewOf(raft: Raft, stored?: StoredEntries): CoreView {
+  return new RaftView(raft, stored);
 }
 
 export function createRaft(options: RaftOptions, loaded: LoadedState, nowMs: number): Raft {

@@ -7,13 +7,20 @@ import {
   type Snapshot,
 } from '@raftd/raft';
 import type { ChainHash, LogMirror } from './log-mirror.js';
-import { type CoreSnapshot, type CoreView, snapshotOf, viewOf } from './core-view.js';
+import {
+  type CoreSnapshot,
+  type CoreView,
+  snapshotOf,
+  type StoredEntries,
+  viewOf,
+} from './core-view.js';
 import type { Cause, ReadKind, ReadOutcome, Requested, WorldEvent } from './events.js';
 
 export interface CoreDependencies {
   readonly node: NodeId;
   /** Kept across restarts, to detect entries that a restart lost. */
   readonly log: LogMirror;
+  readonly stored?: StoredEntries;
   /** The highest commit index that any node has reached. A new read must include it. */
   highestCommit(): LogIndex;
   observe(event: WorldEvent): void;
@@ -39,7 +46,7 @@ export class CoreWatch {
   #last: CoreSnapshot;
 
   constructor(core: Raft, around: CoreDependencies) {
-    this.view = viewOf(core);
+    this.view = viewOf(core, around.stored);
     this.leaseReadIndex = core.leaseReadIndex.bind(core);
     this.#core = core;
     this.#around = around;

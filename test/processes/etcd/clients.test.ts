@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { Etcd3 } from 'etcd3';
 import { beforeAll, expect, test } from 'vitest';
+import { buildGo } from '../../src/etcd/go.js';
 import { EVENTUALLY, Program } from '../../src/etcd/program.js';
 import { followerAddress } from '../../src/etcd/servers.js';
 import { requireProgram, SharedCluster } from '../../src/index.js';
@@ -123,18 +124,7 @@ test('the Python package etcd3 works', async (context) => {
 });
 
 test("Go's concurrency package works together with the Lock and Election services", async (context) => {
-  requireProgram(context, '/usr/share/gocode/src/go.etcd.io/etcd/clientv3');
-  const { directory } = shared.cluster;
-  const env = {
-    HOME: process.env['HOME'] ?? directory,
-    GO111MODULE: 'off',
-    GOPATH: '/usr/share/gocode',
-  };
-  const binary = join(directory, 'concurrency');
-  await new Program(requireProgram(context, 'go'), ['build', '-o', binary, 'concurrency.go'], {
-    cwd: PROGRAMS,
-    env,
-  }).finish();
+  const binary = await buildGo(context, join(PROGRAMS, 'concurrency.go'), shared.cluster.directory);
   await using program = new Program(binary, [follower]);
   const observed = ['first', 'second', 'third'].map((value) => `${value} ${value} ${value}`);
   expect((await program.finish()).split('\n')).toEqual([

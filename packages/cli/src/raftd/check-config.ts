@@ -27,6 +27,7 @@ export async function checkConfig({ settings, warnings }: LoadedSettings): Promi
   const validity = certificates && certificateValidity(certificates.current);
   const expiry = validity && `the certificate expires ${new Date(validity.expiryMs).toISOString()}`;
   const members = peers.map((peer) => `${peer.id}=${peer.address}`).join();
+  const limits = limitsFor(settings, readResources()).server;
   const effective = {
     id,
     cluster: settings.clusterName,
@@ -38,7 +39,9 @@ export async function checkConfig({ settings, warnings }: LoadedSettings): Promi
     heartbeat: `${settings.heartbeatMs}ms`,
     'election-timeout': `${settings.electionTimeoutMs}ms`,
     'snapshot-log': formatSize(settings.snapshotLogBytes),
-    'state-quota': formatSize(limitsFor(settings, readResources()).server.stateQuotaBytes),
+    'state-quota': formatSize(limits.stateQuotaBytes),
+    'history-events': String(limits.historyEventsMax),
+    'history-size': formatSize(limits.historyBytesMax),
     'log-level': settings.logLevel,
     'etcd-api': settings.etcdApi === false ? 'off' : 'on',
     ...(settings.etcdVersion && { 'etcd-version': settings.etcdVersion }),

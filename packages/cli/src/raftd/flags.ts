@@ -55,6 +55,8 @@ export function makeCommand(version: string): Command {
       'log size that triggers a snapshot (default: 64MiB, or 8MiB for a small state)',
     )
     .option('--state-quota <size>', 'state size limit (default: based on heap and cgroup limits)')
+    .option('--history-events <count>', 'past events kept for watches (default: 100000)')
+    .option('--history-size <size>', 'disk space for past events (default: 128MiB)')
     .option('--etcd-api', 'serve the etcd v3 API (default)')
     .option(
       '--no-etcd-api',

@@ -39,7 +39,7 @@ interface Names {
 
 /**
  * An empty set, which disables the duplicate name check. History records need this, because all
- * records of one election carry the same name.
+ * records of one election carry the same name. Keys are checked when they are inserted.
  */
 const NO_NAMES: Names = new Set<string>();
 
@@ -140,13 +140,13 @@ export class StateBuilder {
   }
 
   #begin(kind: Kind, name: string, known: Names, following: number): void {
-    expectValid(this.#following === 0, `records are missing before ${kind} ${name}`);
+    if (this.#following > 0) expectValid(false, `records are missing before ${kind} ${name}`);
     if (kind !== this.#kind) {
       const isLater = KINDS.indexOf(kind) > KINDS.indexOf(this.#kind);
       expectValid(isLater, `${kind} ${name} is out of order: it follows a ${this.#kind} record`);
       this.#kind = kind;
     }
-    expectValid(!known.has(name), `duplicate ${kind} ${name}`);
+    if (known.has(name)) expectValid(false, `duplicate ${kind} ${name}`);
     this.#missing[kind] -= 1;
     this.#following = following;
   }
@@ -273,8 +273,10 @@ export class StateBuilder {
   }
 
   #addKey(record: KeyRecord): void {
-    this.#begin('key', record.key, this.#state.keys, 0);
-    this.#state.keys.set(record.key, storedRecord(record));
+    this.#begin('key', record.key, NO_NAMES, 0);
+    // Build the message only on failure, because this runs for every key.
+    const isNew = this.#state.keys.set(record.key, storedRecord(record));
+    if (!isNew) expectValid(false, `duplicate key ${record.key}`);
     this.#state.keyBytes += recordBytes(record);
     if (record.lease === undefined) return;
     const lease = this.#state.leases.get(record.lease);

@@ -2,18 +2,13 @@ import type { ByteString, KeyRecord, LeaseId, Revision } from '../types.js';
 import { ownBytes } from './own-bytes.js';
 
 /**
- * The minimum size of a value that is stored as a string. Smaller values stay typed arrays, which
- * V8 stores cheaply in its heap.
- */
-const COMPACT_BYTES_MIN = 65;
-/**
  * The maximum size of a value that is stored as a string. Larger values stay typed arrays, because
  * a string takes up space in V8's heap and must be copied on every read.
  */
 const COMPACT_BYTES_MAX = 512;
 
 /**
- * A key record that stores its value as a Latin-1 string, because an ArrayBuffer costs about 350
+ * A key record that stores its value as a Latin-1 string, because a typed array costs 200 to 350
  * bytes more and the garbage collector has to track each one. The `value` getter is an own
  * property, so that `{ ...record }` includes the value.
  */
@@ -35,7 +30,7 @@ class CompactRecord implements KeyRecord {
   readonly lease: LeaseId | undefined;
 
   constructor({ key, value, createRevision, modRevision, version, lease }: KeyRecord) {
-    this.#text = Buffer.from(value.buffer, value.byteOffset, value.length).toString('latin1');
+    this.#text = textOf(value);
     this.key = key;
     this.createRevision = createRevision;
     this.modRevision = modRevision;
@@ -44,15 +39,27 @@ class CompactRecord implements KeyRecord {
     Object.defineProperty(this, 'value', CompactRecord.#VALUE);
   }
 
+  get valueLatin1(): string {
+    return this.#text;
+  }
+
   get valueBytes(): number {
     return this.#text.length;
   }
 }
 
+/** A view of the last value's buffer. Consecutive values usually come from the same buffer. */
+let whole: Buffer = Buffer.alloc(0);
+
+function textOf({ buffer, byteOffset, length }: Uint8Array): string {
+  if (whole.buffer !== buffer) whole = Buffer.from(buffer);
+  return whole.toString('latin1', byteOffset, byteOffset + length);
+}
+
 /** Returns an equal record that does not keep the buffer of a log entry or snapshot alive. */
 export function storedRecord(record: KeyRecord): KeyRecord {
   const { key, value, createRevision, modRevision, version, lease } = record;
-  const isCompact = value.length >= COMPACT_BYTES_MIN && value.length <= COMPACT_BYTES_MAX;
+  const isCompact = value.length > 0 && value.length <= COMPACT_BYTES_MAX;
   if (isCompact) return new CompactRecord(record);
   return { key, value: ownBytes(value), createRevision, modRevision, version, lease };
 }

@@ -9,7 +9,7 @@ import { forceNewCluster } from './force-new-cluster.js';
 import { checkIdentity } from './identity-check.js';
 import { archiveUnusableData, nodesToRejoin } from './rejoin.js';
 import { peerAddress, type RaftdSettings } from '../settings/settings.js';
-import { closeStorage, openStorage, saveIdentity } from '../host/storage.js';
+import { changesAuth, closeStorage, openStorage, saveIdentity } from '../host/storage.js';
 import { UsageError } from '../settings/usage-error.js';
 
 /** The opened storage and cluster identity with which the replica starts. */
@@ -28,7 +28,7 @@ export interface EnteredCluster {
 export async function enterCluster(settings: RaftdSettings, log: Logger): Promise<EnteredCluster> {
   if (settings.repair.forceNewCluster) await forceNewCluster(settings, log);
   if (settings.repair.rejoin) await archiveUnusableData(settings, log);
-  const { store, loaded } = await openStorage(settings);
+  const { store, loaded } = await openStorage(settings, changesAuth);
   try {
     assertDataValid(settings, loaded);
     checkIdentity(settings, loaded);

@@ -23,9 +23,9 @@ export function checkIdentity(settings: RaftdSettings, loaded: LoadedStore): voi
   throw new NodeFault('WRONG_IDENTITY', message);
 }
 
-function haveMembersChanged({ start, entries }: LoadedStore): boolean {
+function haveMembersChanged({ start, entries, unloaded }: LoadedStore): boolean {
   const isNamed = start !== undefined && start.snapshot.configurationIndex > 0;
-  return isNamed || entries.some(({ kind }) => kind === 'configuration');
+  return isNamed || (unloaded?.selected ?? entries).some(({ kind }) => kind === 'configuration');
 }
 
 function byCodeUnits(a: string, b: string): number {

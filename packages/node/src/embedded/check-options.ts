@@ -30,7 +30,13 @@ const RULES: Readonly<Record<string, Rule>> = {
 const NAMES: readonly string[] = [...KEYS.map(camelCase), ...Object.keys(RULES)];
 
 /** A number for one of these is passed on, so that the error says which unit to add. */
-const WITH_UNIT: readonly Key[] = ['heartbeat', 'election-timeout', 'snapshot-log', 'state-quota'];
+const WITH_UNIT: readonly Key[] = [
+  'heartbeat',
+  'election-timeout',
+  'snapshot-log',
+  'state-quota',
+  'history-size',
+];
 
 /**
  * Checks the names and types of the options, and converts the settings to the text of their flags.

@@ -24,6 +24,8 @@ export interface NodeOptions {
   readonly electionTimeout?: string | undefined;
   readonly snapshotLog?: string | undefined;
   readonly stateQuota?: string | undefined;
+  readonly historyEvents?: number | undefined;
+  readonly historySize?: string | undefined;
   readonly etcdApi?: boolean | undefined;
   readonly etcdVersion?: string | undefined;
   /** This node's certificate, as a path or PEM text. Only a path is reloaded. */

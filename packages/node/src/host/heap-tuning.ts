@@ -17,8 +17,7 @@ const HEAP_GROWING_PERCENT = 30;
 
 /**
  * If memory use exceeds this amount, the heap may grow by more than `HEAP_GROWING_PERCENT` between
- * full garbage collections. Only a node that has a large state or keeps many events for watches
- * uses that much.
+ * full garbage collections. Only a node that has a large state or a high load uses that much.
  */
 const SMALL_NODE_BYTES = 64 * MIB;
 const EXTRA_ROOM_BYTES_MAX = 128 * MIB;

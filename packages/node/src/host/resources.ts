@@ -60,7 +60,10 @@ export function writeBufferBytes(): number {
 
 /** Lowers the default limits to fit the process's heap, memory and open file limits. */
 export function limitsFor(
-  settings: Pick<RaftdSettings, 'snapshotLogBytes' | 'stateQuotaBytes'>,
+  settings: Pick<
+    RaftdSettings,
+    'snapshotLogBytes' | 'stateQuotaBytes' | 'historyEvents' | 'historyBytes'
+  >,
   { heapBytes, memoryBytes, openFiles }: Resources,
 ): NodeLimits {
   const defaults = DEFAULT_SERVER_LIMITS;
@@ -84,6 +87,8 @@ export function limitsFor(
         snapshotLogBytes !== defaults.snapshotLogBytesMin ? undefined : 8 * MIB,
       windowEventsMax: least(defaults.windowEventsMax, budget / 8_192),
       windowBytesMax: least(defaults.windowBytesMax, budget / 16),
+      historyEventsMax: settings.historyEvents ?? defaults.historyEventsMax,
+      historyBytesMax: settings.historyBytes ?? defaults.historyBytesMax,
       heldBytesMax: least(defaults.heldBytesMax, budget / 8),
       queryBytesMax: least(defaults.queryBytesMax, budget / 16),
       bufferedBytesMax: least(defaults.bufferedBytesMax, memoryBytes / 8),

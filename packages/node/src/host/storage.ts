@@ -1,15 +1,26 @@
-import type { ClusterIdentity } from '@raftd/raft';
+import { isAuthChange } from '@raftd/protocol';
+import type { ClusterIdentity, Entry } from '@raftd/raft';
 import { type LogStore, type OpenStorage, openLevelStorage } from '@raftd/storage';
 import { drawIncarnation } from './system.js';
 import { writeBufferBytes } from './resources.js';
 import type { RaftdSettings } from '../settings/settings.js';
 
-export function openStorage({ dataDirectory, id }: RaftdSettings): Promise<OpenStorage> {
+/** Whether the entry changes users or roles. A node needs those before it replays its log. */
+export function changesAuth({ kind, payload }: Entry): boolean {
+  return kind === 'command' && isAuthChange(payload);
+}
+
+/** Opens the data directory. With `select`, the other entries of the log stay on disk. */
+export function openStorage(
+  { dataDirectory, id }: RaftdSettings,
+  select?: (entry: Entry) => boolean,
+): Promise<OpenStorage> {
   return openLevelStorage({
     directory: dataDirectory,
     nodeId: id,
     incarnation: drawIncarnation,
     writeBufferBytes: writeBufferBytes(),
+    select,
   });
 }
 

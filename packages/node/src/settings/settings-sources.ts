@@ -12,6 +12,8 @@ export const KEYS = [
   'election-timeout',
   'snapshot-log',
   'state-quota',
+  'history-events',
+  'history-size',
   'etcd-api',
   'etcd-version',
   'tls-cert',
@@ -64,6 +66,7 @@ export function settingText(key: Key, value: unknown): string | undefined {
   if (typeof value === 'string') return value;
   if (['etcd-api', 'client-cert-auth', 'monitoring'].includes(key) && typeof value === 'boolean')
     return String(value);
+  if (key === 'history-events' && typeof value === 'number') return String(value);
   if (!LIST_KEYS.includes(key) || typeof value !== 'object' || !value) return undefined;
   const entries = Object.entries(value);
   if (entries.some(([, item]) => typeof item !== 'string')) return undefined;

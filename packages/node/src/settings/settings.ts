@@ -47,6 +47,9 @@ export interface RaftdSettings {
    * limits.
    */
   readonly stateQuotaBytes?: number | undefined;
+  /** The bounds of the event history. If undefined, the server's defaults apply. */
+  readonly historyEvents?: number | undefined;
+  readonly historyBytes?: number | undefined;
   /** Whether to serve the etcd API. Default: true. */
   readonly etcdApi?: boolean | undefined;
   /** The version that the etcd API reports. Default: `DEFAULT_ETCD_VERSION`. */
@@ -94,6 +97,9 @@ const size = z
  */
 const SNAPSHOT_LOG_MIN = 1024 * 1024;
 
+/** The minimum for `--history-size`. It leaves room for a change of the largest value. */
+const HISTORY_SIZE_MIN = 8 * 1024 * 1024;
+
 const hostPort = z
   .string()
   .transform(parseAddress)
@@ -129,6 +135,14 @@ const schema = z.object({
     .refine((bytes) => bytes >= SNAPSHOT_LOG_MIN, { error: 'is below 1MiB' })
     .default(64 * 1024 * 1024),
   'state-quota': size.optional(),
+  'history-events': z
+    .string()
+    .regex(/^[1-9]\d{2,8}$/, { error: 'is not a whole number from 100 to 999999999' })
+    .transform(Number)
+    .optional(),
+  'history-size': size
+    .refine((bytes) => bytes >= HISTORY_SIZE_MIN, { error: 'is below 8MiB' })
+    .optional(),
   'etcd-api': keyword.pipe(z.stringbool({ error: 'is neither true nor false' })).optional(),
   'etcd-version': keyword
     .regex(/^3\.[45]\.(0|[1-9]\d{0,2})$/, 'is not a version of etcd 3.4 or 3.5, such as 3.4.23')
@@ -189,6 +203,8 @@ export function checkSettings(sourced: SourcedSettings, repair: Repair): RaftdSe
     electionTimeoutMs: data['election-timeout'],
     snapshotLogBytes: data['snapshot-log'],
     stateQuotaBytes: data['state-quota'],
+    historyEvents: data['history-events'],
+    historyBytes: data['history-size'],
     etcdApi: data['etcd-api'],
     etcdVersion: data['etcd-version'],
     tls: tlsSettings(sourced, data['tls-mode'] === 'optional', data['client-cert-auth']),

@@ -180,6 +180,7 @@ function makeServer(
       loaded: {
         hardState: loaded.hardState,
         start: loaded.start,
+        unloaded: loaded.unloaded,
         entries: loaded.entries,
       },
       reads: settings.reads,

@@ -1,8 +1,9 @@
 import { type Coordinator, previewAuth } from '@raftd/coordinator';
-import { type AuthTable, decodeCommand, isAuthChange } from '@raftd/protocol';
+import { type AuthTable, decodeCommand } from '@raftd/protocol';
 import type { Entry } from '@raftd/raft';
 import type { Server } from '@raftd/server';
 import type { EnteredCluster } from '../cluster/enter-cluster.js';
+import { changesAuth } from '../host/storage.js';
 
 /**
  * The newest users and roles that a node has, including changes in its log that are not applied
@@ -29,9 +30,7 @@ export class StoredAuth {
     this.#machine = machine;
     const snapshotIndex = loaded.start?.snapshot.index ?? 0;
     this.#knownFrom = joined.length > 0 ? Number.POSITIVE_INFINITY : snapshotIndex;
-    this.#changes = loaded.entries.filter(
-      ({ kind, payload }) => kind === 'command' && isAuthChange(payload),
-    );
+    this.#changes = (loaded.unloaded?.selected ?? loaded.entries).filter(changesAuth);
   }
 
   /**

@@ -44,7 +44,7 @@ export function readChanges(value: unknown): Changes & { readonly more: boolean 
   };
 }
 
-function packChangeEvent(event: ChangeEvent): readonly unknown[] {
+export function packChangeEvent(event: ChangeEvent): readonly unknown[] {
   const tag = CHANGE_EVENT[event.type];
   switch (event.type) {
     case 'put':

@@ -14,7 +14,9 @@ import {
   unknownTag,
 } from '../wire/fields.js';
 import { pack, retain, unpack } from '../wire/pack.js';
-import { SNAPSHOT_PART } from '../wire/tags.js';
+import { SNAPSHOT_PART, SNAPSHOT_RECORD } from '../wire/tags.js';
+import { readKeyPart } from './key-part.js';
+import { RecordWriter } from './record-writer.js';
 import { packSnapshotRecord, readSnapshotRecord } from './snapshot-records.js';
 
 /**
@@ -33,7 +35,20 @@ const PART_DEPTH_MAX = 8;
 export function encodeSnapshotPart(part: SnapshotPart): Uint8Array {
   if (part.type === 'head') return retain(pack(packHead(part)));
   const tag = SNAPSHOT_PART.records;
-  return retain(pack([tag, part.appliedIndex, part.part, part.records.map(packSnapshotRecord)]));
+  const { appliedIndex, records } = part;
+  if (!records.every((record) => record.type === 'key')) {
+    return retain(pack([tag, appliedIndex, part.part, records.map(packSnapshotRecord)]));
+  }
+  const writer = new RecordWriter();
+  writer.array(4);
+  for (const field of [tag, appliedIndex, part.part]) writer.natural(field);
+  writer.array(records.length);
+  for (const { key } of records) {
+    writer.array(2);
+    writer.natural(SNAPSHOT_RECORD.key);
+    writer.keyRecord(key);
+  }
+  return retain(writer.bytes);
 }
 
 /**
@@ -42,6 +57,8 @@ export function encodeSnapshotPart(part: SnapshotPart): Uint8Array {
  */
 export function decodeSnapshotPart(bytes: Uint8Array): Decoded<SnapshotPart> {
   return decoding(() => {
+    const keys = readKeyPart(bytes);
+    if (keys !== undefined) return keys;
     // Each value takes at least one byte, so the input length bounds their number.
     const bounds = { depthMax: PART_DEPTH_MAX, valuesMax: bytes.length };
     const fields = taggedRow(unpack(bytes, 'part', bounds), 'part');

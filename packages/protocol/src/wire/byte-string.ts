@@ -1,12 +1,16 @@
 import type { ByteString } from '@raftd/coordinator';
 
+/** A view of the last input's buffer. Consecutive keys usually come from the same buffer. */
+let whole: Buffer = Buffer.alloc(0);
+
 /**
  * Converts a key to a string with one character (0–255) per byte. Such a string sorts in byte order
  * and works as a map key.
  */
 export function byteString(bytes: Uint8Array): ByteString {
   const { buffer, byteOffset, byteLength } = bytes;
-  return Buffer.from(buffer, byteOffset, byteLength).toString('latin1') as ByteString;
+  if (whole.buffer !== buffer) whole = Buffer.from(buffer);
+  return whole.toString('latin1', byteOffset, byteOffset + byteLength) as ByteString;
 }
 
 /** Converts a key back to bytes. Throws if a character is above 255. */

@@ -1,6 +1,7 @@
 import {
   type Audited,
   type AuthTable,
+  type ChangeHistory,
   type ClientRequest,
   type CommandResult,
   errorBody,
@@ -55,13 +56,21 @@ export class AccessControl {
    * Runs a query if the user is allowed to. The permission check and the read use the same state,
    * so that a user never sees a write made after its access was revoked.
    */
-  query(connection: Connection, query: Query): QueryResult {
+  query(
+    connection: Connection,
+    query: Query,
+    history: ChangeHistory = this.#watches.history,
+  ): QueryResult {
     const { machine } = this.#ports;
     const { principal } = connection;
     const refusal = machine.queryRefusal?.(query, principal);
-    if (refusal === undefined) return machine.query(query, this.#watches.history, principal);
+    if (refusal === undefined) return machine.query(query, history, principal);
     this.#denied(connection, refusalBody(refusal));
     return { type: 'refused', refusal };
+  }
+
+  mayQuery({ principal }: Connection, query: Query): boolean {
+    return this.#ports.machine.queryRefusal?.(query, principal) === undefined;
   }
 
   /**

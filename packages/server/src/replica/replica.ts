@@ -5,6 +5,7 @@ import {
   type Entry,
   type EntryKind,
   type LogIndex,
+  type LogLoad,
   type LogPosition,
   type LogWrite,
   type Membership,
@@ -41,6 +42,12 @@ const EMPTY_READY: Ready = {
   abortedReads: [],
   fetch: undefined,
 };
+
+/**
+ * A leader keeps applied entries in memory for a peer that lags by at most this fraction of the log
+ * that it keeps before a snapshot. That is 4 MiB by default.
+ */
+const LOADED_TAIL = 0.25;
 
 /** Callbacks from the replica loop. */
 export interface ReplicaHandlers {
@@ -167,6 +174,12 @@ export class Replica implements ReadSource {
   /** The part of `logBytes` that a snapshot taken now would cover. */
   get appliedLogBytes(): number {
     return this.#raft.appliedLogBytes;
+  }
+
+  /** Whether committed entries from before the node started are still being read and applied. */
+  get isReplaying(): boolean {
+    const { log, commitIndex } = this.#raft.state;
+    return this.#appliedIndex < Math.min(commitIndex, log.base.index + log.unloadedTerms.length);
   }
 
   /** The latest snapshot's index, or 0. */
@@ -299,6 +312,9 @@ export class Replica implements ReadSource {
     this.#handlers.beforePump();
     this.#pump();
     if (this.#stopped) return;
+    if (this.#ports.storage.read !== undefined) {
+      this.#raft.unload(LOADED_TAIL * this.#raft.state.options.limits.logTailBytesMax);
+    }
     this.#handlers.afterPump(nowMs);
     if (!this.#stopped) this.#armTimer(nowMs);
   }
@@ -326,6 +342,7 @@ export class Replica implements ReadSource {
     for (;;) {
       const ready = this.#raft.ready() ?? (this.#applyQueue.isEmpty ? undefined : EMPTY_READY);
       if (ready === undefined) return;
+      if (ready.loads !== undefined) for (const load of ready.loads) this.#load(load);
       this.#append(ready);
       this.#send(ready.messages);
       if (ready.fetch !== undefined) this.#handlers.fetch(ready.fetch);
@@ -344,6 +361,20 @@ export class Replica implements ReadSource {
     const sinceMs = this.#ports.clock.monotonicMs();
     this.#writing = { sinceMs, write, messagesAfterWrite };
     this.#ports.storage.append(write, this.#onWritten);
+  }
+
+  #load(load: LogLoad): void {
+    const { storage } = this.#ports;
+    if (storage.read === undefined) throw new Error('the storage cannot read unloaded entries');
+    storage.read(load, (cause, entries) => {
+      if (this.#stopped) return;
+      if (cause !== undefined) {
+        this.fail(new NodeFault('STORAGE_FAILED', `the log read failed: ${cause.message}`, cause));
+        return;
+      }
+      this.#raft.loaded(load, entries);
+      this.wake();
+    });
   }
 
   /** Starts restoring a snapshot, and discards the unapplied entries, which it covers (R-066). */

@@ -1,4 +1,5 @@
 import {
+  type ChangeHistory,
   errorBody,
   type ErrorBody,
   type Query,
@@ -7,6 +8,7 @@ import {
 } from '@raftd/protocol';
 import type { ServerLimits } from '../options.js';
 import type { AccessControl } from '../auth/access-control.js';
+import type { PastReads } from '../history/past-reads.js';
 import type { Connection } from './connections.js';
 import { limitReached } from './error-bodies.js';
 import { queryBytes, replyBytes } from './sizes.js';
@@ -45,8 +47,11 @@ const SLOW_TICKS_MAX = 100;
  * state when its reply is built, not when it arrived.
  */
 export class ReplyQueue {
-  readonly #source: Pick<AccessControl, 'query'>;
+  readonly #source: Pick<AccessControl, 'query' | 'mayQuery'>;
   readonly #limits: ServerLimits;
+  readonly #pastReads: PastReads | undefined;
+  /** Queries that wait for history from disk. */
+  readonly #scanning = new Set<PendingQuery>();
   /** The total request size of all pending queries, including those that wait for a quorum. */
   #queryBytes = 0;
   /** How many more bytes of replies to new queries this loop iteration may build. */
@@ -59,7 +64,12 @@ export class ReplyQueue {
   /** For each connection, the number of ticks for which its send buffer has been full. */
   readonly #slowTicks = new Map<Connection, number>();
 
-  constructor(source: Pick<AccessControl, 'query'>, limits: ServerLimits) {
+  constructor(
+    source: Pick<AccessControl, 'query' | 'mayQuery'>,
+    limits: ServerLimits,
+    pastReads?: PastReads,
+  ) {
+    this.#pastReads = pastReads;
     this.#source = source;
     this.#limits = limits;
     this.#bytesLeft = limits.answerBytesPerTurn;
@@ -85,10 +95,12 @@ export class ReplyQueue {
 
   /**
    * Builds a query's reply from the current state. Returns undefined if the reply must be deferred,
-   * because this iteration's byte limit is reached or the client's send buffer is full.
+   * because this iteration's byte limit is reached, the client's send buffer is full, or the query
+   * needs history from disk.
    */
   build({ connection, query }: PendingQuery): ReplyBody | undefined {
     if (this.#bytesLeft <= 0 || !connection.isReading) return undefined;
+    if (this.#pastReads?.needs(query) === true) return undefined;
     const body = this.#answer(connection, query);
     this.#bytesLeft -= replyBytes(body);
     return body;
@@ -152,6 +164,8 @@ export class ReplyQueue {
 
   rejectAll(error: ErrorBody): void {
     for (const connection of this.#waiting.keys()) this.#drop(connection, error);
+    for (const pending of this.#scanning) this.settle(pending, { type: 'error', error });
+    this.#scanning.clear();
     this.#next.clear();
     this.#slow.clear();
   }
@@ -168,9 +182,33 @@ export class ReplyQueue {
       this.#release(pending);
       return pending.bytes;
     }
+    if (this.#startScan(pending)) return 0;
     const body = this.#answer(connection, pending.query);
     this.settle(pending, body);
     return replyBytes(body);
+  }
+
+  /** If the query needs history from disk, answers it once that is read, and returns true. */
+  #startScan(pending: PendingQuery): boolean {
+    const { connection, query } = pending;
+    const pastReads = this.#pastReads;
+    if (pastReads?.needs(query) !== true || !this.#source.mayQuery(connection, query)) return false;
+    this.#scanning.add(pending);
+    pastReads.add({
+      query,
+      isWanted: () => connection.open && this.#scanning.has(pending),
+      answer: (history) => {
+        if (!this.#scanning.delete(pending)) return;
+        const error = refusalBody({
+          code: 'LIMIT_EXCEEDED',
+          field: 'undoneBytes',
+          limit: pastReads.bytesMax,
+        });
+        const body = history && this.#answer(connection, query, history);
+        this.settle(pending, body ?? { type: 'error', error });
+      },
+    });
+    return true;
   }
 
   #drop(connection: Connection, error: ErrorBody): void {
@@ -190,8 +228,8 @@ export class ReplyQueue {
     connection.reply(requestId, body);
   }
 
-  #answer(connection: Connection, query: Query): ReplyBody {
-    const result = this.#source.query(connection, query);
+  #answer(connection: Connection, query: Query, history?: ChangeHistory): ReplyBody {
+    const result = this.#source.query(connection, query, history);
     if (result.type === 'refused') return { type: 'error', error: refusalBody(result.refusal) };
     if (result.type !== 'cursor-expired') return { type: 'query', result };
     const error = errorBody('CURSOR_EXPIRED', 'the cursor has expired; read the range again');

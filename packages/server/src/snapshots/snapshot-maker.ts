@@ -1,4 +1,5 @@
 import type { Snapshot } from '@raftd/raft';
+import type { NodeHistory } from '../history/node-history.js';
 import type { ServerLimits } from '../options.js';
 import type { Logger, Ports, StateMachine, Storage, Timers } from '../ports.js';
 import { freezeState } from './frozen-state.js';
@@ -9,6 +10,8 @@ export interface CompactedLog {
   readonly appliedLogBytes: number;
   /** All log bytes since the last snapshot. */
   readonly logBytes: number;
+  /** Whether the node is replaying its log after a start. */
+  readonly isReplaying?: boolean;
   /** Metadata for a snapshot of the applied state, or undefined if nothing is applied. */
   snapshotPoint(): Snapshot | undefined;
   compact(snapshot: Snapshot): void;
@@ -35,11 +38,23 @@ const EARLY_FACTOR = 8;
 /** The delay before retrying a failed snapshot. */
 const RETRY_MS = 10_000;
 
+/**
+ * A snapshot should be complete before the log has grown by this fraction of the threshold. One
+ * part per loop iteration is too slow for that if each iteration also applies many entries.
+ */
+const GROWTH_WHILE_WRITING = 0.125;
+
+/** The most that one loop iteration encodes in order to keep that pace. */
+const STEP_BYTES_MAX = 1024 * 1024;
+
 interface PendingSnapshot {
   readonly snapshot: Snapshot;
   readonly state: StateSnapshot;
   readonly writer: SnapshotWriter;
   readonly sinceMs: number;
+  /** The size of the applied log when the snapshot began. */
+  readonly logBytes: number;
+  writtenBytes: number;
 }
 
 /**
@@ -53,6 +68,7 @@ export class SnapshotMaker {
   readonly #log: Logger;
   readonly #limits: ServerLimits;
   readonly #replica: CompactedLog;
+  readonly #history: Pick<NodeHistory, 'flush'>;
   #pending: PendingSnapshot | undefined;
   #retryAtMs = 0;
   /** Whether the latest snapshot is unreadable and must be replaced. */
@@ -62,6 +78,7 @@ export class SnapshotMaker {
     ports: Pick<Ports, 'machine' | 'storage' | 'timers' | 'log'>,
     limits: ServerLimits,
     replica: CompactedLog,
+    history: Pick<NodeHistory, 'flush'>,
   ) {
     this.#machine = ports.machine;
     this.#storage = ports.storage;
@@ -69,6 +86,7 @@ export class SnapshotMaker {
     this.#log = ports.log;
     this.#limits = limits;
     this.#replica = replica;
+    this.#history = history;
   }
 
   /** The log size that triggers a snapshot. */
@@ -86,6 +104,8 @@ export class SnapshotMaker {
   observe(nowMs: number): void {
     this.#replica.limitLog(this.logCapBytes);
     if (this.#pending !== undefined || nowMs < this.#retryAtMs) return;
+    // A snapshot would only delay the end of the replay, and with it the first write.
+    if (this.#replica.isReplaying === true) return;
     const { appliedLogBytes } = this.#replica;
     const { earlySnapshotLogBytes = Number.POSITIVE_INFINITY } = this.#limits;
     const isCheap =
@@ -110,7 +130,9 @@ export class SnapshotMaker {
     const snapshot = this.#replica.snapshotPoint();
     if (snapshot === undefined) return;
     const writer = this.#storage.snapshots.create(snapshot);
-    this.#pending = { snapshot, state: freezeState(this.#machine, snapshot), writer, sinceMs };
+    const state = freezeState(this.#machine, snapshot);
+    const logBytes = this.#replica.appliedLogBytes;
+    this.#pending = { snapshot, state, writer, sinceMs, logBytes, writtenBytes: 0 };
     this.#writeNext(this.#pending);
   }
 
@@ -118,13 +140,34 @@ export class SnapshotMaker {
     if (this.#pending !== pending) return;
     const part = pending.state.next();
     if (part === undefined) {
-      pending.writer.finish((error) => this.#onFinished(pending, error));
+      // The log can no longer replace the history up to the snapshot once it is compacted.
+      this.#history.flush(() => {
+        if (this.#pending !== pending) return;
+        pending.writer.finish((error) => this.#onFinished(pending, error));
+      });
       return;
     }
-    pending.writer.write(part, (error) => {
+    const done = (error: Error | undefined): void => {
       if (error !== undefined) this.#onFailed(pending, error);
       else this.#timers.defer(() => this.#writeNext(pending));
-    });
+    };
+    pending.writtenBytes += part.length;
+    if (pending.writer.writeAll === undefined) pending.writer.write(part, done);
+    else pending.writer.writeAll([part, ...this.#overdueParts(pending)], done);
+  }
+
+  /** Takes as many further parts as the growth of the log calls for. */
+  *#overdueParts(pending: PendingSnapshot): Generator<Uint8Array, void> {
+    const grown = this.#replica.appliedLogBytes - pending.logBytes;
+    const dueBytes =
+      (this.#machine.sizeBytes * grown) / (GROWTH_WHILE_WRITING * this.thresholdBytes);
+    const end = Math.min(dueBytes, pending.writtenBytes + STEP_BYTES_MAX);
+    while (pending.writtenBytes < end) {
+      const part = pending.state.next();
+      if (part === undefined) return;
+      pending.writtenBytes += part.length;
+      yield part;
+    }
   }
 
   #onFinished(pending: PendingSnapshot, error: Error | undefined): void {

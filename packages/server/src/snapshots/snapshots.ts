@@ -1,6 +1,7 @@
 import type { MemberAddress, SnapshotRequest } from '@raftd/protocol';
 import type { Snapshot, SnapshotFetch } from '@raftd/raft';
 import type { NodeFault } from '../faults.js';
+import type { NodeHistory } from '../history/node-history.js';
 import type { ServerLimits } from '../options.js';
 import type { Ports, SnapshotStream } from '../ports.js';
 import type { Replica } from '../replica/replica.js';
@@ -14,18 +15,21 @@ export interface SnapshotsHandlers {
   /** The state machine is now at the snapshot's index. */
   readonly onRestored: (snapshot: Snapshot) => void;
   readonly onFault: (fault: NodeFault) => void;
+  readonly history: NodeHistory;
 }
 
 /** Coordinates creating, fetching, restoring and serving snapshots (§5). */
 export class Snapshots {
   readonly #ports: Ports;
+  readonly #history: NodeHistory;
   readonly #maker: SnapshotMaker;
   readonly #restorer: SnapshotRestorer;
   readonly #fetcher: SnapshotFetcher;
 
   constructor(ports: Ports, limits: ServerLimits, replica: Replica, handlers: SnapshotsHandlers) {
     this.#ports = ports;
-    this.#maker = new SnapshotMaker(ports, limits, replica);
+    this.#maker = new SnapshotMaker(ports, limits, replica, handlers.history);
+    this.#history = handlers.history;
     this.#restorer = new SnapshotRestorer(ports, handlers);
     this.#fetcher = new SnapshotFetcher(ports, handlers.addressOf, (snapshot) => {
       replica.installSnapshot(snapshot);
@@ -52,6 +56,7 @@ export class Snapshots {
   }
 
   serve(request: SnapshotRequest, stream: SnapshotStream): void {
+    if (this.#history.serve(request, stream)) return;
     serveSnapshot(this.#ports.storage, request, stream, (error) => {
       const details = { index: request.position.index, error: error.message };
       this.#ports.log.error(
@@ -66,5 +71,6 @@ export class Snapshots {
     this.#maker.stop();
     this.#restorer.stop();
     this.#fetcher.stop();
+    this.#history.stop();
   }
 }

@@ -1,6 +1,5 @@
 import type { Changes, KeyRecord } from '@raftd/protocol';
 import { keptBytes } from '../requests/sizes.js';
-import { electionOf } from './watch-index.js';
 
 /**
  * Dropped changes leave empty slots at the start of `EventWindow`'s arrays. The slots are removed
@@ -8,10 +7,7 @@ import { electionOf } from './watch-index.js';
  */
 const CUT_AFTER = 1_024;
 
-/**
- * A sliding window of recent changes from which watches resume, bounded by events and bytes.
- * Positions count from 0 at startup and stay valid as the window slides.
- */
+/** A sliding window of recent changes from which watches resume, bounded by events and bytes. */
 export class EventWindow {
   readonly #eventsMax: number;
   readonly #bytesMax: number;
@@ -26,13 +22,9 @@ export class EventWindow {
   #sizes: number[] = [];
   /** The number of dropped slots at the start of `#changes`. */
   #head = 0;
-  /** Position of `#changes[#head]`. */
-  #firstPosition = 0;
   #events = 0;
   #bytes = 0;
   #lowestRevision = 1;
-  /** The latest revision of each election that has an event in the window. */
-  readonly #elections = new Map<string, number>();
 
   constructor(eventsMax: number, bytesMax: number) {
     this.#eventsMax = eventsMax;
@@ -44,22 +36,11 @@ export class EventWindow {
     return this.#lowestRevision;
   }
 
-  get firstPosition(): number {
-    return this.#firstPosition;
-  }
-
-  /** The position at which the next revision will be stored. */
-  get endPosition(): number {
-    return this.#firstPosition + this.#changes.length - this.#head;
-  }
-
   /** Empties the window after a snapshot restore to `revision`. */
   restartAfter(revision: number): void {
-    this.#firstPosition = this.endPosition;
     this.#changes = [];
     this.#previous = [];
     this.#sizes = [];
-    this.#elections.clear();
     this.#head = 0;
     this.#events = 0;
     this.#bytes = 0;
@@ -73,33 +54,22 @@ export class EventWindow {
     this.#changes.push(isPut ? only.record : changes);
     this.#previous.push(isPut ? only.previous : undefined);
     this.#sizes.push(bytes);
-    for (const event of changes.events) {
-      const election = electionOf(event);
-      if (election !== undefined) this.#elections.set(election, changes.revision);
-    }
     this.#events += changes.events.length;
     this.#bytes += bytes;
     while (this.#events > this.#eventsMax || this.#bytes > this.#bytesMax) this.#dropFirst();
   }
 
-  /** Whether the buffer of recent events has an event of this election at or above `revision`. */
-  hasEventsOf(election: string, revision: number): boolean {
-    return (this.#elections.get(election) ?? -1) >= revision;
-  }
-
-  at(position: number): Changes | undefined {
-    if (position < this.#firstPosition) return undefined;
-    return this.#inSlot(this.#head + position - this.#firstPosition);
-  }
-
-  /** The changes after `revision`, or undefined if some of them have left the window. */
+  /**
+   * The changes after `revision`, or undefined if some of them have left the window. Iterate them
+   * before the next `push`.
+   */
   changesAfter(revision: number): Iterable<Changes> | undefined {
     if (revision + 1 < this.#lowestRevision) return undefined;
-    return this.#from(this.positionOf(revision + 1));
+    return this.#from(this.#slotOf(revision + 1));
   }
 
-  /** The position of the first stored revision at or above `revision`, or `endPosition` if none. */
-  positionOf(revision: number): number {
+  /** The slot of the first stored revision at or above `revision`, or the end if there is none. */
+  #slotOf(revision: number): number {
     let low = this.#head;
     let high = this.#changes.length;
     while (low < high) {
@@ -108,11 +78,11 @@ export class EventWindow {
       if (changes !== undefined && changes.revision < revision) low = middle + 1;
       else high = middle;
     }
-    return this.#firstPosition + low - this.#head;
+    return low;
   }
 
   *#from(first: number): Generator<Changes> {
-    for (let at = first; at < this.endPosition; at += 1) yield this.at(at) as Changes;
+    for (let at = first; at < this.#changes.length; at += 1) yield this.#inSlot(at) as Changes;
   }
 
   #inSlot(slot: number): Changes | undefined {
@@ -122,25 +92,16 @@ export class EventWindow {
     return { revision: record.modRevision, events: [{ type: 'put', record, previous }] };
   }
 
-  #forgetElections({ events, revision }: Changes): void {
-    for (const event of events) {
-      const name = electionOf(event);
-      if (name !== undefined && !this.hasEventsOf(name, revision + 1)) this.#elections.delete(name);
-    }
-  }
-
   #dropFirst(): void {
     const first = this.#inSlot(this.#head);
     if (first === undefined) throw new Error('cannot drop an event from an empty buffer');
     this.#events -= first.events.length;
     this.#bytes -= this.#sizes[this.#head] ?? 0;
     this.#lowestRevision = first.revision + 1;
-    if (this.#elections.size > 0) this.#forgetElections(first);
     // Clear the slot so that its data can be garbage collected before the array is compacted.
     this.#changes[this.#head] = undefined;
     this.#previous[this.#head] = undefined;
     this.#head += 1;
-    this.#firstPosition += 1;
     if (this.#head >= CUT_AFTER && this.#head * 4 >= this.#changes.length) {
       for (const slots of [this.#changes, this.#previous, this.#sizes]) slots.splice(0, this.#head);
       this.#head = 0;

@@ -8,10 +8,11 @@ import {
   type WatchTarget,
   type WatchView,
 } from '@raftd/protocol';
+import { History } from '../history/history.js';
 import type { ServerLimits } from '../options.js';
 import { limitReached, slowConsumer } from '../requests/error-bodies.js';
 import { eventBytes } from '../requests/sizes.js';
-import { EventWindow } from './event-window.js';
+import { ChangedElections } from './changed-elections.js';
 import { shareAmong, SlowReaders } from './slow-readers.js';
 import { concerns, rangeKeyOf, WatchIndex } from './watch-index.js';
 
@@ -41,7 +42,7 @@ export interface Watch {
   readonly view: WatchView;
   /** Earlier revisions are never delivered, even if this node is lagging (K-038, K-043). */
   readonly fromRevision: number;
-  /** The next position to read in the buffer of recent events, or undefined once caught up. */
+  /** The next revision to replay from the history, or undefined once caught up. */
   position: number | undefined;
   /** Events of the revision that is being published. */
   events: ChangeEvent[];
@@ -73,10 +74,11 @@ const LIVE_FRAMES_PER_TURN = 2;
 
 /**
  * Progress notifications are sent at this interval, or sooner if new events have filled a quarter
- * of the buffer of recent events.
+ * of the history, or number `PROGRESS_EVENTS`.
  */
 const PROGRESS_MS = 10_000;
 const PROGRESS_PART = 4;
+const PROGRESS_EVENTS = 25_000;
 
 /**
  * The limit on progress notifications per tick. Each is a separate frame, and sending 100,000 at
@@ -85,12 +87,13 @@ const PROGRESS_PART = 4;
 const PROGRESS_PER_TICK = 1_000;
 
 /**
- * Ordered, gapless, resumable event streams. A watch from a past revision first replays the buffer
- * of recent events (`EventWindow`) at its client's pace, then receives new events as they occur.
+ * Ordered, gapless, resumable event streams. A watch from a past revision first replays the
+ * `History` at its client's pace, then receives new events as they occur.
  */
 export class Watches {
   readonly #limits: ServerLimits;
-  readonly #window: EventWindow;
+  readonly #history: History;
+  readonly #elections = new ChangedElections();
   readonly #index = new WatchIndex<Watch>();
   readonly #catchingUp = new Set<Watch>();
   readonly #readers = new SlowReaders();
@@ -111,9 +114,9 @@ export class Watches {
   /** The watches that are due a progress notification and have not been sent one yet. */
   #awaitingProgress: Watch[] = [];
 
-  constructor(limits: ServerLimits) {
+  constructor(limits: ServerLimits, history: History = new History(limits)) {
     this.#limits = limits;
-    this.#window = new EventWindow(limits.windowEventsMax, limits.windowBytesMax);
+    this.#history = history;
   }
 
   get count(): number {
@@ -121,7 +124,7 @@ export class Watches {
   }
 
   get history(): ChangeHistory {
-    return this.#window;
+    return this.#history;
   }
 
   /** Returns the watch's first revision, or an error. */
@@ -132,13 +135,13 @@ export class Watches {
     const refusal = this.#refusal(owner, watchId, target);
     if (refusal !== undefined) return refusal;
     const fromRevision = from ?? this.#revision + 1;
-    if (fromRevision < this.#window.lowestRevision) return this.#compacted();
+    if (fromRevision < this.#history.lowestRevision) return this.#compacted();
     // Skip the replay if the election has no events since `fromRevision`. This is the common case
     // after a failover, when every election holder resumes its watch.
     const isUnchanged =
-      'election' in target && !this.#window.hasEventsOf(target.election, fromRevision);
+      'election' in target && this.#elections.isUnchanged(target.election, fromRevision);
     const isBehind = fromRevision <= this.#revision && !isUnchanged;
-    const position = isBehind ? this.#window.positionOf(fromRevision) : undefined;
+    const position = isBehind ? fromRevision : undefined;
     const watch: Watch = {
       owner,
       watchId,
@@ -172,7 +175,8 @@ export class Watches {
    * Stores a revision's changes and queues them for matching watches. Call it in revision order.
    */
   publish(changes: Changes): void {
-    this.#window.push(changes);
+    this.#history.push(changes);
+    this.#elections.push(changes);
     this.#revision = changes.revision;
     if (this.#all.size === this.#catchingUp.size) return;
     for (const event of changes.events) this.#index.forEach(event, this.#touch);
@@ -194,8 +198,8 @@ export class Watches {
     for (const watch of [...this.#all]) {
       if (watch.fromRevision <= revision) this.#end(watch, SNAPSHOT_RESTORED);
     }
-    this.#window.restartAfter(last === undefined ? revision : revision - 1);
-    if (last !== undefined) this.#window.push(last);
+    this.#history.restartAfter(revision, last);
+    this.#elections.restartAfter(revision);
     this.#revision = revision;
   }
 
@@ -211,6 +215,7 @@ export class Watches {
       this.#send(watch);
     }
     const more = this.#catchUpInTurn();
+    if (this.#catchingUp.size === 0) this.#history.dropCached();
     for (const watch of this.#takeUnsent()) this.#send(watch);
     return more;
   }
@@ -227,10 +232,10 @@ export class Watches {
    */
   #fallBehind(watch: Watch): boolean {
     const [first] = watch.outbox;
-    if (first === undefined || first.revision < this.#window.lowestRevision) return false;
+    if (first === undefined || first.revision < this.#history.lowestRevision) return false;
     watch.outbox = [];
     watch.outboxBytes = 0;
-    watch.position = this.#window.positionOf(first.revision);
+    watch.position = first.revision;
     this.#index.remove(watch);
     this.#catchingUp.add(watch);
     return true;
@@ -242,7 +247,8 @@ export class Watches {
    */
   sendProgress(nowMs: number): void {
     const { atMs, revision } = this.#progress;
-    const isDue = this.#revision - revision >= this.#limits.windowEventsMax / PROGRESS_PART;
+    const dueAfter = Math.min(this.#history.eventsMax / PROGRESS_PART, PROGRESS_EVENTS);
+    const isDue = this.#revision - revision >= dueAfter;
     if (this.#awaitingProgress.length === 0) {
       if (!isDue && nowMs - atMs < PROGRESS_MS) return;
       this.#progress = { atMs: nowMs, revision: this.#revision };
@@ -305,19 +311,21 @@ export class Watches {
   #catchUp(watch: Watch): boolean {
     const bytesMax = Math.min(this.#limits.frameBytesTarget, this.#readers.shareBytes);
     if (this.#readers.measure(watch.owner) > bytesMax) return false;
-    let position = watch.position ?? this.#window.endPosition;
-    if (position < this.#window.firstPosition) {
+    let position = watch.position ?? this.#revision + 1;
+    if (position < this.#history.lowestRevision) {
       // The watch's next events are no longer kept. Report the gap instead of skipping it (K-036).
       this.#end(watch, this.#compacted());
       return false;
     }
-    const stop = Math.min(position + CATCH_UP_CHANGES, this.#window.endPosition);
+    const next = this.#history.from(position);
+    if (next === undefined) return false;
+    const stop = this.#caughtUp.changes + CATCH_UP_CHANGES;
     // Limit the batch size, because a TLS socket keeps a buffer as large as its largest write.
     const batchBytes = Math.min(bytesMax, shareAmong(this.#catchingUp.size));
-    while (position < stop && watch.outboxBytes < batchBytes) {
-      const changes = this.#window.at(position);
-      if (changes === undefined) throw new Error(`no buffered events at position ${position}`);
-      position += 1;
+    for (const changes of next) {
+      if (changes.revision > this.#revision) break;
+      if (this.#caughtUp.changes >= stop || watch.outboxBytes >= batchBytes) break;
+      position = changes.revision + 1;
       const events: ChangeEvent[] = [];
       for (const event of changes.events) {
         const shown = concerns(event, watch.target) ? applyView(watch.view, event) : undefined;
@@ -327,7 +335,7 @@ export class Watches {
       this.#caughtUp.changes += 1;
     }
     this.#caughtUp.bytes += watch.outboxBytes;
-    if (position < this.#window.endPosition) {
+    if (position <= this.#revision) {
       watch.position = position;
       return true;
     }
@@ -425,7 +433,7 @@ export class Watches {
   }
 
   #compacted(): ErrorBody {
-    const revision = this.#window.lowestRevision;
+    const revision = this.#history.lowestRevision;
     return errorBody('COMPACTED', `events before revision ${revision} are no longer available`, {
       revision,
     });

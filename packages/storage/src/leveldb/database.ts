@@ -17,6 +17,8 @@ export interface Database {
   /** Reclaims the space of deleted records in the range. */
   compact(from: Uint8Array, to: Uint8Array): Promise<void>;
   readNow(key: Uint8Array): Uint8Array | undefined;
+  /** Reads a key range in order, as it is when the iteration starts. */
+  batches(range: KeyRange): AsyncIterable<readonly (readonly [Uint8Array, Uint8Array])[]>;
   close(): Promise<void>;
 }
 

@@ -5,8 +5,8 @@ import type { LogPlace, LogPoint } from './run.js';
 import { recordsOf } from './run.js';
 
 /**
- * Tracks the first index of each run (a LevelDB record of consecutive entries), for truncation and
- * compaction.
+ * Tracks the first index of each run (a LevelDB record of consecutive entries), for reading,
+ * truncation and compaction.
  */
 export class RunIndex {
   // The index uses parallel arrays of numbers, which need less memory than one object per LevelDB
@@ -63,6 +63,23 @@ export class RunIndex {
       return { origin: end, compacted };
     }
     return { origin: { index: index - 1, chain, term }, compacted };
+  }
+
+  /** Returns the position just before the LevelDB record that holds entry `index`. */
+  placeBefore(index: number): LogPlace {
+    const at = this.#positionOf(index);
+    const firstIndex = this.#firstIndexes[at];
+    const chain = this.#chainsBefore[at];
+    const term = this.#termsBefore[at];
+    if (
+      firstIndex === undefined ||
+      chain === undefined ||
+      term === undefined ||
+      firstIndex > index
+    ) {
+      throw damaged(`entry ${index} is missing from the stored log`);
+    }
+    return { index: firstIndex - 1, chain, term };
   }
 
   /** Returns the array position of the LevelDB record whose entries include entry `index`. */

@@ -1,14 +1,13 @@
-import type { Entry, LogPosition } from '@raftd/raft';
-import type { LevelDatabase } from '../leveldb/database.js';
+import type { Entry, LogLoad, LogPosition } from '@raftd/raft';
+import type { Database, LevelDatabase } from '../leveldb/database.js';
 import { damaged } from '../storage-error.js';
+import { readEntryRecord } from './entry-record.js';
 import { LOG_RANGE, logKey, logKeyIndex } from './keys.js';
 import { RunIndex } from './run-index.js';
-import type { LogPlace, LogPoint, Run } from './run.js';
-import { recordsOf } from './run.js';
+import type { LogPlace } from './run.js';
 import type { Seal } from './seal.js';
 
 export interface ScannedLog {
-  readonly entries: readonly Entry[];
   readonly runs: RunIndex;
   /**
    * The LevelDB records that hold only compacted entries and have not been deleted yet. Each is
@@ -20,30 +19,59 @@ export interface ScannedLog {
 /**
  * Reads the log and verifies its indexes, terms and checksums against the store summary (`Seal`).
  * Each LevelDB record holds several entries, so the first may still contain compacted ones.
- * `origin` is the entry just before that record, and `base` is the last compacted entry.
+ * `origin` is the entry just before that record, and `base` is the last compacted entry. `visit`
+ * gets each entry after `base`.
  */
 export async function scanLog(
   database: LevelDatabase,
   seal: Seal,
   origin: LogPlace,
   base: LogPosition | undefined,
+  visit: (entry: Entry) => void,
 ): Promise<ScannedLog> {
-  const entries: Entry[] = [];
   const runs = new RunIndex();
   const firstKey = logKey(origin.index + 1);
-  let point: LogPoint = origin;
+  const baseIndex = base?.index ?? 0;
+  let baseTerm = origin.term;
+  const visitKept = (entry: Entry): void => {
+    if (entry.index > baseIndex) visit(entry);
+    else baseTerm = entry.term;
+  };
+  let end = origin;
   for await (const records of database.batches({ ...LOG_RANGE, gte: firstKey })) {
-    for (const [key, value] of records) {
-      const firstIndex = origin.index + entries.length + 1;
-      if (logKeyIndex(key) !== firstIndex) throw damaged(gapBefore(firstIndex, key));
-      runs.add(firstIndex, point);
-      point = readRun(entries, { firstIndex, before: point, bytes: asBuffer(value) });
+    for (const record of records) {
+      runs.add(end.index + 1, end);
+      end = readRun(record, end, visitKept);
     }
   }
-  assertSealed(seal, { ...point, index: origin.index + entries.length });
-  if (base !== undefined) dropThrough(base, origin, entries);
+  assertSealed(seal, end);
+  if (base !== undefined && baseTerm !== base.term) {
+    throw damaged(`entry ${base.index} has term ${baseTerm}, expected ${base.term}`);
+  }
   const compacted = await database.keys({ ...LOG_RANGE, lt: firstKey });
-  return { entries, runs, compacted: compacted.map(logKeyIndex).filter(Number.isSafeInteger) };
+  return { runs, compacted: compacted.map(logKeyIndex).filter(Number.isSafeInteger) };
+}
+
+/**
+ * Reads and verifies the entries of `load`. `origin` is the entry just before the LevelDB record
+ * that holds the first of them. Writes that start after this call do not affect the result.
+ */
+export async function readEntries(
+  database: Pick<Database, 'batches'>,
+  origin: LogPlace,
+  { after, through }: LogLoad,
+): Promise<readonly Entry[]> {
+  const entries: Entry[] = [];
+  const visit = (entry: Entry): void => {
+    if (entry.index > after && entry.index <= through) entries.push(entry);
+  };
+  let end = origin;
+  const range = { gte: logKey(origin.index + 1), lt: logKey(through + 1) };
+  for await (const records of database.batches(range)) {
+    for (const record of records) end = readRun(record, end, visit);
+  }
+  if (end.index < through) throw damaged(`entries ${end.index + 1} to ${through} are missing`);
+  return entries;
 }
 
 function assertSealed(seal: Seal, end: LogPlace): void {
@@ -56,37 +84,30 @@ function assertSealed(seal: Seal, end: LogPlace): void {
   }
 }
 
-/** Removes the compacted entries that the first LevelDB record still contains. */
-function dropThrough(base: LogPosition, origin: LogPlace, entries: Entry[]): void {
-  const gone = entries.splice(0, base.index - origin.index);
-  const term = gone.at(-1)?.term ?? origin.term;
-  if (term !== base.term) {
-    throw damaged(`entry ${base.index} has term ${term}, expected ${base.term}`);
-  }
-}
-
-/** Appends one LevelDB record's entries to `entries`. Returns the last one's checksum and term. */
-function readRun(entries: Entry[], run: Run): LogPoint {
-  let { chain, term }: LogPoint = run.before;
-  let next = run.firstIndex;
-  let endsAt = 0;
-  for (const record of recordsOf(run)) {
+/** Visits the entries of the LevelDB record that follows `before`. Returns the last one's place. */
+function readRun(
+  [key, value]: readonly [Uint8Array, Uint8Array],
+  before: LogPlace,
+  visit: (entry: Entry) => void,
+): LogPlace {
+  let { index, chain, term } = before;
+  if (logKeyIndex(key) !== index + 1) throw damaged(gapBefore(index + 1, key));
+  const bytes = asBuffer(value);
+  let at = 0;
+  do {
+    index += 1;
+    const record = readEntryRecord(bytes, at, index, chain);
+    if (record === undefined) throw damaged(`entry ${index} is damaged`);
     const { entry } = record;
     if (entry.term < term) {
-      throw damaged(
-        `entry ${entry.index} has term ${entry.term}, below the previous entry's ${term}`,
-      );
+      throw damaged(`entry ${index} has term ${entry.term}, below the previous entry's ${term}`);
     }
-    entries.push(entry);
+    visit(entry);
     term = entry.term;
     chain = record.chain;
-    next = entry.index + 1;
-    endsAt = record.endsAt;
-  }
-  if (endsAt !== run.bytes.length || endsAt === 0) {
-    throw damaged(`entry ${next} is damaged`);
-  }
-  return { chain, term };
+    at = record.endsAt;
+  } while (at < bytes.length);
+  return { index, chain, term };
 }
 
 function gapBefore(expected: number, key: Uint8Array): string {

@@ -45,19 +45,28 @@ export async function readFormat(file: FileWindow): Promise<number | undefined> 
   return header[MAGIC.length];
 }
 
-/** Writes a part and its checksum, and returns the offset of the next part. */
-export async function writePart(
+/**
+ * Writes parts with their checksums, which continue from `before`. Returns the offset of the next
+ * part and the last checksum.
+ */
+export async function writeParts(
   handle: FileHandle,
   at: number,
-  part: Uint8Array,
-  checksum: number,
-): Promise<number> {
-  const record = Buffer.allocUnsafe(PART_AT + part.length);
-  record.writeUInt32BE(part.length, 0);
-  record.writeUInt32BE(checksum, 4);
-  record.set(part, PART_AT);
-  await writeAt(handle, record, at);
-  return at + record.length;
+  parts: readonly Uint8Array[],
+  before: number,
+): Promise<Pick<PartHeader, 'endsAt' | 'checksum'>> {
+  const records = Buffer.allocUnsafe(parts.reduce((sum, part) => sum + PART_AT + part.length, 0));
+  let checksum = before;
+  let end = 0;
+  for (const part of parts) {
+    checksum = crc32(part, checksum);
+    records.writeUInt32BE(part.length, end);
+    records.writeUInt32BE(checksum, end + 4);
+    records.set(part, end + PART_AT);
+    end += PART_AT + part.length;
+  }
+  await writeAt(handle, records, at);
+  return { endsAt: at + end, checksum };
 }
 
 export interface PartHeader {

@@ -50,8 +50,14 @@ export class SnapshotFileWriter implements SnapshotWriter {
   }
 
   write(part: Uint8Array, done: Done): void {
-    assert(part.length <= PART_BYTES_MAX, `snapshot part of ${part.length} bytes is too large`);
-    this.#call(done, (file) => file.append(part));
+    this.writeAll([part], done);
+  }
+
+  writeAll(parts: readonly Uint8Array[], done: Done): void {
+    for (const { length } of parts) {
+      assert(length <= PART_BYTES_MAX, `snapshot part of ${length} bytes is too large`);
+    }
+    this.#call(done, (file) => file.append(parts));
   }
 
   finish(done: Done): void {

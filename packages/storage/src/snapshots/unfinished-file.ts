@@ -1,6 +1,5 @@
 import { constants } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
-import { crc32 } from 'node:zlib';
 import { FileWindow } from './file-window.js';
 import {
   PARTS_AT,
@@ -9,7 +8,7 @@ import {
   readPartHeader,
   SNAPSHOT_FORMAT,
   writeHeader,
-  writePart,
+  writeParts,
 } from './snapshot-file.js';
 
 /**
@@ -71,16 +70,15 @@ export class UnfinishedFile {
     return this.#bytes;
   }
 
-  async append(part: Uint8Array): Promise<void> {
-    const checksum = crc32(part, this.#checksum);
-    const endsAt = await writePart(this.#handle, this.#bytes, part, checksum);
+  async append(parts: readonly Uint8Array[]): Promise<void> {
+    const { endsAt, checksum } = await writeParts(this.#handle, this.#bytes, parts, this.#checksum);
     if (endsAt - this.#syncedBytes >= UNSYNCED_BYTES_MAX) {
       await this.#handle.datasync();
       this.#syncedBytes = endsAt;
     }
     this.#checksum = checksum;
     this.#bytes = endsAt;
-    this.#parts += 1;
+    this.#parts += parts.length;
   }
 
   async sync(): Promise<void> {

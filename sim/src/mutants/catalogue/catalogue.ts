@@ -6,6 +6,7 @@ import { ANSWER_BUGS, PERMISSION_BUGS, QUERY_BUGS } from './keys.js';
 import { ELECTION_BUGS, MEMBER_BUGS, READ_BUGS } from './raft-leadership.js';
 import { REPLICATION_BUGS, SNAPSHOT_BUGS, STORAGE_BUGS } from './raft-log.js';
 import { RELAY_BUGS, SERVER_BUGS, SERVER_MEMBER_BUGS } from './server.js';
+import { STORED_BUGS } from './stored.js';
 
 /**
  * All mutants (deliberate bugs) that the simulator detects. An id that starts with M or N marks a
@@ -30,4 +31,5 @@ export const CATALOGUE: readonly Mutant[] = [
   ...DIRECTED_BUGS,
   ...RELAY_BUGS,
   ...PERMISSION_BUGS,
+  ...STORED_BUGS,
 ];

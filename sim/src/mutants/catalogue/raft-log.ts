@@ -171,10 +171,10 @@ export const REPLICATION_BUGS: readonly Mutant[] = [
   mutant('P06', 'a', 'removes entries of its own log when it begins to lead', {
     file: 'packages/raft/src/proposal.ts',
     anchor: 'const role = becomeLeader(state);',
-    replacement: `const last = state.log.entries.length;
-  if (last > state.commitIndex) {
-    state.log.entries.length = last - 1;
-    state.log.bytesThrough.length = last - 1;
+    replacement: `const last = lastIndex(state.log);
+  if (last > state.commitIndex && state.log.entries.length > 0) {
+    state.log.entries.pop();
+    state.log.bytesThrough.pop();
     const { persistence } = state;
     persistence.durableIndex = Math.min(persistence.durableIndex, last - 1) as LogIndex;
     persistence.writtenIndex = Math.min(persistence.writtenIndex, last - 1) as LogIndex;
@@ -192,7 +192,8 @@ export const REPLICATION_BUGS: readonly Mutant[] = [
   mutant('P08', 'a', 'applies the last entry twice', {
     file: COMMIT,
     anchor: 'return sliceEntries(state.log, from, through);',
-    replacement: 'return sliceEntries(state.log, Math.max(0, from - 1) as LogIndex, through);',
+    replacement: `const after = Math.max(lastUnloaded(state.log), from - 1) as LogIndex;
+  return sliceEntries(state.log, after, through);`,
     caughtBy: ['S5'],
   }),
   mutant('P19', 'b', 'never updates its catch-up target, so it cannot detect lag', {
@@ -240,8 +241,8 @@ export const SNAPSHOT_BUGS: readonly Mutant[] = [
   }),
   mutant('M31b', 'a', 'gives a snapshot the present term, not that of its last entry', {
     file: SNAPSHOT,
-    anchor: '    term: entry.term,\n',
-    replacement: '    term: state.hardState.term,\n',
+    anchor: '    term,\n    clusterTimeMs,\n',
+    replacement: '    term: state.hardState.term,\n    clusterTimeMs,\n',
     caughtBy: ['S22'],
     by: ['schedule'],
   }),

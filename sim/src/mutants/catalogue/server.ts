@@ -107,20 +107,19 @@ export const SERVER_BUGS: readonly Mutant[] = [
   }),
   mutant('P50', 'b', 'resumes a watch one change too late', {
     file: WATCHES,
-    anchor: 'isBehind ? this.#window.positionOf(fromRevision) : undefined;',
-    replacement: 'isBehind ? this.#window.positionOf(fromRevision + 1) : undefined;',
+    anchor: 'isBehind ? fromRevision : undefined;',
+    replacement: 'isBehind ? fromRevision + 1 : undefined;',
     caughtBy: ['L9'],
   }),
   mutant('P52', 'a', 'drops what was published while a watch was catching up', {
     file: WATCHES,
-    anchor: 'if (position < this.#window.endPosition) {\n      watch.position',
-    replacement: 'if (position + 1 < this.#window.endPosition) {\n      watch.position',
+    anchor: 'if (position <= this.#revision) {\n      watch.position',
+    replacement: 'if (position < this.#revision) {\n      watch.position',
     moreEdits: [
       {
         file: WATCHES,
-        anchor: 'const stop = Math.min(position + CATCH_UP_CHANGES, this.#window.endPosition);',
-        replacement:
-          'const stop = Math.min(position + CATCH_UP_CHANGES, this.#window.endPosition - 1);',
+        anchor: 'if (changes.revision > this.#revision) break;',
+        replacement: 'if (changes.revision >= this.#revision) break;',
       },
     ],
     caughtBy: ['L9'],

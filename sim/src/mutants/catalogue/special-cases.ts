@@ -145,10 +145,10 @@ export const DIRECTED_BUGS: readonly Mutant[] = [
     anchor: `      this.#end(watch, this.#compacted());
       return false;
     }
-    const stop =`,
-    replacement: `      position = this.#window.firstPosition;
+    const next =`,
+    replacement: `      position = this.#history.lowestRevision;
     }
-    const stop =`,
+    const next =`,
     caughtBy: ['L9'],
     quickSeed: 4,
     directed: { storm: 'short-event-window' },

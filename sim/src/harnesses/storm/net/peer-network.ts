@@ -134,6 +134,8 @@ export class IncarnationDials implements Omit<PeerTransport, 'dialClient'> {
     const { lossPercent, encoded, snapshots, faults } = plan.profile;
     const tell = (outcome: SnapshotFetched['outcome']): void => {
       const { from, position, fromPart } = fetch;
+      // Term 0 asks for history, not for a snapshot.
+      if (position.term === 0) return;
       const fetched = { node: this.#from.id, from: from.id, index: position.index, fromPart };
       this.#around.observe({ type: 'snapshot-fetched', ...fetched, outcome });
     };

@@ -8,12 +8,14 @@ import {
 import type {
   Configuration,
   ConfigurationMember,
+  Entry,
   LoadedState,
   LogIndex,
   LogWrite,
   NodeId,
   Raft,
   RaftOptions,
+  UnloadedEntries,
 } from '@raftd/raft';
 import {
   type ClientConnection,
@@ -45,7 +47,7 @@ import type { IncarnationDials, PeerNetwork } from '../net/peer-network.js';
 import { type FaultKind, serverLimitsOf, type StormProfile } from '../plan.js';
 import { addressOf } from './identity.js';
 import { indexIn, ObservedMachine } from './observed-machine.js';
-import { checksum, SnapshotFiles } from './snapshot-files.js';
+import { checksum, type FileOperation, SnapshotFiles } from './snapshot-files.js';
 import type { DiskContent, DiskFault, StormDisk } from './storm-disk.js';
 
 /** Creates a node's Raft instance. Tests supply faulty ones. */
@@ -232,6 +234,7 @@ export class NodeIncarnation implements NodeListener {
       ...this.#around,
       node: this.node,
       log: this.#host.log,
+      stored: this.#host.disk,
       machineState: () => this.#stateAt(this.observed.machine.appliedIndex),
     });
     this.#watch.booted();
@@ -254,7 +257,12 @@ export class NodeIncarnation implements NodeListener {
       saveIdentity: (identity, done) => {
         this.#write({ type: 'identity', identity }, undefined, done);
       },
+      read: (load, done) => {
+        const tell = this.#teller();
+        this.#host.disk.read(load, (error, entries) => tell(() => done(error, entries)));
+      },
       snapshots: this.#snapshots(),
+      history: this.#host.disk.history.open(this.#runFile),
       freeBytes: (done) => {
         this.process.defer(() => {
           done(this.#host.disk.freeBytes);
@@ -266,12 +274,7 @@ export class NodeIncarnation implements NodeListener {
   #snapshots(): SnapshotFiles {
     const { disk } = this.#host;
     return new SnapshotFiles(disk.directory, {
-      run: (work, done) => {
-        const tell = this.#teller();
-        disk.runFile(work, (error) => {
-          tell(() => done(error));
-        });
-      },
+      run: this.#runFile,
       onMade: (snapshot, file) => {
         const { node } = this;
         const state = this.#stateAt(indexIn(file.parts));
@@ -281,6 +284,13 @@ export class NodeIncarnation implements NodeListener {
       },
     });
   }
+
+  readonly #runFile = (work: FileOperation, done: (error: Error | undefined) => void): void => {
+    const tell = this.#teller();
+    this.#host.disk.runFile(work, (error) => {
+      tell(() => done(error));
+    });
+  };
 
   /** Delivers a disk completion to this process, unless it has exited. */
   #teller(): (input: () => void) => void {
@@ -309,6 +319,18 @@ export class NodeIncarnation implements NodeListener {
   }
 }
 
+/** So few events stay in memory that most replays read the history on disk. */
+const RECENT_EVENTS_MAX = 16;
+
+function summaryOf(entries: readonly Entry[]): UnloadedEntries {
+  return {
+    terms: entries.map(({ term }) => term),
+    clusterTimesMs: entries.map(({ clusterTimeMs }) => clusterTimeMs),
+    payloadBytes: entries.map(({ payload }) => payload.length),
+    selected: entries.filter(({ kind }) => kind === 'configuration'),
+  };
+}
+
 function optionsOf(
   { id, disk }: IncarnationHost,
   content: DiskContent,
@@ -324,7 +346,7 @@ function optionsOf(
     members,
     incarnation,
     identity: cluster,
-    loaded: { hardState, start: disk.logStart, entries },
+    loaded: { hardState, start: disk.logStart, unloaded: summaryOf(entries), entries: [] },
     reads: profile.reads,
     heartbeatMs: profile.heartbeatMs,
     electionTimeoutMs: profile.electionTimeoutMs,
@@ -333,7 +355,8 @@ function optionsOf(
     hash: clusterHash,
     limits: {
       ...DEFAULT_SERVER_LIMITS,
-      windowEventsMax,
+      windowEventsMax: Math.min(Math.ceil(windowEventsMax / 4), RECENT_EVENTS_MAX),
+      historyEventsMax: windowEventsMax,
       pipelinedRequestsMax,
       ...serverLimitsOf(snapshots),
     },

@@ -3,6 +3,7 @@ import {
   type Entry,
   type HardState,
   type LogIndex,
+  type LogLoad,
   type LogStart,
   type LogWrite,
   NO_INDEX,
@@ -13,6 +14,7 @@ import { type DiskWrite, type DriverFault, SimulatedDisk } from '../../../kernel
 import type { Booking, EventQueue } from '../../../kernel/event-queue.js';
 import type { RandomStream } from '../../../kernel/random.js';
 import type { FaultKind, Landed } from '../plan.js';
+import { HistoryDirectory } from './history-files.js';
 import { incarnationOf } from './identity.js';
 import { type FileOperation, SnapshotDirectory } from './snapshot-files.js';
 
@@ -52,6 +54,13 @@ interface DiskLoss {
 /** The percentage of failed writes that still reach the disk. */
 const FAILED_YET_LANDED_PERCENT = 50;
 
+/** The percentage of log reads that fail while the next write is set to fail. */
+const FAILED_READ_PERCENT = 50;
+
+/** How many crashes corrupt a history file, and how many unsynced changes a crash undoes. */
+const HISTORY_DAMAGED_PERCENT = 20;
+const HISTORY_UNDONE_PERCENT = 30;
+
 /**
  * A host's disk. One write is in flight at a time and is durable on completion. The disk can be
  * slow, full, failing, corrupted or wiped.
@@ -59,6 +68,7 @@ const FAILED_YET_LANDED_PERCENT = 50;
 export class StormDisk implements DiskProbe {
   /** The snapshot files. */
   readonly directory: SnapshotDirectory = new SnapshotDirectory();
+  readonly history: HistoryDirectory = new HistoryDirectory();
   readonly #options: StormDiskOptions;
   #content: SimulatedDisk;
   /** The acknowledged contents before the disk was damaged or wiped, kept for the checkers. */
@@ -187,6 +197,26 @@ export class StormDisk implements DiskProbe {
     this.#fileWork.add(booking);
   }
 
+  /** Reads log entries as they are now. It fails if the log is damaged or the disk is failing. */
+  read(
+    { after, through }: LogLoad,
+    done: (error: DiskFault | undefined, entries: readonly Entry[]) => void,
+  ): void {
+    const { eventQueue, fileDraws } = this.#options;
+    const entries: Entry[] = [];
+    for (let index = after + 1; index <= through; index += 1) {
+      const entry = this.#content.entryAt(index as LogIndex);
+      if (entry !== undefined) entries.push(entry);
+    }
+    const fails = this.isDamaged || (this.#failsNext && fileDraws.percent(FAILED_READ_PERCENT));
+    const tookMs = fileDraws.between(CACHED_MS[0], this.#options.writeMs[1]) + this.#extraMs;
+    const booking = eventQueue.at(eventQueue.nowMs + tookMs, () => {
+      this.#fileWork.delete(booking);
+      done(fails ? new DiskFault('DISK_FAILED') : undefined, entries);
+    });
+    this.#fileWork.add(booking);
+  }
+
   // ---- faults ----
 
   /** Simulates a crash. The write in flight is never acknowledged. */
@@ -197,6 +227,11 @@ export class StormDisk implements DiskProbe {
     for (const booking of this.#fileWork) booking.cancel();
     this.#fileWork.clear();
     this.directory.cut(this.#options.fileDraws.next());
+    const { fileDraws } = this.#options;
+    this.history.cut(() => fileDraws.percent(HISTORY_UNDONE_PERCENT));
+    if (fileDraws.percent(HISTORY_DAMAGED_PERCENT)) {
+      this.history.damage(Math.floor(fileDraws.between(0, 1_000)));
+    }
     const hasLanded = pending !== undefined && landed === 'whole';
     if (hasLanded) this.#land(pending.content);
     if (pending !== undefined && landed === 'torn') {
@@ -289,6 +324,7 @@ export class StormDisk implements DiskProbe {
     this.#lastBatchFrom = NO_INDEX;
     this.#damagedIndex = undefined;
     this.directory.clear();
+    this.history.clear();
   }
 
   get #baseIndex(): number {

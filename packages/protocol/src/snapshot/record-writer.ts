@@ -1,0 +1,104 @@
+import type { KeyRecord } from '@raftd/coordinator';
+import { pack } from '../wire/pack.js';
+
+const SCRATCH_BYTES = 2 * 1024 * 1024;
+/** The most that a number, a header or nil takes. */
+const SCALAR_BYTES = 9;
+
+let scratch: Buffer | undefined;
+
+/**
+ * Writes MessagePack that consists mostly of key records, with the same bytes as `pack`. It is
+ * several times faster for those, because it copies keys and values without making an array of
+ * each. All writers share one buffer, so finish one before starting the next.
+ */
+export class RecordWriter {
+  #buffer: Buffer = (scratch ??= Buffer.allocUnsafeSlow(SCRATCH_BYTES));
+  #at = 0;
+
+  /** The bytes so far. They are valid until another writer is used. */
+  get bytes(): Uint8Array {
+    return this.#buffer.subarray(0, this.#at);
+  }
+
+  /** Starts an array. Its items follow. */
+  array(length: number): void {
+    if (length < 0x10) this.byte(0x90 + length);
+    else if (length < 0x10000) this.#sized(0xdc, length, 2);
+    else this.#sized(0xdd, length, 4);
+  }
+
+  byte(value: number): void {
+    this.#reserve(1);
+    this.#buffer[this.#at] = value;
+    this.#at += 1;
+  }
+
+  /** Writes an integer from 0 to 2^53 − 1. */
+  natural(value: number): void {
+    if (value < 0x80) this.byte(value);
+    else if (value <= 0xffffffff) this.#smallest(0xcc, value);
+    else {
+      this.byte(0xcb);
+      this.#reserve(SCALAR_BYTES);
+      this.#at = this.#buffer.writeDoubleBE(value, this.#at);
+    }
+  }
+
+  /** Writes any array, through `pack`. */
+  row(fields: readonly unknown[]): void {
+    this.#copy(pack(fields));
+  }
+
+  /** Writes the same as `row(packKeyRecord(record))`. */
+  keyRecord(record: KeyRecord): void {
+    const { valueLatin1, lease } = record;
+    this.array(6);
+    this.#byteString(record.key);
+    if (valueLatin1 !== undefined) this.#byteString(valueLatin1);
+    else {
+      this.#smallest(0xc4, record.value.length);
+      this.#copy(record.value);
+    }
+    this.natural(record.createRevision);
+    this.natural(record.modRevision);
+    this.natural(record.version);
+    if (lease === undefined) this.byte(0xc0);
+    else this.#copy(pack([lease]).subarray(1));
+  }
+
+  #byteString(text: string): void {
+    this.#smallest(0xc4, text.length);
+    this.#reserve(text.length);
+    this.#at += this.#buffer.write(text, this.#at, text.length, 'latin1');
+  }
+
+  #copy(bytes: Uint8Array): void {
+    this.#reserve(bytes.length);
+    this.#buffer.set(bytes, this.#at);
+    this.#at += bytes.length;
+  }
+
+  /** Writes `value` in 1, 2 or 4 bytes. The tokens for those sizes start at `token`. */
+  #smallest(token: number, value: number): void {
+    if (value < 0x100) this.#sized(token, value, 1);
+    else if (value < 0x10000) this.#sized(token + 1, value, 2);
+    else this.#sized(token + 2, value, 4);
+  }
+
+  #sized(token: number, value: number, bytes: number): void {
+    this.#reserve(SCALAR_BYTES);
+    const buffer = this.#buffer;
+    const at = this.#at;
+    buffer[at] = token;
+    for (let byte = bytes, rest = value; byte > 0; byte -= 1, rest >>>= 8) buffer[at + byte] = rest;
+    this.#at = at + 1 + bytes;
+  }
+
+  #reserve(bytes: number): void {
+    if (this.#at + bytes <= this.#buffer.length) return;
+    const larger = Buffer.allocUnsafeSlow(2 * (this.#at + bytes));
+    larger.set(this.bytes);
+    this.#buffer = larger;
+  }
+}

@@ -1,0 +1,92 @@
+import type { ChangeHistory, Changes } from '@raftd/protocol';
+import type { ServerLimits } from '../options.js';
+import { EventWindow } from '../watches/event-window.js';
+import type { Span, StoredHistory } from './stored-history.js';
+
+/** The part of a stored history that is also kept in memory. */
+const RECENT_EVENTS = 5_000;
+const RECENT_BYTES = 8 * 1024 * 1024;
+
+/** How many decoded blocks are kept while watches catch up, so that they share the reads. */
+const CACHED_SPANS = 4;
+
+/** The changes that a node can replay: recent ones from memory, and older ones from disk. */
+export class History implements ChangeHistory {
+  /** The number of events that the history keeps. */
+  readonly eventsMax: number;
+  readonly #window: EventWindow;
+  readonly #stored: StoredHistory | undefined;
+  readonly #onRead: () => void;
+  /** Oldest read first. */
+  #cached: Span[] = [];
+  #isReading = false;
+
+  /** `onRead` is called when changes that `from` could not return have been read. */
+  constructor(limits: ServerLimits, stored?: StoredHistory, onRead: () => void = () => undefined) {
+    const { windowEventsMax, windowBytesMax } = limits;
+    this.eventsMax = stored?.eventsMax ?? windowEventsMax;
+    this.#stored = stored;
+    this.#onRead = onRead;
+    this.#window =
+      stored === undefined
+        ? new EventWindow(windowEventsMax, windowBytesMax)
+        : new EventWindow(
+            Math.min(windowEventsMax, RECENT_EVENTS, stored.eventsMax),
+            Math.min(windowBytesMax, RECENT_BYTES),
+          );
+  }
+
+  /** The oldest revision that a watch can start from. */
+  get lowestRevision(): number {
+    const { lowestRevision } = this.#window;
+    if (this.#stored === undefined) return lowestRevision;
+    return Math.min(lowestRevision, this.#stored.after + 1);
+  }
+
+  push(changes: Changes): void {
+    this.#window.push(changes);
+    this.#stored?.push(changes);
+  }
+
+  /** Continues after a snapshot restore to `revision`. `last` holds that revision's changes. */
+  restartAfter(revision: number, last: Changes | undefined): void {
+    this.#window.restartAfter(last === undefined ? revision : revision - 1);
+    if (last !== undefined) this.#window.push(last);
+    this.#stored?.restartAfter(revision);
+  }
+
+  /** All changes after `revision`, or undefined if some of them are not in memory. */
+  changesAfter(revision: number): Iterable<Changes> | undefined {
+    return this.#window.changesAfter(revision);
+  }
+
+  /**
+   * Returns the next changes from `revision` on, which must be applied and at least
+   * `lowestRevision`. They may end before or after the applied revision. Returns undefined if they
+   * must be read from disk first.
+   */
+  from(revision: number): Iterable<Changes> | undefined {
+    const recent = this.#window.changesAfter(revision - 1);
+    if (recent !== undefined || this.#stored === undefined) return recent;
+    const span =
+      this.#stored.openSpan(revision) ?? this.#cached.find((one) => holds(one, revision));
+    if (span !== undefined) return span.changes.filter((one) => one.revision >= revision);
+    if (this.#isReading) return undefined;
+    this.#isReading = true;
+    this.#stored.read(revision, (read) => {
+      this.#isReading = false;
+      if (read !== undefined) this.#cached = [...this.#cached.slice(1 - CACHED_SPANS), read];
+      this.#onRead();
+    });
+    return undefined;
+  }
+
+  /** Frees the blocks that were read from disk. */
+  dropCached(): void {
+    if (this.#cached.length > 0) this.#cached = [];
+  }
+}
+
+function holds({ after, changes }: Span, revision: number): boolean {
+  return revision > after && revision <= (changes.at(-1)?.revision ?? after);
+}

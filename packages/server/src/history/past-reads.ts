@@ -1,0 +1,193 @@
+import type {
+  ChangeEvent,
+  ChangeHistory,
+  Changes,
+  EtcdOperation,
+  Query,
+  Revision,
+} from '@raftd/protocol';
+import type { ServerLimits } from '../options.js';
+import type { Timers } from '../ports.js';
+import { eventBytes } from '../requests/sizes.js';
+import type { History } from './history.js';
+import type { StoredHistory } from './stored-history.js';
+
+/** How long a finished scan is kept for the next page of its range. */
+const KEPT_MS = 1_000;
+
+type Range = Pick<Extract<EtcdOperation, { type: 'range' }>, 'start' | 'end' | 'revision'>;
+
+/** What a range needs in order to be rolled back to its revision. */
+interface Undo {
+  readonly range: Range;
+  /** For each key that has changed since, an event with the record that it had then. */
+  readonly events: Map<string, ChangeEvent>;
+}
+
+interface Scan {
+  readonly undos: readonly Undo[];
+  /** The last revision that was scanned. */
+  through: number;
+  bytes: number;
+}
+
+/** A query that waits for the history on disk. */
+export interface PastRead {
+  readonly query: Query;
+  isWanted(): boolean;
+  /**
+   * Must run the query before it returns. `history` is undefined if the old records of the query's
+   * ranges exceed `bytesMax`.
+   */
+  answer(history: ChangeHistory | undefined): void;
+}
+
+/**
+ * Prepares reads of revisions that are no longer in memory. It serves one query at a time and scans
+ * one block per loop iteration, so that a long history does not stall the node.
+ */
+export class PastReads {
+  readonly bytesMax: number;
+  readonly #history: History;
+  readonly #stored: StoredHistory;
+  readonly #timers: Timers;
+  readonly #wake: () => void;
+  readonly #queue: PastRead[] = [];
+  /** The last finished scan. The next page of a large range can continue from it. */
+  #last: Scan | undefined;
+  #cancelExpiry: (() => void) | undefined;
+
+  constructor(
+    history: History,
+    stored: StoredHistory,
+    limits: ServerLimits,
+    timers: Timers,
+    wake: () => void,
+  ) {
+    this.#history = history;
+    this.#stored = stored;
+    this.bytesMax = limits.windowBytesMax;
+    this.#timers = timers;
+    this.#wake = wake;
+  }
+
+  /** Whether the query reads a revision that is only on disk. */
+  needs(query: Query): boolean {
+    return query.type === 'etcd-read' && this.#storedRanges(query.txn).length > 0;
+  }
+
+  add(read: PastRead): void {
+    this.#queue.push(read);
+    if (this.#queue.length === 1) this.#serve();
+  }
+
+  stop(): void {
+    this.#cancelExpiry?.();
+  }
+
+  #keep(scan: Scan): void {
+    this.#last = scan;
+    this.#cancelExpiry?.();
+    this.#cancelExpiry = this.#timers.after(KEPT_MS, () => {
+      this.#last = undefined;
+    });
+  }
+
+  #storedRanges(operation: EtcdOperation): readonly Range[] {
+    const { lowestRevision } = this.#history;
+    return pastRanges(operation).filter(
+      ({ revision }) =>
+        revision + 1 >= lowestRevision && this.#history.changesAfter(revision) === undefined,
+    );
+  }
+
+  #serve(): void {
+    for (let [read] = this.#queue; read !== undefined; [read] = this.#queue) {
+      if (!this.#advance(read, this.#begin(read.query))) return;
+      this.#queue.shift();
+    }
+  }
+
+  #begin(query: Query): Scan {
+    // Include the ranges that are still in memory, because they may leave it during the scan.
+    const ranges = (query.type === 'etcd-read' ? pastRanges(query.txn) : []).filter(
+      ({ revision }) => revision + 1 >= this.#history.lowestRevision,
+    );
+    const last = this.#last;
+    const isCovered = (range: Range): boolean =>
+      last?.undos.some((undo) => covers(undo.range, range)) === true;
+    if (last !== undefined && ranges.every(isCovered)) return last;
+    const undos = ranges.map((range) => ({ range, events: new Map<string, ChangeEvent>() }));
+    return { undos, through: Math.min(...ranges.map(({ revision }) => revision)), bytes: 0 };
+  }
+
+  /** Scans until the rest is in memory, then answers. Returns false if it waits for the disk. */
+  #advance(read: PastRead, scan: Scan): boolean {
+    if (!read.isWanted() || scan.bytes > this.bytesMax) {
+      read.answer(undefined);
+      return true;
+    }
+    const next = scan.through + 1;
+    const isStored =
+      next >= this.#history.lowestRevision &&
+      this.#history.changesAfter(scan.through) === undefined;
+    const open = isStored ? this.#stored.openSpan(next) : undefined;
+    if (isStored && open === undefined) {
+      this.#stored.read(next, (span) => {
+        if (span !== undefined) collect(scan, span.changes);
+        if (!this.#advance(read, scan)) return;
+        this.#queue.shift();
+        this.#serve();
+        this.#wake();
+      });
+      return false;
+    }
+    if (open !== undefined) collect(scan, open.changes);
+    this.#keep(scan);
+    read.answer({ changesAfter: (revision) => this.#changesAfter(scan, revision) });
+    return true;
+  }
+
+  #changesAfter({ undos, through }: Scan, revision: number): Iterable<Changes> | undefined {
+    if (revision >= through) return this.#history.changesAfter(revision);
+    const recent = this.#history.changesAfter(through);
+    const own = undos.filter(({ range }) => range.revision === revision);
+    if (recent === undefined || own.length === 0) return undefined;
+    const events = own.flatMap((undo) => [...undo.events.values()]);
+    return [{ revision: through as Revision, events }, ...recent];
+  }
+}
+
+function pastRanges(operation: EtcdOperation): readonly Range[] {
+  if (operation.type === 'range') return operation.revision > 0 ? [operation] : [];
+  if (operation.type !== 'txn') return [];
+  return [...operation.success, ...operation.failure].flatMap(pastRanges);
+}
+
+function covers(outer: Range, inner: Range): boolean {
+  const endsWithin = outer.end === undefined || (inner.end !== undefined && inner.end <= outer.end);
+  return outer.revision === inner.revision && outer.start <= inner.start && endsWithin;
+}
+
+function collect(scan: Scan, block: readonly Changes[]): void {
+  for (const { revision, events } of block) {
+    if (revision <= scan.through) continue;
+    scan.through = revision;
+    for (const undo of scan.undos) {
+      if (revision > undo.range.revision) for (const one of events) scan.bytes += note(undo, one);
+    }
+  }
+}
+
+/** Keeps the first change of each key in the range. Returns the bytes that this adds. */
+function note({ range, events }: Undo, event: ChangeEvent): number {
+  if (event.type !== 'put' && event.type !== 'delete') return 0;
+  const key = event.type === 'put' ? event.record.key : event.key;
+  if (key < range.start || (range.end !== undefined && key >= range.end)) return 0;
+  if (events.has(key)) return 0;
+  // Copy the value, because it shares its buffer with values that are not needed.
+  const previous = event.previous && { ...event.previous, value: event.previous.value.slice() };
+  const undo = { type: 'delete', key, reason: 'user', previous } as const;
+  events.set(key, undo);
+  return eventBytes(undo);
+}

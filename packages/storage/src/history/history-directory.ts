@@ -1,0 +1,152 @@
+import { open, readdir, readFile, rename, stat, unlink } from 'node:fs/promises';
+import { join } from 'node:path';
+import { crc32 } from 'node:zlib';
+import { makeDirectory } from '../directory/directory.js';
+import { diskError } from '../disk-error.js';
+import { damaged, type StorageError } from '../storage-error.js';
+
+/** One file of history. It holds the changes of the revisions in (after, through]. */
+export interface HistoryBlock {
+  readonly after: number;
+  readonly through: number;
+  readonly events: number;
+  readonly bytes: number;
+}
+
+type Done = (error: StorageError | undefined) => void;
+
+const NAME = /^([0-9a-f]{8})-(\d+)-(\d+)-(\d+)(\.part)?$/;
+const CHECKSUM_BYTES = 4;
+
+/**
+ * The event history, as files that never change. A file gets its name only once it is synced. Its
+ * checksum covers that name, which includes a hash of the data directory's id. History that is left
+ * from before a restore or a rejoin is therefore never used.
+ */
+export class HistoryDirectory {
+  /** The blocks that existed when the directory was opened, in no particular order. */
+  readonly found: HistoryBlock[] = [];
+  readonly #path: string;
+  readonly #owner: string;
+  readonly #running = new Set<Promise<unknown>>();
+  /** Writes wait for earlier removals, because they may use the same name. */
+  #removals: Promise<unknown> = Promise.resolve();
+  #exists = false;
+
+  private constructor(path: string, incarnation: string) {
+    this.#path = path;
+    this.#owner = crc32(incarnation).toString(16).padStart(8, '0');
+  }
+
+  /** Never fails, because a node can run without its history. Writes report a lasting fault. */
+  static async open(path: string, incarnation: string): Promise<HistoryDirectory> {
+    const directory = new HistoryDirectory(path, incarnation);
+    const names = await readdir(path).catch(() => []);
+    await Promise.allSettled(names.map((name) => directory.#find(name)));
+    return directory;
+  }
+
+  write(block: HistoryBlock, bytes: Uint8Array, done: Done): void {
+    this.#run(this.#write(this.#nameOf(block), bytes), 'writing the history', done);
+  }
+
+  read(
+    block: HistoryBlock,
+    done: (error: StorageError | undefined, bytes: Uint8Array | undefined) => void,
+  ): void {
+    this.#run(this.#read(this.#nameOf(block)), 'reading the history', done);
+  }
+
+  /** Makes the names of the written blocks durable. */
+  sync(done: Done): void {
+    this.#run(this.#sync(), 'syncing the history', done);
+  }
+
+  /** Deletes a block in the background. If that fails, the next start finds it again. */
+  remove(block: HistoryBlock): void {
+    const removal = unlink(join(this.#path, this.#nameOf(block))).catch(() => undefined);
+    this.#removals = this.#removals.then(() => removal);
+  }
+
+  async close(): Promise<void> {
+    await Promise.all(this.#running);
+    await this.#removals;
+  }
+
+  async #find(name: string): Promise<void> {
+    const [, owner, after, through, events, part] = NAME.exec(name) ?? [];
+    if (owner === undefined) return;
+    const path = join(this.#path, name);
+    if (owner !== this.#owner || part !== undefined) return unlink(path);
+    const bytes = Math.max(0, (await stat(path)).size - CHECKSUM_BYTES);
+    this.found.push({
+      after: Number(after),
+      through: Number(through),
+      events: Number(events),
+      bytes,
+    });
+  }
+
+  async #write(name: string, bytes: Uint8Array): Promise<void> {
+    await this.#removals;
+    if (!this.#exists) makeDirectory(this.#path);
+    this.#exists = true;
+    const checksum = Buffer.alloc(CHECKSUM_BYTES);
+    checksum.writeUInt32BE(crc32(bytes, crc32(name)));
+    const part = join(this.#path, `${name}.part`);
+    try {
+      const file = await open(part, 'w');
+      try {
+        const { bytesWritten } = await file.writev([checksum, bytes]);
+        if (bytesWritten < CHECKSUM_BYTES + bytes.length) throw shortWrite();
+        await file.datasync();
+      } finally {
+        await file.close();
+      }
+      await rename(part, join(this.#path, name));
+    } catch (cause) {
+      this.#exists = false;
+      await unlink(part).catch(() => undefined);
+      throw cause;
+    }
+  }
+
+  async #read(name: string): Promise<Uint8Array> {
+    const content = await readFile(join(this.#path, name));
+    const bytes = content.subarray(CHECKSUM_BYTES);
+    if (bytes.length > 0 && content.readUInt32BE() === crc32(bytes, crc32(name))) return bytes;
+    throw damaged(`the history file ${name} has the wrong checksum`);
+  }
+
+  async #sync(): Promise<void> {
+    if (!this.#exists && this.found.length === 0) return;
+    const directory = await open(this.#path, 'r');
+    try {
+      await directory.sync();
+    } finally {
+      await directory.close();
+    }
+  }
+
+  #nameOf({ after, through, events }: HistoryBlock): string {
+    return `${this.#owner}-${after}-${through}-${events}`;
+  }
+
+  #run<T>(
+    work: Promise<T>,
+    doing: string,
+    done: (error: StorageError | undefined, result: T | undefined) => void,
+  ): void {
+    const running = work.then(
+      (result) => done(undefined, result),
+      (cause: unknown) => done(diskError(cause, doing), undefined),
+    );
+    this.#running.add(running);
+    void running.finally(() => this.#running.delete(running));
+  }
+}
+
+/** A write to a regular file is cut short only if the disk is full. */
+function shortWrite(): Error {
+  return Object.assign(new Error('ENOSPC: no space left on device, write'), { code: 'ENOSPC' });
+}
