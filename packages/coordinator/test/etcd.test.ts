@@ -254,7 +254,7 @@ test('first and last keys are found in more keys than may be sorted', () => {
   expect(first({ maxMod: 3, limit: 0 })).toBe('a');
   expect(times(101, { sortBy: 'version', limit: 9 }).refusal.field).toBe('scannedKeys');
   for (const options of [{ maxMod: 1 }, { sortBy: 'version', limit: 1 }])
-    expect(times(800, options).refusal.field).toBe('scannedKeys');
+    expect(times(400, options).refusal.field).toBe('scannedKeys');
 });
 
 test.each([

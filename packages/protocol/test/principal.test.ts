@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { packReply, readReply } from '../src/frames/replies.js';
 import {
   DEFAULT_WIRE_LIMITS as limits,
   decodeClientFrame,
@@ -60,4 +61,16 @@ test.each([2, 3])('a version %i client is sent only codes and fields that it kno
   };
   const reply = sent({ type: 'query', result: { type: 'election-history', revision: 1, history } });
   expect(reply.result.history.handOvers).toEqual([handOver]);
+});
+
+test('a client before version 5 is not sent permissions for key ranges', () => {
+  const permissions = [
+    { access: 'read', prefix: 'a' },
+    { access: 'read', prefix: 'k', end: '' },
+  ];
+  const auth = { enabled: true, users: [], roles: [{ name: 'r', permissions }] };
+  const body = { type: 'query', result: { type: 'auth-show', revision: 1, auth } };
+  const shown = (version) =>
+    readReply(packReply({ requestId: 1, body }, version), version).body.result.auth.roles[0];
+  expect([shown(4).permissions, shown(5).permissions]).toEqual([[permissions[0]], permissions]);
 });

@@ -223,6 +223,10 @@ test('--client-cert-auth refuses clients without a certificate, except probes', 
   await using cluster = await startCluster({ nodes: 1, secure: true, flags });
   await using admin = await connect(cluster.endpoints, cluster.admin);
   await admin.auth.disable();
+  for (const more of [[], [...cluster.certificates.flags('n1'), '--tls-mode', 'optional']]) {
+    const checked = await run('raftd', ['--check-config', '--client-cert-auth', ...more]);
+    expect(checked).toMatchObject({ code: 2, stderr: expect.stringContaining('TLS') });
+  }
   const { ca, cert, key } = cluster.certificates.of('admin');
   const url = `https://${cluster.address('n1')}`;
   const ctl = (...args) =>

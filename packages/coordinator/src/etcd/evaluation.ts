@@ -43,7 +43,7 @@ const SCAN_TOO_LARGE: Refusal = {
 const BYTES_PER_SCANNED_KEY = 128;
 
 /** From `ETCD_LIMITS_FROM_LEVEL`, a key that is visited but not sorted counts as this much. */
-const VISITED_KEY = 1 / 8;
+const VISITED_KEY = 1 / 4;
 
 const NO_BUDGET: Budget = { visit: () => true, keep: () => true };
 

@@ -26,11 +26,8 @@ const MESSAGE_BYTES_MAX = 2 * 1024 * 1024;
 /** HTTP/2 lets a client send this much to a stream that is not being read. */
 const WINDOW_BYTES = 64 * 1024;
 
-const RESPONSE_HEADERS = {
-  ':status': 200,
-  'content-type': 'application/grpc+proto',
-  'grpc-accept-encoding': 'identity',
-};
+const RESPONSE_HEADERS = { ':status': 200, 'content-type': 'application/grpc+proto' };
+const REFUSAL_HEADERS = { ...RESPONSE_HEADERS, 'grpc-accept-encoding': 'identity' };
 
 const RESPONSE_OPTIONS = { waitForTrailers: true, sendDate: false };
 
@@ -48,13 +45,14 @@ export function serveCall(
   limit: StreamLimit,
   stream: ServerHttp2Stream,
   headers: IncomingHttpHeaders,
+  rawHeaders: readonly string[],
 ): void {
   // A reset by the client is reported as an error, and then as `close`.
   stream.on('error', ignore);
   // The client may have reset the stream in the same packet that opened it.
   if (!isOpen(stream)) return void stream.resume();
   // Node.js applies the limit on headers only once the client has acknowledged it.
-  const bytes = headerBytes(headers);
+  const bytes = rawHeaders.reduce((sum, text) => sum + text.length, 0);
   if (bytes > HEADER_BYTES_MAX) return stream.respond({ ':status': 431 }, { endStream: true });
   if (!headers['content-type']?.startsWith('application/grpc'))
     return stream.respond({ ':status': 415 }, { endStream: true });
@@ -99,7 +97,7 @@ function sendStatus(
   const message = error && { 'grpc-message': encodeURI(Buffer.from(error.message).toString()) };
   const status = { 'grpc-status': error?.code ?? 0, ...message };
   if (!stream.headersSent)
-    return stream.respond({ ...RESPONSE_HEADERS, ...status }, { endStream: true });
+    return stream.respond({ ...REFUSAL_HEADERS, ...status }, { endStream: true });
   const sendTrailers = guard(() => isOpen(stream) && stream.sendTrailers(status));
   stream.once('wantTrailers', sendTrailers).end();
 }
@@ -326,10 +324,4 @@ class GrpcCall implements Incoming {
     this.#openParts -= 1;
     if (this.#openParts === 0) this.memory.release();
   }
-}
-
-function headerBytes(headers: IncomingHttpHeaders): number {
-  let bytes = 0;
-  for (const name in headers) bytes += name.length + String(headers[name]).length;
-  return bytes;
 }

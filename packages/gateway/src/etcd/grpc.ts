@@ -1,4 +1,10 @@
-import { createServer, type Http2Server, type ServerHttp2Session } from 'node:http2';
+import {
+  createServer,
+  type Http2Server,
+  type IncomingHttpHeaders,
+  type ServerHttp2Stream,
+  type ServerHttp2Session,
+} from 'node:http2';
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import { verifiedCertificate } from '@raftd/transport';
@@ -53,7 +59,10 @@ export function serveGrpc(pool: BackendPool): (socket: Socket) => void {
     const limit = new StreamLimit(session);
     session.on(
       'stream',
-      connection.guard((stream, headers) => serveCall(pool, connection, limit, stream, headers)),
+      connection.guard(
+        (stream: ServerHttp2Stream, headers: IncomingHttpHeaders, _: number, raw: string[] = []) =>
+          serveCall(pool, connection, limit, stream, headers, raw),
+      ),
     );
     keepAlive(session, connection);
   };
