@@ -192,8 +192,8 @@ export const REPLICATION_BUGS: readonly Mutant[] = [
   mutant('P08', 'a', 'applies the last entry twice', {
     file: COMMIT,
     anchor: 'return sliceEntries(state.log, from, through);',
-    replacement: `const after = Math.max(lastUnloaded(state.log), from - 1) as LogIndex;
-  return sliceEntries(state.log, after, through);`,
+    replacement: `const entries = sliceEntries(state.log, from, through);
+  return [...entries, ...entries.slice(-1)];`,
     caughtBy: ['S5'],
   }),
   mutant('P19', 'b', 'never updates its catch-up target, so it cannot detect lag', {
