@@ -384,7 +384,7 @@ export const STORAGE_BUGS: readonly Mutant[] = [
     anchor: '    if (error !== undefined) {',
     replacement: `    if (error !== undefined && !error.message.startsWith('ENOSPC')) {`,
     caughtBy: ['S3', 'S7', 'S15', 'S16', 'S33'],
-    quickSeed: 2,
+    quickSeed: 8,
     faults: ['disk-full'],
     needs: 'disk-full',
   }),

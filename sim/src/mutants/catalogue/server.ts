@@ -224,7 +224,7 @@ export const SERVER_MEMBER_BUGS: readonly Mutant[] = [
     anchor: 'writer.checksum !== result.checksum || writer.parts',
     replacement: 'writer.parts',
     caughtBy: ['I17', 'L5'],
-    quickSeed: 2,
+    quickSeed: 14,
     faults: ['altered-part', 'partition', 'rejoin'],
     needs: 'altered-part',
   }),

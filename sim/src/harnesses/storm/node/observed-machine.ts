@@ -153,16 +153,20 @@ export class ObservedMachine implements StateMachine {
 const NONE: readonly LeaseId[] = [];
 
 /**
- * Returns the leases that an expiry entry named and that no longer exist. This needs a query,
- * because the expiry of an unused lease produces no change event.
+ * Returns the leases that an expiry or a release named and that no longer exist. This needs a
+ * query, because the end of an unused lease produces no change event.
  */
 export function leasesGone(
   machine: Pick<Coordinator, 'query'>,
   payload: Uint8Array,
   result: CommandResult,
 ): readonly LeaseId[] {
-  if (result.type !== 'done' || payload.length === 0) return NONE;
+  if ((result.type !== 'done' && result.type !== 'withdraw') || payload.length === 0) return NONE;
   const decoded = decodeCommand(payload);
+  if (decoded.ok && decoded.value.command.type === 'release') {
+    const { lease } = decoded.value.command;
+    return isThere(machine, lease) ? NONE : [lease];
+  }
   if (!decoded.ok || decoded.value.command.type !== 'expire-leases') return NONE;
   return decoded.value.command.leases
     .map(({ lease }) => lease)
