@@ -87,6 +87,21 @@ it('an acquire stays cancelled if its release overtakes it while an older comman
   expect(cluster.state.election('l')).toBeUndefined();
 });
 
+it('an unanswered acquire whose release times out is undone by revoking its lease', async () => {
+  const { world, cluster, client } = await start();
+  cluster.node(1).script = (request, usual) => {
+    if (isAcquire(request)) return void usual();
+    return request.logged?.command.type === 'release' ? undefined : usual();
+  };
+  const stop = new AbortController();
+  watchOutcome(client.lock('l').acquire({ ttlMs: 60_000, signal: stop.signal }));
+  await world.advance(10);
+  expect(cluster.state.leases.size).toBe(1);
+  stop.abort();
+  await world.advance(6_000);
+  expect(cluster.state.leases.size).toBe(0);
+});
+
 it('a lock whose reply comes after its deadline is released, not used', async () => {
   const { world, cluster, client } = await start();
   cluster.node(1).answerDelayMs = 600;

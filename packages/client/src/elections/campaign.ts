@@ -9,7 +9,13 @@ import { checkGrace } from '../leases/grace.js';
 import { grantLease } from '../leases/grant-lease.js';
 import { type HealthOptions, keepHealthy, untilHealthy } from '../leases/health.js';
 import { LeaseShare } from '../leases/held-lease.js';
-import { afterWithdrawal, endCampaign, release, type RequestId } from '../leases/lease-commands.js';
+import {
+  afterRelease,
+  afterWithdrawal,
+  endCampaign,
+  release,
+  type RequestId,
+} from '../leases/lease-commands.js';
 import { heldLeaseOf, type Lease, TTL_DEFAULT_MS } from '../leases/lease.js';
 import type { WaitingCampaign } from '../metrics.js';
 import { traced, type TracedOperation } from '../tracing.js';
@@ -249,8 +255,10 @@ class Campaign {
     const campaignId = core.ports.randomId() as CampaignId;
     const [ttlMs, graceMs] = [this.#ttlMs, this.#given.graceMs];
     const name = { election, lease, campaignId };
-    const undo = (request: RequestId): void =>
-      core.background(this.#withdraw(() => release(core, name, request)));
+    const undo = (request: RequestId): void => {
+      const withdrawal = this.#withdraw(() => release(core, name, request));
+      core.background(afterRelease(core, lease, withdrawal));
+    };
     return acquire(
       core,
       // Every field is listed, because object spread is slow on Node.js 20.

@@ -216,6 +216,20 @@ export async function revoke(
   }
 }
 
+/** Revokes the lease if the `release` command that should have ended it fails. */
+export async function afterRelease(
+  core: CallContext,
+  lease: LeaseId,
+  releasing: Promise<unknown>,
+): Promise<void> {
+  try {
+    await releasing;
+  } catch (error) {
+    await revoke(core, lease);
+    throw error;
+  }
+}
+
 const WITHDRAW_AGAIN_MS = 250;
 
 /**
@@ -230,13 +244,8 @@ export async function afterWithdrawal(
   withdrawal: Promise<unknown>,
 ): Promise<void> {
   if (!(lease instanceof LeaseShare)) {
-    let isEnded = false;
-    try {
-      await withdrawal;
-      isEnded = lease.isAcquired;
-    } finally {
-      if (!isEnded) await revoke(core, name.lease);
-    }
+    if (lease.isAcquired) await afterRelease(core, name.lease, withdrawal);
+    else await withdrawal.finally(() => revoke(core, name.lease));
     return;
   }
   for (let attempt = withdrawal; ; attempt = withdraw(core, name)) {
