@@ -54,6 +54,8 @@ export class FuzzUsers {
         change('role-add', role, { permissions: PERMISSIONS.filter(() => rng.percent(45)) }),
       ),
       ...USERS.map((user) => change('user-add', user, { roles: [rng.pick(ROLES)] })),
+      // The empty key allows nothing, but as a prefix it would allow everything.
+      change('role-set-keys', 'r1', { permissions: [{ access: 'write', prefix: '', end: '' }] }),
       change('auth-enable', ''),
     ];
     return [
