@@ -40,6 +40,7 @@ class Node {
   peer: Node | undefined;
   isFull = false;
   altersParts = false;
+  readError: Error | undefined;
 
   constructor(files = new Map(), limits = {}) {
     this.files = files;
@@ -51,7 +52,11 @@ class Node {
           if (!this.isFull) files.set(block.after + 1, { block, bytes });
           done(this.isFull ? new Error('ENOSPC') : undefined);
         }),
-      read: (block, done) => later(() => done(undefined, files.get(block.after + 1)?.bytes)),
+      read: (block, done) =>
+        later(() => {
+          if (this.readError !== undefined) done(this.readError);
+          else done(undefined, files.get(block.after + 1)?.bytes);
+        }),
       sync: (done) =>
         later(() => {
           for (const file of files.values()) file.isSynced = true;
@@ -165,6 +170,15 @@ describe('stored history', () => {
     expect(node.watch(5)).toEqual([...span(5, 10), 21]);
     expect(node.warnings).toEqual(['history_shortened']);
     expect(node.copyFrom(new Node().apply(1, 45)).watch(1)).toEqual(span(1, 45));
+  });
+
+  test('keeps its blocks while the process has no file descriptor left', () => {
+    const node = new Node().apply(1, 45);
+    node.readError = new Error('reading the history: EMFILE: too many open files');
+    expect(node.watch(5)).toEqual([]);
+    node.readError = undefined;
+    time.advance(250);
+    expect([node.watch(1), node.warnings]).toEqual([span(1, 45), []]);
   });
 
   test('is copied from a peer after a snapshot install, up to the bound', () => {
@@ -285,5 +299,12 @@ describe('a read of a revision on disk', () => {
     expect(read(node, ranges)).toEqual(['compacted']);
     const small = new Node().apply(1, 45).snapshot().restart(45, { windowBytesMax: 500 });
     expect(read(small, ranges)).toBe('large');
+  });
+
+  test('of a narrow range does not fail because a wide one was large', () => {
+    const node = new Node().apply(1, 45).snapshot().restart(45, { windowBytesMax: 500 });
+    node.apply(46, 53);
+    read(node, [{ start: 'k0', end: 'k5', revision: 45 }]);
+    expect(read(node, [{ start: 'k1', end: 'k2', revision: 45 }])).toEqual([{ k1: 41 }]);
   });
 });

@@ -4,6 +4,8 @@ import type { HistoryBlock, HistoryStore } from './history-ports.js';
 /** The limit on concurrent writes. It leaves threads of the IO pool for the log and snapshots. */
 const WRITES_MAX = 3;
 const RETRY_MS = 10_000;
+const READ_AGAIN_MS = 250;
+const NO_DESCRIPTOR = /\b(EMFILE|ENFILE)\b/;
 
 interface Waiter {
   readonly blocks: readonly HistoryBlock[];
@@ -51,7 +53,12 @@ export class BlockFiles {
     done: (error: Error | undefined, bytes: Uint8Array | undefined) => void,
   ): void {
     const tell: typeof done = (error, bytes) => {
-      if (!this.#isStopped) done(error, bytes);
+      if (this.#isStopped) return;
+      // The file is intact if the process only lacks a descriptor, so it must not be dropped.
+      if (error === undefined || !NO_DESCRIPTOR.test(error.message)) return done(error, bytes);
+      this.#ports.timers.after(READ_AGAIN_MS, () => {
+        if (!this.#isStopped) this.read(block, done);
+      });
     };
     const bytes = this.#unwritten.get(block);
     if (bytes === undefined) this.#store.read(block, tell);

@@ -116,7 +116,8 @@ export class PastReads {
     const last = this.#last;
     const isCovered = (range: Range): boolean =>
       last?.undos.some((undo) => covers(undo.range, range)) === true;
-    if (last !== undefined && ranges.every(isCovered)) return last;
+    // A narrower read may fit the limit although the last scan has outgrown it.
+    if (last !== undefined && last.bytes <= this.bytesMax && ranges.every(isCovered)) return last;
     const undos = ranges.map((range) => ({ range, events: new Map<string, ChangeEvent>() }));
     return { undos, through: Math.min(...ranges.map(({ revision }) => revision)), bytes: 0 };
   }
