@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { Rights } from '../src/auth/rights.js';
 import { FEATURE_LEVEL } from '../src/index.js';
 import { bytes, TestLog } from './support.js';
 
@@ -270,6 +271,20 @@ test('a snapshot keeps users, owners and who evicted a holder', () => {
 });
 
 const keys = (access, prefix, end) => ({ permissions: [{ access, prefix, end }] });
+
+test('a key is compared with only a few of many permissions', () => {
+  const names = Array.from({ length: 4_096 }, (_, at) => `k${at}/`);
+  const rights = new Rights(
+    'user',
+    names.map((prefix) => ({ access: 'read', prefix, end: '' })),
+  );
+  expect(names.filter((key) => !rights.has('read', key) || rights.has('read', `${key}x`))).toEqual(
+    [],
+  );
+  const text = vi.fn(() => 'k999/');
+  expect(rights.has('read', { toString: text })).toBe(true);
+  expect(text.mock.calls.length).toBeLessThan(20);
+});
 
 test('permissions for one key and for ranges allow those keys only', () => {
   const { send, admin } = setUp();

@@ -54,10 +54,9 @@ export class Rights {
    * with it. For a key it does not: use `checkRange`.
    */
   has(access: Access, name = ''): boolean {
-    return (
-      this.prefixes(access).some((prefix) => name.startsWith(prefix)) ||
-      this.#spanAt(access, name) !== undefined
-    );
+    if (this.#keys[access] !== undefined)
+      return this.isAdmin || this.#spanAt(access, name) !== undefined;
+    return this.prefixes(access).some((prefix) => name.startsWith(prefix));
   }
 
   check(access: Access, name = ''): Refusal | undefined {
@@ -78,10 +77,17 @@ export class Rights {
     return isAllowed ? undefined : this.denied(access, start);
   }
 
+  /** A binary search, because one request can check all keys of a lease. */
   #spanAt(access: Access, key: string): Span | undefined {
-    return this.#keys[access]?.find(
-      ({ start, end }) => start <= key && (end === undefined || key < end),
-    );
+    const spans = this.#keys[access] ?? [];
+    let [low, high] = [0, spans.length];
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if ((spans[middle] as Span).start <= key) low = middle + 1;
+      else high = middle;
+    }
+    const span = spans[low - 1];
+    return span !== undefined && (span.end === undefined || key < span.end) ? span : undefined;
   }
 
   denied(lacking: Lacking, name: string): Refusal {

@@ -165,8 +165,8 @@ export const PERMISSION_BUGS: readonly Mutant[] = [
   }),
   mutant('P330', 'a', 'treats a permission for one key as one for a prefix', {
     file: 'packages/coordinator/src/auth/rights.ts',
-    anchor: 'sorted.filter(({ end }) => end === undefined)',
-    replacement: 'sorted.filter(({ end }) => !end)',
+    anchor: 'if (end === undefined) return { start, end: endOfPrefix(start) };',
+    replacement: 'if (!end) return { start, end: endOfPrefix(start) };',
     caughtBy: ['A1', 'A2'],
     by: ['permissions'],
   }),
