@@ -150,9 +150,15 @@ test.for(GROUPS)(
   },
 );
 
-test('elections, locks and limits get the same responses as from etcd', async (context) => {
+// One test, so that both comparisons use the same servers.
+test('users, roles, elections, locks and limits work as in etcd', async (context) => {
   await using etcd = await startEtcd(requireProgram(context, 'etcd'));
   await using cluster = await startCluster({ nodes: 3 });
+  await compareAuth(context, etcd, cluster);
+  await compareElectionsAndLimits(etcd, cluster);
+}, 1_200_000);
+
+async function compareElectionsAndLimits(etcd, cluster) {
   const clients = [etcd.url, await followerAddress(cluster)].map(
     (address) => new JsonClient(address),
   );
@@ -189,11 +195,10 @@ test('elections, locks and limits get the same responses as from etcd', async (c
   const again = await Promise.all(clients.map((it) => it.call('/v3/lock/lock', { name, lease })));
   expect(again.map((it) => it.key)).toEqual([key, key]);
   expect(again.map((it) => it.header.revision - first.header.revision)).toEqual([0, 1]);
-});
+}
 
-test('users, roles and permissions work as in etcd, across restarts', async (context) => {
-  await using etcd = await startEtcd(requireProgram(context, 'etcd'));
-  await using cluster = await startCluster({ nodes: 3 });
+/** Compares Auth calls and permission checks across restarts, and leaves authentication off. */
+async function compareAuth(context, etcd, cluster) {
   const addresses = [etcd.url, await followerAddress(cluster)];
   const open = (address, metadata) => {
     const client = new GrpcClient(address, metadata);
@@ -243,6 +248,15 @@ test('users, roles and permissions work as in etcd, across restarts', async (con
       await same(user, ...(isChange ? random.management() : random.access()));
     }
   }
+  await same('root', 'UserGrantRole', { user: 'u1', role: 'etcd.admin' });
+  // Difference: etcd 3.4 accepts an empty first key, but then grants nothing.
+  await same('root', 'UserAdd', { name: 'empty', password: 'empty secret' });
+  await same('root', 'RoleAdd', { name: 'empty' });
+  await same('root', 'UserGrantRole', { user: 'empty', role: 'empty' });
+  const noKey = { name: 'empty', perm: { range_end: base64('\0') } };
+  await Promise.all(logins.root.map((it) => it.call('RoleGrantPermission', noKey)));
+  await logIn('empty');
+  await same('empty', 'Range', { key: base64('a') });
   await same('root', 'UserChangePassword', { name: 'u1', password: 'new' });
   await same('u1', 'Range', { key: base64('a') });
   await same('none', 'Authenticate', { name: 'u1', password: 'new' });
@@ -252,4 +266,4 @@ test('users, roles and permissions work as in etcd, across restarts', async (con
   const methods = ['Range', 'Put', 'DeleteRange', 'Txn', 'RoleGet', 'RoleRevokePermission'];
   const wanted = methods.flatMap((method) => [`${method} ok`, `${method} refused`]);
   expect([...outcomes]).toEqual(expect.arrayContaining(wanted));
-});
+}

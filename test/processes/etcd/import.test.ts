@@ -1,7 +1,9 @@
+import { startCluster } from '@raftd/scripts';
 import { expect, test } from 'vitest';
 import { base64, GrpcClient } from '../../src/etcd/clients.js';
 import { startEtcd } from '../../src/etcd/servers.js';
-import { requireProgram, SharedCluster } from '../../src/index.js';
+import { requireProgram, run, SharedCluster } from '../../src/index.js';
+import { BUILD_MS, buildRelease } from '../../src/releases.js';
 
 const shared = new SharedCluster();
 
@@ -78,7 +80,10 @@ test('import copies roles and users, gives existing ones nothing, and has a dry 
     await source.call('RoleAdd', { name });
     await source.call('RoleGrantPermission', { name, perm: { key: base64('k'), permType: 1 } });
   }
-  const holders = { root: 'root', app: 'admin', old: 'admin', late: 'held' };
+  // This role is not `admin`, and its permission allows nothing in etcd.
+  await source.call('RoleAdd', { name: 'etcd.admin' });
+  await source.call('RoleGrantPermission', { name: 'etcd.admin', perm: { range_end: 'AA==' } });
+  const holders = { root: 'root', app: 'admin', old: 'admin', late: 'held', none: 'etcd.admin' };
   for (const [user, role] of Object.entries(holders)) {
     await source.call('UserAdd', { name: user, password: 'secret' });
     await source.call('UserGrantRole', { user, role });
@@ -89,32 +94,71 @@ test('import copies roles and users, gives existing ones nothing, and has a dry 
     shared.raftctl(['import', 'etcd', '--from', etcd.url, '--prefix', 'dry', ...args]);
   const state = async () => [await auth.status(), await shared.client.get('dry')];
   const before = await state();
-  const { stdout } = await importing('--dry-run', '-o', 'json');
+  const { stdout } = await importing('--users', '--dry-run', '-o', 'json');
   expect(JSON.parse(stdout)).toMatchObject({
     dryRun: true,
     keys: 1,
     auth: {
-      roles: ['etcd.admin'],
-      needPassword: ['app', 'root'],
+      roles: ['etcd.admin', 'etcd.etcd.admin'],
+      needPassword: ['app', 'none', 'root'],
       skipped: ['a/b', 'held', 'late', 'old'].map((name) => ({ name })),
     },
   });
   expect(await state()).toEqual(before);
-  await importing('--no-users');
+  await importing();
   expect(await state()).toEqual([before[0], expect.anything()]);
   for (let runs = 0; runs < 2; runs += 1)
-    expect((await importing()).stdout).toContain('needs a password: raftctl user password app\n');
+    expect((await importing('--users')).stdout).toContain(
+      'needs a password: raftctl user password app\n',
+    );
   expect(await auth.status()).toMatchObject({
     enabled: false,
     users: [
       { name: 'app', roles: ['etcd.admin'], hasPassword: false },
+      { name: 'none', roles: ['etcd.etcd.admin'] },
       { name: 'old', roles: ['held'] },
       { name: 'root', roles: ['admin'] },
     ],
     roles: [
       { name: 'admin' },
       { name: 'etcd.admin', permissions: [{ access: 'write', key: 'k' }] },
+      { name: 'etcd.etcd.admin', permissions: [] },
       { name: 'held', permissions: [] },
     ],
   });
+});
+
+test('a released node is not imported into in part, and a released client reads large records', {
+  timeout: BUILD_MS,
+}, async (context) => {
+  const release = await buildRelease(context);
+  const from = shared.cluster.address('n1');
+  using source = new GrpcClient(from);
+  const large = { key: base64(`new/${'k'.repeat(15_000)}`), value: Buffer.alloc(1_550_000) };
+  await source.call('Put', { key: base64('new/a') });
+  const { header } = await source.call('Put', large);
+  await source.call('Put', large);
+  await shared.client.auth.addRole('one', [{ access: 'read', key: 'new/a' }]);
+
+  await using old = await startCluster({ nodes: 1, bin: () => release.bin('raftd') });
+  const args = ['--endpoints', old.address('n1'), 'import', 'etcd', '--from', from];
+  for (const more of [['new/'], ['new/a', '--users']]) {
+    expect(await run('raftctl', [...args, '--prefix', ...more])).toMatchObject({
+      code: 2,
+      stderr: expect.stringMatching(/nothing was imported.*needs feature level 8/),
+    });
+  }
+  using target = new GrpcClient(old.address('n1'));
+  expect(await target.call('Range', { key: base64('new/a') })).toMatchObject({ count: '0' });
+
+  const { connect } = await release.load('@raftd/client');
+  await using client = await connect(from, { timeoutMs: 60_000 });
+  const sizes = [];
+  for await (const { records } of client.range({ prefix: 'new/' }))
+    sizes.push(...records.map(({ value }) => value.length));
+  expect(sizes).toEqual([0, 1_550_000]);
+  const revision = Number(header.revision) + 1;
+  await using watch = client.watch({ prefix: 'new/' }, { fromRevision: revision });
+  expect((await watch.next()).value.revision).toBe(revision);
+  expect((await client.auth.status()).roles).toContainEqual({ name: 'one', permissions: [] });
 });

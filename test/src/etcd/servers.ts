@@ -13,6 +13,7 @@ export function startEtcd(program: string): Promise<DatabaseServer> {
       `--listen-peer-urls=${peer}`,
       `--initial-advertise-peer-urls=${peer}`,
       `--initial-cluster=default=${peer}`,
+      '--bcrypt-cost=4',
     ],
     url: (port) => `127.0.0.1:${port}`,
     ready: /serving insecure client requests/,

@@ -8,32 +8,33 @@ import { keyBytes } from './responses.js';
 
 export const ROOT = 'root';
 
-/**
- * The role that allows everything is `root` in etcd and `admin` in raftd. Each of these names is an
- * ordinary one in the other system, so it has a prefix there. Otherwise granting an etcd role named
- * `admin` would make an administrator.
- */
-const ROLE_NAMES = [
-  { etcd: ROOT, raftd: 'admin' },
-  { etcd: 'admin', raftd: 'etcd.admin' },
-  { etcd: 'raftd.root', raftd: ROOT },
-] as const;
+// The role that allows everything is `root` in etcd and `admin` in raftd. Each of these names is an
+// ordinary one in the other system, so it has a prefix there. Otherwise granting an etcd role named
+// `admin` would make an administrator. A name that already has the prefix gets another, so that two
+// names never mean the same role.
 
 export function nativeRole(name: string): string {
-  return ROLE_NAMES.find(({ etcd }) => etcd === name)?.raftd ?? name;
+  if (name === ROOT) return 'admin';
+  if (/^(etcd\.)*admin$/.test(name)) return `etcd.${name}`;
+  return name.replace(/^raftd\.(?=(raftd\.)*root$)/, '');
 }
 
 export function etcdRole(name: string): string {
-  return ROLE_NAMES.find(({ raftd }) => raftd === name)?.etcd ?? name;
+  if (name === 'admin') return ROOT;
+  if (/^(raftd\.)*root$/.test(name)) return `raftd.${name}`;
+  return name.replace(/^etcd\.(?=(etcd\.)*admin$)/, '');
 }
 
 /** Indexed by the values of etcd's permission type. */
 const TYPES = [['read'], ['write'], ['read', 'write']] as const;
 
-/** Returns no permissions if the type is unknown or the range has no keys. */
+/**
+ * Returns no permissions if the type is unknown or the range has no keys. That includes an empty
+ * first key, which grants nothing in etcd 3.4 and is refused by 3.5.
+ */
 export function nativePermissions(permission: EtcdPermission): readonly Permission[] {
   const [start, end] = [byteString(permission.key), byteString(permission.range_end)];
-  const isEmpty = end === '' ? start === '' : end !== '\0' && end <= (start || '\0');
+  const isEmpty = start === '' || (end !== '' && end !== '\0' && end <= start);
   const accesses = isEmpty ? [] : (TYPES[permission.permType] ?? []);
   return accesses.map((access) => keyPermission(access, start, end));
 }

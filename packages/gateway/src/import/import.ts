@@ -1,6 +1,6 @@
 import { type Client, RaftdError } from '@raftd/client';
 import { command, controlCommand, coreOf, query } from '@raftd/client/internal';
-import type { EtcdTxn } from '@raftd/coordinator';
+import type { AuthChange, EtcdTxn } from '@raftd/coordinator';
 import {
   type ByteString,
   bytesOf,
@@ -11,6 +11,7 @@ import {
   prefixEnd,
   utf8ByteString,
 } from '@raftd/protocol';
+import { hasCode } from '../backend.js';
 import { oneKey, rangeOf, txnOf } from '../etcd/operations.js';
 import { Source, type SourceKey, type SourceOptions } from './source.js';
 import { type CopiedAuth, copyAuth, planAuth } from './users.js';
@@ -97,9 +98,10 @@ async function copy(client: Client, source: Source, options: ImportOptions): Pro
     totalBytes = bytes;
     return keys;
   };
-  const keys = await forEachKey('checking', (key) => check(client, key, options.overwrite));
+  const keys = await forEachKey('checking', checker(client, options.overwrite));
   const users = options.users ? await source.auth() : undefined;
   const plan = users && (await planAuth(client, users));
+  if (plan?.changes.some(hasRange)) await checkLevel(client, 'a permission for a key or range');
   const found = {
     keys,
     skipped,
@@ -126,27 +128,55 @@ async function copy(client: Client, source: Source, options: ImportOptions): Pro
   return { ...found, etcdRevisionAfter, revision };
 }
 
-async function check(client: Client, { key, value }: SourceKey, overwrite: boolean): Promise<void> {
-  const refuse = (reason: string): never => {
-    const name = JSON.stringify(key.toString('utf8', 0, 200));
-    throw new RaftdError('INVALID_ARGUMENT', `nothing was imported: key ${name} ${reason}`);
+/** Returns a function that throws if a key cannot be imported. */
+function checker(client: Client, overwrite: boolean): (key: SourceKey) => Promise<void> {
+  let levelChecked: Promise<void> | undefined;
+  return async ({ key, value }) => {
+    const name = (): string => `key ${JSON.stringify(key.toString('utf8', 0, 200))}`;
+    if (key.length > ETCD_KEY_BYTES_MAX)
+      refuse(`${name()} is longer than ${ETCD_KEY_BYTES_MAX} bytes`);
+    const excess = etcdBytes(txnOfPut(key, value)) - txnBytesMax;
+    if (excess > 0) refuse(`${name()} has a value of more than ${value.length - excess} bytes`);
+    if (!isNative(key, value))
+      await (levelChecked ??= checkLevel(client, `the size of ${name()} or its value`));
+    const stored = overwrite ? undefined : await get(client, key);
+    if (stored !== undefined && !value.equals(stored.value))
+      refuse(`${name()} has a different value in raftd; use --overwrite to replace it`);
   };
-  if (key.length > ETCD_KEY_BYTES_MAX) refuse(`is longer than ${ETCD_KEY_BYTES_MAX} bytes`);
-  const excess = etcdBytes(txnOfPut(key, value)) - txnBytesMax;
-  if (excess > 0) refuse(`has a value of more than ${value.length - excess} bytes`);
-  const stored = overwrite ? undefined : await get(client, key);
-  if (stored !== undefined && !value.equals(stored.value))
-    refuse('has a different value in raftd; use --overwrite to replace it');
+}
+
+function refuse(reason: string): never {
+  throw new RaftdError('INVALID_ARGUMENT', `nothing was imported: ${reason}`);
+}
+
+/**
+ * Throws unless the cluster accepts etcd's larger keys and values and its range permissions, which
+ * share a feature level. It sends a long key in a branch that does not run, so nothing changes.
+ */
+async function checkLevel(client: Client, subject: string): Promise<void> {
+  const txn = txnOfPut(Buffer.alloc(keyBytesMax + 1), Buffer.alloc(0));
+  await write(client, { ...txn, success: [], failure: txn.success }).catch((error: unknown) => {
+    // A node of an earlier release does not know the level, and refuses the key's length.
+    if (!hasCode(error, 'FEATURE_UNAVAILABLE') && !hasCode(error, 'LIMIT_EXCEEDED')) throw error;
+    refuse(`${subject} needs feature level 8; upgrade all members of raftd first`);
+  });
+}
+
+function hasRange({ permissions }: AuthChange): boolean {
+  return permissions.some(({ end }) => end !== undefined);
+}
+
+function isNative(key: Buffer, value: Buffer): boolean {
+  return key.length <= keyBytesMax && value.length <= valueBytesMax;
 }
 
 /** Keys and values that are too large for the native calls go through etcd transactions. */
 function put(client: Client, { key, value }: SourceKey): Promise<unknown> {
-  if (key.length <= keyBytesMax && value.length <= valueBytesMax) return client.put(key, value);
-  const body = {
-    type: 'command',
-    lane: 'data',
-    command: { type: 'etcd-txn', txn: txnOfPut(key, value) },
-  } as const;
+  return isNative(key, value) ? client.put(key, value) : write(client, txnOfPut(key, value));
+}
+
+function write(client: Client, txn: EtcdTxn): Promise<unknown> {
+  const body = { type: 'command', lane: 'data', command: { type: 'etcd-txn', txn } } as const;
   return command(coreOf(client).requests, 'etcd-result', body, {});
 }
 

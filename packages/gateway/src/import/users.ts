@@ -48,7 +48,7 @@ function planRole(
   permissions: readonly Permission[],
 ): void {
   const skip = (reason: string): void => void result.skipped.push({ kind: 'role', name, reason });
-  if (!isAuthName(name) || result.roles.includes(name)) return skip(BAD_NAME);
+  if (!isAuthName(name)) return skip(BAD_NAME);
   const textOf = ({ access, prefix, end }: Permission): string =>
     JSON.stringify([access, prefix, end]);
   const existing = auth.roles.find((role) => role.name === name);

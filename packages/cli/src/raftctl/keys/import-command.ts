@@ -15,7 +15,7 @@ interface ImportFlags {
   readonly prefix?: string;
   readonly overwrite?: true;
   readonly dryRun?: true;
-  readonly users: boolean;
+  readonly users?: true;
   readonly fromCa?: string;
   readonly fromCert?: string;
   readonly fromKey?: string;
@@ -28,12 +28,12 @@ export function addImportCommand(program: Command, globals: () => GlobalOptions)
     .command('import')
     .description('copy data from another system')
     .command('etcd')
-    .description('copy the keys of an etcd cluster, except those with a lease, and its users')
+    .description('copy the keys of an etcd cluster, except those with a lease')
     .requiredOption('--from <LIST>', 'etcd endpoints: [http[s]://]HOST:PORT,…')
     .option('--prefix <PREFIX>', 'copy only the keys with this prefix')
     .option('--overwrite', 'overwrite keys that already have a different value in raftd')
     .option('--dry-run', 'check and report what would be copied, but change nothing')
-    .option('--no-users', 'do not copy users and roles')
+    .option('--users', 'also copy all users and roles, without their passwords')
     .option('--from-ca <FILE>', 'CA certificate for verifying etcd')
     .option('--from-cert <FILE>', 'client certificate for etcd')
     .option('--from-key <FILE>', 'private key for --from-cert')
@@ -51,7 +51,7 @@ function importEtcd(globals: GlobalOptions, flags: ImportFlags): Promise<void> {
       if (shown?.phase !== phase) shown = { phase, progress: new Progress(phase, total) };
       shown.progress.at(bytes);
     };
-    const { prefix = '', overwrite = false, dryRun = false, users } = flags;
+    const { prefix = '', overwrite = false, dryRun = false, users = false } = flags;
     const { mismatched, ...result } = await importFromEtcd(client, {
       ...source,
       prefix,
