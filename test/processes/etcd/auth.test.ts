@@ -227,6 +227,9 @@ test('--client-cert-auth refuses clients without a certificate, except probes', 
     const checked = await run('raftd', ['--check-config', '--client-cert-auth', ...more]);
     expect(checked).toMatchObject({ code: 2, stderr: expect.stringContaining('TLS') });
   }
+  expect((await run('raftd', ['--check-config', '--client-cert-auth=true'])).stderr).toContain(
+    '--client-cert-auth takes no value',
+  );
   const { ca, cert, key } = cluster.certificates.of('admin');
   const url = `https://${cluster.address('n1')}`;
   const ctl = (...args) =>

@@ -1,4 +1,4 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { copyFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { connect } from '@raftd/client';
 import { startCluster } from '@raftd/scripts';
@@ -21,6 +21,7 @@ test('a script for etcd prints the same, and its snapshot restores', async (cont
   const provision = (endpoints) => new Program('sh', [SCRIPT, endpoints, file]).finish();
   const expected = await provision(etcd.url);
   expect(expected).toContain('hashes: 1');
+  await copyFile(file, `${file}.etcd`);
   const addresses = cluster.ids.map((id) => cluster.address(id));
   expect(await provision(addresses.join())).toBe(`${expected}\nmoved: true`);
 
@@ -52,6 +53,7 @@ test('a script for etcd prints the same, and its snapshot restores', async (cont
   damaged[damaged.length - 1] ^= 1;
   await writeFile(`${file}.damaged`, damaged);
   expect(await restore('n1', `${file}.damaged`)).toMatchObject({ code: 11 });
+  expect((await restore('n1', `${file}.etcd`)).stderr).toContain('run `raftctl import etcd`');
   for (const id of cluster.ids) expect(await restore(id, file)).toMatchObject({ code: 0 });
   login.push('RAFTD_USER=root', 'RAFTD_PASSWORD=rootpw');
   await cluster.start();

@@ -89,7 +89,11 @@ export function parseFlags(args: readonly string[], version: string): Flags {
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     if (error.exitCode === 0) throw new HelpShown();
-    const text = error.message.replace(/^error: /, '').replace(/\n/g, ' ');
+    const flag = /unknown option '(--[\w-]+)=/.exec(error.message)?.[1];
+    const isSwitch = flag !== undefined && command.options.some(({ long }) => long === flag);
+    const text = isSwitch
+      ? `${flag} takes no value`
+      : error.message.replace(/^error: /, '').replace(/\n/g, ' ');
     throw new UsageError('UNKNOWN_FLAG', `${text}; see raftd --help`);
   }
   const options: Readonly<Record<string, string | boolean | undefined>> = command.opts();

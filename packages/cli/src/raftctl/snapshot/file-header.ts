@@ -6,6 +6,9 @@ import { ExitError } from '../exit.js';
 const TITLE_START = 'raftd snapshot ';
 export const HEADER_BYTES_MAX: number = 1024 * 1024;
 
+/** Marks a bbolt database, which is what etcd saves as a snapshot. */
+const ETCD_MAGIC = Buffer.of(0xed, 0xda, 0x0c, 0xed);
+
 export interface FoundHeader {
   readonly header: BackupHeader;
   /** The file offset at which the header ends and the snapshot data begins. */
@@ -16,6 +19,10 @@ export interface FoundHeader {
 export function decodeHeader(bytes: Buffer, file: string): FoundHeader {
   const title = bytes.toString('latin1', 0, TITLE.length);
   if (title !== TITLE) {
+    if (bytes.subarray(16, 20).equals(ETCD_MAGIC)) {
+      const advice = 'start etcd with it, then run `raftctl import etcd`';
+      throw new ExitError(EXIT.usage, `${file} is not a raftd backup but one of etcd: ${advice}`);
+    }
     const isOther = title.startsWith(TITLE_START);
     const fact = isOther ? 'has an unknown format: use a newer raftctl' : 'is not a raftd backup';
     throw new ExitError(isOther ? EXIT.refused : EXIT.usage, `${file} ${fact}`);
