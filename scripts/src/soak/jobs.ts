@@ -46,6 +46,11 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: [TEST, 'test/processes/etcd/differential.test.ts'],
     environment: { RAFTD_ETCD_SEEDS: '100' },
   },
+  'etcd-restarts': {
+    about: "three rolling restarts under watches and elections of etcd's Go client",
+    args: [TEST, 'test/processes/etcd/restarts.test.ts'],
+    environment: { RAFTD_ROLLING_RESTARTS: '3' },
+  },
   billing: {
     about: 'ten minutes of faults while a scheduled job bills on PostgreSQL; needs root',
     args: [TEST, 'test/processes/billing.test.ts'],

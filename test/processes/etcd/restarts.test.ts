@@ -10,7 +10,11 @@ import { logged, snapshotFiles } from '../../src/index.js';
 
 const PATIENT = { timeoutMs: 120_000 };
 
-test('three rolling restarts end no watch, Campaign or Observe, and keep past revisions', async (context) => {
+const WAYS = ['stop', 'fall behind', 'kill'];
+/** In each rolling restart, the nodes go down in different ways. After three, each has had all. */
+const ROUNDS = Number(process.env['RAFTD_ROLLING_RESTARTS'] ?? 1);
+
+test('rolling restarts end no watch, Campaign or Observe, and keep past revisions', async (context) => {
   const flags = ['--snapshot-log', '1MiB', '--election-timeout', '1s', '--log-level', 'info'];
   await using cluster = await startCluster({ nodes: 3, flags });
   const binary = await buildGo(
@@ -54,14 +58,14 @@ test('three rolling restarts end no watch, Campaign or Observe, and keep past re
   };
 
   await compact(cluster.ids);
-  for (const round of ['stop', 'fall behind', 'kill']) {
-    for (const id of cluster.ids) {
-      await cluster.kill(id, round === 'kill' ? 'SIGKILL' : 'SIGTERM');
+  for (let round = 0; round < ROUNDS; round += 1) {
+    for (const [at, id] of cluster.ids.entries()) {
+      const way = WAYS[(at + round) % WAYS.length];
+      await cluster.kill(id, way === 'kill' ? 'SIGKILL' : 'SIGTERM');
       const others = cluster.ids.filter((other) => other !== id);
-      for (let times = round === 'fall behind' ? 3 : 0; times > 0; times -= 1)
-        await compact(others);
+      for (let times = way === 'fall behind' ? 3 : 0; times > 0; times -= 1) await compact(others);
       await cluster.startNode(id);
-      if (round === 'fall behind') await installs(id);
+      if (way === 'fall behind') await installs(id);
       await servesPast(id);
     }
   }
