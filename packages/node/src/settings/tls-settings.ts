@@ -36,7 +36,8 @@ export function tlsSettings(
   const file = (key: Key): string => {
     const path = sourced.get(key)?.value.trim();
     if (path) return expandHome(path);
-    const message = `--${key} is missing: TLS needs --tls-cert, --tls-key and --tls-ca`;
+    const needer = requiresCertificate ? '--client-cert-auth' : 'TLS';
+    const message = `--${key} is missing: ${needer} needs --tls-cert, --tls-key and --tls-ca`;
     throw new UsageError('INVALID_VALUE', message);
   };
   const source = (key: Key): string => sourced.get(key)?.source ?? `--${key}`;
