@@ -32,6 +32,7 @@ import { range, rangeAll, type RangeOptions, type RangePage } from './keys/range
 import { txn, type Txn, type TxnResult } from './keys/txn.js';
 import { type RevokedLease, revokeLease } from './leases/lease-commands.js';
 import * as leases from './leases/lease-commands.js';
+import type { RenewedLease } from './leases/renewals-by-id.js';
 import { lease, type Lease, type LeaseOptions } from './leases/lease.js';
 import type { ClientMetrics } from './metrics.js';
 import { Auth } from './operators/auth.js';
@@ -300,9 +301,9 @@ export class Client {
    * Renews a lease once, even if another client created it. If authentication is on, the user must
    * own the lease and have `campaign` permission for every election that uses it.
    */
-  async renewLease(id: string, options: CallOptions = {}): Promise<leases.RenewedLease> {
+  async renewLease(id: string, options: CallOptions = {}): Promise<RenewedLease> {
     checkOptions(this.#core, shapes.CALL, options);
-    return leases.renew(this.#core, id, options);
+    return this.#core.renewalsById.renew(id, options);
   }
 
   async revokeLease(id: string, options: CallOptions = {}): Promise<RevokedLease> {

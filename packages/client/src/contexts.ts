@@ -1,5 +1,4 @@
 /** The `*Context` interfaces list the members of `ClientCore` that each module may use. */
-import type { LeaseId } from '@raftd/protocol';
 import type { Connection } from './calls/connection.js';
 import type { Endpoints } from './calls/endpoints.js';
 import type { Requests } from './calls/requests.js';
@@ -24,8 +23,6 @@ export interface CallContext {
   readonly options: CoreOptions;
   readonly requests: Pick<Requests, 'submit' | 'submitTraced' | 'start' | 'connectionErrors'>;
   readonly closing: AbortSignal;
-  /** The last attempt number of each lease that was renewed by its id. It may be outdated. */
-  readonly lastAttempts: Map<LeaseId, number>;
   assertOpen(): void;
   background(work: Promise<unknown>): void;
 }

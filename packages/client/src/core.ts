@@ -1,5 +1,5 @@
 import { setMaxListeners } from 'node:events';
-import type { ErrorBody, LeaseId } from '@raftd/protocol';
+import type { ErrorBody } from '@raftd/protocol';
 import { ClusterTime } from './calls/cluster-time.js';
 import type { Connection } from './calls/connection.js';
 import type { Endpoints } from './calls/endpoints.js';
@@ -11,6 +11,7 @@ import { clientClosed, fromBody, RaftdError } from './errors.js';
 import { RemoteKeepAlive } from './keep-alive-thread/remote-keep-alive.js';
 import { KeepAlive, type Renewals } from './leases/keep-alive.js';
 import { LoopWatch } from './leases/loop-watch.js';
+import { RenewalsById } from './leases/renewals-by-id.js';
 import { Metrics } from './metrics.js';
 import { afterReading, type Cancel, type ClientPorts } from './ports.js';
 import { type CorePorts, Timekeeper } from './timekeeper.js';
@@ -31,7 +32,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
   readonly metrics: Metrics;
   readonly idle = { ref: true };
   readonly resumes: ResumeQueue;
-  readonly lastAttempts: Map<LeaseId, number> = new Map();
+  readonly renewalsById: RenewalsById;
   acquireFromMs: number = Number.NEGATIVE_INFINITY;
   readonly #waiters = new Set<() => void>();
   readonly #tracked = new Set<Closable>();
@@ -79,6 +80,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
       clusterTime,
       ended: (inDoubt) => this.ended(inDoubt),
     });
+    this.renewalsById = new RenewalsById(this.requests);
     const keepAlive = new KeepAlive(ports, {
       start: (body, startOptions) => this.requests.start(body, startOptions),
       suspect: (silenceMs) => this.router.suspect(silenceMs),

@@ -75,7 +75,6 @@ export { Lease } from './leases/lease.js';
 export type {
   GrantedLease,
   GrantOptions,
-  RenewedLease,
   RevokedLease,
   WithdrawResult,
 } from './leases/lease-commands.js';
@@ -87,6 +86,7 @@ export type { Metadata } from './elections/metadata.js';
 export { decodeMetadata } from './elections/metadata.js';
 export type { CampaignMetrics, ClientMetrics, LeadershipMetrics } from './metrics.js';
 export type { RenewalMetrics } from './leases/renewal-metrics.js';
+export type { RenewedLease } from './leases/renewals-by-id.js';
 export type { ElectionView, ObserveManyOptions, ObserveOptions } from './elections/observe.js';
 export type {
   Cancel,

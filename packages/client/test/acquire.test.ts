@@ -122,3 +122,25 @@ it('renewLease needs one command, and still renews after another client did', as
   await cost(renew);
   expect(cluster.state.leases.get('x').remainingMs).toBeGreaterThan(9_700);
 });
+
+it('concurrent renewLease calls share one command, and each gets its own result', async () => {
+  const { cluster, client, cost } = await start();
+  const ttls = { a: 10_000, b: 20_000, gone: 30_000 };
+  for (const [id, ttlMs] of Object.entries(ttls))
+    await cost(() => client.grantLease({ id, ttlMs }));
+  let results;
+  const renewAll = async () =>
+    (results = await Promise.allSettled([
+      ...Object.keys(ttls).map((id) => client.renewLease(id)),
+      client.renewLease('a', { signal: AbortSignal.abort('enough') }),
+    ]));
+  await cost(renewAll);
+  cluster.state.execute({ type: 'lease-revoke', lease: 'gone' });
+  expect((await cost(renewAll)).sent).toEqual(['lease-renew']);
+  expect(results).toMatchObject([
+    { value: { id: 'a', ttlMs: 10_000 } },
+    { value: { id: 'b', ttlMs: 20_000 } },
+    { reason: { code: 'LEASE_NOT_FOUND' } },
+    { reason: 'enough' },
+  ]);
+});

@@ -1,7 +1,7 @@
-import type { CampaignId, LeaseId, LiveGrant, RenewalResult, Stamp } from '@raftd/protocol';
+import type { CampaignId, LeaseId, Stamp } from '@raftd/protocol';
 import { checkInteger, checkLeaseId } from '../arguments/values.js';
 import type { CallOptions, SubmitOptions } from '../calls/call.js';
-import { command, controlCommand, dataCommand, query } from '../calls/caller.js';
+import { command, controlCommand, dataCommand } from '../calls/caller.js';
 import type { CallContext } from '../contexts.js';
 import { RaftdError } from '../errors.js';
 import { pause } from '../waiting.js';
@@ -18,12 +18,6 @@ export interface GrantedLease {
   readonly ttlMs: number;
 }
 
-export interface RenewedLease extends GrantedLease {
-  /** True if another client revoked the lease, so that this renewal had no effect. */
-  readonly ending: boolean;
-  readonly grants: readonly LiveGrant[];
-}
-
 export async function grant(core: CallContext, options: GrantOptions): Promise<GrantedLease> {
   const { id: name = core.ports.randomId(), ttlMs: askedMs } = options;
   // Check only for a positive integer here, because the cluster enforces its configured TTL range.
@@ -32,52 +26,6 @@ export async function grant(core: CallContext, options: GrantOptions): Promise<G
   const asked = controlCommand({ type: 'lease-grant', lease: id, ttlMs: askedMs });
   const { lease, ttlMs } = await command(core.requests, 'lease-grant', asked, options);
   return { id: lease, ttlMs };
-}
-
-/** The most leases whose last attempt number `renew` remembers. */
-const REMEMBERED_MAX = 10_000;
-
-export async function renew(
-  core: CallContext,
-  id: string,
-  options: CallOptions,
-): Promise<RenewedLease> {
-  const lease = checkLeaseId('id', id);
-  const known = core.lastAttempts.get(lease);
-  let result = known === undefined ? undefined : await renewAfter(core, lease, known, options);
-  // A renewal needs a higher attempt number than the lease's last one. Unless the remembered number
-  // was still right, use a current one. If another client uses the same new number in between, this
-  // renewal is ignored. That is harmless, because the other client has renewed the lease.
-  if (result?.applied !== true) {
-    const asked = { type: 'lease-show', lease } as const;
-    const shown = (await query(core.requests, 'lease-show', asked, options)).lease;
-    result = await renewAfter(core, lease, shown?.attempt ?? 0, options);
-  }
-  if (core.lastAttempts.size >= REMEMBERED_MAX && known === undefined) core.lastAttempts.clear();
-  core.lastAttempts.set(lease, result.lastAttempt);
-  const { ttlMs, ending, grants } = result;
-  return { id: lease, ttlMs, ending, grants };
-}
-
-async function renewAfter(
-  core: CallContext,
-  lease: LeaseId,
-  lastAttempt: number,
-  options: CallOptions,
-): Promise<Extract<RenewalResult, { readonly outcome: 'renewed' }>> {
-  const attempt = lastAttempt + 1;
-  // Renew through the client's `data` session, not the `control` session that creates leases. A
-  // renewal from the creating session would tie the lease to this connection, and closing the
-  // connection would then shorten the lease to its grace period (`graceMs`).
-  const renewal = dataCommand({ type: 'lease-renew', renewals: [{ lease, attempt }] });
-  const { renewals } = await command(core.requests, 'lease-renew', renewal, options);
-  const [result] = renewals;
-  if (result === undefined || result.outcome === 'not-found') {
-    const details = { lease };
-    core.lastAttempts.delete(lease);
-    throw new RaftdError('LEASE_NOT_FOUND', `lease ${lease} does not exist`, { details });
-  }
-  return result;
 }
 
 export interface CandidacyName {
