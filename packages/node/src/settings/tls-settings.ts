@@ -36,7 +36,7 @@ export function tlsSettings(
   const file = (key: Key): string => {
     const path = sourced.get(key)?.value.trim();
     if (path) return expandHome(path);
-    const needer = requiresCertificate ? '--client-cert-auth' : 'TLS';
+    const needer = requiresCertificate ? 'TLS, which --client-cert-auth requires,' : 'TLS';
     const message = `--${key} is missing: ${needer} needs --tls-cert, --tls-key and --tls-ca`;
     throw new UsageError('INVALID_VALUE', message);
   };
