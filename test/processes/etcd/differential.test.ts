@@ -20,6 +20,8 @@ const SEEDS = Array.from(
 );
 const SEEDS_PER_STORE = 10;
 const CALLS = 1_000;
+/** Each round restarts both systems, and all rounds share one test's time limit. */
+const AUTH_ROUNDS_MAX = 5;
 const SOON = { ...EVENTUALLY, timeout: 30_000, interval: 10 };
 
 /** Masks cluster data and the remaining TTL, and sorts the lists that have no specified order. */
@@ -232,7 +234,7 @@ async function compareAuth(context, etcd, cluster) {
   await same('none', 'Range', { key: base64('a') });
   await same('none', 'Authenticate', { name: 'u1', password: 'wrong' });
   const random = new RandomAuthCalls(FIRST_SEED);
-  for (let round = 0; round < SEEDS.length; round += 1) {
+  for (let round = 0; round < Math.min(SEEDS.length, AUTH_ROUNDS_MAX); round += 1) {
     if (round > 0) {
       await Promise.all([etcd.restart(), cluster.killAll().then(() => cluster.start())]);
       for (const client of logins.none) {
