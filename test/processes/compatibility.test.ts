@@ -208,7 +208,7 @@ describe.each([FIRST_RELEASE, LAST_RELEASE])('%s', (commit) => {
     expect((await rival.get('cursor'))?.version).toBe(6);
     await held.resign();
     expect((await waiting).token).toBeGreaterThan(held.token);
-    for (const client of [worker, rival]) await client.lock('job').run(() => undefined);
+    for (const client of [worker, rival]) await client.lock('job').run({}, () => undefined);
   });
 });
 
