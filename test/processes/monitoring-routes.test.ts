@@ -69,7 +69,8 @@ test('every route with no credentials, the wrong role and the right role', async
       expect(answers[3]?.body, path).not.toContain('concealed');
     };
     const paths = [...PROBES, ...NODE_ROUTES, ...dataRoutes('visible'), ...dataRoutes('concealed')];
-    await Promise.all([...new Set(paths)].map(check));
+    // One path at a time, because a busy machine cannot finish 100 handshakes within their limit.
+    for (const path of new Set(paths)) await check(path);
   }
   expect((await get('/')).headers['www-authenticate']).toMatch(/^Basic/);
   expect((await get('/', { auth: 'oncall:pass: wörd' })).status).toBe(200);

@@ -98,7 +98,8 @@ describe('a pool of real clients', () => {
 
   it('catches a leader between asking and writing: what it writes after the thaw is refused', async () => {
     const refused: boolean[] = [];
-    for (const offsetMs of [0, 10, 20]) {
+    // The freeze must fall between a check and its write, so try times across one work period.
+    for (let offsetMs = 0; offsetMs < 30 && !refused.includes(true); offsetMs += 2) {
       const freezeMs = READY_MS + 2_000 + offsetMs;
       const seen = await playScript({
         commands: [
