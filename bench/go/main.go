@@ -91,7 +91,11 @@ func prepare(j job, drivers []driver) []func(turn int) time.Time {
 			steps[worker] = timed(func(key int) { d.get(keys[key]) })
 		case "renew":
 			renew := d.lease()
-			steps[worker] = timed(func(int) { renew() })
+			steps[worker] = func(int) time.Time {
+				start := time.Now()
+				renew()
+				return start
+			}
 		case "watch":
 			steps[worker] = timed(func(key int) {
 				pending[key].Add(len(drivers))
