@@ -60,7 +60,9 @@ export class Grant {
   readonly #stopWatch: () => void;
   readonly #unlisten: Cancel;
   #end: 'none' | 'resigning' | 'resigned' | 'lost' = 'none';
-  #loss: LeadershipLostError | undefined;
+  #lossReason: LossReason | undefined;
+  #lossCause: unknown;
+  #createdLoss: LeadershipLostError | undefined;
   #resigning: Promise<void> | undefined;
   #released = false;
   #isBound = false;
@@ -196,7 +198,7 @@ export class Grant {
   lose(reason: LossReason, cause?: unknown): void {
     if (this.#end !== 'none') return this.#stopRenewing();
     this.#end = 'lost';
-    this.#finish(this.#lossError(reason, cause));
+    this.#finish(reason, cause);
     this.#stopRenewing();
     this.#notify();
   }
@@ -208,7 +210,7 @@ export class Grant {
   stop(reason: LossReason, options: { readonly renew: boolean; readonly cause?: unknown }): void {
     if (this.#end === 'none') {
       this.#end = 'resigning';
-      this.#finish(this.#lossError(reason, options.cause));
+      this.#finish(reason, options.cause);
       this.#notify();
     }
     if (!options.renew) this.#stopRenewing();
@@ -338,11 +340,18 @@ export class Grant {
     return new LeadershipLostError(this.facts.election, this.facts.token, reason, cause);
   }
 
-  #finish(loss: LeadershipLostError): void {
-    this.#loss = loss;
+  /** Created on first use, because an error is expensive and most releases never show theirs. */
+  get #loss(): LeadershipLostError | undefined {
+    if (this.#lossReason === undefined) return undefined;
+    return (this.#createdLoss ??= this.#lossError(this.#lossReason, this.#lossCause));
+  }
+
+  #finish(reason: LossReason, cause: unknown): void {
+    this.#lossReason = reason;
+    this.#lossCause = cause;
     this.#cancelCalm?.();
     this.#onEnd?.();
-    this.#controller?.abort(loss);
+    this.#controller?.abort(this.#loss);
   }
 
   /**
@@ -352,7 +361,7 @@ export class Grant {
   #stopRenewing(): void {
     this.#unlisten();
     this.#stopWatch();
-    this.lease.lose(this.#loss?.reason ?? 'resigned');
+    this.lease.lose(this.#lossReason ?? 'resigned');
     this.#isRenewing = false;
     this.#writing?.abort(this.#loss);
   }
