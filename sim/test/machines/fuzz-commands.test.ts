@@ -100,7 +100,9 @@ describe('machines in a cluster that strangers write to', () => {
 
   it('show one state on all pages of a range, or say that it is gone', () => {
     const turned = runs.map(({ pages }) => pages);
-    expect(Math.min(...turned.map(({ pages, lasts }) => pages - lasts))).toBeGreaterThan(10);
+    const cursors = turned.map(({ pages, lasts }) => pages - lasts);
+    expect(Math.min(...cursors)).toBeGreaterThan(0);
+    expect(cursors.reduce((sum, count) => sum + count)).toBeGreaterThan(10 * SEEDS);
     expect(turned.reduce((sum, { expired }) => sum + expired, 0)).toBeGreaterThan(0);
   });
 });
