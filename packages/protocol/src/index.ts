@@ -168,4 +168,4 @@ export type {
 export { CLIENT_COMMAND, QUERY, REQUEST, WATCH_TARGET } from './wire/tags.js';
 export { TransientMap } from './transient-map.js';
 export { isAuthChange } from './commands/command-tag.js';
-export { decodeHistory, encodeHistory } from './snapshot/history-codec.js';
+export { decodeHistory, encodeHistory, encodeHistoryInSteps } from './snapshot/history-codec.js';

@@ -303,8 +303,8 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#reads.register(this.#replica);
   }
 
-  apply(entries: readonly Entry[]): void {
-    this.#applier.apply(entries);
+  apply(entry: Entry): number {
+    return this.#applier.apply(entry);
   }
 
   restore(snapshot: Snapshot): void {

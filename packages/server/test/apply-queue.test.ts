@@ -3,16 +3,20 @@ import { expect, test } from 'vitest';
 import { ApplyQueue } from '../src/replica/apply-queue.js';
 
 test.each([
-  [10, 2_001, [2_000, 1]],
-  [40_000, 15, [7, 7, 1]],
-  [1_000_000, 2, [1, 1]],
-])('entries of %i bytes are applied in bounded steps', (bytes, length, expected) => {
+  [10, 1, 2_001, [2_000, 1]],
+  [40_000, 1, 15, [7, 7, 1]],
+  [1_000_000, 1, 2, [1, 1]],
+  [10, 10_000, 3, [1, 1, 1]],
+  [10, 2_000, 4, [3, 1]],
+])('entries of %i bytes and %i events are applied in steps', (bytes, events, length, expected) => {
   const queue = new ApplyQueue();
   queue.add(Array.from({ length }, () => ({ payload: new Uint8Array(bytes) }) as unknown as Entry));
-  for (const count of expected) {
+  const counts = [];
+  while (!queue.isEmpty) {
     queue.beginTurn();
-    expect(queue.take()).toHaveLength(count);
-    expect(queue.take()).toBeUndefined();
+    let count = 0;
+    for (; queue.take() !== undefined; count += 1) queue.countEvents(events);
+    counts.push(count);
   }
-  expect(queue.isEmpty).toBe(true);
+  expect(counts).toEqual(expected);
 });

@@ -150,6 +150,26 @@ describe('stored history', () => {
     expect(node.apply(32, 70).watch(1)).toEqual(span(1, 70));
   });
 
+  test('encodes a large revision over several loop iterations, and serves it meanwhile', () => {
+    const copied = new Set<number>();
+    const events = Array.from({ length: 20 }, (_, at) => {
+      const previous = { ...record(at, 1 << 20), valueBytes: 1 << 20 };
+      const get = (target, field) => (field === 'value' && copied.add(at), target[field]);
+      const counted = new Proxy(previous, { get });
+      return { type: 'delete', key: previous.key, reason: 'user', previous: counted };
+    });
+    const node = new Node();
+    node.watches.publish({ revision: 1, events });
+    expect(copied.size).toBe(0);
+    let isDurable = false;
+    node.history.flush(() => (isDurable = node.files.has(1)));
+    const valuesOf = (seen) =>
+      seen.flatMap((one) => one.events.map(({ previous }) => previous.value.at(-1)));
+    expect(valuesOf(node.watch(1))).toEqual([...events.keys()]);
+    expect(isDurable).toBe(true);
+    expect(valuesOf(node.restart(1).watch(1))).toEqual([...events.keys()]);
+  });
+
   test('fills a gap that a crash left after the snapshot from the log', () => {
     const before = new Node().apply(1, 25).snapshot().apply(26, 58);
     before.files.delete(36);

@@ -10,15 +10,39 @@ let scratch: Buffer | undefined;
 /**
  * Writes MessagePack that consists mostly of key records, with the same bytes as `pack`. It is
  * several times faster for those, because it copies keys and values without making an array of
- * each. All writers share one buffer, so finish one before starting the next.
+ * each. Small outputs share one buffer, so finish one before starting the next.
  */
 export class RecordWriter {
-  #buffer: Buffer = (scratch ??= Buffer.allocUnsafeSlow(SCRATCH_BYTES));
+  #buffer: Buffer;
   #at = 0;
+
+  /** With `expectedBytes`, a large output is not copied as it grows. */
+  constructor(expectedBytes = 0) {
+    this.#buffer =
+      expectedBytes > SCRATCH_BYTES
+        ? Buffer.allocUnsafeSlow(expectedBytes)
+        : (scratch ??= Buffer.allocUnsafeSlow(SCRATCH_BYTES));
+  }
+
+  /** Whether the bytes are in the buffer that the next writer will overwrite. */
+  get isShared(): boolean {
+    return this.#buffer === scratch;
+  }
+
+  get length(): number {
+    return this.#at;
+  }
 
   /** The bytes so far. They are valid until another writer is used. */
   get bytes(): Uint8Array {
     return this.#buffer.subarray(0, this.#at);
+  }
+
+  /** Returns the bytes in memory that no other writer uses. */
+  finish(): Uint8Array {
+    const { buffer, byteOffset } = this.#buffer;
+    if (this.isShared) return new Uint8Array(this.bytes);
+    return new Uint8Array(buffer, byteOffset, this.#at);
   }
 
   /** Starts an array. Its items follow. */
@@ -54,8 +78,8 @@ export class RecordWriter {
   keyRecord(record: KeyRecord): void {
     const { valueLatin1, lease } = record;
     this.array(6);
-    this.#byteString(record.key);
-    if (valueLatin1 !== undefined) this.#byteString(valueLatin1);
+    this.byteString(record.key);
+    if (valueLatin1 !== undefined) this.byteString(valueLatin1);
     else {
       this.#smallest(0xc4, record.value.length);
       this.#copy(record.value);
@@ -67,7 +91,8 @@ export class RecordWriter {
     else this.#copy(pack([lease]).subarray(1));
   }
 
-  #byteString(text: string): void {
+  /** Writes a string with one character per byte as a byte array. */
+  byteString(text: string): void {
     this.#smallest(0xc4, text.length);
     this.#reserve(text.length);
     this.#at += this.#buffer.write(text, this.#at, text.length, 'latin1');

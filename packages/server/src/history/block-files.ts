@@ -7,6 +7,9 @@ const RETRY_MS = 10_000;
 const READ_AGAIN_MS = 250;
 const NO_DESCRIPTOR = /\b(EMFILE|ENFILE)\b/;
 
+/** The bytes of a block, or the remaining steps of encoding them. */
+export type BlockContent = Uint8Array | Iterator<void, Uint8Array>;
+
 interface Waiter {
   readonly blocks: readonly HistoryBlock[];
   readonly done: () => void;
@@ -19,12 +22,13 @@ interface Waiter {
 export class BlockFiles {
   readonly #store: HistoryStore;
   readonly #ports: Pick<Ports, 'timers' | 'log'>;
-  readonly #unwritten = new Map<HistoryBlock, Uint8Array>();
+  readonly #unwritten = new Map<HistoryBlock, BlockContent>();
   readonly #writing = new Set<HistoryBlock>();
   #unwrittenBytes = 0;
   #waiters: Waiter[] = [];
   /** Set while writes are paused after a failure. */
   #cancelRetry: (() => void) | undefined;
+  #isEncoding = false;
   #isStopped = false;
 
   constructor(store: HistoryStore, ports: Pick<Ports, 'timers' | 'log'>) {
@@ -36,10 +40,11 @@ export class BlockFiles {
     return this.#unwrittenBytes;
   }
 
-  add(block: HistoryBlock, bytes: Uint8Array): void {
-    this.#unwritten.set(block, bytes);
+  add(block: HistoryBlock, content: BlockContent): void {
+    this.#unwritten.set(block, content);
     this.#unwrittenBytes += block.bytes;
-    this.#writeNext();
+    if (content instanceof Uint8Array) this.#writeNext();
+    else if (!this.#isEncoding) this.#encodeLater();
   }
 
   remove(block: HistoryBlock): void {
@@ -60,9 +65,12 @@ export class BlockFiles {
         if (!this.#isStopped) this.read(block, done);
       });
     };
-    const bytes = this.#unwritten.get(block);
-    if (bytes === undefined) this.#store.read(block, tell);
-    else this.#ports.timers.defer(() => tell(undefined, bytes));
+    const content = this.#unwritten.get(block);
+    if (content === undefined) return this.#store.read(block, tell);
+    this.#ports.timers.defer(() => {
+      if (content instanceof Uint8Array) tell(undefined, content);
+      else if (!this.#isStopped) this.read(block, done);
+    });
   }
 
   /** Calls `done` once the blocks added so far are durable, or cannot be written. */
@@ -82,10 +90,27 @@ export class BlockFiles {
     return true;
   }
 
+  /** Takes one step in the next loop iteration, for the oldest block that is not encoded yet. */
+  #encodeLater(): void {
+    this.#isEncoding = true;
+    this.#ports.timers.defer(() => {
+      this.#isEncoding = false;
+      if (this.#isStopped) return;
+      for (const [block, content] of this.#unwritten) {
+        if (content instanceof Uint8Array) continue;
+        const step = content.next();
+        if (step.done === true) this.#unwritten.set(block, step.value);
+        this.#encodeLater();
+        return this.#writeNext();
+      }
+    });
+  }
+
   #writeNext(): void {
     if (this.#cancelRetry !== undefined || this.#isStopped) return;
     for (const [block, bytes] of this.#unwritten) {
       if (this.#writing.size >= WRITES_MAX) return;
+      if (!(bytes instanceof Uint8Array)) continue;
       // A block that was removed during its write may have been added again.
       if ([...this.#writing].some(({ after }) => after === block.after)) continue;
       this.#writing.add(block);

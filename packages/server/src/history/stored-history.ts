@@ -1,8 +1,8 @@
-import { type Changes, decodeHistory, encodeHistory } from '@raftd/protocol';
+import { type Changes, decodeHistory, encodeHistory, encodeHistoryInSteps } from '@raftd/protocol';
 import { HISTORY_BYTES, HISTORY_EVENTS, type ServerLimits } from '../options.js';
 import type { Ports } from '../ports.js';
 import { eventBytes } from '../requests/sizes.js';
-import { BlockFiles } from './block-files.js';
+import { type BlockContent, BlockFiles } from './block-files.js';
 import type { HistoryBlock, HistoryStore } from './history-ports.js';
 
 /** A block is complete at either size, or at `1 / BLOCKS_MIN` of the history's bound. */
@@ -161,11 +161,14 @@ export class StoredHistory {
   #closeBlock(): void {
     const through = this.#open.at(-1)?.revision;
     if (through === undefined) return;
-    const bytes = encodeHistory(this.#open);
-    const block = { after: this.#through, through, events: this.#openEvents, bytes: bytes.length };
+    const steps = encodeHistoryInSteps(this.#open);
+    const encoded = steps.next().value;
+    // A large block is encoded later, and counts with an upper bound of its size.
+    const bytes = encoded?.length ?? this.#openBytes;
+    const block = { after: this.#through, through, events: this.#openEvents, bytes };
     this.#blocks.push(block);
     this.#beginOpen(through);
-    this.#store(block, bytes);
+    this.#store(block, encoded ?? steps);
     this.#trim();
   }
 
@@ -176,10 +179,10 @@ export class StoredHistory {
     this.#openBytes = 0;
   }
 
-  #store(block: HistoryBlock, bytes: Uint8Array): void {
+  #store(block: HistoryBlock, content: BlockContent): void {
     this.#events += block.events;
     this.#bytes += block.bytes;
-    this.#files.add(block, bytes);
+    this.#files.add(block, content);
   }
 
   #trim(): void {

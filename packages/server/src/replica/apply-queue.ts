@@ -12,6 +12,12 @@ const PER_TURN_MAX = 2_000;
  */
 const PER_TURN_BYTES_MAX = 256 * 1024;
 
+/**
+ * The maximum number of events per loop iteration, because a small entry can delete thousands of
+ * keys.
+ */
+const PER_TURN_EVENTS_MAX = 5_000;
+
 /** Committed entries that are waiting to be applied. */
 export class ApplyQueue {
   #batches: (readonly Entry[])[] = [];
@@ -22,6 +28,7 @@ export class ApplyQueue {
   #taken = 0;
   #left = PER_TURN_MAX;
   #bytesLeft = PER_TURN_BYTES_MAX;
+  #eventsLeft = PER_TURN_EVENTS_MAX;
 
   get isEmpty(): boolean {
     return this.#batches.length === 0;
@@ -30,6 +37,7 @@ export class ApplyQueue {
   beginTurn(): void {
     this.#left = PER_TURN_MAX;
     this.#bytesLeft = PER_TURN_BYTES_MAX;
+    this.#eventsLeft = PER_TURN_EVENTS_MAX;
   }
 
   /** Discards the queue when a snapshot supersedes it. */
@@ -42,26 +50,24 @@ export class ApplyQueue {
     if (committed.length > 0) this.#batches.push(committed);
   }
 
-  /**
-   * Removes and returns the next entries, if any, up to the entry and byte limits for one loop
-   * iteration.
-   */
-  take(): readonly Entry[] | undefined {
-    const [batch] = this.#batches;
-    if (batch === undefined || this.#left === 0 || this.#bytesLeft <= 0) return undefined;
-    const from = this.#taken;
-    const countMax = Math.min(batch.length - from, this.#left);
-    let count = 0;
-    for (; count < countMax && this.#bytesLeft > 0; count += 1) {
-      this.#bytesLeft -= (batch[from + count] as Entry).payload.length;
+  /** Removes and returns the next entry, unless this loop iteration has reached a limit. */
+  take(): Entry | undefined {
+    const batch = this.#batches[0];
+    if (batch === undefined) return undefined;
+    if (this.#left === 0 || this.#bytesLeft <= 0 || this.#eventsLeft <= 0) return undefined;
+    const entry = batch[this.#taken] as Entry;
+    this.#left -= 1;
+    this.#bytesLeft -= entry.payload.length;
+    this.#taken += 1;
+    if (this.#taken === batch.length) {
+      this.#batches.shift();
+      this.#taken = 0;
     }
-    this.#left -= count;
-    if (from + count < batch.length) {
-      this.#taken += count;
-      return batch.slice(from, from + count);
-    }
-    this.#batches.shift();
-    this.#taken = 0;
-    return from === 0 ? batch : batch.slice(from);
+    return entry;
+  }
+
+  /** Counts the events that applying an entry has caused. */
+  countEvents(events: number): void {
+    this.#eventsLeft -= events;
   }
 }

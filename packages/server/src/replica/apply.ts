@@ -38,19 +38,18 @@ export class Applier {
     this.#leaseConnections = leaseConnections;
   }
 
-  /** Applies each entry, replies to its proposer, then notifies watches. */
-  apply(entries: readonly Entry[]): void {
-    for (const entry of entries) {
-      const { index, term } = entry;
-      const applied = applyEntry(this.#machine, entry);
-      const { result, changes, carried } = applied;
-      const from = this.#proposals.applied(index, term, result);
-      if (carried !== undefined) this.#leaseConnections.applied(carried, from);
-      if (changes !== undefined) this.#watches.publish(changes);
-      this.#leadership.applied(index, term);
-      this.#access.applied(index, result, applied.audited, from);
-      if (applied.checksState === true) this.#checks.begin(index);
-    }
+  /** Applies an entry, replies to its proposer, then notifies watches. Returns its event count. */
+  apply(entry: Entry): number {
+    const { index, term } = entry;
+    const applied = applyEntry(this.#machine, entry);
+    const { result, changes, carried } = applied;
+    const from = this.#proposals.applied(index, term, result);
+    if (carried !== undefined) this.#leaseConnections.applied(carried, from);
+    if (changes !== undefined) this.#watches.publish(changes);
+    this.#leadership.applied(index, term);
+    this.#access.applied(index, result, applied.audited, from);
+    if (applied.checksState === true) this.#checks.begin(index);
+    return changes?.events.length ?? 0;
   }
 
   /**

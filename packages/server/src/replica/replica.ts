@@ -56,8 +56,8 @@ export interface ReplicaHandlers {
    * request read indexes for waiting reads at this point.
    */
   beforePump(): void;
-  /** Throws if the node must stop. */
-  apply(entries: readonly Entry[]): void;
+  /** Returns the number of events that the entry caused. Throws if the node must stop. */
+  apply(entry: Entry): number;
   /** Restore the state machine from this snapshot, then call `replica.restored`. */
   restore(snapshot: Snapshot): void;
   /** Download this snapshot, then call `replica.installSnapshot`. */
@@ -389,20 +389,23 @@ export class Replica implements ReadSource {
 
   /** Applies as many entries as one loop iteration allows. Returns true if some remain. */
   #apply(committed: readonly Entry[]): boolean {
-    this.#applyQueue.add(committed);
-    for (;;) {
-      const entries = this.#applyQueue.take();
-      const last = entries?.at(-1);
-      if (entries === undefined || last === undefined) return !this.#applyQueue.isEmpty;
-      try {
-        this.#handlers.apply(entries);
-      } catch (error) {
-        this.fail(new NodeFault('APPLY_FAILED', `apply failed: ${String(error)}`, error));
-        return false;
+    const queue = this.#applyQueue;
+    queue.add(committed);
+    let last: Entry | undefined;
+    try {
+      for (let entry = queue.take(); entry !== undefined; entry = queue.take()) {
+        queue.countEvents(this.#handlers.apply(entry));
+        last = entry;
       }
+    } catch (error) {
+      this.fail(new NodeFault('APPLY_FAILED', `apply failed: ${String(error)}`, error));
+      return false;
+    }
+    if (last !== undefined) {
       this.#appliedIndex = last.index;
       this.#raft.applied(last.index);
     }
+    return !queue.isEmpty;
   }
 
   #complete(ready: Ready): void {

@@ -1,5 +1,6 @@
 import { open, readdir, readFile, rename, stat, unlink } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
 import { makeDirectory } from '../directory/directory.js';
 import { diskError } from '../disk-error.js';
@@ -17,6 +18,7 @@ type Done = (error: StorageError | undefined) => void;
 
 const NAME = /^([0-9a-f]{8})-(\d+)-(\d+)-(\d+)(\.part)?$/;
 const CHECKSUM_BYTES = 4;
+const STEP_BYTES = 2 * 1024 * 1024;
 
 /**
  * The event history, as files that never change. A file gets its name only once it is synced. Its
@@ -92,7 +94,7 @@ export class HistoryDirectory {
     if (!this.#exists) makeDirectory(this.#path);
     this.#exists = true;
     const checksum = Buffer.alloc(CHECKSUM_BYTES);
-    checksum.writeUInt32BE(crc32(bytes, crc32(name)));
+    checksum.writeUInt32BE(await checksumOf(name, bytes));
     const part = join(this.#path, `${name}.part`);
     try {
       const file = await open(part, 'w');
@@ -114,7 +116,8 @@ export class HistoryDirectory {
   async #read(name: string): Promise<Uint8Array> {
     const content = await readFile(join(this.#path, name));
     const bytes = content.subarray(CHECKSUM_BYTES);
-    if (bytes.length > 0 && content.readUInt32BE() === crc32(bytes, crc32(name))) return bytes;
+    if (bytes.length > 0 && content.readUInt32BE() === (await checksumOf(name, bytes)))
+      return bytes;
     throw damaged(`the history file ${name} has the wrong checksum`);
   }
 
@@ -144,6 +147,16 @@ export class HistoryDirectory {
     this.#running.add(running);
     void running.finally(() => this.#running.delete(running));
   }
+}
+
+/** Checks a large block over several event loop iterations. */
+async function checksumOf(name: string, bytes: Uint8Array): Promise<number> {
+  let sum = crc32(name);
+  for (let at = 0; at < bytes.length; at += STEP_BYTES) {
+    if (at > 0) await setImmediate();
+    sum = crc32(bytes.subarray(at, at + STEP_BYTES), sum);
+  }
+  return sum;
 }
 
 /** A write to a regular file is cut short only if the disk is full. */
