@@ -162,12 +162,12 @@ test('a JSON watch ends when its revision is compacted', async () => {
   ]);
 });
 
-test('more than 30,000 keys are deleted in batches, but not in a transaction', async () => {
+test('more than 12,000 keys are deleted in batches, but not in a transaction', async () => {
   await grpc.call('LeaseGrant', { ID: 30, TTL: 600 });
-  for (let batch = 0; batch < 235; batch += 1) {
+  for (let batch = 0; batch < 95; batch += 1) {
     await grpc.call('Txn', {
       success: Array.from({ length: 128 }, (_, at) => ({
-        request_put: { key: base64(`many/${batch}/${at}`), lease: batch < 100 ? 30 : 0 },
+        request_put: { key: base64(`many/${batch}/${at}`), lease: batch < 90 ? 30 : 0 },
       })),
     });
   }
@@ -185,7 +185,10 @@ test('more than 30,000 keys are deleted in batches, but not in a transaction', a
     code: 3,
   });
   expect((await grpc.call('Range', { key })).header.revision).toBe(before.header.revision);
-  expect(await grpc.call('DeleteRange', under('many'))).toMatchObject({ deleted: '30080' });
+  expect(await grpc.call('DeleteRange', under('many'))).toMatchObject({
+    deleted: '12160',
+    header: { revision: String(Number(before.header.revision) + 7) },
+  });
 });
 
 test('a delete returns previous records that do not fit in one reply', async () => {

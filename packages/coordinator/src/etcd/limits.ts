@@ -13,8 +13,8 @@ export const ETCD_LIMITS_FROM_LEVEL = 8;
 /** The limits that are higher for etcd's transactions and leases than for native ones. */
 export const ETCD_LIMITS = {
   // One entry deletes all of these keys, and must take much less than an election timeout.
-  keysPerEntryMax: 30_000,
-  keysPerLeaseMax: 30_000,
+  keysPerEntryMax: 12_000,
+  keysPerLeaseMax: 12_000,
   // etcd's maximum, about 285 years.
   leaseTtlMaxMs: 9_000_000_000_000,
   // A reply must fit in one frame.

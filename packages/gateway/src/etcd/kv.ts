@@ -5,7 +5,7 @@ import {
   type EtcdResult,
   type KeyRange,
 } from '@raftd/coordinator';
-import { DEFAULT_WIRE_LIMITS } from '@raftd/protocol';
+import { type ByteString, DEFAULT_WIRE_LIMITS } from '@raftd/protocol';
 import { type Backend, hasCode } from '../backend.js';
 import type { Call } from '../call.js';
 import { etcdError } from './errors.js';
@@ -22,6 +22,8 @@ import { header, keyValue } from './responses.js';
 import { Pager, read, write } from './store.js';
 
 const { keyBytesMax, valueBytesMax } = DEFAULT_WIRE_LIMITS;
+
+const DELETE_BATCH_KEYS = 2_000;
 
 const RESPONSE_FIELDS = {
   range: 'response_range',
@@ -84,9 +86,11 @@ async function deleteAndRead(call: Call, { start, end }: KeyRange): Promise<obje
 }
 
 /** Deletes a large range in several log entries, so that applying one cannot stall the nodes. */
-async function deleteInBatches(backend: Backend, { start, end }: KeyRange): Promise<object> {
+async function deleteInBatches(backend: Backend, whole: KeyRange): Promise<object> {
   let deleted = 0;
-  for (;;) {
+  for (let { start } = whole; ; ) {
+    const next = await keyAfterBatch(backend, { start, end: whole.end });
+    const end = next ?? whole.end;
     const result = await backend
       .command('delete-range', { type: 'delete-range', start, end, guards: [] })
       .catch((error: unknown) => {
@@ -94,8 +98,24 @@ async function deleteInBatches(backend: Backend, { start, end }: KeyRange): Prom
         throw deleted > 0 ? etcdError('timedOut') : error;
       });
     deleted += result.deleted;
-    if (!result.more) return { header: header(backend.node, result.revision), deleted };
+    if (result.more) continue;
+    if (next === undefined) return { header: header(backend.node, result.revision), deleted };
+    start = next;
   }
+}
+
+/**
+ * Chooses where a batch ends, from this node's state. Returns undefined for the last batch, and if
+ * the caller may not read the range. The state machine then applies its own, larger limit.
+ */
+async function keyAfterBatch(backend: Backend, range: KeyRange): Promise<ByteString | undefined> {
+  const txn = txnOf(rangeOf(range, { limit: DELETE_BATCH_KEYS + 1, returns: 'keys' }));
+  const output = await backend.queryLocally('etcd-result', { type: 'etcd-read', txn }).then(
+    ({ outputs }) => outputs[0],
+    () => undefined,
+  );
+  if (output?.truncated === undefined || output.records.length < 2) return undefined;
+  return output.records.at(-1)?.key;
 }
 
 export function txn(call: Call, request: TxnRequest): Promise<object> {
