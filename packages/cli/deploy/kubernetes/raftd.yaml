@@ -58,7 +58,7 @@ spec:
                 matchLabels: { app.kubernetes.io/name: raftd }
       containers:
         - name: raftd
-          image: example.com/raftd:0.1.0
+          image: example.com/raftd:0.2.0
           args:
             - --id=$(POD_NAME)
             - --peers=raftd-0=raftd-0.raftd.raftd.svc:7400,raftd-1=raftd-1.raftd.raftd.svc:7400,raftd-2=raftd-2.raftd.raftd.svc:7400
