@@ -17,6 +17,7 @@ const USERS = {
   owner: ['read', 'write', 'campaign'],
   operator: ['operate'],
   monitor: ['monitor'],
+  saver: ['backup'],
   elsewhere: ['read', 'write', 'campaign', 'operate'],
 };
 const ALL = Object.keys(USERS);
@@ -113,7 +114,7 @@ const OTHERS = [
   ['member-change', ADMIN, member('promote')],
   ['member-change', ADMIN, { change: { type: 'remove', id: 'n9', force: false } }],
   ['transfer', ADMIN, { to: 'n9' }],
-  ['backup', ADMIN, { part: 0 }],
+  ['backup', ['saver'], { part: 0 }],
   ['state-check', MONITOR, { begin: false }],
   ['state-check', ADMIN, { begin: true }],
 ];
@@ -156,7 +157,7 @@ beforeAll(async () => {
   cluster = await startCluster({ nodes: 3, secure: true, flags: ['--election-timeout', '3s'] });
   admin = await connect(cluster.endpoints, cluster.admin);
   for (const [name, accesses] of Object.entries(USERS)) {
-    const prefix = { monitor: '', elsewhere: 'b/' }[name] ?? 'a/';
+    const prefix = { monitor: '', saver: '', elsewhere: 'b/' }[name] ?? 'a/';
     await admin.auth.addRole(
       name,
       accesses.map((access) => ({ access, prefix })),

@@ -37,7 +37,7 @@ import { lease, type Lease, type LeaseOptions } from './leases/lease.js';
 import type { ClientMetrics } from './metrics.js';
 import { Auth } from './operators/auth.js';
 import { Members } from './operators/members.js';
-import { snapshot, type SnapshotPart } from './operators/snapshot.js';
+import { snapshot, type SnapshotOptions, type SnapshotPart } from './operators/snapshot.js';
 import { checkState, type ClusterCheck } from './operators/state-check.js';
 import { clusterStatus, type ClusterStatus } from './operators/status.js';
 import { transferLeadership, type TransferOptions } from './operators/transfer.js';
@@ -357,9 +357,9 @@ export class Client {
     return transferLeadership(this.#core, options);
   }
 
-  /** Streams a backup that includes every write acknowledged before this call. */
-  snapshot(options: CallOptions = {}): AsyncIterable<SnapshotPart> {
-    checkOptions(this.#core, shapes.CALL, options);
+  /** Streams a backup that includes every write acknowledged before this call, unless stale. */
+  snapshot(options: SnapshotOptions = {}): AsyncIterable<SnapshotPart> {
+    checkOptions(this.#core, shapes.READ, options);
     return snapshot(this.#core, options);
   }
 

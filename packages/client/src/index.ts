@@ -111,7 +111,7 @@ export type {
   SemaphoreRunOptions,
 } from './elections/semaphore.js';
 export { Semaphore } from './elections/semaphore.js';
-export type { SnapshotPart, SnapshotSource } from './operators/snapshot.js';
+export type { SnapshotOptions, SnapshotPart, SnapshotSource } from './operators/snapshot.js';
 export type { CheckedNode, ClusterCheck } from './operators/state-check.js';
 export type {
   ClusterStatus,

@@ -340,3 +340,12 @@ test("etcd's enable needs an administrator of that name, and does not make the s
   ]);
   expect([machine.auth.record.enabled, machine.auth.users.has('stranger')]).toEqual([true, false]);
 });
+
+test.each([
+  [7, 'FEATURE_UNAVAILABLE'],
+  [8, 'ok'],
+])('granting the backup permission at level %i', (level, expected) => {
+  const { admin } = setUp(undefined, level);
+  expect(outcome(admin('role-add', 'saver', allow('', 'backup')))).toBe(expected);
+  expect(outcome(admin('role-grant', 'worker', allow('', 'backup')))).toBe(expected);
+});

@@ -7,7 +7,7 @@ const permission = fc.oneof(
     prefix: name,
   }),
   fc.record({ access: fc.constantFrom('read', 'write'), prefix: name, end: name }),
-  fc.record({ access: fc.constantFrom('monitor', 'admin'), prefix: fc.constant('') }),
+  fc.record({ access: fc.constantFrom('monitor', 'admin', 'backup'), prefix: fc.constant('') }),
 );
 const secret = fc.record({ id: name, kind: fc.constantFrom('password', 'token'), digest: name });
 

@@ -63,10 +63,11 @@ test.each([2, 3])('a version %i client is sent only codes and fields that it kno
   expect(reply.result.history.handOvers).toEqual([handOver]);
 });
 
-test('a client before version 5 is not sent permissions for key ranges', () => {
+test('a client before version 5 is not sent permissions for key ranges or backups', () => {
   const permissions = [
     { access: 'read', prefix: 'a' },
     { access: 'read', prefix: 'k', end: '' },
+    { access: 'backup', prefix: '' },
   ];
   const auth = { enabled: true, users: [], roles: [{ name: 'r', permissions }] };
   const body = { type: 'query', result: { type: 'auth-show', revision: 1, auth } };

@@ -33,6 +33,7 @@ import { Reads } from './requests/reads.js';
 import { ReplyQueue } from './requests/reply-queue.js';
 import { Requests } from './requests/requests.js';
 import { StateQuota } from './requests/state-quota.js';
+import { freezeState, type FrozenState } from './snapshots/frozen-state.js';
 import { Snapshots } from './snapshots/snapshots.js';
 import { Watches } from './watches/watches.js';
 
@@ -264,6 +265,12 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
    */
   clusterTimeMs(): number | undefined {
     return this.#isUpToDate() ? this.#ports.machine.clusterTimeMs : undefined;
+  }
+
+  freeze(): FrozenState | undefined {
+    const isCurrent = !this.#stopped && this.hasState() && this.#isUpToDate();
+    const snapshot = isCurrent ? this.#replica.snapshotPoint() : undefined;
+    return snapshot && { snapshot, state: freezeState(this.#ports.machine, snapshot) };
   }
 
   leaderHint(): LeaderHint | undefined {

@@ -27,6 +27,7 @@ export type {
   StateRestore,
   StateSnapshot,
 } from './snapshots/snapshot-ports.js';
+export type { FrozenState } from './snapshots/frozen-state.js';
 export type { DialClient, Upstream, UpstreamHandlers } from './ports.js';
 export type { Login } from './auth/logins.js';
 export type { HistoryBlock, HistoryStore } from './history/history-ports.js';

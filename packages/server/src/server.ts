@@ -9,6 +9,7 @@ import type { ClientConnection, ClientHandlers, DialClient, PeerHandlers, Ports 
 import { type Connection, Connections } from './requests/connections.js';
 import { limitReached, SHUTTING_DOWN } from './requests/error-bodies.js';
 import { Relay } from './requests/relay.js';
+import type { FrozenState } from './snapshots/frozen-state.js';
 
 /** A raftd node. It bootstraps a new data directory, then runs the replica. */
 export class Server {
@@ -117,6 +118,11 @@ export class Server {
    */
   hasState(): boolean {
     return this.#node?.hasState() === true;
+  }
+
+  /** The current state, for a backup. Undefined while this node is behind or has no leader. */
+  freeze(): FrozenState | undefined {
+    return this.#node?.freeze();
   }
 
   status(): NodeStatus {

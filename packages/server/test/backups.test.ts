@@ -100,3 +100,17 @@ describe('a backup', () => {
     expect(refusalOf(ask(undefined, 0, cluster.client(restarted)))).toBe('UNAVAILABLE');
   });
 });
+
+test('only a node that is up to date freezes its state for a scheduled backup', () => {
+  const [follower, other] = cluster.others(leader) as [TestNode, TestNode];
+  time.advance(100);
+  const frozen = follower.server.freeze();
+  expect(frozen?.snapshot.index).toBe(leader.server.status().appliedIndex);
+  expect(follower.machine.frozen).toBe(1);
+  frozen?.state.release();
+  for (const { server } of [leader, other]) server.stop(() => undefined);
+  time.advance(5_000);
+  expect(follower.server.hasState()).toBe(true);
+  expect(follower.server.freeze()).toBeUndefined();
+  expect(follower.machine.frozen).toBe(0);
+});

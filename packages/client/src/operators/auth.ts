@@ -26,8 +26,8 @@ import { pause } from '../waiting.js';
 export interface RolePermission {
   readonly access: Access;
   /**
-   * A prefix of keys or election names; `''` matches all. Omit it for `monitor` and `admin`, and
-   * give it, `key` or `range` for every other access.
+   * A prefix of keys or election names; `''` matches all. Omit it for `monitor`, `backup` and
+   * `admin`, and give it, `key` or `range` for every other access.
    */
   readonly prefix?: string | undefined;
   /** For `read` and `write`, instead of `prefix`: exactly this key. */
@@ -248,7 +248,7 @@ function stored(permissions: Permissions): readonly Permission[] {
     checkChoice('access', access, ACCESSES);
     if (permission.key !== undefined || permission.range !== undefined)
       return storedKeys(permission);
-    if (access === 'monitor' || access === 'admin') {
+    if (isUnscoped(access)) {
       if (prefix) throw invalidArgument('prefix', `is not allowed with access '${access}'`);
       return { access, prefix: '' };
     }
@@ -291,13 +291,17 @@ export function keyPermission(access: Access, start: string, end: string): Permi
 }
 
 function shown({ access, prefix, end }: Permission): RolePermission {
-  if (access === 'monitor' || access === 'admin') return { access };
+  if (isUnscoped(access)) return { access };
   if (!isKeyAccess(access)) return { access, prefix };
   const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
   const text = (key: string): string => decoder.decode(bytesOf(key as ByteString));
   if (end === undefined) return { access, prefix: text(prefix) };
   if (end === '') return { access, key: text(prefix) };
   return { access, range: { start: text(prefix), ...(end === '\0' ? {} : { end: text(end) }) } };
+}
+
+function isUnscoped(access: Access): boolean {
+  return access === 'monitor' || access === 'backup' || access === 'admin';
 }
 
 function isKeyAccess(access: Access): boolean {

@@ -1,5 +1,5 @@
-import type { ReplyBody, Snapshot } from '@raftd/protocol';
-import { checkWait } from '../arguments/values.js';
+import type { Consistency, Query, ReplyBody, Snapshot } from '@raftd/protocol';
+import { checkWait, toConsistency } from '../arguments/values.js';
 import { backOffMs } from '../calls/back-off.js';
 import type { CallOptions } from '../calls/call.js';
 import type { Connection } from '../calls/connection.js';
@@ -29,23 +29,32 @@ export interface SnapshotPart {
   readonly last: boolean;
 }
 
+export interface SnapshotOptions extends CallOptions {
+  /** `'stale'` saves the state of the connected node, which works without a quorum. */
+  readonly consistency?: Consistency | undefined;
+}
+
 type BackupPart = Extract<ReplyBody, { readonly type: 'backup-part' }>;
 
 /** The number of 64 KiB parts requested in advance, to hide the round-trip time. */
 const READ_AHEAD_PARTS = 8;
 
 /**
- * Streams a backup from the leader. Fails with SNAPSHOT_GONE if that node is lost. `timeoutMs`
+ * Streams a backup from one node. Fails with SNAPSHOT_GONE if that node is lost. `timeoutMs`
  * applies to each part.
  */
 export async function* snapshot(
   core: OperatorContext,
-  called: CallOptions,
+  called: SnapshotOptions,
 ): AsyncGenerator<SnapshotPart, void, undefined> {
   const { signal, timeoutMs = core.options.timeoutMs } = called;
   checkWait('timeoutMs', timeoutMs, 1);
   const options = { signal, timeoutMs };
-  const { connection, source, first } = await begin(core, options);
+  const { connection, source, first } = await begin(
+    core,
+    options,
+    toConsistency(called.consistency),
+  );
   const release = connection.hold();
   const asked: Promise<BackupPart>[] = [];
   let isComplete = false;
@@ -83,11 +92,15 @@ interface FirstPart {
  * Fetches the first part of a backup. A retry may use another node, because the caller has not
  * received any data yet.
  */
-async function begin(core: OperatorContext, options: AskOptions): Promise<FirstPart> {
+async function begin(
+  core: OperatorContext,
+  options: AskOptions,
+  consistency: Consistency,
+): Promise<FirstPart> {
   const deadlineMs = core.ports.clock.monotonicMs() + options.timeoutMs;
   for (let failures = 0; ; failures += 1) {
     try {
-      return await beginOnce(core, options);
+      return await beginOnce(core, options, consistency);
     } catch (error) {
       if (error instanceof RaftdError && error.code === 'PERMISSION_DENIED') throw denied(error);
       const isOver = core.ports.clock.monotonicMs() >= deadlineMs;
@@ -97,11 +110,19 @@ async function begin(core: OperatorContext, options: AskOptions): Promise<FirstP
   }
 }
 
-async function beginOnce(core: OperatorContext, options: AskOptions): Promise<FirstPart> {
-  // Do a linearizable read first, to be sure that the node has applied all acknowledged writes.
-  const query = { type: 'lease-list', limit: 1 } as const;
-  const read = { type: 'query', consistency: 'linearizable', query } as const;
-  const { from } = await core.requests.submitTraced(read, options);
+async function beginOnce(
+  core: OperatorContext,
+  options: AskOptions,
+  consistency: Consistency,
+): Promise<FirstPart> {
+  // Read first, to find a node. After a linearizable read, it has applied all acknowledged writes.
+  const read = (query: Query): ReturnType<typeof core.requests.submitTraced> =>
+    core.requests.submitTraced({ type: 'query', consistency, query }, options);
+  // Every user may send `auth-show`, but nodes that predate authentication do not know it.
+  const { from } = await read({ type: 'auth-show' }).catch((error: unknown) => {
+    if (!(error instanceof RaftdError) || error.code !== 'UNKNOWN_REQUEST') throw error;
+    return read({ type: 'lease-list', limit: 1 });
+  });
   if (from === undefined) throw new Error('assertion failed: cannot tell which node replied');
   const first = await askPart(core, from, undefined, 0, options);
   const reported = await ask(core, from, { type: 'status' }, options);
@@ -123,14 +144,10 @@ async function askPart(
   return body;
 }
 
-/**
- * Rewrites a permission error to say that the user lacks `admin`, which a backup requires. The
- * original error may name `monitor` instead, because `beginOnce` first does a read that requires
- * only that permission.
- */
+/** Names both permissions that allow a backup. The node's error names only `admin`. */
 function denied({ code, details }: RaftdError): RaftdError {
-  const message = `user ${details['user']} lacks the admin permission`;
-  return new RaftdError(code, message, { details: { ...details, lacking: 'admin' } });
+  const message = `user ${details['user']} lacks the admin permission and the backup permission`;
+  return new RaftdError(code, message, { details });
 }
 
 function gone({ address }: Connection, cause: unknown): RaftdError {

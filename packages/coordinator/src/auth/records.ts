@@ -3,11 +3,19 @@
  * of election names, and both `campaign` and `operate` include `observe`. `admin` includes
  * everything.
  */
-export type Access = 'read' | 'write' | 'observe' | 'campaign' | 'operate' | 'monitor' | 'admin';
+export type Access =
+  | 'read'
+  | 'write'
+  | 'observe'
+  | 'campaign'
+  | 'operate'
+  | 'monitor'
+  | 'admin'
+  | 'backup';
 
 export interface Permission {
   readonly access: Access;
-  /** A key prefix (as a `ByteString`) or election name prefix. Empty for `monitor` and `admin`. */
+  /** A key prefix (as a `ByteString`) or election name prefix. Empty for other accesses. */
   readonly prefix: string;
   /**
    * Only for `read` and `write`. If set, `prefix` is instead the first key of a range that ends
@@ -81,11 +89,11 @@ export interface AuthChange {
   readonly secret: Secret | undefined;
 }
 
-/** Whether the change has an action or a key range that was added for the etcd API. */
-export function isEtcdChange({ action, permissions }: AuthChange): boolean {
+/** Whether the change has an action, a key range or an access that feature level 8 added. */
+export function needsLevel8({ action, permissions }: AuthChange): boolean {
   return (
     ['auth-enable-root', 'role-set-keys', 'role-unset-keys'].includes(action) ||
-    permissions.some(({ end }) => end !== undefined)
+    permissions.some(({ access, end }) => end !== undefined || access === 'backup')
   );
 }
 

@@ -1,4 +1,4 @@
-import { isEtcdChange } from '../auth/records.js';
+import { needsLevel8 } from '../auth/records.js';
 import { ETCD_LIMITS_FROM_LEVEL, hasLargePut } from '../etcd/limits.js';
 import {
   ACQUIRE_FROM_LEVEL,
@@ -43,7 +43,7 @@ const LEVELS: { readonly [C in ClientCommand as C['type']]: Level<C> } = {
   'election-resume': INTERVENTIONS_FROM_LEVEL,
   'election-configure': SHARING_FROM_LEVEL,
   'election-bind': SHARING_FROM_LEVEL,
-  'auth-change': (change) => (isEtcdChange(change) ? ETCD_LIMITS_FROM_LEVEL : AUTH_FROM_LEVEL),
+  'auth-change': (change) => (needsLevel8(change) ? ETCD_LIMITS_FROM_LEVEL : AUTH_FROM_LEVEL),
   'session-touch': 0,
   'session-close': 0,
 };

@@ -18,6 +18,7 @@ export function denialMessage(refusal: Extract<Refusal, { code: 'PERMISSION_DENI
     case 'operate':
     case 'monitor':
     case 'admin':
+    case 'backup':
       return name === '' ? missing : `${missing} for election ${name}`;
   }
 }

@@ -1,6 +1,6 @@
 import type { Role } from '@raftd/raft';
 import { assertNever } from '../assert.js';
-import { withoutRanges } from '../records/auth.js';
+import { withOlderPermissions } from '../records/auth.js';
 import { packCommandResult, readCommandResult } from '../commands/command-results.js';
 import { packQueryResult, readQueryResult } from '../commands/query-results.js';
 import { packError, readError } from '../errors/error-fields.js';
@@ -33,7 +33,7 @@ export function packReply(reply: Reply, version: ProtocolVersion): readonly unkn
     case 'query': {
       const { result } = body;
       const isOlder = version < 5 && result.type === 'auth-show';
-      const shown = isOlder ? { ...result, auth: withoutRanges(result.auth) } : result;
+      const shown = isOlder ? { ...result, auth: withOlderPermissions(result.auth) } : result;
       return [tag, requestId, packQueryResult(shown)];
     }
     case 'watching':

@@ -22,6 +22,7 @@ export const ACCESSES: readonly Access[] = [
   'operate',
   'monitor',
   'admin',
+  'backup',
 ];
 export const LACKING: readonly Lacking[] = ['lease', 'session', 'grant', ...ACCESSES];
 const KINDS: readonly Secret['kind'][] = ['password', 'token'];
@@ -76,11 +77,11 @@ export function packAuth({ enabled, users, roles }: AuthRecord): readonly unknow
   ];
 }
 
-/** Leaves out the permissions for key ranges, which protocol versions before 5 cannot carry. */
-export function withoutRanges(auth: AuthRecord): AuthRecord {
+/** Leaves out key ranges and `backup`, which protocol versions before 5 cannot carry. */
+export function withOlderPermissions(auth: AuthRecord): AuthRecord {
   const roles = auth.roles.map(({ name: role, permissions }) => ({
     name: role,
-    permissions: permissions.filter(({ end }) => end === undefined),
+    permissions: permissions.filter(({ access, end }) => end === undefined && access !== 'backup'),
   }));
   return { ...auth, roles };
 }
@@ -137,7 +138,7 @@ function readPermission(value: unknown, charsMax: number): Permission {
     const prefix = text(fields[1], 'prefix', charsMax);
     return { access, prefix, end: text(fields[2], 'end', charsMax) };
   }
-  const hasPrefix = access !== 'monitor' && access !== 'admin';
+  const hasPrefix = access !== 'monitor' && access !== 'admin' && access !== 'backup';
   return { access, prefix: text(fields[1], 'prefix', hasPrefix ? charsMax : 0) };
 }
 

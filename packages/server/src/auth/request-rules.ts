@@ -18,7 +18,7 @@ const RULES: { readonly [R in ClientRequest as R['type']]: Rule<R> } = {
   'member-list': anyUser,
   'member-change': admin,
   transfer: admin,
-  backup: admin,
+  backup: (rights) => (rights.has('backup') ? undefined : rights.check('admin')),
   'state-check': (rights, { begin }) => rights.check(begin ? 'admin' : 'monitor'),
 };
 

@@ -15,7 +15,7 @@ import type { Rng } from '../../kernel/random.js';
 const USERS = ['u1', 'u2', 'u3'] as const;
 const ROLES = ['r1', 'r2'] as const;
 const SECRETS = ['token1', 'token2', 'password1', 'password2'] as const;
-const PREFIXES: Readonly<Record<Exclude<Access, 'admin'>, readonly string[]>> = {
+const PREFIXES: Readonly<Record<Exclude<Access, 'admin' | 'backup'>, readonly string[]>> = {
   read: ['', 'a', 'b'],
   write: ['', 'a', 'b'],
   observe: ['e2'],

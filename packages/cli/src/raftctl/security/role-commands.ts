@@ -66,6 +66,7 @@ function withPermissions(command: Command): Command {
       appendPrefix,
     )
     .option('--monitor', 'read metrics and list leases')
+    .option('--backup', 'save backups, which contain all data')
     .option('--admin', 'do everything')
     .addHelpText('after', "\nA prefix has no wildcards. The empty prefix '' matches every name.");
 }
