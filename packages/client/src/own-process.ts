@@ -8,11 +8,6 @@ export function environmentOfProcess(): Readonly<Record<string, string | undefin
   return process.env;
 }
 
-/** A monotonic clock with the same origin in all threads. */
-export function uptimeMs(): number {
-  return Number(process.hrtime.bigint()) / 1_000_000;
-}
-
 /** Kills the process from any thread, even if the main thread is blocked. No effect as PID 1. */
 export function killProcess(): void {
   process.kill(process.pid, 'SIGKILL');

@@ -34,7 +34,7 @@ export type WorkerCommand =
 
 /** A message from the keep-alive thread to the main thread. */
 export type WorkerReport =
-  /** The thread has connected. */
+  /** The thread has connected, or with `background`, has started. */
   | { readonly type: 'ready'; readonly canKill?: boolean }
   | {
       readonly type: 'renewed';
@@ -46,3 +46,17 @@ export type WorkerReport =
    * The thread lost its connection, so the lease may be at risk until the next renewal succeeds.
    */
   | { readonly type: 'shaken'; readonly lease: LeaseId; readonly atMs: number };
+
+/** What a real thread receives at its start. `nowMs` is the main thread's monotonic clock. */
+export interface ThreadStart {
+  readonly task: WorkerTask;
+  readonly nowMs: number;
+}
+
+/** A message to a real thread. One without a command answers `read-clock`. */
+export interface ToThread {
+  readonly nowMs: number;
+  readonly command: WorkerCommand | undefined;
+}
+
+export type FromThread = WorkerReport | 'read-clock';

@@ -1,13 +1,6 @@
 import { Worker } from 'node:worker_threads';
-import { uptimeMs } from '../own-process.js';
 import type { StartKeeper } from '../ports.js';
-import type { WorkerCommand, WorkerReport, WorkerTask } from './messages.js';
-
-export interface WorkerStart {
-  readonly task: WorkerTask;
-  /** The value of `uptimeMs()` when the main thread's monotonic clock was 0. */
-  readonly originMs: number;
-}
+import type { FromThread, ThreadStart, ToThread, WorkerCommand, WorkerTask } from './messages.js';
 
 /** Starts the keep-alive thread. */
 export const startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
@@ -17,12 +10,18 @@ export const startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
     if (!ended) onEnd(error);
     ended = true;
   };
+  // `worker` is always set by the time of a command, because `connect()` waits for the thread to
+  // start.
+  const post = (command?: WorkerCommand): void =>
+    worker?.postMessage({ nowMs: performance.now(), command } satisfies ToThread);
   const start = async (): Promise<void> => {
     // Load the thread's script on demand, because it is large and most programs do not use it.
     const { WORKER_SOURCE } = await import('./worker-source.js');
     if (ended) return;
     worker = createWorker(WORKER_SOURCE, task);
-    worker.on('message', (report: WorkerReport) => onReport(report));
+    worker.on('message', (message: FromThread) =>
+      message === 'read-clock' ? post() : onReport(message),
+    );
     worker.on('error', end);
     worker.on('exit', (code) => end(new Error(`the thread exited with code ${code}`)));
     // The thread must not keep the process alive. While a lease is held, the main thread keeps it
@@ -31,9 +30,7 @@ export const startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
   };
   start().catch(end);
   return {
-    // `worker` is always set by the time `post` is called, because `connect()` waits for the thread
-    // to start.
-    post: (order: WorkerCommand) => worker?.postMessage(order),
+    post,
     stop: () => {
       ended = true;
       void worker?.terminate();
@@ -44,10 +41,7 @@ export const startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
 function createWorker(source: string, task: WorkerTask): Worker {
   if (source === '')
     throw new Error('the keep-alive thread is not built: run node scripts/setup.mjs');
-  // Read `performance.now()` first, so that a delay between the two clock readings can only make
-  // send times appear earlier, which shortens leases.
-  const nowMs = performance.now();
-  const workerData: WorkerStart = { task, originMs: uptimeMs() - nowMs };
+  const workerData: ThreadStart = { task, nowMs: performance.now() };
   // Clear `execArgv`: the main program's flags, such as --input-type, do not suit this script.
   return new Worker(source, { eval: true, workerData, execArgv: [], name: 'raftd keep-alive' });
 }

@@ -1,22 +1,35 @@
 import { parentPort, workerData } from 'node:worker_threads';
-import { isInitProcess, killProcess, uptimeMs } from '../own-process.js';
+import { isInitProcess, killProcess } from '../own-process.js';
 import { SILENT } from '../ports.js';
 import { realPorts } from '../real-ports.js';
 import { prepareAbort } from './abort.js';
-import type { WorkerCommand } from './messages.js';
-import type { WorkerStart } from './start-worker.js';
+import { MainClock } from './main-clock.js';
+import type { FromThread, ThreadStart, ToThread } from './messages.js';
 import { KeepAliveWorker } from './worker.js';
 
-/** The entry point of the keep-alive thread. It uses the main thread's monotonic clock. */
-const { task, originMs } = workerData as WorkerStart;
+// The entry point of the keep-alive thread.
+
+/** How many readings of the main thread's clock to request at the start. Each command adds one. */
+const CLOCK_READINGS = 16;
+
+const { task, nowMs } = workerData as ThreadStart;
 const ports = realPorts(SILENT, task.security);
+const mainClock = new MainClock(() => ports.clock.monotonicMs(), nowMs);
+const send = (message: FromThread): void => parentPort?.postMessage(message);
 const worker = new KeepAliveWorker(
   {
     ...ports,
-    clock: { ...ports.clock, monotonicMs: () => uptimeMs() - originMs },
-    report: (report) => parentPort?.postMessage(report),
+    clock: { ...ports.clock, monotonicMs: () => mainClock.nowMs() },
+    report: send,
     killProcess: isInitProcess() ? prepareAbort() : killProcess,
   },
   task,
 );
-parentPort?.on('message', (order: WorkerCommand) => worker.onCommand(order));
+let readings = 0;
+parentPort?.on('message', ({ nowMs, command }: ToThread) => {
+  mainClock.onReading(nowMs);
+  if (command !== undefined) return worker.onCommand(command);
+  readings += 1;
+  if (readings < CLOCK_READINGS) send('read-clock');
+});
+send('read-clock');
