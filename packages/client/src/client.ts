@@ -5,6 +5,7 @@ import {
   checkLeaseId,
   checkName,
   checkObject,
+  checkWait,
   toLimit,
   toNamePrefix,
   toToken,
@@ -23,6 +24,7 @@ import {
 } from './elections/observe.js';
 import { QueuePositions } from './elections/queue-positions.js';
 import { Semaphore, type SemaphoreOptions } from './elections/semaphore.js';
+import { RaftdError } from './errors.js';
 import { Barrier } from './groups/barrier.js';
 import { Group } from './groups/group.js';
 import type { KeyValue } from './keys/key-value.js';
@@ -49,6 +51,7 @@ import { listJobs } from './recipes/jobs/read.js';
 import type { JobStatus } from './recipes/jobs/status.js';
 import { type ShardBody, type ShardOptions, shards } from './recipes/shards.js';
 import { serializable } from './serializable.js';
+import { withEitherSignal } from './waiting.js';
 import {
   type ConnectionState,
   connectionStates,
@@ -70,6 +73,14 @@ export interface ListOptions extends CallOptions {
   readonly limit?: number | undefined;
 }
 
+export interface ShutdownOptions {
+  /** How long callbacks may take to stop. Default: 20,000. */
+  readonly timeoutMs?: number | undefined;
+}
+
+/** With the time that `close()` may take, this fits in the 30 s that Kubernetes gives a pod. */
+const SHUTDOWN_TIMEOUT_MS = 20_000;
+
 /**
  * A client of one cluster. Each call resolves or rejects within its timeout. The `class` of a
  * `RaftdError` tells whether the call may have taken effect.
@@ -85,6 +96,7 @@ export class Client {
   readonly closed: Promise<void>;
   readonly #onClosed: () => void;
   #closing: Promise<void> | undefined;
+  #shuttingDown: Promise<void> | undefined;
 
   constructor(core: ClientCore) {
     this.#core = core;
@@ -214,7 +226,11 @@ export class Client {
    */
   async shards(name: string, options: ShardOptions, body: ShardBody): Promise<void> {
     checkOptions(this.#core, shapes.SHARDS, options);
-    await shards(this.#recipeHost(), name, options, body);
+    const shutdown = this.#core.shutdown.signal;
+    shutdown.throwIfAborted();
+    await withEitherSignal(shutdown, options.signal, (signal) =>
+      shards(this.#recipeHost(), name, { ...options, signal }, body),
+    );
   }
 
   #recipeHost(): RecipeHost {
@@ -375,6 +391,29 @@ export class Client {
    */
   unref(): void {
     this.#core.unref();
+  }
+
+  /**
+   * Stops a service's work in order: aborts the signals of all `run()`, `schedule()` and `shards()`
+   * callbacks, waits for them while leases are still renewed, releases what they held, and closes
+   * the client. Those calls resolve, except `run()` of a lock or semaphore, which rejects with
+   * CLIENT_CLOSED. If a callback does not stop in time, closes the client and rejects with TIMEOUT.
+   */
+  async shutdown(options: ShutdownOptions = {}): Promise<void> {
+    checkOptions(this.#core, shapes.TIMEOUT, options);
+    checkWait('timeoutMs', options.timeoutMs);
+    this.#shuttingDown ??= this.#shutDown(options.timeoutMs ?? SHUTDOWN_TIMEOUT_MS);
+    await this.#shuttingDown;
+  }
+
+  async #shutDown(timeoutMs: number): Promise<void> {
+    const { shutdown, ports, closing } = this.#core;
+    await shutdown.stopWork(ports.timers, timeoutMs, closing);
+    await this.close();
+    if (shutdown.isIdle) return;
+    const message =
+      'the client is closed, but a callback is still running after its signal aborted';
+    throw new RaftdError('TIMEOUT', message, { details: { timeoutMs } });
   }
 
   /**

@@ -19,6 +19,11 @@ export interface ConnectOptions extends SecurityOptions {
   readonly signal?: AbortSignal | undefined;
   /** Timeout for reaching the first node. Default: 10,000. */
   readonly timeoutMs?: number | undefined;
+  /**
+   * Resolves without waiting for a node, so that a service can start while the cluster is down.
+   * Calls behave as in any other outage until the client has connected. Default: false.
+   */
+  readonly background?: boolean | undefined;
   /** A pino-compatible logger. Default: no logging. */
   readonly logger?: Logger | undefined;
   /** Timeout of calls that have no `timeoutMs`. Default: 10,000. */
@@ -119,6 +124,7 @@ async function connected(
     await client.close();
     throw error;
   }
+  if (options.background) core.connectInBackground();
   return client;
 }
 
@@ -158,5 +164,6 @@ function coreOptions(options: ConnectOptions): CoreOptions {
     pendingBytesMax: options.pendingBytesMax ?? defaults.pendingBytesMax,
     blockedMaxMs: options.blockedMaxMs ?? defaults.blockedMaxMs,
     label: options.label ?? defaults.label,
+    background: options.background,
   };
 }

@@ -10,6 +10,7 @@ export interface CoreOptions {
   readonly pendingBytesMax: number;
   readonly blockedMaxMs: number;
   readonly label: string;
+  readonly background?: boolean | undefined;
 }
 
 export const DEFAULT_CORE_OPTIONS: CoreOptions = {

@@ -13,7 +13,9 @@ import { KeepAlive, type Renewals } from './leases/keep-alive.js';
 import { LoopWatch } from './leases/loop-watch.js';
 import { RenewalsById } from './leases/renewals-by-id.js';
 import { Metrics } from './metrics.js';
+import { warnProcess } from './own-process.js';
 import { afterReading, type Cancel, type ClientPorts } from './ports.js';
+import { Shutdown } from './shutdown.js';
 import { type CorePorts, Timekeeper } from './timekeeper.js';
 import { whenAborted } from './waiting.js';
 import { ResumeQueue } from './watches/resume-queue.js';
@@ -31,6 +33,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
   readonly loop: LoopWatch;
   readonly metrics: Metrics;
   readonly idle = { ref: true };
+  readonly shutdown: Shutdown = new Shutdown();
   readonly resumes: ResumeQueue;
   readonly renewalsById: RenewalsById;
   acquireFromMs: number = Number.NEGATIVE_INFINITY;
@@ -165,19 +168,22 @@ export class ClientCore implements LeaseContext, OperatorContext {
     void settled.then(() => this.#background.delete(settled));
   }
 
-  /** Waits until the client and its keep-alive thread are connected, or fails with UNAVAILABLE. */
+  /**
+   * Waits until the client and its keep-alive thread are connected, or fails with UNAVAILABLE. With
+   * `background`, it waits only until the thread has started.
+   */
   connected(timeoutMs: number, signal: AbortSignal | undefined): Promise<void> {
     return new Promise((resolve, reject) => {
-      const cancelWait = this.whenReady(() => {
-        this.keepAlive.whenReady(() => finish(resolve));
-      });
+      const onNode = (): void => this.keepAlive.whenReady(() => finish(resolve));
+      const { background } = this.options;
+      const cancelWait = background ? undefined : this.whenReady(onNode);
       const onAbort = (): void => finish(() => reject(signal?.reason));
       const onRefused = (error: RaftdError): void => finish(() => reject(error));
       const onDeadline = (): void => finish(() => reject(this.#unreachable(timeoutMs)));
       const { timers } = this.ports;
       const cancelDeadline = afterReading(timers, timeoutMs, onDeadline, { ref: true });
       const finish = (settle: () => void): void => {
-        cancelWait();
+        cancelWait?.();
         cancelDeadline();
         unlisten();
         this.#onHandshakeRefused.delete(onRefused);
@@ -185,7 +191,27 @@ export class ClientCore implements LeaseContext, OperatorContext {
       };
       this.#onHandshakeRefused.add(onRefused);
       const unlisten = whenAborted(signal, onAbort);
+      if (background) onNode();
     });
+  }
+
+  /**
+   * Connects without a time limit. No caller receives an error that would have failed `connect()`,
+   * such as a wrong password, so it is logged and emitted as a process warning.
+   */
+  connectInBackground(): void {
+    const finish = (): void => {
+      cancelWait();
+      this.#onHandshakeRefused.delete(onRefused);
+    };
+    const onRefused = (error: RaftdError): void => {
+      finish();
+      const message = `could not connect in the background: ${error.message}`;
+      this.ports.log.error({ event: 'connect_failed', err: error }, message);
+      warnProcess('RAFTD_CONNECT_FAILED', message);
+    };
+    this.#onHandshakeRefused.add(onRefused);
+    const cancelWait = this.whenReady(finish);
   }
 
   unref(): void {
@@ -277,9 +303,11 @@ export class ClientCore implements LeaseContext, OperatorContext {
     const { connectionErrors } = this.requests;
     const addresses = this.endpoints.addresses.join(', ');
     const waitsForThread = this.worker !== undefined && this.router.any() !== undefined;
-    const message = waitsForThread
-      ? `the keep-alive thread did not connect to ${addresses} within ${timeoutMs} ms`
-      : `none of ${addresses} was available within ${timeoutMs} ms`;
+    const late = waitsForThread
+      ? `the keep-alive thread did not connect to ${addresses}`
+      : `none of ${addresses} was available`;
+    const what = this.options.background ? 'the keep-alive thread did not start' : late;
+    const message = `${what} within ${timeoutMs} ms`;
     return new RaftdError('UNAVAILABLE', message, {
       details: { timeoutMs },
       attempts: connectionErrors,

@@ -26,7 +26,7 @@ export type { EnterOptions } from './groups/barrier.js';
 export { Barrier, Entered } from './groups/barrier.js';
 export type { CallOptions } from './calls/call.js';
 export type { CampaignOptions } from './elections/campaign.js';
-export type { ListOptions } from './client.js';
+export type { ListOptions, ShutdownOptions } from './client.js';
 export { Client } from './client.js';
 export type { ConnectOptions, ConnectTarget } from './connect.js';
 export { connect, connectWith } from './connect.js';

@@ -56,14 +56,25 @@ export function withEitherSignal<T>(
   use: (signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
   if (other === undefined) return use(one);
+  const { signal, unlink } = eitherSignal(one, other);
+  return use(signal).finally(unlink);
+}
+
+/** Like `withEitherSignal`, but the caller must call `unlink` when it is done with the signal. */
+export function eitherSignal(
+  one: AbortSignal,
+  other: AbortSignal | undefined,
+): { readonly signal: AbortSignal; readonly unlink: Callback } {
+  if (other === undefined) return { signal: one, unlink: () => undefined };
   const either = new AbortController();
   const unlinks = [one, other].map((source) => {
     if (source.aborted) either.abort(source.reason);
     return whenAborted(source, () => either.abort(source.reason));
   });
-  return use(either.signal).finally(() => {
-    for (const unlink of unlinks) unlink();
-  });
+  const unlink = (): void => {
+    for (const unlinkOne of unlinks) unlinkOne();
+  };
+  return { signal: either.signal, unlink };
 }
 
 /** Resolves after the delay or when any signal aborts. It never rejects. */

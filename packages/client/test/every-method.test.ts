@@ -216,6 +216,10 @@ const OF_CLIENT: Wrongs = {
     ...waits((no) => client.transferLeadership(no)),
   ],
   snapshot: [...options((no) => client.snapshot(no)), ...waits((no) => client.snapshot(no))],
+  shutdown: [
+    ...each('options', [null, 5_000], (no) => client.shutdown(no)),
+    ...waits((no) => client.shutdown(no)),
+  ],
   checkState: [...options((no) => client.checkState(no)), ...waits((no) => client.checkState(no))],
 };
 

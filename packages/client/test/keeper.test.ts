@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { connectWith } from '../src/connect.js';
+import { MainClock } from '../src/keep-alive-thread/main-clock.js';
 import { holdMs, stopBudgetMs } from '../src/leases/deadline.js';
 import type { StartKeeper } from '../src/ports.js';
 import { FakeCluster } from './harness/cluster.js';
@@ -20,7 +21,31 @@ beforeEach(() => {
   main = new MainThread(cluster);
 });
 
+it("the thread's estimate of the main clock lags by the shortest delay, and is never ahead", () => {
+  // The thread's own clock started 5,000 ms after the main thread's.
+  let mainMs = 5_100;
+  const clock = new MainClock(() => mainMs - 5_000, mainMs - 100);
+  const lags = [30, 400, 2, 7].map((delayMs) => {
+    mainMs += 1_000;
+    clock.onReading(mainMs - delayMs);
+    return mainMs - clock.nowMs();
+  });
+  expect(lags).toEqual([30, 30, 2, 2]);
+});
+
 describe('the keep-alive worker', () => {
+  it('starts in the background while the cluster is down, and renews once it is up', async () => {
+    cluster.node(1).down = true;
+    const client = await main.connect({ background: true, blockedMaxMs: 3 * TTL });
+    await world.advance(20_000);
+    cluster.node(1).down = false;
+    await world.advance(1_000);
+    const leadership = await lead(world, client);
+    main.stall();
+    await world.advance(2 * TTL);
+    expect(leadership.state).toBe('leading');
+  });
+
   it('keeps the grant alive by renewing it', async () => {
     const client = await main.connect();
     const leadership = await lead(world, client);

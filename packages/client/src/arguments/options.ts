@@ -56,6 +56,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
   ),
   maxCrashes: (field, value) => checkAtLeast(field, value, 1),
   fromRevision: (field, value) => checkInteger(field, value, 1),
+  background: checkFlag,
   label: checkName,
   only: oneOf('put', 'delete'),
   keepAlive: oneOf('main', 'worker'),

@@ -56,6 +56,7 @@ const read = { ...call, consistency: 1 } as const;
 const guards = { guard: 1, guards: 1 } as const;
 
 export const SIGNAL: Shape<'signal'> = shape({ signal: 1 });
+export const TIMEOUT: Shape<'timeoutMs'> = shape({ timeoutMs: 1 });
 export const CALL: Shape<Call> = shape(call);
 export const READ: Shape<Read> = shape(read);
 export const LIST: Shape<Read | 'limit'> = shape({ ...read, limit: 1 });
@@ -84,6 +85,7 @@ export const CONNECT: Shape<
   | 'keepAlive'
   | 'blockedMaxMs'
   | 'label'
+  | 'background'
 > = shape(
   {
     ...call,
@@ -100,6 +102,7 @@ export const CONNECT: Shape<
     keepAlive: 1,
     blockedMaxMs: 1,
     label: 1,
+    background: 1,
   },
   [GUARD],
 );

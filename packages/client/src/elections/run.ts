@@ -5,7 +5,7 @@ import { backOffMs, type BackOffOptions } from '../calls/back-off.js';
 import { query } from '../calls/caller.js';
 import type { LeaseContext } from '../contexts.js';
 import { hasCode, isTransient, type LeadershipLostError, RaftdError } from '../errors.js';
-import { pause } from '../waiting.js';
+import { eitherSignal, pause } from '../waiting.js';
 import {
   campaign,
   type CampaignOptions,
@@ -46,6 +46,8 @@ export async function run(
   checkCampaign(core, election, options);
   checkFunction('body', body);
   checkKillSwitch(core, options);
+  core.shutdown.signal.throwIfAborted();
+  const { signal, unlink } = eitherSignal(core.shutdown.signal, options.signal);
   /**
    * The previous leadership, if this client considers it lost but the cluster may not have ended it
    * yet. The next campaign tries to regain it.
@@ -54,19 +56,19 @@ export async function run(
   /** The number of consecutive leaderships that were shorter than one TTL. */
   let shortLived = 0;
   try {
-    for (let failures = 0; !options.signal?.aborted; ) {
+    for (let failures = 0; !signal.aborted; ) {
       core.assertOpen();
       let grant: Grant;
       try {
-        grant = await campaign(core, election, { ...options, reclaims });
+        grant = await campaign(core, election, { ...options, signal, reclaims });
       } catch (error) {
-        if (options.signal?.aborted) return;
+        if (signal.aborted) return;
         if (!isRetryable(error) || isLeaseUnusable(options, error)) throw error;
         core.ports.log.warn(
           { event: 'campaign_retry', err: error, election },
           'campaign failed; retrying',
         );
-        await pauseAfter(core, error, failures, options.signal);
+        await pauseAfter(core, error, failures, signal);
         failures += 1;
         continue;
       }
@@ -88,9 +90,10 @@ export async function run(
       // Back off only after two or more leaderships in a row that each lasted less than the TTL.
       if (shortLived < 2) continue;
       const delayMs = backOffMs(shortLived - 2, core.ports.random, SHORT_LEADERSHIP_BACK_OFF);
-      await pause(core.ports.timers, delayMs, [options.signal, core.closing]);
+      await pause(core.ports.timers, delayMs, [signal, core.closing]);
     }
   } finally {
+    unlink();
     // Release the leadership in `reclaims`, which was lost locally and kept so that the next
     // campaign could regain it. Releasing it twice is harmless.
     reclaims?.releaseInBackground();

@@ -94,8 +94,9 @@ function isLocalLoss(loss: LeadershipLostError | undefined): boolean {
  * Whether `error`, thrown by the user's callback, was caused by the loss of its leadership or lock.
  */
 export function isEndedBy(loss: LeadershipLostError | undefined, error: unknown): boolean {
-  if (loss === undefined || !(error instanceof Error)) return false;
-  if (error === loss || error.cause === loss) return true;
+  // In Jest, the errors of Node's own modules, such as AbortError, are not `instanceof Error`.
+  if (loss === undefined || typeof error !== 'object' || error === null) return false;
+  if (error === loss || ('cause' in error && error.cause === loss)) return true;
   // Compare the code, not the class, because the database guards of `@raftd/fencing` throw FENCED
   // with their own error class.
   const code = 'code' in error ? error.code : undefined;
@@ -104,18 +105,23 @@ export function isEndedBy(loss: LeadershipLostError | undefined, error: unknown)
 
 /**
  * Tells the holder's work to stop, by aborting `grant.signal`, when `signal` aborts or the client
- * closes. The lease is still renewed while the work stops. Returns a function that removes the
- * listeners.
+ * shuts down or closes. The lease is still renewed while the work stops. Returns a function that
+ * removes the listeners.
  */
 function stopWith(core: LeaseContext, grant: Grant, signal: AbortSignal | undefined): () => void {
   const onAbort = (): void => grant.stop('aborted', { renew: true, cause: signal?.reason });
   const onClosing = (): void => grant.stop('closed', { renew: true });
+  const shutdown = core.shutdown.signal;
+  const onShutdown = (): void => grant.stop('aborted', { renew: true, cause: shutdown.reason });
   if (signal?.aborted) onAbort();
+  if (shutdown.aborted) onShutdown();
   if (core.closing.aborted) onClosing();
   const unlisten = whenAborted(signal, onAbort);
+  const unlistenShutdown = whenAborted(shutdown, onShutdown);
   core.closing.addEventListener('abort', onClosing, { once: true });
   return () => {
     unlisten();
+    unlistenShutdown();
     core.closing.removeEventListener('abort', onClosing);
   };
 }
@@ -130,6 +136,7 @@ function settled<T>(
   // With `onStuck: 'exit'`, the kill switch stays armed until the callback finishes, even if this
   // function has already resolved with `stuck`.
   const disarm = armKillSwitch(core, grant, options);
+  const endHold = core.shutdown.hold();
   return new Promise((resolve) => {
     let cancel: (() => void) | undefined;
     const onAbort = (): void => {
@@ -137,6 +144,7 @@ function settled<T>(
     };
     const finish = (end: Settled<T>): void => {
       disarm();
+      endHold();
       grant.signal.removeEventListener('abort', onAbort);
       cancel?.();
       resolve(end);

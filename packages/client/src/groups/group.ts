@@ -20,7 +20,7 @@ import { rangeAll } from '../keys/range.js';
 import { txn } from '../keys/txn.js';
 import { lease, type Lease, type LeaseOptions } from '../leases/lease.js';
 import type { ClientPorts } from '../ports.js';
-import { pause, withEitherSignal } from '../waiting.js';
+import { eitherSignal, pause, withEitherSignal } from '../waiting.js';
 import { observeView } from '../watches/observe-keys.js';
 import type { Subscription } from '../watches/subscription.js';
 
@@ -87,10 +87,18 @@ export class Group {
     const core = this.#core;
     checkOptions(core, shapes.JOIN, options);
     checkFunction('body', body);
-    const join = (): Promise<Membership> => this.join({ ...options, waitMs: RUN_WAIT_MS });
+    core.shutdown.signal.throwIfAborted();
+    const { signal, unlink } = eitherSignal(core.shutdown.signal, options.signal);
+    const endHold = core.shutdown.hold();
+    const join = (): Promise<Membership> => this.join({ ...options, signal, waitMs: RUN_WAIT_MS });
     const stay = (stop: AbortSignal): Promise<void> => stayJoined(core.ports, join, body, stop);
-    await core.untilClosed(withEitherSignal(core.closing, options.signal, stay));
-    if (options.signal?.aborted !== true) core.assertOpen();
+    try {
+      await core.untilClosed(withEitherSignal(core.closing, signal, stay));
+    } finally {
+      endHold();
+      unlink();
+    }
+    if (!signal.aborted) core.assertOpen();
   }
 
   async #untilFree(id: string, waitMs: number, call: CallOptions): Promise<void> {

@@ -43,9 +43,13 @@ export class KeepAliveWorker {
     this.#heartbeat = new Heartbeat(task.pulse);
     const outside = { ...ports, startKeeper: undefined };
     this.#core = new ClientCore(outside, new Endpoints(task.addresses, ports.random), task.options);
+    const report = (): void =>
+      ports.report({ type: 'ready', canKill: ports.killProcess !== undefined });
+    const { background } = task.options;
+    if (background) report();
     const cancelWait = this.#core.whenReady(() => {
       cancelWait();
-      ports.report({ type: 'ready', canKill: ports.killProcess !== undefined });
+      if (!background) report();
     });
   }
 

@@ -1,0 +1,34 @@
+import { clientClosed } from './errors.js';
+import type { Cancel, Timers } from './ports.js';
+import { pause } from './waiting.js';
+
+/** The state of `Client.shutdown()`: tells running work to stop, and waits until it has. */
+export class Shutdown {
+  readonly #started = new AbortController();
+  readonly #idle = new AbortController();
+  #running = 0;
+
+  /** Aborts with CLIENT_CLOSED when the shutdown starts. */
+  get signal(): AbortSignal {
+    return this.#started.signal;
+  }
+
+  get isIdle(): boolean {
+    return this.#running === 0;
+  }
+
+  /** Makes the shutdown wait until the returned function is called. Call that once. */
+  hold(): Cancel {
+    this.#running += 1;
+    return () => {
+      this.#running -= 1;
+      if (this.isIdle && this.signal.aborted) this.#idle.abort();
+    };
+  }
+
+  /** Aborts `signal`, and waits until no work runs, `timeoutMs` has passed or `closing` aborts. */
+  async stopWork(timers: Timers, timeoutMs: number, closing: AbortSignal): Promise<void> {
+    this.#started.abort(clientClosed(false));
+    if (!this.isIdle) await pause(timers, timeoutMs, [this.#idle.signal, closing]);
+  }
+}
