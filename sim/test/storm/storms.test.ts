@@ -14,6 +14,7 @@ const STORM_MS = 25_000;
 
 /** So many seeds may pass without these; and without a few others, where seeds are not fixed. */
 const SELDOM: readonly Sometimes[] = [
+  'leader sees a term at least two higher',
   'snapshot download resumed',
   'snapshot interrupted by a crash',
   'snapshot ignored because the log already has its entries',

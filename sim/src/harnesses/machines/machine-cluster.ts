@@ -124,7 +124,7 @@ export class MachineCluster implements WorldObserver {
     const known = this.#outcomes[index - 1];
     if (known === undefined) {
       machine.checkInvariants();
-      const entry = { index, logged, ...outcome };
+      const entry = { index, clusterTimeMs, logged, ...outcome };
       this.#outcomes.push(entry);
       this.rules.judge(entry, machine);
       return;

@@ -12,6 +12,7 @@ import { InvariantBroken } from '../../checkers/invariants/invariant.js';
 /** An entry and its outcome on the first node that applied it. */
 export interface MachineEntry {
   readonly index: number;
+  readonly clusterTimeMs: number;
   /** Undefined if the entry only advances time. */
   readonly logged: LoggedCommand | undefined;
   readonly result: CommandResult;

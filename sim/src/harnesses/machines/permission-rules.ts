@@ -25,6 +25,8 @@ export class PermissionRules {
   readonly #sessions = new Set<string | bigint>();
   /** The requests that have run. */
   readonly #ran = new Set<string>();
+  /** The cluster time until which each lease certainly exists. */
+  readonly #liveUntilMs = new Map<string, number>();
   #context = '';
 
   judge(entry: MachineEntry): void {
@@ -41,6 +43,7 @@ export class PermissionRules {
         if (user !== undefined) this.#checkReply(user, stamp.session, result);
         if (user !== undefined && isNew) this.#checkEffects(user, command, entry);
         if (isNew) this.#follow(command, stamp.session, principal?.user);
+        if (isNew) this.#followLease(command, entry.clusterTimeMs);
       } else if (isDenied && isNew) this.#checkDenial(command, stamp.session, principal);
       if (isCached(result) && command.type !== 'lease-renew') this.#ran.add(id);
     }
@@ -70,6 +73,13 @@ export class PermissionRules {
       this.#owners.set(command.lease, user);
     if (command.type !== 'lease-renew')
       this.#owners.set(session, this.#owners.get(session) ?? user);
+  }
+
+  #followLease(command: ClientCommand, timeMs: number): void {
+    if (command.type === 'lease-grant' || command.type === 'acquire')
+      this.#liveUntilMs.set(command.lease, timeMs + command.ttlMs);
+    if (command.type === 'lease-revoke' || command.type === 'release')
+      this.#liveUntilMs.delete(command.lease);
   }
 
   /** Returns the user, or undefined if authentication is off. */
@@ -102,7 +112,8 @@ export class PermissionRules {
     else if (!this.#model.allows(user, 'monitor')) this.#requireOwner(user, result.lease?.lease);
   }
 
-  #checkEffects(user: string, command: ClientCommand, { result, changes }: MachineEntry): void {
+  #checkEffects(user: string, command: ClientCommand, entry: MachineEntry): void {
+    const { result, changes, clusterTimeMs } = entry;
     for (const event of changes?.events ?? []) {
       if (event.type === 'put') this.#require('A1', user, 'write', event.record.key);
       if (event.type === 'delete' && event.reason === 'user')
@@ -119,7 +130,10 @@ export class PermissionRules {
       if (outcome === 'renewed') this.#requireOwner(user, lease);
     }
     const { type } = command;
-    if (type === 'put' || type === 'campaign' || type === 'lease-revoke' || type === 'release')
+    if (type === 'put' || type === 'campaign' || type === 'lease-revoke')
+      this.#requireOwner(user, command.lease);
+    // Anyone may release a lease that no longer exists, which has no effect.
+    if (type === 'release' && clusterTimeMs < (this.#liveUntilMs.get(command.lease) ?? 0))
       this.#requireOwner(user, command.lease);
     if (type === 'auth-change') this.#require('A1', user, 'admin');
     if (type === 'campaign' || type === 'acquire')
