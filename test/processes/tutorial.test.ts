@@ -45,10 +45,15 @@ test('the frozen worker of the tutorial is refused, campaigns again and exits', 
 
   const first = startWorker(FREEZE, env);
   while (!first.output.includes('customer 2')) await once(first.child.stdout, 'data');
-  expect(await startWorker('', env).exit).toEqual([0, null]);
+  const second = startWorker('', env);
+  expect(await second.exit).toEqual([0, null]);
   first.child.kill('SIGCONT');
   expect(await first.exit).toEqual([0, null]);
-  expect(first.output).toContain('refused: FENCED');
+  const linesOf = (text) =>
+    text.replace(/token \d+/g, 'token').match(/^(charging customer [129]|refused).*/gm);
+  const [, shown] = /^```console\n(.*?)^```$/ms.exec(PAGE);
+  const [one, two, refusal] = linesOf(first.output);
+  expect([one, two, ...linesOf(second.output), refusal]).toEqual(linesOf(shown));
   const { rows } = await db.query('SELECT customer FROM charges ORDER BY 1');
   expect(rows.map((row) => row.customer)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9]);
 });
