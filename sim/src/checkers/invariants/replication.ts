@@ -205,8 +205,15 @@ interface Known {
  */
 export const progressTrue: CreateInvariant = (history) => {
   const byLeader = new Map<NodeId, Known>();
+  /** The highest index that each node has acknowledged in each term. */
+  const acknowledged = new Map<string, number>();
   return {
     id: 'S18',
+    onSent: ({ message }) => {
+      if (message.type !== 'append-accepted') return;
+      const key = `${message.from} ${message.term}`;
+      acknowledged.set(key, Math.max(acknowledged.get(key) ?? 0, message.matchIndex));
+    },
     onStepped: (event, cluster) => {
       if (event.after.role !== 'leader') return;
       let known = becameLeader(event) ? undefined : byLeader.get(event.node);
@@ -223,7 +230,8 @@ export const progressTrue: CreateInvariant = (history) => {
           throw broken(event, peer.id, `fell from ${earlier} to ${progress.match}`);
         }
         const incarnation = known.incarnations.get(peer.id) ?? '';
-        assertDurable(event, cluster, { id: peer.id, incarnation, progress, history });
+        const acked = acknowledged.get(`${peer.id} ${event.after.term}`) ?? 0;
+        assertDurable(event, cluster, { id: peer.id, incarnation, progress, acked, history });
         known.matches.set(peer.id, progress.match);
       }
     },
@@ -259,12 +267,16 @@ interface Peer {
   readonly id: NodeId;
   readonly incarnation: string;
   readonly progress: ProgressView;
+  /** The highest index that the peer has acknowledged in the leader's term. */
+  readonly acked: number;
   readonly history: History;
 }
 
 function assertDurable(event: Stepped, cluster: ClusterProbe, peer: Peer): void {
   const { match } = peer.progress;
   const disk = cluster.node(peer.id).diskOf(peer.incarnation);
+  // A later leader may overwrite entries while their acknowledgement is on its way. S7 checked it.
+  if (match <= peer.acked && disk.hardState.term > event.after.term) return;
   const durable = durableTermAt(disk, match, peer.history);
   const own = cluster.node(event.node).log.termAt(match);
   if (durable !== undefined && durable === own) return;
