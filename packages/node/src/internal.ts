@@ -2,6 +2,7 @@
 
 export type { Logger as NodeLogger } from 'pino';
 export { NodeCertificates } from './certificates/node-certificates.js';
+export { requestNewCluster } from './cluster/force-request.js';
 export { writeMarker } from './cluster/markers.js';
 export { resetForNewCluster, seedNewCluster } from './cluster/new-cluster.js';
 export { LogOutput, makeLogger, openStderr } from './host/log-output.js';

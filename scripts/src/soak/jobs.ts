@@ -36,6 +36,11 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: [TEST, 'test/processes/kills.test.ts'],
     environment: { RAFTD_KILLS: '200' },
   },
+  'lost-volumes': {
+    about: 'two, three and all of five nodes lose their data, with a partition',
+    args: [TEST, 'test/processes/auto-rejoin.test.ts'],
+    environment: { RAFTD_LOST_VOLUMES: '1' },
+  },
   'damaged-files': {
     about: '48 corrupted or truncated data files',
     args: [TEST, 'test/processes/damaged-files.test.ts'],

@@ -32,6 +32,8 @@ export async function checkConfig({ settings, warnings }: LoadedSettings): Promi
     id,
     cluster: settings.clusterName,
     ...(join === undefined ? { peers: members } : { join }),
+    ...(settings.autoRejoin && { 'auto-rejoin': 'on' }),
+    ...(settings.bootstrap === false && { bootstrap: 'off' }),
     listen: `${listen.host.includes(':') ? `[${listen.host}]` : listen.host}:${listen.port}`,
     advertise: settings.advertise,
     'data-dir': settings.dataDirectory,
@@ -46,6 +48,7 @@ export async function checkConfig({ settings, warnings }: LoadedSettings): Promi
     'etcd-api': settings.etcdApi === false ? 'off' : 'on',
     ...(settings.etcdVersion && { 'etcd-version': settings.etcdVersion }),
     ...(tls?.requiresCertificate && { 'client-cert-auth': 'on' }),
+    ...(settings.authAdmin && { 'auth-admin': settings.authAdmin }),
     monitoring: settings.monitoring === false ? 'off' : 'on',
     tls: tls === undefined ? 'off' : `${tls.optional ? 'optional' : 'required'}; ${expiry}`,
   };

@@ -38,6 +38,9 @@ export function makeCommand(version: string): Command {
     .option('--data-dir <dir>', 'data directory (default: ./ID.raftd)')
     .option('--cluster <name>', 'cluster name; must match on all nodes (default: raftd)')
     .option('--join <list>', 'join the running cluster at these endpoints, instead of --peers')
+    .option('--auto-rejoin', 'if the data directory is empty and the cluster exists, join it')
+    .option('--bootstrap', 'form a new cluster if no node in --peers has data (default)')
+    .option('--no-bootstrap', 'never form a new cluster; without data, wait to join one')
     .option('--rejoin', 'move unusable data aside and join again as a new member')
     .option(
       '--force-new-cluster',
@@ -68,6 +71,7 @@ export function makeCommand(version: string): Command {
     .option('--tls-ca <file>', 'CAs that sign the certificates of nodes and clients')
     .option('--tls-mode <mode>', 'required (default), or optional while migrating a cluster to TLS')
     .option('--client-cert-auth', 'refuse clients without a certificate signed by --tls-ca')
+    .option('--auth-admin <user>', 'keep authentication on, with this first administrator')
     .option('--monitoring <mode>', 'serve /metrics, /status and the dashboard: on (default) or off')
     .option('--http-hosts <list>', 'extra host names to accept in HTTP requests without TLS')
     .option('--check-config', 'validate and print the settings, then exit')

@@ -37,6 +37,7 @@ vi.mock('../../src/raftctl/session/connect.js', () => ({
 // A mock of a wrong path is ignored, and the examples would then connect to their addresses.
 if (!vi.isMockFunction(connectTo)) throw new Error('connectTo is not mocked');
 vi.mock('../../src/raftctl/snapshot/restore.js', () => ({ restore: fake.method('restore') }));
+vi.mock('../../src/raftctl/cluster/force.js', () => ({ force: fake.method('force') }));
 vi.mock('@raftd/gateway/import', () => ({ importFromEtcd: fake.method('importFromEtcd') }));
 vi.mock('../../src/raftctl/security/cert-files.js', () => ({
   init: fake.method('init'),

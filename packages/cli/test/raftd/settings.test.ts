@@ -1,5 +1,5 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { homedir, tmpdir } from 'node:os';
+import { homedir, hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type RaftdSettings, settingsWarnings } from '@raftd/node/internal';
 import {
@@ -77,6 +77,14 @@ describe('defaults', () => {
 test('a single node may listen on all addresses if it advertises one', () => {
   const settings = settingsOf(['--listen', '0.0.0.0:9', '--advertise', 'outside:10']);
   expect(settings).toMatchObject({ listen: { host: '0.0.0.0', port: 9 }, advertise: 'outside:10' });
+});
+
+test.each(['0.0.0.0:9', '[::]:9'])('a single node on %s advertises its host name', (listen) => {
+  const address = `${hostname()}:9`;
+  expect(settingsOf(['--listen', listen])).toMatchObject({
+    advertise: address,
+    peers: [{ id: 'n1', address }],
+  });
 });
 
 describe('a node that joins', () => {
@@ -183,8 +191,8 @@ describe('refused, with the name of the field', () => {
     { args: ['--listen', 'nowhere'], code: 'INVALID_VALUE', says: /--listen.*HOST:PORT/ },
     { args: ['--advertise', '0.0.0.0:1'], code: 'INVALID_VALUE', says: /--advertise.*address of/ },
     { args: ['--advertise', '[0::0]:1'], code: 'INVALID_VALUE', says: /--advertise.*address of/ },
-    { args: ['--listen', '0.0.0.0:1'], code: 'ADDRESS_MISSING', says: /--listen.*add --advertise/ },
-    { args: ['--listen', '[::]:1'], code: 'ADDRESS_MISSING', says: /--listen.*add --advertise/ },
+    { args: ['--auth-admin', 'admin'], code: 'INVALID_VALUE', says: /--auth-admin needs TLS/ },
+    { args: ['--auth-admin', 'a b'], code: 'INVALID_VALUE', says: /--auth-admin.*user name/ },
     {
       args: ['--id', 'n1', '--peers', 'n1=a:1,n2=0.0.0.0:1'],
       code: 'INVALID_PEERS',

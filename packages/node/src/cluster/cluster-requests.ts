@@ -40,7 +40,9 @@ export async function requestWithRetries<T>(
       await using client = await connectNode(cluster);
       return await ask(client);
     } catch (error) {
-      if (!(error instanceof RaftdError) || !isTransient(error)) throw error;
+      if (!(error instanceof RaftdError)) throw error;
+      // During a recovery, the endpoints can belong to the old cluster and to the new one.
+      if (!isTransient(error) && error.code !== 'WRONG_CLUSTER') throw error;
       const { code, message } = error;
       log.warn(
         { event: 'join_retry', endpoints: cluster.endpoints, code, reason: message },

@@ -2,13 +2,14 @@ import { LAST_BOOTSTRAP_MS } from '@raftd/coordinator';
 import type { MemberAddress } from '@raftd/protocol';
 import type { ClusterIdentity } from '@raftd/raft';
 import { type Logger, NodeFault } from '@raftd/server';
-import type { LoadedStore, LogStore } from '@raftd/storage';
+import type { LoadedStore, LogStore, OpenStorage } from '@raftd/storage';
 import { recoveryOf, clearMarkers, readMarker } from './markers.js';
 import { requestWithRetries } from './cluster-requests.js';
 import { forceNewCluster } from './force-new-cluster.js';
+import { forceIfRequested } from './force-request.js';
 import { checkIdentity } from './identity-check.js';
 import { archiveUnusableData, nodesToRejoin } from './rejoin.js';
-import { peerAddress, type RaftdSettings } from '../settings/settings.js';
+import { otherNodes, peerAddress, type RaftdSettings } from '../settings/settings.js';
 import { changesAuth, closeStorage, openStorage, saveIdentity } from '../host/storage.js';
 import { UsageError } from '../settings/usage-error.js';
 
@@ -24,11 +25,48 @@ export interface EnteredCluster {
   readonly joined: readonly MemberAddress[];
 }
 
-/** Runs any requested recovery, opens the data directory, and joins a cluster if necessary. */
-export async function enterCluster(settings: RaftdSettings, log: Logger): Promise<EnteredCluster> {
+/**
+ * Runs any requested recovery, opens the data directory, and joins a cluster if necessary.
+ * `serveProbes` opens the port for health probes while the node waits for its cluster.
+ */
+export async function enterCluster(
+  settings: RaftdSettings,
+  log: Logger,
+  serveProbes: () => Promise<() => Promise<void>>,
+): Promise<EnteredCluster> {
+  await forceIfRequested(settings, log);
   if (settings.repair.forceNewCluster) await forceNewCluster(settings, log);
   if (settings.repair.rejoin) await archiveUnusableData(settings, log);
-  const { store, loaded } = await openStorage(settings, changesAuth);
+  const storage = await openStorage(settings, changesAuth);
+  const isUnattended = settings.autoRejoin === true || settings.bootstrap === false;
+  if (storage.loaded.cluster !== undefined || !isUnattended) return enter(settings, storage, log);
+  // The directory stays closed during the wait, so that a backup can be restored into it.
+  await closeStorage(storage.store);
+  const endpoints = endpointsToJoin(settings);
+  const reopen = async (): Promise<EnteredCluster> =>
+    enter(settings, await openStorage(settings, changesAuth), log);
+  if (endpoints === undefined) return reopen();
+  const closePort = await serveProbes();
+  try {
+    log.warn({ event: 'waiting_for_cluster', endpoints }, WAITING_NOTICE);
+    await requestWithRetries({ endpoints, tls: settings.tls }, log, (client) =>
+      client.members.list(),
+    );
+    return await reopen();
+  } finally {
+    await closePort();
+  }
+}
+
+const WAITING_NOTICE =
+  'this node has no data, and joins when the others have a leader. If most of them lost their ' +
+  'data too, see docs/recovery.md. To create a new cluster, allow it with --bootstrap';
+
+async function enter(
+  settings: RaftdSettings,
+  { store, loaded }: OpenStorage,
+  log: Logger,
+): Promise<EnteredCluster> {
   try {
     assertDataValid(settings, loaded);
     checkIdentity(settings, loaded);
@@ -69,6 +107,19 @@ function assertClock(): void {
   throw new UsageError('CLOCK_WRONG', message);
 }
 
+/** The endpoints that a node without data joins. Undefined if it should form a cluster instead. */
+function endpointsToJoin(settings: RaftdSettings): string | undefined {
+  if (settings.repair.rejoin) return nodesToRejoin(settings);
+  const given = settings.join ?? readMarker(settings.dataDirectory, 'join')?.endpoints;
+  if (given !== undefined || settings.bootstrap !== false) return given;
+  const others = otherNodes(settings);
+  if (others !== undefined) return others;
+  const message =
+    `${settings.dataDirectory} holds no data, and --no-bootstrap forbids a new cluster: check ` +
+    '--data-dir, or restore a backup';
+  throw new UsageError('NO_DATA', message);
+}
+
 /** Joins an existing cluster. Returns undefined if the node should form one instead. */
 async function join(
   settings: RaftdSettings,
@@ -77,10 +128,8 @@ async function join(
   log: Logger,
 ): Promise<Pick<EnteredCluster, 'identity' | 'joined'> | undefined> {
   const { id, dataDirectory } = settings;
-  const { rejoin } = settings.repair;
-  const endpoints = rejoin
-    ? nodesToRejoin(settings)
-    : (settings.join ?? readMarker(dataDirectory, 'join')?.endpoints);
+  const rejoin = settings.repair.rejoin || settings.autoRejoin === true;
+  const endpoints = endpointsToJoin(settings);
   if (endpoints === undefined) {
     assertClock();
     return undefined;

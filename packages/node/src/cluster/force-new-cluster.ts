@@ -7,6 +7,7 @@ import { applyEntry, type Logger } from '@raftd/server';
 import type { LoadedStore, LogStore, OpenStorage } from '@raftd/storage';
 import { resetForNewCluster, seedNewCluster } from './new-cluster.js';
 import { recoveryOf } from './markers.js';
+import type { Repair } from '../settings/repair.js';
 import { UsageError } from '../settings/usage-error.js';
 import { requestOnce } from './cluster-requests.js';
 import { otherNodes, peerAddress, type RaftdSettings } from '../settings/settings.js';
@@ -15,24 +16,30 @@ import { closeStorage, openStorage } from '../host/storage.js';
 /**
  * Starts a one-node cluster from this node's snapshot and whole log. It keeps entries that are not
  * known to be committed, because the lost nodes may have committed them. It notes the recovery in
- * `begun.json`, so that a restart with `--force-new-cluster` does not repeat it.
+ * `begun.json`, so that a restart with `--force-new-cluster` does not repeat it. A `request` from
+ * raftctl is used only once, so it needs no such check.
  */
-export async function forceNewCluster(settings: RaftdSettings, log: Logger): Promise<void> {
-  const { id, dataDirectory, repair } = settings;
-  if (!existsSync(join(dataDirectory, 'log'))) {
-    const message = `--force-new-cluster: ${dataDirectory} holds no data; check --data-dir`;
-    throw new UsageError('NO_DATA', message);
-  }
+export async function forceNewCluster(
+  settings: RaftdSettings,
+  log: Logger,
+  request?: Pick<Repair, 'fenceAbove'>,
+): Promise<void> {
+  const { id, dataDirectory } = settings;
+  const { fenceAbove } = request ?? settings.repair;
+  const message = `--force-new-cluster: ${dataDirectory} holds no data; check --data-dir`;
+  if (!existsSync(join(dataDirectory, 'log'))) throw new UsageError('NO_DATA', message);
   const storage = await openStorage(settings);
   let machine: Coordinator;
   try {
-    if (isDone(settings, storage.loaded, log)) return;
+    // A node that has only waited for its cluster has an empty log.
+    if (storage.loaded.cluster === undefined) throw new UsageError('NO_DATA', message);
+    if (request === undefined && isDone(settings, storage.loaded, log)) return;
     await assertLost(settings, storage.loaded);
     machine = await stateOf(storage);
   } finally {
     await closeStorage(storage.store);
   }
-  const tokenBase = resetForNewCluster(machine, dataDirectory, repair.fenceAbove);
+  const tokenBase = resetForNewCluster(machine, dataDirectory, fenceAbove);
   const identity = await seedNewCluster({
     directory: dataDirectory,
     member: { id, address: peerAddress(settings) },
@@ -104,8 +111,8 @@ const RECOVERY_NOTICE =
   'started a new one-node cluster. Writes that never reached this node are lost, and ' +
   'unacknowledged writes in its log are kept. All leases, locks, leaderships and ' +
   'sessions have ended, and new fencing tokens start above the tokenBase in this log line. ' +
-  'Start the other nodes only with --rejoin. The old data was moved to retired-N in the data ' +
-  'directory';
+  'Start the other nodes only with --rejoin, or with --auto-rejoin and no data. The old data was ' +
+  'moved to retired-N in the data directory';
 
 /** Restores the snapshot and applies the whole log. */
 async function stateOf({ store, loaded }: OpenStorage): Promise<Coordinator> {

@@ -15,6 +15,10 @@ export function checkIdentity(settings: RaftdSettings, loaded: LoadedStore): voi
   const stored = cluster.members.map((member) => member.id).sort(byCodeUnits);
   const listed = peers.map((peer) => peer.id).sort(byCodeUnits);
   if (stored.join() === listed.join()) return;
+  // With `--auto-rejoin`, `--peers` grows and shrinks with the cluster, possibly before this node's
+  // log has the change.
+  const all = new Set([...stored, ...listed]);
+  if (settings.autoRejoin && all.size === Math.max(stored.length, listed.length)) return;
   if (recoveryOf(dataDirectory, cluster.clusterId) !== undefined) return;
   const message =
     `data directory ${dataDirectory} belongs to cluster ${cluster.clusterId}, which consists of ` +

@@ -1,4 +1,4 @@
-import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import type { FaultCode } from '@raftd/server';
@@ -21,6 +21,8 @@ export interface Markers {
   readonly begun: { readonly beginnings: readonly Recovery[] };
   /** A node without data joins the cluster at these endpoints instead of forming a new one. */
   readonly join: { readonly endpoints: string };
+  /** A request to run `--force-new-cluster` once, at a start before `untilMs` (Unix ms). */
+  readonly force: { readonly untilMs: number; readonly fenceAbove?: string | undefined };
 }
 
 export interface Recovery {
@@ -105,6 +107,21 @@ export function readMarker<T extends keyof Markers>(
  */
 export function clearMarkers(directory: string): void {
   for (const name of ['unfit', 'begun'] as const) rmSync(pathOf(directory, name), { force: true });
+}
+
+/** Reads a marker file and removes it durably, even if it is damaged. */
+export function takeMarker<T extends keyof Markers>(
+  directory: string,
+  name: T,
+): Markers[T] | undefined {
+  const path = pathOf(directory, name);
+  if (!existsSync(path)) return undefined;
+  try {
+    return readMarker(directory, name);
+  } finally {
+    rmSync(path);
+    syncDirectory(directory);
+  }
 }
 
 /** Writes the marker file `NAME.json` in the data directory, atomically and durably. */

@@ -11,6 +11,10 @@ export interface NodeOptions {
   readonly peers?: string | readonly string[] | Readonly<Record<string, string>> | undefined;
   /** Joins the running cluster at these endpoints, instead of `peers`. Needs `advertise`. */
   readonly join?: string | readonly string[] | undefined;
+  /** If the data directory is empty and the cluster exists, joins it in place of the lost data. */
+  readonly autoRejoin?: boolean | undefined;
+  /** If false, a node without data never forms a cluster, and waits to join one. */
+  readonly bootstrap?: boolean | undefined;
   /** Must survive restarts and deployments. Default: `./ID.raftd`. */
   readonly dataDir?: string | undefined;
   /** The HOST:PORT to bind. Default: that of this node in `peers`. */
@@ -36,6 +40,8 @@ export interface NodeOptions {
   readonly tlsCa?: string | undefined;
   readonly tlsMode?: 'required' | 'optional' | undefined;
   readonly clientCertAuth?: boolean | undefined;
+  /** Keeps authentication on from the first start, with this user as the first administrator. */
+  readonly authAdmin?: string | undefined;
   readonly monitoring?: boolean | 'on' | 'off' | undefined;
   readonly httpHosts?: string | readonly string[] | undefined;
   readonly logLevel?:

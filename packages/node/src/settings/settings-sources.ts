@@ -7,6 +7,8 @@ export const KEYS = [
   'data-dir',
   'cluster',
   'join',
+  'auto-rejoin',
+  'bootstrap',
   'reads',
   'heartbeat',
   'election-timeout',
@@ -21,6 +23,7 @@ export const KEYS = [
   'tls-ca',
   'tls-mode',
   'client-cert-auth',
+  'auth-admin',
   'monitoring',
   'http-hosts',
   'log-level',
@@ -30,6 +33,14 @@ export type Key = (typeof KEYS)[number];
 
 /** The settings whose values are separated by commas. */
 export const LIST_KEYS: readonly Key[] = ['peers', 'join', 'http-hosts'];
+
+const BOOLEAN_KEYS: readonly Key[] = [
+  'auto-rejoin',
+  'bootstrap',
+  'etcd-api',
+  'client-cert-auth',
+  'monitoring',
+];
 
 /** Settings as strings, before validation. */
 export type RawSettings = Readonly<Partial<Record<Key, string>>>;
@@ -64,8 +75,7 @@ export function camelCase(name: string): string {
  */
 export function settingText(key: Key, value: unknown): string | undefined {
   if (typeof value === 'string') return value;
-  if (['etcd-api', 'client-cert-auth', 'monitoring'].includes(key) && typeof value === 'boolean')
-    return String(value);
+  if (BOOLEAN_KEYS.includes(key) && typeof value === 'boolean') return String(value);
   if (key === 'history-events' && typeof value === 'number') return String(value);
   if (!LIST_KEYS.includes(key) || typeof value !== 'object' || !value) return undefined;
   const entries = Object.entries(value);

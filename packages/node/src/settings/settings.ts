@@ -1,5 +1,7 @@
 import { existsSync } from 'node:fs';
+import { hostname } from 'node:os';
 import { resolve } from 'node:path';
+import { isAuthName } from '@raftd/coordinator';
 import type { MemberAddress } from '@raftd/protocol';
 import type { NodeId } from '@raftd/raft';
 import { z } from 'zod';
@@ -31,6 +33,10 @@ export interface RaftdSettings {
   readonly peers: readonly MemberAddress[];
   /** The endpoints of the existing cluster that this node joins. */
   readonly join: string | undefined;
+  /** Whether a node without data joins an existing cluster, in place of its former self. */
+  readonly autoRejoin?: boolean | undefined;
+  /** Whether a node without data may form a new cluster with its peers. Default: true. */
+  readonly bootstrap?: boolean | undefined;
   readonly repair: Repair;
   readonly listen: HostPort;
   /** The HOST:PORT that is given to clients. */
@@ -55,6 +61,8 @@ export interface RaftdSettings {
   /** The version that the etcd API reports. Default: `DEFAULT_ETCD_VERSION`. */
   readonly etcdVersion?: string | undefined;
   readonly tls?: TlsSettings | undefined;
+  /** If set, the node keeps authentication on, with this user as the first administrator. */
+  readonly authAdmin?: string | undefined;
   /** Whether to serve /metrics, /status and the dashboard. Default: true. */
   readonly monitoring?: boolean | undefined;
   /** Extra host names to accept in the Host header of HTTP requests without TLS. */
@@ -107,6 +115,8 @@ const hostPort = z
 
 const keyword = z.string().trim().toLowerCase();
 
+const onOff = keyword.pipe(z.stringbool({ error: 'is neither true nor false' })).optional();
+
 const schema = z.object({
   id: z.string().trim().regex(NODE_ID_PATTERN, `is not a node id; ${NODE_ID_RULE}`).optional(),
   peers: z.string().optional(),
@@ -126,6 +136,8 @@ const schema = z.object({
     )
     .default('raftd'),
   join: z.string().optional(),
+  'auto-rejoin': onOff,
+  bootstrap: onOff,
   reads: keyword
     .pipe(z.enum(['quorum', 'lease'], { error: 'is neither quorum nor lease' }))
     .default('quorum'),
@@ -143,11 +155,15 @@ const schema = z.object({
   'history-size': size
     .refine((bytes) => bytes >= HISTORY_SIZE_MIN, { error: 'is below 8MiB' })
     .optional(),
-  'etcd-api': keyword.pipe(z.stringbool({ error: 'is neither true nor false' })).optional(),
+  'etcd-api': onOff,
   'etcd-version': keyword
     .regex(/^3\.[45]\.(0|[1-9]\d{0,2})$/, 'is not a version of etcd 3.4 or 3.5, such as 3.4.23')
     .optional(),
-  'client-cert-auth': keyword.pipe(z.stringbool({ error: 'is neither true nor false' })).optional(),
+  'client-cert-auth': onOff,
+  'auth-admin': z
+    .string()
+    .refine(isAuthName, 'is not a user name; use 1 to 64 letters, digits or _.@+-')
+    .optional(),
   'tls-mode': keyword
     .pipe(z.enum(['required', 'optional'], { error: 'is neither "required" nor "optional"' }))
     .optional(),
@@ -180,8 +196,7 @@ export function checkSettings(sourced: SourcedSettings, repair: Repair): RaftdSe
   const id = checkId(data.id, data.peers !== undefined || data.join !== undefined);
   const address = data.advertise ?? data.listen;
   if (data.join !== undefined) checkJoin(data.peers, address);
-  else if (data.peers === undefined) checkReachable(address);
-  const peers = listed ?? [{ id, address: address ?? DEFAULT_ADDRESS }];
+  const peers = listed ?? [{ id, address: reachable(address ?? DEFAULT_ADDRESS) }];
   const own = peers.find((peer) => peer.id === id);
   if (own === undefined) {
     const names = peers.map((peer) => peer.id).join(', ');
@@ -193,6 +208,8 @@ export function checkSettings(sourced: SourcedSettings, repair: Repair): RaftdSe
     id,
     peers,
     join,
+    autoRejoin: data['auto-rejoin'],
+    bootstrap: data.bootstrap,
     repair,
     listen,
     advertise: data.advertise ?? own.address,
@@ -208,11 +225,13 @@ export function checkSettings(sourced: SourcedSettings, repair: Repair): RaftdSe
     etcdApi: data['etcd-api'],
     etcdVersion: data['etcd-version'],
     tls: tlsSettings(sourced, data['tls-mode'] === 'optional', data['client-cert-auth']),
+    authAdmin: data['auth-admin'],
     monitoring: data.monitoring,
     httpHosts: data['http-hosts'],
     logLevel: data['log-level'],
   };
   checkTimes(settings);
+  checkAuthAdmin(settings);
   return settings;
 }
 
@@ -229,7 +248,7 @@ export function otherNodes({ id, join, peers }: RaftdSettings): string | undefin
 
 /** True if the node has no data and no other node to contact. */
 export function startsSingleNodeCluster(settings: RaftdSettings): boolean {
-  if (settings.peers.length > 1 || settings.join !== undefined) return false;
+  if (otherNodes(settings) !== undefined || settings.bootstrap === false) return false;
   return !['log', 'join.json'].some((name) => existsSync(resolve(settings.dataDirectory, name)));
 }
 
@@ -264,13 +283,19 @@ function checkJoin(peers: string | undefined, address: string | undefined): void
   throw new UsageError('ADDRESS_MISSING', message);
 }
 
-/** Refuses to advertise a wildcard address, because clients would connect to their own machines. */
-function checkReachable(address: string | undefined): void {
-  if (address === undefined || !isWildcard(address)) return;
-  const message =
-    `--advertise is missing: --listen ${address} is a wildcard address; add ` +
-    '--advertise HOST:PORT with an address of this machine';
-  throw new UsageError('ADDRESS_MISSING', message);
+/**
+ * Replaces a wildcard with this machine's name. Clients that were given the wildcard would connect
+ * to their own machines.
+ */
+function reachable(address: string): string {
+  return isWildcard(address) ? hostname() + address.slice(address.lastIndexOf(':')) : address;
+}
+
+function checkAuthAdmin({ authAdmin, tls }: RaftdSettings): void {
+  if (authAdmin === undefined || tls?.optional === false) return;
+  const remedy = tls ? 'remove --tls-mode optional' : 'add --tls-cert, --tls-key and --tls-ca';
+  const message = `--auth-admin needs TLS, because that user logs in by certificate; ${remedy}`;
+  throw new UsageError('INVALID_VALUE', message);
 }
 
 function checkId(id: string | undefined, isRequired: boolean): NodeId {

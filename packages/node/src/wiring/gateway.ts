@@ -16,11 +16,18 @@ import {
   parseAuthorization,
   remoteOf,
 } from '@raftd/transport';
+import type { RequiredAuth } from './required-auth.js';
 import type { StoredAuth } from './stored-auth.js';
 
 /** The longest time that a request waits for the node to load its users and roles. */
 const LOAD_WAIT_MS = 3_000;
 const LOAD_POLL_MS = 50;
+
+interface GatewayState {
+  readonly machine: Coordinator;
+  readonly storedAuth: StoredAuth;
+  readonly required: RequiredAuth;
+}
 
 /**
  * Lets the HTTP and gRPC APIs send requests to the server as the calling user, so that only the
@@ -28,8 +35,7 @@ const LOAD_POLL_MS = 50;
  */
 export function createGateway(
   server: Server,
-  machine: Coordinator,
-  stored: StoredAuth,
+  { machine, storedAuth: stored, required }: GatewayState,
   isMember: (id: string) => boolean,
   log: Logger,
 ): Gateway {
@@ -65,6 +71,8 @@ export function createGateway(
       const auth = stored.auth ?? (await loaded(stored));
       // The HTTP and gRPC APIs accept only user certificates as a login, not node certificates.
       const remote = { address, user: remoteOf(address, certificate, isMember).user };
+      const refusal = required.refusal(remote);
+      if (refusal !== undefined) throw new RaftdError('UNAVAILABLE', refusal);
       let login = await logIn(
         remote,
         authorization ? credentialsOf(authorization, auth) : undefined,

@@ -10,6 +10,7 @@ export interface MonitoredNode {
   readonly settings: RaftdSettings;
   readonly server: Server;
   readonly gateway: Gateway;
+  readonly notReady: () => string | undefined;
   readonly log: Logger;
   readonly certificates?: NodeCertificates | undefined;
 }
@@ -22,7 +23,7 @@ export function startMonitoring(monitor: Monitor | undefined, node: MonitoredNod
     return {
       cluster: clusterId === '' ? 'the cluster has not formed yet' : undefined,
       leader: leader === undefined ? 'the node knows no leader' : undefined,
-      serving: server.notReady(),
+      serving: node.notReady(),
     };
   });
   if (monitor === undefined) return [readiness];

@@ -17,6 +17,7 @@ import {
   createListener,
   createPeerNetwork,
   DEFAULT_TRANSPORT_SETTINGS,
+  type Gateway,
   hashes,
   type ListenError,
   type Listener,
@@ -26,12 +27,15 @@ import {
 } from '@raftd/transport';
 import { supersededBy, writeMarker } from '../cluster/markers.js';
 import { type EnteredCluster, enterCluster } from '../cluster/enter-cluster.js';
+import { type StartedNode, startWithAutoRejoin } from './auto-rejoin.js';
 import { warnIfUnsecured } from './exposure.js';
 import { createGateway } from './gateway.js';
 import { tuneHeapForGrowth } from '../host/heap-tuning.js';
 import { auditedJobRequest } from './job-audit.js';
 import { ListenFailure } from './listen-failure.js';
 import { startMonitoring } from './monitoring.js';
+import { refuseClient, refusePeers } from './refusals.js';
+import { RequiredAuth } from './required-auth.js';
 import type { NodeCertificates } from '../certificates/node-certificates.js';
 import { limitsFor, type NodeLimits, readResources } from '../host/resources.js';
 import {
@@ -76,11 +80,20 @@ export async function runNode(settings: RaftdSettings, context: NodeContext): Pr
   logWarnings(settings, context);
   context.certificates?.watch(context.log);
   const limits = chooseLimits(settings, context.log);
+  return startWithAutoRejoin(settings, context, (fatal) =>
+    start(settings, { ...context, limits, fatal }),
+  );
+}
+
+async function start(
+  settings: RaftdSettings,
+  context: Omit<LimitedContext, 'monitor'>,
+): Promise<StartedNode> {
   const monitor = settings.monitoring === false ? undefined : new Monitor(MACHINE_OPTIONS);
-  const entered = await enterCluster(settings, context.log);
+  const entered = await enterCluster(settings, context.log, () => serveProbes(settings, context));
   try {
     const log = monitor?.observeLog(context.log) ?? context.log;
-    return await assemble(settings, { ...context, log, limits, monitor }, entered);
+    return await assemble(settings, { ...context, log, monitor }, entered);
   } catch (error) {
     await closeStorage(entered.store);
     throw error;
@@ -91,7 +104,7 @@ async function assemble(
   settings: RaftdSettings,
   context: LimitedContext,
   entered: EnteredCluster,
-): Promise<RunningNode> {
+): Promise<StartedNode> {
   const machine = context.monitor?.machine ?? new Coordinator(MACHINE_OPTIONS);
   tuneHeapForGrowth(() => machine.state.keyBytes);
   // The closures below use these fields instead of `entered`, because a closure that referred to
@@ -118,35 +131,35 @@ async function assemble(
     dialClient: (to, hello, handlers) => network.dialClient(to, hello, handlers),
   });
   const network = makeNetwork(settings, context, server, entered);
-  const gateway = createGateway(server, machine, storedAuth, isMember, context.log);
-  const tls = listenerTls(settings, context, isMember);
-  const apis = createApis({
-    ...gateway,
-    log: context.log,
-    etcdApi: settings.etcdApi ?? true,
-    etcdVersion: settings.etcdVersion ?? DEFAULT_ETCD_VERSION,
-    memoryBytesMax: context.limits.gatewayBytesMax,
-    scheme: tls === undefined || tls.optional ? 'http' : 'https',
-    electionTimeoutMs: settings.electionTimeoutMs,
-    status: () => server.status(),
-    admit: (socket, user) => listener.admit(socket, user),
-  });
-  const listener: Listener = makeListener(settings, context, server, {
+  const required = new RequiredAuth(settings.authAdmin, server, storedAuth, context.log);
+  const gateway = createGateway(server, { ...state, required }, isMember, context.log);
+  const notReady = (): string | undefined => server.notReady() ?? required.refusal();
+  const apis = makeApis(settings, context, server, gateway, (socket, user) =>
+    listener.admit(socket, user),
+  );
+  const listener: Listener = makeListener(settings, context, {
+    peer: context.monitor?.observePeers(server.peerHandlers) ?? server.peerHandlers,
+    client: (connection) => required.acceptClient(connection),
+    notReady,
     routes: [
       apis.route,
-      ...startMonitoring(context.monitor, { ...context, settings, server, gateway }),
+      ...startMonitoring(context.monitor, { ...context, settings, server, gateway, notReady }),
     ],
     http2: apis.http2,
-    tls,
+    tls: listenerTls(settings, context, isMember),
   });
   await listening(listener, context.log);
   const host = listener.address()?.host ?? settings.listen.host;
-  warnIfUnsecured({ host, tls: settings.tls, server, gateway }, context.log);
+  if (!settings.authAdmin)
+    warnIfUnsecured({ host, tls: settings.tls, server, gateway }, context.log);
   server.start();
   network.start();
+  required.start();
   return {
+    hasCluster: () => server.status().clusterId !== '',
     stop: async () => {
       context.monitor?.stop();
+      await required.stop();
       await closed((done) => server.stop(done));
       await apis.close();
       await Promise.all([
@@ -156,6 +169,26 @@ async function assemble(
       await closeStorage(store);
     },
   };
+}
+
+function makeApis(
+  settings: RaftdSettings,
+  context: LimitedContext,
+  server: Server,
+  gateway: Gateway,
+  admit: Listener['admit'],
+): ReturnType<typeof createApis> {
+  return createApis({
+    ...gateway,
+    log: context.log,
+    etcdApi: settings.etcdApi ?? true,
+    etcdVersion: settings.etcdVersion ?? DEFAULT_ETCD_VERSION,
+    memoryBytesMax: context.limits.gatewayBytesMax,
+    scheme: context.certificates === undefined || settings.tls?.optional ? 'http' : 'https',
+    electionTimeoutMs: settings.electionTimeoutMs,
+    status: () => server.status(),
+    admit,
+  });
 }
 
 function makeServer(
@@ -300,11 +333,26 @@ function listenerTls(
   return { pems: () => certificates.current.normalized, optional, requiresCertificate, isMember };
 }
 
+/** Opens the port of a node that waits to join, so that a liveness probe does not restart it. */
+async function serveProbes(
+  settings: RaftdSettings,
+  context: Omit<LimitedContext, 'monitor'>,
+): Promise<() => Promise<void>> {
+  const reason = `${settings.id} has no data and is waiting to join its cluster`;
+  const listener = makeListener(settings, context, {
+    tls: listenerTls(settings, context, (id) => settings.peers.some((peer) => peer.id === id)),
+    peer: refusePeers(reason),
+    client: (connection) => refuseClient(connection, reason),
+    notReady: () => reason,
+  });
+  await listening(listener, context.log);
+  return () => closed((done) => listener.close(done));
+}
+
 function makeListener(
   settings: RaftdSettings,
-  context: LimitedContext,
-  server: Server,
-  protocols: Pick<ListenerOptions, 'tls' | 'routes' | 'http2'>,
+  context: Omit<LimitedContext, 'monitor'>,
+  protocols: Pick<ListenerOptions, 'tls' | 'routes' | 'http2' | 'peer' | 'client' | 'notReady'>,
 ): Listener {
   return createListener({
     ...protocols,
@@ -312,9 +360,6 @@ function makeListener(
     port: settings.listen.port,
     limits: DEFAULT_WIRE_LIMITS,
     settings: context.limits.transport,
-    peer: context.monitor?.observePeers(server.peerHandlers) ?? server.peerHandlers,
-    client: (connection) => server.acceptClient(connection),
-    notReady: () => server.notReady(),
     timers: systemTimers,
     clock: systemClock,
     log: context.log,

@@ -10,6 +10,7 @@ import { addElectCommand } from '../elect/elect-command.js';
 import { addLockCommand } from '../elect/lock-command.js';
 import { addElectionCommands } from '../elections/election-commands.js';
 import { addFenceCommand } from '../elections/fence-command.js';
+import { addForceCommand } from '../cluster/force-command.js';
 import { addImportCommand } from '../keys/import-command.js';
 import { addJobCommands } from '../jobs/job-commands.js';
 import { addKvCommands } from '../keys/kv-commands.js';
@@ -70,6 +71,7 @@ export function makeProgram(stdout: StandardOutput, version: () => string): Comm
   addUserCommands(command, globals);
   addRoleCommands(command, globals);
   addSnapshotCommands(command, globals);
+  addForceCommand(command, globals);
   addImportCommand(command, globals);
   addCheckCommand(command, globals);
   addDoctorCommand(command, globals);

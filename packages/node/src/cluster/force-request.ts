@@ -1,0 +1,50 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Logger } from '@raftd/server';
+import { forceNewCluster } from './force-new-cluster.js';
+import { takeMarker, writeMarker } from './markers.js';
+import { parseFenceAbove } from '../settings/repair.js';
+import type { RaftdSettings } from '../settings/settings.js';
+import { UsageError } from '../settings/usage-error.js';
+
+/**
+ * How long a request is valid. A forgotten request must not split a healthy cluster later, when all
+ * its nodes restart after a power failure.
+ */
+const VALID_FOR_MS = 10 * 60_000;
+
+/**
+ * Asks the node in `directory`, which may be running, to start a new cluster at its next start.
+ * Returns the time at which the request expires, in Unix ms.
+ */
+export function requestNewCluster(directory: string, fenceAbove: bigint | undefined): number {
+  if (!existsSync(join(directory, 'mark'))) {
+    throw new UsageError('NO_DATA', `${directory} holds no data; check --data-dir`);
+  }
+  const untilMs = Date.now() + VALID_FOR_MS;
+  writeMarker(directory, 'force', { untilMs, fenceAbove: fenceAbove?.toString() });
+  return untilMs;
+}
+
+/**
+ * Carries out a request from `requestNewCluster`, at most once. If it is refused, the node starts
+ * with its data unchanged.
+ */
+export async function forceIfRequested(settings: RaftdSettings, log: Logger): Promise<void> {
+  const request = takeMarker(settings.dataDirectory, 'force');
+  if (request === undefined) return;
+  const refuse = (reason: string): void =>
+    log.error(
+      { event: 'force_refused', reason },
+      'did not start the new cluster that raftctl force-new-cluster requested',
+    );
+  if (Date.now() > request.untilMs) {
+    return refuse(`the request expired at ${new Date(request.untilMs).toISOString()}`);
+  }
+  try {
+    await forceNewCluster(settings, log, { fenceAbove: parseFenceAbove(request.fenceAbove) });
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    refuse(error.message);
+  }
+}

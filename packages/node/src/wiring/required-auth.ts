@@ -1,0 +1,91 @@
+import { Client, RaftdError } from '@raftd/client';
+import { ClientCore, DEFAULT_CORE_OPTIONS, Endpoints, realPorts } from '@raftd/client/internal';
+import type { ClientConnection, ClientHandlers, Remote } from '@raftd/protocol';
+import type { Logger, Server } from '@raftd/server';
+import { dialLocal } from '@raftd/transport';
+import { refuseClient } from './refusals.js';
+import type { StoredAuth } from './stored-auth.js';
+
+const CHECK_EVERY_MS = 250;
+const NOT_ON = 'this node requires authentication, which is not on yet';
+
+/**
+ * Implements `--auth-admin`. While authentication is off, the leader turns it on in the name of
+ * that user, and every node admits only that user's certificate and those of nodes. Without the
+ * setting, it admits everyone.
+ */
+export class RequiredAuth {
+  readonly #admin: string | undefined;
+  readonly #server: Server;
+  readonly #stored: StoredAuth;
+  readonly #log: Logger;
+  #timer: NodeJS.Timeout | undefined;
+  /** The client that is turning authentication on. */
+  #client: Client | undefined;
+  #lastFailure = '';
+
+  constructor(admin: string | undefined, server: Server, stored: StoredAuth, log: Logger) {
+    this.#admin = admin;
+    this.#server = server;
+    this.#stored = stored;
+    this.#log = log;
+  }
+
+  start(): void {
+    if (this.#admin === undefined) return;
+    this.#timer = setInterval(() => void this.#enable(), CHECK_EVERY_MS).unref();
+  }
+
+  async stop(): Promise<void> {
+    clearInterval(this.#timer);
+    await this.#client?.close();
+  }
+
+  /** Why the node does not serve this client now, or undefined if it does. */
+  refusal(remote?: Remote): string | undefined {
+    if (this.#admin === undefined || this.#stored.auth?.record.enabled === true) return undefined;
+    return remote?.node !== undefined || remote?.user === this.#admin ? undefined : NOT_ON;
+  }
+
+  acceptClient(connection: ClientConnection): ClientHandlers {
+    const reason = this.refusal(connection.remote);
+    if (reason !== undefined) return refuseClient(connection, reason);
+    return this.#server.acceptClient(connection);
+  }
+
+  async #enable(): Promise<void> {
+    if (this.#client !== undefined || this.refusal() === undefined) return;
+    if (this.#server.notReady() !== undefined || this.#server.status().role !== 'leader') return;
+    this.#client = this.#connect();
+    try {
+      await this.#client.auth.enable();
+    } catch (error) {
+      if (!(error instanceof RaftdError)) throw error;
+      // A new cluster refuses the command until it has raised its feature level.
+      if (error.code === 'FEATURE_UNAVAILABLE' || error.message === this.#lastFailure) return;
+      this.#lastFailure = error.message;
+      this.#log.warn(
+        { event: 'auth_enable_failed', code: error.code, reason: error.message },
+        '--auth-admin: could not turn authentication on; retrying',
+      );
+    } finally {
+      await this.#client.close();
+      this.#client = undefined;
+    }
+  }
+
+  #connect(): Client {
+    const real = realPorts(this.#log);
+    const dial: typeof real.dial = ({ hello, handlers }) =>
+      dialLocal({
+        accept: (connection) => this.#server.acceptClient(connection),
+        remote: { address: 'local', user: this.#admin },
+        hello,
+        handlers,
+        onError: (err) => this.#log.error({ event: 'auth_enable_failed', err }, 'internal error'),
+      });
+    const endpoints = new Endpoints([this.#server.status().address], real.random);
+    const ports = { ...real, dial, startKeeper: undefined };
+    return new Client(new ClientCore(ports, endpoints, DEFAULT_CORE_OPTIONS));
+  }
+}
