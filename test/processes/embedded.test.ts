@@ -187,3 +187,20 @@ test('a node joins raftd over TLS, reports its removal, and rejoins', async () =
   await start({ ...options, rejoin: true });
   await untilVoters(client, ['n1', 'n2']);
 });
+
+test('an embedded node saves backups, and keeps its schedule over a restart', async () => {
+  const options = {
+    ...(await single()),
+    backupDir: directory(),
+    backupInterval: '1d',
+    backupKeep: 2,
+  };
+  const newest = async ({ address }) =>
+    (await (await fetch(`http://${address}/status`)).json()).backup.file;
+  const first = await start(options);
+  await expect.poll(() => newest(first), { timeout: 60_000 }).toContain(options.backupDir);
+  const file = await newest(first);
+  await first.close();
+  const second = await start(options);
+  await expect.poll(() => newest(second), { timeout: 60_000 }).toBe(file);
+});

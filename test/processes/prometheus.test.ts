@@ -1,6 +1,7 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { connect } from '@raftd/client';
@@ -9,7 +10,7 @@ import { createFence } from '@raftd/fencing/level';
 import { allocatePorts, startCluster } from '@raftd/scripts';
 import { readPems } from '@raftd/transport';
 import { Registry } from 'prom-client';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { httpGet } from '../src/http-get.js';
 import { requireProgram } from '../src/index.js';
@@ -42,7 +43,13 @@ test('every alert has a passing rule test and a runbook entry', (context) => {
 test('Prometheus scrapes a secure cluster, fills every panel and fires the job and quorum alerts', async (context) => {
   const program = requireProgram(context, 'prometheus');
   const promtool = requireProgram(context, 'promtool');
-  await using cluster = await startCluster({ nodes: 3, secure: true });
+  const backups = mkdtempSync(join(tmpdir(), 'raftd-backups-'));
+  onTestFinished(() => rmSync(backups, { recursive: true }));
+  await using cluster = await startCluster({
+    nodes: 3,
+    secure: true,
+    flags: ['--backup-dir', backups],
+  });
   await using client = await connect(cluster.endpoints, cluster.admin);
   await client.auth.addRole('metrics', [{ access: 'monitor' }, { access: 'observe', prefix: '' }]);
   await client.auth.addUser({ name: 'prometheus', roles: ['metrics'] });

@@ -5,12 +5,27 @@ import type { Instruments } from './metrics/instruments.js';
 import type { Latency } from './metrics/latency.js';
 import type { RaftObserver } from './metrics/raft-observer.js';
 
+/** The state of a node's scheduled backups. */
+export interface BackupStatus {
+  readonly intervalMs: number;
+  /** The age of the newest backup. If there is none, the time since the node started. */
+  readonly ageMs: number;
+  readonly file: string | null;
+  readonly sizeBytes: number | null;
+  /** Failed attempts since the node started. */
+  readonly failures: number;
+  /** Why the last attempt failed, if it did. */
+  readonly error: string | null;
+}
+
 /** What the daemon tells the monitor about its node. */
 export interface NodeSources {
   readonly server: Pick<Server, 'status' | 'notReady' | 'hasState'>;
   readonly clusterName: string;
   readonly process: Pick<NodeJS.Process, 'cpuUsage' | 'memoryUsage'>;
   readonly tlsMode: 'off' | 'optional' | 'required';
+  /** Undefined without `--backup-dir`. */
+  readonly backups?: { status(): BackupStatus } | undefined;
   /** Unix time at which the node's certificate expires. Undefined without TLS. */
   certificateExpiryMs(): number | undefined;
   /** Unix time from which the certificate should have been replaced. */

@@ -1,9 +1,10 @@
 // For programs that run a node in their own process, or that write its data directory.
 
 export type { Logger as NodeLogger } from 'pino';
+export { readStoppedNode } from './backups/stopped-node.js';
 export { NodeCertificates } from './certificates/node-certificates.js';
 export { requestNewCluster } from './cluster/force-request.js';
-export { writeMarker } from './cluster/markers.js';
+export { readMarker, writeMarker } from './cluster/markers.js';
 export { resetForNewCluster, seedNewCluster } from './cluster/new-cluster.js';
 export { LogOutput, makeLogger, openStderr } from './host/log-output.js';
 export { limitsFor, readResources } from './host/resources.js';

@@ -1,5 +1,6 @@
 // What raftctl shares with the node. Every command loads this file, so it imports no library.
 
+export { BackupError } from './backups/backup-error.js';
 export {
   certificateValidity,
   expiresSoon,

@@ -1,4 +1,5 @@
 export { retireDirectory } from './directory/content.js';
+export { copyContent } from './directory/copy.js';
 export { makeDirectory, syncDirectory } from './directory/directory.js';
 export { MemoryStore } from './memory-store.js';
 export type { LevelStorageOptions, OpenStorage } from './open.js';

@@ -39,7 +39,8 @@ export interface LevelStorageOptions {
    * log's last write) and `ballast` (reserves disk space).
    */
   readonly directory: string;
-  readonly nodeId: NodeId;
+  /** If undefined, the directory must have data, which may be that of any node. */
+  readonly nodeId: NodeId | undefined;
   /** Generates the random id of a data directory. Called only for a new directory. */
   readonly incarnation: () => string;
   /**
@@ -224,6 +225,7 @@ async function isUninitialized(database: LevelDatabase, place: Place): Promise<b
 
 async function make(database: LevelDatabase, place: Place): Promise<void> {
   const { nodeId } = place.options;
+  if (nodeId === undefined) throw damaged('the log is empty');
   const incarnation = place.options.incarnation();
   const meta: Meta = { format: FORMAT_VERSION, nodeId, incarnation };
   const empty: Seal = {

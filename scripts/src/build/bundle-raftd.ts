@@ -13,14 +13,15 @@ const EXTERNAL_LIBRARIES: Plugin = {
 };
 
 /**
- * Bundles the daemon and the process of an embedded node as CommonJS, which starts faster and takes
- * less memory than several hundred ES modules. They are not minified, so stack traces stay
- * readable.
+ * Bundles the daemon, the process of an embedded node and the backup process as CommonJS, which
+ * starts faster and takes less memory than several hundred ES modules. They are not minified, so
+ * stack traces stay readable.
  */
 export async function bundleRaftd(root: string): Promise<void> {
   await Promise.all([
     bundle(root, 'packages/cli/dist/raftd', 'main.cjs'),
     bundle(root, 'packages/node/dist/embedded', 'raftd-node.cjs'),
+    bundle(root, 'packages/node/dist/backups', 'raftd-backup.cjs'),
   ]);
 }
 

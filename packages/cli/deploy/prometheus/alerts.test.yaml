@@ -190,6 +190,21 @@ tests:
               runbook_url: docs/runbook.md#raftdcertificateexpiring
   - interval: 1m
     input_series:
+      - { series: 'raftd_backup_age_seconds{job="raftd",instance="a"}', values: 0+60x40 }
+      - { series: 'raftd_backup_age_seconds{job="raftd",instance="b"}', values: 700x40 }
+      - { series: 'raftd_backup_interval_seconds{job="raftd",instance="a"}', values: 600x40 }
+      - { series: 'raftd_backup_interval_seconds{job="raftd",instance="b"}', values: 600x40 }
+    alert_rule_test:
+      - { alertname: RaftdBackupOverdue, eval_time: 20m, exp_alerts: [] }
+      - alertname: RaftdBackupOverdue
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: raftd, instance: a }
+            exp_annotations:
+              summary: a has saved no backup for two intervals.
+              runbook_url: docs/runbook.md#raftdbackupoverdue
+  - interval: 1m
+    input_series:
       - series: 'raftd_fencing_rejections_total{job="raftd",instance="a"}'
         values: 0x35 1x5
     alert_rule_test:

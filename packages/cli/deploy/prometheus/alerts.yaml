@@ -89,6 +89,13 @@ groups:
         annotations:
           summary: "The certificate of {{ $labels.instance }} expires soon."
           runbook_url: docs/runbook.md#raftdcertificateexpiring
+      - alert: RaftdBackupOverdue
+        expr: raftd_backup_age_seconds > 2 * raftd_backup_interval_seconds
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has saved no backup for two intervals."
+          runbook_url: docs/runbook.md#raftdbackupoverdue
       - alert: RaftdStaleWritesRefused
         expr: max by (job) (increase(raftd_fencing_rejections_total[10m])) > 0
         labels: { severity: info }

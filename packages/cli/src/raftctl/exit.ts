@@ -1,5 +1,5 @@
 import { RaftdError } from '@raftd/client';
-import { UsageError } from '@raftd/node/internal/values';
+import { BackupError, UsageError } from '@raftd/node/internal/values';
 
 import { EXIT } from '../exit-codes.js';
 import { codeOfSignal } from '../signals.js';
@@ -21,6 +21,7 @@ export function exitCodeOf(error: unknown): number {
   if (error instanceof ExitError) return error.exitCode;
   if (error instanceof Interrupted) return codeOfSignal(error.signal);
   if (error instanceof UsageError) return EXIT.usage;
+  if (error instanceof BackupError) return EXIT[error.kind];
   if (isStorageError(error)) return STORAGE_EXITS[error.code];
   if (!(error instanceof RaftdError)) return EXIT.internal;
   if (error.class === 'indeterminate') return EXIT.outcomeUnknown;

@@ -1,3 +1,4 @@
+import { BackupError } from '@raftd/node/internal/values';
 import { CommanderError } from 'commander';
 
 import { EXIT } from '../exit-codes.js';
@@ -47,8 +48,9 @@ async function run(stdout: StandardOutput, version: () => string): Promise<void>
 }
 
 function describe(error: unknown): string {
-  if (error instanceof ExitError || error instanceof Interrupted) return printable(error.message);
   if (!(error instanceof Error)) return printable(String(error));
+  if ([ExitError, Interrupted, BackupError].some((type) => error instanceof type))
+    return printable(error.message);
   if ('code' in error) return printable(`${withFlagName(error)} (${String(error.code)})`);
   return printableLines(String(error.stack));
 }

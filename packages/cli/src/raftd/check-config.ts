@@ -1,17 +1,11 @@
-import { accessSync, constants, existsSync, statSync } from 'node:fs';
-import { dirname } from 'node:path';
 import {
   limitsFor,
   NodeCertificates,
   readResources,
   startsSingleNodeCluster,
 } from '@raftd/node/internal';
-import {
-  certificateValidity,
-  expiresSoon,
-  formatSize,
-  UsageError,
-} from '@raftd/node/internal/values';
+import { certificateValidity, expiresSoon, formatSize } from '@raftd/node/internal/values';
+import { checkDataFiles, checkDirectory } from './directory-checks.js';
 import type { LoadedSettings } from './load-settings.js';
 
 /**
@@ -21,8 +15,10 @@ import type { LoadedSettings } from './load-settings.js';
  * @throws {UsageError}
  */
 export async function checkConfig({ settings, warnings }: LoadedSettings): Promise<string> {
-  const { id, listen, tls, peers, join } = settings;
-  checkDirectory(settings.dataDirectory);
+  const { id, listen, tls, peers, join, backups } = settings;
+  checkDirectory('--data-dir', settings.dataDirectory);
+  checkDataFiles(settings.dataDirectory);
+  if (backups !== undefined) checkDirectory('--backup-dir', backups.directory);
   const certificates = tls && (await NodeCertificates.load(settings, tls));
   const validity = certificates && certificateValidity(certificates.current);
   const expiry = validity && `the certificate expires ${new Date(validity.expiryMs).toISOString()}`;
@@ -44,6 +40,11 @@ export async function checkConfig({ settings, warnings }: LoadedSettings): Promi
     'state-quota': formatSize(limits.stateQuotaBytes),
     'history-events': String(limits.historyEventsMax),
     'history-size': formatSize(limits.historyBytesMax),
+    ...(backups && {
+      'backup-dir': backups.directory,
+      'backup-interval': `${backups.intervalMs / 1_000}s`,
+      'backup-keep': String(backups.keep),
+    }),
     'log-level': settings.logLevel,
     'etcd-api': settings.etcdApi === false ? 'off' : 'on',
     ...(settings.etcdVersion && { 'etcd-version': settings.etcdVersion }),
@@ -61,17 +62,4 @@ export async function checkConfig({ settings, warnings }: LoadedSettings): Promi
     ...all.map((warning) => `warning: ${warning}`),
     'the configuration is valid\n',
   ].join('\n');
-}
-
-function checkDirectory(directory: string): void {
-  let existing = directory;
-  while (!existsSync(existing)) existing = dirname(existing);
-  const invalid = (problem: string): UsageError =>
-    new UsageError('INVALID_VALUE', `--data-dir ${directory}: ${existing} ${problem}`);
-  if (!statSync(existing).isDirectory()) throw invalid('is not a directory');
-  try {
-    accessSync(existing, constants.W_OK | constants.X_OK);
-  } catch {
-    throw invalid('is not writable by this user');
-  }
 }

@@ -24,7 +24,11 @@ export function readConfigFile(path: string, source: string): ConfigFile {
   for (const [name, value] of Object.entries(document)) {
     const key = KEYS.find((known) => known === name);
     if (key === undefined) {
-      const hint = `${suggestion(name, KEYS)}; keys are flag names without the leading --`;
+      const flat = KEYS.filter((known) => known.startsWith(`${name}-`));
+      const hint =
+        flat.length > 0
+          ? `; the file has no sections, so write ${flat.join(', ')} at the top level`
+          : `${suggestion(name, KEYS)}; keys are flag names without the leading --`;
       throw new UsageError('UNKNOWN_KEY', `${name} in ${path}: unknown key${hint}`);
     }
     const text = settingText(key, value);

@@ -60,6 +60,9 @@ export function makeCommand(version: string): Command {
     .option('--state-quota <size>', 'state size limit (default: based on heap and cgroup limits)')
     .option('--history-events <count>', 'past events kept for watches (default: 100000)')
     .option('--history-size <size>', 'disk space for past events (default: 128MiB)')
+    .option('--backup-dir <dir>', 'save verified backups to this directory (default: no backups)')
+    .option('--backup-interval <duration>', 'time between backups (default: 1h)')
+    .option('--backup-keep <count>', 'how many of its backups this node keeps (default: 24)')
     .option('--etcd-api', 'serve the etcd v3 API (default)')
     .option(
       '--no-etcd-api',

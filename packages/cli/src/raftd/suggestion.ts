@@ -1,10 +1,10 @@
-/** The maximum edit distance for a suggestion. */
+/** The maximum edit distance for a suggestion. At least half of a short word must match. */
 const DISTANCE_MAX = 3;
 
 /** Returns ` (did you mean X?)` for the most similar known word, or an empty string. */
 export function suggestion(word: string, known: readonly string[]): string {
   let best: string | undefined;
-  let bestDistance = DISTANCE_MAX + 1;
+  let bestDistance = Math.min(DISTANCE_MAX, Math.floor(word.length / 2)) + 1;
   for (const candidate of known) {
     const distance = editDistance(word, candidate);
     if (distance < bestDistance) [best, bestDistance] = [candidate, distance];

@@ -41,7 +41,7 @@ test.each([
   expect(withFlagName(error)).toBe(shown);
 });
 
-test('a backup cannot be streamed', () => {
+test('a backup cannot be read from stdin', () => {
   expect(() => assertNamed('-')).toThrow(/file name, not '-'/);
   expect(() => assertNamed('./-')).not.toThrow();
 });

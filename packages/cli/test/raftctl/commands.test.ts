@@ -38,6 +38,7 @@ vi.mock('../../src/raftctl/session/connect.js', () => ({
 if (!vi.isMockFunction(connectTo)) throw new Error('connectTo is not mocked');
 vi.mock('../../src/raftctl/snapshot/restore.js', () => ({ restore: fake.method('restore') }));
 vi.mock('../../src/raftctl/cluster/force.js', () => ({ force: fake.method('force') }));
+vi.mock('../../src/raftctl/snapshot/verify.js', () => ({ verify: fake.method('verify') }));
 vi.mock('@raftd/gateway/import', () => ({ importFromEtcd: fake.method('importFromEtcd') }));
 vi.mock('../../src/raftctl/security/cert-files.js', () => ({
   init: fake.method('init'),

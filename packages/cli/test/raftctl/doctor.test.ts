@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { diagnose } from '../../src/raftctl/doctor/checks.js';
 
 const DAY_MS = 86_400_000;
+const BACKUP = { intervalMs: DAY_MS, ageMs: 2 * DAY_MS, sizeBytes: 1, error: null };
 const FAST = { samples: 9, p50Ms: 1, p99Ms: 2 };
 
 function examined(id: string, { node = {}, probe = {}, status = {}, peerFailures }) {
@@ -46,6 +47,10 @@ test.each([
   ['authentication warning', { status: { authEnabled: false } }],
   ['', { node: { address: '127.0.0.1:1' }, status: { authEnabled: false, tlsMode: 'off' } }],
   ['certificate failed', { status: { certificateProblem: '--tls-key does not match' } }],
+  ['', { status: { backup: BACKUP } }],
+  ['', { status: { backup: null } }],
+  ['backup warning', { status: { backup: { ...BACKUP, ageMs: 3 * DAY_MS } } }],
+  ['backup warning', { status: { backup: { ...BACKUP, error: 'ENOSPC' } } }],
   ['http warning', { probe: { type: 'refused' } }],
   ['status warning', { probe: { type: 'no-status' } }],
 ])('doctor finds "%s" for %j', (expected, fault) => {
@@ -64,4 +69,12 @@ test('a leader that only doctor cannot reach is not reported as a lost majority'
     detail: 'n2 follows n1, which doctor cannot reach',
     remedy: expect.not.stringContaining('recovery'),
   });
+});
+
+test.each([
+  ['db:1', 'warning'],
+  ['127.0.0.1:1', 'ok'],
+])('a cluster at %s without backups gets the result %s', (address, result) => {
+  const findings = diagnose([examined('n1', { node: { address }, status: { backup: null } })], 0);
+  expect(findings.filter(({ check }) => check === 'backup')).toMatchObject([{ result }]);
 });

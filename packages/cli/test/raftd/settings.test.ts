@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir, hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type RaftdSettings, settingsWarnings } from '@raftd/node/internal';
@@ -10,6 +10,7 @@ import {
   UsageError,
 } from '@raftd/node/internal/values';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
+import { checkDataFiles } from '../../src/raftd/directory-checks.js';
 import { parseFlags } from '../../src/raftd/flags.js';
 import { loadSettings } from '../../src/raftd/load-settings.js';
 
@@ -374,4 +375,64 @@ test('existing data under a directory named ~ is still found', () => {
   process.chdir(scratch);
   mkdirSync('~/raftd', { recursive: true });
   expect(settingsOf(['--data-dir', '~/raftd']).dataDirectory).toBe(join(process.cwd(), '~/raftd'));
+});
+
+describe('backups and directories', () => {
+  test('backups need only a directory', () => {
+    expect(settingsOf([]).backups).toBeUndefined();
+    const backups = { directory: '/b', intervalMs: 3_600_000, keep: 24 };
+    expect(settingsOf(['--backup-dir', '/b']).backups).toEqual(backups);
+    const path = configFile({ 'backup-dir': '/b', 'backup-interval': '7d', 'backup-keep': 3 });
+    expect(settingsOf(['--config', path]).backups).toMatchObject({
+      intervalMs: 604_800_000,
+      keep: 3,
+    });
+    const nested = settingsOf(['--data-dir', '/d', '--backup-dir', '/d/b']);
+    expect(settingsWarnings(nested).join()).toContain('inside --data-dir');
+  });
+
+  test.each([
+    ['--backup-keep 3', '--backup-dir is missing'],
+    ['--backup-dir b --backup-keep 0', 'from 1 to 9999'],
+    ['--backup-dir b --backup-interval 60', 'from 1s to 596h'],
+    ['--backup-dir b --backup-interval 10ms', 'from 1s to 596h'],
+    ['--backup-dir /mnt/$(POD)', 'contains $(POD)'],
+    ['--data-dir ${HOME}/raftd', 'contains ${HOME}'],
+    ['--data-dir $HOME/raftd', 'contains $HOME'],
+  ])('%s is refused', (line, reason) => {
+    expect(errorOf(line.split(' ')).message).toContain(reason);
+  });
+
+  test('a data directory that already has a variable in its name is kept', () => {
+    const path = join(scratch, '${HOME}');
+    mkdirSync(path);
+    expect(settingsOf(['--data-dir', path]).dataDirectory).toBe(path);
+  });
+
+  test.each([
+    ['tls:\n  cert: a', 'write tls-cert, tls-key, tls-ca, tls-mode at the top level'],
+    ['backup:\n  dir: a', 'write backup-dir, backup-interval, backup-keep at'],
+    ['ssl: on', 'unknown key; keys are'],
+  ])('the config %j gets fitting advice', (text, advice) => {
+    expect(errorOf(['--config', configFile(text, 'raftd.yaml')]).message).toContain(advice);
+  });
+
+  test('--check-config finds data that this user cannot open', () => {
+    const directory = mkdtempSync(join(tmpdir(), 'raftd-owner-'));
+    onTestFinished(() => rmSync(directory, { recursive: true }));
+    chmodSync(directory, 0o777);
+    mkdirSync(join(directory, 'retired-1'), 0o700);
+    const check = () => {
+      const isRoot = process.geteuid() === 0;
+      if (isRoot) process.seteuid(65_534);
+      try {
+        checkDataFiles(directory);
+      } finally {
+        if (isRoot) process.seteuid(0);
+      }
+    };
+    expect(check).not.toThrow();
+    writeFileSync(join(directory, 'mark'), '', { mode: 0o444 });
+    expect(check).toThrow(/cannot open .*mark \(EACCES\).*chown -R/);
+  });
 });

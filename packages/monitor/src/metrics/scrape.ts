@@ -3,7 +3,7 @@ import type { State } from '@raftd/coordinator';
 import type { ElectionRow } from '@raftd/dashboard';
 import { lastIndex, type NodeId, type Raft } from '@raftd/raft';
 import { nextSlice, scan } from '../scan.js';
-import type { Sources } from '../sources.js';
+import type { BackupStatus, Sources } from '../sources.js';
 import { mayObserve, type Viewer } from '../viewer.js';
 import { electionRow } from '../views/elections.js';
 import { Instruments } from './instruments.js';
@@ -29,6 +29,7 @@ export async function scrape(
   addNode(current, sources);
   if (sources.consensus.raft !== undefined) addQuorum(current, sources.consensus.raft);
   addProcess(current, sources);
+  if (sources.backups !== undefined) addBackups(current, sources.backups.status());
   if (sources.server.hasState())
     await addElections(current, sources.machine.state, viewer, prefixes);
   sources.fsync.flush();
@@ -119,6 +120,15 @@ function addProcess(metrics: Instruments, sources: Sources): void {
     ],
   ] as const;
   for (const [name, help, value] of gauges) metrics.value(name, help, value);
+}
+
+function addBackups(metrics: Instruments, status: BackupStatus): void {
+  const { ageMs, intervalMs, sizeBytes, failures } = status;
+  const ageHelp = 'Age of the newest verified backup, or the uptime if there is none.';
+  metrics.value('backup_age_seconds', ageHelp, ageMs / 1_000);
+  metrics.value('backup_interval_seconds', 'The value of --backup-interval.', intervalMs / 1_000);
+  metrics.value('backup_size_bytes', 'Size of the newest backup.', sizeBytes ?? undefined);
+  metrics.counter('backup_failures_total', 'Failed attempts to save a backup.').inc(failures);
 }
 
 async function addElections(

@@ -1,6 +1,6 @@
 import type { NodeStatus } from '@raftd/protocol';
 import type { RecentLatency } from '../metrics/latency.js';
-import type { Sources } from '../sources.js';
+import type { BackupStatus, Sources } from '../sources.js';
 
 /** The body of `/status`. */
 export interface StatusDocument extends Omit<NodeStatus, 'leader'> {
@@ -15,6 +15,8 @@ export interface StatusDocument extends Omit<NodeStatus, 'leader'> {
   readonly certificateProblem: string | null;
   readonly tlsMode: Sources['tlsMode'];
   readonly authEnabled: boolean;
+  /** Null without `--backup-dir`. Older nodes omit it. */
+  readonly backup?: BackupStatus | null;
 }
 
 export function statusDocument(sources: Sources): StatusDocument {
@@ -33,5 +35,6 @@ export function statusDocument(sources: Sources): StatusDocument {
     certificateProblem: sources.certificateProblem() ?? null,
     tlsMode: sources.tlsMode,
     authEnabled: sources.machine.auth?.record.enabled === true,
+    backup: sources.backups?.status() ?? null,
   };
 }

@@ -1,11 +1,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { Coordinator } from '@raftd/coordinator';
-import { commandCodec, snapshotCodec } from '@raftd/protocol';
-import { decodeConfiguration, type Term } from '@raftd/raft';
-import { applyEntry, type Logger } from '@raftd/server';
-import type { LoadedStore, LogStore, OpenStorage } from '@raftd/storage';
+import type { Coordinator } from '@raftd/coordinator';
+import type { Logger } from '@raftd/server';
+import type { LoadedStore } from '@raftd/storage';
 import { resetForNewCluster, seedNewCluster } from './new-cluster.js';
+import { lastConfiguration, lastTerm, stateOf } from './stored-state.js';
 import { recoveryOf } from './markers.js';
 import type { Repair } from '../settings/repair.js';
 import { UsageError } from '../settings/usage-error.js';
@@ -99,11 +98,8 @@ async function assertLost(settings: RaftdSettings, loaded: LoadedStore): Promise
 }
 
 /** The other members' addresses from the log, which may differ from `--peers`. */
-function loggedAddresses({ id }: RaftdSettings, { start, entries }: LoadedStore): string[] {
-  const entry = entries.findLast(({ kind }) => kind === 'configuration');
-  const configuration =
-    entry === undefined ? start?.snapshot.configuration : decodeConfiguration(entry.payload);
-  const others = configuration?.members.filter((member) => member.id !== id) ?? [];
+function loggedAddresses({ id }: RaftdSettings, loaded: LoadedStore): string[] {
+  const others = lastConfiguration(loaded)?.members.filter((member) => member.id !== id) ?? [];
   return others.map(({ address }) => address);
 }
 
@@ -113,45 +109,3 @@ const RECOVERY_NOTICE =
   'sessions have ended, and new fencing tokens start above the tokenBase in this log line. ' +
   'Start the other nodes only with --rejoin, or with --auto-rejoin and no data. The old data was ' +
   'moved to retired-N in the data directory';
-
-/** Restores the snapshot and applies the whole log. */
-async function stateOf({ store, loaded }: OpenStorage): Promise<Coordinator> {
-  const machine = new Coordinator({ codec: commandCodec, snapshotCodec });
-  const { start, entries } = loaded;
-  if (start !== undefined) {
-    const restore = machine.beginRestore();
-    for await (const part of partsOf(store, start.snapshot)) restore.add(part);
-    restore.finish();
-  }
-  for (const entry of entries) {
-    if (entry.index > machine.appliedIndex) applyEntry(machine, entry);
-  }
-  return machine;
-}
-
-type Position = Parameters<LogStore['snapshots']['open']>[0];
-type Reader = NonNullable<Parameters<Parameters<LogStore['snapshots']['open']>[1]>[1]>;
-
-async function* partsOf(store: LogStore, position: Position): AsyncGenerator<Uint8Array, void> {
-  const reader = await new Promise<Reader>((resolve, reject) => {
-    store.snapshots.open(position, (error, found) => {
-      if (found === undefined) reject(error ?? new Error('the snapshot is missing'));
-      else resolve(found);
-    });
-  });
-  try {
-    for (;;) {
-      const part = await new Promise<Uint8Array | undefined>((resolve, reject) => {
-        reader.next((error, next) => (error === undefined ? resolve(next) : reject(error)));
-      });
-      if (part === undefined) return;
-      yield part;
-    }
-  } finally {
-    reader.close();
-  }
-}
-
-function lastTerm({ loaded }: OpenStorage): Term {
-  return loaded.entries.at(-1)?.term ?? loaded.start?.snapshot.term ?? loaded.hardState.term;
-}

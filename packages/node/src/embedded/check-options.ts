@@ -36,6 +36,7 @@ const WITH_UNIT: readonly Key[] = [
   'snapshot-log',
   'state-quota',
   'history-size',
+  'backup-interval',
 ];
 
 /**

@@ -30,6 +30,10 @@ export interface NodeOptions {
   readonly stateQuota?: string | undefined;
   readonly historyEvents?: number | undefined;
   readonly historySize?: string | undefined;
+  /** The node saves verified backups to this directory. Default: no backups. */
+  readonly backupDir?: string | undefined;
+  readonly backupInterval?: string | undefined;
+  readonly backupKeep?: number | undefined;
   readonly etcdApi?: boolean | undefined;
   readonly etcdVersion?: string | undefined;
   /** This node's certificate, as a path or PEM text. Only a path is reloaded. */

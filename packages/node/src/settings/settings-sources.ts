@@ -16,6 +16,9 @@ export const KEYS = [
   'state-quota',
   'history-events',
   'history-size',
+  'backup-dir',
+  'backup-interval',
+  'backup-keep',
   'etcd-api',
   'etcd-version',
   'tls-cert',
@@ -76,7 +79,8 @@ export function camelCase(name: string): string {
 export function settingText(key: Key, value: unknown): string | undefined {
   if (typeof value === 'string') return value;
   if (BOOLEAN_KEYS.includes(key) && typeof value === 'boolean') return String(value);
-  if (key === 'history-events' && typeof value === 'number') return String(value);
+  if (['history-events', 'backup-keep'].includes(key) && typeof value === 'number')
+    return String(value);
   if (!LIST_KEYS.includes(key) || typeof value !== 'object' || !value) return undefined;
   const entries = Object.entries(value);
   if (entries.some(([, item]) => typeof item !== 'string')) return undefined;

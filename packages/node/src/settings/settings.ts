@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { resolve } from 'node:path';
+import { resolve, sep } from 'node:path';
 import { isAuthName } from '@raftd/coordinator';
 import type { MemberAddress } from '@raftd/protocol';
 import type { NodeId } from '@raftd/raft';
@@ -16,10 +16,11 @@ import {
   parseHostPort,
   parsePeers,
 } from './addresses.js';
+import { type BackupSettings, backupSettings } from './backup-settings.js';
 import { DURATION_RULE, parseDurationMs } from './duration.js';
 import { parseSizeBytes, SIZE_RULE } from './size.js';
 import type { Repair } from './repair.js';
-import { expandHome } from './home-path.js';
+import { directorySetting } from './home-path.js';
 import { KEYS, type SourcedSettings } from './settings-sources.js';
 import { type TlsSettings, tlsSettings } from './tls-settings.js';
 import { UsageError } from './usage-error.js';
@@ -56,6 +57,8 @@ export interface RaftdSettings {
   /** The bounds of the event history. If undefined, the server's defaults apply. */
   readonly historyEvents?: number | undefined;
   readonly historyBytes?: number | undefined;
+  /** Undefined if the node saves no backups. */
+  readonly backups?: BackupSettings | undefined;
   /** Whether to serve the etcd API. Default: true. */
   readonly etcdApi?: boolean | undefined;
   /** The version that the etcd API reports. Default: `DEFAULT_ETCD_VERSION`. */
@@ -155,6 +158,18 @@ const schema = z.object({
   'history-size': size
     .refine((bytes) => bytes >= HISTORY_SIZE_MIN, { error: 'is below 8MiB' })
     .optional(),
+  'backup-dir': z.string().min(1, 'is empty; name a directory').optional(),
+  'backup-interval': z
+    .string()
+    .transform((text) => parseDurationMs(text) ?? 0)
+    .refine((ms) => ms >= 1_000, { error: `is not a duration from 1s to 596h; ${DURATION_RULE}` })
+    .optional(),
+  'backup-keep': z
+    .string()
+    .trim()
+    .regex(/^[1-9]\d{0,3}$/, { error: 'is not a whole number from 1 to 9999' })
+    .transform(Number)
+    .optional(),
   'etcd-api': onOff,
   'etcd-version': keyword
     .regex(/^3\.[45]\.(0|[1-9]\d{0,2})$/, 'is not a version of etcd 3.4 or 3.5, such as 3.4.23')
@@ -213,7 +228,7 @@ export function checkSettings(sourced: SourcedSettings, repair: Repair): RaftdSe
     repair,
     listen,
     advertise: data.advertise ?? own.address,
-    dataDirectory: resolve(expandHome(data['data-dir'] ?? `${id}.raftd`)),
+    dataDirectory: resolve(directorySetting(sourced.get('data-dir')) ?? `${id}.raftd`),
     clusterName: data.cluster,
     reads: data.reads,
     heartbeatMs: data.heartbeat,
@@ -222,6 +237,7 @@ export function checkSettings(sourced: SourcedSettings, repair: Repair): RaftdSe
     stateQuotaBytes: data['state-quota'],
     historyEvents: data['history-events'],
     historyBytes: data['history-size'],
+    backups: backupSettings(sourced, data['backup-interval'], data['backup-keep']),
     etcdApi: data['etcd-api'],
     etcdVersion: data['etcd-version'],
     tls: tlsSettings(sourced, data['tls-mode'] === 'optional', data['client-cert-auth']),
@@ -264,6 +280,9 @@ export function settingsWarnings(settings: RaftdSettings): readonly string[] {
   }
   if (peers.length % 2 === 0) {
     warnings.push(`${peers.length} nodes tolerate no more failures than ${peers.length - 1} would`);
+  }
+  if (`${settings.backups?.directory}${sep}`.startsWith(`${settings.dataDirectory}${sep}`)) {
+    warnings.push('--backup-dir is inside --data-dir: the backups would be lost with the data');
   }
   return warnings;
 }

@@ -2,6 +2,7 @@ import { hostname } from 'node:os';
 import type { Monitor } from '@raftd/monitor';
 import type { Logger, Server } from '@raftd/server';
 import { type Gateway, hostOf, type HttpRoute, verboseReadiness } from '@raftd/transport';
+import type { ScheduledBackups } from '../backups/scheduled-backups.js';
 import { certificateValidity, warningTimeMs } from '../certificates/certificate-expiry.js';
 import type { NodeCertificates } from '../certificates/node-certificates.js';
 import type { RaftdSettings } from '../settings/settings.js';
@@ -13,6 +14,7 @@ export interface MonitoredNode {
   readonly notReady: () => string | undefined;
   readonly log: Logger;
   readonly certificates?: NodeCertificates | undefined;
+  readonly backups?: ScheduledBackups | undefined;
 }
 
 /** Starts `monitor` if it is given. Returns the HTTP routes for readiness and monitoring. */
@@ -37,6 +39,7 @@ export function startMonitoring(monitor: Monitor | undefined, node: MonitoredNod
       return validity && warningTimeMs(validity);
     },
     certificateProblem: () => certificates?.problem,
+    backups: node.backups,
     tlsMode: settings.tls === undefined ? 'off' : settings.tls.optional ? 'optional' : 'required',
   } as const;
   const isKnownHost = knownHosts(settings, server);

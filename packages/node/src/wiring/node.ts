@@ -25,6 +25,7 @@ import {
   type PeerNetwork,
   TlsDialer,
 } from '@raftd/transport';
+import { scheduledBackups } from '../backups/scheduled-backups.js';
 import { supersededBy, writeMarker } from '../cluster/markers.js';
 import { type EnteredCluster, enterCluster } from '../cluster/enter-cluster.js';
 import { type StartedNode, startWithAutoRejoin } from './auto-rejoin.js';
@@ -137,14 +138,13 @@ async function assemble(
   const apis = makeApis(settings, context, server, gateway, (socket, user) =>
     listener.admit(socket, user),
   );
+  const backups = scheduledBackups(settings, server, context.log);
+  const monitored = { ...context, settings, server, gateway, notReady, backups };
   const listener: Listener = makeListener(settings, context, {
     peer: context.monitor?.observePeers(server.peerHandlers) ?? server.peerHandlers,
     client: (connection) => required.acceptClient(connection),
     notReady,
-    routes: [
-      apis.route,
-      ...startMonitoring(context.monitor, { ...context, settings, server, gateway, notReady }),
-    ],
+    routes: [apis.route, ...startMonitoring(context.monitor, monitored)],
     http2: apis.http2,
     tls: listenerTls(settings, context, isMember),
   });
@@ -155,17 +155,16 @@ async function assemble(
   server.start();
   network.start();
   required.start();
+  backups?.start();
   return {
     hasCluster: () => server.status().clusterId !== '',
     stop: async () => {
+      backups?.stop();
       context.monitor?.stop();
       await required.stop();
       await closed((done) => server.stop(done));
       await apis.close();
-      await Promise.all([
-        closed((done) => listener.close(done)),
-        closed((done) => network.close(done)),
-      ]);
+      await Promise.all([listener, network].map((one) => closed((done) => one.close(done))));
       await closeStorage(store);
     },
   };

@@ -12,11 +12,11 @@ import { makeDirectory, syncDirectory } from './directory.js';
  * records the last log write, moves first, so that a half-moved directory fails to open. The log
  * moves last, so that an archive without a log is recognized as incomplete.
  */
-const CONTENT: readonly string[] = ['mark', 'snapshots', 'log'];
+export const CONTENT: readonly string[] = ['mark', 'snapshots', 'log'];
 
 /** Replacement data is built in `seeding`, which is renamed to `seeded` when complete. */
 const SEEDING = 'seeding';
-const SEEDED = 'seeded';
+export const SEEDED = 'seeded';
 
 /**
  * Moves the data to the archive `retired-N`, so that the node is empty at its next start. Returns

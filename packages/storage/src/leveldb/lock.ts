@@ -5,18 +5,22 @@ import { isOpenInThisProcess, LevelDatabase } from './database.js';
 /**
  * Runs `work` while holding a data directory's LevelDB lock. Opening the log database would modify
  * its files, and Node.js has no file locks, so this opens a temporary empty database that shares
- * the log's lock file.
+ * the log's lock file. That database is created in `scratch`.
  */
-export async function whileLocked(directory: string, work: () => void): Promise<void> {
+export async function whileLocked(
+  directory: string,
+  work: () => void,
+  scratch: string = directory,
+): Promise<void> {
   const log = resolve(directory, 'log');
   assertNotOpen(log);
-  const path = mkdtempSync(join(directory, 'probe-'));
+  const path = mkdtempSync(join(scratch, 'probe-'));
   try {
     symlinkSync(join(log, 'LOCK'), join(path, 'LOCK'));
     const probe = await LevelDatabase.open({ path, create: true, writeBufferBytes: 1 << 16 });
     try {
       assertNotOpen(log);
-      removeOldProbes(directory, path);
+      removeOldProbes(scratch, path);
       work();
     } finally {
       await probe.close();

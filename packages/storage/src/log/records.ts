@@ -18,7 +18,11 @@ import type { StartRecord } from './start-record.js';
 import { decodeStart } from './start-record.js';
 
 /** Reads the data directory's metadata record, and checks its format version and node id. */
-export function readMeta(database: LevelDatabase, directory: string, nodeId: NodeId): Meta {
+export function readMeta(
+  database: LevelDatabase,
+  directory: string,
+  nodeId: NodeId | undefined,
+): Meta {
   const bytes = database.readNow(META_KEY);
   if (bytes === undefined) throw damaged("the record of the directory's node id is missing");
   const meta = decodeMeta(bytes);
@@ -30,7 +34,7 @@ export function readMeta(database: LevelDatabase, directory: string, nodeId: Nod
         `${FORMER_FORMAT_VERSION} and ${FORMAT_VERSION}: run the version that wrote it`,
     );
   }
-  if (meta.nodeId !== nodeId) {
+  if (nodeId !== undefined && meta.nodeId !== nodeId) {
     throw new StorageError(
       'DATA_OF_OTHER_NODE',
       `data directory ${directory} belongs to node ${meta.nodeId}, not to ${nodeId}: ` +

@@ -2,6 +2,8 @@ import type { NodeReport, ReachableNode } from '@raftd/client';
 import type { StatusDocument } from '@raftd/monitor';
 import { expiresSoon, formatSize, type Validity } from '@raftd/node/internal/values';
 
+import { describeBackups } from './backups.js';
+
 /** The result of requesting `/status` at a node's advertised address. */
 export type Probe =
   | {
@@ -31,6 +33,7 @@ export interface Finding {
 }
 
 const CLOCK_SKEW_MAX_MS = 1_000;
+const LOOPBACK = /^(127\.[\d.]+|localhost|\[::1\]):/;
 const FSYNC_WARN_MS = 100;
 const DISK_SPARE_BYTES = 1024 ** 3;
 
@@ -52,6 +55,7 @@ const REMEDIES = {
   version: 'Finish the upgrade. New features stay off until all nodes support them.',
   quota: 'Delete keys, revoke leases, or raise --state-quota on every node.',
   disk: 'Free up disk space. Writes stop when any voter has no room for a snapshot.',
+  backup: 'Give every node a --backup-dir that it can write, with free space. See docs/backups.md.',
   certificate: 'Issue a new certificate with raftctl cert and install it on the node.',
   'client certificate': 'Issue a new certificate with raftctl cert and pass it as --tls-cert.',
   tls: 'Anyone who reaches the port has full access. See docs/security.md.',
@@ -79,6 +83,16 @@ export function diagnose(
       return { check, node, result, detail, remedy: result === 'ok' ? null : remedy };
     });
   const general = clusterChecks(examined.flatMap(({ node }) => (node.reachable ? [node] : [])));
+  const savesNone = ({ probe }: ProbedNode): boolean =>
+    probe.type === 'status' && probe.status.backup === null;
+  if (examined.length > 0 && examined.every(savesNone)) {
+    const isLocal = examined.every(({ node }) => LOOPBACK.test(node.address));
+    general.push([
+      'backup',
+      grade(!isLocal),
+      `no node saves backups${isLocal ? ', loopback addresses' : ''}`,
+    ]);
+  }
   if (clientValidity !== undefined)
     general.push(expiry('client certificate', clientValidity, nowMs));
   return [
@@ -128,7 +142,7 @@ function nodeChecks({ node, probe }: ProbedNode, nowMs: number): readonly Check[
   const { freeBytes = Number.POSITIVE_INFINITY, stateBytes = 0 } = status;
   const skew = `${Math.abs(Math.round(offsetMs))} ms ${offsetMs < 0 ? 'behind' : 'ahead of'}`;
   const isSkewed = Math.abs(offsetMs) - roundTripMs / 2 > CLOCK_SKEW_MAX_MS;
-  const isLoopback = /^(127\.[\d.]+|localhost|\[::1\]):/.test(address);
+  const isLoopback = LOOPBACK.test(address);
   const protection = (check: Check[0], isOn: boolean, state: string): Check =>
     isOn || !isLoopback
       ? [check, grade(!isOn), state]
@@ -144,8 +158,15 @@ function nodeChecks({ node, probe }: ProbedNode, nowMs: number): readonly Check[
     ['disk', grade(freeBytes < stateBytes + DISK_SPARE_BYTES), free],
     protection('tls', status.tlsMode === 'required', status.tlsMode),
     protection('authentication', status.authEnabled, status.authEnabled ? 'on' : 'off'),
+    ...backupChecks(status),
     ...certificateChecks(status, probe.validity, nowMs),
   ];
+}
+
+function backupChecks({ backup }: StatusDocument): Check[] {
+  if (!backup) return [];
+  const { isLate, detail } = describeBackups(backup);
+  return [['backup', grade(isLate), detail]];
 }
 
 function peerChecks({ peerFailures }: ProbedNode): Check[] {

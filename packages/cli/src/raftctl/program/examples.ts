@@ -72,6 +72,7 @@ export const EXAMPLES: readonly string[] = [
   'raftctl role revoke worker --read prices/',
   'raftctl role remove worker',
   'raftctl snapshot save raftd.backup',
+  'raftctl snapshot verify raftd.backup',
   'raftctl snapshot restore raftd.backup --id n1 --peers n1=a:7400,n2=b:7400,n3=c:7400',
   'raftctl force-new-cluster --data-dir n1.raftd',
   'raftctl import etcd --from 127.0.0.1:2379 --prefix /service/',

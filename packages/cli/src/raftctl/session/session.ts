@@ -26,7 +26,7 @@ export interface StreamSession extends Session {
 /** Connects, runs one command and always closes the client. A stop signal ends the command. */
 export function withSession(
   options: GlobalOptions,
-  use: (session: Session) => Promise<void>,
+  use: (session: StreamSession) => Promise<void>,
 ): Promise<void> {
   return connected(options, async (session) => {
     const { signal } = session;

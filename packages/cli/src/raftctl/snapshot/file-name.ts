@@ -1,11 +1,8 @@
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
 
-/**
- * Refuses the file name `-`, which usually means standard input or output. A backup must be a file,
- * because raftctl saves it under a temporary name and then renames it, and verifies it before use.
- */
+/** Refuses the file name `-`, which means standard input. The reader needs the file's size. */
 export function assertNamed(file: string): void {
   if (file !== '-') return;
-  throw new ExitError(EXIT.usage, "a backup cannot be streamed: give a file name, not '-'");
+  throw new ExitError(EXIT.usage, "a backup cannot be read from stdin: give a file name, not '-'");
 }

@@ -1,4 +1,3 @@
-import { Coordinator, SnapshotError } from '@raftd/coordinator';
 import {
   checkSettings,
   collectSettings,
@@ -8,17 +7,17 @@ import {
   seedNewCluster,
   writeMarker,
 } from '@raftd/node/internal';
+import { BackupReader } from '@raftd/node/internal/backup-files';
 import { UsageError } from '@raftd/node/internal/values';
-import { commandCodec, type MemberAddress, snapshotCodec } from '@raftd/protocol';
+import type { MemberAddress } from '@raftd/protocol';
 import type { Term } from '@raftd/raft';
 import { retireDirectory } from '@raftd/storage';
-import { EXIT } from '../../exit-codes.js';
 import { readConfigFile } from '../../raftd/config-file.js';
-import { ExitError } from '../exit.js';
 import type { Output } from '../output/output.js';
 import { Progress } from '../output/progress.js';
 import { assertNamed } from './file-name.js';
-import { BackupReader } from './file-reader.js';
+import { keepingOwner } from './owner.js';
+import { readState } from './verify.js';
 
 export interface RestoreOptions {
   readonly id?: string;
@@ -55,8 +54,11 @@ export async function restore(
   const reader = await BackupReader.open(file);
   try {
     const { self, first } = target;
-    if (self.id === first.id) await restoreFirst(reader, file, target, output);
-    else await prepareToJoin(reader, target, output);
+    await keepingOwner(target.directory, () =>
+      self.id === first.id
+        ? restoreFirst(reader, file, target, output)
+        : prepareToJoin(reader, target, output),
+    );
     if (target.isAlone) process.stderr.write(SINGLE_NODE_WARNING);
   } finally {
     await reader.close();
@@ -97,28 +99,6 @@ async function restoreFirst(
   );
 }
 
-async function readState(reader: BackupReader, file: string): Promise<Coordinator> {
-  const machine = new Coordinator({ codec: commandCodec, snapshotCodec });
-  const state = machine.beginRestore();
-  const progress = new Progress('reading', reader.bytes);
-  try {
-    for await (const part of reader.parts()) {
-      state.add(part);
-      progress.at(reader.position);
-    }
-    state.finish();
-  } catch (error) {
-    // The file is intact, but this version cannot decode its content.
-    if (error instanceof SnapshotError) {
-      throw new ExitError(EXIT.refused, `${file}: ${error.message}`);
-    }
-    throw error;
-  } finally {
-    progress.done();
-  }
-  return machine;
-}
-
 async function prepareToJoin(
   reader: BackupReader,
   { self, first, directory }: Target,
@@ -138,15 +118,7 @@ async function prepareToJoin(
 
 async function checkParts(reader: BackupReader): Promise<void> {
   const progress = new Progress('reading', reader.bytes);
-  let read = 0;
-  try {
-    for await (const { length } of reader.parts()) {
-      read += length;
-      progress.at(read);
-    }
-  } finally {
-    progress.done();
-  }
+  await reader.check(() => progress.at(reader.position)).finally(() => progress.done());
 }
 
 /** Reports where the old data went, in case the wrong directory was given. */

@@ -1,45 +1,34 @@
 import { type Client, RaftdError, type SnapshotPart } from '@raftd/client';
-import { type BackupHeader, backupHeader } from '@raftd/client/internal';
-import { formatSize } from '@raftd/node/internal/values';
-import { formatChecksum } from '../output/bytes.js';
+import { backupHeader } from '@raftd/client/internal';
 import { Progress } from '../output/progress.js';
-import { type GlobalOptions, withSession } from '../session/session.js';
-import { assertNamed } from './file-name.js';
-import { type SavedFile, writeBackup } from './file-writer.js';
+import { type GlobalOptions, type StreamSession, withSession } from '../session/session.js';
+import { Destination, type Saved } from './destination.js';
 
 /** How many times to try a backup. It starts again if the node that serves it is lost. */
 const ATTEMPTS = 3;
 
-export function save(file: string, globals: GlobalOptions): Promise<void> {
-  assertNamed(file);
-  return withSession(globals, async ({ client, output }) => {
-    const { header, saved } = await saveFrom(client, file);
-    const { cluster, index, term } = header;
-    const { parts, bytes, replaced } = saved;
-    if (replaced) process.stderr.write(`raftctl: ${file} already existed and was replaced\n`);
-    const checksum = formatChecksum(saved.checksum);
-    await output.value(
-      { file, cluster, index, term, parts, bytes, checksum },
-      `${file}: saved the state at log index ${index}, ${formatSize(bytes)}, checksum ${checksum}`,
-    );
-  });
-}
+const WITHOUT_QUORUM =
+  'raftctl: without a quorum, add --stale to save the state of a running node\n';
+const WITHOUT_STATE =
+  'raftctl: a node that was restarted without a quorum has no state in memory; stop it, and save ' +
+  'its directory with --data-dir\n';
 
-interface Saved {
-  readonly header: BackupHeader;
-  readonly saved: SavedFile;
-}
-
-async function saveFrom(client: Client, file: string): Promise<Saved> {
-  for (let attempt = 1; ; attempt += 1) {
-    try {
-      return await saveOnce(client, file);
-    } catch (error) {
-      const isGone = error instanceof RaftdError && error.code === 'SNAPSHOT_GONE';
-      if (!isGone || attempt === ATTEMPTS) throw error;
-      process.stderr.write(`raftctl: ${error.message}; starting again\n`);
+export function save(file: string, isStale: boolean, globals: GlobalOptions): Promise<void> {
+  const destination = new Destination(file, globals);
+  return withSession(globals, async (session) => {
+    for (let attempt = 1; ; attempt += 1) {
+      try {
+        return await destination.report(await saveOnce(session, destination, isStale));
+      } catch (error) {
+        if (!(error instanceof RaftdError)) throw error;
+        if (['UNAVAILABLE', 'NOT_LEADER'].includes(error.code))
+          process.stderr.write(isStale ? WITHOUT_STATE : WITHOUT_QUORUM);
+        if (error.code !== 'SNAPSHOT_GONE' || attempt === ATTEMPTS || !destination.canRestart)
+          throw error;
+        process.stderr.write(`raftctl: ${error.message}; starting again\n`);
+      }
     }
-  }
+  });
 }
 
 /** Whether the cluster has users, in which case a backup may contain password and token hashes. */
@@ -52,16 +41,21 @@ async function hasUsers(client: Client): Promise<boolean> {
   }
 }
 
-async function saveOnce(client: Client, file: string): Promise<Saved> {
-  const parts = client.snapshot()[Symbol.asyncIterator]();
+async function saveOnce(
+  { client, signal }: StreamSession,
+  destination: Destination,
+  isStale: boolean,
+): Promise<Saved> {
+  const consistency = isStale ? 'stale' : 'linearizable';
+  const parts = client.snapshot({ consistency })[Symbol.asyncIterator]();
   const first = await parts.next();
   if (first.done === true) throw new Error('the snapshot has no parts');
   const { source } = first.value;
   const progress = new Progress('saving', source.sizeBytes);
   const header = backupHeader(source, new Date());
   try {
-    const mode = (await hasUsers(client)) ? 0o600 : 0o666;
-    return { header, saved: await writeBackup(file, header, counted(first.value), mode) };
+    const mode = isStale || (await hasUsers(client)) ? 0o600 : 0o666;
+    return await destination.write(header, counted(first.value), { mode, signal });
   } finally {
     progress.done();
     await parts.return?.();

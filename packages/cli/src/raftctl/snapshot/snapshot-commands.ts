@@ -1,17 +1,36 @@
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 
 import { outputTo } from '../output/output.js';
 import type { GlobalOptions } from '../session/session.js';
 import type { RestoreOptions } from './restore.js';
 
+interface SaveOptions {
+  readonly stale?: boolean;
+  readonly dataDir?: string;
+}
+
 export function addSnapshotCommands(program: Command, globals: () => GlobalOptions): void {
-  const snapshot = program.command('snapshot').description('save and restore backups');
+  const snapshot = program.command('snapshot').description('save, verify and restore backups');
   snapshot
     .command('save <FILE>')
-    .description('save a backup of the running cluster to FILE')
+    .description("save a backup to FILE, or to stdout if FILE is '-'")
+    .option('--stale', 'save the state of the node in --endpoints; works without a quorum')
+    .addOption(
+      new Option('--data-dir <DIR>', 'save the data of a stopped node (offline)').conflicts(
+        'stale',
+      ),
+    )
+    .action(async (file: string, { stale = false, dataDir }: SaveOptions) => {
+      if (dataDir === undefined) return (await import('./save.js')).save(file, stale, globals());
+      return (await import('./save-directory.js')).saveDirectory(file, dataDir, globals());
+    });
+  snapshot
+    .command('verify <FILE>')
+    .description('check that FILE can be restored, and describe it (offline)')
     .action(async (file: string) => {
-      const { save } = await import('./save.js');
-      await save(file, globals());
+      const { verify } = await import('./verify.js');
+      const { stdout, output } = globals();
+      return verify(file, outputTo(stdout, output));
     });
   snapshot
     .command('restore <FILE>')

@@ -2,8 +2,7 @@ import { createHash } from 'node:crypto';
 import { type FileHandle, open } from 'node:fs/promises';
 import { crc32 } from 'node:zlib';
 import type { BackupHeader } from '@raftd/client/internal';
-import { EXIT } from '../../exit-codes.js';
-import { ExitError } from '../exit.js';
+import { BackupError } from './backup-error.js';
 import { damaged, decodeHeader, HEADER_BYTES_MAX } from './file-header.js';
 
 const LEAD_BYTES = 8;
@@ -18,6 +17,7 @@ export class BackupReader {
   readonly #file: string;
   readonly #handle: FileHandle;
   #position: number;
+  #checksum = 0;
 
   private constructor(
     file: string,
@@ -35,7 +35,7 @@ export class BackupReader {
     const handle = await openFile(file);
     try {
       const stats = await handle.stat();
-      if (!stats.isFile()) throw new ExitError(EXIT.usage, `${file} is not a regular file`);
+      if (!stats.isFile()) throw new BackupError('usage', `${file} is not a regular file`);
       const { size: bytes } = stats;
       const first = Buffer.alloc(Math.min(bytes, HEADER_BYTES_MAX));
       await handle.read(first, 0, first.length, 0);
@@ -51,9 +51,14 @@ export class BackupReader {
     return this.#position;
   }
 
-  /** Yields the parts in order. @throws {ExitError} at the first damaged part. */
+  /** The checksum of the parts read so far. */
+  get checksum(): number {
+    return this.#checksum;
+  }
+
+  /** Yields the parts in order. @throws {BackupError} at the first damaged part. */
   async *parts(): AsyncGenerator<Uint8Array, void> {
-    for (let [part, checksum] = [0, 0]; ; part += 1) {
+    for (let part = 0; ; part += 1) {
       const lead = await this.#read(LEAD_BYTES, part);
       const length = lead.readUInt32BE(0);
       const expected = lead.readUInt32BE(4);
@@ -63,10 +68,16 @@ export class BackupReader {
         return;
       }
       const bytes = await this.#read(length, part);
-      checksum = crc32(bytes, checksum);
-      if (checksum !== expected) throw damaged(this.#file, `part ${part}`);
+      this.#checksum = crc32(bytes, this.#checksum);
+      if (this.#checksum !== expected) throw damaged(this.#file, `part ${part}`);
       yield bytes;
     }
+  }
+
+  /** Reads all parts. @throws {BackupError} at the first damaged one. */
+  async check(onPart?: () => void): Promise<void> {
+    const parts = this.parts();
+    while ((await parts.next()).done !== true) onPart?.();
   }
 
   close(): Promise<void> {
@@ -96,6 +107,6 @@ async function openFile(file: string): Promise<FileHandle> {
   try {
     return await open(file, 'r');
   } catch (error) {
-    throw new ExitError(EXIT.usage, `cannot read ${file}: ${(error as Error).message}`);
+    throw new BackupError('usage', `cannot read ${file}: ${(error as Error).message}`);
   }
 }

@@ -1,7 +1,6 @@
 import { crc32 } from 'node:zlib';
 import { BACKUP_TITLE as TITLE, type BackupHeader } from '@raftd/client/internal';
-import { EXIT } from '../../exit-codes.js';
-import { ExitError } from '../exit.js';
+import { BackupError } from './backup-error.js';
 
 const TITLE_START = 'raftd snapshot ';
 export const HEADER_BYTES_MAX: number = 1024 * 1024;
@@ -15,17 +14,17 @@ export interface FoundHeader {
   readonly endsAt: number;
 }
 
-/** Parses the start of a file. @throws {ExitError} if the header is incomplete or damaged. */
+/** Parses the start of a file. @throws {BackupError} if the header is incomplete or damaged. */
 export function decodeHeader(bytes: Buffer, file: string): FoundHeader {
   const title = bytes.toString('latin1', 0, TITLE.length);
   if (title !== TITLE) {
     if (bytes.subarray(16, 20).equals(ETCD_MAGIC)) {
       const advice = 'start etcd with it, then run `raftctl import etcd`';
-      throw new ExitError(EXIT.usage, `${file} is not a raftd backup but one of etcd: ${advice}`);
+      throw new BackupError('usage', `${file} is not a raftd backup but one of etcd: ${advice}`);
     }
     const isOther = title.startsWith(TITLE_START);
     const fact = isOther ? 'has an unknown format: use a newer raftctl' : 'is not a raftd backup';
-    throw new ExitError(isOther ? EXIT.refused : EXIT.usage, `${file} ${fact}`);
+    throw new BackupError(isOther ? 'refused' : 'usage', `${file} ${fact}`);
   }
   const lineEnd = bytes.indexOf('\n', TITLE.length) + 1;
   const endsAt = lineEnd + 4;
@@ -37,7 +36,7 @@ export function decodeHeader(bytes: Buffer, file: string): FoundHeader {
   return { header, endsAt };
 }
 
-export function damaged(file: string, where: string): ExitError {
+export function damaged(file: string, where: string): BackupError {
   const fact = `${file} is damaged: ${where} is corrupted or truncated`;
-  return new ExitError(EXIT.damaged, `${fact}; copy the file again or use another backup`);
+  return new BackupError('damaged', `${fact}; copy the file again or use another backup`);
 }

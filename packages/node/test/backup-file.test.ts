@@ -12,9 +12,11 @@ import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import type { SnapshotPart } from '@raftd/client';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
-import { ExitError } from '../../src/raftctl/exit.js';
-import { BackupReader } from '../../src/raftctl/snapshot/file-reader.js';
-import { writeBackup } from '../../src/raftctl/snapshot/file-writer.js';
+import { BackupError } from '../src/backups/backup-error.js';
+import { BackupReader, encodeBackup, writeBackupFile } from '../src/backups/files.js';
+
+const writeBackup = (name, head, all) =>
+  writeBackupFile(name, 0o666, (write) => encodeBackup(head, all, write));
 
 const scratch = mkdtempSync(join(tmpdir(), 'raftctl-snapshot-'));
 afterAll(() => rmSync(scratch, { recursive: true }));
@@ -87,12 +89,12 @@ describe('a snapshot file', () => {
       const bytes = Buffer.from(whole);
       bytes.writeUInt8(bytes.readUInt8(at) ^ (1 << (at % 8)), at);
       writeFileSync(altered, bytes);
-      await expect(read(altered), `bit of byte ${at}`).rejects.toBeInstanceOf(ExitError);
+      await expect(read(altered), `bit of byte ${at}`).rejects.toBeInstanceOf(BackupError);
       writeFileSync(altered, whole.subarray(0, at));
-      await expect(read(altered), `cut at ${at}`).rejects.toBeInstanceOf(ExitError);
+      await expect(read(altered), `cut at ${at}`).rejects.toBeInstanceOf(BackupError);
     }
     writeFileSync(altered, Buffer.concat([whole, Buffer.alloc(1)]));
-    await expect(read(altered)).rejects.toMatchObject({ exitCode: 11 });
+    await expect(read(altered)).rejects.toMatchObject({ kind: 'damaged' });
   });
 
   it('of a later version is not reported as damaged', async () => {
@@ -103,7 +105,7 @@ describe('a snapshot file', () => {
   it('replaces the previous file only once it is complete', async () => {
     await writeBackup(file, header, parts(['old']));
     const altered = parts(PARTS, 'SECOND');
-    await expect(writeBackup(file, header, altered)).rejects.toMatchObject({ exitCode: 11 });
+    await expect(writeBackup(file, header, altered)).rejects.toMatchObject({ kind: 'damaged' });
     expect(await read()).toEqual(['old']);
     expect(readdirSync(scratch).filter((name) => name.includes('unfinished'))).toEqual([]);
   });
@@ -112,7 +114,7 @@ describe('a snapshot file', () => {
     const nowhere = join(scratch, 'no', 'such', 'place');
     const writing = writeBackup(nowhere, header, parts());
     await expect(writing).rejects.toMatchObject({
-      exitCode: 2,
+      kind: 'usage',
       message: expect.stringContaining(nowhere) as string,
     });
   });

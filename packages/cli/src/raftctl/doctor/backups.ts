@@ -1,0 +1,17 @@
+import type { BackupStatus } from '@raftd/monitor';
+import { formatSize } from '@raftd/node/internal/values';
+
+/** A backup that is still being written is not overdue. */
+const GRACE_MS = 60_000;
+
+export function describeBackups(status: BackupStatus): { isLate: boolean; detail: string } {
+  const { ageMs, intervalMs, sizeBytes, error } = status;
+  const age =
+    ageMs < 120_000 ? `${Math.round(ageMs / 1_000)} s` : `${Math.round(ageMs / 60_000)} min`;
+  const newest =
+    sizeBytes === null ? `none in ${age}` : `saved ${age} ago, ${formatSize(sizeBytes)}`;
+  return {
+    isLate: error !== null || ageMs > 2 * intervalMs + GRACE_MS,
+    detail: error === null ? newest : `${newest}; the last attempt failed: ${error}`,
+  };
+}

@@ -1,0 +1,47 @@
+import { existsSync, lchownSync, lstatSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+
+interface Owner {
+  readonly uid: number;
+  readonly gid: number;
+}
+
+/** What a restore creates in a data directory. It may have other files, such as `lost+found`. */
+const CREATED = /^(log|snapshots|mark|seeding|seeded|retired-\d+|(begun|join)\.json)$/;
+
+/**
+ * Runs `work`. Under root, then gives the files that it created to the user that will run raftd:
+ * the owner of the old data, or else of the directory, or else of its nearest parent.
+ */
+export async function keepingOwner(directory: string, work: () => Promise<void>): Promise<void> {
+  if (process.geteuid?.() !== 0) return work();
+  const isNew = !existsSync(directory);
+  let existing = join(directory, 'log');
+  while (!existsSync(existing)) existing = dirname(existing);
+  const owner = [existing, ...(isNew ? [] : [directory])]
+    .map((path) => statSync(path))
+    .find(({ uid }) => uid !== 0);
+  try {
+    await work();
+  } finally {
+    if (owner !== undefined && existsSync(directory)) {
+      const real = realpathSync(directory);
+      if (isNew) lchownSync(real, owner.uid, owner.gid);
+      for (const name of readdirSync(real).filter((one) => CREATED.test(one)))
+        give(join(real, name), owner);
+    }
+  }
+  if (owner !== undefined) return;
+  process.stderr.write(
+    'raftctl: warning: the restored files belong to root. If raftd runs as another user, run ' +
+      `chown -R USER ${directory}\n`,
+  );
+}
+
+/** Follows no link, and changes a directory's owner last, so that only these files are affected. */
+function give(path: string, owner: Owner): void {
+  const stats = lstatSync(path);
+  if (stats.uid !== 0) return;
+  if (stats.isDirectory()) for (const name of readdirSync(path)) give(join(path, name), owner);
+  lchownSync(path, owner.uid, owner.gid);
+}

@@ -1,0 +1,28 @@
+import { resolve } from 'node:path';
+import type { Coordinator } from '@raftd/coordinator';
+import { readMarker, readStoppedNode } from '@raftd/node/internal';
+import type { BackupPart } from '@raftd/node/internal/backup-files';
+import { expandHome } from '@raftd/node/internal/values';
+import { printable } from '../output/printable.js';
+import type { GlobalOptions } from '../session/session.js';
+import { Destination } from './destination.js';
+
+/** Saves the data of a stopped node. It opens no connection. */
+export async function saveDirectory(
+  file: string,
+  path: string,
+  globals: GlobalOptions,
+): Promise<void> {
+  const destination = new Destination(file, globals);
+  const directory = resolve(expandHome(path));
+  const { header, machine } = await readStoppedNode(directory);
+  const fault = readMarker(directory, 'unfit')?.message;
+  if (fault !== undefined)
+    process.stderr.write(`raftctl: warning: this node stopped because ${printable(fault)}\n`);
+  await destination.report(await destination.write(header, partsOf(machine), { mode: 0o600 }));
+}
+
+function* partsOf(machine: Coordinator): Generator<BackupPart, void> {
+  const state = machine.snapshot();
+  for (let bytes = state.next(); bytes !== undefined; bytes = state.next()) yield { bytes };
+}

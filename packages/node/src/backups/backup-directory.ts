@@ -1,0 +1,101 @@
+import { mkdir, readdir, rm, stat, statfs } from 'node:fs/promises';
+import { join } from 'node:path';
+import { formatSize } from '../settings/size.js';
+import { writeBackupFile } from './file-writer.js';
+
+/** The files of one node of one cluster. Other files in the directory are never touched. */
+export interface BackupSeries {
+  readonly directory: string;
+  readonly cluster: string;
+  readonly node: string;
+}
+
+export interface NewBackup {
+  readonly takenAtMs: number;
+  readonly index: number;
+  /** How many files of the series to keep, including this one. */
+  readonly keep: number;
+  /** The approximate size of the file. */
+  readonly sizeBytes: number;
+  readonly dataDirectory: string;
+  /** The space that must stay free if the data directory is on the same file system. */
+  readonly reserveBytes: number;
+}
+
+export interface StoredBackup {
+  readonly file: string;
+  readonly takenAtMs: number;
+  readonly sizeBytes: number;
+}
+
+interface Listed {
+  readonly file: string;
+  readonly takenAtMs: number;
+  readonly index: number;
+  readonly isUnfinished: boolean;
+}
+
+/** TIME-CLUSTER-INDEX-NODE.backup. The time is first, so that `ls` lists the newest file last. */
+const NAME = /^(\d{8}T\d{6}Z)-(\w+)-(\d+)-(.+)\.backup(\.\d+\.unfinished)?$/;
+
+export async function newestBackup(series: BackupSeries): Promise<StoredBackup | undefined> {
+  const newest = (await list(series)).find(({ isUnfinished }) => !isUnfinished);
+  if (newest === undefined) return undefined;
+  const { file, takenAtMs } = newest;
+  return { file, takenAtMs, sizeBytes: (await stat(file)).size };
+}
+
+/** Stores and verifies a backup. Older ones are deleted only after that has succeeded. */
+export async function storeBackup(
+  series: BackupSeries,
+  backup: NewBackup,
+  chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+): Promise<StoredBackup> {
+  const { directory, cluster, node } = series;
+  const { takenAtMs, index, keep } = backup;
+  const time = new Date(takenAtMs).toISOString().replace(/[-:]|\.\d+/g, '');
+  const file = join(directory, `${time}-${cluster}-${index}-${node}.backup`);
+  const earlier = await list(series);
+  await remove(earlier.filter(({ isUnfinished }) => isUnfinished));
+  await assertRoom(directory, backup, backup.sizeBytes);
+  const { sizeBytes } = await writeBackupFile(file, 0o600, async (write) => {
+    let bytes = 0;
+    for await (const chunk of chunks) {
+      await write(chunk);
+      bytes += chunk.length;
+    }
+    // Other nodes may have written to the same disk meanwhile.
+    await assertRoom(directory, backup, 0);
+    return { sizeBytes: bytes };
+  });
+  await remove(earlier.filter((one) => !one.isUnfinished && one.file !== file).slice(keep - 1));
+  return { file, takenAtMs, sizeBytes };
+}
+
+/** Newest first. The log index decides, because the clock may have been wrong. */
+async function list({ directory, cluster, node }: BackupSeries): Promise<readonly Listed[]> {
+  await mkdir(directory, { recursive: true, mode: 0o700 });
+  const files = (await readdir(directory)).flatMap((name) => {
+    const [, time = '', ofCluster, index, ofNode, unfinished] = NAME.exec(name) ?? [];
+    const takenAtMs = Date.parse(time.replace(/(....)(..)(..T..)(..)/, '$1-$2-$3:$4:'));
+    if (ofCluster !== cluster || ofNode !== node || Number.isNaN(takenAtMs)) return [];
+    const isUnfinished = unfinished !== undefined;
+    return [{ file: join(directory, name), takenAtMs, index: Number(index), isUnfinished }];
+  });
+  return files.sort((one, other) => other.index - one.index || other.takenAtMs - one.takenAtMs);
+}
+
+async function remove(files: readonly Listed[]): Promise<void> {
+  for (const { file } of files) await rm(file, { force: true });
+}
+
+/** Keeps backups from filling the data disk, which would stop the cluster's writes. */
+async function assertRoom(directory: string, backup: NewBackup, bytes: number): Promise<void> {
+  if ((await stat(directory)).dev !== (await stat(backup.dataDirectory)).dev) return;
+  const { bavail, bsize } = await statfs(directory);
+  if (bavail * bsize - bytes >= backup.reserveBytes) return;
+  throw new Error(
+    `${directory} is on the disk of the data directory, where backups leave ` +
+      `${formatSize(backup.reserveBytes)} free; it has ${formatSize(bavail * bsize)}`,
+  );
+}

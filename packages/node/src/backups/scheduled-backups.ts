@@ -1,0 +1,158 @@
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+import { backupHeader } from '@raftd/client/internal';
+import type { BackupStatus } from '@raftd/monitor';
+import type { Logger, Server, StateSnapshot } from '@raftd/server';
+import type { BackupSettings } from '../settings/backup-settings.js';
+import type { RaftdSettings } from '../settings/settings.js';
+import type { BackupSeries, StoredBackup } from './backup-directory.js';
+import { BackupProcess, type BackupTask } from './backup-process.js';
+import { type BackupPart, encodeBackup } from './file-writer.js';
+
+const READY_POLL_MS = 250;
+const RETRY_MAX_MS = 60_000;
+
+/** A task may take this long, plus the time to store its file at the slowest accepted rate. */
+const LIMIT_MS = 60_000;
+const SLOWEST_BYTES_PER_MS = 1_000;
+
+/** Free space for the data directory, besides two snapshots and the longest log. */
+const SPARE_BYTES = 512 * 1024 * 1024;
+const LOG_MAX_IN_SNAPSHOT_LOGS = 8;
+
+/** Undefined without `--backup-dir`. */
+export function scheduledBackups(
+  node: RaftdSettings,
+  server: Server,
+  log: Logger,
+): ScheduledBackups | undefined {
+  return node.backups && new ScheduledBackups(node, node.backups, server, log);
+}
+
+/** Saves this node's state to `--backup-dir`. A failure is logged and tried again. */
+export class ScheduledBackups {
+  readonly #node: RaftdSettings;
+  readonly #settings: BackupSettings;
+  readonly #server: Pick<Server, 'freeze' | 'notReady' | 'status'>;
+  readonly #log: Logger;
+  readonly #stopping = new AbortController();
+  #process: BackupProcess | undefined;
+  #hasListed = false;
+  #newest: StoredBackup | undefined;
+  /** When the newest backup was taken, or else when the node started, on the monotonic clock. */
+  #sinceMs = performance.now();
+  #failures = 0;
+  #error: string | undefined;
+
+  constructor(
+    node: RaftdSettings,
+    settings: BackupSettings,
+    server: Pick<Server, 'freeze' | 'notReady' | 'status'>,
+    log: Logger,
+  ) {
+    this.#node = node;
+    this.#settings = settings;
+    this.#server = server;
+    this.#log = log;
+  }
+
+  start(): void {
+    void this.#run();
+  }
+
+  stop(): void {
+    this.#stopping.abort();
+    this.#process?.kill();
+  }
+
+  status(): BackupStatus {
+    return {
+      intervalMs: this.#settings.intervalMs,
+      ageMs: Math.round(performance.now() - this.#sinceMs),
+      file: this.#newest?.file ?? null,
+      sizeBytes: this.#newest?.sizeBytes ?? null,
+      failures: this.#failures,
+      error: this.#error ?? null,
+    };
+  }
+
+  async #run(): Promise<void> {
+    const { signal } = this.#stopping;
+    while (!signal.aborted) {
+      const waitMs = await this.#step().catch((error: unknown) => this.#failed(error as Error));
+      // Processes that a hung file system holds must not pile up.
+      await this.#process?.exited;
+      await sleep(waitMs, undefined, { signal }).catch(() => undefined);
+    }
+  }
+
+  /** Returns how long to wait before the next step. */
+  async #step(): Promise<number> {
+    // A node that is cut off would replace good backups with copies of an outdated state.
+    if (this.#server.notReady() !== undefined) return READY_POLL_MS;
+    const { directory, intervalMs } = this.#settings;
+    const series = { directory, cluster: this.#server.status().clusterId, node: this.#node.id };
+    if (!this.#hasListed) {
+      // Continue the schedule of the previous run, so that restarts neither delay nor add backups.
+      this.#newest = await this.#spawn({ series }).result;
+      this.#hasListed = true;
+      const ageMs = this.#newest && Math.max(0, Date.now() - this.#newest.takenAtMs);
+      if (ageMs !== undefined) this.#sinceMs = performance.now() - ageMs;
+      return 0;
+    }
+    const leftMs = this.#newest ? this.#sinceMs + intervalMs - performance.now() : 0;
+    if (leftMs > 0) return leftMs;
+    return (await this.#save(series)) ? 0 : READY_POLL_MS;
+  }
+
+  async #save(series: BackupSeries): Promise<boolean> {
+    const frozen = this.#server.freeze();
+    if (frozen === undefined) return false;
+    const { snapshot, state } = frozen;
+    const [takenAt, startedMs] = [new Date(), performance.now()];
+    const { stateBytes: sizeBytes = 0 } = this.#server.status();
+    const { dataDirectory, snapshotLogBytes, id: node } = this.#node;
+    const reserveBytes = 2 * sizeBytes + LOG_MAX_IN_SNAPSHOT_LOGS * snapshotLogBytes + SPARE_BYTES;
+    const { index } = snapshot;
+    const place = { keep: this.#settings.keep, dataDirectory, reserveBytes };
+    const backup = { takenAtMs: takenAt.getTime(), index, sizeBytes, ...place };
+    let child: BackupProcess;
+    try {
+      child = this.#spawn({ series, backup });
+      const source = { ...snapshot, cluster: series.cluster, node, sizeBytes };
+      await encodeBackup(backupHeader(source, takenAt), partsOf(state), (it) => child.write(it));
+      child.end();
+    } finally {
+      state.release();
+    }
+    this.#newest = await child.result;
+    this.#sinceMs = startedMs;
+    this.#error = undefined;
+    const { file, sizeBytes: bytes } = this.#newest ?? {};
+    const durationMs = Math.round(performance.now() - startedMs);
+    this.#log.info({ event: 'backup_saved', file, index, bytes, durationMs }, 'saved a backup');
+    return true;
+  }
+
+  #spawn(task: BackupTask): BackupProcess {
+    const limitMs = LIMIT_MS + (task.backup?.sizeBytes ?? 0) / SLOWEST_BYTES_PER_MS;
+    this.#process = new BackupProcess(task, limitMs);
+    return this.#process;
+  }
+
+  #failed({ message: reason }: Error): number {
+    if (this.#stopping.signal.aborted) return 0;
+    this.#process?.kill();
+    this.#failures += 1;
+    this.#error = reason;
+    this.#log.error({ event: 'backup_failed', reason }, 'could not save a backup');
+    return Math.min(this.#settings.intervalMs, RETRY_MAX_MS);
+  }
+}
+
+/** One part per event loop iteration, so that requests and heartbeats are not delayed. */
+async function* partsOf(state: StateSnapshot): AsyncGenerator<BackupPart, void> {
+  for (let bytes = state.next(); bytes !== undefined; bytes = state.next()) {
+    yield { bytes };
+    await nextTurn();
+  }
+}

@@ -1,0 +1,52 @@
+import { Coordinator } from '@raftd/coordinator';
+import { commandCodec, snapshotCodec } from '@raftd/protocol';
+import { type Configuration, decodeConfiguration, type Term } from '@raftd/raft';
+import { applyEntry } from '@raftd/server';
+import type { LoadedStore, LogStore, OpenStorage } from '@raftd/storage';
+
+/** Restores the snapshot and applies the whole log. */
+export async function stateOf({ store, loaded }: OpenStorage): Promise<Coordinator> {
+  const machine = new Coordinator({ codec: commandCodec, snapshotCodec });
+  const { start, entries } = loaded;
+  if (start !== undefined) {
+    const restore = machine.beginRestore();
+    for await (const part of partsOf(store, start.snapshot)) restore.add(part);
+    restore.finish();
+  }
+  for (const entry of entries) {
+    if (entry.index > machine.appliedIndex) applyEntry(machine, entry);
+  }
+  return machine;
+}
+
+type Position = Parameters<LogStore['snapshots']['open']>[0];
+type Reader = NonNullable<Parameters<Parameters<LogStore['snapshots']['open']>[1]>[1]>;
+
+async function* partsOf(store: LogStore, position: Position): AsyncGenerator<Uint8Array, void> {
+  const reader = await new Promise<Reader>((resolve, reject) => {
+    store.snapshots.open(position, (error, found) => {
+      if (found === undefined) reject(error ?? new Error('the snapshot is missing'));
+      else resolve(found);
+    });
+  });
+  try {
+    for (;;) {
+      const part = await new Promise<Uint8Array | undefined>((resolve, reject) => {
+        reader.next((error, next) => (error === undefined ? resolve(next) : reject(error)));
+      });
+      if (part === undefined) return;
+      yield part;
+    }
+  } finally {
+    reader.close();
+  }
+}
+
+export function lastTerm({ loaded }: OpenStorage): Term {
+  return loaded.entries.at(-1)?.term ?? loaded.start?.snapshot.term ?? loaded.hardState.term;
+}
+
+export function lastConfiguration({ start, entries }: LoadedStore): Configuration | undefined {
+  const entry = entries.findLast(({ kind }) => kind === 'configuration');
+  return entry === undefined ? start?.snapshot.configuration : decodeConfiguration(entry.payload);
+}

@@ -1,0 +1,65 @@
+import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { newestBackup, storeBackup } from '../src/backups/backup-directory.js';
+import { BackupProcess } from '../src/backups/backup-process.js';
+import { encodeBackup } from '../src/backups/files.js';
+
+const chunks = [];
+await encodeBackup(
+  { node: 'n1' },
+  [{ bytes: Buffer.from('state') }],
+  async (it) => void chunks.push(it),
+);
+
+let directory;
+beforeEach(() => void (directory = mkdtempSync(join(tmpdir(), 'raftd-backups-'))));
+afterEach(() => rmSync(directory, { recursive: true }));
+
+const series = (more = {}) => ({ directory, cluster: 'abc', node: 'n1', ...more });
+const backup = (index, more = {}) => ({
+  index,
+  takenAtMs: Date.UTC(2026, 0, 31, 3, 0, index),
+  keep: 2,
+  sizeBytes: 100,
+  dataDirectory: directory,
+  reserveBytes: 0,
+  ...more,
+});
+const names = () => readdirSync(directory).sort();
+
+test('a node keeps its newest files, and touches no others', async () => {
+  for (const other of [{ node: 'x-n1' }, { node: 'n10' }, { cluster: 'old' }])
+    await storeBackup(series(other), backup(0), chunks);
+  writeFileSync(join(directory, 'notes.backup'), '');
+  const others = names();
+  writeFileSync(join(directory, '20260131T020000Z-abc-9-n1.backup.77.unfinished'), '');
+  expect(await newestBackup(series())).toBeUndefined();
+  await storeBackup(series(), backup(1, { takenAtMs: Date.UTC(2030, 0) }), chunks);
+  await storeBackup(series(), backup(2), chunks);
+  const last = await storeBackup(series(), backup(10), chunks);
+  const own = ['20260131T030002Z-abc-2-n1.backup', '20260131T030010Z-abc-10-n1.backup'];
+  expect(names()).toEqual([...others, ...own].sort());
+  expect(await newestBackup(series())).toEqual(last);
+  expect(statSync(last.file).mode & 0o777).toBe(0o600);
+});
+
+test.each([
+  ['is cut off', {}, chunks.slice(0, -1), /is damaged/],
+  ['is altered', {}, chunks.with(1, Buffer.from(chunks[1]).fill(0, 9)), /is damaged/],
+  ['would fill the data disk', { reserveBytes: 2 ** 60 }, chunks, /disk of the data directory/],
+])('a backup that %s is dropped, and the old one stays', async (_, more, bytes, reason) => {
+  const { file } = await storeBackup(series(), backup(1), chunks);
+  await expect(storeBackup(series(), backup(2, { keep: 1, ...more }), bytes)).rejects.toThrow(
+    reason,
+  );
+  expect(names()).toEqual([basename(file)]);
+});
+
+test('a backup process that does not finish is ended at its time limit', async () => {
+  const child = new BackupProcess({ series: series(), backup: backup(1) }, 50);
+  await expect(child.result).rejects.toThrow(`${directory} did not respond`);
+  await expect(child.write(chunks[0])).rejects.toThrow('did not respond');
+  await child.exited;
+});

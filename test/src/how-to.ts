@@ -1,0 +1,137 @@
+import { execFile } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import type { LocalCluster } from '@raftd/scripts';
+import { leaderOf } from './leader.js';
+
+const BIN = fileURLToPath(new URL('../node_modules/.bin', import.meta.url));
+const PATIENCE_MS = 90_000;
+
+/** Commands that are safe to repeat until the cluster has settled. */
+const REPEATABLE =
+  /^(raftctl (status|member list|doctor|snapshot verify|leader transfer)|curl|metrics) ?/;
+
+interface Step {
+  /** Undefined for the prompt `$`. */
+  readonly host: string | undefined;
+  readonly command: string;
+  readonly output: readonly string[];
+}
+
+export function docsPage(name: string): string {
+  return readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), 'utf8');
+}
+
+/**
+ * Runs the `console` blocks of a page against a local cluster, as docs/operations.md describes.
+ * Documented addresses and paths are replaced by local ones.
+ */
+export class HowTo {
+  readonly #cluster: LocalCluster;
+  /** The `export` and function definitions so far. */
+  readonly #definitions: string[] = [];
+  /** Lines to add to each node's config file. */
+  settings = '';
+
+  constructor(cluster: LocalCluster) {
+    this.#cluster = cluster;
+    this.#definitions.push(`export RAFTD_ENDPOINTS=${cluster.endpoints}`);
+  }
+
+  /** Runs one section of a page, or all of it. Throws if a command fails or prints other text. */
+  async follow(page: string, heading?: string): Promise<void> {
+    const text = docsPage(page);
+    const section = heading ? text.split(`\n## ${heading}\n`)[1]?.split('\n## ')[0] : text;
+    const steps = stepsOf(section ?? '');
+    if (steps.length === 0) throw new Error(`${page}.md has no commands under ${heading}`);
+    for (const step of steps) {
+      if (step.command.includes('10.0.0.4') && !this.#cluster.ids.includes('n4'))
+        await this.#cluster.addNode();
+      if (/^(export |\w+\(\) )/.test(step.command)) this.#definitions.push(step.command);
+      else if (/^(systemctl|runuser) /.test(step.command)) await this.#control(step);
+      else await this.#run(step);
+    }
+  }
+
+  local(text: string, host = 'n1'): string {
+    const cluster = this.#cluster;
+    return text
+      .replace(/10\.0\.0\.(\d):7400/g, (_, at: string) => cluster.address(`n${at}`))
+      .replaceAll('/var/lib/raftd', cluster.dataDirectory(host))
+      .replaceAll('/etc/raftd/raftd.yaml', join(cluster.directory, `${host}.yaml`))
+      .replaceAll('/mnt/backups', join(cluster.directory, 'backups'));
+  }
+
+  async #control({ host = '', command, output }: Step): Promise<void> {
+    const cluster = this.#cluster;
+    const action = /^systemctl (start|stop|restart) raftd$/.exec(command)?.[1];
+    if (action === 'stop' || action === 'restart') await cluster.kill(host, 'SIGTERM');
+    if (action === 'stop' || (action === 'start' && cluster.node(host).running)) return;
+    const line = action ? 'raftd --config /etc/raftd/raftd.yaml' : command;
+    const [, ...flags] = this.local(line.replace('runuser -u raftd -- ', ''), host).split(' ');
+    if (flags.includes('--config')) this.#configure(host);
+    // This resolves at the ready line.
+    await cluster.startNode(host, flags);
+    if (output.includes('^C')) await cluster.kill(host, 'SIGINT');
+    if (action === 'restart') await leaderOf(cluster);
+  }
+
+  #configure(host: string): void {
+    const peers = 'n1=10.0.0.1:7400,n2=10.0.0.2:7400,n3=10.0.0.3:7400';
+    const config = `id: ${host}\npeers: ${peers}\ndata-dir: /var/lib/raftd\n${this.settings}`;
+    writeFileSync(this.local('/etc/raftd/raftd.yaml', host), this.local(config, host));
+  }
+
+  async #run({ host, command, output }: Step): Promise<void> {
+    const script = this.local([...this.#definitions, command].join('\n'), host);
+    const expected = output.filter((line) => line !== '…').map((line) => this.local(line, host));
+    const shouldFail = expected.some((line) => line.startsWith('raftctl: '));
+    const deadlineMs = performance.now() + (REPEATABLE.test(command) ? PATIENCE_MS : 0);
+    for (;;) {
+      const { hasFailed, text } = await shell(script, this.#cluster.directory);
+      const isSilent = command.startsWith('metrics') && text === '';
+      if (hasFailed === shouldFail && !isSilent && hasLines(text, expected)) return;
+      if (performance.now() > deadlineMs)
+        throw new Error(`${command} ${hasFailed ? 'failed with' : 'printed'}:\n${text}`);
+      await sleep(500);
+    }
+  }
+}
+
+function stepsOf(text: string): readonly Step[] {
+  const blocks = [...text.matchAll(/^```console\n(.*?)\n```$/gms)].map(([, block = '']) => block);
+  return blocks.flatMap((block) =>
+    block.split(/\n(?=(?:\$|n\d#) )/).map((step) => {
+      const [first = '', ...output] = step.split('\n');
+      const [, host, command] = /^(?:\$|(n\d)#) (.+)/.exec(first) ?? [];
+      if (command === undefined) throw new Error(`no prompt in: ${first}`);
+      return { host, command, output };
+    }),
+  );
+}
+
+function shell(script: string, cwd: string): Promise<{ hasFailed: boolean; text: string }> {
+  const env = { ...process.env, PATH: `${BIN}:${process.env['PATH']}`, RAFTD_CONFIG: '' };
+  return new Promise((resolve) => {
+    execFile('bash', ['-c', script], { cwd, env, timeout: PATIENCE_MS }, (error, stdout, stderr) =>
+      resolve({ hasFailed: error !== null, text: stdout + stderr }),
+    );
+  });
+}
+
+/** Whether the lines start lines of `text`, in order, apart from what differs between runs. */
+function hasLines(text: string, lines: readonly string[]): boolean {
+  const general = (line: string): string =>
+    line
+      .replace(/\b([0-9a-f]{8}|[0-9a-f]{32})\b|\d+(\.\d+)?( (KiB|MiB|B)\b)?/g, '0')
+      .replace(/\b(leader|follower|pre-candidate|candidate)\b/g, 'role')
+      .replace(/\s+/g, ' ');
+  const actual = text.split('\n').map(general);
+  let next = 0;
+  return lines.map(general).every((line) => {
+    next = actual.findIndex((one, at) => at >= next && one.startsWith(line)) + 1;
+    return next > 0;
+  });
+}
