@@ -109,10 +109,12 @@ const COMMANDS: Readonly<Record<string, () => Arguments | Promise<Arguments>>> =
     return ['--from', source.address(await leaderOf(source))];
   },
   'snapshot save': () => [join(shared.cluster.directory, 'saved')],
+  'snapshot verify': () => [join(shared.cluster.directory, 'saved')],
   'snapshot restore': () => {
     const { directory } = shared.cluster;
     return [join(directory, 'saved'), '--data-dir', join(directory, 'restored')];
   },
+  'force-new-cluster': () => ['--data-dir', join(shared.cluster.directory, 'restored')],
   'member add': () => ['n4', '127.0.0.1:9'],
   'member remove': () => ['n4'],
   'member replace': () => ['n3', 'n5', '127.0.0.1:10'],
