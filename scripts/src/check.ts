@@ -53,10 +53,15 @@ const STEPS: readonly Step[] = [
     commands: [
       ['scripts/dist/build/sync-manifest.js', '--check'],
       ['node_modules/publint/src/cli.js', '--strict', '--pack', 'npm'],
-      // raftd has only ES modules, which require() loads on Node.js 20.19 and from 22.12 on.
+      // raftd/node is only an ES module, which require() loads on Node.js 20.19 and from 22.12 on.
       [ATTW, '--pack', '.', '--no-definitely-typed', '--ignore-rules', 'cjs-resolves-to-esm'],
     ],
     hint: 'the root manifest, publint and attw',
+  },
+  {
+    name: 'api',
+    commands: [['scripts/dist/build/api-reference.js', '--check']],
+    hint: 'npm run api-reference updates docs/api*.md',
   },
 ];
 

@@ -26,9 +26,16 @@ const packages = new Map([['fencing', fencing]]);
 
 test('subpaths, dependencies and optional peers follow from the workspace manifests', () => {
   const types = './dist/fencing/dist/pg.d.ts';
+  const module = './dist/fencing/dist/pg.js';
+  const require = {
+    types: './dist/commonjs/fencing/postgres.d.cts',
+    module,
+    'module-sync': module,
+    default: './dist/commonjs/fencing/postgres.cjs',
+  };
   expect(derivedFields(packages)).toEqual({
     exports: {
-      './fencing/postgres': { types, default: './dist/fencing/dist/pg.js' },
+      './fencing/postgres': { require, default: { types, default: module } },
       './package.json': './package.json',
     },
     typesVersions: { '*': { 'fencing/postgres': [types] } },

@@ -125,6 +125,7 @@ export class Client {
     return kv.get(this.#core.requests, key, options);
   }
 
+  /** Deletes a key. A missing key is not an error. */
   delete(key: Bytes, options: kv.WriteOptions = {}): Promise<kv.DeleteResult> {
     return kv.deleteKey(this.#core, key, options);
   }
@@ -244,6 +245,7 @@ export class Client {
     return lease(this.#core, options);
   }
 
+  /** Returns a handle for an election, in which one candidate leads at a time. */
   election(name: string): Election {
     return new Election(this.#core, name);
   }
@@ -270,6 +272,7 @@ export class Client {
     return new Barrier(this.#core, name, options.parties);
   }
 
+  /** Lists the elections and locks whose names start with `prefix`. */
   async listElections(
     options: ListOptions & { readonly prefix?: string | undefined } = {},
   ): Promise<{ readonly elections: readonly ElectionRecord[]; readonly more: boolean }> {
@@ -322,6 +325,7 @@ export class Client {
     return this.#core.renewalsById.renew(id, options);
   }
 
+  /** Ends a lease, even if another client created it. Its keys and grants end with it. */
   async revokeLease(id: string, options: CallOptions = {}): Promise<RevokedLease> {
     checkOptions(this.#core, shapes.CALL, options);
     const lease = checkLeaseId('id', id);
@@ -331,12 +335,14 @@ export class Client {
     return revokeLease(this.#core, lease, options, 'anybody');
   }
 
+  /** Reads a lease. Resolves with undefined if it does not exist. */
   async showLease(id: string, options: kv.ReadOptions = {}): Promise<LeaseRecord | undefined> {
     checkOptions(this.#core, shapes.READ, options);
     const asked = { type: 'lease-show', lease: checkLeaseId('id', id) } as const;
     return serializable((await query(this.#core.requests, 'lease-show', asked, options)).lease);
   }
 
+  /** Lists the leases of all clients. */
   async listLeases(
     options: ListOptions = {},
   ): Promise<{ readonly leases: readonly LeaseRecord[]; readonly more: boolean }> {

@@ -16,7 +16,7 @@ export interface ClientPorts {
   readonly timers: Timers;
   /** Returns a number in [0, 1). Used only for jitter. */
   readonly random: () => number;
-  /** Returns 128 random bits as text, for lease, campaign and session ids (K-078). */
+  /** Returns 128 random bits as text, for lease, campaign and session ids. */
   readonly randomId: () => string;
   readonly dial: Dial;
   readonly log: Logger;

@@ -2,6 +2,7 @@
 
 import { fileURLToPath } from 'node:url';
 import { assemblePackage } from './assemble-package.js';
+import { addCommonJs } from './bundle-commonjs.js';
 import { bundleDashboard } from './bundle-dashboard.js';
 import { bundleRaftctl } from './bundle-raftctl.js';
 import { bundleRaftd } from './bundle-raftd.js';
@@ -13,6 +14,7 @@ const STEPS: readonly ((root: string) => Promise<void> | void)[] = [
   bundleDashboard,
   bundleRaftd,
   assemblePackage,
+  addCommonJs,
 ];
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));

@@ -31,20 +31,63 @@ export function readPackages(root: string): Packages {
   return new Map(entries.map(({ name }) => [name, readManifest(join(directory, name))]));
 }
 
-/** The fields of the root package.json that follow from the manifests in packages/. */
-export function derivedFields(packages: Packages): Record<string, unknown> {
-  const entries = Object.entries(PUBLIC).flatMap(([name, prefix]) =>
+/** A public module. Its paths are relative to the `raftd` package. */
+export interface Entry {
+  /** The directory in packages/. */
+  readonly name: string;
+  readonly subpath: string;
+  readonly types: string;
+  readonly module: string;
+}
+
+export function publicEntries(packages: Packages): readonly Entry[] {
+  return Object.entries(PUBLIC).flatMap(([name, prefix]) =>
     Object.entries(packages.get(name)?.exports ?? {}).flatMap(([subpath, target]) => {
       if (typeof target === 'string' || INTERNAL.test(subpath)) return [];
-      const files = { types: copyOf(name, target.types), default: copyOf(name, target.default) };
-      return [[prefix + subpath.slice(1), files] as const];
+      const files = { types: copyOf(name, target.types), module: copyOf(name, target.default) };
+      return [{ name, subpath: prefix + subpath.slice(1), ...files }];
     }),
   );
-  const exports = Object.fromEntries(entries);
+}
+
+/** The CommonJS files of a subpath. `./node` has none, because it cannot be bundled. */
+export function commonJsFiles(subpath: string): { types: string; default: string } | undefined {
+  if (subpath === './node') return undefined;
+  const path = `./dist/commonjs/${subpath.slice(2) || 'index'}`;
+  return { types: `${path}.d.cts`, default: `${path}.cjs` };
+}
+
+/** The manifest fields that expose the entries, whose files are below `directory`. */
+export function entryFields(entries: readonly Entry[], directory = '.'): Record<string, unknown> {
+  const at = (path: string): string => `./${join(directory, path)}`;
+  const exports = entries.map(({ subpath, types, module }) => {
+    const esm = { types: at(types), default: at(module) };
+    const commonJs = commonJsFiles(subpath);
+    if (commonJs === undefined) return [subpath, esm];
+    // Node.js and bundlers take the ES module for `require` too, so that each class exists once.
+    const require = {
+      types: at(commonJs.types),
+      module: esm.default,
+      'module-sync': esm.default,
+      default: at(commonJs.default),
+    };
+    return [subpath, { require, default: esm }];
+  });
   // For TypeScript's "node10" resolution, which does not read `exports`.
   const subpathTypes = entries
-    .filter(([subpath]) => subpath !== '.')
-    .map(([subpath, { types }]) => [subpath.slice(2), [types]]);
+    .filter(({ subpath }) => subpath !== '.')
+    .map(({ subpath, types }) => [subpath.slice(2), [at(types)]]);
+  const main = entries.find(({ subpath }) => subpath === '.');
+  return {
+    main: main && at(main.module),
+    types: main && at(main.types),
+    exports: { ...Object.fromEntries(exports), './package.json': './package.json' },
+    typesVersions: { '*': objectOf(subpathTypes) },
+  };
+}
+
+/** The fields of the root package.json that follow from the manifests in packages/. */
+export function derivedFields(packages: Packages): Record<string, unknown> {
   const cli = packages.get('cli');
   const bins = Object.entries(cli?.bin ?? {}).map(([name, file]) => [name, copyOf('cli', file)]);
   const dependencies = thirdParty(packages, 'dependencies');
@@ -54,10 +97,7 @@ export function derivedFields(packages: Packages): Record<string, unknown> {
   return {
     version: cli?.version,
     bin: objectOf(bins),
-    main: exports['.']?.default,
-    types: exports['.']?.types,
-    exports: { ...exports, './package.json': './package.json' },
-    typesVersions: { '*': objectOf(subpathTypes) },
+    ...entryFields(publicEntries(packages)),
     dependencies: objectOf(dependencies),
     optionalDependencies: objectOf(thirdParty(packages, 'optionalDependencies')),
     peerDependencies: objectOf(peers),

@@ -46,7 +46,7 @@ export function checkErrorCodes(tree: Tree): readonly Finding[] {
 
 const LINK = /\]\((?![a-z]+:)([^\s)#]*)(?:#([^\s)]+))?\)/g;
 
-/** Every relative link points to a tracked file or folder, and its fragment to a heading. */
+/** Every relative link points to a tracked file or folder, and its fragment to a heading or id. */
 export function checkLinks(tree: Tree): readonly Finding[] {
   const pages = tree.files.filter(({ path }) => path.endsWith('.md'));
   return pages.flatMap((page) =>
@@ -99,6 +99,7 @@ function titleLines(file: TidyFile): readonly number[] {
 }
 
 function anchorsOf(file: TidyFile): readonly string[] {
+  const ids = file.text.match(/(?<=<a id=")[^"]+/g) ?? [];
   return proseOf(file)
     .filter((line) => line.startsWith('#'))
     .map((line) =>
@@ -106,7 +107,8 @@ function anchorsOf(file: TidyFile): readonly string[] {
         .toLowerCase()
         .replace(/^#+ |[^\w -]/g, '')
         .replaceAll(' ', '-'),
-    );
+    )
+    .concat(ids);
 }
 
 function isErrorSource(file: SourceFile): boolean {

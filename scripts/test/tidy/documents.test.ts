@@ -84,9 +84,11 @@ test('the test file of a known fault must exist and cite it', () => {
 test('relative links must resolve', () => {
   const files = {
     'a.md': '## Use `x`\n[a](docs/) [a](#use-x) [a](https://example.com) `a[0](x)`',
+    'c.md': '<a id="x-1"></a>\n\n[a](#x-1) [a](#x-2)',
     'docs/b.md': '[a](../a.md#use-x) [a](a.md) [a](../a.md#gone)',
   };
   expect(messages(checkLinks, files)).toEqual([
+    'c.md:3 broken link (#x-2)',
     'docs/b.md:1 broken link (a.md)',
     'docs/b.md:1 broken link (../a.md#gone)',
   ]);

@@ -1,0 +1,140 @@
+// Generates docs/api*.md from the declarations in dist/. With --check, only reports stale pages.
+
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import {
+  Application,
+  Converter,
+  type DeclarationReflection,
+  type ProjectReflection,
+  ReflectionKind,
+  type TypeDocOptions,
+} from 'typedoc';
+import { publicEntries, readPackages } from './manifests.js';
+
+const PAGE = /^api(-.*)?\.md$/;
+const DEPRECATED = /@deprecated .*\*\/\s*(?:type )?(?:\w+ as )?(\w+)/g;
+const NOTICE =
+  '<!-- Generated from the doc comments in the sources by `npm run api-reference`. -->';
+
+const MARKDOWN = {
+  router: 'module',
+  entryFileName: 'api',
+  flattenOutputFiles: true,
+  hidePageHeader: true,
+  hideBreadcrumbs: true,
+  // GitHub numbers repeated headings differently from TypeDoc.
+  useHTMLAnchors: true,
+  anchorPrefix: 'api-',
+  useCodeBlocks: true,
+  expandParameters: true,
+  expandObjects: true,
+  parametersFormat: 'none',
+  interfacePropertiesFormat: 'table',
+  classPropertiesFormat: 'table',
+  typeAliasPropertiesFormat: 'table',
+  propertyMembersFormat: 'table',
+  typeDeclarationFormat: 'table',
+  tableColumnSettings: { hideInherited: true, hideModifiers: true, hideOverrides: true },
+};
+
+const root = fileURLToPath(new URL('../../..', import.meta.url));
+const docs = join(root, 'docs');
+const scratch = mkdtempSync(join(tmpdir(), 'raftd-api-'));
+try {
+  const [wanted, found] = [await generate(), pagesIn(docs)];
+  const names = new Set([...wanted.keys(), ...found.keys()]);
+  const stale = [...names].filter((name) => wanted.get(name) !== found.get(name));
+  if (process.argv.includes('--check') && stale.length > 0) {
+    process.stderr.write(`out of date in docs/: ${stale.join(', ')}; run npm run api-reference\n`);
+    process.exitCode = 1;
+  } else {
+    for (const name of stale) {
+      const text = wanted.get(name);
+      if (text === undefined) rmSync(join(docs, name));
+      else writeFileSync(join(docs, name), text);
+    }
+  }
+} finally {
+  rmSync(scratch, { recursive: true });
+}
+
+function pagesIn(directory: string): ReadonlyMap<string, string> {
+  const names = readdirSync(directory).filter((name) => PAGE.test(name));
+  return new Map(names.map((name) => [name, readFileSync(join(directory, name), 'utf8')]));
+}
+
+async function generate(): Promise<ReadonlyMap<string, string>> {
+  const entries = publicEntries(readPackages(root));
+  const files = entries.map(({ types }) => join(root, types));
+  const tsconfig = join(scratch, 'tsconfig.json');
+  const compilerOptions = { composite: false, typeRoots: [join(root, 'node_modules/@types')] };
+  const base = join(root, 'tsconfig.base.json');
+  writeFileSync(tsconfig, JSON.stringify({ extends: base, compilerOptions, files }));
+  const options: TypeDocOptions = {
+    plugin: [import.meta.resolve('typedoc-plugin-markdown')],
+    name: 'API reference',
+    entryPoints: files,
+    tsconfig,
+    out: join(scratch, 'pages'),
+    readme: 'none',
+    disableSources: true,
+    skipErrorChecking: true,
+    excludeExternals: true,
+    excludeProtected: true,
+    groupOrder: ['Functions', 'Classes', '*'],
+    logLevel: 'Error',
+  };
+  const app = await Application.bootstrapWithPlugins({ ...options, ...MARKDOWN });
+  app.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }) => removeInternals(project, files));
+  const project = await app.convert();
+  if (project === undefined) throw new Error('TypeDoc could not read the declarations');
+  for (const module of project.children ?? []) {
+    const entry =
+      entries.find(({ types }) => types.endsWith(`/${module.name}.d.ts`)) ??
+      entries.find(({ types }) => types.endsWith(`/${module.name}/index.d.ts`));
+    module.name = `raftd${entry?.subpath.slice(1)}`;
+  }
+  removeInheritanceNotes(project);
+  await app.generateOutputs(project);
+  const directory = join(scratch, 'pages');
+  return new Map(
+    readdirSync(directory).map((name) => {
+      const text = readFileSync(join(directory, name), 'utf8');
+      return [
+        pageName(name),
+        `${NOTICE}\n\n${text.replace(/(?<=\]\()raftd[\w.]*\.md/g, pageName)}`,
+      ];
+    }),
+  );
+}
+
+/** Removes deprecated aliases, and constructors that only raftd calls. */
+function removeInternals(project: ProjectReflection, files: readonly string[]): void {
+  const text = files.map((file) => readFileSync(file, 'utf8')).join('\n');
+  const deprecated = [...text.matchAll(DEPRECATED)].map(([, name]) => name);
+  for (const reflection of Object.values(project.reflections)) {
+    const { name, parent } = reflection;
+    const isAlias = deprecated.includes(name) && parent?.kindOf(ReflectionKind.Module);
+    const isInternal =
+      reflection.kindOf(ReflectionKind.Constructor) && !parent?.name.endsWith('Error');
+    if (isAlias || isInternal) project.removeReflection(reflection);
+  }
+}
+
+/** Inherited members are listed in full, and many base classes are not exported. */
+function removeInheritanceNotes(project: ProjectReflection): void {
+  for (const member of Object.values(project.reflections) as DeclarationReflection[]) {
+    delete member.inheritedFrom;
+    delete member.overwrites;
+    delete member.extendedBy;
+  }
+}
+
+/** `raftd.fencing.s3.md` becomes `api-fencing-s3.md`. */
+function pageName(name: string): string {
+  if (name === 'raftd.md') return 'api-client.md';
+  return name.replace(/^raftd/, 'api').replace(/\.(?!md$)/g, '-');
+}

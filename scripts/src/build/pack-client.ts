@@ -1,0 +1,94 @@
+// The `prepack` and `postpack` scripts of packages/client, which turn `npm pack` there into the
+// standalone client: the client and the guards, with no server code.
+//
+// npm packs the package.json that it finds, and the workspace's own refers to other workspace
+// packages. So `stage` replaces that file, and `restore` puts it back.
+
+import { cpSync, existsSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { build } from 'esbuild';
+import { bundleCommonJs } from './bundle-commonjs.js';
+import { BUNDLE_OPTIONS, OPTIONAL_ADDONS } from './bundle-options.js';
+import { licensesOf } from './licenses.js';
+import {
+  type Entry,
+  entryFields,
+  type Packages,
+  publicEntries,
+  readManifest,
+  readPackages,
+} from './manifests.js';
+
+const STAGE = 'standalone';
+const SAVED = join(STAGE, 'workspace-package.json');
+/** The packages whose declarations the client's and the guards' refer to. */
+const TYPES = ['client', 'fencing', 'protocol', 'transport', 'raft', 'coordinator'];
+
+const root = fileURLToPath(new URL('../../..', import.meta.url));
+restore();
+if (process.argv[2] === 'stage') await stage();
+
+function restore(): void {
+  if (existsSync(SAVED)) renameSync(SAVED, 'package.json');
+  rmSync(STAGE, { recursive: true, force: true });
+}
+
+async function stage(): Promise<void> {
+  const packages = readPackages(root);
+  const entries = publicEntries(packages).filter(({ name }) => /^(client|fencing)$/.test(name));
+  const manifest = manifestOf(packages, entries);
+  const { dependencies, peerDependencies } = manifest;
+  await bundle(entries, [...Object.keys({ ...dependencies, ...peerDependencies })]);
+  for (const name of TYPES) {
+    const directory = join('dist', name, 'dist');
+    for (const file of readdirSync(join(root, directory), { recursive: true, encoding: 'utf8' })) {
+      if (file.endsWith('.d.ts')) cpSync(join(root, directory, file), join(STAGE, directory, file));
+    }
+  }
+  cpSync(join(root, 'LICENSE'), join(STAGE, 'LICENSE'));
+  cpSync('package.json', SAVED);
+  writeFileSync('package.json', `${JSON.stringify(manifest, undefined, 2)}\n`);
+}
+
+/** Bundles the other dependencies: their packages are large, and one has a native addon. */
+async function bundle(entries: readonly Entry[], external: readonly string[]): Promise<void> {
+  const options = {
+    define: BUNDLE_OPTIONS.define ?? {},
+    external: [...external, ...OPTIONAL_ADDONS],
+  };
+  const { inputs } = await bundleCommonJs(root, resolve(STAGE), entries, options);
+  await build({
+    ...BUNDLE_OPTIONS,
+    ...options,
+    absWorkingDir: root,
+    entryPoints: entries.map(({ module }) => module),
+    outbase: '.',
+    outdir: resolve(STAGE),
+    chunkNames: 'dist/chunks/[name]-[hash]',
+    format: 'esm',
+    splitting: true,
+    keepNames: true,
+  });
+  writeFileSync(join(STAGE, 'LICENSES.txt'), licensesOf(root, Object.keys(inputs)));
+}
+
+interface Manifest extends Record<string, unknown> {
+  readonly dependencies: Record<string, string | undefined>;
+  readonly peerDependencies: Record<string, string>;
+}
+
+function manifestOf(packages: Packages, entries: readonly Entry[]): Manifest {
+  const own: Record<string, unknown> = { ...readManifest('.') };
+  const kept = ['name', 'version', 'description', 'license', 'type', 'engines'];
+  const peerDependencies = { ...packages.get('fencing')?.peerDependencies, 'prom-client': '*' };
+  const optional = Object.keys(peerDependencies).map((name) => [name, { optional: true }]);
+  return {
+    ...Object.fromEntries(kept.map((field) => [field, own[field]])),
+    files: [`${STAGE}/dist`, `${STAGE}/LICENSE`, `${STAGE}/LICENSES.txt`],
+    ...entryFields(entries, STAGE),
+    dependencies: { ws: packages.get('transport')?.dependencies?.['ws'] },
+    peerDependencies,
+    peerDependenciesMeta: Object.fromEntries(optional),
+  };
+}
