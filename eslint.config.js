@@ -37,7 +37,17 @@ const PROMISES = {
 const TEST_TITLE = /^\s*((test|it|describe)(\.\w+)?\(|\)\()?['"`].*, (async )?\(.*\{$/;
 
 export default tseslint.config(
-  { ignores: ['**/dist/**', '**/node_modules/**', '**/*.js', '**/*.mjs', 'coverage/**'] },
+  // The examples are projects of their own. Their tests compile them.
+  {
+    ignores: [
+      'examples/**',
+      '**/dist/**',
+      '**/node_modules/**',
+      '**/*.js',
+      '**/*.mjs',
+      'coverage/**',
+    ],
+  },
   {
     files: ['**/*.{ts,tsx}'],
     plugins: { '@typescript-eslint': tseslint.plugin, '@stylistic': stylistic, vitest },

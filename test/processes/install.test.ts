@@ -1,9 +1,7 @@
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
 import { connect } from '@raftd/client';
@@ -15,6 +13,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 
 import { execute } from '../src/execute.js';
 import { httpGet } from '../src/http-get.js';
 import { isRunning, leaderOf, logged, PATIENT, requireProgram } from '../src/index.js';
+import { LineWorker } from '../src/line-worker.js';
 import { isStopped } from '../src/process-state.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -48,18 +47,9 @@ const startNodes = (project: string, nodes: number) =>
   startCluster({ nodes, flags: PATIENT, bin: () => join(project, 'node_modules/.bin/raftd') });
 
 function startWorker(cwd: string, ...args: string[]) {
-  const child = spawn(process.execPath, args, {
-    cwd,
-    stdio: ['pipe', 'pipe', 'inherit'],
-  });
-  onTestFinished(() => void child.kill('SIGKILL'));
-  const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
-  const next = async () => (await lines.next()).value;
-  const write = (value: string) => {
-    child.stdin.write(`${value}\n`);
-    return next();
-  };
-  return { child, next, write };
+  const worker = new LineWorker(cwd, [process.execPath, ...args]);
+  onTestFinished(() => worker[Symbol.dispose]());
+  return worker;
 }
 
 async function expectFrozenWorkerFenced(project: string) {

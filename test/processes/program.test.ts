@@ -88,6 +88,20 @@ test('connect() rejects and says why if the keep-alive thread cannot start', asy
   expect(await run(program, withoutThreads)).toMatch(/could not start: .* ERR_ACCESS_DENIED/);
 });
 
+test('a background connection that TLS refuses is logged, and emitted as a warning', async () => {
+  const printed = await run(`
+    import { once } from 'node:events';
+    import { connect } from '@raftd/client';
+    const logger = { debug() {}, info() {}, warn() {}, error: ({ event }) => console.log(event) };
+    const endpoints = process.env.RAFTD_ENDPOINTS.replace('ws:', 'wss:');
+    const client = await connect(endpoints, { background: true, logger });
+    const [{ code }] = await once(process, 'warning');
+    console.log(code);
+    await client.close();
+  `);
+  expect(printed).toBe('connect_failed\nRAFTD_CONNECT_FAILED\n');
+});
+
 test.each(['row-1', 'export'])(
   "the first example of the client's page survives a kill of the Raft leader after %s",
   async (step) => {

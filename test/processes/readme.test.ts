@@ -60,13 +60,14 @@ test("npm start runs the README's examples, and a second instance is refused", a
   }
 });
 
-/** Runs the README's example program unchanged, as a module of this checkout. */
+/** Runs two copies of the README's example program unchanged, as modules of this checkout. */
 async function runProgram(): Promise<void> {
   const [program = '', ...others] = blocksUnder('Try it', 'js');
   expect(others).toEqual([]);
   const args = ['--input-type=module', '--eval', program];
-  const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: ROOT });
-  expect(stdout).toMatch(/^charged batch-1 with token \d+\ncharged batch-2 with token \d+\n$/);
+  const run = () => promisify(execFile)(process.execPath, args, { cwd: ROOT });
+  const printed = (await Promise.all([run(), run()])).map(({ stdout }) => stdout).join('');
+  expect(printed).toMatch(/^charged batch-1 with token \d+\ncharged batch-2 with token \d+\n$/);
 }
 
 const ONE_LINE = /^npm start: [^\n]+\n$/;

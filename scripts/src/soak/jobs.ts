@@ -71,6 +71,11 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: [TEST, 'test/processes/install.test.ts', '-t', 'git URL'],
     environment: { RAFTD_INSTALL_FROM_GIT: '1' },
   },
+  guides: {
+    about: 'the application how-tos, including NestJS; RAFTD_RUNTIMES lists other runtimes to try',
+    args: [TEST, 'test/processes/guides.test.ts'],
+    environment: { RAFTD_ALL_GUIDES: '1' },
+  },
   fuzz: {
     about: 'one million mutated frames, each given to every decoder',
     args: [TEST, 'packages/protocol/test/fuzz.test.ts'],

@@ -1,0 +1,26 @@
+import type { Client, Leadership, Tick } from 'raftd';
+
+/** Where charges are stored. Each method refuses a leader that has been replaced. */
+export interface Ledger {
+  /** Shuts out older leaders, and then returns the customers without a charge for the day. */
+  due(leadership: Leadership, day: string): Promise<number[]>;
+  charge(leadership: Leadership, customer: number, day: string): Promise<void>;
+}
+
+/** Charges each customer once a night, until the client shuts down. Every worker calls this. */
+export function billNightly(client: Client, ledger: Ledger): Promise<void> {
+  // After an outage, run every missed night. Repeat a night until it succeeds.
+  const options = { cron: '0 3 * * *', missed: 'all', retries: Infinity } as const;
+  return client.schedule('billing', options, (tick) => bill(ledger, tick));
+}
+
+/** An interrupted night runs again on the next leader, so this charges only what is still due. */
+async function bill(ledger: Ledger, { scheduledAt, leadership, signal }: Tick): Promise<void> {
+  const day = scheduledAt.toISOString().slice(0, 10);
+  const customers = await ledger.due(leadership, day);
+  for (const customer of customers) {
+    // Throw, because returning would record the night as complete.
+    signal.throwIfAborted();
+    await ledger.charge(leadership, customer, day);
+  }
+}

@@ -1,0 +1,152 @@
+import { once } from 'node:events';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+import { allocatePorts, findDatabaseProgram, startCluster, startPostgres } from '@raftd/scripts';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+
+import { execute } from '../src/execute.js';
+import { followGuide } from '../src/guide.js';
+import { PATIENT, requireProgram } from '../src/index.js';
+import { LineWorker } from '../src/line-worker.js';
+
+const ROOT = fileURLToPath(new URL('../../', import.meta.url));
+const INSTALLED = join(ROOT, 'test/processes/installed');
+const read = (...path: string[]) => readFileSync(join(...path), 'utf8');
+const { version } = JSON.parse(read(ROOT, 'package.json'));
+const CLIENT = `raftd-client-${version}.tgz`;
+const FULL = `raftd-${version}.tgz`;
+const NPM_SETTINGS = ['audit=false', 'fund=false', 'prefer-offline=true', 'update-notifier=false'];
+
+/** The commands that run a script, separated by commas, such as `bun,deno run -A`. */
+const RUNTIMES = process.env['RAFTD_RUNTIMES']?.split(',') ?? [process.execPath];
+
+const scratch = mkdtempSync(join(tmpdir(), 'raftd-guides-'));
+afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+
+/** A copy of packages/client to pack, because other tests read the real manifest meanwhile. */
+const packed = join(scratch, 'clone/packages/client');
+
+beforeAll(async () => {
+  for (const file of ['package.json', 'README.md']) {
+    cpSync(join(ROOT, 'packages/client', file), join(packed, file));
+  }
+  symlinkSync(join(ROOT, 'scripts'), join(scratch, 'clone/scripts'));
+  await execute(packed, 'npm', 'pack', '--pack-destination', scratch);
+  mkdirSync(join(scratch, 'bin'));
+  for (const name of ['raftd', 'raftctl']) {
+    symlinkSync(join(ROOT, `packages/cli/bin/${name}.js`), join(scratch, 'bin', name));
+  }
+});
+
+function emptyProject(tarball: string) {
+  const project = mkdtempSync(join(scratch, 'app-'));
+  cpSync(join(scratch, tarball), join(project, tarball));
+  writeFileSync(join(project, 'package.json'), '{}');
+  writeFileSync(join(project, '.npmrc'), NPM_SETTINGS.join('\n'));
+  return project;
+}
+
+/** Runs a page with free ports in place of its own, and compares each command's output. */
+async function expectGuide(path: string, project: string, prelude = '') {
+  const [raftd, http] = await allocatePorts(2);
+  const page = read(ROOT, path).replaceAll('7400', raftd).replaceAll('8080', http);
+  const steps = await followGuide(page, project, `PATH="${scratch}/bin:$PATH"; ${prelude}`);
+  expect(steps.length).toBeGreaterThan(1);
+  for (const { command, output, expected } of steps) expect(output, command).toMatch(expected);
+}
+
+describe('the client package', () => {
+  let project = '';
+  beforeAll(async () => {
+    project = emptyProject(CLIENT);
+    await execute(project, 'npm', 'install', CLIENT);
+    cpSync(join(INSTALLED, 'frozen.mjs'), join(project, 'frozen.mjs'));
+  });
+
+  test('packing leaves the workspace as it was', () => {
+    expect(readdirSync(packed)).toEqual(['README.md', 'package.json']);
+    expect(read(packed, 'package.json')).toBe(read(ROOT, 'packages/client/package.json'));
+  });
+
+  test('it is two packages of at most 6 MB, without native or server code', async () => {
+    const modules = join(project, 'node_modules');
+    const { packages } = JSON.parse(read(modules, '.package-lock.json'));
+    expect(Object.keys(packages)).toEqual(['node_modules/@raftd/client', 'node_modules/ws']);
+    const kilobytes = Number.parseInt(await execute(project, 'du', '-sk', modules));
+    expect(kilobytes * 1024).toBeLessThanOrEqual(6e6);
+    const files = readdirSync(modules, { recursive: true, encoding: 'utf8' });
+    expect(files.filter((file) => file.endsWith('.node'))).toEqual([]);
+    const sources = files
+      .filter((file) => /\.c?js$/.test(file))
+      .flatMap((file) => read(modules, file).match(/(?<=^\/\/ dist\/)\w+/gm) ?? []);
+    expect(new Set(sources)).toEqual(new Set(['client', 'fencing', 'protocol', 'transport']));
+  });
+
+  test.each(RUNTIMES)(
+    'a blocked worker keeps its lease, and a frozen one is fenced: %s',
+    async (runtime) => {
+      await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
+      const command = [...runtime.split(' '), 'frozen.mjs', cluster.endpoints, 'ledger'];
+      using first = new LineWorker(project, [...command, 'first']);
+      const firstToken = BigInt(await first.next());
+      using second = new LineWorker(project, [...command, 'second']);
+      expect(await first.write('block')).toBe('held');
+      expect(await first.write('first')).toBe('written');
+      first.child.kill('SIGSTOP');
+      expect(BigInt(await second.next())).toBeGreaterThan(firstToken);
+      expect(await second.write('second')).toBe('written');
+      first.child.kill('SIGCONT');
+      expect(await first.write('stale')).toBe('FENCED');
+      second.child.stdin.end();
+      expect(await once(second.child, 'exit')).toEqual([0, null]);
+    },
+  );
+
+  // Installing and compiling NestJS is slow, so only `npm run soak -- guides` does it.
+  const frameworks = process.env['RAFTD_ALL_GUIDES'] === '1' ? ['express', 'nestjs'] : ['express'];
+  test.for(frameworks)('docs/%s.md works as written', async (name, context) => {
+    requireProgram(context, 'curl');
+    await expectGuide(`docs/${name}.md`, emptyProject(CLIENT));
+  });
+});
+
+describe('the raftd package', () => {
+  beforeAll(() => execute(ROOT, 'npm', 'pack', '--pack-destination', scratch).then(() => {}));
+
+  test('the Jest how-to works as written, and both packages work in Jest', async () => {
+    const project = emptyProject(FULL);
+    // The first run must work without a configuration.
+    await expectGuide('docs/testing-your-app.md', project, 'mv jest.config.json mapped.json');
+    await execute(project, 'npm', 'install', join(scratch, CLIENT));
+    const checks = join(INSTALLED, 'jest-checks.cjs');
+    cpSync(checks, join(project, 'checks.test.js'));
+    await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
+    const jest = ['node_modules/.bin/jest', 'checks', '--json'];
+    const passed = async (...args: string[]) =>
+      JSON.parse(await execute(project, 'env', ...args)).numPassedTests;
+    expect(await passed(`ENDPOINTS=${cluster.endpoints}`, ...jest)).toBe(13);
+    expect(await passed('MAPPED=yes', ...jest, '--config=mapped.json', '-t', 'mapping')).toBe(1);
+  });
+
+  test('the billing example works as its README says', async (context) => {
+    requireProgram(context, findDatabaseProgram('postgres') ?? 'postgres');
+    requireProgram(context, 'psql');
+    await using database = await startPostgres();
+    const project = emptyProject(FULL);
+    cpSync(join(ROOT, 'examples/billing'), project, { recursive: true });
+    const variables = `PGHOST=${database.directory} PGPORT=${database.port} PGUSER=postgres`;
+    await expectGuide('examples/billing/README.md', project, `export ${variables}`);
+  });
+});
