@@ -11,6 +11,10 @@ const HTML = '<img src=x onerror="alert(1)"> & #?/%';
 /** Set this to a directory to keep a screenshot of every checked state. */
 const SCREENSHOTS = process.env['SCREENSHOTS'];
 
+/** For each node's card, whether it or one of its parents is shown without color. */
+const GREY_NODES = `[...document.querySelectorAll('.nodes > li')].map((card) =>
+  [card, card.parentElement].some((it) => getComputedStyle(it).filter !== 'none'))`;
+
 async function open(context: TestContext, options: object) {
   const executablePath = requireProgram(context, 'chromium');
   const args = ['--disable-gpu', '--disable-quic'];
@@ -54,6 +58,8 @@ test.for([
   await page.goto(playground.url);
   await see('Cluster health', 'Healthy');
 
+  const button = await page.getByText('Freeze the leading worker').boundingBox();
+  expect(button.y + button.height, 'on the first screen').toBeLessThan(viewport.height);
   await click('Freeze the leading worker');
   const refusal = page.getByText('so the write was refused');
   const [frozen] = (await refusal.innerText()).split(' ');
@@ -156,6 +162,10 @@ test("no fencing charges twice, and a node's page reports a partition and a free
     await control(fault);
     await see('Cluster health', title);
     await see('Elections and locks', 'sample/billing');
+    if (fault === 'partition') {
+      await page.locator('[data-role=unreachable]').first().waitFor();
+      expect(await page.evaluate(GREY_NODES)).toEqual([true, false, false]);
+    }
     await review(page, fault);
     await control('restore');
   }
