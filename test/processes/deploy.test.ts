@@ -1,17 +1,16 @@
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pipeline } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { allocatePorts } from '@raftd/scripts';
 import { validate } from 'dockerfile-utils';
-import { StatefulSet } from 'kubernetes-models/apps/v1/StatefulSet';
-import { PodDisruptionBudget } from 'kubernetes-models/policy/v1/PodDisruptionBudget';
-import { Service } from 'kubernetes-models/v1/Service';
 import { expect, onTestFinished, test } from 'vitest';
-import { parse, parseAllDocuments } from 'yaml';
+import { parse } from 'yaml';
 import { httpGet } from '../src/http-get.js';
 import { requireProgram } from '../src/index.js';
 
@@ -62,10 +61,10 @@ async function hosts(heading: string) {
       onTestFinished(async () => void (child.kill() && (await exit)), 60_000);
       return { child, exit };
     },
-    async probe(path: string, status = 200, scheme = 'https') {
+    async probe(path: string, status = 200) {
       const ca = read(cwd, 'tls/ca.crt');
       for (const address of addresses) {
-        const get = () => httpGet(`${scheme}://${address}${path}`, { ca });
+        const get = () => httpGet(`https://${address}${path}`, { ca });
         await expect.poll(get, PATIENT).toMatchObject({ status });
       }
     },
@@ -127,23 +126,18 @@ test('the Dockerfile and the Compose file are valid, and run a secure cluster', 
   await expect.poll(() => healthCheck(0), PATIENT).toBe(0);
 });
 
-test('the Kubernetes manifests match the API schemas, and run a secure cluster', async () => {
-  const documents = parseAllDocuments(read(DEPLOY, 'kubernetes/raftd.yaml')).map((it) => it.toJS());
-  const models = { Service, PodDisruptionBudget, StatefulSet };
-  for (const document of documents) new models[document.kind](document).validate();
-  const { metadata, spec } = documents.at(-1);
-  const [container] = spec.template.spec.containers;
-  const site = await hosts('Kubernetes');
-  for (let at = 0; at < spec.replicas; at += 1) {
-    const pod = `${metadata.name}-${at}`;
-    const args = container.args.map((arg: string) => arg.replace('$(POD_NAME)', pod));
-    expect(args.join()).toContain(`${pod}=${pod}.${spec.serviceName}.${metadata.namespace}.svc:`);
-    site.mount(at, 'tls', container.volumeMounts.find(({ name }) => name === 'tls').mountPath);
-    site.start(at, [...ENTRYPOINT, ...args], IMAGE_ENV);
-  }
-  await site.secure();
-  for (const kind of ['startup', 'liveness', 'readiness']) {
-    const { path, scheme } = container[`${kind}Probe`].httpGet;
-    await site.probe(path, 200, scheme.toLowerCase());
-  }
+test("the image's single node is reachable through a published port", async () => {
+  const site = await hosts('Docker Compose');
+  expect(IMAGE_ENV.RAFTD_LISTEN).toBe('0.0.0.0:7400');
+  const [published] = await allocatePorts(1);
+  const port = Number(site.local(0, IMAGE_ENV.RAFTD_LISTEN).split(':')[1]);
+  // As from outside a container, the address that the node advertises is of no use.
+  const { child } = site.start(0, [...ENTRYPOINT, '--advertise', '127.0.0.1:1'], IMAGE_ENV);
+  await once(child.stdout, 'data');
+  const proxy = createServer((it) => pipeline(it, connect(port, '127.0.0.1'), it, () => undefined));
+  await once(proxy.listen(published, '127.0.0.1'), 'listening');
+  onTestFinished(() => void proxy.close());
+  const { stdout } = await site.shell(`export RAFTD_ENDPOINTS=127.0.0.1:${published}
+    raftctl put key value --timeout 60s; raftctl status --timeout 60s`);
+  expect(stdout).toMatch(/n1 .* leader/);
 });

@@ -10,6 +10,9 @@ import {
 import { dirname, join, relative } from 'node:path';
 import { type Packages, readPackages } from './manifests.js';
 
+/** A symbolic link to the alert rules. It becomes a copy, because npm does not pack links. */
+const CHART_ALERTS = 'helm/raftd/alerts.yaml';
+
 const MODULE = /\.(js|d\.ts)$/;
 const BUNDLE = /\.(cjs|LICENSES\.txt)$|^assets\//;
 const WORKSPACE_IMPORT = /(?<=\b(?:from |import |import\()['"])@raftd\/([\w-]+)([\w/-]*)/g;
@@ -23,11 +26,13 @@ const COMMENT = /^\s*(\/\/|\/\*|\* )/;
 export function assemblePackage(root: string): void {
   const packages = readPackages(root);
   rmSync(join(root, 'dist'), { recursive: true, force: true });
-  cpSync(join(root, 'packages/cli/deploy'), join(root, 'dist/cli/deploy'), {
+  const deploy = join(root, 'packages/cli/deploy');
+  cpSync(deploy, join(root, 'dist/cli/deploy'), {
     recursive: true,
     // Certificates and archives that a user has put beside the Dockerfile.
-    filter: (path) => !/\/tls$|\.(tgz|key)$/.test(path),
+    filter: (path) => !/\/tls$|\.(tgz|key)$/.test(path) && path !== join(deploy, CHART_ALERTS),
   });
+  cpSync(join(deploy, 'prometheus/alerts.yaml'), join(root, 'dist/cli/deploy', CHART_ALERTS));
   for (const [name, { version, sideEffects, bin }] of packages) {
     const from = join(root, 'packages', name);
     const to = join(root, 'dist', name);

@@ -37,8 +37,8 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     environment: { RAFTD_KILLS: '200' },
   },
   'lost-volumes': {
-    about: 'two, three and all of five nodes lose their data, with a partition',
-    args: [TEST, 'test/processes/auto-rejoin.test.ts'],
+    about: 'two, three and all of five nodes lose their data, with a partition; a restore in pods',
+    args: [TEST, 'test/processes/auto-rejoin.test.ts', 'test/processes/kubernetes/how-tos.test.ts'],
     environment: { RAFTD_LOST_VOLUMES: '1' },
   },
   'damaged-files': {
@@ -75,6 +75,11 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     about: 'the application how-tos, including NestJS; RAFTD_RUNTIMES lists other runtimes to try',
     args: [TEST, 'test/processes/guides.test.ts'],
     environment: { RAFTD_ALL_GUIDES: '1' },
+  },
+  kubernetes: {
+    about: 'the Helm chart on a real API server; needs helm, kubectl, kube-apiserver and etcd',
+    args: [TEST, 'test/processes/kubernetes/api-server.test.ts'],
+    environment: { RAFTD_KUBE_APISERVER: '1' },
   },
   fuzz: {
     about: 'one million mutated frames, each given to every decoder',

@@ -1,44 +1,84 @@
-# Three nodes with TLS, in the namespace raftd. docs/deployment.md creates the secret raftd-tls.
-apiVersion: v1
-kind: Service
-metadata:
-  name: raftd
-  namespace: raftd
-spec:
-  clusterIP: None
-  # Nodes must find each other before they can become ready.
-  publishNotReadyAddresses: true
-  selector: { app.kubernetes.io/name: raftd }
-  ports:
-    - { name: raftd, port: 7400 }
+# Generated from the Helm chart. See docs/kubernetes.md.
+# To regenerate: npx vitest run test/processes/kubernetes/chart.test.ts -u
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: raftd
   namespace: raftd
+  labels:
+    app.kubernetes.io/name: raftd
 spec:
   maxUnavailable: 1
   selector:
-    matchLabels: { app.kubernetes.io/name: raftd }
+    matchLabels:
+      app.kubernetes.io/name: raftd
+---
+# These settings matter only to a pod without data, so a change restarts no pod.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: raftd
+  namespace: raftd
+  labels:
+    app.kubernetes.io/name: raftd
+data:
+  RAFTD_PEERS: raftd-0=raftd-0.raftd.raftd.svc:7400,raftd-1=raftd-1.raftd.raftd.svc:7400,raftd-2=raftd-2.raftd.raftd.svc:7400
+  # Set this to "false" once the cluster has formed.
+  RAFTD_BOOTSTRAP: "true"
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: raftd
+  namespace: raftd
+  labels:
+    app.kubernetes.io/name: raftd
+    app.kubernetes.io/component: peers
+spec:
+  clusterIP: None
+  # Nodes must find each other before they can become ready.
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/name: raftd
+  ports:
+    - { name: raftd, port: 7400 }
+---
+# For clients: only pods that are ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: raftd-client
+  namespace: raftd
+  labels:
+    app.kubernetes.io/name: raftd
+spec:
+  selector:
+    app.kubernetes.io/name: raftd
+  ports:
+    - { name: raftd, port: 7400 }
 ---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: raftd
   namespace: raftd
+  labels:
+    app.kubernetes.io/name: raftd
 spec:
   serviceName: raftd
-  # Changing this does not change the cluster's members.
+  # RAFTD_PEERS must list every pod.
   replicas: 3
   # No node is ready until all have started.
   podManagementPolicy: Parallel
   minReadySeconds: 5
   selector:
-    matchLabels: { app.kubernetes.io/name: raftd }
+    matchLabels:
+      app.kubernetes.io/name: raftd
   template:
     metadata:
-      labels: { app.kubernetes.io/name: raftd }
+      labels:
+        app.kubernetes.io/name: raftd
     spec:
       automountServiceAccountToken: false
       # Service links would add RAFTD_* variables.
@@ -47,29 +87,41 @@ spec:
       terminationGracePeriodSeconds: 15
       securityContext:
         runAsNonRoot: true
-        runAsUser: 1000
         fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
         seccompProfile: { type: RuntimeDefault }
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - topologyKey: kubernetes.io/hostname
               labelSelector:
-                matchLabels: { app.kubernetes.io/name: raftd }
+                matchLabels:
+                  app.kubernetes.io/name: raftd
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/name: raftd
       containers:
         - name: raftd
           image: example.com/raftd:0.2.0
           args:
-            - --id=$(POD_NAME)
-            - --peers=raftd-0=raftd-0.raftd.raftd.svc:7400,raftd-1=raftd-1.raftd.raftd.svc:7400,raftd-2=raftd-2.raftd.raftd.svc:7400
             - --listen=0.0.0.0:7400
-            - --tls-ca=/etc/raftd/tls/ca.crt
-            - --tls-cert=/etc/raftd/tls/$(POD_NAME).crt
-            - --tls-key=/etc/raftd/tls/$(POD_NAME).key
+            - --auto-rejoin
+            - --auth-admin=admin
+          envFrom:
+            - configMapRef: { name: raftd }
+          # raftctl reads these too, when it runs in the pod.
           env:
-            - name: POD_NAME
+            - name: RAFTD_ID
               valueFrom:
                 fieldRef: { fieldPath: metadata.name }
+            - { name: RAFTD_DATA_DIR, value: /var/lib/raftd/data }
+            - { name: RAFTD_TLS_CA, value: /etc/raftd/tls/ca.crt }
+            - { name: RAFTD_TLS_CERT, value: /etc/raftd/tls/$(RAFTD_ID).crt }
+            - { name: RAFTD_TLS_KEY, value: /etc/raftd/tls/$(RAFTD_ID).key }
           ports:
             - { name: raftd, containerPort: 7400 }
           startupProbe:
@@ -82,10 +134,12 @@ spec:
           readinessProbe:
             httpGet: { path: /readyz, port: raftd, scheme: HTTPS }
             periodSeconds: 2
-          # No CPU limit: throttling delays heartbeats. The state quota follows the memory limit.
           resources:
-            requests: { cpu: 500m, memory: 2Gi }
-            limits: { memory: 2Gi }
+            limits:
+              memory: 2Gi
+            requests:
+              cpu: 500m
+              memory: 2Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -1,0 +1,81 @@
+# docs/kubernetes.md has the procedures. NAME below is the name of the release.
+
+# 3 or 5. Remove the members before you lower it.
+replicas: 3
+
+# Whether pods that all have empty volumes form a new cluster. `auto` allows it from `helm install`
+# until the first `helm upgrade`. Set it to false after the first start if you use `helm template`.
+bootstrap: auto
+
+image:
+  # Build the Dockerfile in ../../docker and push it.
+  repository: example.com/raftd
+  # Default: the chart's appVersion.
+  tag: ""
+  pullSecrets: []
+
+tls:
+  # A Secret with ca.crt, and POD.crt and POD.key for each pod. Default: NAME-tls.
+  secretName: ""
+  certManager:
+    # Issues the certificates instead, including those in NAME-admin and NAME-prometheus.
+    enabled: false
+    # An issuer that signs only for this cluster and fills in ca.crt. Default: a new CA.
+    issuerRef: {}
+
+auth:
+  # The first administrator, who logs in with a certificate of this name.
+  admin: admin
+
+storage:
+  size: 10Gi
+  # Default: the default storage class.
+  className: ""
+
+backup:
+  enabled: false
+  interval: 1h
+  keep: 24
+  # A ReadWriteMany claim for all pods. Without it, each pod gets a second volume, which
+  # Kubernetes does not allow adding to an installed release.
+  existingClaim: ""
+  size: 10Gi
+  className: ""
+
+# No CPU limit: throttling delays heartbeats. The state quota follows the memory limit.
+resources:
+  requests: { cpu: 500m, memory: 2Gi }
+  limits: { memory: 2Gi }
+
+# Further flags of raftd, such as --election-timeout=1s.
+extraArgs: []
+
+# How strictly pods are spread: required, preferred or none. With `required`, hosts or zones that
+# lack the topology label get no pods.
+spread:
+  hosts: required
+  zones: preferred
+nodeSelector: {}
+tolerations: []
+priorityClassName: ""
+podAnnotations: {}
+
+# The group that owns the volumes. It is left out on OpenShift, which assigns one.
+fsGroup: 1000
+
+networkPolicy:
+  # Admits only the nodes themselves and `from`.
+  enabled: false
+  # NetworkPolicy peers for your workers and Prometheus. Default: all pods of the namespace.
+  from:
+    - podSelector: {}
+
+# These need the Prometheus Operator.
+monitoring:
+  serviceMonitor: false
+  # The rules cover all raftd clusters in a Prometheus, so enable them in one release only.
+  alerts: false
+  # Labels by which your Prometheus selects the two resources.
+  labels: {}
+  # A Secret with ca.crt, tls.crt and tls.key for the user prometheus. Default: NAME-prometheus.
+  secretName: ""

@@ -1,0 +1,98 @@
+import { spawn } from 'node:child_process';
+import { generateKeyPairSync, randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { allocatePorts } from '@raftd/scripts';
+import { expect, onTestFinished, test } from 'vitest';
+import { requireProgram } from '../../src/index.js';
+import { EVERYTHING, find, makeSite, ROOT, stepsOf } from './site.js';
+
+// `npm run soak -- kubernetes` runs this. No controller or kubelet runs, so no pod starts.
+const SOAK = { skip: process.env['RAFTD_KUBE_APISERVER'] !== '1' };
+
+async function startApiServer(context, { cwd, run }): Promise<void> {
+  const [client, peer, port] = await allocatePorts(3);
+  const token = randomUUID();
+  const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
+  writeFileSync(join(cwd, 'signing.key'), privateKey.export({ type: 'pkcs1', format: 'pem' }));
+  writeFileSync(join(cwd, 'tokens.csv'), `${token},test,test,system:masters\n`);
+  const start = (name: string, args: string) => {
+    const child = spawn(requireProgram(context, name), args.split(/\s+/), { cwd, stdio: 'ignore' });
+    const exit = once(child, 'exit');
+    onTestFinished(async () => void (child.kill('SIGKILL') && (await exit)));
+  };
+  const etcd = `http://127.0.0.1:${client}`;
+  start(
+    'etcd',
+    `--listen-client-urls ${etcd} --advertise-client-urls ${etcd}
+     --listen-peer-urls http://127.0.0.1:${peer}`,
+  );
+  start(
+    'kube-apiserver',
+    `--etcd-servers ${etcd} --bind-address 127.0.0.1 --secure-port ${port} --cert-dir api
+     --advertise-address 127.0.0.1 --endpoint-reconciler-type none --token-auth-file tokens.csv
+     --service-account-key-file signing.key --service-account-signing-key-file signing.key
+     --service-account-issuer test --service-cluster-ip-range 10.96.0.0/16
+     --disable-admission-plugins ServiceAccount`,
+  );
+  const cluster = {
+    server: `https://127.0.0.1:${port}`,
+    'certificate-authority': 'api/apiserver.crt',
+  };
+  const config = {
+    clusters: [{ name: 'test', cluster }],
+    users: [{ name: 'test', user: { token } }],
+    contexts: [{ name: 'test', context: { cluster: 'test', user: 'test' } }],
+    'current-context': 'test',
+  };
+  writeFileSync(join(cwd, 'kubeconfig'), JSON.stringify(config), { mode: 0o600 });
+  const ready = () => run(['kubectl', 'get', '--raw', '/readyz']);
+  await expect.poll(ready, { timeout: 120_000, interval: 1_000 }).toBe('ok');
+}
+
+test('kube-apiserver accepts the chart and the manifest', SOAK, async (context) => {
+  const site = makeSite(context);
+  await startApiServer(context, site);
+  const shell = (script: string) => site.run(['bash', '-euc', script]);
+  const get = async (kind: string) =>
+    JSON.parse(await shell(`kubectl -n raftd get ${kind} raftd -o json`));
+  for (const [heading, replicas] of [
+    ['Install', 3],
+    ['Upgrade', 3],
+    ['Scale from three to five', 5],
+    ['Scale from five to three', 3],
+  ]) {
+    for (const { command } of stepsOf(heading)) {
+      if (/^(helm|raftctl cert|kubectl.* create) /.test(command)) await shell(command);
+    }
+    expect((await get('statefulset')).spec.replicas).toBe(replicas);
+    expect((await get('configmap')).data.RAFTD_BOOTSTRAP).toBe('false');
+  }
+
+  await shell('helm uninstall raftd -n raftd');
+  await shell('kubectl label namespace raftd pod-security.kubernetes.io/enforce=restricted');
+  const resources = await site.render(...EVERYTHING);
+  const { template, volumeClaimTemplates } = find(resources, 'StatefulSet').spec;
+  const claims = volumeClaimTemplates.map(({ metadata: { name } }) => ({
+    name,
+    persistentVolumeClaim: { claimName: name },
+  }));
+  const spec = { ...template.spec, volumes: [...template.spec.volumes, ...claims] };
+  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'raftd-0' }, spec };
+  const builtIn = resources.filter((it) => !/cert-manager|coreos/.test(it.apiVersion));
+  const items = [...builtIn, ...volumeClaimTemplates, pod];
+  writeFileSync(
+    join(site.cwd, 'all.json'),
+    JSON.stringify({ apiVersion: 'v1', kind: 'List', items }),
+  );
+  const apply = 'kubectl -n raftd apply --validate=strict --warnings-as-errors';
+  expect((await shell(`${apply} --dry-run=server -f all.json`)).match(/created/g)).toHaveLength(9);
+
+  // The manifest applies on top of the first one that was released.
+  const manifest = 'packages/cli/deploy/kubernetes/raftd.yaml';
+  await shell(`git -C ${ROOT} show 079fe8ab:${manifest} | ${apply} -f -`);
+  expect(await shell(`${apply} -f ${ROOT}/${manifest}`)).toContain(
+    'statefulset.apps/raftd configured',
+  );
+});

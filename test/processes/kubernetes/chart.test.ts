@@ -1,0 +1,104 @@
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+import { StatefulSet } from 'kubernetes-models/apps/v1/StatefulSet';
+import { NetworkPolicy } from 'kubernetes-models/networking.k8s.io/v1/NetworkPolicy';
+import { PodDisruptionBudget } from 'kubernetes-models/policy/v1/PodDisruptionBudget';
+import { ConfigMap } from 'kubernetes-models/v1/ConfigMap';
+import { Service } from 'kubernetes-models/v1/Service';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { containerOf, EVERYTHING, find, makeSite, read, ROOT } from './site.js';
+
+const DEPLOY = join(ROOT, 'packages/cli/deploy');
+const podOf = (resources) => find(resources, 'StatefulSet').spec.template.spec;
+
+test('the chart has the version of the package', () => {
+  const { version } = JSON.parse(read(ROOT, 'package.json'));
+  const chart = parse(read(DEPLOY, 'helm/raftd/Chart.yaml'));
+  expect(chart).toMatchObject({ version, appVersion: version });
+});
+
+test('the plain manifest is the chart with its defaults', async (context) => {
+  const header =
+    '# Generated from the Helm chart. See docs/kubernetes.md.\n' +
+    '# To regenerate: npx vitest run test/processes/kubernetes/chart.test.ts -u\n';
+  // Versions of Helm differ in their blank lines.
+  const manifest = (await makeSite(context).template()).replace(/^(# Source: .*)?\n/gm, '');
+  await expect(header + manifest).toMatchFileSnapshot(join(DEPLOY, 'kubernetes/raftd.yaml'));
+});
+
+test('the chart passes helm lint, and its resources match the API schemas', async (context) => {
+  const { run, render } = makeSite(context);
+  const models = { ConfigMap, NetworkPolicy, PodDisruptionBudget, Service, StatefulSet };
+  const shared = ['--set=backup.enabled=true,backup.existingClaim=nfs,spread.zones=none'];
+  for (const values of [shared, EVERYTHING]) {
+    await run(['helm', 'lint', '--strict', './raftd', ...values]);
+    const resources = await render(...values);
+    for (const it of resources) if (it.kind in models) new models[it.kind](it).validate();
+    const { volumeClaimTemplates: claims } = find(resources, 'StatefulSet').spec;
+    const { volumes, containers } = podOf(resources);
+    const names = (list) => list.map(({ name }) => name).sort();
+    expect(names(containers[0].volumeMounts)).toEqual(
+      names([...volumes, ...claims.map(({ metadata }) => metadata)]),
+    );
+  }
+});
+
+test('unknown values and other sizes are refused', async (context) => {
+  const { render } = makeSite(context);
+  await expect(render('--set=replicas=4')).rejects.toThrow(/replicas/);
+  await expect(render('--set=backup.enable=true')).rejects.toThrow(/enable/);
+});
+
+test('only an install may form a cluster, unless the values say otherwise', async (context) => {
+  const { render } = makeSite(context);
+  const bootstrap = async (...args) =>
+    find(await render(...args), 'ConfigMap').data.RAFTD_BOOTSTRAP;
+  expect(await bootstrap('--is-upgrade')).toBe('false');
+  expect(await bootstrap('--set=bootstrap=false')).toBe('false');
+  expect(await bootstrap('--is-upgrade', '--set=bootstrap=true')).toBe('true');
+});
+
+test('OpenShift chooses the user and the group', async (context) => {
+  const resources = await makeSite(context).render('--api-versions=security.openshift.io/v1');
+  expect(JSON.stringify(resources)).not.toMatch(/runAsUser|runAsGroup|fsGroup/);
+});
+
+test('Prometheus gets the alert rules, and scrapes pods that are not ready', async (context) => {
+  const resources = await makeSite(context).render(...EVERYTHING);
+  const rules = parse(read(DEPLOY, 'prometheus/alerts.yaml'));
+  expect(find(resources, 'PrometheusRule').spec).toEqual(rules);
+  const { selector, endpoints } = find(resources, 'ServiceMonitor').spec;
+  const { metadata, spec } = find(resources, 'Service');
+  expect([selector.matchLabels, spec.publishNotReadyAddresses]).toEqual([metadata.labels, true]);
+  const [{ serverName, keySecret }] = endpoints.map(({ tlsConfig }) => tlsConfig);
+  expect(find(resources, 'Certificate', 'raftd-0').spec.dnsNames).toContain(serverName);
+  expect(find(resources, 'Certificate', keySecret.name).spec.commonName).toBe('prometheus');
+});
+
+test('a node accepts a certificate that is issued as cert-manager is asked to', async (context) => {
+  const { cwd, run, render } = makeSite(context);
+  const resources = await render(...EVERYTHING);
+  const { spec } = find(resources, 'Certificate', 'raftd-4');
+  const openssl = (line: string) =>
+    run(`openssl req -x509 -config /dev/null -newkey rsa:2048 -nodes ${line}`.split(' '));
+  await openssl('-subj /CN=ca -addext basicConstraints=CA:TRUE -keyout ca.key -out ca.crt');
+  const names = [...spec.dnsNames.map((it) => `DNS:${it}`), `IP:${spec.ipAddresses[0]}`];
+  const usages = spec.usages.flatMap((it) => it.match(/^\w+(?= auth)/)?.[0].concat('Auth') ?? []);
+  await openssl(
+    `-subj /OU=${spec.subject.organizationalUnits}/CN=${spec.commonName} ` +
+      `-addext extendedKeyUsage=${usages} -addext subjectAltName=${names} ` +
+      '-CA ca.crt -CAkey ca.key -keyout tls.key -out tls.crt',
+  );
+  for (const { secret } of podOf(resources).volumes[0].projected.sources) {
+    for (const { key, path } of secret.items) {
+      if (secret.name !== spec.secretName && key !== 'ca.crt') continue;
+      cpSync(join(cwd, key), join(cwd, 'etc/raftd/tls', path));
+    }
+  }
+  const container = JSON.stringify(containerOf(resources, 'raftd-4'));
+  const { args, variables } = JSON.parse(container.replace(/\/(etc|var)\//g, `${cwd}$&`));
+  const checked = await run(['raftd', ...args, '--check-config'], variables);
+  expect(checked).toContain('advertise: raftd-4.raftd.raftd.svc:7400');
+  expect(checked).not.toContain('warning');
+});
