@@ -42,7 +42,8 @@ export function makeSite(context: TestContext) {
   cpSync(join(ROOT, 'dist/cli/deploy/helm'), cwd, { recursive: true });
   writeFileSync(join(cwd, 'values.yaml'), /```yaml\n([^`]*)/.exec(PAGE)[1]);
   const env = {
-    ...process.env,
+    // A node warns about the test runner's RAFTD_ variables.
+    ...Object.fromEntries(Object.entries(process.env).filter(([it]) => !it.startsWith('RAFTD_'))),
     PATH: `${join(ROOT, 'test/node_modules/.bin')}:${process.env['PATH']}`,
     KUBECONFIG: join(cwd, 'kubeconfig'),
   };
