@@ -126,13 +126,16 @@ test('the Dockerfile and the Compose file are valid, and run a secure cluster', 
   await expect.poll(() => healthCheck(0), PATIENT).toBe(0);
 });
 
-test("the image's single node is reachable through a published port", async () => {
-  const site = await hosts('Docker Compose');
-  expect(IMAGE_ENV.RAFTD_LISTEN).toBe('0.0.0.0:7400');
-  const [published] = await allocatePorts(1);
-  const port = Number(site.local(0, IMAGE_ENV.RAFTD_LISTEN).split(':')[1]);
+test.for([
+  { flags: [] },
   // As from outside a container, the address that the node advertises is of no use.
-  const { child } = site.start(0, [...ENTRYPOINT, '--advertise', '127.0.0.1:1'], IMAGE_ENV);
+  { flags: ['--listen', '0.0.0.0:7400', '--advertise', '127.0.0.1:1'] },
+])("the image's single node is reachable through a published port: $flags", async ({ flags }) => {
+  const site = await hosts('Docker Compose');
+  expect(IMAGE_ENV.RAFTD_DEFAULT_LISTEN).toBe('0.0.0.0:7400');
+  const [published] = await allocatePorts(1);
+  const port = Number(site.local(0, IMAGE_ENV.RAFTD_DEFAULT_LISTEN).split(':')[1]);
+  const { child } = site.start(0, [...ENTRYPOINT, ...flags], IMAGE_ENV);
   await once(child.stdout, 'data');
   const proxy = createServer((it) => pipeline(it, connect(port, '127.0.0.1'), it, () => undefined));
   await once(proxy.listen(published, '127.0.0.1'), 'listening');

@@ -7,7 +7,7 @@ RUN npm install --global --ignore-scripts /tmp/raftd.tgz \
   && install -d -o 1000 -g 0 -m 770 /var/lib/raftd
 USER 1000:1000
 ENV RAFTD_DATA_DIR=/var/lib/raftd/data
-ENV RAFTD_LISTEN=0.0.0.0:7400
+ENV RAFTD_DEFAULT_LISTEN=0.0.0.0:7400
 VOLUME /var/lib/raftd
 EXPOSE 7400
 ENTRYPOINT ["raftd"]

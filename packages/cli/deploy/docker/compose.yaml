@@ -10,6 +10,7 @@ x-node: &node
     nofile: 65536
   environment:
     RAFTD_PEERS: n1=raftd-1:7400,n2=raftd-2:7400,n3=raftd-3:7400
+    RAFTD_LISTEN: 0.0.0.0:7400
     RAFTD_TLS_CA: /etc/raftd/tls/ca.crt
     RAFTD_TLS_CERT: /etc/raftd/tls/node.crt
     RAFTD_TLS_KEY: /etc/raftd/tls/node.key

@@ -20,7 +20,7 @@ export interface UnknownVariable {
 export function unknownVariables(environment: Environment): readonly UnknownVariable[] {
   return Object.entries(environment).flatMap(([variable, value]) => {
     if (!/^RAFTD_/i.test(variable) || !value) return [];
-    if (SETTINGS.map(variableOf).includes(variable)) return [];
+    if ([...SETTINGS, 'default-listen'].map(variableOf).includes(variable)) return [];
     if (CLIENT_VARIABLE.test(variable) || SERVICE_LINK.test(`${variable}=${value}`)) return [];
     const name = letters(variable.slice('RAFTD_'.length));
     const isPeerList = /^[\w.-]+=\S+:\d+/.test(value);

@@ -43,6 +43,20 @@ function configFile(content: unknown, name = 'raftd.json'): string {
 }
 
 describe('defaults', () => {
+  test("the image's RAFTD_DEFAULT_LISTEN applies only if no address is given", () => {
+    const image = { RAFTD_DEFAULT_LISTEN: '0.0.0.0:7400' };
+    const { settings, warnings } = loadSettings(parseFlags([], '0.0.0'), image);
+    expect(settings.listen).toMatchObject({ host: '0.0.0.0', port: 7400 });
+    expect(warnings.join()).not.toContain('unknown');
+    for (const args of [
+      ['--id', 'n1', '--peers', 'n1=10.0.0.1:7500'],
+      ['--advertise', '10.0.0.1:7500'],
+      ['--config', configFile({ listen: '10.0.0.1:7500' })],
+    ]) {
+      expect(settingsOf(args, image).listen).toMatchObject({ host: '10.0.0.1', port: 7500 });
+    }
+  });
+
   test('without --peers a node runs alone on the loopback address', () => {
     const settings = settingsOf([]);
     expect(settings).toMatchObject({

@@ -37,6 +37,9 @@ export type Key = (typeof KEYS)[number];
 /** The settings whose values are separated by commas. */
 export const LIST_KEYS: readonly Key[] = ['peers', 'join', 'http-hosts'];
 
+/** The settings that contain addresses of nodes. */
+export const ADDRESS_KEYS: readonly Key[] = ['peers', 'join', 'listen', 'advertise'];
+
 const BOOLEAN_KEYS: readonly Key[] = [
   'auto-rejoin',
   'bootstrap',
@@ -107,5 +110,9 @@ export function collectSettings(
       break;
     }
   }
+  // For container images. Unlike RAFTD_LISTEN, it never overrides an address that the user gave.
+  const value = environment['RAFTD_DEFAULT_LISTEN']?.trim();
+  if (value && !ADDRESS_KEYS.some((key) => settings.has(key)))
+    settings.set('listen', { value, source: 'RAFTD_DEFAULT_LISTEN' });
   return settings;
 }

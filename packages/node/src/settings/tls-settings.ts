@@ -1,6 +1,6 @@
 import { UsageError } from './usage-error.js';
 import { expandHome } from './home-path.js';
-import type { Key, SourcedSettings } from './settings-sources.js';
+import { ADDRESS_KEYS, type Key, type SourcedSettings } from './settings-sources.js';
 
 export interface TlsSettings {
   readonly cert: string;
@@ -18,7 +18,6 @@ export interface TlsSettings {
 }
 
 const TLS_KEYS: readonly Key[] = ['tls-cert', 'tls-key', 'tls-ca', 'tls-mode'];
-const ADDRESS_KEYS: readonly Key[] = ['peers', 'join', 'listen', 'advertise'];
 
 /** @throws {UsageError} if TLS is asked for, but one of its files is not named. */
 export function tlsSettings(
