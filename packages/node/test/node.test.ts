@@ -128,6 +128,26 @@ test('the data directory of a cluster of other nodes is refused', () => {
   expect(() => checkIdentity(settings, { ...loaded, cluster: undefined })).not.toThrow();
 });
 
+test.for([
+  ['n1 n2 n3', 'n1 n2 n3 n4 n5', 'accepted'],
+  ['n1 n2 n3 n4 n5', 'n1 n2 n3', 'accepted'],
+  ['n1', 'n1 n2 n3', 'WRONG_IDENTITY'],
+  ['n1 n2 n3', 'n1', 'WRONG_IDENTITY'],
+  ['n1 n2 n3', 'n1 n2 n3 n4 n5 n6', 'WRONG_IDENTITY'],
+  ['n1 n2 n3', 'n1 n2 n4 n5', 'WRONG_IDENTITY'],
+])('with --auto-rejoin, the data of %s and the peers %s: %s', ([stored, listed, expected]) => {
+  const membersOf = (ids) => ids.split(' ').map((id) => ({ id, incarnation: id }));
+  const cluster = { clusterId: 'c', members: membersOf(stored) };
+  const given = { ...settings, autoRejoin: true, peers: membersOf(listed) };
+  let outcome = 'accepted';
+  try {
+    checkIdentity(given, { incarnation: 'n1', entries: [], cluster });
+  } catch (error) {
+    outcome = error.code;
+  }
+  expect(outcome).toBe(expected);
+});
+
 /** A minimal client that uses the transport directly. */
 class TestClient {
   readonly welcome: Welcome;

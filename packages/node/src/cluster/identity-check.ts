@@ -17,14 +17,18 @@ export function checkIdentity(settings: RaftdSettings, loaded: LoadedStore): voi
   if (stored.join() === listed.join()) return;
   // With `--auto-rejoin`, `--peers` grows and shrinks with the cluster, possibly before this node's
   // log has the change.
-  const all = new Set([...stored, ...listed]);
-  if (settings.autoRejoin && all.size === Math.max(stored.length, listed.length)) return;
+  if (settings.autoRejoin && (isMajorityOf(stored, listed) || isMajorityOf(listed, stored))) return;
   if (recoveryOf(dataDirectory, cluster.clusterId) !== undefined) return;
   const message =
     `data directory ${dataDirectory} belongs to cluster ${cluster.clusterId}, which consists of ` +
     `${stored.join(', ')}, but --peers names ${listed.join(', ')}: correct --peers, or use ` +
     '--data-dir to select another directory. (Nodes are added by starting them with --join.)';
   throw new NodeFault('WRONG_IDENTITY', message);
+}
+
+/** A smaller part is not enough: separate clusters could then all run with the same `--peers`. */
+function isMajorityOf(part: readonly string[], all: readonly string[]): boolean {
+  return part.length > all.length / 2 && part.every((id) => all.includes(id));
 }
 
 function haveMembersChanged({ start, entries, unloaded }: LoadedStore): boolean {
