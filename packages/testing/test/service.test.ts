@@ -77,6 +77,28 @@ describe('shutdown()', () => {
     }),
   );
 
+  const NESTED = [
+    ['holds a lock', (c) => c.lock('x').run(({ signal }) => once(signal, 'abort'))],
+    ['waits for a lock', (c) => c.lock('taken').run(() => {})],
+    ['campaigns', (c) => c.election('taken').campaign()],
+  ];
+
+  test.for(
+    LOOPS.flatMap(([loop, , start]) => NESTED.map(([what, use]) => [loop, what, start, use])),
+  )('%s resolves although its callback %s', ([, , start, use]) =>
+    withTestCluster({ nodes: 1 }, async (cluster) => {
+      const [client, other] = [await cluster.connect(), await cluster.connect()];
+      await other.lock('taken').acquire();
+      let failure: unknown;
+      const running = start(client, (signal) =>
+        use(client, signal).catch((error) => Promise.reject((failure = error))),
+      );
+      await cluster.advance(3_000);
+      await Promise.all([client.shutdown(), running]);
+      expect(failure).toMatchObject({ code: 'CLIENT_CLOSED' });
+    }),
+  );
+
   test('it stops the callback of a lock, and withdraws waiting calls', () =>
     withTestCluster({ nodes: 1 }, async (cluster) => {
       const [client, other] = [await cluster.connect(), await cluster.connect()];

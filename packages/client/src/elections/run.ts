@@ -76,6 +76,7 @@ export async function run(
       const wonAtMs = core.ports.clock.monotonicMs();
       const end = await work(core, grant, options, () => lead(core, grant, body));
       reclaims = end.reclaimable;
+      if (end.type === 'threw' && isCausedByShutdown(core, end.error)) return;
       if (end.type === 'threw' && !isCausedByLoss(end.error, end.loss)) {
         if (!isCausedByGuard(end.error, grant, end.loss)) throw end.error;
         core.ports.log.warn(
@@ -135,6 +136,12 @@ function isCausedByLoss(error: unknown, loss: LeadershipLostError | undefined): 
   // the same outage, so it does not count as a failure.
   const isOutage = (loss?.reason === 'expired' || loss?.reason === 'suspect') && isTransient(error);
   return inDoubt || isOutage || isEndedBy(loss, error);
+}
+
+/** During a shutdown, the locks and campaigns inside a callback reject with CLIENT_CLOSED. */
+function isCausedByShutdown(core: LeaseContext, error: unknown): boolean {
+  const errors = [error, (error as Error | undefined)?.cause];
+  return core.shutdown.signal.aborted && errors.some((one) => hasCode(one, 'CLIENT_CLOSED'));
 }
 
 function isRetryable(error: unknown): boolean {
