@@ -6,7 +6,8 @@ import { startCluster } from '@raftd/scripts';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 
 import { connect } from '../src/built-client.js';
-import { run } from '../src/index.js';
+import { httpGet } from '../src/http-get.js';
+import { leaderOf, PATIENT, run } from '../src/index.js';
 
 let cluster, admin;
 
@@ -96,4 +97,21 @@ test('the example role of the security guide can run the billing schedule', asyn
     stop.abort();
   });
   expect(await admin.get('billing/cursor')).toBeDefined();
+});
+
+test('a follower with --auth-admin says how to turn authentication on, and waits for it', async () => {
+  await using open = await startCluster({ nodes: 3, secure: true, flags: PATIENT });
+  await using client = await connect(open.endpoints, { ...open.admin, callTimeoutMs: 60_000 });
+  await client.auth.disable();
+  const leader = await leaderOf(open);
+  const id = open.ids.find((one) => one !== leader);
+  await open.kill(id, 'SIGTERM');
+  const node = await open.startNode(id, ['--auth-admin', 'admin', '--log-level', 'warn']);
+  const ca = await readFile(open.certificates.ca, 'utf8');
+  const readiness = async () =>
+    (await httpGet(`https://${open.address(id)}/readyz`, { ca })).status;
+  await expect.poll(() => node.stderr).toMatch(/waiting_for_auth.*raftctl auth enable/);
+  expect(await readiness()).toBe(503);
+  await client.auth.enable();
+  await expect.poll(readiness).toBe(200);
 });

@@ -7,7 +7,11 @@ import { refuseClient } from './refusals.js';
 import type { StoredAuth } from './stored-auth.js';
 
 const CHECK_EVERY_MS = 250;
-const NOT_ON = 'this node requires authentication, which is not on yet';
+/** How long another node may lead without turning authentication on, before this one warns. */
+const WARN_AFTER_CHECKS = 20;
+const NOT_ON =
+  'this node requires authentication, which is not on yet. If the leader runs without ' +
+  '--auth-admin, run "raftctl auth enable"';
 
 /**
  * Implements `--auth-admin`. While authentication is off, the leader turns it on in the name of
@@ -23,6 +27,7 @@ export class RequiredAuth {
   /** The client that is turning authentication on. */
   #client: Client | undefined;
   #lastFailure = '';
+  #checksAsFollower = 0;
 
   constructor(admin: string | undefined, server: Server, stored: StoredAuth, log: Logger) {
     this.#admin = admin;
@@ -55,7 +60,13 @@ export class RequiredAuth {
 
   async #enable(): Promise<void> {
     if (this.#client !== undefined || this.refusal() === undefined) return;
-    if (this.#server.notReady() !== undefined || this.#server.status().role !== 'leader') return;
+    if (this.#server.notReady() !== undefined) return;
+    if (this.#server.status().role !== 'leader') {
+      this.#checksAsFollower += 1;
+      if (this.#checksAsFollower === WARN_AFTER_CHECKS)
+        this.#log.warn({ event: 'waiting_for_auth' }, NOT_ON);
+      return;
+    }
     this.#client = this.#connect();
     try {
       await this.#client.auth.enable();
