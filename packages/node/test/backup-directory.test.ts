@@ -1,10 +1,16 @@
 import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { stat, statfs } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { newestBackup, storeBackup } from '../src/backups/backup-directory.js';
 import { BackupProcess } from '../src/backups/backup-process.js';
 import { encodeBackup } from '../src/backups/files.js';
+
+vi.mock('node:fs/promises', async (original) => {
+  const fs = await original();
+  return { ...fs, stat: vi.fn(fs.stat), statfs: vi.fn(fs.statfs) };
+});
 
 const chunks = [];
 await encodeBackup(
@@ -15,7 +21,10 @@ await encodeBackup(
 
 let directory;
 beforeEach(() => void (directory = mkdtempSync(join(tmpdir(), 'raftd-backups-'))));
-afterEach(() => rmSync(directory, { recursive: true }));
+afterEach(() => {
+  vi.resetAllMocks();
+  rmSync(directory, { recursive: true });
+});
 
 const series = (more = {}) => ({ directory, cluster: 'abc', node: 'n1', ...more });
 const backup = (index, more = {}) => ({
@@ -55,6 +64,19 @@ test.each([
     reason,
   );
   expect(names()).toEqual([basename(file)]);
+});
+
+test.for([
+  ['ext4', 0xef53, 'fulfilled'],
+  ['ZFS', 0x2fc12fc1, 'rejected'],
+  ['btrfs', 0x9123683e, 'rejected'],
+])('the reserve on another %s volume than the data', async ([, type, status]) => {
+  vi.mocked(stat).mockImplementation(async (path) => ({ dev: path }));
+  vi.mocked(statfs).mockResolvedValue({ type, bavail: 1, bsize: 4096 });
+  const large = backup(1, { dataDirectory: 'data', reserveBytes: 2 ** 30 });
+  expect(await Promise.allSettled([storeBackup(series(), large, chunks)])).toMatchObject([
+    { status },
+  ]);
 });
 
 test('a backup process that does not finish is ended at its time limit', async () => {

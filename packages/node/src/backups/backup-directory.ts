@@ -38,6 +38,9 @@ interface Listed {
 /** TIME-CLUSTER-INDEX-NODE.backup. The time is first, so that `ls` lists the newest file last. */
 const NAME = /^(\d{8}T\d{6}Z)-(\w+)-(\d+)-(.+)\.backup(\.\d+\.unfinished)?$/;
 
+/** The `statfs` types of ZFS and btrfs, whose volumes share space but not their device number. */
+const POOLED: readonly number[] = [0x2fc12fc1, 0x9123683e];
+
 export async function newestBackup(series: BackupSeries): Promise<StoredBackup | undefined> {
   const newest = (await list(series)).find(({ isUnfinished }) => !isUnfinished);
   if (newest === undefined) return undefined;
@@ -91,11 +94,14 @@ async function remove(files: readonly Listed[]): Promise<void> {
 
 /** Keeps backups from filling the data disk, which would stop the cluster's writes. */
 async function assertRoom(directory: string, backup: NewBackup, bytes: number): Promise<void> {
-  if ((await stat(directory)).dev !== (await stat(backup.dataDirectory)).dev) return;
-  const { bavail, bsize } = await statfs(directory);
+  const { bavail, bsize, type } = await statfs(directory);
+  const mayShareSpace = POOLED.includes(type)
+    ? type === (await statfs(backup.dataDirectory)).type
+    : (await stat(directory)).dev === (await stat(backup.dataDirectory)).dev;
+  if (!mayShareSpace) return;
   if (bavail * bsize - bytes >= backup.reserveBytes) return;
   throw new Error(
-    `${directory} is on the disk of the data directory, where backups leave ` +
+    `${directory} may be on the disk of the data directory, where backups leave ` +
       `${formatSize(backup.reserveBytes)} free; it has ${formatSize(bavail * bsize)}`,
   );
 }

@@ -1,7 +1,8 @@
-import { accessSync, constants, cpSync, existsSync } from 'node:fs';
+import { accessSync, constants, cpSync, existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { diskError } from '../disk-error.js';
 import { whileLocked } from '../leveldb/lock.js';
+import { StorageError } from '../storage-error.js';
 import { CONTENT, SEEDED } from './content.js';
 
 /**
@@ -23,10 +24,31 @@ export async function copyContent(directory: string, target: string): Promise<vo
   };
   try {
     if (canLock(directory)) await whileLocked(directory, copy, target);
-    else copy();
+    else whileUnchanged(directory, copy);
   } catch (cause) {
     throw diskError(cause, `copying data directory ${directory} to ${target}`);
   }
+}
+
+/** Without the lock, a running node shows only by its writes. */
+function whileUnchanged(directory: string, work: () => void): void {
+  const before = listing(directory);
+  work();
+  if (listing(directory) === before) return;
+  throw new StorageError(
+    'DATA_LOCKED',
+    `data directory ${directory} changed while it was copied. Stop the node that uses it`,
+  );
+}
+
+function listing(directory: string): string {
+  const log = join(directory, 'log');
+  const files = existsSync(log) ? readdirSync(log).map((name) => join(log, name)) : [];
+  const states = [join(directory, 'mark'), join(directory, 'snapshots'), ...files].map((path) => {
+    const stats = statSync(path, { throwIfNoEntry: false });
+    return `${path} ${stats?.size} ${stats?.mtimeMs}`;
+  });
+  return states.join('\n');
 }
 
 /** False on a read-only file system, and if the lock file is missing. */
