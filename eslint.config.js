@@ -37,19 +37,9 @@ const PROMISES = {
 const TEST_TITLE = /^\s*((test|it|describe)(\.\w+)?\(|\)\()?['"`].*, (async )?\(.*\{$/;
 
 export default tseslint.config(
-  // The examples are projects of their own. Their tests compile them.
+  { ignores: ['**/dist/**', '**/node_modules/**', 'coverage/**'] },
   {
-    ignores: [
-      'examples/**',
-      '**/dist/**',
-      '**/node_modules/**',
-      '**/*.js',
-      '**/*.mjs',
-      'coverage/**',
-    ],
-  },
-  {
-    files: ['**/*.{ts,tsx}'],
+    files: ['**/*.{ts,tsx,js,mjs,cjs}'],
     plugins: { '@typescript-eslint': tseslint.plugin, '@stylistic': stylistic, vitest },
     languageOptions: {
       parser: tseslint.parser,
@@ -89,7 +79,11 @@ export default tseslint.config(
     files: ['**/*.tsx'],
     languageOptions: { parserOptions: { project: ['./packages/dashboard/tsconfig.json'] } },
   },
-  { files: ['*.config.ts'], rules: { 'no-restricted-syntax': 'off' } },
+  { files: ['**/*.{js,mjs,cjs}'], ...tseslint.configs.disableTypeChecked },
+  {
+    files: ['*.config.{ts,js}', '.dependency-cruiser.js'],
+    rules: { 'no-restricted-syntax': 'off' },
+  },
   {
     files: ['**/src/**/*.ts'],
     rules: {

@@ -1,5 +1,5 @@
 // node frozen-writer.mjs URL STATE...
-// Reaches each state in a guarded transaction, and stops itself. After SIGCONT, prints the outcomes.
+// Reaches each state in a guarded transaction, and stops itself. Prints the outcomes on SIGCONT.
 
 import { createPool } from 'mysql2/promise';
 import pg from 'pg';
