@@ -27,7 +27,7 @@ import { openWhole } from './whole-state.js';
 
 /** Set RAFTD_SEED to repeat a run. The printed table includes the seed. */
 const SEED = Number(process.env['RAFTD_SEED'] ?? 20_261);
-const TIMES = 100;
+const TIMES = Number(process.env['RAFTD_HARMS'] ?? 20);
 const RIGHT = ['whole', 'DATA_DAMAGED'];
 
 /** Creates a directory with a table file, a write-ahead log and a snapshot. */

@@ -2,7 +2,7 @@ import type { Client, Leadership } from '@raftd/client';
 import { expect, test } from 'vitest';
 import { type TestCluster, withTestCluster } from '../src/index.js';
 
-const SEEDS = Number(process.env['RAFTD_SEEDS'] ?? 4);
+const SEEDS = Number(process.env['RAFTD_SEEDS'] ?? 2);
 const FIRST_SEED = Number(process.env['RAFTD_SEED'] ?? 1);
 const FAULTS = 40;
 

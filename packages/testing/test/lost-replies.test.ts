@@ -5,9 +5,9 @@ import { withTestCluster } from '../src/index.js';
 import { contradictions, findingsOf } from './lost-replies/claims.js';
 import { storm } from './lost-replies/storm.js';
 
-/** The first of ten seeds. */
 const FIRST_SEED = Number(process.env['RAFTD_SEED'] ?? 1);
-const SEEDS = Array.from({ length: 10 }, (_, at) => FIRST_SEED + at);
+const SEED_COUNT = Number(process.env['RAFTD_SEEDS'] ?? 2);
+const SEEDS = Array.from({ length: SEED_COUNT }, (_, at) => FIRST_SEED + at);
 const LOSSES = 1_000;
 
 describe('with 1,000 lost replies and node faults', () => {

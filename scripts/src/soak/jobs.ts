@@ -31,6 +31,11 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     about: 'the property and fault tests',
     args: [TEST, 'packages/', '.property.'],
   },
+  samples: {
+    about: 'ten seeds of lost replies and of grace periods; each storage file damaged 200 times',
+    args: [TEST, 'lost-replies.test.ts', 'grace-faults.test.ts', 'random-damage.test.ts'],
+    environment: { RAFTD_SEEDS: '10', RAFTD_HARMS: '100' },
+  },
   kills: {
     about: '200 kills of real nodes during snapshots and membership changes',
     args: [TEST, 'test/processes/kills.test.ts'],

@@ -66,6 +66,7 @@ const SAFETY = 'sim/test/safety.property.test.ts';
  */
 const SOAK = [
   'sim/test/broken.property.test.ts',
+  'sim/test/disks-and-clocks.property.test.ts',
   'sim/test/liveness.property.test.ts',
   'sim/test/membership.property.test.ts',
   'sim/test/linearizability/fuzz.test.ts',
