@@ -9,6 +9,7 @@ import pg from 'pg';
 import { from as copyFrom } from 'pg-copy-streams';
 import Cursor from 'pg-cursor';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { blocksOf, docsPage } from '../src/page.js';
 import { BUILD_MS, buildRelease } from '../src/releases.js';
 import { requireProgram } from '../src/require-program.js';
 import { A, B } from '../suites/fencing/guard.js';
@@ -331,4 +332,13 @@ test('psql installs the output of raftctl fence sql and shares the fence with No
   expect(write(0, 'B')).toContain('RF003');
   expect(write(2 ** 53, 'B')).toContain('RF004');
   expect(await values(LOG)).toEqual(['A']);
+
+  const [script] = blocksOf(docsPage('fencing-sql'), 'sh');
+  const { directory: PGHOST, port: PGPORT } = used.server;
+  const env = { ...process.env, PGHOST, PGPORT, PGUSER: 'postgres', RAFTD_ELECTION: 'billing' };
+  const charge = (RAFTD_TOKEN, RAFTD_HOLDER) =>
+    spawnSync('bash', ['-c', script], { env: { ...env, RAFTD_TOKEN, RAFTD_HOLDER } }).status;
+  await pool.query('CREATE TABLE charges (value text, cents integer)');
+  expect([charge(6, 'B'), charge(5, 'A')]).toEqual([0, 3]);
+  expect(await values('SELECT value FROM charges')).toEqual(['customer-1']);
 });

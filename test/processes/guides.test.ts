@@ -19,7 +19,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { execute } from '../src/execute.js';
 import { followGuide } from '../src/guide.js';
 import { PATIENT, requireProgram } from '../src/index.js';
-import { LineWorker } from '../src/line-worker.js';
+import { freezeAndWake, LineWorker } from '../src/line-worker.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const INSTALLED = join(ROOT, 'test/processes/installed');
@@ -103,12 +103,8 @@ describe('the client package', () => {
       const firstToken = BigInt(await first.next());
       using second = new LineWorker(project, [...command, 'second']);
       expect(await first.write('block')).toBe('held');
-      expect(await first.write('first')).toBe('written');
-      first.child.kill('SIGSTOP');
-      expect(BigInt(await second.next())).toBeGreaterThan(firstToken);
-      expect(await second.write('second')).toBe('written');
-      first.child.kill('SIGCONT');
-      expect(await first.write('stale')).toBe('FENCED');
+      const answers = await freezeAndWake(first, firstToken, second);
+      expect(answers).toEqual([true, 'written', 'written', 'FENCED']);
       second.child.stdin.end();
       expect(await once(second.child, 'exit')).toEqual([0, null]);
     },

@@ -1,11 +1,15 @@
 // Runs the commands of the operators' pages.
 
-import { readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { connect } from '@raftd/client';
-import { startCluster } from '@raftd/scripts';
-import { expect, test, vi } from 'vitest';
-import { docsPage, HowTo } from '../src/how-to.js';
+import { allocatePorts, startCluster } from '@raftd/scripts';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { execute } from '../src/execute.js';
+import { BIN, HowTo } from '../src/how-to.js';
 import { leaderOf, Load, requireProgram } from '../src/index.js';
+import { blocksOf, docsPage, stepsOf } from '../src/page.js';
 
 const SLOW = { timeoutMs: 60_000, callTimeoutMs: 60_000 };
 const EVENTUALLY = { timeout: 90_000, interval: 250 };
@@ -16,14 +20,31 @@ const RUN = {
   recovery: ['Recover from the loss of a majority', 'Replace a dead node'],
 };
 
-test('every command is run below, or is marked as not run', () => {
-  for (const page of ['backups', 'recovery', 'operations', 'runbook']) {
-    for (const section of docsPage(page).split('\n## ')) {
-      if (section.includes('```console') && page in RUN)
-        expect(RUN[page]).toContain(section.split('\n')[0]);
-      for (const [, block] of section.matchAll(/^```(?:sh|bash)\n(.*?)\n```$/gms))
-        expect(block.split('\n').filter((line) => !line.includes('# not run'))).toEqual([]);
-    }
+/** The pages of which a test runs every command, here or in the named file. */
+const FOLLOWED = [
+  ...['backups', 'recovery', 'operations', 'security', 'certificates'],
+  ...['express', 'nestjs', 'testing-your-app'], // guides.test.ts
+  'fencing-sql', // fencing-postgres.test.ts
+  'monitoring', // deploy.test.ts
+];
+
+test('every command of a how-to is run by a test, or its page says that it is not', () => {
+  const index = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
+  const rows = index.match(/^\| \*\*(Learn|Write a worker|Fence a resource|Deploy|Operate)\b.*/gm);
+  expect(rows).toHaveLength(5);
+  for (const [, name] of rows.join().matchAll(/\(docs\/([\w-]+)\.md\)/g)) {
+    const page = docsPage(name);
+    const hasCommands = blocksOf(page, '(?:sh|bash|console)').length > 0;
+    if (hasCommands && !FOLLOWED.includes(name))
+      expect(page, name).toMatch(/(are|is|does|#) not run\b/);
+  }
+  for (const [name, headings] of Object.entries(RUN)) {
+    const followed = headings.flatMap((heading) => stepsOf(docsPage(name, heading)));
+    expect(followed).toHaveLength(stepsOf(docsPage(name)).length);
+  }
+  for (const name of ['backups', 'recovery', 'operations', 'runbook']) {
+    for (const block of blocksOf(docsPage(name), '(?:sh|bash)'))
+      expect(block).toMatch(/^(.*# not run.*\n)+$/);
   }
 });
 
@@ -41,7 +62,7 @@ async function inspect(cluster) {
 test('a cluster survives the loss of all its data under load, and then of a majority', async () => {
   await using cluster = await startCluster({ nodes: 3, flags: FLAGS });
   const howTo = new HowTo(cluster);
-  const [, settings] = /```yaml\n(.*?)```/s.exec(docsPage('backups'));
+  const [settings] = blocksOf(docsPage('backups'), 'yaml');
   howTo.settings = settings.replace('1h', '3s').replace('24', '3');
   await howTo.follow('backups', 'Schedule backups');
   const keys = Array.from({ length: 300 }, (_, at) => [`kept/${at}`, `${at}`.padEnd(2_000, '.')]);
@@ -107,4 +128,46 @@ test('the commands of Operations and the Runbook work', async (context) => {
   await howTo.follow('operations');
   expect((await cluster.node('n4').exited).code).toBe(13);
   await howTo.follow('runbook');
+}, 600_000);
+
+test('the commands of Security and Certificates work', async (context) => {
+  requireProgram(context, 'openssl', ['version']);
+  const directory = mkdtempSync(join(tmpdir(), 'raftd-security-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const ports = await allocatePorts(3);
+  const local = (text) =>
+    text.replace(/10\.0\.0\.(\d):7400/g, (_, n) => `127.0.0.1:${ports[n - 1]}`);
+  const [init, node, enable, users, newAdmin, ...rest] = blocksOf(docsPage('security'), 'sh');
+  const [issue, ownCa, ...more] = blocksOf(docsPage('certificates'), 'sh');
+  expect([...rest, ...more]).toEqual([]);
+  const starts = ['n1', 'n2', 'n3'].map(
+    (id) => `${node.trim().replaceAll('n1', id)} ${FLAGS.join(' ')} &> ${id}.log &`,
+  );
+  const revocations = docsPage('security', 'Revocation')
+    .match(/(?<=\| `)raftctl [^`]+/g)
+    .map((line) => `${line.replace(' ID', ' $ID')} <<< 'a new password'; worker`);
+  // Only what goes to descriptor 3 is compared.
+  const script = `
+    trap 'kill $(jobs -p); wait' EXIT
+    exec 3>&1 > /dev/null
+    PATH="${BIN}:$PATH"
+    raftctl() { command raftctl --timeout 60s "$@"; }
+    worker() (
+      unset RAFTD_TLS_CERT RAFTD_TLS_KEY
+      RAFTD_API_TOKEN_FILE=billing.token raftctl put billing/key 1 >&3 2>&3 || true
+    )
+    ${local(init)} ${starts.join('\n')} ${enable} ${users}
+    ID=$(raftctl user list | awk '$1 == "billing" { print $NF }')
+    worker
+    ${revocations.join('\n')}
+    ${newAdmin} ${issue} (cd certs; ${ownCa})
+    ${node.trim()} --check-config
+    raftctl auth status >&3`;
+  const printed = await execute(directory, 'bash', '-ec', script);
+  expect(printed.match(/^OK|[A-Z_]+(?=\)$)|you are admin/gm)).toEqual([
+    'OK',
+    ...Array(2).fill('PERMISSION_DENIED'),
+    ...Array(3).fill('UNAUTHENTICATED'),
+    'you are admin',
+  ]);
 }, 600_000);

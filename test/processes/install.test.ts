@@ -13,7 +13,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 
 import { execute } from '../src/execute.js';
 import { httpGet } from '../src/http-get.js';
 import { isRunning, leaderOf, logged, PATIENT, requireProgram } from '../src/index.js';
-import { LineWorker } from '../src/line-worker.js';
+import { freezeAndWake, LineWorker } from '../src/line-worker.js';
 import { isStopped } from '../src/process-state.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -43,8 +43,12 @@ async function install(spec: string) {
   return project;
 }
 
-const startNodes = (project: string, nodes: number) =>
-  startCluster({ nodes, flags: PATIENT, bin: () => join(project, 'node_modules/.bin/raftd') });
+const startNodes = (project: string, nodes: number, ...flags: string[]) =>
+  startCluster({
+    nodes,
+    flags: [...PATIENT, ...flags],
+    bin: () => join(project, 'node_modules/.bin/raftd'),
+  });
 
 function startWorker(cwd: string, ...args: string[]) {
   const worker = new LineWorker(cwd, [process.execPath, ...args]);
@@ -53,16 +57,12 @@ function startWorker(cwd: string, ...args: string[]) {
 }
 
 async function expectFrozenWorkerFenced(project: string) {
-  await using cluster = await startNodes(project, 3);
+  await using cluster = await startNodes(project, 3, '--backup-dir', join(project, 'backups'));
   const first = startWorker(project, 'worker.mjs', cluster.endpoints, 'first');
   const firstToken = BigInt(await first.next());
   const second = startWorker(project, 'worker.mjs', cluster.endpoints, 'second');
-  expect(await first.write('first')).toBe('written');
-  first.child.kill('SIGSTOP');
-  expect(BigInt(await second.next())).toBeGreaterThan(firstToken);
-  expect(await second.write('second')).toBe('written');
-  first.child.kill('SIGCONT');
-  expect(await first.write('stale')).toBe('FENCED');
+  const answers = await freezeAndWake(first, firstToken, second);
+  expect(answers).toEqual([true, 'written', 'written', 'FENCED']);
 
   const raftctl = (...args: string[]) =>
     execute(project, 'node_modules/.bin/raftctl', '--endpoints', cluster.endpoints, ...args);
@@ -70,6 +70,7 @@ async function expectFrozenWorkerFenced(project: string) {
   // These need files outside raftctl's bundle: the watchdog, LevelDB and the manifest.
   expect(await raftctl('lock', 'job', '--', 'echo', 'ran')).toBe('ran\n');
   await raftctl('snapshot', 'save', 'backup');
+  await expect.poll(() => readdirSync(join(project, 'backups')).join()).toMatch(/\.backup(,|$)/);
   await raftctl('snapshot', 'restore', 'backup', '--id', 'n1', '--data-dir', 'restored');
   expect(await execute(project, 'node_modules/.bin/raftd', '--version')).toContain(
     MANIFEST.version,

@@ -1,28 +1,18 @@
 import { execFile } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { LocalCluster } from '@raftd/scripts';
 import { leaderOf } from './leader.js';
+import { docsPage, type Step, stepsOf } from './page.js';
 
-const BIN = fileURLToPath(new URL('../node_modules/.bin', import.meta.url));
+export const BIN: string = fileURLToPath(new URL('../node_modules/.bin', import.meta.url));
 const PATIENCE_MS = 90_000;
 
 /** Commands that are safe to repeat until the cluster has settled. */
 const REPEATABLE =
   /^(raftctl (status|member list|doctor|snapshot verify|leader transfer)|curl|metrics) ?/;
-
-interface Step {
-  /** Undefined for the prompt `$`. */
-  readonly host: string | undefined;
-  readonly command: string;
-  readonly output: readonly string[];
-}
-
-export function docsPage(name: string): string {
-  return readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), 'utf8');
-}
 
 /**
  * Runs the `console` blocks of a page against a local cluster, as docs/operations.md describes.
@@ -42,11 +32,7 @@ export class HowTo {
 
   /** Runs one section of a page, or all of it. Throws if a command fails or prints other text. */
   async follow(page: string, heading?: string): Promise<void> {
-    const text = docsPage(page);
-    const section = heading ? text.split(`\n## ${heading}\n`)[1]?.split('\n## ')[0] : text;
-    const steps = stepsOf(section ?? '');
-    if (steps.length === 0) throw new Error(`${page}.md has no commands under ${heading}`);
-    for (const step of steps) {
+    for (const step of stepsOf(docsPage(page, heading))) {
       if (step.command.includes('10.0.0.4') && !this.#cluster.ids.includes('n4'))
         await this.#cluster.addNode();
       if (/^(export |\w+\(\) )/.test(step.command)) this.#definitions.push(step.command);
@@ -98,18 +84,6 @@ export class HowTo {
       await sleep(500);
     }
   }
-}
-
-function stepsOf(text: string): readonly Step[] {
-  const blocks = [...text.matchAll(/^```console\n(.*?)\n```$/gms)].map(([, block = '']) => block);
-  return blocks.flatMap((block) =>
-    block.split(/\n(?=(?:\$|n\d#) )/).map((step) => {
-      const [first = '', ...output] = step.split('\n');
-      const [, host, command] = /^(?:\$|(n\d)#) (.+)/.exec(first) ?? [];
-      if (command === undefined) throw new Error(`no prompt in: ${first}`);
-      return { host, command, output };
-    }),
-  );
 }
 
 function shell(script: string, cwd: string): Promise<{ hasFailed: boolean; text: string }> {

@@ -25,3 +25,20 @@ export class LineWorker {
     this.child.kill('SIGKILL');
   }
 }
+
+/**
+ * Freezes the worker that leads with `token`, until `second` has taken over and written. Returns
+ * whether the token grew, and the answers to a write before, during and after the freeze.
+ */
+export async function freezeAndWake(
+  first: LineWorker,
+  token: bigint,
+  second: LineWorker,
+): Promise<readonly unknown[]> {
+  const before = await first.write('first');
+  first.child.kill('SIGSTOP');
+  const hasGrown = BigInt((await second.next()) ?? 0) > token;
+  const during = await second.write('second');
+  first.child.kill('SIGCONT');
+  return [hasGrown, before, during, await first.write('stale')];
+}

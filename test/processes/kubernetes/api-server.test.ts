@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { allocatePorts } from '@raftd/scripts';
 import { expect, onTestFinished, test } from 'vitest';
 import { requireProgram } from '../../src/index.js';
-import { EVERYTHING, find, makeSite, ROOT, stepsOf } from './site.js';
+import { docsPage, stepsOf } from '../../src/page.js';
+import { EVERYTHING, find, makeSite, ROOT } from './site.js';
 
 // `npm run soak -- kubernetes` runs this. No controller or kubelet runs, so no pod starts.
 const SOAK = { skip: process.env['RAFTD_KUBE_APISERVER'] !== '1' };
@@ -63,7 +64,7 @@ test('kube-apiserver accepts the chart and the manifest', SOAK, async (context) 
     ['Scale from three to five', 5],
     ['Scale from five to three', 3],
   ]) {
-    for (const { command } of stepsOf(heading)) {
+    for (const { command } of stepsOf(docsPage('kubernetes', heading))) {
       if (/^(helm|raftctl cert|kubectl.* create) /.test(command)) await shell(command);
     }
     expect((await get('statefulset')).spec.replicas).toBe(replicas);

@@ -5,17 +5,16 @@ import { allocatePorts } from '@raftd/scripts';
 import { expect, test } from 'vitest';
 import { httpGet } from '../../src/http-get.js';
 import { untilVoters } from '../../src/index.js';
+import { docsPage, patternOf, stepsOf } from '../../src/page.js';
 import { Pods } from './pods.js';
-import { makeSite, PAGE, read, stepsOf } from './site.js';
+import { makeSite, read } from './site.js';
 
 const ASKING = { timeoutMs: 60_000, callTimeoutMs: 60_000 };
 const SOON = { timeout: 60_000, interval: 500 };
 const THREE = ['raftd-0', 'raftd-1', 'raftd-2'];
 
-/** Lines in any order, with any column widths. On the page, `…` stands for any text. */
+/** Lines in any order, with any column widths. */
 const linesOf = (lines: string[]) => lines.map((line) => line.replace(/ +/g, ' ').trim());
-const patternOf = (line: string) =>
-  expect.stringMatching(`^${line.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll('…', '.*')}$`);
 
 test('real nodes follow docs/kubernetes.md', { timeout: 900_000 }, async (context) => {
   const site = makeSite(context);
@@ -37,7 +36,7 @@ test('real nodes follow docs/kubernetes.md', { timeout: 900_000 }, async (contex
   };
   const followed = [];
   const follow = async (heading: string) => {
-    for (const { command, output } of stepsOf(heading)) {
+    for (const { command, output } of stepsOf(docsPage('kubernetes', heading))) {
       followed.push(command);
       const printed = async () => {
         const text = (await execute(command)).replace(/127\.0\.0\.1:\d+/g, (address) => {
@@ -45,7 +44,9 @@ test('real nodes follow docs/kubernetes.md', { timeout: 900_000 }, async (contex
         });
         return linesOf(text.split('\n')).filter(Boolean).sort();
       };
-      const shown = linesOf(output).sort().map(patternOf);
+      const shown = linesOf(output)
+        .sort()
+        .map((line) => expect.stringMatching(`^${patternOf(line)}$`));
       // These are repeated until the cluster has settled.
       if (/raftctl (member|status)/.test(command)) {
         await expect.poll(printed, { ...SOON, message: command }).toEqual(shown);
@@ -130,5 +131,5 @@ test('real nodes follow docs/kubernetes.md', { timeout: 900_000 }, async (contex
   // A restore ignores the settings that need TLS.
   const secure = { RAFTD_AUTH_ADMIN: 'admin', RAFTD_CLIENT_CERT_AUTH: 'true' };
   await site.run(['raftctl', 'snapshot', 'restore', 'raftd.backup'], secure);
-  expect(followed).toHaveLength(PAGE.match(/^\$ /gm).length);
+  expect(followed).toHaveLength(stepsOf(docsPage('kubernetes')).length);
 });

@@ -6,10 +6,10 @@ import { fileURLToPath } from 'node:url';
 import { onTestFinished, type TestContext } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { requireProgram } from '../../src/index.js';
+import { blocksOf, docsPage } from '../../src/page.js';
 
 export const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
 export const read = (...path: string[]): string => readFileSync(join(...path), 'utf8');
-export const PAGE = read(ROOT, 'docs/kubernetes.md');
 
 // .ci/run installs Helm here.
 process.env['PATH'] += `:${join(homedir(), '.cache/raftd/kubernetes/bin')}`;
@@ -23,24 +23,13 @@ export const EVERYTHING = [
   '--set=tolerations[0].operator=Exists,extraArgs={--election-timeout=1s}',
 ];
 
-/** The commands of a section of the page, each with the output that the page shows. */
-export function stepsOf(heading: string) {
-  const section = PAGE.split(/^#+ /m).find((it) => it.startsWith(`${heading}\n`));
-  const blocks = [...section.matchAll(/```console\n([^`]*)/g)].map(([, block]) => block);
-  const steps = blocks.join('').replaceAll('\\\n', '').split(/^\$ /m).slice(1);
-  return steps.map((step) => {
-    const [command, ...output] = step.trimEnd().split('\n');
-    return { command, output };
-  });
-}
-
 /** A directory with the packaged chart and the page's values file, as the page describes. */
 export function makeSite(context: TestContext) {
   requireProgram(context, 'helm');
   const cwd = mkdtempSync(join(tmpdir(), 'raftd-kubernetes-'));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   cpSync(join(ROOT, 'dist/cli/deploy/helm'), cwd, { recursive: true });
-  writeFileSync(join(cwd, 'values.yaml'), /```yaml\n([^`]*)/.exec(PAGE)[1]);
+  writeFileSync(join(cwd, 'values.yaml'), blocksOf(docsPage('kubernetes'), 'yaml')[0]);
   const env = {
     // A node warns about the test runner's RAFTD_ variables.
     ...Object.fromEntries(Object.entries(process.env).filter(([it]) => !it.startsWith('RAFTD_'))),

@@ -1,0 +1,43 @@
+import { readFileSync } from 'node:fs';
+
+/** A command in a `console` block, and the output that the page shows for it. */
+export interface Step {
+  /** The `n1` of the prompt `n1#`. Undefined for the prompt `$`. */
+  readonly host: string | undefined;
+  readonly command: string;
+  readonly output: readonly string[];
+}
+
+/** The text of docs/NAME.md, or the part from one of its headings to the next heading. */
+export function docsPage(name: string, heading?: string): string {
+  const page = readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), 'utf8');
+  if (heading === undefined) return page;
+  const section = page.split(/^##+ /m).find((text) => text.startsWith(`${heading}\n`));
+  if (section === undefined) throw new Error(`${name}.md has no heading ${heading}`);
+  return section;
+}
+
+/** The contents of the code blocks in a language, also of those inside a list. */
+export function blocksOf(text: string, language: string): readonly string[] {
+  const blocks = text.matchAll(new RegExp(`^( *)\`{3}${language}\\n(.*?)^\\1\`{3}$`, 'gms'));
+  return [...blocks].map(([, indent, block = '']) =>
+    block.replace(new RegExp(`^${indent}`, 'gm'), ''),
+  );
+}
+
+/** The commands of all `console` blocks. */
+export function stepsOf(text: string): readonly Step[] {
+  const session = blocksOf(text, 'console').join('').replaceAll('\\\n', '');
+  if (session === '') throw new Error('the page or section has no console block');
+  return session.split(/^(?=(?:\$|n\d#) )/m).map((step) => {
+    const [first = '', ...output] = step.split('\n').slice(0, -1);
+    const [, host, command] = /^(?:\$|(n\d)#) (.+)/.exec(first) ?? [];
+    if (command === undefined) throw new Error(`no prompt in: ${first}`);
+    return { host, command, output };
+  });
+}
+
+/** A regular expression for one line of a page, in which `…` stands for any text. */
+export function patternOf(line: string): string {
+  return line.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replaceAll('…', '.*');
+}
