@@ -63,6 +63,43 @@ test('tokens keep rising after two restores of one backup and after a wipe', asy
   expect(tokens).toEqual([...new Set(tokens)].sort((one, other) => (one < other ? -1 : 1)));
 });
 
+test('a restore on only the first node never leaves two clusters', async () => {
+  await using cluster = await startCluster({ nodes: 3, flags: PATIENT });
+  const file = join(cluster.directory, 'backup');
+  await put(cluster, 'order', 'saved');
+  await raftctl(cluster, 'snapshot', 'save', file);
+  await put(cluster, 'order', 'later');
+  const restoreFirst = async () =>
+    expect(await raftctl(cluster, ...restoreOf(cluster, 'n1', file))).toMatchObject({ code: 0 });
+  const expectRefused = async (id: string, reason: RegExp) => {
+    const place = ['--id', id, '--data-dir', cluster.dataDirectory(id)];
+    const { code, stderr } = await run('raftd', [...place, ...cluster.flags(id)]);
+    expect([code, stderr]).toEqual([13, expect.stringMatching(reason)]);
+  };
+  const expectHealed = async (ids: string[], valueText: string) => {
+    for (const id of ids) await cluster.startNode(id, ['--rejoin']);
+    await using client = await connect(cluster.endpoints, SLOW);
+    await untilVoters(client, cluster.ids);
+    expect(await client.get('order')).toMatchObject({ valueText });
+  };
+
+  // The other two keep running, so their cluster stays.
+  await cluster.kill('n1');
+  await restoreFirst();
+  await leaderOf(cluster, ['n1']);
+  await expectRefused('n1', /restored backup, but the other nodes run cluster/);
+  await expectHealed(['n1'], 'later');
+
+  // They start after it. The second time, their cluster is not the one that the backup is from.
+  for (let time = 1; time <= 2; time += 1) {
+    await cluster.killAll();
+    await restoreFirst();
+    await cluster.startNode('n1');
+    await Promise.all(['n2', 'n3'].map((id) => expectRefused(id, /was replaced by a restore/)));
+    await expectHealed(['n2', 'n3'], 'saved');
+  }
+});
+
 test('a damaged backup is refused on every node, and the data directories stay as they were', async () => {
   await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
   const token = await grantedToken(cluster);

@@ -9,6 +9,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { crc32 } from 'node:zlib';
 import type { SnapshotPart } from '@raftd/client';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
@@ -108,6 +109,12 @@ describe('a snapshot file', () => {
     await expect(writeBackup(file, header, altered)).rejects.toMatchObject({ kind: 'damaged' });
     expect(await read()).toEqual(['old']);
     expect(readdirSync(scratch).filter((name) => name.includes('unfinished'))).toEqual([]);
+  });
+
+  it('that was compressed is an error that says so', async () => {
+    await writeBackup(file, header, parts());
+    writeFileSync(file, gzipSync(readFileSync(file)));
+    await expect(read()).rejects.toThrow('gunzip');
   });
 
   it('that cannot be written is an error that names it', async () => {

@@ -21,8 +21,9 @@ test('a cluster supersedes all the clusters it replaced, but not those of a fail
   begin('third', 'second');
   begin('never finished', 'third');
   expect(supersededBy(directory, 'third')).toEqual([
-    { clusterId: 'second', atMs: 1 },
     { clusterId: 'first', atMs: 1 },
+    { clusterId: 'older version', atMs: 1 },
+    { clusterId: 'second', atMs: 1 },
   ]);
   expect(supersededBy(directory, 'first')).toEqual([]);
   expect(supersededBy(directory, 'older version')).toEqual([]);

@@ -17,7 +17,7 @@ export interface ServerOptions {
   /** Random id of this data directory, stored durably before the node answers anyone. */
   readonly incarnation: string;
   /**
-   * Clusters that this node replaced with `--force-new-cluster`, with the Unix time of each
+   * Clusters that this node replaced in a disaster recovery, with the Unix time of each
    * replacement. This node rejects nodes of those clusters. A rejected node exits if its process
    * started after the replacement.
    */

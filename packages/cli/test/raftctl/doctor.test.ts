@@ -59,6 +59,16 @@ test.each([
   expect(problems.map(({ check, result }) => `${check} ${result}`).join()).toBe(expected);
 });
 
+test('a node of another cluster is not reported as stopped', () => {
+  const error = { code: 'WRONG_CLUSTER', message: 'db:1 belongs to another cluster' };
+  expect(diagnose([examined('n1', { node: { reachable: false, error } })], 0).at(-1)).toMatchObject(
+    {
+      result: 'failed',
+      remedy: expect.stringContaining('--rejoin'),
+    },
+  );
+});
+
 test('a leader that only doctor cannot reach is not reported as a lost majority', () => {
   const unreachable = { node: { reachable: false, error: new Error('refused') } };
   const follower = { node: { role: 'follower', leader: 'n1' } };

@@ -8,6 +8,8 @@ export const HEADER_BYTES_MAX: number = 1024 * 1024;
 /** Marks a bbolt database, which is what etcd saves as a snapshot. */
 const ETCD_MAGIC = Buffer.of(0xed, 0xda, 0x0c, 0xed);
 
+const GZIP_MAGIC = Buffer.of(0x1f, 0x8b);
+
 export interface FoundHeader {
   readonly header: BackupHeader;
   /** The file offset at which the header ends and the snapshot data begins. */
@@ -22,6 +24,8 @@ export function decodeHeader(bytes: Buffer, file: string): FoundHeader {
       const advice = 'start etcd with it, then run `raftctl import etcd`';
       throw new BackupError('usage', `${file} is not a raftd backup but one of etcd: ${advice}`);
     }
+    if (bytes.subarray(0, 2).equals(GZIP_MAGIC))
+      throw new BackupError('usage', `${file} is not a raftd backup but a gzip file: run gunzip`);
     const isOther = title.startsWith(TITLE_START);
     const fact = isOther ? 'has an unknown format: use a newer raftctl' : 'is not a raftd backup';
     throw new BackupError(isOther ? 'refused' : 'usage', `${file} ${fact}`);

@@ -41,6 +41,7 @@ export async function requestWithRetries<T>(
       return await ask(client);
     } catch (error) {
       if (!(error instanceof RaftdError)) throw error;
+      if (error.code === 'UNAUTHENTICATED' && cluster.tls === undefined) throw withAdvice(error);
       // During a recovery, the endpoints can belong to the old cluster and to the new one.
       if (!isTransient(error) && error.code !== 'WRONG_CLUSTER') throw error;
       const { code, message } = error;
@@ -51,6 +52,11 @@ export async function requestWithRetries<T>(
       await sleep(PAUSE_MS);
     }
   }
+}
+
+function withAdvice(cause: RaftdError): RaftdError {
+  const advice = "a node without TLS needs an administrator's RAFTD_API_TOKEN_FILE to join";
+  return new RaftdError(cause.code, `${cause.message}: ${advice}`, { cause });
 }
 
 /** Runs `ask` once. Returns undefined if the cluster is unavailable. */

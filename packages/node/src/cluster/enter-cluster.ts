@@ -7,7 +7,7 @@ import { recoveryOf, clearMarkers, readMarker } from './markers.js';
 import { requestWithRetries } from './cluster-requests.js';
 import { forceNewCluster } from './force-new-cluster.js';
 import { forceIfRequested } from './force-request.js';
-import { checkIdentity } from './identity-check.js';
+import { checkIdentity, checkRestore } from './identity-check.js';
 import { archiveUnusableData, nodesToRejoin } from './rejoin.js';
 import { otherNodes, peerAddress, type RaftdSettings } from '../settings/settings.js';
 import { changesAuth, closeStorage, openStorage, saveIdentity } from '../host/storage.js';
@@ -71,6 +71,7 @@ async function enter(
   try {
     assertDataValid(settings, loaded);
     checkIdentity(settings, loaded);
+    await checkRestore(settings, loaded);
     const entered = loaded.cluster ? undefined : await join(settings, store, loaded, log);
     const { identity = loaded.cluster, joined = [] } = entered ?? {};
     return { store, loaded, identity, members: membersOf(settings, identity), joined };

@@ -1,7 +1,8 @@
 import { NodeFault } from '@raftd/server';
 import type { LoadedStore } from '@raftd/storage';
+import { requestOnce } from './cluster-requests.js';
 import { recoveryOf } from './markers.js';
-import type { RaftdSettings } from '../settings/settings.js';
+import { otherNodes, type RaftdSettings } from '../settings/settings.js';
 
 /**
  * Throws a `NodeFault` if the stored initial members differ from `--peers`. The check is skipped
@@ -23,6 +24,25 @@ export function checkIdentity(settings: RaftdSettings, loaded: LoadedStore): voi
     `data directory ${dataDirectory} belongs to cluster ${cluster.clusterId}, which consists of ` +
     `${stored.join(', ')}, but --peers names ${listed.join(', ')}: correct --peers, or use ` +
     '--data-dir to select another directory. (Nodes are added by starting them with --join.)';
+  throw new NodeFault('WRONG_IDENTITY', message);
+}
+
+/**
+ * Throws a `NodeFault` if this node holds a restored cluster that no other has joined yet, while
+ * the others in `--peers` run a different cluster. Both would grant the same locks.
+ */
+export async function checkRestore(settings: RaftdSettings, loaded: LoadedStore): Promise<void> {
+  const { dataDirectory, tls } = settings;
+  const own = loaded.cluster?.clusterId;
+  const endpoints = otherNodes(settings);
+  if (own === undefined || endpoints === undefined || haveMembersChanged(loaded)) return;
+  if (recoveryOf(dataDirectory, own)?.by !== 'restore') return;
+  const list = await requestOnce({ endpoints, tls }, (client) => client.members.list());
+  if (list === undefined || list.cluster === own) return;
+  const message =
+    `${dataDirectory} holds a restored backup, but the other nodes run cluster ${list.cluster}, ` +
+    'which has a leader. To keep that cluster, start this node with --rejoin. To replace it, ' +
+    'stop all nodes and restore the backup on each';
   throw new NodeFault('WRONG_IDENTITY', message);
 }
 

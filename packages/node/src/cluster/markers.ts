@@ -52,16 +52,21 @@ export function recoveryOf(directory: string, cluster: string | undefined): Reco
 }
 
 /**
- * Returns the cluster that `cluster` replaced in a recovery, then the one that it in turn replaced,
- * and so on.
+ * Returns the clusters that `cluster` replaced, directly or through earlier recoveries of this
+ * directory, each with the time of its replacement.
  */
 export function supersededBy(
   directory: string,
   cluster: string | undefined,
 ): readonly { readonly clusterId: string; readonly atMs: number }[] {
-  const { supersedes, atMs = 0 } = recoveryOf(directory, cluster) ?? {};
-  if (supersedes === undefined) return [];
-  return [{ clusterId: supersedes, atMs }, ...supersededBy(directory, supersedes)];
+  const beginnings = readMarker(directory, 'begun')?.beginnings ?? [];
+  const count = beginnings.findIndex((recovery) => recovery.cluster === cluster) + 1;
+  return beginnings.slice(0, count).flatMap(({ supersedes, atMs }, at) =>
+    // A restore names the cluster of its backup, which may not be the one that it replaced.
+    [...new Set([supersedes, beginnings[at - 1]?.cluster])].flatMap((clusterId) =>
+      clusterId === undefined ? [] : [{ clusterId, atMs }],
+    ),
+  );
 }
 
 export function addRecovery(directory: string, recovery: Recovery): void {

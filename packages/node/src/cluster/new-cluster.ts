@@ -57,7 +57,7 @@ export interface NewClusterOptions {
   readonly machine: Coordinator;
   readonly term: Term;
   readonly by: Recovery['by'];
-  /** The id of the cluster that this one replaces. Only `--force-new-cluster` sets it. */
+  /** The id of the cluster that this one replaces. */
   readonly supersedes?: string | undefined;
   readonly tokenBase: bigint;
   readonly onPart?: (part: Uint8Array) => void;

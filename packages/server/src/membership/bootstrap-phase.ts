@@ -126,12 +126,12 @@ export class BootstrapPhase {
       return;
     }
     if (error.code !== 'REMOVED' || this.#saving) return;
-    const help = 'correct --peers, or use --join to add this node';
+    const help = 'correct --peers, use --join to add this node, or --rejoin after a restore';
     this.#refuse(`${error.message}: ${help}`);
   }
 
   /**
-   * Handles a rejection by a peer that replaced this cluster using `--force-new-cluster`. If this
+   * Handles a rejection by a peer that replaced this cluster in a disaster recovery. If this
    * node started after the replacement, it exits, because two clusters could grant the same lock
    * twice. If it was already running, it only logs an error, because its cluster may still have a
    * working quorum.
@@ -214,7 +214,7 @@ export class BootstrapPhase {
   #supersededError({ clusterId: superseded, atMs }: Superseded, peer: NodeId): ErrorBody {
     const clusterId = this.#identity?.clusterId ?? '';
     const message =
-      `cluster ${superseded} was replaced using --force-new-cluster, and ` +
+      `cluster ${superseded} was replaced by a restore or --force-new-cluster, and ` +
       `${this.#options.id} now runs cluster ${clusterId}: start ${peer} with --rejoin to ` +
       'join it';
     return errorBody('WRONG_CLUSTER', message, { clusterId, superseded, supersededAtMs: atMs });

@@ -127,6 +127,12 @@ function withoutLeader(nodes: readonly ReachableNode[]): Check {
 
 function nodeChecks({ node, probe }: ProbedNode, nowMs: number): readonly Check[] {
   const { address } = node;
+  if (!node.reachable && node.error.code === 'WRONG_CLUSTER') {
+    const remedy =
+      'Two clusters can grant the same locks. If the address is right, decide which cluster to ' +
+      'keep, and restart the nodes of the other with --rejoin.';
+    return [['reachable', 'failed', node.error.message, remedy]];
+  }
   if (!node.reachable) {
     const reason = probe.type === 'failed' ? probe.reason : node.error.message;
     return [['reachable', 'failed', `${address}: ${reason}`]];

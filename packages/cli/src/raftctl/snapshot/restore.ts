@@ -81,6 +81,7 @@ async function restoreFirst(
     machine,
     term: reader.header.term as Term,
     by: 'restore',
+    supersedes: reader.header.cluster || undefined,
     tokenBase,
     onPart: (part) => {
       written += part.length;
