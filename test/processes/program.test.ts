@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { connect } from '@raftd/client';
-import { type LocalCluster, startCluster } from '@raftd/scripts';
+import { allocatePorts, type LocalCluster, startCluster } from '@raftd/scripts';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 
 import { leaderOf } from '../src/index.js';
@@ -100,6 +100,20 @@ test('a background connection that TLS refuses is logged, and emitted as a warni
     await client.close();
   `);
   expect(printed).toBe('connect_failed\nRAFTD_CONNECT_FAILED\n');
+});
+
+test('a background connection that no node answers causes a warning, and goes on', async () => {
+  const [port] = await allocatePorts(1);
+  const printed = await run(`
+    import { once } from 'node:events';
+    import { connect } from '@raftd/client';
+    const client = await connect('127.0.0.1:${port}', { background: true, timeoutMs: 500 });
+    const running = client.election('e').run(() => {});
+    const [{ code, message }] = await once(process, 'warning');
+    console.log(code, message);
+    await Promise.all([client.shutdown(), running]);
+  `);
+  expect(printed).toContain(`RAFTD_CONNECT_DELAYED none of 127.0.0.1:${port} was available`);
 });
 
 test.each(['row-1', 'export'])(

@@ -67,7 +67,8 @@ const CONNECT_TIMEOUT_MS = 10_000;
 
 /**
  * Connects to a cluster, and resolves once a node answers. `target` defaults to the
- * `RAFTD_ENDPOINTS` environment variable.
+ * `RAFTD_ENDPOINTS` environment variable. See {@link ConnectOptions} for the options, and
+ * {@link Client} for the calls.
  */
 export async function connect(
   target?: ConnectTarget | undefined,
@@ -118,13 +119,14 @@ async function connected(
   const endpoints = new Endpoints(addresses, ports.random);
   const core = new ClientCore(keeping(ports, options), endpoints, coreOptions(options));
   const client = new Client(core);
+  const timeoutMs = options.timeoutMs ?? CONNECT_TIMEOUT_MS;
   try {
-    await core.connected(options.timeoutMs ?? CONNECT_TIMEOUT_MS, options.signal);
+    await core.connected(timeoutMs, options.signal);
   } catch (error) {
     await client.close();
     throw error;
   }
-  if (options.background) core.connectInBackground();
+  if (options.background) core.connectInBackground(timeoutMs);
   return client;
 }
 

@@ -197,11 +197,21 @@ export class ClientCore implements LeaseContext, OperatorContext {
 
   /**
    * Connects without a time limit. No caller receives an error that would have failed `connect()`,
-   * such as a wrong password, so it is logged and emitted as a process warning.
+   * such as a wrong password or no answer within `timeoutMs`, so it is logged and emitted as a
+   * process warning.
    */
-  connectInBackground(): void {
+  connectInBackground(timeoutMs: number): void {
+    const warn = (): void => {
+      if (this.closing.aborted) return;
+      const addresses = this.endpoints.addresses.join(', ');
+      const message = `none of ${addresses} was available within ${timeoutMs} ms; still trying`;
+      this.ports.log.warn({ event: 'connect_delayed' }, message);
+      warnProcess('RAFTD_CONNECT_DELAYED', message);
+    };
+    const cancelWarning = afterReading(this.ports.timers, timeoutMs, warn, { ref: false });
     const finish = (): void => {
       cancelWait();
+      cancelWarning();
       this.#onHandshakeRefused.delete(onRefused);
     };
     const onRefused = (error: RaftdError): void => {
