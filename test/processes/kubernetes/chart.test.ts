@@ -46,8 +46,17 @@ test('the chart passes helm lint, and its resources match the API schemas', asyn
 
 test('unknown values and other sizes are refused', async (context) => {
   const { render } = makeSite(context);
-  await expect(render('--set=replicas=4')).rejects.toThrow(/replicas/);
-  await expect(render('--set=backup.enable=true')).rejects.toThrow(/enable/);
+  for (const [value, field] of [
+    ['replicas=4', 'replicas'],
+    ['backup.enable=true', 'enable'],
+    ['backup.enabled=true,backup.interval=1hr', 'interval'],
+    ['backup.existingClaim=shared', 'backup.enabled'],
+    ['resources.limit.memory=4Gi', 'limit'],
+    ['storage.size=10GB', 'size'],
+  ]) {
+    // The message starts with the command, which also has the field's name.
+    await expect(render(`--set=${value}`)).rejects.toThrow(new RegExp(`Error: .*${field}`, 's'));
+  }
 });
 
 test('only an install may form a cluster, unless the values say otherwise', async (context) => {

@@ -4,7 +4,7 @@ app.kubernetes.io/name: {{ .Release.Name }}
 
 {{/* The namespace and labels of every resource. */}}
 {{- define "raftd.metadata" -}}
-namespace: {{ .Release.Namespace }}
+namespace: {{ toYaml .Release.Namespace }}
 labels:
   {{- include "raftd.selector" . | nindent 2 }}
 {{- end }}

@@ -1,5 +1,8 @@
 {{- $name := .Release.Name }}
 {{- $backup := .Values.backup -}}
+{{- if and $backup.existingClaim (not $backup.enabled) -}}
+{{- fail "backup.existingClaim has no effect without backup.enabled" -}}
+{{- end -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
