@@ -56,6 +56,10 @@ export class FuzzUsers {
       ...USERS.map((user) => change('user-add', user, { roles: [rng.pick(ROLES)] })),
       // The empty key allows nothing, but as a prefix it would allow everything.
       change('role-set-keys', 'r1', { permissions: [{ access: 'write', prefix: '', end: '' }] }),
+      // The second change takes `write` away again.
+      ...(['write', 'read'] as const).map((access) =>
+        change('role-set-keys', 'r2', { permissions: [{ access, prefix: 'ab', end: 'b' }] }),
+      ),
       change('auth-enable', ''),
     ];
     return [
