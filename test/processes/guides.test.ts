@@ -20,6 +20,7 @@ import { execute } from '../src/execute.js';
 import { followGuide } from '../src/guide.js';
 import { PATIENT, requireProgram } from '../src/index.js';
 import { freezeAndWake, LineWorker } from '../src/line-worker.js';
+import { blocksOf, docsPage } from '../src/page.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const INSTALLED = join(ROOT, 'test/processes/installed');
@@ -126,6 +127,10 @@ describe('the raftd package', () => {
     // The first run must work without a configuration.
     await expectGuide('docs/testing-your-app.md', project, 'mv jest.config.json mapped.json');
     await execute(project, 'npm', 'install', join(scratch, CLIENT));
+    const paths = JSON.parse(blocksOf(docsPage('testing-your-app'), 'json').at(-1));
+    const [client, guard] = Object.values(paths).map(([path]) => path.replace('*', 'memory'));
+    expect(read(project, client)).toContain('connect');
+    expect(read(project, guard)).toContain('createFence');
     const checks = join(INSTALLED, 'jest-checks.cjs');
     cpSync(checks, join(project, 'checks.test.js'));
     await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
