@@ -9,8 +9,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
-import { crc32 } from 'node:zlib';
+import { crc32, gzipSync } from 'node:zlib';
 import type { SnapshotPart } from '@raftd/client';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
 import { BackupError } from '../src/backups/backup-error.js';
