@@ -22,7 +22,7 @@ import {
 import type { MachineEntry } from '../../src/harnesses/machines/machine-rules.js';
 import { Rng } from '../../src/kernel/random.js';
 import { EtcdModel } from './etcd-model.js';
-import { FUZZED_LEASES, FuzzEtcd } from './fuzz-etcd.js';
+import { FUZZED_LEASES, FuzzEtcd } from '../../src/harnesses/machines/fuzz-etcd.js';
 
 const SETTINGS = {
   ...DEFAULT_SETTINGS,

@@ -11,6 +11,7 @@ import type {
   SessionId,
 } from '@raftd/coordinator';
 import type { Rng } from '../../kernel/random.js';
+import { FuzzEtcd } from './fuzz-etcd.js';
 
 const USERS = ['u1', 'u2', 'u3'] as const;
 const ROLES = ['r1', 'r2'] as const;
@@ -63,16 +64,19 @@ export class FuzzUsers {
       change('auth-enable', ''),
     ];
     return [
+      this.#log({ type: 'etcd-enable' }, undefined),
       this.#log({ type: 'lease-grant', lease: 'l1' as LeaseId, ttlMs: 2_000 }, undefined),
       ...USERS.map((user) => this.#log({ type: 'session-touch' }, { user, secret: undefined })),
       ...changes.map((one) => this.#log(one, ROOT)),
     ];
   }
 
-  /** Usually sends `command`. Otherwise changes a permission or repeats an earlier request. */
+  /** Usually sends `command`. Otherwise sends a permission change, an etcd call or a repeat. */
   next(command: ClientCommand): LoggedCommand {
     const rng = this.#rng;
     if (rng.percent(15)) return this.#log(this.#change(), rng.percent(85) ? ROOT : this.sender());
+    if (rng.percent(15))
+      return this.#log({ type: 'etcd-txn', txn: new FuzzEtcd(rng, 0).txn(60) }, this.sender());
     if (rng.percent(85)) return this.#log(command, this.sender());
     const reads = this.#sent.filter((one) => one.command.type.endsWith('txn'));
     const earlier = rng.pick(reads.length > 0 && rng.percent(60) ? reads : this.#sent);
@@ -120,7 +124,8 @@ export class FuzzUsers {
       [4, change('role-set-keys', role, range)],
       [2, change('role-unset-keys', role, range)],
       [6, change('auth-enable', '')],
-      [0.3, change('auth-disable', '')],
+      [3, change('auth-enable-root', rng.pick(['root', user]))],
+      [0.5, change('auth-disable', '')],
       [5, change('user-add', user, { roles: [role] })],
       [1, change('user-remove', user)],
       [6, change('user-grant', user, { roles: [role] })],

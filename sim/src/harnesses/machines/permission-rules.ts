@@ -126,6 +126,8 @@ export class PermissionRules {
     }
     for (const { key } of command.type === 'txn' ? command.compares : [])
       this.#require('A2', user, 'read', key);
+    for (const { start, end } of command.type === 'etcd-txn' ? command.txn.compares : [])
+      if (end === undefined || start < end) this.#require('A2', user, 'read', start);
     for (const { outcome, lease } of result.type === 'lease-renew' ? result.renewals : []) {
       if (outcome === 'renewed') this.#requireOwner(user, lease);
     }
@@ -223,6 +225,7 @@ class PermissionModel {
     if (action === 'role-unset-keys') return;
     if (action === 'auth-disable') this.isEnabled = false;
     else if (action === 'auth-enable') this.#enable(sender);
+    else if (action === 'auth-enable-root') this.isEnabled = true;
     else if (action === 'user-remove' || action === 'role-remove') {
       // Users, roles and prefixes never share a name in these runs.
       this.#facts = this.#facts.filter((fact) => !fact.includes(name));

@@ -177,10 +177,18 @@ export const PERMISSION_BUGS: readonly Mutant[] = [
     caughtBy: ['A1', 'A2'],
     by: ['permissions'],
   }),
+  mutant('P332', 'a', 'returns the previous value of an etcd write without the read permission', {
+    file: 'packages/coordinator/src/etcd/accesses.ts',
+    anchor: 'reads: operation.previous',
+    replacement: 'reads: false',
+    caughtBy: ['A2'],
+    by: ['permissions'],
+  }),
   mutant('P306', 'a', 'returns a cached value after the read permission was revoked', {
     file: 'packages/coordinator/src/auth/rules.ts',
     anchor: "rights.has('read', part.record.key)",
     replacement: 'true',
+    quickSeed: 30,
     caughtBy: ['A2'],
     by: ['permissions'],
   }),

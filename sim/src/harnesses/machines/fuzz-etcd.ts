@@ -10,10 +10,15 @@ import {
   type KeyRange,
   type LeaseId,
 } from '@raftd/coordinator';
-import type { Rng } from '../../src/kernel/random.js';
+import type { Rng } from '../../kernel/random.js';
 
 const KEYS = ['a', 'aa', 'ab', 'b', 'c', 'd', 'e'] as ByteString[];
-export const FUZZED_LEASES = [etcdLeaseId(1n), etcdLeaseId(-2n), 'native', 'http:1'] as LeaseId[];
+export const FUZZED_LEASES: readonly LeaseId[] = [
+  etcdLeaseId(1n),
+  etcdLeaseId(-2n),
+  'native' as LeaseId,
+  'http:1' as LeaseId,
+];
 
 /** Generates etcd API commands, mixed with raftd's own commands on the same keys and leases. */
 export class FuzzEtcd {
