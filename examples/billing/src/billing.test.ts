@@ -22,7 +22,7 @@ function memoryLedger(charges: Map<string, number>): Ledger {
   };
 }
 
-await test('missed nights are billed', () =>
+void test('missed nights are billed', () =>
   withTestCluster({ startTime }, async (cluster) => {
     const charges = new Map<string, number>();
     void billNightly(await cluster.connect(), memoryLedger(charges));
@@ -32,7 +32,7 @@ await test('missed nights are billed', () =>
     deepStrictEqual([...charges.keys()], expected);
   }));
 
-await test('a leader that freezes before a charge does not repeat it', () =>
+void test('a leader that freezes before a charge does not repeat it', () =>
   withTestCluster({ startTime }, async (cluster) => {
     const charges = new Map<string, number>();
     const ledger = memoryLedger(charges);
