@@ -5,7 +5,7 @@ import { createPool as createCallbackPool } from 'mysql2';
 import { createConnection, createPool, type Pool, type RowDataPacket } from 'mysql2/promise';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { A, B } from '../suites/fencing/guard.js';
-import { type Connection, insert, LOG } from '../suites/fencing/sql-adapter.js';
+import { type Connection, insert, LOG, pausedWrite } from '../suites/fencing/sql-adapter.js';
 import { testSqlContract } from '../suites/fencing/sql-contract.js';
 import { outcome, useServer } from '../suites/fencing/store-contract.js';
 
@@ -52,6 +52,21 @@ testSqlContract({
   lockWaits: MYSQLD
     ? 'SELECT DISTINCT requesting_thread_id FROM performance_schema.data_lock_waits'
     : "SELECT 1 FROM information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT'",
+});
+
+test('a write that waits for a newer token does not read the list of lock holders', async () => {
+  await createFence(pool).raise(A);
+  const resume = await pausedWrite(createFence(pool, { idleTimeoutMs: 0 }), B, 'of B');
+  await pool.query("SET GLOBAL log_output = 'TABLE', GLOBAL general_log = 1");
+  const sent = async (text) =>
+    (await values('SELECT CONVERT(argument USING utf8mb4) AS value FROM mysql.general_log')).filter(
+      (query) => query.includes(text),
+    );
+  const write = outcome(createFence(pool, { takeoverAfterMs: 100 }).write(A, insert('of A')));
+  await expect.poll(async () => (await sent('SHOW PROCESSLIST')).length).toBeGreaterThan(2);
+  await pool.query('SET GLOBAL general_log = 0');
+  expect([await resume(), await write]).toEqual(['ok', 'FENCED']);
+  expect(await sent('lock_waits')).toEqual([]);
 });
 
 test('a naive text column confuses lock names that our table keeps apart', async () => {

@@ -5,6 +5,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Connection, ConnectionOptions, Pool } from 'mysql2/promise';
 import type { Grant } from '../grant.js';
+import type { Maximum } from '../rule.js';
 import { hasCode } from '../sql/errors.js';
 import type { Session } from '../sql/libraries.js';
 import { BUSY_FACTOR, fenceBusy } from '../takeover.js';
@@ -133,10 +134,16 @@ async function endOlder(
     return [];
   };
   const table = `\`${waiter.database.replaceAll('`', '``')}\`.raftd_fence`;
+  const readOlder = async (): Promise<Maximum | undefined> => {
+    const found = await readMaximum(sessionOf(connection), grant.lock, '', table);
+    return found !== undefined && found.token < grant.token ? found : undefined;
+  };
+  // A needless search would keep MariaDB's list of transactions stale for other takeovers.
+  if ((await readOlder()) === undefined) return undefined;
   const holders = await holdersFor(connection, waiter.id, table).catch(note);
   // This read sees uncommitted tokens, so no holder found above can have a higher one.
-  const stored = await readMaximum(sessionOf(connection), grant.lock, '', table);
-  if (stored === undefined || stored.token >= grant.token) return undefined;
+  const stored = await readOlder();
+  if (stored === undefined) return undefined;
   for (const id of holders.filter((it) => !ended.has(it))) {
     await connection.query(`KILL CONNECTION ${id}`).then(() => ended.add(id), note);
   }
