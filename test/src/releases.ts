@@ -7,7 +7,8 @@ import { Checkout } from './checkout.js';
 import { requireProgram } from './require-program.js';
 
 export const FIRST_RELEASE = '5080b92fccb4be5b7e4477ea701c144062d2e375';
-export const LAST_RELEASE = '079fe8ab4804e160ed388ad74e09b7c88dcb1e45';
+export const SECOND_RELEASE = '079fe8ab4804e160ed388ad74e09b7c88dcb1e45';
+export const LAST_RELEASE = '57b43d8961005b939b78c99dd2e099d79894d76e';
 /** A time limit for a hook or test that may have to build a release. */
 export const BUILD_MS = 1_200_000;
 
