@@ -9,9 +9,11 @@ import type { ElectionSettings, HistoryLimits, Settings } from './types.js';
  * - 5: users and roles, and commands that name their sender.
  * - 6: the commands of the etcd and HTTP APIs.
  * - 7: removing a user disowns its leases, and large replies need not stay cached.
- * - 8: locks in two commands, and renewals of several clients in one entry.
+ * - 8: locks in two commands, early removal of unused elections, larger limits for the etcd API,
+ *   and permissions for key ranges and backups.
+ * - 9: a lease is told apart from earlier ones with its id, and a semaphore's permits can expire.
  */
-export const FEATURE_LEVEL = 8;
+export const FEATURE_LEVEL = 9;
 
 /**
  * The feature level (the version of the state machine's behavior) at which each feature becomes
