@@ -274,7 +274,7 @@ describe('stored history', () => {
 
 describe('a read of a revision on disk', () => {
   /** For each range, the revision at which each of its keys had last been written. */
-  function read(node: Node, ranges, meanwhile = () => undefined) {
+  function read(node: Node, ranges, meanwhile = () => undefined, queued = () => undefined) {
     const success = ranges.map((range) => ({ type: 'range', ...range }));
     const query = { type: 'etcd-read', txn: { type: 'txn', success, failure: [] } };
     let result: unknown;
@@ -289,6 +289,7 @@ describe('a read of a revision on disk', () => {
       return past;
     };
     expect(node.history.pastReads?.needs(query)).toBe(true);
+    queued();
     node.history.pastReads?.add({
       query,
       isWanted: () => true,
@@ -320,6 +321,18 @@ describe('a read of a revision on disk', () => {
     const small = new Node().apply(1, 45).snapshot().restart(45, { windowBytesMax: 500 });
     expect(read(small, ranges)).toBe('large');
   });
+
+  test.each([[[]], [[{ start: 'k0', end: 'k1', revision: 40 }]]])(
+    'does not use the scan of another range once its revision has left the history (with %j)',
+    (others) => {
+      const node = new Node().apply(1, 89);
+      const from = (start: string, end: string) => [{ start, end, revision: 7 }, ...others];
+      expect(read(node, from('k0', 'k1'))[0]).toEqual({ k0: 5 });
+      // The second read waits behind another, while the history moves on.
+      const waits = () => void node.apply(90, 90);
+      expect(read(node, from('k1', 'k2'), undefined, waits)[0]).toBe('compacted');
+    },
+  );
 
   test('of a narrow range does not fail because a wide one was large', () => {
     const node = new Node().apply(1, 45).snapshot().restart(45, { windowBytesMax: 500 });

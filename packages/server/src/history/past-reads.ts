@@ -110,14 +110,14 @@ export class PastReads {
 
   #begin(query: Query): Scan {
     // Include the ranges that are still in memory, because they may leave it during the scan.
-    const ranges = (query.type === 'etcd-read' ? pastRanges(query.txn) : []).filter(
-      ({ revision }) => revision + 1 >= this.#history.lowestRevision,
-    );
+    const asked = query.type === 'etcd-read' ? pastRanges(query.txn) : [];
+    const ranges = asked.filter(({ revision }) => revision + 1 >= this.#history.lowestRevision);
     const last = this.#last;
     const isCovered = (range: Range): boolean =>
       last?.undos.some((undo) => covers(undo.range, range)) === true;
+    // A scan answers by revision alone, so it must also cover the ranges that have left the history.
     // A narrower read may fit the limit although the last scan has outgrown it.
-    if (last !== undefined && last.bytes <= this.bytesMax && ranges.every(isCovered)) return last;
+    if (last !== undefined && last.bytes <= this.bytesMax && asked.every(isCovered)) return last;
     const undos = ranges.map((range) => ({ range, events: new Map<string, ChangeEvent>() }));
     return { undos, through: Math.min(...ranges.map(({ revision }) => revision)), bytes: 0 };
   }
