@@ -216,6 +216,32 @@ test.each([
   }),
 );
 
+test('the stored assignment survives its writer and an older worker, and ends with the last', () =>
+  withTestCluster({}, async (cluster) => {
+    const { start, settle } = fleet(cluster, 12);
+    const operator = await cluster.connect();
+    const plans = async () => {
+      const { records } = await operator.rangeAll({ prefix: 'shards/s/' });
+      return records.filter(({ keyText }) => keyText.endsWith('/'));
+    };
+    const workers = [await start('a'), await start('b'), await start('c')];
+    await settle();
+    const older = await operator.group('shards/s').join({ metadata: { count: 12, ranks: true } });
+    await cluster.advance(1_000);
+    expect(await plans()).toMatchObject([{ keyText: 'shards/s/', lease: undefined }]);
+    await older.leave();
+    await settle();
+    const [{ lease }] = await plans();
+    const { records } = await operator.rangeAll({ prefix: 'shards/s/' });
+    const writer = records.find((one) => one.lease === lease && !one.keyText.endsWith('/'));
+    const [first] = workers.splice('abc'.indexOf(writer.keyText.at(-1)), 1);
+    cluster.freeze(first.client);
+    expect(await settle(2 * TTL_MS)).toEqual({ sizes: [6, 6], moves: 4 });
+    for (const { client } of workers) cluster.freeze(client);
+    await cluster.advance(2 * TTL_MS);
+    expect((await operator.rangeAll({ prefix: 'shards/' })).records).toEqual([]);
+  }));
+
 test('a worker whose lease allows no more campaigns continues on a new lease', () =>
   withTestCluster({ nodes: 1 }, async (cluster) => {
     const { start, settle, owners } = fleet(cluster, 2);

@@ -38,15 +38,30 @@ interface Task {
   readonly onError: ShardOptions['onError'];
 }
 
-/** The value of a member's key. Workers of older versions do not set `ranks`. */
+/** The value of a member's key. Workers of older versions set only some of the fields. */
 interface WorkerInfo {
   readonly count: number;
   /** Whether the worker gives out the extra shards of an uneven division by `rankOf`. */
   readonly ranks?: boolean;
+  /** Whether the worker knows the key `LEASED_PLAN`. */
+  readonly leasesPlan?: boolean;
+}
+
+/** The running workers, and the features that all of them have. */
+interface Workers {
+  readonly workers: readonly number[];
+  readonly isRanked: boolean;
+  readonly isLeased: boolean;
 }
 
 /** A worker that is stopping moves its key from `ID` to `ID` plus this suffix. */
 const LEAVING = '/leaving';
+/**
+ * The assignment is stored under the lease of the worker that wrote it, so that it ends with the
+ * last worker. Older workers keep it for good under the group's prefix with nothing appended, and
+ * would take that key for a member's if it had a lease. Neither key can collide with a member's.
+ */
+const LEASED_PLAN = '/plan/';
 /** After a callback has worked this long, its next failure is retried after the shortest delay. */
 const RECOVERED_MS = 60_000;
 
@@ -66,8 +81,9 @@ export async function shards(
   checkInteger('count', count, 1, COUNT_MAX);
   const task = { name, count, body, onError, work: { stuckAfterMs, onStuck, exitAfterMs } };
   const group = host.client.group(`shards/${checkName('name', name)}`);
+  const metadata = { count, ranks: true, leasesPlan: true };
   while (options.signal?.aborted !== true) {
-    await group.run({ ...join, metadata: { count, ranks: true } }, (membership, signal) =>
+    await group.run({ ...join, metadata }, (membership, signal) =>
       new ShardWorker(host, task, membership).run(signal),
     );
   }
@@ -86,6 +102,8 @@ class ShardWorker {
   readonly #running = new Set<Promise<void>>();
   readonly #end = new AbortController();
   readonly #errors: unknown[] = [];
+  /** The last stored assignment, for when it ends with the lease of another worker. */
+  #lastPlan: string | undefined;
 
   constructor(host: RecipeHost, task: Task, membership: Membership) {
     this.#host = host;
@@ -129,9 +147,9 @@ class ShardWorker {
   async #follow(signal: AbortSignal): Promise<void> {
     try {
       for await (const records of this.#host.client.observe({ prefix: this.#prefix }, { signal })) {
-        const { workers, isRanked } = this.#workersIn(records);
-        if (signal.aborted || !workers.includes(this.#membership.joinedAt)) return;
-        this.#assign(this.#plan(records, workers, isRanked));
+        const running = this.#workersIn(records);
+        if (signal.aborted || !running.workers.includes(this.#membership.joinedAt)) return;
+        this.#assign(this.#plan(records, running));
       }
     } catch (error) {
       if (!signal.aborted) throw error;
@@ -142,7 +160,7 @@ class ShardWorker {
    * Returns the revisions at which the workers joined, which serve as their ids. Throws if this
    * worker's shard count differs from that of the oldest worker, or of one that is still stopping.
    */
-  #workersIn(records: readonly KeyValue[]): { workers: readonly number[]; isRanked: boolean } {
+  #workersIn(records: readonly KeyValue[]): Workers {
     const { name, count } = this.#task;
     const members = records
       .filter((record) => isMember(this.#prefix, record))
@@ -166,24 +184,22 @@ class ShardWorker {
       .sort((one, other) => one.rank - other.rank);
     // All workers must compute the same assignment, so one older worker turns the ranking off.
     const isRanked = ranked.every(({ ranks }) => ranks === true);
-    return { workers: ranked.map(({ joinedAt }) => joinedAt), isRanked };
+    const isLeased = ranked.every(({ leasesPlan }) => leasesPlan === true);
+    return { workers: ranked.map(({ joinedAt }) => joinedAt), isRanked, isLeased };
   }
 
   /**
    * Computes the shard assignment and stores it as the starting point for the next rebalance. If
    * the write fails, that rebalance may move more shards than necessary.
    */
-  #plan(
-    records: readonly KeyValue[],
-    workers: readonly number[],
-    isRanked: boolean,
-  ): readonly number[] {
+  #plan(records: readonly KeyValue[], { workers, isRanked, isLeased }: Workers): readonly number[] {
     const { client, ports } = this.#host;
-    // The assignment's key is the group's prefix with nothing appended, so it cannot collide with a
-    // member's key.
-    const key = this.#prefix;
+    const [leased, kept] = [this.#prefix + LEASED_PLAN, this.#prefix];
+    const [key, other] = isLeased ? [leased, kept] : [kept, leased];
     const stored = records.find(({ keyText }) => keyText === key);
-    const previous = stored?.valueText.split(',').map(Number) ?? [];
+    const found = stored ?? records.find(({ keyText }) => keyText === other);
+    this.#lastPlan = found?.valueText ?? this.#lastPlan;
+    const previous = this.#lastPlan?.split(',').map(Number) ?? [];
     const owners = rebalance(previous, workers, this.#task.count, isRanked);
     const value = owners.join(',');
     if (value === stored?.valueText) return owners;
@@ -191,7 +207,10 @@ class ShardWorker {
     client
       .txn({
         compare: [{ key, target: 'mod-revision', operator: '=', operand }],
-        then: [{ type: 'put', key, value }],
+        then: [
+          { type: 'put', key, value, ...(isLeased && { lease: this.#membership.lease }) },
+          { type: 'delete', key: other },
+        ],
       })
       .catch((err: unknown) =>
         ports.log.warn({ event: 'shard_plan_failed', err }, 'could not store the shard assignment'),
