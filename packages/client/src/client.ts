@@ -332,7 +332,7 @@ export class Client {
     this.#core.keepAlive.loseBefore(lease);
     // Revoke the lease as another client would, not as its holder. The cluster then delays the next
     // holder, because work under this lease may still be running.
-    return revokeLease(this.#core, lease, options, 'anybody');
+    return revokeLease(this.#core, { id: lease }, options, 'anybody');
   }
 
   /** Reads a lease. Resolves with undefined if it does not exist. */

@@ -12,9 +12,9 @@ let client: Client;
 let permits: number;
 let configured: ClientCommand[];
 
-beforeEach(async () => {
+async function start(featureLevel?: number): Promise<void> {
   world = new World();
-  cluster = new FakeCluster(world);
+  cluster = new FakeCluster(world, 3, featureLevel);
   client = await cluster.connect({ to: [1] });
   permits = 0;
   configured = [];
@@ -31,14 +31,18 @@ beforeEach(async () => {
     }
     if (request.type !== 'command') return usual();
     const { command } = request.logged;
+    if (command.type === 'semaphore-configure' && featureLevel === undefined)
+      configured.push(command);
     if (command.type !== 'election-configure') return usual();
     configured.push(command);
     permits = command.permits ?? permits;
     return { type: 'command', result: { type: 'done' } };
   };
-});
+}
 
-describe('a semaphore', () => {
+describe('a semaphore below feature level 9', () => {
+  beforeEach(() => start(8));
+
   it('configures its permits once, then requests shared grants', async () => {
     const semaphore = client.semaphore('e', { permits: 2 });
     const first = watchOutcome(semaphore.acquire());
@@ -64,6 +68,67 @@ describe('a semaphore', () => {
     }
     expect(configured).toEqual([]);
   });
+});
+
+describe('a semaphore that was unused for a day', () => {
+  beforeEach(() => start());
+
+  const elections = () => [...cluster.state.machine.state.elections.values()].map((e) => e.name);
+  const idle = async () => {
+    await world.advance(86_400_000);
+    cluster.state.expire();
+  };
+  const use = async (semaphore) => {
+    const running = watchOutcome(semaphore.run(() => 'done'));
+    await world.advance(500);
+    expect(valueOf(running)).toBe('done');
+  };
+  const byOperator = (permits: number) =>
+    cluster.state.execute({ type: 'election-configure', election: 'e', permits });
+  const holders = async (semaphore, options = {}) => {
+    const all = [1, 2, 3, 4, 5].map(() => watchOutcome(semaphore.acquire(options)));
+    await world.advance(1_000);
+    return all.filter(({ now }) => now.state === 'resolved').length;
+  };
+
+  it.each([false, true])(
+    'is removed, and a kept handle keeps its limit (onLease: %s)',
+    async (shares) => {
+      const semaphore = client.semaphore('e', { permits: 2 });
+      await use(semaphore);
+      await idle();
+      expect(elections()).toEqual([]);
+      const leasing = watchOutcome(client.lease());
+      await world.advance(500);
+      expect(await holders(semaphore, shares ? { onLease: valueOf(leasing) } : {})).toBe(2);
+    },
+  );
+
+  it.each([
+    ['before', 3],
+    ['after', 3],
+    ['after', 0],
+  ])('follows an operator who set the permits %s its first use, to %i', async (when, permits) => {
+    const semaphore = client.semaphore('e', { permits: when === 'before' ? permits : 2 });
+    if (when === 'before') byOperator(permits);
+    await use(semaphore);
+    if (when === 'after') byOperator(permits);
+    if (permits > 0) await idle();
+    expect(elections()).toEqual(['e']);
+    expect(await holders(semaphore)).toBe(permits || 5);
+  });
+
+  it('stays if a client without the option relies on the stored permits', async () => {
+    await use(client.semaphore('e', { permits: 2 }));
+    await use(client.semaphore('e'));
+    await use(client.semaphore('e', { permits: 2 }));
+    await idle();
+    expect(await holders(client.semaphore('e'))).toBe(2);
+  });
+});
+
+describe('a semaphore', () => {
+  beforeEach(() => start());
 
   it('rejects zero permits and a negative priority locally', async () => {
     for (const none of [0, 1.5, -1]) {

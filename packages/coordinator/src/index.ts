@@ -24,6 +24,7 @@ export type {
   DeleteRangeOperation,
   GetOperation,
   Guard,
+  LeaseInstance,
   LoggedCommand,
   Operation,
   PutOperation,

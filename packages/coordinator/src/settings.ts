@@ -36,6 +36,8 @@ export const DISOWN_FROM_LEVEL = 7;
 export const LARGE_REPLIES_FROM_LEVEL = 7;
 export const ACQUIRE_FROM_LEVEL = 8;
 export const EARLY_REMOVAL_FROM_LEVEL = 8;
+export const LEASE_INSTANCES_FROM_LEVEL = 9;
+export const SEMAPHORES_FROM_LEVEL = 9;
 
 /** A larger reply need not stay cached. Changing this requires a new feature level. */
 export const LARGE_REPLY_BYTES = 4_096;
@@ -99,7 +101,7 @@ export const PREFIXES_PER_ELECTION_MAX = 100;
  */
 export const PRIORITY_MAX = 1_000_000;
 
-/** An election with no holder, candidate, pause or settings is removed after this time. */
+/** An election that is not in use (see `isInUse`) is removed after this time. */
 export const ELECTION_VACANT_MS: number = 24 * 60 * 60 * 1000;
 
 /**

@@ -39,6 +39,7 @@ import type { ChangeHistory } from './etcd/types.js';
 import { Cursors } from './keys/cursors.js';
 import { onDelete, onDeleteRange, onPut } from './keys/kv.js';
 import { onTxn } from './keys/txn.js';
+import { replacedLeases } from './leases/instances.js';
 import { isRepeatableRead } from './leases/large-replies.js';
 import {
   onExpireLeases,
@@ -439,6 +440,8 @@ export class Coordinator {
     command: Exclude<ClientCommand, { type: 'lease-renew' | 'session-close' }>,
   ): CommandResult {
     const state = this.#state;
+    const [ended] = replacedLeases(state, command);
+    if (ended !== undefined) return refused({ code: 'LEASE_NOT_FOUND', lease: ended });
     const act = audited(state, stamp, command);
     const atWallMs = entry.timeMs + state.wallOffsetMs;
     entry.audited = act && { ...act, user: entry.user, atWallMs };
@@ -490,6 +493,7 @@ export class Coordinator {
       case 'election-bind':
         return onBind(state, entry, settings, command);
       case 'election-configure':
+      case 'semaphore-configure':
         return onConfigure(state, entry, settings, command);
       case 'auth-change':
         return onAuthChange(state, entry, command);

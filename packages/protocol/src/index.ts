@@ -40,6 +40,7 @@ export type {
   KeyRecord,
   LeaderRecord,
   LeaseId,
+  LeaseInstance,
   LeaseRecord,
   LiveGrant,
   LoggedCommand,

@@ -70,6 +70,15 @@ export const stamp = as<Stamp>(
   fc.record({ session: name, openedAtMs: natural, sequence: positive, mark: natural }),
 );
 
+const campaignTerms = {
+  election: name,
+  lease: name,
+  candidate: name,
+  metadata: bytes,
+  campaignId: name,
+  ...campaignOptions,
+};
+
 export const clientCommand = as<ClientCommand>(
   fc.oneof(
     variant('put', { key, value: bytes, lease: option(name), guards }),
@@ -85,25 +94,16 @@ export const clientCommand = as<ClientCommand>(
     variant('lease-grant', { lease: name, ttlMs: positive, graceMs: positive }),
     variant('lease-renew', { renewals: few(fc.record({ lease: name, attempt: positive })) }),
     variant('lease-revoke', { lease: name }),
-    variant('campaign', {
-      election: name,
-      lease: name,
-      candidate: name,
-      metadata: bytes,
-      campaignId: name,
-      ...campaignOptions,
-    }),
-    variant('withdraw', { election: name, lease: name, campaignId: name }),
+    variant('campaign', campaignTerms),
+    variant('campaign', { ...campaignTerms, permits: positive }),
     variant('acquire', {
-      election: name,
-      lease: name,
-      candidate: name,
-      metadata: bytes,
-      campaignId: name,
+      ...campaignTerms,
       ttlMs: positive,
       graceMs: option(positive),
-      ...campaignOptions,
+      permits: positive,
     }),
+    variant('withdraw', { election: name, lease: name, campaignId: name }),
+    variant('acquire', { ...campaignTerms, ttlMs: positive, graceMs: option(positive) }),
     variant('release', {
       election: name,
       lease: name,
@@ -132,6 +132,11 @@ export const clientCommand = as<ClientCommand>(
       election: name,
       permits: option(natural),
       lockDelayMs: option(natural),
+    }),
+    variant('semaphore-configure', { election: name, permits: positive }),
+    variant('lease-revoke', {
+      lease: name,
+      instances: few(fc.record({ lease: name, instance: name })),
     }),
     authChange,
     variant('session-touch'),
@@ -165,6 +170,9 @@ export const systemCommand = as<SystemCommand>(
     variant('initialize', { tokenBase: token, settings, featureLevel: natural }),
     variant('expire-leases', { leases: few(fc.record({ lease: name, renewals: natural })) }),
     variant('shorten-leases', { leases: few(fc.record({ lease: name, renewals: natural })) }),
+    variant('shorten-leases', {
+      leases: few(fc.record({ lease: name, renewals: natural, instance: name })),
+    }),
     variant('expire-sessions', {
       sessions: few(fc.record({ session: name, touchedAtMs: natural })),
     }),
@@ -468,6 +476,7 @@ const snapshotRecord = fc.oneof(
         ending: flag,
         user: name,
         graceMs: natural,
+        instance: name,
       },
       { requiredKeys: ['id', 'ttlMs', 'owner', 'expiresAtMs', 'renewals', 'attempt', 'ending'] },
     ),

@@ -36,6 +36,11 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: [TEST, 'lost-replies.test.ts', 'grace-faults.test.ts', 'random-damage.test.ts'],
     environment: { RAFTD_SEEDS: '10', RAFTD_HARMS: '100' },
   },
+  names: {
+    about: 'a million new names of each kind leave the state at its starting size',
+    args: [TEST, 'packages/client/test/new-names.test.ts'],
+    environment: { RAFTD_NAMES: '1000000' },
+  },
   kills: {
     about: '200 kills of real nodes during snapshots and membership changes',
     args: [TEST, 'test/processes/kills.test.ts'],

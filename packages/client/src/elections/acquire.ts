@@ -1,31 +1,55 @@
-import type { CampaignId, CampaignState, ClientCommand, Revision } from '@raftd/protocol';
-import type { Answer } from '../calls/call.js';
-import { controlCommand } from '../calls/caller.js';
+import type { ClientCommand, Stamp } from '@raftd/protocol';
+import type { Answer, SubmitOptions } from '../calls/call.js';
+import { command as sendCommand, controlCommand } from '../calls/caller.js';
 import type { LeaseContext } from '../contexts.js';
 import { LeaseLostError, mayHaveHappened, mismatch, RaftdError } from '../errors.js';
 import { holdLease } from '../leases/grant-lease.js';
-import { type HeldLease, warnIfShort } from '../leases/held-lease.js';
-import { isUnsupported, type RequestId } from '../leases/lease-commands.js';
+import { warnIfShort } from '../leases/held-lease.js';
+import { isGone, isUnsupported, revoke } from '../leases/lease-commands.js';
 import { serverOf, traced, type TracedOperation } from '../tracing.js';
+import { type CampaignStatus, Claim, type Claimed } from './claim.js';
 
 type AcquireCommand = Extract<ClientCommand, { readonly type: 'acquire' }>;
 
-export interface CampaignStatus {
-  readonly revision: Revision;
-  readonly state: CampaignState;
-}
-
-export interface Acquired {
-  readonly lease: HeldLease;
-  readonly campaignId: CampaignId;
-  /** Undefined if the command was applied, but the cluster no longer has its reply. */
-  readonly status: CampaignStatus | undefined;
-}
+/** Identifies one command of a session. */
+type RequestId = Pick<Stamp, 'session' | 'sequence'>;
 
 interface AcquireOptions {
   readonly signal: AbortSignal;
-  /** Called if the call fails although the command was applied, or may still be. */
-  readonly undo: (request: RequestId) => void;
+  /** Must end the claim. Called if the call fails although the command was, or may be, applied. */
+  readonly undo: (claim: Claim) => void;
+}
+
+/** A campaign and its lease, which `acquire` creates and `release` ends. */
+class AcquiredClaim extends Claim {
+  status: CampaignStatus | undefined;
+  /** The `acquire` command, if it may still be on its way. */
+  cancels: RequestId | undefined;
+
+  start(): Promise<CampaignStatus | undefined> {
+    const { status } = this;
+    this.status = undefined;
+    return Promise.resolve(status);
+  }
+
+  protected async withdraw(options: SubmitOptions): Promise<void> {
+    const { election, lease, campaignId } = this.name;
+    const { cancels } = this;
+    const asked = controlCommand({ type: 'release', election, lease, campaignId, cancels });
+    try {
+      await sendCommand(this.core.requests, 'withdraw', asked, options);
+    } catch (error) {
+      // A cluster that lacks this command cannot have applied the `acquire` either.
+      if (!isGone(error) && !(cancels !== undefined && isUnsupported(error))) throw error;
+    }
+  }
+
+  protected cleanUp(withdrawal: Promise<unknown>): Promise<unknown> {
+    return withdrawal.catch(async (error: unknown) => {
+      await revoke(this.core, { id: this.name.lease });
+      throw error;
+    });
+  }
 }
 
 /** How long a client uses the older commands after a cluster refused `acquire`. */
@@ -44,7 +68,7 @@ export function acquire(
   core: LeaseContext,
   command: AcquireCommand,
   options: AcquireOptions,
-): Promise<Acquired | undefined> {
+): Promise<Claimed | undefined> {
   const describe = (): TracedOperation => ({
     operation: command.type,
     ...serverOf(core.connection()?.address),
@@ -60,12 +84,14 @@ function send(
   core: LeaseContext,
   command: AcquireCommand,
   { signal, undo }: AcquireOptions,
-): Promise<Acquired | undefined> {
+): Promise<Claimed | undefined> {
   return new Promise((resolve, reject) => {
+    const claim = new AcquiredClaim(core, command);
     let hasStarted = false;
     const undoIfSent = (): void => {
       if (!hasStarted || call.session === undefined || call.uncertainAttempts === 0) return;
-      undo({ session: call.session.id, sequence: call.sequence });
+      claim.cancels = { session: call.session.id, sequence: call.sequence };
+      undo(claim);
     };
     const onApplied = (status: CampaignStatus | undefined): void => {
       const lease = holdLease(core, command, call);
@@ -73,9 +99,9 @@ function send(
         undoIfSent();
         return reject(new LeaseLostError(command.lease, 'expired'));
       }
-      lease.isAcquired = true;
+      claim.status = status;
       warnIfShort(lease.ttlMs, core.ports.log);
-      resolve({ lease, campaignId: command.campaignId, status });
+      resolve({ lease, claim });
     };
     const onError = (error: unknown): void => {
       const isOwn = error instanceof RaftdError && error !== signal.reason;

@@ -9,21 +9,16 @@ import { checkGrace } from '../leases/grace.js';
 import { grantLease } from '../leases/grant-lease.js';
 import { type HealthOptions, keepHealthy, untilHealthy } from '../leases/health.js';
 import { LeaseShare } from '../leases/held-lease.js';
-import {
-  afterRelease,
-  afterWithdrawal,
-  endCampaign,
-  release,
-  type RequestId,
-} from '../leases/lease-commands.js';
 import { heldLeaseOf, type Lease, TTL_DEFAULT_MS } from '../leases/lease.js';
 import type { WaitingCampaign } from '../metrics.js';
 import { traced, type TracedOperation } from '../tracing.js';
 import { pause, whenAborted } from '../waiting.js';
-import { acquire, type Acquired, mayAcquire } from './acquire.js';
+import { acquire, mayAcquire } from './acquire.js';
 import { Candidacy, type CandidacyFacts } from './candidacy.js';
+import type { CampaignCommand, Claim, Claimed } from './claim.js';
 import type { Grant, SuspectPolicy } from './grant.js';
 import { encodeMetadata, type Metadata } from './metadata.js';
+import { SeparateClaim, SharedLeaseClaim } from './separate-claim.js';
 
 export interface CampaignOptions extends HealthOptions {
   /** A display name, which need not be unique. Default: the client's `label`. */
@@ -77,11 +72,13 @@ export interface CampaignOptions extends HealthOptions {
 }
 
 /**
- * Internal options. `shared` requests a read lock. `reclaims` is a leadership that the client gave
- * up locally, for example after a pause, and that `run()` now asks the cluster to give back.
+ * Internal options. `shared` requests a read lock, or one of a semaphore's `permits`. `reclaims` is a
+ * leadership that the client gave up locally, for example after a pause, and that `run()` now asks
+ * the cluster to give back.
  */
 export interface GrantOptions extends CampaignOptions {
   readonly shared?: boolean | undefined;
+  readonly permits?: number | undefined;
   readonly reclaims?: Grant | undefined;
 }
 
@@ -120,16 +117,14 @@ export function campaign(
   });
 }
 
-/** Sends the command that withdraws one attempt. */
-type Withdrawal = () => Promise<unknown>;
-
 /** One wait for an election, across all its attempts. Nothing refers to it after the win. */
 class Campaign {
   readonly #core: LeaseContext;
   readonly #options: GrantOptions;
   readonly #who: Omit<CandidacyFacts, 'campaignId'>;
   /** Read once, because the caller may reuse its options object for another campaign. */
-  readonly #given: Pick<GrantOptions, 'onLease' | 'graceMs' | 'onQueued'>;
+  readonly #given: Pick<GrantOptions, 'onLease' | 'graceMs' | 'onQueued' | 'permits' | 'reclaims'> &
+    Pick<CampaignCommand, 'shared' | 'priority'>;
   readonly #ttlMs: number;
   readonly #stop: WaitLimit;
   readonly #waiting: WaitingCampaign;
@@ -137,7 +132,7 @@ class Campaign {
    * Withdrawals that the cluster has not confirmed. Each value is the pending request, or undefined
    * if the request failed.
    */
-  readonly #unconfirmed = new Map<Withdrawal, Promise<void> | undefined>();
+  readonly #unconfirmed = new Map<Claim, Promise<void> | undefined>();
   /** Whether this campaign has ever been queued. */
   #wasQueued = false;
   /** Whether the current attempt is still waiting for its first reply. */
@@ -146,12 +141,12 @@ class Campaign {
   constructor(core: LeaseContext, election: string, options: GrantOptions) {
     const { onLease, graceMs, onQueued, ttlMs = onLease?.ttlMs ?? TTL_DEFAULT_MS } = options;
     const { candidate = core.options.label, onSuspect = 'pause' } = options;
-    const { shared = false, priority = 0, reclaims, calmMs = ttlMs } = options;
+    const { shared = false, priority = 0, permits, reclaims, calmMs = ttlMs } = options;
     const metadata = encodeMetadata(options.metadata);
     this.#core = core;
     this.#options = options;
-    this.#who = { election, candidate, metadata, shared, priority, onSuspect, calmMs, reclaims };
-    this.#given = { onLease, graceMs, onQueued };
+    this.#who = { election, candidate, metadata, onSuspect, calmMs };
+    this.#given = { onLease, graceMs, onQueued, shared, priority, permits, reclaims };
     this.#ttlMs = ttlMs;
     this.#stop = sharedWaitLimit(core, election, options);
     this.#waiting = core.metrics.wait({ election, candidate });
@@ -203,18 +198,15 @@ class Campaign {
    */
   async #attempt(): Promise<Grant> {
     const core = this.#core;
-    const { onLease, graceMs } = this.#given;
+    const { onLease } = this.#given;
     const { signal } = this.#stop;
     this.#waiting.place = undefined;
     this.#isUnanswered = true;
     onLease?.signal.throwIfAborted();
-    const isPlain = onLease === undefined && this.#who.reclaims === undefined;
+    const isPlain = onLease === undefined && this.#given.reclaims === undefined;
     const acquired = isPlain && mayAcquire(core) ? await this.#acquire() : undefined;
-    const lease =
-      onLease === undefined
-        ? (acquired?.lease ?? (await grantLease(core, { ttlMs: this.#ttlMs, graceMs, signal })))
-        : new LeaseShare(core.ports, heldLeaseOf(core, onLease));
-    const campaignId = acquired?.campaignId ?? (core.ports.randomId() as CampaignId);
+    const claimed = acquired ?? (await this.#claimSeparately());
+    const { campaignId } = claimed.claim.name;
     let reported: number | undefined;
     const onQueued = (position?: number): void => {
       this.#wasQueued = true;
@@ -229,72 +221,72 @@ class Campaign {
         candidacy.fail(error);
       }
     };
-    const candidacy = new Candidacy(core, { campaignId, ...this.#who }, lease, onQueued);
+    const candidacy = new Candidacy(core, { campaignId, ...this.#who }, claimed, onQueued);
     const unlisten = whenAborted(signal, () => candidacy.fail(signal.reason));
-    if (acquired === undefined) void candidacy.start(signal);
-    else candidacy.adopt(acquired.status, signal);
+    void candidacy.start(signal);
     try {
       return await candidacy.outcome;
     } catch (error) {
-      lease.lose('resigned');
-      const name = { election: this.#who.election, lease: lease.id, campaignId };
-      // Withdraw before revoking the lease, because a withdrawal also cancels a campaign request
-      // that has not reached the cluster yet.
-      const withdrawal = this.#withdraw(() => endCampaign(core, lease, name));
-      core.background(afterWithdrawal(core, lease, name, withdrawal));
+      claimed.lease.lose('resigned');
+      this.#end(claimed.claim);
       throw error;
     } finally {
       unlisten();
     }
   }
 
-  #acquire(): Promise<Acquired | undefined> {
+  #acquire(): Promise<Claimed | undefined> {
     const core = this.#core;
-    const { election, candidate, metadata, shared, priority } = this.#who;
-    const lease = core.ports.randomId() as LeaseId;
-    const campaignId = core.ports.randomId() as CampaignId;
-    const [ttlMs, graceMs] = [this.#ttlMs, this.#given.graceMs];
-    const name = { election, lease, campaignId };
-    const undo = (request: RequestId): void => {
-      const withdrawal = this.#withdraw(() => release(core, name, request));
-      core.background(afterRelease(core, lease, withdrawal));
-    };
+    const { election, candidate, metadata } = this.#who;
+    const { graceMs, shared, priority, permits } = this.#given;
     return acquire(
       core,
       // Every field is listed, because object spread is slow on Node.js 20.
       {
         type: 'acquire',
         election,
-        lease,
-        campaignId,
-        ttlMs,
+        lease: core.ports.randomId() as LeaseId,
+        campaignId: core.ports.randomId() as CampaignId,
+        ttlMs: this.#ttlMs,
         graceMs,
         candidate,
         metadata,
         shared,
         priority,
+        permits,
       },
-      { signal: this.#stop.signal, undo },
+      { signal: this.#stop.signal, undo: (claim) => this.#end(claim) },
     );
   }
 
-  #withdraw(send: Withdrawal): Promise<void> {
-    const withdrawal = send().then(
-      () => void this.#unconfirmed.delete(send),
-      (error: unknown) => {
-        this.#unconfirmed.set(send, undefined);
-        throw error;
-      },
+  async #claimSeparately(): Promise<Claimed> {
+    const core = this.#core;
+    const { election, candidate, metadata } = this.#who;
+    const { onLease, graceMs, shared, priority, permits, reclaims } = this.#given;
+    const lease =
+      onLease === undefined
+        ? await grantLease(core, { ttlMs: this.#ttlMs, graceMs, signal: this.#stop.signal })
+        : new LeaseShare(core.ports, heldLeaseOf(core, onLease));
+    const name = { election, lease: lease.id, campaignId: core.ports.randomId() as CampaignId };
+    const terms = { candidate, metadata, shared, priority, permits };
+    const Kind = onLease === undefined ? SeparateClaim : SharedLeaseClaim;
+    const claim = new Kind(core, lease, { type: 'campaign', ...name, ...terms }, reclaims);
+    return { claim, lease };
+  }
+
+  #end(claim: Claim): void {
+    const ending = claim.end().then(
+      () => void this.#unconfirmed.delete(claim),
+      () => void this.#unconfirmed.set(claim, undefined),
     );
-    this.#unconfirmed.set(send, withdrawal);
-    return withdrawal;
+    this.#unconfirmed.set(claim, ending);
   }
 
   /** The error after the timeout: UNAVAILABLE if no Raft leader answered, otherwise TIMEOUT. */
   async #notGranted(): Promise<RaftdError> {
     const { late } = this.#stop;
-    const withdrawals = [...this.#unconfirmed].map(([send, sent]) => sent ?? this.#withdraw(send));
-    await Promise.allSettled(withdrawals);
+    for (const [claim, ending] of this.#unconfirmed) if (ending === undefined) this.#end(claim);
+    await Promise.allSettled(this.#unconfirmed.values());
     const isWithdrawn = this.#unconfirmed.size === 0;
     const end = isWithdrawn
       ? 'the request was withdrawn'

@@ -8,13 +8,13 @@ import type {
   Revision,
 } from '@raftd/protocol';
 import { backOffMs, type BackOffOptions } from '../calls/back-off.js';
-import { command, controlCommand, query } from '../calls/caller.js';
+import { query } from '../calls/caller.js';
 import type { LeaseContext } from '../contexts.js';
-import { type LossReason, mayHaveHappened, RaftdError } from '../errors.js';
+import { type LossReason, RaftdError } from '../errors.js';
 import type { HeldLease } from '../leases/held-lease.js';
 import type { Cancel } from '../ports.js';
 import { WatchStream } from '../watches/watch-stream.js';
-import type { CampaignStatus } from './acquire.js';
+import type { Claim, Claimed } from './claim.js';
 import { Grant, type SuspectPolicy } from './grant.js';
 
 export interface CandidacyFacts {
@@ -22,15 +22,8 @@ export interface CandidacyFacts {
   readonly candidate: string;
   readonly campaignId: CampaignId;
   readonly metadata: Uint8Array;
-  readonly shared: boolean;
-  readonly priority: number;
   readonly onSuspect: SuspectPolicy;
   readonly calmMs: number;
-  /**
-   * A lost leadership or lock that this campaign tries to regain. It is set only after the work
-   * that ran under it has stopped.
-   */
-  readonly reclaims: Grant | undefined;
 }
 
 /**
@@ -56,6 +49,7 @@ export class Candidacy {
   readonly #core: LeaseContext;
   readonly #facts: CandidacyFacts;
   readonly #lease: HeldLease;
+  readonly #claim: Claim;
   /** Cleared once the campaign is granted, to free the state that was needed only for waiting. */
   #onQueued: OnQueued | undefined;
   #unlisten: Cancel | undefined;
@@ -73,7 +67,9 @@ export class Candidacy {
   #grant: Grant | undefined;
   #over = false;
 
-  constructor(core: LeaseContext, facts: CandidacyFacts, lease: HeldLease, onQueued: OnQueued) {
+  constructor(core: LeaseContext, facts: CandidacyFacts, claimed: Claimed, onQueued: OnQueued) {
+    const { lease, claim } = claimed;
+    this.#claim = claim;
     this.#core = core;
     this.#facts = facts;
     this.#lease = lease;
@@ -84,51 +80,15 @@ export class Candidacy {
     });
   }
 
-  /** Continues a campaign that the `acquire` command has started, in place of `start`. */
-  adopt(status: CampaignStatus | undefined, signal: AbortSignal): void {
-    if (signal.aborted) this.fail(signal.reason);
-    else if (this.#lease.lost !== undefined) this.#onLeaseLost(this.#lease.lost);
-    else if (status === undefined) this.#ask();
-    else this.#onState(status.state, status.revision);
-  }
-
   async start(signal: AbortSignal): Promise<void> {
     try {
-      const { revision, state } = (await this.#reclaim(signal)) ?? (await this.#campaign(signal));
-      this.#onState(state, revision);
+      const status = await this.#claim.start(signal);
+      signal.throwIfAborted();
+      if (this.#lease.lost !== undefined) this.#onLeaseLost(this.#lease.lost);
+      else if (status === undefined) this.#ask();
+      else this.#onState(status.state, status.revision);
     } catch (error) {
-      // The command was applied, but the cluster no longer has its reply. Query the campaign's
-      // state.
-      if (error instanceof RaftdError && error.code === 'REPLY_DROPPED') this.#ask();
-      else this.fail(error);
-    }
-  }
-
-  #campaign(signal: AbortSignal): Promise<CampaignStatus> {
-    const { election, candidate, campaignId, metadata, shared, priority } = this.#facts;
-    const named = { election, lease: this.#lease.id, candidate, campaignId, metadata };
-    const asked = controlCommand({ type: 'campaign', ...named, shared, priority });
-    return command(this.#core.requests, 'campaign', asked, { signal });
-  }
-
-  /**
-   * Asks the cluster to give back a leadership that this client has lost (`reclaims`). Returns
-   * undefined if there is no such leadership or the cluster refuses.
-   */
-  async #reclaim(signal: AbortSignal): Promise<CampaignStatus | undefined> {
-    const { election, campaignId, reclaims } = this.#facts;
-    if (reclaims === undefined) return undefined;
-    const named = { election, token: reclaims.facts.token, lease: this.#lease.id, campaignId };
-    const asked = controlCommand({ type: 'reclaim', ...named });
-    try {
-      return await command(this.#core.requests, 'campaign', asked, { signal });
-    } catch (error) {
-      if (mayHaveHappened(error)) throw error;
-      return undefined;
-    } finally {
-      // Release the lost leadership whether or not the reclaim succeeded, so that the next leader
-      // need not wait for the old lease to expire.
-      reclaims.releaseInBackground();
+      this.fail(error);
     }
   }
 
@@ -268,7 +228,7 @@ export class Candidacy {
     const { election, candidate, campaignId, metadata, onSuspect, calmMs } = this.#facts;
     const facts = { election, candidate, campaignId, token, metadata };
     const stopWatch = (): void => this.#unfollow();
-    const options = { onSuspect, calmMs, stopWatch };
+    const options = { claim: this.#claim, onSuspect, calmMs, stopWatch };
     this.#grant = new Grant(this.#core, facts, this.#lease, options);
     if (revision === undefined) this.#follow(undefined);
     else if (this.#stream === undefined) this.#followLater(revision);

@@ -2,10 +2,10 @@ import type { CampaignId, ChangeEvent, FencingToken, LiveGrant } from '@raftd/pr
 import type { CallOptions } from '../calls/call.js';
 import type { LeaseContext } from '../contexts.js';
 import { LeadershipLostError, type LossReason, RaftdError } from '../errors.js';
-import { type HeldLease, LeaseShare } from '../leases/held-lease.js';
-import { afterWithdrawal, endCampaign, own, revoke } from '../leases/lease-commands.js';
+import type { HeldLease } from '../leases/held-lease.js';
 import { afterReading, callListener, type Cancel, timerDelayMs } from '../ports.js';
 import { traced, type TracedOperation } from '../tracing.js';
+import type { Claim } from './claim.js';
 import type { LeadershipState } from './leadership-state.js';
 import { SuspectState } from './suspect-state.js';
 
@@ -13,6 +13,7 @@ import { SuspectState } from './suspect-state.js';
 export type SuspectPolicy = 'pause' | 'continue-fenced' | 'abort';
 
 interface GrantTerms {
+  readonly claim: Claim;
   readonly onSuspect: SuspectPolicy;
   readonly calmMs: number;
   /** Closes the campaign's watch. */
@@ -39,6 +40,7 @@ export class Grant {
   /** Whether the holder has passed this grant to a guard of `@raftd/fencing`. */
   isGuarded = false;
   readonly #core: LeaseContext;
+  readonly #claim: Claim;
   readonly #onSuspect: SuspectPolicy;
   readonly #suspect: SuspectState;
   /**
@@ -72,6 +74,7 @@ export class Grant {
     this.facts = facts;
     this.lease = lease;
     this.#core = core;
+    this.#claim = options.claim;
     this.#onSuspect = options.onSuspect;
     this.#suspect = new SuspectState(options.calmMs);
     this.#stopWatch = options.stopWatch;
@@ -252,7 +255,8 @@ export class Grant {
   releaseInBackground(): void {
     if (this.#released) return;
     this.#released = true;
-    this.#cleanUp(endCampaign(this.#core, this.lease, this.#name()));
+    // `end()` logs a failure.
+    this.#claim.end().catch(() => undefined);
   }
 
   /**
@@ -261,28 +265,14 @@ export class Grant {
    */
   abandon(): void {
     this.stop('stuck', { renew: false });
-    if (this.lease instanceof LeaseShare) this.lease.whole.lose('stuck');
-  }
-
-  #cleanUp(withdrawal: Promise<unknown>): void {
-    this.#core.background(afterWithdrawal(this.#core, this.lease, this.#name(), withdrawal));
+    this.lease.whole.lose('stuck');
   }
 
   async #confirm(options: CallOptions): Promise<void> {
-    const withdrawal = endCampaign(this.#core, this.lease, this.#name(), own(this.#core, options));
-    const isShared = this.lease instanceof LeaseShare;
-    if (isShared) this.#cleanUp(withdrawal);
-    await withdrawal;
+    await this.#claim.end(options);
     this.#end = 'resigned';
     this.#released = true;
     this.#notify();
-    if (isShared || this.lease.isAcquired) return;
-    this.#core.background(revoke(this.#core, this.lease.id));
-  }
-
-  #name(): { election: string; lease: HeldLease['id']; campaignId: CampaignId } {
-    const { election, campaignId } = this.facts;
-    return { election, lease: this.lease.id, campaignId };
   }
 
   /**
@@ -291,7 +281,7 @@ export class Grant {
    */
   #check(): boolean {
     if (this.#end !== 'none') return false;
-    this.#core.loop.refresh(this.lease instanceof LeaseShare ? this.lease.whole : this.lease);
+    this.#core.loop.refresh(this.lease.whole);
     const now = this.#core.ports.time.now();
     if (!this.lease.check(now)) {
       this.lose(this.lease.lost ?? 'expired');

@@ -66,17 +66,26 @@ export class Lock {
 
   async #run<T>(options: LockRunOptions, body: (lock: HeldLock) => Promise<T> | T): Promise<T> {
     checkOptions(this.#core, shapes.LOCK_RUN, options);
-    const core = this.#core;
-    checkFunction('body', body);
-    checkKillSwitch(core, options);
-    const grant = await campaign(core, this.name, toCampaign(core, this.name, options));
-    const end = await work(core, grant, options, () => within(new HeldLock(core, grant), body));
-    const { loss } = end;
-    const over = loss?.reason === 'aborted' ? loss.cause : loss;
-    if (end.type === 'threw') throw isEndedBy(loss, end.error) ? over : end.error;
-    if (loss !== undefined) throw over;
-    return end.value;
+    return await runLocked(this.#core, this.name, options, body);
   }
+}
+
+/** Implements `Lock.run` and `Semaphore.run`. */
+export async function runLocked<T>(
+  core: LeaseContext,
+  name: string,
+  options: LockRunOptions,
+  body: LockBody<T>,
+): Promise<T> {
+  checkFunction('body', body);
+  checkKillSwitch(core, options);
+  const grant = await campaign(core, name, toCampaign(core, name, options));
+  const end = await work(core, grant, options, () => within(new HeldLock(core, grant), body));
+  const { loss } = end;
+  const over = loss?.reason === 'aborted' ? loss.cause : loss;
+  if (end.type === 'threw') throw isEndedBy(loss, end.error) ? over : end.error;
+  if (loss !== undefined) throw over;
+  return end.value;
 }
 
 /** Validates a lock's name and options, and returns the options of its campaign. */

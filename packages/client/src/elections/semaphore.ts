@@ -1,17 +1,20 @@
 import { checkOptions } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import { checkFunction, checkInteger } from '../arguments/values.js';
+import { command, controlCommand } from '../calls/caller.js';
 import { waitLimit } from '../calls/wait-limit.js';
 import type { LeaseContext } from '../contexts.js';
 import { RaftdError } from '../errors.js';
+import { isUnsupported } from '../leases/lease-commands.js';
+import { win } from './campaign.js';
 import { Election } from './election.js';
 import { checkKillSwitch } from './kill-switch.js';
 import {
-  type HeldLock,
-  Lock,
+  HeldLock,
   type LockBody,
   type LockOptions,
   type LockRunOptions,
+  runLocked,
   toCampaign,
 } from './lock.js';
 import { optionsAndBody, type RunArguments } from './work.js';
@@ -19,7 +22,8 @@ import { optionsAndBody, type RunArguments } from './work.js';
 export interface SemaphoreOptions {
   /**
    * The maximum number of holders. The first acquire on this handle stores it in the cluster, where
-   * it applies to all clients. Default: the stored value.
+   * it applies to all clients. It is removed with the semaphore once that is unused, and stored
+   * again by the next acquire. Default: the stored value, which then stays for good.
    */
   readonly permits?: number | undefined;
 }
@@ -30,11 +34,11 @@ export type SemaphoreRunOptions = Omit<LockRunOptions, 'shared'>;
 /** A handle for a lock that a limited number of holders can share. */
 export class Semaphore {
   readonly name: string;
-  readonly #election: Election;
-  readonly #lock: Lock;
   readonly #core: LeaseContext;
   /** The `permits` option, until it has been stored in the cluster. */
   #permits: number | undefined;
+  /** The stored permits, if the cluster may remove them. Every campaign then carries them. */
+  #carried: number | undefined;
 
   /** Throws INVALID_ARGUMENT if `permits` is given and is not a positive integer. */
   constructor(core: LeaseContext, name: string, options: SemaphoreOptions) {
@@ -42,16 +46,16 @@ export class Semaphore {
     if (permits !== undefined) checkInteger('permits', permits, 1);
     this.name = name;
     this.#core = core;
-    this.#election = new Election(core, name);
-    this.#lock = new Lock(core, name);
     this.#permits = permits;
   }
 
   /** Waits for a permit. `await using` releases it at the end of the block. */
   async acquire(options: SemaphoreAcquireOptions = {}): Promise<HeldLock> {
     checkOptions(this.#core, shapes.ACQUIRE, options);
+    const [core, { name }] = [this.#core, this];
     const waitMs = await this.#configure(options);
-    return this.#lock.acquire({ ...options, waitMs, shared: true });
+    const asked = { ...options, waitMs, shared: true, permits: this.#carried };
+    return new HeldLock(core, await win(core, name, toCampaign(core, name, asked)));
   }
 
   /** Like `Lock.run`: runs the callback once while holding a permit. */
@@ -68,13 +72,11 @@ export class Semaphore {
     checkOptions(this.#core, shapes.LOCK_RUN, options);
     checkFunction('body', body);
     const waitMs = await this.#configure(options);
-    return this.#lock.run({ ...options, waitMs, shared: true }, body);
+    const asked = { ...options, waitMs, shared: true, permits: this.#carried };
+    return runLocked(this.#core, this.name, asked, body);
   }
 
-  /**
-   * Stores `permits` in the cluster if the value there differs. Returns how much of `waitMs` is
-   * left afterwards.
-   */
+  /** Stores `permits` in the cluster. Returns how much of `waitMs` is left afterwards. */
   async #configure(options: SemaphoreRunOptions): Promise<number | undefined> {
     const core = this.#core;
     const { signal, waitMs } = options;
@@ -87,10 +89,7 @@ export class Semaphore {
     const startedAtMs = core.ports.clock.monotonicMs();
     const stop = waitLimit(core, this.name, { signal, timeoutMs: waitMs });
     try {
-      const record = await this.#election.show({ signal: stop.signal });
-      if (record?.settings.permits !== permits) {
-        await this.#election.configure({ permits, signal: stop.signal });
-      }
+      await this.#store(permits, stop.signal);
     } catch (error) {
       if (error !== stop.late) throw error;
       // The timeout hit before a permit was requested, so the call is known to have had no effect.
@@ -101,5 +100,19 @@ export class Semaphore {
     this.#permits = undefined;
     // Keep at least 1 ms, because 0 means "try once".
     return waitMs && Math.max(1, waitMs - (core.ports.clock.monotonicMs() - startedAtMs));
+  }
+
+  async #store(permits: number, signal: AbortSignal): Promise<void> {
+    const asked = controlCommand({ type: 'semaphore-configure', election: this.name, permits });
+    try {
+      await command(this.#core.requests, 'done', asked, { signal });
+      this.#carried = permits;
+    } catch (error) {
+      if (!isUnsupported(error)) throw error;
+      // An older cluster can only store the permits as an operator does.
+      const election = new Election(this.#core, this.name);
+      const record = await election.show({ signal });
+      if (record?.settings.permits !== permits) await election.configure({ permits, signal });
+    }
   }
 }

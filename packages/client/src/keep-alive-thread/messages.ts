@@ -20,6 +20,7 @@ export type WorkerCommand =
   | {
       readonly type: 'keep';
       readonly lease: LeaseId;
+      readonly instance?: string | undefined;
       readonly ttlMs: number;
       /** When the command that created the lease was first sent, on the main thread's clock. */
       readonly sentAtMs: number;
@@ -39,6 +40,7 @@ export type WorkerReport =
   | {
       readonly type: 'renewed';
       readonly result: RenewalResult;
+      readonly instance?: string | undefined;
       readonly sentAt: Instant;
       readonly renewals: RenewalMetrics;
     }

@@ -2,6 +2,7 @@ import type { LeaseId } from '@raftd/protocol';
 import type { Connection } from '../calls/connection.js';
 import { RaftdError } from '../errors.js';
 import type { HeldLease } from '../leases/held-lease.js';
+import { instanceOf } from '../leases/instances.js';
 import type { Granted, Renewals } from '../leases/keep-alive.js';
 import type { Metrics } from '../metrics.js';
 import { warnProcess } from '../own-process.js';
@@ -66,13 +67,16 @@ export class RemoteKeepAlive implements Renewals {
     const worker = this.#worker;
     if (worker === undefined) return this.#own.add(lease, granted);
     const { id, ttlMs } = lease;
+    // The id was free, so an earlier lease with it has ended.
+    this.loseBefore(id);
     const memory = new LeaseMemory();
     lease.follow(memory);
     this.#leases.set(id, lease);
     lease.listen({ onLost: () => this.#drop(lease) });
     if (this.#cancelBeat === undefined) this.#beat();
     const sentAtMs = (granted.firstSentAt ?? this.#ports.time.now()).monotonicMs;
-    worker.post({ type: 'keep', lease: id, ttlMs, sentAtMs, memory: memory.buffer });
+    const instance = instanceOf(lease);
+    worker.post({ type: 'keep', lease: id, instance, ttlMs, sentAtMs, memory: memory.buffer });
   }
 
   loseBefore(id: LeaseId): void {
@@ -143,7 +147,10 @@ export class RemoteKeepAlive implements Renewals {
     }
     if (report.type === 'renewed') {
       this.#metrics.renewals = report.renewals;
-      this.#leases.get(report.result.lease)?.renewed(report.result, report.sentAt);
+      const { result, instance, sentAt } = report;
+      const renewed = this.#leases.get(result.lease);
+      if (renewed !== undefined && instanceOf(renewed) === instance)
+        renewed.renewed(result, sentAt);
       return;
     }
     const lease = this.#leases.get(report.lease);

@@ -4,6 +4,7 @@ import { ClientCore } from '../core.js';
 import type { Instant } from '../instant.js';
 import { holdMs } from '../leases/deadline.js';
 import { HeldLease } from '../leases/held-lease.js';
+import { identify } from '../leases/instances.js';
 import { type ClientPorts, timerDelayMs } from '../ports.js';
 import type { CorePorts } from '../timekeeper.js';
 import { Heartbeat } from './heartbeat.js';
@@ -70,7 +71,8 @@ export class KeepAliveWorker {
     }
   }
 
-  #keep({ lease: id, ttlMs, sentAtMs, memory }: WorkerCommand & { type: 'keep' }): void {
+  #keep(order: WorkerCommand & { type: 'keep' }): void {
+    const { lease: id, instance, ttlMs, sentAtMs, memory } = order;
     const { ports } = this.#core;
     const sentAt = { ...ports.time.now(), monotonicMs: sentAtMs };
     const facts = { id, ttlMs, sentAt, memory: new LeaseMemory(memory) };
@@ -79,13 +81,14 @@ export class KeepAliveWorker {
       isAlive: () => this.#isAlive(),
       onRenewed: (result, sent) => {
         const { renewals } = this.#core.metrics;
-        this.#ports.report({ type: 'renewed', result, sentAt: sent, renewals });
+        this.#ports.report({ type: 'renewed', result, instance, sentAt: sent, renewals });
       },
       onShaken: () => {
         const atMs = this.#ports.clock.monotonicMs();
         this.#ports.report({ type: 'shaken', lease: id, atMs });
       },
     });
+    identify(lease, instance);
     this.#leases.set(id, lease);
     lease.listen({ onLost: () => this.#leases.delete(id) });
     this.#core.keepAlive.add(lease, { answeredBy: undefined, firstSentAt: sentAt });

@@ -6,6 +6,7 @@ import type { CallOptions } from '../calls/call.js';
 import { type Caller, command, dataCommand, query } from '../calls/caller.js';
 import type { CallContext } from '../contexts.js';
 import { invalidArgument, mayHaveHappened } from '../errors.js';
+import { forLeases } from '../leases/instances.js';
 import { revoke } from '../leases/lease-commands.js';
 import { type Guarded, readGuard, toGuards } from './guards.js';
 import { KeyValue } from './key-value.js';
@@ -138,7 +139,7 @@ export async function put(
     }
     warnIgnored(core.ports.log, 'ttlMs', 'pass either { lease } or { ttlMs }');
   }
-  return await write(core.requests, asked, options);
+  return await write(core.requests, forLeases(asked, [options.lease]), options);
 }
 
 async function putAlways(caller: Caller, asked: PutCommand, call: CallOptions): Promise<PutResult> {
@@ -148,7 +149,7 @@ async function putAlways(caller: Caller, asked: PutCommand, call: CallOptions): 
 
 async function putIfAbsent(
   caller: Caller,
-  { key, value, lease, guards }: PutCommand,
+  { key, value, lease, guards, instances }: PutCommand,
   call: CallOptions,
 ): Promise<PutResult> {
   const body = dataCommand({
@@ -157,6 +158,7 @@ async function putIfAbsent(
     success: [{ type: 'put', key, value, lease }],
     failure: [{ type: 'get', key }],
     guards,
+    instances,
   });
   const { revision, succeeded, results } = await command(caller, 'txn', body, call);
   const existing = results[0]?.type === 'get' ? results[0].record : undefined;
@@ -182,12 +184,12 @@ async function withTtl(
   try {
     const leftMs = Math.max(1, Math.ceil(timeoutMs - (clock.monotonicMs() - startMs)));
     const result = await write(lease, { signal, timeoutMs: leftMs });
-    if (result.succeeded === false) core.background(revoke(core, lease));
+    if (result.succeeded === false) core.background(revoke(core, { id: lease }));
     return result;
   } catch (error) {
     // Revoke the lease only if the write certainly failed, because revoking it would delete a
     // written key before its TTL ends.
-    if (!mayHaveHappened(error)) core.background(revoke(core, lease));
+    if (!mayHaveHappened(error)) core.background(revoke(core, { id: lease }));
     throw error;
   }
 }

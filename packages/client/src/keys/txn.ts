@@ -12,6 +12,7 @@ import { checkList, checkObject } from '../arguments/values.js';
 import { command, dataCommand } from '../calls/caller.js';
 import type { CallContext } from '../contexts.js';
 import { invalidArgument, limitExceeded } from '../errors.js';
+import { forLeases } from '../leases/instances.js';
 import { type Guarded, toGuards } from './guards.js';
 import { KeyValue } from './key-value.js';
 import { type Bytes, type KeyRange, toKey, toValue } from './keys.js';
@@ -75,7 +76,8 @@ export async function txn(
   const count = compares.length + success.length + failure.length;
   if (count > limit) throw limitExceeded('txn', limit, 'comparisons and operations');
   const guards = toGuards(options, ...guardPlaces(asked));
-  const body = dataCommand({ type: 'txn', compares, success, failure, guards });
+  const leases = guardPlaces(asked).map((place) => 'lease' in place && place.lease);
+  const body = dataCommand(forLeases({ type: 'txn', compares, success, failure, guards }, leases));
   const { revision, succeeded, results } = await command(core.requests, 'txn', body, options);
   return { revision, succeeded, results: results.map(toResult) };
 }

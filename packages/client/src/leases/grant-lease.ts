@@ -7,7 +7,8 @@ import { traced } from '../tracing.js';
 import { checkSpan } from './deadline.js';
 import { checkGrace, Grace } from './grace.js';
 import { HeldLease, warnIfShort } from './held-lease.js';
-import { revoke } from './lease-commands.js';
+import { forLeases, identify } from './instances.js';
+import { isUnsupported, revoke } from './lease-commands.js';
 
 export interface GrantOptions extends CallOptions {
   readonly ttlMs: number;
@@ -23,18 +24,35 @@ export function grantLease(core: LeaseContext, options: GrantOptions): Promise<H
   return traced(
     'lease',
     () => ({ operation: 'grant' }),
-    () => core.untilClosed(granted(core, options)),
+    () =>
+      core.untilClosed(options.id === undefined ? granted(core, options) : named(core, options)),
   );
 }
 
-async function granted(core: LeaseContext, options: GrantOptions): Promise<HeldLease> {
+/** Creates a lease with a chosen id. It gets an instance, unless the cluster is too old for that. */
+async function named(core: LeaseContext, options: GrantOptions): Promise<HeldLease> {
+  try {
+    return await granted(core, options, core.ports.randomId());
+  } catch (error) {
+    if (!isUnsupported(error)) throw error;
+    return granted(core, options);
+  }
+}
+
+async function granted(
+  core: LeaseContext,
+  options: GrantOptions,
+  instance?: string,
+): Promise<HeldLease> {
   const { ports } = core;
   checkSpan('ttlMs', options.ttlMs);
   warnIfShort(options.ttlMs, ports.log);
   if (options.graceMs !== undefined) checkGrace(core, options.graceMs, options.ttlMs);
   const id = options.id ?? (ports.randomId() as LeaseId);
   const { ttlMs, graceMs } = options;
-  const command = { type: 'lease-grant', lease: id, ttlMs, graceMs } as const;
+  const meant = { id };
+  identify(meant, instance);
+  const command = forLeases({ type: 'lease-grant', lease: id, ttlMs, graceMs }, [meant]);
   let granting: Call | undefined;
   const stop = sharedWaitLimit(core, 'the lease', { signal: options.signal });
   try {
@@ -44,9 +62,10 @@ async function granted(core: LeaseContext, options: GrantOptions): Promise<HeldL
           return reject(mismatch('lease-grant', answer.type));
         }
         // Use the granted TTL, which may differ from the requested one (K-011).
-        const lease = holdLease(core, { lease: id, ttlMs: answer.ttlMs, graceMs }, granting);
+        const terms = { lease: id, instance, ttlMs: answer.ttlMs, graceMs };
+        const lease = holdLease(core, terms, granting);
         if (lease === undefined) {
-          core.background(revoke(core, id));
+          core.background(revoke(core, meant));
           return reject(new LeaseLostError(id, 'expired'));
         }
         resolve(lease);
@@ -57,12 +76,12 @@ async function granted(core: LeaseContext, options: GrantOptions): Promise<HeldL
       );
     });
   } catch (error) {
-    // Revoke the lease only if this client generated its id, because a lease whose id the caller
-    // chose may have existed before this call.
+    // Without an instance, a chosen id may belong to a lease that existed before this call.
+    const isOwn = options.id === undefined || instance !== undefined;
     const sent = granting?.firstSentAt !== undefined;
     const isClosing = error === core.closing.reason;
-    if (options.id === undefined && sent && (isClosing || mayHaveHappened(error))) {
-      core.background(revoke(core, id));
+    if (isOwn && sent && (isClosing || mayHaveHappened(error))) {
+      core.background(revoke(core, meant));
     }
     throw isClosing ? core.ended(sent) : error;
   } finally {
@@ -76,7 +95,10 @@ async function granted(core: LeaseContext, options: GrantOptions): Promise<HeldL
  */
 export function holdLease(
   core: LeaseContext,
-  terms: { readonly lease: LeaseId; readonly ttlMs: number; readonly graceMs?: number | undefined },
+  terms: Pick<GrantOptions, 'ttlMs' | 'graceMs'> & {
+    readonly lease: LeaseId;
+    readonly instance?: string | undefined;
+  },
   call: Call,
 ): HeldLease | undefined {
   const { firstSentAt } = call;
@@ -84,6 +106,7 @@ export function holdLease(
   const grace = terms.graceMs === undefined ? undefined : new Grace(terms.graceMs, call);
   const lease = new HeldLease(core.ports, terms.lease, terms.ttlMs, firstSentAt, grace);
   if (!lease.check()) return undefined;
+  identify(lease, terms.instance);
   core.keepAlive.add(lease, call);
   core.loop.watch(lease);
   return lease;

@@ -45,8 +45,6 @@ export class HeldLease {
   readonly ttlMs: number;
   /** Undefined if the lease has no grace period. */
   readonly grace: Grace | undefined;
-  /** Whether one command created the lease and its campaign, so that one command can end both. */
-  isAcquired = false;
   readonly #ports: CorePorts;
   readonly #deadline: Deadline;
   /** The array is replaced, never modified, so it is safe to iterate while listeners change. */
@@ -69,6 +67,11 @@ export class HeldLease {
     this.#ports = ports;
     this.#deadline = new Deadline(ttlMs, sentAt);
     this.#arm();
+  }
+
+  /** The lease that is renewed. It differs from this one only for a `LeaseShare`. */
+  get whole(): HeldLease {
+    return this;
   }
 
   get lost(): LossReason | undefined {
@@ -280,17 +283,21 @@ export class HeldLease {
  * others on the lease continue.
  */
 export class LeaseShare extends HeldLease {
-  readonly whole: HeldLease;
+  readonly #whole: HeldLease;
 
   constructor(ports: CorePorts, whole: HeldLease) {
     super(ports, whole.id, whole.ttlMs, whole.acknowledgedAt, whole.grace);
-    this.whole = whole;
+    this.#whole = whole;
     const unlisten = whole.listen({
       onRenewed: (result, sentAt) => void this.renewed(result, sentAt),
       onShaken: () => this.shake(),
       onLost: (reason, cause) => this.lose(reason, cause),
     });
     this.listen({ onLost: unlisten });
+  }
+
+  override get whole(): HeldLease {
+    return this.#whole;
   }
 
   override get attempt(): number {

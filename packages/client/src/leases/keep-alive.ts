@@ -13,6 +13,7 @@ import {
 } from '../ports.js';
 import { GracePings } from './grace-pings.js';
 import type { HeldLease, LeaseListener } from './held-lease.js';
+import { forLeases } from './instances.js';
 
 interface RenewalPath {
   start(body: CallBody, options: StartOptions): Call;
@@ -100,8 +101,8 @@ export class KeepAlive implements Renewals {
   }
 
   add(lease: HeldLease, granted: Granted): void {
-    const replaced = this.#leases.get(lease.id);
-    if (replaced !== undefined) this.#ttls.change(replaced.ttlMs, -1);
+    // The id was free, so an earlier lease with it has ended.
+    this.loseBefore(lease.id);
     this.#leases.set(lease.id, lease);
     this.#ttls.change(lease.ttlMs, 1);
     lease.listen(this.#listener);
@@ -214,29 +215,32 @@ export class KeepAlive implements Renewals {
 
   #sendPart(round: Round, leases: readonly HeldLease[], timeoutMs: number): void {
     const renewals = leases.map((lease) => ({ lease: lease.id, attempt: lease.nextAttempt() }));
-    const command = { type: 'lease-renew', renewals } as const;
+    const command = forLeases({ type: 'lease-renew', renewals }, leases);
     const body = { type: 'command', lane: 'control', command } as const;
     const call = this.#path.start(body, {
       single: true,
       urgent: true,
       timeoutMs,
-      resolve: (answer) => this.#onAnswer(round, call, answer),
+      resolve: (answer) => this.#onAnswer(round, leases, call, answer),
       reject: (error) => this.#onFailure(round, error),
     });
     round.calls.push(call);
     for (const [at, lease] of leases.entries()) lease.sent(renewals[at]?.attempt ?? 0, call);
   }
 
-  #onAnswer(round: Round, { answeredBy, firstSentAt }: Call, answer: Answer): void {
+  #onAnswer(round: Round, leases: readonly HeldLease[], call: Call, answer: Answer): void {
+    const { answeredBy, firstSentAt } = call;
     round.unanswered -= 1;
     if (answer.type !== 'lease-renew' || firstSentAt === undefined) return;
     this.#failures = 0;
     this.#path.metrics.renewed(this.#nowMs() - firstSentAt.monotonicMs);
     this.#renewalConnection = answeredBy;
     answeredBy?.answered(firstSentAt);
-    for (const result of answer.renewals) {
-      const lease = this.#leases.get(result.lease);
-      if (lease?.renewed(result, firstSentAt)) round.superseded.push(lease);
+    // Match the results by position, because an id may belong to a later lease by now.
+    for (const [at, result] of answer.renewals.entries()) {
+      const lease = leases[at];
+      if (lease?.id !== result.lease) continue;
+      if (lease.renewed(result, firstSentAt)) round.superseded.push(lease);
     }
     if (round !== this.#latest || round.unanswered > 0 || round.failed) return;
     if (this.#leases.size === 0) return;

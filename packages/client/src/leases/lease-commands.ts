@@ -1,11 +1,10 @@
-import type { CampaignId, LeaseId, Stamp } from '@raftd/protocol';
+import type { CampaignId, LeaseId } from '@raftd/protocol';
 import { checkInteger, checkLeaseId } from '../arguments/values.js';
 import type { CallOptions, SubmitOptions } from '../calls/call.js';
 import { command, controlCommand, dataCommand } from '../calls/caller.js';
 import type { CallContext } from '../contexts.js';
 import { RaftdError } from '../errors.js';
-import { pause } from '../waiting.js';
-import { type HeldLease, LeaseShare } from './held-lease.js';
+import { forLeases } from './instances.js';
 
 export interface GrantOptions extends CallOptions {
   readonly ttlMs: number;
@@ -67,7 +66,7 @@ export interface RevokedLease {
 }
 
 /** Whether the error means that nothing is left to release. */
-function isGone(error: unknown): boolean {
+export function isGone(error: unknown): boolean {
   if (!(error instanceof RaftdError)) return false;
   const { code } = error;
   return code === 'LEASE_NOT_FOUND' || code === 'REPLY_DROPPED' || code === 'CAMPAIGN_WITHDRAWN';
@@ -101,52 +100,20 @@ export async function withdraw(
   }
 }
 
-/** Identifies one command of a session. */
-export type RequestId = Pick<Stamp, 'session' | 'sequence'>;
-
 /** Whether the command was refused because a member of the cluster runs an older release. */
 export function isUnsupported(error: unknown): boolean {
   if (!(error instanceof RaftdError)) return false;
   return error.code === 'UNKNOWN_REQUEST' || error.code === 'FEATURE_UNAVAILABLE';
 }
 
-/**
- * Ends a campaign and its lease, which the `acquire` command created. `cancels` names that command
- * if it may still be on its way.
- */
-export async function release(
-  core: CallContext,
-  { election, lease, campaignId }: CandidacyName,
-  cancels: RequestId | undefined,
-  options: SubmitOptions = own(core),
-): Promise<void> {
-  const asked = controlCommand({ type: 'release', election, lease, campaignId, cancels });
-  try {
-    await command(core.requests, 'withdraw', asked, options);
-  } catch (error) {
-    // A cluster that lacks this command cannot have applied the `acquire` either.
-    if (!isGone(error) && !(cancels !== undefined && isUnsupported(error))) throw error;
-  }
-}
-
-/** Ends a campaign as its holder. `afterWithdrawal` ends its lease, unless this already does. */
-export function endCampaign(
-  core: CallContext,
-  lease: HeldLease,
-  name: CandidacyName,
-  options?: SubmitOptions,
-): Promise<unknown> {
-  return lease.isAcquired ? release(core, name, undefined, options) : withdraw(core, name, options);
-}
-
 /** Rejects with LEASE_NOT_FOUND if the lease does not exist. */
 export async function revokeLease(
   core: CallContext,
-  lease: LeaseId,
+  lease: { readonly id: LeaseId },
   options: CallOptions,
   releaser: Releaser = 'holder',
 ): Promise<RevokedLease> {
-  const asked = COMMAND_OF[releaser]({ type: 'lease-revoke', lease });
+  const asked = COMMAND_OF[releaser](forLeases({ type: 'lease-revoke', lease: lease.id }, [lease]));
   const { outcome, waitMs } = await command(core.requests, 'lease-revoke', asked, options);
   return { outcome, waitMs };
 }
@@ -154,55 +121,12 @@ export async function revokeLease(
 /** Revokes a lease if it still exists. */
 export async function revoke(
   core: CallContext,
-  lease: LeaseId,
+  lease: { readonly id: LeaseId },
   options: CallOptions = {},
 ): Promise<void> {
   try {
     await revokeLease(core, lease, own(core, options));
   } catch (error) {
     if (!isGone(error)) throw error;
-  }
-}
-
-/** Revokes the lease if the `release` command that should have ended it fails. */
-export async function afterRelease(
-  core: CallContext,
-  lease: LeaseId,
-  releasing: Promise<unknown>,
-): Promise<void> {
-  try {
-    await releasing;
-  } catch (error) {
-    await revoke(core, lease);
-    throw error;
-  }
-}
-
-const WITHDRAW_AGAIN_MS = 250;
-
-/**
- * Cleans up after a campaign is withdrawn. If the campaign has its own lease, revokes that lease. A
- * shared lease stays alive and would keep the campaign queued, so in that case a failed withdrawal
- * is retried until it succeeds or the lease ends.
- */
-export async function afterWithdrawal(
-  core: CallContext,
-  lease: HeldLease,
-  name: CandidacyName,
-  withdrawal: Promise<unknown>,
-): Promise<void> {
-  if (!(lease instanceof LeaseShare)) {
-    if (lease.isAcquired) await afterRelease(core, name.lease, withdrawal);
-    else await withdrawal.finally(() => revoke(core, name.lease));
-    return;
-  }
-  for (let attempt = withdrawal; ; attempt = withdraw(core, name)) {
-    try {
-      await attempt;
-      return;
-    } catch (error) {
-      if (!lease.whole.check()) throw error;
-    }
-    await pause(core.ports.timers, WITHDRAW_AGAIN_MS, [core.closing]);
   }
 }

@@ -10,6 +10,7 @@ import { traced, type TracedOperation } from '../tracing.js';
 import { grantLease } from './grant-lease.js';
 import { type HealthOptions, keepHealthy, untilHealthy } from './health.js';
 import type { HeldLease } from './held-lease.js';
+import { identify, instanceOf } from './instances.js';
 import { revoke } from './lease-commands.js';
 
 export interface LeaseOptions extends CallOptions, HealthOptions {
@@ -19,7 +20,10 @@ export interface LeaseOptions extends CallOptions, HealthOptions {
   readonly ttlMs?: number | undefined;
   /** Ends the lease this long after its connection closes. See `CampaignOptions.graceMs`. */
   readonly graceMs?: number | undefined;
-  /** The lease id, which must never be reused. Default: a random id. */
+  /**
+   * The lease id. Once the lease has ended, the id can be used again, and this handle does not affect
+   * the new lease (from feature level 9). Default: a random id.
+   */
   readonly id?: string | undefined;
 }
 
@@ -54,6 +58,7 @@ export class Lease {
     this.#core = core;
     this.#held = held;
     internals.set(this, { core, held });
+    identify(this, instanceOf(held));
     held.relyOn(0n);
     held.listen({ onLost: (reason, cause) => this.#onLost(reason, cause) });
     this.#untrack = core.track({ close: () => held.lose('closed') });
@@ -100,7 +105,7 @@ export class Lease {
   }
 
   async #revoke(options: CallOptions): Promise<void> {
-    await revoke(this.#core, this.id, options);
+    await revoke(this.#core, this, options);
     this.#revoked = true;
   }
 
@@ -156,6 +161,6 @@ async function leased(
 function own(core: LeaseContext, held: HeldLease, revokedMessage: string | undefined): Lease {
   if (!core.closing.aborted) return new Lease(core, held, revokedMessage);
   held.lose('closed');
-  core.background(revoke(core, held.id));
+  core.background(revoke(core, held));
   throw core.ended(false);
 }

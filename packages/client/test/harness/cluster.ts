@@ -90,6 +90,13 @@ export class FakeCluster {
     this.#commands.push({ type: logged.command.type, payload, atMs: this.world.nowMs });
   }
 
+  /** Drops what was recorded so far, so that a long test needs little memory. */
+  forget(): void {
+    this.received.length = 0;
+    this.#commands.length = 0;
+    this.state.forget();
+  }
+
   /** Sends new changes to all watches. */
   publish(): void {
     for (const node of this.nodes) for (const connection of node.connections) connection.push();

@@ -108,6 +108,13 @@ export class TestCoordinator {
     }
   }
 
+  forget(): void {
+    this.applied.length = 0;
+    this.history.length = 0;
+    this.compactedBelow = this.revision + 1;
+    this.#stamps.clear();
+  }
+
   /** Makes a change that watches never receive. */
   silently(change: () => void): void {
     const { length } = this.history;

@@ -12,6 +12,12 @@ export function audited(state: State, stamp: Stamp, command: ClientCommand): Aud
     const { action, name, roles, permissions, secret } = command;
     return { action, name, roles, permissions, secretId: secret?.id, secretKind: secret?.kind };
   }
+  if (command.type === 'semaphore-configure') {
+    // To an operator, new permits are the same event whichever command set them.
+    const { election, permits } = command;
+    const isSame = state.elections.get(election)?.settings.permits === permits;
+    return isSame ? undefined : { action: 'election-configure', election, permits };
+  }
   const isRelease =
     command.type === 'lease-revoke' || command.type === 'withdraw' || command.type === 'release';
   const lease = isRelease ? state.leases.get(command.lease) : undefined;

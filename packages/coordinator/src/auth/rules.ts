@@ -20,6 +20,22 @@ const observe: Rule<{ election: string }> = (rights, { election }) =>
 const operate: Rule<{ election: string }> = (rights, { election }) =>
   rights.check('operate', election);
 
+/**
+ * The `campaign` permission is enough to set a semaphore's `permits` for the first time, but not to
+ * change the value.
+ */
+const setPermits: Rule<{ election: string; permits: number | undefined }> = (
+  rights,
+  command,
+  state,
+) => {
+  const { election, permits } = command;
+  const current = state.elections.get(election)?.settings.permits ?? 0;
+  const isFirstSize = current === 0 || current === permits;
+  const mayResize = isFirstSize && rights.has('campaign', election);
+  return mayResize ? undefined : operate(rights, command, state);
+};
+
 /** From `ETCD_LIMITS_FROM_LEVEL`, a range may span several permissions that leave no gap. */
 function checkKeys(
   rights: Rights,
@@ -87,15 +103,9 @@ const COMMANDS: Rules<ClientCommand> = {
   'election-transfer': operate,
   'election-pause': operate,
   'election-resume': operate,
-  'election-configure': (rights, command, state) => {
-    // The `campaign` permission is enough to set a semaphore's `permits` for the first time, but
-    // not to change the value.
-    const { election, permits, lockDelayMs } = command;
-    const current = state.elections.get(election)?.settings.permits ?? 0;
-    const isFirstSize = lockDelayMs === undefined && (current === 0 || current === permits);
-    const mayResize = isFirstSize && rights.has('campaign', election);
-    return mayResize ? undefined : operate(rights, command, state);
-  },
+  'election-configure': (rights, command, state) =>
+    (command.lockDelayMs === undefined ? setPermits : operate)(rights, command, state),
+  'semaphore-configure': setPermits,
   'election-bind': (rights, { election, prefix }, state) =>
     rights.check('operate', election) ??
     checkKeys(rights, state, 'write', { start: prefix, end: endOfPrefix(prefix) }),

@@ -94,6 +94,15 @@ export interface Renewal {
   readonly attempt: number;
 }
 
+/**
+ * Tells a lease apart from earlier and later leases with the same id. The client that chooses an id
+ * also chooses a random `instance`.
+ */
+export interface LeaseInstance {
+  readonly lease: LeaseId;
+  readonly instance: string;
+}
+
 /** Identifies a lease whose client has disconnected, so that its grace period should start. */
 export interface CarriedLease {
   readonly lease: LeaseId;
@@ -102,6 +111,8 @@ export interface CarriedLease {
    * was never renewed. If the count has changed since, the grace period does not start.
    */
   readonly renewals: number;
+  /** The lease's instance. The grace period does not start for another lease with this id. */
+  readonly instance?: string | undefined;
 }
 
 export interface LeaseTerms {
@@ -127,10 +138,20 @@ export interface CampaignTerms extends CampaignName {
   readonly shared: boolean;
   /** Higher priorities go first in the queue, but never preempt a holder. The minimum is 0. */
   readonly priority: number;
+  /** A semaphore's permits. They are stored only if the election has none, as after its removal. */
+  readonly permits?: number | undefined;
 }
 
 /** Commands that clients send. Each is logged with its request id. */
-export type ClientCommand =
+export type ClientCommand = ClientAction & {
+  /**
+   * The leases that the command means. `lease-grant` creates this instance. Any other command
+   * treats another lease with the same id as missing. An id that is not listed means any lease.
+   */
+  readonly instances?: readonly LeaseInstance[] | undefined;
+};
+
+type ClientAction =
   | (PutOperation & { readonly guards: readonly Guard[] })
   | (DeleteOperation & { readonly guards: readonly Guard[] })
   | (DeleteRangeOperation & { readonly guards: readonly Guard[] })
@@ -218,6 +239,8 @@ export type ClientCommand =
       readonly permits: number | undefined;
       readonly lockDelayMs: number | undefined;
     }
+  /** Sets the permits like `election-configure`, but does not keep the election from removal. */
+  | { readonly type: 'semaphore-configure'; readonly election: string; readonly permits: number }
   | {
       /**
        * Makes writes under a key prefix require this election's fencing token, or removes that

@@ -6,6 +6,8 @@ import {
   GATEWAY_FROM_LEVEL,
   GRACE_FROM_LEVEL,
   INTERVENTIONS_FROM_LEVEL,
+  LEASE_INSTANCES_FROM_LEVEL,
+  SEMAPHORES_FROM_LEVEL,
   SHARING_FROM_LEVEL,
 } from '../settings.js';
 import type { State } from '../state/state.js';
@@ -31,9 +33,12 @@ const LEVELS: { readonly [C in ClientCommand as C['type']]: Level<C> } = {
   'etcd-txn': ({ txn }) => (hasLargePut(txn) ? ETCD_LIMITS_FROM_LEVEL : GATEWAY_FROM_LEVEL),
   'etcd-compact': GATEWAY_FROM_LEVEL,
   'etcd-advance': GATEWAY_FROM_LEVEL,
-  campaign: ({ shared, priority }) => (shared || priority > 0 ? SHARING_FROM_LEVEL : 0),
+  campaign: ({ shared, priority, permits }) => {
+    if (permits !== undefined) return SEMAPHORES_FROM_LEVEL;
+    return shared || priority > 0 ? SHARING_FROM_LEVEL : 0;
+  },
   withdraw: 0,
-  acquire: ACQUIRE_FROM_LEVEL,
+  acquire: ({ permits }) => (permits === undefined ? ACQUIRE_FROM_LEVEL : SEMAPHORES_FROM_LEVEL),
   release: ACQUIRE_FROM_LEVEL,
   reclaim: SHARING_FROM_LEVEL,
   'fence-advance': 0,
@@ -42,6 +47,7 @@ const LEVELS: { readonly [C in ClientCommand as C['type']]: Level<C> } = {
   'election-pause': INTERVENTIONS_FROM_LEVEL,
   'election-resume': INTERVENTIONS_FROM_LEVEL,
   'election-configure': SHARING_FROM_LEVEL,
+  'semaphore-configure': SEMAPHORES_FROM_LEVEL,
   'election-bind': SHARING_FROM_LEVEL,
   'auth-change': (change) => (needsLevel8(change) ? ETCD_LIMITS_FROM_LEVEL : AUTH_FROM_LEVEL),
   'session-touch': 0,
@@ -55,6 +61,7 @@ const LEVELS: { readonly [C in ClientCommand as C['type']]: Level<C> } = {
 export function levelRefusal(state: State, command: ClientCommand): Refusal | undefined {
   const { featureLevel: level } = state;
   const rule = LEVELS[command.type] as Level<ClientCommand>;
-  const required = typeof rule === 'number' ? rule : rule(command);
+  const own = typeof rule === 'number' ? rule : rule(command);
+  const required = Math.max(own, command.instances === undefined ? 0 : LEASE_INSTANCES_FROM_LEVEL);
   return level >= required ? undefined : { code: 'FEATURE_UNAVAILABLE', required, level };
 }

@@ -2,11 +2,12 @@ import type { ClientCommand } from '../commands/commands.js';
 import { levelRefusal } from '../commands/feature-level.js';
 import { capacityReached, emptyName, outOfRange, refused } from '../commands/refusals.js';
 import type { CommandResult } from '../commands/results.js';
+import { SEMAPHORES_FROM_LEVEL } from '../settings.js';
 import type { Entry } from '../state/entry.js';
 import type { State } from '../state/state.js';
 import type { Settings } from '../types.js';
 import { electionNamed } from './elections.js';
-import { touchElection } from './grants.js';
+import { keepsPermits, touchElection } from './grants.js';
 
 /**
  * Changes an election's settings. If `permits` (the limit on shared holders) is raised, waiting
@@ -17,9 +18,11 @@ export function onConfigure(
   state: State,
   entry: Entry,
   settings: Settings,
-  command: Extract<ClientCommand, { type: 'election-configure' }>,
+  command: Extract<ClientCommand, { type: 'election-configure' | 'semaphore-configure' }>,
 ): CommandResult {
-  const { election: name, permits, lockDelayMs } = command;
+  const { election: name, permits } = command;
+  const isOperator = command.type === 'election-configure';
+  const lockDelayMs = isOperator ? command.lockDelayMs : undefined;
   const refusal =
     levelRefusal(state, command) ??
     emptyName({ election: name }) ??
@@ -29,6 +32,10 @@ export function onConfigure(
   const election = electionNamed(state, settings, name);
   if (election === undefined) return refused(capacityReached('electionsMax', settings));
   const before = election.settings;
+  if (permits !== undefined && state.featureLevel >= SEMAPHORES_FROM_LEVEL) {
+    const isKept = isOperator || keepsPermits(election);
+    state.elections.edit(election).permitsFrom = isKept ? 'operator' : 'semaphore';
+  }
   state.elections.edit(election).settings = {
     ...before,
     permits: permits ?? before.permits,

@@ -36,7 +36,8 @@ export function onCampaign(
   const refusal =
     levelRefusal(state, command) ??
     emptyName({ election: name, campaignId }) ??
-    outOfRange('priority', priority, PRIORITY_MAX);
+    outOfRange('priority', priority, PRIORITY_MAX) ??
+    outOfRange('permits', command.permits ?? 0, Number.MAX_SAFE_INTEGER);
   if (refusal !== undefined) return refused(refusal);
   const lease = state.leases.get(command.lease);
   if (lease === undefined) return refused({ code: 'LEASE_NOT_FOUND', lease: command.lease });
@@ -89,6 +90,7 @@ function enqueue(state: State, entry: Entry, lease: Lease, command: Campaign): v
   const metadata = ownBytes(command.metadata);
   const election = state.elections.get(command.election) ?? createElection(state, command.election);
   const asked = { campaignId, candidate, metadata, lease: lease.id, shared, priority };
+  if (shared) adoptPermits(state, election, command.permits);
   addCandidate(state, election, asked);
   if (priority > 0) orderByPriority(state, election, asked);
   addCampaignId(state, lease, campaignId);
@@ -97,6 +99,21 @@ function enqueue(state: State, entry: Entry, lease: Lease, command: Campaign): v
   settleElections(state, entry);
   if (election.queue.has(campaignId)) {
     entry.events.push({ type: 'queued', election: election.name, campaignId, candidate });
+  }
+}
+
+/**
+ * Stores a shared candidate's permits if the election has none. A candidate without permits relies
+ * on the stored ones and could not store them again, so from then on they stay like an operator's.
+ */
+function adoptPermits(state: State, election: Election, permits: number | undefined): void {
+  const { settings, permitsFrom } = election;
+  const draft = state.elections.edit(election);
+  if (permits === undefined) {
+    if (permitsFrom === 'semaphore') draft.permitsFrom = 'operator';
+  } else if (permitsFrom === undefined && settings.permits === 0) {
+    draft.settings = { ...settings, permits };
+    draft.permitsFrom = 'semaphore';
   }
 }
 
@@ -117,6 +134,7 @@ export function createElection(state: State, name: string): Election {
     grants: new Map(),
     queue: new Map(),
     settings: DEFAULT_ELECTION,
+    permitsFrom: undefined,
     delayedSinceMs: undefined,
     vacantSinceMs: undefined,
     pause: undefined,
@@ -284,10 +302,7 @@ export function removeVacant(
   }
 }
 
-/**
- * How long an unused election (one with no holder, candidate, pause or settings) is kept before it
- * is removed.
- */
+/** How long an election that is not in use (see `isInUse`) is kept before it is removed. */
 export function removedAfterMs({ elections, settings, featureLevel }: State): number {
   const isCrowded = settings !== undefined && elections.size > settings.electionsMax / 2;
   const isKnown = featureLevel >= SHARING_FROM_LEVEL;

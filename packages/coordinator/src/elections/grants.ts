@@ -226,13 +226,19 @@ function noteVacancy(state: State, entry: Entry, election: Election): void {
 }
 
 /**
- * Whether the election has holders, candidates, a pause or settings. An election with none of these
- * is eventually removed.
+ * Whether the election has holders, candidates, a pause, or settings other than a semaphore's
+ * permits. An election with none of these is eventually removed.
  */
-export function isInUse({ grants, queue, pause, settings }: Election): boolean {
-  const { permits, lockDelayMs, prefixes } = settings;
-  const isConfigured = permits > 0 || lockDelayMs > 0 || prefixes.length > 0;
+export function isInUse(election: Election): boolean {
+  const { grants, queue, pause, settings } = election;
+  const { lockDelayMs, prefixes } = settings;
+  const isConfigured = keepsPermits(election) || lockDelayMs > 0 || prefixes.length > 0;
   return grants.size > 0 || queue.size > 0 || pause !== undefined || isConfigured;
+}
+
+/** Whether the election has permits that no client would store again after its removal. */
+export function keepsPermits({ settings, permitsFrom }: Election): boolean {
+  return settings.permits > 0 && permitsFrom !== 'semaphore';
 }
 
 /**

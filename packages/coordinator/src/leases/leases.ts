@@ -19,6 +19,7 @@ import { type Entry, noteCarried } from '../state/entry.js';
 import { byCodeUnits } from '../state/ordered-map.js';
 import type { Election, Grant, Lease, LeaseFields, State } from '../state/state.js';
 import type { CampaignId, LeaseId, SessionId, Settings } from '../types.js';
+import { type Instances, isReplaced, newInstance, replacedLeases } from './instances.js';
 
 type CommandOf<T extends ClientCommand['type']> = Extract<ClientCommand, { type: T }>;
 
@@ -28,7 +29,7 @@ export function onLeaseGrant(
   entry: Entry,
   settings: Settings,
   session: SessionId,
-  command: LeaseTerms,
+  command: LeaseTerms & Instances,
 ): CommandResult {
   const { lease: id, ttlMs, graceMs } = command;
   const unnamed = emptyName({ lease: id });
@@ -49,14 +50,17 @@ export function onLeaseGrant(
   }
   const expiresAtMs = entry.timeMs + ttlMs;
   const unused = { renewals: 0, attempt: 0, ending: false, user: entry.user };
-  addLease(state, { id, ttlMs, owner: session, expiresAtMs, graceMs, ...unused });
-  if (graceMs !== undefined) noteCarried(entry, id, 0);
+  const instance = newInstance(state, command);
+  const fields = { id, instance, ttlMs, owner: session, expiresAtMs, graceMs, ...unused };
+  const lease = addLease(state, fields);
+  if (graceMs !== undefined) noteCarried(entry, lease, 0);
   return { type: 'lease-grant', lease: id, ttlMs };
 }
 
 export function addLease(state: State, fields: LeaseFields): Lease {
   const lease: Lease = {
     id: fields.id,
+    instance: fields.instance,
     ttlMs: fields.ttlMs,
     owner: fields.owner,
     user: fields.user,
@@ -93,13 +97,16 @@ export function onLeaseRenew(
       return refused(invalidArgument('attempt', 'must be an integer from 1'));
     }
   }
-  const applied = command.renewals.map((renewal) => renew(state, entry, session, renewal));
+  const replaced = replacedLeases(state, command);
+  const find = ({ lease }: Renewal): Lease | undefined =>
+    replaced.has(lease) ? undefined : renewable(state, entry, lease);
+  const applied = command.renewals.map((one) => renew(state, entry, session, find(one), one));
   // Promote candidates before replying, so that the reply includes any win that the renewal caused.
   settleElections(state, entry);
   return {
     type: 'lease-renew',
     renewals: command.renewals.map((renewal, at) =>
-      renewalResult(state, entry, renewal, applied[at] === true),
+      renewalResult(state, find(renewal), renewal, applied[at] === true),
     ),
   };
 }
@@ -108,8 +115,13 @@ export function onLeaseRenew(
  * Returns true if the lease was extended. A lease past its expiry time can still be renewed until
  * an `expire-leases` entry removes it.
  */
-function renew(state: State, entry: Entry, session: SessionId, renewal: Renewal): boolean {
-  const lease = renewable(state, entry, renewal.lease);
+function renew(
+  state: State,
+  entry: Entry,
+  session: SessionId,
+  lease: Lease | undefined,
+  renewal: Renewal,
+): boolean {
   if (lease === undefined || lease.ending || renewal.attempt <= lease.attempt) return false;
   const hadTimeLeft = lease.expiresAtMs > entry.timeMs;
   const draft = state.leases.edit(lease);
@@ -118,7 +130,7 @@ function renew(state: State, entry: Entry, session: SessionId, renewal: Renewal)
   draft.expiresAtMs = entry.timeMs + lease.ttlMs;
   state.deadlines.leases.set(lease, lease.expiresAtMs);
   if (lease.graceMs !== undefined) {
-    noteCarried(entry, lease.id, session === lease.owner ? lease.renewals : undefined);
+    noteCarried(entry, lease, session === lease.owner ? lease.renewals : undefined);
   }
   if (hadTimeLeft) return true;
   // Elections skipped this lease's candidates while it was past its expiry time. Now that it is
@@ -138,11 +150,10 @@ function renewable(state: State, { rights }: Entry, id: LeaseId): Lease | undefi
 
 function renewalResult(
   state: State,
-  entry: Entry,
+  lease: Lease | undefined,
   { lease: id, attempt }: Renewal,
   applied: boolean,
 ): RenewalResult {
-  const lease = renewable(state, entry, id);
   if (lease === undefined) return { outcome: 'not-found', lease: id, attempt };
   // `slice()` saves memory by dropping the array's unused capacity.
   lease.cachedGrants ??= liveGrants(state, lease).slice();
@@ -226,7 +237,7 @@ export function endLease(state: State, entry: Entry, lease: Lease, end: Ending):
   for (const key of keys) deleteKey(state, entry, key, reason);
   state.leases.delete(lease.id);
   state.deadlines.leases.clear(lease);
-  if (lease.graceMs !== undefined) noteCarried(entry, lease.id, undefined);
+  if (lease.graceMs !== undefined) noteCarried(entry, lease, undefined);
 }
 
 /** Removes a lease that another session revoked, once it holds no leadership or lock. */
@@ -270,7 +281,8 @@ export function onShortenLeases(
   entry: Entry,
   command: Extract<SystemCommand, { type: 'shorten-leases' }>,
 ): void {
-  for (const { lease: id, renewals } of command.leases) {
+  for (const { lease: id, renewals, instance } of command.leases) {
+    if (isReplaced(state, { lease: id, instance })) continue;
     const lease = state.leases.get(id);
     if (lease?.graceMs === undefined || lease.renewals !== renewals) continue;
     const endsAtMs = entry.timeMs + lease.graceMs;

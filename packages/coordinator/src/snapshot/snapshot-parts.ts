@@ -7,6 +7,7 @@ import type {
   Fence,
   GrantEnd,
   LeaseFields,
+  PermitsSource,
   SessionFields,
 } from '../state/state.js';
 import type {
@@ -91,6 +92,7 @@ export type SnapshotRecord =
       readonly pause: Pause | undefined;
       readonly refusedWrites: number;
       readonly settings: ElectionSettings;
+      readonly permitsFrom?: PermitsSource | undefined;
       readonly delayedSinceMs: number | undefined;
       /**
        * The number of shared holders. Their records follow this one, oldest first, and then come

@@ -125,7 +125,9 @@ function* leaseRecords(lease: Lease): Generator<SnapshotRecord, void> {
     (campaignId) => [campaignId, lease.campaigns.get(campaignId)] as const,
   );
   const fields = { id, ttlMs, owner, expiresAtMs, renewals, attempt, ending, graceMs, user };
-  yield { type: 'lease', lease: fields, campaignIds: campaigns.length };
+  const { instance } = lease;
+  const stored = instance === undefined ? fields : { ...fields, instance };
+  yield { type: 'lease', lease: stored, campaignIds: campaigns.length };
   for (const [campaignId, election] of campaigns) {
     yield { type: 'campaign-id', campaignId, election };
   }
@@ -138,7 +140,8 @@ function* electionRecords(election: Election): Generator<SnapshotRecord, void> {
   const exclusive = grants.find(({ leader }) => !leader.shared);
   const sharing = exclusive === undefined ? grants : [];
   const held = { leader: exclusive?.leader, ending: exclusive?.ending };
-  const fields = { vacantSinceMs, pause, refusedWrites, settings, delayedSinceMs };
+  const { permitsFrom } = election;
+  const fields = { vacantSinceMs, pause, refusedWrites, settings, permitsFrom, delayedSinceMs };
   const following = { sharing: sharing.length, queue: queue.length };
   yield { type: 'election', name, ...held, ...fields, ...following };
   for (const { leader, ending } of sharing) yield { type: 'shared-grant', leader, ending };

@@ -198,8 +198,8 @@ export class StateBuilder {
     const election = createElection(this.#state, name);
     this.#election = election;
     this.#sharing = sharing;
-    const { refusedWrites, settings, delayedSinceMs } = record;
-    const fields = { vacantSinceMs, pause, refusedWrites, settings, delayedSinceMs };
+    const { refusedWrites, settings, permitsFrom, delayedSinceMs } = record;
+    const fields = { vacantSinceMs, pause, refusedWrites, settings, permitsFrom, delayedSinceMs };
     Object.assign(this.#state.elections.edit(election), fields);
     this.#state.elections.addBytes(election, reasonBytes(pause) + prefixBytes(settings));
     for (const prefix of settings.prefixes) this.#state.boundPrefixes.set(prefix, name);

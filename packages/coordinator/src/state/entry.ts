@@ -2,7 +2,7 @@ import type { Audited } from '../auth/audit.js';
 import type { Rights } from '../auth/rights.js';
 import type { ChangeEvent, EndReason } from '../commands/events.js';
 import type { Intervention, LeaseId, Revision } from '../types.js';
-import type { Election, Grant, State } from './state.js';
+import type { Election, Grant, Lease, State } from './state.js';
 
 /** The log entry being applied: its time, and the changes it has made so far. */
 export interface Entry {
@@ -41,6 +41,7 @@ export interface Entry {
 export interface Carried {
   readonly lease: LeaseId;
   readonly renewals: number | undefined;
+  readonly instance?: string | undefined;
 }
 
 /** A holder that the current entry removed. */
@@ -64,9 +65,9 @@ export function beginEntry(state: State): Entry {
   };
 }
 
-export function noteCarried(entry: Entry, lease: LeaseId, renewals: number | undefined): void {
+export function noteCarried(entry: Entry, lease: Lease, renewals: number | undefined): void {
   entry.carried ??= [];
-  entry.carried.push({ lease, renewals });
+  entry.carried.push({ lease: lease.id, renewals, instance: lease.instance });
 }
 
 /**

@@ -100,6 +100,7 @@ function commandGrowth(state: State, command: ClientCommand): Growth | 'exempt' 
     case 'election-pause':
       return state.elections.has(command.election) ? 'exempt' : data(ELECTION_BYTES);
     case 'election-configure':
+    case 'semaphore-configure':
       return data(electionBytes(state, command.election));
     case 'fence-advance':
       return data(state.fences.has(command.resource) ? 0 : FENCE_BYTES);

@@ -23,6 +23,8 @@ import { Table, type TableRecord } from './table.js';
 
 export interface LeaseFields {
   readonly id: LeaseId;
+  /** Tells this lease apart from others with its id. See `leases/instances.ts`. */
+  readonly instance?: string | undefined;
   readonly ttlMs: number;
   /**
    * The session that created the lease. If another session removes a holder that uses the lease,
@@ -106,6 +108,12 @@ export interface PastHandOver extends TableRecord {
   readonly handOver: HandOver;
 }
 
+/**
+ * The permits of a `semaphore` are removed with their election, because its clients send them with
+ * every campaign. Those of an `operator` stay.
+ */
+export type PermitsSource = 'semaphore' | 'operator';
+
 /** An election or lock with its holders and queue. Every candidate and holder has a lease. */
 export interface Election extends Timed, TableRecord {
   readonly name: string;
@@ -114,9 +122,11 @@ export interface Election extends Timed, TableRecord {
   /** Waiting candidates, ordered by priority and then by arrival. */
   readonly queue: ReadonlyMap<CampaignId, Candidate>;
   readonly settings: ElectionSettings;
+  /** Undefined if the permits were never set, or were set below `SEMAPHORES_FROM_LEVEL`. */
+  readonly permitsFrom: PermitsSource | undefined;
   /** When the current lock delay (the wait after a holder fails) started, in cluster time. */
   readonly delayedSinceMs: number | undefined;
-  /** The cluster time since which the election has had no holder, queue, pause or settings. */
+  /** The cluster time since which the election has not been in use (see `isInUse`). */
   readonly vacantSinceMs: number | undefined;
   /**
    * Set while the election is paused. No candidate is promoted, and any remaining holders are being

@@ -1,12 +1,14 @@
 import type {
   CampaignId,
   ClientCommand,
+  LeaseInstance,
   LoggedCommand,
   SessionId,
   Stamp,
 } from '@raftd/coordinator';
 import { packCampaignOptions, readCampaignOptions } from '../records/elections.js';
 import { bytesOf } from '../wire/byte-string.js';
+import { invalid } from '../wire/decoded.js';
 import {
   bound,
   bytes,
@@ -24,7 +26,7 @@ import {
 } from '../wire/fields.js';
 import type { WireLimits } from '../wire/limits.js';
 import { packAuthChange, readAuthChange } from '../records/auth.js';
-import { CLIENT_COMMAND } from '../wire/tags.js';
+import { CLIENT_COMMAND, WITH_INSTANCES } from '../wire/tags.js';
 import { CodecTable } from './codec-table.js';
 import { packEtcdTxn, readEtcdTxn } from './etcd.js';
 import {
@@ -94,7 +96,7 @@ const CODECS = new CodecTable<ClientCommand>(CLIENT_COMMAND, {
     count: 2,
     // An unset `graceMs` is left out of the encoding, so that older nodes can still decode the
     // command.
-    extra: 1,
+    extra: [1],
     pack: (c) => [c.lease, c.ttlMs, ...(c.graceMs === undefined ? [] : [c.graceMs])],
     read: (f, limits) => ({
       type: 'lease-grant',
@@ -142,14 +144,14 @@ const CODECS = new CodecTable<ClientCommand>(CLIENT_COMMAND, {
   },
   campaign: {
     count: 5,
-    extra: 2,
+    extra: [2, 3],
     pack: (c) => [
       c.election,
       c.lease,
       c.candidate,
       c.metadata,
       c.campaignId,
-      ...packCampaignOptions(c),
+      ...packCampaignTerms(c),
     ],
     read: (f, limits) => ({
       type: 'campaign',
@@ -158,7 +160,8 @@ const CODECS = new CodecTable<ClientCommand>(CLIENT_COMMAND, {
       candidate: name(f[2], 'candidate', limits.nameCharsMax),
       metadata: bytes(f[3], 'metadata', limits.metadataBytesMax),
       campaignId: name<CampaignId>(f[4], 'campaignId', limits.nameCharsMax),
-      ...readCampaignOptions(f, 'campaign', 5),
+      ...readCampaignOptions(f.slice(0, 7), 'campaign', 5),
+      ...(f.length > 7 && { permits: positive(f[7], 'permits') }),
     }),
   },
   withdraw: {
@@ -173,7 +176,7 @@ const CODECS = new CodecTable<ClientCommand>(CLIENT_COMMAND, {
   },
   acquire: {
     count: 7,
-    extra: 2,
+    extra: [2, 3],
     pack: (c) => [
       c.election,
       c.lease,
@@ -182,11 +185,11 @@ const CODECS = new CodecTable<ClientCommand>(CLIENT_COMMAND, {
       c.campaignId,
       c.ttlMs,
       c.graceMs,
-      ...packCampaignOptions(c),
+      ...packCampaignTerms(c),
     ],
     read: (f, limits) => {
-      const { shared, priority } = readCampaignOptions(f, 'acquire', 7);
-      return {
+      const { shared, priority } = readCampaignOptions(f.slice(0, 9), 'acquire', 7);
+      const command = {
         type: 'acquire',
         election: name(f[0], 'election', limits.nameCharsMax),
         lease: leaseId(f[1], limits),
@@ -197,7 +200,8 @@ const CODECS = new CodecTable<ClientCommand>(CLIENT_COMMAND, {
         graceMs: optional(f[6], (value) => positive(value, 'graceMs')),
         shared,
         priority,
-      };
+      } as const;
+      return f.length > 9 ? { ...command, permits: positive(f[9], 'permits') } : command;
     },
   },
   release: {
@@ -300,6 +304,15 @@ const CODECS = new CodecTable<ClientCommand>(CLIENT_COMMAND, {
       lockDelayMs: optional(f[2], (value) => natural(value, 'lockDelayMs')),
     }),
   },
+  'semaphore-configure': {
+    count: 2,
+    pack: (c) => [c.election, c.permits],
+    read: (f, limits) => ({
+      type: 'semaphore-configure',
+      election: name(f[0], 'election', limits.nameCharsMax),
+      permits: positive(f[1], 'permits'),
+    }),
+  },
   'election-bind': {
     count: 3,
     pack: (c) => [c.election, bytesOf(c.prefix), c.bound],
@@ -315,6 +328,13 @@ const CODECS = new CodecTable<ClientCommand>(CLIENT_COMMAND, {
   'session-close': { count: 0, pack: () => [], read: () => ({ type: 'session-close' }) },
 });
 
+function packCampaignTerms(
+  command: Extract<ClientCommand, { type: 'campaign' | 'acquire' }>,
+): readonly unknown[] {
+  const { shared, priority, permits } = command;
+  return permits === undefined ? packCampaignOptions(command) : [shared, priority, permits];
+}
+
 /**
  * Encodes as `[tag, session, openedAtMs, sequence, mark, …fields]`. The four values after the tag
  * deduplicate retries: `mark` is the lowest sequence that the client still waits for.
@@ -322,7 +342,9 @@ const CODECS = new CodecTable<ClientCommand>(CLIENT_COMMAND, {
 export function packClientCommand(stamp: Stamp, command: ClientCommand): readonly unknown[] {
   const { session, openedAtMs, sequence, mark } = stamp;
   const tag = CLIENT_COMMAND[command.type];
-  return [tag, session, openedAtMs, sequence, mark, ...CODECS.pack(command)];
+  const fields = [tag, session, openedAtMs, sequence, mark, ...CODECS.pack(command)];
+  const named = command.instances?.flatMap(({ lease, instance }) => [lease, instance]);
+  return named === undefined ? fields : [WITH_INSTANCES, named, ...fields];
 }
 
 const STAMP_END = 5;
@@ -331,8 +353,22 @@ export function readClientCommand(
   fields: readonly unknown[],
   limits: WireLimits,
 ): Extract<LoggedCommand, { stamp: Stamp }> {
-  const command = CODECS.read(fields, STAMP_END, limits);
-  return { stamp: readStamp(fields, limits), command };
+  const isPlain = fields[0] !== WITH_INSTANCES;
+  const own = isPlain ? fields : fields.slice(2);
+  const command = CODECS.read(own, STAMP_END, limits);
+  const stamp = readStamp(own, limits);
+  if (isPlain) return { stamp, command };
+  // `isAuthChange` finds these commands by their first tag.
+  if (command.type === 'auth-change') throw invalid('instances', 'cannot be part of this command');
+  return { stamp, command: { ...command, instances: readInstances(fields[1], limits) } };
+}
+
+function readInstances(value: unknown, limits: WireLimits): readonly LeaseInstance[] {
+  const names = list(value, 'instances', 2 * limits.renewalsMax, (item) => item);
+  return Array.from({ length: Math.ceil(names.length / 2) }, (_, at) => ({
+    lease: leaseId(names[2 * at], limits),
+    instance: name(names[2 * at + 1], 'instance', limits.nameCharsMax),
+  }));
 }
 
 function readStamp(fields: readonly unknown[], limits: WireLimits): Stamp {

@@ -6,8 +6,8 @@ import type { WireLimits } from '../wire/limits.js';
 interface Codec<C> {
   /** The number of required fields. */
   readonly count: number;
-  /** The number of trailing fields that are either all present or all omitted. */
-  readonly extra?: number;
+  /** The numbers of trailing fields that may follow the required ones. */
+  readonly extra?: readonly number[];
   pack(command: C): readonly unknown[];
   read(fields: readonly unknown[], limits: WireLimits): C;
 }
@@ -36,7 +36,8 @@ export class CodecTable<C extends { readonly type: string }> {
     if (type === undefined) throw unknownKind('command', row[0]);
     const codec = this.#codecs[type];
     const end = start + codec.count;
-    expectLength(row, type, row.length > end ? end + (codec.extra ?? 0) : end);
+    const extra = codec.extra?.find((count) => end + count >= row.length) ?? codec.extra?.at(-1);
+    expectLength(row, type, row.length > end ? end + (extra ?? 0) : end);
     return codec.read(row.slice(start), limits);
   }
 }

@@ -92,7 +92,7 @@ function unpackCommand(payload: Uint8Array, limits: WireLimits): readonly unknow
   if (payload.length > limits.txnBytesMax) {
     throw exceeded('command', limits.txnBytesMax, payload.length, 'bytes');
   }
-  const valuesMax = 16 + 3 * limits.renewalsMax + 16 * limits.txnOperationsMax;
+  const valuesMax = 16 + 5 * limits.renewalsMax + 16 * limits.txnOperationsMax;
   const depthMax = payload[1] === SENT_BY ? COMMAND_DEPTH_MAX + 1 : COMMAND_DEPTH_MAX;
   const bounds: ShapeBounds = { depthMax, valuesMax };
   return taggedRow(unpack(payload, 'command', bounds), 'command');

@@ -1,4 +1,5 @@
 import type {
+  CarriedLease,
   HistoryLimits,
   LeaseId,
   NumericSetting,
@@ -39,8 +40,8 @@ const CODECS = new CodecTable<SystemCommand>(SYSTEM_COMMAND, {
   },
   'shorten-leases': {
     count: 1,
-    pack: (c) => [c.leases.map(({ lease, renewals }) => [lease, renewals])],
-    read: (f) => ({ type: 'shorten-leases', leases: listOf(f[0], 'leases', readLeaseExpiry) }),
+    pack: (c) => [c.leases.map(packCarriedLease)],
+    read: (f) => ({ type: 'shorten-leases', leases: listOf(f[0], 'leases', readCarriedLease) }),
   },
   'expire-sessions': {
     count: 1,
@@ -111,6 +112,16 @@ function readLeaseExpiry(item: unknown): { lease: LeaseId; renewals: number } {
     lease: name<LeaseId>(fields[0], 'lease', UNLIMITED.nameCharsMax),
     renewals: natural(fields[1], 'renewals'),
   };
+}
+
+function packCarriedLease({ lease, renewals, instance }: CarriedLease): readonly unknown[] {
+  return instance === undefined ? [lease, renewals] : [lease, renewals, instance];
+}
+
+function readCarriedLease(item: unknown): CarriedLease {
+  if (!Array.isArray(item) || item.length !== 3) return readLeaseExpiry(item);
+  const instance = name(item[2], 'instance', UNLIMITED.nameCharsMax);
+  return { ...readLeaseExpiry(item.slice(0, 2)), instance };
 }
 
 function readSessionExpiry(item: unknown): { session: SessionId; touchedAtMs: number } {

@@ -64,7 +64,9 @@ export function packSnapshotRecord(record: SnapshotRecord): readonly unknown[] {
       const { id, ttlMs, owner, expiresAtMs, renewals, attempt, ending, graceMs } = record.lease;
       const { campaignIds } = record;
       const plain = [tag, id, ttlMs, owner, expiresAtMs, renewals, attempt, ending, campaignIds];
-      if (record.lease.user !== undefined) return [...plain, graceMs, record.lease.user];
+      const { user, instance } = record.lease;
+      if (instance !== undefined) return [...plain, graceMs, user, instance];
+      if (user !== undefined) return [...plain, graceMs, user];
       return graceMs === undefined ? plain : [...plain, graceMs];
     }
     case 'campaign-id':
@@ -174,7 +176,8 @@ function readSession(fields: readonly unknown[]): RecordOf<'session'> {
 }
 
 function readLease(fields: readonly unknown[]): RecordOf<'lease'> {
-  rowWithUser(fields, 'lease', fields.length > 9 ? 10 : 9);
+  expectLength(fields, 'lease', Math.min(Math.max(fields.length, 9), 12));
+  const user = optional(fields[10], (value) => name(value, 'user', ANY));
   const graceMs = optional(fields[9], (value) => natural(value, 'graceMs'));
   const lease = {
     id: name<LeaseId>(fields[1], 'lease', ANY),
@@ -185,10 +188,13 @@ function readLease(fields: readonly unknown[]): RecordOf<'lease'> {
     attempt: natural(fields[6], 'attempt'),
     ending: flag(fields[7], 'ending'),
     ...(graceMs !== undefined && { graceMs }),
-    ...readUser(fields, 10),
+    ...(user !== undefined && { user }),
+    ...(fields.length > 11 && { instance: name(fields[11], 'instance', ANY) }),
   };
   return { type: 'lease', lease, campaignIds: natural(fields[8], 'campaignIds') };
 }
+
+const PERMITS_SOURCES = ['semaphore', 'operator'] as const;
 
 type Ending = RecordOf<'election'>['ending'];
 
@@ -200,15 +206,16 @@ function packEnding({ ending }: { readonly ending: Ending }): readonly unknown[]
 }
 
 /**
- * Encodes the election fields that were added in feature level 3 (see `FEATURE_LEVEL`). Omits
+ * Encodes the election fields that were added from feature level 3 on (see `FEATURE_LEVEL`). Omits
  * trailing fields that have default values, so that older nodes can read the record.
  */
 function packSinceLevel3(record: RecordOf<'election'>): readonly unknown[] {
-  const { pause, refusedWrites, settings, delayedSinceMs, sharing } = record;
+  const { pause, refusedWrites, settings, permitsFrom, delayedSinceMs, sharing } = record;
   const watched = [packPause(pause), refusedWrites];
   const isDelayed = delayedSinceMs !== undefined;
-  if (!isPlainElection(settings) || isDelayed || sharing > 0) {
-    return [...watched, packElectionSettings(settings), delayedSinceMs, sharing];
+  const source = permitsFrom === undefined ? [] : [PERMITS_SOURCES.indexOf(permitsFrom)];
+  if (!isPlainElection(settings) || isDelayed || sharing > 0 || source.length > 0) {
+    return [...watched, packElectionSettings(settings), delayedSinceMs, sharing, ...source];
   }
   return pause === undefined && refusedWrites === 0 ? [] : watched;
 }
@@ -227,7 +234,8 @@ function readEnding(value: unknown): NonNullable<Ending> {
 function readElection(fields: readonly unknown[]): RecordOf<'election'> {
   const isPlain = fields.length <= 6;
   const isConfigured = fields.length > 8;
-  expectLength(fields, 'election', isPlain ? 6 : isConfigured ? 11 : 8);
+  const hasSource = fields.length > 11;
+  expectLength(fields, 'election', isPlain ? 6 : isConfigured ? 11 + Number(hasSource) : 8);
   return {
     type: 'election',
     name: name(fields[1], 'election', ANY),
@@ -238,6 +246,7 @@ function readElection(fields: readonly unknown[]): RecordOf<'election'> {
     pause: optional(fields[6], readPause),
     refusedWrites: isPlain ? 0 : natural(fields[7], 'refusedWrites'),
     settings: isConfigured ? readElectionSettings(fields[8]) : PLAIN_ELECTION,
+    ...(hasSource && { permitsFrom: choice(fields[11], 'permitsFrom', PERMITS_SOURCES) }),
     delayedSinceMs: optional(fields[9], (since) => natural(since, 'delayedSinceMs')),
     sharing: isConfigured ? natural(fields[10], 'sharing') : 0,
   };

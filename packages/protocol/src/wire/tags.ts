@@ -115,12 +115,19 @@ export const CLIENT_COMMAND: Tags<ClientCommand> = {
   'auth-change': 20,
   acquire: 21,
   release: 22,
+  'semaphore-configure': 23,
   'etcd-enable': 48,
   'etcd-txn': 49,
   'etcd-compact': 50,
   'etcd-advance': 51,
   'lease-release': 52,
 };
+
+/**
+ * Precedes the tag of a client command that names lease instances:
+ * `[WITH_INSTANCES, [lease, instance, …], tag, …]`. An older node rejects it as an unknown command.
+ */
+export const WITH_INSTANCES = 63;
 
 export const SYSTEM_COMMAND_FIRST = 64;
 export const SYSTEM_COMMAND: Tags<SystemCommand> = {

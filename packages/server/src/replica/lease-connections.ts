@@ -13,21 +13,21 @@ const BATCH_MAX = 1000;
  */
 export class LeaseConnections {
   readonly #connections = new Map<LeaseId, Connection>();
-  readonly #leases = new Map<Connection, Map<LeaseId, number>>();
+  readonly #leases = new Map<Connection, Map<LeaseId, CarriedLease>>();
   /** Leases whose connection closed, and whose grace period the leader has yet to start. */
-  readonly #lost = new Map<LeaseId, number>();
+  readonly #lost = new Map<LeaseId, CarriedLease>();
 
   /**
    * Records which connection created or renewed each lease in an applied entry, and forgets leases
    * that ended. `from` is the connection that sent the entry's command, if known.
    */
   applied(carried: readonly Carried[], from: Connection | undefined): void {
-    for (const { lease, renewals } of carried) {
+    for (const { lease, renewals, instance } of carried) {
       this.#forget(lease);
       if (renewals === undefined || from === undefined) continue;
       // The connection closed while its renewal was being committed.
-      if (!from.open) this.#lost.set(lease, renewals);
-      else this.#keep(from, lease, renewals);
+      if (!from.open) this.#lost.set(lease, { lease, renewals, instance });
+      else this.#keep(from, { lease, renewals, instance });
     }
   }
 
@@ -36,9 +36,9 @@ export class LeaseConnections {
     const leases = this.#leases.get(connection);
     if (leases === undefined) return false;
     this.#leases.delete(connection);
-    for (const [lease, renewals] of leases) {
+    for (const [lease, carried] of leases) {
       this.#connections.delete(lease);
-      this.#lost.set(lease, renewals);
+      this.#lost.set(lease, carried);
     }
     return true;
   }
@@ -49,8 +49,8 @@ export class LeaseConnections {
    */
   lost(): readonly CarriedLease[] {
     const leases: CarriedLease[] = [];
-    for (const [lease, renewals] of this.#lost) {
-      leases.push({ lease, renewals });
+    for (const carried of this.#lost.values()) {
+      leases.push(carried);
       if (leases.length === BATCH_MAX) break;
     }
     return leases;
@@ -71,11 +71,12 @@ export class LeaseConnections {
     this.#lost.clear();
   }
 
-  #keep(connection: Connection, lease: LeaseId, renewals: number): void {
+  #keep(connection: Connection, carried: CarriedLease): void {
+    const { lease } = carried;
     this.#connections.set(lease, connection);
     const leases = this.#leases.get(connection);
-    if (leases === undefined) this.#leases.set(connection, new Map([[lease, renewals]]));
-    else leases.set(lease, renewals);
+    if (leases === undefined) this.#leases.set(connection, new Map([[lease, carried]]));
+    else leases.set(lease, carried);
   }
 
   #forget(lease: LeaseId): void {

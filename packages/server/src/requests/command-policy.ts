@@ -34,6 +34,7 @@ const POLICIES: Readonly<Record<ClientCommand['type'], Policy>> = {
   'election-pause': { urgent: true, needsSpace: false },
   'election-resume': { urgent: true, needsSpace: false },
   'election-configure': { urgent: false, needsSpace: true },
+  'semaphore-configure': { urgent: false, needsSpace: true },
   'election-bind': { urgent: false, needsSpace: true },
   'auth-change': { urgent: true, needsSpace: false },
   'session-touch': { urgent: false, needsSpace: false },

@@ -133,6 +133,9 @@ export class ElectionTable {
         this.#candidacies.set(command.campaignId, { candidate, metadata, shared });
         return;
       }
+      case 'semaphore-configure':
+        this.#election(command.election).permits = command.permits;
+        return settle(entry, this.#election(command.election));
       case 'election-configure': {
         const election = this.#election(command.election);
         election.permits = command.permits ?? election.permits;

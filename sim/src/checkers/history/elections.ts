@@ -80,7 +80,9 @@ export function oneHolder(context: HistoryContext): StormChecker {
   /** The permits after this entry. */
   const permitsOf = ({ logged }: CanonicalEntry, election: string): number => {
     const command = logged?.command;
-    const isSet = command?.type === 'election-configure' && command.election === election;
+    const isSetting =
+      command?.type === 'election-configure' || command?.type === 'semaphore-configure';
+    const isSet = isSetting && command.election === election;
     return (isSet ? command.permits : undefined) ?? log.elections.get(election)?.permits ?? 0;
   };
 

@@ -29,7 +29,12 @@ interface OpenSession {
 type Asked =
   | Exclude<
       ClientCommand['type'],
-      'reclaim' | 'auth-change' | 'lease-release' | `etcd-${string}` | `election-${string}`
+      | 'reclaim'
+      | 'auth-change'
+      | 'lease-release'
+      | 'semaphore-configure'
+      | `etcd-${string}`
+      | `election-${string}`
     >
   | 'operator';
 type Kind = Asked | 'system';
@@ -355,6 +360,7 @@ function fuzzOperatorCommand(rng: Rng, named: Named): ClientCommand {
     { type: 'election-resume', election, reason },
     { type: 'election-resume', election, reason },
     { type: 'election-configure', election, permits, lockDelayMs },
+    { type: 'semaphore-configure', election, permits: Math.max(1, permits ?? 1) },
     { type: 'election-bind', election, prefix: key, bound: rng.percent(40) },
     { type: 'reclaim', election, token, lease, campaignId },
     { type: 'reclaim', election, token, lease, campaignId },

@@ -95,8 +95,8 @@ function waitsForRoom({ cluster, clientPool }: LivenessRun, core: readonly Storm
   const state = votersOf(cluster, core)[0]?.machine?.state;
   if (state?.settings === undefined) return false;
   const kept = [...state.elections.values()].filter(
-    ({ settings, grants, queue }) =>
-      settings.permits + settings.lockDelayMs > 0 && grants.size + queue.size === 0,
+    ({ vacantSinceMs, pause, grants, queue }) =>
+      (vacantSinceMs ?? pause) === undefined && grants.size + queue.size === 0,
   );
   const areCampaigns = clientPool.pending().every((call) => /: (lead|acquire),/.test(call));
   return areCampaigns && kept.length >= state.settings.electionsMax;

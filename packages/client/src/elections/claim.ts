@@ -1,0 +1,51 @@
+import type { CampaignState, ClientCommand, Revision } from '@raftd/protocol';
+import type { CallOptions, SubmitOptions } from '../calls/call.js';
+import type { LeaseContext } from '../contexts.js';
+import type { HeldLease } from '../leases/held-lease.js';
+import { type CandidacyName, own } from '../leases/lease-commands.js';
+
+export type CampaignCommand = Extract<ClientCommand, { readonly type: 'campaign' }>;
+
+export interface CampaignStatus {
+  readonly revision: Revision;
+  readonly state: CampaignState;
+}
+
+export interface Claimed {
+  readonly claim: Claim;
+  readonly lease: HeldLease;
+}
+
+/**
+ * What one attempt to campaign has put in the cluster: a campaign, and usually a lease of its own.
+ * Whether the attempt failed, or won and was then lost or resigned, `end()` is the only way to
+ * remove them. Call it only after the work has stopped, because the next holder starts at once.
+ */
+export abstract class Claim {
+  readonly name: CandidacyName;
+  protected readonly core: LeaseContext;
+  #isCleaningUp = false;
+
+  constructor(core: LeaseContext, { election, lease, campaignId }: CandidacyName) {
+    this.core = core;
+    this.name = { election, lease, campaignId };
+  }
+
+  /** Resolves with undefined if the campaign started, but the cluster no longer has its reply. */
+  abstract start(signal: AbortSignal): Promise<CampaignStatus | undefined>;
+
+  /**
+   * Ends the campaign, and resolves once the cluster confirms. Whatever is left, even after a
+   * failure, is removed in the background. It is safe to call again.
+   */
+  end(options?: CallOptions): Promise<unknown> {
+    const ending = this.withdraw(own(this.core, options));
+    if (this.#isCleaningUp) return ending;
+    this.#isCleaningUp = true;
+    this.core.background(this.cleanUp(ending));
+    return ending;
+  }
+
+  protected abstract withdraw(options: SubmitOptions): Promise<unknown>;
+  protected abstract cleanUp(withdrawal: Promise<unknown>): Promise<unknown>;
+}

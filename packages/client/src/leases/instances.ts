@@ -1,0 +1,21 @@
+import type { ClientCommand, LeaseId, LeaseInstance } from '@raftd/protocol';
+
+// An id that the caller chose may be used again after its lease has ended. Such a lease has a random
+// instance, and commands that name the instance cannot affect a later lease with the same id.
+
+const instancesOfHandles = new WeakMap<object, LeaseInstance>();
+
+/** Makes the commands for `handle` name this instance. */
+export function identify(handle: { readonly id: LeaseId }, instance: string | undefined): void {
+  if (instance !== undefined) instancesOfHandles.set(handle, { lease: handle.id, instance });
+}
+
+export function instanceOf(handle: object): string | undefined {
+  return instancesOfHandles.get(handle)?.instance;
+}
+
+/** Restricts a command to the instances of these leases. A plain id means any lease with it. */
+export function forLeases<C extends ClientCommand>(command: C, leases: readonly unknown[]): C {
+  const instances = leases.flatMap((lease) => instancesOfHandles.get(lease as object) ?? []);
+  return instances.length === 0 ? command : { ...command, instances };
+}
