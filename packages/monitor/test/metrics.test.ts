@@ -19,7 +19,8 @@ test('a grace period shortens the measured failover', async () => {
   const lease = campaign('e', 'a', { graceMs: 500 });
   campaign('e', 'b');
   advance(250);
-  apply(machine.connectionsLost([{ lease, renewals: 0 }]));
+  const { instance } = machine.state.leases.get(lease);
+  apply(machine.connectionsLost([{ lease, renewals: 0, instance }]));
   advance(750);
   expect(await metric('failover_duration_seconds_sum')).toBe(1);
 });
