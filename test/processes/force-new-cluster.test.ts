@@ -71,13 +71,3 @@ async function tokenAfterPut(cluster: LocalCluster, value: string): Promise<bigi
   await leadership.resign();
   return leadership.token;
 }
-
-test('status distinguishes nodes of another cluster from unreachable ones', async () => {
-  await using one = await startCluster({ nodes: 1 });
-  await using other = await startCluster({ nodes: 1 });
-  const endpoints = `${one.endpoints},${other.address('n1')}`;
-  const status = async (): Promise<string> =>
-    (await run('raftctl', ['--endpoints', endpoints, 'status'])).stdout;
-  // On a busy machine, the first status requests may time out.
-  await expect.poll(status, { timeout: 60_000 }).toMatch(/other cluster/);
-});

@@ -38,7 +38,7 @@ test('a damaged data directory is refused; --rejoin repairs it and can stay set'
 });
 
 test('a damaged marker file is refused like other damage, and --rejoin removes it', async () => {
-  for (const note of ['unfit.json', 'begun.json']) {
+  for (const note of ['unfit.json', 'begun.json', 'known.json']) {
     await cluster.kill('n3', 'SIGTERM');
     await writeFile(join(cluster.dataDirectory('n3'), note), '{"incarn');
     expect(await start('n3')).toMatchObject({ code: 11, stderr: says(/DATA_DAMAGED.*--rejoin/) });

@@ -11,6 +11,8 @@ export interface RunOptions {
   readonly environment?: Readonly<Record<string, string>>;
   readonly timeoutMs?: number;
   readonly input?: string;
+  /** The script to run. Default: this checkout's. */
+  readonly bin?: string | undefined;
 }
 
 /** Runs a raftd program and waits for it to exit. */
@@ -23,7 +25,7 @@ export function run(
   return new Promise((resolve) => {
     const child = execFile(
       process.execPath,
-      [fileURLToPath(bin), ...args],
+      [options.bin ?? fileURLToPath(bin), ...args],
       {
         env: { ...process.env, ...options.environment },
         timeout: options.timeoutMs ?? 60_000,

@@ -58,11 +58,14 @@ function restored({ coordinator, codec }: TestLog) {
 }
 
 describe('revisions', () => {
-  test('start at 1 and survive a recovery unchanged while the etcd API is unused', () => {
+  test('start at 1, and jump in a recovery while the etcd API is unused', () => {
     const log = new TestLog({ featureLevel: FEATURE_LEVEL });
     expect(log.put('a')).toMatchObject({ revision: 1 });
     log.coordinator.beginNewCluster({ tokenBase: token(5_000n) });
-    expect(log.query({ type: 'etcd-status' })).toMatchObject({ revision: 1, compacted: undefined });
+    expect(log.query({ type: 'etcd-status' })).toMatchObject({
+      revision: 5_000,
+      compacted: undefined,
+    });
   });
 
   test('jump to the token base in a recovery once the etcd API is used', () => {

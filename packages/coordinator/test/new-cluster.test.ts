@@ -22,7 +22,6 @@ test('leases, grants and sessions end, and other data is kept', () => {
   log.put('leased', 'v', { lease: 'l' });
   log.put('plain', 'v');
   const before = log.get('plain');
-  const { revision } = log.coordinator;
 
   expect(recover(log, BASE)).toBeUndefined();
   expect(log.coordinator.needsTime()).toBe(false);
@@ -30,7 +29,7 @@ test('leases, grants and sessions end, and other data is kept', () => {
   expect(log.show('billing')).toMatchObject({ leader: undefined, queue: [] });
   expect(log.get('leased')).toBeUndefined();
   expect(log.get('plain')).toEqual(before);
-  expect(log.coordinator.revision).toBe(revision + 1);
+  expect(log.coordinator.revision).toBe(Number(BASE));
 });
 
 test('a request of the old cluster is not treated as a new request', () => {

@@ -32,6 +32,12 @@ export interface NodeSources {
   certificateWarningMs?(): number | undefined;
   /** Why the certificate files on disk cannot be loaded. */
   certificateProblem(): string | undefined;
+  /** The HOST:PORT that the node is bound to. */
+  readonly listen?: string;
+  /** Why the event history cannot be written. */
+  historyProblem?(): string | undefined;
+  /** Settings that are risky or have no effect. */
+  settingWarnings?(): readonly string[];
 }
 
 /** The data sources that the monitoring HTTP routes read. */

@@ -7,6 +7,8 @@ import type { NodeId, Term } from '@raftd/raft';
 import { openLevelStorage } from '@raftd/storage';
 import { afterAll, describe, expect, it } from 'vitest';
 import { resetForNewCluster, seedNewCluster } from '../src/cluster/new-cluster.js';
+import { inspectDirectory } from '../src/cluster/known.js';
+import { NOTHING_KNOWN } from '../src/cluster/recovery-rules.js';
 import { addRecovery, recoveryOf, readMarker, writeMarker } from '../src/cluster/markers.js';
 
 const scratch = mkdtempSync(join(tmpdir(), 'raftd-new-cluster-'));
@@ -19,8 +21,8 @@ function machineBegunAt(wallTimeMs: number): Coordinator {
   return machine;
 }
 
-/** A data directory with no record of an earlier recovery. */
-const EMPTY = join(scratch, 'empty');
+/** What a new data directory knows. */
+const EMPTY = [];
 const YEAR_MS = 365 * 24 * 60 * 60 * 1000;
 
 describe('the tokens of a recovered cluster', () => {
@@ -55,13 +57,14 @@ describe('the tokens of a recovered cluster', () => {
     expect(() => resetForNewCluster(machine, EMPTY, undefined)).toThrow(/no state to recover$/);
   });
 
-  it('start above the base and grants of an earlier recovery in this directory', () => {
+  it('start above the base and grants of a recovery that an older release recorded', async () => {
     const directory = join(scratch, 'raised');
     const base = tokenBaseAt(Date.now() + YEAR_MS);
     const atMs = Date.now() - 60_000;
     const beginning = { cluster: 'c', by: 'restore', tokenBase: base.toString(), atMs } as const;
     addRecovery(directory, beginning);
-    const next = resetForNewCluster(machineBegunAt(Date.now() - YEAR_MS), directory, undefined);
+    const { clusters } = await inspectDirectory(directory);
+    const next = resetForNewCluster(machineBegunAt(Date.now() - YEAR_MS), clusters, undefined);
     expect(next).toBeGreaterThanOrEqual(base + 60_000n * 4096n);
   });
 });
@@ -75,7 +78,7 @@ describe('the directory of a new cluster', () => {
       const nodeId = 'n1' as NodeId;
       const member = { id: nodeId, address: 'a:1' };
       const term = 3 as Term;
-      const how = { by: 'restore', tokenBase: 1n } as const;
+      const how = { by: 'restore', tokenBase: 1n, known: NOTHING_KNOWN, peers: [] } as const;
       const identity = await seedNewCluster({ directory, member, machine, term, ...how });
       const storage = await openLevelStorage({ directory, nodeId, incarnation: () => 'new' });
       await new Promise<void>((resolve) => storage.store.close(resolve));
@@ -101,6 +104,8 @@ describe('a failed attempt to create a new cluster', () => {
       term: 3 as Term,
       by: 'restore' as const,
       tokenBase: 1n,
+      known: NOTHING_KNOWN,
+      peers: [],
     });
     const { clusterId } = await seedNewCluster(options());
     const onPart = (): never => {

@@ -16,12 +16,6 @@ export interface ServerOptions {
   readonly members: readonly MemberAddress[];
   /** Random id of this data directory, stored durably before the node answers anyone. */
   readonly incarnation: string;
-  /**
-   * Clusters that this node replaced in a disaster recovery, with the Unix time of each
-   * replacement. This node rejects nodes of those clusters. A rejected node exits if its process
-   * started after the replacement.
-   */
-  readonly superseded?: readonly { readonly clusterId: string; readonly atMs: number }[];
   /** The stored cluster identity, or undefined before bootstrap. */
   readonly identity: ClusterIdentity | undefined;
   /** The state loaded from storage. The initial configuration comes from `identity`. */

@@ -1,8 +1,7 @@
-import type { ErrorBody } from '@raftd/protocol';
 import type { NodeId } from '@raftd/raft';
 import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { addressOf, START_WALL_MS, TestCluster, type TestNode } from './test-cluster.js';
+import { addressOf, TestCluster } from './test-cluster.js';
 import { TestDisk } from './test-disk.js';
 
 let time: Scheduler;
@@ -123,34 +122,6 @@ describe('a member', () => {
     cluster.introduce('n2', 'n1', changed);
     cluster.introduce('n3', 'n1', changed);
     expect(cluster.node('n1').faults).toMatchObject([{ code: 'WRONG_IDENTITY' }]);
-  });
-
-  test('exits only once a peer reports that its cluster was replaced', () => {
-    const own = cluster.node('n2').disk.identity?.clusterId;
-    const survivorOf = (ids: readonly string[], atMs = 0): TestNode => {
-      const superseded = ids.map((clusterId) => ({ clusterId, atMs }));
-      return new TestCluster(time, 1, { superseded }).start();
-    };
-    const { peerHandlers } = cluster.node('n2').server;
-    const hello = peerHandlers.hello('n1' as NodeId, 'control');
-
-    const unknownPeer = survivorOf(['of others']).server.peerHandlers.onHello(hello);
-    expect(unknownPeer?.message).toMatch(/--rejoin/);
-    peerHandlers.onRefused('n1' as NodeId, unknownPeer as ErrorBody);
-    expect(cluster.node('n2').faults).toEqual([]);
-
-    const cutOff = survivorOf(
-      [own ?? ''],
-      START_WALL_MS + time.nowMs + 1,
-    ).server.peerHandlers.onHello(hello);
-    peerHandlers.onRefused('n1' as NodeId, cutOff as ErrorBody);
-    expect(cluster.node('n2').faults, 'it has served since before').toEqual([]);
-
-    const survivor = survivorOf(['before', own ?? '']).server.peerHandlers.onHello(hello);
-    peerHandlers.onRefused('n1' as NodeId, survivor as ErrorBody);
-    expect(cluster.node('n2').faults).toMatchObject([
-      { code: 'WRONG_IDENTITY', message: expect.stringMatching(/replaced.*n2 with --rejoin/) },
-    ]);
   });
 
   test('keeps running when unlisted nodes of another cluster connect', () => {

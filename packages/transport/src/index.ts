@@ -49,3 +49,4 @@ export type { HandshakeFailure } from './tls/trial-handshake.js';
 export { trialHandshake } from './tls/trial-handshake.js';
 export { browserRefusal, hostOf } from './listener/browser-check.js';
 export { verboseReadiness } from './listener/http-routes.js';
+export { lookup } from './peers/resolver.js';

@@ -25,7 +25,7 @@ export interface ClusterOptions {
   /** A prefix for each node's command line. */
   readonly wrapper?: (id: string) => readonly string[];
   /** Returns a node's `raftd` script at each start. Default: this checkout's. */
-  readonly bin?: (id: string) => string;
+  readonly bin?: (id: string) => string | undefined;
 }
 
 /** Starts `n1` … `nN` and resolves when every one of them has printed its ready line. */

@@ -51,6 +51,16 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: [TEST, 'test/processes/auto-rejoin.test.ts', 'test/processes/kubernetes/how-tos.test.ts'],
     environment: { RAFTD_LOST_VOLUMES: '1' },
   },
+  'recovery-search': {
+    about: 'every state that five operator steps reach in a model of three nodes',
+    args: [TEST, 'packages/node/test/recovery-search.test.ts'],
+    environment: { RAFTD_RECOVERY_STEPS: '5' },
+  },
+  'recovery-sequences': {
+    about: '200 sequences of operator steps on real nodes, with workers that record each grant',
+    args: [TEST, 'test/processes/recovery-sequences.test.ts', '--maxConcurrency', '3'],
+    environment: { RAFTD_RECOVERIES: '200' },
+  },
   'damaged-files': {
     about: '48 corrupted or truncated data files',
     args: [TEST, 'test/processes/damaged-files.test.ts'],

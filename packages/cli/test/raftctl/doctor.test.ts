@@ -9,7 +9,7 @@ function examined(id: string, { node = {}, probe = {}, status = {}, peerFailures
   const quota = { quotaUsedBytes: 1, quotaBytes: 100 };
   const healthy = { id, ready: true, fsync: FAST, eventLoopDelay: FAST, electionTimeoutMs: 300 };
   const secure = { certificateExpiryMs: 90 * DAY_MS, tlsMode: 'required', authEnabled: true };
-  const document = { ...healthy, ...secure, ...status };
+  const document = { ...healthy, ...secure, freeBytes: 1e10, ...status };
   return {
     node: { reachable: true, id, address: 'db:1', role: 'leader', version: '1', ...quota, ...node },
     probe: { type: 'status', offsetMs: 0, roundTripMs: 2, status: document, ...probe },
@@ -24,17 +24,39 @@ function validFor(fromDays, toDays) {
 
 test.each([
   ['', {}],
-  ['', { probe: { offsetMs: 2_000, roundTripMs: 4_000 } }],
+  ['', { probe: { offsetMs: 900, roundTripMs: 1_000 } }],
+  ['clock warning', { probe: { offsetMs: 2_000, roundTripMs: 4_000 } }],
+  ['clock warning', { probe: { offsetMs: 0, roundTripMs: 4_000 } }],
+  ['clock warning', { probe: { offsetMs: Number.NaN } }],
+  ['disk warning', { status: { freeBytes: undefined } }],
+  ['history warning', { status: { historyProblem: 'the disk is full' } }],
+  ['settings warning', { status: { settingWarnings: ['--etcd-version has no effect'] } }],
+  ['fsync warning', { status: { fsync: { samples: 0, p50Ms: 0, p99Ms: 0 } } }],
+  ['event loop warning', { status: { eventLoopDelay: { samples: 0, p99Ms: 0 } } }],
+  ['fsync warning,event loop warning', { status: { electionTimeoutMs: undefined } }],
+  ['quota warning', { node: { quotaUsedBytes: 0, quotaBytes: 0 } }],
+  ['certificate failed', validFor(1, 100)],
+  ['backup warning', { status: { backup: { ...BACKUP, ageMs: -DAY_MS } } }],
+  ['backup warning', { status: { backup: { ...BACKUP, sizeBytes: null } } }],
+  [
+    'tls warning',
+    { node: { address: '127.0.0.1:1' }, status: { listen: '0.0.0.0:1', tlsMode: 'off' } },
+  ],
+  [
+    'version warning,reachable failed',
+    { node: { reachable: false, error: new Error('') } },
+    'leader',
+  ],
   ['clock warning', { probe: { offsetMs: -2_000 } }],
-  ['quorum failed', { node: { role: 'candidate' } }],
+  ['quorum failed,quota warning', { node: { role: 'candidate' } }],
   ['version warning', { node: { version: '2' } }],
   ['quota warning', { node: { quotaUsedBytes: 80 } }],
   ['quota failed', { node: { quotaUsedBytes: 99 } }],
   ['address warning', { status: { id: 'n2' } }],
   ['ready failed', { status: { ready: false } }],
-  ['fsync warning', { status: { fsync: { p50Ms: 5, p99Ms: 150 } } }],
-  ['fsync failed', { status: { fsync: { p50Ms: 400, p99Ms: 500 } } }],
-  ['event loop warning', { status: { eventLoopDelay: { p99Ms: 200 } } }],
+  ['fsync warning', { status: { fsync: { samples: 9, p50Ms: 5, p99Ms: 150 } } }],
+  ['fsync failed', { status: { fsync: { samples: 9, p50Ms: 400, p99Ms: 500 } } }],
+  ['event loop warning', { status: { eventLoopDelay: { samples: 9, p99Ms: 200 } } }],
   ['disk warning', { status: { freeBytes: 5e8 } }],
   ['certificate warning', { status: { certificateExpiryMs: 29 * DAY_MS } }],
   ['', validFor(-1, 5)],
@@ -53,8 +75,8 @@ test.each([
   ['backup warning', { status: { backup: { ...BACKUP, error: 'ENOSPC' } } }],
   ['http warning', { probe: { type: 'refused' } }],
   ['status warning', { probe: { type: 'no-status' } }],
-])('doctor finds "%s" for %j', (expected, fault) => {
-  const nodes = [examined('n1', fault), examined('n2', { node: { role: 'follower' } })];
+])('doctor finds "%s" for %j', (expected, fault, role = 'follower') => {
+  const nodes = [examined('n1', fault), examined('n2', { node: { role } })];
   const problems = diagnose(nodes, 0).filter(({ remedy }) => remedy);
   expect(problems.map(({ check, result }) => `${check} ${result}`).join()).toBe(expected);
 });

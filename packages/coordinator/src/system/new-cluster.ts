@@ -6,12 +6,12 @@ import { raiseRevisions } from '../etcd/commands.js';
 import { endLease } from '../leases/leases.js';
 import { beginEntry } from '../state/entry.js';
 import type { State } from '../state/state.js';
-import type { FencingToken } from '../types.js';
+import type { FencingToken, Revision } from '../types.js';
 
 /**
  * Prepares the state for a new cluster, after a restore or a forced recovery. Ends all leases,
- * leaderships, locks and sessions, and starts fencing tokens above all earlier ones. Keeps the
- * elections, the tokens stored for external resources, and keys without a lease.
+ * leaderships, locks and sessions, and starts tokens and revisions above all earlier ones. Keeps
+ * the elections, the tokens stored for external resources, and keys without a lease.
  */
 export function beginNewCluster(state: State, tokenBase: FencingToken): Refusal | undefined {
   if (state.settings === undefined) {
@@ -35,12 +35,11 @@ export function beginNewCluster(state: State, tokenBase: FencingToken): Refusal 
     state.deadlines.sessions.clear(session);
   }
   if (entry.events.length > 0) state.revision = entry.revision;
-  if (state.etcd !== undefined) {
-    // etcd clients use revisions as fencing tokens, so jump past any revision that the old cluster
-    // may have used for writes that are now lost.
-    const revision = Math.max(state.revision + 1, Number(tokenBase));
-    raiseRevisions(state, revision, revision);
-  }
+  // Jump past any revision that the old cluster may have used for writes that are now lost. A watch
+  // from such a revision then fails with COMPACTED, and etcd clients can use revisions as tokens.
+  const revision = Math.max(state.revision + 1, Number(tokenBase)) as Revision;
+  if (state.etcd === undefined) state.revision = revision;
+  else raiseRevisions(state, revision, revision);
   state.token = tokenBase;
   return undefined;
 }

@@ -17,6 +17,10 @@ export interface StatusDocument extends Omit<NodeStatus, 'leader'> {
   readonly authEnabled: boolean;
   /** Null without `--backup-dir`. Older nodes omit it. */
   readonly backup?: BackupStatus | null;
+  // Older nodes omit these too.
+  readonly listen?: string | undefined;
+  readonly historyProblem?: string | null;
+  readonly settingWarnings?: readonly string[];
 }
 
 export function statusDocument(sources: Sources): StatusDocument {
@@ -36,5 +40,8 @@ export function statusDocument(sources: Sources): StatusDocument {
     tlsMode: sources.tlsMode,
     authEnabled: sources.machine.auth?.record.enabled === true,
     backup: sources.backups?.status() ?? null,
+    listen: sources.listen,
+    historyProblem: sources.historyProblem?.() ?? null,
+    settingWarnings: sources.settingWarnings?.() ?? [],
   };
 }

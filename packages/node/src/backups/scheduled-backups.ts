@@ -93,10 +93,12 @@ export class ScheduledBackups {
     const series = { directory, cluster: this.#server.status().clusterId, node: this.#node.id };
     if (!this.#hasListed) {
       // Continue the schedule of the previous run, so that restarts neither delay nor add backups.
-      this.#newest = await this.#spawn({ series }).result;
+      const newest = await this.#spawn({ series }).result;
       this.#hasListed = true;
-      const ageMs = this.#newest && Math.max(0, Date.now() - this.#newest.takenAtMs);
-      if (ageMs !== undefined) this.#sinceMs = performance.now() - ageMs;
+      // A file that is dated in the future may be of any age.
+      if (newest === undefined || newest.takenAtMs > Date.now()) return 0;
+      this.#newest = newest;
+      this.#sinceMs = performance.now() - (Date.now() - newest.takenAtMs);
       return 0;
     }
     const leftMs = this.#newest ? this.#sinceMs + intervalMs - performance.now() : 0;

@@ -1,13 +1,16 @@
-import { LAST_BOOTSTRAP_MS } from '@raftd/coordinator';
+import { LAST_BOOTSTRAP_MS, tokenBaseAt } from '@raftd/coordinator';
 import type { MemberAddress } from '@raftd/protocol';
-import type { ClusterIdentity } from '@raftd/raft';
-import { type Logger, NodeFault } from '@raftd/server';
+import type { ClusterIdentity, Entry } from '@raftd/raft';
+import { NodeFault } from '@raftd/server';
 import type { LoadedStore, LogStore, OpenStorage } from '@raftd/storage';
 import { recoveryOf, clearMarkers, readMarker } from './markers.js';
 import { requestWithRetries } from './cluster-requests.js';
 import { forceNewCluster } from './force-new-cluster.js';
 import { forceIfRequested } from './force-request.js';
-import { checkIdentity, checkRestore } from './identity-check.js';
+import { checkIdentity } from './identity-check.js';
+import { mayInitialize, pendingBaseOf, readKnown, withStoredData } from './known.js';
+import type { Entrance } from './peer-watch.js';
+import { type Known, stopOf, withFormerPeers } from './recovery-rules.js';
 import { archiveUnusableData, nodesToRejoin } from './rejoin.js';
 import { otherNodes, peerAddress, type RaftdSettings } from '../settings/settings.js';
 import { changesAuth, closeStorage, openStorage, saveIdentity } from '../host/storage.js';
@@ -31,21 +34,25 @@ export interface EnteredCluster {
  */
 export async function enterCluster(
   settings: RaftdSettings,
-  log: Logger,
+  entrance: Entrance,
   serveProbes: () => Promise<() => Promise<void>>,
 ): Promise<EnteredCluster> {
-  await forceIfRequested(settings, log);
-  if (settings.repair.forceNewCluster) await forceNewCluster(settings, log);
-  if (settings.repair.rejoin) await archiveUnusableData(settings, log);
-  const storage = await openStorage(settings, changesAuth);
+  const { log, watch } = entrance;
+  await forceIfRequested(settings, entrance);
+  if (settings.repair.forceNewCluster) await forceNewCluster(settings, entrance);
+  if (settings.repair.rejoin) await archiveUnusableData(settings, entrance);
+  const storage = await openStorage(settings, isNeededAtStart);
   const isUnattended = settings.autoRejoin === true || settings.bootstrap === false;
-  if (storage.loaded.cluster !== undefined || !isUnattended) return enter(settings, storage, log);
+  if (storage.loaded.cluster !== undefined || !isUnattended)
+    return enter(settings, storage, entrance);
   // The directory stays closed during the wait, so that a backup can be restored into it.
   await closeStorage(storage.store);
   const endpoints = endpointsToJoin(settings);
   const reopen = async (): Promise<EnteredCluster> =>
-    enter(settings, await openStorage(settings, changesAuth), log);
+    enter(settings, await openStorage(settings, isNeededAtStart), entrance);
   if (endpoints === undefined) return reopen();
+  watch.load(readKnown(settings.dataDirectory));
+  watch.start();
   const closePort = await serveProbes();
   try {
     log.warn({ event: 'waiting_for_cluster', endpoints }, WAITING_NOTICE);
@@ -58,6 +65,10 @@ export async function enterCluster(
   }
 }
 
+function isNeededAtStart(entry: Entry): boolean {
+  return changesAuth(entry) || mayInitialize(entry);
+}
+
 const WAITING_NOTICE =
   'this node has no data, and joins when the others have a leader. If most of them lost their ' +
   'data too, see docs/recovery.md. To create a new cluster, allow it with --bootstrap, and ' +
@@ -65,14 +76,21 @@ const WAITING_NOTICE =
 
 async function enter(
   settings: RaftdSettings,
-  { store, loaded }: OpenStorage,
-  log: Logger,
+  storage: OpenStorage,
+  entrance: Entrance,
 ): Promise<EnteredCluster> {
+  const { store, loaded } = storage;
+  const { dataDirectory } = settings;
   try {
     assertDataValid(settings, loaded);
     checkIdentity(settings, loaded);
-    await checkRestore(settings, loaded);
-    const entered = loaded.cluster ? undefined : await join(settings, store, loaded, log);
+    const known = await withStoredData(dataDirectory, storage, readKnown(dataDirectory));
+    const pendingBase = pendingBaseOf(dataDirectory, storage, known);
+    // A recovery by an older release recorded no peers.
+    const isRecovered = loaded.cluster && recoveryOf(dataDirectory, loaded.cluster.clusterId);
+    const peers = withFormerPeers(isRecovered ? settings.peers : [], known.peers);
+    entrance.watch.load({ ...known, peers }, loaded.cluster?.clusterId, pendingBase);
+    const entered = loaded.cluster ? undefined : await join(settings, store, loaded, entrance);
     const { identity = loaded.cluster, joined = [] } = entered ?? {};
     return { store, loaded, identity, members: membersOf(settings, identity), joined };
   } catch (error) {
@@ -109,6 +127,17 @@ function assertClock(): void {
   throw new UsageError('CLOCK_WRONG', message);
 }
 
+/** Throws if a cluster formed now would start below the tokens that this empty directory knows. */
+function assertAboveKnown({ dataDirectory }: RaftdSettings, { clusters }: Known): void {
+  const stop = stopOf({ clusters, pendingBase: Number(tokenBaseAt(Date.now())) });
+  if (stop?.type !== 'too-low') return;
+  const message =
+    `a new cluster would issue lower tokens than cluster ${stop.other} did. Correct the clock, ` +
+    `or run raftctl snapshot restore with --fence-above ${stop.above}. If no resource has seen ` +
+    `those tokens, delete known.json in ${dataDirectory}`;
+  throw new UsageError('TOKEN_TOO_LOW', message);
+}
+
 /** The endpoints that a node without data joins. Undefined if it should form a cluster instead. */
 function endpointsToJoin(settings: RaftdSettings): string | undefined {
   if (settings.repair.rejoin) return nodesToRejoin(settings);
@@ -127,20 +156,26 @@ async function join(
   settings: RaftdSettings,
   store: LogStore,
   { incarnation }: LoadedStore,
-  log: Logger,
+  { log, watch }: Entrance,
 ): Promise<Pick<EnteredCluster, 'identity' | 'joined'> | undefined> {
   const { id, dataDirectory } = settings;
   const rejoin = settings.repair.rejoin || settings.autoRejoin === true;
   const endpoints = endpointsToJoin(settings);
   if (endpoints === undefined) {
     assertClock();
+    assertAboveKnown(settings, watch.known);
     return undefined;
   }
   const node = { id, address: peerAddress(settings), incarnation, rejoin };
-  const list = await requestWithRetries({ endpoints, tls: settings.tls }, log, (client) =>
-    client.members.join(node),
-  );
+  watch.start();
+  const list = await requestWithRetries({ endpoints, tls: settings.tls }, log, async (client) => {
+    if (watch.known.clusters.length > 0) await watch.assertMayJoin(await client.members.list());
+    return client.members.join(node);
+  });
   const identity: ClusterIdentity = { clusterId: list.cluster, members: list.founders };
+  const { peers, clusters } = watch.known;
+  watch.load({ clusters, peers: withFormerPeers(list.members, peers) }, list.cluster);
+  watch.save();
   clearMarkers(dataDirectory);
   await saveIdentity(store, identity);
   log.info({ event: 'cluster_joined', clusterId: identity.clusterId }, 'joined a cluster');

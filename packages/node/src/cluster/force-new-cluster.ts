@@ -2,7 +2,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Coordinator } from '@raftd/coordinator';
 import type { Logger } from '@raftd/server';
-import type { LoadedStore } from '@raftd/storage';
+import type { LoadedStore, OpenStorage } from '@raftd/storage';
+import { readKnown, withStoredData } from './known.js';
+import type { Entrance, PeerWatch } from './peer-watch.js';
+import { type Known, merged, withFormerPeers } from './recovery-rules.js';
 import { resetForNewCluster, seedNewCluster } from './new-cluster.js';
 import { lastConfiguration, lastTerm, stateOf } from './stored-state.js';
 import { recoveryOf } from './markers.js';
@@ -20,7 +23,7 @@ import { closeStorage, openStorage } from '../host/storage.js';
  */
 export async function forceNewCluster(
   settings: RaftdSettings,
-  log: Logger,
+  { log, watch }: Entrance,
   request?: Pick<Repair, 'fenceAbove'>,
 ): Promise<void> {
   const { id, dataDirectory } = settings;
@@ -29,23 +32,26 @@ export async function forceNewCluster(
   if (!existsSync(join(dataDirectory, 'log'))) throw new UsageError('NO_DATA', message);
   const storage = await openStorage(settings);
   let machine: Coordinator;
+  let known: Known;
   try {
     // A node that has only waited for its cluster has an empty log.
     if (storage.loaded.cluster === undefined) throw new UsageError('NO_DATA', message);
     if (request === undefined && isDone(settings, storage.loaded, log)) return;
     await assertLost(settings, storage.loaded);
     machine = await stateOf(storage);
+    known = await knownWithPeers(settings, watch, storage, machine);
   } finally {
     await closeStorage(storage.store);
   }
-  const tokenBase = resetForNewCluster(machine, dataDirectory, fenceAbove);
+  const tokenBase = resetForNewCluster(machine, known.clusters, fenceAbove);
   const identity = await seedNewCluster({
     directory: dataDirectory,
     member: { id, address: peerAddress(settings) },
     machine,
     term: lastTerm(storage),
     by: 'force-new-cluster',
-    supersedes: storage.loaded.cluster?.clusterId,
+    known,
+    peers: settings.peers,
     tokenBase,
   });
   const details = {
@@ -58,14 +64,37 @@ export async function forceNewCluster(
   log.warn(details, RECOVERY_NOTICE);
 }
 
+/** What this directory and the peers that answer know. */
+async function knownWithPeers(
+  { dataDirectory, peers }: RaftdSettings,
+  watch: PeerWatch,
+  storage: OpenStorage,
+  { state }: Coordinator,
+): Promise<Known> {
+  const stored = await withStoredData(dataDirectory, storage, readKnown(dataDirectory, true));
+  const own = stored.clusters.filter(
+    ({ cluster }) => cluster === storage.loaded.cluster?.clusterId,
+  );
+  const exact = own.map((one) => ({
+    ...one,
+    token: Number(state.token),
+    revision: state.revision,
+  }));
+  watch.load({
+    peers: withFormerPeers(peers, stored.peers),
+    clusters: merged(stored.clusters, exact),
+  });
+  await watch.askAll();
+  return watch.known;
+}
+
 function isDone({ dataDirectory }: RaftdSettings, { cluster }: LoadedStore, log: Logger): boolean {
   const begun = recoveryOf(dataDirectory, cluster?.clusterId);
   if (begun?.by !== 'force-new-cluster') return false;
-  const path = join(dataDirectory, 'begun.json');
   const fact = '--force-new-cluster was already applied and is ignored; remove the flag.';
   log.warn(
     { event: 'force_ignored', clusterId: begun.cluster },
-    `${fact} To apply it again, delete ${path}`,
+    `${fact} To apply it again, run raftctl force-new-cluster --data-dir ${dataDirectory}`,
   );
   return true;
 }

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Logger } from '@raftd/server';
 import { forceNewCluster } from './force-new-cluster.js';
 import { takeMarker, writeMarker } from './markers.js';
+import type { Entrance } from './peer-watch.js';
 import { parseFenceAbove } from '../settings/repair.js';
 import type { RaftdSettings } from '../settings/settings.js';
 import { UsageError } from '../settings/usage-error.js';
@@ -12,6 +12,8 @@ import { UsageError } from '../settings/usage-error.js';
  * its nodes restart after a power failure.
  */
 const VALID_FOR_MS = 10 * 60_000;
+/** How far the clock may be set back between the request and the start. */
+const CLOCK_STEP_MS = 60_000;
 
 /**
  * Asks the node in `directory`, which may be running, to start a new cluster at its next start.
@@ -30,19 +32,23 @@ export function requestNewCluster(directory: string, fenceAbove: bigint | undefi
  * Carries out a request from `requestNewCluster`, at most once. If it is refused, the node starts
  * with its data unchanged.
  */
-export async function forceIfRequested(settings: RaftdSettings, log: Logger): Promise<void> {
+export async function forceIfRequested(settings: RaftdSettings, entrance: Entrance): Promise<void> {
   const request = takeMarker(settings.dataDirectory, 'force');
   if (request === undefined) return;
   const refuse = (reason: string): void =>
-    log.error(
+    entrance.log.error(
       { event: 'force_refused', reason },
       'did not start the new cluster that raftctl force-new-cluster requested',
     );
-  if (Date.now() > request.untilMs) {
-    return refuse(`the request expired at ${new Date(request.untilMs).toISOString()}`);
+  const leftMs = request.untilMs - Date.now();
+  if (leftMs < 0 || leftMs > VALID_FOR_MS + CLOCK_STEP_MS) {
+    const until = new Date(request.untilMs).toISOString();
+    const fact =
+      leftMs < 0 ? `expired at ${until}` : `was made in the future, to last until ${until}`;
+    return refuse(`the request ${fact}: check the clock, and run raftctl force-new-cluster again`);
   }
   try {
-    await forceNewCluster(settings, log, { fenceAbove: parseFenceAbove(request.fenceAbove) });
+    await forceNewCluster(settings, entrance, { fenceAbove: parseFenceAbove(request.fenceAbove) });
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     refuse(error.message);

@@ -1,8 +1,8 @@
 import { NodeFault } from '@raftd/server';
 import type { LoadedStore } from '@raftd/storage';
-import { requestOnce } from './cluster-requests.js';
 import { recoveryOf } from './markers.js';
-import { otherNodes, type RaftdSettings } from '../settings/settings.js';
+import { haveMembersChanged } from './stored-state.js';
+import type { RaftdSettings } from '../settings/settings.js';
 
 /**
  * Throws a `NodeFault` if the stored initial members differ from `--peers`. The check is skipped
@@ -27,33 +27,9 @@ export function checkIdentity(settings: RaftdSettings, loaded: LoadedStore): voi
   throw new NodeFault('WRONG_IDENTITY', message);
 }
 
-/**
- * Throws a `NodeFault` if this node holds a restored cluster that no other has joined yet, while
- * the others in `--peers` run a different cluster. Both would grant the same locks.
- */
-export async function checkRestore(settings: RaftdSettings, loaded: LoadedStore): Promise<void> {
-  const { dataDirectory, tls } = settings;
-  const own = loaded.cluster?.clusterId;
-  const endpoints = otherNodes(settings);
-  if (own === undefined || endpoints === undefined || haveMembersChanged(loaded)) return;
-  if (recoveryOf(dataDirectory, own)?.by !== 'restore') return;
-  const list = await requestOnce({ endpoints, tls }, (client) => client.members.list());
-  if (list === undefined || list.cluster === own) return;
-  const message =
-    `${dataDirectory} holds a restored backup, but the other nodes run cluster ${list.cluster}, ` +
-    'which has a leader. To keep that cluster, start this node with --rejoin. To replace it, ' +
-    'stop all nodes and restore the backup on each';
-  throw new NodeFault('WRONG_IDENTITY', message);
-}
-
 /** A smaller part is not enough: separate clusters could then all run with the same `--peers`. */
 function isMajorityOf(part: readonly string[], all: readonly string[]): boolean {
   return part.length > all.length / 2 && part.every((id) => all.includes(id));
-}
-
-function haveMembersChanged({ start, entries, unloaded }: LoadedStore): boolean {
-  const isNamed = start !== undefined && start.snapshot.configurationIndex > 0;
-  return isNamed || (unloaded?.selected ?? entries).some(({ kind }) => kind === 'configuration');
 }
 
 function byCodeUnits(a: string, b: string): number {

@@ -1,8 +1,10 @@
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { open, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import type { FaultCode } from '@raftd/server';
 import { makeDirectory, StorageError, syncDirectory } from '@raftd/storage';
+import type { Known } from './recovery-rules.js';
 
 /**
  * Marker files in the data directory record the state of a disaster recovery. Each `NAME.json` has
@@ -19,6 +21,8 @@ export interface Markers {
   };
   /** The clusters that this node created by a restore or `--force-new-cluster`, oldest first. */
   readonly begun: { readonly beginnings: readonly Recovery[] };
+  /** The node's peers and the tokens of their clusters. It outlasts the data. */
+  readonly known: Known;
   /** A node without data joins the cluster at these endpoints instead of forming a new one. */
   readonly join: { readonly endpoints: string };
   /** A request to run `--force-new-cluster` once, at a start before `untilMs` (Unix ms). */
@@ -32,8 +36,6 @@ export interface Recovery {
   readonly tokenBase: string;
   /** When the recovery ran, in Unix ms. */
   readonly atMs: number;
-  /** The id of the cluster that this one replaces, if recorded. */
-  readonly supersedes?: string | undefined;
 }
 
 /**
@@ -49,24 +51,6 @@ const RECOVERIES_KEPT = 8;
 export function recoveryOf(directory: string, cluster: string | undefined): Recovery | undefined {
   const beginnings = readMarker(directory, 'begun')?.beginnings ?? [];
   return beginnings.find((recovery) => recovery.cluster === cluster);
-}
-
-/**
- * Returns the clusters that `cluster` replaced, directly or through earlier recoveries of this
- * directory, each with the time of its replacement.
- */
-export function supersededBy(
-  directory: string,
-  cluster: string | undefined,
-): readonly { readonly clusterId: string; readonly atMs: number }[] {
-  const beginnings = readMarker(directory, 'begun')?.beginnings ?? [];
-  const count = beginnings.findIndex((recovery) => recovery.cluster === cluster) + 1;
-  return beginnings.slice(0, count).flatMap(({ supersedes, atMs }, at) =>
-    // A restore names the cluster of its backup, which may not be the one that it replaced.
-    [...new Set([supersedes, beginnings[at - 1]?.cluster])].flatMap((clusterId) =>
-      clusterId === undefined ? [] : [{ clusterId, atMs }],
-    ),
-  );
 }
 
 export function addRecovery(directory: string, recovery: Recovery): void {
@@ -138,10 +122,33 @@ export function writeMarker<T extends keyof Markers>(
   makeDirectory(directory);
   const path = pathOf(directory, name);
   const unfinished = `${path}.unfinished`;
-  const text = JSON.stringify(note);
-  writeFileSync(unfinished, `${text}\n${checksumOf(text)}\n`, { flush: true });
+  writeFileSync(unfinished, contentOf(note), { flush: true });
   renameSync(unfinished, path);
   syncDirectory(directory);
+}
+
+/**
+ * Like `writeMarker`, but does not block on the disk or create the directory. The file is replaced
+ * only if `isCurrent` still returns true by then.
+ */
+export async function writeMarkerInBackground<T extends keyof Markers>(
+  directory: string,
+  name: T,
+  note: Markers[T],
+  isCurrent: () => boolean,
+): Promise<void> {
+  const path = pathOf(directory, name);
+  const unfinished = `${path}.new`;
+  await writeFile(unfinished, contentOf(note), { flush: true });
+  if (!isCurrent()) return;
+  renameSync(unfinished, path);
+  const handle = await open(directory);
+  await handle.sync().finally(() => handle.close());
+}
+
+function contentOf(note: object): string {
+  const text = JSON.stringify(note);
+  return `${text}\n${checksumOf(text)}\n`;
 }
 
 function pathOf(directory: string, name: keyof Markers): string {

@@ -1,4 +1,4 @@
-import { type Coordinator, tokenBaseAt } from '@raftd/coordinator';
+import { type Coordinator, type FencingToken, tokenBaseAt } from '@raftd/coordinator';
 import type { MemberAddress } from '@raftd/protocol';
 import {
   Bootstrap,
@@ -8,46 +8,81 @@ import {
   NO_INDEX,
   type Term,
 } from '@raftd/raft';
-import { seedDirectory } from '@raftd/storage';
-import { addRecovery, type Recovery, knownRecoveries } from './markers.js';
+import { retireDirectory, seedDirectory } from '@raftd/storage';
+import { inspectDirectory } from './known.js';
+import { addRecovery, type Recovery, writeMarker } from './markers.js';
+import {
+  chooseBase,
+  followerRisk,
+  type Known,
+  type Peer,
+  type Reached,
+  withFormerPeers,
+} from './recovery-rules.js';
 import { clusterHash, drawIncarnation } from '../host/system.js';
 import { UsageError } from '../settings/usage-error.js';
 
 /**
  * Prepares the state for a restore or `--force-new-cluster`: ends all leases, locks, leaderships
- * and sessions. Returns the number above which new fencing tokens start. That number is the highest
- * of `above`, a value derived from the clock, and the highest token that may have been issued since
- * an earlier recovery of `directory`.
+ * and sessions. Returns the number above which new fencing tokens and revisions start.
  */
 export function resetForNewCluster(
   machine: Coordinator,
-  directory: string,
+  clusters: readonly Reached[],
   above: bigint | undefined,
 ): bigint {
-  const byClock = tokenBaseAt(Date.now());
-  const bases = [byClock, above ?? 0n, ...knownRecoveries(directory).map(highestSince)];
-  const tokenBase = bases.reduce((highest, base) => (base > highest ? base : highest));
-  const refusal = machine.beginNewCluster({ tokenBase: tokenBase as typeof byClock });
+  const nowMs = Date.now();
+  const baseAt = (wallMs: number): number => Number(tokenBaseAt(wallMs));
+  const lastToken = Number(machine.state.token);
+  const choice = chooseBase({ clusters, lastToken, above: Number(above ?? 0), nowMs, baseAt });
+  const clock = `this machine's clock (${new Date(nowMs).toISOString()})`;
+  if ('needsAbove' in choice) {
+    const message =
+      'new fencing tokens would start below earlier ones. By default they are derived from ' +
+      `${clock}. To continue, correct the clock, or pass a token above all issued ones, at ` +
+      `least --fence-above ${choice.needsAbove}`;
+    throw new UsageError('TOKEN_TOO_LOW', message);
+  }
+  const tokenBase = BigInt(choice.base);
+  const refusal = machine.beginNewCluster({ tokenBase: tokenBase as FencingToken });
   if (refusal === undefined) return tokenBase;
   const reason = refusal.code === 'INVALID_ARGUMENT' ? `${refusal.field} ${refusal.reason}` : '';
   if (!machine.initialized) throw new UsageError('TOKEN_TOO_LOW', reason);
-  let remedy = 'correct the clock, or pass --fence-above with a token above all issued ones';
-  if (tokenBase > machine.state.token) {
-    remedy = tokenBase === above ? 'pass a lower value for --fence-above' : 'correct the clock';
-  }
-  const message =
-    `${reason}. New fencing tokens start above tokenBase, which is ${tokenBase} here. By default ` +
-    `it is derived from this machine's clock (${new Date().toISOString()}). To continue, ${remedy}`;
+  const remedy = tokenBase === above ? 'pass a lower value for --fence-above' : `correct ${clock}`;
+  const message = `${reason}, but is ${tokenBase}. To continue, ${remedy}`;
   throw new UsageError('TOKEN_TOO_LOW', message);
 }
 
+export interface JoinPlan {
+  readonly directory: string;
+  /** The node on which the backup is restored. */
+  readonly first: Peer;
+  readonly peers: readonly Peer[];
+  readonly above: bigint | undefined;
+  readonly onWarning: (message: string) => void;
+}
+
 /**
- * Returns an upper bound for the fencing tokens issued since a recovery. It assumes that the
- * cluster issued fewer tokens per millisecond than `tokenBaseAt` adds per millisecond.
+ * Empties the directory of a node that will copy a restored state from `first`. Returns the path of
+ * the old data, if any.
  */
-function highestSince({ tokenBase, atMs }: Recovery): bigint {
-  const now = Date.now();
-  return BigInt(tokenBase) + (tokenBaseAt(now) - tokenBaseAt(Math.min(atMs, now)));
+export async function prepareToJoin(plan: JoinPlan): Promise<string | undefined> {
+  const { directory, first, peers, above = 0n } = plan;
+  const { members, ...known } = await inspectDirectory(directory);
+  const assured = Math.max(Number(above), Number(tokenBaseAt(Date.now())));
+  const risk = followerRisk(known.clusters, assured, members.includes(first.id));
+  if (risk !== undefined) {
+    const fact = `${directory} knows higher tokens than the clock gives`;
+    const command = `the restore on every node with --fence-above ${risk.above}`;
+    if (risk.isRefused) throw new UsageError('TOKEN_TOO_LOW', `${fact}: run ${command}`);
+    plan.onWarning(
+      `${fact}. Unless ${first.id} was restored into its own old data, repeat ${command}`,
+    );
+  }
+  writeMarker(directory, 'known', { ...known, peers: withFormerPeers(peers, known.peers) });
+  const retired = await retireDirectory(directory);
+  writeMarker(directory, 'join', { endpoints: first.address });
+  return retired;
 }
 
 export interface NewClusterOptions {
@@ -57,8 +92,10 @@ export interface NewClusterOptions {
   readonly machine: Coordinator;
   readonly term: Term;
   readonly by: Recovery['by'];
-  /** The id of the cluster that this one replaces. */
-  readonly supersedes?: string | undefined;
+  /** What the directory knew before. */
+  readonly known: Known;
+  /** The nodes in `--peers`. */
+  readonly peers: readonly Peer[];
   readonly tokenBase: bigint;
   readonly onPart?: (part: Uint8Array) => void;
   /** Called with the path to which existing data was moved. */
@@ -70,7 +107,7 @@ export interface NewClusterOptions {
  * only after the new data is durable.
  */
 export async function seedNewCluster(options: NewClusterOptions): Promise<ClusterIdentity> {
-  const { directory, member, machine, term } = options;
+  const { directory, member, machine, term, known, peers } = options;
   const incarnation = drawIncarnation();
   const identity = bootstrapSingleNode(member, incarnation);
   const configuration: Configuration = {
@@ -81,7 +118,6 @@ export async function seedNewCluster(options: NewClusterOptions): Promise<Cluste
     by: options.by,
     tokenBase: options.tokenBase.toString(),
     atMs: Date.now(),
-    supersedes: options.supersedes,
   };
   const retired = await seedDirectory({
     directory,
@@ -98,7 +134,13 @@ export async function seedNewCluster(options: NewClusterOptions): Promise<Cluste
     parts: partsOf(machine, options.onPart),
     // Record this recovery in `begun.json` once the new cluster's data is durable, just before it
     // replaces the old data.
-    onWhole: () => addRecovery(directory, recovery),
+    onWhole: () => {
+      writeMarker(directory, 'known', {
+        clusters: known.clusters,
+        peers: withFormerPeers(peers, known.peers),
+      });
+      addRecovery(directory, recovery);
+    },
   });
   if (retired !== undefined) options.onRetired?.(retired);
   return identity;

@@ -1,5 +1,8 @@
 import type { Logger } from '@raftd/server';
 import { type LoadedStore, retireDirectory, StorageError } from '@raftd/storage';
+import { inspectDirectory, readKnown } from './known.js';
+import type { Entrance } from './peer-watch.js';
+import { type Known, stopOf } from './recovery-rules.js';
 import { type Markers, readMarker } from './markers.js';
 import { UsageError } from '../settings/usage-error.js';
 import { requestOnce, requestWithRetries } from './cluster-requests.js';
@@ -11,14 +14,22 @@ import { closeStorage, openStorage } from '../host/storage.js';
  * first waits until the cluster has a leader, because until then this data might be the last copy.
  * The operation is safe to interrupt.
  */
-export async function archiveUnusableData(settings: RaftdSettings, log: Logger): Promise<void> {
+export async function archiveUnusableData(
+  settings: RaftdSettings,
+  { log, watch }: Entrance,
+): Promise<void> {
   const endpoints = nodesToRejoin(settings);
   const reason = await whyUnusable(settings, endpoints, log);
   if (reason === undefined) return;
   log.warn({ event: 'rejoining', reason }, 'the data is unusable; rejoining as a new member');
-  await requestWithRetries({ endpoints, tls: settings.tls }, log, (client) =>
+  const { peers, clusters } = await inspectDirectory(settings.dataDirectory);
+  // Older releases recorded no peers.
+  watch.load({ peers: peers.length > 0 ? peers : settings.peers, clusters });
+  const list = await requestWithRetries({ endpoints, tls: settings.tls }, log, (client) =>
     client.members.list(),
   );
+  await watch.assertMayJoin(list);
+  watch.save();
   const path = await retireDirectory(settings.dataDirectory);
   log.warn(
     { event: 'data_archived', path },
@@ -44,11 +55,13 @@ async function whyUnusable(
   const { dataDirectory } = settings;
   let loaded: LoadedStore;
   let unfit: Markers['unfit'] | undefined;
+  let known: Known;
   try {
     const storage = await openStorage(settings);
     await closeStorage(storage.store);
     loaded = storage.loaded;
     unfit = readMarker(dataDirectory, 'unfit');
+    known = readKnown(dataDirectory);
     // Read `begun.json` only to detect damage, which would make start-up fail later.
     readMarker(dataDirectory, 'begun');
   } catch (error) {
@@ -58,6 +71,8 @@ async function whyUnusable(
   const { cluster, incarnation } = loaded;
   if (cluster === undefined) return undefined;
   if (unfit?.incarnation === incarnation) return unfit.message;
+  const stop = stopOf({ cluster: cluster.clusterId, clusters: known.clusters });
+  if (stop !== undefined) return `cluster ${cluster.clusterId} was replaced by ${stop.other}`;
   const list = await requestOnce({ endpoints, tls: settings.tls }, (client) =>
     client.members.list(),
   );

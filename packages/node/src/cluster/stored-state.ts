@@ -22,7 +22,10 @@ export async function stateOf({ store, loaded }: OpenStorage): Promise<Coordinat
 type Position = Parameters<LogStore['snapshots']['open']>[0];
 type Reader = NonNullable<Parameters<Parameters<LogStore['snapshots']['open']>[1]>[1]>;
 
-async function* partsOf(store: LogStore, position: Position): AsyncGenerator<Uint8Array, void> {
+export async function* partsOf(
+  store: LogStore,
+  position: Position,
+): AsyncGenerator<Uint8Array, void> {
   const reader = await new Promise<Reader>((resolve, reject) => {
     store.snapshots.open(position, (error, found) => {
       if (found === undefined) reject(error ?? new Error('the snapshot is missing'));
@@ -46,7 +49,16 @@ export function lastTerm({ loaded }: OpenStorage): Term {
   return loaded.entries.at(-1)?.term ?? loaded.start?.snapshot.term ?? loaded.hardState.term;
 }
 
-export function lastConfiguration({ start, entries }: LoadedStore): Configuration | undefined {
-  const entry = entries.findLast(({ kind }) => kind === 'configuration');
+export function haveMembersChanged({ start, entries, unloaded }: LoadedStore): boolean {
+  const isNamed = start !== undefined && start.snapshot.configurationIndex > 0;
+  return isNamed || (unloaded?.selected ?? entries).some(({ kind }) => kind === 'configuration');
+}
+
+export function lastConfiguration({
+  start,
+  entries,
+  unloaded,
+}: LoadedStore): Configuration | undefined {
+  const entry = (unloaded?.selected ?? entries).findLast(({ kind }) => kind === 'configuration');
   return entry === undefined ? start?.snapshot.configuration : decodeConfiguration(entry.payload);
 }

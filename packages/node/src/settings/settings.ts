@@ -284,7 +284,18 @@ export function settingsWarnings(settings: RaftdSettings): readonly string[] {
   if (`${settings.backups?.directory}${sep}`.startsWith(`${settings.dataDirectory}${sep}`)) {
     warnings.push('--backup-dir is inside --data-dir: the backups would be lost with the data');
   }
-  return warnings;
+  return [...warnings, ...withoutEffect(settings)];
+}
+
+function withoutEffect(settings: RaftdSettings): string[] {
+  const { etcdVersion, etcdApi, httpHosts = [], monitoring, tls, autoRejoin } = settings;
+  const cases = [
+    [etcdVersion !== undefined && etcdApi === false, '--etcd-version', 'with --no-etcd-api'],
+    [httpHosts.length > 0 && monitoring === false, '--http-hosts', 'while --monitoring is off'],
+    [httpHosts.length > 0 && tls?.optional === false, '--http-hosts', 'while TLS is required'],
+    [autoRejoin && otherNodes(settings) === undefined, '--auto-rejoin', 'without other nodes'],
+  ] as const;
+  return cases.flatMap(([isIdle, flag, when]) => (isIdle ? [`${flag} has no effect ${when}`] : []));
 }
 
 /**

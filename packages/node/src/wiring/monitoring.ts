@@ -1,11 +1,14 @@
+import { isIPv6 } from 'node:net';
 import { hostname } from 'node:os';
 import type { Monitor } from '@raftd/monitor';
 import type { Logger, Server } from '@raftd/server';
+import type { LogStore } from '@raftd/storage';
 import { type Gateway, hostOf, type HttpRoute, verboseReadiness } from '@raftd/transport';
 import type { ScheduledBackups } from '../backups/scheduled-backups.js';
 import { certificateValidity, warningTimeMs } from '../certificates/certificate-expiry.js';
 import type { NodeCertificates } from '../certificates/node-certificates.js';
 import type { RaftdSettings } from '../settings/settings.js';
+import { formatSize } from '../settings/size.js';
 
 export interface MonitoredNode {
   readonly settings: RaftdSettings;
@@ -15,6 +18,8 @@ export interface MonitoredNode {
   readonly log: Logger;
   readonly certificates?: NodeCertificates | undefined;
   readonly backups?: ScheduledBackups | undefined;
+  readonly store: LogStore;
+  readonly warnings?: readonly string[];
 }
 
 /** Starts `monitor` if it is given. Returns the HTTP routes for readiness and monitoring. */
@@ -29,6 +34,7 @@ export function startMonitoring(monitor: Monitor | undefined, node: MonitoredNod
     };
   });
   if (monitor === undefined) return [readiness];
+  const { host, port } = settings.listen;
   const sources = {
     server,
     process,
@@ -40,10 +46,19 @@ export function startMonitoring(monitor: Monitor | undefined, node: MonitoredNod
     },
     certificateProblem: () => certificates?.problem,
     backups: node.backups,
+    listen: `${isIPv6(host) ? `[${host}]` : host}:${port}`,
+    historyProblem: () => node.store.history?.problem,
+    settingWarnings: () => [...(node.warnings ?? []), ...quotaWarnings(settings, server)],
     tlsMode: settings.tls === undefined ? 'off' : settings.tls.optional ? 'optional' : 'required',
   } as const;
   const isKnownHost = knownHosts(settings, server);
   return [readiness, monitor.start(sources, { gateway, log, isKnownHost })];
+}
+
+function quotaWarnings({ stateQuotaBytes = 0 }: RaftdSettings, server: Server): string[] {
+  const { quotaBytes = stateQuotaBytes } = server.status();
+  if (quotaBytes >= stateQuotaBytes) return [];
+  return [`--state-quota has no effect: another voter has only ${formatSize(quotaBytes)}`];
 }
 
 /** Returns a function that checks the Host header of unencrypted HTTP requests. */

@@ -22,11 +22,14 @@ import {
   type ListenError,
   type Listener,
   type ListenerOptions,
+  type PeerHandlers,
   type PeerNetwork,
   TlsDialer,
 } from '@raftd/transport';
 import { scheduledBackups } from '../backups/scheduled-backups.js';
-import { supersededBy, writeMarker } from '../cluster/markers.js';
+import { writeMarker } from '../cluster/markers.js';
+import { PeerWatch } from '../cluster/peer-watch.js';
+import { safeguardsOf } from './safeguards.js';
 import { type EnteredCluster, enterCluster } from '../cluster/enter-cluster.js';
 import { type StartedNode, startWithAutoRejoin } from './auto-rejoin.js';
 import { warnIfUnsecured } from './exposure.js';
@@ -69,6 +72,7 @@ export interface NodeContext {
 interface LimitedContext extends NodeContext {
   readonly limits: NodeLimits;
   readonly monitor: Monitor | undefined;
+  readonly watch: PeerWatch;
 }
 
 export interface RunningNode {
@@ -88,15 +92,19 @@ export async function runNode(settings: RaftdSettings, context: NodeContext): Pr
 
 async function start(
   settings: RaftdSettings,
-  context: Omit<LimitedContext, 'monitor'>,
+  given: Omit<LimitedContext, 'monitor' | 'watch'>,
 ): Promise<StartedNode> {
   const monitor = settings.monitoring === false ? undefined : new Monitor(MACHINE_OPTIONS);
-  const entered = await enterCluster(settings, context.log, () => serveProbes(settings, context));
+  const watch = new PeerWatch(settings, { ...given, dialer: dialerOf(settings, given) });
+  const context = { ...given, watch };
+  let entered: EnteredCluster | undefined;
   try {
+    entered = await enterCluster(settings, context, () => serveProbes(settings, context));
     const log = monitor?.observeLog(context.log) ?? context.log;
     return await assemble(settings, { ...context, log, monitor }, entered);
   } catch (error) {
-    await closeStorage(entered.store);
+    await watch.close();
+    if (entered !== undefined) await closeStorage(entered.store);
     throw error;
   }
 }
@@ -110,12 +118,9 @@ async function assemble(
   tuneHeapForGrowth(() => machine.state.keyBytes);
   // The closures below use these fields instead of `entered`, because a closure that referred to
   // `entered` would keep the whole loaded log in memory.
-  const { store, joined } = entered;
-  const storedAuth: StoredAuth = new StoredAuth(
-    { hasState: () => server.hasState() },
-    machine,
-    entered,
-  );
+  const { store, joined, identity } = entered;
+  const hasState = (): boolean => server.hasState();
+  const storedAuth = new StoredAuth({ hasState }, machine, entered);
   const state = { machine, storedAuth };
   const isMember = (id: string): boolean =>
     [...server.status().members, ...settings.peers, ...joined].some((one) => one.id === id);
@@ -131,7 +136,9 @@ async function assemble(
     fetchSnapshot: (options) => network.fetchSnapshot(options),
     dialClient: (to, hello, handlers) => network.dialClient(to, hello, handlers),
   });
-  const network = makeNetwork(settings, context, server, entered);
+  const safeguards = safeguardsOf(settings, context, server, machine);
+  const { peerHandlers, isStarting } = safeguards;
+  const network = makeNetwork(settings, context, peerHandlers, entered);
   const required = new RequiredAuth(settings.authAdmin, server, storedAuth, context.log);
   const gateway = createGateway(server, { ...state, required }, isMember, context.log);
   const notReady = (): string | undefined => server.notReady() ?? required.refusal();
@@ -139,16 +146,17 @@ async function assemble(
     listener.admit(socket, user),
   );
   const backups = scheduledBackups(settings, server, context.log);
-  const monitored = { ...context, settings, server, gateway, notReady, backups };
+  const monitored = { ...context, settings, server, gateway, notReady, backups, store };
   const listener: Listener = makeListener(settings, context, {
-    peer: context.monitor?.observePeers(server.peerHandlers) ?? server.peerHandlers,
+    peer: context.monitor?.observePeers(peerHandlers) ?? peerHandlers,
+    isStarting,
     client: (connection) => required.acceptClient(connection),
     notReady,
-    routes: [apis.route, ...startMonitoring(context.monitor, monitored)],
+    routes: [context.watch.route, apis.route, ...startMonitoring(context.monitor, monitored)],
     http2: apis.http2,
     tls: listenerTls(settings, context, isMember),
   });
-  await listening(listener, context.log);
+  await listenUntilAdmitted(listener, context, () => safeguards.admit(identity?.clusterId));
   const host = listener.address()?.host ?? settings.listen.host;
   if (!settings.authAdmin)
     warnIfUnsecured({ host, tls: settings.tls, server, gateway }, context.log);
@@ -163,6 +171,7 @@ async function assemble(
       context.monitor?.stop();
       await required.stop();
       await closed((done) => server.stop(done));
+      await safeguards.stop();
       await apis.close();
       await Promise.all([listener, network].map((one) => closed((done) => one.close(done))));
       await closeStorage(store);
@@ -208,7 +217,6 @@ function makeServer(
       members,
       incarnation,
       identity,
-      superseded: supersededBy(settings.dataDirectory, identity?.clusterId),
       loaded: {
         hardState: loaded.hardState,
         start: loaded.start,
@@ -237,6 +245,7 @@ function makeServer(
       fatal: (error) => {
         try {
           markInvalidData(settings, incarnation, error);
+          if (error instanceof NodeFault && error.code === 'REMOVED') context.watch.forgetPeers();
         } finally {
           context.fatal(error);
         }
@@ -303,16 +312,14 @@ function isDataFault({ code, cause }: NodeFault): boolean {
 function makeNetwork(
   settings: RaftdSettings,
   context: NodeContext,
-  server: Server,
+  handlers: PeerHandlers,
   { members }: EnteredCluster,
 ): PeerNetwork {
-  const { certificates } = context;
-  const optional = settings.tls?.optional;
   const network = createPeerNetwork({
-    tls: certificates && new TlsDialer({ context: () => certificates.current.context, optional }),
+    tls: dialerOf(settings, context),
     self: settings.id,
     peers: members,
-    handlers: server.peerHandlers,
+    handlers,
     timers: systemTimers,
     random: systemRandom,
     limits: DEFAULT_WIRE_LIMITS,
@@ -320,6 +327,11 @@ function makeNetwork(
     log: context.log,
   });
   return context.wrapNetwork?.(network) ?? network;
+}
+
+function dialerOf({ tls }: RaftdSettings, { certificates }: NodeContext): TlsDialer | undefined {
+  const optional = tls?.optional;
+  return certificates && new TlsDialer({ context: () => certificates.current.context, optional });
 }
 
 function listenerTls(
@@ -343,6 +355,7 @@ async function serveProbes(
     peer: refusePeers(reason),
     client: (connection) => refuseClient(connection, reason),
     notReady: () => reason,
+    routes: [context.watch.route],
   });
   await listening(listener, context.log);
   return () => closed((done) => listener.close(done));
@@ -351,7 +364,10 @@ async function serveProbes(
 function makeListener(
   settings: RaftdSettings,
   context: Omit<LimitedContext, 'monitor'>,
-  protocols: Pick<ListenerOptions, 'tls' | 'routes' | 'http2' | 'peer' | 'client' | 'notReady'>,
+  protocols: Pick<
+    ListenerOptions,
+    'tls' | 'routes' | 'http2' | 'peer' | 'client' | 'notReady' | 'isStarting'
+  >,
 ): Listener {
   return createListener({
     ...protocols,
@@ -363,6 +379,21 @@ function makeListener(
     clock: systemClock,
     log: context.log,
   });
+}
+
+async function listenUntilAdmitted(
+  listener: Listener,
+  context: LimitedContext,
+  admit: () => Promise<void>,
+): Promise<void> {
+  await listening(listener, context.log);
+  try {
+    await admit();
+  } catch (error) {
+    context.monitor?.stop();
+    await closed((done) => listener.close(done));
+    throw error;
+  }
 }
 
 async function listening(listener: Listener, log: Logger): Promise<void> {

@@ -12,8 +12,6 @@ import type { ServerOptions } from '../options.js';
 import type { Ports } from '../ports.js';
 import { type HelloRules, refuseHello, refuseUnlisted } from './peer-hellos.js';
 
-type Superseded = NonNullable<ServerOptions['superseded']>[number];
-
 /** The membership from the log, which takes precedence over `--peers`. */
 export interface KnownMembers {
   readonly configuredAt: LogPosition;
@@ -42,8 +40,6 @@ export class BootstrapPhase {
   #identity: ClusterIdentity | undefined;
   #saving = false;
   #stopped = false;
-  readonly #startedAtMs: number;
-  #loggedSplit = false;
   /** Peers from `--peers` whose last handshake named a different cluster. */
   readonly #foreign = new Set<NodeId>();
 
@@ -54,7 +50,6 @@ export class BootstrapPhase {
     this.#ports = ports;
     this.#handlers = handlers;
     this.#identity = options.identity;
-    this.#startedAtMs = ports.clock.wallMs();
     this.#rules = { id, clusterName, members };
     this.#bootstrap = new Bootstrap({
       self: { id, incarnation },
@@ -120,31 +115,10 @@ export class BootstrapPhase {
    * this is how a new node learns that the cluster formed without it or has removed it.
    */
   onRefused(error: ErrorBody): void {
-    if (this.#stopped) return;
-    if (this.#identity !== undefined) {
-      this.#onRefusedAsMember(error, this.#identity);
-      return;
-    }
+    if (this.#stopped || this.#identity !== undefined) return;
     if (error.code !== 'REMOVED' || this.#saving) return;
     const help = 'correct --peers, use --join to add this node, or --rejoin after a restore';
     this.#refuse(`${error.message}: ${help}`);
-  }
-
-  /**
-   * Handles a rejection by a peer that replaced this cluster in a disaster recovery. If this
-   * node started after the replacement, it exits, because two clusters could grant the same lock
-   * twice. If it was already running, it only logs an error, because its cluster may still have a
-   * working quorum.
-   */
-  #onRefusedAsMember({ code, message, details }: ErrorBody, { clusterId }: ClusterIdentity): void {
-    if (code !== 'WRONG_CLUSTER' || details['superseded'] !== clusterId) return;
-    if (Number(details['supersededAtMs']) <= this.#startedAtMs) return this.#refuse(message);
-    if (this.#loggedSplit) return;
-    this.#loggedSplit = true;
-    this.#ports.log.error(
-      { event: 'split_cluster' },
-      `two clusters are running: ${message}, or stop the new cluster and delete its data`,
-    );
   }
 
   #follow(outcome: BootstrapOutcome): void {
@@ -191,9 +165,6 @@ export class BootstrapPhase {
    * cluster, this node concludes that it has the wrong data directory and exits.
    */
   #onHelloAsMember(hello: PeerHello, members: KnownMembers): ErrorBody | undefined {
-    const theirs = hello.cluster?.clusterId;
-    const over = this.#options.superseded?.find(({ clusterId }) => clusterId === theirs);
-    if (over !== undefined) return this.#supersededError(over, hello.from.id);
     const refusal = members.refuse(hello);
     if (refusal?.code !== 'WRONG_CLUSTER') {
       this.#foreign.delete(hello.from.id);
@@ -209,15 +180,6 @@ export class BootstrapPhase {
       );
     }
     return refusal;
-  }
-
-  #supersededError({ clusterId: superseded, atMs }: Superseded, peer: NodeId): ErrorBody {
-    const clusterId = this.#identity?.clusterId ?? '';
-    const message =
-      `cluster ${superseded} was replaced by a restore or --force-new-cluster, and ` +
-      `${this.#options.id} now runs cluster ${clusterId}: start ${peer} with --rejoin to ` +
-      'join it';
-    return errorBody('WRONG_CLUSTER', message, { clusterId, superseded, supersededAtMs: atMs });
   }
 
   #refuse(reason: string): void {

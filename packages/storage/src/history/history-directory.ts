@@ -28,6 +28,8 @@ const STEP_BYTES = 2 * 1024 * 1024;
 export class HistoryDirectory {
   /** The blocks that existed when the directory was opened, in no particular order. */
   readonly found: HistoryBlock[] = [];
+  /** Why the last write failed, if it did. */
+  problem: string | undefined;
   readonly #path: string;
   readonly #owner: string;
   readonly #running = new Set<Promise<unknown>>();
@@ -49,7 +51,10 @@ export class HistoryDirectory {
   }
 
   write(block: HistoryBlock, bytes: Uint8Array, done: Done): void {
-    this.#run(this.#write(this.#nameOf(block), bytes), 'writing the history', done);
+    this.#run(this.#write(this.#nameOf(block), bytes), 'writing the history', (error) => {
+      this.problem = error?.message;
+      done(error);
+    });
   }
 
   read(

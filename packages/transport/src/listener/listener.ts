@@ -55,6 +55,8 @@ export interface ListenerOptions {
    * `/health` are served only if this option is set.
    */
   readonly notReady?: () => string | undefined;
+  /** While this returns true, upgrades are answered with 503, and both peers and clients retry. */
+  readonly isStarting?: () => boolean;
   /** Tried in order for each HTTP/1 request that is not a WebSocket upgrade. */
   readonly routes?: readonly HttpRoute[];
   /**
@@ -269,11 +271,11 @@ class NodeListener implements Listener {
     }
     const isPeer = path === '/peer';
     if (isPeer && this.#refusePeer(request.socket)) return;
-    const full = this.#closing
-      ? errorBody('SHUTTING_DOWN', 'this node is shutting down')
-      : isPeer
+    const full =
+      this.#unavailable() ??
+      (isPeer
         ? this.#admission.enterPeer()
-        : (this.#limits.refusal(request.socket) ?? this.#admission.enterClient());
+        : (this.#limits.refusal(request.socket) ?? this.#admission.enterClient()));
     if (full !== undefined) {
       this.#options.log.debug(
         { event: 'connection_rejected', path, error: describeError(full) },
@@ -283,6 +285,13 @@ class NodeListener implements Listener {
       return;
     }
     this.#upgrade(request, socket, head, isPeer);
+  }
+
+  #unavailable(): ErrorBody | undefined {
+    if (this.#closing) return errorBody('SHUTTING_DOWN', 'this node is shutting down');
+    return this.#options.isStarting?.()
+      ? errorBody('UNAVAILABLE', 'this node is starting')
+      : undefined;
   }
 
   #upgrade(request: IncomingMessage, socket: Duplex, head: Buffer, isPeer: boolean): void {

@@ -12,7 +12,7 @@ import { ExitError } from '../exit.js';
 export function addStatusCommand(program: Command, globals: () => GlobalOptions): void {
   program
     .command('status')
-    .description('show the state of every node; exit code 5 if there is no leader')
+    .description('show the state of every node; exit code 5 without a leader or with two clusters')
     .option('-w, --watch', 'repeat every second until interrupted')
     .action((options: { readonly watch?: true }) =>
       (options.watch ? watch : status)({ ...globals(), explainsWait: true }),
@@ -42,6 +42,13 @@ function status(globals: GlobalOptions): Promise<void> {
   return withSession(globals, async ({ client, output }) => {
     const found = await client.status();
     await print(output, found);
+    const foreign = found.nodes.filter(isForeign).map(({ address }) => address);
+    if (foreign.length > 0) {
+      const message =
+        `another cluster answers at ${foreign.join(', ')}: correct --endpoints, or start the ` +
+        'nodes of the cluster that you do not keep with --rejoin';
+      throw new ExitError(EXIT.unavailable, message);
+    }
     if (found.leader !== undefined) return;
     throw new ExitError(EXIT.unavailable, 'the cluster has no leader');
   });
@@ -83,10 +90,13 @@ function jsonNode(node: NodeReport): object {
   return { id, address, reachable, ...known, ...sizes };
 }
 
+function isForeign(node: NodeReport): boolean {
+  return !node.reachable && node.error.code === 'WRONG_CLUSTER';
+}
+
 function rowOf(node: NodeReport): Cell[] {
   if (!node.reachable) {
-    const isForeign = node.error.code === 'WRONG_CLUSTER';
-    return [node.id, node.address, isForeign ? 'other cluster' : 'unreachable'];
+    return [node.id, node.address, isForeign(node) ? 'other cluster' : 'unreachable'];
   }
   const { role, term, commitIndex, appliedIndex, lag, snapshotIndex, version } = node;
   const sizes = [node.logBytes, node.stateBytes, node.freeBytes].map(formatSize);

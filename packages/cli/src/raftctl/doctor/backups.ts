@@ -11,7 +11,7 @@ export function describeBackups(status: BackupStatus): { isLate: boolean; detail
   const newest =
     sizeBytes === null ? `none in ${age}` : `saved ${age} ago, ${formatSize(sizeBytes)}`;
   return {
-    isLate: error !== null || ageMs > 2 * intervalMs + GRACE_MS,
+    isLate: error !== null || sizeBytes === null || ageMs < 0 || ageMs > 2 * intervalMs + GRACE_MS,
     detail: error === null ? newest : `${newest}; the last attempt failed: ${error}`,
   };
 }

@@ -55,6 +55,8 @@ const REMEDIES = {
   version: 'Finish the upgrade. New features stay off until all nodes support them.',
   quota: 'Delete keys, revoke leases, or raise --state-quota on every node.',
   disk: 'Free up disk space. Writes stop when any voter has no room for a snapshot.',
+  history: 'Free up space for history/ in --data-dir. Until then, a restart shortens the history.',
+  settings: 'Correct or remove the setting, and restart the node.',
   backup: 'Give every node a --backup-dir that it can write, with free space. See docs/backups.md.',
   certificate: 'Issue a new certificate with raftctl cert and install it on the node.',
   'client certificate': 'Issue a new certificate with raftctl cert and pass it as --tls-cert.',
@@ -73,6 +75,17 @@ function grade(isWarning: boolean, isFailure = false): Finding['result'] {
   return isFailure ? 'failed' : isWarning ? 'warning' : 'ok';
 }
 
+const NOT_MEASURED =
+  'Run doctor again when the node has served for a while. If this stays, read its log.';
+
+/** `check`, or a warning if one of the values that it grades is unknown or impossible. */
+function measured(check: Check, ...values: readonly (number | undefined)[]): Check {
+  const isKnown = values.every(
+    (value) => value !== undefined && value >= 0 && Number.isFinite(value),
+  );
+  return isKnown ? check : [check[0], 'warning', 'not measured', NOT_MEASURED];
+}
+
 export function diagnose(
   examined: readonly ProbedNode[],
   nowMs: number,
@@ -82,7 +95,7 @@ export function diagnose(
     checks.map(([check, result, detail, remedy = REMEDIES[check]]) => {
       return { check, node, result, detail, remedy: result === 'ok' ? null : remedy };
     });
-  const general = clusterChecks(examined.flatMap(({ node }) => (node.reachable ? [node] : [])));
+  const general = clusterChecks(examined.map(({ node }) => node));
   const savesNone = ({ probe }: ProbedNode): boolean =>
     probe.type === 'status' && probe.status.backup === null;
   if (examined.length > 0 && examined.every(savesNone)) {
@@ -103,18 +116,31 @@ export function diagnose(
   ];
 }
 
-function clusterChecks(nodes: readonly ReachableNode[]): Check[] {
+function clusterChecks(all: readonly NodeReport[]): Check[] {
+  const nodes = all.filter((node) => node.reachable);
   const leader = nodes.find(({ role }) => role === 'leader');
-  const versions = nodes.map(({ id, version }) => `${id} ${version}`).join(', ');
   const checks: Check[] = [
     leader ? ['quorum', 'ok', `${leader.id} is the leader`] : withoutLeader(nodes),
-    ['version', grade(new Set(nodes.map(({ version }) => version)).size > 1), versions],
+    versionCheck(all),
   ];
   const { quotaUsedBytes, quotaBytes } = leader ?? nodes[0] ?? {};
   if (quotaUsedBytes === undefined || quotaBytes === undefined) return checks;
   const percent = Math.floor((100 * quotaUsedBytes) / quotaBytes);
   const detail = `${percent}% of ${formatSize(quotaBytes)} used`;
-  return [...checks, ['quota', grade(percent >= 80, percent >= 95), detail]];
+  const quota = measured(['quota', grade(percent >= 80, percent >= 95), detail], percent);
+  if (leader !== undefined || quota[1] !== 'ok') return [...checks, quota];
+  return [
+    ...checks,
+    ['quota', 'warning', `${detail}; may be outdated without a leader`, REMEDIES.quorum],
+  ];
+}
+
+function versionCheck(nodes: readonly NodeReport[]): Check {
+  const versions = nodes.map((node) => (node.reachable ? node.version : 'unknown'));
+  const detail = nodes.map(({ id, address }, at) => `${id ?? address} ${versions[at]}`).join(', ');
+  const known = new Set(versions.filter((version) => version !== 'unknown'));
+  if (known.size > 1) return ['version', 'warning', detail];
+  return ['version', grade(versions.includes('unknown')), detail, REMEDIES.reachable];
 }
 
 function withoutLeader(nodes: readonly ReachableNode[]): Check {
@@ -144,29 +170,58 @@ function nodeChecks({ node, probe }: ProbedNode, nowMs: number): readonly Check[
   }
   const { status, offsetMs, roundTripMs } = probe;
   if (status.id !== node.id) return [['address', 'warning', `${address} reaches ${status.id}`]];
-  const { fsync, eventLoopDelay: loop, electionTimeoutMs = Number.POSITIVE_INFINITY } = status;
-  const { freeBytes = Number.POSITIVE_INFINITY, stateBytes = 0 } = status;
-  const skew = `${Math.abs(Math.round(offsetMs))} ms ${offsetMs < 0 ? 'behind' : 'ahead of'}`;
-  const isSkewed = Math.abs(offsetMs) - roundTripMs / 2 > CLOCK_SKEW_MAX_MS;
-  const isLoopback = LOOPBACK.test(address);
+  const isLoopback = LOOPBACK.test(address) && LOOPBACK.test(status.listen ?? address);
   const protection = (check: Check[0], isOn: boolean, state: string): Check =>
     isOn || !isLoopback
       ? [check, grade(!isOn), state]
       : [check, 'ok', `${state}, loopback address`];
-  const syncs = `median ${fsync.p50Ms} ms, p99 ${fsync.p99Ms} ms over ${fsync.samples} writes`;
-  const free = `${formatSize(status.freeBytes) ?? 'unknown space'} free`;
   return [
     ['address', 'ok', `${address} answers in ${Math.ceil(roundTripMs)} ms`],
     ['ready', grade(false, !status.ready), status.reason || `${node.role}, lag ${node.lag}`],
-    ['fsync', grade(fsync.p99Ms > FSYNC_WARN_MS, fsync.p50Ms > electionTimeoutMs), syncs],
-    ['event loop', grade(loop.p99Ms > electionTimeoutMs / 2), `p99 delay ${loop.p99Ms} ms`],
-    ['clock', grade(isSkewed), `${skew} this machine's clock`],
-    ['disk', grade(freeBytes < stateBytes + DISK_SPARE_BYTES), free],
+    ...latencyChecks(status),
+    clockCheck(offsetMs, roundTripMs),
+    ...diskChecks(status),
+    ...(status.settingWarnings ?? []).map((detail): Check => ['settings', 'warning', detail]),
     protection('tls', status.tlsMode === 'required', status.tlsMode),
     protection('authentication', status.authEnabled, status.authEnabled ? 'on' : 'off'),
     ...backupChecks(status),
     ...certificateChecks(status, probe.validity, nowMs),
   ];
+}
+
+function latencyChecks({
+  fsync,
+  eventLoopDelay: loop,
+  electionTimeoutMs = Number.NaN,
+}: StatusDocument): Check[] {
+  const syncs = `median ${fsync.p50Ms} ms, p99 ${fsync.p99Ms} ms over ${fsync.samples} writes`;
+  const ofSyncs = grade(fsync.p99Ms > FSYNC_WARN_MS, fsync.p50Ms > electionTimeoutMs);
+  const ofLoop = grade(loop.p99Ms > electionTimeoutMs / 2);
+  return [
+    measured(['fsync', ofSyncs, syncs], fsync.samples - 1, fsync.p99Ms, electionTimeoutMs),
+    measured(
+      ['event loop', ofLoop, `p99 delay ${loop.p99Ms} ms`],
+      loop.samples - 1,
+      loop.p99Ms,
+      electionTimeoutMs,
+    ),
+  ];
+}
+
+function clockCheck(offsetMs: number, roundTripMs: number): Check {
+  const skewMs = Math.abs(offsetMs);
+  const direction = offsetMs < 0 ? 'behind' : 'ahead of';
+  const detail = `${Math.round(skewMs)} ms ${direction} this machine's clock`;
+  if (skewMs - roundTripMs / 2 > CLOCK_SKEW_MAX_MS) return ['clock', 'warning', detail];
+  if (Math.max(skewMs, roundTripMs / 2) > CLOCK_SKEW_MAX_MS)
+    return ['clock', 'warning', `not measured: the answer took ${roundTripMs} ms`, NOT_MEASURED];
+  return measured(['clock', 'ok', detail], skewMs, roundTripMs);
+}
+
+function diskChecks({ freeBytes, stateBytes = 0, historyProblem }: StatusDocument): Check[] {
+  const isLow = (freeBytes ?? 0) < stateBytes + DISK_SPARE_BYTES;
+  const disk = measured(['disk', grade(isLow), `${formatSize(freeBytes)} free`], freeBytes);
+  return historyProblem ? [disk, ['history', 'warning', historyProblem]] : [disk];
 }
 
 function backupChecks({ backup }: StatusDocument): Check[] {
@@ -202,6 +257,13 @@ function certificateChecks(
 }
 
 function expiry(check: Check[0], validity: Validity, nowMs: number): Check {
+  if (validity.fromMs > nowMs)
+    return [
+      check,
+      'failed',
+      `not valid before ${new Date(validity.fromMs).toISOString()}`,
+      REMEDIES.clock,
+    ];
   const isExpired = validity.expiryMs < nowMs;
   const date = new Date(validity.expiryMs).toISOString();
   const detail = `${isExpired ? 'expired' : 'expires'} ${date}`;

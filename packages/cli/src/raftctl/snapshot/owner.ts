@@ -7,7 +7,8 @@ interface Owner {
 }
 
 /** What a restore creates in a data directory. It may have other files, such as `lost+found`. */
-const CREATED = /^(log|snapshots|mark|seeding|seeded|retired-\d+|(begun|join)\.json)$/;
+const CREATED =
+  /^(log|snapshots|history|mark|seeding|seeded|retired-\d+|(begun|join|known)\.json)$/;
 
 /**
  * Runs `work`. Under root, then gives the files that it created to the user that will run raftd:

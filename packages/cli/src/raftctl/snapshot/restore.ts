@@ -1,17 +1,17 @@
 import {
   checkSettings,
   collectSettings,
+  inspectDirectory,
   NO_REPAIR,
   parseFenceAbove,
+  prepareToJoin,
   resetForNewCluster,
   seedNewCluster,
-  writeMarker,
 } from '@raftd/node/internal';
 import { BackupReader } from '@raftd/node/internal/backup-files';
 import { UsageError } from '@raftd/node/internal/values';
 import type { MemberAddress } from '@raftd/protocol';
 import type { Term } from '@raftd/raft';
-import { retireDirectory } from '@raftd/storage';
 import { readConfigFile } from '../../raftd/config-file.js';
 import type { Output } from '../output/output.js';
 import { Progress } from '../output/progress.js';
@@ -36,7 +36,7 @@ interface Target {
   /** The node that is restored from the backup. The other nodes copy the state from it. */
   readonly first: MemberAddress;
   readonly directory: string;
-  readonly isAlone: boolean;
+  readonly peers: readonly MemberAddress[];
   readonly fenceAbove: bigint | undefined;
 }
 
@@ -57,9 +57,9 @@ export async function restore(
     await keepingOwner(target.directory, () =>
       self.id === first.id
         ? restoreFirst(reader, file, target, output)
-        : prepareToJoin(reader, target, output),
+        : restoreOther(reader, target, output),
     );
-    if (target.isAlone) process.stderr.write(SINGLE_NODE_WARNING);
+    if (target.peers.length === 1) process.stderr.write(SINGLE_NODE_WARNING);
   } finally {
     await reader.close();
   }
@@ -68,11 +68,12 @@ export async function restore(
 async function restoreFirst(
   reader: BackupReader,
   file: string,
-  { self, directory, fenceAbove }: Target,
+  { self, directory, peers, fenceAbove }: Target,
   output: Output,
 ): Promise<void> {
   const machine = await readState(reader, file);
-  const tokenBase = resetForNewCluster(machine, directory, fenceAbove);
+  const known = await inspectDirectory(directory);
+  const tokenBase = resetForNewCluster(machine, known.clusters, fenceAbove);
   const progress = new Progress('writing', reader.bytes);
   let written = 0;
   const { clusterId: cluster } = await seedNewCluster({
@@ -81,7 +82,8 @@ async function restoreFirst(
     machine,
     term: reader.header.term as Term,
     by: 'restore',
-    supersedes: reader.header.cluster || undefined,
+    known,
+    peers,
     tokenBase,
     onPart: (part) => {
       written += part.length;
@@ -100,17 +102,22 @@ async function restoreFirst(
   );
 }
 
-async function prepareToJoin(
+async function restoreOther(
   reader: BackupReader,
-  { self, first, directory }: Target,
+  { self, first, directory, peers, fenceAbove }: Target,
   output: Output,
 ): Promise<void> {
   // This node gets its data by joining the restored node, so it does not load the backup. The
   // backup is still verified before the node's old data is moved aside.
   await checkParts(reader);
-  const retired = await retireDirectory(directory);
+  const retired = await prepareToJoin({
+    directory,
+    first,
+    peers,
+    above: fenceAbove,
+    onWarning: (message) => process.stderr.write(`raftctl: warning: ${message}\n`),
+  });
   if (retired !== undefined) reportArchived(directory, retired);
-  writeMarker(directory, 'join', { endpoints: first.address });
   await output.value(
     { id: self.id, dataDir: directory, joins: first.id, retired: retired ?? null },
     `${directory}: left empty; ${self.id} will copy the restored state from ${first.id}`,
@@ -160,7 +167,7 @@ function targetOf({ id, peers, dataDir, fenceAbove, config }: RestoreOptions): T
     self,
     first,
     directory,
-    isAlone: settings.peers.length === 1,
+    peers: settings.peers,
     fenceAbove: parseFenceAbove(fenceAbove),
   };
 }

@@ -1,0 +1,134 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { commandCodec, snapshotCodec } from '@raftd/protocol';
+import type { Entry } from '@raftd/raft';
+import { openLevelStorage, type OpenStorage, StorageError } from '@raftd/storage';
+import { closeStorage } from '../host/storage.js';
+import { drawIncarnation } from '../host/system.js';
+import { knownRecoveries, readMarker, type Recovery } from './markers.js';
+import {
+  type Known,
+  merged,
+  NOTHING_KNOWN,
+  type Reached,
+  withFormerPeers,
+} from './recovery-rules.js';
+import { haveMembersChanged, lastConfiguration, partsOf } from './stored-state.js';
+
+/**
+ * Reads `known.json`. With `isRepair`, a damaged file counts as empty, because a recovery must work
+ * on a damaged directory.
+ */
+export function readKnown(directory: string, isRepair = false): Known {
+  try {
+    return readMarker(directory, 'known') ?? NOTHING_KNOWN;
+  } catch (error) {
+    if (isRepair && error instanceof StorageError) return NOTHING_KNOWN;
+    throw error;
+  }
+}
+
+/** Where the tokens of a recovered cluster start, if it has not begun to serve. */
+export function pendingBaseOf(
+  directory: string,
+  { loaded }: OpenStorage,
+  known: Known,
+): number | undefined {
+  const cluster = loaded.cluster?.clusterId;
+  const recovery = recoveryIn(directory, cluster);
+  const hasServed =
+    known.clusters.some((one) => one.cluster === cluster) ||
+    // Older releases did not write `known.json`. A recovered node that served has voted for itself.
+    loaded.hardState.votedFor !== undefined ||
+    haveMembersChanged(loaded);
+  return recovery === undefined || hasServed ? undefined : Number(recovery.tokenBase);
+}
+
+/** The command that sets a cluster's first token is among the first entries of its log. */
+export function mayInitialize({ kind, index }: Entry): boolean {
+  return kind === 'command' && index <= 100;
+}
+
+/**
+ * `known`, plus what the data itself shows. Older releases wrote no `known.json`, and a node that
+ * is killed just after its start may not have updated it. The log must be loaded, or selected
+ * with `mayInitialize`.
+ */
+export async function withStoredData(
+  directory: string,
+  storage: OpenStorage,
+  known: Known,
+): Promise<Known> {
+  const { loaded } = storage;
+  const cluster = loaded.cluster?.clusterId;
+  const peers = withFormerPeers(known.peers, lastConfiguration(loaded)?.members ?? []);
+  const isRecorded = known.clusters.some((one) => one.cluster === cluster);
+  if (cluster === undefined || isRecorded || pendingBaseOf(directory, storage, known) !== undefined)
+    return { ...known, peers };
+  // Damaged data is reported when the node loads it.
+  const counters = await storedCounters(storage).catch(() => undefined);
+  const atMs = recoveryIn(directory, cluster)?.atMs ?? Date.now();
+  const found = counters === undefined ? [] : [{ cluster, ...counters, atMs }];
+  return { peers, clusters: merged(known.clusters, found) };
+}
+
+async function storedCounters({
+  store,
+  loaded,
+}: OpenStorage): Promise<Pick<Reached, 'token' | 'revision'> | undefined> {
+  if (loaded.start !== undefined) {
+    for await (const bytes of partsOf(store, loaded.start.snapshot)) {
+      const head = snapshotCodec.decode(bytes);
+      if (!head.ok || head.value.type !== 'head' || head.value.settings === undefined) break;
+      return { token: Number(head.value.token), revision: head.value.revision };
+    }
+  }
+  for (const entry of (loaded.unloaded?.selected ?? loaded.entries).filter(mayInitialize)) {
+    const command =
+      entry.payload.length > 0 ? commandCodec.decode(entry.payload).command : undefined;
+    if (command?.type === 'initialize') return { token: Number(command.tokenBase), revision: 0 };
+  }
+  return undefined;
+}
+
+export interface DirectoryKnowledge extends Known {
+  /** The ids of the members of the data's cluster. Empty if the data cannot be read. */
+  readonly members: readonly string[];
+}
+
+/** Everything that a stopped node's directory knows, even if parts of it are damaged. */
+export async function inspectDirectory(directory: string): Promise<DirectoryKnowledge> {
+  const known = readKnown(directory, true);
+  const recoveries = pastRecoveries(directory, known);
+  const unread = { ...known, clusters: merged(known.clusters, recoveries), members: [] };
+  if (!existsSync(join(directory, 'mark'))) return unread;
+  try {
+    const options = { nodeId: undefined, incarnation: drawIncarnation, select: mayInitialize };
+    const storage = await openLevelStorage({ directory, ...options, ballastBytes: 0 });
+    try {
+      const { loaded } = storage;
+      const members = (lastConfiguration(loaded) ?? loaded.cluster)?.members ?? [];
+      const earlier = recoveries.filter(({ cluster }) => cluster !== loaded.cluster?.clusterId);
+      const stored = await withStoredData(directory, storage, known);
+      const clusters = merged(stored.clusters, earlier);
+      return { ...stored, clusters, members: members.map(({ id }) => id) };
+    } finally {
+      await closeStorage(storage.store);
+    }
+  } catch (error) {
+    if (error instanceof StorageError && error.code !== 'DATA_LOCKED') return unread;
+    throw error;
+  }
+}
+
+/** Older releases recorded tokens only in `begun.json`. */
+function pastRecoveries(directory: string, known: Known): readonly Reached[] {
+  if (known !== NOTHING_KNOWN) return [];
+  return knownRecoveries(directory).map(({ cluster, tokenBase, atMs }) => {
+    return { cluster, token: Number(tokenBase), revision: 0, atMs };
+  });
+}
+
+function recoveryIn(directory: string, cluster: string | undefined): Recovery | undefined {
+  return knownRecoveries(directory).find((recovery) => recovery.cluster === cluster);
+}

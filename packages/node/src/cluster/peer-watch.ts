@@ -1,0 +1,329 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Logger } from '@raftd/server';
+import type { HttpRoute, TlsDialer } from '@raftd/transport';
+import { peerAddress, type RaftdSettings } from '../settings/settings.js';
+import { readKnown } from './known.js';
+import { writeMarker, writeMarkerInBackground } from './markers.js';
+import {
+  isWorthSaving,
+  type Known,
+  knownAmong,
+  meet,
+  merged,
+  NOTHING_KNOWN,
+  type Peer,
+  type Standing,
+  type Stop,
+  stopOf,
+  withFormerPeers,
+} from './recovery-rules.js';
+import { exchange, standingRoute } from './standing-exchange.js';
+import { faultOf, joinFault } from './stop-messages.js';
+
+const TICK_MS = 250;
+const SAVE_RETRY_MS = 10_000;
+const ASK_EVERY_MS = 1_000;
+/** A member that changes its cluster restarts, and then asks by itself. */
+const ASK_MEMBER_EVERY_MS = 10_000;
+
+/** The state of a running server. */
+export interface Live {
+  /** Undefined until the cluster has formed. */
+  readonly cluster: string | undefined;
+  readonly hasLeader: boolean;
+  readonly members: readonly Peer[];
+  /** Undefined until the node has applied the cluster's first command. */
+  readonly counters: { readonly token: number; readonly revision: number } | undefined;
+}
+
+/** What the steps before the start of the server need. */
+export interface Entrance {
+  readonly log: Logger;
+  readonly watch: PeerWatch;
+}
+
+export interface WatchContext {
+  readonly log: Logger;
+  readonly dialer: TlsDialer | undefined;
+  readonly fatal: (error: Error) => void;
+}
+
+/**
+ * Exchanges standings with the present and former peers for as long as the node runs, and stops the
+ * node when `recovery-rules.ts` says so.
+ */
+export class PeerWatch {
+  readonly route: HttpRoute;
+  readonly #settings: RaftdSettings;
+  readonly #context: WatchContext;
+  #known: Known = NOTHING_KNOWN;
+  #saved: Known = NOTHING_KNOWN;
+  #saving: Promise<void> | undefined;
+  #saveAfterMs = 0;
+  #cluster: string | undefined;
+  #pendingBase: number | undefined;
+  #live: (() => Live) | undefined;
+  #members: readonly Peer[] = [];
+  /** By node id. */
+  readonly #heard = new Map<string, Standing | 'older'>();
+  /** By address, when it may be asked again. */
+  readonly #dueMs = new Map<string, number>();
+  readonly #loggedSplits = new Set<string | undefined>();
+  #stop: Stop | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  #isClosed = false;
+
+  constructor(settings: RaftdSettings, context: WatchContext) {
+    this.#settings = settings;
+    this.#context = context;
+    this.route = standingRoute((theirs) => {
+      const own = this.#standing();
+      this.#meet(own, theirs);
+      return [own, () => this.#enforce()];
+    });
+  }
+
+  get known(): Known {
+    return this.#known;
+  }
+
+  /** The peers that run a release without this check. */
+  get olderPeers(): readonly Peer[] {
+    return this.#peers().filter(({ id }) => this.#heard.get(id) === 'older');
+  }
+
+  /** Continues from what the directory knows. Without `cluster`, the node has no data. */
+  load(known: Known, cluster?: string, pendingBase?: number): void {
+    this.#known = known;
+    this.#saved = readKnown(this.#settings.dataDirectory, true);
+    this.#cluster = cluster;
+    this.#pendingBase = pendingBase;
+  }
+
+  /** Writes `known.json` now. */
+  save(): void {
+    this.#saved = this.#known;
+    writeMarker(this.#settings.dataDirectory, 'known', this.#known);
+  }
+
+  /** Exchanges standings with every peer once. */
+  async askAll(): Promise<void> {
+    await Promise.all(this.#peers().map((peer) => this.#ask(peer)));
+  }
+
+  /** Throws if this node knows higher tokens than the cluster that it is about to join. */
+  async assertMayJoin({
+    cluster,
+    members,
+  }: {
+    readonly cluster: string;
+    readonly members: readonly Peer[];
+  }): Promise<void> {
+    this.#known = knownAmong(this.#known, this.#settings.id, members);
+    await this.askAll();
+    const stop = stopOf({ cluster, clusters: this.#known.clusters });
+    if (stop !== undefined) throw joinFault(stop, cluster, this.#settings);
+  }
+
+  /**
+   * Resolves when the node may serve. It must be listening, so that of two nodes that start at the
+   * same time at least one hears the other. A recovered cluster first waits up to `waitMs` for its
+   * peers to answer without data, and is refused if `checkOlder` throws.
+   */
+  async admit(waitMs: number, checkOlder: () => Promise<void>): Promise<void> {
+    const [cluster, token] = [this.#cluster, this.#pendingBase];
+    if (cluster === undefined) return;
+    if (token !== undefined) {
+      const deadlineMs = performance.now() + waitMs;
+      await this.#askOrThrow();
+      while (performance.now() < deadlineMs && !this.#areAllEmpty()) {
+        await sleep(TICK_MS);
+        await this.#askOrThrow();
+      }
+      await checkOlder();
+      this.#throwIfStopped();
+      this.#pendingBase = undefined;
+      this.#record(cluster, { token, revision: token });
+      this.save();
+    }
+    await this.#askOrThrow();
+  }
+
+  /** Keeps asking. `live` is given once the server runs. */
+  start(live?: () => Live): void {
+    this.#live = live;
+    this.#timer ??= setInterval(() => this.#tick(), TICK_MS).unref();
+  }
+
+  /** A removed node has no peers, so its directory can serve another cluster. */
+  forgetPeers(): void {
+    this.#known = { ...this.#known, peers: [] };
+    this.#saveLast();
+  }
+
+  async close(): Promise<void> {
+    clearInterval(this.#timer);
+    this.#live = undefined;
+    await this.#saving;
+    this.#isClosed = true;
+  }
+
+  #tick(): void {
+    const stop = stopOf(this.#standing());
+    if (this.#live !== undefined) this.#stop ??= stop;
+    this.#enforce();
+    if (this.#isClosed) return;
+    const nowMs = performance.now();
+    for (const peer of this.#peers()) {
+      if (nowMs >= (this.#dueMs.get(peer.address) ?? 0))
+        void this.#ask(peer).then(() => this.#enforce());
+    }
+    // The directory of a node that waits for its cluster is not written: a restore may be using it.
+    if (
+      this.#live === undefined ||
+      this.#cluster === undefined ||
+      !isWorthSaving(this.#saved, this.#known)
+    )
+      return;
+    if (nowMs >= this.#saveAfterMs) this.#saving ??= this.#saveInBackground();
+  }
+
+  async #saveInBackground(): Promise<void> {
+    const known = this.#known;
+    const { dataDirectory } = this.#settings;
+    try {
+      await writeMarkerInBackground(dataDirectory, 'known', known, () => !this.#isClosed);
+      this.#saved = known;
+    } catch (error) {
+      this.#warnUnsaved(error as Error);
+      this.#saveAfterMs = performance.now() + SAVE_RETRY_MS;
+    }
+    this.#saving = undefined;
+  }
+
+  #peers(): readonly Peer[] {
+    const { id, peers } = this.#settings;
+    return withFormerPeers([...peers, ...this.#known.peers], []).filter((one) => one.id !== id);
+  }
+
+  #areAllEmpty(): boolean {
+    return this.#peers().every(({ id }) => {
+      const standing = this.#heard.get(id);
+      return typeof standing === 'object' && standing.cluster === undefined;
+    });
+  }
+
+  async #askOrThrow(): Promise<void> {
+    await this.askAll();
+    this.#stop ??= stopOf(this.#standing());
+    this.#throwIfStopped();
+  }
+
+  async #ask(peer: Peer): Promise<void> {
+    this.#dueMs.set(peer.address, Number.POSITIVE_INFINITY);
+    const theirs = await exchange(peer, this.#standing(), this.#context.dialer);
+    const atMs = performance.now();
+    const isMember =
+      typeof theirs === 'object' &&
+      theirs.cluster !== undefined &&
+      theirs.cluster === this.#cluster;
+    this.#dueMs.set(peer.address, atMs + (isMember ? ASK_MEMBER_EVERY_MS : ASK_EVERY_MS));
+    if (theirs === 'older') this.#heard.set(peer.id, theirs);
+    else if (theirs !== undefined) this.#meet(this.#standing(), theirs);
+  }
+
+  #meet(own: Standing, theirs: Standing): void {
+    const { clusters, isSplit, stop } = meet(own, theirs);
+    this.#known = { ...this.#known, clusters };
+    this.#stop ??= stop;
+    if (this.#peers().some(({ id }) => id === theirs.id)) this.#heard.set(theirs.id, theirs);
+    // A recovery that waits for the old cluster has decided nothing yet.
+    const other = meet(theirs, own).stop;
+    if (!isSplit || (stop ?? other) === undefined || this.#loggedSplits.has(theirs.cluster)) return;
+    this.#loggedSplits.add(theirs.cluster);
+    const stopping = [stop && own.id, other && theirs.id].filter(Boolean);
+    this.#context.log.error(
+      {
+        event: 'split_cluster',
+        clusterId: own.cluster,
+        peer: theirs.id,
+        peerClusterId: theirs.cluster,
+        stopping,
+      },
+      `${own.id} and ${theirs.id} belong to two clusters; stopping ${stopping.join(' and ')}`,
+    );
+  }
+
+  #standing(): Standing {
+    const live = this.#live?.();
+    if (live?.cluster !== undefined) this.#observe(live.cluster, live);
+    const { id, clusterName: name, peers: listed } = this.#settings;
+    const address = peerAddress(this.#settings);
+    const state = { cluster: this.#cluster, pendingBase: this.#pendingBase };
+    return {
+      ...this.#known,
+      id,
+      address,
+      name,
+      listed,
+      ...state,
+      hasLeader: live?.hasLeader === true,
+    };
+  }
+
+  /** Only a node with a leader records its peers, because that shows that they are its own. */
+  #observe(cluster: string, { counters, hasLeader, members }: Live): void {
+    this.#cluster = cluster;
+    if (counters !== undefined) this.#record(cluster, counters);
+    if (!hasLeader) return;
+    const isRemoved = (id: string): boolean =>
+      this.#members.some((one) => one.id === id) && !members.some((one) => one.id === id);
+    // A peer's address for itself may differ from the one that this node dials.
+    const named = [...this.#heard.values()].flatMap((standing) =>
+      standing !== 'older' &&
+      standing.cluster === cluster &&
+      members.some(({ id }) => id === standing.id)
+        ? [standing]
+        : [],
+    );
+    const current = [...members, ...this.#settings.peers, ...named];
+    const former = this.#known.peers.filter(({ id }) => !isRemoved(id));
+    this.#known = { ...this.#known, peers: withFormerPeers(current, former) };
+    this.#members = members;
+  }
+
+  #record(cluster: string, counters: NonNullable<Live['counters']>): void {
+    const clusters = merged(this.#known.clusters, [{ cluster, ...counters, atMs: Date.now() }]);
+    this.#known = { ...this.#known, clusters };
+  }
+
+  /** A stopped node saves what it has learned, so that it stays stopped when it is alone. */
+  #throwIfStopped(): void {
+    if (this.#stop === undefined) return;
+    this.#saveLast();
+    throw faultOf(this.#stop, this.#cluster, this.#settings);
+  }
+
+  #saveLast(): void {
+    this.#isClosed = true;
+    try {
+      this.save();
+    } catch (error) {
+      this.#warnUnsaved(error as Error);
+    }
+  }
+
+  #warnUnsaved({ message: reason }: Error): void {
+    this.#context.log.warn({ event: 'known_write_failed', reason }, 'could not write known.json');
+  }
+
+  /** Before the server runs, `admit` throws instead. */
+  #enforce(): void {
+    if (this.#live === undefined || this.#isClosed) return;
+    try {
+      this.#throwIfStopped();
+    } catch (error) {
+      this.#context.fatal(error as Error);
+    }
+  }
+}

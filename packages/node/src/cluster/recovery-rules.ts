@@ -1,0 +1,247 @@
+// The decisions that keep a recovery from leaving two clusters or lowering tokens. No IO.
+//
+// Each data directory remembers its peers, and how far the tokens of every cluster among them got.
+// Peers exchange that knowledge. A node serves only while its cluster has the highest tokens that
+// it knows of. A recovery starts above all of them, and counts only from when it begins to serve.
+
+/**
+ * A cluster's record may be this far behind its tokens. Of two clusters whose records are closer,
+ * neither is certain to be ahead, so both stop.
+ */
+export const MARGIN: number = 2 ** 20;
+
+/** A revision above this leaves no room for tokens, so it does not decide where they start. */
+const REVISION_MAX = 2 ** 52;
+const CLUSTERS_KEPT = 16;
+const PEERS_KEPT = 64;
+const CLOCK_SKEW_MS = 60_000;
+
+export interface Peer {
+  readonly id: string;
+  readonly address: string;
+}
+
+/** A token and a revision that a cluster has reached. */
+export interface Reached {
+  readonly cluster: string;
+  readonly token: number;
+  readonly revision: number;
+  /** When the cluster was first recorded, in Unix ms. */
+  readonly atMs: number;
+}
+
+/** What a data directory remembers through restores, forced recoveries and rejoins. */
+export interface Known {
+  readonly peers: readonly Peer[];
+  /** Highest token first. */
+  readonly clusters: readonly Reached[];
+}
+
+export const NOTHING_KNOWN: Known = { peers: [], clusters: [] };
+
+/** What a node tells its peers about itself. */
+export interface Standing extends Known, Peer {
+  /** The `--cluster` name. */
+  readonly name: string;
+  /** The nodes in `--peers`. */
+  readonly listed: readonly Peer[];
+  /** Undefined for a node without data. */
+  readonly cluster?: string | undefined;
+  /** Where the tokens of a recovered cluster start, until that cluster begins to serve. */
+  readonly pendingBase?: number | undefined;
+  readonly hasLeader: boolean;
+}
+
+/** Why a node must not serve. `above` is a value for `--fence-above` that would be enough. */
+export type Stop =
+  /** `other` has higher tokens. */
+  | { readonly type: 'replaced'; readonly other: string; readonly above: number }
+  /** The tokens of `other` are too close to tell. Its nodes stop too. */
+  | { readonly type: 'tied'; readonly other: string; readonly above: number }
+  /** A recovery starts below the tokens of `other`. */
+  | { readonly type: 'too-low'; readonly other: string; readonly above: number }
+  /** This cluster has not served yet, and `other` does or is about to. */
+  | { readonly type: 'late'; readonly other: string }
+  /** The directory never had these peers, which belong to `other`. */
+  | { readonly type: 'misplaced'; readonly other: string };
+
+export interface Meeting {
+  readonly clusters: readonly Reached[];
+  /** Whether the two nodes were configured as one cluster, but belong to two. */
+  readonly isSplit: boolean;
+  readonly stop: Stop | undefined;
+}
+
+/** What `self` learns from `other`, and whether it must stop. Both sides call this. */
+export function meet(self: Standing, other: Standing): Meeting {
+  const unchanged = { clusters: self.clusters, isSplit: false, stop: undefined };
+  if (!arePeers(self, other)) return unchanged;
+  const rival =
+    self.cluster === undefined || self.cluster === other.cluster ? undefined : other.cluster;
+  const isSplit = rival !== undefined;
+  if (isMisplaced(other, self)) return { ...unchanged, isSplit };
+  if (isMisplaced(self, other))
+    return {
+      ...unchanged,
+      isSplit,
+      stop: isSplit ? { type: 'misplaced', other: rival } : undefined,
+    };
+  const clusters = merged(self.clusters, other.clusters);
+  const isLate = isSplit && givesWay(self, other, clusters);
+  const stop: Stop | undefined = isLate
+    ? { type: 'late', other: rival }
+    : stopOf({ cluster: self.cluster, pendingBase: self.pendingBase, clusters });
+  return { clusters, isSplit, stop };
+}
+
+/** Why a node with this knowledge must not serve, or join, `cluster`. */
+export function stopOf(
+  self: Pick<Standing, 'cluster' | 'clusters' | 'pendingBase'>,
+): Stop | undefined {
+  const { cluster, clusters, pendingBase } = self;
+  const others = clusters.filter((one) => one.cluster !== cluster);
+  const [highest] = others;
+  if (highest === undefined) return undefined;
+  const found = { other: highest.cluster, above: advisedBase(clusters) };
+  if (pendingBase !== undefined)
+    return pendingBase < lowestBase(others) ? { type: 'too-low', ...found } : undefined;
+  const own = clusters.find((one) => one.cluster === cluster);
+  if (own === undefined || own.token >= highest.token + MARGIN) return undefined;
+  return { type: highest.token >= own.token + MARGIN ? 'replaced' : 'tied', ...found };
+}
+
+/**
+ * Both must name the other's address. A cluster that reuses the address of a removed node does not
+ * name the remaining nodes, so it is no peer of theirs.
+ */
+function arePeers(one: Standing, other: Standing): boolean {
+  if (one.cluster !== undefined && one.cluster === other.cluster) return true;
+  const names = (by: Standing, node: Peer): boolean => has(by.listed, node) || has(by.peers, node);
+  return one.name === other.name && names(one, other) && names(other, one);
+}
+
+/** A directory that was copied from an unrelated cluster must not stop the nodes around it. */
+function isMisplaced(node: Standing, among: Standing): boolean {
+  if (node.cluster === among.cluster || !isSettled(among)) return false;
+  return !has(node.peers, among) && has(among.peers, node);
+}
+
+function isSettled({ cluster, pendingBase }: Standing): boolean {
+  return cluster !== undefined && pendingBase === undefined;
+}
+
+/** A cluster that has issued no tokens loses nothing by stopping, so it goes first. */
+function givesWay(self: Standing, other: Standing, clusters: readonly Reached[]): boolean {
+  if (stopOf({ cluster: other.cluster, pendingBase: other.pendingBase, clusters })) return false;
+  const hasTokens = clusters.some(({ cluster }) => cluster === self.cluster);
+  if (self.pendingBase === undefined) return !hasTokens && isSettled(other);
+  if (other.pendingBase === undefined) return other.hasLeader;
+  if (self.pendingBase !== other.pendingBase) return self.pendingBase < other.pendingBase;
+  return String(self.cluster) < String(other.cluster);
+}
+
+function has(peers: readonly Peer[], node: Peer): boolean {
+  return peers.some(({ id, address }) => id === node.id && address === node.address);
+}
+
+/** Combines two lists of records, keeping the highest values of each cluster. */
+export function merged(one: readonly Reached[], other: readonly Reached[]): readonly Reached[] {
+  const all = [...one];
+  for (const next of other) {
+    const at = all.findIndex(({ cluster }) => cluster === next.cluster);
+    const { token, revision, atMs } = all[at] ?? next;
+    all[at < 0 ? all.length : at] = {
+      cluster: next.cluster,
+      token: Math.max(token, next.token),
+      revision: Math.max(revision, next.revision),
+      atMs: Math.min(atMs, next.atMs),
+    };
+  }
+  all.sort((a, b) => b.token - a.token || (a.cluster < b.cluster ? -1 : 1));
+  return all.slice(0, CLUSTERS_KEPT);
+}
+
+/** `current`, followed by the `former` peers whose ids it does not have. */
+export function withFormerPeers(
+  current: readonly Peer[],
+  former: readonly Peer[],
+): readonly Peer[] {
+  const all = [...current, ...former.filter((one) => !current.some(({ id }) => id === one.id))];
+  const distinct = all.filter((one, at) => !has(all.slice(0, at), one));
+  return distinct.slice(0, PEERS_KEPT).map(({ id, address }) => ({ id, address }));
+}
+
+/**
+ * What a node keeps when it joins the cluster of `members`. The records of a directory that never
+ * had one of them as a peer are about unrelated clusters.
+ */
+export function knownAmong(known: Known, self: string, members: readonly Peer[]): Known {
+  const isRelated = members.some((one) => one.id !== self && has(known.peers, one));
+  return isRelated ? known : NOTHING_KNOWN;
+}
+
+/** Whether `now` has moved so far from `saved` that it must be written to disk. */
+export function isWorthSaving(saved: Known, now: Known): boolean {
+  const isBehind = (one: Reached): boolean => {
+    const before = saved.clusters.find(({ cluster }) => cluster === one.cluster);
+    if (before === undefined) return true;
+    return Math.max(one.token - before.token, one.revision - before.revision) >= MARGIN / 2;
+  };
+  const hasSamePeers =
+    saved.peers.length === now.peers.length && now.peers.every((one) => has(saved.peers, one));
+  return !hasSamePeers || now.clusters.some(isBehind);
+}
+
+export interface BaseInputs {
+  readonly clusters: readonly Reached[];
+  /** The last token in the state that is recovered. */
+  readonly lastToken: number;
+  /** The value of `--fence-above`. */
+  readonly above: number | undefined;
+  readonly nowMs: number;
+  /** The token base that a wall time gives. */
+  readonly baseAt: (wallMs: number) => number;
+}
+
+/**
+ * Where the tokens and revisions of a recovered cluster start, or the `--fence-above` it needs.
+ * A recorded cluster may have run on without this directory, but not faster than `baseAt` grows.
+ * That bound is unknown for a record from the future.
+ */
+export function chooseBase(inputs: BaseInputs): { base: number } | { needsAbove: number } {
+  const { clusters, lastToken, above = 0, nowMs, baseAt } = inputs;
+  const bounds = clusters
+    .filter(({ atMs }) => atMs <= nowMs + CLOCK_SKEW_MS)
+    .map((one) => highestOf(one) + Math.max(2 * MARGIN, baseAt(nowMs) - baseAt(one.atMs)));
+  const base = Math.max(baseAt(nowMs), above, ...bounds);
+  if (base > lastToken && base >= lowestBase(clusters)) return { base };
+  return { needsAbove: Math.max(advisedBase(clusters), lastToken + 2 * MARGIN) };
+}
+
+/**
+ * Whether a restore may start below the tokens in the directory of a node that is not restored
+ * itself. `assured` is the base that the clock and `--fence-above` give. If the restored node was a
+ * fellow member, its own directory has probably raised the base, and the nodes check that at start.
+ */
+export function followerRisk(
+  clusters: readonly Reached[],
+  assured: number,
+  wasFellowMember: boolean,
+): { readonly isRefused: boolean; readonly above: number } | undefined {
+  if (assured >= lowestBase(clusters)) return undefined;
+  return { isRefused: !wasFellowMember, above: advisedBase(clusters) };
+}
+
+function highestOf({ token, revision }: Reached): number {
+  return Math.max(token, revision > REVISION_MAX ? 0 : revision);
+}
+
+/** The lowest token base that is above everything that these clusters may have issued. */
+function lowestBase(clusters: readonly Reached[]): number {
+  return Math.max(0, ...clusters.map((one) => highestOf(one) + MARGIN));
+}
+
+/** Leaves room for records that are ahead of these, on other nodes. */
+function advisedBase(clusters: readonly Reached[]): number {
+  return lowestBase(clusters) + MARGIN;
+}

@@ -1,0 +1,56 @@
+import { statSync } from 'node:fs';
+import { stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { StorageError } from '@raftd/storage';
+
+const CHECK_EVERY_MS = 500;
+
+/** They stay in place while a store is open. The first two are also open, so keep their numbers. */
+const OPEN_FILES = ['mark', 'log/LOCK'];
+const OTHER_FILES = ['log/CURRENT', 'snapshots'];
+
+/** Other errors, such as a lack of memory, say nothing about the file. */
+const GONE = new Set(['ENOENT', 'ENOTDIR', 'ESTALE', 'ENODEV', 'ENOTCONN', 'EIO']);
+
+/**
+ * Calls `onLost` once if the open data directory is deleted, replaced or unmounted. Writes to open
+ * files still succeed then, but no restart would find them. Returns a function that stops this.
+ */
+export function watchDirectory(
+  directory: string,
+  onLost: (error: StorageError) => void,
+): () => void {
+  const files = [...OPEN_FILES, ...OTHER_FILES].map((name) => {
+    const path = join(directory, name);
+    const opened = OPEN_FILES.includes(name) ? statSync(path, { bigint: true }) : undefined;
+    return { path, opened };
+  });
+  const problemOf = ({ path, opened }: (typeof files)[number]): Promise<string | undefined> =>
+    stat(path, { bigint: true }).then(
+      ({ dev, ino }) =>
+        opened && (dev !== opened.dev || ino !== opened.ino)
+          ? `${path} is another file`
+          : undefined,
+      ({ code = '' }: NodeJS.ErrnoException) => (GONE.has(code) ? `${path}: ${code}` : undefined),
+    );
+  let isStopped = false;
+  // One call at a time, so that a hung disk holds only one thread.
+  const check = async (): Promise<void> => {
+    for (const file of files) {
+      const problem = await problemOf(file);
+      if (isStopped) return;
+      if (problem === undefined) continue;
+      const message =
+        `data directory ${directory} was deleted, replaced or unmounted while the node ran ` +
+        `(${problem}). If the volume was unmounted, mount it and start the node. Otherwise start ` +
+        'it with --rejoin, or run raftctl snapshot restore if all nodes have lost their data';
+      return onLost(new StorageError('DATA_DAMAGED', message));
+    }
+    timer.refresh();
+  };
+  const timer = setTimeout(() => void check(), CHECK_EVERY_MS).unref();
+  return () => {
+    isStopped = true;
+    clearTimeout(timer);
+  };
+}

@@ -1,0 +1,56 @@
+import type { Coordinator } from '@raftd/coordinator';
+import type { PeerHandlers, Server } from '@raftd/server';
+import { recoveryOf } from '../cluster/markers.js';
+import { assertOlderPeersIdle, withOlderReleases } from '../cluster/older-releases.js';
+import type { Live, PeerWatch } from '../cluster/peer-watch.js';
+import type { RaftdSettings } from '../settings/settings.js';
+import { watchDirectory } from './directory-watch.js';
+
+/** How long a restored node waits for its peers. A forced one waited before it changed its data. */
+const RESTORE_WAIT_MS = 5_000;
+
+/** Keeps a server from serving beside another cluster, or without its data directory. */
+export interface Safeguards {
+  readonly peerHandlers: PeerHandlers;
+  readonly isStarting: () => boolean;
+  /** Resolves when the server may start, and rejects if it must not. The port must be open. */
+  admit(cluster: string | undefined): Promise<void>;
+  stop(): Promise<void>;
+}
+
+export function safeguardsOf(
+  settings: RaftdSettings,
+  { watch, fatal }: { readonly watch: PeerWatch; readonly fatal: (error: Error) => void },
+  server: Server,
+  machine: Coordinator,
+): Safeguards {
+  const ownCluster = (): string => server.status().clusterId;
+  let stopWatching: (() => void) | undefined;
+  return {
+    peerHandlers: withOlderReleases(server.peerHandlers, watch, { ownCluster, fatal }),
+    isStarting: () => stopWatching === undefined,
+    admit: async (cluster) => {
+      const isRestored = recoveryOf(settings.dataDirectory, cluster)?.by === 'restore';
+      await watch.admit(isRestored ? RESTORE_WAIT_MS : 0, () =>
+        assertOlderPeersIdle(settings, watch),
+      );
+      stopWatching = watchDirectory(settings.dataDirectory, fatal);
+      watch.start(() => liveState(server, machine));
+    },
+    stop: () => {
+      stopWatching?.();
+      return watch.close();
+    },
+  };
+}
+
+function liveState(server: Server, machine: Coordinator): Live {
+  const { clusterId, leader, members } = server.status();
+  const { token, revision } = machine.state;
+  return {
+    cluster: clusterId || undefined,
+    hasLeader: leader !== undefined,
+    members,
+    counters: machine.initialized ? { token: Number(token), revision } : undefined,
+  };
+}

@@ -1,0 +1,379 @@
+// Three nodes and an operator, with every decision made by `recovery-rules.ts`. Raft is reduced to
+// its result: a cluster serves while a majority of its voters run. Running nodes reach each other.
+
+import type * as Rules from '../src/cluster/recovery-rules.js';
+
+type Known = Rules.Known;
+
+const PEERS = ['n1', 'n2', 'n3'].map((id) => ({ id, address: `${id}:7400` }));
+export const ALL = [0, 1, 2];
+const YEAR_MS = 3e10;
+const CLOCKS = { right: 0, ahead: YEAR_MS, behind: -YEAR_MS };
+const baseAt = (wallMs: number) => wallMs * 4096;
+
+interface Directory {
+  known: Known;
+  cluster?: string;
+  /** Tells this data from the node's earlier data in the same cluster. */
+  incarnation?: number;
+  pendingBase?: number;
+  joins?: boolean;
+  /** The highest token that was granted with this directory's help. The rules never see it. */
+  witnessed: number;
+}
+
+interface Cluster {
+  base: number;
+  /** By node, the incarnation that is a voter, or -1. */
+  voters: number[];
+}
+
+export interface State {
+  directories: Directory[];
+  running: boolean[];
+  clocks: (keyof typeof CLOCKS)[];
+  clusters: Record<string, Cluster>;
+  /** The last token in the backup, and copies of the directories from the same time. */
+  backup: { token: number; directories: Directory[] };
+}
+
+const EMPTY: Directory = { known: { peers: [], clusters: [] }, witnessed: 0 };
+
+/** Changes its own copy of a state. Throws if a rule is broken. */
+export class Model {
+  readonly state: State;
+  /** The highest `--fence-above` that a refusal has named. */
+  advised: number | undefined;
+  readonly #rules: typeof Rules;
+  /** Nodes that listen, but do not serve yet. */
+  #starting: number[] = [];
+  #unasked = new Set<number>();
+  /** Starting nodes that must stop. They first finish asking their peers. */
+  readonly #refused = new Set<number>();
+
+  constructor(rules: typeof Rules, from?: State) {
+    this.#rules = rules;
+    const { directories, running, clocks, clusters, backup } = from ?? {
+      directories: [EMPTY, EMPTY, EMPTY],
+      running: [false, false, false],
+      clocks: ['right', 'right', 'right'],
+      clusters: {},
+      backup: { token: 0, directories: [] },
+    };
+    this.state = {
+      directories: [...directories],
+      running: [...running],
+      clocks: [...clocks],
+      clusters: { ...clusters },
+      backup,
+    };
+    if (from !== undefined) return;
+    this.start(ALL);
+    this.backUp();
+  }
+
+  stop(nodes: number[]) {
+    for (const at of nodes) this.state.running[at] = false;
+  }
+
+  wipe(nodes: number[]) {
+    this.stop(nodes);
+    for (const at of nodes) this.state.directories[at] = EMPTY;
+  }
+
+  putBack(nodes: number[]) {
+    this.stop(nodes);
+    for (const at of nodes) this.state.directories[at] = this.state.backup.directories[at];
+  }
+
+  setClock(nodes: number[], clock: keyof typeof CLOCKS) {
+    for (const at of nodes) this.state.clocks[at] = clock;
+  }
+
+  backUp() {
+    const [cluster] = this.serving();
+    const token = cluster ? this.state.clusters[cluster].base + 1 : this.state.backup.token;
+    this.state.backup = { token, directories: [...this.state.directories] };
+  }
+
+  restore(nodes: number[], above?: number) {
+    this.stop(nodes);
+    for (const at of nodes) {
+      const { known, cluster, witnessed } = this.state.directories[at];
+      if (at === 0) {
+        this.#seed(at, this.state.backup.token, above);
+        continue;
+      }
+      const assured = Math.max(above ?? 0, baseAt(this.#now(at)));
+      const wasFellow = cluster !== undefined && this.state.clusters[cluster].voters[0] >= 0;
+      const risk = this.#rules.followerRisk(known.clusters, assured, wasFellow);
+      if (risk?.isRefused) this.#advise(risk.above);
+      else
+        this.state.directories[at] = { known: { ...known, peers: PEERS }, joins: true, witnessed };
+    }
+  }
+
+  /** All of `nodes` change their data before any of them listens. */
+  force(nodes: number[], above?: number) {
+    this.stop(nodes);
+    if (this.serving().length > 0) return;
+    const seeded = nodes.filter((at) => {
+      const { cluster } = this.state.directories[at];
+      if (cluster === undefined) return false;
+      const before = this.state.directories[at];
+      this.#change(at, {
+        cluster: undefined,
+        pendingBase: undefined,
+        known: { ...before.known, peers: PEERS },
+      });
+      for (const other of this.#listening()) this.#exchange(at, other);
+      if (this.#seed(at, this.state.clusters[cluster].base, above)) return true;
+      this.state.directories[at] = before;
+      return false;
+    });
+    this.start(seeded);
+  }
+
+  rejoin(nodes: number[]) {
+    this.stop(nodes);
+    const [serving] = this.serving();
+    const keeping = nodes.filter((at) => {
+      const before = this.state.directories[at];
+      const isMember = before.cluster === serving && this.#isVoter(at);
+      if (before.cluster !== undefined && (serving === undefined || isMember)) return true;
+      this.state.directories[at] = {
+        known: before.known,
+        joins: true,
+        witnessed: before.witnessed,
+      };
+      if (serving === undefined || this.#mayJoin(at, serving)) return true;
+      this.state.directories[at] = before;
+      return false;
+    });
+    this.start(keeping);
+    this.#check(nodes);
+  }
+
+  /** Starts the nodes at the same time. */
+  start(nodes: number[]) {
+    const { running, directories } = this.state;
+    this.#starting = nodes.filter((at) => !running[at]);
+    const started = this.#starting;
+    for (const at of started) running[at] = true;
+    const isPending = (at: number) => directories[at].pendingBase !== undefined;
+    this.#unasked = new Set(started);
+    for (const at of started) this.#askAll(at);
+    // The others serve while a recovered node waits, and it asks again before it begins.
+    this.#starting = started.filter(isPending);
+    this.#serve();
+    for (const at of this.#starting) this.#askAll(at);
+    for (const at of this.#starting.filter((one) => running[one])) {
+      const { cluster = '', pendingBase: token = 0 } = directories[at];
+      this.#change(at, { pendingBase: undefined });
+      this.#record(at, cluster, token);
+    }
+    for (const at of this.#starting) this.#askAll(at);
+    this.#starting = [];
+    this.#serve();
+    this.#enter();
+    this.#check(started);
+  }
+
+  serving(): string[] {
+    const { clusters, directories, running } = this.state;
+    const serving: string[] = [];
+    const active = ALL.map(
+      (at) =>
+        running[at] && !this.#starting.includes(at) && this.#isVoter(at) && directories[at].cluster,
+    );
+    for (const cluster of active) {
+      if (!cluster || serving.includes(cluster)) continue;
+      let lead = 0;
+      for (const at of ALL)
+        lead += active[at] === cluster ? 1 : clusters[cluster].voters[at] >= 0 ? -1 : 0;
+      if (lead > 0) serving.push(cluster);
+    }
+    return serving;
+  }
+
+  /** Nodes without data form a cluster, join one, or exit. */
+  #enter() {
+    const { directories, clusters } = this.state;
+    const empty = this.#listening().filter((at) => directories[at].cluster === undefined);
+    const forming = empty.filter((at) => !directories[at].joins);
+    if (forming.length === ALL.length) {
+      const cluster = this.#create(baseAt(this.#now(0)), [0, 0, 0]);
+      for (const at of ALL) this.#change(at, { cluster, incarnation: 0 });
+      return this.#serve();
+    }
+    if (empty.length < this.#listening().length) this.stop(forming);
+    for (const at of empty.filter((one) => directories[one].joins)) {
+      const [cluster] = this.serving();
+      if (cluster === undefined) return;
+      if (!this.#mayJoin(at, cluster)) {
+        this.stop([at]);
+        continue;
+      }
+      const incarnation = clusters[cluster].voters[at] + 1;
+      clusters[cluster] = {
+        ...clusters[cluster],
+        voters: clusters[cluster].voters.with(at, incarnation),
+      };
+      this.#change(at, { cluster, incarnation, joins: false });
+      this.#serve();
+    }
+  }
+
+  #mayJoin(at: number, cluster: string): boolean {
+    this.#change(at, {
+      known: this.#rules.knownAmong(this.state.directories[at].known, PEERS[at].id, PEERS),
+    });
+    for (const other of this.#listening()) this.#exchange(at, other);
+    const stop = this.#rules.stopOf({
+      cluster,
+      clusters: this.state.directories[at].known.clusters,
+    });
+    if (stop !== undefined && 'above' in stop) this.#advise(stop.above);
+    return stop === undefined;
+  }
+
+  /** Each serving cluster grants a lock. */
+  #serve() {
+    this.#check([]);
+    for (const cluster of this.serving()) {
+      const token = this.state.clusters[cluster].base + 1;
+      for (const at of this.#listening()) {
+        const { cluster: own, witnessed } = this.state.directories[at];
+        if (own !== cluster || !this.#isVoter(at)) continue;
+        if (witnessed === token) continue;
+        this.#record(at, cluster, token);
+        const known = { ...this.state.directories[at].known, peers: PEERS };
+        this.#change(at, { known, witnessed: Math.max(witnessed, token) });
+      }
+    }
+  }
+
+  /** The rules as users expect them. `visitors` took part in this step, and may have exited. */
+  #check(visitors: number[]) {
+    const [cluster, second] = this.serving();
+    if (second !== undefined) throw new Error('two clusters serve');
+    if (cluster === undefined) return;
+    for (const at of [...this.#listening(), ...visitors]) {
+      if (this.state.directories[at].witnessed > this.state.clusters[cluster].base + 1)
+        throw new Error('a token went down');
+    }
+  }
+
+  #seed(at: number, lastToken: number, above: number | undefined): boolean {
+    const { known, witnessed } = this.state.directories[at];
+    const choice = this.#rules.chooseBase({
+      clusters: known.clusters,
+      lastToken,
+      above,
+      nowMs: this.#now(at),
+      baseAt,
+    });
+    if ('needsAbove' in choice) {
+      this.#advise(choice.needsAbove);
+      return false;
+    }
+    if (choice.base < witnessed) throw new Error('a token went down');
+    const cluster = this.#create(
+      choice.base,
+      ALL.map((one) => (one === at ? 0 : -1)),
+    );
+    const fresh = { cluster, incarnation: 0, pendingBase: choice.base };
+    this.state.directories[at] = { known: { ...known, peers: PEERS }, witnessed, ...fresh };
+    return true;
+  }
+
+  #askAll(at: number) {
+    if (!this.state.running[at]) return;
+    for (const other of this.#listening()) this.#exchange(at, other);
+    this.#obey(at, this.#rules.stopOf(this.#standing(at, [])));
+    this.#unasked.delete(at);
+    if (this.#refused.delete(at)) this.stop([at]);
+  }
+
+  #exchange(one: number, other: number) {
+    if (one === other) return;
+    const serving = this.serving();
+    const [first, second] = [this.#standing(one, serving), this.#standing(other, serving)];
+    this.#hear(one, first, second);
+    this.#hear(other, second, first);
+  }
+
+  #hear(at: number, own: Rules.Standing, theirs: Rules.Standing) {
+    const { clusters, stop } = this.#rules.meet(own, theirs);
+    this.#change(at, { known: { peers: own.peers, clusters } });
+    this.#obey(at, stop);
+  }
+
+  #obey(at: number, stop: Rules.Stop | undefined) {
+    if (stop === undefined) return;
+    if (this.#unasked.has(at)) this.#refused.add(at);
+    else this.stop([at]);
+    if ('above' in stop) this.#advise(stop.above);
+  }
+
+  #standing(at: number, serving: string[]): Rules.Standing {
+    const { known, cluster, pendingBase } = this.state.directories[at];
+    const hasLeader = serving.includes(cluster ?? '') && !this.#starting.includes(at);
+    const { id, address } = PEERS[at];
+    return {
+      id,
+      address,
+      name: 'raftd',
+      listed: PEERS,
+      peers: known.peers,
+      clusters: known.clusters,
+      cluster,
+      pendingBase,
+      hasLeader,
+    };
+  }
+
+  #record(at: number, cluster: string, token: number) {
+    const { peers, clusters } = this.state.directories[at].known;
+    const reached = { cluster, token, revision: token, atMs: this.#now(at) };
+    this.#change(at, { known: { peers, clusters: this.#rules.merged(clusters, [reached]) } });
+  }
+
+  #create(base: number, voters: number[]): string {
+    const cluster = `c${Object.keys(this.state.clusters).length}`;
+    this.state.clusters[cluster] = { base, voters };
+    return cluster;
+  }
+
+  /** An hour passes with each new cluster. */
+  #now(at: number): number {
+    return (
+      2 * YEAR_MS +
+      Object.keys(this.state.clusters).length * 3_600_000 +
+      CLOCKS[this.state.clocks[at]]
+    );
+  }
+
+  #isVoter(at: number): boolean {
+    const { cluster, incarnation } = this.state.directories[at];
+    return cluster !== undefined && this.state.clusters[cluster].voters[at] === incarnation;
+  }
+
+  #listening(): number[] {
+    return ALL.filter((at) => this.state.running[at]);
+  }
+
+  #change(at: number, change: Partial<Directory>) {
+    // Objects of one shape make the search several times faster.
+    const { known, cluster, incarnation, pendingBase, joins, witnessed } =
+      this.state.directories[at];
+    this.state.directories[at] = Object.assign(
+      { known, cluster, incarnation, pendingBase, joins, witnessed },
+      change,
+    );
+  }
+
+  #advise(above: number) {
+    this.advised = Math.max(this.advised ?? 0, above);
+  }
+}

@@ -1,0 +1,126 @@
+import { hash } from 'node:crypto';
+import { expect, test } from 'vitest';
+import * as rules from '../src/cluster/recovery-rules.js';
+import { ALL, Model, type State } from './recovery-model.js';
+
+/** `npm run soak -- recovery-search` goes deeper. */
+const STEPS = Number(process.env['RAFTD_RECOVERY_STEPS'] ?? 3);
+
+const SUBSETS = [ALL, [1, 2], [0, 2], [0, 1], [2], [1], [0]];
+
+const OPERATIONS: [string, (model: Model) => void][] = [
+  ['back up', (model) => model.backUp()],
+  ...SUBSETS.flatMap((nodes): typeof OPERATIONS => {
+    const names = nodes.map((at) => `n${at + 1}`).join('+');
+    const each = (['stop', 'start', 'wipe', 'restore', 'force', 'rejoin', 'putBack'] as const).map(
+      (step): (typeof OPERATIONS)[0] => [`${step} ${names}`, (model) => model[step](nodes)],
+    );
+    const clocks = (['right', 'ahead', 'behind'] as const).map((clock): (typeof OPERATIONS)[0] => [
+      `clock ${clock} ${names}`,
+      (model) => model.setClock(nodes, clock),
+    ]);
+    return [...each, ...clocks];
+  }),
+];
+
+/** Follows docs/backups.md, or docs/recovery.md for a survivor, and the advice of each refusal. */
+function assertRecovers(using: typeof rules, state: State, survivor?: number): void {
+  const model = new Model(using, state);
+  // Each directory can cause one refusal.
+  for (let attempt = 0; attempt <= ALL.length; attempt += 1) {
+    model.stop(ALL);
+    const above = model.advised;
+    if (survivor === undefined) {
+      model.restore(ALL, above);
+      if (model.advised === above) model.start(ALL);
+    } else {
+      model.force([survivor], above);
+      for (const at of ALL) if (at !== survivor && model.advised === above) model.rejoin([at]);
+    }
+    const { directories, running } = model.state;
+    const [cluster] = model.serving();
+    if (ALL.every((at) => running[at] && directories[at].cluster === (cluster ?? ''))) return;
+  }
+  throw new Error(
+    `the ${survivor === undefined ? 'restore' : 'forced recovery'} leaves no cluster`,
+  );
+}
+
+const cached = new WeakMap<object, string>();
+
+function textOf(value: object): string {
+  if (!cached.has(value)) {
+    const { known, cluster, incarnation, pendingBase, joins, witnessed } = value;
+    const records = known.clusters.map((one) => `${one.cluster} ${one.token} ${one.atMs}`);
+    cached.set(
+      value,
+      [known.peers.length, records, cluster, incarnation, pendingBase, !joins, witnessed].join(';'),
+    );
+  }
+  return cached.get(value);
+}
+
+/** Visits every state that `steps` operations reach. Throws with the steps to a broken rule. */
+function search(using: typeof rules, steps: number): number {
+  const [seen, recovered] = [new Set<string>(), new Set<string>()];
+  const isNew = (set: Set<string>, text: string) =>
+    set.size < set.add(hash('md5', text, 'binary')).size;
+  let level = [{ state: new Model(using).state, path: '' }];
+  for (let step = 1; step <= steps; step += 1) {
+    const next: typeof level = [];
+    for (const { state: from, path } of level) {
+      for (const [name, operate] of OPERATIONS) {
+        try {
+          const model = new Model(using, from);
+          operate(model);
+          const { state } = model;
+          const { directories, clocks, backup, running } = state;
+          const clusters = Object.values(state.clusters).map(
+            ({ base, voters }) => `${base} ${voters}`,
+          );
+          const stored = `${directories.map(textOf)} ${clusters}`;
+          const copies = backup.directories.map(textOf);
+          if (!isNew(seen, `${stored} ${clocks} ${running} ${backup.token} ${copies}`)) continue;
+          if (step < steps) next.push({ state, path: `${path}${name}, ` });
+          // A recovery begins by stopping all nodes, and does not use the old copies.
+          if (isNew(recovered, `${stored} ${clocks} ${backup.token}`)) assertRecovers(using, state);
+          for (const at of ALL.filter((one) => directories[one].cluster !== undefined)) {
+            if (isNew(recovered, `${stored} ${at} ${clocks[at]}`)) assertRecovers(using, state, at);
+          }
+        } catch (cause) {
+          throw new Error(`${cause.message} after: ${path}${name}`, { cause });
+        }
+      }
+    }
+    level = next;
+  }
+  return seen.size;
+}
+
+test(`no ${STEPS} operator steps leave two clusters, a lower token or no way back`, {
+  timeout: 3_600_000,
+}, () => {
+  const states = search(rules, STEPS);
+  console.info(`${states} states in ${STEPS} steps`);
+  expect(states).toBeGreaterThan(5_000);
+});
+
+test.each<[string, string, Partial<typeof rules>]>([
+  [
+    'nobody stops',
+    'two clusters serve',
+    { meet: (self) => ({ ...self, isSplit: false, stop: undefined }) },
+  ],
+  [
+    'only the clock sets the base',
+    'a token went down',
+    { chooseBase: (inputs) => rules.chooseBase({ ...inputs, clusters: [] }) },
+  ],
+  [
+    '--fence-above is ignored',
+    'leaves no cluster',
+    { chooseBase: (inputs) => rules.chooseBase({ ...inputs, above: undefined }) },
+  ],
+])('if %s, the search finds that %s', (_, problem, change) => {
+  expect(() => search({ ...rules, ...change }, 3)).toThrow(problem);
+});

@@ -1,0 +1,181 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { connect } from '@raftd/client';
+import { expect, test } from 'vitest';
+
+import { untilVoters } from '../src/index.js';
+import { describeStep, planSteps, type Step } from '../src/recovery/plan.js';
+import { type Grant, Site, versionToTest } from '../src/recovery/site.js';
+
+const SEQUENCES = Number(process.env['RAFTD_RECOVERIES'] ?? 2);
+const SEED = Number(process.env['RAFTD_SEED'] ?? 1);
+const STEPS = 5;
+const YEAR_MS = 365 * 86_400_000;
+
+/** A node that waits to join prints no ready line, so the operator goes on after this time. */
+const PATIENCE_MS = 7_000;
+const WATCH_MS = 2_000;
+/** How long a node that is still starting may take to stop a cluster with low tokens. */
+const STOP_MS = 30_000;
+
+/** One worker for each node takes locks all the time, and records them. */
+class Workers {
+  readonly grants: Grant[] = [];
+  /** By node, the highest grant that its present directory took part in. */
+  readonly witnessed = new Map<string, Grant | undefined>();
+  readonly #working: Promise<unknown>;
+  #isStopped = false;
+
+  constructor(site: Site) {
+    const work = async (node: string) => {
+      while (!this.#isStopped) {
+        const process = site.cluster.node(node);
+        const grant = process.running ? await site.grant(node, 2_000) : undefined;
+        if (grant) this.grants.push(grant);
+        const isHigher = grant && grant.token > (this.witnessed.get(node)?.token ?? 0n);
+        if (isHigher && process.running) this.witnessed.set(node, grant);
+        await sleep(200);
+      }
+    };
+    this.#working = Promise.all(site.ids.map(work));
+  }
+
+  since(ms: number): Grant[] {
+    return this.grants.filter(({ fromMs }) => fromMs >= ms);
+  }
+
+  async [Symbol.asyncDispose]() {
+    this.#isStopped = true;
+    await this.#working;
+  }
+}
+
+async function perform(site: Site, workers: Workers, copies: Workers['witnessed'], step: Step) {
+  const { action, nodes } = step;
+  const isUp = action === 'start' || action === 'back up';
+  if (action === 'back up')
+    await site.raftctl(['--timeout', '2s', 'snapshot', 'save', site.backup]);
+  await site.stop(step.stopsAll ? site.ids : isUp ? [] : nodes);
+  const sinceMs = performance.now();
+  for (const id of nodes) {
+    if (action === 'wipe') workers.witnessed.delete(id);
+    if (action.startsWith('clock'))
+      site.clockOffsetsMs.set(id, action === 'clock ahead' ? YEAR_MS : -YEAR_MS);
+    if (action === 'put back') {
+      site.copy(id, 'back');
+      workers.witnessed.set(id, copies.get(id));
+    } else if (action === 'back up' && !site.running.includes(id)) {
+      site.copy(id, 'aside');
+      copies.set(id, workers.witnessed.get(id));
+    }
+  }
+  if (action === 'wipe') await site.wipe(nodes);
+  if (action === 'restore') await site.restore(nodes);
+  const flags = {
+    start: [],
+    rejoin: ['--rejoin'],
+    force: ['--force-new-cluster'],
+    'force above': ['--force-new-cluster', '--fence-above', '2000000000000000'],
+  }[action];
+  const patiently = (starting) => Promise.race([starting, sleep(PATIENCE_MS, 0, { ref: false })]);
+  if (flags) await patiently(site.start(nodes, flags));
+  if (step.startsAll) await patiently(site.start());
+  if (site.running.length > 0) await sleep(WATCH_MS);
+  return sinceMs;
+}
+
+/** A cluster that grants again after another has granted, within one step, served beside it. */
+function assertOneCluster(grants: Grant[]) {
+  const isBetween = (other: Grant) =>
+    grants.some(
+      (one) =>
+        one.cluster !== other.cluster &&
+        one.toMs < other.fromMs &&
+        grants.some((later) => later.cluster === one.cluster && later.fromMs > other.toMs),
+    );
+  if (grants.some(isBetween)) throw new Error('two clusters granted locks');
+}
+
+/** A grant is too low if a running node took part in a higher one of another cluster. */
+async function assertNoLowerTokens(site: Site, workers: Workers, sinceMs: number) {
+  const isLow = (grant: Grant, ids: readonly string[]) =>
+    ids.some((id) => {
+      const seen = workers.witnessed.get(id);
+      return (
+        seen &&
+        seen.cluster !== grant.cluster &&
+        seen.token >= grant.token &&
+        seen.toMs < grant.fromMs
+      );
+    });
+  const deadlineMs = performance.now() + STOP_MS;
+  for (let fromMs = sinceMs; workers.since(fromMs).some((grant) => isLow(grant, site.running)); ) {
+    const isOwn = workers.since(fromMs).some((grant) => isLow(grant, [grant.node]));
+    if (isOwn || performance.now() > deadlineMs) throw new Error('a token went down');
+    fromMs = performance.now();
+    await sleep(WATCH_MS);
+  }
+}
+
+/** Follows docs/backups.md, and repeats it with the `--fence-above` that a message names. */
+async function restoreAsDocumented(site: Site) {
+  let above = 0;
+  const needsMore = (texts: string[]) => {
+    const named = [...texts.join().matchAll(/--fence-above (\d+)/g)].map(([, token]) =>
+      Number(token),
+    );
+    const before = above;
+    above = Math.max(above, ...named);
+    return above > before;
+  };
+  for (let attempt = 0; attempt <= site.ids.length; attempt += 1) {
+    const restored = await site.restore(site.ids, above ? ['--fence-above', String(above)] : []);
+    if (needsMore(restored.map(({ stderr }) => stderr))) continue;
+    expect(restored).toMatchObject([{ code: 0 }, { code: 0 }, { code: 0 }]);
+    const starting = site.start();
+    const exits = site.ids.map((id) => site.cluster.node(id).exited);
+    await Promise.race([starting, ...exits]);
+    const logs = site.ids.map((id) => site.cluster.node(id).stderr);
+    if (site.running.length === site.ids.length) return;
+    if (!needsMore(logs)) throw new Error(`a node exited after the restore: ${logs.join('\n')}`);
+  }
+  throw new Error('the restore was refused every time');
+}
+
+test.concurrent.for(Array.from({ length: SEQUENCES }, (_, at) => SEED + at))(
+  'operator steps with RAFTD_SEED=%d leave no two clusters and no lower token',
+  { timeout: 600_000 },
+  async (seed, context) => {
+    await using site = await Site.start(await versionToTest(context), []);
+    await using workers = new Workers(site);
+    await context.expect.poll(() => workers.witnessed.size, { timeout: 60_000 }).toBe(3);
+    expect(await site.raftctl(['--timeout', '1m', 'snapshot', 'save', site.backup])).toMatchObject({
+      code: 0,
+    });
+    await site.stop();
+    for (const id of site.ids) site.copy(id, 'aside');
+    const copies = new Map(workers.witnessed);
+    await site.start();
+
+    const done: string[] = [];
+    try {
+      for (const step of planSteps(seed, STEPS)) {
+        done.push(describeStep(step));
+        const sinceMs = await perform(site, workers, copies, step);
+        assertOneCluster(workers.since(sinceMs));
+        await assertNoLowerTokens(site, workers, sinceMs);
+      }
+      done.push('the documented restore');
+      await site.stop();
+      const before = [...workers.witnessed.values()];
+      await restoreAsDocumented(site);
+      await using client = await connect(site.cluster.endpoints, { timeoutMs: 60_000 });
+      await untilVoters(client, site.ids);
+      const { token } = await client
+        .election('last')
+        .campaign({ candidate: 'test', ttlMs: 60_000 });
+      if (before.some((seen) => seen && seen.token >= token)) throw new Error('a token went down');
+    } catch (cause) {
+      throw new Error(`${cause.message} after: ${done.join('; ')}`, { cause });
+    }
+  },
+);

@@ -1,0 +1,243 @@
+import { cpSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { connect } from '@raftd/client';
+import { startCluster } from '@raftd/scripts';
+import { expect, test } from 'vitest';
+
+import { logged, PATIENT, run, untilVoters } from '../src/index.js';
+import { Site, versionToTest } from '../src/recovery/site.js';
+import { BUILD_MS, buildRelease } from '../src/releases.js';
+
+const ASKING = { timeoutMs: 60_000, callTimeoutMs: 60_000 };
+const HIGH = 2_000_000_000_000_000n;
+const FORCE_HIGH = ['--force-new-cluster', '--fence-above', String(HIGH)];
+
+async function backedUp(version: Site['version']): Promise<Site> {
+  const site = await Site.start(version);
+  await site.grant('n1');
+  expect(await site.raftctl(['--timeout', '1m', 'snapshot', 'save', site.backup])).toMatchObject({
+    code: 0,
+  });
+  return site;
+}
+
+async function single(context, flags: string[] = []) {
+  const version = await versionToTest(context);
+  const cluster = await startCluster({
+    nodes: 1,
+    flags: [...PATIENT, ...flags],
+    bin: () => version?.bin('raftd'),
+  });
+  const raftctl = (...args: string[]) =>
+    run('raftctl', args, {
+      bin: version?.bin('raftctl'),
+      environment: { RAFTD_ENDPOINTS: cluster.endpoints },
+    });
+  return Object.assign(cluster, { raftctl });
+}
+
+async function expectExit(site: Site, id: string, reason: RegExp) {
+  const node = site.cluster.node(id);
+  await expect.poll(() => node.running).toBe(false);
+  expect([(await node.exited).code, node.stderr]).toEqual([13, expect.stringMatching(reason)]);
+}
+
+test('a restore on one node stops the empty cluster that the wiped nodes formed', async (context) => {
+  await using site = await backedUp(await versionToTest(context));
+  await site.wipe();
+  await site.start();
+  for (const id of site.ids) await site.grant(id);
+  await site.stop();
+  await site.restore(['n1']);
+  await site.start(['n1']);
+  await site.start();
+  for (const id of ['n2', 'n3']) await expectExit(site, id, /was replaced.*--rejoin/);
+  for (const id of site.ids) expect(logged(site.cluster.node(id), 'split_cluster')).not.toEqual([]);
+
+  // They remember it, so they do not serve without n1 either.
+  await site.stop();
+  await site.start(['n2', 'n3']);
+  for (const id of ['n2', 'n3']) await expectExit(site, id, /was replaced.*--rejoin/);
+});
+
+test('two survivors that are forced at the same time do not both serve', async (context) => {
+  await using site = await backedUp(await versionToTest(context));
+  await site.stop();
+  await site.start(['n1', 'n2'], ['--force-new-cluster']);
+  expect(site.running.length).toBeLessThan(2);
+  const stopped = ['n1', 'n2'].filter((id) => !site.running.includes(id));
+  for (const id of stopped) expect(site.cluster.node(id).stderr).toMatch(/--rejoin|--fence-above/);
+});
+
+test('clusters that could not reach each other become one when they can', async (context) => {
+  await using site = await backedUp(await versionToTest(context));
+  for (const id of ['n2', 'n3']) site.cluster.node(id).kill('SIGSTOP');
+  await site.stop(['n1']);
+  await site.start(['n1'], ['--force-new-cluster']);
+  for (const id of ['n2', 'n3']) site.cluster.node(id).kill('SIGCONT');
+  for (const id of ['n2', 'n3']) await expectExit(site, id, /was replaced.*--rejoin/);
+  expect(await site.grant('n1')).toBeDefined();
+});
+
+test('a restore is refused if a directory, also of the last release, knew higher tokens', {
+  timeout: BUILD_MS,
+}, async (context) => {
+  await using site = await backedUp(await buildRelease(context));
+  await site.stop();
+  await site.start(['n2'], FORCE_HIGH);
+  const high = await site.grant('n2');
+  site.version = await versionToTest(context);
+  const restored = await site.restore();
+  expect(restored.map(({ code }) => code)).toEqual([0, 2, 0]);
+
+  // An operator who overlooks that gets no lower token either.
+  await site.start(['n2', 'n1']);
+  await expectExit(site, 'n1', /--fence-above \d+|--rejoin/);
+
+  const [flag, above] = /--fence-above \d+/.exec(restored[1].stderr)[0].split(' ');
+  expect(await site.restore(site.ids, [flag, above])).toMatchObject([
+    { code: 0 },
+    { code: 0 },
+    { code: 0 },
+  ]);
+  await site.start();
+  expect((await site.grant('n3')).token).toBeGreaterThan(high.token);
+});
+
+test('nodes of the last release exit when they meet a recovered node', {
+  timeout: BUILD_MS,
+}, async (context) => {
+  const released = await buildRelease(context);
+  await using site = await backedUp(released);
+  await site.stop();
+  site.version = undefined;
+  await site.restore(['n1']);
+  await site.start(['n1']);
+  site.version = released;
+  await site.start();
+  for (const id of ['n2', 'n3']) await expectExit(site, id, /was replaced.*--rejoin/);
+});
+
+test('the address and directory of a removed node can serve another cluster', async () => {
+  await using site = await backedUp(undefined);
+  const { cluster } = site;
+  await using client = await connect(cluster.endpoints, ASKING);
+  await client.members.remove('n3');
+  await cluster.node('n3').exited;
+
+  // The other cluster is a copy with higher tokens.
+  const peers = ['--peers', `n3=${cluster.address('n3')}`];
+  const place = ['--id', 'n3', '--data-dir', cluster.dataDirectory('n3'), ...peers];
+  await site.raftctl(['snapshot', 'restore', site.backup, ...place, '--fence-above', String(HIGH)]);
+  await site.start(['n3'], peers);
+  await site.stop(['n2']);
+  await site.start(['n2']);
+  const grants = await Promise.all(site.ids.map((id) => site.grant(id)));
+  expect(grants.map(({ token }) => token > HIGH)).toEqual([false, false, true]);
+});
+
+test('the directory of an unrelated cluster stops only the node that it is given to', async () => {
+  await using site = await backedUp(undefined);
+  await using other = await Site.start(undefined);
+  await other.grant('n3');
+  await expect.poll(() => readdirSync(other.cluster.dataDirectory('n3'))).toContain('known.json');
+  await Promise.all([other.stop(), site.wipe(['n3'])]);
+  renameSync(other.cluster.dataDirectory('n3'), site.cluster.dataDirectory('n3'));
+  await site.start();
+  await expectExit(site, 'n3', /correct --data-dir.*--rejoin/);
+  await site.start(['n3'], ['--rejoin']);
+  await using client = await connect(site.cluster.endpoints, ASKING);
+  await untilVoters(client, site.ids);
+  expect(site.running).toEqual(site.ids);
+});
+
+test('a watch from a revision before a restore gets an error', async (context) => {
+  await using cluster = await single(context);
+  const backup = join(cluster.directory, 'backup');
+  const put = async (count: number) => {
+    await using client = await connect(cluster.endpoints, ASKING);
+    for (let at = 1; at < count; at += 1) await client.put(`key/${at}`, 'value');
+    return (await client.put('key/last', 'value')).revision;
+  };
+  await put(1);
+  await cluster.raftctl('snapshot', 'save', backup);
+  const revision = await put(30);
+  await cluster.killAll();
+  const place = [
+    '--data-dir',
+    cluster.dataDirectory('n1'),
+    '--peers',
+    `n1=${cluster.address('n1')}`,
+  ];
+  await cluster.raftctl('snapshot', 'restore', backup, '--id', 'n1', ...place);
+  await cluster.start();
+  const after = await put(35);
+  await using client = await connect(cluster.endpoints, ASKING);
+  const watch = client.watch({ prefix: 'key/' }, { fromRevision: revision + 1 });
+  await expect(watch[Symbol.asyncIterator]().next()).rejects.toMatchObject({ code: 'COMPACTED' });
+  expect(after).toBeGreaterThan(revision + 35);
+});
+
+test.for([
+  ['deleted', (path: string) => rmSync(path, { recursive: true, maxRetries: 5 })],
+  [
+    'emptied of its log',
+    (path: string) => rmSync(join(path, 'log'), { recursive: true, maxRetries: 5 }),
+  ],
+  [
+    'replaced by a copy',
+    (path: string) => {
+      cpSync(path, `${path}.copy`, { recursive: true, filter: (file) => !/\.new$/.test(file) });
+      renameSync(path, `${path}.old`);
+      renameSync(`${path}.copy`, path);
+    },
+  ],
+] as const)('a node exits if its directory is %s', async ([, harm], context) => {
+  await using cluster = await single(context);
+  const node = cluster.node('n1');
+  harm(cluster.dataDirectory('n1'));
+  await expect.poll(() => node.running, { timeout: 30_000 }).toBe(false);
+  expect([(await node.exited).code, node.stderr]).toEqual([
+    11,
+    expect.stringMatching(/deleted, replaced or unmounted.*--rejoin/),
+  ]);
+});
+
+test('doctor reports a history that cannot be written, and a setting without effect', async (context) => {
+  const flags = ['--history-events', '100', '--no-etcd-api', '--etcd-version', '3.4.23'];
+  await using cluster = await single(context, flags);
+  writeFileSync(join(cluster.dataDirectory('n1'), 'history'), 'a file where the directory belongs');
+  await using client = await connect(cluster.endpoints, ASKING);
+  for (let at = 0; at < 20; at += 1) await client.put('key', 'value');
+  await expect.poll(() => logged(cluster.node('n1'), 'history_write_failed')).not.toEqual([]);
+  const { stdout } = await cluster.raftctl('--timeout', '1m', 'doctor');
+  expect(stdout).toMatch(/n1 +history +warning +.*history/);
+  expect(stdout).toMatch(/n1 +settings +warning +--etcd-version has no effect/);
+});
+
+test('a backup that is dated in the future does not count as a recent one', async (context) => {
+  await using cluster = await single(context);
+  await using client = await connect(cluster.endpoints, ASKING);
+  const directory = join(cluster.directory, 'backups');
+  mkdirSync(directory);
+  const name = `20900101T000000Z-${(await client.members.list()).cluster}-1-n1.backup`;
+  writeFileSync(join(directory, name), '');
+  await cluster.kill('n1');
+  await cluster.startNode('n1', ['--backup-dir', directory]);
+  await expect
+    .poll(() => readdirSync(directory).filter((file) => file.endsWith('.backup')))
+    .toHaveLength(2);
+});
+
+test('status fails if a node answers as another cluster', async (context) => {
+  await using one = await single(context);
+  await using other = await single(context);
+  const status = () =>
+    one.raftctl('--endpoints', `${one.endpoints},${other.address('n1')}`, 'status');
+  // On a busy machine, the first status requests may time out.
+  await expect.poll(status).toMatchObject({
+    code: 5,
+    stdout: expect.stringContaining('other cluster'),
+    stderr: expect.stringMatching(/another cluster.*--rejoin/),
+  });
+});

@@ -1,0 +1,48 @@
+import { Random } from '../random.js';
+
+const IDS = ['n1', 'n2', 'n3'];
+const SUBSETS = [['n1'], ['n2'], ['n3'], ['n1', 'n2'], ['n1', 'n3'], ['n2', 'n3'], IDS];
+
+type Action =
+  | 'stop'
+  | 'start'
+  | 'back up'
+  | 'rejoin'
+  | 'put back'
+  | 'wipe'
+  | 'restore'
+  | 'force'
+  | 'force above'
+  | 'clock ahead'
+  | 'clock behind';
+
+/** The steps that create clusters are listed more often. */
+const ACTIONS: readonly Action[] = [
+  ...(['stop', 'start', 'back up', 'rejoin', 'put back', 'clock ahead', 'clock behind'] as const),
+  ...(['wipe', 'wipe', 'wipe', 'restore', 'restore', 'restore', 'restore'] as const),
+  ...(['force', 'force', 'force above', 'force above'] as const),
+];
+
+export interface Step {
+  readonly action: Action;
+  readonly nodes: readonly string[];
+  /** Whether the operator first stops the other nodes too. */
+  readonly stopsAll: boolean;
+  /** Whether a supervisor then starts all nodes. */
+  readonly startsAll: boolean;
+}
+
+export function planSteps(seed: number, count: number): readonly Step[] {
+  const random = new Random(seed);
+  return Array.from({ length: count }, () => {
+    const action = random.pick(ACTIONS);
+    // People tend to do a step on every node, or to stop after the first.
+    const nodes = random.pick([IDS, ['n1'], random.pick(SUBSETS), random.pick(SUBSETS)]);
+    return { action, nodes, stopsAll: random.next() < 0.7, startsAll: random.next() < 0.7 };
+  });
+}
+
+export function describeStep({ action, nodes, stopsAll, startsAll }: Step): string {
+  const parts = [stopsAll && 'stop all', `${action} ${nodes.join('+')}`, startsAll && 'start all'];
+  return parts.filter(Boolean).join(', ');
+}

@@ -1,0 +1,137 @@
+import { cpSync, existsSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { connect, RaftdError } from '@raftd/client';
+import { type LocalCluster, startCluster } from '@raftd/scripts';
+
+import type { Checkout } from '../checkout.js';
+import { PATIENT } from '../members.js';
+import { buildRelease } from '../releases.js';
+import { type Ran, run } from '../run.js';
+
+export interface Grant {
+  /** The node that the worker connected to. */
+  readonly node: string;
+  readonly cluster: string;
+  readonly token: bigint;
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+/** With `RAFTD_ON_RELEASE=1`, the last release is tested, to show that it fails. */
+export async function versionToTest(
+  context: Parameters<typeof buildRelease>[0],
+): Promise<Checkout | undefined> {
+  return process.env['RAFTD_ON_RELEASE'] === '1' ? buildRelease(context) : undefined;
+}
+
+/** Three nodes, and what an operator can do to them.  */
+export class Site {
+  readonly cluster: LocalCluster;
+  readonly ids: readonly string[];
+  readonly backup: string;
+  /** Undefined for this checkout. It applies from the next command on. */
+  version: Checkout | undefined;
+  /** By node, how far its clock is ahead from its next start on. */
+  readonly clockOffsetsMs: Map<string, number> = new Map();
+
+  private constructor(cluster: LocalCluster, version: Checkout | undefined) {
+    this.cluster = cluster;
+    this.ids = cluster.ids;
+    this.backup = join(cluster.directory, 'backup');
+    this.version = version;
+  }
+
+  static async start(
+    version: Checkout | undefined,
+    flags: readonly string[] = PATIENT,
+  ): Promise<Site> {
+    const started: { site?: Site } = {};
+    const cluster = await startCluster({
+      nodes: 3,
+      flags,
+      bin: () => (started.site ?? { version }).version?.bin('raftd'),
+      wrapper: (id) => {
+        const options = started.site?.clockOf(id)['NODE_OPTIONS'];
+        return options === undefined ? [] : ['env', `NODE_OPTIONS=${options}`];
+      },
+    });
+    started.site = new Site(cluster, version);
+    return started.site;
+  }
+
+  get running(): readonly string[] {
+    return this.ids.filter((id) => this.cluster.node(id).running);
+  }
+
+  clockOf(id: string): Record<string, string> {
+    const offsetMs = this.clockOffsetsMs.get(id);
+    if (!offsetMs) return {};
+    const script = `const { now } = Date; Date.now = () => now() + ${offsetMs}`;
+    return { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(script)}` };
+  }
+
+  raftctl(args: readonly string[], id = ''): Promise<Ran> {
+    const environment = { RAFTD_ENDPOINTS: this.cluster.endpoints, ...this.clockOf(id) };
+    return run('raftctl', args, { environment, bin: this.version?.bin('raftctl') });
+  }
+
+  async stop(ids: readonly string[] = this.ids): Promise<void> {
+    await Promise.all(ids.map((id) => this.cluster.kill(id)));
+  }
+
+  /** Starts the stopped ones at the same time. Resolves when each is ready or has exited. */
+  async start(ids: readonly string[] = this.ids, flags: readonly string[] = []): Promise<void> {
+    const stopped = ids.filter((id) => !this.running.includes(id));
+    await Promise.allSettled(stopped.map((id) => this.cluster.startNode(id, flags)));
+  }
+
+  async wipe(ids: readonly string[] = this.ids): Promise<void> {
+    await this.stop(ids);
+    for (const id of ids) rmSync(this.cluster.dataDirectory(id), { recursive: true, force: true });
+  }
+
+  async restore(ids: readonly string[] = this.ids, flags: readonly string[] = []): Promise<Ran[]> {
+    await this.stop(ids);
+    const peers = this.ids.map((id) => `${id}=${this.cluster.address(id)}`).join(',');
+    const restoring = ids.map((id) => {
+      const place = ['--id', id, '--data-dir', this.cluster.dataDirectory(id), '--peers', peers];
+      return this.raftctl(['snapshot', 'restore', this.backup, ...place, ...flags], id);
+    });
+    return Promise.all(restoring);
+  }
+
+  /** Copies a stopped node's directory to its `.old` twin, or back. */
+  copy(id: string, direction: 'aside' | 'back'): void {
+    const directory = this.cluster.dataDirectory(id);
+    const old = `${directory}.old`;
+    const [from, to] = direction === 'aside' ? [directory, old] : [old, directory];
+    rmSync(to, { recursive: true, force: true });
+    const filter = (path: string): boolean => !path.endsWith('ballast');
+    if (existsSync(from)) cpSync(from, to, { recursive: true, filter });
+  }
+
+  /** Takes a lock as a new worker that knows only `node`. Undefined if it gets none in time. */
+  async grant(node: string, timeoutMs = 60_000): Promise<Grant | undefined> {
+    const fromMs = performance.now();
+    const signal = AbortSignal.timeout(timeoutMs);
+    try {
+      await using client = await connect(this.cluster.address(node), {
+        timeoutMs,
+        callTimeoutMs: timeoutMs,
+      });
+      const { cluster } = await client.members.list({ signal });
+      const held = await client.election(node).campaign({ candidate: node, ttlMs: 5_000, signal });
+      const grant = { node, cluster, token: held.token, fromMs, toMs: performance.now() };
+      await held.resign().catch(() => undefined);
+      return grant;
+    } catch (error) {
+      if (error instanceof RaftdError || signal.aborted) return undefined;
+      throw error;
+    }
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.stop();
+    await this.cluster.stop();
+  }
+}
