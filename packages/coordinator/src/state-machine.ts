@@ -96,6 +96,8 @@ export interface CoordinatorOptions {
    * `DEFAULT_SETTINGS`.
    */
   readonly settings?: Settings;
+  /** The size limit of snapshot parts, which must be equal on all nodes. Default: 64 KiB. */
+  readonly partBytesMax?: number | undefined;
   readonly observer?: CommandObserver | undefined;
   /**
    * Describes a client's command for the audit log, if its changes have an administrative meaning
@@ -110,8 +112,12 @@ export interface CoordinatorOptions {
 /** Sees each command that is applied, for example to record metrics. It must change nothing. */
 export interface CommandObserver {
   /** The state has the entry's index and time, but none of the command's effects. */
-  beforeCommand(logged: LoggedCommand, state: Readonly<State>): void;
-  afterCommand(logged: LoggedCommand, applied: Applied, state: Readonly<State>): void;
+  beforeCommand?(logged: LoggedCommand, state: Readonly<State>): void;
+  afterCommand?(logged: LoggedCommand, applied: Applied, state: Readonly<State>): void;
+  /** Called with the arguments of every `apply`, before they are checked. */
+  beforeEntry?(index: number, clusterTimeMs: number, payload: Uint8Array): void;
+  afterEntry?(index: number, clusterTimeMs: number, payload: Uint8Array, applied: Applied): void;
+  afterRestore?(): void;
 }
 
 export interface Applied {
@@ -141,6 +147,7 @@ export class Coordinator {
   readonly #snapshotCodec: SnapshotCodec;
   readonly #featureLevelMax: number;
   readonly #initialSettings: Settings;
+  readonly #partBytesMax: number | undefined;
   readonly #observer: CommandObserver | undefined;
   readonly #auditChanges: CoordinatorOptions['auditChanges'];
   #state: State = createState();
@@ -151,6 +158,7 @@ export class Coordinator {
     this.#snapshotCodec = options.snapshotCodec;
     this.#featureLevelMax = options.featureLevelMax ?? FEATURE_LEVEL;
     this.#initialSettings = options.settings ?? DEFAULT_SETTINGS;
+    this.#partBytesMax = options.partBytesMax;
     this.#observer = options.observer;
     this.#auditChanges = options.auditChanges;
   }
@@ -163,6 +171,13 @@ export class Coordinator {
    * unsupported feature level, a gap in the log indexes or a broken invariant.
    */
   apply(index: number, clusterTimeMs: number, payload: Uint8Array): Applied {
+    this.#observer?.beforeEntry?.(index, clusterTimeMs, payload);
+    const applied = this.#apply(index, clusterTimeMs, payload);
+    this.#observer?.afterEntry?.(index, clusterTimeMs, payload, applied);
+    return applied;
+  }
+
+  #apply(index: number, clusterTimeMs: number, payload: Uint8Array): Applied {
     const state = this.#state;
     // Build the messages only on failure, because this runs for every entry.
     if (index !== state.appliedIndex + 1)
@@ -174,9 +189,9 @@ export class Coordinator {
     if (clusterTimeMs > state.clusterTimeMs) state.clusterTimeMs = clusterTimeMs;
     this.#cursors.dropIdle(state.clusterTimeMs);
     if (logged === undefined) return { result: { type: 'done' }, changes: undefined };
-    this.#observer?.beforeCommand(logged, state);
+    this.#observer?.beforeCommand?.(logged, state);
     const applied = this.#withAudit(logged, this.#applyCommand(logged));
-    this.#observer?.afterCommand(logged, applied, state);
+    this.#observer?.afterCommand?.(logged, applied, state);
     return applied;
   }
 
@@ -307,7 +322,7 @@ export class Coordinator {
    * index. Several snapshots may be open at once; release each one.
    */
   snapshot(): StateSnapshot {
-    return new StateSnapshot(this.#state, this.#snapshotCodec);
+    return new StateSnapshot(this.#state, this.#snapshotCodec, this.#partBytesMax);
   }
 
   /**
@@ -318,6 +333,7 @@ export class Coordinator {
     return new StateRestore(this.#snapshotCodec, this.#featureLevelMax, (state) => {
       this.#state = state;
       this.#cursors = new Cursors();
+      this.#observer?.afterRestore?.();
     });
   }
 

@@ -56,7 +56,7 @@ export class Monitor {
           });
         },
         saveIdentity: (identity, done) => storage.saveIdentity(identity, done),
-        read: storage.read?.bind(storage),
+        read: (load, done) => storage.read(load, done),
         snapshots: storage.snapshots,
         history: storage.history,
         freeBytes: (done) => storage.freeBytes(done),

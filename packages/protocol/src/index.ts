@@ -32,6 +32,7 @@ export type {
   ElectionSettings,
   EndReason,
   EtcdOperation,
+  EtcdTxn,
   FencingToken,
   Guard,
   HandOver,

@@ -50,7 +50,10 @@ export type {
   Timers,
 } from '@raftd/protocol';
 
-/** The server's injected dependencies. All are callback-based, so that they can be simulated. */
+/**
+ * The server's injected dependencies. All are callback-based, so that they can be simulated. None is
+ * optional, so that a simulated or test server cannot lack a part of the real one.
+ */
 export interface Ports {
   readonly clock: Clock;
   readonly timers: Timers;
@@ -63,15 +66,15 @@ export interface Ports {
    * The latest users and roles, including changes that are in the stored log but that a restarted
    * node has not applied yet.
    */
-  readonly storedAuth?: Pick<StateMachine, 'auth'>;
+  readonly storedAuth: Pick<StateMachine, 'auth'>;
   readonly log: Logger;
   readonly checksum: Checksum;
-  /** Hash functions for credentials. Without them, every API token and password is refused. */
-  readonly hashes?: Hashes;
+  /** Hash functions for credentials. */
+  readonly hashes: Hashes;
   /** Exits the process after an unrecoverable error, such as a disk failure. */
   readonly fatal: (error: Error) => void;
-  /** Replaces `new Raft(…)`, so that the simulator can observe the instance. */
-  readonly createRaft?: (options: RaftOptions, loaded: LoadedState, nowMs: number) => Raft;
+  /** Calls `new Raft(…)`. The monitor and the simulator observe the instance. */
+  readonly createRaft: (options: RaftOptions, loaded: LoadedState, nowMs: number) => Raft;
 }
 
 /** CRC-32 of `bytes`, seeded with the previous checksum or 0. */
@@ -87,17 +90,11 @@ export interface Clock {
 /** The part of `LogStore` that the server uses. Only one write may be in flight. */
 export interface Storage {
   append(write: LogWrite, done: (error: Error | undefined) => void): void;
-  /**
-   * Reads durable entries as they are at the time of the call. Without this method, the whole log
-   * stays in memory.
-   */
-  readonly read?:
-    | ((load: LogLoad, done: (error: Error | undefined, entries: readonly Entry[]) => void) => void)
-    | undefined;
+  /** Reads durable entries as they are at the time of the call. */
+  read(load: LogLoad, done: (error: Error | undefined, entries: readonly Entry[]) => void): void;
   saveIdentity(identity: ClusterIdentity, done: (error: Error | undefined) => void): void;
   readonly snapshots: SnapshotStore;
-  /** Without it, the event history is in memory and restarts at the snapshot. */
-  readonly history?: HistoryStore | undefined;
+  readonly history: HistoryStore;
   /** Reports free disk space, or undefined if unknown. */
   freeBytes(done: (bytes: number | undefined) => void): void;
 }
@@ -111,8 +108,8 @@ export interface PeerTransport {
   setPeers(members: readonly PeerAddress[]): void;
   /** Downloads a snapshot over a separate connection. A node runs only one download at a time. */
   fetchSnapshot(options: SnapshotFetchOptions): { cancel(): void };
-  /** If undefined, the node does not relay client connections to other members. */
-  readonly dialClient?: DialClient | undefined;
+  /** Relays a client's connection to another member. */
+  readonly dialClient: DialClient;
 }
 
 /** Opens a client connection to another member. Handlers are never called synchronously. */
@@ -126,7 +123,7 @@ export type DialClient = (
 export interface Upstream {
   send(requests: readonly ClientRequest[]): void;
   bufferedBytes(): number;
-  setPaused?(isPaused: boolean): void;
+  setPaused(isPaused: boolean): void;
   close(): void;
 }
 
@@ -151,24 +148,24 @@ export interface StateMachine {
     readonly audited?: Audited | undefined;
   };
   query(query: Query, history?: ChangeHistory, principal?: Principal): QueryResult;
-  /**
-   * Returns an error if the user may not run the query. A state machine must implement both
-   * `queryRefusal` and `auth` for permissions to be checked.
-   */
-  queryRefusal?(query: Query, principal: Principal | undefined): Refusal | undefined;
+  /** Returns an error if the user may not run the query. */
+  queryRefusal(query: Query, principal: Principal | undefined): Refusal | undefined;
   /** Returns an error if the user may not send the command, as of the applied state. */
-  commandRefusal?(command: ClientCommand, principal: Principal | undefined): Refusal | undefined;
-  readonly auth?: AuthTable | undefined;
+  commandRefusal(command: ClientCommand, principal: Principal | undefined): Refusal | undefined;
+  readonly auth: AuthTable | undefined;
   /** The changes of the current revision, if the state machine retains them for the etcd API. */
-  readonly lastChanges?: Changes | undefined;
+  readonly lastChanges: Changes | undefined;
   /**
    * Returns the commands that the leader should propose now. A command is returned by every call
    * until it is applied. An empty payload only advances the state machine's clock.
    */
-  due(clusterTimeMs: number, wallTimeMs: number, quotaBytes?: number): readonly Uint8Array[];
-  /** The state quota is enforced only if both `memoryUse` and `growthOf` are implemented. */
-  memoryUse?(): MemoryUse;
-  growthOf?(stamp: Stamp, command: ClientCommand): Growth;
+  due(
+    clusterTimeMs: number,
+    wallTimeMs: number,
+    quotaBytes: number | undefined,
+  ): readonly Uint8Array[];
+  memoryUse(): MemoryUse;
+  growthOf(stamp: Stamp, command: ClientCommand): Growth;
   /**
    * Returns the command that raises the cluster's feature level to `level`, which every member must
    * support. Returns undefined if no command is needed.

@@ -180,10 +180,9 @@ export class Server {
     const refusal = connection.admit(login.principal, this.logins.isAdmin(login));
     if (hello.credentials?.password !== undefined) connection.issuedToken = login.token;
     const { target = this.#options.id } = hello;
-    const dial = this.#ports.peers.dialClient?.bind(this.#ports.peers);
     if (refusal !== undefined) connection.close(refusal);
-    else if (target !== this.#options.id && dial !== undefined) {
-      this.#relay(connection, node, target, dial, login);
+    else if (target !== this.#options.id) {
+      this.#relay(connection, node, target, login);
     } else {
       connection.sendWelcome({
         type: 'welcome',
@@ -201,13 +200,7 @@ export class Server {
    * Forwards the connection to another member. The client gives a member id, never an address, so
    * it cannot reach hosts outside the cluster.
    */
-  #relay(
-    connection: Connection,
-    node: ClusterNode,
-    id: NodeId,
-    dial: DialClient,
-    login: Login,
-  ): void {
+  #relay(connection: Connection, node: ClusterNode, id: NodeId, login: Login): void {
     const { token } = login;
     const { relaysMax } = this.#options.limits;
     const address = node.members.addressOf(id);
@@ -217,7 +210,8 @@ export class Server {
       connection.close(limitReached('TOO_MANY_CONNECTIONS', 'relays', relaysMax));
     } else {
       const { clusterId } = node.identity;
-      const { timers } = this.#ports;
+      const { timers, peers } = this.#ports;
+      const dial: DialClient = (to, hello, handlers) => peers.dialClient(to, hello, handlers);
       const target = { id, address };
       this.#relays.set(
         connection,

@@ -4,7 +4,7 @@ import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { stamp, type TestClient } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
-import { TinyMachine } from './tiny-machine.js';
+import { TestMachine } from './test-machine.js';
 
 type Part = Extract<ReplyBody, { readonly type: 'backup-part' }>;
 
@@ -38,7 +38,7 @@ function refusalOf(reply: ReplyBody | undefined): string | undefined {
 describe('a backup', () => {
   test('is the state of one moment, however much is written while it is read', () => {
     const { appliedIndex } = leader.server.status();
-    const machine = new TinyMachine();
+    const machine = new TestMachine();
     const restore = machine.beginRestore();
     let checksum = 0;
     let part = ask(undefined, 0) as Part;

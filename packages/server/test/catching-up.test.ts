@@ -3,7 +3,7 @@ import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { stamp } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
-import { SESSION_TTL_MS } from './tiny-machine.js';
+import { SESSION_TTL_MS } from './test-machine.js';
 
 const EVERYTHING = { type: 'range', start: utf8ByteString(''), end: undefined } as const;
 const WRITES = 5_000;
@@ -76,12 +76,16 @@ describe('after a restart of all nodes', () => {
     expect(revision).toBe(WRITES + 1);
   });
 
-  test('a watch from a revision starts immediately and waits for it', () => {
+  test('a watch from a revision is refused until the node knows the current permissions', () => {
     restartAll();
     const client = cluster.client(cluster.node('n1'));
     const fromRevision = WRITES as never;
-    client.send({ type: 'watch', watchId: 1, target: EVERYTHING, fromRevision });
+    const watch = { type: 'watch', watchId: 1, target: EVERYTHING, fromRevision } as const;
+    const [early] = client.send(watch);
     time.advance(3_000);
+    expect(client.errorTo(early)?.code).toBe('WATCH_INTERRUPTED');
+    client.send(watch);
+    time.advance(100);
     expect(client.revisions(1)).toEqual([WRITES]);
   });
 });

@@ -288,9 +288,9 @@ describe('a read of a revision on disk', () => {
       }
       return past;
     };
-    expect(node.history.pastReads?.needs(query)).toBe(true);
+    expect(node.history.pastReads.needs(query)).toBe(true);
     queued();
-    node.history.pastReads?.add({
+    node.history.pastReads.add({
       query,
       isWanted: () => true,
       answer: (history) => (result = history ? ranges.map((one) => undo(history, one)) : 'large'),

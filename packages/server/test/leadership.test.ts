@@ -107,7 +107,8 @@ describe('leadership', () => {
   test('proposes a due command once, not in every turn until it is applied', () => {
     const leader = cluster.start();
     time.advance(500);
-    expect(leader.machine.applied.filter((entry) => !entry.empty)).toHaveLength(1);
+    // `initialize` and `set-wall-offset`.
+    expect(leader.machine.applied.filter((entry) => !entry.empty)).toHaveLength(2);
   });
 
   test('a new leader continues from the cluster time in the log', () => {

@@ -18,9 +18,11 @@ let sequence: number;
 beforeEach(() => {
   time = new Scheduler(1_000);
   const cluster = new TestCluster(time, 3, {
+    featureLevel: 3,
     limits: { ...DEFAULT_SERVER_LIMITS, proposalTimeoutMs: 100_000 },
   });
   leader = cluster.start();
+  time.advance(500);
   for (const node of cluster.others(leader)) node.disk.frozen = true;
   client = cluster.client(leader);
   sequence = 0;
@@ -73,14 +75,14 @@ test('at the uncommitted limit, writes are refused but renewals and releases pas
 });
 
 test('a command above the feature level is rejected and not logged', () => {
-  leader.machine.refusal = { code: 'FEATURE_UNAVAILABLE', required: 3, level: 2 };
+  leader.machine.unavailable = () => ({ code: 'FEATURE_UNAVAILABLE', required: 3, level: 2 });
   time.advance(20);
   const { length } = leader.disk.entries;
   const pause = { type: 'election-pause', election: 'e', reason: '' } as const;
   expect(refusalOf(pause)).toBe('FEATURE_UNAVAILABLE');
   time.advance(20);
   expect(leader.disk.entries).toHaveLength(length);
-  leader.machine.refusal = undefined;
+  leader.machine.unavailable = () => undefined;
   expect(refusalOf(pause)).toBeUndefined();
   time.advance(20);
   expect(leader.disk.entries).toHaveLength(length + 1);
@@ -91,5 +93,5 @@ test('the state machine’s own proposals, such as expiry, are accepted too (K-0
   const payload = new Uint8Array(MIB + 1);
   leader.machine.due = () => [payload];
   time.advance(20);
-  expect(leader.disk.entries.at(-1)?.payload).toBe(payload);
+  expect(leader.disk.entries.at(-1)?.payload === payload).toBe(true);
 });

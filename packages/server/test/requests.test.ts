@@ -103,7 +103,7 @@ describe('a request', () => {
     time.settle();
     expect(client.replyTo(request ?? 0)).toMatchObject({
       type: 'status',
-      status: { id: follower.id, role: 'follower', appliedIndex: 2, leader: { id: leader.id } },
+      status: { id: follower.id, role: 'follower', appliedIndex: 3, leader: { id: leader.id } },
     });
   });
 

@@ -36,7 +36,7 @@ function write(to: TestNode, count: number): void {
     sequence += 1;
     // Retry, because the log may reach its limit while a snapshot is written.
     time.until('it is taken', () => {
-      const request = client.put(`k${sequence}`, stamp(sequence));
+      const request = client.put(`k${sequence}`, { ...stamp(sequence), mark: sequence });
       time.advance(5);
       return client.replyTo(request)?.type === 'command';
     });
@@ -138,7 +138,7 @@ describe('a follower that needs compacted entries', () => {
     const create = snapshots.create.bind(snapshots);
     snapshots.create = (snapshot) => {
       const writer = create(snapshot);
-      writer.write = () => undefined;
+      writer.writeAll = () => undefined;
       return writer;
     };
     write(leader, 40);
@@ -195,34 +195,33 @@ describe('while its state is restored', () => {
     cluster.heal();
     time.until('it has caught up', () => hasAll(away));
     expect(client.watchEnd(1)?.code).toBe('WATCH_INTERRUPTED');
-    const resumed = watch(client, 3, before + 1);
-    time.settle();
-    expect(client.errorTo(resumed)).toMatchObject({
-      code: 'COMPACTED',
-      details: { revision: before + MISSED + 1 },
-    });
+    // The node copies the history that the snapshot skipped.
+    time.advance(100);
+    watch(client, 3, before + 1);
+    time.advance(100);
+    expect(client.revisions(3)).toEqual(Array.from({ length: MISSED }, (_, at) => before + 1 + at));
     write(leader, 2);
     time.advance(100);
     expect(client.watchEnd(2)).toBeUndefined();
     expect(client.revisions(2)).toEqual([sequence - 1, sequence]);
   });
 
-  test('a watch is confirmed before it is ended', () => {
+  test('a new watch is refused, because the permissions may be outdated', () => {
     const before = missSome();
     const client = cluster.client(away);
     const beginRestore = away.machine.beginRestore.bind(away.machine);
+    let request = 0;
     away.machine.beginRestore = () => {
       const restore = beginRestore();
       const finish = (): void => {
-        watch(client, 1, before + 1);
+        request = watch(client, 1, before + 1);
         restore.finish();
       };
-      return { add: restore.add, finish };
+      return { add: (part) => restore.add(part), finish };
     };
     cluster.heal();
     time.until('it has caught up', () => hasAll(away));
-    const types = client.frames.map((frame) => frame.type);
-    expect(types).toEqual(['welcome', 'replies', 'watch-ended']);
+    expect(client.errorTo(request)?.code).toBe('WATCH_INTERRUPTED');
   });
 
   const MISSED = 25;
@@ -327,9 +326,10 @@ describe('a stopping node', () => {
   test('releases the snapshot that it is writing', () => {
     write(leader, 40);
     const [, maker] = cluster.others(leader) as [TestNode, TestNode];
-    maker.disk.delayMs = 50;
-    write(leader, 40);
-    time.until('it makes one', () => maker.machine.frozen > 0);
+    const { snapshots } = maker.disk;
+    const create = snapshots.create.bind(snapshots);
+    snapshots.create = (snapshot) => Object.assign(create(snapshot), { writeAll: () => undefined });
+    while (maker.machine.frozen === 0) write(leader, 1);
     stop(maker);
   });
 });

@@ -1,7 +1,14 @@
 import { crc32 } from 'node:zlib';
 import type { ErrorBody, MemberAddress, PeerHello } from '@raftd/protocol';
 import { type NodeId, Raft, type RaftLimits } from '@raftd/raft';
-import { Network, type Scheduler, VirtualPeers, VirtualProcess } from '@raftd/testing/internal';
+import {
+  Network,
+  NO_SECRETS,
+  type Scheduler,
+  volatileHistory,
+  VirtualPeers,
+  VirtualProcess,
+} from '@raftd/testing/internal';
 import {
   createServer,
   DEFAULT_SERVER_LIMITS,
@@ -12,14 +19,14 @@ import {
 import { TestClient } from './test-client.js';
 import { TestDisk } from './test-disk.js';
 import { TestFetch } from './test-fetch.js';
-import { TinyMachine } from './tiny-machine.js';
+import { TestMachine } from './test-machine.js';
 
 export const START_WALL_MS = 1_700_000_000_000;
 
 export interface TestNode {
   readonly id: NodeId;
   readonly server: Server;
-  readonly machine: TinyMachine;
+  readonly machine: TestMachine;
   readonly disk: TestDisk;
   readonly peers: VirtualPeers;
   /** Set `frozenAtMs` to stop the monotonic clock while timers still fire. */
@@ -65,7 +72,7 @@ export class TestCluster {
     this.#time.until('a leader serves', () => {
       found = [...this.nodes.values()].find(
         (node) =>
-          node.id !== except && node.server.status().role === 'leader' && node.machine.initialized,
+          node.id !== except && node.server.status().role === 'leader' && node.machine.isSetUp,
       );
       return found !== undefined;
     });
@@ -97,7 +104,7 @@ export class TestCluster {
     const process = new VirtualProcess(this.#time);
     const peers = this.#listen(ownAddress(options), process, () => server);
     const clock: TestNode['clock'] = {};
-    const machine = new TinyMachine();
+    const machine = new TestMachine();
     const faults: Error[] = [];
     const { raftLimits } = options;
     const ports: Ports = {
@@ -107,9 +114,11 @@ export class TestCluster {
       },
       timers: process,
       random: () => this.#random(),
-      storage: disk,
+      storage: Object.assign(disk, { history: volatileHistory(process) }),
       peers,
       machine,
+      storedAuth: machine,
+      hashes: NO_SECRETS,
       log: { debug: ignore, info: ignore, warn: ignore, error: ignore },
       checksum: crc32,
       fatal: (error) => {

@@ -1,11 +1,11 @@
-import type { ClusterIdentity, Entry, HardState, LogStart, LogWrite } from '@raftd/raft';
+import type { ClusterIdentity, Entry, HardState, LogLoad, LogStart, LogWrite } from '@raftd/raft';
 import { NO_TERM } from '@raftd/raft';
 import type { Scheduler } from '@raftd/testing/internal';
 import type { Storage } from '../src/index.js';
 import { type Later, TestSnapshots } from './test-snapshots.js';
 
 /** An in-memory disk that completes operations after `delayMs` and survives restarts. */
-export class TestDisk implements Storage {
+export class TestDisk implements Omit<Storage, 'history'> {
   delayMs = 2;
   /** Makes log writes fail. */
   failing = false;
@@ -46,6 +46,14 @@ export class TestDisk implements Storage {
       () => {
         if (!this.failing) this.#write(write);
       },
+    );
+  }
+
+  read({ after, through }: LogLoad, done: (error: Error | undefined, entries: Entry[]) => void) {
+    const entries = this.entries.filter(({ index }) => index > after && index <= through);
+    this.#later(
+      (error) => done(error, entries),
+      () => undefined,
     );
   }
 

@@ -112,15 +112,20 @@ class Writer implements SnapshotWriter {
   }
 
   write(part: Uint8Array, done: (error: Error | undefined) => void): void {
+    this.writeAll([part], done);
+  }
+
+  writeAll(parts: readonly Uint8Array[], done: (error: Error | undefined) => void): void {
     const { failing } = this.#store;
     if (failing) this.#drop();
     const tell = (error: Error | undefined): void => {
       done(failing ? new Error('no space left') : error);
     };
     this.#turn.take(this.#later, tell, () => {
-      if (failing) return;
-      this.#file.parts.push(part);
-      this.#file.checksum = crc32(part, this.#file.checksum);
+      for (const part of failing ? [] : parts) {
+        this.#file.parts.push(part);
+        this.#file.checksum = crc32(part, this.#file.checksum);
+      }
     });
   }
 

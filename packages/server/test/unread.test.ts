@@ -231,7 +231,7 @@ describe('a client that does not read is closed', () => {
   });
 
   test('even if it gets only progress notifications', () => {
-    start('quorum', { connectionBufferedBytesMax: 1_000, windowEventsMax: 4 });
+    start('quorum', { connectionBufferedBytesMax: 1_000, historyEventsMax: 4 });
     const client = cluster.client(leader);
     client.reads = false;
     const target = { type: 'election', election: 'e' } as const;

@@ -1,4 +1,4 @@
-import type { ClusterIdentity, Entry, HardState, LogStart, LogWrite } from '@raftd/raft';
+import type { ClusterIdentity, Entry, HardState, LogLoad, LogStart, LogWrite } from '@raftd/raft';
 import { assert } from './assert.js';
 import { assertContinues, assertTermContinues } from './log/write-check.js';
 import { MemorySnapshots } from './snapshots/memory-snapshots.js';
@@ -60,6 +60,12 @@ export class MemoryStore implements LogStore {
       if (write.start !== undefined) this.#begin(write.start, beginsAfter);
       for (const entry of write.entries) this.#entries.push(entry);
     });
+  }
+
+  read(load: LogLoad, done: (error: undefined, entries: readonly Entry[]) => void): void {
+    const base = this.#start?.base.index ?? 0;
+    const entries = this.#entries.slice(Math.max(0, load.after - base), load.through - base);
+    queueMicrotask(() => done(undefined, entries));
   }
 
   saveIdentity(identity: ClusterIdentity, done: (error: StorageError | undefined) => void): void {

@@ -26,11 +26,8 @@ export interface LogStore {
    * entries are deleted later in the background.
    */
   append(write: LogWrite, done: (error: StorageError | undefined) => void): void;
-  /**
-   * Reads durable entries as they are at the time of the call, even if a write is in flight. A
-   * store that keeps its log in memory does not have this method.
-   */
-  read?(load: LogLoad, done: (error: Error | undefined, entries: readonly Entry[]) => void): void;
+  /** Reads durable entries as they are at the time of the call, even if a write is in flight. */
+  read(load: LogLoad, done: (error: Error | undefined, entries: readonly Entry[]) => void): void;
   /** Persists the cluster identity. Allowed once per data directory. */
   saveIdentity(identity: ClusterIdentity, done: (error: StorageError | undefined) => void): void;
   /**

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { crc32 } from 'node:zlib';
 import { Coordinator, FEATURE_LEVEL } from '@raftd/coordinator';
 import { commandCodec, type MemberAddress, snapshotCodec } from '@raftd/protocol';
-import type { NodeId } from '@raftd/raft';
+import { type NodeId, Raft } from '@raftd/raft';
 import {
   createServer,
   DEFAULT_SERVER_LIMITS,
@@ -15,10 +15,11 @@ import {
 } from '@raftd/server';
 import { MemoryStore } from '@raftd/storage';
 import type { Listener } from './client-connection.js';
+import { volatileHistory } from './runtime/history.js';
 import { VirtualProcess } from './runtime/process.js';
 import type { Network } from './runtime/network.js';
 import { VirtualPeers } from './runtime/peers.js';
-import { clockOf, SILENT } from './ports.js';
+import { clockOf, NO_SECRETS, SILENT } from './ports.js';
 import type { AutoClock } from './auto-clock.js';
 
 export interface NodeDependencies {
@@ -111,6 +112,7 @@ export class TestNode {
       hash: (text) => createHash('sha256').update(text).digest('hex').slice(0, 32),
       limits: {
         ...DEFAULT_SERVER_LIMITS,
+        historyEventsMax: DEFAULT_SERVER_LIMITS.windowEventsMax,
         snapshotLogBytesMin: NEVER_BYTES,
         snapshotLogBytesMax: NEVER_BYTES,
       },
@@ -119,13 +121,17 @@ export class TestNode {
 
   #ports(process: VirtualProcess, peers: PeerTransport): Ports {
     const { time, random, originMs } = this.#dependencies;
+    const machine = new Coordinator({ codec: commandCodec, snapshotCodec });
     return {
       clock: clockOf(time, originMs),
       timers: process,
       random: random(`${this.id}/${this.#starts}`),
       storage: this.#storage(process),
       peers,
-      machine: new Coordinator({ codec: commandCodec, snapshotCodec }),
+      machine,
+      storedAuth: machine,
+      hashes: NO_SECRETS,
+      createRaft: (options, loaded, nowMs) => new Raft(options, loaded, nowMs),
       log: SILENT,
       checksum: crc32,
       fatal: (error) => this.#onFatal(error),
@@ -143,7 +149,9 @@ export class TestNode {
       saveIdentity: (identity, done) => {
         store.saveIdentity(identity, (error) => process.run(() => done(error)));
       },
+      read: (load, done) => store.read(load, (...read) => process.run(() => done(...read))),
       snapshots: store.snapshots,
+      history: volatileHistory(process),
       freeBytes: (done) => process.defer(() => done(undefined)),
     };
   }

@@ -124,7 +124,7 @@ export function minutesOption(what: string): Option {
 
 /** Converts plan options to `storm` flags, so that a seed's plan can be generated again. */
 export function planFlags(plan: PlanOptions): readonly string[] {
-  const { faults, without, stormMs, nodeCount, clientCount } = plan;
+  const { faults, without, stormMs, nodeCount, clientCount, features } = plan;
   return [
     ...(faults === undefined
       ? []
@@ -133,5 +133,6 @@ export function planFlags(plan: PlanOptions): readonly string[] {
     ...(stormMs === undefined ? [] : [`--storm-ms ${stormMs}`]),
     ...(nodeCount === undefined ? [] : [`--nodes ${nodeCount}`]),
     ...(clientCount === undefined ? [] : [`--clients ${clientCount}`]),
+    ...(features === false ? ['--no-features'] : []),
   ];
 }

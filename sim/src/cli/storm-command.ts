@@ -45,6 +45,7 @@ interface StormFlags {
   readonly stormMs?: number;
   readonly nodes?: number;
   readonly clients?: number;
+  readonly features: boolean;
   readonly cores: number;
   readonly faults?: readonly FaultKind[];
   readonly without?: readonly FaultKind[];
@@ -76,6 +77,7 @@ export function addStorm(program: Command, dependencies: Dependencies): void {
     .addOption(faultsOption('--faults', `none, or only these kinds: ${FAULT_KINDS.join(', ')}`))
     .addOption(faultsOption('--without', 'exclude these fault kinds'))
     .option('--keep-going', 'continue after a failure', false)
+    .option('--no-features', 'leave out users, the quota, chosen lease ids and the etcd API')
     .option('--no-shrink', 'do not shrink failing plans')
     .option('--no-speed-gates', 'report the speed and CPU time gates without failing on them')
     .option('--out <DIR>', 'where failing plans are written (default: a temporary directory)')
@@ -98,6 +100,7 @@ function requestOf(flags: StormFlags, dependencies: Dependencies): StormRequest 
     ...(flags.stormMs === undefined ? {} : { stormMs: flags.stormMs }),
     ...(flags.nodes === undefined ? {} : { nodeCount: flags.nodes }),
     ...(flags.clients === undefined ? {} : { clientCount: flags.clients }),
+    ...(flags.features ? {} : { features: false }),
   };
   const first = firstSeed(flags.seed, dependencies);
   const seeds = flags.seeds ?? defaultSeeds(flags);

@@ -23,8 +23,8 @@ export interface Edit {
 /** The harness that detects a mutant. `explore` searches one scope; the others try seeds. */
 export type Detector = 'storm' | 'schedule' | 'permissions' | `explore:${string}`;
 
-/** Cluster sizes and storm duration. */
-export type BugWorld = Pick<PlanOptions, 'stormMs' | 'nodeCount' | 'clientCount'>;
+/** Cluster sizes and storm duration. To save time, `features` is false unless a mutant sets it. */
+export type BugWorld = Pick<PlanOptions, 'stormMs' | 'nodeCount' | 'clientCount' | 'features'>;
 
 /** A realistic bug that is planted at load time to test the checkers. */
 export interface Mutant {

@@ -93,7 +93,7 @@ function chosen({ catalogue = CATALOGUE, classes, bugs }: PlantedOptions): reado
 
 /** Returns the options that generate the plans of a mutant's storms. */
 export function worldOf(bug: Mutant, stormMs: number = STORM_MS): PlanOptions {
-  const world = { stormMs, ...bug.world };
+  const world = { stormMs, features: false, ...bug.world };
   return bug.faults === undefined ? world : { ...world, faults: bug.faults };
 }
 

@@ -22,6 +22,7 @@ const SELDOM: readonly Sometimes[] = [
   'membership change rolled back',
   'leader removes itself',
   'write refused by the state quota',
+  'unused semaphore removed',
   'wiped node refused by its peers',
   'node exits on a full disk',
   'node exits after a failed write',

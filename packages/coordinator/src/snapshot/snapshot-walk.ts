@@ -50,7 +50,11 @@ export interface StateView extends Readonly<Counters> {
  * Serializes the state. The bytes and part boundaries depend only on the state, because replicas
  * compare them.
  */
-export function* partsOf(view: StateView, codec: SnapshotCodec): Generator<Uint8Array, void> {
+export function* partsOf(
+  view: StateView,
+  codec: SnapshotCodec,
+  bytesMax: number = PART_BYTES_MAX,
+): Generator<Uint8Array, void> {
   const { appliedIndex } = view;
   yield codec.encode(headOf(view));
   let part = 1;
@@ -58,7 +62,7 @@ export function* partsOf(view: StateView, codec: SnapshotCodec): Generator<Uint8
   let bytes = 0;
   for (const record of recordsOf(view)) {
     const more = sizeOf(record);
-    const isFull = records.length === PART_RECORDS_MAX || bytes + more > PART_BYTES_MAX;
+    const isFull = records.length === PART_RECORDS_MAX || bytes + more > bytesMax;
     if (isFull && records.length > 0) {
       yield codec.encode({ type: 'records', appliedIndex, part, records });
       part += 1;

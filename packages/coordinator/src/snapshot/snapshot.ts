@@ -12,7 +12,7 @@ export class StateSnapshot {
   readonly #tables: readonly { release(): void }[];
   #parts: Generator<Uint8Array, void> | undefined;
 
-  constructor(state: State, codec: SnapshotCodec) {
+  constructor(state: State, codec: SnapshotCodec, partBytesMax?: number) {
     this.index = state.appliedIndex;
     const sessions = state.sessions.view();
     const leases = state.leases.view();
@@ -21,7 +21,7 @@ export class StateSnapshot {
     this.#tables = [sessions, leases, elections, handOvers];
     const [fences, keys] = [state.fences.clone(), state.keys.clone()];
     const records = { sessions, leases, elections, fences, handOvers, keys };
-    this.#parts = partsOf({ ...state, ...records }, codec);
+    this.#parts = partsOf({ ...state, ...records }, codec, partBytesMax);
   }
 
   /**

@@ -4,6 +4,7 @@ import { Coordinator, FEATURE_LEVEL } from '@raftd/coordinator';
 import { createApis } from '@raftd/gateway';
 import { Monitor } from '@raftd/monitor';
 import { commandCodec, DEFAULT_WIRE_LIMITS, snapshotCodec } from '@raftd/protocol';
+import { Raft } from '@raftd/raft';
 import {
   createServer,
   type Logger,
@@ -12,7 +13,7 @@ import {
   type Ports,
   type Server,
 } from '@raftd/server';
-import { StorageError } from '@raftd/storage';
+import { type LogStore, StorageError } from '@raftd/storage';
 import {
   createListener,
   createPeerNetwork,
@@ -208,6 +209,7 @@ function makeServer(
 ): Server {
   const { store, loaded, identity, members } = entered;
   const { incarnation } = loaded;
+  if (!hasHistory(store)) throw new Error('the store was opened without its history');
   const observed = (ports: Ports): Ports => context.monitor?.observePorts(ports) ?? ports;
   return createServer(
     {
@@ -242,6 +244,7 @@ function makeServer(
       hashes,
       log: context.log,
       checksum: crc32,
+      createRaft: (options, stored, nowMs) => new Raft(options, stored, nowMs),
       fatal: (error) => {
         try {
           markInvalidData(settings, incarnation, error);
@@ -252,6 +255,10 @@ function makeServer(
       },
     }),
   );
+}
+
+function hasHistory(store: LogStore): store is LogStore & Pick<Ports['storage'], 'history'> {
+  return store.history !== undefined;
 }
 
 function logWarnings(settings: RaftdSettings, context: NodeContext): void {

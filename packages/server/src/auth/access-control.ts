@@ -63,14 +63,14 @@ export class AccessControl {
   ): QueryResult {
     const { machine } = this.#ports;
     const { principal } = connection;
-    const refusal = machine.queryRefusal?.(query, principal);
+    const refusal = machine.queryRefusal(query, principal);
     if (refusal === undefined) return machine.query(query, history, principal);
     this.#denied(connection, refusalBody(refusal));
     return { type: 'refused', refusal };
   }
 
   mayQuery({ principal }: Connection, query: Query): boolean {
-    return this.#ports.machine.queryRefusal?.(query, principal) === undefined;
+    return this.#ports.machine.queryRefusal(query, principal) === undefined;
   }
 
   /**
@@ -144,7 +144,7 @@ export class AccessControl {
     rule: (rights: Rights, subject: T) => Refusal | undefined,
     subject: T,
   ): ErrorBody | undefined {
-    const auth = this.#ports.storedAuth?.auth ?? this.#ports.machine.auth;
+    const auth = this.#ports.storedAuth.auth ?? this.#ports.machine.auth;
     if (auth?.record.enabled !== true) return undefined;
     const rights = auth.rightsOf(principal);
     const refusal = rights ? rule(rights, subject) : ({ code: 'UNAUTHENTICATED' } as const);

@@ -40,13 +40,13 @@ const CATCHING_UP = errorBody(
 export class Logins {
   readonly #ports: Ports;
   readonly #isUpToDate: () => boolean;
-  readonly #passwords: Passwords | undefined;
+  readonly #passwords: Passwords;
   readonly #refusals: RefusalLog;
 
   constructor(ports: Ports, isUpToDate: () => boolean) {
     this.#ports = ports;
     this.#isUpToDate = isUpToDate;
-    this.#passwords = ports.hashes && new Passwords(ports.hashes, ports.clock);
+    this.#passwords = new Passwords(ports.hashes, ports.clock);
     this.#refusals = new RefusalLog(ports.log, ports.timers);
   }
 
@@ -81,7 +81,7 @@ export class Logins {
     const { token = '', user, password } = credentials;
     const login = this.#byToken(token);
     if (login !== undefined) return done(login);
-    if (user === undefined || password === undefined || this.#passwords === undefined) {
+    if (user === undefined || password === undefined) {
       return done(refused('the API token is not valid'));
     }
     const secrets = this.#auth()?.users.get(user)?.secrets;
@@ -94,7 +94,7 @@ export class Logins {
   }
 
   #auth(): AuthTable | undefined {
-    return this.#ports.storedAuth?.auth ?? this.#ports.machine.auth;
+    return this.#ports.storedAuth.auth ?? this.#ports.machine.auth;
   }
 
   #byToken(token: string): Login | undefined {
@@ -103,7 +103,7 @@ export class Logins {
     const secret = parts && this.#auth()?.secrets.get(parts.id);
     // A constant-time comparison is not needed, because the time to compare digests reveals nothing
     // about the key.
-    if (!parts || !secret || hashes?.digest(parts.key) !== secret.digest) return undefined;
+    if (!parts || !secret || hashes.digest(parts.key) !== secret.digest) return undefined;
     return { principal: { user: secret.user, secret: secret.id }, token };
   }
 

@@ -13,45 +13,43 @@ export interface HistoryHandlers {
   readonly peers: () => readonly MemberAddress[];
 }
 
-/** Connects the parts of a node's history. Without storage for it, all of it is in memory. */
+/** Connects the parts of a node's history. */
 export class NodeHistory {
   readonly changes: History;
-  readonly pastReads: PastReads | undefined;
+  readonly pastReads: PastReads;
   readonly #ports: Ports;
-  readonly #stored: StoredHistory | undefined;
-  readonly #fetcher: HistoryFetcher | undefined;
+  readonly #stored: StoredHistory;
+  readonly #fetcher: HistoryFetcher;
 
   constructor(limits: ServerLimits, ports: Ports, { wake, peers }: HistoryHandlers) {
-    const store = ports.storage.history;
-    const stored = store && new StoredHistory(store, limits, ports);
+    const stored = new StoredHistory(ports.storage.history, limits, ports);
     this.changes = new History(limits, stored, wake);
-    this.pastReads = stored && new PastReads(this.changes, stored, limits, ports.timers, wake);
+    this.pastReads = new PastReads(this.changes, stored, limits, ports.timers, wake);
     this.#ports = ports;
     this.#stored = stored;
-    this.#fetcher = stored && new HistoryFetcher(stored, ports, peers);
+    this.#fetcher = new HistoryFetcher(stored, ports, peers);
   }
 
   /** Starts to copy missing history if that is due. Called in each loop iteration. */
   observe(): void {
-    this.#fetcher?.observe();
+    this.#fetcher.observe();
   }
 
   /** Calls `done` once the changes so far are durable, or cannot be written. */
   flush(done: () => void): void {
-    if (this.#stored === undefined) done();
-    else this.#stored.flush(done);
+    this.#stored.flush(done);
   }
 
   /** Answers a peer's request for history. Returns false if it asks for a snapshot. */
   serve(request: SnapshotRequest, stream: SnapshotStream): boolean {
-    if (this.#stored === undefined || !isHistoryRequest(request)) return false;
+    if (!isHistoryRequest(request)) return false;
     serveHistory(this.#stored, this.#ports, request, stream);
     return true;
   }
 
   stop(): void {
-    this.#fetcher?.stop();
-    this.pastReads?.stop();
-    this.#stored?.stop();
+    this.#fetcher.stop();
+    this.pastReads.stop();
+    this.#stored.stop();
   }
 }

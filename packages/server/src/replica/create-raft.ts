@@ -5,7 +5,7 @@ import {
   DEFAULT_OPTIONS,
   type LoadedState,
   type LogStart,
-  Raft,
+  type Raft,
   type RaftOptions,
 } from '@raftd/raft';
 import type { ServerLimits, ServerOptions } from '../options.js';
@@ -30,7 +30,7 @@ export function createRaft(options: ServerOptions, ports: Ports, identity: Clust
     configuration: foundingConfiguration(options, identity),
   };
   const nowMs = ports.clock.monotonicMs();
-  return ports.createRaft?.(raftOptions, loaded, nowMs) ?? new Raft(raftOptions, loaded, nowMs);
+  return ports.createRaft(raftOptions, loaded, nowMs);
 }
 
 /**

@@ -312,9 +312,7 @@ export class Replica implements ReadSource {
     this.#handlers.beforePump();
     this.#pump();
     if (this.#stopped) return;
-    if (this.#ports.storage.read !== undefined) {
-      this.#raft.unload(LOADED_TAIL * this.#raft.state.options.limits.logTailBytesMax);
-    }
+    this.#raft.unload(LOADED_TAIL * this.#raft.state.options.limits.logTailBytesMax);
     this.#handlers.afterPump(nowMs);
     if (!this.#stopped) this.#armTimer(nowMs);
   }
@@ -364,9 +362,7 @@ export class Replica implements ReadSource {
   }
 
   #load(load: LogLoad): void {
-    const { storage } = this.#ports;
-    if (storage.read === undefined) throw new Error('the storage cannot read unloaded entries');
-    storage.read(load, (cause, entries) => {
+    this.#ports.storage.read(load, (cause, entries) => {
       if (this.#stopped) return;
       if (cause !== undefined) {
         this.fail(new NodeFault('STORAGE_FAILED', `the log read failed: ${cause.message}`, cause));

@@ -88,7 +88,7 @@ export class Relay {
     if (!connection.open) return;
     const isClientSlow = connection.bufferedBytes() > BUFFERED_BYTES_MAX;
     const isTargetSlow = this.#upstream.bufferedBytes() > BUFFERED_BYTES_MAX;
-    this.#upstream.setPaused?.(isClientSlow);
+    this.#upstream.setPaused(isClientSlow);
     connection.setPaused(isTargetSlow);
     if (!isClientSlow && !isTargetSlow) return;
     this.#cancelDrainCheck ??= timers.after(DRAIN_CHECK_MS, () => {

@@ -49,7 +49,7 @@ const SLOW_TICKS_MAX = 100;
 export class ReplyQueue {
   readonly #source: Pick<AccessControl, 'query' | 'mayQuery'>;
   readonly #limits: ServerLimits;
-  readonly #pastReads: PastReads | undefined;
+  readonly #pastReads: PastReads;
   /** Queries that wait for history from disk. */
   readonly #scanning = new Set<PendingQuery>();
   /** The total request size of all pending queries, including those that wait for a quorum. */
@@ -67,7 +67,7 @@ export class ReplyQueue {
   constructor(
     source: Pick<AccessControl, 'query' | 'mayQuery'>,
     limits: ServerLimits,
-    pastReads?: PastReads,
+    pastReads: PastReads,
   ) {
     this.#pastReads = pastReads;
     this.#source = source;
@@ -100,7 +100,7 @@ export class ReplyQueue {
    */
   build({ connection, query }: PendingQuery): ReplyBody | undefined {
     if (this.#bytesLeft <= 0 || !connection.isReading) return undefined;
-    if (this.#pastReads?.needs(query) === true) return undefined;
+    if (this.#pastReads.needs(query)) return undefined;
     const body = this.#answer(connection, query);
     this.#bytesLeft -= replyBytes(body);
     return body;
@@ -192,7 +192,7 @@ export class ReplyQueue {
   #startScan(pending: PendingQuery): boolean {
     const { connection, query } = pending;
     const pastReads = this.#pastReads;
-    if (pastReads?.needs(query) !== true || !this.#source.mayQuery(connection, query)) return false;
+    if (!pastReads.needs(query) || !this.#source.mayQuery(connection, query)) return false;
     this.#scanning.add(pending);
     pastReads.add({
       query,

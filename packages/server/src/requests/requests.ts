@@ -205,12 +205,12 @@ export class Requests {
     const principal = this.#parts.machine.auth && connection.principal;
     // A command that will be denied adds at most a session, and is charged as that. Otherwise the
     // quota error would tell a user without permission which keys exist.
-    const isDenied = this.#parts.machine.commandRefusal?.(command, principal) !== undefined;
+    const isDenied = this.#parts.machine.commandRefusal(command, principal) !== undefined;
     const charged = isDenied ? SESSION_ONLY : command;
-    const growth = this.#parts.machine.growthOf?.(stamp, charged);
+    const growth = this.#parts.machine.growthOf(stamp, charged);
     const overQuota =
       (principal && backlog.refusal(principal.user, headroomOf(request))) ??
-      (growth && quota.refusal(connection, charged, growth));
+      quota.refusal(connection, charged, growth);
     if (overQuota !== undefined) {
       connection.replyError(requestId, overQuota);
       return;
@@ -220,7 +220,7 @@ export class Requests {
     const proposed = replica.propose(payload, 'command', nowMs, { urgent: isUrgent(command) });
     if (proposed.type === 'accepted') {
       proposals.add(proposed.index, proposed.term, stamp, connection, requestId, nowMs);
-      if (growth !== undefined) quota.proposed(connection, charged, growth, proposed.index);
+      quota.proposed(connection, charged, growth, proposed.index);
       if (principal !== undefined) backlog.add(principal.user, proposed.index, payload.length);
       leadership.onProposed(nowMs);
     } else if (proposed.code === 'TRANSFERRING') {
@@ -259,9 +259,9 @@ export class Requests {
       connection.replyError(requestId, CATCHING_UP);
       return;
     }
-    // If permissions are checked, reject the watch until this node has replayed its log, because
-    // the permissions that it knows until then may be outdated.
-    if (this.#parts.machine.queryRefusal !== undefined && !this.#parts.hasState()) {
+    // Reject the watch until this node has replayed its log, because the permissions that it knows
+    // until then may be outdated.
+    if (!this.#parts.hasState()) {
       connection.replyError(requestId, CATCHING_UP);
       return;
     }

@@ -56,8 +56,8 @@ export class StateQuota {
     return this.#smallest?.bytes;
   }
 
-  get usedBytes(): number | undefined {
-    return this.#machine.memoryUse?.().total;
+  get usedBytes(): number {
+    return this.#machine.memoryUse().total;
   }
 
   /** Finds the lowest quota of any voter, and warns if it is nearly full. Called on every tick. */
@@ -68,7 +68,7 @@ export class StateQuota {
       if (bytes !== undefined && bytes <= (this.bytes ?? bytes)) this.#smallest = { id, bytes };
     }
     const { bytes: quotaBytes, usedBytes } = this;
-    if (quotaBytes === undefined || usedBytes === undefined) return;
+    if (quotaBytes === undefined) return;
     if (usedBytes < quotaBytes * WARN_RESET_SHARE) this.#hasWarned = false;
     if (this.#hasWarned || usedBytes < quotaBytes * WARN_ABOVE_SHARE) return;
     this.#hasWarned = true;
@@ -79,8 +79,8 @@ export class StateQuota {
   }
 
   refusal(connection: Connection, command: ClientCommand, growth: Growth): ErrorBody | undefined {
-    const use = growth.bytes > 0 ? this.#machine.memoryUse?.() : undefined;
-    if (use === undefined || this.#smallest === undefined) return undefined;
+    if (growth.bytes === 0 || this.#smallest === undefined) return undefined;
+    const use = this.#machine.memoryUse();
     const { id, bytes: limit } = this.#smallest;
     const used = use.total + this.#pendingBytes;
     if (used + growth.bytes <= limit) return undefined;
@@ -100,7 +100,7 @@ export class StateQuota {
     if (growth.bytes === 0 || this.bytes === undefined) return;
     this.#pending.set(index, growth.bytes);
     this.#pendingBytes += growth.bytes;
-    if (command.type === 'lease-grant' && (this.usedBytes ?? 0) + this.#pendingBytes > this.bytes) {
+    if (command.type === 'lease-grant' && this.usedBytes + this.#pendingBytes > this.bytes) {
       const leases = this.#idleLeases.get(connection) ?? new Map<LeaseId, number>();
       this.#idleLeases.set(connection, leases.set(command.lease, index));
     }

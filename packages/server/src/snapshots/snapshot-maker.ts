@@ -152,8 +152,7 @@ export class SnapshotMaker {
       else this.#timers.defer(() => this.#writeNext(pending));
     };
     pending.writtenBytes += part.length;
-    if (pending.writer.writeAll === undefined) pending.writer.write(part, done);
-    else pending.writer.writeAll([part, ...this.#overdueParts(pending)], done);
+    pending.writer.writeAll([part, ...this.#overdueParts(pending)], done);
   }
 
   /** Takes as many further parts as the growth of the log calls for. */

@@ -25,7 +25,7 @@ export interface SnapshotWriter {
   readonly checksum: number;
   write(part: Uint8Array, done: (error: Error | undefined) => void): void;
   /** Appends several parts in one write. */
-  writeAll?(parts: readonly Uint8Array[], done: (error: Error | undefined) => void): void;
+  writeAll(parts: readonly Uint8Array[], done: (error: Error | undefined) => void): void;
   /** Makes the snapshot durable, so that the log can be compacted. */
   finish(done: (error: Error | undefined) => void): void;
   abort(): void;

@@ -90,9 +90,15 @@ class MemoryWriter implements SnapshotWriter {
   }
 
   write(part: Uint8Array, done: Done): void {
+    this.writeAll([part], done);
+  }
+
+  writeAll(parts: readonly Uint8Array[], done: Done): void {
     this.#call(done, () => {
-      this.#file.parts.push(part.slice());
-      this.#file.checksum = crc32(part, this.#file.checksum);
+      for (const part of parts) {
+        this.#file.parts.push(part.slice());
+        this.#file.checksum = crc32(part, this.#file.checksum);
+      }
     });
   }
 

@@ -38,7 +38,7 @@ export interface SnapshotWriter {
   /** Appends a part. Its bytes must not change before `done` is called. */
   write(part: Uint8Array, done: (error: StorageError | undefined) => void): void;
   /** Appends several parts in one write. */
-  writeAll?(parts: readonly Uint8Array[], done: (error: StorageError | undefined) => void): void;
+  writeAll(parts: readonly Uint8Array[], done: (error: StorageError | undefined) => void): void;
   /** Makes the snapshot durable, so that a log write may refer to it. */
   finish(done: (error: StorageError | undefined) => void): void;
   /** Discards an unfinished snapshot. A pending call still completes. */

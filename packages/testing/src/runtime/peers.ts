@@ -1,4 +1,10 @@
-import type { ErrorBody, MemberAddress, PeerHello, PeerReport } from '@raftd/protocol';
+import {
+  errorBody,
+  type ErrorBody,
+  type MemberAddress,
+  type PeerHello,
+  type PeerReport,
+} from '@raftd/protocol';
 import type { Message, NodeId } from '@raftd/raft';
 import type { PeerHandlers, PeerTransport } from '@raftd/server';
 import type { Network } from './network.js';
@@ -80,6 +86,14 @@ export class VirtualPeers implements PeerTransport {
       this.#deliver(to, (handlers) => handlers.onReport(this.self.id, report));
     }
   }
+
+  /** Fails, so that a partition between a client and a node cannot be bypassed. */
+  readonly dialClient: PeerTransport['dialClient'] = ({ id }, _hello, handlers) => {
+    const error = errorBody('UNAVAILABLE', `cannot relay to ${id} in a test cluster`, { id });
+    this.process.defer(() => handlers.onClose(error));
+    const ignore = (): void => undefined;
+    return { send: ignore, bufferedBytes: () => 0, setPaused: ignore, close: ignore };
+  };
 
   /** Sends to a peer, or drops the message if the link is down, as the real transport does. */
   #deliver(to: NodeId, handle: (handlers: PeerHandlers) => void): void {

@@ -1,11 +1,12 @@
 import { type ClientCall, type HistoryProbe, reporter, type StormChecker } from './checker.js';
 import type { StormEvent, StormObserver } from '../../harnesses/storm/events.js';
 import { hasUnboundedClocks, type StormProfile } from '../../harnesses/storm/plan.js';
+import { accessKept } from './access.js';
 import { AnswersAsApplied, errorsDocumented, ExactlyOnce } from './replies.js';
 import { appliedRight } from './key-commands.js';
 import { CanonicalLog, type HistoryContext } from './canonical-log.js';
 import { clusterTimeAdvances, clusterTimeTrue } from './cluster-time.js';
-import { grantsLive, leaseFrees, leasesKept } from './leases.js';
+import { grantsLive, leaseFrees, leasesApart, leasesKept } from './leases.js';
 import { GuardedWrites, resourceGuard } from './fencing.js';
 import { HeldInTrueTime, StopBudget, winsGranted } from './holders.js';
 import {
@@ -40,6 +41,8 @@ export function historyCheckers(
     new ExactlyOnce(context),
     tokensIncrease(context),
     clusterTimeTrue(context),
+    accessKept(context),
+    leasesApart(context),
     leasesKept(context),
     leaseFrees(context),
     oneHolder(context),

@@ -4,6 +4,7 @@ import {
   type ChangeEvent,
   type CommandResult,
   type Compare,
+  type EtcdTxn,
   type KeyRecord,
   type LeaseId,
   type LoggedCommand,
@@ -33,6 +34,25 @@ interface KeyEffects {
 export function isKeyCommand(command: Command): command is KeyCommand {
   const { type } = command;
   return type === 'put' || type === 'delete' || type === 'delete-range' || type === 'txn';
+}
+
+/** Translates the etcd transactions of the workload, which compare versions, get and put. */
+export function asNative({ compares, success }: EtcdTxn): KeyCommand {
+  return {
+    type: 'txn',
+    compares: compares.map(({ start: key, operator, operand }) => ({
+      target: 'version',
+      key,
+      operator,
+      operand: Number(operand),
+    })),
+    success: success.flatMap((step): Operation[] => {
+      if (step.type === 'range') return [{ type: 'get', key: step.start }];
+      return step.type === 'put' && step.value ? [{ ...step, value: step.value }] : [];
+    }),
+    failure: [],
+    guards: [],
+  };
 }
 
 /**
@@ -187,6 +207,8 @@ function keyRefusal(
   command: KeyCommand,
   settings: Settings,
 ): RefusalCode | undefined {
+  const isReplaced = command.instances?.some(({ lease }) => !tables.leases.meantBy(command, lease));
+  if (isReplaced === true) return 'LEASE_NOT_FOUND';
   if (command.type === 'put') return putRefusal(tables, command, settings, 0);
   if (command.type !== 'txn') return undefined;
   const steps = isEveryTrue(tables.keys, command.compares) ? command.success : command.failure;
@@ -268,12 +290,24 @@ export function appliedRight({ log, broken }: HistoryContext): StormChecker {
     wrong(entry, `${told}; expected ${describeResult(due.result)}`);
   };
 
+  /** The checkers of reads and replies cover the result. */
+  const checkEtcd = (entry: CanonicalEntry, txn: EtcdTxn): void => {
+    const { events } = keyEffects(log.keys, asNative(txn), Number.POSITIVE_INFINITY);
+    const due = entry.result.type === 'refused' ? [] : events;
+    if (isSameContent(entry.events, due)) return;
+    wrong(
+      entry,
+      `had the effect: ${describeEvents(entry.events)}; expected: ${describeEvents(due)}`,
+    );
+  };
+
   return {
     ids: ['I15'],
     onEntry: (entry) => {
       const { logged, isRepeat, result, events } = entry;
       if (logged === undefined || isRepeat || wasRejected(result)) return;
       if (isKeyCommand(logged.command)) return check(entry, logged.command);
+      if (logged.command.type === 'etcd-txn') return checkEtcd(entry, logged.command.txn);
       const stray = events.find(isWrite);
       if (stray !== undefined)
         wrong(entry, `is not a write, but had the effect: ${describeEvents([stray])}`);

@@ -269,6 +269,8 @@ function isOfNoModel(call: Call): boolean {
     case 'resume':
     case 'checkpoint':
     case 'look':
+    case 'past-range':
+    case 'rely-on-lease':
     case 'other':
       return true;
     case 'get':

@@ -1,8 +1,17 @@
 import type { CanonicalEntry } from './checker.js';
-import type { CampaignId, LeaseId, LoggedCommand, SessionId } from '@raftd/protocol';
+import type {
+  CampaignId,
+  CarriedLease,
+  ClientCommand,
+  LeaseId,
+  LoggedCommand,
+  SessionId,
+} from '@raftd/protocol';
 
 export interface LeaseState {
   readonly id: LeaseId;
+  /** Set if the client that chose the id named one. */
+  readonly instance: string | undefined;
   readonly ttlMs: number;
   readonly graceMs: number | undefined;
   /** Only this session can end the lease immediately. */
@@ -41,10 +50,7 @@ export interface ExpectedRenewal {
   readonly isApplied: boolean;
 }
 
-interface NamedLease {
-  readonly lease: LeaseId;
-  readonly renewals: number;
-}
+type Grant = Extract<ClientCommand, { readonly type: 'lease-grant' | 'acquire' }>;
 
 /** The expected lease state, derived from the log and compared with the state machine's results. */
 export class LeaseTable {
@@ -64,6 +70,13 @@ export class LeaseTable {
 
   get(id: LeaseId): LeaseState | undefined {
     return this.#live.get(id);
+  }
+
+  /** The lease with this id, unless the command means an earlier one. */
+  meantBy({ instances }: Pick<ClientCommand, 'instances'>, id: LeaseId): LeaseState | undefined {
+    const lease = this.#live.get(id);
+    const named = instances?.find((one) => one.lease === id);
+    return named === undefined || named.instance === lease?.instance ? lease : undefined;
   }
 
   ended(id: LeaseId): EndedLease | undefined {
@@ -104,7 +117,7 @@ export class LeaseTable {
       case 'lease-renew':
         if (entry.result.type !== 'lease-renew') return;
         this.renewedNow = command.renewals.map(({ lease, attempt }) =>
-          this.#renew(entry, lease, attempt),
+          this.#renew(entry, this.meantBy(command, lease), { id: lease, attempt }),
         );
         return;
       case 'lease-revoke':
@@ -125,15 +138,12 @@ export class LeaseTable {
 
   #grant(
     entry: CanonicalEntry,
-    {
-      lease: id,
-      ttlMs,
-      graceMs,
-    }: Pick<LeaseState, 'ttlMs'> & { lease: LeaseId; graceMs?: number | undefined },
+    { lease: id, ttlMs, graceMs, instances }: Grant,
     owner: SessionId,
   ): void {
     this.#live.set(id, {
       id,
+      instance: instances?.[0]?.instance,
       ttlMs,
       graceMs,
       owner,
@@ -148,8 +158,11 @@ export class LeaseTable {
   }
 
   /** An overdue lease can be renewed until an entry expires it. */
-  #renew(entry: CanonicalEntry, id: LeaseId, attempt: number): ExpectedRenewal {
-    const lease = this.#live.get(id);
+  #renew(
+    entry: CanonicalEntry,
+    lease: LeaseState | undefined,
+    { id, attempt }: Pick<ExpectedRenewal, 'id' | 'attempt'>,
+  ): ExpectedRenewal {
     if (lease === undefined) return { id, attempt, isAlive: false, isApplied: false };
     const isApplied = !lease.isEnding && attempt > lease.attempt;
     if (isApplied) {
@@ -162,10 +175,11 @@ export class LeaseTable {
     return { id, attempt, isAlive: true, isApplied };
   }
 
-  /** Skips leases that were renewed after their connection closed. */
-  #shorten({ clusterTimeMs }: CanonicalEntry, named: readonly NamedLease[]): void {
-    for (const { lease: id, renewals } of named) {
+  /** Skips leases that were renewed or created after the connection closed. */
+  #shorten({ clusterTimeMs }: CanonicalEntry, named: readonly CarriedLease[]): void {
+    for (const { lease: id, renewals, instance } of named) {
       const lease = this.#live.get(id);
+      if (lease?.instance !== undefined && lease.instance !== instance) continue;
       if (lease?.graceMs === undefined || lease.renewals !== renewals) continue;
       lease.expiresAtMs = Math.min(lease.expiresAtMs, clusterTimeMs + lease.graceMs);
     }
@@ -182,7 +196,7 @@ export class LeaseTable {
    * Expires overdue leases that were not renewed since the proposal (K-001), up to the limit per
    * entry.
    */
-  #expire(entry: CanonicalEntry, named: readonly NamedLease[]): void {
+  #expire(entry: CanonicalEntry, named: readonly CarriedLease[]): void {
     const due: LeaseState[] = [];
     let total = 0;
     for (const { lease: id, renewals } of named) {

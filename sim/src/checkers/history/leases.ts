@@ -1,4 +1,5 @@
 import type { ByteString, ChangeEvent, LeaseId } from '@raftd/protocol';
+import { hasUnboundedClocks } from '../../harnesses/storm/plan.js';
 import { CLOCK_RATE_BOUND } from '../../kernel/clock.js';
 import type { HistoryContext } from './canonical-log.js';
 import { at, type CanonicalEntry, nameEntry, type StormChecker } from './checker.js';
@@ -124,6 +125,39 @@ function checkNamed({ log, broken }: HistoryContext, entry: CanonicalEntry, told
 
 function endedWhen({ reason, index, endedAtMs }: EndedLease): string {
   return `that was ${reason} by entry ${index} (${at(endedAtMs)})`;
+}
+
+/**
+ * L14: a command for an ended lease does not affect a later one with its id, and the holder of the
+ * ended lease stops relying on it within a TTL.
+ */
+export function leasesApart({ log, probe, profile, broken }: HistoryContext): StormChecker {
+  /** When each lease ended, by its id and TTL. */
+  const endedAtMs = new Map<string, number>();
+  return {
+    ids: ['L14'],
+    onEntry: (entry) => {
+      const { logged, result, isRepeat } = entry;
+      if (logged?.stamp === undefined || isRepeat || result.type === 'refused') return;
+      const { command } = logged;
+      if (command.type === 'lease-grant' || command.type === 'lease-renew') return;
+      for (const { lease } of command.instances ?? []) {
+        if (log.leases.meantBy(command, lease) === log.leases.get(lease)) continue;
+        broken('L14', `${nameEntry(entry)} applied ${command.type} to a later lease ${lease}`);
+      }
+    },
+    onSettled: () => {
+      for (const { lease, endedAtMs: atMs } of log.leases.endedNow)
+        endedAtMs.set(`${lease.id}/${lease.ttlMs}`, atMs);
+    },
+    onCalled: ({ client, call }) => {
+      if (call.type !== 'rely-on-lease' || hasUnboundedClocks(profile)) return;
+      const atMs = endedAtMs.get(`${call.lease}/${call.ttlMs}`);
+      if (atMs === undefined || probe.trueMs <= atMs + call.ttlMs) return;
+      const ended = `more than its TTL of ${call.ttlMs} ms after it ended (${at(atMs)})`;
+      broken('L14', `${client} holds lease ${call.lease} at ${at(probe.trueMs)}, ${ended}`);
+    },
+  };
 }
 
 interface Since {

@@ -26,7 +26,7 @@ import { isSameContent } from './same-content.js';
 
 /**
  * I12: a read reflects everything applied before it began. Every read, even a stale one, returns
- * records that were written. A range returns one complete revision.
+ * records that were written. A range returns one complete revision, even a past one.
  */
 export class ReadsFresh implements StormChecker {
   readonly ids = ['I12'] as const;
@@ -45,6 +45,9 @@ export class ReadsFresh implements StormChecker {
       this.#checkGet({ ...asked, floorRevision }, utf8ByteString(call.key), answer.record);
     } else if (call.type === 'range' && answer.type === 'page') {
       this.#checkPage(asked, utf8ByteString(call.start), utf8ByteString(call.end), answer);
+    } else if (call.type === 'past-range' && answer.type === 'page') {
+      const [start, end] = [utf8ByteString(call.start), utf8ByteString(call.end)];
+      this.#checkPage({ ...asked, floorRevision: 0 }, start, end, answer);
     } else if (call.type === 'transact' && answer.type === 'transacted') {
       this.#checkTransacted(asked, call, answer);
     }

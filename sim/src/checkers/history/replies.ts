@@ -363,6 +363,13 @@ const MAYBE: ReadonlySet<ErrorCode> = new Set(['CLIENT_CLOSED', 'LEADERSHIP_LOST
 /** The workload sends only valid requests, but a watch may fall behind the event window. */
 const INVALID_ALLOWED: ReadonlySet<ErrorCode> = new Set(['COMPACTED']);
 
+/** By call: the revision is compacted, the id is taken, or the permission is already revoked. */
+const EXPECTED: Readonly<Partial<Record<string, ErrorCode>>> = {
+  'past-range': 'INVALID_ARGUMENT',
+  'named-lease': 'LEASE_EXISTS',
+  'auth-change': 'INVALID_ARGUMENT',
+};
+
 /** With tight limits, a transaction may be too large for one entry. */
 const TOO_MUCH = 'LIMIT_EXCEEDED';
 
@@ -375,8 +382,13 @@ const ABORTED = 'ABORTED';
 /** C20: every failed call has a documented error code and a class allowed for that code. */
 export function errorsDocumented({ broken, profile }: HistoryContext): StormChecker {
   const hasSmallEntries = profile.tight?.settings.keysPerEntryMax !== undefined;
-  const isWrong = (code: ErrorCode): boolean =>
-    !INVALID_ALLOWED.has(code) && !(code === TOO_MUCH && hasSmallEntries);
+  const expected = new Map<number, ErrorCode | undefined>();
+  let hasUsers = false;
+  const isWrong = (code: ErrorCode, operation: number): boolean =>
+    !INVALID_ALLOWED.has(code) &&
+    code !== expected.get(operation) &&
+    !(code === TOO_MUCH && hasSmallEntries) &&
+    !(code === 'PERMISSION_DENIED' && hasUsers);
 
   const onFailed = ({ client, operation }: OperationReturned, failed: Failed): void => {
     const { code } = failed;
@@ -385,7 +397,7 @@ export function errorsDocumented({ broken, profile }: HistoryContext): StormChec
     if (!isErrorCode(code)) broken('C20', `${what}, which is not a documented error code`);
     else if (NEVER_TOLD.has(code))
       broken('C20', `${what}: the client was still waiting for its first response`);
-    else if (failed.class === 'invalid' && isWrong(code)) {
+    else if (failed.class === 'invalid' && isWrong(code, operation)) {
       broken('C20', `${what}: the workload sends no invalid requests`);
     } else if (!isAllowed(code, failed.class)) {
       broken('C20', `${what}; the documented class is ${ERRORS[code].class}`);
@@ -394,8 +406,13 @@ export function errorsDocumented({ broken, profile }: HistoryContext): StormChec
 
   return {
     ids: ['C20'],
-    wants: ['operation-returned'],
+    wants: ['operation-invoked', 'operation-returned'],
     observe: (event) => {
+      if (event.type === 'operation-invoked') {
+        const { call, operation } = event;
+        expected.set(operation, EXPECTED[call.type === 'other' ? call.name : call.type]);
+        hasUsers ||= call.type === 'other' && call.name === 'auth-change';
+      }
       if (event.type !== 'operation-returned' || event.outcome.type !== 'failed') return;
       onFailed(event, event.outcome);
     },

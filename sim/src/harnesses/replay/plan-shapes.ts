@@ -51,6 +51,18 @@ const OPERATIONS: Readonly<Record<ClientOperation['type'], Fields>> = {
   delete: { key: position },
   'compare-and-put': { key: position },
   transact: { reads: positions, writes: positions },
+  'etcd-transact': { reads: positions, writes: positions },
+  'read-past': { back: position },
+  'hold-named': {
+    lease: position,
+    ttlMs: delay,
+    graceMs: delay.nullish(),
+    holdMs: delay,
+    takesOver: truth,
+  },
+  fill: { holdMs: delay },
+  'enable-users': { clientCount: position },
+  deny: { access: word('read', 'write'), forMs: delay },
   range: {},
   'delete-range': { from: position, to: position },
   'put-leased': {
@@ -197,6 +209,7 @@ const profile = record({
     settings: limitsLike(DEFAULT_SETTINGS),
     core: limitsLike(DEFAULT_LIMITS),
   }).nullish(),
+  quotaBytes: bytes.nullish(),
 });
 
 const liveness = record({

@@ -4,6 +4,7 @@ import { ProcessClock } from '../../kernel/clock.js';
 import type { EventQueue } from '../../kernel/event-queue.js';
 import { SimProcess } from '../../kernel/process.js';
 import { RandomStream } from '../../kernel/random.js';
+import { ADMINISTRATOR } from '../workload/names.js';
 import type { StormEvent } from './events.js';
 import type { Listeners } from './net/connection-ends.js';
 import { Duplex } from './net/duplex.js';
@@ -165,8 +166,10 @@ export class Administrators {
     const known = this.#desks.get(client);
     if (known !== undefined) return known;
     const { plan, eventQueue, addresses } = this.#around;
+    // A node sends its own request to join.
+    const certificate = client === this.#process.name ? { user: ADMINISTRATOR } : { node: client };
     const cableTo = (address: string): Duplex =>
-      new Duplex({ client, address, plan, eventQueue, listeners: this.#around });
+      new Duplex({ client, certificate, address, plan, eventQueue, listeners: this.#around });
     const cables = new Map(addresses.map((address) => [address, cableTo(address)]));
     const desk: Desk = { cables, draws: new RandomStream(plan.seed, `desk/${client}`) };
     this.#desks.set(client, desk);

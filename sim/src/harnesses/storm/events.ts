@@ -120,6 +120,14 @@ export type Call =
       readonly writes: readonly { readonly key: string; readonly value: string }[];
     }
   | { readonly type: 'range'; readonly start: string; readonly end: string }
+  | {
+      readonly type: 'past-range';
+      readonly start: string;
+      readonly end: string;
+      readonly revision: number;
+    }
+  /** The holder of a lease with a chosen id sees that it is `held`. The TTL identifies the lease. */
+  | { readonly type: 'rely-on-lease'; readonly lease: string; readonly ttlMs: number }
   | { readonly type: 'delete-range'; readonly start: string; readonly end: string }
   /** An arbitrary transaction, which may use any comparison and any step. */
   | {

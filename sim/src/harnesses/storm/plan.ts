@@ -122,6 +122,8 @@ export interface StormProfile {
   readonly snapshots?: SnapshotProfile;
   /** Limits below the production values, to cause rejections. */
   readonly tight?: TightLimits;
+  /** The state quota of every node. Default: none. */
+  readonly quotaBytes?: number;
 }
 
 /** Snapshot sizes in bytes, small enough for a storm's short log. */
@@ -289,6 +291,32 @@ export type ClientOperation =
       readonly reads: readonly number[];
       readonly writes: readonly number[];
     }
+  /** Like `transact`, but with the command of the etcd API. It compares the first key's version. */
+  | {
+      readonly type: 'etcd-transact';
+      readonly reads: readonly number[];
+      readonly writes: readonly number[];
+    }
+  /** Reads each key at the revision `back` before the current one, while it writes other keys. */
+  | { readonly type: 'read-past'; readonly back: number }
+  /**
+   * Holds a lease with a chosen id and a key, and then revokes it. With `takesOver`, it first revokes
+   * any lease with that id. The checkers recognize the lease by its TTL, which must be unique.
+   */
+  | {
+      readonly type: 'hold-named';
+      readonly lease: number;
+      readonly ttlMs: number;
+      readonly graceMs?: number | undefined;
+      readonly holdMs: number;
+      readonly takesOver: boolean;
+    }
+  /** Writes large leased keys until the cluster refuses one, and deletes them after `holdMs`. */
+  | { readonly type: 'fill'; readonly holdMs: number }
+  /** Makes this client an administrator and the others workers, and turns authentication on. */
+  | { readonly type: 'enable-users'; readonly clientCount: number }
+  /** Takes an access to the plain keys away from the workers for `forMs`. */
+  | { readonly type: 'deny'; readonly access: 'read' | 'write'; readonly forMs: number }
   | { readonly type: 'range' }
   | { readonly type: 'delete-range'; readonly from: number; readonly to: number }
   /** Puts a key under a new lease, which is later revoked or left to expire. */

@@ -12,6 +12,7 @@ import { perform } from './perform.js';
 import { coreLimitsOf, type StormPlan, type StormProfile } from './plan.js';
 import { Recorder, type StormResult } from './recorder.js';
 import { ClientSometimes, ElectionSometimes } from './sometimes/client-sometimes.js';
+import { FeatureSometimes } from './sometimes/feature-sometimes.js';
 import { CoreSometimes, MemberSometimes, SnapshotSometimes } from './sometimes/raft-sometimes.js';
 import { SometimesTally } from './sometimes/sometimes.js';
 
@@ -81,6 +82,7 @@ class Storm {
     recorder.attach(new CoreSometimes(cluster, this.#tally));
     recorder.attach(new ClientSometimes(cluster, this.#tally));
     recorder.attach(new ElectionSometimes(this.#tally));
+    recorder.attach(new FeatureSometimes(cluster, this.#tally, plan.profile));
     recorder.attach(new MemberSometimes(cluster, this.#tally));
     recorder.attach(new SnapshotSometimes(this.#tally));
     this.#clientPool = new ClientPool({

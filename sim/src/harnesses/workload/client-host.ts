@@ -99,7 +99,14 @@ export class ClientHost {
     });
     this.process = new SimProcess(name, eventQueue, clock, () => dependencies.touched());
     const cableTo = (address: string): Duplex =>
-      new Duplex({ client: name, address, plan, eventQueue, listeners: dependencies });
+      new Duplex({
+        client: name,
+        certificate: { user: name },
+        address,
+        plan,
+        eventQueue,
+        listeners: dependencies,
+      });
     this.#cables = new Map(addresses.map((address) => [address, cableTo(address)]));
     const reader = this.#reader();
     const onCompacted = (): void => {

@@ -13,6 +13,14 @@ export function oddKeyName(key: number): string {
   return `x${key}`;
 }
 
+/** A chosen lease id, which is also the name of the lease's key. */
+export function namedLease(lease: number): string {
+  return `named${lease}`;
+}
+
+/** Each client's certificate has the client's name. The operators use that of the first client. */
+export const ADMINISTRATOR = 'c1';
+
 export function electionName(election: number): string {
   return `e${election}`;
 }

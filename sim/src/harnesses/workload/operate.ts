@@ -1,5 +1,13 @@
 import type { ClientOperation } from '../storm/plan.js';
 import { acquire, lead, runElection } from './operations/leadership.js';
+import {
+  deny,
+  enableUsers,
+  etcdTransact,
+  fill,
+  holdNamed,
+  readPast,
+} from './operations/features.js';
 import { endGrant, fenceAdvance, intervene, resumeElection } from './operations/interventions.js';
 import { observe, watch } from './operations/subscriptions.js';
 import { putLeased, unbind } from './operations/leased-keys.js';
@@ -23,6 +31,18 @@ export function operate(worker: Worker, operation: ClientOperation): Promise<unk
       return compareAndPut(worker, operation);
     case 'transact':
       return transact(worker, operation);
+    case 'etcd-transact':
+      return etcdTransact(worker, operation);
+    case 'read-past':
+      return readPast(worker, operation);
+    case 'hold-named':
+      return holdNamed(worker, operation);
+    case 'fill':
+      return fill(worker, operation);
+    case 'enable-users':
+      return enableUsers(worker, operation);
+    case 'deny':
+      return deny(worker, operation);
     case 'range':
       return range(worker);
     case 'delete-range':

@@ -203,4 +203,20 @@ export const CLIENT_BUGS: readonly Mutant[] = [
       faults: ['client-cut', 'delay'],
     },
   ),
+  mutant('P405', 'a', 'applies a command for an ended lease to a later one with its id', {
+    file: 'packages/coordinator/src/leases/instances.ts',
+    anchor: 'lease !== undefined && lease.instance !== meant.instance;',
+    replacement: 'false;',
+    caughtBy: ['L8', 'L14'],
+    quickSeed: 8,
+    world: { features: true },
+  }),
+  mutant('P406', 'a', 'renews a lease with a chosen id by that id alone', {
+    file: 'packages/client/src/leases/grant-lease.ts',
+    anchor: 'granted(core, options, core.ports.randomId());',
+    replacement: 'granted(core, options);',
+    caughtBy: ['L14'],
+    quickSeed: 8,
+    world: { features: true },
+  }),
 ];

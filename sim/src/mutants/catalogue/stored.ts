@@ -26,4 +26,12 @@ export const STORED_BUGS: readonly Mutant[] = [
     caughtBy: ['L9'],
     directed: { storm: 'short-event-window' },
   }),
+  mutant('P404', 'b', 'answers a past read with the scan of other keys', {
+    file: 'packages/server/src/history/past-reads.ts',
+    anchor: 'asked.every(isCovered)',
+    replacement: 'ranges.every(isCovered)',
+    caughtBy: ['I12'],
+    quickSeed: 148,
+    world: { features: true },
+  }),
 ];

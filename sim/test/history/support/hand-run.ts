@@ -27,7 +27,7 @@ import type {
   MachineApplied,
   StormEvent,
 } from '../../../src/harnesses/storm/events.js';
-import { leasesGone } from '../../../src/harnesses/storm/node/observed-machine.js';
+import { leasesGone } from '../../../src/harnesses/storm/node/machine-observer.js';
 import type { StormProfile } from '../../../src/harnesses/storm/plan.js';
 import { calmProfile } from '../../../src/harnesses/directed/storms.js';
 

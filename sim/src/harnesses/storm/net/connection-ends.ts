@@ -12,6 +12,7 @@ import {
   encodeServerFrame,
   errorBody,
   type ErrorBody,
+  type Remote,
   type Reply,
   type ServerToClientFrame,
 } from '@raftd/protocol';
@@ -165,18 +166,21 @@ const CLOSE_TIMEOUT_MS = 1_000;
 
 interface ServerEndOptions extends Streams {
   readonly listener: NodeListener;
+  readonly remote: Remote;
   /** Called when the node's process exits. */
   readonly onDown: () => void;
 }
 
 /** The server's end of a client connection. */
 export class ServerEnd implements ClientConnection {
+  readonly remote: Remote;
   readonly #options: ServerEndOptions;
   readonly #cancelDown: () => void;
   #handlers: ClientHandlers | undefined;
   #state: 'open' | 'closing' | 'closed' = 'open';
 
   constructor(options: ServerEndOptions) {
+    this.remote = options.remote;
     this.#options = options;
     this.#cancelDown = options.listener.onDown(() => {
       this.#state = 'closed';

@@ -1,4 +1,5 @@
 import type { DialOptions, Wire } from '@raftd/client';
+import type { Remote } from '@raftd/protocol';
 import type { EventQueue } from '../../../kernel/event-queue.js';
 import { RandomStream } from '../../../kernel/random.js';
 import type { StormPlan } from '../plan.js';
@@ -14,6 +15,8 @@ import { Latency, OneWay, type Parcel, type Reader, type Way } from './stream.js
 
 interface DuplexOptions {
   readonly client: string;
+  /** The name in the dialer's certificate. */
+  readonly certificate: Omit<Remote, 'address'>;
   readonly address: string;
   readonly plan: StormPlan;
   readonly eventQueue: EventQueue;
@@ -26,6 +29,7 @@ export class Duplex implements Link {
   readonly up: Latency;
   readonly down: Latency;
   readonly listeners: Listeners;
+  readonly remote: Remote;
   readonly encoded: boolean;
   readonly fate: RandomStream;
   readonly connections: Set<Connection> = new Set();
@@ -33,7 +37,9 @@ export class Duplex implements Link {
   #cuts = 0;
   #isCalm = false;
 
-  constructor({ client, address, plan: { profile, seed }, eventQueue, listeners }: DuplexOptions) {
+  constructor({ client, certificate, address, plan, eventQueue, listeners }: DuplexOptions) {
+    const { profile, seed } = plan;
+    this.remote = { address: client, ...certificate };
     this.eventQueue = eventQueue;
     this.listeners = listeners;
     this.encoded = profile.encoded;
@@ -117,6 +123,7 @@ interface Link extends Way {
   readonly up: Latency;
   readonly down: Latency;
   readonly listeners: Listeners;
+  readonly remote: Remote;
   readonly encoded: boolean;
   /** The random stream that decides how connections end. */
   readonly fate: RandomStream;
@@ -208,7 +215,8 @@ class Connection {
       this.#tellClient('ECONNREFUSED');
       return false;
     }
-    this.#server = new ServerEnd({ ...this.#streams, listener, onDown: () => this.#onNodeDown() });
+    const onDown = (): void => this.#onNodeDown();
+    this.#server = new ServerEnd({ ...this.#streams, listener, remote: this.#link.remote, onDown });
     return true;
   }
 

@@ -224,7 +224,9 @@ class RelayNetwork {
       return {
         send: (requests) => wire.send(requests),
         close: () => wire.close(),
+        // A simulated relay never has a backlog, so it need not pause.
         bufferedBytes: () => 0,
+        setPaused: () => undefined,
       };
     };
   }
@@ -244,7 +246,12 @@ class RelayNetwork {
     if (to === undefined) throw new Error(`assertion failed: no node has the address ${address}`);
     const known = this.#routes.find((route) => route.from === from && route.to === to);
     if (known !== undefined) return known;
-    const cable = new Duplex({ ...this.#options, client: from.id, address });
+    const cable = new Duplex({
+      ...this.#options,
+      client: from.id,
+      certificate: { node: from.id },
+      address,
+    });
     const route = { from, to, cable };
     this.#routes.push(route);
     this.#followLinks(route);

@@ -46,7 +46,7 @@ import { InboundHandlers, type PeerEnd, type PeerSide } from '../net/wire.js';
 import type { IncarnationDials, PeerNetwork } from '../net/peer-network.js';
 import { type FaultKind, serverLimitsOf, type StormProfile } from '../plan.js';
 import { addressOf } from './identity.js';
-import { indexIn, ObservedMachine } from './observed-machine.js';
+import { machineObserver } from './machine-observer.js';
 import { checksum, type FileOperation, SnapshotFiles } from './snapshot-files.js';
 import type { DiskContent, DiskFault, StormDisk } from './storm-disk.js';
 
@@ -102,7 +102,7 @@ export interface IncarnationHost extends PeerEnd {
 export class NodeIncarnation implements NodeListener {
   readonly node: NodeId;
   readonly process: SimProcess;
-  readonly observed: ObservedMachine;
+  readonly machine: Coordinator;
   readonly peerSide: PeerSide;
   readonly #host: IncarnationHost;
   readonly #around: NodeDependencies;
@@ -124,12 +124,12 @@ export class NodeIncarnation implements NodeListener {
     this.#around = around;
     const { observe, seed, profile, codec } = around;
     const settings = { ...DEFAULT_SETTINGS, ...profile.tight?.settings };
-    const machine = new Coordinator({ codec, snapshotCodec, settings });
-    this.observed = new ObservedMachine(machine, {
-      node: host.id,
-      partBytesMax: profile.snapshots?.partBytesMax ?? Number.POSITIVE_INFINITY,
-      view: () => this.view,
-      observe,
+    this.machine = new Coordinator({
+      codec,
+      snapshotCodec,
+      settings,
+      partBytesMax: profile.snapshots?.partBytesMax,
+      observer: machineObserver(this, observe),
     });
     this.#turns = new RandomStream(seed, `turn/${host.id}/${host.process.life}`);
     const options = optionsOf(host, content, members, around);
@@ -208,7 +208,10 @@ export class NodeIncarnation implements NodeListener {
         fetchSnapshot: (options) => this.#dials.fetchSnapshot(options),
         dialClient: this.#around.network().relays.dialerOf(this.#host),
       },
-      machine: this.observed,
+      machine: this.machine,
+      storedAuth: this.machine,
+      // Simulated users have certificates, and no API tokens or passwords.
+      hashes: { digest: String, fingerprint: String, derive: (_, __, done) => done(undefined) },
       log: SILENT,
       checksum,
       fatal: (error) => {
@@ -235,7 +238,7 @@ export class NodeIncarnation implements NodeListener {
       node: this.node,
       log: this.#host.log,
       stored: this.#host.disk,
-      machineState: () => this.#stateAt(this.observed.machine.appliedIndex),
+      machineState: () => this.#stateAt(this.machine.appliedIndex),
     });
     this.#watch.booted();
     return core;
@@ -277,7 +280,8 @@ export class NodeIncarnation implements NodeListener {
       run: this.#runFile,
       onMade: (snapshot, file) => {
         const { node } = this;
-        const state = this.#stateAt(indexIn(file.parts));
+        const head = snapshotCodec.decode(file.parts[0] ?? new Uint8Array());
+        const state = this.#stateAt(head.ok ? head.value.appliedIndex : 0);
         this.#around.observe({ type: 'snapshot-taken', node, snapshot, state });
         const { index, checksum } = file;
         this.#around.observe({ type: 'state-seen', node, index, checksum });
@@ -338,7 +342,7 @@ function optionsOf(
   { profile, eventQueue }: NodeDependencies,
 ): ServerOptions {
   const { hardState, entries, incarnation, cluster } = content;
-  const { windowEventsMax, pipelinedRequestsMax, snapshots } = profile;
+  const { windowEventsMax, pipelinedRequestsMax, snapshots, quotaBytes } = profile;
   return {
     id,
     clusterName: 'storm',
@@ -359,6 +363,7 @@ function optionsOf(
       historyEventsMax: windowEventsMax,
       pipelinedRequestsMax,
       ...serverLimitsOf(snapshots),
+      ...(quotaBytes !== undefined && { stateQuotaBytes: quotaBytes }),
     },
   };
 }

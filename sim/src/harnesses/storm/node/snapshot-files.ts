@@ -193,8 +193,12 @@ class Writer implements SnapshotWriter {
   }
 
   write(part: Uint8Array, done: Done): void {
+    this.writeAll([part], done);
+  }
+
+  writeAll(parts: readonly Uint8Array[], done: Done): void {
     this.#call({ synced: false, done }, () => {
-      this.#file = withPart(this.#file, part);
+      this.#file = parts.reduce(withPart, this.#file);
       this.#place.onPart(this.#file);
     });
   }

@@ -129,7 +129,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
   }
 
   get machine(): Coordinator | undefined {
-    return this.#life?.observed.machine;
+    return this.#life?.machine;
   }
 
   get elapsedMs(): number {

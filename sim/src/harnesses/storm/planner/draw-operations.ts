@@ -1,5 +1,6 @@
 import { Rng, type Weighted } from '../../../kernel/random.js';
 import type { ClientOperation, ClientTarget, StormProfile, TimedCommand } from '../plan.js';
+import type { FeatureKind } from './draw-features.js';
 
 /**
  * The percentage of `fenceAdvance` calls that pick a random resource instead of the one that their
@@ -19,10 +20,10 @@ const BUSY_GAP_MS = 60;
 /** The maximum length of a period. Each period has its own random rate and operation mix. */
 const STRETCH_MS = 9_000;
 
-/** Reads of leased keys, locks and operator commands are generated separately. */
+/** Reads of leased keys, locks, operator commands and features are generated separately. */
 type Kind = Exclude<
   ClientOperation['type'],
-  'get-leased' | 'unbind' | 'acquire' | 'intervene' | 'resume-election'
+  FeatureKind | 'get-leased' | 'unbind' | 'acquire' | 'intervene' | 'resume-election'
 >;
 
 /** The mix for periods of plain reads and writes, which need no leases. */

@@ -19,6 +19,8 @@ export interface PlanOptions {
   readonly without?: readonly FaultKind[] | undefined;
   readonly nodeCount?: number | undefined;
   readonly clientCount?: number | undefined;
+  /** Whether the plan may have a quota and the operations of `drawFeatures`. Default: true. */
+  readonly features?: boolean | undefined;
 }
 
 /**
@@ -70,6 +72,10 @@ const SPARES_MAX = 2;
 /** The percentage of seeds without faults, which check stability. */
 const CALM_PERCENT = 3;
 
+/** The percentage of seeds with a state quota. Only `fill` exceeds it, but history gets trimmed. */
+const QUOTA_PERCENT = 15;
+const QUOTA_BYTES = 96 * 1024;
+
 export function drawProfile(seed: number, options: PlanOptions): StormProfile {
   const rng = new Rng(seed, 'profile');
   const nodeCount = options.nodeCount ?? rng.weighted(SIZES);
@@ -90,6 +96,7 @@ export function drawProfile(seed: number, options: PlanOptions): StormProfile {
   const upgrade = new Rng(seed, 'upgrade');
   // A spare that still announced the older level could not join an upgraded cluster.
   const isOld = spareCount === 0 && upgrade.percent(30);
+  const hasQuota = options.features !== false && new Rng(seed, 'quota').percent(QUOTA_PERCENT);
   return {
     nodeCount,
     ...(spareCount > 0 && { spareCount }),
@@ -130,6 +137,7 @@ export function drawProfile(seed: number, options: PlanOptions): StormProfile {
     pipelinedRequestsMax: rng.pick([2, 10_000, 10_000]),
     snapshots: drawSnapshots(seed),
     ...drawTightLimits(seed),
+    ...(hasQuota && { quotaBytes: QUOTA_BYTES }),
   };
 }
 

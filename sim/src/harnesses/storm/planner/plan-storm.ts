@@ -19,6 +19,7 @@ import {
   drawOperations,
   drawUnbinds,
 } from './draw-operations.js';
+import { drawFeatures } from './draw-features.js';
 import { drawProfile, type PlanOptions } from './draw-profile.js';
 import { type Episode, Script } from './episode.js';
 import { MEMBERSHIP_EPISODES } from './membership-episodes.js';
@@ -37,7 +38,8 @@ export function planStorm(seed: number, options: PlanOptions = {}): StormPlan {
     ...drawLeasedReads(seed, profile, operations),
     ...drawUnbinds(seed, profile, operations),
   ];
-  const commands = [...operations, ...leased, ...drawFaults(seed, profile, victims)];
+  const features = options.features === false ? [] : drawFeatures(seed, profile);
+  const commands = [...operations, ...leased, ...features, ...drawFaults(seed, profile, victims)];
   return {
     version: 1,
     seed,
@@ -130,7 +132,7 @@ const QUIET_GAP_MS = 20_000;
 
 /** Plans a run with three nodes, two clients and no faults. The leader must never change. */
 export function planCalm(seed: number, calmMs: number): StormPlan {
-  const world = { stormMs: calmMs, faults: [], nodeCount: 3, clientCount: 2 };
+  const world = { stormMs: calmMs, faults: [], nodeCount: 3, clientCount: 2, features: false };
   const profile = drawProfile(seed, world);
   const rng = new Rng(seed, 'calm');
   const commands: TimedCommand[] = [];

@@ -84,6 +84,18 @@ export const SOMETIMES = [
   'new leader resumes from a checkpoint',
   'clock jumps forward',
   'clock jumps back',
+  // users, the quota and the etcd API
+  'command denied after a permission change',
+  'read denied after a permission change',
+  'state quota reached',
+  'state trimmed',
+  'etcd transaction applied',
+  'past revision read from the disk',
+  'past revision compacted',
+  'lease id reused',
+  'renewal finds a later lease with its id',
+  'semaphore stores its permits',
+  'unused semaphore removed',
   // cluster
   'request fails without a quorum',
   'all nodes down at once',

@@ -1,0 +1,81 @@
+import { Rng } from '../../../kernel/random.js';
+import type { ClientOperation, StormProfile, TimedCommand } from '../plan.js';
+
+type Drawn = 'etcd-transact' | 'read-past' | 'hold-named' | 'fill' | 'deny';
+export type FeatureKind = Drawn | 'enable-users';
+
+/** The client that administers users. */
+const ADMINISTRATOR = 0;
+
+/** The percentage of seeds that use each feature. */
+const PRESENCE = 35;
+
+interface Feature {
+  /** The mean time between two operations. */
+  readonly gapMs: number;
+  suits(profile: StormProfile): boolean;
+  /** `count` numbers the feature's operations. */
+  draw(rng: Rng, count: number): ClientOperation;
+}
+
+const FEATURES: Readonly<Record<Drawn, Feature>> = {
+  'etcd-transact': {
+    gapMs: 1_500,
+    suits: () => true,
+    draw: (rng) => ({ type: 'etcd-transact', reads: [rng.whole(0, 2)], writes: [rng.whole(0, 2)] }),
+  },
+  'read-past': {
+    gapMs: 3_000,
+    suits: () => true,
+    // The shortest history has 20 events, so these revisions are about to leave it.
+    draw: (rng) => ({ type: 'read-past', back: rng.whole(14, 22) }),
+  },
+  'hold-named': {
+    gapMs: 1_500,
+    // Below feature level 9, the cluster cannot tell leases with the same id apart.
+    suits: ({ upgradeAtMs }) => upgradeAtMs === undefined,
+    draw: (rng, count) => ({
+      type: 'hold-named',
+      lease: rng.whole(0, 1),
+      ttlMs: 1_500 + count,
+      graceMs: rng.percent(40) ? 500 : undefined,
+      holdMs: Math.round(rng.skewed(200, 6_000)),
+      takesOver: rng.percent(70),
+    }),
+  },
+  fill: {
+    gapMs: 10_000,
+    suits: ({ quotaBytes }) => quotaBytes !== undefined,
+    draw: (rng) => ({ type: 'fill', holdMs: Math.round(rng.skewed(200, 4_000)) }),
+  },
+  deny: {
+    gapMs: 4_000,
+    suits: ({ clientCount }) => clientCount > 1,
+    draw: (rng) => ({
+      type: 'deny',
+      access: rng.pick(['read', 'write'] as const),
+      forMs: rng.whole(50, 2_500),
+    }),
+  },
+};
+
+/** Generates the operations of the features that this seed uses. Each has its own random stream. */
+export function drawFeatures(seed: number, profile: StormProfile): readonly TimedCommand[] {
+  const { stormMs, clientCount } = profile;
+  const commands: TimedCommand[] = [];
+  const add = (atMs: number, client: number, operation: ClientOperation): void => {
+    if (atMs < stormMs) commands.push({ atMs, command: { type: 'operate', client, operation } });
+  };
+  for (const [kind, feature] of Object.entries(FEATURES)) {
+    const rng = new Rng(seed, `feature/${kind}`);
+    if (!feature.suits(profile) || !(kind === 'fill' || rng.percent(PRESENCE))) continue;
+    let atMs = rng.between(1_000, 4_000);
+    if (kind === 'deny') add(atMs, ADMINISTRATOR, { type: 'enable-users', clientCount });
+    for (let count = 0; atMs < stormMs; count += 1) {
+      atMs += rng.between(0, 2 * feature.gapMs);
+      const client = kind === 'deny' ? ADMINISTRATOR : rng.whole(0, clientCount - 1);
+      add(atMs, client, feature.draw(rng, count));
+    }
+  }
+  return commands;
+}
