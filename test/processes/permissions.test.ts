@@ -68,6 +68,7 @@ const COMMANDS = [
   ['election-pause', OPERATOR],
   ['election-resume', OPERATOR],
   ['election-configure', OPERATOR, { lockDelayMs: 1 }],
+  ['semaphore-configure', [...WORKERS, ...OPERATOR], { election: 'a/pool', permits: 2 }],
   ['election-bind', ADMIN, { prefix: 'a/bound', bound: false }],
   ['session-touch', ALL],
   ['session-close', ALL],
