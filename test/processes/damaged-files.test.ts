@@ -29,6 +29,7 @@ const KINDS = {
   'snapshots/*': /^snapshots\/[\da-f-]+$/,
   'history/*': /^history\/[\da-f-]+$/,
   ballast: /^ballast$/,
+  'known.json': /^known\.json$/,
 } as const;
 type Kind = keyof typeof KINDS;
 
@@ -129,7 +130,7 @@ async function filesIn(directory: string): Promise<readonly string[]> {
   const sizes = await Promise.all(paths.map(async (path) => (await stat(path)).size));
   const named = paths.filter((_, at) => sizes[at] !== 0).map((path) => relative(directory, path));
   // Skip unfinished files, because nothing depends on them.
-  return named.filter((path) => !/^snapshots\/(making|receiving)|\.part$/.test(path));
+  return named.filter((path) => !/^snapshots\/(making|receiving)|\.(part|new)$/.test(path));
 }
 
 async function flipOneBit(path: string): Promise<void> {
