@@ -582,6 +582,9 @@ importers:
       '@raftd/storage':
         specifier: workspace:*
         version: link:../packages/storage
+      '@raftd/testing':
+        specifier: workspace:*
+        version: link:../packages/testing
       '@raftd/transport':
         specifier: workspace:*
         version: link:../packages/transport

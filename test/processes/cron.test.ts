@@ -1,10 +1,12 @@
+import { spawnSync } from 'node:child_process';
 import { connect } from '@raftd/client';
 import { startCluster } from '@raftd/scripts';
 import { expect, onTestFinished, test } from 'vitest';
 
-import { SharedCluster, startRaftctl } from '../src/index.js';
+import { requireProgram, SharedCluster, startRaftctl } from '../src/index.js';
 
 const shared = new SharedCluster();
+const RAFTCTL = new URL('../../packages/cli/bin/raftctl.js', import.meta.url).pathname;
 const EVENTUALLY = { timeout: 60_000 };
 
 function startCron(
@@ -99,6 +101,67 @@ test('raftctl job and doctor show why a run failed, and a retry has the same key
     .toMatchObject({ state: 'idle', problem: null });
   for (const command of ['show', 'trigger'])
     expect((await shared.raftctl(['job', command, 'nigthly'])).code).toBe(3);
+});
+
+test('--keep-stderr stores how stderr ends and passes all of it on, and the default stores none', async () => {
+  const script =
+    'echo first >&2; seq -s, 300 >&2; echo "$RAFTD_CAUSE on $RAFTD_DATE" >/dev/stderr; exit 3';
+  const kept = startCron('kept', script, ['--keep-stderr']);
+  const plain = startCron('plain', 'echo secret >&2; exit 3');
+  const [[key]] = [await kept.tick(), await plain.tick()];
+  const errorOf = async (name) => (await shared.client.job(name).runs()).at(-1).error;
+  const ending = `299,300\nschedule on ${key.split('@')[1].slice(0, 10)}$`;
+  await expect
+    .poll(() => errorOf('kept'))
+    .toMatch(new RegExp(`^CMD exited with code 3: [\\d,]+${ending}`));
+  await expect.poll(() => errorOf('plain')).toBe('CMD exited with code 3');
+  await kept.said(/first\n1,2,/);
+});
+
+test('job show and doctor warn of a zone that is no IANA name', async () => {
+  await startCron('british', 'true', ['--timezone', 'BST']).tick();
+  for (const args of [['job', 'show', 'british'], ['doctor']])
+    expect((await shared.raftctl(args)).stdout).toMatch(
+      /warning.*BST, which is read as Asia\/Dhaka/,
+    );
+});
+
+test('a backfill lists unknown ticks first, and asks on a terminal', async (context) => {
+  const script = requireProgram(context, 'script', ['-qec', 'true', '/dev/null']);
+  const stop = new AbortController();
+  await shared.client.schedule('asked', { cron: '@every 1s', signal: stop.signal }, () =>
+    stop.abort(),
+  );
+  const args = [
+    'job',
+    'backfill',
+    'asked',
+    '--from',
+    '2020-01-01T00:00:00Z',
+    '--to',
+    '2020-01-01T00:00:01Z',
+  ];
+  const requests = async () => (await shared.client.job('asked').show()).requests.length;
+  const onTerminal = (input) => {
+    const words = [process.execPath, RAFTCTL, '--endpoints', shared.cluster.endpoints, ...args];
+    const line = words.map((word) => `'${word}'`).join(' ');
+    return spawnSync(script, ['-qec', line, '/dev/null'], {
+      input,
+      encoding: 'utf8',
+      timeout: 60_000,
+    });
+  };
+  expect((await shared.raftctl([...args, '--dry-run'])).stdout).toMatch(
+    /00:00:01Z +run; may have run/,
+  );
+  const asked = expect.stringMatching(/may have run before:\s+\S+00Z\s+\S+01Z\s+Run them\?/);
+  expect(onTerminal('\n')).toMatchObject({ status: 2, stdout: asked });
+  expect(await requests()).toBe(0);
+  expect(onTerminal('y\n')).toMatchObject({ status: 0, stdout: asked });
+  expect(await requests()).toBe(1);
+  const { stderr } = await shared.raftctl(args.with(-1, '2020-01-01T00:00:02Z'));
+  expect(stderr).toMatch(/before:\s+\S+02Z\n.*ticks left out: 2 owed/s);
+  expect(await requests()).toBe(2);
 });
 
 test('--run-timeout ends a command, even one that then exits with 0', async () => {

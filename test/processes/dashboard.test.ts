@@ -1,8 +1,12 @@
 import { connect } from '@raftd/client';
+import { findDatabaseProgram, startCluster, startPostgres } from '@raftd/scripts';
 import axe from 'axe-core';
+import pg from 'pg';
 import { chromium, type Page } from 'playwright-core';
 import { expect, test, type TestContext } from 'vitest';
+import { billingExample } from '../src/billing/example.js';
 import { httpGet } from '../src/http-get.js';
+import { startRaftctl } from '../src/index.js';
 import { startPlayground } from '../src/playground.js';
 import { requireProgram } from '../src/require-program.js';
 
@@ -112,6 +116,8 @@ test.for([
   await client.put('schedule/nightly', JSON.stringify({ tick: new Date(Date.now() - 2.6e8) }));
   const nightly = {
     cron: '0 3 * * *',
+    timezone: 'BST',
+    onNotice: () => undefined,
     missed: 'all',
     candidate: 'host-a',
     onError: () => undefined,
@@ -125,13 +131,17 @@ test.for([
   await see('Jobs that need attention', '403 Forbidden');
   await review(page, 'failing-jobs');
   await follow('Jobs');
-  await see('Scheduled jobs', 'At 03:00, every day (UTC)');
+  await see('Scheduled jobs', 'At 03:00, every day (BST)');
+  await see('Scheduled jobs', 'ambiguous zone');
   await page.getByRole('img', { name: /^succeeded, succeeded, failed/ }).waitFor();
   await review(page, 'jobs');
   await follow('nightly');
   const lastRun = page.getByRole('region', { name: 'Runs' }).getByRole('listitem').first();
   expect(await lastRun.innerText()).toMatch(/^failed\s.* on host-a\s.*declined <img src=x/s);
   expect(await page.locator('main img').count()).toBe(0);
+  await see('nightly', 'BST, which is read as Asia/Dhaka');
+  await see('nightly', '03:00:00 GMT+6');
+  await see('Ticks', /To retry or skip: .* 03:00:00 GMT\+6/);
   await review(page, 'job');
   expect(errors).toEqual([]);
 });
@@ -171,4 +181,75 @@ test("no fencing charges twice, and a node's page reports a partition and a free
   }
   await see('Cluster health', 'Healthy');
   expect(await page.getByText('Playground').count()).toBe(0);
+});
+
+const DAY_MS = 86_400_000;
+/** Makes one night fail, and one charge of another wait for a lock that the test holds. */
+const obstacles = (failingDay: string, waitingDay: string) => `
+  DELETE FROM customers WHERE id > 6;
+  ALTER TABLE charges ADD CONSTRAINT declined CHECK (day <> '${failingDay}' OR customer < 4);
+  CREATE FUNCTION wait() RETURNS trigger LANGUAGE plpgsql
+    AS 'BEGIN PERFORM pg_advisory_xact_lock(41); RETURN NEW; END';
+  CREATE TRIGGER wait BEFORE INSERT ON charges FOR EACH ROW
+    WHEN (NEW.day = '${waitingDay}' AND NEW.customer = 4) EXECUTE FUNCTION wait();
+  SELECT pg_advisory_lock(41)`;
+
+test('the billing example charges once a day through repairs, and its page shows the gap', {
+  timeout: 600_000,
+}, async (context) => {
+  requireProgram(context, findDatabaseProgram('postgres') ?? 'postgres');
+  const viewport = { width: 1_440, height: 860 };
+  const { page, errors, see } = await open(context, { viewport, timezoneId: 'Asia/Tokyo' });
+  await using database = await startPostgres();
+  await using cluster = await startCluster({ nodes: 3, flags: ['--election-timeout', '2s'] });
+  await using client = await connect(cluster.endpoints);
+  const db = new pg.Client(database.url);
+  await db.connect();
+  await using _closeDb = { [Symbol.asyncDispose]: () => db.end() };
+  const rows = async (sql: string) => (await db.query({ text: sql, rowMode: 'array' })).rows;
+  const raftctl = async (...args: string[]) =>
+    expect(await startRaftctl(cluster.endpoints, ['job', ...args]).exit).toBe(0);
+  const lastMs = Math.floor((Date.now() - DAY_MS / 8) / DAY_MS) * DAY_MS + DAY_MS / 8;
+  const nightsAgo = (count: number) => new Date(lastMs - count * DAY_MS).toISOString();
+  const dayOf = (count: number) => nightsAgo(count).slice(0, 10);
+  const job = client.job('billing');
+  using example = billingExample(cluster.endpoints, database);
+  await db.query(example.schema + obstacles(dayOf(3), dayOf(1)));
+
+  // Six nights succeed, the next fails halfway, and the three after it are missed.
+  await client.put('schedule/billing', JSON.stringify({ tick: nightsAgo(10) }));
+  const first = example.start();
+  await expect.poll(async () => (await job.show()).problem).toMatch(/declined/);
+  await raftctl('pause', 'billing');
+  await page.goto(`http://${cluster.address('n1')}/#job=billing`);
+  await see('Ticks', /[45] owed/);
+  await see('Ticks', '6 succeeded');
+  await see('billing', '03:00:00 UTC');
+  await review(page, 'billing-gap');
+
+  await db.query('ALTER TABLE charges DROP CONSTRAINT declined');
+  await raftctl('trigger', 'billing');
+  await raftctl('backfill', 'billing', '--from', nightsAgo(30));
+  await raftctl('resume', 'billing');
+  await expect
+    .poll(() => rows('SELECT 1 FROM pg_locks WHERE objid = 41 AND NOT granted'))
+    .toHaveLength(1);
+  first.kill('SIGKILL');
+  example.start();
+  await db.query('SELECT pg_advisory_unlock(41)');
+  const gaps = async () => (await job.ticks()).filter(({ outcome }) => outcome !== 'succeeded');
+  await expect.poll(gaps, { timeout: 180_000, interval: 250 }).toEqual([]);
+  await page.locator('.calendar .tick:not(.succeeded)').first().waitFor({ state: 'detached' });
+  expect(await page.locator('.calendar .succeeded').count()).toBeGreaterThanOrEqual(32);
+  await review(page, 'billing-repaired');
+
+  const days = await rows(`SELECT day::text, count(*)::int, count(DISTINCT customer)::int
+    FROM charges GROUP BY day ORDER BY day`);
+  // Before 03:00, the trigger is the first tick of its day.
+  const expected = days.map((_, at) => [dayOf(30 - at), 6, 6]);
+  expect([days, days.length >= 31]).toEqual([expected, true]);
+  await expect(db.query("INSERT INTO charges VALUES (1, '2020-01-01', 1)")).rejects.toThrow(
+    /fenc/i,
+  );
+  expect(errors).toEqual([]);
 });

@@ -57,6 +57,7 @@ const COMMANDS: Readonly<Record<string, () => Arguments | Promise<Arguments>>> =
   cron: () => ['ticks', '* * * * * *', '--', 'echo', '{ "printed": "by CMD" }'],
   'job list': () => [],
   'job show': () => ['ticks'],
+  'job ticks': () => ['ticks'],
   'job runs': () => ['ticks'],
   'job retry': async () => {
     const stop = new AbortController();

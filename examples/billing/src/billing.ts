@@ -14,9 +14,11 @@ export function billNightly(client: Client, ledger: Ledger): Promise<void> {
   return client.schedule('billing', options, (tick) => bill(ledger, tick));
 }
 
-/** An interrupted night runs again on the next leader, so this charges only what is still due. */
-async function bill(ledger: Ledger, { scheduledAt, leadership, signal }: Tick): Promise<void> {
-  const day = scheduledAt.toISOString().slice(0, 10);
+/**
+ * An interrupted night runs again, and a trigger is a second tick for its day. So charges are keyed
+ * by customer and day, and this makes only those that are still due.
+ */
+async function bill(ledger: Ledger, { date: day, leadership, signal }: Tick): Promise<void> {
   const customers = await ledger.due(leadership, day);
   for (const customer of customers) {
     // Throw, because returning would record the night as complete.

@@ -15,6 +15,8 @@ export function postgresLedger(pool: Pool): Ledger {
   return {
     async due(leadership, day) {
       await fence.raise(leadership);
+      // From now on, the table refuses writes that bypass the guard.
+      await fence.protect('charges', 'billing');
       const { rows } = await pool.query<{ id: number }>(DUE, [day]);
       return rows.map(({ id }) => id);
     },

@@ -143,8 +143,11 @@ export type {
   JobDetail,
   JobRequested,
   JobRequestOptions,
+  JobRetryOptions,
   JobRunsOptions,
   JobTickOptions,
+  JobTicksOptions,
+  TriggerOptions,
 } from './recipes/jobs/handle.js';
 export { JobHandle } from './recipes/jobs/handle.js';
 export type { Job, JobNotice, MissedPolicy, ScheduleOptions, Tick } from './recipes/jobs/plan.js';
@@ -157,8 +160,9 @@ export type {
   RunResult,
   ScheduleState,
 } from './recipes/jobs/records.js';
-export type { TimeInput } from './recipes/jobs/requests.js';
+export type { LeftOut, TimeInput } from './recipes/jobs/requests.js';
 export type { JobState, JobStatus } from './recipes/jobs/status.js';
+export type { JobTick, TickOutcome } from './recipes/jobs/ticks.js';
 export type { ShardBody, ShardOptions } from './recipes/shards.js';
 export {
   /** @deprecated Use `HeldLease` from `@raftd/client/internal`. */

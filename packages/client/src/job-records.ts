@@ -1,10 +1,12 @@
 /** What the monitor needs to read jobs from a node's own state. Not part of the public API. */
 export {
+  hasStaleSummary,
   HISTORY_SIZE,
   historyKey,
   JOB_PREFIX,
   type JobHistoryEntry,
   type JobRecord,
+  outcomesKey,
   parseEntry,
   parseRecord,
   parseRequest,
@@ -12,4 +14,6 @@ export {
   requestPrefix,
   ticksLeft,
 } from './recipes/jobs/records.js';
+export { encodeOutcomes, failedTicks, parseOutcomes, withEntry } from './recipes/jobs/outcomes.js';
+export { JobView, type StoredKeys, withCurrentSummary } from './recipes/jobs/ticks.js';
 export { type JobElection, type JobStatus, jobStatus, fullHistory } from './recipes/jobs/status.js';

@@ -120,7 +120,7 @@ export interface JobRun {
 export type JobEntry =
   | JobRun
   | {
-      readonly type: 'schedule-changed' | 'unrecorded-runs';
+      readonly type: 'schedule-changed' | 'skip-void' | 'unrecorded-runs';
       readonly id: number;
       readonly atMs: number;
       readonly text: string;
@@ -139,7 +139,9 @@ export interface JobStatus {
     | 'finished'
     | 'idle';
   readonly problem: string | undefined;
+  readonly warning: string | undefined;
   readonly cron: string | undefined;
+  readonly timezone: string | undefined;
   readonly description: string | undefined;
   /** The leading worker. Null if none, undefined if the user may not see it. */
   readonly worker: string | null | undefined;
@@ -149,6 +151,13 @@ export interface JobStatus {
   readonly lastSuccessAtMs: number | undefined;
   readonly completed: number;
   readonly failed: number;
+  readonly unrepaired: number;
+}
+
+export interface JobTick {
+  readonly scheduledAtMs: number;
+  readonly outcome: 'succeeded' | 'failed' | 'skipped' | 'running' | 'owed' | 'unknown';
+  readonly triggered: boolean;
 }
 
 export interface JobRow extends JobStatus {
@@ -159,6 +168,10 @@ export interface JobRow extends JobStatus {
 export interface JobDetail extends JobStatus {
   /** Newest first. */
   readonly history: readonly JobEntry[];
+  /** Newest first. */
+  readonly ticks: readonly JobTick[];
+  /** The oldest failed ticks, which may precede `ticks`. */
+  readonly failedTicksMs: readonly number[];
   readonly requests: readonly {
     readonly id: number;
     readonly action: string;

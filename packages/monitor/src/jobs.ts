@@ -1,8 +1,17 @@
 import {
+  hasStaleSummary,
+  HISTORY_SIZE,
+  historyKey,
   JOB_PREFIX,
   type JobElection,
+  type JobHistoryEntry,
   type JobRecord,
+  outcomesKey,
+  parseEntry,
+  parseOutcomes,
   parseRecord,
+  type StoredKeys,
+  withCurrentSummary,
 } from '@raftd/client/job-records';
 import type { ByteString, KeyRecord, State } from '@raftd/coordinator';
 import { scan } from './scan.js';
@@ -10,7 +19,7 @@ import { scan } from './scan.js';
 /** Larger values are not parsed, because any user with write permission can store one. */
 export const VALUE_BYTES_MAX: number = 64 * 1024;
 const NAME_CHARS_MAX = 256;
-const HISTORY_KEY = /#history\/\d\d$/;
+const HISTORY_KEY = /#history\/(\d\d|outcomes)$/;
 
 export interface StoredJob {
   readonly name: string;
@@ -25,15 +34,42 @@ export const toKey = (text: string): ByteString =>
 const parsed = new WeakMap<KeyRecord, StoredJob | null>();
 
 /** Returns undefined unless the key holds a job's record. */
-export function storedJob(stored: KeyRecord): StoredJob | undefined {
+export function storedJob(state: State, stored: KeyRecord): StoredJob | undefined {
   if (!parsed.has(stored)) {
     const { key, value } = stored;
     const name = Buffer.from(key.slice(JOB_PREFIX.length), 'latin1').toString();
     const isName = name !== '' && name.length <= NAME_CHARS_MAX;
     const record = isName && value.length <= VALUE_BYTES_MAX ? parseRecord(value) : undefined;
-    parsed.set(stored, record === undefined ? null : { name, key, record });
+    const job = record && { name, key, record };
+    const current =
+      job && hasStaleSummary(job.record) && withCurrentSummary(storedKeys(state, job));
+    parsed.set(stored, job === undefined ? null : { ...job, record: current || job.record });
   }
   return parsed.get(stored) ?? undefined;
+}
+
+function valueOf(state: State, key: string): Uint8Array | undefined {
+  const value = state.keys.get(toKey(key))?.value;
+  return value && value.length <= VALUE_BYTES_MAX ? value : undefined;
+}
+
+/** The stored entries among the last `count` of the job's history, newest first. */
+export function storedEntries(state: State, job: StoredJob, count: number): JobHistoryEntry[] {
+  const { nextId = HISTORY_SIZE } = job.record;
+  const entries: JobHistoryEntry[] = [];
+  for (let id = Math.max(0, nextId - count); id < nextId; id += 1) {
+    const value = valueOf(state, historyKey(job.name, id));
+    const entry = value && parseEntry(value);
+    // An entry that the quota had no room for leaves an older one in its key.
+    if (entry && (entry.id === id || count === HISTORY_SIZE)) entries.push(entry);
+  }
+  return entries.sort((one, other) => other.id - one.id);
+}
+
+export function storedKeys(state: State, job: StoredJob): Omit<StoredKeys, 'requests'> {
+  const value = valueOf(state, outcomesKey(job.name));
+  const history = storedEntries(state, job, HISTORY_SIZE);
+  return { record: job.record, history, outcomes: value && parseOutcomes(value), searchesMax: 30 };
 }
 
 /** Like `scan`, over the records of all jobs. It does not visit each key of their histories. */
@@ -43,9 +79,9 @@ export function scanJobs<Row>(
   toRow: (job: StoredJob) => Row | undefined,
 ): ReturnType<typeof scan<string, KeyRecord, Row>> {
   const skipTo = (key: string): string | undefined =>
-    HISTORY_KEY.test(key) ? `${key.slice(0, -2)}99` : undefined;
+    HISTORY_KEY.test(key) ? key.replace(HISTORY_KEY, '#history/outcomes') : undefined;
   return scan(state.keys, { ...range, prefix: JOB_PREFIX, skipTo }, (stored) => {
-    const job = storedJob(stored);
+    const job = storedJob(state, stored);
     return job && toRow(job);
   });
 }

@@ -81,6 +81,11 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: [TEST, 'test/processes/billing.test.ts'],
     environment: { RAFTD_BILLING_MINUTES: '10' },
   },
+  'job-outcomes': {
+    about: "200 sequences of operators' requests, outages and deployments of a scheduled job",
+    args: [TEST, 'test/processes/job-outcomes.test.ts'],
+    environment: { RAFTD_JOB_RUNS: '200' },
+  },
   port: {
     about: '50,000 valid, mutated and interrupted connections to real nodes',
     args: [TEST, 'test/processes/port.test.ts'],

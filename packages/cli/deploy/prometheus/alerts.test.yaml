@@ -263,7 +263,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: raftd, name: billing }
             exp_annotations:
-              summary: The last run of billing failed.
+              summary: billing has a failed tick.
               runbook_url: docs/runbook.md#raftdjobfailed
       - alertname: RaftdJobOverdue
         eval_time: 40m

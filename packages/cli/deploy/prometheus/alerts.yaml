@@ -113,7 +113,7 @@ groups:
         expr: max by (job, name) (raftd_job_failing == 1 and on (job, instance) raftd_ready == 1)
         labels: { severity: warning }
         annotations:
-          summary: "The last run of {{ $labels.name }} failed."
+          summary: "{{ $labels.name }} has a failed tick."
           runbook_url: docs/runbook.md#raftdjobfailed
       # A node that is behind has not seen the latest runs, so the lowest value counts.
       - alert: RaftdJobOverdue

@@ -273,17 +273,27 @@ export const SCHEDULE: Shape<
 );
 export const JOB_LIST: Shape<Call | 'prefix'> = shape({ ...call, prefix: 1 });
 export const JOB_RUNS: Shape<Call | 'limit'> = shape({ ...call, limit: 1 });
-export const JOB_TICK: Shape<Call | 'reason' | 'tick'> = shape({ ...call, reason: 1, tick: 1 }, [
-  [/^(at|time|date|scheduledat.*|idempotencykey|key)$/, 'did you mean tick?'],
+const PERIOD_END: Advice = [/^(end|until|through)/, 'did you mean to?'];
+export const JOB_TICKS: Shape<Call | 'from' | 'to' | 'limit'> = shape(
+  { ...call, from: 1, to: 1, limit: 1 },
+  [PERIOD_END],
+);
+export const JOB_TRIGGER: Shape<Call | 'reason' | 'key'> = shape({ ...call, reason: 1, key: 1 }, [
+  [/^(id|idempotencykey)$/, 'did you mean key?'],
   ...NO_CONDITIONS,
 ]);
-export const JOB_BACKFILL: Shape<Call | 'reason' | 'from' | 'to'> = shape(
-  { ...call, reason: 1, from: 1, to: 1 },
-  [
-    [/^(end|until|through)/, 'did you mean to?'],
-    [/^dryrun$/, 'there is no dry run'],
-    ...NO_CONDITIONS,
-  ],
+type JobTick = Call | 'reason' | 'tick' | 'allFailed';
+const jobTick = { ...call, reason: 1, tick: 1, allFailed: 1 } as const;
+const TICK: readonly Advice[] = [
+  [/^(at|time|date|scheduledat.*|idempotencykey|key)$/, 'did you mean tick?'],
+  [/^(all|failed)$/, 'did you mean allFailed?'],
+  ...NO_CONDITIONS,
+];
+export const JOB_TICK: Shape<JobTick> = shape(jobTick, TICK);
+export const JOB_RETRY: Shape<JobTick | 'force'> = shape({ ...jobTick, force: 1 }, TICK);
+export const JOB_BACKFILL: Shape<Call | 'reason' | 'from' | 'to' | 'force' | 'dryRun'> = shape(
+  { ...call, reason: 1, from: 1, to: 1, force: 1, dryRun: 1 },
+  [PERIOD_END, ...NO_CONDITIONS],
 );
 
 // Administration

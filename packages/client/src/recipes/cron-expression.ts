@@ -8,6 +8,7 @@ export interface Expression {
 }
 
 const ZONE_PREFIX = /^(?:CRON_)?TZ=(\S+) /;
+const ABBREVIATION = /^[a-z]{2}T$/i;
 const EVERY = /^@every\b ?(.*)$/i;
 const INTERVAL = /^(?:(\d+)d)?(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?$/i;
 const UNIT_SECONDS = [86_400, 3_600, 60, 1];
@@ -139,11 +140,24 @@ function unevenSteps(fields: readonly string[]): readonly string[] {
   });
 }
 
+/** The three-letter zones in the IANA database. Node.js also accepts others, such as BST. */
+const IANA_ABBREVIATIONS = /^(CET|EET|EST|GMT|HST|MET|MST|UCT|WET)$/i;
+
+/** A warning if the zone is an abbreviation that has no standard meaning. */
+export function zoneProblem(timezone: string): string | undefined {
+  if (!ABBREVIATION.test(timezone) || IANA_ABBREVIATIONS.test(timezone)) return undefined;
+  try {
+    return `the schedule ${zoneWarnings(timezone).join()}`;
+  } catch {
+    return `the schedule uses ${timezone}, which is no time zone`;
+  }
+}
+
 function zoneWarnings(timezone: string): readonly string[] {
   const offset = /^Etc\/GMT([+-])([1-9]\d?)$/i.exec(timezone);
   if (offset !== null)
     return [`uses ${timezone}, which is UTC${offset[1] === '+' ? '-' : '+'}${offset[2]}`];
-  if (!/^[a-z]{2}T$/i.test(timezone) || /^(GMT|UCT)$/i.test(timezone)) return [];
+  if (!ABBREVIATION.test(timezone) || /^(GMT|UCT)$/i.test(timezone)) return [];
   const { timeZone } = new Intl.DateTimeFormat('en', { timeZone: timezone }).resolvedOptions();
   const meaning = timeZone.includes('/') ? `which is read as ${timeZone}` : 'an abbreviation';
   return [`uses ${timezone}, ${meaning}; name a place, such as America/New_York`];

@@ -23,6 +23,35 @@ export function time(atMs: number, today = ''): string {
   return day === DAY.format() ? today + CLOCK.format(atMs) : `${day} ${CLOCK.format(atMs)}`;
 }
 
+export interface ZoneClock
+  extends Readonly<Record<'month' | 'date' | 'day' | 'clock' | 'full', (atMs: number) => string>> {
+  readonly zone: string;
+}
+
+const zoneClocks = new Map<string, ZoneClock>();
+
+/** Formats times in a zone, or in UTC if the browser does not know it. `full` names the zone. */
+export function zoneClock(timeZone = 'UTC'): ZoneClock {
+  const known = zoneClocks.get(timeZone);
+  if (known !== undefined) return known;
+  const formatter = (options: Intl.DateTimeFormatOptions): ((atMs: number) => string) => {
+    const format = new Intl.DateTimeFormat('en', { ...options, timeZone, hourCycle: 'h23' });
+    return (atMs) => format.format(atMs);
+  };
+  try {
+    const [date, clock] = [formatter({ dateStyle: 'medium' }), formatter({ timeStyle: 'long' })];
+    const full = (atMs: number): string => `${date(atMs)} ${clock(atMs)}`;
+    const [month, day] = [
+      formatter({ month: 'short', year: 'numeric' }),
+      formatter({ day: 'numeric' }),
+    ];
+    zoneClocks.set(timeZone, { zone: timeZone, month, date, day, clock, full });
+  } catch {
+    zoneClocks.set(timeZone, zoneClock());
+  }
+  return zoneClock(timeZone);
+}
+
 /** The link to a view, or to one item of it. */
 export function link(view: string, item = ''): string {
   return item === '' ? `#${view}` : `#${new URLSearchParams({ [view]: item })}`;

@@ -1,12 +1,17 @@
 import type { VNode } from 'preact';
 import type { JobDetail, JobEntry, JobRow, JobRun, JobStatus, Page } from '../api.js';
-import { count, duration, link, time } from './format.js';
+import { count, duration, link, zoneClock } from './format.js';
+import { TickCalendar } from './job-ticks.js';
 import { type Columns, SearchableTable } from './list.js';
 import { useLive } from './live.js';
-import { Badge, Card, Facts, Loaded, Time, Token, type Tone } from './parts.js';
+import { Badge, Card, Facts, Loaded, Token, type Tone } from './parts.js';
 
 const PROBLEMS_SHOWN = 5;
-const ZONE = new Intl.DateTimeFormat().resolvedOptions().timeZone;
+const NOTES = {
+  'schedule-changed': 'changed',
+  'skip-void': 'void',
+  'unrecorded-runs': 'unrecorded',
+};
 
 const TONES: Readonly<Record<JobStatus['state'] | JobRun['result'], Tone>> = {
   'no-worker': 'bad',
@@ -28,38 +33,50 @@ function badge(word: keyof typeof TONES | undefined): VNode | undefined {
   return word && <Badge tone={TONES[word]}>{word.replace('-', ' ')}</Badge>;
 }
 
-const when = (atMs: number | undefined): VNode | undefined =>
-  atMs === undefined ? undefined : <Time atMs={atMs} today="Today " />;
+function when(atMs: number | undefined, zone: string | undefined): VNode | undefined {
+  if (atMs === undefined) return undefined;
+  const iso = new Date(atMs).toISOString();
+  return (
+    <time dateTime={iso} title={iso}>
+      {zoneClock(zone).full(atMs)}
+    </time>
+  );
+}
 
 /** The recent runs, oldest first. Height tells them apart as well as color. */
-function strip({ recent }: JobRow): VNode | undefined {
+function strip({ recent, timezone }: JobRow): VNode | undefined {
   if (recent.length === 0) return undefined;
   const runs = recent.toReversed();
   return (
     <span class="strip" role="img" aria-label={runs.map(({ result }) => result).join(', ')}>
       {runs.map(({ id, result, scheduledAtMs }) => (
-        <i key={id} class={TONES[result]} title={`${time(scheduledAtMs)}: ${result}`} />
+        <i
+          key={id}
+          class={TONES[result]}
+          title={`${zoneClock(timezone).full(scheduledAtMs)}: ${result}`}
+        />
       ))}
     </span>
   );
 }
 
 const JOBS: Columns<JobRow> = {
-  Job: ({ name, description }) => (
+  Job: ({ name, description, warning }) => (
     <>
       <a href={link('job', name)}>{name}</a>
       <small class="line">{description ?? 'Schedule not stored yet'}</small>
+      {warning && <Badge tone="warn">ambiguous zone</Badge>}
     </>
   ),
   State: ({ state }) => badge(state),
-  'Last result': ({ lastResult, lastRun }) =>
+  'Last result': ({ lastResult, lastRun, timezone }) =>
     lastResult && (
       <>
         {badge(lastResult)}
-        <small class="line">{when(lastRun?.scheduledAtMs)}</small>
+        <small class="line">{when(lastRun?.scheduledAtMs, timezone)}</small>
       </>
     ),
-  'Next run': ({ nextRunAtMs }) => when(nextRunAtMs),
+  'Next run': ({ nextRunAtMs, timezone }) => when(nextRunAtMs, timezone),
   'Recent runs': strip,
 };
 
@@ -101,12 +118,13 @@ export function JobProblems(): VNode | null {
 
 export function Job({ name }: { name: string }): VNode {
   const live = useLive<JobDetail | null>('job', { name });
-  const { history, requests = [] } = live.data ?? {};
+  const { history, requests = [], timezone } = live.data ?? {};
   return (
     <>
       <Card title={name} tools={<a href={link('jobs')}>All jobs</a>}>
         <Loaded live={live}>{(job) => <Summary job={job} />}</Loaded>
       </Card>
+      {live.data && <TickCalendar job={live.data} />}
       {requests.length > 0 && (
         <Card title="Requests">
           <ul class="runs">
@@ -116,7 +134,7 @@ export function Job({ name }: { name: string }): VNode {
                   <Badge tone="accent">{action}</Badge>
                 </span>
                 <p>
-                  {when(firstTickMs)} {ticks > 1 && `and ${count(ticks - 1)} more`}
+                  {when(firstTickMs, timezone)} {ticks > 1 && `and ${count(ticks - 1)} more`}
                 </p>
                 <p class="detail muted">{join(`Request ${id}`, user && `by ${user}`, reason)}</p>
               </li>
@@ -125,11 +143,11 @@ export function Job({ name }: { name: string }): VNode {
         </Card>
       )}
       {history && (
-        <Card title="Runs" tools={<small>Times in {ZONE}</small>}>
+        <Card title="Runs">
           {history.length === 0 && <p class="empty">No run has been recorded yet.</p>}
           <ol class="runs">
             {history.map((entry) => (
-              <Entry key={entry.id} entry={entry} />
+              <Entry key={entry.id} entry={entry} zone={timezone} />
             ))}
           </ol>
         </Card>
@@ -139,7 +157,8 @@ export function Job({ name }: { name: string }): VNode {
 }
 
 function Summary({ job }: { job: JobDetail }): VNode {
-  const { name, state, problem, description, cron, worker, completed, failed } = job;
+  const { name, state, problem, warning, timezone, description, cron, worker, completed, failed } =
+    job;
   return (
     <>
       <Facts
@@ -150,26 +169,28 @@ function Summary({ job }: { job: JobDetail }): VNode {
               {description} <code class="muted">{cron}</code>
             </>
           ),
-          'Next run': when(job.nextRunAtMs),
-          'Last success': when(job.lastSuccessAtMs),
+          'Next run': when(job.nextRunAtMs, timezone),
+          'Last success': when(job.lastSuccessAtMs, timezone),
           'Leading worker': worker && <a href={link('election', name)}>{worker}</a>,
-          Ticks: `${count(completed)} completed, ${count(failed)} failed`,
+          Totals: `${count(completed)} completed, ${count(failed)} failed`,
         }}
       />
       {problem && <p class={`notice ${TONES[state]}`}>{problem}</p>}
+      {warning && <p class="notice warn">{warning}</p>}
     </>
   );
 }
 
-function Entry({ entry }: { entry: JobEntry }): VNode {
+function Entry({ entry, zone }: { entry: JobEntry; zone: string | undefined }): VNode {
+  const time = zoneClock(zone).full;
   if (entry.type !== 'run') {
     return (
       <li>
         <span>
-          <Badge tone="plain">{entry.type === 'schedule-changed' ? 'changed' : 'unrecorded'}</Badge>
+          <Badge tone="plain">{NOTES[entry.type]}</Badge>
         </span>
         <p>
-          {when(entry.atMs)}: {entry.text}
+          {when(entry.atMs, zone)}: {entry.text}
         </p>
       </li>
     );
@@ -191,7 +212,7 @@ function Entry({ entry }: { entry: JobEntry }): VNode {
       <p>
         <b>
           {skippedFromMs !== undefined && `${time(skippedFromMs)} to `}
-          {when(entry.scheduledAtMs)}
+          {when(entry.scheduledAtMs, zone)}
         </b>{' '}
         on <bdi>{worker}</bdi>
       </p>

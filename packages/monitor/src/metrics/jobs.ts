@@ -20,7 +20,11 @@ const GAUGES: readonly Gauge[] = [
     'How long a tick has been waiting to start, or to finish after a failure.',
     ({ overdueMs }) => seconds(overdueMs),
   ],
-  ['job_failing', '1 if the last run failed or timed out.', ({ failing }) => Number(failing)],
+  [
+    'job_failing',
+    '1 if a tick has failed and has not been retried with success or skipped.',
+    ({ failing }) => Number(failing),
+  ],
   ['job_paused', '1 if an operator paused the job.', ({ paused }) => Number(paused)],
   [
     'job_workers',

@@ -1,22 +1,21 @@
 import {
+  failedTicks,
+  fullHistory,
   HISTORY_SIZE,
-  historyKey,
   type JobElection,
-  type JobHistoryEntry,
   jobStatus,
-  parseEntry,
+  JobView,
   parseRequest,
   recordKey,
   requestPrefix,
-  ticksLeft,
-  fullHistory,
 } from '@raftd/client/job-records';
 import type { JobDetail, JobRow, Page } from '@raftd/dashboard';
 import {
   jobElection,
   scanJobs,
-  type StoredJob,
+  storedEntries,
   storedJob,
+  storedKeys,
   toKey,
   VALUE_BYTES_MAX,
 } from '../jobs.js';
@@ -27,6 +26,8 @@ import { type ListQuery, PAGE_ROWS } from './list-query.js';
 
 /** How many history entries the list reads for each job. */
 const RECENT_ENTRIES = 14;
+const TICKS_SHOWN = 120;
+const FAILED_TICKS_SHOWN = 10;
 
 /** Lists the jobs whose name contains the search text, ignoring case. */
 export async function listJobs(query: ListQuery, problemsOnly = false): Promise<Page<JobRow>> {
@@ -42,7 +43,9 @@ export async function listJobs(query: ListQuery, problemsOnly = false): Promise<
   const rows: JobRow[] = [];
   for (const { job, status } of found.rows) {
     if (rows.length % 10 === 0) await nextSlice();
-    const runs = historyOf(query, job, RECENT_ENTRIES).filter((entry) => entry.type === 'run');
+    const entries = storedEntries(state, job, RECENT_ENTRIES);
+    const history = fullHistory(entries, job.record, electionOf(query, job.name));
+    const runs = history.slice(0, RECENT_ENTRIES).filter((entry) => entry.type === 'run');
     const recent = runs.map(({ id, scheduledAtMs, result }) => ({ id, scheduledAtMs, result }));
     rows.push({ ...status, recent });
   }
@@ -52,36 +55,43 @@ export async function listJobs(query: ListQuery, problemsOnly = false): Promise<
 export async function jobDetail(query: ListQuery, name: string): Promise<JobDetail | null> {
   const { state, viewer } = query;
   const key = toKey(recordKey(name));
-  const stored = viewer.may({ type: 'get', key }) ? state.keys.get(key) : undefined;
-  const job = stored && storedJob(stored);
-  if (job === undefined) return null;
+  if (!viewer.may({ type: 'get', key })) return null;
   // Permissions are prefixes, so the permission for the record covers the job's other keys.
-  const status = jobStatus(name, job.record, electionOf(query, name), Date.now());
-  const history = historyOf(query, job, HISTORY_SIZE);
   const range = { prefix: toKey(requestPrefix(name)), from: '', limit: PAGE_ROWS };
   const { rows } = await scan(state.keys, range, ({ value, createRevision }) => {
     const request = value.length <= VALUE_BYTES_MAX && parseRequest(value, createRevision);
-    const ticksMs = request ? ticksLeft(job.record, request) : [];
-    if (!request || ticksMs[0] === undefined) return undefined;
-    const { id, action, user, reason } = request;
-    return { id, action, user, reason, ticks: ticksMs.length, firstTickMs: ticksMs[0] };
+    return request ? { ...request, key: '' } : undefined;
   });
-  return { ...status, history, requests: rows.sort((one, other) => one.id - other.id) };
+  const stored = state.keys.get(key);
+  const job = stored && storedJob(state, stored);
+  if (job === undefined) return null;
+  const keys = {
+    ...storedKeys(state, job),
+    requests: rows.sort((one, other) => one.id - other.id),
+  };
+  const view = new JobView(name, keys, electionOf(query, name), Date.now());
+  const { record, election, outcomes, timeline } = view;
+  return {
+    ...jobStatus(name, record, election, view.nowMs),
+    history: fullHistory(keys.history, record, election).slice(0, HISTORY_SIZE),
+    requests: view.requests.map(({ id, action, user, reason, ticksMs }) => {
+      return { id, action, user, reason, ticks: ticksMs.length, firstTickMs: ticksMs[0] ?? 0 };
+    }),
+    ticks: await firstOf(view.ticks(), TICKS_SHOWN),
+    failedTicksMs: await firstOf(failedTicks(outcomes, timeline), FAILED_TICKS_SHOWN),
+  };
+}
+
+/** Yields to the event loop, because each item needs a search of the cron expression. */
+async function firstOf<Item>(items: Iterable<Item>, count: number): Promise<readonly Item[]> {
+  const taken: Item[] = [];
+  for (const item of items) {
+    if (taken.push(item) === count) break;
+    if (taken.length % 4 === 0) await nextSlice();
+  }
+  return taken;
 }
 
 function electionOf({ state, viewer }: ListQuery, name: string): JobElection | undefined {
   return mayObserve(viewer, name) ? jobElection(state, name) : undefined;
-}
-
-function historyOf(query: ListQuery, job: StoredJob, count: number): readonly JobHistoryEntry[] {
-  const { name, record } = job;
-  const { nextId = HISTORY_SIZE } = record;
-  const entries: JobHistoryEntry[] = [];
-  for (let id = Math.max(0, nextId - count); id < nextId; id += 1) {
-    const value = query.state.keys.get(toKey(historyKey(name, id)))?.value;
-    const entry = value && value.length <= VALUE_BYTES_MAX && parseEntry(value);
-    // An entry that the quota had no room for leaves an older one in its key.
-    if (entry && (entry.id === id || count === HISTORY_SIZE)) entries.push(entry);
-  }
-  return fullHistory(entries, record, electionOf(query, name)).slice(0, count);
 }

@@ -15,17 +15,25 @@ export function auditedJobRequest(
 ): Audited | undefined {
   const [first] = events;
   if (first?.type !== 'put' && first?.type !== 'delete') return undefined;
+  // The leader shortens and deletes requests with its token.
+  if (command.type === 'txn' && command.guards.length > 0) return undefined;
   for (const event of events) {
     if (event.type !== 'put' || !isRequestKey(event.record.key)) continue;
     const { key, value, createRevision } = event.record;
     const request = value.length <= JOB_VALUE_BYTES_MAX && parseRequest(value, createRevision);
     if (!request) continue;
-    const { id, action, ticksMs, reason } = request;
+    const { id, action, ticksMs, reason, force } = request;
     const ticks = { ticks: ticksMs.length, firstTickMs: ticksMs[0], lastTickMs: ticksMs.at(-1) };
-    return { action: `job-${action}`, job: jobOf(key, REQUEST), request: id, ...ticks, reason };
+    return {
+      action: `job-${action}`,
+      job: jobOf(key, REQUEST),
+      request: id,
+      ...ticks,
+      reason,
+      ...(force && { force }),
+    };
   }
-  // The leader deletes finished requests with its token.
-  if (command.type !== 'txn' || command.guards.length > 0) return undefined;
+  if (command.type !== 'txn') return undefined;
   for (const operation of command.success) {
     if (operation.type === 'delete' && isRequestKey(operation.key))
       return { action: 'job-cancel', job: jobOf(operation.key, REQUEST) };

@@ -36,7 +36,7 @@ test('the history keeps 100 entries with shortened errors, and can be bound to t
     await cluster.until(() => calls === 120);
     await cluster.advance(100);
     const { records } = await client.rangeAll({ prefix: 'schedule/' });
-    expect(records).toHaveLength(101);
+    expect(records).toHaveLength(102);
     expect(Math.max(...records.map(({ value }) => value.length))).toBeLessThan(1_400);
     expect(records[0].value).toHaveLength(1_024);
     const runs = await client.job('job').runs();
@@ -69,6 +69,8 @@ test('a tick that an older worker continued after a failure cannot be retried', 
     const record = { ...(await stateOf(client)), attempt: 0, completed: 1 };
     await client.put('schedule/job', JSON.stringify(record));
     expect(await client.job('job').show()).toMatchObject({ lastResult: 'succeeded' });
+    await expect(client.job('job').retry()).rejects.toThrow('has no failed run');
+    await client.put('schedule/job', JSON.stringify({ ...record, failed: 1 }));
     await expect(client.job('job').retry()).rejects.toThrow('may have succeeded');
   }));
 
@@ -199,23 +201,22 @@ test('a retry finds the failed tick behind one that succeeded at its second atte
     }
     expect((await job.retry()).ticksMs.map(short)).toEqual(['01-01T02:00']);
     await cluster.advance(500);
-    await expect(job.retry()).rejects.toThrow('has succeeded');
+    await expect(job.retry()).rejects.toThrow('has no failed run');
   }));
 
-test('a backfill that is longer than the history is not silently repeated', () =>
+test('a backfill that is longer than the history is not repeated', () =>
   withTestCluster({}, async (cluster) => {
     let calls = 0;
     const body = () => (calls += 1) === 105 && cluster.advance(1_000);
     const job = (await worker(cluster, body, DAILY)).client.job('job');
     await cluster.advance(500);
     const period = { from: Date.UTC(2026, 0, 1) - 110 * DAY };
-    const { id, warning } = await job.backfill(period);
-    expect(warning).toBeUndefined();
+    await job.backfill(period);
     await cluster.until(() => calls === 105);
-    await expect(job.backfill(period)).rejects.toThrow(`overlaps request ${id}`);
+    await expect(job.backfill(period)).rejects.toThrow('only succeeded or waiting');
     await cluster.advance(2_000);
     expect(calls).toBe(110);
-    expect((await job.backfill(period)).warning).toMatch(/10 of these ticks, .* may have run/);
+    await expect(job.backfill(period)).rejects.toThrow('only succeeded or waiting');
   }));
 
 test('a backfill warns of ticks that an older worker may have run', () =>

@@ -16,10 +16,10 @@ export async function jobFindings(client: Client): Promise<readonly Finding[]> {
     const detail = `not checked: ${error.message}`;
     return [{ check: 'jobs', ...warning, detail, remedy: UNREAD_REMEDY }];
   }
-  const problems = jobs.flatMap(({ name, problem, lastRun }) => {
+  const problems = jobs.flatMap(({ name, problem, warning: zone, lastRun }) => {
     const isSkipped = lastRun?.result === 'skipped';
     const text = problem ?? (isSkipped ? 'the last tick was skipped' : undefined);
-    return text === undefined ? [] : [`${name}: ${text}`];
+    return [text, zone].flatMap((it) => (it === undefined ? [] : `${name}: ${it}`));
   });
   if (problems.length > 0)
     return problems.map((detail) => ({ check: 'job', ...warning, detail, remedy: REMEDY }));

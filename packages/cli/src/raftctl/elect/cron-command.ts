@@ -40,6 +40,7 @@ export function addCronCommand(program: Command, globals: () => GlobalOptions): 
       'fail a run after N worker deaths in a row (default: 10, unlimited with --retries Infinity)',
       countOrInfinity,
     )
+    .option('--keep-stderr', "store the end of a failed CMD's stderr in the job's history")
     .addOption(ttlOption('time to live of the lease'))
     .option('--id <ID>', 'candidate name (default: host, pid and a random suffix)')
     .addOption(passCredentialsOption())
@@ -63,5 +64,5 @@ repeated. If CMD is interrupted, the next leader runs it again for the same
 scheduled time. "raftctl job" shows and controls the runs.
 
 CMD runs in the same way as with "raftctl elect", and also gets
-RAFTD_SCHEDULED_AT, RAFTD_ATTEMPT and RAFTD_IDEMPOTENCY_KEY. A stop signal ends
-CMD, and raftctl exits with code 0.`;
+RAFTD_SCHEDULED_AT, RAFTD_DATE, RAFTD_CAUSE, RAFTD_ATTEMPT and
+RAFTD_IDEMPOTENCY_KEY. A stop signal ends CMD, and raftctl exits with code 0.`;

@@ -8,6 +8,7 @@ import { candidateName } from './candidate.js';
 import { supervise } from './hold.js';
 import { runWhileHeld } from './run-while-held.js';
 import { whyNotRunnable } from './runnable.js';
+import { StderrTail } from './stderr-tail.js';
 import { Watchdog } from './watchdog.js';
 
 export interface CronOptions {
@@ -17,6 +18,7 @@ export interface CronOptions {
   readonly retries: number;
   readonly runTimeout?: number;
   readonly maxCrashes?: number;
+  readonly keepStderr?: boolean;
   readonly ttl: number;
   readonly id?: string;
   readonly passCredentials?: boolean;
@@ -46,7 +48,8 @@ async function runSchedule(client: Client, task: CronTask, stop: AbortSignal): P
   const [program = ''] = task.command;
   const reason = whyNotRunnable(program);
   if (reason !== undefined) throw new ExitError(EXIT.usage, `cannot run '${program}': ${reason}`);
-  using watchdog = new Watchdog();
+  using stderr = task.keepStderr === true ? new StderrTail() : undefined;
+  using watchdog = new Watchdog(stderr?.fd);
   await watchdog.start();
   // After a stop signal, end the schedule only once the command has exited, so that this process
   // stays the leader while the command shuts down.
@@ -61,6 +64,8 @@ async function runSchedule(client: Client, task: CronTask, stop: AbortSignal): P
     isRunning = true;
     const environment = {
       RAFTD_SCHEDULED_AT: tick.scheduledAt.toISOString(),
+      RAFTD_DATE: tick.date,
+      RAFTD_CAUSE: tick.cause,
       RAFTD_ATTEMPT: String(tick.attempt),
       RAFTD_IDEMPOTENCY_KEY: tick.idempotencyKey,
     };
@@ -82,11 +87,12 @@ async function runSchedule(client: Client, task: CronTask, stop: AbortSignal): P
         isRunning = false;
         endIfStopped();
       });
+    const cause = (await stderr?.take()) || undefined;
     if (lost) await leadership.resign();
     if (!leadership.held) report(tick, 'interrupted; the next leader repeats this run');
     signal.throwIfAborted();
     if (code !== 0)
-      throw Object.assign(new Error(`CMD exited with code ${code}`), { exitCode: code });
+      throw Object.assign(new Error(`CMD exited with code ${code}`, { cause }), { exitCode: code });
   };
   const { name, expression, timezone, missed, late: lateMs, retries, ttl: ttlMs } = task;
   const onError = (error: unknown, tick: Tick): void => report(tick, (error as Error).message);

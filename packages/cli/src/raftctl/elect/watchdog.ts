@@ -32,6 +32,12 @@ const POLL_MS = 10;
 export class Watchdog {
   #process: ChildProcess | undefined;
   #run: Run | undefined;
+  readonly #stderr: number | 'inherit';
+
+  /** `stderr` is the descriptor that commands get as their stderr. */
+  constructor(stderr: number | 'inherit' = 'inherit') {
+    this.#stderr = stderr;
+  }
 
   /**
    * Starts the watchdog, the process that supervises the user's command, if it is not running. Call
@@ -54,7 +60,10 @@ export class Watchdog {
     // Check that the script exists, because the child process would otherwise print a stack trace.
     accessSync(script);
     // `detached` starts a new Unix session, so that Ctrl-C and Ctrl-Z do not reach the watchdog.
-    const started = fork(script, [], { detached: true, stdio: 'inherit' });
+    const started = fork(script, [], {
+      detached: true,
+      stdio: ['inherit', 'inherit', this.#stderr, 'ipc'],
+    });
     this.#process = started;
     started.on('message', (message: FromWatchdog) => this.#onMessage(message));
     await new Promise<void>((resolve, reject) => {

@@ -1,29 +1,19 @@
-import { type JobHandle, type JobRequested, RaftdError } from '@raftd/client';
-import { ambiguities, Calendar, describeSchedule, toTimeMs } from '@raftd/client/internal';
-import { type Command, InvalidArgumentError } from 'commander';
+import type { JobTicksOptions } from '@raftd/client';
+import { ambiguities, Calendar, describeSchedule } from '@raftd/client/internal';
+import type { Command } from 'commander';
 
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
-import {
-  describeRequest,
-  historyTable,
-  isoTime,
-  jobsTable,
-  jobTables,
-  jsonOf,
-} from './job-tables.js';
+import { notFound, REASON, type RequestOptions, time, warn, withJob } from './job-session.js';
+import { historyTable, isoTime, jobsTable, jobTables, jsonOf, ticksTable } from './job-tables.js';
+import { addRequestCommands } from './request-commands.js';
 import { wholeNumber } from '../arguments/option-values.js';
-import { type Output, outputTo } from '../output/output.js';
-import { printable } from '../output/printable.js';
+import { outputTo } from '../output/output.js';
 import { type GlobalOptions, withSession } from '../session/session.js';
 
 type Globals = () => GlobalOptions;
 
-interface RequestOptions {
-  readonly reason?: string;
-}
-
-const REASON = ['--reason <TEXT>', 'text to record in the history and the audit log'] as const;
+const TICKS_SHOWN = 100;
 const NEXT_MAX = 1_000;
 
 export function addJobCommands(program: Command, globals: Globals): void {
@@ -56,6 +46,20 @@ function addReadingCommands(job: Command, globals: Globals): void {
       }),
     );
   job
+    .command('ticks <NAME>')
+    .description('list the outcome of each tick, newest first')
+    .option('--from <TIME>', 'start of the period (default: the first stored outcome)', time)
+    .option('--to <TIME>', 'end of the period (default: now)', time)
+    .option('--limit <COUNT>', 'show only the latest COUNT ticks', wholeNumber, TICKS_SHOWN)
+    .action((name: string, options: JobTicksOptions) =>
+      withJob(name, globals(), async (handle, output) => {
+        const ticks = (await handle.ticks(options)) ?? notFound(name);
+        if (ticks.length === options.limit)
+          warn('there may be older ticks; raise --limit or set --to');
+        await output.tables(jsonOf({ job: name, ticks }), [ticksTable(ticks)]);
+      }),
+    );
+  job
     .command('runs <NAME>')
     .description("list a job's runs and schedule changes, newest first")
     .option('--limit <COUNT>', 'show only the latest COUNT entries', wholeNumber)
@@ -63,55 +67,6 @@ function addReadingCommands(job: Command, globals: Globals): void {
       withJob(name, globals(), async (handle, output) => {
         const runs = (await handle.runs({ limit })) ?? notFound(name);
         await output.tables(jsonOf({ job: name, runs }), [historyTable(runs)]);
-      }),
-    );
-}
-
-function addRequestCommands(job: Command, globals: Globals): void {
-  const request = (name: string, send: (handle: JobHandle) => Promise<JobRequested>) =>
-    withJob(name, globals(), async (handle, output) => {
-      const requested = await send(handle);
-      if (requested.warning !== undefined) warn(requested.warning);
-      const line = `request ${requested.id}: ${describeRequest(requested)}`;
-      await output.value(jsonOf({ job: name, ...requested }), line);
-    });
-  job
-    .command('trigger <NAME>')
-    .description('request an extra run now, with a new idempotency key')
-    .option(...REASON)
-    .action((name: string, options: RequestOptions) => request(name, (it) => it.trigger(options)));
-  job
-    .command('retry <NAME> [TICK]')
-    .description('run a failed tick again with the same idempotency key (default: the last one)')
-    .option(...REASON)
-    .action((name: string, tick: string | undefined, { reason }: RequestOptions) =>
-      request(name, (it) => it.retry({ tick, reason })),
-    );
-  job
-    .command('skip <NAME> [TICK]')
-    .description('skip a tick and stop it if it is running (default: the current or next one)')
-    .option(...REASON)
-    .action((name: string, tick: string | undefined, { reason }: RequestOptions) =>
-      request(name, (it) => it.skip({ tick, reason })),
-    );
-  job
-    .command('backfill <NAME>')
-    .description('run the ticks of a past period, except those that are known to have succeeded')
-    .requiredOption('--from <TIME>', 'start of the period, such as 2026-01-31T00:00:00Z', time)
-    .option('--to <TIME>', 'end of the period (default: now)', time)
-    .option(...REASON)
-    .action((name: string, options: RequestOptions & { from: number; to?: number }) =>
-      request(name, (it) => it.backfill(options)),
-    );
-  job
-    .command('cancel <NAME>')
-    .description('withdraw a trigger, retry, skip or backfill; exit code 3 if it is over')
-    .requiredOption('--request <ID>', 'id of the request, from `job show`', wholeNumber)
-    .action((name: string, { request: id }: { request: number }) =>
-      withJob(name, globals(), async (handle, output) => {
-        if (!(await handle.cancel(id)))
-          throw new ExitError(EXIT.notFound, `job '${name}' has no request ${id}`);
-        await output.value({ job: name, canceled: id }, 'canceled');
       }),
     );
 }
@@ -142,7 +97,7 @@ function addOtherCommands(job: Command, globals: Globals): void {
     );
   job
     .command('remove <NAME>')
-    .description('delete the record and history of a job that has no workers')
+    .description('delete the outcomes and history of a job that has no workers')
     .action((name: string) =>
       withJob(name, globals(), async (handle, output) => {
         await handle.remove();
@@ -185,33 +140,4 @@ function next(expression: string, options: NextOptions, globals: GlobalOptions):
     { cron, timezone, description, warnings, next: times.map(isoTime) },
     [description, ...times.map((ms) => `${isoTime(ms)}  ${local.format(ms)}`)].join('\n'),
   );
-}
-
-function time(text: string): number {
-  try {
-    return toTimeMs('time', text);
-  } catch {
-    throw new InvalidArgumentError('Expected a time with an offset, such as 2026-01-31T03:00:00Z.');
-  }
-}
-
-function withJob(
-  name: string,
-  globals: GlobalOptions,
-  use: (handle: JobHandle, output: Output) => Promise<void>,
-): Promise<void> {
-  return withSession(globals, ({ client, output }) =>
-    use(client.job(name), output).catch((error: unknown) => {
-      if (error instanceof RaftdError && error.details['missing'] === true) notFound(name);
-      throw error;
-    }),
-  );
-}
-
-function notFound(name: string): never {
-  throw new ExitError(EXIT.notFound, `job '${name}' does not exist`);
-}
-
-function warn(text: string): void {
-  process.stderr.write(`raftctl: warning: ${printable(text)}\n`);
 }

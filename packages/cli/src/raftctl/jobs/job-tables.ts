@@ -1,4 +1,12 @@
-import type { JobDetail, JobHistoryEntry, JobRequest, JobRun, JobStatus } from '@raftd/client';
+import type {
+  JobDetail,
+  JobHistoryEntry,
+  JobRequest,
+  JobRequested,
+  JobRun,
+  JobStatus,
+  JobTick,
+} from '@raftd/client';
 
 import type { Cell, Table } from '../output/table.js';
 
@@ -8,7 +16,7 @@ export function isoTime(timeMs: number): string {
 
 const optionalTime = (timeMs: number | undefined): Cell => timeMs && isoTime(timeMs);
 
-const TIME_FIELD = /^(at|ticks|\w+At|\w+From)Ms$/;
+const TIME_FIELD = /^(at|ticks|unknown|\w+At|\w+From)Ms$/;
 
 /** Turns `NAMEMs` points in time into ISO 8601 text under `NAME`, and undefined into null. */
 export function jsonOf(value: unknown): unknown {
@@ -44,6 +52,7 @@ export function jobTables(job: JobDetail): readonly Table[] {
   const facts = {
     state: job.state,
     problem: job.problem,
+    ...(job.warning !== undefined && { warning: job.warning }),
     schedule: job.cron && `${job.description}: ${job.cron}`,
     'next run': optionalTime(job.nextRunAtMs),
     leader: job.worker ?? undefined,
@@ -53,6 +62,8 @@ export function jobTables(job: JobDetail): readonly Table[] {
     'last result': job.lastResult,
     'last success': optionalTime(job.lastSuccessAtMs),
     ticks: `${job.completed} completed, ${job.failed} failed`,
+    unrepaired:
+      job.unrepairedAtMs && `${job.unrepaired}, the latest ${isoTime(job.unrepairedAtMs)}`,
   };
   const overview = { headings: ['JOB', job.name], rows: Object.entries(facts) };
   const requests = {
@@ -66,6 +77,28 @@ export function describeRequest({ action, ticksMs }: JobRequest): string {
   const times = ticksMs.map(isoTime);
   if (times.length === 1) return `${action} ${times[0]}`;
   return `${action} ${times.length} ticks, ${times[0]} to ${times.at(-1)}`;
+}
+
+export function ticksTable(ticks: readonly JobTick[]): Table {
+  return {
+    headings: ['TICK', 'OUTCOME', 'SOURCE'],
+    rows: ticks.map((it) => [
+      isoTime(it.scheduledAtMs),
+      it.outcome,
+      it.triggered ? 'trigger' : 'schedule',
+    ]),
+  };
+}
+
+export function backfillTable({ ticksMs, unknownMs, leftOut }: JobRequested): Table {
+  const plans = [
+    ...ticksMs.map(
+      (ms) => [ms, unknownMs.includes(ms) ? 'run; may have run before' : 'run'] as const,
+    ),
+    ...leftOut.map((it) => [it.scheduledAtMs, `leave out: ${it.outcome}`] as const),
+  ];
+  plans.sort(([one], [other]) => one - other);
+  return { headings: ['TICK', 'WOULD'], rows: plans.map(([ms, plan]) => [isoTime(ms), plan]) };
 }
 
 export function historyTable(entries: readonly JobHistoryEntry[]): Table {

@@ -32,6 +32,7 @@ export const EXAMPLES: readonly string[] = [
   'raftctl election history billing --limit 10',
   'raftctl job list',
   'raftctl job show billing',
+  'raftctl job ticks billing --from 2026-01-01T00:00:00Z',
   'raftctl job runs billing --limit 10',
   'raftctl job retry billing 2026-01-31T03:00:00Z',
   'raftctl job trigger billing --reason test',

@@ -1,4 +1,3 @@
-import { inspect } from 'node:util';
 import type { Leadership } from '../../elections/leadership.js';
 import { hasCode, RaftdError } from '../../errors.js';
 import type { Cancel } from '../../ports.js';
@@ -8,7 +7,8 @@ import type { Plan, Tick } from './plan.js';
 import { iso, type RunStart } from './records.js';
 
 const STUCK_AFTER_MS = 30_000;
-const CAUSES_MAX = 5;
+/** How long before the election's own limit a job that outlasts its leadership is abandoned. */
+const ABANDON_EARLIER_MS = 50;
 
 export interface AttemptEnd {
   /**
@@ -27,8 +27,8 @@ export class Attempts {
   readonly #host: RecipeHost;
   readonly #plan: Plan;
   readonly #leadership: Leadership;
-  /** Shared by all attempts until one is cut short, so that it also aborts after a job returned. */
-  #controller = new AbortController();
+  /** That of the latest attempt. It aborts with the leadership even after the job has returned. */
+  #controller: AbortController | undefined;
   #cutShort: ((type: 'timed-out' | 'skipped', error: Error) => void) | undefined;
 
   constructor(host: RecipeHost, plan: Plan, leadership: Leadership) {
@@ -36,7 +36,7 @@ export class Attempts {
     this.#plan = plan;
     this.#leadership = leadership;
     const { signal } = leadership;
-    whenAborted(signal, () => this.#controller.abort(signal.reason));
+    whenAborted(signal, () => this.#controller?.abort(signal.reason));
   }
 
   /** Tells the running job, if there is one, to stop because an operator skipped its tick. */
@@ -45,18 +45,20 @@ export class Attempts {
   }
 
   /** Never rejects. */
-  async run({ scheduledAtMs, attempt }: RunStart): Promise<AttemptEnd> {
+  async run({ scheduledAtMs, attempt, cause }: RunStart, date: string): Promise<AttemptEnd> {
     const leadership = this.#leadership;
     const { timers } = this.#host.ports;
     const {
       runTimeoutMs,
-      run: { stuckAfterMs = STUCK_AFTER_MS },
+      run: { stuckAfterMs = STUCK_AFTER_MS, onStuck },
     } = this.#plan;
-    if (this.#controller.signal.aborted && leadership.held)
-      this.#controller = new AbortController();
-    const controller = this.#controller;
+    const controller = new AbortController();
+    this.#controller = controller;
+    if (leadership.signal.aborted) controller.abort(leadership.signal.reason);
     const tick: Tick = {
       scheduledAt: new Date(scheduledAtMs),
+      date,
+      cause,
       idempotencyKey: `${leadership.election}@${iso(scheduledAtMs)}`,
       attempt,
       token: leadership.token,
@@ -81,6 +83,15 @@ export class Attempts {
         timeouts.push(timers.after(runTimeoutMs, timeOut, { ref: false }));
       };
       const working = this.#call(tick, limit).then((called) => resolve(cut ?? called));
+      // The election would reject because of a job that is stuck, and so end the worker.
+      const onLost = (): void => {
+        if (isStopping(leadership) || onStuck === 'exit') return;
+        const error: unknown = leadership.signal.reason;
+        const abandon = (): void => resolve({ type: 'stopped', error, tick, abandoned: working });
+        const delayMs = Math.max(0, stuckAfterMs - ABANDON_EARLIER_MS);
+        timeouts.push(timers.after(delayMs, abandon, { ref: true }));
+      };
+      timeouts.push(whenAborted(leadership.signal, onLost));
     });
     this.#cutShort = undefined;
     for (const cancel of timeouts) cancel();
@@ -106,16 +117,6 @@ export class Attempts {
   }
 }
 
-/** The messages of an error and its causes, and the exit code if the error is a command's. */
-export function errorFields(error: unknown): { error: string; exitCode: number | undefined } {
-  const texts: string[] = [];
-  let link = error;
-  for (; link instanceof Error && texts.length < CAUSES_MAX; link = link.cause)
-    texts.push(typeof link.message === 'string' && link.message !== '' ? link.message : link.name);
-  if (texts.length === 0) texts.push(typeof error === 'string' ? error : inspect(error));
-  const exitCode = error instanceof Error && 'exitCode' in error ? error.exitCode : undefined;
-  return {
-    error: texts.filter((text, at) => texts[at - 1]?.includes(text) !== true).join(': '),
-    exitCode: Number.isSafeInteger(exitCode) ? (exitCode as number) : undefined,
-  };
+export function isStopping({ loss }: Leadership): boolean {
+  return loss?.reason === 'aborted' || loss?.reason === 'closed';
 }

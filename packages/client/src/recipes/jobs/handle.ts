@@ -1,33 +1,38 @@
 import { checkOptions, type Shape } from '../../arguments/options.js';
 import * as shapes from '../../arguments/shapes.js';
-import { checkName, checkText, toLimit } from '../../arguments/values.js';
+import { checkInteger, checkName, checkText, toLimit } from '../../arguments/values.js';
 import type { CallOptions } from '../../calls/call.js';
 import type { Intervened, InterventionOptions } from '../../elections/election.js';
 import { invalidArgument, limitExceeded, RaftdError } from '../../errors.js';
+import type { TxnOperation } from '../../keys/txn.js';
 import { readClusterTime } from '../cluster-clock.js';
 import type { RecipeHost } from '../host.js';
-import { readElection, readHistory, readRecord, readRequests } from './read.js';
+import { unrepairedOf } from './outcomes.js';
+import { readElection, readHistory, readKeys, readRecord, readRequests } from './read.js';
 import {
+  encodeRequest,
   HISTORY_SIZE,
   historyPrefix,
   type JobHistoryEntry,
   type JobRecord,
   type JobRequest,
+  keepsOutcomes,
   recordKey,
   requestPrefix,
-  ticksLeft,
 } from './records.js';
 import {
+  allFailed,
   backfillTicks,
-  type JobView,
-  repeatWarning,
+  type Choice,
+  type LeftOut,
   retryTick,
   skipTick,
   type TimeInput,
   toTimeMs,
-  triggerTick,
 } from './requests.js';
 import { fullHistory, isLedByOlder, jobStatus, type JobStatus } from './status.js';
+import { type JobTick, JobView } from './ticks.js';
+import { storeTrigger } from './triggers.js';
 
 export interface JobDetail extends JobStatus {
   /** The requests that are waiting or in progress, oldest first, with their remaining ticks. */
@@ -39,13 +44,34 @@ export interface JobRunsOptions extends CallOptions {
   readonly limit?: number | undefined;
 }
 
+export interface JobTicksOptions extends CallOptions {
+  /** The start of the period, inclusive. Default: the first tick with a stored outcome. */
+  readonly from?: TimeInput | undefined;
+  /** The end of the period, inclusive. Default: now. */
+  readonly to?: TimeInput | undefined;
+  /** How many of the period's latest ticks to return. Default: 100. At most 10,000. */
+  readonly limit?: number | undefined;
+}
+
 export interface JobRequestOptions extends CallOptions {
   /** A note for the history and the audit log, of at most 200 characters. */
   readonly reason?: string | undefined;
 }
 
+export interface TriggerOptions extends JobRequestOptions {
+  /** A trigger does nothing if one of the job's last 1,000 triggers with a key had this one. */
+  readonly key?: string | undefined;
+}
+
 export interface JobTickOptions extends JobRequestOptions {
   readonly tick?: TimeInput | undefined;
+  /** Instead of one tick, takes all that have failed, up to the oldest 1,000. */
+  readonly allFailed?: boolean | undefined;
+}
+
+export interface JobRetryOptions extends JobTickOptions {
+  /** Runs `tick` even if it has succeeded. */
+  readonly force?: boolean | undefined;
 }
 
 export interface BackfillOptions extends JobRequestOptions {
@@ -53,14 +79,27 @@ export interface BackfillOptions extends JobRequestOptions {
   readonly from: TimeInput;
   /** The end of the period, inclusive. Default: now. */
   readonly to?: TimeInput | undefined;
+  /** Also runs the ticks that have succeeded. */
+  readonly force?: boolean | undefined;
+  /** Returns what would be requested, with the id 0, and stores nothing. */
+  readonly dryRun?: boolean | undefined;
 }
 
-/** A stored request. The job's leader carries it out; follow it with `runs()`. */
+/** A stored request. The job's leader carries it out; follow it with `ticks()`. */
 export interface JobRequested extends JobRequest {
-  /** Set if the request has to wait for an operator, or may repeat ticks that succeeded. */
+  /** Set if the request has to wait, may repeat ticks, or does less than was asked. */
   readonly warning: string | undefined;
+  /** Those of `ticksMs` whose outcome is unknown, so that they may have run before. */
+  readonly unknownMs: readonly number[];
+  /** The ticks that were asked for but have succeeded, or are already running or owed. */
+  readonly leftOut: readonly LeftOut[];
+  /** Whether this is an earlier trigger with the same key, so that nothing was stored. */
+  readonly repeated: boolean;
 }
 
+const TICKS_DEFAULT = 100;
+const TICKS_MAX = 10_000;
+const KEY_CHARS_MAX = 1_000;
 const REASON_CHARS_MAX = 200;
 const REQUESTS_MAX = 100;
 
@@ -79,8 +118,22 @@ export class JobHandle {
     const call = this.#check(shapes.CALL, options);
     const view = await this.#read(call);
     if (view === undefined) return undefined;
-    const { record, election, nowMs, requests } = view;
-    return { ...jobStatus(this.name, record, election, nowMs), requests };
+    const { record, outcomes, election, nowMs, requests } = view;
+    const unrepaired = record.unrepaired && unrepairedOf(outcomes);
+    return { ...jobStatus(this.name, { ...record, unrepaired }, election, nowMs), requests };
+  }
+
+  /** Returns the outcome of each tick, newest first. Undefined for an unknown job. */
+  async ticks(options: JobTicksOptions = {}): Promise<readonly JobTick[] | undefined> {
+    const call = this.#check(shapes.JOB_TICKS, options);
+    const { limit = TICKS_DEFAULT } = options;
+    checkInteger('limit', limit, 1, TICKS_MAX);
+    const [fromMs, toMs] = [optionalTime('from', options.from), optionalTime('to', options.to)];
+    const view = await this.#read(call);
+    if (view === undefined) return undefined;
+    const ticks: JobTick[] = [];
+    for (const tick of view.ticks(fromMs, toMs)) if (ticks.push(tick) >= limit) break;
+    return ticks;
   }
 
   /** Returns the history with the run in progress, newest first. Undefined for an unknown job. */
@@ -89,42 +142,60 @@ export class JobHandle {
     const limit = options.limit === undefined ? HISTORY_SIZE : toLimit(options.limit);
     const record = await readRecord(this.#host, this.name, call);
     const election = await readElection(this.#host, this.name, call);
-    const history = await readHistory(this.#host, this.name, call);
+    const { history } = await readHistory(this.#host, this.name, call);
     return record && fullHistory(history, record, election).slice(0, limit);
   }
 
   /** Requests an extra run. Its tick is the current time, so it has a new idempotency key. */
-  async trigger(options: JobRequestOptions = {}): Promise<JobRequested> {
-    this.#check(shapes.PAUSE, options);
-    return this.#request('trigger', options, (view) => [triggerTick(view)]);
+  async trigger(options: TriggerOptions = {}): Promise<JobRequested> {
+    const call = this.#check(shapes.JOB_TRIGGER, options);
+    const { key } = options;
+    if (key !== undefined) checkText('key', key, KEY_CHARS_MAX);
+    if (key === '') throw invalidArgument('key', 'must not be empty');
+    const { view, origin } = await this.#prepare(options, call);
+    const request = (ms: number): NewRequest => ({ action: 'trigger', ticksMs: [ms], ...origin });
+    const put = (tickMs: number): TxnOperation => this.#put(view, request(tickMs), false);
+    const { id, tickMs, repeated } = await storeTrigger(this.#host, view, { key, put }, call);
+    const warning = repeated
+      ? `request ${id} had the same key, so no further run was requested`
+      : whyWaiting(view, false);
+    return { id, ...request(tickMs), warning, unknownMs: [], leftOut: [], repeated };
   }
 
   /**
    * Requests another attempt at a tick that failed or was skipped, with the same idempotency key.
    * Default: the tick that failed last.
    */
-  async retry(options: JobTickOptions = {}): Promise<JobRequested> {
-    this.#check(shapes.JOB_TICK, options);
-    const tickMs = options.tick === undefined ? undefined : toTimeMs('tick', options.tick);
-    return this.#request('retry', options, (view) => [retryTick(view, tickMs)]);
+  async retry(options: JobRetryOptions = {}): Promise<JobRequested> {
+    this.#check(shapes.JOB_RETRY, options);
+    const tickMs = chosenTick(options);
+    const { force = false } = options;
+    if (force && tickMs === undefined) throw invalidArgument('force', 'needs a tick');
+    return this.#request('retry', options, (view) =>
+      options.allFailed === true ? allFailed(view, 'retry') : retryTick(view, tickMs, force),
+    );
   }
 
   /**
-   * Skips a tick, and aborts its signal if it is running. Default: the tick that is running or
-   * being retried, or else the next one.
+   * Skips a tick that is to come or has failed, and aborts its signal if it is running. Default:
+   * the tick that is running or being retried, or else the next one.
    */
   async skip(options: JobTickOptions = {}): Promise<JobRequested> {
     this.#check(shapes.JOB_TICK, options);
-    const tickMs = options.tick === undefined ? undefined : toTimeMs('tick', options.tick);
-    return this.#request('skip', options, (view) => [skipTick(view, tickMs)]);
+    const tickMs = chosenTick(options);
+    return this.#request('skip', options, (view) =>
+      options.allFailed === true ? allFailed(view, 'skip') : skipTick(view, tickMs),
+    );
   }
 
-  /** Requests the ticks of a past period, except those that the history shows as succeeded. */
+  /** Requests the ticks of a past period, except those that have succeeded. */
   async backfill(options: BackfillOptions): Promise<JobRequested> {
     this.#check(shapes.JOB_BACKFILL, options);
-    const fromMs = toTimeMs('from', options.from);
-    const toMs = options.to === undefined ? undefined : toTimeMs('to', options.to);
-    return this.#request('backfill', options, (view) => backfillTicks(view, fromMs, toMs));
+    const period = { fromMs: toTimeMs('from', options.from), toMs: optionalTime('to', options.to) };
+    const { force = false, dryRun = false } = options;
+    return this.#request('backfill', options, (view) =>
+      backfillTicks(view, { ...period, force, dryRun }),
+    );
   }
 
   /** Withdraws a request. An attempt in progress continues. Returns false if there is none. */
@@ -149,7 +220,7 @@ export class JobHandle {
     await this.#host.client.election(this.name).resume(options);
   }
 
-  /** Deletes the record, history and requests of a job that has no workers and is not paused. */
+  /** Deletes all keys of a job that has no workers and is not paused. */
   async remove(options: CallOptions = {}): Promise<void> {
     const call = this.#check(shapes.CALL, options);
     const { name } = this;
@@ -187,50 +258,72 @@ export class JobHandle {
     throw new RaftdError('INVALID_ARGUMENT', `job '${this.name}' does not exist`, { details });
   }
 
-  async #read(call: CallOptions): Promise<Omit<JobView, 'history'> | undefined> {
+  async #read(call: CallOptions): Promise<JobView | undefined> {
     const nowMs = Math.floor(await readClusterTime(this.#host, call));
-    const [record, election, stored] = await Promise.all([
-      readRecord(this.#host, this.name, call),
+    const [keys, election] = await Promise.all([
+      readKeys(this.#host, this.name, call),
       readElection(this.#host, this.name, call),
-      readRequests(this.#host, this.name, call),
     ]);
-    if (record === undefined) return undefined;
-    const requests = stored
-      .map(({ key: _, ...request }) => ({ ...request, ticksMs: ticksLeft(record, request) }))
-      .filter(({ ticksMs }) => ticksMs.length > 0);
-    const started = stored.find(
-      (it) => it.id === record.served?.request && ticksLeft(record, it).length > 0,
-    );
-    return { name: this.name, record, election, requests, started, nowMs };
+    return keys && new JobView(this.name, keys, election, nowMs);
+  }
+
+  async #prepare(
+    { reason }: JobRequestOptions,
+    call: CallOptions,
+  ): Promise<{ view: JobView; origin: Pick<JobRequest, 'user' | 'reason'> }> {
+    if (reason !== undefined) checkText('reason', reason, REASON_CHARS_MAX);
+    const view = (await this.#read(call)) ?? this.#notFound();
+    const { user } = await this.#host.client.auth.status(call);
+    return { view, origin: { user, reason: reason || undefined } };
+  }
+
+  #put(view: JobView, request: NewRequest, needsOutcomes: boolean): TxnOperation {
+    if (view.requests.length >= REQUESTS_MAX)
+      throw limitExceeded('job', REQUESTS_MAX, 'waiting requests');
+    const key = `${requestPrefix(this.name)}${this.#host.ports.randomId()}`;
+    return { type: 'put', key, value: encodeRequest({ ...request, needsOutcomes }) };
   }
 
   async #request(
     action: JobRequest['action'],
-    { reason, signal, timeoutMs }: JobRequestOptions,
-    choose: (view: JobView) => readonly number[],
+    options: JobRequestOptions & Pick<BackfillOptions, 'force' | 'dryRun'>,
+    choose: (view: JobView) => Choice,
   ): Promise<JobRequested> {
-    if (reason !== undefined) checkText('reason', reason, REASON_CHARS_MAX);
-    const { client, ports } = this.#host;
+    const { signal, timeoutMs, force, dryRun } = options;
     const call = { signal, timeoutMs };
-    const view = (await this.#read(call)) ?? this.#notFound();
-    const history = await readHistory(this.#host, this.name, call);
-    if (view.requests.length >= REQUESTS_MAX)
-      throw limitExceeded('job', REQUESTS_MAX, 'waiting requests');
-    const full = { ...view, history: fullHistory(history, view.record, view.election) };
-    const ticksMs = choose(full);
-    const { user } = await client.auth.status(call);
-    const request = { action, ticksMs, user, reason: reason || undefined };
-    const key = `${requestPrefix(this.name)}${ports.randomId()}`;
-    const put = { type: 'put', key, value: JSON.stringify(request) } as const;
-    const { revision: id } = await client.txn({ then: [put] }, call);
-    const warnings = [whyWaiting(view), action === 'backfill' && repeatWarning(full, ticksMs)];
-    return { id, ...request, warning: warnings.filter(Boolean).join('; ') || undefined };
+    const { view, origin } = await this.#prepare(options, call);
+    const {
+      ticksMs,
+      needsOutcomes = false,
+      unknownMs = [],
+      leftOut = [],
+      warnings = [],
+    } = choose(view);
+    const request = { action, ticksMs, ...origin, ...(force && { force }) };
+    const then = [this.#put(view, request, needsOutcomes)];
+    const id = dryRun === true ? 0 : (await this.#host.client.txn({ then }, call)).revision;
+    const warning = [whyWaiting(view, needsOutcomes), ...warnings].filter(Boolean).join('; ');
+    return { id, ...request, warning: warning || undefined, unknownMs, leftOut, repeated: false };
   }
 }
 
-function whyWaiting({ record, election }: Omit<JobView, 'history'>): string | undefined {
+type NewRequest = Omit<JobRequest, 'id'>;
+
+function optionalTime(field: string, time: TimeInput | undefined): number | undefined {
+  return time === undefined ? undefined : toTimeMs(field, time);
+}
+
+function chosenTick({ tick, allFailed: isAll }: JobTickOptions): number | undefined {
+  if (isAll === true && tick !== undefined)
+    throw invalidArgument('allFailed', 'cannot be combined with a tick');
+  return optionalTime('tick', tick);
+}
+
+function whyWaiting({ record, election }: JobView, needsOutcomes: boolean): string | undefined {
   if (election?.paused === true) return 'the job is paused, so the request waits until it resumes';
   if (election?.workers === 0) return 'the job has no worker, so the request waits for one';
-  if (!isLedByOlder(record, election)) return undefined;
-  return 'the leader seems to be a worker of an older version, which ignores requests';
+  if (isLedByOlder(record, election))
+    return 'the leader seems to be a worker of an older version, which ignores requests';
+  if (!needsOutcomes || keepsOutcomes(record)) return undefined;
+  return 'the leader is a worker of an older version, so this request waits for a current one';
 }

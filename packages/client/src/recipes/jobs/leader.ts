@@ -1,27 +1,33 @@
 import type { Leadership } from '../../elections/leadership.js';
 import { hasCode } from '../../errors.js';
-import { pause, whenAborted } from '../../waiting.js';
+import { whenAborted } from '../../waiting.js';
 import { ClusterClock } from '../cluster-clock.js';
 import { type RecipeHost, retryDelayMs, retryTransient } from '../host.js';
-import { type AttemptEnd, Attempts, errorFields } from './attempt.js';
+import { type AttemptEnd, Attempts, isStopping } from './attempt.js';
+import { errorFields } from './error-text.js';
+import { endingOf, isTriggered } from './outcomes.js';
 import { type Job, makePlan, type Plan, type ScheduleOptions } from './plan.js';
-import { readHistory, readRequests, requestsIn, type StoredRequest } from './read.js';
+import { type Change, finished, kept, withOpenTicks } from './progress.js';
+import { readHistory, readRequests, requestsIn } from './read.js';
 import {
   iso,
-  type JobRecord,
   type JobRequest,
   type JobRun,
+  openTicks,
   requestPrefix,
   type RunResult,
   type RunStart,
+  type StoredRequest,
   ticksLeft,
   type Unfinished,
-  unfinishedOf,
 } from './records.js';
 import { JobReporter } from './reporter.js';
-import { JobStore, RecordChanged } from './store.js';
+import { skipOf, skipState } from './skips.js';
+import { JobStore, type NewEntry, RecordChanged } from './store.js';
 import { takeOver } from './take-over.js';
-import { finished, hasSucceeded, NO_RUN, runsOf } from './ticks.js';
+
+/** The most history entries or deletions in one write. */
+const BATCH_MAX = 50;
 
 const RESULTS: Readonly<Record<AttemptEnd['type'], RunResult>> = {
   succeeded: 'succeeded',
@@ -32,7 +38,10 @@ const RESULTS: Readonly<Record<AttemptEnd['type'], RunResult>> = {
   busy: 'interrupted',
 };
 
-/** Runs a job's scheduled and requested ticks, one at a time, during one leadership. */
+/**
+ * Runs a job's ticks, one at a time, during one leadership. The schedule and each request go
+ * through their ticks in order. While one of them waits to retry a tick, the others continue.
+ */
 class JobLeader {
   readonly #host: RecipeHost;
   readonly #plan: Plan;
@@ -40,15 +49,19 @@ class JobLeader {
   readonly #clock: ClusterClock;
   readonly #store: JobStore;
   readonly #attempts: Attempts;
-  /** The operators' requests as last read or reported by the watch. */
+  /** The operators' requests as read at the start of this step. */
   #requests: readonly StoredRequest[] = [];
+  /** The same as last reported by the watch. */
+  #watched: readonly StoredRequest[] = [];
   /** Aborts when the requests change. */
   #wake = new AbortController();
   #running: Unfinished | undefined;
   /** Scheduled and requested ticks take turns, so that neither kind can block the other. */
   #isRequestsTurn = false;
-  /** The unfinished tick's attempts in this leadership, and the monotonic time of its next one. */
-  #retry: { readonly count: number; readonly atMs: number } | undefined;
+  /** The request whose tick has just failed. Later requests go first once. */
+  #yielding = 0;
+  /** By unfinished tick, its attempts in this leadership and the monotonic time of its next one. */
+  readonly #retries = new Map<number, { readonly count: number; readonly atMs: number }>();
 
   constructor(host: RecipeHost, plan: Plan, leadership: Leadership) {
     this.#host = host;
@@ -67,7 +80,7 @@ class JobLeader {
     this.#watchRequests().catch(() => undefined);
     while (leadership.held) {
       try {
-        this.#retry = undefined;
+        this.#retries.clear();
         await takeOver(successor, Math.floor(await this.#clock.now()));
         while (leadership.held) if (!(await this.#step())) return;
       } catch (error) {
@@ -80,8 +93,8 @@ class JobLeader {
     const range = { prefix: requestPrefix(this.#plan.name) };
     const { signal } = this.#leadership;
     for await (const records of this.#host.client.observe(range, { signal })) {
-      this.#requests = requestsIn(records);
-      if (this.#running && skipOf(this.#running, this.#requests)) this.#attempts.skip();
+      this.#watched = requestsIn(records);
+      if (this.#running && this.#skipOf(this.#running, this.#watched)) this.#attempts.skip();
       this.#wake.abort();
     }
   }
@@ -92,100 +105,168 @@ class JobLeader {
     const { signal } = this.#leadership;
     this.#wake = new AbortController();
     const wake = this.#wake.signal;
-    const read = await retryTransient(host, () => readRequests(host, this.#plan.name, { signal }));
-    const requests = await this.#dropFinished(read);
+    this.#requests = await retryTransient(host, () =>
+      readRequests(host, this.#plan.name, { signal }),
+    );
     const nowMs = Math.floor(await this.#clock.now());
-    const tick = unfinishedOf(this.#store.record) ?? (await this.#nextTick(requests, nowMs));
+    if (await this.#tidyRequests(nowMs)) return true;
+    const tick = await this.#nextTick(nowMs);
     if (tick === 'again') return true;
-    if (tick === undefined) return this.#idle(wake);
-    const request = requests.find(({ id }) => id === tick.request);
-    const skip = skipOf(tick, requests);
-    const waitMs = (this.#retry?.atMs ?? 0) - host.ports.clock.monotonicMs();
-    if (skip !== undefined) await this.#skip(tick, this.#start(tick, request, nowMs), skip);
-    else if (this.#retry && waitMs > 0) await pause(host.ports.timers, waitMs, [signal, wake]);
+    if (tick === undefined) return this.#idle(wake, nowMs);
+    const request = this.#requests.find(({ id }) => id === tick.request);
+    const skip = this.#skipOf(tick);
+    if (this.#isSettled(tick, request)) await this.#store.save(this.#finished(tick));
+    else if (skip !== undefined) await this.#skip(tick, this.#start(tick, request, nowMs), skip);
     else await this.#attempt({ ...tick, attempt: tick.attempt + 1 }, request);
     return true;
   }
 
-  async #idle(wake: AbortSignal): Promise<boolean> {
-    const { nextMs } = this.#store.record;
-    if (typeof nextMs === 'number') await this.#clock.sleep(nextMs, wake);
+  /** The one check that keeps a tick from running twice, whoever asks for it. */
+  #isSettled(tick: Unfinished, request: JobRequest | undefined): boolean {
+    const { record, outcomes } = this.#store;
+    const ending = endingOf(outcomes, tick.scheduledAtMs);
+    const open = openTicks(record).find((it) => it.scheduledAtMs === tick.scheduledAtMs);
+    if (request === undefined) return ending !== undefined;
+    if (open !== undefined && open.request !== request.id) return true;
+    return ending === 'succeeded' && request.force !== true;
+  }
+
+  #skipOf(tick: Unfinished, requests = this.#requests): StoredRequest | undefined {
+    return skipOf(tick, requests, this.#store.timeline);
+  }
+
+  #finished(tick: Unfinished, total?: 'completed' | 'failed'): Change {
+    return finished(this.#store.record, tick, this.#requests, total);
+  }
+
+  /** The time until an unfinished tick may have its next attempt. */
+  #waitMs(tick: Unfinished): number {
+    const retry = this.#retries.get(tick.scheduledAtMs);
+    if (retry === undefined || this.#skipOf(tick) !== undefined) return 0;
+    return retry.atMs - this.#host.ports.clock.monotonicMs();
+  }
+
+  async #idle(wake: AbortSignal, nowMs: number): Promise<boolean> {
+    const { record } = this.#store;
+    const times = openTicks(record).map((tick) => nowMs + this.#waitMs(tick));
+    if (record.attempt === 0 && typeof record.nextMs === 'number') times.push(record.nextMs);
+    if (times.length > 0) await this.#clock.sleep(Math.min(...times), wake);
     else {
       const text = `the schedule '${this.#plan.calendar.cron}' has no future run, so it has ended`;
       this.#plan.notify('warn', 'job_finished', text);
     }
-    return typeof nextMs === 'number';
+    return times.length > 0;
   }
 
-  /** Deletes the requests that have nothing left to do, and returns the others. */
-  async #dropFinished(requests: readonly StoredRequest[]): Promise<readonly StoredRequest[]> {
+  /**
+   * Skips failed ticks, and forgets requests that are finished or canceled. Returns false if there
+   * was nothing to do.
+   */
+  async #tidyRequests(nowMs: number): Promise<boolean> {
     const { record } = this.#store;
-    const open = unfinishedOf(record);
-    const runs = requests.filter((it) => it.action !== 'skip' && ticksLeft(record, it).length > 0);
-    const isAhead = (skip: JobRequest, tickMs: number): boolean =>
-      tickMs > Date.parse(record.tick) ||
-      (open !== undefined && skipOf(open, [skip]) !== undefined) ||
-      runs.some((run) => run.id < skip.id && ticksLeft(record, run).includes(tickMs));
-    const kept = requests.filter((it) =>
-      it.action === 'skip' ? it.ticksMs.some((tickMs) => isAhead(it, tickMs)) : runs.includes(it),
-    );
-    const keys = requests.filter((it) => !kept.includes(it)).map(({ key }) => key);
-    const isCanceled = open?.request !== undefined && !runs.some(({ id }) => id === open.request);
-    if (isCanceled) this.#retry = undefined;
-    if (isCanceled || keys.length > 0)
-      await this.#store.save(isCanceled ? { unfinished: undefined } : {}, [], keys.slice(0, 100));
-    return kept;
+    const requests = this.#requests;
+    const open = openTicks(record);
+    const isWanted = ({ request, scheduledAtMs }: Unfinished): boolean =>
+      request === undefined ||
+      requests.some((it) => it.id === request && ticksLeft(record, it)[0] === scheduledAtMs);
+    for (const tickMs of this.#retries.keys())
+      if (!open.some(({ scheduledAtMs }) => scheduledAtMs === tickMs)) this.#retries.delete(tickMs);
+    const deleted = requests
+      .filter((it) => it.action !== 'skip' && ticksLeft(record, it).length === 0)
+      .map(({ key }) => key)
+      .slice(0, BATCH_MAX);
+    if (deleted.length > 0 || !open.every(isWanted)) {
+      await this.#store.save({ record: withOpenTicks(open.filter(isWanted)), deleted });
+      return true;
+    }
+    for (const skip of requests)
+      if (skip.action === 'skip' && (await this.#tidySkip(skip, nowMs))) return true;
+    return false;
+  }
+
+  async #tidySkip(skip: StoredRequest, nowMs: number): Promise<boolean> {
+    const store = this.#store;
+    const { failedMs, isWaiting, whyVoid } = skipState(skip, this.#requests, store);
+    if (failedMs.length > 0) {
+      const entries = failedMs.slice(0, BATCH_MAX).map((scheduledAtMs) => {
+        const tick = { scheduledAtMs, attempt: 0, failures: 0, crashes: 0 };
+        return skipped(this.#start(tick, undefined, nowMs), skip);
+      });
+      await store.save({}, entries);
+      for (const entry of entries) this.#onSkipped(entry);
+      return true;
+    }
+    if (isWaiting) return false;
+    const note = { type: 'skip-void', atMs: nowMs, worker: this.#leadership.candidate } as const;
+    const notes: NewEntry[] = whyVoid === undefined ? [] : [{ ...note, text: whyVoid }];
+    await store.save({ deleted: [skip.key] }, notes);
+    if (whyVoid !== undefined) this.#plan.notify('warn', 'job_skip_void', whyVoid);
+    return true;
   }
 
   /** Returns the tick to start now, if any. `again` means that the record has changed instead. */
-  async #nextTick(
-    requests: readonly StoredRequest[],
-    nowMs: number,
-  ): Promise<Unfinished | 'again' | undefined> {
-    const { nextMs } = this.#store.record;
-    const request = requests.find(({ action }) => action !== 'skip');
-    const isDue = typeof nextMs === 'number' && nextMs <= nowMs;
-    if (request !== undefined && (this.#isRequestsTurn || !isDue)) return this.#requested(request);
-    return isDue ? this.#scheduled(nextMs, nowMs) : undefined;
+  async #nextTick(nowMs: number): Promise<Unfinished | 'again' | undefined> {
+    const { record } = this.#store;
+    const { nextMs } = record;
+    const openOf = (id?: number): Unfinished | undefined =>
+      openTicks(record).find(({ request }) => request === id);
+    const ready = this.#requests.filter(({ action, id }) => {
+      const open = openOf(id);
+      return action !== 'skip' && (open === undefined || this.#waitMs(open) <= 0);
+    });
+    const request = ready.find(({ id }) => id > this.#yielding) ?? ready[0];
+    const scheduled = openOf();
+    const dueMs = typeof nextMs === 'number' && nextMs <= nowMs ? nextMs : undefined;
+    const isDue = scheduled === undefined ? dueMs !== undefined : this.#waitMs(scheduled) <= 0;
+    if (request !== undefined) {
+      const [tickMs = 0] = ticksLeft(record, request);
+      // Older workers do not know of ticks that ran ahead of the schedule, so it passes them first.
+      const isAhead = !isTriggered(tickMs) && tickMs > Date.parse(record.tick);
+      if (!isDue || (this.#isRequestsTurn && !isAhead))
+        return openOf(request.id) ?? this.#requested(request, tickMs);
+    }
+    return isDue ? (scheduled ?? this.#scheduled(dueMs ?? nowMs, nowMs)) : undefined;
   }
 
-  async #requested(request: StoredRequest): Promise<Unfinished | 'again'> {
+  async #requested(request: StoredRequest, scheduledAtMs: number): Promise<Unfinished> {
     const host = this.#host;
     const { signal } = this.#leadership;
-    const { record } = this.#store;
-    const [scheduledAtMs = 0] = ticksLeft(record, request);
-    const history = await retryTransient(host, () =>
+    const { history } = await retryTransient(host, () =>
       readHistory(host, this.#plan.name, { signal }),
     );
-    const attempts = runsOf(history, scheduledAtMs).map(({ attempt }) => attempt);
-    // A retried tick has had an attempt, even if the history no longer shows it.
-    const least = request.action === 'retry' && attempts.length === 0 ? 1 : 0;
+    const attempts = history.flatMap((entry) =>
+      entry.type === 'run' && entry.scheduledAtMs === scheduledAtMs ? entry.attempt : [],
+    );
+    // The history may no longer show the attempts that a tick has had.
+    const ending = endingOf(this.#store.outcomes, scheduledAtMs);
+    const isRepeat = ending === 'failed' || ending === 'succeeded';
+    const least = isRepeat || (request.action === 'retry' && attempts.length === 0) ? 1 : 0;
     const attempt = Math.max(least, ...attempts);
-    const tick = { scheduledAtMs, attempt, failures: 0, crashes: 0, request: request.id };
-    if (!hasSucceeded(history, scheduledAtMs)) return tick;
-    await this.#store.save(finished(record, tick));
-    return 'again';
+    return { scheduledAtMs, attempt, failures: 0, crashes: 0, request: request.id };
   }
 
   /** Applies the `missed` policy to the ticks from `nextMs` until now. */
   async #scheduled(nextMs: number, nowMs: number): Promise<Unfinished | 'again'> {
     const { missed, lateMs } = this.#plan;
-    const { timeline } = this.#store;
+    const { timeline, record, outcomes } = this.#store;
     const latest = (timeMs: number): number => Math.max(nextMs, timeline.latest(timeMs) ?? nextMs);
     const tickMs = missed === 'all' ? nextMs : latest(nowMs);
     const isLate = missed === 'skip' && nowMs - tickMs > lateMs;
     const tick = { scheduledAtMs: tickMs, attempt: 0, failures: 0, crashes: 0 };
-    if (tickMs === nextMs && !isLate) return tick;
+    // A request may have started these ticks, or finished them.
+    const { attempt = 0 } = openTicks(record).find((it) => it.scheduledAtMs === tickMs) ?? {};
+    if (endingOf(outcomes, nextMs) !== undefined) return { ...tick, scheduledAtMs: nextMs };
+    if (tickMs === nextMs && !isLate) return { ...tick, attempt };
     const lastMs = isLate ? tickMs : latest(tickMs - 1);
     const start = this.#start({ ...tick, scheduledAtMs: lastMs }, undefined, nowMs);
     const reason = isLate ? `more than ${lateMs} ms late` : 'a later tick was due';
     const skippedFromMs = lastMs === nextMs ? undefined : nextMs;
     const run = { type: 'run', ...start, result: 'skipped', endedAtMs: nowMs } as const;
-    await this.#store.save({ tick: iso(lastMs) }, [{ ...run, reason, skippedFromMs }]);
+    await this.#store.save({ record: { tick: iso(lastMs) } }, [{ ...run, reason, skippedFromMs }]);
     const ticks = lastMs === nextMs ? iso(lastMs) : `${iso(nextMs)} to ${iso(lastMs)}`;
     this.#plan.notify(isLate ? 'warn' : 'info', 'job_skipped', `skipped ${ticks}: ${reason}`);
     // Keep the chosen tick, because choosing again could skip a fast schedule forever.
-    return isLate ? 'again' : tick;
+    return isLate ? 'again' : { ...tick, attempt };
   }
 
   #start(tick: Unfinished, request: JobRequest | undefined, startedAtMs: number): RunStart {
@@ -206,15 +287,11 @@ class JobLeader {
   }
 
   async #skip(tick: Unfinished, start: RunStart, skip: StoredRequest): Promise<void> {
-    const { user, reason } = skip;
-    const run = { type: 'run', ...start, user, reason, endedAtMs: start.startedAtMs } as const;
-    const changes = finished(this.#store.record, tick);
-    await this.#store.save(changes, [{ ...run, result: 'skipped' }], [skip.key]);
-    this.#retry = undefined;
+    await this.#store.save(this.#finished(tick), [skipped(start, skip)]);
     this.#onSkipped(tick);
   }
 
-  #onSkipped({ scheduledAtMs }: Unfinished): void {
+  #onSkipped({ scheduledAtMs }: Pick<Unfinished, 'scheduledAtMs'>): void {
     this.#plan.notify('info', 'job_skipped', `an operator skipped ${iso(scheduledAtMs)}`);
   }
 
@@ -222,19 +299,19 @@ class JobLeader {
   async #attempt(tick: Unfinished, request: JobRequest | undefined): Promise<void> {
     const { clock } = this.#host.ports;
     const store = this.#store;
-    const { attempt, scheduledAtMs } = tick;
+    const { attempt } = tick;
     const running = this.#start(tick, request, Math.floor(await this.#clock.now()));
     const startMs = clock.monotonicMs();
     this.#leadership.signal.throwIfAborted();
     this.#isRequestsTurn = request === undefined;
-    await store.save({
-      ...(request === undefined && { tick: iso(scheduledAtMs), attempt }),
-      duplicateAttempts: store.record.duplicateAttempts + Number(attempt > 1),
-      unfinished: tick,
-      running,
-    });
+    const duplicateAttempts = store.record.duplicateAttempts + Number(attempt > 1);
+    await store.save({ record: { ...kept(store.record, tick), duplicateAttempts, running } });
     if (attempt > 1) this.#host.metrics.duplicateJobAttempts += 1;
     const end = await this.#run(tick, running);
+    if (end.type === 'stopped' && end.abandoned !== undefined) {
+      await this.#abandon(end.tick.idempotencyKey, end.abandoned);
+      throw end.error;
+    }
     const endedAtMs = running.startedAtMs + Math.round(clock.monotonicMs() - startMs);
     const isReported = ['failed', 'timed-out', 'busy'].includes(end.type);
     // The job may have been fenced by a newer leader that this worker does not know of yet. Then
@@ -263,11 +340,11 @@ class JobLeader {
     const unlisten = whenAborted(leadership.signal, () => {
       if (!isStopping(leadership)) return;
       const stopping = { running: { ...running, stopping: true } };
-      marking = this.#store.save(stopping).catch(() => undefined);
+      marking = this.#store.save({ record: stopping }).catch(() => undefined);
     });
     this.#running = tick;
-    const ending = this.#attempts.run(running);
-    if (skipOf(tick, this.#requests) !== undefined) this.#attempts.skip();
+    const ending = this.#attempts.run(running, this.#store.timeline.dateOf(tick.scheduledAtMs));
+    if (this.#skipOf(tick, this.#watched) !== undefined) this.#attempts.skip();
     const end = await ending;
     this.#running = undefined;
     unlisten();
@@ -279,51 +356,42 @@ class JobLeader {
     const { record } = this.#store;
     const isFailure = end.type === 'failed' || end.type === 'timed-out';
     const open = isFailure ? { ...tick, failures: tick.failures + 1, crashes: 0 } : tick;
-    const count = (this.#retry?.count ?? 0) + 1;
-    let changes: Partial<JobRecord> = { ...NO_RUN, unfinished: open };
+    const count = (this.#retries.get(tick.scheduledAtMs)?.count ?? 0) + 1;
+    let change: Change | undefined;
     let details: Partial<JobRun> = errorFields(end.error);
     if (end.type === 'succeeded') {
-      changes = { ...finished(record, tick, 'completed'), succeededAtMs: run.endedAtMs };
+      change = this.#finished(tick, 'completed');
+      change = { ...change, record: { ...change.record, succeededAtMs: run.endedAtMs } };
       details = {};
     } else if (end.type === 'skipped') {
-      const { user, reason } = skipOf(tick, this.#requests) ?? {};
-      changes = finished(record, tick);
+      const { user, reason } = this.#skipOf(tick, this.#watched) ?? {};
+      change = this.#finished(tick);
       details = { user, reason };
     } else if (isFailure && open.failures > this.#plan.retries) {
-      changes = finished(record, tick, 'failed');
+      change = this.#finished(tick, 'failed');
     } else if (isFailure) {
       details = { ...details, willRetry: true };
     } else if (end.type === 'stopped' && isStopping(this.#leadership)) {
       details = { error: 'the worker was stopped' };
     }
-    await this.#store.save(changes, [{ ...run, ...details }]);
+    await this.#store.save(change ?? { record: kept(record, open) }, [{ ...run, ...details }]);
     const atMs = this.#host.ports.clock.monotonicMs() + retryDelayMs(count - 1);
-    this.#retry = changes.unfinished && { count, atMs };
+    this.#retries.set(tick.scheduledAtMs, { count, atMs });
+    if (tick.request !== undefined) this.#yielding = change === undefined ? tick.request : 0;
   }
 
   /** Gives up the token that a job still uses, so that fenced stores can refuse its writes. */
   async #abandon(idempotencyKey: string, working: Promise<unknown>): Promise<void> {
     const text = `${idempotencyKey} ignores its signal and is still running; this worker resigns`;
     this.#plan.notify('warn', 'job_run_abandoned', text);
-    await this.#leadership.resign().catch(() => undefined);
+    if (this.#leadership.held) await this.#leadership.resign().catch(() => undefined);
     // With this option the process exits, provided that the leadership's callback is still running.
     if (this.#plan.run.onStuck === 'exit') await working;
   }
 }
 
-/** The request to skip this tick. A requested tick is affected only by later requests. */
-function skipOf<Request extends JobRequest>(
-  { scheduledAtMs, request = 0 }: Unfinished,
-  requests: readonly Request[],
-): Request | undefined {
-  return requests.find(
-    ({ action, id, ticksMs }) =>
-      action === 'skip' && id > request && ticksMs.includes(scheduledAtMs),
-  );
-}
-
-function isStopping({ loss }: Leadership): boolean {
-  return loss?.reason === 'aborted' || loss?.reason === 'closed';
+function skipped(start: RunStart, { user, reason }: JobRequest): Omit<JobRun, 'id'> {
+  return { type: 'run', ...start, user, reason, result: 'skipped', endedAtMs: start.startedAtMs };
 }
 
 export async function schedule(

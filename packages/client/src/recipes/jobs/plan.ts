@@ -5,6 +5,8 @@ import { warnProcess } from '../../own-process.js';
 import { callListener } from '../../ports.js';
 import { Calendar } from '../calendar.js';
 import type { RecipeHost } from '../host.js';
+import { errorFields } from './error-text.js';
+import type { RunCause } from './records.js';
 
 export type MissedPolicy = 'skip' | 'latest' | 'all';
 
@@ -60,7 +62,14 @@ export interface JobNotice {
 
 export interface Tick {
   readonly scheduledAt: Date;
-  /** `NAME@TIME`. The same for every attempt of this scheduled run, on every worker. */
+  /** The date of `scheduledAt` in the job's time zone, as YYYY-MM-DD. */
+  readonly date: string;
+  /** Why this attempt runs: for the schedule, or for one of an operator's requests. */
+  readonly cause: RunCause;
+  /**
+   * `NAME@TIME`. The same for every attempt of this tick, on every worker. A trigger is another
+   * tick, so key work that must happen once per period by that period, for example by `date`.
+   */
   readonly idempotencyKey: string;
   /**
    * The attempt number, from 1. Above 1, an earlier attempt may have done some or all of the work.
@@ -71,7 +80,7 @@ export interface Tick {
   readonly leadership: Leadership;
   /**
    * Aborts when leadership is lost, the schedule is stopped, the run times out or an operator skips
-   * it.
+   * it. Each attempt has its own.
    */
   readonly signal: AbortSignal;
 }
@@ -134,7 +143,10 @@ export function makePlan(host: RecipeHost, name: string, options: ScheduleOption
 }
 
 function warnOfError(error: unknown, { idempotencyKey, attempt }: Tick): void {
-  warnProcess('RAFTD_JOB_FAILED', `${idempotencyKey}, attempt ${attempt}: ${String(error)}`);
+  warnProcess(
+    'RAFTD_JOB_FAILED',
+    `${idempotencyKey}, attempt ${attempt}: ${errorFields(error).error}`,
+  );
 }
 
 function warnOfNotice({ level, event, message }: JobNotice): void {

@@ -3,23 +3,22 @@ import { invalidArgument, RaftdError } from '../../errors.js';
 import type { KeyValue } from '../../keys/key-value.js';
 import { readClusterTime } from '../cluster-clock.js';
 import type { RecipeHost } from '../host.js';
+import { parseOutcomes } from './outcomes.js';
 import {
+  hasStaleSummary,
   historyPrefix,
   JOB_PREFIX,
-  type JobHistoryEntry,
   type JobRecord,
-  type JobRequest,
+  outcomesKey,
   parseEntry,
   parseRecord,
   parseRequest,
   recordKey,
   requestPrefix,
+  type StoredRequest,
 } from './records.js';
 import { type JobElection, jobStatus, type JobStatus } from './status.js';
-
-export interface StoredRequest extends JobRequest {
-  readonly key: string;
-}
+import { type StoredKeys, withCurrentSummary } from './ticks.js';
 
 /** Throws INVALID_ARGUMENT if the value is not a job's record. */
 export function recordOf(stored: KeyValue): JobRecord {
@@ -37,15 +36,31 @@ export async function readRecord(
   return stored && recordOf(stored);
 }
 
-/** Returns the stored entries, newest first. */
+/** Returns the stored outcomes, and the entries newest first. */
 export async function readHistory(
   { client }: RecipeHost,
   name: string,
   options: CallOptions,
-): Promise<readonly JobHistoryEntry[]> {
+): Promise<Pick<StoredKeys, 'history' | 'outcomes'>> {
   const { records } = await client.rangeAll({ prefix: historyPrefix(name) }, options);
   const entries = records.flatMap(({ value }) => parseEntry(value) ?? []);
-  return entries.sort((one, other) => other.id - one.id);
+  const stored = records.find(({ keyText }) => keyText === outcomesKey(name));
+  const history = entries.sort((one, other) => other.id - one.id);
+  return { history, outcomes: stored && parseOutcomes(stored.value) };
+}
+
+/**
+ * Reads the keys in the order in which a tick passes through them, so that a tick that moves on in
+ * the meantime is not missed.
+ */
+export async function readKeys(
+  host: RecipeHost,
+  name: string,
+  options: CallOptions,
+): Promise<StoredKeys | undefined> {
+  const requests = await readRequests(host, name, options);
+  const record = await readRecord(host, name, options);
+  return record && { requests, record, ...(await readHistory(host, name, options)) };
 }
 
 export async function readRequests(
@@ -114,14 +129,20 @@ async function jobsUnder(
   options: CallOptions,
 ): Promise<readonly JobStatus[]> {
   const nowMs = await readClusterTime(host, options);
+  const statusOf = async (name: string, record: JobRecord): Promise<JobStatus> => {
+    const election = await readElection(host, name, options);
+    if (!hasStaleSummary(record)) return jobStatus(name, record, election, nowMs);
+    const keys = { record, ...(await readHistory(host, name, options)) };
+    return jobStatus(name, withCurrentSummary(keys), election, nowMs);
+  };
   const jobs: JobStatus[] = [];
   for await (const page of host.client.range({ prefix }, options)) {
     const reading = page.records.flatMap(({ keyText, value }) => {
       const name = keyText.slice(JOB_PREFIX.length);
-      const isName = name !== '' && name.length <= NAME_CHARS_MAX && !/#history\/\d\d$/.test(name);
+      const isName =
+        name !== '' && name.length <= NAME_CHARS_MAX && !/#history\/(\d\d|outcomes)$/.test(name);
       const record = isName ? parseRecord(value) : undefined;
-      if (record === undefined) return [];
-      return readElection(host, name, options).then((it) => jobStatus(name, record, it, nowMs));
+      return record === undefined ? [] : statusOf(name, record);
     });
     jobs.push(...(await Promise.all(reading)));
   }

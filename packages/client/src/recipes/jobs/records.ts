@@ -8,6 +8,10 @@ export const HISTORY_SIZE = 100;
 export const recordKey = (name: string): string => `${JOB_PREFIX}${name}`;
 export const historyPrefix = (name: string): string => `${recordKey(name)}#history/`;
 export const requestPrefix = (name: string): string => `${recordKey(name)}#request/`;
+/** Under the history's prefix, so that a binding or removal of the history covers it. */
+export const outcomesKey = (name: string): string => `${historyPrefix(name)}outcomes`;
+/** Under the requests' prefix, so that whoever may make a request may write it. */
+export const triggersKey = (name: string): string => `${requestPrefix(name)}triggers`;
 
 /** Entries reuse keys in turn, so a new entry replaces the oldest. */
 export function historyKey(name: string, id: number): string {
@@ -69,9 +73,12 @@ export interface JobRun extends RunStart {
   readonly skippedFromMs?: number | undefined;
 }
 
-/** A change of the schedule, or ticks that a worker of an older version ran without a history. */
+/**
+ * A change of the schedule, a skip that had no effect, or ticks that a worker of an older version
+ * ran without a history.
+ */
 export interface JobNote {
-  readonly type: 'schedule-changed' | 'unrecorded-runs';
+  readonly type: 'schedule-changed' | 'skip-void' | 'unrecorded-runs';
   readonly id: number;
   readonly atMs: number;
   readonly worker: string;
@@ -106,6 +113,10 @@ export interface JobRecord extends ScheduleState {
   /** The id of the next history entry. */
   readonly nextId?: number | undefined;
   readonly unfinished?: Unfinished | undefined;
+  /** The schedule and each request can have one unfinished tick. */
+  readonly alsoUnfinished?: readonly Unfinished[] | undefined;
+  /** A summary of the outcomes, so that lists and metrics need not read them. */
+  readonly unrepaired?: Unrepaired | undefined;
   /** The attempt in progress. `stopping` means that its worker is shutting down. */
   readonly running?: (RunStart & { readonly stopping?: boolean }) | undefined;
   /** The last run that ended, with a shortened error. */
@@ -115,7 +126,15 @@ export interface JobRecord extends ScheduleState {
   readonly served?: { readonly request: number; readonly throughMs: number } | undefined;
 }
 
+/** The failed ticks that nobody has retried with success or skipped. */
+export interface Unrepaired {
+  readonly ticks: number;
+  readonly lastMs?: number | undefined;
+}
+
 interface Written {
+  /** Set by workers that keep outcomes. */
+  readonly outcomes?: boolean | undefined;
   readonly token: string;
   readonly completed: number;
   readonly failed: number;
@@ -130,6 +149,14 @@ export interface JobRequest {
   readonly ticksMs: readonly number[];
   readonly user?: string | undefined;
   readonly reason?: string | undefined;
+  /** Set if ticks that have succeeded run again. */
+  readonly force?: boolean | undefined;
+}
+
+export interface StoredRequest extends JobRequest {
+  readonly key: string;
+  /** Such a request stores its ticks under another name, so that older workers ignore it. */
+  readonly needsOutcomes: boolean;
 }
 
 type Check = (value: unknown) => boolean;
@@ -180,7 +207,7 @@ const isRun = having({
   skippedFromMs: optional(isTime),
 });
 const isNote = having({
-  type: oneOf('schedule-changed', 'unrecorded-runs'),
+  type: oneOf('schedule-changed', 'skip-void', 'unrecorded-runs'),
   id: isCount,
   atMs: isTime,
   worker: isText,
@@ -189,7 +216,24 @@ const isNote = having({
 const isRequest = having({
   action: oneOf('trigger', 'retry', 'backfill', 'skip'),
   ticksMs: listOf(isTime),
+  force: optional(oneOf(true)),
   ...ORIGIN,
+});
+const isUnfinished = having({
+  scheduledAtMs: isTime,
+  attempt: isCount,
+  failures: isCount,
+  crashes: isCount,
+  request: optional(isCount),
+});
+export const isOutcomesHeader: Check = having({
+  sinceMs: isTime,
+  seen: having({ nextId: isCount, doneMs: isTime, completed: isCount, failed: isCount }),
+});
+const isTriggerKey = having({ 0: isText, 1: isTime, 2: isCount });
+export const isTriggers: Check = having({
+  lastMs: isTime,
+  keys: (keys) => Array.isArray(keys) && keys.every((it) => Array.isArray(it) && isTriggerKey(it)),
 });
 const isState = having({
   tick: (tick) => isText(tick) && !Number.isNaN(parseTime(tick as string)),
@@ -206,13 +250,9 @@ const RECORD_FIELDS: readonly (readonly [string, Check])[] = Object.entries({
   nextMs: (value) => value === null || isTime(value),
   written: having({ token: isText, completed: isCount, failed: isCount }),
   nextId: isCount,
-  unfinished: having({
-    scheduledAtMs: isTime,
-    attempt: isCount,
-    failures: isCount,
-    crashes: isCount,
-    request: optional(isCount),
-  }),
+  unfinished: isUnfinished,
+  alsoUnfinished: listOf(isUnfinished),
+  unrepaired: having({ ticks: isCount, lastMs: optional(isTime) }),
   running: having(START),
   last: isRun,
   succeededAtMs: isTime,
@@ -235,7 +275,7 @@ export const iso = (timeMs: number): string => new Date(timeMs).toISOString();
 
 const decoder = new TextDecoder();
 
-function parseJson(value: Uint8Array): unknown {
+export function parseJson(value: Uint8Array): unknown {
   try {
     return JSON.parse(decoder.decode(value));
   } catch {
@@ -256,19 +296,49 @@ export function parseEntry(value: Uint8Array): JobHistoryEntry | undefined {
   return isRun(json) || isNote(json) ? (json as JobHistoryEntry) : undefined;
 }
 
-export function parseRequest(value: Uint8Array, id: number): JobRequest | undefined {
-  const json = parseJson(value);
-  if (!isRequest(json)) return undefined;
-  const { action, ticksMs, user, reason } = json as JobRequest;
-  return { id, action, ticksMs, user, reason };
+export function parseRequest(
+  value: Uint8Array,
+  id: number,
+): Omit<StoredRequest, 'key'> | undefined {
+  const json = parseJson(value) as (JobRequest & { outcomeTicksMs?: number[] }) | undefined;
+  const ticksMs = json?.ticksMs ?? json?.outcomeTicksMs;
+  if (!json || ticksMs === undefined || !isRequest({ ...json, ticksMs })) return undefined;
+  const { action, user, reason, force } = json;
+  const needsOutcomes = ticksMs !== json.ticksMs;
+  return { id, action, ticksMs, user, reason, ...(force && { force }), needsOutcomes };
 }
 
-/** The tick that was started last, unless it is finished. */
-export function unfinishedOf({ tick, attempt, unfinished }: JobRecord): Unfinished | undefined {
-  if (attempt === 0) return unfinished?.request === undefined ? undefined : unfinished;
+export function encodeRequest(request: Omit<StoredRequest, 'id' | 'key'>): string {
+  const { action, ticksMs, user, reason, force, needsOutcomes } = request;
+  const ticks = needsOutcomes ? { outcomeTicksMs: ticksMs } : { ticksMs };
+  return JSON.stringify({ action, ...ticks, user, reason, force });
+}
+
+/** The ticks that have started and are not finished. That of the schedule comes first. */
+export function openTicks(record: JobRecord): readonly Unfinished[] {
+  const { tick, attempt, unfinished, alsoUnfinished = [], written } = record;
+  const stored = [
+    ...(unfinished ? [unfinished] : []),
+    ...(written?.outcomes ? alsoUnfinished : []),
+  ];
+  const requested = stored.filter(({ request }) => request !== undefined);
+  if (attempt === 0) return requested;
   const scheduledAtMs = Date.parse(tick);
   const isKnown = unfinished?.scheduledAtMs === scheduledAtMs && unfinished.request === undefined;
-  return { failures: 0, crashes: 0, ...(isKnown && unfinished), scheduledAtMs, attempt };
+  return [
+    { failures: 0, crashes: 0, ...(isKnown && unfinished), scheduledAtMs, attempt },
+    ...requested,
+  ];
+}
+
+/** Whether the last worker that finished a tick or took over the job keeps outcomes. */
+export function keepsOutcomes(record: JobRecord): boolean {
+  return record.written?.outcomes === true && unrecordedOf(record) === undefined;
+}
+
+/** Whether an older worker has led the job since `unrepaired` was written. */
+export function hasStaleSummary(record: JobRecord): boolean {
+  return record.unrepaired !== undefined && !keepsOutcomes(record);
 }
 
 /** The ticks that a worker of an older version has finished since the history was last written. */

@@ -2,37 +2,31 @@
 // request would do nothing, or would run a tick twice.
 
 import { invalidArgument, limitExceeded } from '../../errors.js';
-import {
-  HISTORY_SIZE,
-  iso,
-  type JobHistoryEntry,
-  type JobRecord,
-  type JobRequest,
-  parseTime,
-  recordKey,
-  unfinishedOf,
-  unrecordedOf,
-} from './records.js';
-import type { JobElection } from './status.js';
-import { hasSucceeded, runsOf } from './ticks.js';
+import { failedTicks, rangeOf, unrepairedOf } from './outcomes.js';
+import { iso, keepsOutcomes, openTicks, parseTime, recordKey } from './records.js';
+import type { JobView } from './ticks.js';
 import { Timeline } from './timeline.js';
 
 /** A date, milliseconds since 1970, or ISO 8601 text with an offset. */
 export type TimeInput = Date | number | string;
 
-export interface JobView {
-  readonly name: string;
-  readonly record: JobRecord;
-  readonly election: JobElection | undefined;
-  readonly requests: readonly JobRequest[];
-  /** The backfill that is partly done, with all of its ticks. */
-  readonly started: JobRequest | undefined;
-  /** Newest first. */
-  readonly history: readonly JobHistoryEntry[];
-  readonly nowMs: number;
+/** The ticks of a request, and what the operator should know about them. */
+export interface Choice {
+  readonly ticksMs: readonly number[];
+  /** Whether an older worker would get the request wrong, so that it must not see it. */
+  readonly needsOutcomes?: boolean;
+  readonly unknownMs?: readonly number[];
+  readonly leftOut?: readonly LeftOut[];
+  readonly warnings?: readonly (string | false)[];
 }
 
-const BACKFILL_TICKS_MAX = 1_000;
+/** A tick that a request was asked to include, but does not. */
+export interface LeftOut {
+  readonly scheduledAtMs: number;
+  readonly outcome: 'succeeded' | 'running' | 'owed';
+}
+
+const REQUEST_TICKS_MAX = 1_000;
 
 export function toTimeMs(field: string, time: unknown): number {
   const isTime = typeof time === 'number' || time instanceof Date;
@@ -50,108 +44,143 @@ function timelineOf({ name, record }: JobView): Timeline {
   throw invalidArgument('job', `'${name}' has no stored schedule; upgrade its workers first`);
 }
 
-/** Whether the tick is running, waits for a retry, or has been requested. */
-function isPending({ record, requests }: JobView, tickMs: number): boolean {
-  return (
-    unfinishedOf(record)?.scheduledAtMs === tickMs ||
-    requests.some(({ action, ticksMs }) => action !== 'skip' && ticksMs.includes(tickMs))
-  );
+/** Whether the time is a tick with an outcome, as opposed to a time between two such ticks. */
+function hasEnded(view: JobView, tickMs: number): boolean {
+  const range = rangeOf(view.outcomes, tickMs);
+  if (range === undefined) return false;
+  const isEnd = range.fromMs === tickMs || (range.failed > 0 && range.toMs === tickMs);
+  return isEnd || view.timeline.has(tickMs);
 }
 
-export function triggerTick(view: JobView): number {
-  let tickMs = view.nowMs;
-  // Scheduled ticks are whole seconds, so any other time has an idempotency key of its own.
-  while (tickMs % 1_000 === 0 || isPending(view, tickMs) || hasSucceeded(view.history, tickMs))
-    tickMs += 1;
-  return tickMs;
+const leftOut = (view: JobView, scheduledAtMs: number): LeftOut => {
+  return { scheduledAtMs, outcome: view.outcomeOf(scheduledAtMs) as LeftOut['outcome'] };
+};
+
+/** The oldest failed ticks that are not waiting to run again. */
+export function allFailed(view: JobView, action: 'retry' | 'skip'): Choice {
+  const [ticksMs, pendingMs]: [number[], number[]] = [[], []];
+  for (const ms of failedTicks(view.outcomes, view.timeline)) {
+    (view.isPending(ms) ? pendingMs : ticksMs).push(ms);
+    if (ticksMs.length === REQUEST_TICKS_MAX) break;
+  }
+  if (ticksMs.length === 0)
+    throw invalidArgument('job', `'${view.name}' has no failed run to ${action}`);
+  const more = unrepairedOf(view.outcomes).ticks - ticksMs.length - pendingMs.length;
+  return {
+    ticksMs: ticksMs.sort((one, other) => one - other),
+    needsOutcomes: action === 'skip',
+    leftOut: pendingMs.map((ms) => leftOut(view, ms)),
+    warnings: [more > 0 && `${more} more failed ticks were left out; repeat this when it is done`],
+  };
 }
 
-export function retryTick(view: JobView, given: number | undefined): number {
-  const { history, name } = view;
-  const failures = history
+function lastFailure(view: JobView): number | undefined {
+  const failures = view.history
     .filter((entry) => entry.type === 'run')
     .filter(({ result }) => result === 'failed' || result === 'timed-out')
-    .filter((run) => run.willRetry !== true || !hasSucceeded(history, run.scheduledAtMs));
-  const tickMs = given ?? failures[0]?.scheduledAtMs;
-  if (tickMs === undefined) throw invalidArgument('job', `'${name}' has no failed run to retry`);
+    .map(({ scheduledAtMs }) => scheduledAtMs);
+  const { lastMs } = unrepairedOf(view.outcomes);
+  const candidates = lastMs === undefined ? failures : [...failures, lastMs];
+  const having = (...outcomes: string[]): number | undefined =>
+    candidates.find((ms) => outcomes.includes(view.outcomeOf(ms)));
+  // The other two are refused, with the reason.
+  return having('failed') ?? having('running', 'owed', 'unknown');
+}
+
+export function retryTick(view: JobView, given: number | undefined, force: boolean): Choice {
+  const tickMs = given ?? lastFailure(view);
+  if (tickMs === undefined)
+    throw invalidArgument('job', `'${view.name}' has no failed run to retry`);
   const refuse = (reason: string): Error => invalidArgument('tick', `${iso(tickMs)} ${reason}`);
-  if (hasSucceeded(history, tickMs)) throw refuse('has succeeded, so it does not run again');
-  if (isPending(view, tickMs)) throw refuse('is already running or waiting to run');
-  const runs = runsOf(history, tickMs);
-  const isKnown = runs.some(({ scheduledAtMs }) => scheduledAtMs === tickMs);
-  if (!isKnown && !(runs.length > 0 && timelineOf(view).has(tickMs)))
-    throw refuse('is not in the history; use a backfill for older ticks');
-  // An older worker may have made the next attempt, and left no entry.
-  const [last] = runs;
-  if (last?.cause === 'schedule' && (last.result === 'interrupted' || last.willRetry === true))
+  if (view.isPending(tickMs)) throw refuse('is already running or waiting to run');
+  if (!hasEnded(view, tickMs)) {
+    if (!view.timeline.has(tickMs)) throw refuse('is not a tick of the job');
+    if (view.isAhead(tickMs)) throw refuse('has not run yet');
     throw refuse('has no recorded result and may have succeeded; a backfill runs it anyway');
+  }
+  if (view.endingOf(tickMs) === 'succeeded' && !force)
+    throw refuse('has succeeded, so it runs again only with the option force');
+  return { ticksMs: [tickMs], needsOutcomes: force || view.isAhead(tickMs) };
+}
+
+function currentOrNext(view: JobView): number {
+  const { record, name, nowMs } = view;
+  const open = [record.running, ...openTicks(record)].find(
+    (tick) => tick !== undefined && view.isPending(tick.scheduledAtMs),
+  );
+  if (open !== undefined) return open.scheduledAtMs;
+  const tickMs = timelineOf(view).after(Date.parse(record.tick));
+  if (tickMs === undefined) throw invalidArgument('job', `'${name}' has no tick left to skip`);
+  const lastMs = view.timeline.latest(nowMs) ?? tickMs;
+  if (lastMs > tickMs)
+    throw invalidArgument('tick', `is required: ${iso(tickMs)} to ${iso(lastMs)} are all due`);
   return tickMs;
 }
 
-export function skipTick(view: JobView, given: number | undefined): number {
-  const { record, name, nowMs, requests } = view;
-  const doneMs = Date.parse(record.tick);
-  let tickMs = given ?? unfinishedOf(record)?.scheduledAtMs;
-  if (tickMs === undefined) {
-    tickMs = timelineOf(view).after(doneMs);
-    if (tickMs === undefined) throw invalidArgument('job', `'${name}' has no tick left to skip`);
-    const lastMs = timelineOf(view).latest(nowMs) ?? tickMs;
-    if (lastMs > tickMs)
-      throw invalidArgument('tick', `is required: ${iso(tickMs)} to ${iso(lastMs)} are all due`);
-  }
-  const chosenMs = tickMs;
-  const refuse = (reason: string): Error => invalidArgument('tick', `${iso(chosenMs)} ${reason}`);
-  if (requests.some(({ action, ticksMs }) => action === 'skip' && ticksMs.includes(chosenMs)))
+export function skipTick(view: JobView, given: number | undefined): Choice {
+  const tickMs = given ?? currentOrNext(view);
+  const ticksMs = [tickMs];
+  const refuse = (reason: string): Error => invalidArgument('tick', `${iso(tickMs)} ${reason}`);
+  // A skip does not affect later requests, so only the last request for the tick counts.
+  if (view.requests.findLast((it) => it.ticksMs.includes(tickMs))?.action === 'skip')
     throw refuse('is already going to be skipped');
-  if (isPending(view, tickMs)) return tickMs;
-  if (tickMs <= doneMs) throw refuse('is already over');
+  if (view.isPending(tickMs)) return { ticksMs, needsOutcomes: view.isHiddenFromOlder(tickMs) };
+  const ending = hasEnded(view, tickMs) ? view.endingOf(tickMs) : undefined;
+  if (ending === 'failed') return { ticksMs, needsOutcomes: true };
+  if (ending !== undefined || tickMs <= Date.parse(view.record.tick))
+    throw refuse('is already over');
   if (!timelineOf(view).has(tickMs)) throw refuse("is not a time of the job's schedule");
-  return tickMs;
+  return { ticksMs };
 }
 
-export function backfillTicks(
-  view: JobView,
-  fromMs: number,
-  toMs: number = view.nowMs,
-): readonly number[] {
+export interface Backfill {
+  readonly fromMs: number;
+  readonly toMs: number | undefined;
+  readonly force: boolean;
+  readonly dryRun: boolean;
+}
+
+export function backfillTicks(view: JobView, backfill: Backfill): Choice {
+  const { fromMs, toMs = view.nowMs, force, dryRun } = backfill;
   if (fromMs > toMs) throw invalidArgument('from', `must not be after ${iso(toMs)}`);
-  // The history may no longer show the ticks that this backfill has already run.
-  const { started } = view;
-  if (started?.ticksMs.some((ms) => fromMs <= ms && ms <= toMs)) {
-    const why = `overlaps request ${started.id}, which is in progress`;
-    throw invalidArgument('from', `${iso(fromMs)} to ${iso(toMs)} ${why}`);
-  }
   const timeline = timelineOf(view);
   const knownMs = timeline.schedules[0]?.sinceMs;
   if (knownMs !== undefined && fromMs < knownMs)
     throw invalidArgument('from', `must be after ${iso(knownMs)}: earlier schedules are not kept`);
-  // Later ticks are still ahead of the regular schedule, which runs them.
-  const endMs = Math.min(toMs, Date.parse(view.record.tick));
-  const ticksMs: number[] = [];
+  const past: number[] = [];
+  let nextMs = timeline.after(fromMs - 1);
   for (
-    let ms = timeline.after(fromMs - 1);
-    ms !== undefined && ms <= endMs;
-    ms = timeline.after(ms)
-  ) {
-    if (ticksMs.push(ms) > BACKFILL_TICKS_MAX)
-      throw limitExceeded('backfill', BACKFILL_TICKS_MAX, 'ticks');
+    ;
+    nextMs !== undefined && nextMs <= Math.min(toMs, view.nowMs);
+    nextMs = timeline.after(nextMs)
+  )
+    if (past.push(nextMs) > REQUEST_TICKS_MAX)
+      throw limitExceeded('backfill', REQUEST_TICKS_MAX, 'ticks');
+  const wanted = past.filter(
+    (ms) => !view.isPending(ms) && (force || view.endingOf(ms) !== 'succeeded'),
+  );
+  // An older worker would run such a tick twice: for the request, and for the schedule.
+  const ticksMs = wanted.filter((ms) => keepsOutcomes(view.record) || !view.isAhead(ms));
+  if (ticksMs.length === 0 && !dryRun) {
+    const why = past.length === 0 ? 'has no past tick' : 'has only succeeded or waiting ticks';
+    throw invalidArgument('from', `${iso(fromMs)} to ${iso(toMs)} ${why}`);
   }
-  const wanted = ticksMs.filter((ms) => !hasSucceeded(view.history, ms) && !isPending(view, ms));
-  if (wanted.length > 0) return wanted;
-  const why = ticksMs.length === 0 ? 'has no past tick' : 'has only succeeded or waiting ticks';
-  throw invalidArgument('from', `${iso(fromMs)} to ${iso(toMs)} ${why}`);
-}
-
-/** A warning if the history is incomplete and has no entry for some of a backfill's ticks. */
-export function repeatWarning(
-  { record, history }: JobView,
-  ticksMs: readonly number[],
-): string | undefined {
-  const isIncomplete =
-    (record.nextId ?? 0) > HISTORY_SIZE ||
-    unrecordedOf(record) !== undefined ||
-    history.some(({ type }) => type === 'unrecorded-runs');
-  const unknown = ticksMs.filter((ms) => runsOf(history, ms).length === 0).length;
-  if (!isIncomplete || unknown === 0) return undefined;
-  return `the history has no entry for ${unknown} of these ticks, so they may have run before`;
+  const unknownMs = ticksMs.filter((ms) => view.outcomeOf(ms) === 'unknown');
+  const owed = wanted.length - ticksMs.length;
+  return {
+    ticksMs,
+    needsOutcomes: force || ticksMs.some((ms) => view.isAhead(ms)),
+    unknownMs,
+    leftOut: past.filter((ms) => !ticksMs.includes(ms)).map((ms) => leftOut(view, ms)),
+    warnings: [
+      unknownMs.length > 0 &&
+        `no outcome is known for ${unknownMs.length} of these ticks, so they may have run before`,
+      owed > 0 &&
+        `${owed} owed ticks were left out, because an older worker led last; ` +
+          'repeat this after the schedule has passed them',
+      nextMs !== undefined &&
+        nextMs <= toMs &&
+        `the ticks from ${iso(nextMs)} were left out, because they are not due yet`,
+    ],
+  };
 }

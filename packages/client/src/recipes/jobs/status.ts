@@ -1,10 +1,11 @@
+import { zoneProblem } from '../cron-expression.js';
 import {
   iso,
   type JobHistoryEntry,
   type JobRecord,
   type JobRun,
+  openTicks,
   type RunResult,
-  unfinishedOf,
   unrecordedOf,
 } from './records.js';
 
@@ -30,6 +31,8 @@ export interface JobStatus {
   readonly state: JobState;
   /** What is wrong and why, in words. */
   readonly problem: string | undefined;
+  /** Set if the time zone is an abbreviation that may not mean what was intended. */
+  readonly warning: string | undefined;
   readonly cron: string | undefined;
   readonly timezone: string | undefined;
   /** The schedule in words. */
@@ -38,8 +41,12 @@ export interface JobStatus {
   readonly nextRunAtMs: number | undefined;
   /** How long a tick has been waiting to start, or to finish after a failure or interruption. */
   readonly overdueMs: number;
-  /** Whether the last run failed or timed out, or a tick is being retried after a failure. */
+  /** Whether a tick is unrepaired or is being retried after a failure, or the last run failed. */
   readonly failing: boolean;
+  /** The number of failed ticks that nobody has retried with success or skipped. */
+  readonly unrepaired: number;
+  /** The latest of those ticks. */
+  readonly unrepairedAtMs: number | undefined;
   readonly finished: boolean;
   readonly paused: boolean;
   /** The leading worker. Null if there is none, undefined if the user may not observe it. */
@@ -74,7 +81,10 @@ export function jobStatus(
   const open = openRun(record, election);
   const running = open?.result === 'running' ? open : undefined;
   const last = lastOutcome(record, open);
-  const unfinished = unfinishedOf(record);
+  const started = openTicks(record);
+  const [unfinished] = started;
+  const { ticks: unrepaired = 0, lastMs: unrepairedAtMs } = record.unrepaired ?? {};
+  const timezone = record.schedules?.at(-1)?.timezone;
   // An older worker moves `tick` without updating `nextMs`.
   const isNextKnown = typeof nextMs === 'number' && nextMs > Date.parse(record.tick);
   const nextRunAtMs = isNextKnown ? nextMs : undefined;
@@ -84,12 +94,15 @@ export function jobStatus(
   const heldUpMs = isHeldUp && unfinished?.request === undefined && unfinished?.scheduledAtMs;
   const dueMs = heldUpMs || nextRunAtMs;
   const facts = {
+    warning: timezone && zoneProblem(timezone),
     cron: record.schedules?.at(-1)?.cron,
-    timezone: record.schedules?.at(-1)?.timezone,
+    timezone,
     description,
     nextRunAtMs,
     overdueMs: Math.max(0, Math.floor(nowMs - (dueMs ?? nowMs))),
-    failing: failures > 0 || last.lastResult === 'failed' || last.lastResult === 'timed-out',
+    failing: unrepaired > 0 || started.some((it) => it.failures > 0) || isFailure(last.lastResult),
+    unrepaired,
+    unrepairedAtMs,
     finished: nextMs === null && unfinished === undefined,
     paused: election?.paused ?? false,
     worker: election && (election.leader?.candidate ?? null),
@@ -107,31 +120,54 @@ export function jobStatus(
   return { name, state, problem: why && `${late}${why}`, ...facts };
 }
 
-function diagnose(
-  job: Omit<JobStatus, 'name' | 'state' | 'problem'>,
-  { nowMs, isOlder, isBusy }: { nowMs: number; isOlder: boolean; isBusy: boolean },
-): readonly [JobState, why?: string] {
-  const { running, lastRun, worker } = job;
+type Facts = Omit<JobStatus, 'name' | 'state' | 'problem'>;
+
+interface Situation {
+  readonly nowMs: number;
+  readonly isOlder: boolean;
+  readonly isBusy: boolean;
+}
+
+const isFailure = (result: RunResult | undefined): boolean =>
+  result === 'failed' || result === 'timed-out';
+
+function diagnose(job: Facts, situation: Situation): readonly [JobState, why?: string] {
+  const { running } = job;
   const isOverdue = job.overdueMs >= OVERDUE_AFTER_MS;
-  const outcome = lastRun === undefined ? 'a run of an older worker failed' : runText(lastRun);
-  const also = job.failing ? `, and ${outcome}` : '';
+  const also = job.failing ? `, and ${whyFailing(job)}` : '';
   if (job.paused) return ['paused', `the job is paused${also}`];
   if (job.workers === 0 && !job.finished) return ['no-worker', `no worker is connected${also}`];
-  if (isOverdue && running !== undefined && nowMs - running.startedAtMs >= OVERDUE_AFTER_MS) {
-    const time = span(nowMs - running.startedAtMs);
-    const stuck = `${attemptText(running)} has been running for ${time}${also}`;
+  const runMs = situation.nowMs - (running?.startedAtMs ?? situation.nowMs);
+  if (isOverdue && running !== undefined && runMs >= OVERDUE_AFTER_MS) {
+    const stuck = `${attemptText(running)} has been running for ${span(runMs)}${also}`;
     return [job.failing ? 'failing' : 'stuck', stuck];
   }
-  if (job.failing) return ['failing', outcome];
-  if (!isOverdue) return [isBusy ? 'running' : job.finished ? 'finished' : 'idle'];
+  if (job.failing && (!isOverdue || isFailure(job.lastResult))) return ['failing', whyFailing(job)];
+  if (isOverdue) return [job.failing ? 'failing' : 'overdue', whyOverdue(job, situation) + also];
+  return [situation.isBusy ? 'running' : job.finished ? 'finished' : 'idle'];
+}
+
+function whyFailing({ lastRun, lastResult, unrepaired, unrepairedAtMs = 0 }: Facts): string {
+  const last = lastRun === undefined ? 'a run of an older worker failed' : runText(lastRun);
+  if (unrepaired === 0)
+    return isFailure(lastResult) ? last : 'a tick is being retried after a failure';
+  const ticks =
+    unrepaired === 1
+      ? `the failed tick ${iso(unrepairedAtMs)} needs a retry or a skip`
+      : `${unrepaired} failed ticks up to ${iso(unrepairedAtMs)} need a retry or a skip`;
+  if (!isFailure(lastResult)) return ticks;
+  return unrepaired === 1 && lastRun?.scheduledAtMs === unrepairedAtMs ? last : `${last}; ${ticks}`;
+}
+
+function whyOverdue({ running, lastRun, worker }: Facts, { isOlder, isBusy }: Situation): string {
   if (isOlder) {
     const why = isBusy ? 'is still running a tick' : 'has not started it';
-    return ['overdue', `the leader ${worker} ${why}; it is an older worker or another program`];
+    return `the leader ${worker} ${why}; it is an older worker or another program`;
   }
-  if (lastRun?.result === 'interrupted') return ['overdue', outcome];
-  if (running !== undefined) return ['overdue', `${running.worker} is running other ticks first`];
-  if (worker === undefined) return ['overdue', 'no worker has started it'];
-  return ['overdue', worker === null ? 'no worker leads' : `${worker} has not started it yet`];
+  if (lastRun?.result === 'interrupted') return runText(lastRun);
+  if (running !== undefined) return `${running.worker} is running other ticks first`;
+  if (worker === undefined) return 'no worker has started it';
+  return worker === null ? 'no worker leads' : `${worker} has not started it yet`;
 }
 
 /** Whether the election's leader has not written the record in the current format. */

@@ -1,19 +1,34 @@
 import type { Leadership } from '../../elections/leadership.js';
 import { RaftdError } from '../../errors.js';
 import type { KeyValue } from '../../keys/key-value.js';
-import type { TxnOperation } from '../../keys/txn.js';
+import type { TxnCompare, TxnOperation } from '../../keys/txn.js';
 import { pause } from '../../waiting.js';
 import { type RecipeHost, retryTransient } from '../host.js';
-import type { Plan } from './plan.js';
-import { recordOf } from './read.js';
 import {
+  encodeOutcomes,
+  type Outcomes,
+  rewound,
+  seenIn,
+  unrepairedOf,
+  upToDate,
+  withEntry,
+} from './outcomes.js';
+import type { Plan } from './plan.js';
+import { type Change, withOpenTicks } from './progress.js';
+import { readHistory, recordOf } from './read.js';
+import {
+  encodeRequest,
   historyKey,
+  iso,
   type JobHistoryEntry,
   type JobNote,
   type JobRecord,
   type JobRun,
   NO_COUNTS,
+  openTicks,
+  outcomesKey,
   recordKey,
+  type StoredRequest,
 } from './records.js';
 import { Timeline } from './timeline.js';
 
@@ -28,11 +43,12 @@ export type NewEntry = Omit<JobRun, 'id'> | Omit<JobNote, 'id'>;
  */
 const RECORD_BYTES_MIN = 1_024;
 const RECORD_BYTES_STEP = 512;
+const OUTCOMES_BYTES_STEP = 256;
 const ERROR_BYTES_MAX = 1_000;
 const LAST_ERROR_BYTES_MAX = 160;
 const QUOTA_RETRY_MS = 1_000;
 
-/** Reads and writes a job's record and history. Writes require the leader's fencing token. */
+/** Reads and writes a job's record, outcomes and history, with the leader's fencing token. */
 export class JobStore {
   readonly #host: RecipeHost;
   readonly #plan: Plan;
@@ -40,6 +56,9 @@ export class JobStore {
   readonly #key: string;
   #stored: Pick<KeyValue, 'modRevision' | 'value'> | undefined;
   #record: JobRecord = { tick: '', ...NO_COUNTS };
+  #outcomes: Outcomes = { sinceMs: 0, scheduled: [], triggered: [], seen: undefined };
+  /** Whether the stored outcomes are behind `#outcomes`. */
+  #hasNewOutcomes = false;
   #timeline: Timeline | undefined;
   /** Whether the stored record has only the fields of `ScheduleState`. */
   #isOldFormat = false;
@@ -57,6 +76,10 @@ export class JobStore {
     return this.#record;
   }
 
+  get outcomes(): Outcomes {
+    return this.#outcomes;
+  }
+
   /** The ticks of the record's schedules. */
   get timeline(): Timeline {
     return this.timelineOf(this.#record);
@@ -68,81 +91,121 @@ export class JobStore {
     return this.#timeline;
   }
 
-  /** Reads the record. Returns false if the job is new. */
-  async load(): Promise<boolean> {
+  /** Reads the record and the outcomes. A new job starts at `nowMs`. */
+  async load(nowMs: number): Promise<void> {
+    const host = this.#host;
     const { signal } = this.#leadership;
-    const stored = await retryTransient(this.#host, () =>
-      this.#host.client.get(this.#key, { signal }),
+    const stored = await retryTransient(host, () => host.client.get(this.#key, { signal }));
+    const { history, outcomes } = await retryTransient(host, () =>
+      readHistory(host, this.#plan.name, { signal }),
     );
+    const record: JobRecord =
+      stored === undefined ? { tick: iso(nowMs), ...NO_COUNTS } : recordOf(stored);
     this.#stored = stored;
-    this.#record = stored === undefined ? { tick: '', ...NO_COUNTS } : recordOf(stored);
-    this.#isOldFormat = stored !== undefined && this.#record.schedules === undefined;
-    return stored !== undefined;
+    this.#isOldFormat = stored !== undefined && record.schedules === undefined;
+    // A record that was written by hand may have replaced one that has a history.
+    const { nextId = (history[0]?.id ?? -1) + 1 } = record;
+    this.#record = { ...record, nextId, ...withOpenTicks(openTicks(record)) };
+    const { cron, timezone } = this.#plan.calendar;
+    const timeline = this.timelineOf({ schedules: record.schedules ?? [{ cron, timezone }] });
+    this.#outcomes = upToDate(outcomes, record, history, timeline);
+    const { doneMs } = seenIn(record);
+    const isMovedBack = record.nextId === undefined || doneMs < (outcomes?.seen?.doneMs ?? 0);
+    if (isMovedBack) this.#outcomes = rewound(this.#outcomes, timeline, doneMs);
+    this.#hasNewOutcomes = true;
   }
 
-  /** Changes the record, adds history entries and deletes keys, all at once. */
-  async save(
-    changes: Partial<JobRecord>,
-    added: readonly NewEntry[] = [],
-    deleted: readonly string[] = [],
-  ): Promise<void> {
-    const changed = { ...this.#record, ...changes };
-    const { nextId = 0, tick, attempt, completed, failed, duplicateAttempts } = changed;
+  /** Makes a change, adds history entries and stores the outcomes that they give, all at once. */
+  async save(change: Change, added: readonly NewEntry[] = []): Promise<void> {
+    const { name } = this.#plan;
+    const changed = { ...this.#record, ...change.record };
+    const { nextId = 0, tick, completed, failed } = changed;
+    const timeline = this.timelineOf(changed);
     const entries = added.map((entry, at) => shortened({ ...entry, id: nextId + at }));
     const last = entries.findLast((entry) => entry.type === 'run');
+    const outcomes = entries.reduce((all, it) => withEntry(all, timeline, it), this.#outcomes);
     const record: JobRecord = {
       ...changed,
-      nextMs: this.timelineOf(changed).after(Date.parse(tick)) ?? null,
-      written: { token: String(this.#leadership.token), completed, failed },
+      nextMs: timeline.after(Date.parse(tick)) ?? null,
+      written: { token: String(this.#leadership.token), completed, failed, outcomes: true },
       nextId: nextId + entries.length,
+      unrepaired: unrepairedOf(outcomes),
       ...(last && { last: shortened({ ...last, reason: undefined }, LAST_ERROR_BYTES_MAX) }),
     };
-    const deletes = deleted.map((key) => ({ type: 'delete', key }) as const);
-    const puts = entries.map((entry) => {
-      const key = historyKey(this.#plan.name, entry.id);
-      return { type: 'put', key, value: JSON.stringify(entry) } as const;
-    });
-    const json = JSON.stringify(record);
-    const steps = Math.ceil(Buffer.byteLength(json) / RECORD_BYTES_STEP);
-    const bytes = Math.max(RECORD_BYTES_MIN, steps * RECORD_BYTES_STEP);
-    // At the quota the job must keep running, so leave out more and more of what it can do without.
-    const smaller = [record, { ...record, last: undefined }];
-    if (this.#isOldFormat) smaller.push({ tick, attempt, completed, failed, duplicateAttempts });
-    while (!(await this.#write(json, bytes, [...puts, ...deletes]))) {
-      if (await this.#writeFirstThatFits(smaller, deletes)) break;
-      await pause(this.#host.ports.timers, QUOTA_RETRY_MS, []);
+    const put = (key: string, value: string): TxnOperation => ({ type: 'put', key, value });
+    const history = entries.map((entry) => put(historyKey(name, entry.id), JSON.stringify(entry)));
+    const lasting: TxnOperation[] = [];
+    if (this.#hasNewOutcomes || entries.length > 0) {
+      const json = encodeOutcomes({ ...outcomes, seen: seenIn(record) });
+      lasting.push(put(outcomesKey(name), json.padEnd(roundUp(json.length, OUTCOMES_BYTES_STEP))));
     }
+    const written = await this.#writeWhatFits(record, change, history, lasting);
+    this.#hasNewOutcomes = !lasting.every((operation) => written.includes(operation));
     this.#record = record;
+    this.#outcomes = outcomes;
   }
 
-  async #writeFirstThatFits(
-    records: readonly JobRecord[],
-    operations: readonly TxnOperation[],
-  ): Promise<boolean> {
-    for (const record of records) {
-      if (await this.#write(JSON.stringify(record), 0, operations)) return true;
+  /**
+   * At the quota the job must keep running, so this leaves out more and more of what it can do
+   * without. Returns the operations that it wrote beside the record.
+   */
+  async #writeWhatFits(
+    record: JobRecord,
+    change: Change,
+    history: readonly TxnOperation[],
+    lasting: readonly TxnOperation[],
+  ): Promise<readonly TxnOperation[]> {
+    const { tick, attempt, completed, failed, duplicateAttempts } = record;
+    const size = Buffer.byteLength(JSON.stringify(record));
+    const tries: (readonly [JobRecord, bytes: number, readonly TxnOperation[]])[] = [
+      [
+        record,
+        Math.max(RECORD_BYTES_MIN, roundUp(size, RECORD_BYTES_STEP)),
+        [...lasting, ...history],
+      ],
+      [record, 0, lasting],
+      [record, 0, []],
+      [{ ...record, last: undefined }, 0, []],
+    ];
+    if (this.#isOldFormat)
+      tries.push([{ tick, attempt, completed, failed, duplicateAttempts }, 0, []]);
+    const deletes = (change.deleted ?? []).map((key) => ({ type: 'delete', key }) as const);
+    for (;;) {
+      for (const [smaller, bytes, puts] of tries) {
+        const json = JSON.stringify(smaller);
+        if (await this.#write(json, bytes, [...puts, ...deletes], change.request)) return puts;
+      }
+      await pause(this.#host.ports.timers, QUOTA_RETRY_MS, []);
     }
-    return false;
   }
 
   /** Returns false if the storage quota leaves no room for the write. */
-  async #write(json: string, bytes: number, operations: readonly TxnOperation[]): Promise<boolean> {
+  async #write(
+    json: string,
+    bytes: number,
+    operations: readonly TxnOperation[],
+    request?: StoredRequest,
+  ): Promise<boolean> {
     const key = this.#key;
     const { modRevision: operand = 0, value: before = [] } = this.#stored ?? {};
     const value = Buffer.alloc(Math.max(bytes, before.length, Buffer.byteLength(json)), ' ');
     value.write(json);
     // Compare the key's revision, so that a delayed earlier write cannot overwrite a later one.
+    const compare: TxnCompare[] = [{ key, target: 'mod-revision', operator: '=', operand }];
+    const then: TxnOperation[] = [{ type: 'put', key, value }, ...operations];
+    if (request !== undefined) {
+      compare.push({ key: request.key, target: 'version', operator: '>', operand: 0 });
+      then.push({ type: 'put', key: request.key, value: encodeRequest(request) });
+    }
     const reply = await retryTransient(this.#host, () =>
       this.#leadership.guard
-        .txn({
-          compare: [{ key, target: 'mod-revision', operator: '=', operand }],
-          then: [{ type: 'put', key, value }, ...operations],
-          else: [{ type: 'get', key }],
-        })
+        .txn({ compare, then, else: [{ type: 'get', key }] })
         .catch((error: unknown) => this.#onRefusal(error)),
     );
     if (reply === undefined) return false;
     const found = reply.results.find((result) => result.type === 'get')?.record;
+    // The request was canceled, and must not come back.
+    if (request && found?.modRevision === operand) return this.#write(json, bytes, operations);
     // The comparison also fails if an earlier try of this write was applied but got no reply.
     if (!reply.succeeded && (found === undefined || !value.equals(found.value)))
       throw new RecordChanged();
@@ -159,6 +222,8 @@ export class JobStore {
     this.#plan.notify('warn', 'job_quota_reached', `${effect}: ${error.message}`);
   }
 }
+
+const roundUp = (bytes: number, step: number): number => Math.ceil(bytes / step) * step;
 
 function shortened<Entry extends JobHistoryEntry>(entry: Entry, bytes = ERROR_BYTES_MAX): Entry {
   if (entry.type !== 'run' || entry.error === undefined) return entry;

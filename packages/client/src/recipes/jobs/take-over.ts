@@ -3,10 +3,11 @@ import type { Leadership } from '../../elections/leadership.js';
 import { describe } from '../cron-expression.js';
 import { type RecipeHost, retryTransient } from '../host.js';
 import type { Plan } from './plan.js';
-import { readHistory } from './read.js';
-import { iso, type JobRecord, unfinishedOf, unrecordedOf } from './records.js';
+import { type Change, finished, kept } from './progress.js';
+import { readRequests } from './read.js';
+import { iso, type JobRecord, openTicks, unrecordedOf } from './records.js';
+import { OVERDUE_AFTER_MS } from './status.js';
 import type { JobStore, NewEntry } from './store.js';
-import { finished, NO_RUN } from './ticks.js';
 import { withSchedule } from './timeline.js';
 
 export interface Successor {
@@ -19,6 +20,7 @@ export interface Successor {
 /** The changes that a new leader makes to the record, and the history entries that go with them. */
 interface Update {
   record: JobRecord;
+  change?: Change;
   readonly entries: NewEntry[];
   readonly nowMs: number;
 }
@@ -28,20 +30,14 @@ interface Update {
  * open, notes what workers of older versions did, and applies this worker's schedule.
  */
 export async function takeOver(successor: Successor, nowMs: number): Promise<void> {
-  const { host, plan, leadership, store } = successor;
-  const exists = await store.load();
-  const record = exists ? store.record : { ...store.record, tick: iso(nowMs) };
-  const update: Update = { record, entries: [], nowMs };
-  if (record.nextId === undefined) {
-    // A record that was written by hand may have replaced one that has a history.
-    const { signal } = leadership;
-    const [newest] = await retryTransient(host, () => readHistory(host, plan.name, { signal }));
-    update.record = { ...record, nextId: (newest?.id ?? -1) + 1 };
-  }
+  const { plan, store } = successor;
+  await store.load(nowMs);
+  const update: Update = { record: store.record, entries: [], nowMs };
   await endOpenRun(successor, update);
   await noteUnrecorded(successor, update);
   applySchedule(successor, update);
-  await store.save(update.record, update.entries);
+  await store.save({ ...update.change, record: update.record }, update.entries);
+  warnOfBacklog(successor, nowMs);
   for (const entry of update.entries) {
     if (entry.type === 'schedule-changed') plan.notify('info', 'job_schedule_changed', entry.text);
     if (entry.type !== 'run') continue;
@@ -49,6 +45,16 @@ export async function takeOver(successor: Successor, nowMs: number): Promise<voi
     if (entry.result === 'failed') plan.notify('warn', 'job_crashed', `${text}: ${entry.error}`);
     else plan.notify('info', 'job_interrupted', `${text} was interrupted: ${entry.error}`);
   }
+}
+
+/** Such a backlog also builds up while the same work runs under another name. */
+function warnOfBacklog({ plan, store }: Successor, nowMs: number): void {
+  const { nextMs, attempt } = store.record;
+  if (plan.missed !== 'all' || attempt > 0 || typeof nextMs !== 'number') return;
+  if ((store.timeline.after(nextMs) ?? nowMs) > nowMs - OVERDUE_AFTER_MS) return;
+  const risk = 'if the job ran under another name since then, that repeats its work';
+  const text = `running every tick since ${iso(nextMs)}; ${risk}`;
+  plan.notify('warn', 'job_catching_up', text);
 }
 
 async function handOvers({ host, plan, leadership }: Successor): Promise<readonly HandOver[]> {
@@ -71,12 +77,19 @@ async function endOpenRun(successor: Successor, update: Update): Promise<void> {
   if (isCrash) error = 'the worker died, froze or lost the cluster';
   const endedAtMs = Math.max(start.startedAtMs, Math.min(end?.atWallMs ?? nowMs, nowMs));
   const run = { type: 'run', ...start, endedAtMs } as const;
-  const open = unfinishedOf(record);
+  const open = openTicks(record).find((it) => it.scheduledAtMs === start.scheduledAtMs);
   // A worker of an older version may have continued the tick in the meantime.
-  const isLatest = open?.scheduledAtMs === start.scheduledAtMs && open.attempt === start.attempt;
+  const isLatest = open?.attempt === start.attempt;
   const crashes = (open?.crashes ?? 0) + Number(isCrash);
   if (isLatest && isCrash && crashes >= successor.plan.maxCrashes) {
-    update.record = { ...record, ...finished(record, open, 'failed') };
+    const {
+      host,
+      plan,
+      leadership: { signal },
+    } = successor;
+    const requests = await retryTransient(host, () => readRequests(host, plan.name, { signal }));
+    update.change = finished(record, open, requests, 'failed');
+    update.record = { ...record, ...update.change.record };
     const { written } = record;
     // Keep the two totals in step, or this failure would look like that of an older worker.
     if (written)
@@ -85,7 +98,11 @@ async function endOpenRun(successor: Successor, update: Update): Promise<void> {
     update.entries.push({ ...run, result: 'failed', error });
     return;
   }
-  update.record = { ...record, ...NO_RUN, ...(isLatest && { unfinished: { ...open, crashes } }) };
+  update.record = {
+    ...record,
+    running: undefined,
+    ...(isLatest && kept(record, { ...open, crashes })),
+  };
   update.entries.push({ ...run, result: 'interrupted', error });
 }
 
@@ -129,11 +146,14 @@ function applySchedule({ plan, leadership, store }: Successor, update: Update): 
   const sinceMs = Math.max(nowMs, doneMs, current.sinceMs ?? 0);
   const isOwed =
     record.attempt > 0 || (store.timelineOf(record).after(doneMs) ?? Infinity) <= sinceMs;
+  // A range of failed ticks needs its schedule to name them.
+  const failed = store.outcomes.scheduled.find((range) => range.failed > 2);
+  const neededMs = Math.min(doneMs, failed?.fromMs ?? doneMs);
   update.record = {
     ...record,
     // Workers of older versions apply their expression to all time after `tick`.
     tick: isOwed ? record.tick : iso(sinceMs),
-    schedules: withSchedule(schedules, { cron, timezone, sinceMs }, doneMs),
+    schedules: withSchedule(schedules, { cron, timezone, sinceMs }, neededMs),
     description,
   };
   const [from, to] = [`'${current.cron}' (${current.timezone})`, `'${cron}' (${timezone})`];

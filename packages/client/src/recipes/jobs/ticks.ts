@@ -1,40 +1,143 @@
+// What has become of each tick, from the stored outcomes and what is still running or waiting.
+
+import { endingOf, isTriggered, type Outcomes, unrepairedOf, upToDate } from './outcomes.js';
+import type { Ending } from './ranges.js';
 import {
-  iso,
   type JobHistoryEntry,
   type JobRecord,
-  type JobRun,
-  type Unfinished,
+  type JobRequest,
+  openTicks,
+  type StoredRequest,
+  ticksLeft,
 } from './records.js';
+import type { JobElection } from './status.js';
+import { readableTimeline, type Timeline } from './timeline.js';
 
-/** The change to a record that ends its open attempt. */
-export const NO_RUN: Partial<JobRecord> = { running: undefined };
+/**
+ * `owed`: the tick is due or requested, or waits for its next attempt. `unknown`: it is older than
+ * the stored outcomes, or an older worker ran it without recording how it ended.
+ */
+export type TickOutcome = 'succeeded' | 'failed' | 'skipped' | 'running' | 'owed' | 'unknown';
 
-/** The changes to a record that finish a tick, so that it gets no further attempt. */
-export function finished(
-  record: JobRecord,
-  { scheduledAtMs, request }: Unfinished,
-  total?: 'completed' | 'failed',
-): Partial<JobRecord> {
-  return {
-    ...NO_RUN,
-    unfinished: undefined,
-    ...(request === undefined
-      ? { tick: iso(scheduledAtMs), attempt: 0 }
-      : { served: { request, throughMs: scheduledAtMs } }),
-    ...(total && { [total]: record[total] + 1 }),
-  };
+export interface JobTick {
+  readonly scheduledAtMs: number;
+  readonly outcome: TickOutcome;
+  /** Whether a trigger created the tick. */
+  readonly triggered: boolean;
 }
 
-/** The entries of a history that are about this tick, in the history's order. */
-export function runsOf(history: readonly JobHistoryEntry[], tickMs: number): readonly JobRun[] {
-  return history.filter(
-    (entry): entry is JobRun =>
-      entry.type === 'run' &&
-      (entry.skippedFromMs ?? entry.scheduledAtMs) <= tickMs &&
-      tickMs <= entry.scheduledAtMs,
-  );
+/** A job's keys, parsed. */
+export interface StoredKeys {
+  readonly record: JobRecord;
+  readonly outcomes: Outcomes | undefined;
+  /** Newest first. */
+  readonly history: readonly JobHistoryEntry[];
+  /** Oldest first. */
+  readonly requests: readonly StoredRequest[];
+  /**
+   * Limits the searches of the cron expression that derive outcomes from older workers' work,
+   * because a node must not stall. Outcomes that would need more are unknown.
+   */
+  readonly searchesMax?: number;
 }
 
-export function hasSucceeded(history: readonly JobHistoryEntry[], tickMs: number): boolean {
-  return runsOf(history, tickMs).some(({ result }) => result === 'succeeded');
+function currentOutcomes(keys: Omit<StoredKeys, 'requests'>, timeline: Timeline): Outcomes {
+  let left = keys.searchesMax ?? Number.POSITIVE_INFINITY;
+  const after = (ms: number): number | undefined => (left-- > 0 ? timeline.after(ms) : undefined);
+  return upToDate(keys.outcomes, keys.record, keys.history, { after });
+}
+
+/** The record, with a summary that includes what older workers have done. */
+export function withCurrentSummary(keys: Omit<StoredKeys, 'requests'>): JobRecord {
+  const { record } = keys;
+  const unrepaired = unrepairedOf(currentOutcomes(keys, readableTimeline(record)));
+  return { ...record, unrepaired };
+}
+
+/** A job at one moment. */
+export class JobView {
+  readonly record: JobRecord;
+  readonly history: readonly JobHistoryEntry[];
+  readonly timeline: Timeline;
+  readonly outcomes: Outcomes;
+  /** The requests that have ticks left, with only those ticks. */
+  readonly requests: readonly JobRequest[];
+  readonly name: string;
+  readonly election: JobElection | undefined;
+  readonly nowMs: number;
+  readonly #pending: ReadonlySet<number>;
+  readonly #stored: readonly StoredRequest[];
+
+  constructor(name: string, keys: StoredKeys, election: JobElection | undefined, nowMs: number) {
+    const { record, history } = keys;
+    this.name = name;
+    this.election = election;
+    this.nowMs = nowMs;
+    this.record = record;
+    this.history = history;
+    this.#stored = keys.requests;
+    this.timeline = readableTimeline(record);
+    this.outcomes = currentOutcomes(keys, this.timeline);
+    this.requests = keys.requests
+      .map(({ key: _, needsOutcomes: __, ...it }) => ({ ...it, ticksMs: ticksLeft(record, it) }))
+      .filter(({ ticksMs }) => ticksMs.length > 0);
+    const scheduled = openTicks(record).filter(({ request }) => request === undefined);
+    const toRun = ({ action, ticksMs, force }: JobRequest): readonly number[] =>
+      ticksMs.filter((ms) => action !== 'skip' && (force || this.endingOf(ms) !== 'succeeded'));
+    this.#pending = new Set([
+      ...[...scheduled, ...(record.running ? [record.running] : [])].map((it) => it.scheduledAtMs),
+      ...this.requests.flatMap(toRun),
+    ]);
+  }
+
+  endingOf(tickMs: number): Ending | undefined {
+    return endingOf(this.outcomes, tickMs);
+  }
+
+  /** Whether the tick is running, waits for its next attempt, or has been requested. */
+  isPending(tickMs: number): boolean {
+    return this.#pending.has(tickMs);
+  }
+
+  /** Whether the tick waits only in requests that older workers ignore. */
+  isHiddenFromOlder(tickMs: number): boolean {
+    const requests = this.#stored.filter(({ ticksMs }) => ticksMs.includes(tickMs));
+    return !this.isAhead(tickMs) && requests.length > 0 && requests.every((it) => it.needsOutcomes);
+  }
+
+  /** Whether the schedule has yet to reach the tick. */
+  isAhead(tickMs: number): boolean {
+    return !isTriggered(tickMs) && tickMs > Date.parse(this.record.tick);
+  }
+
+  outcomeOf(tickMs: number): TickOutcome {
+    const { running } = this.record;
+    const { leader } = this.election ?? { leader: running };
+    if (running?.scheduledAtMs === tickMs && String(leader?.token) === running.token)
+      return 'running';
+    if (this.isPending(tickMs)) return 'owed';
+    return this.endingOf(tickMs) ?? (this.isAhead(tickMs) ? 'owed' : 'unknown');
+  }
+
+  /** The ticks of a past period, newest first. By default, it starts with the stored outcomes. */
+  *ticks(fromMs?: number, toMs: number = Number.POSITIVE_INFINITY): Generator<JobTick> {
+    const { sinceMs, scheduled, triggered } = this.outcomes;
+    const known = [...triggered.map((range) => range.fromMs), ...this.#pending];
+    const firstMs =
+      fromMs ??
+      known.reduce(
+        (a, b) => Math.min(a, b),
+        Math.min(sinceMs + 1, scheduled[0]?.fromMs ?? Infinity),
+      );
+    const extra = [...new Set(known.filter((ms) => isTriggered(ms) && ms <= toMs))];
+    extra.sort((one, other) => one - other);
+    let nextMs = this.timeline.latest(Math.min(toMs, this.nowMs));
+    for (;;) {
+      const isExtra = (extra.at(-1) ?? -Infinity) > (nextMs ?? -Infinity);
+      const scheduledAtMs = isExtra ? extra.pop() : nextMs;
+      if (scheduledAtMs === undefined || scheduledAtMs < firstMs) return;
+      yield { scheduledAtMs, outcome: this.outcomeOf(scheduledAtMs), triggered: isExtra };
+      if (!isExtra) nextMs = this.timeline.latest(scheduledAtMs - 1);
+    }
+  }
 }

@@ -1,6 +1,6 @@
 import { invalidArgument } from '../../errors.js';
 import { Calendar } from '../calendar.js';
-import type { StoredSchedule } from './records.js';
+import type { JobRecord, StoredSchedule } from './records.js';
 
 /** How many schedules are kept for backfills. More are kept while their ticks are still owed. */
 const SCHEDULES_KEPT = 4;
@@ -53,6 +53,53 @@ export class Timeline {
   has(timeMs: number): boolean {
     return this.after(timeMs - 1) === timeMs;
   }
+
+  /** The date of a tick, as YYYY-MM-DD, in the zone of the schedule of its time. */
+  dateOf(tickMs: number): string {
+    const period = this.#periods.find(({ throughMs }) => tickMs <= throughMs);
+    return dateIn(period?.calendar.timezone ?? 'UTC', tickMs);
+  }
+
+  /**
+   * For a time that was the only tick of its day until the schedule changed, the tick that is now
+   * the only one of that day.
+   */
+  moved(timeMs: number): number | undefined {
+    if (this.#periods.length < 2 || this.has(timeMs)) return undefined;
+    const { calendar } =
+      this.#periods.findLast((it) => it.calendar.after(timeMs - 1) === timeMs) ?? {};
+    if (calendar === undefined) return undefined;
+    const date = dateIn(calendar.timezone, timeMs);
+    const neighbors = (ticks: Calendar | Timeline, ms: number): readonly number[] =>
+      [ticks.latest(ms - 1), ticks.after(ms)].filter((it) => it !== undefined);
+    const isThatDay = (ms: number): boolean => this.dateOf(ms) === date;
+    if (neighbors(calendar, timeMs).some((ms) => dateIn(calendar.timezone, ms) === date))
+      return undefined;
+    const tickMs = neighbors(this, timeMs).find(isThatDay);
+    return tickMs === undefined || neighbors(this, tickMs).some(isThatDay) ? undefined : tickMs;
+  }
+}
+
+/** The record's timeline, which has no ticks if the record has no valid schedule. */
+export function readableTimeline({ schedules = [] }: JobRecord): Timeline {
+  try {
+    return new Timeline('', schedules);
+  } catch {
+    return new Timeline('', []);
+  }
+}
+
+const dateFormats = new Map<string, Intl.DateTimeFormat>();
+
+function dateIn(timeZone: string, timeMs: number): string {
+  const fields = { year: 'numeric', month: '2-digit', day: '2-digit' } as const;
+  const format =
+    dateFormats.get(timeZone) ?? new Intl.DateTimeFormat('en', { timeZone, ...fields });
+  dateFormats.set(timeZone, format);
+  const parts = format.formatToParts(timeMs);
+  return Object.keys(fields)
+    .map((field) => parts.find(({ type }) => type === field)?.value)
+    .join('-');
 }
 
 /** Appends a schedule. Drops old ones, unless they apply to a time after `doneMs`. */

@@ -1,0 +1,64 @@
+import { execFileSync } from 'node:child_process';
+import { closeSync, constants, mkdtempSync, openSync, rmSync } from 'node:fs';
+import { Socket } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+
+import { EXIT } from '../../exit-codes.js';
+import { ExitError } from '../exit.js';
+
+/** Leaves room for the message and for escapes in the 1,000 bytes of a history entry's error. */
+const TAIL_BYTES = 700;
+
+/** Passes a command's stderr on to that of raftctl, and remembers how it ends. */
+export class StderrTail {
+  /** The descriptor that the command writes to. */
+  readonly fd: number;
+  readonly #reader: Socket;
+  #tail: Buffer = Buffer.alloc(0);
+
+  constructor() {
+    const [readFd, writeFd] = openPipe();
+    this.fd = writeFd;
+    this.#reader = new Socket({ fd: readFd, readable: true, writable: false });
+    this.#reader.on('data', (chunk: Buffer) => {
+      this.#tail = Buffer.concat([this.#tail, chunk]).subarray(-TAIL_BYTES);
+      process.stderr.write(chunk);
+    });
+  }
+
+  /** Returns the end of what a command wrote since the last call. Call it once that has exited. */
+  async take(): Promise<string> {
+    // The event loop reads the pipe between two immediates.
+    await setImmediate();
+    await setImmediate();
+    const text = this.#tail.toString().replace(/^\ufffd+/, '');
+    this.#tail = Buffer.alloc(0);
+    return text.trim();
+  }
+
+  [Symbol.dispose](): void {
+    this.#reader.destroy();
+    closeSync(this.fd);
+  }
+}
+
+/** The pipes of `child_process` are sockets, which a script cannot open as `/dev/stderr`. */
+function openPipe(): readonly [read: number, write: number] {
+  let directory: string | undefined;
+  try {
+    directory = mkdtempSync(join(tmpdir(), 'raftctl-'));
+    const path = join(directory, 'stderr');
+    execFileSync('mkfifo', [path]);
+    return [
+      openSync(path, constants.O_RDONLY | constants.O_NONBLOCK),
+      openSync(path, constants.O_WRONLY),
+    ];
+  } catch (error) {
+    const needs = '--keep-stderr needs mkfifo and a writable temporary directory';
+    throw new ExitError(EXIT.usage, `${needs}: ${(error as Error).message}`);
+  } finally {
+    if (directory !== undefined) rmSync(directory, { recursive: true });
+  }
+}

@@ -1,0 +1,44 @@
+const CAUSES_MAX = 5;
+
+/**
+ * The messages and codes of an error and its causes, and the exit code if the error is a command's.
+ * Reads no other field, because errors of HTTP clients carry requests with their credentials.
+ */
+export function errorFields(error: unknown): { error: string; exitCode: number | undefined } {
+  const texts: string[] = [];
+  let link = error;
+  for (let depth = 0; depth < CAUSES_MAX; depth += 1) {
+    const text = textOf(link);
+    if (text !== undefined && texts.at(-1)?.includes(text) !== true) texts.push(text);
+    link = field(field(link, 'errors'), '0') ?? field(link, 'cause');
+    if (link === undefined || link === null) break;
+  }
+  const exitCode = field(error, 'exitCode');
+  return {
+    error: texts.join(': ') || 'the job threw an object without a message',
+    exitCode: Number.isSafeInteger(exitCode) ? (exitCode as number) : undefined,
+  };
+}
+
+/** Does not use `instanceof`, because errors of another realm, as in Jest, would fail it. */
+function textOf(error: unknown): string | undefined {
+  if (!isObject(error)) return String(error);
+  const [message, code] = ['message', 'code'].map((name) => field(error, name));
+  const name = typeof field(error, 'stack') === 'string' ? field(error, 'name') : undefined;
+  const text = [message, name].find((it): it is string => typeof it === 'string' && it !== '');
+  // The numeric code of a DOMException says nothing that its message does not.
+  const isCode =
+    typeof code === 'string' || (typeof code === 'number' && !(error instanceof DOMException));
+  if (!isCode || text?.includes(String(code)) === true) return text;
+  return text === undefined ? String(code) : `${text} (${code})`;
+}
+
+const isObject = (value: unknown): value is object => Object(value) === value;
+
+function field(value: unknown, name: string): unknown {
+  try {
+    return isObject(value) ? Reflect.get(value, name) : undefined;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,161 @@
+// The lasting outcome of each tick. Only `withEntry` sets one, from the history entry that ends an
+// attempt: when a leader writes the entry, or later if an older worker wrote it.
+
+import {
+  bounded,
+  decodeRanges,
+  type Ending,
+  encodeRanges,
+  failedIn,
+  type Range,
+  rangeAt,
+  type Ticks,
+  withGapsSkipped,
+  without,
+  withTick,
+} from './ranges.js';
+import {
+  isOutcomesHeader,
+  type JobHistoryEntry,
+  type JobRecord,
+  parseJson,
+  type Unrepaired,
+} from './records.js';
+
+export interface Outcomes {
+  /** The record's `tick` when the first outcome could be stored. */
+  readonly sinceMs: number;
+  readonly scheduled: readonly Range[];
+  /** One range for each tick of a trigger. */
+  readonly triggered: readonly Range[];
+  /** The state of the record that these outcomes cover. */
+  readonly seen: Seen | undefined;
+}
+
+interface Seen extends Pick<JobRecord, 'completed' | 'failed'> {
+  readonly nextId: number;
+  /** The schedule had finished all ticks up to this time. */
+  readonly doneMs: number;
+}
+
+/** The most ticks of older workers whose outcomes are derived from the totals at once. */
+const DERIVED_TICKS_MAX = 1_000;
+const NO_TICKS: Ticks = { after: () => undefined };
+
+/** Scheduled ticks are whole seconds, and those of triggers never are. */
+export const isTriggered = (tickMs: number): boolean => tickMs % 1_000 !== 0;
+
+export function rangeOf(outcomes: Outcomes, tickMs: number): Range | undefined {
+  return rangeAt(isTriggered(tickMs) ? outcomes.triggered : outcomes.scheduled, tickMs);
+}
+
+export function endingOf(outcomes: Outcomes, tickMs: number): Ending | undefined {
+  return rangeOf(outcomes, tickMs)?.ending;
+}
+
+function withEnding(outcomes: Outcomes, ticks: Ticks, tickMs: number, ending: Ending): Outcomes {
+  return isTriggered(tickMs)
+    ? { ...outcomes, triggered: bounded(withTick(outcomes.triggered, NO_TICKS, tickMs, ending)) }
+    : { ...outcomes, scheduled: bounded(withTick(outcomes.scheduled, ticks, tickMs, ending)) };
+}
+
+export function withEntry(outcomes: Outcomes, ticks: Ticks, entry: JobHistoryEntry): Outcomes {
+  if (entry.type !== 'run') return outcomes;
+  const { result, scheduledAtMs: tickMs, skippedFromMs, willRetry, cause } = entry;
+  if (skippedFromMs !== undefined) {
+    const scheduled = withGapsSkipped(outcomes.scheduled, ticks, skippedFromMs, tickMs);
+    return { ...outcomes, scheduled: bounded(scheduled) };
+  }
+  if (result === 'interrupted' || result === 'running') return outcomes;
+  if (result === 'skipped' && endingOf(outcomes, tickMs) === 'succeeded') return outcomes;
+  // A requested tick counts as failed between its attempts, because its request can be canceled.
+  if (willRetry === true && cause === 'schedule') return outcomes;
+  return withEnding(outcomes, ticks, tickMs, result === 'timed-out' ? 'failed' : result);
+}
+
+/** Forgets the scheduled ticks after `timeMs`, so that the schedule runs them again. */
+export function rewound(outcomes: Outcomes, ticks: Ticks, timeMs: number): Outcomes {
+  const scheduled = without(outcomes.scheduled, ticks, timeMs + 1, Number.POSITIVE_INFINITY);
+  return { ...outcomes, scheduled };
+}
+
+export function seenIn({ nextId = 0, tick, attempt, completed, failed }: JobRecord): Seen {
+  return { nextId, doneMs: Date.parse(tick) - Number(attempt > 0), completed, failed };
+}
+
+/** Adds what older workers have done since the outcomes were stored, as far as it is known. */
+export function upToDate(
+  stored: Outcomes | undefined,
+  record: JobRecord,
+  history: readonly JobHistoryEntry[],
+  ticks: Ticks,
+): Outcomes {
+  const now = seenIn(record);
+  const { seen } = stored ?? {};
+  const entries = history.filter(({ id }) => id >= (seen?.nextId ?? 0)).toReversed();
+  if (
+    record.last &&
+    record.last.id >= (seen?.nextId ?? 0) &&
+    record.last.id > (entries.at(-1)?.id ?? -1)
+  )
+    entries.push(record.last);
+  let outcomes = stored ?? { sinceMs: now.doneMs, scheduled: [], triggered: [], seen };
+  for (const entry of entries) outcomes = withEntry(outcomes, ticks, entry);
+  if (seen === undefined || entries.length !== now.nextId - seen.nextId) return outcomes;
+  // The oldest workers store only totals. These say enough if all of their ticks ended alike.
+  const runs = entries.filter((entry) => entry.type === 'run').filter((run) => !run.willRetry);
+  const count = (...results: string[]): number =>
+    runs.filter(({ result }) => results.includes(result)).length;
+  const completed = now.completed - seen.completed - count('succeeded');
+  const failed = now.failed - seen.failed - count('failed', 'timed-out');
+  const total = completed + failed;
+  if (Math.min(completed, failed) !== 0 || total === 0 || total > DERIVED_TICKS_MAX)
+    return outcomes;
+  const open = withoutOutcome(outcomes, ticks, { ...now, afterMs: seen.doneMs, limit: total + 1 });
+  if (open.length !== total) return outcomes;
+  for (const tickMs of open)
+    outcomes = withEnding(outcomes, ticks, tickMs, failed > 0 ? 'failed' : 'succeeded');
+  return outcomes;
+}
+
+function withoutOutcome(
+  outcomes: Outcomes,
+  ticks: Ticks,
+  { afterMs, doneMs, limit }: { afterMs: number; doneMs: number; limit: number },
+): readonly number[] {
+  const found: number[] = [];
+  for (let ms = ticks.after(afterMs); ms !== undefined && ms <= doneMs && found.length < limit; ) {
+    const range = rangeOf(outcomes, ms);
+    if (range === undefined) found.push(ms);
+    ms = ticks.after(range?.toMs ?? ms);
+  }
+  return found;
+}
+
+const failedRanges = ({ scheduled, triggered }: Outcomes): Range[] =>
+  [...scheduled, ...triggered].filter(({ failed }) => failed > 0);
+
+/** The failed ticks, in the order of their ranges. */
+export function* failedTicks(outcomes: Outcomes, ticks: Ticks): Generator<number> {
+  for (const range of failedRanges(outcomes).sort((one, other) => one.fromMs - other.fromMs))
+    yield* failedIn(range, ticks);
+}
+
+export function unrepairedOf(outcomes: Outcomes): Unrepaired {
+  const ranges = failedRanges(outcomes);
+  const ticks = ranges.reduce((sum, { failed }) => sum + failed, 0);
+  return { ticks, lastMs: ticks > 0 ? Math.max(...ranges.map(({ toMs }) => toMs)) : undefined };
+}
+
+export function encodeOutcomes({ sinceMs, seen, scheduled, triggered }: Outcomes): string {
+  const ranges = { scheduled: encodeRanges(scheduled), triggered: encodeRanges(triggered) };
+  return JSON.stringify({ sinceMs, seen, ...ranges });
+}
+
+export function parseOutcomes(value: Uint8Array): Outcomes | undefined {
+  const json = parseJson(value) as Outcomes;
+  if (!isOutcomesHeader(json)) return undefined;
+  const [scheduled, triggered] = [json.scheduled, json.triggered].map(decodeRanges);
+  const { sinceMs, seen } = json;
+  return scheduled && triggered && { sinceMs, seen, scheduled, triggered };
+}
