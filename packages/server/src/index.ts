@@ -1,4 +1,5 @@
 export { applyEntry } from './replica/apply-entry.js';
+export { newRaft } from './replica/create-raft.js';
 export type { FaultCode } from './faults.js';
 export { NodeFault } from './faults.js';
 export type { ServerLimits, ServerOptions } from './options.js';

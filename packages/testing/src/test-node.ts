@@ -2,10 +2,11 @@ import { createHash } from 'node:crypto';
 import { crc32 } from 'node:zlib';
 import { Coordinator, FEATURE_LEVEL } from '@raftd/coordinator';
 import { commandCodec, type MemberAddress, snapshotCodec } from '@raftd/protocol';
-import { type NodeId, Raft } from '@raftd/raft';
+import type { NodeId } from '@raftd/raft';
 import {
   createServer,
   DEFAULT_SERVER_LIMITS,
+  newRaft,
   type NodeFault,
   type PeerTransport,
   type Ports,
@@ -131,7 +132,7 @@ export class TestNode {
       machine,
       storedAuth: machine,
       hashes: NO_SECRETS,
-      createRaft: (options, loaded, nowMs) => new Raft(options, loaded, nowMs),
+      createRaft: newRaft,
       log: SILENT,
       checksum: crc32,
       fatal: (error) => this.#onFatal(error),

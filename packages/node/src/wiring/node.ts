@@ -4,10 +4,10 @@ import { Coordinator, FEATURE_LEVEL } from '@raftd/coordinator';
 import { createApis } from '@raftd/gateway';
 import { Monitor } from '@raftd/monitor';
 import { commandCodec, DEFAULT_WIRE_LIMITS, snapshotCodec } from '@raftd/protocol';
-import { Raft } from '@raftd/raft';
 import {
   createServer,
   type Logger,
+  newRaft,
   NodeFault,
   type PeerTransport,
   type Ports,
@@ -244,7 +244,7 @@ function makeServer(
       hashes,
       log: context.log,
       checksum: crc32,
-      createRaft: (options, stored, nowMs) => new Raft(options, stored, nowMs),
+      createRaft: newRaft,
       fatal: (error) => {
         try {
           markInvalidData(settings, incarnation, error);

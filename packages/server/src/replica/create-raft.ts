@@ -5,11 +5,15 @@ import {
   DEFAULT_OPTIONS,
   type LoadedState,
   type LogStart,
-  type Raft,
+  Raft,
   type RaftOptions,
 } from '@raftd/raft';
 import type { ServerLimits, ServerOptions } from '../options.js';
 import type { Ports } from '../ports.js';
+
+/** The `createRaft` port of a server that nobody observes. */
+export const newRaft: Ports['createRaft'] = (options, loaded, nowMs) =>
+  new Raft(options, loaded, nowMs);
 
 /** Creates the Raft instance from the stored state. */
 export function createRaft(options: ServerOptions, ports: Ports, identity: ClusterIdentity): Raft {

@@ -208,7 +208,7 @@ export const CLIENT_BUGS: readonly Mutant[] = [
     anchor: 'lease !== undefined && lease.instance !== meant.instance;',
     replacement: 'false;',
     caughtBy: ['L8', 'L14'],
-    quickSeed: 8,
+    quickSeed: 9,
     world: { features: true },
   }),
   mutant('P406', 'a', 'renews a lease with a chosen id by that id alone', {
@@ -216,7 +216,7 @@ export const CLIENT_BUGS: readonly Mutant[] = [
     anchor: 'granted(core, options, core.ports.randomId());',
     replacement: 'granted(core, options);',
     caughtBy: ['L14'],
-    quickSeed: 8,
+    quickSeed: 25,
     world: { features: true },
   }),
 ];

@@ -89,6 +89,7 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
     return true;
   }`,
     caughtBy: ['L4', 'L6', 'L7'],
+    quickSeed: 2,
   }),
   mutant('P24', 'a', 'expires a lease before its time', {
     file: LEASES,

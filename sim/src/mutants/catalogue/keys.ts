@@ -23,6 +23,7 @@ export const QUERY_BUGS: readonly Mutant[] = [
     anchor: 'const succeeded = command.compares.every((compare) => holds(state, compare));',
     replacement: 'const succeeded = command.compares.every(() => true);',
     caughtBy: ['I15', 'I12', 'linearizability'],
+    quickSeed: 2,
   }),
   mutant('P35', 'a', 'leaves the version of a key as it was when it is put again', {
     file: KV,
@@ -35,7 +36,7 @@ export const QUERY_BUGS: readonly Mutant[] = [
     anchor: '    if (lease !== undefined) state.leases.get(lease)?.keys.add(key);\n',
     replacement: '',
     caughtBy: ['L11'],
-    quickSeed: 2,
+    quickSeed: 6,
   }),
   mutant('P38', 'b', 'reports the last renewal sequence as the renewal count', {
     file: QUERIES,
@@ -49,7 +50,7 @@ export const QUERY_BUGS: readonly Mutant[] = [
     anchor: '    remainingMs: lease.expiresAtMs - state.clusterTimeMs,',
     replacement: '    remainingMs: lease.ttlMs,',
     caughtBy: ['I12'],
-    quickSeed: 5,
+    quickSeed: 7,
   }),
   mutant('P80', 'a', 'reads later pages of a range from live keys instead of a copy', {
     file: 'packages/coordinator/src/keys/cursors.ts',
@@ -75,7 +76,7 @@ export const ANSWER_BUGS: readonly Mutant[] = [
     anchor: 'return difference > 0;',
     replacement: 'return difference >= 0;',
     caughtBy: ['I15'],
-    quickSeed: 6,
+    quickSeed: 9,
     only: 'I15',
   }),
   mutant('P102', 'b', 'compares values by their length first', {
@@ -90,6 +91,7 @@ export const ANSWER_BUGS: readonly Mutant[] = [
     anchor: 'succeeded, results };',
     replacement: 'succeeded, results: succeeded ? results : [] };',
     caughtBy: ['I15'],
+    quickSeed: 2,
     only: 'I15',
   }),
   mutant('P104', 'b', 'reports a partial range delete as complete', {

@@ -358,7 +358,7 @@ export const READ_BUGS: readonly Mutant[] = [
     anchor: 'round: reads.startedRound + 1 });',
     replacement: 'round: reads.startedRound + (reads.pending.length > 0 ? 0 : 1) });',
     caughtBy: ['S23'],
-    quickSeed: 2,
+    quickSeed: 4,
   }),
   mutant('P11', 'a', 'starts its leader lease when a reply arrives', {
     file: LEASE,

@@ -31,7 +31,7 @@ export const SERVER_BUGS: readonly Mutant[] = [
     this.#raft.persisted(write.lastTerm, write.lastIndex, nowMs);
     this.#ports.storage.append(write, this.#onWritten);`,
     caughtBy: ['S3', 'S7', 'S15', 'S16', 'S33'],
-    quickSeed: 4,
+    quickSeed: 10,
   }),
   mutant('P42', 'a', 'answers a confirmed read before its index is applied', {
     file: REPLICA,
@@ -187,6 +187,7 @@ export const SERVER_MEMBER_BUGS: readonly Mutant[] = [
     replacement: '    this.#state.token = 1n as never;\n    return this.#state;\n  }\n\n  #begin(',
     // I17: a leader above all tokens makes the next snapshot unusable.
     caughtBy: ['L5', 'L1', 'I17'],
+    quickSeed: 2,
     faults: ['crash'],
   }),
   mutant('P130', 'b', 'leaves sessions out of its snapshots, so that a late retry runs again', {
@@ -224,7 +225,7 @@ export const SERVER_MEMBER_BUGS: readonly Mutant[] = [
     anchor: 'writer.checksum !== result.checksum || writer.parts',
     replacement: 'writer.parts',
     caughtBy: ['I17', 'L5'],
-    quickSeed: 14,
+    quickSeed: 15,
     faults: ['altered-part', 'partition', 'rejoin'],
     needs: 'altered-part',
   }),
@@ -233,6 +234,7 @@ export const SERVER_MEMBER_BUGS: readonly Mutant[] = [
     anchor: '      pending.writer.finish(',
     replacement: '      this.#replica.compact(pending.snapshot);\n      pending.writer.finish(',
     caughtBy: ['S22'],
+    quickSeed: 2,
   }),
   mutant('P135', 'b', 'tells a node that it was removed before that is committed', {
     file: MEMBERS,
@@ -254,7 +256,7 @@ export const SERVER_MEMBER_BUGS: readonly Mutant[] = [
     anchor: 'this.#watches.restartAfter(this.#machine.revision, this.#machine.lastChanges);',
     replacement: '',
     caughtBy: ['L9'],
-    quickSeed: 16,
+    quickSeed: 27,
     faults: ['crash', 'partition'],
   }),
   mutant('P137', 'b', 'reports undecided commands as rejected when it shuts down', {
