@@ -78,7 +78,7 @@ export function isConflict(error: unknown): boolean {
   return status === 412 || status === 409;
 }
 
-/** Whether a put was refused. If the SDK retried it, the first try may have been applied. */
+/** Whether the server refused the only try that the SDK made. A proxy may have made another. */
 export function wasRejected(error: unknown): boolean {
   const { httpStatusCode = 0, attempts = 1 } = (error as S3ServiceException).$metadata ?? {};
   return httpStatusCode >= 400 && httpStatusCode < 500 && attempts === 1;

@@ -9,10 +9,10 @@ import { Turns } from '../turns.js';
 import { Bucket, type Condition, isConflict, wasRejected } from './bucket.js';
 import {
   encodeManifest,
+  fateOf,
   type Manifest,
   pathOf,
   readManifest,
-  wasApplied,
   withNewWrite,
 } from './manifest.js';
 import { applyChanges, type Changes, changesOf, type S3Operation } from './operations.js';
@@ -27,6 +27,11 @@ export interface S3FenceOptions extends FenceOptions {
 const GIVE_UP_AFTER_MS = 10_000;
 /** The longest random pause after losing. */
 const BACKOFF_MS = 50;
+
+/** Whether the manifest names a write's uploads, or a put that is under way could make it do so. */
+interface Progress {
+  mayBeNamed: boolean;
+}
 
 /** Guards a set of keys per lock, stored in an S3 bucket. */
 export function createFence(client: S3Client, options: S3FenceOptions): Fence {
@@ -103,60 +108,78 @@ export class Fence extends BaseFence {
     await bucket.verify();
     const uploads = [...changes.values()].filter((upload) => upload !== undefined);
     if (uploads.length > 0 && grant !== undefined) this.admit(grant, await this.maximum(lock));
+    const progress = { mayBeNamed: false };
     try {
       const puts = uploads.map(({ name, value }) => bucket.put(pathOf(lock, name), value));
       // Wait for all uploads, so that none finishes after the clean-up below.
       await Promise.allSettled(puts);
       await Promise.all(puts);
-      return await this.#publish(lock, grant, changes);
+      return await this.#publish(lock, grant, changes, progress);
     } catch (error) {
-      const mayBePublished = error instanceof FenceError && error.code === 'OUTCOME_UNKNOWN';
-      if (!mayBePublished) await bucket.discard(uploads.map(({ name }) => pathOf(lock, name)));
+      if (!progress.mayBeNamed) await bucket.discard(uploads.map(({ name }) => pathOf(lock, name)));
       throw error;
     }
   }
 
-  async #publish(lock: string, grant: Grant | undefined, changes: Changes): Promise<boolean> {
+  async #publish(
+    lock: string,
+    grant: Grant | undefined,
+    changes: Changes,
+    progress: Progress,
+  ): Promise<boolean> {
     const giveUpAt = performance.now() + GIVE_UP_AFTER_MS;
     for (let attempt = 1; ; attempt += 1) {
-      const { history, maximum, objects, unchanged } = await readManifest(this.#bucket, lock);
+      const stored = await readManifest(this.#bucket, lock);
+      const { maximum, objects, unchanged } = stored;
       const raised = grant !== undefined && this.admit(grant, maximum);
       if (!raised && changes.size === 0) return false;
       if (attempt > 1 && performance.now() >= giveUpAt) throw busy(lock, grant, maximum);
       const next = {
-        history: withNewWrite(history),
+        ...withNewWrite(stored, raised),
         maximum: grant ?? maximum,
         objects: applyChanges(objects, changes),
       };
-      if (await this.#replace(lock, grant, next, unchanged)) {
+      progress.mayBeNamed = true;
+      const fate = await this.#replace(lock, grant, next, unchanged, giveUpAt);
+      if (fate === 'applied') {
         const replaced = [...changes.keys()].flatMap((key) => objects.get(key) ?? []);
         await this.#bucket.discard(replaced.map((name) => pathOf(lock, name)));
         return raised;
       }
+      // Storing only a token can safely be repeated.
+      if (fate === 'unknown' && changes.size > 0) {
+        throw outcomeUnknown(grant, 'too many writes have followed it');
+      }
+      progress.mayBeNamed = false;
       await sleep(Math.random() * BACKOFF_MS);
     }
   }
 
-  /** Returns false if another write replaced the manifest first. */
+  /**
+   * Puts the manifest. No error proves that the put was not applied, because the SDK or a proxy may
+   * have repeated it. Only the stored manifest can tell.
+   */
   async #replace(
     lock: string,
     grant: Grant | undefined,
     next: Manifest,
     unchanged: Condition,
-  ): Promise<boolean> {
-    try {
-      await this.#bucket.put(pathOf(lock), encodeManifest(lock, next), unchanged);
-      return true;
-    } catch (error) {
-      if (wasRejected(error)) {
-        if (isConflict(error)) return false;
-        throw error;
+    giveUpAt: number,
+  ): Promise<'applied' | 'lost' | 'unknown'> {
+    for (;;) {
+      try {
+        await this.#bucket.put(pathOf(lock), encodeManifest(lock, next), unchanged);
+        return 'applied';
+      } catch (error) {
+        const stored = await readManifest(this.#bucket, lock).catch(() => undefined);
+        if (stored === undefined) throw outcomeUnknown(grant, error);
+        const fate = fateOf(next, stored);
+        if (fate !== 'pending') return fate;
+        if (!isConflict(error) && wasRejected(error)) throw error;
+        if (!isConflict(error) || performance.now() >= giveUpAt) throw outcomeUnknown(grant, error);
       }
-      // If the reply was lost, the SDK's retry conflicts with the put that it repeats.
-      const stored = await readManifest(this.#bucket, lock).catch(() => undefined);
-      const applied = stored && wasApplied(next, stored);
-      if (applied === undefined) throw outcomeUnknown(grant, error);
-      return applied;
+      // The put met another that was under way, which may be its own copy. Send the same again.
+      await sleep(Math.random() * BACKOFF_MS);
     }
   }
 }

@@ -10,6 +10,11 @@ export interface Manifest {
    * writer whose reply was lost whether its put was applied.
    */
   readonly history: readonly string[];
+  /**
+   * The end of `history` at each of the last changes of the token. A leader that was frozen for
+   * longer than `history` reaches finds its last put here.
+   */
+  readonly takeovers: readonly (readonly string[])[];
   /** Undefined if all writes so far had no token. */
   readonly maximum: Maximum | undefined;
   /** For each key, the name of the object with its value, relative to the lock's directory. */
@@ -30,6 +35,7 @@ export async function readManifest(
   if (stored === undefined) {
     return {
       history: ['new'],
+      takeovers: [],
       maximum: undefined,
       objects: new Map(),
       unchanged: { IfNoneMatch: '*' },
@@ -39,32 +45,44 @@ export async function readManifest(
 }
 
 const HISTORY_LENGTH = 64;
+const TAKEOVERS_LENGTH = 16;
 
-export function withNewWrite(history: readonly string[]): readonly string[] {
-  return [...history, randomUUID()].slice(-HISTORY_LENGTH);
+export function withNewWrite(
+  { history, takeovers }: Manifest,
+  raises: boolean,
+): Pick<Manifest, 'history' | 'takeovers'> {
+  const ids = [...history, randomUUID()].slice(-HISTORY_LENGTH);
+  const added = raises ? [ids.slice(-3)] : [];
+  return { history: ids, takeovers: [...takeovers, ...added].slice(-TAKEOVERS_LENGTH) };
 }
 
-/** Whether the put of `sent` was applied. Undefined if it still may be, or is too long ago. */
-export function wasApplied(sent: Manifest, stored: Manifest): boolean | undefined {
-  const [previous = '', id] = sent.history.slice(-2);
-  const at = stored.history.indexOf(previous);
-  const winner = at === -1 ? undefined : stored.history[at + 1];
-  return winner === undefined ? undefined : winner === id;
+/** What became of the put of `sent`. It is `pending` while it could still be applied. */
+export function fateOf(
+  sent: Manifest,
+  stored: Manifest,
+): 'applied' | 'lost' | 'pending' | 'unknown' {
+  const [previous = '', id = ''] = sent.history.slice(-2);
+  if (stored.history.at(-1) === previous) return 'pending';
+  const runs = [stored.history, ...stored.takeovers];
+  if (runs.some((ids) => ids.includes(id))) return 'applied';
+  return runs.some((ids) => ids.slice(0, -1).includes(previous)) ? 'lost' : 'unknown';
 }
 
-export function encodeManifest(lock: string, { history, maximum, objects }: Manifest): string {
+export function encodeManifest(lock: string, manifest: Manifest): string {
+  const { history, takeovers, maximum } = manifest;
   const token = maximum?.token.toString() ?? null;
   const holder = maximum?.holder ?? null;
-  return JSON.stringify({ version: 1, lock, token, holder, history, objects: [...objects] });
+  const objects = [...manifest.objects];
+  return JSON.stringify({ version: 1, lock, token, holder, history, takeovers, objects });
 }
 
 function decode(lock: string, text: string): Manifest {
   try {
-    const { version, history, token, holder, objects } = JSON.parse(text);
-    if (version !== 1 || ![history, objects].every(Array.isArray))
+    const { version, history, takeovers = [], token, holder, objects } = JSON.parse(text);
+    if (version !== 1 || ![history, objects, ...takeovers].every(Array.isArray))
       throw new Error('unknown format');
     const maximum = token === null ? undefined : parseMaximum(lock, token, holder);
-    return { history, maximum, objects: new Map(objects) };
+    return { history, takeovers, maximum, objects: new Map(objects) };
   } catch (cause) {
     const message = `the manifest of lock ${lock} is invalid`;
     throw new FenceError('FENCE_DAMAGED', message, { lock, cause });
