@@ -20,8 +20,10 @@ const CLAIM_MS = 250;
 /** The longest random pause after losing against another writer. */
 const BACKOFF_MS = 20;
 
+const ILLEGAL_OPERATION = 20;
 const TIME_LIMIT_EXCEEDED = 50;
 const NO_SUCH_TRANSACTION = 251;
+const API_STRICT_ERROR = 323;
 const INTERRUPTED = 11_601;
 
 /** Guards writes to one database of a MongoDB replica set. */
@@ -106,7 +108,7 @@ export class Fence extends BaseFence {
         const isBlocked = (error as MongoError).code === TIME_LIMIT_EXCEEDED;
         if (!isBlocked && !isAborted(error)) {
           await abandon(session, id);
-          throw error;
+          throw isStandalone(error) ? needsReplicaSet(grant, error) : error;
         }
         cause = error;
       }
@@ -149,9 +151,13 @@ export class Fence extends BaseFence {
 
   async #busy(grant: Grant, cause: unknown): Promise<FenceError> {
     const { token: current, holder: currentHolder } = (await this.maximum(grant.lock)) ?? {};
+    const remedy =
+      (cause as MongoError | undefined)?.code === API_STRICT_ERROR
+        ? 'its running operation cannot be ended through a client with serverApi.strict'
+        : 'try again';
     const message =
       `lock ${grant.lock} is blocked by a transaction of holder ${currentHolder} with token ` +
-      `${current}: try again`;
+      `${current}: ${remedy}`;
     return new FenceError('FENCE_BUSY', message, { ...grant, current, currentHolder, cause });
   }
 }
@@ -161,4 +167,17 @@ function wasEnded(error: unknown): boolean {
   const cause = error instanceof FenceError && error.code === 'ROLLED_BACK' ? error.cause : error;
   const code = (cause as MongoError | undefined)?.code;
   return code === NO_SUCH_TRANSACTION || code === INTERRUPTED;
+}
+
+/** The driver replaces the server's error with advice that does not help. */
+function isStandalone(error: unknown): boolean {
+  const { code, message } = (Object(error).originalError ?? Object(error)) as MongoError;
+  return code === ILLEGAL_OPERATION && message.startsWith('Transaction numbers');
+}
+
+function needsReplicaSet(grant: Grant, cause: unknown): FenceError {
+  const message =
+    'the guard uses transactions, so MongoDB must be a replica set: start mongod with --replSet ' +
+    'and run rs.initiate(). One member is enough';
+  return new FenceError('UNSAFE_STORE', message, { ...grant, cause });
 }
