@@ -98,7 +98,11 @@ export default tseslint.config(
   },
   {
     files: ['packages/*/src/**/*.ts'],
-    ignores: ['packages/{cli,node}/**', 'packages/client/src/own-process.ts'],
+    ignores: [
+      'packages/{cli,node}/**',
+      'packages/client/src/own-process.ts',
+      'packages/fencing/src/sql/unhandled.ts',
+    ],
     rules: {
       'no-restricted-globals': globals(['process']),
       'no-restricted-imports': ['error', ...UNPREFIXED, 'node:process'],

@@ -1,7 +1,9 @@
+import { createFence as createMySqlFence } from '@raftd/fencing/mysql';
 import { createFence as createPostgresFence } from '@raftd/fencing/postgres';
 import { createFence as createRedisFence } from '@raftd/fencing/redis';
-import { startPostgres, startRedis } from '@raftd/scripts';
+import { startMariaDb, startPostgres, startRedis } from '@raftd/scripts';
 import { Redis } from 'ioredis';
+import { createPool } from 'mysql2/promise';
 import pg from 'pg';
 
 import { rounded } from './rounded.js';
@@ -17,9 +19,26 @@ export interface FencingRow {
 type Write = () => Promise<unknown>;
 type Compare = (store: string, plain: Write, guarded: Write) => Promise<void>;
 
+interface SqlConnection {
+  query(sql: string, values?: string[]): Promise<unknown>;
+}
+
+interface SqlStore {
+  readonly name: string;
+  /** The parameter's placeholder, and a table of 10,000 rows. */
+  readonly value: string;
+  readonly series: string;
+  connect(): Promise<SqlConnection & { release(): void }>;
+  readonly fence: {
+    protect(table: string, lock: string): Promise<void>;
+    write(grant: typeof GRANT, work: (db: SqlConnection) => unknown): Promise<unknown>;
+  };
+}
+
 const GRANT = { lock: 'billing', token: 2n ** 48n, holder: '0123456789abcdef0123456789abcdef' };
 const VALUE = 'x'.repeat(256);
 const WARM_UP_WRITES = 1_000;
+const WARM_UP_MS = 5_000;
 
 export async function measureFencing(
   seconds: number,
@@ -33,13 +52,17 @@ export async function measureFencing(
     print(`${store}: ${rounded(plainMs)} ms, guarded ${rounded(guardedMs)} ms, ratio ${ratio}`);
   };
   await measurePostgres(compare);
+  await measureMariaDb(compare);
   await measureRedis(compare);
   return rows;
 }
 
 /** The writes alternate, so that other load on the machine affects them equally. */
 async function medians(writes: readonly Write[], seconds: number): Promise<number[]> {
-  for (let count = 0; count < WARM_UP_WRITES; count += 1) for (const write of writes) await write();
+  const warmAt = performance.now() + WARM_UP_MS;
+  for (let count = 0; count < WARM_UP_WRITES && performance.now() < warmAt; count += 1) {
+    for (const write of writes) await write();
+  }
   const sides = writes.map((write) => ({ write, times: [] as number[] }));
   const end = performance.now() + seconds * 1000;
   do {
@@ -58,24 +81,60 @@ async function measurePostgres(compare: Compare): Promise<void> {
   // end() resolves before the connections have closed, so they may see the server stop.
   pool.on('error', () => undefined);
   try {
-    await pool.query('CREATE TABLE charges (id bigserial PRIMARY KEY, value text)');
-    const fence = createPostgresFence(pool);
-    const insert = (client: pg.ClientBase): Promise<unknown> =>
-      client.query('INSERT INTO charges (value) VALUES ($1)', [VALUE]);
-    const plain: Write = async () => {
-      const client = await pool.connect();
-      try {
-        await client.query('BEGIN');
-        await insert(client);
-        await client.query('COMMIT');
-      } finally {
-        client.release();
-      }
-    };
-    await compare('postgres', plain, () => fence.write(GRANT, insert));
+    await measureSql(compare, {
+      name: 'postgres',
+      value: '$1',
+      series: 'generate_series(1, 10000)',
+      connect: () => pool.connect(),
+      fence: createPostgresFence(pool),
+    });
   } finally {
     await pool.end();
   }
+}
+
+async function measureMariaDb(compare: Compare): Promise<void> {
+  await using server = await startMariaDb();
+  const pool = createPool(server.url);
+  try {
+    await measureSql(compare, {
+      name: 'mariadb',
+      value: '?',
+      series: 'seq_1_to_10000',
+      connect: () => pool.getConnection(),
+      fence: createMySqlFence(pool),
+    });
+  } finally {
+    await pool.end();
+  }
+}
+
+/** The plain writes go to a table without triggers. */
+async function measureSql(compare: Compare, store: SqlStore): Promise<void> {
+  const { name, value, series, fence } = store;
+  const transact = async (sql: string, values?: string[]): Promise<void> => {
+    const db = await store.connect();
+    try {
+      await db.query('BEGIN');
+      await db.query(sql, values);
+      await db.query('COMMIT');
+    } finally {
+      db.release();
+    }
+  };
+  const compareOn = (row: string, source: string): Promise<void> =>
+    compare(
+      row,
+      () => transact(`INSERT INTO plain (value) ${source}`, [VALUE]),
+      () => fence.write(GRANT, (db) => db.query(`INSERT INTO charges (value) ${source}`, [VALUE])),
+    );
+  for (const table of ['plain', 'charges']) {
+    await transact(`CREATE TABLE ${table} (id serial PRIMARY KEY, value text)`);
+  }
+  await compareOn(name, `VALUES (${value})`);
+  await fence.protect('charges', GRANT.lock);
+  await compareOn(`${name}, protected`, `VALUES (${value})`);
+  await compareOn(`${name}, protected, 10,000 rows`, `SELECT ${value} FROM ${series}`);
 }
 
 async function measureRedis(compare: Compare): Promise<void> {

@@ -13,7 +13,13 @@ import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest';
 
 import { Checkout } from '../src/checkout.js';
 import { PATIENT, snapshotFiles, untilVoters } from '../src/index.js';
-import { BUILD_MS, buildRelease, FIRST_RELEASE, SECOND_RELEASE, LAST_RELEASE } from '../src/releases.js';
+import {
+  BUILD_MS,
+  buildRelease,
+  FIRST_RELEASE,
+  SECOND_RELEASE,
+  LAST_RELEASE,
+} from '../src/releases.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const EVENTUALLY = { timeout: 60_000 };

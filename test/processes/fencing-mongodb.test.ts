@@ -7,6 +7,7 @@ import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { exampleOf } from '../suites/fencing/examples.js';
 import { CHARGED, freezeLeader, startProgram } from '../suites/fencing/frozen-leader.js';
 import { A, B } from '../suites/fencing/guard.js';
+import { testProxyFaults } from '../suites/fencing/proxy-faults.js';
 import { gate, outcome, testStoreContract, useServer } from '../suites/fencing/store-contract.js';
 
 const used = useServer('mongod', startMongoDb);
@@ -31,7 +32,7 @@ beforeEach(async () => {
   for (const name of ['log', 'raftd_fence']) await db.collection(name).deleteMany();
 });
 
-testStoreContract({
+const adapter = {
   guard(options) {
     const fence = createFence(connect(), { ...options, takeoverAfterMs: 60_000 });
     return {
@@ -53,6 +54,39 @@ testStoreContract({
   dropCommitReply: () => used.proxy.dropReplyTo(/commitTransaction/),
   confirmsLostCommit: true,
   concurrentWrites: 60,
+};
+testStoreContract(adapter);
+testProxyFaults({
+  guard() {
+    // A transaction whose abort was dropped stays open until a newer token ends it.
+    const fence = createFence(connect(), { takeoverAfterMs: 50 });
+    return { write: (grant, [{ value }]) => fence.write(grant, (tx) => append(tx, value)) };
+  },
+  log,
+  proxy: () => used.proxy,
+  requests: /raftd_fence|insert|commitTransaction/,
+});
+
+test('a standalone server is refused with the remedy', async () => {
+  await using standalone = await startMongoDb({ standalone: true });
+  for (const retryWrites of [true, false]) {
+    await using client = new MongoClient(standalone.url, { retryWrites });
+    const raise = createFence(client.db()).raise(A);
+    await expect(raise).rejects.toThrow(/^UNSAFE_STORE.*must be a replica set/);
+  }
+});
+
+test('a strict client says that it cannot end a running operation', async () => {
+  await db.collection('log').insertOne({ value: 'first' });
+  const slow = { $where: 'sleep(600000) || true' };
+  const old = outcome(createFence(connect()).write(A, (tx) => tx.collection('log').findOne(slow)));
+  const running = [{ $currentOp: {} }, { $match: { 'command.find': 'log' } }];
+  await expect.poll(() => db.client.db('admin').aggregate(running).toArray()).toHaveLength(1);
+  const strict = connect({ serverApi: { version: '1', strict: true } });
+  const raise = createFence(strict, { takeoverAfterMs: 50 }).raise(B);
+  await expect(raise).rejects.toThrow(/^FENCE_BUSY.*serverApi\.strict/);
+  await createFence(db, { takeoverAfterMs: 50 }).raise(B);
+  expect(await old).not.toBe('ok');
 });
 
 test('the example in the manual refuses a frozen leader', async () => {

@@ -4,10 +4,20 @@ import { drizzle } from 'drizzle-orm/mysql2';
 import { createPool as createCallbackPool } from 'mysql2';
 import { createConnection, createPool, type Pool, type RowDataPacket } from 'mysql2/promise';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
+import { startProgram } from '../suites/fencing/frozen-leader.js';
 import { A, B } from '../suites/fencing/guard.js';
-import { type Connection, insert, LOG, pausedWrite } from '../suites/fencing/sql-adapter.js';
+import {
+  type Connection,
+  heavyRival,
+  insert,
+  LOG,
+  pausedWrite,
+  type SqlAdapter,
+  waiting,
+} from '../suites/fencing/sql-adapter.js';
 import { testSqlContract } from '../suites/fencing/sql-contract.js';
-import { outcome, useServer } from '../suites/fencing/store-contract.js';
+import { attempt } from '../suites/fencing/sql-protection.js';
+import { gate, outcome, useServer } from '../suites/fencing/store-contract.js';
 
 const MYSQLD = process.env['RAFTD_MYSQLD'];
 const used = MYSQLD
@@ -17,7 +27,8 @@ let pool: Pool;
 
 beforeEach(async () => {
   pool = createPool(used.proxy.url);
-  await pool.query('DROP TABLE IF EXISTS log, raftd_fence');
+  const connection = await connect();
+  for (const sql of ['DROP DATABASE test', 'CREATE DATABASE test']) await connection.query(sql);
   await pool.query('CREATE TABLE log (id SERIAL, value TEXT)');
   return () => pool.end();
 });
@@ -33,9 +44,20 @@ async function values(sql: string, connection: Connection = pool) {
   return rows.map((row) => row['value']);
 }
 
-testSqlContract({
+const adapter: SqlAdapter = {
   dialect: 'mysql',
   url: () => used.server.url,
+  pool(connectionLimit) {
+    const own = createPool({ uri: used.server.url, connectionLimit });
+    onTestFinished(() => own.end());
+    return own;
+  },
+  schema: 'test',
+  async dropTrigger() {
+    const [name] = await values(`SELECT trigger_name AS value FROM information_schema.triggers
+      WHERE event_object_table = 'log' AND event_manipulation = 'UPDATE'`);
+    await pool.query(`DROP TRIGGER ${name}`);
+  },
   async connectUnprivileged() {
     await pool.query("CREATE USER IF NOT EXISTS worker@'127.0.0.1'");
     await pool.query("GRANT SELECT, INSERT, UPDATE ON test.* TO worker@'127.0.0.1'");
@@ -43,16 +65,21 @@ testSqlContract({
   },
   drizzle: (connection) => drizzle(connection as Pool),
   setDefaultIsolation: (level) => `SET SESSION TRANSACTION ISOLATION LEVEL ${level}`,
-  fence: (options, connection = pool) => createFence(connection as Pool, options),
+  fence: (options, connection = pool) =>
+    createFence(connection as Pool, { allowUnprotected: true, ...options }),
   connect,
   values,
   restart: () => used.server.restart(),
   dropCommitReply: () => used.proxy.dropReplyTo(/COMMIT/),
+  timedOut: MYSQLD
+    ? 'SELECT /*+ MAX_EXECUTION_TIME(20) */ 1 FROM hot WHERE SLEEP(1)'
+    : 'SET STATEMENT max_statement_time = 0.02 FOR SELECT 1 FROM hot WHERE SLEEP(1)',
   killSelf: 'KILL CONNECTION_ID()',
   lockWaits: MYSQLD
     ? 'SELECT DISTINCT requesting_thread_id FROM performance_schema.data_lock_waits'
     : "SELECT 1 FROM information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT'",
-});
+};
+testSqlContract(adapter);
 
 test('a write that waits for a newer token does not read the list of lock holders', async () => {
   await createFence(pool).raise(A);
@@ -67,6 +94,103 @@ test('a write that waits for a newer token does not read the list of lock holder
   await pool.query('SET GLOBAL general_log = 0');
   expect([await resume(), await write]).toEqual(['ok', 'FENCED']);
   expect(await sent('lock_waits')).toEqual([]);
+});
+
+test('a takeover does not end a session that copies the fence table', async () => {
+  const backup = await connect();
+  await createFence(backup).raise(A);
+  await backup.query('CREATE TABLE copy LIKE raftd_fence');
+  await backup.query('BEGIN');
+  await backup.query('INSERT INTO copy SELECT * FROM raftd_fence');
+  const fence = createFence(pool, { takeoverAfterMs: 200 });
+  await expect(fence.raise(B)).rejects.toThrow(/^FENCE_BUSY.*without a token/);
+  await backup.query('COMMIT');
+  await fence.raise(B);
+});
+
+test('a stale leader that freezes in a refused check is ended', async () => {
+  const fence = createFence(pool, { takeoverAfterMs: 100, idleTimeoutMs: 0 });
+  await fence.raise(B);
+  const [refusedBefore, stale] = [await connect(), await connect()];
+  await refusedBefore.query('BEGIN');
+  expect(await outcome(fence.check(A, refusedBefore))).toBe('FENCED');
+  const [frozen, resumed] = [gate(), gate()];
+  await stale.query('BEGIN');
+  const freezing = {
+    async query(sql: string) {
+      const result = await stale.query(sql);
+      if (sql.includes('INSERT')) await (frozen.open(), resumed.opened);
+      return result;
+    },
+  };
+  const check = outcome(createFence(pool).check(A, freezing));
+  await frozen.opened;
+  await fence.write(B, insert('of B'));
+  resumed.open();
+  expect(await check).not.toBe('ok');
+  expect(await outcome(stale.query('DO 0'))).not.toBe('ok');
+  await refusedBefore.query('COMMIT');
+});
+
+test.each([
+  ['logs unhandled rejections', "process.on('unhandledRejection', () => {});", 'ER_NO_SUCH_TABLE'],
+  [
+    'ends on an unhandled rejection',
+    "process.on('uncaughtException', () => { console.log('crash'); process.exit(); });",
+    'crash',
+  ],
+])(
+  'a failed statement that nothing catches fails the write, if the program %s',
+  async (_, prelude, expected) => {
+    const program = startProgram(`
+    import { createFence } from '@raftd/fencing/mysql';
+    import { createPool } from 'mysql2/promise';
+    ${prelude}
+    const fence = createFence(createPool('${used.server.url}'));
+    const grant = { lock: 'l', token: 1n, holder: 'a' };
+    const write = (value, handle) => fence.write(grant, async (db) => {
+      handle((async () => { await db.query('INSERT INTO missing VALUES (1)'); })());
+      await db.query('INSERT INTO log (value) VALUES (?)', [value]);
+    }).then(() => console.log('ok'), (error) => console.log(error.code));
+    await write('caught', (branch) => branch.catch(() => {}));
+    await write('not caught', () => {});`);
+    expect([await program.next(), await program.next()]).toEqual(['ok', expected]);
+    expect(await values(LOG)).toEqual(['caught']);
+  },
+);
+
+test('a protected table keeps tokens in order if it cannot tell transactions apart', async () => {
+  const fence = createFence(pool, { takeoverAfterMs: 60_000 });
+  await fence.protect('log', A.lock);
+  await fence.raise(A);
+  const rival = await heavyRival(adapter);
+  const db = await connect();
+  await db.query('SET autocommit = 0');
+  await fence.check(A, db);
+  const { statement, released } = await rival.deadlock((sql) => db.query(sql));
+  expect(await outcome(db.query(statement))).toBe('ER_LOCK_DEADLOCK');
+  await released;
+  // MySQL knows that this is another transaction. MariaDB holds off the successor instead.
+  expect(await attempt(insert('before')(db))).toBe(MYSQLD ? 'refused' : 'ok');
+  const raised = fence.raise(B);
+  if (!MYSQLD) await waiting(adapter, 1);
+  const again = await rival.deadlock((sql) => db.query(sql));
+  await outcome(db.query(again.statement));
+  await Promise.all([again.released, raised]);
+  expect(await attempt(insert('after')(db))).toBe('refused');
+});
+
+test('protect refuses a table without transactions, and does not wait forever', async () => {
+  const fence = createFence(pool, { takeoverAfterMs: 50 });
+  await pool.query('CREATE TABLE old (n int) ENGINE = MyISAM');
+  await expect(fence.protect(['log', 'old'], A.lock)).rejects.toThrow('old must use InnoDB');
+  await expect(fence.protect('other.log', A.lock)).rejects.toThrow('without its database');
+  const open = await connect();
+  await open.query('BEGIN');
+  await insert('x')(open);
+  expect(await outcome(fence.protect('log', A.lock))).toBe('FENCE_BUSY');
+  await open.query('COMMIT');
+  await fence.protect('log', A.lock);
 });
 
 test('a naive text column confuses lock names that our table keeps apart', async () => {

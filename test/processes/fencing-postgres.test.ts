@@ -8,8 +8,7 @@ import { drizzle } from 'drizzle-orm/node-postgres';
 import pg from 'pg';
 import { from as copyFrom } from 'pg-copy-streams';
 import Cursor from 'pg-cursor';
-import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { blocksOf, docsPage } from '../src/page.js';
+import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { BUILD_MS, buildRelease, SECOND_RELEASE } from '../src/releases.js';
 import { requireProgram } from '../src/require-program.js';
 import { A, B } from '../suites/fencing/guard.js';
@@ -18,8 +17,10 @@ import {
   insert,
   LOG,
   pausedWrite,
+  recordWarnings,
   type SqlAdapter,
 } from '../suites/fencing/sql-adapter.js';
+import { open } from '../suites/fencing/library-setup.js';
 import { testSqlContract } from '../suites/fencing/sql-contract.js';
 import { expectTakeovers } from '../suites/fencing/sql-takeover.js';
 import { outcome, useServer } from '../suites/fencing/store-contract.js';
@@ -57,24 +58,27 @@ async function connectUnprivileged() {
   return await connect('worker');
 }
 
-function recordWarnings() {
-  const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
-  onTestFinished(() => warn.mockRestore());
-  return () => warn.mock.calls.join('\n');
-}
-
 const adapter: SqlAdapter = {
   dialect: 'postgres',
   url: () => used.server.url,
+  pool(max) {
+    const own = new pg.Pool({ connectionString: used.server.url, max });
+    onTestFinished(() => own.end());
+    return own.on('error', () => undefined);
+  },
+  schema: 'public',
+  dropTrigger: () => pool.query('DROP TRIGGER raftd_fence ON log'),
   connectUnprivileged,
   drizzle: (client) => drizzle(client as pg.Client),
   setDefaultIsolation: (level) => `SET default_transaction_isolation = '${level}'`,
-  fence: (options, connection = pool) => createFence(connection as pg.Pool, options),
+  fence: (options, connection = pool) =>
+    createFence(connection as pg.Pool, { allowUnprotected: true, ...options }),
   connect,
   values,
   restart: () => used.server.restart(),
   dropCommitReply: () => used.proxy.dropReplyTo(/COMMIT/),
   rejectsNul: true,
+  timedOut: 'SET LOCAL statement_timeout = 20; SELECT pg_sleep(1)',
   killSelf: 'SELECT pg_terminate_backend(pg_backend_pid())',
   lockWaits: 'SELECT 1 FROM pg_locks WHERE NOT granted',
 };
@@ -241,6 +245,38 @@ test('several locks can protect one table, and repeating one waits for no writer
   expect(await values(LOG)).toHaveLength(3);
 });
 
+test('named users are matched after SET ROLE, must exist, and other users need no access', async () => {
+  const odd = `o'dd,"r\\ole`;
+  const role = pg.escapeIdentifier(odd);
+  await pool.query(`DROP ROLE IF EXISTS ${role}; CREATE ROLE ${role};
+    GRANT USAGE ON SCHEMA public TO PUBLIC; GRANT ALL ON log, log_id_seq TO PUBLIC`);
+  const fence = createFence(pool, { schema: 'a' });
+  await expect(fence.protect('log', A.lock, { users: ['typo'] })).rejects.toThrow('role "typo"');
+  await fence.protect('log', A.lock, { users: [odd] });
+  await fence.protect('log', A.lock, { users: ['pg_monitor'] });
+  const client = await connect();
+  await client.query(`SET ROLE ${role}`);
+  expect(await outcome(insert('x')(client))).not.toBe('ok');
+  await client.query('SET ROLE pg_signal_backend');
+  await insert('without access to the fence')(client);
+  await pool.query('ALTER TABLE log DISABLE TRIGGER ALL');
+  expect(await outcome(fence.raise(A))).toBe('FENCE_DAMAGED');
+  await fence.protect('log', A.lock, { users: [odd] });
+  await fence.raise(A);
+});
+
+test("check leaves pg's prototype alone, and warns if Kysely has another pool", async () => {
+  const warnings = recordWarnings();
+  const library = await open(adapter, 'Kysely');
+  const before = Object.getOwnPropertyDescriptor(pg.Client.prototype, 'query');
+  Object.defineProperty(pg.Client.prototype, 'query', { writable: false });
+  onTestFinished(() => void Object.defineProperty(pg.Client.prototype, 'query', before));
+  await library.charge(adapter.fence({}, library.pool), A, 1, 1);
+  expect(warnings()).toBe('');
+  await library.charge(adapter.fence(), A, 2, 1);
+  expect(warnings()).toContain('Pass the same pg.Pool to both');
+});
+
 test('a new guard repairs a dropped table and says so', async () => {
   await createFence(pool).install();
   await pool.query('DROP TABLE raftd_fence');
@@ -332,13 +368,4 @@ test('psql installs the output of raftctl fence sql and shares the fence with No
   expect(write(0, 'B')).toContain('RF003');
   expect(write(2 ** 53, 'B')).toContain('RF004');
   expect(await values(LOG)).toEqual(['A']);
-
-  const [script] = blocksOf(docsPage('fencing-sql'), 'sh');
-  const { directory: PGHOST, port: PGPORT } = used.server;
-  const env = { ...process.env, PGHOST, PGPORT, PGUSER: 'postgres', RAFTD_ELECTION: 'billing' };
-  const charge = (RAFTD_TOKEN, RAFTD_HOLDER) =>
-    spawnSync('bash', ['-c', script], { env: { ...env, RAFTD_TOKEN, RAFTD_HOLDER } }).status;
-  await pool.query('CREATE TABLE charges (value text, cents integer)');
-  expect([charge(6, 'B'), charge(5, 'A')]).toEqual([0, 3]);
-  expect(await values('SELECT value FROM charges')).toEqual(['customer-1']);
 });

@@ -1,14 +1,20 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { fenceHandler, fenceHeaders } from '@raftd/fencing/http';
 import { createFence, type RedisCommand } from '@raftd/fencing/redis';
 import { startRedis } from '@raftd/scripts';
 import { Redis, type RedisOptions } from 'ioredis';
 import { createClient, createClientPool, createCluster, createSentinel } from 'redis';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { exampleOf, runExample } from '../suites/fencing/examples.js';
+import { type FaultyProxy, startFaultyProxy } from '../suites/fencing/faulty-proxy.js';
 import { CHARGED, freezeLeader } from '../suites/fencing/frozen-leader.js';
 import { A, B } from '../suites/fencing/guard.js';
+import { testProxyFaults } from '../suites/fencing/proxy-faults.js';
 import { outcome, testStoreContract, useServer } from '../suites/fencing/store-contract.js';
 
 const used = useServer('redis-server', startRedis);
+const WRITES = expect.stringMatching(/^app:raftd-fence:writes:/);
 let redis: Redis;
 
 function connect(options: RedisOptions = {}) {
@@ -45,7 +51,7 @@ describe.each([
   ['ioredis', connect],
   ['node-redis', connectLater],
 ])('with %s', (_driver, open) => {
-  testStoreContract({
+  const adapter = {
     guard(options) {
       const fence = createFence(open(), options);
       return {
@@ -63,7 +69,9 @@ describe.each([
     log: async () => (await redis.xrange('log', '-', '+')).map(([, fields]) => String(fields[1])),
     restart: () => used.server.restart(),
     dropCommitReply: () => used.proxy.dropReplyTo(/XADD/),
-  });
+  };
+  testStoreContract(adapter);
+  testProxyFaults({ ...adapter, proxy: () => used.proxy, requests: /XADD/ });
 
   test('binary replies are intact', async () => {
     const fence = createFence(open());
@@ -125,7 +133,7 @@ test.each([
     ['INCR', 'a'],
   ]);
   expect(replies).toEqual(['OK', null, 2]);
-  expect((await redis.keys('*')).sort()).toEqual(['app:a', 'app:raftd-fence:billing']);
+  expect((await redis.keys('*')).sort()).toEqual(['app:a', 'app:raftd-fence:billing', WRITES]);
   expect(await fence.maximum('billing')).toEqual({ token: 5n, holder: 'A' });
 });
 
@@ -200,7 +208,12 @@ test('keyPrefix applies to every key, and values and replies are intact', async 
     ['RENAME', 'b', Buffer.from('c')],
   ]);
   expect(replies).toEqual(['OK', null, 2, 'OK']);
-  expect((await redis.keys('*')).sort()).toEqual(['app:a', 'app:c', 'app:raftd-fence:billing']);
+  expect((await redis.keys('*')).sort()).toEqual([
+    'app:a',
+    'app:c',
+    'app:raftd-fence:billing',
+    WRITES,
+  ]);
   expect(await redis.getBuffer('app:a')).toEqual(bytes);
   expect(await fence.maximum('billing')).toEqual({ token: 5n, holder: 'A' });
 });
@@ -257,4 +270,44 @@ test('the consumer in the manual acknowledges a stale message, but not an unstam
   expect(outcomes).toEqual(['ok', 'ok', 'ok', 'TOKEN_REQUIRED']);
   expect((await redis.smembers('charged')).sort()).toEqual(['customer-0', 'customer-1']);
   expect((await redis.xpending('jobs', 'workers')).slice(0, 2)).toEqual([1, unstamped]);
+});
+
+describe('an HTTP service that writes to Redis', () => {
+  let proxy: FaultyProxy;
+  beforeEach(async () => {
+    const fence = createFence(redis);
+    const server = createServer(
+      fenceHandler(fence, async (request, response) => {
+        await fence.write(request.headers, [['RPUSH', 'log', request.url.slice(1)]]);
+        response.end();
+      }),
+    );
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    proxy = await startFaultyProxy(`http://127.0.0.1:${server.address().port}`);
+    return () => void (proxy.close(), server.close(), server.closeAllConnections());
+  });
+
+  testProxyFaults({
+    guard: () => ({
+      async write(grant, [{ value }]) {
+        const reply = await fetch(proxy.url + value, {
+          method: 'POST',
+          headers: fenceHeaders(grant),
+        });
+        const body = await reply.text();
+        if (!reply.ok) throw Object.assign(new Error('refused'), JSON.parse(body));
+      },
+    }),
+    log: () => redis.lrange('log', 0, -1),
+    proxy: () => proxy,
+    requests: /^POST /,
+    mayRepeat: true,
+  });
+});
+
+test('a user whose ACL has no bitmap commands can still write', async () => {
+  await redis.acl('SETUSER', 'worker', 'on', 'nopass', '~*', '+@all', '-@bitmap', '-expire');
+  const fence = createFence(connect({ username: 'worker', password: 'any' }));
+  expect(await fence.write(B, [['INCR', 'n']])).toEqual([1]);
+  expect(await outcome(fence.write(A, [['INCR', 'n']]))).toBe('FENCED');
 });

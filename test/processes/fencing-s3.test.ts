@@ -6,6 +6,7 @@ import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { exampleOf } from '../suites/fencing/examples.js';
 import { CHARGED, freezeLeader } from '../suites/fencing/frozen-leader.js';
 import { A, B } from '../suites/fencing/guard.js';
+import { testProxyFaults } from '../suites/fencing/proxy-faults.js';
 import { gate, outcome, testStoreContract, useServer } from '../suites/fencing/store-contract.js';
 
 const used = useServer('minio', startS3);
@@ -42,7 +43,7 @@ beforeEach(async () => {
   await s3.createBucket({ Bucket: bucket });
 });
 
-testStoreContract({
+const adapter = {
   guard(options) {
     const fence = createFence(s3, { bucket, ...options });
     return {
@@ -65,6 +66,31 @@ testStoreContract({
   dropCommitReply: () => used.proxy.dropReplyTo(/"token":"6"/),
   confirmsLostCommit: true,
   concurrentWrites: 60,
+};
+testStoreContract(adapter);
+testProxyFaults({ ...adapter, proxy: () => used.proxy, requests: /^(GET|PUT|DELETE) / });
+
+test('a put that a proxy repeats is acknowledged, and its value can be read', async () => {
+  const fence = createFence(s3, { bucket });
+  await fence.write(A, [put('k', 'old')]);
+  used.proxy.failOnce(/^PUT \S*manifest/, 'repeat');
+  await fence.write(A, [put('k', 'new')]);
+  expect(String(await fence.get('billing', 'k'))).toBe('new');
+  expect(await valueObjects()).toHaveLength(1);
+});
+
+test.each([
+  ['a successor', B, 'FENCED', 1],
+  ['its own token', A, 'OUTCOME_UNKNOWN', 2],
+])('a put that pauses during many writes of %s', async (_, grant, code, objects) => {
+  const other = createFence(s3, { bucket });
+  await other.raise(A);
+  const pausing = connect(async (input) => {
+    if (!isPublishing(input)) return;
+    for (let count = 0; count < 70; count += 1) await other.write(grant, [put('other', 'x')]);
+  });
+  expect(await outcome(createFence(pausing, { bucket }).write(A, [put('k', 'x')]))).toBe(code);
+  expect(await valueObjects()).toHaveLength(objects);
 });
 
 test('the example in the manual refuses a frozen leader', async () => {

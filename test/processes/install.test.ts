@@ -15,6 +15,7 @@ import { httpGet } from '../src/http-get.js';
 import { isRunning, leaderOf, logged, PATIENT, requireProgram } from '../src/index.js';
 import { freezeAndWake, LineWorker } from '../src/line-worker.js';
 import { isStopped } from '../src/process-state.js';
+import { createAccounts, generatePrismaClient } from '../suites/fencing/library-setup.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const MANIFEST = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
@@ -25,6 +26,7 @@ const SUBPATHS = Object.keys(MANIFEST.exports)
 const WITHOUT_DRIVERS = SUBPATHS.filter(
   (path) => !/(postgres|mysql|sqlite|mongodb|s3)$/.test(path),
 );
+const ORMS = ['drizzle-orm', '@prisma/client', '@prisma/adapter-pg'];
 const INSTALL_MS = 1_200_000;
 const OLDEST_TYPESCRIPT = '5.4.5';
 
@@ -267,7 +269,7 @@ describe('installed from npm pack', () => {
       const tests = JSON.parse(readFileSync(join(ROOT, 'test/package.json'), 'utf8'));
       const versions = {
         ...fencing.devDependencies,
-        'drizzle-orm': tests.devDependencies['drizzle-orm'],
+        ...Object.fromEntries(ORMS.map((name) => [name, tests.devDependencies[name]])),
         typescript: OLDEST_TYPESCRIPT,
         '@types/node': MANIFEST.devDependencies['@types/node'],
       };
@@ -302,6 +304,66 @@ describe('installed from npm pack', () => {
       expect(await Promise.all(exits)).toEqual(exits.map(() => [0, null]));
       const { rows } = await db.query('SELECT customer FROM charges ORDER BY 1');
       expect(rows.map((row) => row.customer)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
+    });
+
+    test('a Prisma worker times out and is replaced, while another user writes', async (context) => {
+      requireProgram(context, findDatabaseProgram('postgres') ?? 'postgres');
+      const generated = join(ROOT, 'test/node_modules/.cache/prisma-installed');
+      await generatePrismaClient('postgres', generated);
+      cpSync(join(generated, 'client.mjs'), join(project, 'client.mjs'));
+      await using database = await startPostgres();
+      await using cluster = await startNodes(project, 3);
+      await using operator = await connect(cluster.endpoints);
+      const urlOf = (user: string) => database.url.replace('//postgres', `//${user}`);
+      await using clients = {
+        all: [],
+        [Symbol.asyncDispose]: () => Promise.all(clients.all.map((it) => it.end())),
+      };
+      const open = async (user: string) => {
+        const client = new pg.Client(urlOf(user));
+        clients.all.push(client);
+        await client.connect();
+        return client;
+      };
+      const admin = await open('postgres');
+      await createAccounts(admin);
+      await admin.query(`CREATE ROLE worker LOGIN; CREATE ROLE web LOGIN;
+        GRANT CREATE ON SCHEMA public TO worker; GRANT ALL ON accounts, entries TO worker, web;
+        CREATE UNIQUE INDEX ON entries (writer) WHERE writer = 4`);
+      const [web, blocker] = [await open('web'), await open('web')];
+      let webRows = 0;
+      const webWrites = () => web.query('INSERT INTO entries VALUES ($1, 0, 1)', [-(webRows += 1)]);
+      const start = () =>
+        startWorker(project, 'prisma-billing.mjs', cluster.endpoints, urlOf('worker'));
+      const fence = await execute(
+        project,
+        'node_modules/.bin/raftctl',
+        'fence',
+        'sql',
+        'postgres',
+        '--protect=entries',
+        '--lock=billing',
+        '--db-user=worker',
+      );
+      await (await open('worker')).query(fence);
+      // The first worker's fourth charge waits for this row.
+      await blocker.query('BEGIN; INSERT INTO entries VALUES (5, 4, 1)');
+
+      const first = start();
+      expect(await first.next()).toBe('timed out');
+      await webWrites();
+      const { token } = (await operator.election('billing').show()).leader;
+      await operator.election('billing').evict({ expectToken: token, now: true });
+      const second = start();
+      const waits = "SELECT FROM pg_locks WHERE locktype = 'advisory' AND NOT granted";
+      await expect.poll(async () => (await admin.query(waits)).rowCount).toBe(1);
+      await webWrites();
+      await blocker.query('ROLLBACK');
+      expect([await first.next(), await second.next()]).toEqual(['TOKEN_REQUIRED', 'billed']);
+      await webWrites();
+      const { rows } = await admin.query('SELECT writer FROM entries WHERE id <> 4 ORDER BY 1');
+      const customers = Array.from({ length: 30 }, (_, at) => at + 1);
+      expect(rows.map((row) => row.writer)).toEqual([0, 0, 0, ...customers]);
     });
 
     test('every subpath loads by import and by require, and each error class exists once', async () => {

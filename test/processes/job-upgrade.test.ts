@@ -12,7 +12,9 @@ const EVENTUALLY = { timeout: 60_000 };
 test('released and current workers alternate without a repeated or lost tick', {
   timeout: BUILD_MS,
 }, async (context) => {
-  const released = await (await buildRelease(context, SECOND_RELEASE)).load<typeof ClientModule>('@raftd/client');
+  const released = await (await buildRelease(context, SECOND_RELEASE)).load<typeof ClientModule>(
+    '@raftd/client',
+  );
   await using cluster = await startCluster({ nodes: 1 });
   await using operator = await current.connect(cluster.endpoints);
   const job = operator.job('billing');

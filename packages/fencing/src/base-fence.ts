@@ -2,7 +2,8 @@ import { Counters, type FenceCounts } from './counters.js';
 import { FenceError, isRefusal } from './fence-error.js';
 import { type GrantSource, readGrant } from './grant-source.js';
 import { type Grant, parseGrant } from './grant.js';
-import { admit, type Maximum } from './rule.js';
+import { admit, type Maximum, staleToken } from './rule.js';
+import { within } from './takeover.js';
 
 /**
  * `enforce` refuses writes without a token. `observe` accepts and counts them, for use while
@@ -33,6 +34,17 @@ export interface ParsedSource {
   readonly lock: string | undefined;
   readonly grant: Grant | undefined;
 }
+
+/** What a `Leadership` offers to guards, which do not import the client. */
+interface Standing {
+  /** True if the leadership expired or was taken away, rather than given up. */
+  isLost(): boolean;
+  /** Asks the cluster, which also updates `isLost`. Returns a holder that has replaced this one. */
+  successor(): Promise<Maximum | undefined>;
+}
+
+/** A guard goes on without the cluster's answer after this time. */
+const ASK_CLUSTER_MS = 1_000;
 
 /**
  * Throws for unknown options, because ignoring a misspelled `lock` would accept any lock's token.
@@ -127,7 +139,36 @@ export abstract class BaseFence {
    */
   protected admit(grant: Grant, maximum: Maximum | undefined): boolean {
     const held = isHeld(this.#sources.get(grant)) === true;
-    return this.reportRefusal(() => admit(grant, maximum, held)).type === 'raise';
+    const raises = this.reportRefusal(() => admit(grant, maximum, held)).type === 'raise';
+    if (raises && this.isLost(grant)) this.#refuseLost(grant);
+    return raises;
+  }
+
+  protected isLost(grant: Grant): boolean {
+    return standingOf(this.#sources.get(grant))?.isLost() === true;
+  }
+
+  /**
+   * Throws unless a token that is about to be stored is still the cluster's current one. A store
+   * whose record was dropped or restored has no other way to know.
+   */
+  protected async confirm(grant: Grant): Promise<void> {
+    const standing = standingOf(this.#sources.get(grant));
+    if (standing === undefined) return;
+    const asking = standing.isLost() ? undefined : standing.successor().catch(() => undefined);
+    const successor = asking && (await within(ASK_CLUSTER_MS, asking));
+    if (successor !== undefined) throw this.refusal(grant, successor);
+    if (standing.isLost()) this.#refuseLost(grant);
+  }
+
+  /** Reports and returns the FENCED error of a grant that `newer` has replaced. */
+  protected refusal(grant: Grant, newer: Maximum): FenceError {
+    return this.#report(staleToken(grant, newer));
+  }
+
+  #refuseLost(grant: Grant): never {
+    const message = `token ${grant.token} of lock ${grant.lock} was lost before it was stored`;
+    throw this.#report(new FenceError('FENCED', message, grant));
   }
 
   /**
@@ -150,13 +191,23 @@ export abstract class BaseFence {
     try {
       return check();
     } catch (error) {
-      if (isRefusal(error)) {
-        this.#counters.add(error.lock, error.code);
-        this.#options.onRefused?.(error);
-      }
-      throw error;
+      throw this.#report(error);
     }
   }
+
+  #report<E>(error: E): E {
+    if (isRefusal(error)) {
+      this.#counters.add(error.lock, error.code);
+      this.#options.onRefused?.(error);
+    }
+    return error;
+  }
+}
+
+function standingOf(source: GrantSource | undefined): Standing | undefined {
+  return Reflect.get(Object(source) as object, Symbol.for('raftd.standing')) as
+    | Standing
+    | undefined;
 }
 
 /** Whether a `Leadership` is held. Undefined for other sources, which cannot know. */

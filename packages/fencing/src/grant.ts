@@ -49,7 +49,8 @@ export function parseToken(token: unknown): bigint | undefined {
   return typeof token === 'bigint' ? inRange(token) : undefined;
 }
 
-const NAME_RULE = `a string of 1 to ${MAX_NAME_LENGTH} characters without lone surrogates`;
+const LENGTH_RULE = `1 to ${MAX_NAME_LENGTH} characters`;
+export const NAME_RULE: string = `a string of ${LENGTH_RULE} without lone surrogates`;
 
 function inRange(value: bigint): bigint | undefined {
   return value >= 0n && value <= MAX_TOKEN ? value : undefined;
@@ -59,7 +60,7 @@ function inRange(value: bigint): bigint | undefined {
 // different lock names would share one stored token.
 const LONE_SURROGATE = /\p{Surrogate}/u;
 
-function isName(name: unknown): name is string {
+export function isName(name: unknown): name is string {
   if (typeof name !== 'string' || name.length === 0) return false;
   return name.length <= MAX_NAME_LENGTH && !LONE_SURROGATE.test(name);
 }

@@ -1,4 +1,4 @@
-import { FenceError } from './fence-error.js';
+import { FenceError, type FenceErrorDetails } from './fence-error.js';
 import { type Grant, parseToken } from './grant.js';
 
 /** The highest token seen for one lock, and that token's holder. */
@@ -24,20 +24,29 @@ const FOREIGN =
  */
 export function admit(grant: Grant, maximum: Maximum | undefined, held = false): Admission {
   if (maximum === undefined || grant.token > maximum.token) return { type: 'raise' };
-  const details = { ...grant, current: maximum.token, currentHolder: maximum.holder };
-  const presented = `${grant.token} (holder ${grant.holder})`;
-  if (grant.token < maximum.token) {
-    const current = `${maximum.token} (holder ${maximum.holder})`;
-    const message = held
-      ? `token ${presented} holds ${grant.lock}, but the store has token ${current}. ${FOREIGN}`
-      : `token ${presented} is stale: lock ${grant.lock} already has token ${current}`;
-    throw new FenceError('FENCED', message, { ...details, foreignToken: held });
-  }
+  if (grant.token < maximum.token) throw staleToken(grant, maximum, held);
   if (grant.holder !== maximum.holder) {
-    const message = `token ${presented} of lock ${grant.lock} belongs to holder ${maximum.holder}`;
-    throw new FenceError('TOKEN_CONFLICT', message, details);
+    const owner = `belongs to holder ${maximum.holder}`;
+    const message = `token ${describe(grant)} of lock ${grant.lock} ${owner}`;
+    throw new FenceError('TOKEN_CONFLICT', message, detailsOf(grant, maximum));
   }
   return { type: 'hold' };
+}
+
+export function staleToken(grant: Grant, maximum: Maximum, held = false): FenceError {
+  const [presented, current] = [describe(grant), describe(maximum)];
+  const message = held
+    ? `token ${presented} holds ${grant.lock}, but the store has token ${current}. ${FOREIGN}`
+    : `token ${presented} is stale: lock ${grant.lock} already has token ${current}`;
+  return new FenceError('FENCED', message, { ...detailsOf(grant, maximum), foreignToken: held });
+}
+
+function describe({ token, holder }: Maximum): string {
+  return `${token} (holder ${holder})`;
+}
+
+function detailsOf(grant: Grant, maximum: Maximum): FenceErrorDetails {
+  return { ...grant, current: maximum.token, currentHolder: maximum.holder };
 }
 
 /** Validates a lock's highest fencing token and its holder, as read from a store. */

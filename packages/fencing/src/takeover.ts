@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { FenceError } from './fence-error.js';
 import type { Grant } from './grant.js';
 
@@ -29,4 +30,11 @@ export function parseTakeoverAfterMs({ takeoverAfterMs }: TakeoverOptions): numb
 export function fenceBusy(grant: Grant, blocker: string, cause?: unknown): FenceError {
   const message = `token ${grant.token} of lock ${grant.lock} is blocked by ${blocker}`;
   return new FenceError('FENCE_BUSY', message, { ...grant, ...(cause !== undefined && { cause }) });
+}
+
+/** Returns the result of `promise`, or undefined if it takes longer than `ms`. */
+export async function within<T>(ms: number, promise: Promise<T>): Promise<T | undefined> {
+  const timer = new AbortController();
+  const limit = sleep(ms, undefined, { signal: timer.signal });
+  return await Promise.race([promise, limit]).finally(() => timer.abort());
 }

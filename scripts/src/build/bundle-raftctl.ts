@@ -13,6 +13,7 @@ const EXTERNAL = [
   '@humanwhocodes/momoa',
   '@peculiar/x509',
   'level',
+  'mysql2',
   'pino',
   'reflect-metadata',
   'yaml',

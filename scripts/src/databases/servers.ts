@@ -145,18 +145,23 @@ export function startRedis(): Promise<DatabaseServer> {
   });
 }
 
-/** A temporary MongoDB replica set with one member and no authentication. */
-export function startMongoDb(): Promise<DatabaseServer> {
+/** A temporary MongoDB without authentication: a replica set of one, or a standalone server. */
+export function startMongoDb({
+  standalone = false,
+}: {
+  standalone?: boolean;
+} = {}): Promise<DatabaseServer> {
   return DatabaseServer.start({
     run: (directory, port) => [
       program('mongod', 'mongodb from conda-forge'),
       `--dbpath=${directory}`,
-      ...`--bind_ip=127.0.0.1 --port=${port} --nounixsocket --replSet=test --quiet`.split(' '),
+      ...`--bind_ip=127.0.0.1 --port=${port} --nounixsocket --quiet`.split(' '),
+      ...(standalone ? [] : ['--replSet=test']),
       '--wiredTigerCacheSizeGB=0.25',
       '--setParameter=diagnosticDataCollectionEnabled=false',
     ],
     keepsUser: true,
-    prepare: becomePrimary,
+    ...(!standalone && { prepare: becomePrimary }),
     url: (port) => `mongodb://127.0.0.1:${port}/test?directConnection=true`,
     ready: /Waiting for connections/,
     killSignal: 'SIGKILL',

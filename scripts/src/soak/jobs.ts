@@ -86,6 +86,11 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: [TEST, 'test/processes/job-outcomes.test.ts'],
     environment: { RAFTD_JOB_RUNS: '200' },
   },
+  guards: {
+    about: '300 careless transactions per SQL library and 300 runs of proxy faults per store',
+    args: [TEST, 'test/processes/fencing-', '-t', 'careless use of libraries|faulty proxy'],
+    environment: { RAFTD_CARELESS_RUNS: '300' },
+  },
   port: {
     about: '50,000 valid, mutated and interrupted connections to real nodes',
     args: [TEST, 'test/processes/port.test.ts'],

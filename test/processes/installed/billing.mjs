@@ -17,7 +17,7 @@ const client = await connect(endpoints);
 const stopped = new Promise((resolve) => process.stdin.once('data', resolve));
 let mustFreeze = true;
 
-await fence.install();
+await fence.protect('charges', 'billing');
 await client.election('billing').run({ ttlMs: 3_000 }, async (leadership) => {
   for (let customer = 1; customer <= 10; customer += 1) {
     await db.transaction(async (tx) => {

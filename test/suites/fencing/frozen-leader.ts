@@ -32,6 +32,8 @@ export async function freezeLeader(example: string, variables: object): Promise<
     import { createInterface } from 'node:readline';
     import { connect } from '@raftd/client';
     const load = (name) => import(name);
+    // Loading a driver can block for longer than the TTL.
+    await Promise.all(${JSON.stringify(example.match(/(?<=load\(')[^']+/g))}.map(load));
     const { ${Object.keys(variables)} } = ${JSON.stringify(variables)};
     const customers = createInterface({ input: process.stdin })[Symbol.asyncIterator]();
     const charge = async (leadership, customer, cents) => { ${example} };

@@ -25,17 +25,44 @@ async function openDrizzle(driver, core, client, close) {
 
 async function openKysely({ Kysely, MysqlDialect, PostgresDialect, sql }, dialect, url) {
   const Dialect = dialect === 'mysql' ? MysqlDialect : PostgresDialect;
-  const db = new Kysely({ dialect: new Dialect({ pool: await openPool(dialect, url) }) });
+  const pool = await openPool(dialect, url);
+  const db = new Kysely({ dialect: new Dialect({ pool }) });
   const send = (tx, text) => sql.raw(text).execute(tx.withoutPlugins());
-  return { names: { db }, send, close: () => db.destroy() };
+  return {
+    names: { db },
+    pool,
+    send,
+    transaction: (body) => db.transaction().execute(body),
+    // Kysely has savepoints only in transactions that the caller ends itself.
+    async nested(tx, body) {
+      await send(tx, 'SAVEPOINT nested');
+      await body(tx).catch(() => send(tx, 'ROLLBACK TO SAVEPOINT nested'));
+    },
+    close: () => db.destroy(),
+  };
 }
 
 function openPostgresJs(sql) {
-  const send = (tx, text) => Promise.any([tx.unsafe(text), tx.savepoint((it) => it.unsafe(text))]);
-  return { names: { sql }, send, close: () => sql.end() };
+  return {
+    names: { sql },
+    send: (tx, text) => tx.unsafe(text),
+    sendEveryWay: (tx, text) =>
+      Promise.any([tx.unsafe(text), tx.savepoint((it) => it.unsafe(text))]),
+    transaction: (body) => sql.begin(body),
+    nested: (tx, body) => tx.savepoint(body),
+    close: () => sql.end(),
+  };
 }
 
-/** `names` are the variables of the example, starting with the library's main object. */
+/** By customer, what the ORMs' hooks wait for before they let a charge be inserted. */
+const hookWaits = new Map();
+const hook = async ({ customer }) => void (await hookWaits.get(customer)?.());
+
+/**
+ * `names` are the variables of the example, starting with the library's main object. `save` inserts
+ * a charge through a model with a hook, and `timeOut` runs a slow statement into the library's own
+ * time limit.
+ */
 const LIBRARIES = {
   async Prisma(dialect, url) {
     const { PrismaClient } = await import(new URL('client.mjs', prismaDirectory(dialect)));
@@ -45,15 +72,24 @@ const LIBRARIES = {
         : new (await import('@prisma/adapter-pg')).PrismaPg({ connectionString: url });
     // The limits leave room for a busy machine.
     const transactionOptions = { maxWait: 60_000, timeout: 60_000 };
+    const create = ({ args, query }) => hook(args.data).then(() => query(args));
     const prisma = new PrismaClient({ adapter, transactionOptions });
-    const send = (tx, sql) => tx.$executeRawUnsafe(sql);
-    return { names: { prisma }, send, close: () => prisma.$disconnect() };
+    const hooked = prisma.$extends({ query: { charge: { create } } });
+    return {
+      names: { prisma },
+      send: (tx, sql) => tx.$executeRawUnsafe(sql),
+      transaction: (body, timeout = 60_000) => hooked.$transaction(body, { timeout }),
+      nested: (tx, body) => tx.$transaction(body),
+      save: (tx, data) => tx.charge.create({ data }),
+      timeOut: (tx, sql) => tx.$executeRawUnsafe(sql),
+      close: () => prisma.$disconnect(),
+    };
   },
   async Drizzle(dialect, url) {
     const pool = await openPool(dialect, url);
     const paths = dialect === 'mysql' ? ['mysql2', 'mysql-core'] : ['node-postgres', 'pg-core'];
     const [driver, core] = paths.map((path) => `drizzle-orm/${path}`);
-    return await openDrizzle(driver, core, pool, () => endPool(pool));
+    return { ...(await openDrizzle(driver, core, pool, () => endPool(pool))), pool };
   },
   async 'Drizzle on postgres.js 3'(_, url) {
     const sql = (await import('postgres-3')).default(url);
@@ -66,7 +102,12 @@ const LIBRARIES = {
   async Knex(dialect, url) {
     const client = dialect === 'mysql' ? 'mysql2' : 'pg';
     const knex = (await import('knex')).default({ client, connection: url, log: { warn() {} } });
-    return { names: { knex }, send: (tx, sql) => tx.raw(sql), close: () => knex.destroy() };
+    return {
+      names: { knex },
+      send: (tx, sql) => tx.raw(sql),
+      timeOut: (tx, sql, ms) => tx.raw(sql).timeout(ms),
+      close: () => knex.destroy(),
+    };
   },
   async TypeORM(type, url) {
     const { DataSource, EntitySchema } = await import('typeorm');
@@ -74,17 +115,57 @@ const LIBRARIES = {
     const Charge = new EntitySchema({ name: 'charges', columns });
     const driver = (await import(type === 'mysql' ? 'mysql2' : 'pg')).default;
     const dataSource = await new DataSource({ type, url, driver, entities: [Charge] }).initialize();
-    const send = (tx, sql) => tx.query(sql);
-    return { names: { dataSource, Charge }, send, close: () => dataSource.destroy() };
+    dataSource.subscribers.push({ beforeInsert: ({ entity }) => hook(entity) });
+    return {
+      names: { dataSource, Charge },
+      send: (tx, sql) => tx.query(sql),
+      save: (tx, charge) => tx.save(Charge, charge),
+      close: () => dataSource.destroy(),
+    };
   },
   async Sequelize(_, url) {
     const { Sequelize, DataTypes } = await import('sequelize');
     const sequelize = new Sequelize(url, { logging: false });
     const { INTEGER } = DataTypes;
     const columns = { customer: { type: INTEGER, primaryKey: true }, cents: INTEGER };
-    const Charge = sequelize.define('charges', columns, { timestamps: false });
-    const send = (transaction, sql) => sequelize.query(sql, { transaction });
-    return { names: { sequelize, Charge }, send, close: () => sequelize.close() };
+    const options = { timestamps: false, hooks: { beforeCreate: hook } };
+    const Charge = sequelize.define('charges', columns, options);
+    return {
+      names: { sequelize, Charge },
+      send: (transaction, sql) =>
+        sequelize.query(sql, transaction === sequelize ? {} : { transaction }),
+      nested: (transaction, body) => sequelize.transaction({ transaction }, body),
+      save: (transaction, where) => Charge.findOrCreate({ where, transaction }),
+      close: () => sequelize.close(),
+    };
+  },
+  async MikroORM(dialect, clientUrl, options) {
+    const driver = dialect === 'mysql' ? '@mikro-orm/mysql' : '@mikro-orm/postgresql';
+    const { MikroORM, EntitySchema } = await import(driver);
+    const Charge = new EntitySchema({
+      name: 'Charge',
+      tableName: 'charges',
+      properties: {
+        customer: { type: 'integer', primary: true, autoincrement: false },
+        cents: { type: 'integer' },
+      },
+    });
+    const subscribers = [{ beforeCreate: ({ entity }) => hook(entity) }];
+    const settings = { clientUrl, entities: [Charge], subscribers, allowGlobalContext: true };
+    const orm = await MikroORM.init({ ...settings, ...options });
+    return {
+      names: { orm, Charge },
+      main: orm.em,
+      send: (em, sql) => em.execute(sql),
+      transaction: (body) => orm.em.fork().transactional(body),
+      nested: (em, body) => em.transactional(body),
+      save(em, charge) {
+        // A flush that waits behind a failing one never settles, so this one has its own queue.
+        const fork = em.fork({ keepTransactionContext: true });
+        return fork.persist(fork.create(Charge, charge)).flush();
+      },
+      close: () => orm.close(),
+    };
   },
   'postgres.js': async (_, url) => openPostgresJs((await import('postgres')).default(url)),
   'postgres.js 3': async (_, url) => openPostgresJs((await import('postgres-3')).default(url)),
@@ -93,17 +174,34 @@ const LIBRARIES = {
 export const librariesOf = (dialect) =>
   Object.keys(LIBRARIES).filter((name) => dialect !== 'mysql' || !name.includes('postgres.js'));
 
-export async function openLibrary(name, dialect, url) {
-  const { names, send, close } = await LIBRARIES[name](dialect, url);
+export const insertCharge = ({ customer, cents }) =>
+  `INSERT INTO charges VALUES (${customer}, ${cents})`;
+
+export async function openLibrary(name, dialect, url, options) {
+  const library = await LIBRARIES[name](dialect, url, options);
+  const { names, send, save } = library;
   const section = PAGE.slice(PAGE.indexOf(`## ${name.split(' ')[0]}\n`));
   const [, example] = /^```js\n(.*?)^```$/ms.exec(section);
   const parameters = ['fence', 'leadership', 'customer', 'cents', ...Object.keys(names)];
   const run = new AsyncFunction(...parameters, example);
+  const main = Object.values(names)[0];
   return {
-    main: Object.values(names)[0],
+    main,
+    sendEveryWay: send,
+    transaction: (body) => main.transaction(body),
+    nested: (tx, body) => tx.transaction(body),
+    ...library,
     charge: (fence, grant, customer, cents) =>
       run(fence, grant, customer, cents, ...Object.values(names)),
-    send,
-    close,
+    /** Inserts a charge, after `wait` has run in a hook if the library has hooks. */
+    async save(tx, charge, wait) {
+      if (save === undefined) return await wait().then(() => send(tx, insertCharge(charge)));
+      hookWaits.set(charge.customer, wait);
+      try {
+        return await save(tx, charge);
+      } finally {
+        hookWaits.delete(charge.customer);
+      }
+    },
   };
 }

@@ -6,8 +6,9 @@ import { openLibrary, openPool } from './libraries.mjs';
 
 const [name, dialect, url, endpoints, election, customer] = process.argv.slice(2);
 const { createFence } = await import(`@raftd/fencing/${dialect}`);
-const fence = createFence(await openPool(dialect, url));
 const library = await openLibrary(name, dialect, url);
+const isShared = name.startsWith('Kysely');
+const fence = createFence(isShared ? library.pool : await openPool(dialect, url));
 const client = await connect(endpoints);
 
 let hasFrozen = false;

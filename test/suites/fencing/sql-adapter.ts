@@ -1,5 +1,5 @@
-import type { GrantSource, SqlFenceOptions, WriteOptions } from '@raftd/fencing/postgres';
-import { expect } from 'vitest';
+import type { Fence, GrantSource, SqlFenceOptions, WriteOptions } from '@raftd/fencing/postgres';
+import { expect, onTestFinished, vi } from 'vitest';
 import type { Guard } from './guard.js';
 import { type Adapter, outcome } from './store-contract.js';
 
@@ -7,7 +7,7 @@ export interface Connection {
   query(sql: string): Promise<unknown>;
 }
 
-export interface SqlFence extends Omit<Guard, 'write'> {
+export interface SqlFence extends Omit<Guard, 'write'>, Pick<Fence, 'protect' | 'unprotect'> {
   write(
     grant: GrantSource,
     work: (connection: Connection) => unknown,
@@ -23,7 +23,13 @@ export interface SqlAdapter extends Omit<Adapter, 'guard' | 'log'> {
   url(): string;
   /** Creates a fence on the pool, or on `connection` if it is given. */
   fence(options?: SqlFenceOptions, connection?: Connection): SqlFence;
-  connect(): Promise<Connection>;
+  /** A pool of its own, with `size` connections. */
+  pool(size: number): Connection;
+  connect(user?: string): Promise<Connection>;
+  /** The schema of the tests' tables. */
+  readonly schema: string;
+  /** Drops one of the triggers of table `log`. */
+  dropTrigger(): Promise<unknown>;
   /** Connects as a user that can write, but cannot end the connections of `connect`. */
   connectUnprivileged(): Promise<Connection>;
   /** Runs a query and returns its `value` column. */
@@ -33,6 +39,8 @@ export interface SqlAdapter extends Omit<Adapter, 'guard' | 'log'> {
   };
   setDefaultIsolation(level: string): string;
   readonly killSelf: string;
+  /** A statement that runs into a time limit of the server. */
+  readonly timedOut: string;
   /** Returns one row per transaction that waits for a lock. */
   readonly lockWaits: string;
 }
@@ -57,4 +65,34 @@ export function pausedWrite(fence: SqlFence, grant: GrantSource, value: string) 
 export function waiting(sql: SqlAdapter, count: number) {
   const options = { interval: 200, timeout: 30_000 };
   return expect.poll(() => sql.values(sql.lockWaits), options).toHaveLength(count);
+}
+
+export function recordWarnings() {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+  onTestFinished(() => warn.mockRestore());
+  return () => warn.mock.calls.join('\n');
+}
+
+/** A session that deadlocks with another transaction, and is not the one that the server ends. */
+export async function heavyRival(sql: SqlAdapter) {
+  const rival = await sql.connect();
+  await rival.query('DROP TABLE IF EXISTS hot');
+  await rival.query('CREATE TABLE hot (id int PRIMARY KEY, n int)');
+  const rows = (from: number, count: number) =>
+    `INSERT INTO hot VALUES ${Array.from({ length: count }, (_, at) => `(${from + at}, 0)`)}`;
+  await rival.query(rows(1, 2));
+  const update = (id: number) => `UPDATE hot SET n = n + 1 WHERE id = ${id}`;
+  return {
+    /** Returns the statement with which the other transaction completes the deadlock. */
+    async deadlock(send: (text: string) => unknown) {
+      if (sql.dialect === 'postgres') await send("SET LOCAL deadlock_timeout = '50ms'");
+      await send(update(1));
+      await rival.query('BEGIN');
+      // InnoDB rolls back the transaction that has changed fewer rows.
+      await rival.query(rows(3, 200));
+      await rival.query(update(2));
+      const released = outcome(rival.query(update(1))).then(() => rival.query('ROLLBACK'));
+      return { statement: update(2), released };
+    },
+  };
 }

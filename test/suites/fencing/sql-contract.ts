@@ -3,9 +3,14 @@ import { describe, expect, test } from 'vitest';
 import { A, B } from './guard.js';
 import { insert, LOG, pausedWrite, type SqlAdapter, waiting } from './sql-adapter.js';
 import { testCarelessUse } from './sql-careless.js';
+import { testCarelessLibraries } from './sql-careless-libraries.js';
+import { testLateStatements } from './sql-late-statements.js';
 import { testLibraries } from './sql-libraries.js';
+import { testProtection } from './sql-protection.js';
 import { testTakeover } from './sql-takeover.js';
 import { outcome, testStoreContract } from './store-contract.js';
+
+const TOKENS = 'SELECT CONCAT(token) AS value FROM raftd_fence WHERE token > 0';
 
 /** The store contract, and the transaction behavior that PostgreSQL and MySQL share. */
 export function testSqlContract(sql: SqlAdapter) {
@@ -40,14 +45,15 @@ export function testSqlContract(sql: SqlAdapter) {
 
   testCarelessUse(sql);
   testTakeover(sql);
+  describe('protection', () => testProtection(sql));
   describe('libraries', () => testLibraries(sql));
+  describe('late statements', () => testLateStatements(sql));
+  describe('careless use of libraries', () => testCarelessLibraries(sql));
 
   test('a naive guard that checks with a plain SELECT writes after its successor', async () => {
     const fence = await raised(A);
     const naive = await begin();
-    expect(await sql.values('SELECT CONCAT(token) AS value FROM raftd_fence', naive)).toEqual([
-      '5',
-    ]);
+    expect(await sql.values(TOKENS, naive)).toEqual(['5']);
     await fence.write(B, insert('of B'));
     await insert('of A')(naive);
     await naive.query('COMMIT');
@@ -74,9 +80,7 @@ export function testSqlContract(sql: SqlAdapter) {
     await outcome(connection.query('SET TRANSACTION ISOLATION LEVEL REPEATABLE READ'));
     await connection.query(LOG);
     await fence.raise(B);
-    expect(await sql.values('SELECT CONCAT(token) AS value FROM raftd_fence', connection)).toEqual([
-      '5',
-    ]);
+    expect(await sql.values(TOKENS, connection)).toEqual(['5']);
     expect(await outcome(fence.check(A, connection))).toMatch(/^(FENCED|40001|ER_CHECKREAD)$/);
   });
 

@@ -1,78 +1,25 @@
-import { execFile, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
 import { connect } from '@raftd/client';
 import { type LocalCluster, startCluster } from '@raftd/scripts';
-import { build } from 'esbuild';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { isStopped } from '../../src/process-state.js';
 import { A, B } from './guard.js';
-import { librariesOf, openLibrary, prismaDirectory } from './libraries.mjs';
+import { librariesOf } from './libraries.mjs';
+import { CHARGES, open, prepareCharges } from './library-setup.js';
 import type { SqlAdapter } from './sql-adapter.js';
 import { outcome } from './store-contract.js';
 
 const WORKER = fileURLToPath(new URL('./library-worker.mjs', import.meta.url));
-const CHARGES = "SELECT CONCAT(customer, ' ', cents) AS value FROM charges ORDER BY customer";
-
-async function generatePrismaClient(dialect: string) {
-  const cwd = fileURLToPath(prismaDirectory(dialect));
-  mkdirSync(cwd, { recursive: true });
-  const schema = `generator client {
-      provider = "prisma-client"
-      output = "./generated"
-    }
-    datasource db {
-      provider = "${dialect === 'mysql' ? 'mysql' : 'postgresql'}"
-    }
-    model Charge {
-      customer Int @id
-      cents Int
-      @@map("charges")
-    }`;
-  writeFileSync(join(cwd, 'schema.prisma'), schema);
-  const cli = createRequire(import.meta.url).resolve('prisma/build/index.js');
-  // These keep Prisma from checking for updates, and from downloading its unused migration engine.
-  const offline = { CHECKPOINT_DISABLE: '1', PRISMA_SCHEMA_ENGINE_BINARY: process.execPath };
-  const args = [cli, 'generate', '--no-hints', '--schema=schema.prisma'];
-  await promisify(execFile)(process.execPath, args, { cwd, env: { ...process.env, ...offline } });
-  await build({
-    entryPoints: [join(cwd, 'generated/client.ts')],
-    outfile: join(cwd, 'client.mjs'),
-    bundle: true,
-    format: 'esm',
-    platform: 'node',
-    packages: 'external',
-  });
-}
 
 /** Runs each library's example from the manual, with `check` on the library's own transaction. */
 export function testLibraries(sql: SqlAdapter) {
-  let generating: Promise<void> | undefined;
   let starting: Promise<LocalCluster> | undefined;
   afterAll(async () => (await starting)?.stop());
 
-  async function prepare() {
-    await (generating ??= generatePrismaClient(sql.dialect));
-    const connection = await sql.connect();
-    await connection.query('DROP TABLE IF EXISTS charges');
-    // Without a key, so that the table accepts a second charge.
-    await connection.query('CREATE TABLE charges (customer int, cents int)');
-    await sql.fence().install();
-  }
-
-  async function open(name: string) {
-    await prepare();
-    const library = await openLibrary(name, sql.dialect, sql.url());
-    onTestFinished(() => library.close());
-    return library;
-  }
-
   test('statements of a plain connection wait for a check that is not awaited', async () => {
-    await prepare();
+    await prepareCharges(sql);
     const fence = sql.fence();
     await fence.raise(B);
     const connection = await sql.connect();
@@ -86,7 +33,7 @@ export function testLibraries(sql: SqlAdapter) {
 
   describe.each(librariesOf(sql.dialect))('%s', (name: string) => {
     test('a stale token is FENCED, and commits nothing even if that is ignored', async () => {
-      const library = await open(name);
+      const library = await open(sql, name);
       const fence = sql.fence();
       const grant = { ...B, lock: "?:a $1 '\\", holder: '?' };
       await library.charge(fence, grant, 1, 100);
@@ -104,7 +51,7 @@ export function testLibraries(sql: SqlAdapter) {
 
     if (/^(Drizzle|Knex|TypeORM)$/.test(name)) {
       test('statements wait for checks that are not awaited', async () => {
-        const library = await open(name);
+        const library = await open(sql, name);
         const fence = sql.fence();
         const checks: Promise<string>[] = [];
         const hasty = {
@@ -121,29 +68,30 @@ export function testLibraries(sql: SqlAdapter) {
       });
     }
 
-    if (sql.dialect === 'postgres') {
-      test('a protected table refuses a stale write whose check is not awaited', async () => {
-        const library = await open(name);
-        const fence = sql.fence();
-        await fence.protect('charges', B.lock);
-        await library.charge(fence, B, 1, 100);
-        let check!: Promise<string>;
-        const hasty = { check: (...args) => void (check = outcome(fence.check(...args))) };
-        await outcome(library.charge(hasty, A, 2, 100));
-        expect(await check).not.toBe('ok');
-        expect(await sql.values(CHARGES)).toEqual(['1 100']);
-      });
-    }
+    test('a protected table refuses a stale write whose check is not awaited', async () => {
+      const library = await open(sql, name);
+      const fence = sql.fence();
+      await fence.protect('charges', B.lock);
+      await library.charge(fence, B, 1, 100);
+      let check!: Promise<string>;
+      const hasty = { check: (...args) => void (check = outcome(fence.check(...args))) };
+      await outcome(library.charge(hasty, A, 2, 100));
+      expect(await check).not.toBe('ok');
+      expect(await sql.values(CHARGES)).toEqual(['1 100']);
+    });
 
     test('statements that outlast a failed transaction do not commit', async () => {
-      const library = await open(name);
+      const library = await open(sql, name);
       const fence = sql.fence();
+      // The manual promises this for the others only if the table is protected.
+      if (/^(TypeORM|MikroORM)$/.test(name)) await fence.protect('charges', A.lock);
       const strays: Promise<string>[] = [];
       let stray!: () => void;
       const failing = {
         async check(grant, transaction) {
           await fence.check(grant, transaction);
-          const insert = async () => library.send(transaction, 'INSERT INTO charges VALUES (1, 1)');
+          const insert = async () =>
+            library.sendEveryWay(transaction, 'INSERT INTO charges VALUES (1, 1)');
           stray = () => void strays.push(outcome(insert()));
           throw new Error('declined');
         },
@@ -163,10 +111,11 @@ export function testLibraries(sql: SqlAdapter) {
   });
 
   test('with each library, a frozen leader is replaced, charges nothing and leads again', async () => {
-    await prepare();
+    await prepareCharges(sql);
     const { endpoints } = await (starting ??= startCluster({ nodes: 1 }));
     await using client = await connect(endpoints);
     const names = librariesOf(sql.dialect);
+    for (const at of names.keys()) await sql.fence().protect('charges', `billing-${at}`);
     const stories = names.map(async (name, index) => {
       const [election, customer] = [`billing-${index}`, 2 * index];
       const args = [WORKER, name, sql.dialect, sql.url(), endpoints, election, String(customer)];

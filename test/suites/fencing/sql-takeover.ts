@@ -6,7 +6,7 @@ import { isStopped } from '../../src/process-state.js';
 import { BUILD_MS, buildRelease, SECOND_RELEASE } from '../../src/releases.js';
 import { A, B } from './guard.js';
 import { insert, LOG, pausedWrite, type SqlAdapter, waiting } from './sql-adapter.js';
-import { outcome } from './store-contract.js';
+import { gate, outcome } from './store-contract.js';
 
 const WRITER = fileURLToPath(new URL('./frozen-writer.mjs', import.meta.url));
 const C = { ...A, token: 7n, holder: 'C' };
@@ -102,6 +102,60 @@ export function testTakeover(sql: SqlAdapter) {
     expect(await resume()).toBe('ok');
     await successor.write(B, insert('of B'));
     expect(await log()).toEqual(['of A', 'of B']);
+  });
+
+  test('callbacks that hang and fill the pool do not block a successor on that pool', async () => {
+    const fence = hasty(sql.pool(3));
+    await fence.raise(A);
+    const resumes = await Promise.all([1, 2, 3].map(() => pausedWrite(fence, A, 'hung')));
+    const queued = outcome(fence.write(A, () => gate().opened));
+    await fence.write(B, insert('of B'));
+    const results = await Promise.all([queued, ...resumes.map((resume) => resume())]);
+    expect(results).toEqual(['FENCED', 'FENCED', 'FENCED', 'FENCED']);
+    expect(await log()).toEqual(['of B']);
+  });
+
+  test('a connection that the server has closed is replaced while its callback hangs', async () => {
+    await patient().install();
+    const fence = sql.fence({ idleTimeoutMs: 2_000 }, sql.pool(1));
+    const resume = await pausedWrite(fence, A, 'hung');
+    await fence.write(A, insert('next'));
+    expect(await resume()).not.toBe('ok');
+    expect(await log()).toEqual(['next']);
+  });
+
+  test('a successor that gets no connection throws FENCE_BUSY', async () => {
+    const pool = sql.pool(1);
+    const fence = hasty(pool);
+    await fence.raise(A);
+    const taken = await (pool.getConnection ?? pool.connect).call(pool);
+    const raise = fence.write(B, insert('too late'));
+    await expect(raise).rejects.toThrow(/^FENCE_BUSY.*all of the guard's connections/);
+    taken.release();
+    await fence.write(B, insert('of B'));
+    expect(await log()).toEqual(['of B']);
+  });
+
+  test('a write nested in the first write of a token is refused, unless nothing waits for it', async () => {
+    const fence = sql.fence();
+    await fence.write(A, async (db) => {
+      await expect(fence.write(A, insert('refused'))).rejects.toThrow('cannot be nested');
+      await insert('outer')(db);
+    });
+    await fence.write(A, () => fence.write(A, insert('nested in a later write')));
+    let detached!: Promise<unknown>;
+    await fence.write(B, () => void (detached = fence.write(B, insert('detached'))));
+    await detached;
+    expect(await log()).toEqual(['outer', 'nested in a later write', 'detached']);
+  });
+
+  test('a write that waited for the first write of its token has no nested write stall', async () => {
+    const fence = patient();
+    const resume = await pausedWrite(fence, A, 'first');
+    const second = fence.write(A, () => outcome(fence.write(A, insert('nested'))));
+    await waiting(sql, 1);
+    await resume();
+    expect(await second).toBe(sql.dialect === 'postgres' ? 'ok' : 'INVALID_OPERATION');
   });
 
   test('a released fence is upgraded in place, and serves both', {

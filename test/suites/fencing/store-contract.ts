@@ -1,12 +1,13 @@
 import type { FenceError, LevelLike } from '@raftd/fencing/level';
 import { consume, stamp } from '@raftd/fencing/messages';
 import { type DatabaseServer, findDatabaseProgram } from '@raftd/scripts';
+import { withTestCluster } from '@raftd/testing';
 import fc from 'fast-check';
 import { afterAll, beforeEach, expect, test } from 'vitest';
 import { requireProgram } from '../../src/require-program.js';
 import { FAILURE_CASES } from './failure-cases.js';
+import { type FaultyProxy, startFaultyProxy } from './faulty-proxy.js';
 import { A, B, type Guard, type GuardOptions, put, type Store } from './guard.js';
-import { startReplyDropper } from './reply-dropper.js';
 import { RULE_CASES } from './rule-cases.js';
 
 /** Adapts a store to the contract. A put appends its value to a log; a delete clears the log. */
@@ -27,12 +28,12 @@ export interface Adapter {
 export function useServer(program: string, start: () => Promise<DatabaseServer>) {
   const used = {} as {
     server: DatabaseServer;
-    proxy: Awaited<ReturnType<typeof startReplyDropper>>;
+    proxy: FaultyProxy;
   };
   beforeEach(async (context) => {
     requireProgram(context, findDatabaseProgram(program) ?? program);
     used.server ??= await start();
-    used.proxy ??= await startReplyDropper(used.server.url);
+    used.proxy ??= await startFaultyProxy(used.server.url);
   });
   afterAll(async () => {
     used.proxy?.close();
@@ -81,6 +82,22 @@ export function testStoreContract(adapter: Adapter) {
     expect(await consume(guard, stamp(B, {}), put('of B'))).toMatchObject({ accepted: true });
     expect(await consume(guard, stamp(A, {}), put('of A'))).toMatchObject({ stale: true });
     expect(await adapter.log()).toEqual(['of B']);
+  });
+
+  test('a store that has no token does not accept a lost leadership', async () => {
+    const ended = [];
+    await withTestCluster({ nodes: 1 }, async (cluster) => {
+      const election = (await cluster.connect()).election('billing');
+      const old = await election.campaign({ candidate: 'old' });
+      const lost = new Promise((resolve) => old.on('lost', resolve));
+      await Promise.all([election.evict({ expectToken: old.token, now: true }), lost]);
+      ended.push(old, await election.campaign({ candidate: 'last' }));
+      await ended[1].resign();
+    });
+    const guard = adapter.guard();
+    expect(await outcome(guard.write(ended[0], put('lost')))).toBe('FENCED');
+    await guard.write(ended[1], put('resigned without a successor'));
+    expect(await adapter.log()).toEqual(['resigned without a successor']);
   });
 
   if (adapter.dropCommitReply === undefined) return;

@@ -12,6 +12,7 @@ import type { Grant } from './grant.js';
 import { guardOf, type LeadershipGuard } from './leadership-guard.js';
 import type { LeadershipState } from './leadership-state.js';
 import { type Progress, resume } from './progress.js';
+import { standingOf } from './standing.js';
 import { AsyncLocalStorage } from 'node:async_hooks';
 
 export interface LeadershipEvents {
@@ -21,8 +22,9 @@ export interface LeadershipEvents {
   readonly lost: LeadershipLostError;
 }
 
-/** The guards of `@raftd/fencing` call this method. They do not import this package. */
+/** The guards of `@raftd/fencing` use these members. They do not import this package. */
 const GUARDED = Symbol.for('raftd.guarded');
+const STANDING = Symbol.for('raftd.standing');
 
 /** One period of leadership. Once lost or resigned, it never becomes valid again. */
 export class Leadership {
@@ -34,6 +36,7 @@ export class Leadership {
     this.#core = core;
     this.#grant = grant;
     Object.defineProperty(this, GUARDED, { value: () => (grant.isGuarded = true) });
+    Object.defineProperty(this, STANDING, { value: standingOf(core, grant) });
     this.guard = guardOf(core, grant);
   }
 

@@ -2,7 +2,6 @@ import { checkOptions } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import { checkFunction } from '../arguments/values.js';
 import { backOffMs, type BackOffOptions } from '../calls/back-off.js';
-import { query } from '../calls/caller.js';
 import type { LeaseContext } from '../contexts.js';
 import { hasCode, isTransient, type LeadershipLostError, RaftdError } from '../errors.js';
 import { eitherSignal, pause } from '../waiting.js';
@@ -16,6 +15,7 @@ import {
 import type { Grant } from './grant.js';
 import { checkKillSwitch } from './kill-switch.js';
 import { Leadership, within } from './leadership.js';
+import { isInvoluntary, standingOf } from './standing.js';
 import { isEndedBy, type ReclaimOptions, work, type WorkOptions } from './work.js';
 
 export interface RunOptions
@@ -110,12 +110,9 @@ async function lead(core: LeaseContext, grant: Grant, body: RunBody): Promise<vo
     await within(new Leadership(core, grant), body);
   } catch (error) {
     if (!grant.held || !hasCode(error, 'FENCED')) throw error;
-    const { election, token } = grant.facts;
-    const asked = { type: 'election-show', election } as const;
-    await query(core.requests, 'election-show', asked, { signal: grant.signal }).then(
-      (shown) => shown.election?.leader?.token === token || grant.onFenced(),
-      () => undefined,
-    );
+    await standingOf(core, grant)
+      .successor()
+      .catch(() => undefined);
     throw error;
   }
 }
@@ -125,8 +122,7 @@ async function lead(core: LeaseContext, grant: Grant, body: RunBody): Promise<vo
  * after it was replaced. Each driver and ORM reports the latter with an error of its own.
  */
 function isCausedByGuard(error: unknown, grant: Grant, loss?: LeadershipLostError): boolean {
-  const isLost = loss !== undefined && !['aborted', 'closed', 'resigned'].includes(loss.reason);
-  return hasCode(error, 'FENCE_BUSY') || (grant.isGuarded && isLost);
+  return hasCode(error, 'FENCE_BUSY') || (grant.isGuarded && isInvoluntary(loss));
 }
 
 /** Whether the callback failed because leadership was lost or renewals went unacknowledged. */

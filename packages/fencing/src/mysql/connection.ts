@@ -6,11 +6,13 @@ import { enqueue } from '../queue.js';
 import { hasCode, usageError } from '../sql/errors.js';
 import { firstValue, type Session } from '../sql/libraries.js';
 import { WorkScope } from '../sql/work-scope.js';
+import { guardMark } from './records.js';
 
 /** An object of the promise API of `mysql2`, or of its callback API. */
 export type EitherApi<T> = T | { promise(): T };
 
 const STATUS_IN_TRANSACTION = 1;
+export const NO_SUCH_TABLE = '1146';
 export const NO_SUCH_SAVEPOINT = '1305';
 
 export function promiseApi<T extends Connection>(db: EitherApi<T>): T {
@@ -76,7 +78,10 @@ export async function transact<T>(connection: Connection, steps: Steps<T>): Prom
     `SET @raftd_autocommit = @@autocommit, @raftd_wait_timeout = @@wait_timeout,
       autocommit = 0, wait_timeout = ${Math.ceil(idleTimeoutMs / 1000) || '@@wait_timeout'}`,
   );
-  const restore = ['SET autocommit = @raftd_autocommit, wait_timeout = @raftd_wait_timeout'];
+  const restore = [
+    `SET autocommit = @raftd_autocommit, wait_timeout = @raftd_wait_timeout,
+      @raftd_checked = IF(RELEASE_LOCK(${guardMark()}), '', '')`,
+  ];
   try {
     if (isolation !== undefined) await connection.query(`SET TRANSACTION ${isolation}`);
     await connection.query('START TRANSACTION');

@@ -1,5 +1,6 @@
 import type { Connection, Pool } from 'mysql2/promise';
 import { checkDriver } from '../base-fence.js';
+import { FenceError } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
 import type { Grant } from '../grant.js';
 import { enqueue } from '../queue.js';
@@ -7,13 +8,17 @@ import type { Maximum } from '../rule.js';
 import { hasCode, tableDropped, usageError } from '../sql/errors.js';
 import { parseWrite, SqlFence, type SqlFenceOptions, type WriteOptions } from '../sql/fence.js';
 import { adapt, type Session } from '../sql/libraries.js';
+import type { RunWork } from '../sql/open-writes.js';
+import { type Inspection, type Targets, warnTableWasDropped } from '../sql/protection.js';
 import { OWN } from '../sql/seals/seal.js';
 import { WorkScope } from '../sql/work-scope.js';
+import { BUSY_FACTOR } from '../takeover.js';
 import {
   coreOf,
   type EitherApi,
   isPool,
   NO_SUCH_SAVEPOINT,
+  NO_SUCH_TABLE,
   promiseApi,
   readAside,
   sessionOf,
@@ -21,10 +26,18 @@ import {
   withConnection,
 } from './connection.js';
 import { createHandle } from './handle.js';
-import { lockExclusive, lockShared, readMaximum, SCHEMA_SQL, storeHolder } from './records.js';
+import {
+  claimOf,
+  idOf,
+  lockExclusive,
+  lockShared,
+  readMaximum,
+  refusalMark,
+  SCHEMA_SQL,
+  storeHolder,
+} from './records.js';
+import { inspectTables, ProtectedTables } from './tables.js';
 import { Takeover } from './takeover.js';
-
-const NO_SUCH_TABLE = '1146';
 
 /**
  * Creates an object that checks fencing tokens on writes to MySQL or MariaDB. `db` is either a
@@ -42,7 +55,9 @@ export class Fence extends SqlFence {
   readonly #takeover: Takeover;
 
   constructor(db: EitherApi<Pool | Connection>, options: SqlFenceOptions = {}) {
-    super(options);
+    // Several promise wrappers can share one pool or connection of the callback API.
+    const { pool, connection } = Object(db) as Record<string, object | undefined>;
+    super(pool ?? connection ?? db, options);
     for (const method of ['execute', 'end']) {
       checkDriver(db, method, 'a pool or connection of the mysql2 package');
     }
@@ -64,7 +79,7 @@ export class Fence extends SqlFence {
     const { grant } = parsed;
     const { idleTimeoutMs } = this;
     await this.ensureInstalled();
-    return await withConnection(this.#db, async (connection) => {
+    const run = async (connection: Connection, runWork: RunWork): Promise<T> => {
       const session = sessionOf(connection);
       // Read the stored token before the transaction, only to choose a shared or exclusive row
       // lock. A read inside the transaction would fix MySQL's read snapshot before the row lock is
@@ -83,12 +98,18 @@ export class Fence extends SqlFence {
         grant,
         isolation,
         idleTimeoutMs,
-        check: async () => void (raised = await this.#check(grant, session, shared)),
-        work: () => scope.run(() => work(createHandle(connection, scope))),
+        check: async () => void (raised = await this.#check(grant, 'write', session, shared)),
+        work: () => runWork(scope, !shared, () => work(createHandle(connection, scope))),
+      }).catch(async (error: unknown) => {
+        await releaseRefusal(session, grant, error);
+        throw error;
       });
       this.countAccepted(parsed, raised);
       return result;
-    }).catch((error: unknown) => this.rethrow(source, error));
+    };
+    return await this.writes
+      .run(grant, (use) => withConnection(this.#db, use), run)
+      .catch((error: unknown) => this.rethrow(source, error));
   }
 
   /**
@@ -99,25 +120,31 @@ export class Fence extends SqlFence {
    */
   async check(source: GrantSource, transaction: EitherApi<Connection> | object): Promise<void> {
     this.noteUse(source);
-    const { session, preparesAll, release } = await adapt(transaction);
+    const { session, library, release } = await adapt(transaction);
     try {
-      // One at a time, because releasing a savepoint also releases later ones.
-      if (!preparesAll) await enqueue(transaction, () => assertTransaction(session));
-      await this.#checkOrAbort(source, session);
+      // One at a time, because checks share a savepoint and session variables.
+      await enqueue(transaction, async () => {
+        // Prisma prepares every statement, and MySQL cannot prepare SAVEPOINT.
+        if (library !== 'Prisma') await assertTransaction(session);
+        await this.#checkOrAbort(source, session);
+      });
     } finally {
       release();
     }
   }
 
   async #checkOrAbort(source: GrantSource, session: Session): Promise<void> {
+    let grant: Grant | undefined;
     try {
       const parsed = this.parse(source);
-      this.countAccepted(parsed, await this.#check(parsed.grant, session, false));
+      ({ grant } = parsed);
+      this.countAccepted(parsed, await this.#check(grant, 'check', session, false));
     } catch (error) {
       await session(`${OWN}ROLLBACK`)
         .then(() => session(`${OWN}START TRANSACTION READ ONLY`))
         .catch(() => session('KILL CONNECTION_ID()'))
         .catch(() => undefined);
+      await releaseRefusal(session, grant, error);
       throw hasCode(error, NO_SUCH_TABLE) ? usageError('notInstalled') : error;
     }
   }
@@ -138,22 +165,69 @@ export class Fence extends SqlFence {
     // A single connection may be in a transaction now, which is an error only if there is work.
     if (again && !(await readAside(this.#db, () => isMissing(this.#db)))) return;
     await withConnection(this.#db, async (connection) => {
-      if (await isMissing(connection)) await connection.query(SCHEMA_SQL);
+      if (!(await isMissing(connection))) return;
+      await connection.query(SCHEMA_SQL);
+      if (await this.#tables(connection).anyIsProtected()) warnTableWasDropped();
     });
   }
 
+  protected addTriggers(
+    targets: Targets,
+    lock: string,
+    users: readonly string[] | undefined,
+  ): Promise<void> {
+    return withConnection(this.#db, (it) => this.#tables(it).protect(targets, lock, users));
+  }
+
+  protected removeTriggers(targets: Targets): Promise<void> {
+    return withConnection(this.#db, (it) => this.#tables(it).unprotect(targets));
+  }
+
+  protected inspect(
+    session: Session,
+    lock: string,
+    remembered: readonly string[],
+  ): Promise<Inspection> {
+    return inspectTables(session, lock, remembered);
+  }
+
+  #tables(connection: Connection): ProtectedTables {
+    return new ProtectedTables(connection, BUSY_FACTOR * this.takeoverAfterMs);
+  }
+
   /** Locks and checks the stored token. Returns true if it raised it. */
-  async #check(grant: Grant | undefined, session: Session, shared: boolean): Promise<boolean> {
+  async #check(
+    grant: Grant | undefined,
+    caller: 'write' | 'check',
+    session: Session,
+    shared: boolean,
+  ): Promise<boolean> {
     if (grant === undefined) return false;
-    await this.#takeover.lock(session, grant, shared ? lockShared(grant) : lockExclusive(grant));
+    const claim = claimOf(grant);
+    await this.#takeover.lock(session, grant, shared ? lockShared(claim) : lockExclusive(claim));
     const stored = await readMaximum(session, grant.lock, 'LOCK IN SHARE MODE');
     const isOwn = stored?.token === grant.token && stored.holder === '';
-    if (!isOwn && !this.admit(grant, stored)) return false;
-    // The stored token can be lower only if it went back since the read before the transaction.
-    if (!isOwn) await session(lockExclusive(grant));
-    await storeHolder(session, grant);
-    return true;
+    const raises = isOwn || this.admit(grant, stored);
+    if (raises) {
+      // The stored token can be lower only if it went back since the read before the transaction.
+      if (!isOwn) await session(lockExclusive(claim));
+      await storeHolder(session, grant);
+      await this.confirm(grant);
+    }
+    await this.afterCheck(grant, caller, session);
+    return raises;
   }
+}
+
+/** Gives up the `refusalMark` of a transaction that has been rolled back. */
+async function releaseRefusal(
+  session: Session,
+  grant: Grant | undefined,
+  error: unknown,
+): Promise<void> {
+  if (grant === undefined || !(error instanceof FenceError) || error.current === undefined) return;
+  const mark = refusalMark(idOf(grant.lock), String(error.current));
+  await session(`DO RELEASE_LOCK(${mark})`).catch(() => undefined);
 }
 
 function read(session: Session, lock: string): Promise<Maximum | undefined> {

@@ -14,7 +14,18 @@ export const SCHEMA_SQL = `CREATE TABLE IF NOT EXISTS raftd_fence (
   holder BLOB NOT NULL
 ) ENGINE = InnoDB;`;
 
+/** A lock and a token as SQL expressions. */
+export interface Claim {
+  readonly id: string;
+  readonly lock: string;
+  readonly token: string;
+}
+
 /** Values are written in hexadecimal instead of bound, because libraries bind differently. */
+export function claimOf({ lock, token }: Grant): Claim {
+  return { id: idOf(lock), lock: hex(lock), token: String(token) };
+}
+
 export async function readMaximum(
   session: Session,
   lock: string,
@@ -29,35 +40,81 @@ export async function readMaximum(
 }
 
 /**
- * Returns the statement that takes an exclusive lock on the stored token. If the grant's token is
+ * The name of a user-level lock that a connection takes before it locks a stored token. By it, a
+ * successor tells a guard's transaction from any other that reads the table.
+ */
+export function guardMark(connectionId = 'CONNECTION_ID()'): string {
+  return `CONCAT('raftd guard ', ${connectionId})`;
+}
+
+/**
+ * The name of the user-level lock of a connection that has locked `stored` with an older token. The
+ * server sets it, because the client may be frozen before it learns of the refusal.
+ */
+export function refusalMark(id: string, stored: string, database = 'DATABASE()'): string {
+  const hash = `SHA2(CONCAT(HEX(${database}), HEX(${id}), ${stored}), 256)`;
+  return `CONCAT('raftd refused ', LEFT(${hash}, 40))`;
+}
+
+/**
+ * Returns the statement that takes an exclusive lock on the stored token. If the claim's token is
  * higher, the statement also stores it, with an empty holder. A successor can thus always tell
  * whether the transaction that blocks it is older.
  */
-export function lockExclusive(grant: Grant): string {
-  return `INSERT INTO ${newRow(grant)} ON DUPLICATE KEY UPDATE
-    holder = IF(token < ${grant.token}, '', holder), token = GREATEST(token, ${grant.token})`;
+export function lockExclusive(claim: Claim): string {
+  const { token } = claim;
+  const mark = `token > ${token} AND GET_LOCK(${refusalMark('id', 'token')}, 0)`;
+  return `INSERT INTO ${newRow(claim)} ON DUPLICATE KEY UPDATE
+    lock_name = IF(${mark}, lock_name, lock_name),
+    holder = IF(token < ${token}, '', holder), token = GREATEST(token, ${token})`;
 }
 
 /**
  * Returns the statement that takes a shared lock on the stored token. Unlike a locking read, it
  * gives the transaction an id in MariaDB, by which a successor can find it.
  */
-export function lockShared(grant: Grant): string {
-  return `INSERT IGNORE INTO ${newRow(grant)}`;
+export function lockShared(claim: Claim): string {
+  return `INSERT IGNORE INTO ${newRow(claim)}`;
 }
 
-export async function storeHolder(session: Session, { lock, holder }: Grant): Promise<void> {
+/**
+ * Each lock has a second row, with an empty name. Its `holder` lists the protected tables. Its
+ * `token` is minus the last token whose transactions have the `guardMark`, which those of earlier
+ * releases lack.
+ */
+export function notesIdOf(lock: string): string {
+  return `X'${digest(lock).reverse().toString('hex')}'`;
+}
+
+export async function storeHolder(session: Session, grant: Grant): Promise<void> {
+  const { lock, token, holder } = grant;
   await session(`UPDATE raftd_fence SET holder = ${hex(holder)} WHERE id = ${idOf(lock)}`);
+  await session(`INSERT INTO raftd_fence VALUES (${notesIdOf(lock)}, '', -${token}, '')
+    ON DUPLICATE KEY UPDATE token = -${token}`);
 }
 
-function newRow({ lock, token }: Grant): string {
-  return `raftd_fence VALUES (${idOf(lock)}, ${hex(lock)}, ${token}, '')`;
+function newRow({ id, lock, token }: Claim): string {
+  const mark = `IS_USED_LOCK(${guardMark()}) OR GET_LOCK(${guardMark()}, 0)`;
+  return `raftd_fence VALUES (${id}, ${lock}, ${token}, IF(${mark}, '', ''))`;
 }
 
-function idOf(lock: string): string {
-  return `X'${createHash('sha256').update(lock).digest('hex')}'`;
+export function idOf(lock: string): string {
+  return `X'${digest(lock).toString('hex')}'`;
 }
 
-function hex(text: string): string {
-  return `X'${Buffer.from(text).toString('hex')}'`;
+export function digest(text: string): Buffer {
+  return createHash('sha256').update(text).digest();
+}
+
+export function hex(text: string): string {
+  return `X'${hexDigits(text)}'`;
+}
+
+/** The same as the server's HEX(). */
+export function hexDigits(text: string | Buffer): string {
+  return Buffer.from(text).toString('hex').toUpperCase();
+}
+
+export function quoteName(name: string): string {
+  return `\`${name.replaceAll('`', '``')}\``;
 }

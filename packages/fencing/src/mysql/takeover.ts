@@ -11,7 +11,7 @@ import type { Session } from '../sql/libraries.js';
 import { BUSY_FACTOR, fenceBusy } from '../takeover.js';
 import { isPool, sessionOf } from './connection.js';
 import { holdersFor, waiters } from './lock-holders.js';
-import { readMaximum } from './records.js';
+import { guardMark, hex, idOf, notesIdOf, quoteName, readMaximum, refusalMark } from './records.js';
 
 /** MariaDB refreshes its list of transactions only if nobody has read it for 100 ms. */
 const POLL_MS = 110;
@@ -117,8 +117,8 @@ export class Takeover {
 }
 
 /**
- * Kills the connections that hold the lock with a token below the grant's, and adds them to
- * `ended`. Returns a description of them, or undefined if the holders are not older.
+ * Kills the connections that hold the lock with a token below the grant's or the stored one, and
+ * adds them to `ended`. Returns a description of the blockers, or undefined if they are not older.
  */
 async function endOlder(
   connection: Connection,
@@ -133,21 +133,53 @@ async function endOlder(
     if (!hasCode(error, '1094')) problem = `: ${(error as Error).message}`;
     return [];
   };
-  const table = `\`${waiter.database.replaceAll('`', '``')}\`.raftd_fence`;
+  const end = async (ids: readonly number[]): Promise<string> => {
+    for (const id of ids.filter((it) => !ended.has(it))) {
+      await connection.query(`KILL CONNECTION ${id}`).then(() => ended.add(id), note);
+    }
+    const where = ids.length === 0 ? '' : ` on connection ${ids.join(', ')}`;
+    return `${where}, which could not be ended${problem}`;
+  };
+  const session = sessionOf(connection);
+  const table = `${quoteName(waiter.database)}.raftd_fence`;
+  const refused =
+    await session(`SELECT IS_USED_LOCK(${refusalMark('id', 'token', hex(waiter.database))})
+    FROM ${table} WHERE id = ${idOf(grant.lock)}`);
+  const isRefused = refused !== undefined && Number(refused) !== waiter.id;
+  const stale = isRefused ? `a stale token${await end([Number(refused)])}` : undefined;
+
   const readOlder = async (): Promise<Maximum | undefined> => {
-    const found = await readMaximum(sessionOf(connection), grant.lock, '', table);
+    const found = await readMaximum(session, grant.lock, '', table);
     return found !== undefined && found.token < grant.token ? found : undefined;
   };
   // A needless search would keep MariaDB's list of transactions stale for other takeovers.
-  if ((await readOlder()) === undefined) return undefined;
+  if ((await readOlder()) === undefined) return stale;
   const holders = await holdersFor(connection, waiter.id, table).catch(note);
   // This read sees uncommitted tokens, so no holder found above can have a higher one.
   const stored = await readOlder();
-  if (stored === undefined) return undefined;
-  for (const id of holders.filter((it) => !ended.has(it))) {
-    await connection.query(`KILL CONNECTION ${id}`).then(() => ended.add(id), note);
+  if (stored === undefined) return stale;
+  const guards = await guardsAmong(
+    session,
+    holders,
+    `${table} WHERE id = ${notesIdOf(grant.lock)}`,
+    stored,
+  );
+  if (guards.length === 0 && holders.length > 0) {
+    return `connection ${holders.join(', ')}, which has locked table raftd_fence without a token`;
   }
-  const where = holders.length === 0 ? '' : ` on connection ${holders.join(', ')}`;
-  const blocker = `token ${stored.token} (holder ${stored.holder})${where}`;
-  return `${blocker}, which could not be ended${problem}`;
+  return `token ${stored.token} (holder ${stored.holder})${await end(guards)}`;
+}
+
+/** Leaves out connections without the `guardMark`, unless an earlier release stored the token. */
+async function guardsAmong(
+  session: Session,
+  holders: readonly number[],
+  notes: string,
+  stored: Maximum,
+): Promise<readonly number[]> {
+  if ((await session(`SELECT CONCAT(-token) FROM ${notes}`)) !== String(stored.token))
+    return holders;
+  const marks = holders.map((id) => session(`SELECT IS_USED_LOCK(${guardMark(String(id))})`));
+  const owners = await Promise.all(marks);
+  return holders.filter((id, at) => owners[at] === String(id));
 }

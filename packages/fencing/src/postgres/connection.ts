@@ -3,10 +3,19 @@ import { FenceError, outcomeUnknown } from '../fence-error.js';
 import type { Grant } from '../grant.js';
 import { enqueue } from '../queue.js';
 import { usageError } from '../sql/errors.js';
+import { ignoreErrorEvents } from '../sql/seals/seal.js';
 import { WorkScope } from '../sql/work-scope.js';
 
 export function isPool(db: Pool | ClientBase): db is Pool {
   return 'totalCount' in db;
+}
+
+/**
+ * Kysely leaves the `error` event of its clients unhandled, which ends the process when a successor
+ * closes the connection. It does not expose the clients, so they are taken from the pool's event.
+ */
+export function handleClientErrors(pool: Pool): void {
+  pool.off('acquire', ignoreErrorEvents).on('acquire', ignoreErrorEvents);
 }
 
 /** Gives `use` exclusive use of a connection, and rolls back if it throws. */
@@ -36,7 +45,17 @@ export async function withConnection<T>(
   };
   if (isPool(db)) {
     const client = await db.connect();
-    return await run(client).finally(() => client.release(failure));
+    // A callback that hangs must not keep the pool from replacing a closed connection.
+    let isReleased = false;
+    const release = (): void => {
+      if (!isReleased) client.release(failure);
+      isReleased = true;
+    };
+    client.once('end', release);
+    return await run(client).finally(() => {
+      client.off('end', release);
+      release();
+    });
   }
   if (WorkScope.occupies(db)) throw usageError('nested');
   return await enqueue(db, async () => {

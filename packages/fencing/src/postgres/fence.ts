@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Client, ClientBase, Pool } from 'pg';
 import { checkDriver, type ParsedSource } from '../base-fence.js';
 import { FenceError } from '../fence-error.js';
@@ -8,11 +7,15 @@ import { type Maximum, parseMaximum } from '../rule.js';
 import { hasCode, tableDropped, unwrap, usageError } from '../sql/errors.js';
 import { parseWrite, SqlFence, type SqlFenceOptions, type WriteOptions } from '../sql/fence.js';
 import { adapt, firstValue, type Session } from '../sql/libraries.js';
+import type { RunWork } from '../sql/open-writes.js';
+import { type Inspection, noTables, type Targets, warn } from '../sql/protection.js';
 import { WorkScope } from '../sql/work-scope.js';
-import { BUSY_FACTOR, fenceBusy } from '../takeover.js';
-import { commit, isPool, withConnection } from './connection.js';
+import { BUSY_FACTOR, fenceBusy, within } from '../takeover.js';
+import { commit, handleClientErrors, isPool, withConnection } from './connection.js';
 import { assertInTransaction, createHandle } from './handle.js';
 import { install, isCurrent, probe } from './install.js';
+import { quote, quoteSchema } from './quote.js';
+import { inspectTables, protectCall, tablesQuery } from './tables.js';
 
 export interface PostgresFenceOptions extends SqlFenceOptions {
   /** The schema of the fence table. Default: wherever `search_path` finds or creates it. */
@@ -24,8 +27,9 @@ export interface Transaction {
   query(sql: string): PromiseLike<{ readonly rows: readonly unknown[] }>;
 }
 
+type Raised = 'no' | 'uncommitted' | 'committed';
+
 const ABORT = "DO $$ BEGIN RAISE 'the fencing check failed'; END $$";
-const MAX_IDENTIFIER_BYTES = 63;
 const MAX_REMEMBERED_LOCKS = 10_000;
 
 /** Guards writes to PostgreSQL, through a pool or a connected client that nothing else uses. */
@@ -40,13 +44,15 @@ export class Fence extends SqlFence {
   readonly #prefix: string;
   /** By lock, a token that this guard has found stored. It only saves statements in `check`. */
   readonly #stored = new Map<string, bigint>();
+  #hasWarnedOfKysely = false;
 
   constructor(db: Pool | ClientBase, options: PostgresFenceOptions = {}) {
-    super(options, 'schema');
+    super(db, options, 'schema');
     for (const method of ['query', 'on']) {
       checkDriver(db, method, 'a Pool or Client of the pg package');
     }
     this.#db = db;
+    if (isPool(db)) handleClientErrors(db);
     this.#schema = options.schema === undefined ? undefined : quoteSchema(options.schema);
     this.#prefix = this.#schema === undefined ? '' : `${this.#schema}.`;
   }
@@ -64,8 +70,10 @@ export class Fence extends SqlFence {
     const parsed = this.parse(source);
     const { grant } = parsed;
     await this.ensureInstalled();
-    return await withConnection(this.#db, async (client) => {
+    const transact = async (client: ClientBase, runWork: RunWork): Promise<T> => {
       const raised = await this.#begin(client, grant, begin);
+      const session: Session = async (sql) => firstValue(await client.query(sql));
+      if (grant !== undefined) await this.afterCheck(grant, 'write', session);
       const scope = new WorkScope({
         dialect: 'postgres',
         grant,
@@ -74,13 +82,17 @@ export class Fence extends SqlFence {
         idleTimeoutMs: this.idleTimeoutMs,
         destroy: () => void (client as Client).end(),
       });
-      const result = await scope.run(() => work(createHandle(client, scope, grant)));
+      const handle = createHandle(client, scope, grant);
+      const result = await runWork(scope, raised === 'uncommitted', () => work(handle));
       assertInTransaction(client, scope, grant);
       await commit(client, grant);
-      if (raised && grant !== undefined) this.#remember(grant);
-      this.countAccepted(parsed, raised);
+      if (raised !== 'no' && grant !== undefined) this.#remember(grant);
+      this.countAccepted(parsed, raised !== 'no');
       return result;
-    }).catch((error: unknown) => this.rethrow(source, error));
+    };
+    return await this.writes
+      .run(grant, (use) => withConnection(this.#db, use), transact)
+      .catch((error: unknown) => this.rethrow(source, error));
   }
 
   /**
@@ -88,17 +100,20 @@ export class Fence extends SqlFence {
    * libraries in docs/fencing-sql.md. Aborts the transaction if the token is refused.
    */
   async check(source: GrantSource, transaction: Transaction | object): Promise<void> {
-    const db = this.#db as { Client?: object };
     let session: Session | undefined;
     let release: (() => void) | undefined;
     try {
       this.noteUse(source);
-      ({ session, release } = await adapt(transaction, db.Client ?? db.constructor));
+      const adapted = await adapt(transaction);
+      ({ session, release } = adapted);
+      if (adapted.library === 'Kysely') this.#expectSharedPool();
       const parsed = this.parse(source);
       // This statement only checks that a transaction is open, because LOCK TABLE fails outside
       // one. ACCESS SHARE mode does not block writers.
       await session(`LOCK TABLE ${this.#prefix}raftd_fence IN ACCESS SHARE MODE`);
-      const raised = parsed.grant !== undefined && (await this.#check(parsed.grant, session));
+      const { grant } = parsed;
+      const raised = grant !== undefined && (await this.#check(grant, session));
+      if (grant !== undefined) await this.afterCheck(grant, 'check', session);
       this.countAccepted(parsed, raised);
     } catch (error) {
       if (hasCode(error, '25P01')) throw usageError('noTransaction');
@@ -108,19 +123,6 @@ export class Fence extends SqlFence {
     } finally {
       release?.();
     }
-  }
-
-  /**
-   * Adds triggers that refuse writes to `table` and its partitions unless they passed the token
-   * check for `lock`, or for a lock of an earlier call.
-   */
-  async protect(table: string, lock: string): Promise<void> {
-    await this.#call('raftd_fence_protect($1, $2)', [table, lock]);
-  }
-
-  /** Removes the triggers that `protect` added to `table`, for all locks. */
-  async unprotect(table: string): Promise<void> {
-    await this.#call('raftd_fence_unprotect($1)', [table]);
   }
 
   async maximum(lock: string): Promise<Maximum | undefined> {
@@ -147,29 +149,72 @@ export class Fence extends SqlFence {
     });
   }
 
-  async #call(call: string, values: string[]): Promise<void> {
-    await this.ensureInstalled();
-    await withConnection(this.#db, (it) => it.query(`SELECT ${this.#prefix}${call}`, values));
+  protected async addTriggers(
+    targets: Targets,
+    lock: string,
+    users: readonly string[] | undefined,
+  ): Promise<void> {
+    await this.#forEach(targets, (table) => protectCall(table, lock, users)).catch(
+      (error: unknown) => {
+        throw hasCode(error, '42883') ? usageError('outdated') : error;
+      },
+    );
+  }
+
+  protected async removeTriggers(targets: Targets): Promise<void> {
+    await this.#forEach(targets, (table) => `raftd_fence_unprotect(${table})`);
+  }
+
+  protected inspect(
+    session: Session,
+    lock: string,
+    remembered: readonly string[],
+  ): Promise<Inspection> {
+    return inspectTables(session, this.#prefix, lock, remembered);
+  }
+
+  /** Each table has its own transaction, because locking several could deadlock their writers. */
+  async #forEach(targets: Targets, call: (table: string) => string): Promise<void> {
+    await withConnection(this.#db, async (client) => {
+      const { rows } = await client.query(
+        `SELECT target::oid FROM (${tablesQuery(targets)}) AS it`,
+      );
+      if ('schema' in targets && rows.length === 0) throw noTables(targets.schema);
+      for (const { target } of rows) await client.query(`SELECT ${this.#prefix}${call(target)}`);
+    }).catch((error: unknown) => {
+      throw /"raftd_fence" does not exist/.test(String(error)) ? tableDropped(error) : error;
+    });
+  }
+
+  /** See `handleClientErrors`. A pool without a client in use cannot be Kysely's. */
+  #expectSharedPool(): void {
+    const db = this.#db;
+    if (this.#hasWarnedOfKysely || (isPool(db) && db.totalCount > db.idleCount)) return;
+    this.#hasWarnedOfKysely = true;
+    warn(
+      "Kysely does not use the guard's pool, so a successor that ends its transaction may crash " +
+        'this process with an unhandled error event. Pass the same pg.Pool to both',
+    );
   }
 
   /**
-   * Begins a transaction and checks the token. Returns true if it raised the stored token.
+   * Begins a transaction and checks the token. Returns whether it raised the stored token.
    *
    * Above READ COMMITTED, the snapshot is older than the wait for the previous leader, and so may
    * miss its last writes. A new token is then committed alone, and the transaction begins again.
    */
-  async #begin(client: ClientBase, grant: Grant | undefined, begin: string): Promise<boolean> {
-    if (grant === undefined) return await client.query(begin).then(() => false);
+  async #begin(client: ClientBase, grant: Grant | undefined, begin: string): Promise<Raised> {
+    if (grant === undefined) return await client.query(begin).then(() => 'no');
     // BEGIN and the check take one round trip.
     const session: Session = async (sql) =>
       firstValue(((await client.query(begin + sql)) as unknown as unknown[])[1]);
-    for (let raised = false; ; ) {
+    for (let raised: Raised = 'no'; ; ) {
       try {
         const raisedAt = await this.#enter(grant, session);
         if (raisedAt === undefined) return raised;
-        if (!hasSnapshot(raisedAt)) return true;
+        if (!hasSnapshot(raisedAt)) return 'uncommitted';
         await client.query('COMMIT');
-        raised = true;
+        raised = 'committed';
       } catch (error) {
         if (hasCode(error, '42P01')) throw tableDropped(error);
         // A serialization failure means that another transaction has stored a token.
@@ -202,11 +247,9 @@ export class Fence extends SqlFence {
     const raising = withConnection(this.#db, async (client) => {
       const raised = await this.#begin(client, grant, 'BEGIN ISOLATION LEVEL READ COMMITTED;');
       await commit(client, grant);
-      return raised;
+      return raised !== 'no';
     });
-    const timer = new AbortController();
-    const limit = sleep((BUSY_FACTOR + 1) * this.takeoverAfterMs, false, { signal: timer.signal });
-    return await Promise.race([raising, limit]).finally(() => timer.abort());
+    return (await within((BUSY_FACTOR + 1) * this.takeoverAfterMs, raising)) ?? false;
   }
 
   /**
@@ -216,11 +259,13 @@ export class Fence extends SqlFence {
   async #enter(grant: Grant, session: Session): Promise<string | undefined> {
     const values = [quote(grant.lock), grant.token, quote(grant.holder), this.idleTimeoutMs];
     try {
-      return await session(
+      const raisedAt = await session(
         `SELECT current_setting('transaction_isolation') AS isolation WHERE CASE
           WHEN set_config('raftd.takeover_after_ms', '${this.takeoverAfterMs}', true) <> ''
           THEN ${this.#prefix}raftd_fence_check(${values}) END`,
       );
+      if (raisedAt !== undefined) await this.confirm(grant);
+      return raisedAt;
     } catch (error) {
       if (hasCode(error, 'RF001', 'RF002')) {
         const [token, holder] = JSON.parse(detailOf(error) ?? '[]') as unknown[];
@@ -251,22 +296,4 @@ function detailOf(error: unknown): string | undefined {
   return unwrap(error)
     .map((it) => it['detail'] ?? /^DETAIL: (.*?)`?$/m.exec(String(it['message']))?.[1])
     .find((it) => typeof it === 'string');
-}
-
-/**
- * Returns a PostgreSQL string literal. Special characters are escaped, including those that a query
- * builder would read as placeholders.
- */
-function quote(text: string): string {
-  const escape = (character: string): string =>
-    `\\U${character.codePointAt(0)?.toString(16).padStart(8, '0')}`;
-  return `E'${text.replace(/[^\w ./-]/gu, escape)}'`;
-}
-
-function quoteSchema(name: unknown): string {
-  const isName = typeof name === 'string' && /^[^\0?]+$/.test(name);
-  if (isName && Buffer.byteLength(name) <= MAX_IDENTIFIER_BYTES) {
-    return `"${name.replaceAll('"', '""')}"`;
-  }
-  throw new TypeError(`schema must be a name of 1 to ${MAX_IDENTIFIER_BYTES} bytes, without "?"`);
 }

@@ -1,5 +1,6 @@
 import type { ClientBase, Pool } from 'pg';
 import { hasCode } from '../sql/errors.js';
+import { warn, warnTableWasDropped } from '../sql/protection.js';
 import { SCHEMA_SQL, SCHEMA_VERSION } from './schema.js';
 
 const PROBE = `SELECT
@@ -39,13 +40,11 @@ export async function install(client: ClientBase, schema: string | undefined): P
     await client.query(`${prefix}\n${SCHEMA_SQL}`).catch((error: unknown) => {
       if (fence === null || version === null || !hasCode(error, '42501', '25006')) throw error;
       warn(
-        'the fence functions are outdated, and this role cannot replace them. A frozen leader ' +
-          'can block its successor until their owner runs "raftctl fence sql postgres | psql"',
+        'the fence functions are outdated, and this role cannot replace them. Takeovers and ' +
+          'protect() are limited until their owner runs "raftctl fence sql postgres | psql"',
       );
     });
-    if (fence === null && version !== null) {
-      warn('table raftd_fence was dropped and is now empty. Exclude it from schema migrations');
-    }
+    if (fence === null && version !== null) warnTableWasDropped();
     found = await probe(client, schema);
   }
   if (schema === undefined && found.schemas?.includes(', ')) {
@@ -64,8 +63,4 @@ async function createSchema(client: ClientBase, schema: string): Promise<void> {
     // Another session was faster.
     if (!hasCode(error, '42P06', '23505')) throw error;
   });
-}
-
-function warn(message: string): void {
-  console.warn(`raftd: ${message}.`);
 }

@@ -3,9 +3,22 @@ const FAMILY = `WITH RECURSIVE family AS (
       SELECT target::oid AS id UNION SELECT inhrelid FROM pg_inherits, family WHERE inhparent = id
     ) SELECT id FROM family`;
 
-/** A query for the fence triggers that were created on `relation`, with their lock names. */
+/** The users in the WHEN clause of a row of `pg_trigger`, or NULL if it applies to all. */
+export const USERS_OF_TRIGGER = `CASE WHEN tgqual IS NOT NULL THEN replace(substring(
+        pg_get_triggerdef(pg_trigger.oid) FROM '&& ''(([^'']|'''')*)''::name'),
+        '''''', '''')::name[] END`;
+
+/** The name of a row of `pg_class`, which does not depend on `search_path`. */
+export const FULL_NAME = "relnamespace::regnamespace::text || '.' || quote_ident(relname)";
+
+/** The id of the row that lists a lock's protected tables. No UTF-8 name starts with this byte. */
+export const recordId = (lock: string): string =>
+  `sha256(decode('ff', 'hex') || convert_to(${lock}, 'UTF8'))`;
+
+/** A query for the fence triggers that were created on `relation`, with their locks and users. */
 const triggersOf = (relation: string): string =>
-  `SELECT tgname, tgrelid, tgfoid, tgtype & 1 = 1 AS per_row, ARRAY(
+  `SELECT tgname, tgrelid, tgfoid, tgtype & 1 = 1 AS per_row, tgenabled IN ('O', 'A') AS enabled,
+        ${USERS_OF_TRIGGER} AS users, ARRAY(
         SELECT convert_from(decode(hex[1], 'hex'), getdatabaseencoding())
         FROM regexp_matches(encode(tgargs, 'hex'), '((?:[^0].|0[^0])*)00', 'g') AS hex) AS locks
       FROM pg_trigger JOIN pg_proc ON pg_proc.oid = tgfoid
@@ -37,14 +50,39 @@ BEGIN
     USING ERRCODE = 'RF003', HINT = 'Call raftd_fence_check first, in the same transaction.';
 END $$;
 
--- Optional: refuse writes to a table unless the transaction passed the check for this lock, or for
--- another lock that protects the table.
-CREATE OR REPLACE FUNCTION raftd_fence_protect(target regclass, lock_name text)
+-- Records that a lock protects a table, so that guards notice if the triggers are dropped. Without
+-- a lock, removes the table from all records. A table's owner needs no privilege on raftd_fence.
+CREATE OR REPLACE FUNCTION raftd_fence_record(target regclass, lock_name text)
+RETURNS void LANGUAGE plpgsql SECURITY DEFINER SET search_path FROM CURRENT AS $$
+DECLARE
+  full_name text := (SELECT ${FULL_NAME} FROM pg_class WHERE oid = target);
+  entry jsonb := jsonb_build_array(full_name);
+BEGIN
+  IF lock_name IS NULL THEN
+    UPDATE raftd_fence SET holder = holder::jsonb - full_name
+      WHERE CASE WHEN lock = '' THEN holder::jsonb @> entry END;
+  ELSIF NOT EXISTS (SELECT FROM raftd_fence WHERE id = ${recordId('lock_name')}
+      AND CASE WHEN lock = '' THEN holder::jsonb @> entry END) THEN
+    INSERT INTO raftd_fence VALUES (${recordId('lock_name')}, '', 0, entry)
+      ON CONFLICT (id) DO UPDATE SET holder = (raftd_fence.holder::jsonb - full_name) || entry;
+  END IF;
+END $$;
+
+-- Refuses writes to a table by these users, or by all if NULL, unless the transaction passed the
+-- check for this lock or for another lock that protects the table. Further calls only add.
+CREATE OR REPLACE FUNCTION raftd_fence_protect_users(target regclass, lock_name text, users name[])
 RETURNS void LANGUAGE plpgsql SET search_path FROM CURRENT AS $$
 DECLARE
   wanted record;
   existing record;
+  unknown name := (SELECT min(name) FROM unnest(users) AS name
+    WHERE name NOT IN (SELECT rolname FROM pg_roles));
 BEGIN
+  IF unknown IS NOT NULL THEN
+    RAISE 'role "%" does not exist', unknown USING ERRCODE = 'undefined_object';
+  ELSIF users = '{}' OR coalesce(lock_name, '') = '' OR target = 'raftd_fence'::regclass THEN
+    RAISE 'protect needs a lock, at least one user or NULL, and a table other than raftd_fence';
+  END IF;
   FOR wanted IN
     SELECT oid, per_row, relkind = 'p' OR relispartition AS partitioned,
       NOT relispartition AND EXISTS (SELECT FROM pg_inherits WHERE inhrelid = oid) AS inherits
@@ -60,7 +98,11 @@ BEGIN
         RAISE 'table % is protected by %, the fence of another schema', target,
           existing.tgfoid::regproc USING HINT = 'Give all writers the same schema option.';
       END IF;
-      EXIT WHEN lock_name = ANY (existing.locks);
+      IF existing.tgname IS NOT NULL AND existing.users IS NULL AND users IS NOT NULL THEN
+        RAISE 'table % is protected for all users: call unprotect before you name some', target;
+      END IF;
+      EXIT WHEN lock_name = ANY (existing.locks) AND existing.enabled
+        AND (existing.users IS NULL OR existing.users @> users);
       -- A statement trigger misses writes through a parent table, and to later partitions.
       EXIT WHEN wanted.per_row AND existing.tgname IS NULL
         AND NOT (wanted.inherits OR wanted.partitioned AND wanted.oid = target);
@@ -68,7 +110,7 @@ BEGIN
         EXECUTE format('LOCK TABLE %s IN SHARE ROW EXCLUSIVE MODE', target);
         CONTINUE;
       END IF;
-      EXECUTE format('CREATE OR REPLACE TRIGGER %I %s ON %s FOR EACH %s
+      EXECUTE format('CREATE OR REPLACE TRIGGER %I %s ON %s FOR EACH %s %s
         EXECUTE FUNCTION raftd_fence_trigger(%s)',
         coalesce(existing.tgname,
           'raftd_fence' || CASE WHEN wanted.per_row THEN '_' || wanted.oid ELSE '' END),
@@ -76,10 +118,20 @@ BEGIN
           || ' INSERT OR UPDATE OR DELETE',
         wanted.oid::regclass,
         CASE WHEN wanted.per_row THEN 'ROW' ELSE 'STATEMENT' END,
+        -- The server evaluates this clause itself, so other users need no access to the fence.
+        CASE WHEN users IS NOT NULL THEN format('WHEN (ARRAY[session_user, current_user] && %L)',
+          ARRAY(SELECT DISTINCT unnest(existing.users || users))) END,
         (SELECT string_agg(quote_literal(name), ', ')
-          FROM unnest(existing.locks || lock_name) AS name));
+          FROM unnest(array_remove(existing.locks, lock_name) || lock_name) AS name));
     END LOOP;
   END LOOP;
+  PERFORM raftd_fence_record(target, lock_name);
+END $$;
+
+CREATE OR REPLACE FUNCTION raftd_fence_protect(target regclass, lock_name text)
+RETURNS void LANGUAGE plpgsql SET search_path FROM CURRENT AS $$
+BEGIN
+  PERFORM raftd_fence_protect_users(target, lock_name, NULL);
 END $$;
 
 -- Removes the protection of all locks from a table.
@@ -92,4 +144,11 @@ BEGIN
   LOOP
     EXECUTE format('DROP TRIGGER %I ON %s', existing.tgname, existing.tgrelid::regclass);
   END LOOP;
-END $$;`;
+  PERFORM raftd_fence_record(id, NULL) FROM (${FAMILY}) AS family;
+END $$;
+
+-- Record the triggers that version 2 added, or whose records were dropped.
+PERFORM raftd_fence_record(tgrelid, name)
+  FROM (${triggersOf('SELECT oid FROM pg_class WHERE NOT relispartition')}) AS triggers,
+    unnest(locks) AS name
+  WHERE tgfoid = 'raftd_fence_trigger'::regproc;`;

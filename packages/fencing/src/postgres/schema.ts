@@ -6,7 +6,7 @@ import { PROTECT_SQL } from './protect.js';
  * `install()` replaces functions with a lower version. They must keep their signatures and must not
  * be overloaded, because workers of earlier releases call them and look them up by name.
  */
-export const SCHEMA_VERSION = 2;
+export const SCHEMA_VERSION = 3;
 
 /** Takes the exclusive advisory lock, and ends transactions with older tokens that keep it. */
 const TAKE_OVER = `DECLARE
@@ -79,7 +79,7 @@ PERFORM set_config('search_path', coalesce(
     WHERE oid = to_regproc('raftd_fence_check')),
   quote_ident(current_schema())) || ', pg_temp', true);
 
--- The highest token of each lock. Never delete a row.
+-- The highest token of each lock. Rows without a lock list protected tables. Never delete a row.
 CREATE TABLE IF NOT EXISTS raftd_fence (
   id bytea PRIMARY KEY, -- SHA-256 of the name, which can be too long for an index
   lock text NOT NULL,
@@ -124,12 +124,18 @@ BEGIN
     SELECT token, holder INTO stored FROM raftd_fence WHERE id = lock_id;
     IF NOT FOUND OR stored.token < grant_token
         OR (stored.token = grant_token AND stored.holder = grant_holder) THEN
-      ${TAKE_OVER}
-      INSERT INTO raftd_fence VALUES (lock_id, lock_name, grant_token, grant_holder)
-        ON CONFLICT (id) DO UPDATE SET token = grant_token, holder = grant_holder
-        WHERE raftd_fence.token < grant_token;
-      raised := FOUND;
-      SELECT token, holder INTO STRICT stored FROM raftd_fence WHERE id = lock_id;
+      BEGIN
+        ${TAKE_OVER}
+        INSERT INTO raftd_fence VALUES (lock_id, lock_name, grant_token, grant_holder)
+          ON CONFLICT (id) DO UPDATE SET token = grant_token, holder = grant_holder
+          WHERE raftd_fence.token < grant_token;
+        raised := FOUND;
+        IF NOT raised THEN RAISE SQLSTATE 'RF099'; END IF;
+        SELECT token, holder INTO STRICT stored FROM raftd_fence WHERE id = lock_id;
+      EXCEPTION WHEN SQLSTATE 'RF099' THEN
+        -- Another transaction stored a token first. The exception gave up the exclusive lock.
+        RETURN raftd_fence_check(lock_name, grant_token, grant_holder, idle_timeout_ms);
+      END;
     END IF;
     IF stored.token > grant_token THEN
       RAISE 'FENCED: token % is below % for lock %', grant_token, stored.token, lock_name

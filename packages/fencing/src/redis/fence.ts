@@ -8,7 +8,7 @@ import { appendCommand, RECORD_PREFIX, type RedisCommand, withPrefix } from './c
 import type { Bytes, Connection } from './connection.js';
 import { ioredisConnection } from './ioredis.js';
 import { nodeRedisConnection } from './node-redis.js';
-import { SCRIPT, SCRIPT_SHA } from './script.js';
+import { nextWriteId, SCRIPT, SCRIPT_SHA } from './script.js';
 
 /** A client of `ioredis`, or a client or pool of node-redis (`redis`). */
 export interface RedisClient {
@@ -56,8 +56,12 @@ export class Fence extends BaseFence {
     const { grant, lock = '' } = parsed;
     const { keyPrefix } = this.#connection;
     const record = grant === undefined ? '' : `${grant.token} ${grant.holder}`;
-    const args = [SCRIPT_SHA, '1', withPrefix(keyPrefix, RECORD_PREFIX + lock), record];
+    const [series, bit] = nextWriteId();
+    const keys = [lock, series].map((name) => withPrefix(keyPrefix, RECORD_PREFIX + name));
+    const args = [SCRIPT_SHA, '2', ...keys, record, bit];
     for (const command of commands) appendCommand(args, command, keyPrefix);
+    // The script cannot know that a leadership was lost, and must not store a new token.
+    if (grant !== undefined && this.isLost(grant)) this.admit(grant, await this.maximum(lock));
     const reply = await this.#run(args, grant);
     const replies: unknown[] = Array.isArray(reply) ? reply : ['held', reply];
     const status = String(replies.shift());
@@ -65,6 +69,7 @@ export class Fence extends BaseFence {
       this.countAccepted(parsed, status === 'raised');
       return replies;
     }
+    if (status === 'repeated') throw outcomeUnknown(grant, 'a proxy repeated it, and it ran once');
     if (status === 'evicting') {
       const message = 'Redis may evict the token: set maxmemory-policy to noeviction or volatile-*';
       throw new FenceError('UNSAFE_STORE', message, grant);

@@ -4,6 +4,7 @@ const USAGE_ERRORS = {
   inTransaction: 'the connection is already in a transaction: use check(grant, connection)',
   noTransaction: 'check() needs a connection with an open transaction: begin one, or use write()',
   notInstalled: 'table raftd_fence is missing: call install() or raise() before the transaction',
+  outdated: 'the fence functions are outdated: run "raftctl fence sql postgres" as their owner',
   nested: 'write() on a single connection cannot be nested: use the connection that it passed',
   ended: 'the guarded transaction has ended: await every statement inside its callback',
   ends: 'this would end the guarded transaction: send BEGIN and COMMIT as a pair, each by itself',
@@ -22,7 +23,7 @@ export function usageError(kind: keyof typeof USAGE_ERRORS, grant?: FenceErrorDe
 export function tableDropped(cause: unknown): FenceError {
   const message =
     'table raftd_fence was dropped, and its tokens are lost: exclude it from your schema ' +
-    'migrations, then call install()';
+    'migrations, then call install() and protect()';
   return new FenceError('FENCE_DAMAGED', message, { cause });
 }
 

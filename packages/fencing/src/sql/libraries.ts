@@ -7,7 +7,6 @@ import { drizzleClient, sealDrizzle } from './seals/drizzle.js';
 import { sealKysely } from './seals/kysely.js';
 import { sealPostgresJs } from './seals/postgres-js.js';
 import { ignoreErrorEvents } from './seals/seal.js';
-import { sealTypeOrm } from './seals/typeorm.js';
 
 /** Runs a statement, and returns the first value of its first row as text. */
 export type Session = (sql: string) => Promise<string | undefined>;
@@ -26,6 +25,7 @@ export interface Members {
   readonly sequelize: Members;
   readonly queryRunner: Members | undefined;
   readonly session: { readonly client?: unknown };
+  readonly isInTransaction: () => boolean;
   readonly isTransaction?: boolean;
   readonly isTransactionActive?: boolean;
   readonly connection?: unknown;
@@ -39,20 +39,18 @@ interface Library {
   isTransaction(it: Members): boolean;
   run(it: Members, sql: string): PromiseLike<unknown>;
   /** Makes up for what the library does not do when a transaction ends: see `seals/seal.ts`. */
-  seal?(it: Members, pgClientClass: object | undefined): unknown;
+  seal?(it: Members): unknown;
   /** Where the caller's statements can wait for a `check` that it did not await. */
   sender?(it: Members): Sender | undefined;
 }
 
-const PRISMA: Library = {
-  has: ['$queryRawUnsafe'],
-  isTransaction: (it) => typeof Reflect.get(it, '$connect') !== 'function',
-  run: (it, sql) => it.$queryRawUnsafe(sql),
-};
-
 /** In order of precedence. The drivers are last, because most libraries also have `query`. */
 const LIBRARIES: Readonly<Record<string, Library>> = {
-  Prisma: PRISMA,
+  Prisma: {
+    has: ['$queryRawUnsafe'],
+    isTransaction: (it) => typeof Reflect.get(it, '$connect') !== 'function',
+    run: (it, sql) => it.$queryRawUnsafe(sql),
+  },
   Drizzle: {
     has: ['session', 'dialect', 'execute'],
     isTransaction: (it) => 'rollback' in it,
@@ -79,18 +77,21 @@ const LIBRARIES: Readonly<Record<string, Library>> = {
     // Knex would refuse a delayed statement that ends the transaction, and leave it open.
     sender: (it) => ({ object: it.client, index: 1, except: /^(commit|rollback|release)/i }),
   },
+  MikroORM: {
+    has: ['isInTransaction', 'execute'],
+    isTransaction: (it) => it.isInTransaction(),
+    run: (it, sql) => it.execute(sql),
+  },
   'TypeORM (EntityManager)': {
     has: ['getRepository', 'query'],
     isTransaction: (it) => it.queryRunner?.isTransactionActive === true,
     run: (it, sql) => it.query(sql),
-    seal: (it) => it.queryRunner && sealTypeOrm(it.queryRunner),
     sender: (it) => ({ object: it.queryRunner }),
   },
   'TypeORM (QueryRunner)': {
     has: ['startTransaction', 'isTransactionActive'],
     isTransaction: (it) => it.isTransactionActive === true,
     run: (it, sql) => it.query(sql),
-    seal: sealTypeOrm,
     sender: (it) => ({ object: it }),
   },
   Sequelize: {
@@ -127,22 +128,19 @@ function driverSender(object: unknown): Sender | undefined {
 
 export interface CallerTransaction {
   readonly session: Session;
-  /** True for Prisma, which prepares every statement. MySQL cannot prepare SAVEPOINT. */
-  readonly preparesAll: boolean;
+  readonly library: string;
   /** Lets the caller's statements continue. Call it once, when the check has settled. */
   readonly release: () => void;
 }
 
-export async function adapt(
-  transaction: object,
-  pgClientClass?: object,
-): Promise<CallerTransaction> {
+export async function adapt(transaction: object): Promise<CallerTransaction> {
   const it = Object(transaction) as Members;
-  const library = Object.values(LIBRARIES).find(({ has }) =>
-    has.every((name) => Reflect.get(it, name) !== undefined),
-  );
+  const [name = '', library] =
+    Object.entries(LIBRARIES).find(([, { has }]) =>
+      has.every((member) => Reflect.get(it, member) !== undefined),
+    ) ?? [];
   if (library === undefined) {
-    const names = Object.keys(LIBRARIES).map((name) => name.replace(/ \(.*|, .*/, ''));
+    const names = Object.keys(LIBRARIES).map((key) => key.replace(/ \(.*|, .*/, ''));
     const message = `check() needs a transaction of ${[...new Set(names)].join(', ')}`;
     throw new FenceError('INVALID_OPERATION', `${message}, or an object with query(sql)`);
   }
@@ -150,7 +148,7 @@ export async function adapt(
   const hold = Hold.on(library.sender?.(it));
   const release = (): void => hold?.release();
   try {
-    await library.seal?.(it, pgClientClass);
+    await library.seal?.(it);
   } catch (error) {
     release();
     throw error;
@@ -160,8 +158,8 @@ export async function adapt(
       hold?.own.add(sql);
       return firstValue(await library.run(it, sql));
     },
+    library: name,
     release,
-    preparesAll: library === PRISMA,
   };
 }
 

@@ -1,9 +1,11 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { EventEmitter } from 'node:events';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { FenceError } from '../fence-error.js';
 import type { Grant } from '../grant.js';
 import { usageError } from './errors.js';
 import { type Control, controlOf, type Dialect } from './statements.js';
+import { watchUnhandled } from './unhandled.js';
 
 export interface ScopeOptions {
   readonly dialect: Dialect;
@@ -41,6 +43,8 @@ export class WorkScope {
   /** Called when the last pending statement finishes or the write fails. */
   #onDone: (() => void) | undefined;
   #streamTimer: NodeJS.Timeout | undefined;
+  /** For each failed statement, the function that stops watching its error. */
+  readonly #watched: (() => void)[] = [];
 
   constructor(options: ScopeOptions) {
     this.#options = options;
@@ -64,6 +68,8 @@ export class WorkScope {
         this.#limitStream();
         await new Promise<void>((resolve) => (this.#onDone = resolve));
       }
+      // Node.js reports unhandled rejections before the next turn of the event loop.
+      if (this.#watched.length > 0) await nextTurn();
       if (this.#failure !== undefined) throw this.#failure.error;
       return result;
     } catch (error) {
@@ -75,6 +81,7 @@ export class WorkScope {
     } finally {
       clearTimeout(this.#streamTimer);
       connection.off('error', this.fail);
+      for (const stop of this.#watched) stop();
     }
   }
 
@@ -82,6 +89,12 @@ export class WorkScope {
   readonly fail = (error: unknown): void => {
     this.#failure ??= { error };
     this.#onDone?.();
+  };
+
+  /** Fails the write and frees its connection, unless that is the guard's only one. */
+  readonly abort = (error: unknown): void => {
+    this.fail(error);
+    if (this.#options.pooled) this.#options.destroy();
   };
 
   readonly assertOpen = (): void => {
@@ -119,6 +132,8 @@ export class WorkScope {
     } catch (error) {
       // The callback has returned, so it cannot have handled this error.
       if (this.#isSettled) this.fail(error);
+      else if (this.#options.dialect === 'mysql')
+        this.#watched.push(watchUnhandled(error, this.fail));
       throw error;
     } finally {
       this.#pending -= 1;

@@ -1,6 +1,8 @@
-import { Argument, type Command } from 'commander';
+import { Argument, type Command, Option } from 'commander';
 
+import { EXIT } from '../../exit-codes.js';
 import { tokenArgument } from '../arguments/kv-arguments.js';
+import { ExitError } from '../exit.js';
 import { outputTo } from '../output/output.js';
 import { type GlobalOptions, withSession } from '../session/session.js';
 
@@ -16,13 +18,71 @@ export function addFenceCommand(program: Command, globals: () => GlobalOptions):
     });
   fence
     .command('sql')
-    .addArgument(new Argument('<DATABASE>', 'the SQL dialect').choices(['postgres']))
+    .addArgument(
+      new Argument('<DATABASE>', 'the SQL dialect').choices(['postgres', 'mysql', 'mariadb']),
+    )
     .description('print SQL that adds fencing token checks to a database; needs no cluster')
-    .action(async () => {
-      const { SCHEMA_SQL: sql } = await import('@raftd/fencing/postgres');
-      const { stdout, output } = globals();
-      await outputTo(stdout, output).text({ sql }, sql);
-    });
+    .option(
+      '--protect <TABLES>',
+      'also protect these tables, separated by commas (repeatable)',
+      appendNames,
+    )
+    .addOption(
+      new Option(
+        '--protect-schema <SCHEMA>',
+        'also protect all tables of a PostgreSQL schema',
+      ).conflicts('protect'),
+    )
+    .option('--lock <LOCK>', 'the lock whose holder may write (repeatable)', append)
+    .option('--db-user <USERS>', 'only these database users need a token (repeatable)', appendNames)
+    .action((database: string, options: SqlOptions) => printSql(database, options, globals()));
+}
+
+interface SqlOptions {
+  readonly protect?: readonly string[];
+  readonly protectSchema?: string;
+  readonly lock?: readonly string[];
+  readonly dbUser?: readonly string[];
+}
+
+function append(text: string, earlier: readonly string[] = []): readonly string[] {
+  return [...earlier, text];
+}
+
+/** Splits at the commas that are not inside a quoted name. */
+function appendNames(text: string, earlier: readonly string[] = []): readonly string[] {
+  const names = text.match(/(?:"[^"]*"|`[^`]*`|[^,])+/g) ?? [text];
+  return [...earlier, ...names.map((name) => name.trim())];
+}
+
+async function printSql(
+  database: string,
+  options: SqlOptions,
+  globals: GlobalOptions,
+): Promise<void> {
+  const { protect, protectSchema: schema, lock: locks, dbUser: users } = options;
+  const tables = schema === undefined ? protect : { schema };
+  if ((tables ?? locks ?? users) !== undefined && (tables === undefined || locks === undefined)) {
+    throw new ExitError(
+      EXIT.usage,
+      'to protect tables, give both --protect TABLES and --lock LOCK',
+    );
+  }
+  const isPostgres = database === 'postgres';
+  const { migrationStatements } = await (isPostgres
+    ? import('@raftd/fencing/postgres')
+    : import('@raftd/fencing/mysql'));
+  let statements: readonly string[];
+  try {
+    statements = migrationStatements(tables && locks && { tables, locks, users });
+  } catch (error) {
+    throw new ExitError(EXIT.usage, (error as Error).message);
+  }
+  // The mysql client would split a trigger at its semicolons.
+  const sql = isPostgres
+    ? statements.join('\n\n')
+    : ['DELIMITER $$', ...statements.map((it) => `${it} $$`), 'DELIMITER ;'].join('\n\n');
+  await outputTo(globals.stdout, globals.output).text({ sql, statements }, sql);
 }
 
 function advance(

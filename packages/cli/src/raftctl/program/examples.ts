@@ -45,6 +45,7 @@ export const EXAMPLES: readonly string[] = [
   'raftctl job next @daily --timezone Europe/Berlin',
   'raftctl fence advance ledger billing 1234',
   'raftctl fence sql postgres',
+  'raftctl fence sql mysql --protect charges --lock billing --db-user worker',
   'raftctl member list',
   'raftctl member add n4 10.0.0.4:7400',
   'raftctl member replace n3 n4 10.0.0.4:7400',

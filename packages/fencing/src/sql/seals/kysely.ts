@@ -1,4 +1,4 @@
-import { ignoreErrorEvents, isFirstTime, type Method, Seal, sealed } from './seal.js';
+import { type Method, Seal, sealed } from './seal.js';
 
 interface KyselyConnection {
   executeQuery: (query: object, ...rest: unknown[]) => Promise<unknown>;
@@ -8,7 +8,7 @@ interface KyselyExecutor {
   provideConnection(use: (it: KyselyConnection) => unknown, ...rest: unknown[]): Promise<unknown>;
 }
 
-export async function sealKysely(transaction: object, pgClientClass?: object): Promise<void> {
+export async function sealKysely(transaction: object): Promise<void> {
   const executor = (transaction as { getExecutor(): KyselyExecutor }).getExecutor();
   if (sealed.has(executor)) return;
   const seal = new Seal();
@@ -20,8 +20,6 @@ export async function sealKysely(transaction: object, pgClientClass?: object): P
       if (seal.hasEnded) connection.executeQuery = executeQuery;
       return executeQuery.call(connection, query, ...rest);
     };
-    if (pgClientClass === undefined || !isFirstTime(connection)) return;
-    await findPgClient(pgClientClass, () => connection.executeQuery({ sql: '', parameters: [] }));
   });
   sealExecutor(executor, seal);
 }
@@ -37,22 +35,4 @@ function sealExecutor(executor: KyselyExecutor, seal: Seal): KyselyExecutor {
   }
   sealed.add(executor);
   return executor;
-}
-
-/**
- * Kysely keeps its `pg` client in a private field. To add an error listener, this function replaces
- * `query` in the client's class for the synchronous part of `send`.
- */
-function findPgClient(pgClientClass: object, send: () => Promise<unknown>): Promise<unknown> {
-  const { prototype } = pgClientClass as { prototype: { query: Method } };
-  const { query } = prototype;
-  prototype.query = function (...args) {
-    ignoreErrorEvents(this);
-    return query.apply(this, args);
-  };
-  try {
-    return send();
-  } finally {
-    prototype.query = query;
-  }
 }

@@ -1,0 +1,69 @@
+// The statements with which a guard or a migration protects tables and inspects their triggers.
+
+import type { Session } from '../sql/libraries.js';
+import {
+  type Inspection,
+  parseTables,
+  parseUsers,
+  type Protection,
+  type Targets,
+} from '../sql/protection.js';
+import { FULL_NAME, recordId, USERS_OF_TRIGGER } from './protect.js';
+import { quote, quoteSchema } from './quote.js';
+import { SCHEMA_SQL } from './schema.js';
+
+/** Returns the statements that install the fence, and protect the given tables. */
+export function migrationStatements(protection?: Protection): string[] {
+  if (protection === undefined) return [SCHEMA_SQL];
+  const { tables, locks, ...options } = protection;
+  const [query, users] = [tablesQuery(parseTables(tables)), parseUsers(locks, options)];
+  const calls = locks.map((lock) => protectCall('target', lock, users));
+  return [SCHEMA_SQL, ...calls.map((call) => `SELECT ${call} FROM (${query}) AS it;`)];
+}
+
+/** A query for the tables, in the column `target`. It fails for a name that does not exist. */
+export function tablesQuery(targets: Targets): string {
+  if ('names' in targets) return `SELECT unnest(${array(targets.names)}::regclass[]) AS target`;
+  return `SELECT oid::regclass AS target FROM pg_class
+  WHERE relnamespace = ${quote(quoteSchema(targets.schema))}::regnamespace
+    AND relkind IN ('r', 'p') AND NOT relispartition AND relname <> 'raftd_fence'`;
+}
+
+export function protectCall(table: string, lock: string, users?: readonly string[]): string {
+  return users === undefined
+    ? `raftd_fence_protect(${table}, ${quote(lock)})`
+    : `raftd_fence_protect_users(${table}, ${quote(lock)}, ${array(users)}::name[])`;
+}
+
+/** The query calls none of the fence's functions, because they may be outdated. */
+export async function inspectTables(
+  session: Session,
+  prefix: string,
+  lock: string,
+  remembered: readonly string[],
+): Promise<Inspection> {
+  const zero = "decode('00', 'hex')";
+  const argument = `${zero} || convert_to(${quote(lock)}, getdatabaseencoding()) || ${zero}`;
+  const json = await session(`WITH triggers AS (
+      SELECT tgrelid, ${USERS_OF_TRIGGER} AS users FROM pg_trigger
+      WHERE tgfoid = (SELECT to_regproc(${quote(`${prefix}raftd_fence_trigger`)}))
+        AND tgenabled IN ('O', 'A') AND position(${argument} IN ${zero} || tgargs) > 0
+    ), expected AS (
+      SELECT jsonb_array_elements_text(coalesce(
+        (SELECT holder FROM ${prefix}raftd_fence WHERE id = ${recordId(quote(lock))}),
+        ${quote(JSON.stringify(remembered))})::jsonb) AS name
+    ) SELECT json_build_object(
+      'expected', ARRAY(SELECT name FROM expected),
+      'lost', ARRAY(SELECT name FROM expected
+        JOIN pg_class ON relname = (parse_ident(name))[2]::name AND ${FULL_NAME} = name
+        WHERE relkind IN ('r', 'p') AND (SELECT count(*) FROM triggers WHERE tgrelid = pg_class.oid)
+          < CASE relkind WHEN 'p' THEN 2 ELSE 1 END),
+      'coversUser', EXISTS (SELECT FROM triggers
+        WHERE users IS NULL OR ARRAY[session_user, current_user] && users)
+    )::text AS inspection`);
+  return JSON.parse(json ?? '') as Inspection;
+}
+
+function array(names: readonly string[]): string {
+  return `ARRAY[${names.map(quote).join(', ')}]`;
+}

@@ -1,0 +1,136 @@
+// The database can end only the waits that it sees. These are the other two: a write that waits for
+// a connection which an older token holds, and a write that waits for the one that encloses it.
+
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { FenceError } from '../fence-error.js';
+import type { Grant } from '../grant.js';
+import { BUSY_FACTOR, fenceBusy, within } from '../takeover.js';
+import type { WorkScope } from './work-scope.js';
+
+/** Runs a write's callback. `isExclusive` says that its transaction blocks all other writes. */
+export type RunWork = <T>(
+  scope: WorkScope,
+  isExclusive: boolean,
+  work: () => T | Promise<T>,
+) => Promise<T>;
+
+interface OpenWrite {
+  readonly grant: Grant;
+  /** Fails the write. Undefined while the guard's own statements run. */
+  end: ((error: unknown) => void) | undefined;
+}
+
+interface Exclusive {
+  readonly db: object;
+  readonly grant: Grant;
+  readonly ended: Promise<unknown>;
+}
+
+const exclusives = new AsyncLocalStorage<readonly Exclusive[]>();
+
+/** A nested write waits this long, because the enclosing callback may not be awaiting it. */
+const NESTED_WAIT_MS = 1_000;
+const MAX_REMEMBERED_LOCKS = 10_000;
+
+/** The unfinished calls of `write` of one guard. */
+export class OpenWrites {
+  readonly #db: object;
+  readonly #takeoverAfterMs: number;
+  readonly #refusal: (older: Grant, newer: Grant) => FenceError;
+  readonly #writes = new Set<OpenWrite>();
+  /** By lock, the last token that passed the check. */
+  readonly #checked = new Map<string, bigint>();
+
+  constructor(
+    db: object,
+    takeoverAfterMs: number,
+    refusal: (older: Grant, newer: Grant) => FenceError,
+  ) {
+    this.#db = db;
+    this.#takeoverAfterMs = takeoverAfterMs;
+    this.#refusal = refusal;
+  }
+
+  noteChecked({ lock, token }: Grant): void {
+    if (this.#checked.size >= MAX_REMEMBERED_LOCKS) this.#checked.clear();
+    this.#checked.set(lock, token);
+  }
+
+  /** Runs `transact` on the connection that `connect` provides. */
+  async run<C, T>(
+    grant: Grant | undefined,
+    connect: (use: (connection: C) => Promise<T>) => Promise<T>,
+    transact: (connection: C, runWork: RunWork) => Promise<T>,
+  ): Promise<T> {
+    if (grant === undefined) {
+      return await connect((it) => transact(it, (scope, _, work) => scope.run(work)));
+    }
+    const outer = exclusives.getStore()?.find((it) => this.#blocks(it, grant));
+    if (outer !== undefined) await this.#waitFor(outer);
+    const write: OpenWrite = { grant, end: undefined };
+    this.#writes.add(write);
+    let rounds = 0;
+    const timer = setInterval(() => this.#takeOver(write, (rounds += 1)), this.#takeoverAfterMs);
+    const ended: Promise<T> = new Promise<T>((resolve, reject) => {
+      write.end = reject;
+      const runWork: RunWork = (scope, isExclusive, work) => {
+        const run = () => runEndable(write, scope, work);
+        if (!isExclusive) return run();
+        const own = { db: this.#db, grant, ended };
+        return exclusives.run([...(exclusives.getStore() ?? []), own], run);
+      };
+      connect(async (connection) => {
+        clearInterval(timer);
+        write.end = undefined;
+        if (!this.#writes.has(write)) throw new Error('the write failed while it was waiting');
+        return await transact(connection, runWork);
+      }).then(resolve, reject);
+    }).finally(() => {
+      clearInterval(timer);
+      this.#writes.delete(write);
+    });
+    return await ended;
+  }
+
+  #blocks(outer: Exclusive, { lock, token }: Grant): boolean {
+    return outer.db === this.#db && outer.grant.lock === lock && outer.grant.token >= token;
+  }
+
+  async #waitFor({ grant, ended }: Exclusive): Promise<void> {
+    const settled = Promise.allSettled([ended]);
+    if (await within(Math.min(NESTED_WAIT_MS, this.#takeoverAfterMs), settled)) return;
+    const message =
+      'a write cannot be nested in the first write of a token: use the connection of the outer ' +
+      'write, or call raise() before it';
+    throw new FenceError('INVALID_OPERATION', message, grant);
+  }
+
+  /** Called each `takeoverAfterMs` while `waiting` has no connection. */
+  #takeOver(waiting: OpenWrite, rounds: number): void {
+    const { grant } = waiting;
+    const checked = this.#checked.get(grant.lock);
+    // A token that is not new only waits for its turn in a busy pool.
+    if (checked === undefined || checked >= grant.token) return;
+    if (rounds >= BUSY_FACTOR) {
+      return waiting.end?.(fenceBusy(grant, "other users of all of the guard's connections"));
+    }
+    for (const other of this.#writes) {
+      if (other.grant.lock !== grant.lock || other.grant.token >= grant.token) continue;
+      other.end?.(this.#refusal(other.grant, grant));
+      other.end = undefined;
+    }
+  }
+}
+
+async function runEndable<T>(
+  write: OpenWrite,
+  scope: WorkScope,
+  work: () => T | Promise<T>,
+): Promise<T> {
+  write.end = scope.abort;
+  try {
+    return await scope.run(work);
+  } finally {
+    write.end = undefined;
+  }
+}

@@ -1,0 +1,32 @@
+// In MySQL a failed statement leaves the transaction open, and a callback may catch its error and
+// go on. Only the process can tell that nothing caught it.
+
+import { unwrap } from './errors.js';
+
+const watchers = new Set<(reason: unknown) => void>();
+
+/**
+ * Calls `onUnhandled` if this error of the server, a copy of it or an error that wraps it becomes
+ * an unhandled rejection. Returns a function that stops watching.
+ */
+export function watchUnhandled(error: unknown, onUnhandled: (error: unknown) => void): () => void {
+  const { errno, message } = Object(error) as Record<string, unknown>;
+  const watcher = (reason: unknown): void => {
+    const isSame = unwrap(reason).some((it) => it['errno'] === errno && it['message'] === message);
+    if (isSame) onUnhandled(error);
+  };
+  process.off('unhandledRejection', onRejection).on('unhandledRejection', onRejection);
+  watchers.add(watcher);
+  return () => {
+    watchers.delete(watcher);
+    if (watchers.size === 0) process.off('unhandledRejection', onRejection);
+  };
+}
+
+function onRejection(reason: unknown): void {
+  for (const watcher of watchers) watcher(reason);
+  if (process.listenerCount('unhandledRejection') > 1) return;
+  // The application has no listener, so Node.js must still handle the rejection as it would have.
+  process.off('unhandledRejection', onRejection);
+  void Promise.reject(reason);
+}
