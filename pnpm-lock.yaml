@@ -430,6 +430,10 @@ importers:
       '@raftd/raft':
         specifier: workspace:*
         version: link:../raft
+    devDependencies:
+      '@raftd/coordinator':
+        specifier: workspace:*
+        version: link:../coordinator
 
   packages/storage:
     dependencies:

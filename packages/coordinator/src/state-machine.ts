@@ -442,7 +442,11 @@ export class Coordinator {
     if (command.type === 'session-close') return onSessionClose(state, entry, settings, stamp);
     const admission = admit(state, entry, settings, stamp);
     if (admission.type === 'answer') return admission.result;
-    const result = this.#execute(entry, settings, stamp, command);
+    const [ended] = replacedLeases(state, command);
+    const result =
+      ended === undefined
+        ? this.#execute(entry, settings, stamp, command)
+        : refused({ code: 'LEASE_NOT_FOUND', lease: ended });
     noteRefusedWrite(state, command, result);
     if (isRepeatableRead(state, command, result)) return result;
     keepReply(state, admission.session, settings, stamp.sequence, result);
@@ -456,8 +460,6 @@ export class Coordinator {
     command: Exclude<ClientCommand, { type: 'lease-renew' | 'session-close' }>,
   ): CommandResult {
     const state = this.#state;
-    const [ended] = replacedLeases(state, command);
-    if (ended !== undefined) return refused({ code: 'LEASE_NOT_FOUND', lease: ended });
     const act = audited(state, stamp, command);
     const atWallMs = entry.timeMs + state.wallOffsetMs;
     entry.audited = act && { ...act, user: entry.user, atWallMs };

@@ -51,8 +51,8 @@ export type {
 } from '@raftd/protocol';
 
 /**
- * The server's injected dependencies. All are callback-based, so that they can be simulated. None is
- * optional, so that a simulated or test server cannot lack a part of the real one.
+ * The server's injected dependencies. All are callback-based, so that they can be simulated. None
+ * is optional, so that a simulated or test server cannot lack a part of the real one.
  */
 export interface Ports {
   readonly clock: Clock;

@@ -72,9 +72,9 @@ export interface CampaignOptions extends HealthOptions {
 }
 
 /**
- * Internal options. `shared` requests a read lock, or one of a semaphore's `permits`. `reclaims` is a
- * leadership that the client gave up locally, for example after a pause, and that `run()` now asks
- * the cluster to give back.
+ * Internal options. `shared` requests a read lock, or one of a semaphore's `permits`. `reclaims`
+ * is a leadership that the client gave up locally, for example after a pause, and that `run()` now
+ * asks the cluster to give back.
  */
 export interface GrantOptions extends CampaignOptions {
   readonly shared?: boolean | undefined;

@@ -77,7 +77,7 @@ export class SeparateClaim extends Claim {
 
 /** A campaign on the caller's lease (`onLease`), which outlives it. */
 export class SharedLeaseClaim extends SeparateClaim {
-  /** The lease would keep the campaign alive, so withdraws until that succeeds or the lease ends. */
+  /** The lease would keep the campaign alive, so retries until it succeeds or the lease ends. */
   protected override async cleanUp(withdrawal: Promise<unknown>): Promise<unknown> {
     const { core } = this;
     for (let attempt = withdrawal; ; attempt = this.withdraw(own(core))) {

@@ -1,7 +1,7 @@
 import type { ClientCommand, LeaseId, LeaseInstance } from '@raftd/protocol';
 
-// An id that the caller chose may be used again after its lease has ended. Such a lease has a random
-// instance, and commands that name the instance cannot affect a later lease with the same id.
+// An id that the caller chose may be used again after its lease has ended. Such a lease has a
+// random instance, and commands that name it cannot affect a later lease with the same id.
 
 const instancesOfHandles = new WeakMap<object, LeaseInstance>();
 

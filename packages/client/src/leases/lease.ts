@@ -21,8 +21,8 @@ export interface LeaseOptions extends CallOptions, HealthOptions {
   /** Ends the lease this long after its connection closes. See `CampaignOptions.graceMs`. */
   readonly graceMs?: number | undefined;
   /**
-   * The lease id. Once the lease has ended, the id can be used again, and this handle does not affect
-   * the new lease (from feature level 9). Default: a random id.
+   * The lease id. Once the lease has ended, the id can be used again, and this handle does not
+   * affect the new lease (from feature level 9). Default: a random id.
    */
   readonly id?: string | undefined;
 }

@@ -115,7 +115,7 @@ export class PastReads {
     const last = this.#last;
     const isCovered = (range: Range): boolean =>
       last?.undos.some((undo) => covers(undo.range, range)) === true;
-    // A scan answers by revision alone, so it must also cover the ranges that have left the history.
+    // A scan answers by revision alone, so it must also cover ranges that have left the history.
     // A narrower read may fit the limit although the last scan has outgrown it.
     if (last !== undefined && last.bytes <= this.bytesMax && asked.every(isCovered)) return last;
     const undos = ranges.map((range) => ({ range, events: new Map<string, ChangeEvent>() }));

@@ -126,7 +126,7 @@ export type Call =
       readonly end: string;
       readonly revision: number;
     }
-  /** The holder of a lease with a chosen id sees that it is `held`. The TTL identifies the lease. */
+  /** The holder of a lease with a chosen id sees that it is `held`. Its TTL identifies it. */
   | { readonly type: 'rely-on-lease'; readonly lease: string; readonly ttlMs: number }
   | { readonly type: 'delete-range'; readonly start: string; readonly end: string }
   /** An arbitrary transaction, which may use any comparison and any step. */

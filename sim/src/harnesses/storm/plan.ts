@@ -300,8 +300,8 @@ export type ClientOperation =
   /** Reads each key at the revision `back` before the current one, while it writes other keys. */
   | { readonly type: 'read-past'; readonly back: number }
   /**
-   * Holds a lease with a chosen id and a key, and then revokes it. With `takesOver`, it first revokes
-   * any lease with that id. The checkers recognize the lease by its TTL, which must be unique.
+   * Holds a lease with a chosen id and a key, and then revokes it. With `takesOver`, it first
+   * revokes any lease with that id. The checkers recognize the lease by its unique TTL.
    */
   | {
       readonly type: 'hold-named';
