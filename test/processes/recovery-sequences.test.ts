@@ -78,6 +78,7 @@ async function perform(site: Site, workers: Workers, copies: Workers['witnessed'
   }[action];
   const patiently = (starting) => Promise.race([starting, sleep(PATIENCE_MS, 0, { ref: false })]);
   if (flags) await patiently(site.start(nodes, flags));
+  else if (step.startsAll && step.isStaggered) await patiently(site.start(nodes));
   if (step.startsAll) await patiently(site.start());
   if (site.running.length > 0) await sleep(WATCH_MS);
   return sinceMs;

@@ -30,19 +30,23 @@ export interface Step {
   readonly stopsAll: boolean;
   /** Whether a supervisor then starts all nodes. */
   readonly startsAll: boolean;
+  /** Whether `nodes` are then up before the others start. */
+  readonly isStaggered: boolean;
 }
 
 export function planSteps(seed: number, count: number): readonly Step[] {
-  const random = new Random(seed);
+  const [random, timing] = [new Random(seed), new Random(~seed)];
   return Array.from({ length: count }, () => {
     const action = random.pick(ACTIONS);
     // People tend to do a step on every node, or to stop after the first.
     const nodes = random.pick([IDS, ['n1'], random.pick(SUBSETS), random.pick(SUBSETS)]);
-    return { action, nodes, stopsAll: random.next() < 0.7, startsAll: random.next() < 0.7 };
+    const [stopsAll, startsAll] = [random.next() < 0.7, random.next() < 0.7];
+    return { action, nodes, stopsAll, startsAll, isStaggered: timing.next() < 0.5 };
   });
 }
 
-export function describeStep({ action, nodes, stopsAll, startsAll }: Step): string {
-  const parts = [stopsAll && 'stop all', `${action} ${nodes.join('+')}`, startsAll && 'start all'];
+export function describeStep({ action, nodes, stopsAll, startsAll, isStaggered }: Step): string {
+  const start = isStaggered ? 'start those and then all' : 'start all';
+  const parts = [stopsAll && 'stop all', `${action} ${nodes.join('+')}`, startsAll && start];
   return parts.filter(Boolean).join(', ');
 }
