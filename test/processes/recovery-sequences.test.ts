@@ -1,19 +1,25 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@raftd/client';
 import { expect, test } from 'vitest';
 
+import { httpGet } from '../src/http-get.js';
 import { untilVoters } from '../src/index.js';
 import { describeStep, planSteps, type Step } from '../src/recovery/plan.js';
 import { type Grant, Site, versionToTest } from '../src/recovery/site.js';
 
 const SEQUENCES = Number(process.env['RAFTD_RECOVERIES'] ?? 2);
 const SEED = Number(process.env['RAFTD_SEED'] ?? 1);
+/** A list of seeds, such as `76,143`, replaces the consecutive ones. */
+const SEEDS = process.env['RAFTD_RECOVERY_SEEDS']?.split(',').map(Number);
 const STEPS = 5;
 const YEAR_MS = 365 * 86_400_000;
 
 /** A node that waits to join prints no ready line, so the operator goes on after this time. */
 const PATIENCE_MS = 7_000;
-const WATCH_MS = 2_000;
+/** A node that is not ready for this long has no cluster to serve. */
+const UNREADY_MS = 2_000;
 /** How long a node that is still starting may take to stop a cluster with low tokens. */
 const STOP_MS = 30_000;
 
@@ -29,7 +35,7 @@ class Workers {
     const work = async (node: string) => {
       while (!this.#isStopped) {
         const process = site.cluster.node(node);
-        const grant = process.running ? await site.grant(node, 2_000) : undefined;
+        const grant = process.running ? await site.grant(node, 4_000) : undefined;
         if (grant) this.grants.push(grant);
         const isHigher = grant && grant.token > (this.witnessed.get(node)?.token ?? 0n);
         if (isHigher && process.running) this.witnessed.set(node, grant);
@@ -47,6 +53,23 @@ class Workers {
     this.#isStopped = true;
     await this.#working;
   }
+}
+
+/** Waits until every node that serves has granted two more locks. */
+async function observe(site: Site, workers: Workers) {
+  const sinceMs = performance.now();
+  const watch = async (id: string) => {
+    const count = () => workers.since(sinceMs).filter(({ node }) => node === id).length;
+    for (let readyMs = sinceMs; count() < 2 && site.running.includes(id); await sleep(100)) {
+      const askedMs = performance.now();
+      const answer = await httpGet(`http://${site.cluster.address(id)}/readyz`).catch(
+        () => undefined,
+      );
+      if (answer?.status === 200) readyMs = performance.now();
+      if (askedMs > readyMs + UNREADY_MS || askedMs > sinceMs + STOP_MS) return;
+    }
+  };
+  await Promise.all(site.ids.map(watch));
 }
 
 async function perform(site: Site, workers: Workers, copies: Workers['witnessed'], step: Step) {
@@ -76,11 +99,16 @@ async function perform(site: Site, workers: Workers, copies: Workers['witnessed'
     force: ['--force-new-cluster'],
     'force above': ['--force-new-cluster', '--fence-above', '2000000000000000'],
   }[action];
-  const patiently = (starting) => Promise.race([starting, sleep(PATIENCE_MS, 0, { ref: false })]);
-  if (flags) await patiently(site.start(nodes, flags));
-  else if (step.startsAll && step.isStaggered) await patiently(site.start(nodes));
-  if (step.startsAll) await patiently(site.start());
-  if (site.running.length > 0) await sleep(WATCH_MS);
+  const start = (ids: readonly string[], more: string[] = []) => {
+    const mayWait = (id: string) =>
+      more.includes('--rejoin') || existsSync(join(site.cluster.dataDirectory(id), 'join.json'));
+    const patience = (id: string) => (mayWait(id) ? [sleep(PATIENCE_MS, 0, { ref: false })] : []);
+    return Promise.all(ids.map((id) => Promise.race([site.start([id], more), ...patience(id)])));
+  };
+  if (flags) await start(nodes, flags);
+  else if (step.startsAll && step.isStaggered) await start(nodes);
+  if (step.startsAll) await start(site.ids);
+  await observe(site, workers);
   return sinceMs;
 }
 
@@ -113,7 +141,7 @@ async function assertNoLowerTokens(site: Site, workers: Workers, sinceMs: number
     const isOwn = workers.since(fromMs).some((grant) => isLow(grant, [grant.node]));
     if (isOwn || performance.now() > deadlineMs) throw new Error('a token went down');
     fromMs = performance.now();
-    await sleep(WATCH_MS);
+    await observe(site, workers);
   }
 }
 
@@ -142,7 +170,7 @@ async function restoreAsDocumented(site: Site) {
   throw new Error('the restore was refused every time');
 }
 
-test.concurrent.for(Array.from({ length: SEQUENCES }, (_, at) => SEED + at))(
+test.concurrent.for(SEEDS ?? Array.from({ length: SEQUENCES }, (_, at) => SEED + at))(
   'operator steps with RAFTD_SEED=%d leave no two clusters and no lower token',
   { timeout: 600_000 },
   async (seed, context) => {

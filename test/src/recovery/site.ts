@@ -120,7 +120,10 @@ export class Site {
         callTimeoutMs: timeoutMs,
       });
       const { cluster } = await client.members.list({ signal });
-      const held = await client.election(node).campaign({ candidate: node, ttlMs: 5_000, signal });
+      // Each lock is new, because the holder of an earlier one may have been cut off by a kill.
+      const held = await client
+        .election(`${node}/${fromMs}`)
+        .campaign({ candidate: node, ttlMs: 5_000, signal });
       const grant = { node, cluster, token: held.token, fromMs, toMs: performance.now() };
       await held.resign().catch(() => undefined);
       return grant;
