@@ -150,7 +150,7 @@ export const CLIENT_BUGS: readonly Mutant[] = [
     replacement:
       'return { session: this.id, openedAtMs: this.openedAtMs, sequence, mark: sequence };',
     caughtBy: ['C20'],
-    quickSeed: 11,
+    quickSeed: 17,
     faults: ['client-cut'],
   }),
   mutant('P76', 'a', 'puts a key without the lease that was asked for', {

@@ -190,7 +190,7 @@ export const PERMISSION_BUGS: readonly Mutant[] = [
     file: 'packages/coordinator/src/auth/rules.ts',
     anchor: "rights.has('read', part.record.key)",
     replacement: 'true',
-    quickSeed: 30,
+    quickSeed: 73,
     caughtBy: ['A2'],
     by: ['permissions'],
   }),

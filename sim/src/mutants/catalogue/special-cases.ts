@@ -150,7 +150,7 @@ export const DIRECTED_BUGS: readonly Mutant[] = [
     }
     const next =`,
     caughtBy: ['L9'],
-    quickSeed: 4,
+    quickSeed: 6,
     directed: { storm: 'short-event-window' },
   }),
 ];

@@ -14,7 +14,7 @@ export const STORED_BUGS: readonly Mutant[] = [
     anchor: 'adoptConfigurations(state, loaded.unloaded?.selected ?? []);',
     replacement: '',
     caughtBy: ['S20'],
-    quickSeed: 2,
+    quickSeed: 3,
     faults: ['crash', 'member-change'],
   }),
   mutant('P403', 'a', 'leaves out the last revision of each block of history', {
