@@ -59,6 +59,9 @@ const adapter: SqlAdapter = {
     await pool.query(`DROP TRIGGER ${name}`);
   },
   async connectUnprivileged() {
+    // MariaDB grants everyone all privileges on a database named test.
+    await pool.query("DELETE FROM mysql.db WHERE user IN ('', 'PUBLIC')");
+    await pool.query('FLUSH PRIVILEGES');
     await pool.query("CREATE USER IF NOT EXISTS worker@'127.0.0.1'");
     await pool.query("GRANT SELECT, INSERT, UPDATE ON test.* TO worker@'127.0.0.1'");
     return await connect('worker');
@@ -180,17 +183,85 @@ test('a protected table keeps tokens in order if it cannot tell transactions apa
   expect(await attempt(insert('after')(db))).toBe('refused');
 });
 
-test('protect refuses a table without transactions, and does not wait forever', async () => {
+test('a user with only the documented privileges can protect, in any SQL mode', async () => {
+  const user = "owner@'127.0.0.1'";
+  await pool.query(`CREATE USER IF NOT EXISTS ${user}`);
+  await pool.query(
+    `GRANT SELECT, INSERT, UPDATE, CREATE, TRIGGER, LOCK TABLES ON test.* TO ${user}`,
+  );
+  await pool.query('SET GLOBAL log_bin_trust_function_creators = 1');
+  const db = await connect('owner');
+  await db.query("SET sql_mode = 'ANSI,ONLY_FULL_GROUP_BY,TRADITIONAL,NO_BACKSLASH_ESCAPES'");
+  const fence = createFence(db);
+  await fence.protect('log', A.lock, { users: ['owner'] });
+  await fence.write(A, insert('written'));
+  expect(await attempt(insert('after a write')(db))).toBe('refused');
+  await db.query('BEGIN');
+  await fence.check(A, db);
+  await insert('checked')(db);
+  await db.query('COMMIT');
+  await createFence(pool).raise(B);
+  expect(await attempt(insert('stale')(db))).toBe('refused');
+  expect(await values(LOG)).toEqual(['written', 'checked']);
+});
+
+test('protect refuses a table without transactions, and a user without the privilege', async () => {
   const fence = createFence(pool, { takeoverAfterMs: 50 });
   await pool.query('CREATE TABLE old (n int) ENGINE = MyISAM');
   await expect(fence.protect(['log', 'old'], A.lock)).rejects.toThrow('old must use InnoDB');
   await expect(fence.protect('other.log', A.lock)).rejects.toThrow('without its database');
-  const open = await connect();
-  await open.query('BEGIN');
-  await insert('x')(open);
-  expect(await outcome(fence.protect('log', A.lock))).toBe('FENCE_BUSY');
-  await open.query('COMMIT');
   await fence.protect('log', A.lock);
+  const worker = createFence(await adapter.connectUnprivileged());
+  await expect(worker.protect('log', 'other')).rejects.toThrow(/TRIGGER|Access denied/);
+});
+
+test('a protect that fails, or runs in an unusual SQL mode, leaves the table protected', async () => {
+  await createFence(pool).protect('log', A.lock);
+  const db = await connect();
+  await db.query(`SET sql_mode = '${MYSQLD ? 'ANSI' : 'ORACLE,EMPTY_STRING_IS_NULL'}'`);
+  await createFence(db).protect('log', 'second');
+  expect(await attempt(insert('x')(pool))).toBe('refused');
+  const send = db.query.bind(db);
+  for (let failing = 1; failing <= 6; failing += 1) {
+    let creates = 0;
+    db.query = (sql) =>
+      /^CREATE TRIGGER/.test(sql.sql ?? sql) && (creates += 1) === failing
+        ? send('fail')
+        : send(sql);
+    expect(await outcome(createFence(db).protect('log', `lock ${failing}`))).toBe('ER_PARSE_ERROR');
+    expect(await attempt(insert('x')(pool))).toBe('refused');
+  }
+  await createFence(pool).protect('log', A.lock);
+  await createFence(pool).write(A, insert('x'));
+});
+
+test('a connection whose refused check was cut short is not ended later', async () => {
+  const fence = createFence(pool, { takeoverAfterMs: 50, idleTimeoutMs: 0 });
+  await fence.raise(B);
+  const db = await connect();
+  await db.query('BEGIN');
+  let hasEnded = false;
+  const timingOut = {
+    async query(sql: string) {
+      if (hasEnded) throw new Error('the transaction has timed out');
+      const result = await db.query(sql);
+      hasEnded = sql.includes('INSERT');
+      return result;
+    },
+  };
+  await expect(fence.check(A, timingOut)).rejects.toThrow('timed out');
+  await db.query('ROLLBACK');
+  const holder = await connect();
+  await holder.query('BEGIN');
+  await fence.check(B, holder);
+  const write = fence.write(B, insert('waited'));
+  // A takeover of another lock, with a longer wait, shows that the write has had its chance.
+  const resume = await pausedWrite(fence, { ...A, lock: 'clock' }, 'ended');
+  await createFence(pool, { takeoverAfterMs: 1_000 }).raise({ ...B, lock: 'clock' });
+  await resume();
+  await holder.query('COMMIT');
+  await write;
+  expect(await outcome(db.query('DO 0'))).toBe('ok');
 });
 
 test('a naive text column confuses lock names that our table keeps apart', async () => {

@@ -305,8 +305,11 @@ describe('an HTTP service that writes to Redis', () => {
   });
 });
 
-test('a user whose ACL has no bitmap commands can still write', async () => {
-  await redis.acl('SETUSER', 'worker', 'on', 'nopass', '~*', '+@all', '-@bitmap', '-expire');
+test.each([
+  ['bitmap commands', ['~*', '+@all', '-@bitmap', '-expire']],
+  ['other keys', ['~raftd-fence:billing', '~n', '+@all']],
+])('a user whose ACL forbids %s can still write', async (_, rules) => {
+  await redis.acl('SETUSER', 'worker', 'reset', 'on', 'nopass', ...rules);
   const fence = createFence(connect({ username: 'worker', password: 'any' }));
   expect(await fence.write(B, [['INCR', 'n']])).toEqual([1]);
   expect(await outcome(fence.write(A, [['INCR', 'n']]))).toBe('FENCED');

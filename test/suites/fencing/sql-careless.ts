@@ -243,6 +243,10 @@ export function testCarelessUse(sql: SqlAdapter) {
     await fence.raise(B);
     await (await sql.connect()).query('DROP TABLE raftd_fence');
     expect(await outcome(fence.write(A, insert('stale')))).toBe('FENCE_DAMAGED');
+    const connection = await sql.connect();
+    await connection.query('BEGIN');
+    expect(await outcome(fence.check(A, connection))).toBe('FENCE_DAMAGED');
+    await connection.query('ROLLBACK');
     await fence.install();
     await fence.raise(B);
     expect(await outcome(fence.raise(A))).toBe('FENCED');

@@ -67,6 +67,32 @@ export function testProtection(sql: SqlAdapter) {
     expect(await sql.values(LOG)).toEqual(['kept', 'unprotected']);
   });
 
+  test('each connection is judged by its own transaction', async () => {
+    const fence = sql.fence();
+    await fence.protect('log', A.lock);
+    const [first, second] = [await sql.connect(), await sql.connect()];
+    for (const [db, other] of [
+      [first, second],
+      [second, first],
+    ]) {
+      const work = () =>
+        checked(fence, { ...A, lock: 'other' }, other, async () => 0).then(() => insert('x')(db));
+      expect(await checked(fence, A, db)).toBe('ok');
+      expect(await attempt(insert('after the commit')(db))).toBe('refused');
+      expect(await checked(fence, A, db, work)).toBe('ok');
+    }
+  });
+
+  test('protect does not wait forever for an open transaction', async () => {
+    const fence = sql.fence({ takeoverAfterMs: 50 });
+    const db = await sql.connect();
+    await db.query('BEGIN');
+    await insert('x')(db);
+    expect(await outcome(fence.protect('log', A.lock))).toBe('FENCE_BUSY');
+    await db.query('COMMIT');
+    await sql.fence().protect('log', A.lock);
+  });
+
   test('only the named users need a check, and further calls only add', async () => {
     const fence = sql.fence();
     await fence.install();
@@ -118,6 +144,8 @@ export function testProtection(sql: SqlAdapter) {
       [['raftd_fence', 'l'], 'raftd_fence'],
       [['log'], 'lock name must be'],
       [['log', 'l', { users: [] }], 'users must be'],
+      [['log', 'l', { users: ['wroker'] }], 'wroker'],
+      [['log', 'l', { users: ['worker@%'] }], 'worker@%'],
       [['log', 'l', { user: 'worker' }], 'only option'],
       [['log', 'l', ['worker']], 'only option'],
     ]) {
@@ -147,7 +175,14 @@ export function testProtection(sql: SqlAdapter) {
     await db.query('BEGIN');
     await fence.check(A, db);
     await fence.write(second, insert('before'));
-    await fence.check({ ...second, token: 6n }, db);
+    await fence.check({ ...second, token: 6n }, db).catch(async (error) => {
+      // MySQL, unlike MariaDB, has a snapshot by now.
+      expect(process.env['RAFTD_MYSQLD'] && error.message).toContain('raise() for each');
+      await db.query('ROLLBACK');
+      await fence.raise({ ...second, token: 6n });
+      await db.query('BEGIN');
+      for (const grant of [A, { ...second, token: 6n }]) await fence.check(grant, db);
+    });
     expect(await sql.values(LOG, db)).toEqual(['before']);
     await insert('x')(db);
     await db.query("INSERT INTO second VALUES ('x')");

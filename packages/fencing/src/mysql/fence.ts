@@ -36,7 +36,7 @@ import {
   SCHEMA_SQL,
   storeHolder,
 } from './records.js';
-import { inspectTables, ProtectedTables } from './tables.js';
+import { assertNoSnapshot, inspectTables, ProtectedTables } from './tables.js';
 import { Takeover } from './takeover.js';
 
 /**
@@ -145,7 +145,7 @@ export class Fence extends SqlFence {
         .catch(() => session('KILL CONNECTION_ID()'))
         .catch(() => undefined);
       await releaseRefusal(session, grant, error);
-      throw hasCode(error, NO_SUCH_TABLE) ? usageError('notInstalled') : error;
+      throw hasCode(error, NO_SUCH_TABLE) ? this.tableMissing(error) : error;
     }
   }
 
@@ -211,6 +211,7 @@ export class Fence extends SqlFence {
     if (raises) {
       // The stored token can be lower only if it went back since the read before the transaction.
       if (!isOwn) await session(lockExclusive(claim));
+      if (caller === 'check') await assertNoSnapshot(session, grant);
       await storeHolder(session, grant);
       await this.confirm(grant);
     }

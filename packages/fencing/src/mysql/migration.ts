@@ -15,7 +15,9 @@ import {
   CREATE_FENCE_TRIGGER,
   createTriggers,
   FENCE_TRIGGER,
+  RESTORE_SQL_MODE,
   ruleOf,
+  SET_SQL_MODE,
   triggerNames,
 } from './triggers.js';
 
@@ -61,11 +63,12 @@ END`;
  */
 export function migrationStatements(protection?: Protection): string[] {
   const install = [
+    SET_SQL_MODE,
     SCHEMA_SQL.replace(/;$/, ''),
     'DROP PROCEDURE IF EXISTS raftd_fence_check',
     CREATE_CHECK,
   ];
-  if (protection === undefined) return install;
+  if (protection === undefined) return [...install, RESTORE_SQL_MODE];
   const { tables, locks, ...options } = protection;
   const [targets, rule] = [parseTables(tables), ruleOf(locks, parseUsers(locks, options))];
   if ('schema' in targets) {
@@ -85,6 +88,7 @@ export function migrationStatements(protection?: Protection): string[] {
     CREATE_FENCE_TRIGGER,
     ...names.flatMap(protectTable),
     'UNLOCK TABLES',
+    RESTORE_SQL_MODE,
   ];
 }
 

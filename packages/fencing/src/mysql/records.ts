@@ -95,7 +95,9 @@ export async function storeHolder(session: Session, grant: Grant): Promise<void>
 
 function newRow({ id, lock, token }: Claim): string {
   const mark = `IS_USED_LOCK(${guardMark()}) OR GET_LOCK(${guardMark()}, 0)`;
-  return `raftd_fence VALUES (${id}, ${lock}, ${token}, IF(${mark}, '', ''))`;
+  // A library can end a transaction before its refused check has released the mark.
+  const unmark = `RELEASE_LOCK(${refusalMark(id, token)})`;
+  return `raftd_fence VALUES (${id}, ${lock}, ${token}, IF(CONCAT(${mark}, ${unmark}), '', ''))`;
 }
 
 export function idOf(lock: string): string {

@@ -3,9 +3,10 @@
 import { randomUUID } from 'node:crypto';
 import type { Connection } from 'mysql2/promise';
 import { FenceError } from '../fence-error.js';
+import type { Grant } from '../grant.js';
 import { hasCode, tableDropped } from '../sql/errors.js';
 import type { Session } from '../sql/libraries.js';
-import { type Inspection, noTables, type Targets } from '../sql/protection.js';
+import { type Inspection, noTables, tableBusy, type Targets } from '../sql/protection.js';
 import { NO_SUCH_TABLE, sessionOf } from './connection.js';
 import { forgetTable, lockTables, parseTableName, recordTable } from './migration.js';
 import { hex, hexDigits, notesIdOf, quoteName } from './records.js';
@@ -16,8 +17,10 @@ import {
   FENCE_TRIGGER,
   IS_TABLE_TRIGGER,
   parseRule,
+  RESTORE_SQL_MODE,
   type Rule,
   ruleOf,
+  SET_SQL_MODE,
   triggerNames,
 } from './triggers.js';
 
@@ -28,6 +31,7 @@ interface Trigger {
 }
 
 const LOCK_WAIT_TIMEOUT = '1205';
+const ACCESS_DENIED = ['1044', '1142', '1356'];
 
 /** Changes the tables of the connection's database, and waits at most `waitMs` for their users. */
 export class ProtectedTables {
@@ -48,6 +52,7 @@ export class ProtectedTables {
     const other = tables.find(([, engine]) => engine !== 'InnoDB');
     if (other !== undefined) throw invalid(`table ${other[0]} must use InnoDB, not ${other[1]}`);
     const rule = ruleOf([lock], users);
+    if (users !== undefined) await this.#assertUsersExist(users);
     // Look before locking, because the lock waits for every open transaction.
     const triggers = await this.#triggers();
     const recorded = namesIn(await readList(sessionOf(this.#db), lock, ''));
@@ -65,7 +70,7 @@ export class ProtectedTables {
     for (const [table = ''] of await this.#resolve(targets)) {
       await this.#whileLocked(table, (now) => [
         forgetTable(table),
-        ...now.filter((it) => it.table === table).map(dropTrigger),
+        ...now.filter((it) => it.table === table).map(({ name }) => dropTrigger(name)),
       ]);
     }
   }
@@ -73,6 +78,15 @@ export class ProtectedTables {
   /** Whether any table has the triggers. Only a user with enough privileges sees them. */
   async anyIsProtected(): Promise<boolean> {
     return (await this.#triggers()).length > 0;
+  }
+
+  /** Only a user that can read the accounts is told of a misspelled name. */
+  async #assertUsersExist(users: readonly string[]): Promise<void> {
+    const known = await this.#rows('SELECT HEX(user) FROM mysql.user').catch((error: unknown) => {
+      if (!hasCode(error, ...ACCESS_DENIED)) throw error;
+    });
+    const unknown = known && users.find((it) => !known.flat().includes(hexDigits(it)));
+    if (unknown !== undefined) throw invalid(`the database has no user ${unknown}`);
   }
 
   /** Returns the name and engine of each table, as the server spells them. */
@@ -111,16 +125,16 @@ export class ProtectedTables {
     await db.query(`SET @raftd_lock_wait_timeout = @@lock_wait_timeout,
       lock_wait_timeout = ${Math.ceil(this.#waitMs / 1000)}`);
     try {
+      await db.query(SET_SQL_MODE);
       await db.query(lockTables([table]));
       for (const sql of plan(await this.#triggers())) await db.query(sql);
       await db.query('COMMIT');
     } catch (error) {
       if (hasCode(error, NO_SUCH_TABLE)) throw tableDropped(error);
-      if (!hasCode(error, LOCK_WAIT_TIMEOUT)) throw error;
-      const message = `an open transaction keeps the triggers of ${table} from being changed`;
-      throw new FenceError('FENCE_BUSY', message, { cause: error });
+      throw hasCode(error, LOCK_WAIT_TIMEOUT) ? tableBusy(error) : error;
     } finally {
-      for (const sql of ['UNLOCK TABLES', 'SET lock_wait_timeout = @raftd_lock_wait_timeout']) {
+      const restore = `${RESTORE_SQL_MODE}, lock_wait_timeout = @raftd_lock_wait_timeout`;
+      for (const sql of ['UNLOCK TABLES', restore]) {
         await db.query(sql).catch(() => db.destroy());
       }
     }
@@ -136,6 +150,9 @@ export class ProtectedTables {
 function changesFor(table: string, added: Rule, triggers: readonly Trigger[]): string[] {
   const own = triggers.filter((it) => it.table === table);
   const rules = own.map(({ body }) => parseRule(body));
+  if (rules.some(({ locks }) => locks.length === 0)) {
+    throw invalid(`this user needs the TRIGGER privilege to protect table ${table}`);
+  }
   if (added.users !== undefined && rules.some(({ users }) => users === undefined)) {
     throw invalid(`table ${table} is protected for all users: call unprotect before you name some`);
   }
@@ -146,20 +163,31 @@ function changesFor(table: string, added: Rule, triggers: readonly Trigger[]): s
     locks.length === rule.locks.length && users?.length === rule.users?.length;
   const changes = triggers.some(({ name }) => name === FENCE_TRIGGER) ? [] : [CREATE_FENCE_TRIGGER];
   if (rules.length === EVENTS.length && rules.every(hasRule)) return changes;
-  // A table that was renamed keeps the names of its triggers.
+  const spare = triggerNames(randomUUID());
   const names = triggerNames(table);
+  // The old triggers go last, so that a failure leaves the table protected.
+  const replace = [
+    ...createTriggers(table, spare, rule),
+    ...own.map(({ name }) => dropTrigger(name)),
+  ];
+  // A table that was renamed keeps the names of its triggers.
   const isTaken = triggers.some((it) => it.table !== table && names.includes(it.name));
-  const creates = createTriggers(table, isTaken ? triggerNames(randomUUID()) : names, rule);
-  return [...changes, ...own.map(dropTrigger), ...creates];
+  if (isTaken) return [...changes, ...replace];
+  // A migration script knows only the usual names.
+  const usual = createTriggers(table, names, rule);
+  return [
+    ...changes,
+    ...(own.length === 0 ? usual : [...replace, ...usual, ...spare.map(dropTrigger)]),
+  ];
 }
 
-function dropTrigger({ name }: Trigger): string {
+function dropTrigger(name: string): string {
   return `DROP TRIGGER ${quoteName(name)}`;
 }
 
 /**
- * Runs in a transaction that has locked the stored token. It uses no plain read, which would fix
- * the snapshot before the check of a second lock. The INSERT runs the fence table's trigger, and
+ * Runs in a transaction that has locked the stored token. It reads the list with a lock, so as
+ * not to fix the snapshot before the check of a second lock. The INSERT runs the fence table's trigger, and
  * saves the locking read from locking a gap.
  */
 export async function inspectTables(
@@ -179,6 +207,16 @@ export async function inspectTables(
     if (exists !== undefined) lost.push(table);
   }
   return { expected, lost, coversUser: found.includes('/1"') };
+}
+
+/** Throws in MySQL if an earlier check has fixed the snapshot, which may then miss older writes. */
+export async function assertNoSnapshot(session: Session, grant: Grant): Promise<void> {
+  const fixed = await session(`SELECT 1 AS fixed FROM DUAL
+    WHERE @raftd_listed_in = @raftd_transaction
+    /*!80016 AND @@transaction_isolation = 'REPEATABLE-READ' */`);
+  if (fixed === undefined) return;
+  const message = 'a transaction that checks several locks needs a call of raise() for each first';
+  throw new FenceError('INVALID_OPERATION', message, grant);
 }
 
 async function readList(session: Session, lock: string, locking: string): Promise<string> {

@@ -145,19 +145,17 @@ async function endOlder(
   const refused =
     await session(`SELECT IS_USED_LOCK(${refusalMark('id', 'token', hex(waiter.database))})
     FROM ${table} WHERE id = ${idOf(grant.lock)}`);
-  const isRefused = refused !== undefined && Number(refused) !== waiter.id;
-  const stale = isRefused ? `a stale token${await end([Number(refused)])}` : undefined;
-
   const readOlder = async (): Promise<Maximum | undefined> => {
     const found = await readMaximum(session, grant.lock, '', table);
     return found !== undefined && found.token < grant.token ? found : undefined;
   };
   // A needless search would keep MariaDB's list of transactions stale for other takeovers.
-  if ((await readOlder()) === undefined) return stale;
+  if (refused === undefined && (await readOlder()) === undefined) return undefined;
   const holders = await holdersFor(connection, waiter.id, table).catch(note);
+  if (holders.includes(Number(refused))) return `a stale token${await end([Number(refused)])}`;
   // This read sees uncommitted tokens, so no holder found above can have a higher one.
   const stored = await readOlder();
-  if (stored === undefined) return stale;
+  if (stored === undefined) return undefined;
   const guards = await guardsAmong(
     session,
     holders,

@@ -22,15 +22,19 @@ export const EVENTS = ['INSERT', 'UPDATE', 'DELETE'] as const;
  * Sets `transaction_id`. Only MariaDB runs the first comment, and only MySQL the second. MariaDB
  * has no current id, but counts the statements that begin and end transactions. In MySQL the id
  * stays NULL if the performance schema is off, or if the trigger's definer cannot read it.
+ * The thread is in a variable, or MySQL would keep the function's first value for all sessions.
  */
 const READ_TRANSACTION_ID = `BEGIN
-      DECLARE CONTINUE HANDLER FOR 1142 BEGIN END;
+      DECLARE own_thread BIGINT UNSIGNED;
+      DECLARE CONTINUE HANDLER FOR 1142, 1683 BEGIN END;
       /*M! SELECT IF(@@in_transaction, SUM(variable_value), RAND()) INTO transaction_id
         FROM information_schema.session_status
         WHERE variable_name IN ('COM_BEGIN', 'COM_COMMIT', 'COM_ROLLBACK') */
-      /*!80016 SELECT MAX(event_id) INTO transaction_id
-        FROM performance_schema.events_transactions_current
-        WHERE thread_id = PS_CURRENT_THREAD_ID() */;
+      /*!80016 SET own_thread = PS_CURRENT_THREAD_ID() */;
+      IF own_thread IS NOT NULL THEN
+        /*M! DO 0 */ /*!80016 SELECT MAX(event_id) INTO transaction_id
+          FROM performance_schema.events_transactions_current WHERE thread_id = own_thread */;
+      END IF;
     END;`;
 
 /** In a trigger, CURRENT_USER() is the definer. USER() ends with the client's host. */
@@ -40,7 +44,8 @@ const USER = `HEX(LEFT(USER(), CHAR_LENGTH(USER()) - LOCATE('@', REVERSE(USER())
  * `@raftd_checked` has 80 characters per lock, the latest first: its id and its token.
  *
  * The trigger also lists a lock's protected tables for the guard, because MySQL hides triggers from
- * a user without the TRIGGER privilege. Each entry ends with whether it applies to this user.
+ * a user without the TRIGGER privilege. Each entry ends with whether it applies to this user. In
+ * MySQL that read fixes the transaction's snapshot, which `@raftd_listed_in` notes.
  */
 export const CREATE_FENCE_TRIGGER: string = `CREATE TRIGGER ${FENCE_TRIGGER}
 BEFORE INSERT ON raftd_fence FOR EACH ROW
@@ -53,8 +58,9 @@ BEGIN
     SET @raftd_transaction = transaction_id, @raftd_checked = CONCAT(HEX(NEW.id),
       LPAD(NEW.token, 16, '0'), LEFT(INSERT(earlier, LOCATE(HEX(NEW.id), earlier), 80, ''), 64000));
   ELSEIF @raftd_tables = '' THEN
+    /*!80016 SET @raftd_listed_in = @raftd_transaction */ /*M! DO 0 */;
     SELECT COALESCE(CAST(JSON_ARRAYAGG(entry) AS CHAR), '[]') INTO @raftd_tables FROM (
-      SELECT CONCAT(HEX(event_object_table), '/', MAX(NOT LOCATE('users=', action_statement)
+      SELECT CONCAT(MIN(HEX(event_object_table)), '/', MAX(NOT LOCATE('users=', action_statement)
         OR LOCATE(CONCAT(',', ${USER}, ','), CAST(action_statement AS BINARY)) > 0)) AS entry
       FROM information_schema.triggers
       WHERE trigger_schema = DATABASE() AND ${IS_TABLE_TRIGGER}
@@ -63,7 +69,13 @@ BEGIN
   END IF;
 END`;
 
+/** A trigger keeps the SQL mode of its creation, and some modes change the meaning of its text. */
+export const SET_SQL_MODE = "SET @raftd_sql_mode = @@sql_mode, sql_mode = 'STRICT_ALL_TABLES'";
+export const RESTORE_SQL_MODE = 'SET sql_mode = @raftd_sql_mode';
+
 export function ruleOf(locks: readonly string[], users: readonly string[] | undefined): Rule {
+  const account = users?.find((name) => /@(.*%.*|localhost|[\d.:]+|['"`].*)$/.test(name));
+  if (account !== undefined) throw new TypeError(`name the user ${account} without its host`);
   return { locks: locks.map((lock) => hexDigits(digest(lock))), users: users?.map(hexDigits) };
 }
 

@@ -8,7 +8,7 @@ import { hasCode, tableDropped, unwrap, usageError } from '../sql/errors.js';
 import { parseWrite, SqlFence, type SqlFenceOptions, type WriteOptions } from '../sql/fence.js';
 import { adapt, firstValue, type Session } from '../sql/libraries.js';
 import type { RunWork } from '../sql/open-writes.js';
-import { type Inspection, noTables, type Targets, warn } from '../sql/protection.js';
+import { type Inspection, noTables, tableBusy, type Targets, warn } from '../sql/protection.js';
 import { WorkScope } from '../sql/work-scope.js';
 import { BUSY_FACTOR, fenceBusy, within } from '../takeover.js';
 import { commit, handleClientErrors, isPool, withConnection } from './connection.js';
@@ -117,7 +117,7 @@ export class Fence extends SqlFence {
       this.countAccepted(parsed, raised);
     } catch (error) {
       if (hasCode(error, '25P01')) throw usageError('noTransaction');
-      if (hasCode(error, '42P01', '3F000')) throw usageError('notInstalled');
+      if (hasCode(error, '42P01', '3F000')) throw this.tableMissing(error);
       await session?.(ABORT).catch(() => undefined);
       throw error;
     } finally {
@@ -180,8 +180,14 @@ export class Fence extends SqlFence {
         `SELECT target::oid FROM (${tablesQuery(targets)}) AS it`,
       );
       if ('schema' in targets && rows.length === 0) throw noTables(targets.schema);
-      for (const { target } of rows) await client.query(`SELECT ${this.#prefix}${call(target)}`);
+      // Other writers queue behind a change that waits.
+      const limitMs = BUSY_FACTOR * this.takeoverAfterMs;
+      const limit = `SELECT set_config('lock_timeout', '${limitMs}', true)
+        WHERE current_setting('lock_timeout') = '0'`;
+      for (const { target } of rows)
+        await client.query(`${limit}; SELECT ${this.#prefix}${call(target)}`);
     }).catch((error: unknown) => {
+      if (hasCode(error, '55P03')) throw tableBusy(error);
       throw /"raftd_fence" does not exist/.test(String(error)) ? tableDropped(error) : error;
     });
   }

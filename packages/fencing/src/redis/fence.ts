@@ -57,8 +57,9 @@ export class Fence extends BaseFence {
     const { keyPrefix } = this.#connection;
     const record = grant === undefined ? '' : `${grant.token} ${grant.holder}`;
     const [series, bit] = nextWriteId();
-    const keys = [lock, series].map((name) => withPrefix(keyPrefix, RECORD_PREFIX + name));
-    const args = [SCRIPT_SHA, '2', ...keys, record, bit];
+    const key = withPrefix(keyPrefix, RECORD_PREFIX + lock);
+    const seriesKey = withPrefix(keyPrefix, RECORD_PREFIX + series);
+    const args = [SCRIPT_SHA, '1', key, record, seriesKey, bit];
     for (const command of commands) appendCommand(args, command, keyPrefix);
     // The script cannot know that a leadership was lost, and must not store a new token.
     if (grant !== undefined && this.isLost(grant)) this.admit(grant, await this.maximum(lock));

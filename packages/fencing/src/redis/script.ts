@@ -14,10 +14,10 @@ export function nextWriteId(): [name: string, bit: string] {
 /**
  * A Lua script that checks the fencing token and then runs the Redis commands. KEYS[1] stores the
  * lock's highest token. ARGV[1] is "TOKEN HOLDER", or empty for a write without a token. Bit
- * ARGV[2] of KEYS[2] is set once this write has run, because a proxy may repeat it. The remaining
- * ARGV items are the commands, each preceded by its number of items. The reply is an array that
- * starts with a status. For speed, a single command's scalar reply is returned without the array if
- * the stored token did not change.
+ * ARGV[3] of the key ARGV[2] is set once this write has run, because a proxy may repeat it. The
+ * remaining ARGV items are the commands, each preceded by its number of items. The reply is an
+ * array that starts with a status. For speed, a single command's scalar reply is returned without
+ * the array if the stored token did not change.
  */
 export const SCRIPT: string = `
 local grant, status = ARGV[1], 'held'
@@ -26,7 +26,7 @@ if grant ~= '' and stored ~= grant then
   if stored then
     local maximum = tonumber(string.match(stored, '^(%d+) .') or '')
     if not maximum or maximum >= tonumber(string.match(grant, '^%d+')) then
-      if redis.pcall('GETBIT', KEYS[2], ARGV[2]) == 1 then return {'repeated'} end
+      if redis.pcall('GETBIT', ARGV[2], ARGV[3]) == 1 then return {'repeated'} end
       return {'refused', stored}
     end
   else
@@ -40,13 +40,13 @@ if grant ~= '' and stored ~= grant then
   redis.call('SET', KEYS[1], grant)
   status = 'raised'
 end
--- An ACL may forbid these commands. The write then runs without this check.
-if ARGV[3] then
-  local before = redis.pcall('SETBIT', KEYS[2], ARGV[2], 1)
+-- An ACL may forbid these commands or this key. The write then runs without this check.
+if ARGV[4] then
+  local before = redis.pcall('SETBIT', ARGV[2], ARGV[3], 1)
   if before == 1 then return {'repeated'} end
-  if before == 0 then redis.pcall('EXPIRE', KEYS[2], ${REMEMBER_SECONDS}) end
+  if before == 0 then redis.pcall('EXPIRE', ARGV[2], ${REMEMBER_SECONDS}) end
 end
-local at, done, replies, published = 3, 0, nil, false
+local at, done, replies, published = 4, 0, nil, false
 while ARGV[at] do
   local last = at + ARGV[at]
   local reply = redis.pcall(unpack(ARGV, at + 1, last))

@@ -2,6 +2,7 @@ import { BaseFence, checkOptionNames, type FenceOptions } from '../base-fence.js
 import type { GrantSource } from '../grant-source.js';
 import type { Grant } from '../grant.js';
 import { parseTakeoverAfterMs, type TakeoverOptions } from '../takeover.js';
+import { tableDropped, usageError } from './errors.js';
 import type { Session } from './libraries.js';
 import { OpenWrites } from './open-writes.js';
 import {
@@ -106,6 +107,10 @@ export abstract class SqlFence extends BaseFence {
    */
   protected async ensureInstalled(): Promise<void> {
     if (!this.#isInstalled) await this.install();
+  }
+
+  protected tableMissing(cause: unknown): Error {
+    return this.#isInstalled ? tableDropped(cause) : usageError('notInstalled');
   }
 
   /** Call this in each transaction whose token was accepted, before the caller's statements. */

@@ -49,6 +49,11 @@ export function noTables(schema: string): FenceError {
   return new FenceError('INVALID_OPERATION', `schema ${schema} has no tables`);
 }
 
+export function tableBusy(cause: unknown): FenceError {
+  const message = "an open transaction keeps a table's triggers from being changed";
+  return new FenceError('FENCE_BUSY', message, { cause });
+}
+
 /** What the database shows of the tables that one lock protects. */
 export interface Inspection {
   /** The tables that `protect` has recorded in the fence table, or else the remembered ones. */

@@ -3,6 +3,9 @@
 
 import { unwrap } from './errors.js';
 
+const OWN = Symbol.for('raftd.unhandled');
+Object.assign(onRejection, { [OWN]: true });
+
 const watchers = new Set<(reason: unknown) => void>();
 
 /**
@@ -25,7 +28,8 @@ export function watchUnhandled(error: unknown, onUnhandled: (error: unknown) => 
 
 function onRejection(reason: unknown): void {
   for (const watcher of watchers) watcher(reason);
-  if (process.listenerCount('unhandledRejection') > 1) return;
+  // Another copy of this module may be listening too.
+  if (!process.listeners('unhandledRejection').every((it) => OWN in it)) return;
   // The application has no listener, so Node.js must still handle the rejection as it would have.
   process.off('unhandledRejection', onRejection);
   void Promise.reject(reason);
