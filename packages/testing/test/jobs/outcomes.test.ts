@@ -327,3 +327,25 @@ test('a record moved back by hand runs the later ticks again, and keeps earlier 
     expect(billed).toEqual([2, 3, 3].map(night).map(short));
     expect(await outcomesOf(first.client.job('job'))).toEqual(['failed', 'succeeded', 'succeeded']);
   }));
+
+test('a failed tick whose skip is waiting is not retried with the others', () =>
+  withTestCluster(ONE_NODE, async (cluster) => {
+    const { broken, billed, bill } = billing(...[1, 2, 3].map(night));
+    const job = (await worker(cluster, bill, { ...DAILY, missed: 'all' })).client.job('job');
+    await cluster.jump(3 * DAY);
+    await job.pause();
+    broken.clear();
+    await job.skip({ tick: night(3) });
+    expect((await job.retry()).ticksMs).toEqual([night(2)]);
+    expect(await job.retry({ allFailed: true })).toMatchObject({
+      ticksMs: [night(1)],
+      warning: expect.not.stringContaining('more failed ticks'),
+    });
+    const waiting = 'each of its failed ticks is already waiting to run or to be skipped';
+    await expect(job.retry({ allFailed: true })).rejects.toThrow(waiting);
+    await expect(job.skip({ allFailed: true })).rejects.toThrow(waiting);
+    await job.resume();
+    await cluster.until(() => billed.length >= 2);
+    await cluster.advance(500);
+    expect(await outcomesOf(job)).toEqual(['succeeded', 'succeeded', 'skipped']);
+  }));

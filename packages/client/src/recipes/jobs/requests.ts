@@ -56,16 +56,23 @@ const leftOut = (view: JobView, scheduledAtMs: number): LeftOut => {
   return { scheduledAtMs, outcome: view.outcomeOf(scheduledAtMs) as LeftOut['outcome'] };
 };
 
-/** The oldest failed ticks that are not waiting to run again. */
+function noFailure({ name, outcomes }: JobView, action: 'retry' | 'skip'): Error {
+  const waiting = ': each of its failed ticks is already waiting to run or to be skipped';
+  const why = unrepairedOf(outcomes).ticks > 0 ? waiting : '';
+  return invalidArgument('job', `'${name}' has no failed run to ${action}${why}`);
+}
+
+/** The oldest failed ticks that are not waiting to run again or to be skipped. */
 export function allFailed(view: JobView, action: 'retry' | 'skip'): Choice {
   const [ticksMs, pendingMs]: [number[], number[]] = [[], []];
+  let more = unrepairedOf(view.outcomes).ticks;
   for (const ms of failedTicks(view.outcomes, view.timeline)) {
-    (view.isPending(ms) ? pendingMs : ticksMs).push(ms);
+    more -= 1;
+    if (view.isPending(ms)) pendingMs.push(ms);
+    else if (!view.isToBeSkipped(ms)) ticksMs.push(ms);
     if (ticksMs.length === REQUEST_TICKS_MAX) break;
   }
-  if (ticksMs.length === 0)
-    throw invalidArgument('job', `'${view.name}' has no failed run to ${action}`);
-  const more = unrepairedOf(view.outcomes).ticks - ticksMs.length - pendingMs.length;
+  if (ticksMs.length === 0) throw noFailure(view, action);
   return {
     ticksMs: ticksMs.sort((one, other) => one - other),
     needsOutcomes: action === 'skip',
@@ -80,17 +87,22 @@ function lastFailure(view: JobView): number | undefined {
     .filter(({ result }) => result === 'failed' || result === 'timed-out')
     .map(({ scheduledAtMs }) => scheduledAtMs);
   const { lastMs } = unrepairedOf(view.outcomes);
-  const candidates = lastMs === undefined ? failures : [...failures, lastMs];
+  const isFree = (ms: number): boolean => !view.isToBeSkipped(ms);
+  const candidates = (lastMs === undefined ? failures : [...failures, lastMs]).filter(isFree);
   const having = (...outcomes: string[]): number | undefined =>
     candidates.find((ms) => outcomes.includes(view.outcomeOf(ms)));
-  // The other two are refused, with the reason.
-  return having('failed') ?? having('running', 'owed', 'unknown');
+  return (
+    having('failed') ??
+    // These are refused, with the reason.
+    having('running', 'owed', 'unknown') ??
+    // The history may no longer show the failures before one that is going to be skipped.
+    [...failedTicks(view.outcomes, view.timeline)].findLast(isFree)
+  );
 }
 
 export function retryTick(view: JobView, given: number | undefined, force: boolean): Choice {
   const tickMs = given ?? lastFailure(view);
-  if (tickMs === undefined)
-    throw invalidArgument('job', `'${view.name}' has no failed run to retry`);
+  if (tickMs === undefined) throw noFailure(view, 'retry');
   const refuse = (reason: string): Error => invalidArgument('tick', `${iso(tickMs)} ${reason}`);
   if (view.isPending(tickMs)) throw refuse('is already running or waiting to run');
   if (!hasEnded(view, tickMs)) {
@@ -121,9 +133,7 @@ export function skipTick(view: JobView, given: number | undefined): Choice {
   const tickMs = given ?? currentOrNext(view);
   const ticksMs = [tickMs];
   const refuse = (reason: string): Error => invalidArgument('tick', `${iso(tickMs)} ${reason}`);
-  // A skip does not affect later requests, so only the last request for the tick counts.
-  if (view.requests.findLast((it) => it.ticksMs.includes(tickMs))?.action === 'skip')
-    throw refuse('is already going to be skipped');
+  if (view.isToBeSkipped(tickMs)) throw refuse('is already going to be skipped');
   if (view.isPending(tickMs)) return { ticksMs, needsOutcomes: view.isHiddenFromOlder(tickMs) };
   const ending = hasEnded(view, tickMs) ? view.endingOf(tickMs) : undefined;
   if (ending === 'failed') return { ticksMs, needsOutcomes: true };

@@ -99,6 +99,11 @@ export class JobView {
     return this.#pending.has(tickMs);
   }
 
+  /** Whether the last request for the tick is a skip. A skip does not affect later requests. */
+  isToBeSkipped(tickMs: number): boolean {
+    return this.requests.findLast(({ ticksMs }) => ticksMs.includes(tickMs))?.action === 'skip';
+  }
+
   /** Whether the tick waits only in requests that older workers ignore. */
   isHiddenFromOlder(tickMs: number): boolean {
     const requests = this.#stored.filter(({ ticksMs }) => ticksMs.includes(tickMs));
