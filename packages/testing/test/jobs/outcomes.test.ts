@@ -349,3 +349,27 @@ test('a failed tick whose skip is waiting is not retried with the others', () =>
     await cluster.advance(500);
     expect(await outcomesOf(job)).toEqual(['succeeded', 'succeeded', 'skipped']);
   }));
+
+test.each(['scheduled', 'triggered'])(
+  'a failed %s tick stays listed and keeps its date through many changes of the schedule',
+  (kind) =>
+    withTestCluster(ONE_NODE, async (cluster) => {
+      const cron = kind === 'scheduled' ? DAILY.cron : '0 23 * * *';
+      let running = await worker(cluster, declined, { cron });
+      const job = running.client.job('job');
+      await cluster.jump(3 * HOUR);
+      if (kind === 'triggered') await job.trigger();
+      await cluster.advance(500);
+      const dates: string[] = [];
+      for (const hour of [4, 5, 6, 7, 8]) {
+        await running.stop();
+        const options = { cron: `0 ${hour} * * *`, timezone: 'America/Los_Angeles' };
+        running = await worker(cluster, ({ date }) => dates.push(date), options);
+        await cluster.advance(500);
+      }
+      expect(await outcomesOf(job)).toEqual(['failed']);
+      await job.retry();
+      await cluster.until(() => dates.length > 0);
+      expect(dates).toEqual(['2026-01-01']);
+    }),
+);

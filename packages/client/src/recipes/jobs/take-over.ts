@@ -2,6 +2,7 @@ import type { HandOver } from '@raftd/protocol';
 import type { Leadership } from '../../elections/leadership.js';
 import { describe } from '../cron-expression.js';
 import { type RecipeHost, retryTransient } from '../host.js';
+import { failedTicks } from './outcomes.js';
 import type { Plan } from './plan.js';
 import { type Change, finished, kept } from './progress.js';
 import { readRequests } from './read.js';
@@ -146,9 +147,9 @@ function applySchedule({ plan, leadership, store }: Successor, update: Update): 
   const sinceMs = Math.max(nowMs, doneMs, current.sinceMs ?? 0);
   const isOwed =
     record.attempt > 0 || (store.timelineOf(record).after(doneMs) ?? Infinity) <= sinceMs;
-  // A range of failed ticks needs its schedule to name them.
-  const failed = store.outcomes.scheduled.find((range) => range.failed > 2);
-  const neededMs = Math.min(doneMs, failed?.fromMs ?? doneMs);
+  // A failed tick needs the schedule of its time to be listed, and to keep its date in a retry.
+  const [failedMs = Infinity] = failedTicks(store.outcomes, store.timelineOf(record));
+  const neededMs = Math.min(doneMs, failedMs - 1);
   update.record = {
     ...record,
     // Workers of older versions apply their expression to all time after `tick`.

@@ -2,7 +2,7 @@ import { invalidArgument } from '../../errors.js';
 import { Calendar } from '../calendar.js';
 import type { JobRecord, StoredSchedule } from './records.js';
 
-/** How many schedules are kept for backfills. More are kept while their ticks are still owed. */
+/** How many schedules are kept for backfills. More are kept for owed or failed ticks. */
 const SCHEDULES_KEPT = 4;
 
 interface Period {
