@@ -373,3 +373,20 @@ test.each(['scheduled', 'triggered'])(
       expect(dates).toEqual(['2026-01-01']);
     }),
 );
+
+test('a skip that followed its tick is shown with the new time', () =>
+  withTestCluster(ONE_NODE, async (cluster) => {
+    const old = await worker(cluster, () => undefined, DAILY);
+    const job = old.client.job('job');
+    await cluster.advance(500);
+    await job.skip();
+    await old.stop();
+    await worker(cluster, () => undefined, { cron: '0 4 * * *' });
+    await cluster.advance(500);
+    const movedMs = night(1) + 2 * HOUR;
+    expect(await job.show()).toMatchObject({
+      nextRunAtMs: movedMs,
+      requests: [{ action: 'skip', ticksMs: [movedMs] }],
+    });
+    await expect(job.skip()).rejects.toThrow('is already going to be skipped');
+  }));

@@ -18,7 +18,7 @@ export interface LeaderState {
 }
 
 /** A skip of a future tick follows the tick if a new schedule moves it within its day. */
-function targetsOf(skip: StoredRequest, timeline: Timeline): readonly number[] {
+export function targetsOf(skip: StoredRequest, timeline: Timeline): readonly number[] {
   if (skip.needsOutcomes) return skip.ticksMs;
   return skip.ticksMs.map((ms) => (isTriggered(ms) ? ms : (timeline.moved(ms) ?? ms)));
 }

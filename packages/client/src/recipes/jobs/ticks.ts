@@ -6,10 +6,12 @@ import {
   type JobHistoryEntry,
   type JobRecord,
   type JobRequest,
+  keepsOutcomes,
   openTicks,
   type StoredRequest,
   ticksLeft,
 } from './records.js';
+import { targetsOf } from './skips.js';
 import type { JobElection } from './status.js';
 import { readableTimeline, type Timeline } from './timeline.js';
 
@@ -78,8 +80,13 @@ export class JobView {
     this.#stored = keys.requests;
     this.timeline = readableTimeline(record);
     this.outcomes = currentOutcomes(keys, this.timeline);
+    // A node does not search for moved ticks, and an older leader does not follow them.
+    const showsMoves = keys.searchesMax === undefined && keepsOutcomes(record);
+    const ticksOf = (it: StoredRequest): readonly number[] =>
+      it.action === 'skip' && showsMoves ? targetsOf(it, this.timeline) : ticksLeft(record, it);
     this.requests = keys.requests
-      .map(({ key: _, needsOutcomes: __, ...it }) => ({ ...it, ticksMs: ticksLeft(record, it) }))
+      .map((it) => ({ ...it, ticksMs: ticksOf(it) }))
+      .map(({ key: _, needsOutcomes: __, ...it }) => it)
       .filter(({ ticksMs }) => ticksMs.length > 0);
     const scheduled = openTicks(record).filter(({ request }) => request === undefined);
     const toRun = ({ action, ticksMs, force }: JobRequest): readonly number[] =>
