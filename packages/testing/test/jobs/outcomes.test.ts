@@ -390,3 +390,10 @@ test('a skip that followed its tick is shown with the new time', () =>
     });
     await expect(job.skip()).rejects.toThrow('is already going to be skipped');
   }));
+
+test('ticks() refuses a period that ends before it starts', () =>
+  withTestCluster(ONE_NODE, async (cluster) => {
+    const job = (await worker(cluster, () => undefined, DAILY)).client.job('job');
+    await cluster.advance(500);
+    await expect(job.ticks({ from: night(2), to: night(1) })).rejects.toThrow('must not be after');
+  }));

@@ -13,6 +13,7 @@ import {
   encodeRequest,
   HISTORY_SIZE,
   historyPrefix,
+  iso,
   type JobHistoryEntry,
   type JobRecord,
   type JobRequest,
@@ -129,6 +130,8 @@ export class JobHandle {
     const { limit = TICKS_DEFAULT } = options;
     checkInteger('limit', limit, 1, TICKS_MAX);
     const [fromMs, toMs] = [optionalTime('from', options.from), optionalTime('to', options.to)];
+    if (fromMs !== undefined && toMs !== undefined && fromMs > toMs)
+      throw invalidArgument('from', `must not be after ${iso(toMs)}`);
     const view = await this.#read(call);
     if (view === undefined) return undefined;
     const ticks: JobTick[] = [];
