@@ -45,6 +45,8 @@ export class HeldLease {
   readonly ttlMs: number;
   /** Undefined if the lease has no grace period. */
   readonly grace: Grace | undefined;
+  /** @deprecated The client no longer sets or reads it. */
+  isAcquired = false;
   readonly #ports: CorePorts;
   readonly #deadline: Deadline;
   /** The array is replaced, never modified, so it is safe to iterate while listeners change. */
