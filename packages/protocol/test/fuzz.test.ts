@@ -196,7 +196,7 @@ test('names that are special to JavaScript stay plain text', () => {
 
 test('the log codec throws on an unreadable entry, which stops the node', () => {
   expect(() => commandCodec.decode(Uint8Array.of(0xc1))).toThrow(/entry cannot be read/);
-  expect(() => commandCodec.decode(Uint8Array.of(0x92, 0x3f, 0x01))).toThrow(
-    /unknown type tag \(63\)/,
+  expect(() => commandCodec.decode(Uint8Array.of(0x92, 0x3e, 0x01))).toThrow(
+    /unknown type tag \(62\)/,
   );
 });
