@@ -68,7 +68,12 @@ const adapter = {
   concurrentWrites: 60,
 };
 testStoreContract(adapter);
-testProxyFaults({ ...adapter, proxy: () => used.proxy, requests: /^(GET|PUT|DELETE) / });
+testProxyFaults({
+  ...adapter,
+  clear: (token) => adapter.guard().write({ ...A, token: BigInt(token) }, [{ type: 'del' }]),
+  proxy: () => used.proxy,
+  requests: /^(GET|PUT|DELETE) /,
+});
 
 test('a put that a proxy repeats is acknowledged, and its value can be read', async () => {
   const fence = createFence(s3, { bucket });

@@ -13,6 +13,8 @@ interface Store {
   /** Its writes append to the log. */
   guard(): Pick<Guard, 'write'>;
   log(): Promise<string[]>;
+  /** Empties the log before each run, for a store in which a long one is slow to read. */
+  clear?(token: number): Promise<unknown>;
   /** Set if a repeated request is the application's to detect. */
   readonly mayRepeat?: boolean;
 }
@@ -37,11 +39,14 @@ export function testProxyFaults(store: Store) {
       })),
     ]);
     const results = new Map<string, string>();
+    const codes = new Set<string>();
     const used = new Set<Fault | undefined>();
-    let token = 1_000;
+    let [token, count] = [1_000, 0];
     const property = fc.asyncProperty(
       fc.array(rounds, { minLength: 3, maxLength: 6 }),
       async (plan) => {
+        await store.clear?.((token += 2));
+        results.clear();
         for (const { tokenSteps, faults, flushes } of plan) {
           const queue = [...faults];
           proxy.setFaults((text) => {
@@ -52,8 +57,7 @@ export function testProxyFaults(store: Store) {
           token += 1 - Math.abs(Math.min(...tokenSteps));
           const writes = tokenSteps.map(async (step, at) => {
             const grant = { ...A, token: BigInt(token + step) };
-            const value = `${grant.token}.${results.size}`;
-            results.set(value, 'pending');
+            const value = `${grant.token}.${(count += 1)}`;
             results.set(value, await outcome(guards[at].write(grant, put(value))));
           });
           await Promise.all(writes).finally(() => proxy.setFaults(() => undefined));
@@ -61,11 +65,12 @@ export function testProxyFaults(store: Store) {
         }
         await proxy.flush();
 
+        for (const result of results.values()) codes.add(result);
         const log = await store.log();
         const tokens = log.map((value) => Number.parseInt(value));
         expect(tokens).toEqual(tokens.toSorted((a, b) => a - b));
-        const having = (...codes: string[]) =>
-          [...results].filter(([, result]) => codes.includes(result)).map(([value]) => value);
+        const having = (...wanted: string[]) =>
+          [...results].filter(([, result]) => wanted.includes(result)).map(([value]) => value);
         expect(log).toEqual(expect.arrayContaining(having('ok')));
         if (store.mayRepeat === true) return;
         expect(log).toEqual([...new Set(log)]);
@@ -75,6 +80,6 @@ export function testProxyFaults(store: Store) {
     );
     await fc.assert(property, { numRuns: examples.length + RUNS, examples, endOnFailure: true });
     expect([...used]).toEqual(expect.arrayContaining([...FAULTS]));
-    expect([...results.values()]).toEqual(expect.arrayContaining(['ok', 'FENCED']));
+    expect([...codes]).toEqual(expect.arrayContaining(['ok', 'FENCED']));
   });
 }

@@ -74,7 +74,10 @@ export function testTakeover(sql: SqlAdapter) {
   test('an uncommitted token that is newer or the same is waited for, not ended', async () => {
     await patient().raise(A);
     const resume = await pausedWrite(patient(), C, 'of C');
-    const writes = [B, C].map((grant) => outcome(hasty().write(grant, insert('waited'))));
+    // Once C has committed, its second write may end B's transaction before that is refused.
+    const writes = [{ ...B, held: false }, C].map((grant) =>
+      outcome(hasty().write(grant, insert('waited'))),
+    );
     // A takeover of another lock, with a longer wait, shows that both have had their chance.
     const clock = { ...A, lock: 'clock' };
     const resumeClock = await pausedWrite(patient(), clock, 'ended');

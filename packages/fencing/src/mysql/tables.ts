@@ -187,8 +187,8 @@ function dropTrigger(name: string): string {
 
 /**
  * Runs in a transaction that has locked the stored token. It reads the list with a lock, so as
- * not to fix the snapshot before the check of a second lock. The INSERT runs the fence table's trigger, and
- * saves the locking read from locking a gap.
+ * not to fix the snapshot before the check of a second lock. The INSERT runs the fence table's
+ * trigger, and saves the locking read from locking a gap.
  */
 export async function inspectTables(
   session: Session,
