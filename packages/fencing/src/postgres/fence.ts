@@ -1,4 +1,4 @@
-import type { Client, ClientBase, Pool } from 'pg';
+import type { Client, ClientBase, Pool, QueryResult } from 'pg';
 import { checkDriver, type ParsedSource } from '../base-fence.js';
 import { FenceError } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
@@ -29,6 +29,10 @@ export interface Transaction {
 
 type Raised = 'no' | 'uncommitted' | 'committed';
 
+/** Evaluates the call of the check. If that raised the stored token, returns the isolation level. */
+type RunCheck = (call: string) => Promise<string | undefined>;
+
+const TAKEOVER_SETTING = 'raftd.takeover_after_ms';
 const ABORT = "DO $$ BEGIN RAISE 'the fencing check failed'; END $$";
 const MAX_REMEMBERED_LOCKS = 10_000;
 
@@ -211,12 +215,16 @@ export class Fence extends SqlFence {
    */
   async #begin(client: ClientBase, grant: Grant | undefined, begin: string): Promise<Raised> {
     if (grant === undefined) return await client.query(begin).then(() => 'no');
-    // BEGIN and the check take one round trip.
-    const session: Session = async (sql) =>
-      firstValue(((await client.query(begin + sql)) as unknown as unknown[])[1]);
+    // BEGIN and the check take one round trip. These statements are the cheapest to plan.
+    const prefix = `${begin} SET LOCAL ${TAKEOVER_SETTING} = ${this.takeoverAfterMs};`;
+    const run: RunCheck = async (call) => {
+      const results: unknown = await client.query(`${prefix} SELECT WHERE ${call}`);
+      if ((results as QueryResult[]).at(-1)?.rowCount === 0) return undefined;
+      return firstValue(await client.query('SHOW transaction_isolation'));
+    };
     for (let raised: Raised = 'no'; ; ) {
       try {
-        const raisedAt = await this.#enter(grant, session);
+        const raisedAt = await this.#enter(grant, run);
         if (raisedAt === undefined) return raised;
         if (!hasSnapshot(raisedAt)) return 'uncommitted';
         await client.query('COMMIT');
@@ -236,7 +244,12 @@ export class Fence extends SqlFence {
     const isNew = this.#stored.get(grant.lock) !== grant.token;
     const needsRaise = isNew && hasSnapshot(await session('SHOW transaction_isolation'));
     const raised = needsRaise && (await this.#raiseAside(grant));
-    const raisedAt = await this.#enter(grant, session);
+    // Some libraries send only one statement at a time.
+    const raisedAt = await this.#enter(grant, (call) =>
+      session(`SELECT current_setting('transaction_isolation') AS isolation WHERE CASE
+        WHEN set_config('${TAKEOVER_SETTING}', '${this.takeoverAfterMs}', true) <> ''
+        THEN ${call} END`),
+    );
     if (raisedAt === undefined) this.#remember(grant);
     if (!hasSnapshot(raisedAt)) return raised || raisedAt !== undefined;
     this.#stored.delete(grant.lock);
@@ -258,18 +271,11 @@ export class Fence extends SqlFence {
     return (await within((BUSY_FACTOR + 1) * this.takeoverAfterMs, raising)) ?? false;
   }
 
-  /**
-   * Checks the token in the database. If that raised the stored token, returns the transaction's
-   * isolation level. Values are quoted instead of bound, because libraries bind differently.
-   */
-  async #enter(grant: Grant, session: Session): Promise<string | undefined> {
+  /** Checks the token in the database. Values are quoted, because libraries bind differently. */
+  async #enter(grant: Grant, run: RunCheck): Promise<string | undefined> {
     const values = [quote(grant.lock), grant.token, quote(grant.holder), this.idleTimeoutMs];
     try {
-      const raisedAt = await session(
-        `SELECT current_setting('transaction_isolation') AS isolation WHERE CASE
-          WHEN set_config('raftd.takeover_after_ms', '${this.takeoverAfterMs}', true) <> ''
-          THEN ${this.#prefix}raftd_fence_check(${values}) END`,
-      );
+      const raisedAt = await run(`${this.#prefix}raftd_fence_check(${values})`);
       if (raisedAt !== undefined) await this.confirm(grant);
       return raisedAt;
     } catch (error) {
