@@ -19,7 +19,8 @@ async function start(featureLevel?: number): Promise<void> {
   permits = 0;
   configured = [];
   cluster.node(1).script = (request, usual): ReplyBody | undefined => {
-    if (request.type === 'query' && request.query.type === 'election-show') {
+    const isShow = request.type === 'query' && request.query.type === 'election-show';
+    if (isShow && featureLevel !== undefined) {
       const nobody = { leader: undefined, holders: [], queue: [], paused: false };
       const election = {
         election: 'e',
@@ -124,6 +125,15 @@ describe('a semaphore that was unused for a day', () => {
     await use(client.semaphore('e', { permits: 2 }));
     await idle();
     expect(await holders(client.semaphore('e'))).toBe(2);
+    expect(world.logged.map(({ event }) => event)).not.toContain('semaphore_unlimited');
+  });
+
+  it('warns a client without the option once that the permits are gone', async () => {
+    await use(client.semaphore('e', { permits: 2 }));
+    await idle();
+    await use(client.semaphore('e'));
+    await use(client.semaphore('e'));
+    expect(world.logged.filter(({ event }) => event === 'semaphore_unlimited')).toHaveLength(1);
   });
 });
 

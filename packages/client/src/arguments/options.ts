@@ -1,6 +1,6 @@
 import { invalidArgument } from '../errors.js';
-import { warnProcess } from '../own-process.js';
 import type { Logger } from '../ports.js';
+import { OnceWarning } from '../warn-once.js';
 import {
   checkAtLeast,
   checkChoice,
@@ -167,25 +167,9 @@ function isNearMiss(typed: string, known: string): boolean {
   return a.slice(1) === b || a === b.slice(1) || (known.length > 3 && a.slice(1) === b.slice(1));
 }
 
-/** Limits the number of warnings, in case a program passes arbitrary data as options. */
-const WARNINGS_MAX = 100;
-const printed = new Set<string>();
-const logged = new WeakMap<Logger, Set<string>>();
+const ignored = new OnceWarning('RAFTD_IGNORED_OPTION');
 
-/**
- * Warns that an option is ignored. Each option name is logged once per logger, and emitted once as
- * a process warning.
- */
 export function warnIgnored(log: Logger, option: string, hint: string): void {
   const message = `option ${JSON.stringify(option)} is ignored (${hint})`;
-  const names = logged.get(log) ?? new Set();
-  logged.set(log, names);
-  if (addNew(names, option)) log.warn({ event: 'option_ignored', option }, message);
-  if (addNew(printed, option)) warnProcess('RAFTD_IGNORED_OPTION', message);
-}
-
-function addNew(names: Set<string>, name: string): boolean {
-  if (names.has(name) || names.size >= WARNINGS_MAX) return false;
-  names.add(name);
-  return true;
+  ignored.emit(log, option, { event: 'option_ignored', option }, message);
 }

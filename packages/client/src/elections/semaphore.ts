@@ -6,6 +6,7 @@ import { waitLimit } from '../calls/wait-limit.js';
 import type { LeaseContext } from '../contexts.js';
 import { RaftdError } from '../errors.js';
 import { isUnsupported } from '../leases/lease-commands.js';
+import { OnceWarning } from '../warn-once.js';
 import { win } from './campaign.js';
 import { Election } from './election.js';
 import { checkKillSwitch } from './kill-switch.js';
@@ -31,6 +32,8 @@ export interface SemaphoreOptions {
 export type SemaphoreAcquireOptions = Omit<LockOptions, 'shared'>;
 export type SemaphoreRunOptions = Omit<LockRunOptions, 'shared'>;
 
+const unlimited = new OnceWarning('RAFTD_UNLIMITED_SEMAPHORE');
+
 /** A handle for a lock that a limited number of holders can share. */
 export class Semaphore {
   readonly name: string;
@@ -39,6 +42,8 @@ export class Semaphore {
   #permits: number | undefined;
   /** The stored permits, if the cluster may remove them. Every campaign then carries them. */
   #carried: number | undefined;
+  /** True until the first acquire of a handle without the `permits` option. */
+  #mayBeUnlimited: boolean;
 
   /** Throws INVALID_ARGUMENT if `permits` is given and is not a positive integer. */
   constructor(core: LeaseContext, name: string, options: SemaphoreOptions) {
@@ -47,6 +52,7 @@ export class Semaphore {
     this.name = name;
     this.#core = core;
     this.#permits = permits;
+    this.#mayBeUnlimited = permits === undefined;
   }
 
   /** Waits for a permit. `await using` releases it at the end of the block. */
@@ -81,6 +87,7 @@ export class Semaphore {
     const core = this.#core;
     const { signal, waitMs } = options;
     const permits = this.#permits;
+    if (this.#mayBeUnlimited) void this.#warnIfUnlimited().catch(() => undefined);
     if (permits === undefined) return waitMs;
     // Validate first, so that an invalid call cannot change the number of permits, which all
     // clients share.
@@ -100,6 +107,19 @@ export class Semaphore {
     this.#permits = undefined;
     // Keep at least 1 ms, because 0 means "try once".
     return waitMs && Math.max(1, waitMs - (core.ports.clock.monotonicMs() - startedAtMs));
+  }
+
+  /** The permits may never have been stored, or may have been removed with the unused name. */
+  async #warnIfUnlimited(): Promise<void> {
+    const { name } = this;
+    this.#mayBeUnlimited = false;
+    const record = await new Election(this.#core, name).show();
+    if (record !== undefined && record.settings.permits > 0) return;
+    const message =
+      `semaphore ${JSON.stringify(name)} has no stored permits, so it admits any number of ` +
+      'holders; pass { permits }';
+    const fields = { event: 'semaphore_unlimited', election: name };
+    unlimited.emit(this.#core.ports.log, name, fields, message);
   }
 
   async #store(permits: number, signal: AbortSignal): Promise<void> {
