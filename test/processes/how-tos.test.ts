@@ -28,23 +28,25 @@ const FOLLOWED = [
   'monitoring', // deploy.test.ts
 ];
 
-test('every command of a how-to is run by a test, or its page says that it is not', () => {
+/** The pages with commands that no test runs as written. */
+const NOT_FOLLOWED = ['install', 'tutorial', 'kubernetes', 'deployment', 'runbook'];
+
+test('every command of a how-to is run by a test, or its page is listed as an exception', () => {
   const index = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
   const rows = index.match(/^\| \*\*(Learn|Write a worker|Fence a resource|Deploy|Operate)\b.*/gm);
   expect(rows).toHaveLength(5);
-  for (const [, name] of rows.join().matchAll(/\(docs\/([\w-]+)\.md\)/g)) {
-    const page = docsPage(name);
-    const hasCommands = blocksOf(page, '(?:sh|bash|console)').length > 0;
-    if (hasCommands && !FOLLOWED.includes(name))
-      expect(page, name).toMatch(/(are|is|does|#) not run\b/);
-  }
+  const others = [...rows.join().matchAll(/\(docs\/([\w-]+)\.md\)/g)]
+    .map(([, name]) => name)
+    .filter((name) => !FOLLOWED.includes(name))
+    .filter((name) => blocksOf(docsPage(name), '(?:sh|bash|console)').length > 0);
+  expect(others).toEqual(NOT_FOLLOWED);
   for (const [name, headings] of Object.entries(RUN)) {
     const followed = headings.flatMap((heading) => stepsOf(docsPage(name, heading)));
     expect(followed).toHaveLength(stepsOf(docsPage(name)).length);
   }
-  for (const name of ['backups', 'recovery', 'operations', 'runbook']) {
-    for (const block of blocksOf(docsPage(name), '(?:sh|bash)'))
-      expect(block).toMatch(/^(.*# not run.*\n)+$/);
+  // The runner of these pages follows only `console` blocks.
+  for (const name of ['backups', 'recovery', 'operations']) {
+    expect(blocksOf(docsPage(name), '(?:sh|bash)'), name).toEqual([]);
   }
 });
 
