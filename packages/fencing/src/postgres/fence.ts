@@ -29,7 +29,7 @@ export interface Transaction {
 
 type Raised = 'no' | 'uncommitted' | 'committed';
 
-/** Evaluates the call of the check. If that raised the stored token, returns the isolation level. */
+/** Evaluates a call of the check. If that raised the stored token, returns the isolation level. */
 type RunCheck = (call: string) => Promise<string | undefined>;
 
 const TAKEOVER_SETTING = 'raftd.takeover_after_ms';
