@@ -1,8 +1,9 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@raftd/client';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 
 import { httpGet } from '../src/http-get.js';
 import { untilVoters } from '../src/index.js';
@@ -11,7 +12,7 @@ import { type Grant, Site, versionToTest } from '../src/recovery/site.js';
 
 const SEQUENCES = Number(process.env['RAFTD_RECOVERIES'] ?? 2);
 const SEED = Number(process.env['RAFTD_SEED'] ?? 1);
-/** A list of seeds, such as `76,143`, replaces the consecutive ones. */
+/** A list of seeds, such as `3,25`, replaces the consecutive ones. */
 const SEEDS = process.env['RAFTD_RECOVERY_SEEDS']?.split(',').map(Number);
 const STEPS = 5;
 const YEAR_MS = 365 * 86_400_000;
@@ -23,19 +24,25 @@ const UNREADY_MS = 2_000;
 /** How long a node that is still starting may take to stop a cluster with low tokens. */
 const STOP_MS = 30_000;
 
+// Starting nodes takes most of the CPU time, so more sequences at once only cause elections.
+vi.setConfig({ maxConcurrency: availableParallelism() + 1 });
+
 /** One worker for each node takes locks all the time, and records them. */
 class Workers {
   readonly grants: Grant[] = [];
   /** By node, the highest grant that its present directory took part in. */
   readonly witnessed = new Map<string, Grant | undefined>();
+  /** `UNREADY_MS`, or on a busy machine as long as the first start took. */
+  readonly unreadyMs: number;
   readonly #working: Promise<unknown>;
   #isStopped = false;
 
-  constructor(site: Site) {
+  constructor(site: Site, startMs: number) {
+    this.unreadyMs = Math.max(UNREADY_MS, Math.ceil(startMs));
     const work = async (node: string) => {
       while (!this.#isStopped) {
         const process = site.cluster.node(node);
-        const grant = process.running ? await site.grant(node, 4_000) : undefined;
+        const grant = process.running ? await site.grant(node, 2 * this.unreadyMs) : undefined;
         if (grant) this.grants.push(grant);
         const isHigher = grant && grant.token > (this.witnessed.get(node)?.token ?? 0n);
         if (isHigher && process.running) this.witnessed.set(node, grant);
@@ -66,10 +73,25 @@ async function observe(site: Site, workers: Workers) {
         () => undefined,
       );
       if (answer?.status === 200) readyMs = performance.now();
-      if (askedMs > readyMs + UNREADY_MS || askedMs > sinceMs + STOP_MS) return;
+      if (askedMs > readyMs + workers.unreadyMs || askedMs > sinceMs + STOP_MS) return;
     }
   };
   await Promise.all(site.ids.map(watch));
+}
+
+/** Starts the nodes at the same time, and waits for those that can become ready. */
+async function start(site: Site, ids: readonly string[], flags: string[] = []) {
+  const untilUp = (id: string) => {
+    const path = (name: string) => join(site.cluster.dataDirectory(id), name);
+    const [isRejoin, joins] = [flags.includes('--rejoin'), existsSync(path('join.json'))];
+    const hasData = existsSync(path('snapshots')) && readdirSync(path('snapshots')).length > 0;
+    const ends: Promise<unknown>[] = [site.start([id], flags)];
+    if (isRejoin || joins) ends.push(sleep(PATIENCE_MS, 0, { ref: false }));
+    // After a restore, an empty node can join only through n1.
+    if (joins && !hasData && flags.length === 0) ends.push(site.cluster.node('n1').exited);
+    return Promise.race(ends);
+  };
+  await Promise.all(ids.map(untilUp));
 }
 
 async function perform(site: Site, workers: Workers, copies: Workers['witnessed'], step: Step) {
@@ -99,15 +121,9 @@ async function perform(site: Site, workers: Workers, copies: Workers['witnessed'
     force: ['--force-new-cluster'],
     'force above': ['--force-new-cluster', '--fence-above', '2000000000000000'],
   }[action];
-  const start = (ids: readonly string[], more: string[] = []) => {
-    const mayWait = (id: string) =>
-      more.includes('--rejoin') || existsSync(join(site.cluster.dataDirectory(id), 'join.json'));
-    const patience = (id: string) => (mayWait(id) ? [sleep(PATIENCE_MS, 0, { ref: false })] : []);
-    return Promise.all(ids.map((id) => Promise.race([site.start([id], more), ...patience(id)])));
-  };
-  if (flags) await start(nodes, flags);
-  else if (step.startsAll && step.isStaggered) await start(nodes);
-  if (step.startsAll) await start(site.ids);
+  if (flags) await start(site, nodes, flags);
+  else if (step.startsAll && step.isStaggered) await start(site, nodes);
+  if (step.startsAll) await start(site, site.ids);
   await observe(site, workers);
   return sinceMs;
 }
@@ -174,8 +190,10 @@ test.concurrent.for(SEEDS ?? Array.from({ length: SEQUENCES }, (_, at) => SEED +
   'operator steps with RAFTD_SEED=%d leave no two clusters and no lower token',
   { timeout: 600_000 },
   async (seed, context) => {
-    await using site = await Site.start(await versionToTest(context), []);
-    await using workers = new Workers(site);
+    const version = await versionToTest(context);
+    const beganMs = performance.now();
+    await using site = await Site.start(version, []);
+    await using workers = new Workers(site, performance.now() - beganMs);
     await context.expect.poll(() => workers.witnessed.size, { timeout: 60_000 }).toBe(3);
     expect(await site.raftctl(['--timeout', '1m', 'snapshot', 'save', site.backup])).toMatchObject({
       code: 0,
@@ -183,11 +201,13 @@ test.concurrent.for(SEEDS ?? Array.from({ length: SEQUENCES }, (_, at) => SEED +
     await site.stop();
     for (const id of site.ids) site.copy(id, 'aside');
     const copies = new Map(workers.witnessed);
-    await site.start();
+    const steps = planSteps(seed, STEPS);
+    // Most of the CPU time goes into starting nodes.
+    if (!steps[0].stopsAll || steps[0].action === 'back up') await site.start();
 
     const done: string[] = [];
     try {
-      for (const step of planSteps(seed, STEPS)) {
+      for (const step of steps) {
         done.push(describeStep(step));
         const sinceMs = await perform(site, workers, copies, step);
         assertOneCluster(workers.since(sinceMs));

@@ -58,7 +58,7 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
   },
   'recovery-sequences': {
     about: '200 sequences of operator steps on real nodes, with workers that record each grant',
-    args: [TEST, 'test/processes/recovery-sequences.test.ts', '--maxConcurrency', '3'],
+    args: [TEST, 'test/processes/recovery-sequences.test.ts'],
     environment: { RAFTD_RECOVERIES: '200' },
   },
   'damaged-files': {

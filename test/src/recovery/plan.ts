@@ -1,7 +1,9 @@
 import { Random } from '../random.js';
 
 const IDS = ['n1', 'n2', 'n3'];
-const SUBSETS = [['n1'], ['n2'], ['n3'], ['n1', 'n2'], ['n1', 'n3'], ['n2', 'n3'], IDS];
+const SINGLES = IDS.map((id) => [id]);
+const PAIRS = IDS.map((id) => IDS.filter((other) => other !== id));
+const SUBSETS = [...SINGLES, ...PAIRS, IDS];
 
 type Action =
   | 'stop'
@@ -16,12 +18,29 @@ type Action =
   | 'clock ahead'
   | 'clock behind';
 
-/** The steps that create clusters are listed more often. */
-const ACTIONS: readonly Action[] = [
-  ...(['stop', 'start', 'back up', 'rejoin', 'put back', 'clock ahead', 'clock behind'] as const),
-  ...(['wipe', 'wipe', 'wipe', 'restore', 'restore', 'restore', 'restore'] as const),
-  ...(['force', 'force', 'force above', 'force above'] as const),
+interface Choice {
+  readonly action: Action;
+  readonly weight: number;
+  /** The nodes that the action usually affects. Any other subset is possible too. */
+  readonly usual: readonly (readonly string[])[];
+}
+
+/** The actions that create clusters have more weight. */
+const CHOICES: readonly Choice[] = [
+  { action: 'stop', weight: 1, usual: SUBSETS },
+  { action: 'start', weight: 1, usual: SUBSETS },
+  { action: 'back up', weight: 1, usual: SUBSETS },
+  { action: 'rejoin', weight: 1, usual: SUBSETS },
+  { action: 'put back', weight: 1, usual: SUBSETS },
+  { action: 'clock ahead', weight: 1, usual: SUBSETS },
+  { action: 'clock behind', weight: 1, usual: SUBSETS },
+  { action: 'wipe', weight: 7, usual: [IDS] },
+  // People restore on every node, or stop after the first.
+  { action: 'restore', weight: 8, usual: [IDS, ['n1'], ['n1']] },
+  { action: 'force', weight: 2, usual: [...SINGLES, ...PAIRS] },
+  { action: 'force above', weight: 4, usual: SINGLES },
 ];
+const WEIGHTED = CHOICES.flatMap((choice) => Array<Choice>(choice.weight).fill(choice));
 
 export interface Step {
   readonly action: Action;
@@ -35,13 +54,13 @@ export interface Step {
 }
 
 export function planSteps(seed: number, count: number): readonly Step[] {
-  const [random, timing] = [new Random(seed), new Random(~seed)];
+  const random = new Random(seed);
+  const isDrawn = (probability: number): boolean => random.next() < probability;
   return Array.from({ length: count }, () => {
-    const action = random.pick(ACTIONS);
-    // People tend to do a step on every node, or to stop after the first.
-    const nodes = random.pick([IDS, ['n1'], random.pick(SUBSETS), random.pick(SUBSETS)]);
-    const [stopsAll, startsAll] = [random.next() < 0.7, random.next() < 0.7];
-    return { action, nodes, stopsAll, startsAll, isStaggered: timing.next() < 0.5 };
+    const { action, usual } = random.pick(WEIGHTED);
+    const nodes = random.pick(isDrawn(0.85) ? usual : SUBSETS);
+    const [stopsAll, startsAll, isStaggered] = [isDrawn(0.8), isDrawn(0.85), isDrawn(0.75)];
+    return { action, nodes, stopsAll, startsAll, isStaggered };
   });
 }
 
