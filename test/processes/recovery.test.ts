@@ -118,22 +118,72 @@ test('nodes of the last release exit when they meet a recovered node', {
   for (const id of ['n2', 'n3']) await expectExit(site, id, /was replaced.*--rejoin/);
 });
 
-test('the address and directory of a removed node can serve another cluster', async () => {
+test.for(['running', 'stopped'])(
+  'the address and directory of a node that was removed while %s can serve another cluster',
+  async (state) => {
+    await using site = await backedUp(undefined);
+    const { cluster } = site;
+    await using client = await connect(cluster.endpoints, ASKING);
+    // A snapshot lists the members.
+    for (let at = 0; at < 40; at += 1) await client.put('key', 'x'.repeat(65_536));
+    await expect
+      .poll(() => readdirSync(join(cluster.dataDirectory('n3'), 'snapshots')))
+      .toContainEqual(expect.stringMatching(/^\d+-/));
+    if (state === 'stopped') await site.stop(['n3']);
+    await client.members.remove('n3');
+    await cluster.node('n3').exited;
+
+    // The other cluster is a copy with higher tokens.
+    const peers = ['--peers', `n3=${cluster.address('n3')}`];
+    const place = ['--id', 'n3', '--data-dir', cluster.dataDirectory('n3'), ...peers];
+    await site.raftctl([
+      'snapshot',
+      'restore',
+      site.backup,
+      ...place,
+      '--fence-above',
+      String(HIGH),
+    ]);
+    await site.start(['n3'], peers);
+    await site.stop(['n2']);
+    await site.start(['n2']);
+    expect(site.running).toEqual(site.ids);
+    const grants = await Promise.all(site.ids.map((id) => site.grant(id)));
+    expect(grants.map(({ token }) => token > HIGH)).toEqual([false, false, true]);
+  },
+);
+
+test('a removed node that is forced with the old --peers does not serve beside the others', async () => {
+  await using site = await backedUp(undefined);
+  await using client = await connect(site.cluster.endpoints, ASKING);
+  await client.members.remove('n3');
+  await site.cluster.node('n3').exited;
+  await site.stop();
+  await site.start(['n3'], FORCE_HIGH);
+  await site.start();
+  for (const id of ['n1', 'n2']) await expectExit(site, id, /was replaced.*--rejoin/);
+});
+
+test('the restored directory of an unrelated cluster stops only the node that it is given to', async () => {
   await using site = await backedUp(undefined);
   const { cluster } = site;
-  await using client = await connect(cluster.endpoints, ASKING);
-  await client.members.remove('n3');
-  await cluster.node('n3').exited;
-
-  // The other cluster is a copy with higher tokens.
+  await site.wipe(['n3']);
   const peers = ['--peers', `n3=${cluster.address('n3')}`];
   const place = ['--id', 'n3', '--data-dir', cluster.dataDirectory('n3'), ...peers];
   await site.raftctl(['snapshot', 'restore', site.backup, ...place, '--fence-above', String(HIGH)]);
   await site.start(['n3'], peers);
-  await site.stop(['n2']);
-  await site.start(['n2']);
-  const grants = await Promise.all(site.ids.map((id) => site.grant(id)));
-  expect(grants.map(({ token }) => token > HIGH)).toEqual([false, false, true]);
+  await site.grant('n3');
+  await site.stop(['n3']);
+  await site.start(['n3']);
+  await expectExit(site, 'n3', /correct --data-dir.*--rejoin/);
+
+  // It has a leader while the others are down, which does not make them its peers.
+  await site.stop();
+  await site.start(['n3']);
+  await site.grant('n3');
+  await site.start();
+  await expectExit(site, 'n3', /correct --data-dir.*--rejoin/);
+  expect((await site.grant('n1')).token).toBeLessThan(HIGH);
 });
 
 test('the directory of an unrelated cluster stops only the node that it is given to', async () => {

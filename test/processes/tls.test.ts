@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { request } from 'node:https';
 import { join } from 'node:path';
 import { connect as connectTls, createServer } from 'node:tls';
 
@@ -114,6 +115,21 @@ test.each([undefined, 'admin', 'client', 'other', 'expired', 'self-signed'])(
     await expect(once(socket, 'open')).rejects.toThrow(/403/);
   },
 );
+
+test.each([
+  ['n1', 'n1', 200],
+  ['n1', 'n2', 403],
+  ['admin', 'admin', 403],
+  ['client', 'n1', 403],
+  ['other', 'other', 403],
+])('/peer/standing answers the certificate %s for the id %s with %d', async (file, id, status) => {
+  const url = `https://${cluster.address('n1')}/peer/standing`;
+  const empty = { listed: [], peers: [], clusters: [], hasLeader: false };
+  const sent = request(url, { ...readPems(certificates.of(file)), method: 'POST', agent: false });
+  sent.end(JSON.stringify({ id, address: 'a:1', name: 'raftd', ...empty }));
+  const [response] = await once(sent, 'response');
+  expect(response.resume().statusCode).toBe(status);
+});
 
 test("a node cannot use another node's id", async () => {
   const socket = peerSocket(certificates.of('n1'));

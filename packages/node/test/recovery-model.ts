@@ -24,7 +24,7 @@ interface Directory {
 
 interface Cluster {
   base: number;
-  /** By node, the incarnation that is a voter, or -1. */
+  /** By node, the incarnation that is a voter. Otherwise -1, minus the next incarnation. */
   voters: number[];
 }
 
@@ -108,8 +108,7 @@ export class Model {
       const wasFellow = cluster !== undefined && this.state.clusters[cluster].voters[0] >= 0;
       const risk = this.#rules.followerRisk(known.clusters, assured, wasFellow);
       if (risk?.isRefused) this.#advise(risk.above);
-      else
-        this.state.directories[at] = { known: { ...known, peers: PEERS }, joins: true, witnessed };
+      else this.state.directories[at] = { known: this.#recovered(known), joins: true, witnessed };
     }
   }
 
@@ -124,7 +123,7 @@ export class Model {
       this.#change(at, {
         cluster: undefined,
         pendingBase: undefined,
-        known: { ...before.known, peers: PEERS },
+        known: this.#recovered(before.known),
       });
       for (const other of this.#listening()) this.#exchange(at, other);
       if (this.#seed(at, this.state.clusters[cluster].base, above)) return true;
@@ -152,6 +151,55 @@ export class Model {
     });
     this.start(keeping);
     this.#check(nodes);
+  }
+
+  /** Returns false if no cluster can remove the node and go on. It keeps its `--peers`. */
+  remove(at: number): boolean {
+    const [cluster] = this.serving();
+    if (cluster === undefined) return false;
+    const { voters } = this.state.clusters[cluster];
+    const others = ALL.filter((one) => one !== at && voters[one] >= 0);
+    const active = this.#activeIn(cluster);
+    if (voters[at] < 0 || others.length === 0 || !others.every((one) => active.includes(one)))
+      return false;
+    this.#setVoter(cluster, at, -2 - voters[at]);
+    if (active.includes(at)) {
+      const { peers, clusters } = this.state.directories[at].known;
+      this.#change(at, { known: { peers: peers.map(this.#rules.asRemoved), clusters } });
+      this.stop([at]);
+    }
+    this.#serve();
+    return true;
+  }
+
+  /**
+   * Throws if a one-node cluster with higher tokens at the address of `at` affects the serving
+   * cluster. It is either restored into the node's directory and lists only itself, or comes from
+   * an unrelated directory and is started with the cluster's `--peers`, which must stop it.
+   */
+  assertUnharmed(at: number, by: 'reuse' | 'unrelated directory') {
+    const { afterRecovery, withMembers, merged, meet } = this.#rules;
+    const isReuse = by === 'reuse';
+    const { peers, clusters } = (isReuse ? this.state.directories[at] : EMPTY).known;
+    const self = [PEERS[at]];
+    const stranger = {
+      ...this.#standing(at, []),
+      listed: isReuse ? self : PEERS,
+      peers: withMembers(afterRecovery(peers, self), 'other', self),
+      clusters: merged(clusters, [{ cluster: 'other', token: 2 ** 52, revision: 0, atMs: 0 }]),
+      cluster: 'other',
+      pendingBase: undefined,
+      hasLeader: true,
+    };
+    for (const cluster of this.serving()) {
+      for (const one of this.#activeIn(cluster).filter((other) => other !== at)) {
+        // Without a leader, as just after a restart.
+        const own = this.#standing(one, []);
+        const [heard, told] = [meet(own, stranger), meet(stranger, own)];
+        if (heard.stop || heard.clusters.length > own.clusters.length || isReuse === !!told.stop)
+          throw new Error(`${by} at ${PEERS[at].id} stops the wrong node`);
+      }
+    }
   }
 
   /** Starts the nodes at the same time. */
@@ -214,11 +262,8 @@ export class Model {
         this.stop([at]);
         continue;
       }
-      const incarnation = clusters[cluster].voters[at] + 1;
-      clusters[cluster] = {
-        ...clusters[cluster],
-        voters: clusters[cluster].voters.with(at, incarnation),
-      };
+      const incarnation = Math.abs(clusters[cluster].voters[at] + 1);
+      this.#setVoter(cluster, at, incarnation);
       this.#change(at, { cluster, incarnation, joins: false });
       this.#serve();
     }
@@ -241,13 +286,14 @@ export class Model {
   #serve() {
     this.#check([]);
     for (const cluster of this.serving()) {
-      const token = this.state.clusters[cluster].base + 1;
+      const { base, voters } = this.state.clusters[cluster];
+      const [token, members] = [base + 1, PEERS.filter((_, at) => voters[at] >= 0)];
       for (const at of this.#listening()) {
         const { cluster: own, witnessed } = this.state.directories[at];
         if (own !== cluster || !this.#isVoter(at)) continue;
-        if (witnessed === token) continue;
-        this.#record(at, cluster, token);
-        const known = { ...this.state.directories[at].known, peers: PEERS };
+        if (witnessed !== token) this.#record(at, cluster, token);
+        const { peers, clusters } = this.state.directories[at].known;
+        const known = { peers: this.#rules.withMembers(peers, cluster, members), clusters };
         this.#change(at, { known, witnessed: Math.max(witnessed, token) });
       }
     }
@@ -283,7 +329,7 @@ export class Model {
       ALL.map((one) => (one === at ? 0 : -1)),
     );
     const fresh = { cluster, incarnation: 0, pendingBase: choice.base };
-    this.state.directories[at] = { known: { ...known, peers: PEERS }, witnessed, ...fresh };
+    this.state.directories[at] = { known: this.#recovered(known), witnessed, ...fresh };
     return true;
   }
 
@@ -337,6 +383,21 @@ export class Model {
     const { peers, clusters } = this.state.directories[at].known;
     const reached = { cluster, token, revision: token, atMs: this.#now(at) };
     this.#change(at, { known: { peers, clusters: this.#rules.merged(clusters, [reached]) } });
+  }
+
+  #recovered({ peers, clusters }: Known): Known {
+    return { peers: this.#rules.afterRecovery(peers, PEERS), clusters };
+  }
+
+  #setVoter(cluster: string, at: number, incarnation: number) {
+    const { base, voters } = this.state.clusters[cluster];
+    this.state.clusters[cluster] = { base, voters: voters.with(at, incarnation) };
+  }
+
+  #activeIn(cluster: string): number[] {
+    return this.#listening().filter(
+      (at) => this.state.directories[at].cluster === cluster && this.#isVoter(at),
+    );
   }
 
   #create(base: number, voters: number[]): string {

@@ -10,6 +10,7 @@ const SUBSETS = [ALL, [1, 2], [0, 2], [0, 1], [2], [1], [0]];
 
 const OPERATIONS: [string, (model: Model) => void][] = [
   ['back up', (model) => model.backUp()],
+  ...ALL.map((at): (typeof OPERATIONS)[0] => [`remove n${at + 1}`, (model) => model.remove(at)]),
   ...SUBSETS.flatMap((nodes): typeof OPERATIONS => {
     const names = nodes.map((at) => `n${at + 1}`).join('+');
     const each = (['stop', 'start', 'wipe', 'restore', 'force', 'rejoin', 'putBack'] as const).map(
@@ -46,15 +47,24 @@ function assertRecovers(using: typeof rules, state: State, survivor?: number): v
   );
 }
 
+function assertIgnoresOtherClusters(using: typeof rules, state: State): void {
+  for (const at of ALL) {
+    const model = new Model(using, state);
+    model.assertUnharmed(at, 'unrelated directory');
+    if (model.remove(at)) model.assertUnharmed(at, 'reuse');
+  }
+}
+
 const cached = new WeakMap<object, string>();
 
 function textOf(value: object): string {
   if (!cached.has(value)) {
     const { known, cluster, incarnation, pendingBase, joins, witnessed } = value;
     const records = known.clusters.map((one) => `${one.cluster} ${one.token} ${one.atMs}`);
+    const peers = known.peers.map((one) => `${one.id} ${one.memberOf} ${one.isRemoved}`).sort();
     cached.set(
       value,
-      [known.peers.length, records, cluster, incarnation, pendingBase, !joins, witnessed].join(';'),
+      [peers, records, cluster, incarnation, pendingBase, !joins, witnessed].join(';'),
     );
   }
   return cached.get(value);
@@ -82,6 +92,7 @@ function search(using: typeof rules, steps: number): number {
           const copies = backup.directories.map(textOf);
           if (!isNew(seen, `${stored} ${clocks} ${running} ${backup.token} ${copies}`)) continue;
           if (step < steps) next.push({ state, path: `${path}${name}, ` });
+          assertIgnoresOtherClusters(using, state);
           // A recovery begins by stopping all nodes, and does not use the old copies.
           if (isNew(recovered, `${stored} ${clocks} ${backup.token}`)) assertRecovers(using, state);
           for (const at of ALL.filter((one) => directories[one].cluster !== undefined)) {
@@ -107,9 +118,14 @@ test(`no ${STEPS} operator steps leave two clusters, a lower token or no way bac
 
 test.each<[string, string, Partial<typeof rules>]>([
   [
-    'nobody stops',
+    'only a misplaced node stops',
     'two clusters serve',
-    { meet: (self) => ({ ...self, isSplit: false, stop: undefined }) },
+    {
+      meet: (self, other) => {
+        const { stop } = rules.meet(self, other);
+        return { ...self, isSplit: false, stop: stop?.type === 'misplaced' ? stop : undefined };
+      },
+    },
   ],
   [
     'only the clock sets the base',
@@ -120,6 +136,25 @@ test.each<[string, string, Partial<typeof rules>]>([
     '--fence-above is ignored',
     'leaves no cluster',
     { chooseBase: (inputs) => rules.chooseBase({ ...inputs, above: undefined }) },
+  ],
+  [
+    'a removal is not recorded',
+    'reuse at n1 stops the wrong node',
+    {
+      asRemoved: (peer) => peer,
+      withMembers: (peers, cluster, members) =>
+        rules.withFormerPeers(rules.asMembers(cluster, members), peers),
+    },
+  ],
+  [
+    'every start records its --peers',
+    'unrelated directory at n1 stops the wrong node',
+    {
+      meet: (...both) =>
+        rules.meet(
+          ...both.map((one) => ({ ...one, peers: rules.afterRecovery(one.peers, one.listed) })),
+        ),
+    },
   ],
 ])('if %s, the search finds that %s', (_, problem, change) => {
   expect(() => search({ ...rules, ...change }, 3)).toThrow(problem);

@@ -5,6 +5,7 @@ import { chooseBase, isWorthSaving, MARGIN, meet } from '../src/cluster/recovery
 import { exchange, standingRoute } from '../src/cluster/standing-exchange.js';
 
 const PEERS = ['n1', 'n2'].map((id) => ({ id, address: `${id}:1` }));
+const THIRD = { id: 'n3', address: 'n3:1' };
 const reached = (cluster, token, more = {}) => ({ cluster, token, revision: 0, atMs: 0, ...more });
 
 function standing(at, cluster, token, more = {}) {
@@ -32,6 +33,21 @@ test.each([
   expect([meet(one, other).stop?.type, meet(other, one).stop?.type]).toEqual(stops);
 });
 
+test.each([
+  ['has a leader', { peers: [PEERS[0]] }, false],
+  ['knows its other peers', { peers: [PEERS[0], THIRD], listed: [...PEERS, THIRD] }, true],
+])(
+  'a cluster that %s is not stopped by an unrelated directory on a node to add',
+  (_, more, hasLeader) => {
+    const one = standing(0, 'a', MARGIN, more);
+    const other = standing(1, 'b', 10 * MARGIN, { peers: [PEERS[1]], hasLeader });
+    expect([meet(one, other).stop?.type, meet(other, one).stop?.type]).toEqual([
+      undefined,
+      'misplaced',
+    ]);
+  },
+);
+
 test('a recovery starts above a revision that is ahead of the tokens', () => {
   const clusters = [reached('a', 1, { revision: 1e15 })];
   const inputs = { clusters, lastToken: 1, above: undefined, nowMs: 5, baseAt: (ms) => ms };
@@ -49,7 +65,10 @@ test('a record is saved before it falls behind by the margin', () => {
 test('the route answers nodes, and refuses web pages and bad bodies', async () => {
   const [own, theirs] = [standing(0, 'a', 1), standing(1, 'b', 2)];
   const heard = [];
-  const route = standingRoute((one) => [own, () => heard.push(one)]);
+  const route = standingRoute(
+    () => true,
+    (one) => [own, () => heard.push(one)],
+  );
   const server = createServer((request, response) => route(request, response)).listen(
     0,
     '127.0.0.1',
@@ -62,6 +81,15 @@ test('the route answers nodes, and refuses web pages and bad bodies', async () =
   expect(await post(JSON.stringify(theirs), { origin: 'http://example.test' })).toBe(403);
   for (const body of ['', '{', 'null', JSON.stringify({ ...theirs, pendingBase: -1 })])
     expect(await post(body)).toBe(400);
+  const impossible = [{ clusters: [reached('b', 2 ** 53 - MARGIN)] }, { pendingBase: 2 ** 53 - 1 }];
+  for (const change of impossible)
+    expect(await post(JSON.stringify({ ...theirs, ...change }))).toBe(400);
   await expect.poll(() => exchange({ id: 'n1', address }, theirs, undefined)).toEqual(own);
   await expect.poll(() => heard[0]).toEqual(theirs);
+
+  // An answer is checked too. A cluster may start just below the limit of `--fence-above`.
+  own.clusters = [reached('a', 2 ** 53 - 2 ** 40 + 1e9)];
+  await expect.poll(() => exchange({ id: 'n1', address }, theirs, undefined)).toEqual(own);
+  own.clusters = [reached('a', 2 ** 53 - 1)];
+  expect(await exchange({ id: 'n1', address }, theirs, undefined)).toBeUndefined();
 });

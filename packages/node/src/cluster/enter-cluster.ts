@@ -10,7 +10,7 @@ import { forceIfRequested } from './force-request.js';
 import { checkIdentity } from './identity-check.js';
 import { mayInitialize, pendingBaseOf, readKnown, withStoredData } from './known.js';
 import type { Entrance } from './peer-watch.js';
-import { type Known, stopOf, withFormerPeers } from './recovery-rules.js';
+import { afterRecovery, type Known, NOTHING_KNOWN, stopOf, withMembers } from './recovery-rules.js';
 import { archiveUnusableData, nodesToRejoin } from './rejoin.js';
 import { otherNodes, peerAddress, type RaftdSettings } from '../settings/settings.js';
 import { changesAuth, closeStorage, openStorage, saveIdentity } from '../host/storage.js';
@@ -84,11 +84,13 @@ async function enter(
   try {
     assertDataValid(settings, loaded);
     checkIdentity(settings, loaded);
-    const known = await withStoredData(dataDirectory, storage, readKnown(dataDirectory));
+    const saved = readKnown(dataDirectory);
+    const known = await withStoredData(dataDirectory, storage, saved);
     const pendingBase = pendingBaseOf(dataDirectory, storage, known);
     // A recovery by an older release recorded no peers.
     const isRecovered = loaded.cluster && recoveryOf(dataDirectory, loaded.cluster.clusterId);
-    const peers = withFormerPeers(isRecovered ? settings.peers : [], known.peers);
+    const isOlder = isRecovered && saved === NOTHING_KNOWN;
+    const peers = isOlder ? afterRecovery(known.peers, settings.peers) : known.peers;
     entrance.watch.load({ ...known, peers }, loaded.cluster?.clusterId, pendingBase);
     const entered = loaded.cluster ? undefined : await join(settings, store, loaded, entrance);
     const { identity = loaded.cluster, joined = [] } = entered ?? {};
@@ -174,7 +176,7 @@ async function join(
   });
   const identity: ClusterIdentity = { clusterId: list.cluster, members: list.founders };
   const { peers, clusters } = watch.known;
-  watch.load({ clusters, peers: withFormerPeers(list.members, peers) }, list.cluster);
+  watch.load({ clusters, peers: withMembers(peers, list.cluster, list.members) }, list.cluster);
   watch.save();
   clearMarkers(dataDirectory);
   await saveIdentity(store, identity);

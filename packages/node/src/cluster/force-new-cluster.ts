@@ -5,7 +5,7 @@ import type { Logger } from '@raftd/server';
 import type { LoadedStore, OpenStorage } from '@raftd/storage';
 import { readKnown, withStoredData } from './known.js';
 import type { Entrance, PeerWatch } from './peer-watch.js';
-import { type Known, merged, withFormerPeers } from './recovery-rules.js';
+import { afterRecovery, type Known, merged } from './recovery-rules.js';
 import { resetForNewCluster, seedNewCluster } from './new-cluster.js';
 import { lastConfiguration, lastTerm, stateOf } from './stored-state.js';
 import { recoveryOf } from './markers.js';
@@ -81,7 +81,7 @@ async function knownWithPeers(
     revision: state.revision,
   }));
   watch.load({
-    peers: withFormerPeers(peers, stored.peers),
+    peers: afterRecovery(stored.peers, peers),
     clusters: merged(stored.clusters, exact),
   });
   await watch.askAll();

@@ -7,6 +7,7 @@ import { closeStorage } from '../host/storage.js';
 import { drawIncarnation } from '../host/system.js';
 import { knownRecoveries, readMarker, type Recovery } from './markers.js';
 import {
+  asMembers,
   type Known,
   merged,
   NOTHING_KNOWN,
@@ -61,9 +62,11 @@ export async function withStoredData(
 ): Promise<Known> {
   const { loaded } = storage;
   const cluster = loaded.cluster?.clusterId;
-  const peers = withFormerPeers(known.peers, lastConfiguration(loaded)?.members ?? []);
+  if (cluster === undefined) return known;
+  const members = asMembers(cluster, lastConfiguration(loaded)?.members ?? []);
+  const peers = withFormerPeers(known.peers, members);
   const isRecorded = known.clusters.some((one) => one.cluster === cluster);
-  if (cluster === undefined || isRecorded || pendingBaseOf(directory, storage, known) !== undefined)
+  if (isRecorded || pendingBaseOf(directory, storage, known) !== undefined)
     return { ...known, peers };
   // Damaged data is reported when the node loads it.
   const counters = await storedCounters(storage).catch(() => undefined);

@@ -12,12 +12,12 @@ import { retireDirectory, seedDirectory } from '@raftd/storage';
 import { inspectDirectory } from './known.js';
 import { addRecovery, type Recovery, writeMarker } from './markers.js';
 import {
+  afterRecovery,
   chooseBase,
   followerRisk,
   type Known,
   type Peer,
   type Reached,
-  withFormerPeers,
 } from './recovery-rules.js';
 import { clusterHash, drawIncarnation } from '../host/system.js';
 import { UsageError } from '../settings/usage-error.js';
@@ -79,7 +79,7 @@ export async function prepareToJoin(plan: JoinPlan): Promise<string | undefined>
       `${fact}. Unless ${first.id} was restored into its own old data, repeat ${command}`,
     );
   }
-  writeMarker(directory, 'known', { ...known, peers: withFormerPeers(peers, known.peers) });
+  writeMarker(directory, 'known', { ...known, peers: afterRecovery(known.peers, peers) });
   const retired = await retireDirectory(directory);
   writeMarker(directory, 'join', { endpoints: first.address });
   return retired;
@@ -137,7 +137,7 @@ export async function seedNewCluster(options: NewClusterOptions): Promise<Cluste
     onWhole: () => {
       writeMarker(directory, 'known', {
         clusters: known.clusters,
-        peers: withFormerPeers(peers, known.peers),
+        peers: afterRecovery(known.peers, peers),
       });
       addRecovery(directory, recovery);
     },

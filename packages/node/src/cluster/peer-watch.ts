@@ -5,6 +5,8 @@ import { peerAddress, type RaftdSettings } from '../settings/settings.js';
 import { readKnown } from './known.js';
 import { writeMarker, writeMarkerInBackground } from './markers.js';
 import {
+  afterRecovery,
+  asRemoved,
   isWorthSaving,
   type Known,
   knownAmong,
@@ -16,6 +18,8 @@ import {
   type Stop,
   stopOf,
   withFormerPeers,
+  withMembers,
+  withoutRemoved,
 } from './recovery-rules.js';
 import { exchange, standingRoute } from './standing-exchange.js';
 import { faultOf, joinFault } from './stop-messages.js';
@@ -53,7 +57,6 @@ export interface WatchContext {
  * node when `recovery-rules.ts` says so.
  */
 export class PeerWatch {
-  readonly route: HttpRoute;
   readonly #settings: RaftdSettings;
   readonly #context: WatchContext;
   #known: Known = NOTHING_KNOWN;
@@ -63,7 +66,6 @@ export class PeerWatch {
   #cluster: string | undefined;
   #pendingBase: number | undefined;
   #live: (() => Live) | undefined;
-  #members: readonly Peer[] = [];
   /** By node id. */
   readonly #heard = new Map<string, Standing | 'older'>();
   /** By address, when it may be asked again. */
@@ -76,11 +78,6 @@ export class PeerWatch {
   constructor(settings: RaftdSettings, context: WatchContext) {
     this.#settings = settings;
     this.#context = context;
-    this.route = standingRoute((theirs) => {
-      const own = this.#standing();
-      this.#meet(own, theirs);
-      return [own, () => this.#enforce()];
-    });
   }
 
   get known(): Known {
@@ -90,6 +87,15 @@ export class PeerWatch {
   /** The peers that run a release without this check. */
   get olderPeers(): readonly Peer[] {
     return this.#peers().filter(({ id }) => this.#heard.get(id) === 'older');
+  }
+
+  /** Answers the peers. `isMember` must be the one that the listener uses for `/peer`. */
+  route(isMember: (id: string) => boolean): HttpRoute {
+    return standingRoute(isMember, (theirs) => {
+      const own = this.#standing();
+      this.#meet(own, theirs);
+      return [own, () => this.#enforce()];
+    });
   }
 
   /** Continues from what the directory knows. Without `cluster`, the node has no data. */
@@ -143,6 +149,8 @@ export class PeerWatch {
       await checkOlder();
       this.#throwIfStopped();
       this.#pendingBase = undefined;
+      const peers = afterRecovery(this.#known.peers, this.#settings.peers);
+      this.#known = { ...this.#known, peers };
       this.#record(cluster, { token, revision: token });
       this.save();
     }
@@ -155,9 +163,9 @@ export class PeerWatch {
     this.#timer ??= setInterval(() => this.#tick(), TICK_MS).unref();
   }
 
-  /** A removed node has no peers, so its directory can serve another cluster. */
-  forgetPeers(): void {
-    this.#known = { ...this.#known, peers: [] };
+  /** Records that this node was removed, so that its directory can serve another cluster. */
+  markRemoved(): void {
+    this.#known = { ...this.#known, peers: this.#known.peers.map(asRemoved) };
     this.#saveLast();
   }
 
@@ -203,7 +211,8 @@ export class PeerWatch {
 
   #peers(): readonly Peer[] {
     const { id, peers } = this.#settings;
-    return withFormerPeers([...peers, ...this.#known.peers], []).filter((one) => one.id !== id);
+    const all = [...peers, ...withoutRemoved(this.#known.peers)];
+    return withFormerPeers(all, []).filter((one) => one.id !== id);
   }
 
   #areAllEmpty(): boolean {
@@ -271,13 +280,11 @@ export class PeerWatch {
     };
   }
 
-  /** Only a node with a leader records its peers, because that shows that they are its own. */
+  /** Only a node with a leader records the members. Without one, they may come from `--peers`. */
   #observe(cluster: string, { counters, hasLeader, members }: Live): void {
     this.#cluster = cluster;
     if (counters !== undefined) this.#record(cluster, counters);
     if (!hasLeader) return;
-    const isRemoved = (id: string): boolean =>
-      this.#members.some((one) => one.id === id) && !members.some((one) => one.id === id);
     // A peer's address for itself may differ from the one that this node dials.
     const named = [...this.#heard.values()].flatMap((standing) =>
       standing !== 'older' &&
@@ -286,10 +293,8 @@ export class PeerWatch {
         ? [standing]
         : [],
     );
-    const current = [...members, ...this.#settings.peers, ...named];
-    const former = this.#known.peers.filter(({ id }) => !isRemoved(id));
-    this.#known = { ...this.#known, peers: withFormerPeers(current, former) };
-    this.#members = members;
+    const peers = withMembers(this.#known.peers, cluster, [...members, ...named]);
+    this.#known = { ...this.#known, peers };
   }
 
   #record(cluster: string, counters: NonNullable<Live['counters']>): void {

@@ -3,6 +3,9 @@
 // Each data directory remembers its peers, and how far the tokens of every cluster among them got.
 // Peers exchange that knowledge. A node serves only while its cluster has the highest tokens that
 // it knows of. A recovery starts above all of them, and counts only from when it begins to serve.
+//
+// Only membership and recoveries change a directory's peers. The `--peers` of an ordinary start do
+// not, because they may be outdated or belong to another directory.
 
 /**
  * A cluster's record may be this far behind its tokens. Of two clusters whose records are closer,
@@ -21,6 +24,13 @@ export interface Peer {
   readonly address: string;
 }
 
+export interface KnownPeer extends Peer {
+  /** The cluster in which it was last seen as a member. */
+  readonly memberOf?: string | undefined;
+  /** It was removed from the directory's cluster, or the directory's own node was. */
+  readonly isRemoved?: boolean | undefined;
+}
+
 /** A token and a revision that a cluster has reached. */
 export interface Reached {
   readonly cluster: string;
@@ -32,7 +42,7 @@ export interface Reached {
 
 /** What a data directory remembers through restores, forced recoveries and rejoins. */
 export interface Known {
-  readonly peers: readonly Peer[];
+  readonly peers: readonly KnownPeer[];
   /** Highest token first. */
   readonly clusters: readonly Reached[];
 }
@@ -111,19 +121,36 @@ export function stopOf(
 }
 
 /**
- * Both must name the other's address. A cluster that reuses the address of a removed node does not
- * name the remaining nodes, so it is no peer of theirs.
+ * Two nodes are peers if both remember the other, or if both are configured with the other now.
+ * A cluster that reuses the address or directory of a removed node meets neither condition.
  */
 function arePeers(one: Standing, other: Standing): boolean {
   if (one.cluster !== undefined && one.cluster === other.cluster) return true;
-  const names = (by: Standing, node: Peer): boolean => has(by.listed, node) || has(by.peers, node);
-  return one.name === other.name && names(one, other) && names(other, one);
+  const isMutual = (test: typeof remembers): boolean => test(one, other) && test(other, one);
+  return one.name === other.name && (isMutual(remembers) || isMutual(isConfiguredWith));
+}
+
+/** An empty directory, or one of an older release, may have recorded no peers. */
+function remembers({ peers, listed }: Standing, node: Peer): boolean {
+  return has(peers.length > 0 ? withoutRemoved(peers) : listed, node);
+}
+
+function isConfiguredWith({ peers, listed, cluster }: Standing, node: Peer): boolean {
+  const members = peers.filter(({ memberOf }) => memberOf !== undefined && memberOf === cluster);
+  return has(listed, node) || has(members, node);
 }
 
 /** A directory that was copied from an unrelated cluster must not stop the nodes around it. */
 function isMisplaced(node: Standing, among: Standing): boolean {
   if (node.cluster === among.cluster || !isSettled(among)) return false;
-  return !has(node.peers, among) && has(among.peers, node);
+  return evidenceOf(node, among) < evidenceOf(among, node);
+}
+
+/** Ranks the evidence that the directory of `node` belongs with its `--peers` and with `other`. */
+function evidenceOf({ id, peers, listed, hasLeader }: Standing, other: Peer): number {
+  if (has(peers, other)) return 3;
+  if (listed.some((one) => one.id !== id && has(peers, one))) return 2;
+  return hasLeader ? 1 : 0;
 }
 
 function isSettled({ cluster, pendingBase }: Standing): boolean {
@@ -163,12 +190,47 @@ export function merged(one: readonly Reached[], other: readonly Reached[]): read
 
 /** `current`, followed by the `former` peers whose ids it does not have. */
 export function withFormerPeers(
-  current: readonly Peer[],
-  former: readonly Peer[],
-): readonly Peer[] {
+  current: readonly KnownPeer[],
+  former: readonly KnownPeer[],
+): readonly KnownPeer[] {
   const all = [...current, ...former.filter((one) => !current.some(({ id }) => id === one.id))];
-  const distinct = all.filter((one, at) => !has(all.slice(0, at), one));
-  return distinct.slice(0, PEERS_KEPT).map(({ id, address }) => ({ id, address }));
+  return all.filter((one, at) => !has(all.slice(0, at), one)).slice(0, PEERS_KEPT);
+}
+
+export function asMembers(cluster: string, members: readonly Peer[]): readonly KnownPeer[] {
+  return members.map(({ id, address }) => ({ id, address, memberOf: cluster }));
+}
+
+export function asRemoved({ id, address }: Peer): KnownPeer {
+  return { id, address, isRemoved: true };
+}
+
+export function withoutRemoved(peers: readonly KnownPeer[]): readonly KnownPeer[] {
+  return peers.filter(({ isRemoved }) => !isRemoved);
+}
+
+/** The peers of a directory whose `cluster` has these `members` now. */
+export function withMembers(
+  peers: readonly KnownPeer[],
+  cluster: string,
+  members: readonly Peer[],
+): readonly KnownPeer[] {
+  const former = peers.map((one) => (one.memberOf === cluster ? asRemoved(one) : one));
+  return withFormerPeers(asMembers(cluster, members), former);
+}
+
+/**
+ * The peers of a directory after a recovery with `listed` as `--peers`. A removed node stays
+ * removed until it is a member again, and is forgotten if it is not listed.
+ */
+export function afterRecovery(
+  peers: readonly KnownPeer[],
+  listed: readonly Peer[],
+): readonly KnownPeer[] {
+  const current = listed.map(
+    ({ id, address }) => peers.find((one) => has([one], { id, address })) ?? { id, address },
+  );
+  return withFormerPeers(current, withoutRemoved(peers));
 }
 
 /**
@@ -187,8 +249,7 @@ export function isWorthSaving(saved: Known, now: Known): boolean {
     if (before === undefined) return true;
     return Math.max(one.token - before.token, one.revision - before.revision) >= MARGIN / 2;
   };
-  const hasSamePeers =
-    saved.peers.length === now.peers.length && now.peers.every((one) => has(saved.peers, one));
+  const hasSamePeers = JSON.stringify(saved.peers) === JSON.stringify(now.peers);
   return !hasSamePeers || now.clusters.some(isBehind);
 }
 

@@ -13,6 +13,10 @@ import type { Peer, Standing } from './recovery-rules.js';
 const PATH = '/peer/standing';
 const BODY_BYTES_MAX = 64 * 1024;
 const TIMEOUT_MS = 2_000;
+/** No cluster starts at or above this token. */
+const BASE_LIMIT = 2 ** 53 - 2 ** 40;
+/** A cluster that starts just below `BASE_LIMIT` needs half a trillion grants to get here. */
+const TOKEN_MAX = BASE_LIMIT + 2 ** 39;
 
 const text = z.string().max(300);
 const count = z.int().min(0);
@@ -21,10 +25,14 @@ const schema = z.object({
   ...peer,
   name: text,
   listed: z.array(z.object(peer)),
-  peers: z.array(z.object(peer)),
-  clusters: z.array(z.object({ cluster: text, token: count, revision: count, atMs: z.number() })),
+  peers: z.array(
+    z.object({ ...peer, memberOf: text.optional(), isRemoved: z.boolean().optional() }),
+  ),
+  clusters: z.array(
+    z.object({ cluster: text, token: count.max(TOKEN_MAX), revision: count, atMs: z.number() }),
+  ),
   cluster: text.optional(),
-  pendingBase: count.optional(),
+  pendingBase: count.lt(BASE_LIMIT).optional(),
   hasLeader: z.boolean(),
 });
 
@@ -59,6 +67,7 @@ export async function exchange(
  * standing, and a function to call once that is sent.
  */
 export function standingRoute(
+  isMember: (id: string) => boolean,
   answer: (theirs: Standing) => readonly [Standing, () => void],
 ): HttpRoute {
   return (request, response) => {
@@ -67,7 +76,8 @@ export function standingRoute(
       void response.writeHead(status, { connection: 'close' }).end(body);
     void readStanding(request).then((theirs) => {
       if (theirs === undefined) return send(400, 'not the standing of a node\n');
-      if (!isFromNode(request, theirs.id)) return send(403, 'only a node may call this route\n');
+      if (!isFromNode(request, theirs.id, isMember))
+        return send(403, 'only a node may call this route\n');
       const [own, onSent] = answer(theirs);
       if (response.destroyed) return onSent();
       response.once('close', onSent);
@@ -78,10 +88,14 @@ export function standingRoute(
 }
 
 /** Browsers send an Origin header with every POST. */
-function isFromNode({ headers, socket }: IncomingMessage, id: string): boolean {
+function isFromNode(
+  { headers, socket }: IncomingMessage,
+  id: string,
+  isMember: (id: string) => boolean,
+): boolean {
   if (headers.origin !== undefined) return false;
   return (
-    !('encrypted' in socket) || remoteOf('', verifiedCertificate(socket), () => true).node === id
+    !('encrypted' in socket) || remoteOf('', verifiedCertificate(socket), isMember).node === id
   );
 }
 

@@ -148,12 +148,13 @@ async function assemble(
   );
   const backups = scheduledBackups(settings, server, context.log);
   const monitored = { ...context, settings, server, gateway, notReady, backups, store };
+  const standing = context.watch.route(isMember);
   const listener: Listener = makeListener(settings, context, {
     peer: context.monitor?.observePeers(peerHandlers) ?? peerHandlers,
     isStarting,
     client: (connection) => required.acceptClient(connection),
     notReady,
-    routes: [context.watch.route, apis.route, ...startMonitoring(context.monitor, monitored)],
+    routes: [standing, apis.route, ...startMonitoring(context.monitor, monitored)],
     http2: apis.http2,
     tls: listenerTls(settings, context, isMember),
   });
@@ -248,7 +249,7 @@ function makeServer(
       fatal: (error) => {
         try {
           markInvalidData(settings, incarnation, error);
-          if (error instanceof NodeFault && error.code === 'REMOVED') context.watch.forgetPeers();
+          if (error instanceof NodeFault && error.code === 'REMOVED') context.watch.markRemoved();
         } finally {
           context.fatal(error);
         }
@@ -357,12 +358,13 @@ async function serveProbes(
   context: Omit<LimitedContext, 'monitor'>,
 ): Promise<() => Promise<void>> {
   const reason = `${settings.id} has no data and is waiting to join its cluster`;
+  const isMember = (id: string): boolean => settings.peers.some((peer) => peer.id === id);
   const listener = makeListener(settings, context, {
-    tls: listenerTls(settings, context, (id) => settings.peers.some((peer) => peer.id === id)),
+    tls: listenerTls(settings, context, isMember),
     peer: refusePeers(reason),
     client: (connection) => refuseClient(connection, reason),
     notReady: () => reason,
-    routes: [context.watch.route],
+    routes: [context.watch.route(isMember)],
   });
   await listening(listener, context.log);
   return () => closed((done) => listener.close(done));
