@@ -155,9 +155,14 @@ class Operator {
     if (!ok) throw new Error('declined');
   }
 
+  /** A request also advances without calls, over ticks that another one has run. */
   async settle() {
-    for (let count = -1; count !== this.calls.length; await this.cluster.advance(700))
-      count = this.calls.length;
+    for (let before; ; await this.cluster.advance(700)) {
+      const { requests = [] } = (await this.job.show()) ?? {};
+      const now = `${this.calls.length} ${requests.flatMap(({ ticksMs }) => ticksMs).length}`;
+      if (now === before) return;
+      before = now;
+    }
   }
 
   async check() {

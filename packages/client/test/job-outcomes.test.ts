@@ -6,6 +6,7 @@ import {
   failedTicks,
   parseOutcomes,
   unrepairedOf,
+  upToDate,
   withEntry,
 } from '../src/recipes/jobs/outcomes.js';
 import { Timeline } from '../src/recipes/jobs/timeline.js';
@@ -66,6 +67,18 @@ test('at the limit, the oldest ranges become unknown, and failures only beyond t
     'failed',
   ]);
   expect(unrepairedOf(after(2_500, () => 'failed')).ticks).toBe(2_500);
+});
+
+test.each([
+  [1, 'skipped'],
+  [2, undefined],
+])('if an older worker wrote %i entries and one is left, a skipped tick is %s', (nextId, skip) => {
+  const before = after(3, (minute) => ['succeeded', 'skipped', 'failed'][minute]);
+  const record = { ...seen, nextId, tick: new Date(tick(3)).toISOString(), attempt: 0 };
+  const history = [{ ...run(3, 'succeeded'), id: nextId - 1 }];
+  const outcomes = upToDate(before, record, history, timeline);
+  const endings = [0, 1, 2, 3].map((minute) => endingOf(outcomes, tick(minute)));
+  expect(endings).toEqual(['succeeded', skip, 'failed', 'succeeded']);
 });
 
 test.each(['null', '{', '{"sinceMs":0}', JSON.stringify({ ...NONE, scheduled: [[1, -1, 'ok']] })])(

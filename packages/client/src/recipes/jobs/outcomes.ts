@@ -100,6 +100,8 @@ export function upToDate(
   )
     entries.push(record.last);
   let outcomes = stored ?? { sinceMs: now.doneMs, scheduled: [], triggered: [], seen };
+  if (seen !== undefined && entries.length < now.nextId - seen.nextId)
+    outcomes = withoutSkips(outcomes, now.doneMs);
   for (const entry of entries) outcomes = withEntry(outcomes, ticks, entry);
   if (seen === undefined || entries.length !== now.nextId - seen.nextId) return outcomes;
   // The oldest workers store only totals. These say enough if all of their ticks ended alike.
@@ -116,6 +118,12 @@ export function upToDate(
   for (const tickMs of open)
     outcomes = withEnding(outcomes, ticks, tickMs, failed > 0 ? 'failed' : 'succeeded');
   return outcomes;
+}
+
+/** A request may have run a skipped tick in the part of the history that is lost. */
+function withoutSkips(outcomes: Outcomes, doneMs: number): Outcomes {
+  const isKept = ({ ending, toMs }: Range): boolean => ending !== 'skipped' || toMs > doneMs;
+  return { ...outcomes, scheduled: outcomes.scheduled.filter(isKept) };
 }
 
 function withoutOutcome(
