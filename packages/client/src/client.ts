@@ -325,7 +325,10 @@ export class Client {
     return this.#core.renewalsById.renew(id, options);
   }
 
-  /** Ends a lease, even if another client created it. Its keys and grants end with it. */
+  /**
+   * Ends a lease, even if another client created it. Its keys and grants end with it. If it holds a
+   * lock or leadership, its id stays in use for up to its TTL.
+   */
   async revokeLease(id: string, options: CallOptions = {}): Promise<RevokedLease> {
     checkOptions(this.#core, shapes.CALL, options);
     const lease = checkLeaseId('id', id);

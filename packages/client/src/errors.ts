@@ -52,7 +52,7 @@ export class RaftdError extends Error {
 
 /** Why this process lost a leadership, lock or lease. */
 export type LossReason =
-  /** No renewal was acknowledged before the local deadline. */
+  /** No renewal was acknowledged in time, or the lease no longer exists, as after a revocation. */
   | 'expired'
   /** Another client or the cluster ended the leadership, lock or lease. */
   | 'revoked'
