@@ -150,8 +150,11 @@ class Operator {
     this.calls.push(call);
     this.#last.set(tickMs, call);
     if (version === 'subject') this.#olderCalls = [];
-    else if (this.#olderCalls.push(call) > REMEMBERED)
+    else if (this.#olderCalls.push(call) > REMEMBERED) {
       for (const it of this.#olderCalls) it.isVague = true;
+      // Nobody can tell any more whether these workers ran a tick that had not succeeded.
+      for (const it of this.#last.values()) it.mayHaveRun = !it.ok;
+    }
     if (!ok) throw new Error('declined');
   }
 
@@ -187,8 +190,8 @@ class Operator {
     for (const { scheduledAtMs, outcome } of (await this.job.ticks?.({ limit: 2_000 })) ?? []) {
       const call = this.#last.get(scheduledAtMs);
       const allowed = [call?.ok ? 'succeeded' : 'skipped'];
-      if (call?.isVague || (call === undefined && (scheduledAtMs <= START || this.wasOlder)))
-        allowed.push('unknown');
+      const isUnrecorded = call === undefined && (scheduledAtMs <= START || this.wasOlder);
+      if (call?.isVague || call?.mayHaveRun || isUnrecorded) allowed.push('unknown');
       if (!allowed.includes(outcome))
         this.fault(`the outcome is wrongly ${outcome}`, scheduledAtMs);
     }
