@@ -5,7 +5,7 @@ import { startCluster } from '@raftd/scripts';
 import { expect, test } from 'vitest';
 
 import { logged, PATIENT, run, untilVoters } from '../src/index.js';
-import { Site, versionToTest } from '../src/recovery/site.js';
+import { type Grant, Site, versionToTest } from '../src/recovery/site.js';
 import { BUILD_MS, buildRelease } from '../src/releases.js';
 
 const ASKING = { timeoutMs: 60_000, callTimeoutMs: 60_000 };
@@ -36,10 +36,10 @@ async function single(context, flags: string[] = []) {
   return Object.assign(cluster, { raftctl });
 }
 
-async function expectExit(site: Site, id: string, reason: RegExp) {
+async function expectExit(site: Site, id: string, reason: RegExp, code = 13) {
   const node = site.cluster.node(id);
   await expect.poll(() => node.running).toBe(false);
-  expect([(await node.exited).code, node.stderr]).toEqual([13, expect.stringMatching(reason)]);
+  expect([(await node.exited).code, node.stderr]).toEqual([code, expect.stringMatching(reason)]);
 }
 
 test('a restore on one node stops the empty cluster that the wiped nodes formed', async (context) => {
@@ -77,6 +77,63 @@ test('clusters that could not reach each other become one when they can', async 
   for (const id of ['n2', 'n3']) site.cluster.node(id).kill('SIGCONT');
   for (const id of ['n2', 'n3']) await expectExit(site, id, /was replaced.*--rejoin/);
   expect(await site.grant('n1')).toBeDefined();
+});
+
+/** Copies the directories of `copied`, runs `writers`, and puts the copies back. */
+async function rollBack(site: Site, copied: string[], writers: readonly string[]) {
+  await site.grant('n1');
+  await site.untilStartsAreKnown();
+  await site.stop();
+  for (const id of copied) site.copy(id, 'aside');
+  await site.start(writers);
+  const lost = await site.grant('n1');
+  {
+    await using client = await connect(site.cluster.address('n1'), ASKING);
+    await client.put('key', 'acknowledged');
+  }
+  await site.untilStartsAreKnown();
+  await site.stop();
+  for (const id of copied) site.copy(id, 'back');
+  await site.start(['n2', 'n3']);
+  return [lost, await site.grant('n2')];
+}
+
+async function expectRecoveryFromN1(site: Site, grants: Grant[]) {
+  await site.stop();
+  await site.raftctl(['force-new-cluster', '--data-dir', site.cluster.dataDirectory('n1')]);
+  await site.start(['n1']);
+  for (const id of ['n2', 'n3']) await site.start([id], ['--rejoin']);
+  await using client = await connect(site.cluster.endpoints, ASKING);
+  await untilVoters(client, site.ids);
+  expect((await client.get('key'))?.valueText).toBe('acknowledged');
+  const { token } = await site.grant('n2');
+  for (const grant of grants) expect(token).toBeGreaterThan(grant.token);
+}
+
+test('a majority on older copies of its directories exits when it meets the node that knew more', async () => {
+  await using site = await Site.start(undefined);
+  const grants = await rollBack(site, ['n2', 'n3'], site.ids);
+  await site.start(['n1']);
+  const reason = /DATA_ROLLED_BACK.*--rejoin.*force-new-cluster.*such as n1/;
+  for (const id of ['n2', 'n3']) await expectExit(site, id, reason, 11);
+  expect(site.running).toEqual(['n1']);
+  expect(logged(site.cluster.node('n1'), 'peer_rolled_back')).toHaveLength(2);
+
+  // They remember it, so they do not serve without n1 either.
+  await site.stop();
+  await site.start(['n2', 'n3']);
+  for (const id of ['n2', 'n3']) await expectExit(site, id, reason, 11);
+  await expectRecoveryFromN1(site, grants);
+});
+
+test('nodes that served with different copies of a third node do not serve together', async () => {
+  await using site = await Site.start(undefined);
+  const grants = await rollBack(site, ['n2'], ['n1', 'n2']);
+  await site.stop(['n2']);
+  await site.start(['n1']);
+  for (const id of ['n1', 'n3'])
+    await expectExit(site, id, /different copies.* of n2.*force-new-cluster/, 11);
+  await expectRecoveryFromN1(site, grants);
 });
 
 test('a restore is refused if a directory, also of the last release, knew higher tokens', {

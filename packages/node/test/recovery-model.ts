@@ -20,6 +20,12 @@ interface Directory {
   joins?: boolean;
   /** The highest token that was granted with this directory's help. The rules never see it. */
   witnessed: number;
+  /** The grants in its cluster's log, in order. The rules never see them either. */
+  grants?: number[];
+  /** Whether the node has recorded its present start. */
+  isCounted?: boolean;
+  /** It has `unfit.json`. */
+  isUnfit?: boolean;
 }
 
 interface Cluster {
@@ -33,6 +39,9 @@ export interface State {
   running: boolean[];
   clocks: (keyof typeof CLOCKS)[];
   clusters: Record<string, Cluster>;
+  /** The number of starts so far. It gives ids to starts and grants. */
+  starts: number;
+  hasPutBack: boolean;
   /** The last token in the backup, and copies of the directories from the same time. */
   backup: { token: number; directories: Directory[] };
 }
@@ -53,11 +62,13 @@ export class Model {
 
   constructor(rules: typeof Rules, from?: State) {
     this.#rules = rules;
-    const { directories, running, clocks, clusters, backup } = from ?? {
+    const { directories, running, clocks, clusters, starts, hasPutBack, backup } = from ?? {
       directories: [EMPTY, EMPTY, EMPTY],
       running: [false, false, false],
       clocks: ['right', 'right', 'right'],
       clusters: {},
+      starts: 0,
+      hasPutBack: false,
       backup: { token: 0, directories: [] },
     };
     this.state = {
@@ -65,6 +76,8 @@ export class Model {
       running: [...running],
       clocks: [...clocks],
       clusters: { ...clusters },
+      starts,
+      hasPutBack,
       backup,
     };
     if (from !== undefined) return;
@@ -83,6 +96,7 @@ export class Model {
 
   putBack(nodes: number[]) {
     this.stop(nodes);
+    this.state.hasPutBack = true;
     for (const at of nodes) this.state.directories[at] = this.state.backup.directories[at];
   }
 
@@ -90,10 +104,13 @@ export class Model {
     for (const at of nodes) this.state.clocks[at] = clock;
   }
 
+  /** Running nodes are stopped for the copy, and started again. */
   backUp() {
     const [cluster] = this.serving();
     const token = cluster ? this.state.clusters[cluster].base + 1 : this.state.backup.token;
     this.state.backup = { token, directories: [...this.state.directories] };
+    for (const at of this.#listening()) this.#change(at, { isCounted: false });
+    this.#serve();
   }
 
   restore(nodes: number[], above?: number) {
@@ -138,7 +155,9 @@ export class Model {
     const [serving] = this.serving();
     const keeping = nodes.filter((at) => {
       const before = this.state.directories[at];
-      const isMember = before.cluster === serving && this.#isVoter(at);
+      const isMember = before.cluster === serving && this.#isVoter(at) && !before.isUnfit;
+      // It waits for a leader before it moves the data aside.
+      if (before.isUnfit && serving === undefined) return false;
       if (before.cluster !== undefined && (serving === undefined || isMember)) return true;
       this.state.directories[at] = {
         known: before.known,
@@ -149,8 +168,9 @@ export class Model {
       this.state.directories[at] = before;
       return false;
     });
+    const visitors = nodes.filter((at) => !this.state.directories[at].isUnfit);
     this.start(keeping);
-    this.#check(nodes);
+    this.#check(visitors);
   }
 
   /** Returns false if no cluster can remove the node and go on. It keeps its `--peers`. */
@@ -164,8 +184,7 @@ export class Model {
       return false;
     this.#setVoter(cluster, at, -2 - voters[at]);
     if (active.includes(at)) {
-      const { peers, clusters } = this.state.directories[at].known;
-      this.#change(at, { known: { peers: peers.map(this.#rules.asRemoved), clusters } });
+      this.#learn(at, { peers: this.state.directories[at].known.peers.map(this.#rules.asRemoved) });
       this.stop([at]);
     }
     this.#serve();
@@ -205,9 +224,10 @@ export class Model {
   /** Starts the nodes at the same time. */
   start(nodes: number[]) {
     const { running, directories } = this.state;
-    this.#starting = nodes.filter((at) => !running[at]);
+    this.#starting = nodes.filter((at) => !running[at] && !directories[at].isUnfit);
     const started = this.#starting;
     for (const at of started) running[at] = true;
+    for (const at of started) this.#change(at, { isCounted: false });
     const isPending = (at: number) => directories[at].pendingBase !== undefined;
     this.#unasked = new Set(started);
     for (const at of started) this.#askAll(at);
@@ -265,6 +285,7 @@ export class Model {
       const incarnation = Math.abs(clusters[cluster].voters[at] + 1);
       this.#setVoter(cluster, at, incarnation);
       this.#change(at, { cluster, incarnation, joins: false });
+      this.#learn(at, { starts: [] });
       this.#serve();
     }
   }
@@ -292,11 +313,34 @@ export class Model {
         const { cluster: own, witnessed } = this.state.directories[at];
         if (own !== cluster || !this.#isVoter(at)) continue;
         if (witnessed !== token) this.#record(at, cluster, token);
-        const { peers, clusters } = this.state.directories[at].known;
-        const known = { peers: this.#rules.withMembers(peers, cluster, members), clusters };
-        this.#change(at, { known, witnessed: Math.max(witnessed, token) });
+        const { peers } = this.state.directories[at].known;
+        this.#learn(at, { peers: this.#rules.withMembers(peers, cluster, members) });
+        this.#change(at, { witnessed: Math.max(witnessed, token) });
       }
+      this.#replicate(cluster);
     }
+  }
+
+  /** Nodes that have a leader for the first time since their start record that, and announce it. */
+  #replicate(cluster: string) {
+    const active = this.#activeIn(cluster);
+    const fresh = active.filter((at) => !this.state.directories[at].isCounted);
+    if (fresh.length === 0) return;
+    const grant = (this.state.starts += 1);
+    const grants = [...this.#logOf(cluster), grant];
+    for (const at of active) this.#change(at, { grants, isCounted: true });
+    for (const at of fresh) {
+      const self = this.#standing(at, []);
+      const start = this.#rules.nextStart(self, String(grant), 0);
+      this.#learn(at, { starts: this.#rules.withStarts(self, [start]) });
+    }
+    for (const at of fresh) for (const other of this.#listening()) this.#exchange(at, other);
+  }
+
+  /** The log of the leader, which is the node with the latest grant. */
+  #logOf(cluster: string): number[] {
+    const logs = this.#activeIn(cluster).map((at) => this.state.directories[at].grants ?? []);
+    return logs.reduce((one, other) => ((other.at(-1) ?? 0) > (one.at(-1) ?? 0) ? other : one));
   }
 
   /** The rules as users expect them. `visitors` took part in this step, and may have exited. */
@@ -304,9 +348,13 @@ export class Model {
     const [cluster, second] = this.serving();
     if (second !== undefined) throw new Error('two clusters serve');
     if (cluster === undefined) return;
+    const log = this.#logOf(cluster);
     for (const at of [...this.#listening(), ...visitors]) {
-      if (this.state.directories[at].witnessed > this.state.clusters[cluster].base + 1)
-        throw new Error('a token went down');
+      const { cluster: own, witnessed, grants = [] } = this.state.directories[at];
+      if (witnessed > this.state.clusters[cluster].base + 1) throw new Error('a token went down');
+      // A cluster that has forgotten a grant issues its token again.
+      if (own === cluster && grants.some((grant) => !log.includes(grant)))
+        throw new Error('a token was issued again');
     }
   }
 
@@ -350,20 +398,26 @@ export class Model {
   }
 
   #hear(at: number, own: Rules.Standing, theirs: Rules.Standing) {
-    const { clusters, stop } = this.#rules.meet(own, theirs);
-    this.#change(at, { known: { peers: own.peers, clusters } });
+    const { clusters, starts, stop } = this.#rules.meet(own, theirs);
+    this.#learn(at, { clusters, starts });
     this.#obey(at, stop);
   }
 
   #obey(at: number, stop: Rules.Stop | undefined) {
     if (stop === undefined) return;
+    if ('peer' in stop) this.#unfit(at);
     if (this.#unasked.has(at)) this.#refused.add(at);
     else this.stop([at]);
     if ('above' in stop) this.#advise(stop.above);
   }
 
+  #unfit(at: number) {
+    if (!this.state.hasPutBack) throw new Error('a healthy node was taken for an older copy');
+    this.#change(at, { isUnfit: true });
+  }
+
   #standing(at: number, serving: string[]): Rules.Standing {
-    const { known, cluster, pendingBase } = this.state.directories[at];
+    const { known, cluster, incarnation, pendingBase } = this.state.directories[at];
     const hasLeader = serving.includes(cluster ?? '') && !this.#starting.includes(at);
     const { id, address } = PEERS[at];
     return {
@@ -373,20 +427,27 @@ export class Model {
       listed: PEERS,
       peers: known.peers,
       clusters: known.clusters,
+      starts: known.starts,
       cluster,
+      incarnation: `${id} ${cluster} ${incarnation}`,
       pendingBase,
       hasLeader,
     };
   }
 
   #record(at: number, cluster: string, token: number) {
-    const { peers, clusters } = this.state.directories[at].known;
+    const { clusters } = this.state.directories[at].known;
     const reached = { cluster, token, revision: token, atMs: this.#now(at) };
-    this.#change(at, { known: { peers, clusters: this.#rules.merged(clusters, [reached]) } });
+    this.#learn(at, { clusters: this.#rules.merged(clusters, [reached]) });
   }
 
-  #recovered({ peers, clusters }: Known): Known {
-    return { peers: this.#rules.afterRecovery(peers, PEERS), clusters };
+  #learn(at: number, change: Partial<Known>) {
+    const { peers, clusters, starts } = this.state.directories[at].known;
+    this.#change(at, { known: Object.assign({ peers, clusters, starts }, change) });
+  }
+
+  #recovered({ peers, clusters, starts }: Known): Known {
+    return { peers: this.#rules.afterRecovery(peers, PEERS), clusters, starts };
   }
 
   #setVoter(cluster: string, at: number, incarnation: number) {
@@ -426,10 +487,19 @@ export class Model {
 
   #change(at: number, change: Partial<Directory>) {
     // Objects of one shape make the search several times faster.
-    const { known, cluster, incarnation, pendingBase, joins, witnessed } =
-      this.state.directories[at];
+    const {
+      known,
+      cluster,
+      incarnation,
+      pendingBase,
+      joins,
+      witnessed,
+      grants,
+      isCounted,
+      isUnfit,
+    } = this.state.directories[at];
     this.state.directories[at] = Object.assign(
-      { known, cluster, incarnation, pendingBase, joins, witnessed },
+      { known, cluster, incarnation, pendingBase, joins, witnessed, grants, isCounted, isUnfit },
       change,
     );
   }

@@ -5,6 +5,7 @@ import { ALL, Model, type State } from './recovery-model.js';
 
 /** `npm run soak -- recovery-search` goes deeper. */
 const STEPS = Number(process.env['RAFTD_RECOVERY_STEPS'] ?? 3);
+const ROLLBACK_STEPS = Math.max(STEPS, 4);
 
 const SUBSETS = [ALL, [1, 2], [0, 2], [0, 1], [2], [1], [0]];
 
@@ -22,6 +23,18 @@ const OPERATIONS: [string, (model: Model) => void][] = [
     ]);
     return [...each, ...clocks];
   }),
+];
+
+/** Rollbacks need more steps, of fewer kinds. */
+const ROLLBACKS: typeof OPERATIONS = [
+  ...OPERATIONS.filter(([name]) => /^(putBack .*|(start|rejoin) n\d|back up)$/.test(name)),
+  ...SUBSETS.filter((nodes) => nodes.length > 1).map((nodes): (typeof OPERATIONS)[0] => [
+    `run only ${nodes.map((at) => `n${at + 1}`).join('+')}`,
+    (model) => {
+      model.stop(ALL);
+      model.start(nodes);
+    },
+  ]),
 ];
 
 /** Follows docs/backups.md, or docs/recovery.md for a survivor, and the advice of each refusal. */
@@ -70,8 +83,20 @@ function textOf(value: object): string {
   return cached.get(value);
 }
 
+/** Numbers the starts and grants in the order of their appearance, so that equal states match. */
+function historyOf({ directories, backup, hasPutBack }: State): string {
+  const ids: string[] = [];
+  const rank = (id: string) => (ids.includes(id) ? ids.indexOf(id) : ids.push(id) - 1);
+  const texts = [...directories, ...backup.directories].map(({ known, grants = [], isUnfit }) => {
+    const starts = known.starts?.map((one) => `${one.incarnation}:${one.recent.map(rank)}`);
+    return `${grants.map(String).map(rank)} ${starts} ${isUnfit}`;
+  });
+  const order = ids.map((id) => ids.filter((other) => Number(other) < Number(id)).length);
+  return `${texts.join(';')} ${order} ${hasPutBack}`;
+}
+
 /** Visits every state that `steps` operations reach. Throws with the steps to a broken rule. */
-function search(using: typeof rules, steps: number): number {
+function search(using: typeof rules, steps: number, operations = OPERATIONS): number {
   const [seen, recovered] = [new Set<string>(), new Set<string>()];
   const isNew = (set: Set<string>, text: string) =>
     set.size < set.add(hash('md5', text, 'binary')).size;
@@ -79,7 +104,7 @@ function search(using: typeof rules, steps: number): number {
   for (let step = 1; step <= steps; step += 1) {
     const next: typeof level = [];
     for (const { state: from, path } of level) {
-      for (const [name, operate] of OPERATIONS) {
+      for (const [name, operate] of operations) {
         try {
           const model = new Model(using, from);
           operate(model);
@@ -90,9 +115,10 @@ function search(using: typeof rules, steps: number): number {
           );
           const stored = `${directories.map(textOf)} ${clusters}`;
           const copies = backup.directories.map(textOf);
-          if (!isNew(seen, `${stored} ${clocks} ${running} ${backup.token} ${copies}`)) continue;
+          const rest = `${clocks} ${running} ${backup.token} ${copies} ${historyOf(state)}`;
+          if (!isNew(seen, `${stored} ${rest}`)) continue;
           if (step < steps) next.push({ state, path: `${path}${name}, ` });
-          assertIgnoresOtherClusters(using, state);
+          if (operations === OPERATIONS) assertIgnoresOtherClusters(using, state);
           // A recovery begins by stopping all nodes, and does not use the old copies.
           if (isNew(recovered, `${stored} ${clocks} ${backup.token}`)) assertRecovers(using, state);
           for (const at of ALL.filter((one) => directories[one].cluster !== undefined)) {
@@ -114,6 +140,31 @@ test(`no ${STEPS} operator steps leave two clusters, a lower token or no way bac
   const states = search(rules, STEPS);
   console.info(`${states} states in ${STEPS} steps`);
   expect(states).toBeGreaterThan(5_000);
+});
+
+test(`no ${ROLLBACK_STEPS} steps with older copies of directories repeat a token`, {
+  timeout: 3_600_000,
+}, () => {
+  const states = search(rules, ROLLBACK_STEPS, ROLLBACKS);
+  console.info(`${states} states in ${ROLLBACK_STEPS} steps`);
+  expect(states).toBeGreaterThan(1_000);
+});
+
+test.each([
+  ['rolled-back', 'putBack n2+n3, run only n2+n3, start n1'],
+  ['forked', 'putBack n1+n2+n3, run only n1+n2, putBack n2, run only n2+n3, run only n1+n3'],
+])('if no node stops as %s, the model issues a token again', (type, path) => {
+  const follow = (using: typeof rules) => {
+    const model = new Model(using);
+    for (const step of path.split(', ')) new Map(ROLLBACKS).get(step)(model);
+    return model;
+  };
+  const meet: typeof rules.meet = (self, other) => {
+    const meeting = rules.meet(self, other);
+    return meeting.stop?.type === type ? { ...meeting, stop: undefined } : meeting;
+  };
+  expect(() => follow({ ...rules, meet })).toThrow('a token was issued again');
+  assertRecovers(rules, follow(rules).state, 0);
 });
 
 test.each<[string, string, Partial<typeof rules>]>([

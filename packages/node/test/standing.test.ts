@@ -1,7 +1,14 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { expect, onTestFinished, test } from 'vitest';
-import { chooseBase, isWorthSaving, MARGIN, meet } from '../src/cluster/recovery-rules.js';
+import {
+  chooseBase,
+  isWorthSaving,
+  MARGIN,
+  meet,
+  nextStart,
+  withStarts,
+} from '../src/cluster/recovery-rules.js';
 import { exchange, standingRoute } from '../src/cluster/standing-exchange.js';
 
 const PEERS = ['n1', 'n2'].map((id) => ({ id, address: `${id}:1` }));
@@ -47,6 +54,36 @@ test.each([
     ]);
   },
 );
+
+/** `node` after it has had a leader in one start for each letter of `ids`. */
+function started(node, ids) {
+  const start = (one, id) => ({ ...one, starts: withStarts(one, [nextStart(one, id, 0)]) });
+  return [...ids].reduce(start, node);
+}
+
+test.each([
+  ['has the start that its peer saw', 'ab', {}, undefined],
+  ['crashed before it announced a start', 'abc', {}, undefined],
+  ['has had too many starts to tell', `ab${'c'.repeat(100)}`, {}, undefined],
+  ['has rejoined', 'x', { incarnation: 'new' }, undefined],
+  ['lacks the last start', 'a', {}, 'rolled-back'],
+  ['was copied before it recorded any start', '', {}, 'rolled-back'],
+  ['has started several times from an older copy', 'axyz', {}, 'rolled-back'],
+])('a member that %s', (_, ids, more, stop) => {
+  const [witness, node] = [0, 1].map((at) => standing(at, 'a', 1, { incarnation: `i${at}` }));
+  witness.starts = meet(witness, started(node, 'ab')).starts;
+  const now = started({ ...node, ...more }, ids);
+  expect([meet(now, witness).stop?.type, meet(witness, now).stop]).toEqual([stop, undefined]);
+  if (stop) expect(meet(witness, now).starts).toEqual(witness.starts);
+});
+
+test('a node keeps its own starts, however many directories it hears of', () => {
+  const node = started(standing(0, 'a', 1, { incarnation: 'own' }), 'a');
+  const others = Array.from({ length: 100 }, (_, at) =>
+    nextStart({ cluster: 'a', id: 'n2', incarnation: `i${at}` }, 'x', at),
+  );
+  expect(withStarts(node, others)).toContainEqual(node.starts[0]);
+});
 
 test('a recovery starts above a revision that is ahead of the tokens', () => {
   const clusters = [reached('a', 1, { revision: 1e15 })];

@@ -1,5 +1,6 @@
-import { cpSync, existsSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { connect, RaftdError } from '@raftd/client';
 import { type LocalCluster, startCluster } from '@raftd/scripts';
 
@@ -33,6 +34,8 @@ export class Site {
   version: Checkout | undefined;
   /** By node, how far its clock is ahead from its next start on. */
   readonly clockOffsetsMs: Map<string, number> = new Map();
+  /** By node, the id of the last start that its directory had recorded when it was started. */
+  readonly #earlierStarts: Map<string, string | undefined> = new Map();
 
   private constructor(cluster: LocalCluster, version: Checkout | undefined) {
     this.cluster = cluster;
@@ -82,7 +85,34 @@ export class Site {
   /** Starts the stopped ones at the same time. Resolves when each is ready or has exited. */
   async start(ids: readonly string[] = this.ids, flags: readonly string[] = []): Promise<void> {
     const stopped = ids.filter((id) => !this.running.includes(id));
+    for (const id of stopped) this.#earlierStarts.set(id, this.#startsIn(id)[0]);
     await Promise.allSettled(stopped.map((id) => this.cluster.startNode(id, flags)));
+  }
+
+  /** Waits until the running nodes of `ids`, which have one leader, have saved all their starts. */
+  async untilStartsAreKnown(ids: readonly string[] = this.ids): Promise<void> {
+    const running = (): string[] => ids.filter((id) => this.running.includes(id));
+    const isKnown = (id: string): boolean => {
+      const [start] = this.#startsIn(id);
+      if (start === undefined || start === this.#earlierStarts.get(id)) return false;
+      return running().every((other) => this.#startsIn(other).includes(start));
+    };
+    const deadlineMs = performance.now() + 30_000;
+    while (!running().every(isKnown)) {
+      if (performance.now() > deadlineMs)
+        throw new Error(`${ids.join()} did not save their starts`);
+      await sleep(50);
+    }
+  }
+
+  /** The id of the last start of each node, as `known.json` of `id` has it. Its own comes first. */
+  #startsIn(id: string): readonly (string | undefined)[] {
+    const path = join(this.cluster.dataDirectory(id), 'known.json');
+    if (!existsSync(path)) return [];
+    const [text = ''] = readFileSync(path, 'utf8').split('\n');
+    const { starts = [] } = JSON.parse(text) as { starts?: { id: string; recent: string[] }[] };
+    const others = starts.map(({ recent }) => recent[0]);
+    return [starts.find((one) => one.id === id)?.recent[0], ...others];
   }
 
   async wipe(ids: readonly string[] = this.ids): Promise<void> {

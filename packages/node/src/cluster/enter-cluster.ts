@@ -91,7 +91,8 @@ async function enter(
     const isRecovered = loaded.cluster && recoveryOf(dataDirectory, loaded.cluster.clusterId);
     const isOlder = isRecovered && saved === NOTHING_KNOWN;
     const peers = isOlder ? afterRecovery(known.peers, settings.peers) : known.peers;
-    entrance.watch.load({ ...known, peers }, loaded.cluster?.clusterId, pendingBase);
+    const data = { cluster: loaded.cluster?.clusterId, incarnation: loaded.incarnation };
+    entrance.watch.load({ ...known, peers }, { ...data, pendingBase });
     const entered = loaded.cluster ? undefined : await join(settings, store, loaded, entrance);
     const { identity = loaded.cluster, joined = [] } = entered ?? {};
     return { store, loaded, identity, members: membersOf(settings, identity), joined };
@@ -176,7 +177,8 @@ async function join(
   });
   const identity: ClusterIdentity = { clusterId: list.cluster, members: list.founders };
   const { peers, clusters } = watch.known;
-  watch.load({ clusters, peers: withMembers(peers, list.cluster, list.members) }, list.cluster);
+  const known = { clusters, peers: withMembers(peers, list.cluster, list.members) };
+  watch.load(known, { cluster: list.cluster, incarnation });
   watch.save();
   clearMarkers(dataDirectory);
   await saveIdentity(store, identity);

@@ -81,6 +81,7 @@ async function knownWithPeers(
     revision: state.revision,
   }));
   watch.load({
+    ...stored,
     peers: afterRecovery(stored.peers, peers),
     clusters: merged(stored.clusters, exact),
   });

@@ -72,7 +72,7 @@ export async function withStoredData(
   const counters = await storedCounters(storage).catch(() => undefined);
   const atMs = recoveryIn(directory, cluster)?.atMs ?? Date.now();
   const found = counters === undefined ? [] : [{ cluster, ...counters, atMs }];
-  return { peers, clusters: merged(known.clusters, found) };
+  return { ...known, peers, clusters: merged(known.clusters, found) };
 }
 
 async function storedCounters({

@@ -137,6 +137,7 @@ export async function seedNewCluster(options: NewClusterOptions): Promise<Cluste
     onWhole: () => {
       writeMarker(directory, 'known', {
         clusters: known.clusters,
+        starts: known.starts,
         peers: afterRecovery(known.peers, peers),
       });
       addRecovery(directory, recovery);

@@ -1,9 +1,10 @@
+import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from '@raftd/server';
 import type { HttpRoute, TlsDialer } from '@raftd/transport';
 import { peerAddress, type RaftdSettings } from '../settings/settings.js';
 import { readKnown } from './known.js';
-import { writeMarker, writeMarkerInBackground } from './markers.js';
+import { type Markers, writeMarker, writeMarkerInBackground } from './markers.js';
 import {
   afterRecovery,
   asRemoved,
@@ -13,22 +14,28 @@ import {
   meet,
   merged,
   NOTHING_KNOWN,
+  nextStart,
   type Peer,
+  rollbackOf,
   type Standing,
+  type Starts,
   type Stop,
   stopOf,
   withFormerPeers,
   withMembers,
   withoutRemoved,
+  withStarts,
 } from './recovery-rules.js';
 import { exchange, standingRoute } from './standing-exchange.js';
-import { faultOf, joinFault } from './stop-messages.js';
+import { describeRolledBackPeer, faultOf, joinFault } from './stop-messages.js';
 
 const TICK_MS = 250;
 const SAVE_RETRY_MS = 10_000;
 const ASK_EVERY_MS = 1_000;
 /** A member that changes its cluster restarts, and then asks by itself. */
 const ASK_MEMBER_EVERY_MS = 10_000;
+/** A peer that connects this soon after an exchange has not been rolled back in between. */
+const FRESH_MS = 3_000;
 
 /** The state of a running server. */
 export interface Live {
@@ -64,12 +71,20 @@ export class PeerWatch {
   #saving: Promise<void> | undefined;
   #saveAfterMs = 0;
   #cluster: string | undefined;
+  #incarnation: string | undefined;
   #pendingBase: number | undefined;
+  #start: 'leaderless' | 'unsaved' | 'saved' = 'leaderless';
   #live: (() => Live) | undefined;
   /** By node id. */
   readonly #heard = new Map<string, Standing | 'older'>();
   /** By address, when it may be asked again. */
   readonly #dueMs = new Map<string, number>();
+  /** By node id, the time of the last answer or question. */
+  readonly #heardMs = new Map<string, number>();
+  /** The ids of the peers that have connected and are being asked. */
+  readonly #unchecked = new Set<string>();
+  /** The ids of the peers whose data does not continue the history that this node knows. */
+  readonly #rolledBack = new Set<string>();
   readonly #loggedSplits = new Set<string | undefined>();
   #stop: Stop | undefined;
   #timer: NodeJS.Timeout | undefined;
@@ -98,12 +113,38 @@ export class PeerWatch {
     });
   }
 
+  /** Whether Raft may receive the messages of this peer. */
+  mayHear(id: string): boolean {
+    return !this.#unchecked.has(id) && !this.#rolledBack.has(id);
+  }
+
+  /** Asks a peer that has connected. It is heard once it has answered, or has failed to. */
+  onConnected(id: string): void {
+    const peer = this.#peers().find((one) => one.id === id);
+    const isFresh = performance.now() - (this.#heardMs.get(id) ?? -FRESH_MS) < FRESH_MS;
+    if (peer === undefined || isFresh || !this.#known.starts?.length || this.#unchecked.has(id))
+      return;
+    this.#unchecked.add(id);
+    void this.#ask(peer).then(() => {
+      this.#enforce();
+      this.#unchecked.delete(id);
+    });
+  }
+
+  /** Records this start as soon as a message has made a leader known, without awaiting a tick. */
+  onMessages(): void {
+    if (this.#start !== 'leaderless') return;
+    this.#standing();
+    this.#saveIfDue();
+  }
+
   /** Continues from what the directory knows. Without `cluster`, the node has no data. */
-  load(known: Known, cluster?: string, pendingBase?: number): void {
+  load(known: Known, data: Pick<Standing, 'cluster' | 'incarnation' | 'pendingBase'> = {}): void {
     this.#known = known;
     this.#saved = readKnown(this.#settings.dataDirectory, true);
-    this.#cluster = cluster;
-    this.#pendingBase = pendingBase;
+    this.#cluster = data.cluster;
+    this.#incarnation = data.incarnation;
+    this.#pendingBase = data.pendingBase;
   }
 
   /** Writes `known.json` now. */
@@ -186,27 +227,52 @@ export class PeerWatch {
       if (nowMs >= (this.#dueMs.get(peer.address) ?? 0))
         void this.#ask(peer).then(() => this.#enforce());
     }
+    this.#saveIfDue();
+  }
+
+  #saveIfDue(): void {
     // The directory of a node that waits for its cluster is not written: a restore may be using it.
-    if (
-      this.#live === undefined ||
-      this.#cluster === undefined ||
-      !isWorthSaving(this.#saved, this.#known)
-    )
-      return;
-    if (nowMs >= this.#saveAfterMs) this.#saving ??= this.#saveInBackground();
+    if (this.#live === undefined || this.#cluster === undefined || this.#isClosed) return;
+    const isDue = this.#start === 'unsaved' || isWorthSaving(this.#saved, this.#known);
+    if (isDue && performance.now() >= this.#saveAfterMs) this.#saving ??= this.#saveInBackground();
   }
 
   async #saveInBackground(): Promise<void> {
-    const known = this.#known;
+    const start = this.#unsavedStart();
+    const known = start === undefined ? this.#known : this.#knownWith(start);
     const { dataDirectory } = this.#settings;
     try {
       await writeMarkerInBackground(dataDirectory, 'known', known, () => !this.#isClosed);
       this.#saved = known;
+      if (start !== undefined && !this.#isClosed) this.#announce(start);
     } catch (error) {
       this.#warnUnsaved(error as Error);
       this.#saveAfterMs = performance.now() + SAVE_RETRY_MS;
     }
     this.#saving = undefined;
+    this.#saveIfDue();
+  }
+
+  #unsavedStart(): Starts | undefined {
+    const [cluster, incarnation] = [this.#cluster, this.#incarnation];
+    if (this.#start !== 'unsaved' || cluster === undefined || incarnation === undefined)
+      return undefined;
+    const self = { ...this.#known, id: this.#settings.id, cluster, incarnation };
+    return nextStart(self, randomBytes(4).toString('hex'), Date.now());
+  }
+
+  #knownWith(start: Starts): Known {
+    const { cluster, incarnation } = start;
+    return {
+      ...this.#known,
+      starts: withStarts({ ...this.#known, cluster, incarnation }, [start]),
+    };
+  }
+
+  #announce(start: Starts): void {
+    this.#start = 'saved';
+    this.#known = this.#knownWith(start);
+    void this.askAll().then(() => this.#enforce());
   }
 
   #peers(): readonly Peer[] {
@@ -237,15 +303,23 @@ export class PeerWatch {
       theirs.cluster !== undefined &&
       theirs.cluster === this.#cluster;
     this.#dueMs.set(peer.address, atMs + (isMember ? ASK_MEMBER_EVERY_MS : ASK_EVERY_MS));
-    if (theirs === 'older') this.#heard.set(peer.id, theirs);
-    else if (theirs !== undefined) this.#meet(this.#standing(), theirs);
+    if (theirs === 'older') {
+      this.#heard.set(peer.id, theirs);
+      this.#heardMs.set(peer.id, atMs);
+      this.#rolledBack.delete(peer.id);
+    } else if (theirs !== undefined) this.#meet(this.#standing(), theirs);
   }
 
   #meet(own: Standing, theirs: Standing): void {
-    const { clusters, isSplit, stop } = meet(own, theirs);
-    this.#known = { ...this.#known, clusters };
+    const { clusters, starts, isSplit, stop } = meet(own, theirs);
+    this.#known = { ...this.#known, clusters, starts };
     this.#stop ??= stop;
-    if (this.#peers().some(({ id }) => id === theirs.id)) this.#heard.set(theirs.id, theirs);
+    if (this.#peers().some(({ id }) => id === theirs.id)) {
+      this.#heard.set(theirs.id, theirs);
+      this.#heardMs.set(theirs.id, performance.now());
+      this.#noteRollback(own, theirs);
+    }
+    if (this.#stop === undefined) this.#saveIfDue();
     // A recovery that waits for the old cluster has decided nothing yet.
     const other = meet(theirs, own).stop;
     if (!isSplit || (stop ?? other) === undefined || this.#loggedSplits.has(theirs.cluster)) return;
@@ -263,6 +337,17 @@ export class PeerWatch {
     );
   }
 
+  #noteRollback(own: Standing, theirs: Standing): void {
+    const { id: peer } = theirs;
+    const rollback = rollbackOf(theirs, own);
+    if (rollback === undefined) return void this.#rolledBack.delete(peer);
+    if (rollback.type === 'rolled-back' && !this.#rolledBack.has(peer)) {
+      const message = describeRolledBackPeer(peer, this.#settings);
+      this.#context.log.error({ event: 'peer_rolled_back', peer }, message);
+    }
+    this.#rolledBack.add(peer);
+  }
+
   #standing(): Standing {
     const live = this.#live?.();
     if (live?.cluster !== undefined) this.#observe(live.cluster, live);
@@ -276,6 +361,7 @@ export class PeerWatch {
       name,
       listed,
       ...state,
+      incarnation: this.#incarnation,
       hasLeader: live?.hasLeader === true,
     };
   }
@@ -285,6 +371,7 @@ export class PeerWatch {
     this.#cluster = cluster;
     if (counters !== undefined) this.#record(cluster, counters);
     if (!hasLeader) return;
+    if (this.#start === 'leaderless') this.#start = 'unsaved';
     // A peer's address for itself may differ from the one that this node dials.
     const named = [...this.#heard.values()].flatMap((standing) =>
       standing !== 'older' &&
@@ -305,13 +392,17 @@ export class PeerWatch {
   /** A stopped node saves what it has learned, so that it stays stopped when it is alone. */
   #throwIfStopped(): void {
     if (this.#stop === undefined) return;
-    this.#saveLast();
-    throw faultOf(this.#stop, this.#cluster, this.#settings);
+    const fault = faultOf(this.#stop, this.#cluster, this.#settings);
+    const [{ code, message }, incarnation] = [fault, this.#incarnation];
+    const isUnfit = code === 'DATA_ROLLED_BACK' && incarnation !== undefined;
+    this.#saveLast(isUnfit ? { incarnation, code, message } : undefined);
+    throw fault;
   }
 
-  #saveLast(): void {
+  #saveLast(unfit?: Markers['unfit']): void {
     this.#isClosed = true;
     try {
+      if (unfit !== undefined) writeMarker(this.#settings.dataDirectory, 'unfit', unfit);
       this.save();
     } catch (error) {
       this.#warnUnsaved(error as Error);

@@ -6,6 +6,10 @@
 //
 // Only membership and recoveries change a directory's peers. The `--peers` of an ordinary start do
 // not, because they may be outdated or belong to another directory.
+//
+// Within one cluster, tokens cannot show that a directory was replaced by an older copy, because
+// the copy issues the same ones again. So each directory records its starts, and the members
+// remember each other's. A directory that lacks one of its own starts was rolled back.
 
 /**
  * A cluster's record may be this far behind its tokens. Of two clusters whose records are closer,
@@ -17,6 +21,8 @@ export const MARGIN: number = 2 ** 20;
 const REVISION_MAX = 2 ** 52;
 const CLUSTERS_KEPT = 16;
 const PEERS_KEPT = 64;
+const DIRECTORIES_KEPT = 24;
+const STARTS_KEPT = 32;
 const CLOCK_SKEW_MS = 60_000;
 
 export interface Peer {
@@ -40,11 +46,25 @@ export interface Reached {
   readonly atMs: number;
 }
 
+/** The starts of one member's data in which it had a leader. Only that member adds to them. */
+export interface Starts {
+  readonly cluster: string;
+  readonly id: string;
+  readonly incarnation: string;
+  readonly count: number;
+  /** A random id for each of the last starts, newest first. */
+  readonly recent: readonly string[];
+  /** The time of the last one, in Unix ms. It only decides which records are dropped first. */
+  readonly atMs: number;
+}
+
 /** What a data directory remembers through restores, forced recoveries and rejoins. */
 export interface Known {
   readonly peers: readonly KnownPeer[];
   /** Highest token first. */
   readonly clusters: readonly Reached[];
+  /** Only those of the directory's present cluster count. */
+  readonly starts?: readonly Starts[] | undefined;
 }
 
 export const NOTHING_KNOWN: Known = { peers: [], clusters: [] };
@@ -57,13 +77,18 @@ export interface Standing extends Known, Peer {
   readonly listed: readonly Peer[];
   /** Undefined for a node without data. */
   readonly cluster?: string | undefined;
+  /** Tells the node's data from its earlier data. A copy of the directory has the same one. */
+  readonly incarnation?: string | undefined;
   /** Where the tokens of a recovered cluster start, until that cluster begins to serve. */
   readonly pendingBase?: number | undefined;
   readonly hasLeader: boolean;
 }
 
-/** Why a node must not serve. `above` is a value for `--fence-above` that would be enough. */
-export type Stop =
+/** Why a node must not serve. */
+export type Stop = Rivalry | Rollback;
+
+/** A reason that lies in another cluster. `above` is a sufficient value for `--fence-above`. */
+export type Rivalry =
   /** `other` has higher tokens. */
   | { readonly type: 'replaced'; readonly other: string; readonly above: number }
   /** The tokens of `other` are too close to tell. Its nodes stop too. */
@@ -75,8 +100,16 @@ export type Stop =
   /** The directory never had these peers, which belong to `other`. */
   | { readonly type: 'misplaced'; readonly other: string };
 
+/** Why a member must not serve with its data. `peer` is the id of the member that it met. */
+export type Rollback =
+  /** `peer` remembers a start that this directory lacks. */
+  | { readonly type: 'rolled-back'; readonly peer: string }
+  /** The two served with different copies of the directory of `copied`. `peer` stops too. */
+  | { readonly type: 'forked'; readonly peer: string; readonly copied: string };
+
 export interface Meeting {
   readonly clusters: readonly Reached[];
+  readonly starts: Known['starts'];
   /** Whether the two nodes were configured as one cluster, but belong to two. */
   readonly isSplit: boolean;
   readonly stop: Stop | undefined;
@@ -84,7 +117,8 @@ export interface Meeting {
 
 /** What `self` learns from `other`, and whether it must stop. Both sides call this. */
 export function meet(self: Standing, other: Standing): Meeting {
-  const unchanged = { clusters: self.clusters, isSplit: false, stop: undefined };
+  const { starts } = self;
+  const unchanged = { clusters: self.clusters, starts, isSplit: false, stop: undefined };
   if (!arePeers(self, other)) return unchanged;
   const rival =
     self.cluster === undefined || self.cluster === other.cluster ? undefined : other.cluster;
@@ -101,13 +135,76 @@ export function meet(self: Standing, other: Standing): Meeting {
   const stop: Stop | undefined = isLate
     ? { type: 'late', other: rival }
     : stopOf({ cluster: self.cluster, pendingBase: self.pendingBase, clusters });
-  return { clusters, isSplit, stop };
+  if (self.cluster === undefined || self.cluster !== other.cluster)
+    return { clusters, starts, isSplit, stop };
+  const rollback = rollbackOf(self, other);
+  const isAgreed = rollback === undefined && rollbackOf(other, self) === undefined;
+  const learned = isAgreed ? withStarts(self, startsOf(other)) : starts;
+  return { clusters, starts: learned, isSplit, stop: stop ?? rollback };
+}
+
+/** Why `self` must stop after it met `other`. If there is a reason, `other` must not follow it. */
+export function rollbackOf(self: Standing, other: Standing): Rollback | undefined {
+  if (self.cluster !== other.cluster) return undefined;
+  if (lacksOwnStart(self, other)) return { type: 'rolled-back', peer: other.id };
+  if (lacksOwnStart(other, self)) return undefined;
+  const fork = startsOf(self).find((own) => {
+    const theirs = startsOf(other).find(({ incarnation }) => incarnation === own.incarnation);
+    return theirs !== undefined && !continues(own, theirs) && !continues(theirs, own);
+  });
+  return fork && { type: 'forked', peer: other.id, copied: fork.id };
+}
+
+function lacksOwnStart(node: Standing, witness: Standing): boolean {
+  const [own, seen] = [node, witness].map((one) =>
+    startsOf(one).find(({ incarnation }) => incarnation === node.incarnation),
+  );
+  return seen !== undefined && (own === undefined || !continues(own, seen));
+}
+
+/** Whether `later` includes the last start of `earlier`, or no longer has an id for that start. */
+function continues(later: Starts, earlier: Starts): boolean {
+  const age = later.count - earlier.count;
+  return age >= later.recent.length || (age >= 0 && later.recent[age] === earlier.recent[0]);
+}
+
+type Member = Pick<Standing, 'cluster' | 'incarnation' | 'starts'>;
+
+function startsOf({ cluster, starts = [] }: Member): readonly Starts[] {
+  return starts.filter((one) => one.cluster === cluster);
+}
+
+/** The records of `self` and `others`, with the latest one of each directory. */
+export function withStarts(self: Member, others: readonly Starts[]): readonly Starts[] {
+  const all = [...startsOf(self), ...others].sort((a, b) => b.count - a.count);
+  const isOwn = (one: Starts): number => Number(one.incarnation === self.incarnation);
+  return all
+    .filter((one, at) => all.findIndex(({ incarnation }) => incarnation === one.incarnation) === at)
+    .sort(
+      (a, b) => isOwn(b) - isOwn(a) || b.atMs - a.atMs || (a.incarnation < b.incarnation ? -1 : 1),
+    )
+    .slice(0, DIRECTORIES_KEPT);
+}
+
+/**
+ * The record of a member that has a leader for the first time since it started. It must be on disk
+ * before a peer hears of it. Otherwise a crash would look like a rollback.
+ */
+export function nextStart(
+  self: Member & Pick<Starts, 'cluster' | 'id' | 'incarnation'>,
+  startId: string,
+  atMs: number,
+): Starts {
+  const { cluster, id, incarnation } = self;
+  const last = startsOf(self).find((one) => one.incarnation === incarnation);
+  const recent = [startId, ...(last?.recent ?? [])].slice(0, STARTS_KEPT);
+  return { cluster, id, incarnation, count: (last?.count ?? 0) + 1, recent, atMs };
 }
 
 /** Why a node with this knowledge must not serve, or join, `cluster`. */
 export function stopOf(
   self: Pick<Standing, 'cluster' | 'clusters' | 'pendingBase'>,
-): Stop | undefined {
+): Rivalry | undefined {
   const { cluster, clusters, pendingBase } = self;
   const others = clusters.filter((one) => one.cluster !== cluster);
   const [highest] = others;
@@ -249,8 +346,8 @@ export function isWorthSaving(saved: Known, now: Known): boolean {
     if (before === undefined) return true;
     return Math.max(one.token - before.token, one.revision - before.revision) >= MARGIN / 2;
   };
-  const hasSamePeers = JSON.stringify(saved.peers) === JSON.stringify(now.peers);
-  return !hasSamePeers || now.clusters.some(isBehind);
+  const textOf = ({ peers, starts = [] }: Known): string => JSON.stringify([peers, starts]);
+  return textOf(saved) !== textOf(now) || now.clusters.some(isBehind);
 }
 
 export interface BaseInputs {

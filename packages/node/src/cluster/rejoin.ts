@@ -22,9 +22,9 @@ export async function archiveUnusableData(
   const reason = await whyUnusable(settings, endpoints, log);
   if (reason === undefined) return;
   log.warn({ event: 'rejoining', reason }, 'the data is unusable; rejoining as a new member');
-  const { peers, clusters } = await inspectDirectory(settings.dataDirectory);
+  const { peers, clusters, starts } = await inspectDirectory(settings.dataDirectory);
   // Older releases recorded no peers.
-  watch.load({ peers: peers.length > 0 ? peers : settings.peers, clusters });
+  watch.load({ peers: peers.length > 0 ? peers : settings.peers, clusters, starts });
   const list = await requestWithRetries({ endpoints, tls: settings.tls }, log, (client) =>
     client.members.list(),
   );

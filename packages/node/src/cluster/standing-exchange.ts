@@ -31,7 +31,20 @@ const schema = z.object({
   clusters: z.array(
     z.object({ cluster: text, token: count.max(TOKEN_MAX), revision: count, atMs: z.number() }),
   ),
+  starts: z
+    .array(
+      z.object({
+        cluster: text,
+        id: text,
+        incarnation: text,
+        count,
+        recent: z.array(text).min(1),
+        atMs: z.number(),
+      }),
+    )
+    .optional(),
   cluster: text.optional(),
+  incarnation: text.optional(),
   pendingBase: count.lt(BASE_LIMIT).optional(),
   hasLeader: z.boolean(),
 });

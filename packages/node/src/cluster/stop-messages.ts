@@ -1,5 +1,5 @@
 import { NodeFault } from '@raftd/server';
-import type { Stop } from './recovery-rules.js';
+import type { Rivalry, Stop } from './recovery-rules.js';
 
 interface Place {
   readonly id: string;
@@ -8,17 +8,28 @@ interface Place {
 
 /** The error with which a node of `cluster` exits. It names the next command. */
 export function faultOf(stop: Stop, cluster: string | undefined, place: Place): NodeFault {
-  return new NodeFault('WRONG_IDENTITY', describeStop(stop, cluster, place));
+  const code = 'peer' in stop ? 'DATA_ROLLED_BACK' : 'WRONG_IDENTITY';
+  return new NodeFault(code, describeStop(stop, cluster, place));
 }
 
 /** The error of a node that knows higher tokens than those of the cluster that it would join. */
-export function joinFault(stop: Stop, cluster: string, { id }: Place): NodeFault {
+export function joinFault(stop: Rivalry, cluster: string, { id }: Place): NodeFault {
   const above = 'above' in stop ? stop.above : 'TOKEN';
   const message =
     `${id} cannot join cluster ${cluster}, whose tokens are not above those of cluster ` +
     `${stop.other}. Stop all nodes, then repeat the restore, or run raftctl force-new-cluster on ` +
     `the node whose data you keep, with --fence-above ${above}`;
   return new NodeFault('WRONG_IDENTITY', message);
+}
+
+/** What a node logs when it finds that the directory of `peer` was rolled back. */
+export function describeRolledBackPeer(peer: string, { id, dataDirectory }: Place): string {
+  return (
+    `the data directory of ${peer} is an older copy, so ${id} ignores that node. If the cluster ` +
+    `has a leader without it, start ${peer} with --rejoin. If most nodes were rolled back, stop ` +
+    `all nodes, run raftctl force-new-cluster --data-dir ${dataDirectory}, start ${id}, and ` +
+    'start the others with --rejoin'
+  );
 }
 
 function describeStop(stop: Stop, cluster: string | undefined, place: Place): string {
@@ -50,6 +61,20 @@ function describeStop(stop: Stop, cluster: string | undefined, place: Place): st
         `cluster ${stop.other}. To keep that cluster, start this node with --rejoin. To replace ` +
         'it, stop all nodes and run raftctl snapshot restore on each. A separate cluster needs ' +
         'its own --peers and an empty --data-dir'
+      );
+    case 'rolled-back':
+      return (
+        `${dataDirectory} is an older copy: ${stop.peer} remembers a start of ${id} that it ` +
+        `lacks. If the other nodes have a leader, start ${id} with --rejoin. If most nodes were ` +
+        'rolled back, stop all nodes, run raftctl force-new-cluster on one that was not, such as ' +
+        `${stop.peer}, start that node, and start the others with --rejoin`
+      );
+    case 'forked':
+      return (
+        `${id} and ${stop.peer} served with different copies of the data directory of ` +
+        `${stop.copied}, so each may have writes that the other lacks, and both stop. Choose the ` +
+        `node whose data you keep. If it is ${id}, stop all nodes, run ${force}, start this ` +
+        'node, and start the others with --rejoin'
       );
     case 'misplaced':
       return (

@@ -27,7 +27,10 @@ export function safeguardsOf(
   const ownCluster = (): string => server.status().clusterId;
   let stopWatching: (() => void) | undefined;
   return {
-    peerHandlers: withOlderReleases(server.peerHandlers, watch, { ownCluster, fatal }),
+    peerHandlers: withOlderReleases(watched(server.peerHandlers, watch), watch, {
+      ownCluster,
+      fatal,
+    }),
     isStarting: () => stopWatching === undefined,
     admit: async (cluster) => {
       const isRestored = recoveryOf(settings.dataDirectory, cluster)?.by === 'restore';
@@ -40,6 +43,26 @@ export function safeguardsOf(
     stop: () => {
       stopWatching?.();
       return watch.close();
+    },
+  };
+}
+
+/** Drops the messages of a peer that may have been rolled back. Raft repeats what it needs. */
+function watched(handlers: PeerHandlers, watch: PeerWatch): PeerHandlers {
+  // A membership change presents the hellos of open connections again.
+  const seen = new WeakSet<object>();
+  return {
+    ...handlers,
+    onHello: (hello) => {
+      const refusal = handlers.onHello(hello);
+      if (refusal === undefined && !seen.has(hello)) watch.onConnected(hello.from.id);
+      seen.add(hello);
+      return refusal;
+    },
+    onMessages: (from, messages) => {
+      if (!watch.mayHear(from)) return;
+      handlers.onMessages(from, messages);
+      watch.onMessages();
     },
   };
 }
