@@ -1,4 +1,6 @@
+import { once } from 'node:events';
 import { cpSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { connect } from '@raftd/client';
 import { startCluster } from '@raftd/scripts';
@@ -58,6 +60,37 @@ test('a restore on one node stops the empty cluster that the wiped nodes formed'
   await site.stop();
   await site.start(['n2', 'n3']);
   for (const id of ['n2', 'n3']) await expectExit(site, id, /was replaced.*--rejoin/);
+});
+
+test('a restore on a later node alone says that it had no effect, and names both choices', async () => {
+  await using site = await backedUp(undefined);
+  await site.stop();
+  await site.restore(['n2']);
+  await site.start();
+  await expectExit(site, 'n2', /MEMBER_EXISTS.*has no effect.*--rejoin.*snapshot restore on each/);
+});
+
+test('a forced node that gives way can still replace the other cluster, without a backup', async () => {
+  await using site = await Site.start(undefined);
+  await site.grant('n1');
+  await site.stop();
+  // As in a race, n1 has changed its data, but does not listen yet when n2 begins to serve.
+  const taken = createServer((socket) => socket.destroy());
+  await once(
+    taken.listen(Number(site.cluster.address('n1').split(':')[1]), '127.0.0.1'),
+    'listening',
+  );
+  await site.start(['n1'], ['--force-new-cluster']);
+  await once(taken.close(), 'close');
+  await site.start(['n2'], ['--force-new-cluster']);
+  const other = await site.grant('n2');
+  await site.start(['n1']);
+  await expectExit(site, 'n1', /forced recovery.*--rejoin.*force-new-cluster --data-dir/);
+  await site.stop();
+  await site.raftctl(['force-new-cluster', '--data-dir', site.cluster.dataDirectory('n1')]);
+  await site.start(['n1']);
+  await site.start(['n2'], ['--rejoin']);
+  expect((await site.grant('n2')).token).toBeGreaterThan(other.token);
 });
 
 test('two survivors that are forced at the same time do not both serve', async (context) => {
@@ -190,8 +223,15 @@ test.for(['running', 'stopped'])(
     await client.members.remove('n3');
     await cluster.node('n3').exited;
 
-    // The other cluster is a copy with higher tokens.
     const peers = ['--peers', `n3=${cluster.address('n3')}`];
+    const advice = /empty it or restore a backup into it/;
+    if (state === 'running') {
+      await expectExit(site, 'n3', advice);
+      await site.start(['n3'], peers);
+      await expectExit(site, 'n3', advice);
+    }
+
+    // The other cluster is a copy with higher tokens.
     const place = ['--id', 'n3', '--data-dir', cluster.dataDirectory('n3'), ...peers];
     await site.raftctl([
       'snapshot',

@@ -124,7 +124,7 @@ test('the data directory of a cluster of other nodes is refused', () => {
   const hardState = { term: 0 as Term, votedFor: undefined, promiseMs: 0 };
   const loaded = { incarnation: 'n1', hardState, start: undefined, entries: [] };
   const cluster = { clusterId: 'c', members };
-  expect(() => checkIdentity(settings, { ...loaded, cluster })).toThrow(/of n1, n2, n3/);
+  expect(() => checkIdentity(settings, { ...loaded, cluster })).toThrow(/were n1, n2, n3/);
   expect(() => checkIdentity(settings, { ...loaded, cluster: undefined })).not.toThrow();
 });
 

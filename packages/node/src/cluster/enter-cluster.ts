@@ -1,3 +1,4 @@
+import { RaftdError } from '@raftd/client';
 import { LAST_BOOTSTRAP_MS, tokenBaseAt } from '@raftd/coordinator';
 import type { MemberAddress } from '@raftd/protocol';
 import type { ClusterIdentity, Entry } from '@raftd/raft';
@@ -12,6 +13,7 @@ import { mayInitialize, pendingBaseOf, readKnown, withStoredData } from './known
 import type { Entrance } from './peer-watch.js';
 import { afterRecovery, type Known, NOTHING_KNOWN, stopOf, withMembers } from './recovery-rules.js';
 import { archiveUnusableData, nodesToRejoin } from './rejoin.js';
+import { unrestoredError } from './stop-messages.js';
 import { otherNodes, peerAddress, type RaftdSettings } from '../settings/settings.js';
 import { changesAuth, closeStorage, openStorage, saveIdentity } from '../host/storage.js';
 import { UsageError } from '../settings/usage-error.js';
@@ -173,7 +175,17 @@ async function join(
   watch.start();
   const list = await requestWithRetries({ endpoints, tls: settings.tls }, log, async (client) => {
     if (watch.known.clusters.length > 0) await watch.assertMayJoin(await client.members.list());
-    return client.members.join(node);
+    try {
+      return await client.members.join(node);
+    } catch (error) {
+      const isRestored = !rejoin && readMarker(dataDirectory, 'join') !== undefined;
+      if (!isRestored || !(error instanceof RaftdError) || error.code !== 'MEMBER_EXISTS')
+        throw error;
+      const { cluster, members } = await client.members.list();
+      throw members.some((one) => one.id === id)
+        ? unrestoredError(cluster, settings, error)
+        : error;
+    }
   });
   const identity: ClusterIdentity = { clusterId: list.cluster, members: list.founders };
   const { peers, clusters } = watch.known;

@@ -1,6 +1,7 @@
 import { NodeFault } from '@raftd/server';
 import type { LoadedStore } from '@raftd/storage';
 import { recoveryOf } from './markers.js';
+import { REUSE_ADVICE } from './stop-messages.js';
 import { haveMembersChanged } from './stored-state.js';
 import type { RaftdSettings } from '../settings/settings.js';
 
@@ -21,9 +22,10 @@ export function checkIdentity(settings: RaftdSettings, loaded: LoadedStore): voi
   if (settings.autoRejoin && (isMajorityOf(stored, listed) || isMajorityOf(listed, stored))) return;
   if (recoveryOf(dataDirectory, cluster.clusterId) !== undefined) return;
   const message =
-    `data directory ${dataDirectory} belongs to cluster ${cluster.clusterId}, which consists of ` +
-    `${stored.join(', ')}, but --peers names ${listed.join(', ')}: correct --peers, or use ` +
-    '--data-dir to select another directory. (Nodes are added by starting them with --join.)';
+    `data directory ${dataDirectory} belongs to cluster ${cluster.clusterId}, whose first ` +
+    `members were ${stored.join(', ')}, but --peers names ${listed.join(', ')}: correct ` +
+    '--peers, or use --data-dir to select another directory. Nodes are added by starting them ' +
+    `with --join. The data of a removed node still belongs to its cluster. ${REUSE_ADVICE}`;
   throw new NodeFault('WRONG_IDENTITY', message);
 }
 

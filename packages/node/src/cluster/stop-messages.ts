@@ -1,3 +1,4 @@
+import { RaftdError } from '@raftd/client';
 import { NodeFault } from '@raftd/server';
 import type { Rivalry, Stop } from './recovery-rules.js';
 
@@ -5,6 +6,13 @@ interface Place {
   readonly id: string;
   readonly dataDirectory: string;
 }
+
+const KEEP_OR_RESTORE =
+  'To keep that cluster, start this node with --rejoin. To replace it with a backup, stop all ' +
+  'nodes and run raftctl snapshot restore on each';
+
+export const REUSE_ADVICE: string =
+  'To use the data directory for another cluster, empty it or restore a backup into it';
 
 /** The error with which a node of `cluster` exits. It names the next command. */
 export function faultOf(stop: Stop, cluster: string | undefined, place: Place): NodeFault {
@@ -20,6 +28,15 @@ export function joinFault(stop: Rivalry, cluster: string, { id }: Place): NodeFa
     `${stop.other}. Stop all nodes, then repeat the restore, or run raftctl force-new-cluster on ` +
     `the node whose data you keep, with --fence-above ${above}`;
   return new NodeFault('WRONG_IDENTITY', message);
+}
+
+/** The error of a node that a restore emptied, while `cluster` still counts on its old data. */
+export function unrestoredError(cluster: string, place: Place, cause: RaftdError): RaftdError {
+  const message =
+    `${place.dataDirectory} is empty and waits for a restored cluster, but the other nodes run ` +
+    `cluster ${cluster}, which knows ${place.id} with its earlier data. A restore on this node ` +
+    `alone has no effect on them. ${KEEP_OR_RESTORE}`;
+  return new RaftdError(cause.code, message, { cause });
 }
 
 /** What a node logs when it finds that the directory of `peer` was rolled back. */
@@ -57,10 +74,10 @@ function describeStop(stop: Stop, cluster: string | undefined, place: Place): st
       );
     case 'late':
       return (
-        `${dataDirectory} holds a new cluster or a restored backup, but the other nodes run ` +
-        `cluster ${stop.other}. To keep that cluster, start this node with --rejoin. To replace ` +
-        'it, stop all nodes and run raftctl snapshot restore on each. A separate cluster needs ' +
-        'its own --peers and an empty --data-dir'
+        `${dataDirectory} holds a new cluster, a forced recovery or a restored backup, but the ` +
+        `other nodes run cluster ${stop.other}. ${KEEP_OR_RESTORE}. To replace it ` +
+        `with this node's data, stop all nodes, run ${force}, start this node, and start the ` +
+        'others with --rejoin. A separate cluster needs its own --peers and an empty --data-dir'
       );
     case 'rolled-back':
       return (

@@ -30,6 +30,7 @@ import {
 import { scheduledBackups } from '../backups/scheduled-backups.js';
 import { writeMarker } from '../cluster/markers.js';
 import { PeerWatch } from '../cluster/peer-watch.js';
+import { REUSE_ADVICE } from '../cluster/stop-messages.js';
 import { safeguardsOf } from './safeguards.js';
 import { type EnteredCluster, enterCluster } from '../cluster/enter-cluster.js';
 import { type StartedNode, startWithAutoRejoin } from './auto-rejoin.js';
@@ -247,11 +248,14 @@ function makeServer(
       checksum: crc32,
       createRaft: newRaft,
       fatal: (error) => {
+        const isRemoved = error instanceof NodeFault && error.code === 'REMOVED';
         try {
           markInvalidData(settings, incarnation, error);
-          if (error instanceof NodeFault && error.code === 'REMOVED') context.watch.markRemoved();
+          if (isRemoved) context.watch.markRemoved();
         } finally {
-          context.fatal(error);
+          context.fatal(
+            isRemoved ? new NodeFault('REMOVED', `${error.message}. ${REUSE_ADVICE}`) : error,
+          );
         }
       },
     }),
