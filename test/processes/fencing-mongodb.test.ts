@@ -114,6 +114,7 @@ test('a successor aborts a frozen transaction in any state, and no other', async
     const write = (lock, enter) => fence.write({ lock, token: 5n, holder: 'A' }, async (db) => {
       await db.collection('log').insertOne({ value: lock + ' of A' });
       await enter(db);
+      // The test reads this line and the outcomes below.
       console.log('open');
       await woken;
     }).then(() => lock + ' ok', (error) => lock + ' ' + error.code);

@@ -139,6 +139,7 @@ test.each([
   ['logs unhandled rejections', "process.on('unhandledRejection', () => {});", 'ER_NO_SUCH_TABLE'],
   [
     'ends on an unhandled rejection',
+    // The test reads what is printed.
     "process.on('uncaughtException', () => { console.log('crash'); process.exit(); });",
     'crash',
   ],
@@ -154,7 +155,7 @@ test.each([
     const write = (value, handle) => fence.write(grant, async (db) => {
       handle((async () => { await db.query('INSERT INTO missing VALUES (1)'); })());
       await db.query('INSERT INTO log (value) VALUES (?)', [value]);
-    }).then(() => console.log('ok'), (error) => console.log(error.code));
+    }).then(() => console.log('ok'), (error) => console.log(error.code)); // read by the test
     await write('caught', (branch) => branch.catch(() => {}));
     await write('not caught', () => {});`);
     expect([await program.next(), await program.next()]).toEqual(['ok', expected]);

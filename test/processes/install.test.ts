@@ -128,6 +128,7 @@ describe('installed from npm pack', () => {
       await import('raftd');
       const session = new Session();
       session.connect();
+      // The test reads what is printed.
       session.on('Debugger.scriptParsed', ({ params }) => console.log(params.url));
       session.post('Debugger.enable');`);
     const packages = new Set(loaded.match(/(?<=node_modules\/raftd\/dist\/)\w+/g));
@@ -382,6 +383,7 @@ describe('installed from npm pack', () => {
       await withTestCluster({ nodes: 1 }, async (cluster) => {
         const client = await cluster.connect();
         const error = await client.put('', 'no key').catch((error) => error);
+        // The test reads what is printed.
         console.log(String(error instanceof errors.RaftdError));
       });`);
       expect(output).toBe('true\n');

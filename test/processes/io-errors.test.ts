@@ -55,6 +55,7 @@ const FENCED_WRITER = `
   await reopen();
   outcomes.push(await write(2n, 'd'));
   await reopen();
+  // The test reads what is printed.
   console.log(...outcomes, await write(1n, 'e'), ...await db.keys({ gte: 'a' }).all());
 `;
 
