@@ -178,8 +178,8 @@ export const insertCharge = ({ customer, cents }) =>
   `INSERT INTO charges VALUES (${customer}, ${cents})`;
 
 export async function openLibrary(name, dialect, url, options) {
-  const library = await LIBRARIES[name](dialect, url, options);
-  const { names, send, save } = library;
+  const opened = await LIBRARIES[name](dialect, url, options);
+  const { names, send, save } = opened;
   const section = PAGE.slice(PAGE.indexOf(`## ${name.split(' ')[0]}\n`));
   const [, example] = /^```js\n(.*?)^```$/ms.exec(section);
   const parameters = ['fence', 'leadership', 'customer', 'cents', ...Object.keys(names)];
@@ -190,7 +190,7 @@ export async function openLibrary(name, dialect, url, options) {
     sendEveryWay: send,
     transaction: (body) => main.transaction(body),
     nested: (tx, body) => tx.transaction(body),
-    ...library,
+    ...opened,
     charge: (fence, grant, customer, cents) =>
       run(fence, grant, customer, cents, ...Object.values(names)),
     /** Inserts a charge, after `wait` has run in a hook if the library has hooks. */

@@ -110,7 +110,8 @@ export class Fence extends SqlFence {
       this.noteUse(source);
       const adapted = await adapt(transaction);
       ({ session, release } = adapted);
-      if (adapted.library === 'Kysely') this.#expectSharedPool();
+      const { library } = adapted;
+      if (library === 'Kysely') this.#expectSharedPool();
       const parsed = this.parse(source);
       // This statement only checks that a transaction is open, because LOCK TABLE fails outside
       // one. ACCESS SHARE mode does not block writers.
