@@ -45,7 +45,8 @@ class Workers {
         const grant = process.running ? await site.grant(node, 2 * this.unreadyMs) : undefined;
         if (grant) this.grants.push(grant);
         const isHigher = grant && grant.token > (this.witnessed.get(node)?.token ?? 0n);
-        if (isHigher && process.running) this.witnessed.set(node, grant);
+        if (isHigher && process.running && !this.isLow(grant, node))
+          this.witnessed.set(node, grant);
         await sleep(200);
       }
     };
@@ -54,6 +55,19 @@ class Workers {
 
   since(ms: number): Grant[] {
     return this.grants.filter(({ fromMs }) => fromMs >= ms);
+  }
+
+  /** Whether the cluster of `grant` had by then gone back to a token that `node` saw granted. */
+  isLow(grant: Grant, node: string): boolean {
+    const seen = this.witnessed.get(node);
+    if (seen === undefined) return false;
+    return this.grants.some(
+      ({ cluster, token, fromMs }) =>
+        cluster === grant.cluster &&
+        token <= seen.token &&
+        fromMs > seen.toMs &&
+        fromMs <= grant.fromMs,
+    );
   }
 
   async [Symbol.asyncDispose]() {
@@ -140,18 +154,10 @@ function assertOneCluster(grants: Grant[]) {
   if (grants.some(isBetween)) throw new Error('two clusters granted locks');
 }
 
-/** A grant is too low if a running node took part in a higher one of another cluster. */
+/** No cluster may go on below a grant that a running node took part in, even if it is its own. */
 async function assertNoLowerTokens(site: Site, workers: Workers, sinceMs: number) {
   const isLow = (grant: Grant, ids: readonly string[]) =>
-    ids.some((id) => {
-      const seen = workers.witnessed.get(id);
-      return (
-        seen &&
-        seen.cluster !== grant.cluster &&
-        seen.token >= grant.token &&
-        seen.toMs < grant.fromMs
-      );
-    });
+    ids.some((id) => workers.isLow(grant, id));
   const deadlineMs = performance.now() + STOP_MS;
   for (let fromMs = sinceMs; workers.since(fromMs).some((grant) => isLow(grant, site.running)); ) {
     const isOwn = workers.since(fromMs).some((grant) => isLow(grant, [grant.node]));
@@ -159,6 +165,14 @@ async function assertNoLowerTokens(site: Site, workers: Workers, sinceMs: number
     fromMs = performance.now();
     await observe(site, workers);
   }
+}
+
+/** A rollback is detected only for the starts that the peers have saved. Releases save none. */
+async function untilStartsAreKnown(site: Site, workers: Workers, sinceMs: number) {
+  const grants = workers.since(sinceMs);
+  const isServing = (id: string) =>
+    grants.some(({ node, cluster }) => node === id && cluster === grants.at(-1).cluster);
+  if (site.version === undefined) await site.untilStartsAreKnown(site.ids.filter(isServing));
 }
 
 /** Follows docs/backups.md, and repeats it with the `--fence-above` that a message names. */
@@ -198,6 +212,7 @@ test.concurrent.for(SEEDS ?? Array.from({ length: SEQUENCES }, (_, at) => SEED +
     expect(await site.raftctl(['--timeout', '1m', 'snapshot', 'save', site.backup])).toMatchObject({
       code: 0,
     });
+    await untilStartsAreKnown(site, workers, beganMs);
     await site.stop();
     for (const id of site.ids) site.copy(id, 'aside');
     const copies = new Map(workers.witnessed);
@@ -212,6 +227,7 @@ test.concurrent.for(SEEDS ?? Array.from({ length: SEQUENCES }, (_, at) => SEED +
         const sinceMs = await perform(site, workers, copies, step);
         assertOneCluster(workers.since(sinceMs));
         await assertNoLowerTokens(site, workers, sinceMs);
+        await untilStartsAreKnown(site, workers, sinceMs);
       }
       done.push('the documented restore');
       await site.stop();
