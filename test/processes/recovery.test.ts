@@ -298,6 +298,21 @@ test('the directory of an unrelated cluster stops only the node that it is given
   expect(site.running).toEqual(site.ids);
 });
 
+test('an emptied node that joined one recovery does not follow another with lower tokens', async () => {
+  await using site = await Site.start(undefined);
+  await site.grant('n1');
+  await site.stop();
+  await site.start(['n3'], FORCE_HIGH);
+  await site.wipe(['n2']);
+  await site.start(['n2'], ['--rejoin']);
+  expect((await site.grant('n2')).token).toBeGreaterThan(HIGH);
+  await site.stop();
+
+  await site.start(['n1'], ['--force-new-cluster']);
+  await site.start(['n2'], ['--rejoin']);
+  for (const id of ['n1', 'n2']) await expectExit(site, id, /--fence-above|--rejoin/);
+});
+
 test('a watch from a revision before a restore gets an error', async (context) => {
   await using cluster = await single(context);
   const backup = join(cluster.directory, 'backup');

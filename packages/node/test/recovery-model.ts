@@ -285,7 +285,9 @@ export class Model {
       const incarnation = Math.abs(clusters[cluster].voters[at] + 1);
       this.#setVoter(cluster, at, incarnation);
       this.#change(at, { cluster, incarnation, joins: false });
-      this.#learn(at, { starts: [] });
+      const members = PEERS.filter((_, one) => clusters[cluster].voters[one] >= 0);
+      const peers = this.#rules.afterJoin(directories[at].known.peers, PEERS, { cluster, members });
+      this.#learn(at, { peers, starts: [] });
       this.#serve();
     }
   }

@@ -167,6 +167,18 @@ test.each([
   assertRecovers(rules, follow(rules).state, 0);
 });
 
+test('a node that joins a recovered cluster remembers the peers that are not back yet', () => {
+  const recover = (using: typeof rules) => {
+    const model = new Model(using);
+    const path = ['force n1+n2+n3', 'clock behind n1+n2+n3', 'wipe n2', 'rejoin n2+n3'];
+    for (const step of path) new Map(OPERATIONS).get(step)(model);
+    assertRecovers(using, model.state, 0);
+  };
+  const afterJoin = (peers, _, { cluster, members }) => rules.withMembers(peers, cluster, members);
+  expect(() => recover({ ...rules, afterJoin })).toThrow('a token went down');
+  recover(rules);
+});
+
 test.each<[string, string, Partial<typeof rules>]>([
   [
     'only a misplaced node stops',

@@ -11,7 +11,7 @@ import { forceIfRequested } from './force-request.js';
 import { checkIdentity } from './identity-check.js';
 import { mayInitialize, pendingBaseOf, readKnown, withStoredData } from './known.js';
 import type { Entrance } from './peer-watch.js';
-import { afterRecovery, type Known, NOTHING_KNOWN, stopOf, withMembers } from './recovery-rules.js';
+import { afterJoin, afterRecovery, type Known, NOTHING_KNOWN, stopOf } from './recovery-rules.js';
 import { archiveUnusableData, nodesToRejoin } from './rejoin.js';
 import { unrestoredError } from './stop-messages.js';
 import { otherNodes, peerAddress, type RaftdSettings } from '../settings/settings.js';
@@ -189,7 +189,7 @@ async function join(
   });
   const identity: ClusterIdentity = { clusterId: list.cluster, members: list.founders };
   const { peers, clusters } = watch.known;
-  const known = { clusters, peers: withMembers(peers, list.cluster, list.members) };
+  const known = { clusters, peers: afterJoin(peers, settings.peers, list) };
   watch.load(known, { cluster: list.cluster, incarnation });
   watch.save();
   clearMarkers(dataDirectory);

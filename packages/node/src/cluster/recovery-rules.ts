@@ -4,8 +4,8 @@
 // Peers exchange that knowledge. A node serves only while its cluster has the highest tokens that
 // it knows of. A recovery starts above all of them, and counts only from when it begins to serve.
 //
-// Only membership and recoveries change a directory's peers. The `--peers` of an ordinary start do
-// not, because they may be outdated or belong to another directory.
+// Only membership, joins and recoveries change a directory's peers. The `--peers` of an ordinary
+// start do not, because they may be outdated or belong to another directory.
 //
 // Within one cluster, tokens cannot show that a directory was replaced by an older copy, because
 // the copy issues the same ones again. So each directory records its starts, and the members
@@ -328,6 +328,18 @@ export function afterRecovery(
     ({ id, address }) => peers.find((one) => has([one], { id, address })) ?? { id, address },
   );
   return withFormerPeers(current, withoutRemoved(peers));
+}
+
+/**
+ * The peers of a directory that has joined a cluster. They include the `listed` ones, because a
+ * recovered cluster may not have all of its former members back yet.
+ */
+export function afterJoin(
+  peers: readonly KnownPeer[],
+  listed: readonly Peer[],
+  joined: { readonly cluster: string; readonly members: readonly Peer[] },
+): readonly KnownPeer[] {
+  return withMembers(afterRecovery(peers, listed), joined.cluster, joined.members);
 }
 
 /**
