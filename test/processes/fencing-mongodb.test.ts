@@ -126,7 +126,7 @@ test('a successor aborts a frozen transaction in any state, and no other', async
   const running = [{ $currentOp: {} }, { $match: { 'command.filter': { $exists: true } } }];
   await expect.poll(() => db.client.db('admin').aggregate(running).toArray()).toHaveLength(1);
   old.signal('SIGSTOP');
-  // With the default settings, a write that is not through after 8 s fails with FENCE_BUSY.
+  // With the default settings, a write that is not through after 12 s fails with FENCE_BUSY.
   const fence = createFence(db);
   await Promise.all(
     Object.keys(states).map((lock) => fence.write({ ...B, lock }, (tx) => append(tx, 'of B'))),
@@ -216,6 +216,20 @@ test('a running query that a successor interrupts fails with FENCED', async () =
   await started.opened;
   await createFence(db, { takeoverAfterMs: 1 }).raise(B);
   expect(await old).toBe('FENCED');
+});
+
+test('a successor that stalls while it aborts the old transaction still writes', async () => {
+  const finish = await openWrite();
+  const client = connect({ monitorCommands: true });
+  const stall = ({ command }) => {
+    if (command.abortTransaction === undefined) return;
+    client.client.off('commandStarted', stall);
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3_100);
+  };
+  client.client.on('commandStarted', stall);
+  await createFence(client, { takeoverAfterMs: 1 }).write(B, (tx) => append(tx, 'of B'));
+  expect(await finish()).toBe('FENCED');
+  expect(await log()).toEqual(['of B']);
 });
 
 test('a transaction of the same token is named, not aborted, and waits do not add up', async () => {

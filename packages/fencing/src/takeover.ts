@@ -15,7 +15,7 @@ const TAKEOVER_AFTER_MS = 3_000;
 const MAX_TAKEOVER_AFTER_MS = 3_600_000;
 
 /**
- * The SQL guards throw FENCE_BUSY after this many times `takeoverAfterMs`. With the defaults, the
+ * The guards throw FENCE_BUSY after this many times `takeoverAfterMs`. With the defaults, an SQL
  * server has by then closed an idle transaction by itself.
  */
 export const BUSY_FACTOR = 4;

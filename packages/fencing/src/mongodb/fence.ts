@@ -5,7 +5,7 @@ import { FenceError, isRefusal } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
 import type { Grant } from '../grant.js';
 import type { Maximum } from '../rule.js';
-import { parseTakeoverAfterMs, type TakeoverOptions } from '../takeover.js';
+import { BUSY_FACTOR, parseTakeoverAfterMs, type TakeoverOptions } from '../takeover.js';
 import { refuseNested, runWork, Turns } from '../turns.js';
 import { guardedDb, type GuardedDb, Operations } from './handle.js';
 import { maximumOf, Records, type TransactionId } from './records.js';
@@ -13,7 +13,7 @@ import { abandon, begin, commit, endTransactions, isAborted } from './transactio
 
 export interface MongoFenceOptions extends FenceOptions, TakeoverOptions {}
 
-/** A write that is still blocked this long after `takeoverAfterMs` fails with FENCE_BUSY. */
+/** The shortest time for which a blocked write keeps trying after its first takeover. */
 const GIVE_UP_AFTER_MS = 3_000;
 /** The shortest wait for a claim. */
 const CLAIM_MS = 250;
@@ -92,9 +92,12 @@ export class Fence extends BaseFence {
   async #open(grant: Grant | undefined): Promise<{ session: ClientSession; raised: boolean }> {
     if (grant === undefined) return { session: begin(this.#db).session, raised: false };
     let takeoverAt = performance.now() + this.#takeoverAfterMs;
+    let giveUpAt: number | undefined;
     let raised = false;
     let cause: unknown;
-    do {
+    for (;;) {
+      // Only a claim that began after the deadline shows that the lock is still blocked.
+      const isLast = giveUpAt !== undefined && performance.now() >= giveUpAt;
       const { session, id } = begin(this.#db);
       try {
         const claim = await this.#claim(grant, id, takeoverAt);
@@ -102,6 +105,7 @@ export class Fence extends BaseFence {
         if (claim !== 'lost') {
           // Nothing was blocking the lock, so the wait starts again if another write is faster.
           takeoverAt = performance.now() + this.#takeoverAfterMs;
+          giveUpAt = undefined;
           if (await this.#records.hold(grant, id, session)) return { session, raised };
         }
       } catch (error) {
@@ -113,10 +117,14 @@ export class Fence extends BaseFence {
         cause = error;
       }
       await abandon(session, id);
-      if (performance.now() >= takeoverAt) cause = (await this.#takeOver(grant)) ?? cause;
+      if (performance.now() >= takeoverAt) {
+        cause = (await this.#takeOver(grant)) ?? cause;
+        if (isLast && giveUpAt !== undefined) throw await this.#busy(grant, cause);
+        const patienceMs = Math.max(GIVE_UP_AFTER_MS, (BUSY_FACTOR - 1) * this.#takeoverAfterMs);
+        giveUpAt ??= performance.now() + patienceMs;
+      }
       await sleep(Math.random() * BACKOFF_MS);
-    } while (performance.now() < takeoverAt + GIVE_UP_AFTER_MS);
-    throw await this.#busy(grant, cause);
+    }
   }
 
   async #claim(
