@@ -232,6 +232,17 @@ test('a successor that stalls while it aborts the old transaction still writes',
   expect(await log()).toEqual(['of B']);
 });
 
+test('a claim that times out gets more time, in case the server is only slow', async () => {
+  const finish = await openWrite();
+  const client = connect({ monitorCommands: true });
+  const limits = [];
+  client.client.on('commandStarted', ({ command }) => {
+    if (command.findAndModify && limits.push(command.maxTimeMS) === 2) void finish();
+  });
+  await createFence(client, { takeoverAfterMs: 1 }).raise(A);
+  expect(limits.slice(0, 2)).toEqual([250, 500]);
+});
+
 test('a transaction of the same token is named, not aborted, and waits do not add up', async () => {
   const finish = await openWrite();
   const fence = createFence(db, { takeoverAfterMs: 1 });

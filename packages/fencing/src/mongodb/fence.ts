@@ -15,7 +15,10 @@ export interface MongoFenceOptions extends FenceOptions, TakeoverOptions {}
 
 /** The shortest time for which a blocked write keeps trying after its first takeover. */
 const GIVE_UP_AFTER_MS = 3_000;
-/** The shortest wait for a claim. */
+/**
+ * The shortest wait for a claim. It doubles after each timeout, because a slow server also causes
+ * one.
+ */
 const CLAIM_MS = 250;
 /** The longest random pause after losing against another writer. */
 const BACKOFF_MS = 20;
@@ -93,6 +96,7 @@ export class Fence extends BaseFence {
     if (grant === undefined) return { session: begin(this.#db).session, raised: false };
     let takeoverAt = performance.now() + this.#takeoverAfterMs;
     let giveUpAt: number | undefined;
+    let claimMs = CLAIM_MS;
     let raised = false;
     let cause: unknown;
     for (;;) {
@@ -100,7 +104,8 @@ export class Fence extends BaseFence {
       const isLast = giveUpAt !== undefined && performance.now() >= giveUpAt;
       const { session, id } = begin(this.#db);
       try {
-        const claim = await this.#claim(grant, id, takeoverAt);
+        const waitMs = Math.max(claimMs, Math.ceil(takeoverAt - performance.now()));
+        const claim = await this.#claim(grant, id, waitMs);
         raised ||= claim === 'raised';
         if (claim !== 'lost') {
           // Nothing was blocking the lock, so the wait starts again if another write is faster.
@@ -114,6 +119,7 @@ export class Fence extends BaseFence {
           await abandon(session, id);
           throw isStandalone(error) ? needsReplicaSet(grant, error) : error;
         }
+        if (isBlocked) claimMs = Math.min(2 * claimMs, GIVE_UP_AFTER_MS);
         cause = error;
       }
       await abandon(session, id);
@@ -130,9 +136,8 @@ export class Fence extends BaseFence {
   async #claim(
     grant: Grant,
     id: TransactionId,
-    takeoverAt: number,
+    waitMs: number,
   ): Promise<'raised' | 'held' | 'lost'> {
-    const waitMs = Math.max(CLAIM_MS, Math.ceil(takeoverAt - performance.now()));
     const claimed = await this.#records.claim(grant, id, waitMs);
     const record = claimed ?? (await this.#records.read(grant.lock));
     const outcome = this.admit(grant, maximumOf(record)) ? 'raised' : 'held';
