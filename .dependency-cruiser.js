@@ -5,19 +5,20 @@
  * `import type` only. If `libraries` is set, no other library is allowed.
  */
 const LAYERS = {
+  queues: { libraries: [] },
   raft: { libraries: [] },
-  coordinator: { libraries: ['sorted-btree'] },
+  coordinator: { values: ['queues'], libraries: ['sorted-btree'] },
   protocol: { types: ['raft', 'coordinator'], libraries: ['msgpackr'] },
   storage: { types: ['raft'] },
-  transport: { values: ['protocol'] },
-  server: { values: ['raft', 'protocol'], libraries: [] },
-  client: { values: ['protocol', 'transport'] },
+  transport: { values: ['queues', 'protocol'] },
+  server: { values: ['queues', 'raft', 'protocol'], libraries: [] },
+  client: { values: ['queues', 'protocol', 'transport'] },
   fencing: {},
   gateway: { values: ['coordinator', 'protocol', 'transport', 'client'] },
   dashboard: { libraries: ['preact'] },
   monitor: {
     types: ['protocol', 'server'],
-    values: ['raft', 'coordinator', 'transport', 'dashboard', 'client'],
+    values: ['queues', 'raft', 'coordinator', 'transport', 'dashboard', 'client'],
   },
   testing: { types: ['raft'], values: ['coordinator', 'protocol', 'storage', 'server', 'client'] },
   node: {
@@ -97,7 +98,7 @@ export default {
     forbid(
       'node-module-in-pure-code',
       {
-        path: '^(packages/(raft|coordinator|protocol)|sim)/src/',
+        path: '^(packages/(queues|raft|coordinator|protocol)|sim)/src/',
         pathNot: '^sim/src/(cli|mutants)/',
       },
       { dependencyTypes: ['core'] },

@@ -2,6 +2,7 @@ import { builtinModules } from 'node:module';
 import stylistic from '@stylistic/eslint-plugin';
 import vitest from '@vitest/eslint-plugin';
 import tseslint from 'typescript-eslint';
+import { noMapAsQueue } from './scripts/no-map-as-queue.mjs';
 
 const INJECT = 'Pass it in as a dependency, so that a seed reproduces the run.';
 const globals = (names) => ['error', ...names.map((name) => ({ name, message: INJECT }))];
@@ -108,9 +109,14 @@ export default tseslint.config(
       'no-restricted-imports': ['error', ...UNPREFIXED, 'node:process'],
     },
   },
+  {
+    files: ['packages/*/src/**/*.ts'],
+    plugins: { raftd: { rules: { 'no-map-as-queue': noMapAsQueue } } },
+    rules: { 'raftd/no-map-as-queue': 'error' },
+  },
   // Code that runs in a simulation must be deterministic.
   {
-    files: ['packages/{raft,coordinator,protocol,server}/src/**/*.ts', 'sim/src/**/*.ts'],
+    files: ['packages/{queues,raft,coordinator,protocol,server}/src/**/*.ts', 'sim/src/**/*.ts'],
     ignores: ['sim/src/{cli,mutants}/**'],
     rules: {
       'no-restricted-globals': globals([...IMPURE, 'process', 'setImmediate']),

@@ -256,6 +256,9 @@ importers:
       '@raftd/protocol':
         specifier: workspace:*
         version: link:../protocol
+      '@raftd/queues':
+        specifier: workspace:*
+        version: link:../queues
       '@raftd/transport':
         specifier: workspace:*
         version: link:../transport
@@ -275,6 +278,9 @@ importers:
 
   packages/coordinator:
     dependencies:
+      '@raftd/queues':
+        specifier: workspace:*
+        version: link:../queues
       sorted-btree:
         specifier: 2.1.0
         version: 2.1.0
@@ -359,6 +365,9 @@ importers:
       '@raftd/protocol':
         specifier: workspace:*
         version: link:../protocol
+      '@raftd/queues':
+        specifier: workspace:*
+        version: link:../queues
       '@raftd/raft':
         specifier: workspace:*
         version: link:../raft
@@ -420,6 +429,8 @@ importers:
         specifier: 2.1.4
         version: 2.1.4
 
+  packages/queues: {}
+
   packages/raft: {}
 
   packages/server:
@@ -427,6 +438,9 @@ importers:
       '@raftd/protocol':
         specifier: workspace:*
         version: link:../protocol
+      '@raftd/queues':
+        specifier: workspace:*
+        version: link:../queues
       '@raftd/raft':
         specifier: workspace:*
         version: link:../raft
@@ -470,6 +484,9 @@ importers:
       '@raftd/protocol':
         specifier: workspace:*
         version: link:../protocol
+      '@raftd/queues':
+        specifier: workspace:*
+        version: link:../queues
       ws:
         specifier: 8.23.0
         version: 8.23.0

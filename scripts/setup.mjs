@@ -1,7 +1,7 @@
 // Makes a checkout ready to run: packages installed, sources compiled. Every npm script starts
 // here, so it must cost next to nothing when there is nothing to do, and stdout belongs to the
-// script that follows: all output goes to stderr. The only plain-JavaScript script, since nothing
-// is built yet.
+// script that follows: all output goes to stderr. It is plain JavaScript, since nothing is
+// built yet.
 //
 //   node scripts/setup.mjs                 exits 1 when the sources do not compile
 //   node scripts/setup.mjs --types-later   leaves type errors to the caller (npm run check)

@@ -89,7 +89,7 @@ export function scanJobs<Row>(
 export function jobElection(state: State, name: string): JobElection {
   const election = state.elections.get(name);
   return {
-    leader: election?.grants.values().next().value?.leader,
+    leader: election?.grants.first?.leader,
     workers: election === undefined ? 0 : election.grants.size + election.queue.size,
     paused: election?.pause !== undefined,
   };

@@ -23,7 +23,7 @@ import {
 const STAGE = 'standalone';
 const SAVED = join(STAGE, 'workspace-package.json');
 /** The packages whose declarations the client's and the guards' refer to. */
-const TYPES = ['client', 'fencing', 'protocol', 'transport', 'raft', 'coordinator'];
+const TYPES = ['client', 'fencing', 'protocol', 'transport', 'raft', 'coordinator', 'queues'];
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 restore();

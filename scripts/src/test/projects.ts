@@ -87,7 +87,7 @@ const ROOT = new URL('../../../', import.meta.url);
 const NEEDS_OWN_PROCESS = /\bvi\.|\bgc\b|globalThis|\bprocess\.(?!env\['RAFTD_SEED|platform)/;
 
 /** The test files of packages without IO that can share a process. */
-const PURE = ['raft', 'coordinator', 'protocol', 'server', 'client', 'testing']
+const PURE = ['queues', 'raft', 'coordinator', 'protocol', 'server', 'client', 'testing']
   .flatMap((name) => {
     const directory = `packages/${name}/test/`;
     const files = readdirSync(new URL(directory, ROOT), { recursive: true, encoding: 'utf8' });

@@ -123,8 +123,7 @@ export class Router {
   /** Any ready connection, preferably the leader's. Used for watches and stale reads. */
   any(): Connection | undefined {
     if (this.#target?.ready) return this.#target;
-    for (const connection of this.#connections.values()) if (connection.ready) return connection;
-    return undefined;
+    return [...this.#connections.values()].find((connection) => connection.ready);
   }
 
   need(): void {

@@ -1,3 +1,4 @@
+import { QueueSet } from '@raftd/queues';
 import type { Call, Lane } from './call.js';
 
 /**
@@ -12,14 +13,14 @@ type Line = 'again' | 'query' | 'stale' | 'windowless' | 'urgent' | Lane;
 
 /** FIFO queues of calls that cannot be sent yet. */
 export class WaitingCalls {
-  readonly #lines: Readonly<Record<Line, Set<Call>>> = {
-    again: new Set(),
-    query: new Set(),
-    stale: new Set(),
-    windowless: new Set(),
-    urgent: new Set(),
-    control: new Set(),
-    data: new Set(),
+  readonly #lines: Readonly<Record<Line, QueueSet<Call>>> = {
+    again: new QueueSet(),
+    query: new QueueSet(),
+    stale: new QueueSet(),
+    windowless: new QueueSet(),
+    urgent: new QueueSet(),
+    control: new QueueSet(),
+    data: new QueueSet(),
   };
 
   get size(): number {

@@ -1,3 +1,4 @@
+import { QueueSet } from '@raftd/queues';
 import type { Cancel, Timers } from '../ports.js';
 
 /** The maximum number of watches that one client may be reopening at the same time. */
@@ -9,7 +10,7 @@ export const RESUMING_MAX = 128;
 export class ResumeQueue {
   readonly #timers: Timers;
   readonly #resuming = new Set<object>();
-  readonly #waiters = new Set<() => void>();
+  readonly #waiters = new QueueSet<() => void>();
   #isDrainQueued = false;
 
   constructor(timers: Timers) {

@@ -1,3 +1,4 @@
+import { QueueMap } from '@raftd/queues';
 import type { CampaignName, ClientCommand, SystemCommand } from '../commands/commands.js';
 import { levelRefusal } from '../commands/feature-level.js';
 import { capacityReached, emptyName, outOfRange, refused } from '../commands/refusals.js';
@@ -131,15 +132,15 @@ export function electionNamed(
 export function createElection(state: State, name: string): Election {
   const election: Election = {
     name,
-    grants: new Map(),
-    queue: new Map(),
+    grants: new QueueMap(),
+    queue: new QueueMap(),
     settings: DEFAULT_ELECTION,
     permitsFrom: undefined,
     delayedSinceMs: undefined,
     vacantSinceMs: undefined,
     pause: undefined,
     refusedWrites: 0,
-    handOvers: new Set(),
+    handOvers: [],
     bytes: 0,
     savedAt: 0,
     goneAt: 0,

@@ -15,7 +15,7 @@ export function leaderRecordOf(election: Election): LeaderRecord | undefined {
 }
 
 export function oldestGrant(election: Election | undefined): Grant | undefined {
-  return election?.grants.values().next().value;
+  return election?.grants.first;
 }
 
 /**

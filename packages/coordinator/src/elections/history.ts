@@ -1,3 +1,4 @@
+import { assert } from '../assert.js';
 import type { ClientCommand } from '../commands/commands.js';
 import type { CommandResult, ElectionHistory } from '../commands/results.js';
 import { DEFAULT_HISTORY, INTERVENTIONS_FROM_LEVEL } from '../settings.js';
@@ -72,20 +73,14 @@ export function addHandOver(state: State, election: Election, handOver: HandOver
     next: undefined,
   };
   state.handOvers.insert(past.id, past);
-  election.handOvers.add(past);
+  election.handOvers.push(past);
 }
 
 /** Drops the oldest records to meet the per-election limit, then the global one. */
 function trimHistory(state: State, election: Election): void {
   const { perElectionMax, bytesMax } = state.settings?.history ?? DEFAULT_HISTORY;
-  for (const oldest of election.handOvers) {
-    if (election.handOvers.size <= perElectionMax) break;
-    dropHandOver(state, oldest);
-  }
-  for (const oldest of state.handOvers.values()) {
-    if (historyBytes(state) <= bytesMax) break;
-    dropHandOver(state, oldest);
-  }
+  while (election.handOvers.length > perElectionMax) dropOldestOf(state, election);
+  while (historyBytes(state) > bytesMax) dropOldestHandOvers(state, 1);
 }
 
 export function historyBytes({ handOvers }: Pick<State, 'handOvers'>): number {
@@ -93,21 +88,22 @@ export function historyBytes({ handOvers }: Pick<State, 'handOvers'>): number {
 }
 
 export function dropOldestHandOvers(state: State, count: number): void {
-  const kept = state.handOvers.size - count;
-  for (const oldest of state.handOvers.values()) {
-    if (state.handOvers.size <= kept) break;
-    dropHandOver(state, oldest);
+  for (let left = count; left > 0 && state.handOvers.oldest !== undefined; left -= 1) {
+    const election = state.elections.get(state.handOvers.oldest.handOver.election);
+    assert(election !== undefined, 'a history record has no election');
+    dropOldestOf(state, election);
   }
 }
 
-function dropHandOver(state: State, past: PastHandOver): void {
-  state.handOvers.delete(past.id);
-  state.elections.get(past.handOver.election)?.handOvers.delete(past);
+function dropOldestOf(state: State, election: Election): void {
+  const oldest = election.handOvers.shift();
+  assert(oldest !== undefined, 'a history record is not listed in its election');
+  state.handOvers.delete(oldest.id);
 }
 
 /** Deletes the history of an election that is being removed. */
 export function forgetHistory(state: State, election: Election): void {
-  for (const past of election.handOvers) dropHandOver(state, past);
+  for (const { id } of election.handOvers.splice(0)) state.handOvers.delete(id);
 }
 
 /** Counts, per election, the writes rejected because of a stale fencing token. */
@@ -130,7 +126,7 @@ export function historyOf(
   election: Election,
   limits: { readonly items: number; readonly bytes: number },
 ): ElectionHistory {
-  const all = Array.from(election.handOvers);
+  const all = election.handOvers;
   let first = all.length;
   let bytes = 0;
   while (first > 0 && all.length - first < limits.items && bytes < limits.bytes) {

@@ -1,3 +1,4 @@
+import { QueueMap } from '@raftd/queues';
 import { assert } from '../assert.js';
 import type { ClientCommand } from '../commands/commands.js';
 import { levelRefusal } from '../commands/feature-level.js';
@@ -85,7 +86,7 @@ function onTransfer(
   entry.intervention = { cause: 'transferred', reason, user: entry.user };
   const others = Array.from(election.queue).filter(([id]) => id !== chosen.campaignId);
   const first = { ...chosen, priority: TRANSFERRED };
-  state.elections.edit(election).queue = new Map([[chosen.campaignId, first], ...others]);
+  state.elections.edit(election).queue = new QueueMap([[chosen.campaignId, first], ...others]);
   // If the election has room for another holder, only the queue order was blocking the candidate,
   // so let it win in this log entry.
   if (hasRoomFor(election, chosen)) touchElection(entry, election);

@@ -1,3 +1,4 @@
+import { QueueMap } from '@raftd/queues';
 import type { ClientCommand } from '../commands/commands.js';
 import { levelRefusal } from '../commands/feature-level.js';
 import { emptyName, refused } from '../commands/refusals.js';
@@ -53,7 +54,7 @@ function enqueueFirst(state: State, election: Election, lease: Lease, candidate:
   const { campaignId } = candidate;
   const others = Array.from(election.queue);
   addCandidate(state, election, candidate);
-  state.elections.edit(election).queue = new Map([[campaignId, candidate], ...others]);
+  state.elections.edit(election).queue = new QueueMap([[campaignId, candidate], ...others]);
   addCampaignId(state, lease, campaignId);
   state.leases.edit(lease).campaigns.set(campaignId, election.name);
 }

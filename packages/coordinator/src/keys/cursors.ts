@@ -1,3 +1,4 @@
+import { QueueMap } from '@raftd/queues';
 import type { KeyTable } from '../state/state.js';
 import type { ByteString, Revision } from '../types.js';
 
@@ -37,7 +38,7 @@ export class Cursors {
    * The retained revisions, ordered by last use. Each holds a copy-on-write clone of the keys,
    * which takes constant time to make.
    */
-  readonly #pins = new Map<Revision, Pin>();
+  readonly #pins = new QueueMap<Revision, Pin>();
 
   pin(revision: Revision, keys: KeyTable, nowMs: number): void {
     const pinned = this.#pins.get(revision);
@@ -58,6 +59,7 @@ export class Cursors {
    * Called for every applied entry, so that they expire even if no query arrives.
    */
   dropIdle(nowMs: number): void {
+    if (this.#pins.size === 0) return;
     for (const [revision, pin] of this.#pins) {
       if (nowMs - pin.usedAtMs < CURSOR_IDLE_MS) return;
       this.#pins.delete(revision);

@@ -70,7 +70,7 @@ function checkGrant(state: State, { name, queue }: Election, grant: Grant): void
  */
 function checkPromotion(state: State, election: Election): void {
   if (election.pause !== undefined || election.delayedSinceMs !== undefined) return;
-  const [next] = election.queue.values();
+  const next = election.queue.first;
   const endsAtMs = next && state.leases.get(next.lease)?.expiresAtMs;
   if (next === undefined || (endsAtMs ?? 0) <= state.clusterTimeMs) return;
   assert(
@@ -87,7 +87,7 @@ function checkHistory(state: State): void {
       assert(handOver.election === name, `${name} lists another election's history`);
       assert(state.handOvers.has(id), `a history record of ${name} is not in state.handOvers`);
     }
-    listed += handOvers.size;
+    listed += handOvers.length;
   }
   assert(listed === state.handOvers.size, 'a history record is not listed in any election');
 }

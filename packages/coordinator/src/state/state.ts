@@ -1,3 +1,4 @@
+import { QueueMap, type ReadonlyQueueMap } from '@raftd/queues';
 import { type AuthTable, NO_AUTH } from '../auth/auth-table.js';
 import type { EndReason } from '../commands/events.js';
 import type { CommandResult, LiveGrant } from '../commands/results.js';
@@ -118,9 +119,9 @@ export type PermitsSource = 'semaphore' | 'operator';
 export interface Election extends Timed, TableRecord {
   readonly name: string;
   /** The current holders, oldest first: one exclusive holder or any number of shared ones. */
-  readonly grants: ReadonlyMap<CampaignId, Grant>;
+  readonly grants: ReadonlyQueueMap<CampaignId, Grant>;
   /** Waiting candidates, ordered by priority and then by arrival. */
-  readonly queue: ReadonlyMap<CampaignId, Candidate>;
+  readonly queue: ReadonlyQueueMap<CampaignId, Candidate>;
   readonly settings: ElectionSettings;
   /** Undefined if the permits were never set, or were set below `SEMAPHORES_FROM_LEVEL`. */
   readonly permitsFrom: PermitsSource | undefined;
@@ -135,7 +136,7 @@ export interface Election extends Timed, TableRecord {
   readonly pause: Pause | undefined;
   readonly refusedWrites: number;
   /** This election's history, oldest first. Derived from `State.handOvers`. */
-  readonly handOvers: Set<PastHandOver>;
+  readonly handOvers: PastHandOver[];
 }
 
 /**
@@ -260,8 +261,8 @@ export function createState(): State {
     })),
     elections: new Table((election) => ({
       ...election,
-      grants: new Map(election.grants),
-      queue: new Map(election.queue),
+      grants: new QueueMap(election.grants),
+      queue: new QueueMap(election.queue),
     })),
     electionNames: createOrderedMap(),
     grants: new Map(),

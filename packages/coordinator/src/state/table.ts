@@ -1,3 +1,5 @@
+import type { QueueMap, ReadonlyQueueMap } from '@raftd/queues';
+
 /** Bookkeeping that a `Table` stores on each record. It is not replicated. */
 export interface TableRecord {
   /** The approximate size of the record's variable-length data. */
@@ -23,7 +25,9 @@ export type Draft<R> = {
     ? Map<K, V>
     : R[F] extends ReadonlySet<infer T>
       ? Set<T>
-      : R[F];
+      : R[F] extends ReadonlyQueueMap<infer K, infer V>
+        ? QueueMap<K, V>
+        : R[F];
 };
 
 /**
@@ -39,6 +43,7 @@ export class Table<K extends string, R extends TableRecord> {
   #viewsTaken = 0;
   #first: R | undefined;
   #last: R | undefined;
+  #oldest: R | undefined;
   /**
    * Deleted records that stay in the linked list until all point-in-time views are released,
    * because an open view may still need them.
@@ -60,6 +65,11 @@ export class Table<K extends string, R extends TableRecord> {
     return this.#bytes;
   }
 
+  /** The first record that is not deleted. */
+  get oldest(): R | undefined {
+    return this.#oldest;
+  }
+
   has(name: K): boolean {
     return this.#records.has(name);
   }
@@ -68,7 +78,7 @@ export class Table<K extends string, R extends TableRecord> {
     return this.#records.get(name);
   }
 
-  values(): IterableIterator<R> {
+  values(): MapIterator<R> {
     return this.#records.values();
   }
 
@@ -79,6 +89,7 @@ export class Table<K extends string, R extends TableRecord> {
     if (this.#last === undefined) this.#first = record;
     else this.#last.next = record;
     this.#last = record;
+    this.#oldest ??= record;
     this.#records.set(name, record);
     this.#bytes += record.bytes;
   }
@@ -89,6 +100,10 @@ export class Table<K extends string, R extends TableRecord> {
     this.#records.delete(name);
     this.#bytes -= record.bytes;
     record.goneAt = this.#viewsTaken;
+    if (record === this.#oldest) {
+      do this.#oldest = this.#oldest.next;
+      while (this.#oldest !== undefined && this.#oldest.goneAt > 0);
+    }
     if (this.#views.size > 0) this.#gone.push(record);
     else this.#unlink(record);
   }

@@ -289,8 +289,8 @@ class WatchSet {
 
   #answerProgress(): void {
     if (this.#progressPoll === undefined) return;
-    for (const { feed } of this.#watches.values())
-      if (feed.revision < this.#progressRevision) return;
+    const watches = [...this.#watches.values()];
+    if (watches.some(({ feed }) => feed.revision < this.#progressRevision)) return;
     clearInterval(this.#progressPoll);
     this.#progressPoll = undefined;
     this.#send(NO_WATCH, this.#progressRevision, {});
@@ -298,7 +298,7 @@ class WatchSet {
 
   #notifyIdle(): void {
     const { revision } = this.#call.backend.node.status();
-    for (const [id, watch] of this.#watches) {
+    for (const [id, watch] of [...this.#watches]) {
       // A watch that starts at a future revision has no progress to report yet.
       const isDue =
         watch.request.progress_notify && watch.isIdle && watch.feed.revision <= revision;

@@ -8,6 +8,7 @@ import type {
   State,
 } from '@raftd/coordinator';
 import type { RefusedWrite } from '@raftd/dashboard';
+import { QueueMap } from '@raftd/queues';
 import type { Counter, Histogram } from 'prom-client';
 import type { Instruments } from './instruments.js';
 
@@ -18,7 +19,7 @@ const FAILOVER_BUCKETS = [0.25, 0.5, 1, 2, 3, 5, 7.5, 11, 16, 21, 31, 61, 120, 3
 /** Records the state machine's metrics, and keeps a list of refused writes. */
 export class CoordinatorObserver implements CommandObserver {
   /** Writes rejected for a stale fencing token, grouped by token and election, oldest first. */
-  readonly refused: Map<string, RefusedWrite> = new Map();
+  readonly refused: QueueMap<string, RefusedWrite> = new QueueMap();
   /** Entries up to this index are replayed at start-up, and are left out of the metrics. */
   replayedIndex = 0;
   readonly #granted: Counter;
@@ -101,7 +102,7 @@ export class CoordinatorObserver implements CommandObserver {
     if (event.type === 'ended') this.#ended.inc({ reason: event.reason });
     const renewedMs = event.type === 'ended' ? this.#expiring.get(event.lease) : undefined;
     if (renewedMs === undefined && !this.#failingOver.has(election)) return;
-    const oldest = election.grants.values().next().value;
+    const oldest = election.grants.first;
     const hasSuccessor =
       election.queue.size > 0 || oldest?.leader.grantedAtMs === state.clusterTimeMs;
     if (!hasSuccessor || election.pause !== undefined) this.#failingOver.delete(election);

@@ -53,8 +53,7 @@ type History = Iterator<HandOver | undefined, undefined>;
  * because they can be deleted during iteration.
  */
 function* clusterHistory({ handOvers, handOversNoted }: State): History {
-  const [oldest] = handOvers.values();
-  const oldestId = Number(oldest?.id ?? Number.POSITIVE_INFINITY);
+  const oldestId = Number(handOvers.oldest?.id ?? Number.POSITIVE_INFINITY);
   for (let id = handOversNoted; id >= oldestId; ) {
     const record = handOvers.get(String(id));
     id = record === undefined ? id - 1 : Number(record.previous?.id ?? 0);

@@ -37,7 +37,7 @@ export function electionRow(state: State, election: Election, holdersMax = 1): E
 }
 
 function oldestHolder(election: Election | undefined): string | undefined {
-  return election?.grants.values().next().value?.leader.candidate;
+  return election?.grants.first?.leader.candidate;
 }
 
 function holderOf(state: State, leader: LeaderRecord): Holder {

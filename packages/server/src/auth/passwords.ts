@@ -1,4 +1,5 @@
 import type { Hashes, Secret } from '@raftd/protocol';
+import { QueueMap } from '@raftd/queues';
 import type { Clock } from '../ports.js';
 import { RateLimit } from './rate-limit.js';
 
@@ -31,7 +32,7 @@ export class Passwords {
    * Pending checks, keyed by a fast hash of the credentials so that identical logins share one
    * check. The first one in the map is running.
    */
-  readonly #queue = new Map<string, { attempt: PasswordAttempt; waiting: Done[] }>();
+  readonly #queue = new QueueMap<string, { attempt: PasswordAttempt; waiting: Done[] }>();
 
   constructor(hashes: Hashes, clock: Clock) {
     this.#hashes = hashes;

@@ -1,3 +1,5 @@
+import { QueueMap } from '@raftd/queues';
+
 /** The maximum number of keys to track. Above it, the least recently used key is dropped. */
 const KEYS_MAX = 10_000;
 
@@ -6,7 +8,7 @@ export class RateLimit {
   readonly #burst: number;
   readonly #intervalMs: number;
   /** For each key, the time at which its full allowance of `burst` attempts is restored. */
-  readonly #restoredAtMs = new Map<string, number>();
+  readonly #restoredAtMs = new QueueMap<string, number>();
 
   constructor(burst: number, intervalMs: number) {
     this.#burst = burst;

@@ -1,3 +1,4 @@
+import { QueueMap } from '@raftd/queues';
 import type { Ports } from '../ports.js';
 import type { HistoryBlock, HistoryStore } from './history-ports.js';
 
@@ -22,7 +23,7 @@ interface Waiter {
 export class BlockFiles {
   readonly #store: HistoryStore;
   readonly #ports: Pick<Ports, 'timers' | 'log'>;
-  readonly #unwritten = new Map<HistoryBlock, BlockContent>();
+  readonly #unwritten = new QueueMap<HistoryBlock, BlockContent>();
   readonly #writing = new Set<HistoryBlock>();
   #unwrittenBytes = 0;
   #waiters: Waiter[] = [];

@@ -1,4 +1,5 @@
 import type { Carried, CarriedLease, LeaseId } from '@raftd/protocol';
+import { QueueMap } from '@raftd/queues';
 import type { Connection } from '../requests/connections.js';
 
 /**
@@ -15,7 +16,7 @@ export class LeaseConnections {
   readonly #connections = new Map<LeaseId, Connection>();
   readonly #leases = new Map<Connection, Map<LeaseId, CarriedLease>>();
   /** Leases whose connection closed, and whose grace period the leader has yet to start. */
-  readonly #lost = new Map<LeaseId, CarriedLease>();
+  readonly #lost = new QueueMap<LeaseId, CarriedLease>();
 
   /**
    * Records which connection created or renewed each lease in an applied entry, and forgets leases

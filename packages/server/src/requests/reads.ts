@@ -1,4 +1,5 @@
 import { errorBody, type ErrorBody } from '@raftd/protocol';
+import { QueueMap } from '@raftd/queues';
 import type { LogIndex } from '@raftd/raft';
 import type { PendingQuery, ReplyQueue } from './reply-queue.js';
 
@@ -35,7 +36,7 @@ export class Reads {
   readonly #lease: boolean;
   readonly #timeoutMs: number;
   #waiting: Read[] = [];
-  readonly #rounds = new Map<number, Round>();
+  readonly #rounds = new QueueMap<number, Round>();
 
   constructor(answers: ReplyQueue, reads: 'quorum' | 'lease', timeoutMs: number) {
     this.#answers = answers;

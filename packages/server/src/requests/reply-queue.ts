@@ -6,6 +6,7 @@ import {
   refusalBody,
   type ReplyBody,
 } from '@raftd/protocol';
+import { QueueSet } from '@raftd/queues';
 import type { ServerLimits } from '../options.js';
 import type { AccessControl } from '../auth/access-control.js';
 import type { PastReads } from '../history/past-reads.js';
@@ -58,7 +59,7 @@ export class ReplyQueue {
   #bytesLeft: number;
   readonly #waiting = new Map<Connection, (PendingQuery | Result)[]>();
   /** Connections with queries or command results that still await a reply, in round-robin order. */
-  readonly #next = new Set<Connection>();
+  readonly #next = new QueueSet<Connection>();
   /** Connections with a full send buffer, retried on the next tick. */
   readonly #slow = new Set<Connection>();
   /** For each connection, the number of ticks for which its send buffer has been full. */

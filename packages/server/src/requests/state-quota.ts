@@ -35,8 +35,8 @@ export class StateQuota {
   readonly #log: Logger;
   readonly #announcements: PeerAnnouncements;
   #smallest: { readonly id: NodeId; readonly bytes: number } | undefined;
-  /** The bytes that each proposed, unapplied entry will add to the state, by log index. */
-  readonly #pending = new Map<number, number>();
+  /** The bytes that each proposed, unapplied entry will add to the state, in log order. */
+  readonly #pending: { readonly index: number; readonly bytes: number }[] = [];
   #pendingBytes = 0;
   /**
    * For each connection, the leases that were created above the quota and have no campaign yet,
@@ -98,7 +98,7 @@ export class StateQuota {
       this.#idleLeases.get(connection)?.delete(command.lease);
     }
     if (growth.bytes === 0 || this.bytes === undefined) return;
-    this.#pending.set(index, growth.bytes);
+    this.#pending.push({ index, bytes: growth.bytes });
     this.#pendingBytes += growth.bytes;
     if (command.type === 'lease-grant' && this.usedBytes + this.#pendingBytes > this.bytes) {
       const leases = this.#idleLeases.get(connection) ?? new Map<LeaseId, number>();
@@ -111,11 +111,13 @@ export class StateQuota {
    * includes them.
    */
   settle(appliedIndex: number): void {
-    for (const [index, bytes] of this.#pending) {
-      if (index > appliedIndex) return;
-      this.#pending.delete(index);
+    let count = 0;
+    for (const { index, bytes } of this.#pending) {
+      if (index > appliedIndex) break;
       this.#pendingBytes -= bytes;
+      count += 1;
     }
+    if (count > 0) this.#pending.splice(0, count);
   }
 
   /**
@@ -135,7 +137,8 @@ export class StateQuota {
     for (const [lease, index] of leases) {
       const shown = this.#machine.query({ type: 'lease-show', lease });
       const isAbsent = shown.type === 'lease-show' && shown.lease === undefined;
-      if (isAbsent && !this.#pending.has(index)) leases.delete(lease);
+      const isApplied = index < (this.#pending[0]?.index ?? Number.POSITIVE_INFINITY);
+      if (isAbsent && isApplied) leases.delete(lease);
     }
     return leases.size < IDLE_LEASES_MAX;
   }

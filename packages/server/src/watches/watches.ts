@@ -8,6 +8,7 @@ import {
   type WatchTarget,
   type WatchView,
 } from '@raftd/protocol';
+import { QueueSet } from '@raftd/queues';
 import { History } from '../history/history.js';
 import type { ServerLimits } from '../options.js';
 import { limitReached, slowConsumer } from '../requests/error-bodies.js';
@@ -95,7 +96,7 @@ export class Watches {
   readonly #history: History;
   readonly #elections = new ChangedElections();
   readonly #index = new WatchIndex<Watch>();
-  readonly #catchingUp = new Set<Watch>();
+  readonly #catchingUp = new QueueSet<Watch>();
   readonly #readers = new SlowReaders();
   /** The revisions and bytes replayed so far in this loop iteration. */
   #caughtUp = { changes: 0, bytes: 0 };

@@ -1,3 +1,4 @@
+import { QueueSet } from '@raftd/queues';
 import type { Clock, Timers } from '../ports.js';
 
 /** One client's queued frames. */
@@ -14,7 +15,7 @@ export class ClientScheduler {
   readonly #turnMs: number;
   readonly #clock: Clock;
   readonly #timers: Timers;
-  readonly #waiting = new Set<WaitingFrames>();
+  readonly #waiting = new QueueSet<WaitingFrames>();
   /** When this iteration's time budget ends. Undefined until the iteration handles a frame. */
   #endsAtMs: number | undefined;
 

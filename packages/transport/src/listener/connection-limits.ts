@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import { errorBody, type ErrorBody } from '@raftd/protocol';
+import { QueueSet } from '@raftd/queues';
 import type { InboundLog } from './inbound-log.js';
 import type { TransportSettings } from '../settings.js';
 
@@ -22,7 +23,7 @@ export class ConnectionLimits {
   readonly #slots = new Map<string, Slot>();
   readonly #bySocket = new WeakMap<Socket, Slot>();
   /** The sockets that are neither clients nor peers, oldest first. */
-  readonly #unidentified = new Set<Slot>();
+  readonly #unidentified = new QueueSet<Slot>();
   readonly #countByUser = new Map<string, number>();
   #clients = 0;
 

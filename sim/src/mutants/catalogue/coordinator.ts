@@ -343,8 +343,8 @@ export const LOCK_BUGS: readonly Mutant[] = [
   }),
   mutant('P149', 'a', 'transfers to the next candidate instead of the named one', {
     file: INTERVENTIONS,
-    anchor: 'new Map([[chosen.campaignId, first], ...others]);',
-    replacement: 'new Map([...others, [chosen.campaignId, first]]);',
+    anchor: 'new QueueMap([[chosen.campaignId, first], ...others]);',
+    replacement: 'new QueueMap([...others, [chosen.campaignId, first]]);',
     caughtBy: ['C5'],
     quickSeed: 10,
   }),

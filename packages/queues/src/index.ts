@@ -1,0 +1,2 @@
+export { QueueMap, type ReadonlyQueueMap } from './queue-map.js';
+export { QueueSet } from './queue-set.js';

@@ -1,0 +1,94 @@
+interface Link<K, V> {
+  readonly key: K;
+  value: V;
+  /** A deleted link keeps this, so that an iterator that stands on it can find its way back. */
+  previous: Link<K, V> | undefined;
+  /** Null once the link is deleted. */
+  next: Link<K, V> | undefined | null;
+}
+
+export type ReadonlyQueueMap<K, V> = Omit<QueueMap<K, V>, 'set' | 'delete' | 'clear'>;
+
+/**
+ * An insertion-ordered map that reaches its oldest entry in constant time, however many were
+ * deleted before. As with `Map`, entries may be added and deleted during an iteration.
+ */
+export class QueueMap<K, V> {
+  readonly #links = new Map<K, Link<K, V>>();
+  #first: Link<K, V> | undefined;
+  #last: Link<K, V> | undefined;
+
+  constructor(entries?: Iterable<readonly [K, V]>) {
+    if (entries !== undefined) for (const [key, value] of entries) this.set(key, value);
+  }
+
+  get size(): number {
+    return this.#links.size;
+  }
+
+  /** The value of the oldest entry. */
+  get first(): V | undefined {
+    return this.#first?.value;
+  }
+
+  has(key: K): boolean {
+    return this.#links.has(key);
+  }
+
+  get(key: K): V | undefined {
+    return this.#links.get(key)?.value;
+  }
+
+  /** Appends an entry. A key that is already present keeps its place. */
+  set(key: K, value: V): void {
+    const known = this.#links.get(key);
+    if (known !== undefined) {
+      known.value = value;
+      return;
+    }
+    const link: Link<K, V> = { key, value, previous: this.#last, next: undefined };
+    if (this.#last === undefined) this.#first = link;
+    else this.#last.next = link;
+    this.#last = link;
+    this.#links.set(key, link);
+  }
+
+  delete(key: K): boolean {
+    const link = this.#links.get(key);
+    if (link === undefined) return false;
+    this.#links.delete(key);
+    const { previous } = link;
+    const next = link.next ?? undefined;
+    if (previous === undefined) this.#first = next;
+    else previous.next = next;
+    if (next === undefined) this.#last = previous;
+    else next.previous = previous;
+    link.next = null;
+    return true;
+  }
+
+  clear(): void {
+    while (this.#first !== undefined) this.delete(this.#first.key);
+  }
+
+  *keys(): Generator<K, void> {
+    for (let link = this.#first; link !== undefined; link = this.#after(link)) yield link.key;
+  }
+
+  *values(): Generator<V, void> {
+    for (let link = this.#first; link !== undefined; link = this.#after(link)) yield link.value;
+  }
+
+  *[Symbol.iterator](): Generator<[K, V], void> {
+    for (let link = this.#first; link !== undefined; link = this.#after(link)) {
+      yield [link.key, link.value];
+    }
+  }
+
+  #after(visited: Link<K, V>): Link<K, V> | undefined {
+    for (let link: Link<K, V> | undefined = visited; link !== undefined; link = link.previous) {
+      if (link.next !== null) return link.next;
+    }
+    return this.#first;
+  }
+}
