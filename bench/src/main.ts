@@ -9,6 +9,7 @@ import { measureElections } from './elections.js';
 import { measureEtcdApi } from './etcd-api.js';
 import { FAULTS, measureFailover } from './failover.js';
 import { measureFencing } from './fencing.js';
+import { measureFlatness } from './flat.js';
 import { measureGrowth } from './growth/growth.js';
 import { measureHandOvers } from './handover/handover.js';
 import { soakLocks } from './lock-soak.js';
@@ -49,6 +50,11 @@ const PARTS: Readonly<Record<string, () => Promise<unknown>>> = {
     for (const start of ownStarts) await measureLargeState(context, start, positive('keys'));
   },
   elections: () => measureElections(context, positive('elections')),
+  flat: async () => {
+    for (const load of loads.filter((one) => one !== 'memory')) {
+      for (const start of ownStarts) await measureFlatness(context, start, load);
+    }
+  },
   'lock-soak': () => soakLocks(context, lockMinutes()),
   'etcd-api': () => measureEtcdApi(context),
   syncs: () => eachSystem(countSyncs),
@@ -66,7 +72,7 @@ const HELP = `npm run bench -- [options]
   --only LIST       ${Object.keys(PARTS).join(', ')}
                     (default: ${DEFAULT_PARTS})
   --targets         only the rows that have a target
-  --workloads LIST  only these rows of throughput:
+  --workloads LIST  only these rows of throughput and flat:
                     ${Object.keys(LOADS).join(', ')}
   --faults LIST     only these rows of failover: ${Object.keys(FAULTS).join(', ')}
   --peers LIST      ${Object.keys(PEERS).join(', ')} or none (default: all, if installed)

@@ -61,7 +61,7 @@ export function record(
   { figures, say }: Context,
   row: string,
   system: string,
-  { perSecond, p50Ms, p99Ms, cpuMicros, clientCpuMicros }: Sample,
+  { perSecond, p50Ms, p99Ms, cpuMicros, leaderCpuMicros, clientCpuMicros }: Sample,
   client = '',
 ): void {
   figures.add('rate', row, system, perSecond, client);
@@ -69,10 +69,35 @@ export function record(
   figures.add('p50', row, system, p50Ms, client);
   figures.add('p99', row, system, p99Ms, client);
   figures.add('cpu', row, system, cpuMicros, client);
+  figures.add('leader', row, system, leaderCpuMicros, client);
   figures.add('client', row, system, clientCpuMicros, client);
   const cpu = `servers ${format(cpuMicros)} µs, client ${format(clientCpuMicros)} µs`;
   const cost = `p50 ${format(p50Ms)} ms, CPU: ${cpu}`;
   say(`${row}: ${system} ${client}: ${format(perSecond)}/s, ${cost}`);
+}
+
+export function warmupMs({ measureMs }: Context, one: NamedWorkload): number {
+  // Puts do not warm up the lock code.
+  return (one === LOCK || one === HANDOVER ? 6 : 2) * measureMs;
+}
+
+/**
+ * The operations after which raftd drops an old record for each new one. It keeps 1,000 holder
+ * changes per lock, 100,000 events, and at most 75,000 unused locks.
+ */
+const RETAINED: Partial<Record<Workload['operation'], number>> = {
+  lock: 50_000,
+  handover: 1_000,
+  'handover-on-lease': 1_000,
+  'lock-new-names': 75_000,
+};
+
+async function passRetention(load: LoadGenerator, one: Workload): Promise<void> {
+  for (let left = RETAINED[one.operation] ?? 0; left > 0; ) {
+    const { operations } = await load.run(one, { warmupMs: 0, measureMs: 3_000 });
+    if (operations === 0) throw new Error('no operation completed');
+    left -= operations;
+  }
 }
 
 /** Systems take turns in every round of every workload, so that machine noise affects them all. */
@@ -89,8 +114,6 @@ export async function measureThroughput(
     for (const one of workloads) {
       // Opening thousands of connections or watches takes longer than measuring them.
       const isLarge = one.connections > 1_000 || one.operation === 'watch';
-      // Puts do not warm up the lock code.
-      const firstWarmupMs = (one === LOCK || one === HANDOVER ? 6 : 2) * measureMs;
       for (let round = 0; round < (isLarge ? 1 : rounds); round += 1) {
         for (const { system, client, load } of runners) {
           const { protocol } = await system.target();
@@ -98,8 +121,10 @@ export async function measureThroughput(
           const isDatabase = protocol === 'redis' || protocol === 'postgres';
           const isPlainPut = one.operation === 'put' && one.connections === 1;
           if (client !== system.clients[0] && !isPlainPut) continue;
+          if (round === 0 && protocol === 'raftd') await passRetention(load, one);
           const timing = {
-            warmupMs: round === 0 ? (isDatabase ? measureMs : firstWarmupMs) : measureMs / 4,
+            warmupMs:
+              round === 0 ? (isDatabase ? measureMs : warmupMs(context, one)) : measureMs / 4,
             measureMs: isLarge ? rounds * measureMs : measureMs,
           };
           record(context, one.title, system.name, await load.run(one, timing), client);

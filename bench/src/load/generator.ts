@@ -12,12 +12,22 @@ const pathOf = (path: string): string => fileURLToPath(new URL(path, import.meta
 const GO_PROGRAM = pathOf('./go-load');
 let isGoBuilt = false;
 
-export interface Sample extends JobResult {
-  readonly perSecond: number;
-  /** CPU time of all servers together, per operation. */
+/** CPU time per operation. */
+export interface Cost {
+  /** All servers together. */
   readonly cpuMicros: number;
+  /** NaN if the system has no elections. */
+  readonly leaderCpuMicros: number;
   readonly clientCpuMicros: number;
 }
+
+export interface Sample extends JobResult, Cost {
+  readonly perSecond: number;
+  /** The cost in each of `Timing.parts`. */
+  readonly parts: readonly Cost[];
+}
+
+type CpuMs = Readonly<Record<'servers' | 'leader' | 'client', number>>;
 
 /** A client process. It runs many jobs, so that its code stays compiled between them. */
 export class LoadGenerator {
@@ -39,22 +49,38 @@ export class LoadGenerator {
     return this.#child.pid as number;
   }
 
-  /** `onMark` is called at the start and at the end of the measured time. */
+  /** `onMark` is called at the start of the measured time and at the end of each part. */
   async run(workload: Workload, timing: Timing, onMark?: () => void): Promise<Sample> {
-    const job: Job = { ...(await this.#system.target()), ...workload, ...timing, valueBytes: 256 };
+    const system = this.#system;
+    const leader = await system.leader?.();
+    const job: Job = { ...(await system.target()), ...workload, ...timing, valueBytes: 256 };
     this.#child.stdin.write(`${JSON.stringify(job)}\n`);
-    const mark = async (): Promise<{ servers: number; client: number }> => {
+    const marks: CpuMs[] = [];
+    while (marks.length <= (timing.parts ?? 1)) {
       await this.#line();
       onMark?.();
-      return { servers: totalCpuMs(this.#system.pids()), client: totalCpuMs([this.pid]) };
-    };
-    const [before, after] = [await mark(), await mark()];
+      const pids = system.pids();
+      marks.push({
+        servers: totalCpuMs(pids),
+        leader: leader === undefined ? NaN : totalCpuMs([pids[leader] as number]),
+        client: totalCpuMs([this.pid]),
+      });
+    }
     const result = JSON.parse(await this.#line()) as JobResult;
+    const cost = (from: number, to: number, operations: number): Cost => {
+      const of = (who: keyof CpuMs): number =>
+        (((marks[to] as CpuMs)[who] - (marks[from] as CpuMs)[who]) * 1000) / operations;
+      return {
+        cpuMicros: of('servers'),
+        leaderCpuMicros: of('leader'),
+        clientCpuMicros: of('client'),
+      };
+    };
     return {
       ...result,
+      ...cost(0, marks.length - 1, result.operations),
       perSecond: (result.operations / timing.measureMs) * 1000,
-      cpuMicros: ((after.servers - before.servers) * 1000) / result.operations,
-      clientCpuMicros: ((after.client - before.client) * 1000) / result.operations,
+      parts: result.operationsByPart?.map((count, part) => cost(part, part + 1, count)) ?? [],
     };
   }
 

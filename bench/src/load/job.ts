@@ -30,11 +30,13 @@ export interface Workload {
 export interface Timing {
   readonly warmupMs: number;
   readonly measureMs: number;
+  /** Divides the measured time into equal parts. Only for the Node.js generator. Default: 1. */
+  readonly parts?: number;
 }
 
 /**
- * A load generator reads one job per line of stdin, as JSON. It prints `start` and `end` around the
- * measured time, and then a `JobResult`.
+ * A load generator reads one job per line of stdin, as JSON. It prints a line at the start of the
+ * measured time and at the end of each part, and then a `JobResult`.
  */
 export interface Job extends Target, Workload, Timing {
   readonly valueBytes: number;
@@ -42,6 +44,7 @@ export interface Job extends Target, Workload, Timing {
 
 export interface JobResult {
   readonly operations: number;
+  readonly operationsByPart?: readonly number[];
   readonly p50Ms: number;
   readonly p99Ms: number;
 }

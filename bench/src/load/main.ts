@@ -15,9 +15,14 @@ async function run(job: Job): Promise<JobResult> {
   const start = performance.now() + job.warmupMs;
   const end = start + job.measureMs;
   const microseconds = createHistogram();
+  const { parts = 1 } = job;
+  const counts: number[] = [];
   await Promise.all([
-    sleep(job.warmupMs).then(() => process.stdout.write('start\n')),
-    sleep(job.warmupMs + job.measureMs).then(() => process.stdout.write('end\n')),
+    ...Array.from({ length: parts + 1 }, async (_, part) => {
+      await sleep(job.warmupMs + (part * job.measureMs) / parts);
+      counts.push(microseconds.count);
+      process.stdout.write('mark\n');
+    }),
     ...steps.map(async (step, worker) => {
       for (let turn = worker, sent = performance.now(); sent < end; turn += steps.length) {
         const result = await step(turn);
@@ -33,6 +38,7 @@ async function run(job: Job): Promise<JobResult> {
   await Promise.all(drivers.map((driver) => driver.close()));
   return {
     operations: microseconds.count,
+    operationsByPart: counts.slice(1).map((count, part) => count - (counts[part] as number)),
     p50Ms: microseconds.percentile(50) / 1000,
     p99Ms: microseconds.percentile(99) / 1000,
   };

@@ -7,12 +7,16 @@ import { baselineRows, targetRows } from './targets.js';
 
 const DOCS = new URL('../../../docs/', import.meta.url);
 
-const TITLES: Readonly<Record<Table, string>> = {
+/** The leader's CPU time is shown in the cells of `cpu`. */
+type OwnTable = Exclude<Table, 'leader'>;
+
+const TITLES: Readonly<Record<OwnTable, string>> = {
   rate: 'Operations per second',
   p50: 'Median latency, ms',
   p99: '99th percentile latency, ms',
   cpu: 'Server CPU per operation, µs',
   client: 'Client CPU per operation, µs',
+  flat: 'CPU per operation, last tenth ÷ first warm tenth',
   failover: 'Write outage, ms',
   resources: 'Resource',
   elections: 'Count',
@@ -24,21 +28,26 @@ function markdown(head: readonly string[], rows: readonly (readonly string[])[])
   return [head, rule, ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
 
-function cell(figure: Figure | undefined): string {
+function cell(figures: Figures, figure: Figure | undefined): string {
   if (figure === undefined) return '';
-  const { samples, table } = figure;
+  const { samples, table, row, system } = figure;
   if (table === 'elections') return median(samples).toLocaleString('en');
   const [low, high] = [Math.min(...samples), Math.max(...samples)].map(format);
-  return format(median(samples)) + (low === high ? '' : ` (${low}–${high})`);
+  const text = format(median(samples)) + (low === high ? '' : ` (${low}–${high})`);
+  const leader = table === 'cpu' ? figures.value('leader', row, system) : NaN;
+  return Number.isNaN(leader) ? text : `${text}; leader ${format(leader)}`;
 }
 
 /** The Markdown of every table that has figures, by name. */
 export function tablesOf(figures: Figures): Record<string, string> {
-  const tables = (Object.keys(TITLES) as Table[]).map((table): [string, string] => {
+  const tables = (Object.keys(TITLES) as OwnTable[]).map((table): [string, string] => {
     const systems = figures.names(table, 'system');
     const rows = figures
       .names(table, 'row')
-      .map((row) => [row, ...systems.map((system) => cell(figures.best(table, row, system)))]);
+      .map((row) => [
+        row,
+        ...systems.map((system) => cell(figures, figures.best(table, row, system))),
+      ]);
     return [table, markdown([TITLES[table], ...systems], rows)];
   });
   const verdict = ['Measured', 'Target', 'Met'];

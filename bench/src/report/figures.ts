@@ -13,7 +13,9 @@ export type Table =
   | 'p50'
   | 'p99'
   | 'cpu'
+  | 'leader'
   | 'client'
+  | 'flat'
   | 'failover'
   | 'resources'
   | 'elections';

@@ -30,6 +30,9 @@ export function targetRows(figures: Figures): string[][] {
     [RESOURCES.largeMemory, own('resources', RESOURCES.largeMemory), '≤', 800],
     [...ratio('resources', RESOURCES.restart, BASELINE), '≤', 1 / 3],
     [...ratio('resources', RESOURCES.idleCpu, 'etcd'), '≤', 2],
+    ...figures
+      .names('flat', 'row')
+      .map((row): Target => [`${row}: last tenth ÷ first`, own('flat', row), '≤', 1.1]),
   ]);
 }
 
@@ -37,7 +40,7 @@ export function targetRows(figures: Figures): string[][] {
 export function baselineRows(figures: Figures): string[][] {
   return rowsOf(
     figures.all
-      .filter(({ system }) => system === BASELINE)
+      .filter(({ system, table }) => system === BASELINE && table !== 'flat')
       .map(({ table, row }): Target => {
         const ratio = figures.value(table, row, 'raftd') / figures.value(table, row, BASELINE);
         const title = `${row}: ${table}`;

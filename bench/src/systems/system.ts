@@ -11,6 +11,8 @@ export interface System extends AsyncDisposable {
   readonly clients: readonly [ClientLanguage, ...ClientLanguage[]];
   target(): Promise<Target>;
   pids(): readonly number[];
+  /** See `Cluster`. */
+  leader?(): Promise<number>;
 }
 
 /** A system with elections. Nodes are numbered from 0. */
