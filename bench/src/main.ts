@@ -49,7 +49,7 @@ const PARTS: Readonly<Record<string, () => Promise<unknown>>> = {
   'large-state': async () => {
     for (const start of ownStarts) await measureLargeState(context, start, positive('keys'));
   },
-  elections: () => measureElections(context, positive('elections')),
+  elections: () => measureElections(context, positive('elections'), positive('ttl')),
   flat: async () => {
     for (const load of loads.filter((one) => one !== 'memory')) {
       for (const start of ownStarts) await measureFlatness(context, start, load);
@@ -81,6 +81,7 @@ const HELP = `npm run bench -- [options]
   --rounds N        rounds of each workload (default 3)
   --failover N      times that each leader is killed (default 5)
   --elections N     elections held through a failover (default 100000)
+  --ttl N           elections: their TTL in ms (default 10000)
   --puts N          growth: writes to one cluster (default 5000000)
   --keys N          large-state, growth: keys of 256 bytes (default 1000000)
   --waiting LIST    queue: candidates that wait while a leader resigns (default 1,10000)
@@ -104,6 +105,7 @@ const { values: flags, tokens } = parseArgs({
     rounds: { type: 'string', default: '3' },
     failover: { type: 'string', default: '5' },
     elections: { type: 'string', default: '100000' },
+    ttl: { type: 'string', default: '10000' },
     puts: { type: 'string', default: '5000000' },
     keys: { type: 'string', default: '1000000' },
     waiting: { type: 'string', default: '1,10000' },

@@ -81,6 +81,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
       ...options,
       nextRequestId,
       clusterTime,
+      renewals: () => this.keepAlive,
       ended: (inDoubt) => this.ended(inDoubt),
     });
     this.renewalsById = new RenewalsById(this.requests);

@@ -119,12 +119,21 @@ describe('renewals', () => {
     expect(path.sent).toHaveLength(6);
   });
 
-  it('are repeated after a sixth of the TTL if a reply is missing', async () => {
+  it('of few leases are repeated after a sixth of the TTL if a reply is missing', async () => {
+    const path = new Path();
+    path.hold(2);
+    await path.world.advance(3_400 + TTL / 6);
+    expect(path.sent).toHaveLength(2);
+  });
+
+  it('of many leases are repeated no sooner than usual if a reply is missing', async () => {
     const path = new Path();
     path.hold(DEFAULT_WIRE_LIMITS.renewalsMax + 1);
     await path.world.advance(3_400);
     path.answer(1);
     await path.world.advance(TTL / 6);
+    expect(path.sent).toHaveLength(2);
+    await path.world.advance(TTL / 12);
     expect(path.sent).toHaveLength(4);
   });
 

@@ -70,7 +70,7 @@ import { dueCommands, initialCommand, isTimeStale } from './system/due.js';
 import { beginNewCluster } from './system/new-cluster.js';
 import { onInitialize, onRaiseFeatureLevel } from './system/system.js';
 import { onTrim, trimCommand } from './system/trim.js';
-import type { FencingToken, Revision, Settings } from './types.js';
+import type { FencingToken, LeaseId, Revision, Settings } from './types.js';
 
 /**
  * The empty payload of an entry whose only purpose is its timestamp, which advances the state
@@ -367,6 +367,15 @@ export class Coordinator {
    */
   needsTime(): boolean {
     return this.#state.leases.size > 0;
+  }
+
+  get leaseCount(): number {
+    return this.#state.leases.size;
+  }
+
+  /** Undefined if the lease does not exist. */
+  leaseTtlMs(lease: LeaseId): number | undefined {
+    return this.#state.leases.get(lease)?.ttlMs;
   }
 
   /** The current state, for monitoring. Callers must not modify it or keep it across a restore. */

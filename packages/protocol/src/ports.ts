@@ -88,6 +88,8 @@ export interface ClientConnection {
   send(frame: ServerToClientFrame): void;
   /** Bytes queued for sending. */
   bufferedBytes(): number;
+  /** How long the requests that are being handled waited in this node behind other work. */
+  waitedMs?(): number;
   /** Stops or resumes reading from the socket. */
   setPaused?(isPaused: boolean): void;
   /** Sends the error in a goodbye frame and closes. `onClose` is still called. */

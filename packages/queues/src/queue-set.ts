@@ -8,6 +8,10 @@ export class QueueSet<T> {
     return this.#items.size;
   }
 
+  has(item: T): boolean {
+    return this.#items.has(item);
+  }
+
   add(item: T): void {
     this.#items.set(item, undefined);
   }

@@ -28,6 +28,7 @@ import { StateChecks } from './replica/state-checks.js';
 import { Administration } from './requests/administration.js';
 import type { Connection, Connections } from './requests/connections.js';
 import { notLeader, OUTCOME_UNKNOWN, SHUTTING_DOWN } from './requests/error-bodies.js';
+import { LeaseAdmission } from './requests/lease-admission.js';
 import { Proposals } from './requests/proposals.js';
 import { Reads } from './requests/reads.js';
 import { ReplyQueue } from './requests/reply-queue.js';
@@ -55,6 +56,7 @@ const LEFT_BEHIND_ELECTIONS = 2;
 export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   readonly identity: ClusterIdentity;
   readonly members: Members;
+  readonly admission: LeaseAdmission;
   readonly #options: ServerOptions;
   readonly #ports: Ports;
   readonly #connections: Connections;
@@ -98,6 +100,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#connections = connections;
     const clusterClock = new ClusterClock();
     this.#quota = new StateQuota(ports, announcements);
+    this.admission = new LeaseAdmission(ports);
     this.#leadership = new Leadership(ports, clusterClock, announcements, limits, this.#quota);
     this.#history = this.#makeHistory();
     this.#watches = new Watches(limits, this.#history.changes);
@@ -181,6 +184,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
       quota: this.#quota,
       access: this.#access,
       backlog: this.#backlog,
+      admission: this.admission,
       shortOfSpace: () => this.#reports.shortOfSpace,
       leaderHint: () => this.leaderHint(),
       isLeftBehind: () => this.#isLeftBehind(clock.monotonicMs()),
@@ -338,6 +342,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   afterPump(nowMs: number): void {
     this.#quota.settle(this.#replica.appliedIndex);
     this.#backlog.settle(this.#replica.appliedIndex);
+    this.admission.settle(this.#replica.appliedIndex, nowMs);
     if (nowMs >= this.#tickDueMs) return this.#tick(nowMs);
     this.#observe(nowMs);
     this.#flush();
@@ -358,6 +363,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#leaseConnections.clear();
     this.#quota.settle(Number.POSITIVE_INFINITY);
     this.#backlog.settle(Number.POSITIVE_INFINITY);
+    this.admission.clear();
   }
 
   #observe(nowMs: number): void {

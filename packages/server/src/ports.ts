@@ -13,6 +13,7 @@ import type {
   Growth,
   Hashes,
   Logger,
+  LeaseId,
   MemberAddress,
   MemoryUse,
   PeerAddress,
@@ -180,6 +181,9 @@ export interface StateMachine {
    * the log, so that the next leader can continue from that time.
    */
   needsTime(): boolean;
+  readonly leaseCount: number;
+  /** Undefined if the lease does not exist. */
+  leaseTtlMs(lease: LeaseId): number | undefined;
   /**
    * The command that makes each member compute a checksum of its state, or undefined if some member
    * does not support it.

@@ -120,6 +120,11 @@ export class Server {
     return this.#node?.hasState() === true;
   }
 
+  /** The longest recent delay of a lease renewal. Above 1, the leader refuses new leases. */
+  renewalDelayRatio(): number {
+    return this.#node?.admission.delayRatio(this.#ports.clock.monotonicMs()) ?? 0;
+  }
+
   /** The current state, for a backup. Undefined while this node is behind or has no leader. */
   freeze(): FrozenState | undefined {
     return this.#node?.freeze();

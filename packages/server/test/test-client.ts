@@ -19,6 +19,8 @@ export class TestClient {
   closedWith: ErrorBody | undefined;
   /** The value of `bufferedBytes()`. */
   buffered = 0;
+  /** The value of `waitedMs()`. */
+  waitedMs = 0;
   /** If false, all output accumulates in `buffered`. */
   reads = true;
   /** The peak of `buffered`. */
@@ -30,6 +32,7 @@ export class TestClient {
     this.handlers = server.acceptClient({
       send: (frame) => this.#onFrame(frame),
       bufferedBytes: () => this.buffered,
+      waitedMs: () => this.waitedMs,
       close: (error) => {
         this.closedWith = error;
       },

@@ -139,6 +139,19 @@ tests:
               runbook_url: docs/runbook.md#raftdeventloopdelay
   - interval: 1m
     input_series:
+      - series: 'raftd_renewal_delay_ratio{job="raftd",instance="a"}'
+        values: 0.4x20 0.6x20
+    alert_rule_test:
+      - { alertname: RaftdRenewalsSlow, eval_time: 20m, exp_alerts: [] }
+      - alertname: RaftdRenewalsSlow
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: raftd }
+            exp_annotations:
+              summary: raftd is close to refusing new leases.
+              runbook_url: docs/runbook.md#raftdrenewalsslow
+  - interval: 1m
+    input_series:
       - series: 'raftd_quota_used_bytes{job="raftd",instance="a"}'
         values: 79x20 81x20
       - series: 'raftd_quota_bytes{job="raftd",instance="a"}'

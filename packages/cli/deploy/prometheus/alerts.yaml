@@ -65,6 +65,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} stalls for more than 100 ms."
           runbook_url: docs/runbook.md#raftdeventloopdelay
+      - alert: RaftdRenewalsSlow
+        expr: max by (job) (raftd_renewal_delay_ratio) > 0.5
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.job }} is close to refusing new leases."
+          runbook_url: docs/runbook.md#raftdrenewalsslow
       - alert: RaftdQuotaNearlyFull
         expr: max by (job) (raftd_quota_used_bytes / raftd_quota_bytes) > 0.8
         for: 5m

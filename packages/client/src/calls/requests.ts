@@ -25,6 +25,7 @@ import type { Caller } from './caller.js';
 import type { ClusterTime } from './cluster-time.js';
 import type { Connection } from './connection.js';
 import { DeadlineSweep } from './deadline-sweep.js';
+import { LeaseThrottle, type RenewalLoad } from './lease-throttle.js';
 import {
   attemptError,
   finalError,
@@ -45,6 +46,7 @@ export interface RequestsOptions {
   readonly pendingBytesMax: number;
   readonly nextRequestId: () => number;
   readonly clusterTime: ClusterTime;
+  readonly renewals: () => RenewalLoad;
   /** The error for calls that are interrupted by, or made after, client shutdown. */
   readonly ended: (inDoubt: boolean) => RaftdError;
 }
@@ -62,6 +64,7 @@ export class Requests implements CallOwner, Caller {
   readonly #live = new TransientMap<Call>();
   #liveBytes = 0;
   readonly #waiting = new WaitingCalls();
+  readonly #throttle: LeaseThrottle;
   #connectionErrors: readonly Attempt[] = [];
   #pumpScheduled = false;
   /** Set while the sessions are being closed. New calls are then refused. */
@@ -75,8 +78,12 @@ export class Requests implements CallOwner, Caller {
     this.#sessions = new Sessions(ports, options.clusterTime, (lane, command, timeoutMs) =>
       this.submit({ type: 'command', lane, command }, { timeoutMs, urgent: true }),
     );
-    const expire = (call: Call): void =>
-      this.#fail(call, timeoutError(call, this.#connectionErrors));
+    const expire = (call: Call): void => {
+      const isDelayed = this.#throttle.isDelayed(call) && router.leader() !== undefined;
+      this.#fail(call, isDelayed ? leaseDelayed() : timeoutError(call, this.#connectionErrors));
+    };
+    const send = (call: Call): void => this.#sendOrWait(call);
+    this.#throttle = new LeaseThrottle(ports, { renewals: options.renewals, send, expire });
     const sweep = (ref: boolean): DeadlineSweep<Call> => {
       const live = (): Call[] => [...this.#live.values()].filter((call) => call.keepsAlive === ref);
       return new DeadlineSweep(ports, { live, expire, ref });
@@ -139,7 +146,7 @@ export class Requests implements CallOwner, Caller {
     this.#liveBytes += call.bytes;
     if (options.signal !== undefined) this.#listen(call, options.signal);
     this.#sweepOf(call).watch(call);
-    if (!this.#sendNow(call)) this.#wait(call);
+    if (this.#throttle.admit(call)) this.#sendOrWait(call);
     return call;
   }
 
@@ -269,7 +276,8 @@ export class Requests implements CallOwner, Caller {
     // Renewals and releases are exempt from the queue limits.
     if (call.urgent) return undefined;
     const { waitingMax, pendingBytesMax } = this.#options;
-    if (this.#waiting.size >= waitingMax) return { reason: tooMany('waiting calls', waitingMax) };
+    const waiting = this.#waiting.size + this.#throttle.delayedCount;
+    if (waiting >= waitingMax) return { reason: tooMany('waiting calls', waitingMax) };
     if (this.#liveBytes + call.bytes > pendingBytesMax) {
       return { reason: tooMany('pending bytes', pendingBytesMax) };
     }
@@ -294,7 +302,8 @@ export class Requests implements CallOwner, Caller {
     return this.#sendStamped(call, leader);
   }
 
-  #wait(call: Call): void {
+  #sendOrWait(call: Call): void {
+    if (this.#sendNow(call)) return;
     this.#waiting.add(call);
     if (this.#router.leader() === undefined) this.#router.need();
   }
@@ -422,6 +431,8 @@ export class Requests implements CallOwner, Caller {
     const delayMs = backOffMs(Math.min(call.attempts.length, 6), this.#ports.random);
     const again = (): void => {
       if (call.settled) return;
+      // A call that may have been applied keeps its place, because its lease is already running.
+      if (call.request === undefined && !this.#throttle.readmit(call)) return;
       this.#waiting.add(call);
       this.pump();
     };
@@ -447,6 +458,7 @@ export class Requests implements CallOwner, Caller {
       this.#sweepOf(call).settled();
     }
     this.#waiting.delete(call);
+    this.#throttle.settled(call);
     call.at?.forget(call.requestId);
     if (call.earlier !== undefined) {
       for (const connection of call.earlier) connection.forget(call.requestId);
@@ -454,6 +466,11 @@ export class Requests implements CallOwner, Caller {
     if (call.session !== undefined) call.session.settled(call.sequence);
     if (this.#live.size > 0 && this.commandsWait) this.#schedulePump();
   }
+}
+
+function leaseDelayed(): RaftdError {
+  const message = 'the client or the cluster is too busy to renew more leases in time';
+  return new RaftdError('OVERLOADED', message);
 }
 
 function tooMany(what: string, limit: number): RaftdError {

@@ -1,5 +1,6 @@
 import type { LeaseId } from '@raftd/protocol';
 import type { Connection } from '../calls/connection.js';
+import { lateMs } from '../calls/lease-throttle.js';
 import { RaftdError } from '../errors.js';
 import type { HeldLease } from '../leases/held-lease.js';
 import { instanceOf } from '../leases/instances.js';
@@ -41,6 +42,7 @@ export class RemoteKeepAlive implements Renewals {
   /** Callbacks that wait for the thread. Undefined once it is ready. */
   #onceReady: (() => void)[] | undefined = [];
   #canKill = true;
+  #lateUntilMs = Number.NEGATIVE_INFINITY;
 
   constructor(ports: CorePorts, own: Renewals, options: RemoteOptions) {
     const { start, task, metrics, onStartFailed } = options;
@@ -61,6 +63,14 @@ export class RemoteKeepAlive implements Renewals {
   /** False if the keep-alive thread cannot kill the process, which `onStuck: 'exit'` requires. */
   get canKill(): boolean {
     return this.#canKill;
+  }
+
+  get count(): number {
+    return this.#leases.size + this.#own.count;
+  }
+
+  isLate(nowMs: number): boolean {
+    return nowMs < this.#lateUntilMs || this.#own.isLate(nowMs);
   }
 
   add(lease: HeldLease, granted: Granted): void {
@@ -149,8 +159,12 @@ export class RemoteKeepAlive implements Renewals {
       this.#metrics.renewals = report.renewals;
       const { result, instance, sentAt } = report;
       const renewed = this.#leases.get(result.lease);
-      if (renewed !== undefined && instanceOf(renewed) === instance)
-        renewed.renewed(result, sentAt);
+      if (renewed === undefined || instanceOf(renewed) !== instance) return;
+      const nowMs = this.#ports.clock.monotonicMs();
+      // A third of the TTL includes the next renewal, which shows whether the delay lasts.
+      if (nowMs - sentAt.monotonicMs > lateMs(renewed.ttlMs))
+        this.#lateUntilMs = nowMs + renewed.ttlMs / 3;
+      renewed.renewed(result, sentAt);
       return;
     }
     const lease = this.#leases.get(report.lease);

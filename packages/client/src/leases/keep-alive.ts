@@ -2,6 +2,7 @@ import { DEFAULT_WIRE_LIMITS, type LeaseId } from '@raftd/protocol';
 import { backOffMs } from '../calls/back-off.js';
 import type { Answer, Call, CallBody, StartOptions } from '../calls/call.js';
 import type { Connection } from '../calls/connection.js';
+import { FEW_LEASES, lateMs, type RenewalLoad } from '../calls/lease-throttle.js';
 import { RaftdError } from '../errors.js';
 import type { Metrics } from '../metrics.js';
 import {
@@ -23,7 +24,7 @@ interface RenewalPath {
 }
 
 /** Renews a client's leases. */
-export interface Renewals {
+export interface Renewals extends RenewalLoad {
   /** Renews the lease until it is lost. `granted` describes the request that created the lease. */
   add(lease: HeldLease, granted: Granted): void;
   /**
@@ -71,7 +72,8 @@ const SILENCE_MIN_MS = 300;
 
 /**
  * Renews all leases of a client in one loop, every quarter of the shortest TTL with 10% jitter. An
- * attempt that gets no reply within a sixth of the TTL is followed by a new one.
+ * attempt that gets no reply within a sixth of the TTL (a quarter for many leases) is followed by a
+ * new one.
  */
 export class KeepAlive implements Renewals {
   readonly #ports: ClientPorts;
@@ -90,6 +92,9 @@ export class KeepAlive implements Renewals {
   #renewalConnection: Connection | undefined;
   #dueAtMs = Number.POSITIVE_INFINITY;
   #cancelTimer: Cancel | undefined;
+  /** When the renewal that is not acknowledged yet was due. */
+  #owedSinceMs: number | undefined;
+  #wasLate = false;
 
   constructor(ports: ClientPorts, path: RenewalPath) {
     this.#ports = ports;
@@ -98,6 +103,18 @@ export class KeepAlive implements Renewals {
       renew: () => this.#renewElsewhere(),
       suspect: (silenceMs) => path.suspect(Math.max(silenceMs, SILENCE_MIN_MS)),
     });
+  }
+
+  get count(): number {
+    return this.#leases.size;
+  }
+
+  isLate(nowMs: number): boolean {
+    return this.#wasLate || this.#isOverdue(nowMs);
+  }
+
+  #isOverdue(nowMs: number): boolean {
+    return nowMs - (this.#owedSinceMs ?? this.#dueAtMs) > lateMs(this.#ttls.shortestMs);
   }
 
   add(lease: HeldLease, granted: Granted): void {
@@ -172,6 +189,8 @@ export class KeepAlive implements Renewals {
     this.#cancelTimer = undefined;
     this.#dueAtMs = Number.POSITIVE_INFINITY;
     this.#latest = undefined;
+    this.#wasLate = false;
+    this.#owedSinceMs = undefined;
     this.#failures = 0;
     this.#conflicts = 0;
     this.#renewalConnection = undefined;
@@ -197,17 +216,23 @@ export class KeepAlive implements Renewals {
     );
   }
 
-  #send(wanted: readonly HeldLease[]): void {
+  #send(wanted: readonly HeldLease[], dueAtMs: number = this.#dueAtMs): void {
     const leases = wanted.filter((lease) => lease.check() && lease.renewable);
     if (this.#leases.size === 0) return;
     const shortestMs = this.#ttls.shortestMs;
-    if (leases.length === 0) return this.#scheduleAt(this.#nowMs() + shortestMs / 20);
+    if (leases.length === 0) {
+      this.#wasLate = false;
+      this.#owedSinceMs = undefined;
+      return this.#scheduleAt(this.#nowMs() + shortestMs / 20);
+    }
+    this.#owedSinceMs ??= Math.min(dueAtMs, this.#nowMs());
     const timeoutMs = Math.min(shortestMs, TIMER_MAX_MS);
     const { renewalsMax } = DEFAULT_WIRE_LIMITS;
     const unanswered = Math.ceil(leases.length / renewalsMax);
     const round: Round = { calls: [], unanswered, failed: false, superseded: [] };
     this.#latest = round;
-    this.#scheduleAt(this.#nowMs() + shortestMs / 6);
+    // Repeating many renewals sooner than usual would add load when there is too much already.
+    this.#scheduleAt(this.#nowMs() + shortestMs / (leases.length < FEW_LEASES ? 6 : 4));
     for (let start = 0; start < leases.length; start += renewalsMax) {
       this.#sendPart(round, leases.slice(start, start + renewalsMax), timeoutMs);
     }
@@ -244,6 +269,8 @@ export class KeepAlive implements Renewals {
     }
     if (round !== this.#latest || round.unanswered > 0 || round.failed) return;
     if (this.#leases.size === 0) return;
+    this.#wasLate = this.#isOverdue(this.#nowMs());
+    this.#owedSinceMs = undefined;
     if (round.superseded.length > 0) return this.#renewAgain(round.superseded);
     this.#conflicts = 0;
     this.#scheduleAt(firstSentAt.monotonicMs + this.#jittered(this.#ttls.shortestMs / 4));
@@ -278,6 +305,7 @@ export class KeepAlive implements Renewals {
   }
 
   #onTimer(): void {
+    const dueAtMs = this.#dueAtMs;
     this.#cancelTimer = undefined;
     this.#dueAtMs = Number.POSITIVE_INFINITY;
     for (const lease of [...this.#leases.values()]) lease.check();
@@ -293,7 +321,7 @@ export class KeepAlive implements Renewals {
       }
       this.#path.metrics.missed();
     }
-    this.#send(this.#due());
+    this.#send(this.#due(), dueAtMs);
   }
 
   #scheduleAt(atMs: number): void {

@@ -3,7 +3,7 @@
  */
 export interface RenewalMetrics {
   readonly acknowledged: number;
-  /** Attempts that failed or got no reply within a sixth of the TTL. */
+  /** Attempts that failed or got no reply before the next one. */
   readonly missed: number;
   /** Round-trip time of the last acknowledged attempt, if any. */
   readonly roundTripMs: number | undefined;

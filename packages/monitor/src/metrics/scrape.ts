@@ -69,6 +69,11 @@ function addNode(metrics: Instruments, { server, machine, clusterName }: Sources
     ['revision', 'Rises with each change to keys or elections.', status.revision],
     ['keys', 'Stored keys.', state.keys.size],
     ['leases', 'Live leases.', state.leases.size],
+    [
+      'renewal_delay_ratio',
+      'The longest recent delay of a lease renewal. Above 1, the leader refuses new leases.',
+      server.renewalDelayRatio(),
+    ],
     ['sessions', 'Client sessions, including recently closed ones.', state.sessions.size],
     ['elections', 'Elections and locks, including vacant ones.', state.elections.size],
     ['grants', 'Current holders of all elections and locks.', state.grants.size],

@@ -59,6 +59,11 @@ export class Connection implements WatchOwner {
     return this.#open;
   }
 
+  /** How long the requests that are being handled waited in this node behind other work. */
+  get waitedMs(): number {
+    return this.#client.waitedMs?.() ?? 0;
+  }
+
   /**
    * Whether the client keeps up with its replies, so that the send buffer has room. While replies
    * are queued, the buffer is not measured again and its last known size is used.

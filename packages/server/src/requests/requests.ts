@@ -18,6 +18,7 @@ import type { Administration } from './administration.js';
 import { isUrgent, needsDiskSpace } from './command-policy.js';
 import type { Connection } from './connections.js';
 import { limitReached, notLeader, SHUTTING_DOWN } from './error-bodies.js';
+import type { LeaseAdmission } from './lease-admission.js';
 import type { Proposals } from './proposals.js';
 import type { Reads } from './reads.js';
 import type { StateQuota } from './state-quota.js';
@@ -44,6 +45,7 @@ export interface RequestParts {
   readonly quota: StateQuota;
   readonly access: AccessControl;
   readonly backlog: UserBacklog;
+  readonly admission: LeaseAdmission;
   /** A voter whose disk is nearly full, if any. */
   readonly shortOfSpace: () => string | undefined;
   readonly leaderHint: () => LeaderHint | undefined;
@@ -208,20 +210,23 @@ export class Requests {
     const isDenied = this.#parts.machine.commandRefusal(command, principal) !== undefined;
     const charged = isDenied ? SESSION_ONLY : command;
     const growth = this.#parts.machine.growthOf(stamp, charged);
+    const nowMs = clock.monotonicMs();
+    const { waitedMs } = connection;
     const overQuota =
       (principal && backlog.refusal(principal.user, headroomOf(request))) ??
-      quota.refusal(connection, charged, growth);
+      quota.refusal(connection, charged, growth) ??
+      this.#parts.admission.refusal(charged, waitedMs, nowMs);
     if (overQuota !== undefined) {
       connection.replyError(requestId, overQuota);
       return;
     }
-    const nowMs = clock.monotonicMs();
     const payload = principal ? withPrincipal(request.payload, principal) : request.payload;
     const proposed = replica.propose(payload, 'command', nowMs, { urgent: isUrgent(command) });
     if (proposed.type === 'accepted') {
       proposals.add(proposed.index, proposed.term, stamp, connection, requestId, nowMs);
       quota.proposed(connection, charged, growth, proposed.index);
       if (principal !== undefined) backlog.add(principal.user, proposed.index, payload.length);
+      this.#parts.admission.proposed(charged, proposed.index, nowMs - waitedMs);
       leadership.onProposed(nowMs);
     } else if (proposed.code === 'TRANSFERRING') {
       // Queue the command until the leadership transfer succeeds or fails.

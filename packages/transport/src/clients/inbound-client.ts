@@ -101,6 +101,10 @@ export class InboundClient implements ClientConnection {
     return this.#socket.bufferedBytes();
   }
 
+  waitedMs(): number {
+    return this.#inbox.waitedMs;
+  }
+
   setPaused(isPaused: boolean): void {
     if (isPaused) this.#socket.pause('relay');
     else this.#socket.resume('relay');

@@ -1,0 +1,100 @@
+import { beforeEach, expect, test } from 'vitest';
+import type { Client } from '../src/client.js';
+import { FakeCluster } from './harness/cluster.js';
+import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';
+import { World } from './harness/world.js';
+
+const TTL = 10_000;
+
+let world: World;
+let cluster: FakeCluster;
+let client: Client;
+let names: number;
+
+beforeEach(async () => {
+  world = new World();
+  cluster = new FakeCluster(world, 1);
+  client = await cluster.connect({ silenceMs: 60_000 });
+  names = 0;
+});
+
+function campaigns(count: number) {
+  return Array.from({ length: count }, () =>
+    watchOutcome(client.election(`e${names++}`).campaign({ ttlMs: TTL })),
+  );
+}
+
+/** Makes the node answer commands one after another, and take `leaseMs` for each lease. */
+function limitCapacity(leaseMs: number): void {
+  let busyUntilMs = 0;
+  cluster.node(1).script = (request, usual, connection) => {
+    if (request.type === 'watch') return { type: 'watching', revision: request.fromRevision };
+    if (request.type !== 'command') return usual();
+    const leases = request.logged.command.renewals?.length ?? 1;
+    busyUntilMs = Math.max(busyUntilMs, world.nowMs) + leases * leaseMs;
+    world.scheduler.after(busyUntilMs - world.nowMs, () =>
+      connection.reply(request.requestId, usual()),
+    );
+    return undefined;
+  };
+}
+
+test('with more campaigns than the cluster can renew, the newcomers fail and no grant is lost', async () => {
+  // The node can renew 250 leases in a quarter of the TTL.
+  limitCapacity(10);
+  const all = [];
+  for (let second = 0; second < 20; second += 1) {
+    all.push(...campaigns(50));
+    await world.advance(1_000);
+  }
+  await world.advance(2 * TTL);
+  const won = all.filter(({ now }) => now.state === 'resolved').map(valueOf);
+  expect(won.filter(({ held }) => !held)).toHaveLength(0);
+  expect(won.length).toBeGreaterThan(90);
+  const errors = all.filter(({ now }) => now.state !== 'resolved').map(errorOf);
+  expect(new Set(errors.map((error) => `${error.code} ${error.class} ${error.retryable}`))).toEqual(
+    new Set(['OVERLOADED rejected true']),
+  );
+});
+
+test.each([
+  [100, 'pending'],
+  [10, 'resolved'],
+])('after its own event loop delayed %i renewals, a new campaign is %s', async (count, state) => {
+  campaigns(count);
+  await world.advance(2_000);
+  world.block(2_000);
+  await world.advance(100);
+  const [newcomer] = campaigns(1);
+  await world.advance(1_000);
+  expect(newcomer.now.state).toBe(state);
+  await world.advance(TTL / 3);
+  expect(valueOf(newcomer).held).toBe(true);
+});
+
+test('a late lease that has ended does not delay campaigns until the others are renewed', async () => {
+  for (let count = 0; count < 100; count += 1) void client.lease({ ttlMs: 3_600_000 });
+  const [short] = campaigns(1);
+  await world.advance(2_000);
+  world.block(2_000);
+  await world.advance(100);
+  void valueOf(short).resign();
+  const [newcomer] = campaigns(1);
+  await world.advance(TTL / 3);
+  expect(valueOf(newcomer).held).toBe(true);
+});
+
+test('a busy leader is not asked again for every campaign that waits', async () => {
+  campaigns(100);
+  await world.advance(200);
+  cluster.forget();
+  const error = { code: 'OVERLOADED', message: 'busy', details: {} } as const;
+  cluster.node(1).script = (request, usual) =>
+    request.logged?.command.type === 'acquire' ? { type: 'error', error } : usual();
+  const waiting = campaigns(500);
+  await world.advance(2_000);
+  expect(cluster.commands('acquire').length).toBeLessThan(500);
+  cluster.node(1).script = undefined;
+  await world.advance(1_000);
+  expect(waiting.filter(({ now }) => now.state !== 'resolved')).toHaveLength(0);
+});

@@ -1,0 +1,100 @@
+import { type ClientCommand, commandCodec, type LeaseId } from '@raftd/protocol';
+import { Scheduler } from '@raftd/testing/internal';
+import { beforeEach, expect, test } from 'vitest';
+import { stamp, type TestClient } from './test-client.js';
+import { TestCluster, type TestNode } from './test-cluster.js';
+
+const TTL = 10_000;
+
+let time: Scheduler;
+let cluster: TestCluster;
+let leader: TestNode;
+let client: TestClient;
+let sequence: number;
+
+beforeEach(() => {
+  time = new Scheduler(1_000);
+  cluster = new TestCluster(time, 3);
+  leader = cluster.start();
+  client = cluster.client(leader);
+  sequence = 0;
+});
+
+function send(command: ClientCommand): number {
+  sequence += 1;
+  const logged = { stamp: stamp(sequence), command };
+  return client.send({ type: 'command', payload: commandCodec.encode(logged), logged })[0] ?? 0;
+}
+
+const grant = (): number =>
+  send({ type: 'lease-grant', lease: `l${sequence}` as LeaseId, ttlMs: TTL });
+const renew = (): number =>
+  send({ type: 'lease-renew', renewals: [{ lease: 'l0' as LeaseId, attempt: sequence }] });
+
+function hold(leases: number): void {
+  for (let count = 0; count < leases; count += 1) grant();
+  time.advance(100);
+}
+
+function outcomeOf(request: number): string | undefined {
+  time.advance(20);
+  return client.errorTo(request)?.code ?? client.replyTo(request)?.type;
+}
+
+function freezeDisks(isFrozen: boolean): void {
+  for (const { disk } of cluster.nodes.values()) disk.frozen = isFrozen;
+}
+
+/** The renewal waits in the log, or in the connection's queue. */
+const DELAYS = {
+  commit: (delayMs: number): void => {
+    freezeDisks(true);
+    renew();
+    time.advance(delayMs);
+    freezeDisks(false);
+    time.advance(20);
+  },
+  input: (delayMs: number): void => {
+    client.waitedMs = delayMs;
+    renew();
+    client.waitedMs = 0;
+    time.advance(20);
+  },
+};
+
+test.each(['commit', 'input'] as const)(
+  'a renewal that is late in its %s raises the metric first, and then stops new leases for a while',
+  (where) => {
+    hold(1_000);
+    DELAYS[where](600);
+    expect(leader.server.renewalDelayRatio()).toBeCloseTo(0.6, 1);
+    expect(outcomeOf(grant())).toBe('command');
+    DELAYS[where](1_100);
+    expect(outcomeOf(grant())).toBe('OVERLOADED');
+    expect(outcomeOf(renew())).toBe('command');
+    expect(outcomeOf(client.put('k', stamp(++sequence)))).toBe('command');
+    time.advance(TTL / 4);
+    expect(outcomeOf(grant())).toBe('OVERLOADED');
+    time.advance(TTL / 10);
+    expect(outcomeOf(grant())).toBe('command');
+    expect(leader.server.renewalDelayRatio()).toBeGreaterThan(1);
+    leader.clock.frozenAtMs = time.nowMs + 60_000;
+    expect(leader.server.renewalDelayRatio()).toBe(0);
+  },
+);
+
+test('a burst of new leases is cut off before any renewal has to wait behind it', () => {
+  freezeDisks(true);
+  hold(1_000);
+  time.advance(1_000);
+  expect(outcomeOf(grant())).toBe('OVERLOADED');
+  freezeDisks(false);
+  time.advance(100);
+  expect(outcomeOf(grant())).toBe('command');
+});
+
+test('a cluster with few leases refuses none after a late renewal', () => {
+  hold(10);
+  DELAYS.commit(2_000);
+  expect(outcomeOf(grant())).toBe('command');
+});
