@@ -12,6 +12,9 @@ import { measureFencing } from './fencing.js';
 import { measureFlatness } from './flat.js';
 import { measureGrowth } from './growth/growth.js';
 import { measureHandOvers } from './handover/handover.js';
+import { OPEN } from './limits/apis.js';
+import { CASES } from './limits/cases.js';
+import { measureLimits } from './limits/limits.js';
 import { soakLocks } from './lock-soak.js';
 import { measureMonitoringJobs } from './monitoring-jobs.js';
 import { measureMonitoringCost, measureMonitoringScale } from './monitoring.js';
@@ -55,6 +58,7 @@ const PARTS: Readonly<Record<string, () => Promise<unknown>>> = {
       for (const start of ownStarts) await measureFlatness(context, start, load);
     }
   },
+  limits,
   'lock-soak': () => soakLocks(context, lockMinutes()),
   'etcd-api': () => measureEtcdApi(context),
   syncs: () => eachSystem(countSyncs),
@@ -75,6 +79,8 @@ const HELP = `npm run bench -- [options]
   --workloads LIST  only these rows of throughput and flat:
                     ${Object.keys(LOADS).join(', ')}
   --faults LIST     only these rows of failover: ${Object.keys(FAULTS).join(', ')}
+  --cases LIST      only these rows of limits: ${Object.keys(CASES).join(', ')}
+  --apis LIST       only these columns of limits: ${Object.keys(OPEN).join(', ')}
   --peers LIST      ${Object.keys(PEERS).join(', ')} or none (default: all, if installed)
   --baseline REF    also measure a commit, or the bin/raftd.js of a checkout, with its own client
   --seconds N       measured time of one round; warm-ups scale with it (default 1)
@@ -98,6 +104,8 @@ const { values: flags, tokens } = parseArgs({
     only: { type: 'string' },
     targets: { type: 'boolean', default: false },
     faults: { type: 'string' },
+    cases: { type: 'string' },
+    apis: { type: 'string', default: Object.keys(OPEN).join() },
     peers: { type: 'string' },
     baseline: { type: 'string' },
     workloads: { type: 'string' },
@@ -210,6 +218,21 @@ async function failover(): Promise<void> {
       if (fault.keepsClient === true && protocol !== 'raftd') continue;
       await measureFailover(context, cluster, fault, fault.signal === 'SIGSTOP' ? stops : kills);
     }
+  }
+}
+
+async function limits(): Promise<void> {
+  const rows = (flags.cases ?? Object.keys(CASES).join()).split(',');
+  const apis = choose('apis', flags.apis, OPEN);
+  const cases = choose('cases', rows.join(), CASES).map((one, at) => {
+    const chosen = one.apis.filter((api) => apis.includes(OPEN[api]));
+    return [rows[at] as string, { ...one, apis: chosen }] as const;
+  });
+  for (const start of ownStarts) {
+    const failures = await measureLimits(context, start, cases);
+    if (failures.length === 0 || start !== startRaftd) continue;
+    say(`limits failed:\n${failures.join('\n')}`);
+    process.exitCode = 1;
   }
 }
 

@@ -19,6 +19,7 @@ const TITLES: Readonly<Record<OwnTable, string>> = {
   flat: 'CPU per operation, last tenth ÷ first warm tenth',
   failover: 'Write outage, ms',
   resources: 'Resource',
+  turns: 'Longest turn, ms of CPU',
   elections: 'Count',
 };
 

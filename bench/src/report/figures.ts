@@ -18,6 +18,7 @@ export type Table =
   | 'flat'
   | 'failover'
   | 'resources'
+  | 'turns'
   | 'elections';
 
 export function median(samples: readonly number[]): number {

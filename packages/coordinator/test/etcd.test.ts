@@ -213,6 +213,8 @@ test('lease ids keep all 64 bits, and only etcd leases are listed', () => {
   for (const at of 'cab') log.put(at, 'v', { lease: id });
   expect(log.query({ type: 'etcd-leases', after: '' }).names).toEqual([id]);
   expect(log.query({ type: 'etcd-lease-keys', lease: id, after: 'a' }).names).toEqual(['b', 'c']);
+  log.run({ type: 'lease-revoke', lease: id });
+  expect(log.query({ type: 'etcd-leases', after: '' }).names).toEqual([]);
 });
 
 test('any session releases an HTTP lease at once, but no native lease', () => {

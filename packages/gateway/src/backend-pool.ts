@@ -4,10 +4,8 @@ import { Backend } from './backend.js';
 import { LocalNode } from './local-node.js';
 import { type ConnectionMemory, MemoryLimit } from './memory-limit.js';
 import type { GatewayOptions } from './options.js';
-import { TurnBudget } from './turn-budget.js';
 
 const IDLE_MS = 60_000;
-const CALLS_PER_TURN = 256;
 
 interface Pooled {
   readonly backend: Backend;
@@ -21,7 +19,6 @@ export class BackendPool {
   readonly memory: MemoryLimit;
   readonly #pooled = new Map<string, Pooled>();
   readonly #sweeper = setInterval(() => this.#closeIdle(), IDLE_MS).unref();
-  readonly #budget = new TurnBudget(CALLS_PER_TURN);
   #isClosed = false;
 
   constructor(options: GatewayOptions) {
@@ -36,13 +33,8 @@ export class BackendPool {
     connection.user = user;
   }
 
-  /** Resolves when this event loop iteration, or a later one, has room for another request. */
-  turn(): Promise<void> | undefined {
-    return this.#budget.take();
-  }
-
   async use<T>(caller: Caller, work: (backend: Backend) => Promise<T>): Promise<T> {
-    await this.turn();
+    await this.node.turns.take();
     if (this.#isClosed) throw new RaftdError('SHUTTING_DOWN', 'this node is shutting down');
     let pooled = this.#pooled.get(caller.key);
     if (pooled === undefined) {

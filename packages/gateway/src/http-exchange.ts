@@ -1,8 +1,10 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { RaftdError } from '@raftd/client';
+import type { Steps } from '@raftd/protocol';
+import type { BackendPool } from './backend-pool.js';
 import type { Output } from './call.js';
-import { drainWaiter } from './drain.js';
-import { CALL_BYTES, type CallMemory, ITEM_BYTES, type MemoryLimit } from './memory-limit.js';
+import { CALL_BYTES, type CallMemory, ITEM_BYTES } from './memory-limit.js';
+import { Outbox } from './outbox.js';
 
 export type HttpHandler = (
   request: IncomingMessage,
@@ -23,32 +25,44 @@ const HEADERS = {
 export class HttpExchange implements Output {
   readonly memory: CallMemory;
   readonly signal: AbortSignal;
-  readonly drained: () => Promise<void>;
+  readonly #outbox: Outbox;
   readonly #request: IncomingMessage;
   readonly #response: ServerResponse;
 
-  constructor(request: IncomingMessage, response: ServerResponse, limit: MemoryLimit) {
+  constructor(request: IncomingMessage, response: ServerResponse, pool: BackendPool) {
     const { socket } = request;
-    this.memory = limit.open(socket);
+    this.memory = pool.memory.open(socket);
     this.memory.add(CALL_BYTES);
+    this.#outbox = new Outbox(pool.node.turns, this.memory, {
+      isOpen: () => !this.memory.isClosed,
+      write: (part, done) => response.write(part, done),
+      fail: (error) => {
+        pool.node.failed(error);
+        socket.destroy();
+      },
+    });
     const closed = new AbortController();
     const close = (): void => {
       socket.off('close', close);
       this.memory.release();
       closed.abort();
+      this.#outbox.release();
     };
     response.once('close', close);
     // Also watch the socket, because a queued pipelined response emits no `close` event.
     socket.setMaxListeners(0).on('close', close);
     if (socket.destroyed) close();
     this.signal = closed.signal;
-    this.drained = drainWaiter(response, this.signal);
     this.#request = request;
     this.#response = response;
   }
 
   get unsentBytes(): number {
-    return this.#response.writableLength;
+    return this.#outbox.unsentBytes;
+  }
+
+  drained(): Promise<void> {
+    return this.#outbox.drained();
   }
 
   /**
@@ -85,30 +99,39 @@ export class HttpExchange implements Output {
     throw new RaftdError('LIMIT_EXCEEDED', `the body must be at most ${bytesMax} bytes`);
   }
 
-  /** Writes one line as one chunk, because some clients parse each chunk separately. */
   send(message: object): boolean {
-    const response = this.#response;
-    if (response.writableEnded || this.memory.isClosed) return true;
-    if (!response.headersSent) {
-      response.writeHead(200, HEADERS);
-      this.#request.socket.setKeepAlive(true, TCP_KEEP_ALIVE_MS);
-    }
-    const line = this.#lineOf(message);
-    return response.write(line, () => this.memory.add(-line.length));
+    return this.sendLine(lineOf(message));
+  }
+
+  /** Writes one line. It must be one part, because some clients parse each chunk separately. */
+  sendLine(line: Steps<readonly Buffer[]>, listBytes = 0): boolean {
+    return this.#outbox.send(this.#withHeaders(200, line, true), listBytes);
   }
 
   /** Ends the response. `status` is ignored if the headers were already sent. */
   end(status: number, message?: object): void {
-    const body = message === undefined ? '' : this.#lineOf(message);
-    if (!this.#response.headersSent) {
-      this.#response.writeHead(status, { ...HEADERS, 'content-length': body.length });
-    }
-    this.#response.end(body);
+    this.endWith(status, lineOf(message));
   }
 
-  #lineOf(message: object): Buffer {
-    const line = Buffer.from(`${JSON.stringify(message)}\n`);
-    this.memory.add(line.length);
-    return line;
+  endWith(status: number, body: Steps<readonly Buffer[]>, listBytes = 0): void {
+    this.#outbox.send(this.#withHeaders(status, body, false), listBytes);
+    this.#outbox.end(() => this.#response.end());
   }
+
+  *#withHeaders(
+    status: number,
+    body: Steps<readonly Buffer[]>,
+    isStream: boolean,
+  ): Steps<readonly Buffer[]> {
+    const parts = yield* body;
+    if (this.#response.headersSent) return parts;
+    const length = parts.reduce((sum, part) => sum + part.length, 0);
+    this.#response.writeHead(status, isStream ? HEADERS : { ...HEADERS, 'content-length': length });
+    if (isStream) this.#request.socket.setKeepAlive(true, TCP_KEEP_ALIVE_MS);
+    return parts;
+  }
+}
+
+function* lineOf(message: object | undefined): Steps<readonly Buffer[]> {
+  return message === undefined ? [] : [Buffer.from(`${JSON.stringify(message)}\n`)];
 }

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeStatus } from '@raftd/protocol';
 import type { GatewayOptions } from './options.js';
 import { RepeatLog } from './repeat-log.js';
+import { Turns } from './turns.js';
 
 /**
  * A placeholder address that stands for this node. `Caller.dial` connects in-process to the local
@@ -16,6 +17,7 @@ const CATCH_UP_POLL_MS = 5;
 export class LocalNode {
   readonly options: GatewayOptions;
   readonly refusals: RepeatLog;
+  readonly turns: Turns = new Turns();
   /**
    * The newest revision in any reply from the leader. It can be ahead of this node's own revision.
    */

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Http2Filter } from '../src/etcd/http2-filter.js';
 import { EtcdError } from '../src/etcd/errors.js';
-import { frameMessage, MessageReader, parseTimeout } from '../src/etcd/grpc-framing.js';
+import { MessageReader, messagePrefix, parseTimeout } from '../src/etcd/grpc-framing.js';
 import { parseMessages } from '../src/etcd/json.js';
 import { METHODS } from '../src/etcd/methods.js';
 import { decode, encode, messageType } from '../src/etcd/schema.js';
@@ -164,7 +164,7 @@ describe('protobuf', () => {
 
 describe('gRPC framing', () => {
   const messages = fc.array(fc.uint8Array({ maxLength: 40 }).map(Buffer.from));
-  const framed = (all) => Buffer.concat(all.map(frameMessage));
+  const framed = (all) => Buffer.concat(all.flatMap((one) => [messagePrefix(one.length), one]));
   const readAll = (bytes, cuts) => {
     const [reader, read] = [new MessageReader(40), []];
     for (const chunk of chunksOf(bytes, cuts)) {

@@ -170,4 +170,10 @@ export type {
 export { CLIENT_COMMAND, QUERY, REQUEST, WATCH_TARGET } from './wire/tags.js';
 export { TransientMap } from './transient-map.js';
 export { isAuthChange } from './commands/command-tag.js';
-export { decodeHistory, encodeHistory, encodeHistoryInSteps } from './snapshot/history-codec.js';
+export {
+  decodeHistory,
+  decodeHistoryInSteps,
+  encodeHistory,
+  encodeHistoryInSteps,
+} from './snapshot/history-codec.js';
+export { STEP_BYTES, type Steps, TurnBudget, type TurnClock, TurnQueue } from './turns.js';

@@ -1,7 +1,14 @@
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { decodeHistory, encodeHistory, encodeSnapshotPart } from '../src/index.js';
+import {
+  decodeHistory,
+  decodeHistoryInSteps,
+  encodeHistory,
+  encodeHistoryInSteps,
+  encodeServerFrame,
+  encodeSnapshotPart,
+} from '../src/index.js';
 import { packChanges } from '../src/records/changes.js';
 import { readKeyPart } from '../src/snapshot/key-part.js';
 import { packSnapshotRecord, readSnapshotRecord } from '../src/snapshot/snapshot-records.js';
@@ -81,8 +88,39 @@ test('a block of history has the bytes that msgpackr gives it', () => {
     const bytes = encodeHistory(block);
     expect(hex(bytes)).toBe(hex(pack(block.map((one) => packChanges({ ...one, more: false })))));
     expect(decodeHistory(bytes).ok).toBe(true);
+    const changes = block.map((one, at) => ({ ...one, more: at % 2 === 0 }));
+    for (const watchId of [1, 70_000]) {
+      const frame = encodeServerFrame({ type: 'events', watchId, changes });
+      expect(hex(frame)).toBe(hex(pack([frame[1], watchId, changes.map(packChanges)])));
+    }
   });
   fc.assert(property, RUNS);
+});
+
+test('a block with thousands of events is encoded and decoded in steps', () => {
+  const finish = (steps) => {
+    for (let count = 1; ; count += 1) {
+      const { done, value } = steps.next();
+      if (done) return { count, value };
+    }
+  };
+  const events = Array.from({ length: 6_000 }, (_, at) => ({
+    type: 'delete',
+    key: `k${at}`,
+    reason: 'user',
+  }));
+  const block = [
+    { revision: 1, events: [] },
+    { revision: 2, events },
+  ];
+  const { count, value: bytes } = finish(encodeHistoryInSteps(block));
+  expect(count).toBeGreaterThan(10);
+  expect(finish(decodeHistoryInSteps(bytes, 6_000))).toEqual({
+    count: 12,
+    value: { ok: true, value: block },
+  });
+  for (const damaged of [bytes.subarray(0, -1), Uint8Array.of(...bytes, 0), Uint8Array.of(0xc1)])
+    expect(finish(decodeHistoryInSteps(damaged, 6_000)).value.ok).toBe(false);
 });
 
 test('the decoder for keys agrees with the general one, also on altered bytes', () => {

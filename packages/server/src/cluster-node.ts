@@ -103,9 +103,9 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.admission = new LeaseAdmission(ports);
     this.#leadership = new Leadership(ports, clusterClock, announcements, limits, this.#quota);
     this.#history = this.#makeHistory();
-    this.#watches = new Watches(limits, this.#history.changes);
+    this.#watches = new Watches(limits, ports.clock, this.#history.changes);
     this.#access = new AccessControl(options, ports, connections, this.#watches);
-    const answers = new ReplyQueue(this.#access, limits, this.#history.pastReads);
+    const answers = new ReplyQueue(this.#access, limits, this.#history.pastReads, ports.clock);
     this.#proposals = new Proposals(answers, limits.proposalTimeoutMs);
     const readTimeoutMs = limits.readTimeoutElections * options.electionTimeoutMs;
     this.#reads = new Reads(answers, options.reads, readTimeoutMs);
@@ -454,8 +454,8 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#quota.observe(voters);
     this.#reports.observe(nowMs, voters, this.#snapshots.logCapBytes);
     this.#observe(nowMs);
-    this.#flush();
     this.#watches.sendProgress(nowMs);
+    this.#flush();
     this.#endWatchesLeftBehind(nowMs);
   }
 

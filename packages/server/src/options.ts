@@ -159,7 +159,7 @@ export const DEFAULT_SERVER_LIMITS: ServerLimits = {
   answersBufferedBytesMax: 8 * 1024 * 1024,
   connectionBufferedBytesMax: 64 * 1024 * 1024,
   bufferedBytesMax: 512 * 1024 * 1024,
-  answerBytesPerTurn: 8 * 1024 * 1024,
+  answerBytesPerTurn: 256 * 1024,
   queryBytesMax: 64 * 1024 * 1024,
   frameBytesTarget: 1024 * 1024,
   replyBytesMax: 3.5 * 1024 * 1024,

@@ -72,7 +72,7 @@ class Node {
       wake: () => undefined,
       peers: () => (this.peer === undefined ? [] : [{ id: 'n2', address: '' }]),
     });
-    this.watches = new Watches(all, this.history.changes);
+    this.watches = new Watches(all, { monotonicMs: () => 0 }, this.history.changes);
   }
 
   #fetch({ position, onPart, onEnd }) {

@@ -1,5 +1,8 @@
 import { Scheduler } from '@raftd/testing/internal';
-import { beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { DEFAULT_SERVER_LIMITS } from '../src/index.js';
+import { Reads } from '../src/requests/reads.js';
+import { ReplyQueue } from '../src/requests/reply-queue.js';
 import { stamp } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
 
@@ -103,4 +106,25 @@ describe('a linearizable read by lease', () => {
     time.settle();
     expect(client.replyTo(get)?.type).not.toBe('query');
   });
+});
+
+test('slow queries with small replies are answered over several turns', () => {
+  let nowMs = 0;
+  const query = vi.fn(() => {
+    nowMs += 10;
+    return { type: 'get', revision: 1, record: undefined };
+  });
+  const clock = { monotonicMs: () => nowMs };
+  const queue = new ReplyQueue({ query }, DEFAULT_SERVER_LIMITS, { needs: () => false }, clock);
+  const reads = new Reads(queue, 'quorum', 1_000);
+  const connection = { open: true, isReading: true, reply: vi.fn() };
+  for (let requestId = 0; requestId < 5; requestId += 1)
+    reads.addStale({ connection, requestId, query: { type: 'get', key: 'a' } });
+  expect(query).toHaveBeenCalledTimes(1);
+  expect(reads.flush()).toBe(true);
+  expect(query).toHaveBeenCalledTimes(2);
+  const result = { type: 'lease-renew', renewals: Array(100).fill({ lease: 'a' }) };
+  queue.give(connection, 5, { type: 'command', result });
+  while (reads.flush());
+  expect(connection.reply.mock.calls.map(([requestId]) => requestId)).toEqual([0, 1, 5, 2, 3, 4]);
 });

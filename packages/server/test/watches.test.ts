@@ -11,12 +11,8 @@ import {
 import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { DEFAULT_SERVER_LIMITS, type ServerLimits } from '../src/index.js';
-import {
-  type Watch,
-  type WatchedChanges,
-  Watches,
-  type WatchOwner,
-} from '../src/watches/watches.js';
+import type { WatchedChanges } from '../src/watches/event-frames.js';
+import { type Watch, Watches, type WatchOwner } from '../src/watches/watches.js';
 import { stamp } from './test-client.js';
 import { TestCluster } from './test-cluster.js';
 
@@ -64,7 +60,7 @@ let owner: Owner;
 let revision: number;
 
 function start(limits: Partial<ServerLimits> = {}): void {
-  watches = new Watches({ ...DEFAULT_SERVER_LIMITS, ...limits });
+  watches = new Watches({ ...DEFAULT_SERVER_LIMITS, ...limits }, { monotonicMs: () => 0 });
   owner = new Owner();
   revision = 0;
 }
@@ -95,13 +91,14 @@ function flushAll(): void {
   while (watches.flush());
 }
 
-test('progress reaches thousands of watches over several ticks, except those that ended', () => {
+test('progress reaches thousands of watches over several turns, except those that ended', () => {
   for (let id = 1; id <= 2_500; id += 1) watch(id, prefix('idle/'));
   publish(put('a'));
   watches.sendProgress(10_000);
-  expect(owner.frames).toHaveLength(1_000);
+  expect(watches.flush()).toBe(true);
+  expect(owner.frames.length).toBeLessThan(2_100);
   watches.unsubscribe(owner.watches.get(2_500) as Watch);
-  for (const nowMs of [10_050, 10_100, 10_150]) watches.sendProgress(nowMs);
+  flushAll();
   expect(owner.frames.map(({ watchId }) => watchId)).toEqual([...owner.watches.keys()]);
 });
 
@@ -228,19 +225,21 @@ describe('a watch', () => {
     watches.sendProgress(1);
     publish(put('x'));
     watches.sendProgress(2);
+    flushAll();
     expect(owner.frames).toEqual([]);
     publish(put('x'));
     watches.sendProgress(3);
     watches.sendProgress(4);
+    flushAll();
     const mark = { revision: 2, events: [], more: false };
     expect(owner.frames).toEqual([{ watchId: 1, changes: [mark] }]);
     publish(put('a'));
     watches.sendProgress(60_000);
-    expect(owner.frames).toHaveLength(1);
     flushAll();
     expect(owner.revisions(1)).toEqual([2, 3]);
     publish(put('x'));
     watches.sendProgress(120_000);
+    flushAll();
     expect(owner.revisions(1)).toEqual([2, 3, 4]);
   });
 
@@ -302,11 +301,11 @@ describe('a watch', () => {
     expect(owner.revisions(1)).toEqual([1]);
   });
 
-  test('of a client that stops reading ends within the turn that fills its connection', () => {
+  test('of a client that stops reading ends once its connection is full', () => {
     watch(1, EVERYTHING);
     owner.unreadPerFrame = DEFAULT_SERVER_LIMITS.frameBytesTarget;
     const value = DEFAULT_SERVER_LIMITS.frameBytesTarget;
-    for (let at = 0; at < 100; at += 1) publish(put('a', value));
+    for (let at = 0; at < 50; at += 1) publish(put('a', value));
     flushAll();
     expect(owner.ended.get(1)?.code).toBe('SLOW_CONSUMER');
     expect(owner.buffered).toBeLessThanOrEqual(DEFAULT_SERVER_LIMITS.watchBufferedBytesMax + value);
@@ -410,6 +409,113 @@ describe('a watch', () => {
     expect(watch(4_000, prefix('x'))).toMatchObject({ code: 'TOO_MANY_WATCHES' });
     for (const standingWatch of [...owner.watches.values()]) watches.unsubscribe(standingWatch);
     expect(watch(4_000, prefix('x'))).toEqual(standing);
+  });
+});
+
+describe('the work of one turn', () => {
+  const many = (count: number): readonly ChangeEvent[] =>
+    Array.from({ length: count }, (_, at) => put(`k/${at}`));
+  const eventsOf = (frames: Owner['frames']): readonly ChangeEvent[] =>
+    frames.flatMap(({ changes }) => changes.flatMap(({ events }) => events));
+
+  /** Flushes to the end, and returns the most that `count` grew in one turn. */
+  function mostPerTurn(count: () => number): number {
+    let most = 0;
+    for (let more = true; more; ) {
+      const before = count();
+      more = watches.flush();
+      most = Math.max(most, count() - before);
+    }
+    return most;
+  }
+
+  test.each([
+    ['new', undefined],
+    ['replayed', 1],
+  ])('is bounded for a %s revision of many keys and many watches', (_, from) => {
+    const events = many(12_000);
+    let sent = 0;
+    const send = owner.sendEvents.bind(owner);
+    owner.sendEvents = (watchId, changes) => {
+      for (const part of changes) sent += part.events.length;
+      send(watchId, changes);
+    };
+    if (from !== undefined) publish(...events);
+    for (let watchId = 0; watchId < 30; watchId += 1) watch(watchId, prefix('k/'), from);
+    if (from === undefined) publish(...events);
+    expect(mostPerTurn(() => sent)).toBeLessThan(25_000);
+    expect(sent).toBe(30 * 12_000);
+    const last = eventsOf(owner.frames.filter(({ watchId }) => watchId === 29));
+    expect(last.every((event, at) => event === events[at])).toBe(true);
+  });
+
+  test('does not include a copy of the events for each watch', () => {
+    for (let watchId = 0; watchId < 100; watchId += 1) watch(watchId, prefix('k/'));
+    publish(...many(3_000));
+    flushAll();
+    expect(owner.frames).toHaveLength(200);
+    expect(new Set(owner.frames.map(({ changes }) => changes)).size).toBe(2);
+  });
+
+  test('is bounded for many connections, and does not hold up another target', () => {
+    const owners = Array.from({ length: 2_000 }, () => new Owner());
+    for (const one of owners)
+      watches.subscribe(one, { watchId: 1, target: prefix('k/'), fromRevision: undefined });
+    watch(1, prefix('other'));
+    publish(put('k/1'));
+    publish(put('other'));
+    watches.flush();
+    expect(owner.revisions(1)).toEqual([2]);
+    const served = (): number => owners.filter((one) => one.frames.length > 0).length;
+    expect(Math.max(served(), mostPerTurn(served))).toBeLessThan(256);
+    expect(served()).toBe(2_000);
+  });
+
+  test('is bounded for many keys and many ranges, and progress skips no event', () => {
+    for (let watchId = 0; watchId < 1_000; watchId += 1) watch(watchId, range(`a${watchId}`, 'b'));
+    let checked = 0;
+    const events = many(3_000).map((event) => ({
+      type: 'put' as const,
+      get record() {
+        checked += 1;
+        return (event as Put).record;
+      },
+    }));
+    publish(...events, put('az'));
+    watches.sendProgress(10_000);
+    expect(mostPerTurn(() => checked)).toBeLessThan(600);
+    expect(owner.frames.map(({ changes }) => changes[0]?.events.length)).toEqual(
+      Array(1_000).fill(1),
+    );
+  });
+
+  test('ends when its time is up', () => {
+    watches = new Watches(DEFAULT_SERVER_LIMITS, { monotonicMs: () => owner.frames.length });
+    for (let watchId = 0; watchId < 20; watchId += 1) watch(watchId, EVERYTHING);
+    publish(put('a'));
+    expect(mostPerTurn(() => owner.frames.length)).toBe(5);
+  });
+
+  test('leaves no gap or repeat for watches that start during a delivery', () => {
+    for (let watchId = 0; watchId < 3_000; watchId += 1) watch(watchId, EVERYTHING);
+    publish(put('a'));
+    expect(watches.flush()).toBe(true);
+    publish(put('a'));
+    watch(3_000, EVERYTHING);
+    watch(3_001, EVERYTHING, 2);
+    publish(put('a'));
+    flushAll();
+    const seen = [2_999, 3_000, 3_001].map((watchId) => owner.revisions(watchId));
+    expect(seen).toEqual([[1, 2, 3], [3], [2, 3]]);
+  });
+
+  test('leaves a bounded backlog, whose watches then replay the history', () => {
+    start({ windowBytesMax: 10_000 });
+    for (let watchId = 0; watchId < 20; watchId += 1) watch(watchId, range('a', `b${watchId}`));
+    for (let at = 0; at < 5; at += 1) publish(put('a', 1_000));
+    expect(owner.watches.get(0)?.group?.backlog).toMatchObject({ changes: undefined });
+    flushAll();
+    expect(owner.revisions(0)).toEqual([1, 2, 3, 4, 5]);
   });
 });
 

@@ -2,7 +2,7 @@ import { levelRefusal } from '../commands/feature-level.js';
 import { invalidArgument, outOfRange, refused } from '../commands/refusals.js';
 import type { CommandResult } from '../commands/results.js';
 import { TOKEN_BASE_LIMIT } from '../elections/tokens.js';
-import { deleteKey, putKey } from '../keys/kv.js';
+import { deleteKeyRange, putKey } from '../keys/kv.js';
 import type { Entry } from '../state/entry.js';
 import type { State } from '../state/state.js';
 import type { Revision, Settings } from '../types.js';
@@ -51,7 +51,7 @@ function onEtcdTxn(state: State, entry: Entry, settings: Settings, txn: EtcdTxn)
   if ('code' in result) return refused(result);
   for (const write of evaluation.writes) {
     if (write.type === 'put') putKey(state, entry, write);
-    else deleteKey(state, entry, write.key, 'user');
+    else deleteKeyRange(state, entry, write, Number.POSITIVE_INFINITY);
   }
   return result;
 }

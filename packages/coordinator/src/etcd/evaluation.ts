@@ -1,4 +1,4 @@
-import type { DeleteOperation, PutOperation } from '../commands/commands.js';
+import type { PutOperation } from '../commands/commands.js';
 import { invalidArgument, limitExceeded } from '../commands/refusals.js';
 import type { Refusal } from '../commands/results.js';
 import { guardMissing } from '../elections/binds.js';
@@ -50,6 +50,12 @@ const NO_BUDGET: Budget = { visit: () => true, keep: () => true };
 /** A past revision is read by undoing later events. One request may undo at most this many. */
 const UNDONE_EVENTS_MAX = 500_000;
 
+/**
+ * A query's reply ends after this many records, so that it is quick to encode and decode. A range
+ * that is sorted or rolled back far keeps larger pages, because each page repeats that work.
+ */
+const PAGE_RECORDS_MAX = 4_000;
+
 const NO_VALUE = new Uint8Array();
 
 type Step = EtcdRange | EtcdPut | EtcdDelete;
@@ -64,7 +70,8 @@ type Mode =
 
 /** Computes the result and the writes of one transaction, without changing the state. */
 export class Evaluation {
-  readonly writes: (PutOperation | DeleteOperation)[] = [];
+  readonly writes: (PutOperation | EtcdDelete)[] = [];
+  #writtenKeys = 0;
   readonly #state: State;
   readonly #settings: Settings;
   readonly #mode: Mode;
@@ -79,6 +86,7 @@ export class Evaluation {
   #scanned = 0;
   #undone = 0;
   #replyBytes = 0;
+  #replyRecords = 0;
 
   constructor(state: State, settings: Settings, mode: Mode) {
     this.#state = state;
@@ -115,7 +123,7 @@ export class Evaluation {
   }
 
   get #revision(): Revision {
-    return (this.#state.revision + Math.sign(this.writes.length)) as Revision;
+    return (this.#state.revision + Math.sign(this.#writtenKeys)) as Revision;
   }
 
   #chooseSteps(txn: EtcdTxn): readonly Step[] {
@@ -162,9 +170,10 @@ export class Evaluation {
   #execute(step: Step): Refusal | undefined {
     if (step.type === 'range') return this.#read(step);
     const count = step.type === 'put' ? 1 : countIn(this.#keys, step);
-    if (this.writes.length + count > this.#settings.keysPerEntryMax) {
+    if (this.#writtenKeys + count > this.#settings.keysPerEntryMax) {
       return limitExceeded('keysPerEntryMax', this.#settings);
     }
+    this.#writtenKeys += count;
     const replaced = step.type === 'put' ? this.#put(step) : this.#delete(step);
     const records = step.previous ? replaced : [];
     for (const record of records) this.#charge(record);
@@ -181,11 +190,12 @@ export class Evaluation {
   }
 
   #delete(step: EtcdDelete): readonly KeyRecord[] {
-    const records = Array.from(recordsIn(this.#keys, step));
-    for (const { key } of records) {
-      this.writes.push({ type: 'delete', key });
-      this.#draft?.delete(key);
-    }
+    const records = step.previous ? Array.from(recordsIn(this.#keys, step)) : [];
+    const { start, end } = step;
+    const last = end ?? this.#keys.maxKey();
+    if (last === undefined || last < start) return records;
+    this.writes.push(step);
+    this.#draft?.deleteRange(start, last, end === undefined);
     return records;
   }
 
@@ -201,13 +211,16 @@ export class Evaluation {
       for (const { value } of range.sortBy === 'value' ? recordsIn(keys, range) : []) {
         if (!this.#mayScan(weightOf(value))) return SCAN_TOO_LARGE;
       }
-      for (const found of needsScan(range) ? scan(keys, range, budget) : recordsIn(keys, range)) {
-        const record = range.returns === 'keys' ? { ...found, value: NO_VALUE } : found;
+      const isPaged =
+        this.#mode.type === 'query' && !needsScan(range) && this.#undone < PAGE_RECORDS_MAX;
+      scan(keys, range, budget, (found) => {
+        const record = range.returns === 'keys' ? withoutValue(found) : found;
         if (range.limit > 0 && records.length === range.limit) truncated = 'limit';
+        else if (isPaged && this.#replyRecords >= PAGE_RECORDS_MAX) truncated = 'size';
         else if (!this.#charge(record)) truncated = 'size';
-        if (truncated !== undefined) break;
-        records.push(record);
-      }
+        else records.push(record);
+        return truncated === undefined;
+      });
       if (this.#scanned > SCANNED_KEYS_MAX) return SCAN_TOO_LARGE;
     }
     this.#outputs.push({ revision: this.#revision, records, count, truncated });
@@ -227,6 +240,7 @@ export class Evaluation {
    */
   #charge(record: KeyRecord): boolean {
     const isFirst = this.#replyBytes === 0;
+    this.#replyRecords += 1;
     this.#replyBytes += recordBytes(record) + (record.lease?.length ?? 0);
     return isFirst || this.#replyBytes <= this.#settings.txnReplyBytesMax;
   }
@@ -247,6 +261,11 @@ export class Evaluation {
     if (this.#undone <= UNDONE_EVENTS_MAX) return pastKeys(keys, range, history) ?? compacted;
     return { code: 'LIMIT_EXCEEDED', field: 'undoneEvents', limit: UNDONE_EVENTS_MAX };
   }
+}
+
+function withoutValue(record: KeyRecord): KeyRecord {
+  const { key, createRevision, modRevision, version, lease } = record;
+  return { key, value: NO_VALUE, createRevision, modRevision, version, lease };
 }
 
 function weightOf(value: Uint8Array): number {

@@ -2,12 +2,12 @@ import type { QueryResult } from '../commands/results.js';
 import { DEFAULT_SETTINGS } from '../settings.js';
 import { byCodeUnits } from '../state/ordered-map.js';
 import type { State } from '../state/state.js';
-import type { ByteString } from '../types.js';
+import type { ByteString, LeaseId } from '../types.js';
 import { Evaluation } from './evaluation.js';
-import { isEtcdLease } from './lease-ids.js';
 import type { ChangeHistory, EtcdQuery } from './types.js';
 
 const PAGE_BYTES_MAX = 1024 * 1024;
+const PAGE_NAMES_MAX = 5_000;
 
 export function answerEtcdQuery(
   state: State,
@@ -22,23 +22,24 @@ export function answerEtcdQuery(
     }
     case 'etcd-status':
       return { type: 'etcd-status', revision: state.revision, compacted: state.etcd?.compacted };
-    case 'etcd-lease-keys':
-      return page(state, Array.from(state.leases.get(query.lease)?.keys ?? []), query.after);
+    case 'etcd-lease-keys': {
+      const keys = Array.from(state.leases.get(query.lease)?.keys ?? []);
+      return page(state, keys.sort(byCodeUnits), query.after);
+    }
     case 'etcd-leases':
-      return page(
-        state,
-        Array.from(state.leases.values(), ({ id }) => id).filter(isEtcdLease),
-        query.after,
-      );
+      return page(state, state.etcdLeases.keys(query.after as string as LeaseId), query.after);
   }
 }
 
-function page({ revision }: State, all: readonly string[], after: string): QueryResult {
-  const rest = all.filter((name) => name > after).sort(byCodeUnits) as ByteString[];
+function page({ revision }: State, sorted: Iterable<string>, after: string): QueryResult {
+  const names: ByteString[] = [];
   let bytes = 0;
-  const names = rest.filter((name) => {
+  for (const name of sorted) {
+    if (name <= after) continue;
     bytes += name.length;
-    return bytes <= PAGE_BYTES_MAX;
-  });
-  return { type: 'etcd-names', revision, names, more: names.length < rest.length };
+    if (bytes > PAGE_BYTES_MAX || names.length === PAGE_NAMES_MAX)
+      return { type: 'etcd-names', revision, names, more: true };
+    names.push(name as ByteString);
+  }
+  return { type: 'etcd-names', revision, names, more: false };
 }

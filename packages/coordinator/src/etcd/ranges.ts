@@ -12,6 +12,19 @@ export function* recordsIn(keys: KeyTable, { start, end }: KeyRange): Generator<
   }
 }
 
+/** Visits a range until `visit` returns false. This is several times faster than `recordsIn`. */
+function visitWhile(
+  keys: KeyTable,
+  { start, end }: KeyRange,
+  visit: (record: KeyRecord) => boolean,
+): void {
+  const last = end ?? keys.maxKey();
+  if (last === undefined || last < start) return;
+  keys.forRange(start, last, end === undefined, (_, record) => (visit(record) ? undefined : STOP));
+}
+
+const STOP = { break: 0 } as const;
+
 /** Counts the keys in a range from the sizes of the B-tree's leaves, without visiting each key. */
 export function countIn(keys: KeyTable, { start, end }: KeyRange): number {
   const last = end ?? keys.maxKey();
@@ -39,28 +52,32 @@ export interface Budget {
 const SELECTED_MAX = 8;
 
 /**
- * Yields a range's records after its filters, sort order and `skip`. Ties stay in key order. It
- * yields at least one more record than `limit` if there is one, and ends if `budget` runs out.
+ * Visits a range's records after its filters, sort order and `skip`, until `take` returns false or
+ * `budget` runs out. Ties stay in key order. It visits at least one more record than `limit` if
+ * there is one.
  */
-export function* scan(
+export function scan(
   keys: KeyTable,
   range: EtcdRange,
   budget: Budget,
-): Generator<KeyRecord, void> {
-  if (range.sortBy !== 'key') return yield* sorted(keys, range, budget).slice(range.skip);
+  take: (record: KeyRecord) => boolean,
+): void {
+  if (!needsScan(range)) return visitWhile(keys, range, take);
+  if (range.sortBy !== 'key')
+    return void sorted(keys, range, budget)
+      .slice(range.skip)
+      .every((record) => take(record));
   let { skip } = range;
-  for (const record of range.descending ? reversed(keys, range) : recordsIn(keys, range)) {
-    if (!budget.visit()) return;
-    if (!matches(record, range)) continue;
-    if (skip === 0) yield record;
-    else skip -= 1;
-  }
-}
-
-function* reversed(keys: KeyTable, { start, end }: KeyRange): Generator<KeyRecord, void> {
-  for (const [key, record] of keys.entriesReversed(end)) {
-    if (key < start) return;
-    if (key !== end) yield record;
+  const visit = (record: KeyRecord): boolean => {
+    if (!budget.visit()) return false;
+    if (!matches(record, range)) return true;
+    if (skip === 0) return take(record);
+    skip -= 1;
+    return true;
+  };
+  if (!range.descending) return visitWhile(keys, range, visit);
+  for (const [key, record] of keys.entriesReversed(range.end)) {
+    if (key < range.start || (key !== range.end && !visit(record))) return;
   }
 }
 
@@ -75,7 +92,7 @@ function matches({ modRevision, createRevision }: KeyRecord, range: EtcdRange): 
 }
 
 function sorted(keys: KeyTable, range: EtcdRange, budget: Budget): readonly KeyRecord[] {
-  const { sortBy, start, end, skip, limit } = range;
+  const { sortBy, skip, limit } = range;
   const sign = range.descending ? -1 : 1;
   const order = (a: KeyRecord, b: KeyRecord): number => {
     if (sortBy === 'key') return sign * byCodeUnits(a.key, b.key);
@@ -84,19 +101,16 @@ function sorted(keys: KeyTable, range: EtcdRange, budget: Budget): readonly KeyR
   const wanted = skip + limit + 1;
   const selects = limit > 0 && wanted <= SELECTED_MAX && sortBy !== 'value';
   const kept: KeyRecord[] = [];
-  const last = end ?? keys.maxKey();
-  if (last === undefined || last < start) return kept;
   let isOver = false;
-  keys.forRange(start, last, end === undefined, (_, record) => {
+  visitWhile(keys, range, (record) => {
     const isMatch = matches(record, range);
     isOver = !(isMatch && !selects ? budget.keep() : budget.visit());
-    if (isOver) return { break: 0 };
-    if (!isMatch) return undefined;
+    if (isOver || !isMatch) return !isOver;
     let at = kept.length;
     for (; selects && at > 0 && order(record, kept[at - 1] as KeyRecord) < 0; at -= 1)
       if (at < wanted) kept[at] = kept[at - 1] as KeyRecord;
     if (!selects || at < wanted) kept[at] = record;
-    return undefined;
+    return true;
   });
   return isOver ? [] : kept.sort(order);
 }
@@ -114,8 +128,9 @@ export function passes(keys: KeyTable, compare: EtcdCompare): boolean {
     if (target !== 'lease') return isOrdered((record?.[target] ?? 0) - operand, operator);
     return isOrdered(Number(etcdLeaseNumber(record?.lease) - etcdLeaseNumber(operand)), operator);
   };
-  const records = Array.from(recordsIn(keys, compare));
-  return records.length === 0 ? test() : records.every(test);
+  let result: boolean | undefined;
+  visitWhile(keys, compare, (record) => (result = test(record)));
+  return result ?? test();
 }
 
 /**

@@ -3,9 +3,10 @@ import type { EndReason } from '../commands/events.js';
 import { capacityReached, invalidArgument, refused } from '../commands/refusals.js';
 import type { CommandResult, Refusal } from '../commands/results.js';
 import { type Entry, revisionAfter } from '../state/entry.js';
+import { byCodeUnits } from '../state/ordered-map.js';
 import { storedRecord } from '../state/stored-record.js';
 import { recordBytes } from '../state/sizes.js';
-import type { State } from '../state/state.js';
+import type { Lease, State } from '../state/state.js';
 import type { ByteString, KeyRecord, LeaseId, Revision, Settings } from '../types.js';
 
 export function onPut(
@@ -92,39 +93,66 @@ export function putKey(state: State, entry: Entry, operation: PutOperation): Key
 }
 
 export function deleteKey(state: State, entry: Entry, key: ByteString, reason: EndReason): boolean {
-  const record = state.keys.get(key);
-  if (record === undefined) return false;
-  state.keys.delete(key);
-  state.keyBytes -= recordBytes(record);
-  detach(state, key, record.lease);
-  entry.events.push({ type: 'delete', key, reason, previous: record });
-  return true;
+  const found = state.keys.editRange(key, key, true, (_, record) => {
+    noteDeleted(state, entry, record, reason);
+    return DELETE;
+  });
+  return found === 1;
 }
 
+/** Deletes the first `max` keys of [start, end), in one pass over the tree. */
 export function deleteKeyRange(
   state: State,
   entry: Entry,
-  operation: DeleteRangeOperation,
+  { start, end }: Pick<DeleteRangeOperation, 'start' | 'end'>,
   max: number,
 ): { readonly deleted: number; readonly more: boolean } {
-  const { keys, more } = keysInRange(state, operation, max);
-  for (const key of keys) deleteKey(state, entry, key, 'user');
-  return { deleted: keys.length, more };
+  const last = end ?? state.keys.maxKey();
+  let deleted = 0;
+  let more = false;
+  if (last === undefined || last < start) return { deleted, more };
+  state.keys.editRange(start, last, end === undefined, (_, record) => {
+    more = deleted === max;
+    if (more) return STOP;
+    deleted += 1;
+    noteDeleted(state, entry, record, 'user');
+    return DELETE;
+  });
+  return { deleted, more };
 }
 
-/** The first `max` keys of [start, end). */
-export function keysInRange(
-  state: State,
-  range: { readonly start: ByteString; readonly end: ByteString | undefined },
-  max: number,
-): { readonly keys: readonly ByteString[]; readonly more: boolean } {
-  const keys: ByteString[] = [];
-  for (const [key] of state.keys.entries(range.start)) {
-    if (range.end !== undefined && key >= range.end) break;
-    if (keys.length === max) return { keys, more: true };
-    keys.push(key);
+/** Passing over this many other keys costs about as much as searching for one key. */
+const KEYS_PER_SEARCH = 8;
+
+/** Deletes the keys that are attached to a lease, in key order. */
+export function deleteLeaseKeys(state: State, entry: Entry, lease: Lease, reason: EndReason): void {
+  // Sort the keys, because the set's order differs between replicas.
+  const keys = Array.from(lease.keys).sort(byCodeUnits);
+  const [first, last] = [keys[0], keys.at(-1)];
+  if (first === undefined || last === undefined) return;
+  lease.keys.clear();
+  const spanMax = KEYS_PER_SEARCH * keys.length;
+  const stop = (_: unknown, __: unknown, at: number): typeof STOP | undefined =>
+    at < spanMax ? undefined : STOP;
+  if (state.keys.forRange(first, last, true, stop) === STOP.break) {
+    for (const key of keys) deleteKey(state, entry, key, reason);
+    return;
   }
-  return { keys, more: false };
+  state.keys.editRange(first, last, true, (_, record) => {
+    if (record.lease !== lease.id) return undefined;
+    noteDeleted(state, entry, record, reason);
+    return DELETE;
+  });
+}
+
+const STOP = { break: 0 } as const;
+const DELETE = { delete: true } as const;
+
+function noteDeleted(state: State, entry: Entry, record: KeyRecord, reason: EndReason): void {
+  const { key, lease } = record;
+  state.keyBytes -= recordBytes(record);
+  detach(state, key, lease);
+  entry.events.push({ type: 'delete', key, reason, previous: record });
 }
 
 function detach(state: State, key: ByteString, lease: LeaseId | undefined): void {

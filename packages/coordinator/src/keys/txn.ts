@@ -3,12 +3,13 @@ import type { ClientCommand, Guard, Operation } from '../commands/commands.js';
 import { limitExceeded, refused } from '../commands/refusals.js';
 import type { CommandResult, OperationResult, Refusal } from '../commands/results.js';
 import { guardMissing } from '../elections/binds.js';
+import { countIn } from '../etcd/ranges.js';
 import { type Entry, revisionAfter } from '../state/entry.js';
 import { recordBytes } from '../state/sizes.js';
 import type { State } from '../state/state.js';
 import type { ByteString, LeaseId, Settings } from '../types.js';
 import { holds } from './compares.js';
-import { deleteKey, deleteKeyRange, keysInRange, putKey, putRefusal } from './kv.js';
+import { deleteKey, deleteKeyRange, putKey, putRefusal } from './kv.js';
 
 type Transaction = Extract<ClientCommand, { type: 'txn' }>;
 
@@ -65,10 +66,7 @@ function operationsRefusal(
       if (refusal !== undefined) return refusal;
       if (operation.lease !== undefined) attaching.set(operation.lease, before + 1);
     }
-    touched +=
-      operation.type === 'delete-range'
-        ? keysInRange(state, operation, settings.keysPerEntryMax + 1).keys.length
-        : 1;
+    touched += operation.type === 'delete-range' ? countIn(state.keys, operation) : 1;
     if (touched > settings.keysPerEntryMax) return limitExceeded('keysPerEntryMax', settings);
   }
   return undefined;

@@ -12,11 +12,11 @@ import {
   settleElections,
   touchElection,
 } from '../elections/grants.js';
-import { deleteKey } from '../keys/kv.js';
+import { deleteLeaseKeys } from '../keys/kv.js';
+import { isEtcdLease } from '../etcd/lease-ids.js';
 import { leaseLimits } from '../etcd/limits.js';
 import { GRACE_MIN_MS, HTTP_LEASE_PREFIX } from '../settings.js';
 import { type Entry, noteCarried } from '../state/entry.js';
-import { byCodeUnits } from '../state/ordered-map.js';
 import type { Election, Grant, Lease, LeaseFields, State } from '../state/state.js';
 import type { CampaignId, LeaseId, SessionId, Settings } from '../types.js';
 import { type Instances, isReplaced, newInstance, replacedLeases } from './instances.js';
@@ -82,6 +82,7 @@ export function addLease(state: State, fields: LeaseFields): Lease {
     heapPosition: -1,
   };
   state.leases.insert(lease.id, lease);
+  if (isEtcdLease(lease.id)) state.etcdLeases.set(lease.id, undefined);
   state.deadlines.leases.set(lease, lease.expiresAtMs);
   return lease;
 }
@@ -232,10 +233,9 @@ export function endLease(state: State, entry: Entry, lease: Lease, end: Ending):
     if (grant === undefined) leaveQueue(state, entry, election, campaignId, reason);
     else endGrant(state, entry, election, grant, end);
   }
-  // Sort the keys, because the set's order differs between replicas.
-  const keys = Array.from(lease.keys).sort(byCodeUnits);
-  for (const key of keys) deleteKey(state, entry, key, reason);
+  deleteLeaseKeys(state, entry, lease, reason);
   state.leases.delete(lease.id);
+  if (isEtcdLease(lease.id)) state.etcdLeases.delete(lease.id);
   state.deadlines.leases.clear(lease);
   if (lease.graceMs !== undefined) noteCarried(entry, lease, undefined);
 }

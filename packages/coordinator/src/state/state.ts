@@ -204,6 +204,8 @@ export interface State extends Counters {
   keyBytes: number;
   etcd: EtcdState | undefined;
   readonly leases: Table<LeaseId, Lease>;
+  /** Derived index of the etcd API's leases, sorted by id. */
+  readonly etcdLeases: OrderedMap<LeaseId, undefined>;
   readonly elections: Table<string, Election>;
   /** Derived index of elections, sorted by name. */
   readonly electionNames: OrderedMap<string, Election>;
@@ -259,6 +261,7 @@ export function createState(): State {
       campaigns: new Map(lease.campaigns),
       campaignIds: new Set(lease.campaignIds),
     })),
+    etcdLeases: createOrderedMap(),
     elections: new Table((election) => ({
       ...election,
       grants: new QueueMap(election.grants),

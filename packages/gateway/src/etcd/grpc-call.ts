@@ -1,14 +1,18 @@
 import type { IncomingHttpHeaders, ServerHttp2Stream } from 'node:http2';
 import type { Socket } from 'node:net';
+import type { Steps } from '@raftd/protocol';
 import type { Presented } from '@raftd/transport';
 import type { BackendPool } from '../backend-pool.js';
 import type { Incoming } from '../call.js';
 import { LOGIN_BYTES_MAX } from '../input-limits.js';
 import { CALL_BYTES, type CallMemory, ITEM_BYTES } from '../memory-limit.js';
+import { Outbox } from '../outbox.js';
 import { dispatch } from './dispatch.js';
+import { joinedIfSmall, lengthOf, protobufParts } from './encoding.js';
 import { EtcdError, isLimit } from './errors.js';
-import { frameMessage, MessageReader, parseTimeout } from './grpc-framing.js';
+import { MessageReader, messagePrefix, parseTimeout } from './grpc-framing.js';
 import { type Method, METHODS } from './methods.js';
+import { rowsBytes } from './rows.js';
 import { decode, encode } from './schema.js';
 import type { StreamLimit } from './stream-limit.js';
 import type { WriteBatch } from './write-batch.js';
@@ -108,7 +112,7 @@ function sendStatus(
  */
 class GrpcCall implements Incoming {
   readonly memory: CallMemory;
-  unsentBytes = 0;
+  readonly #outbox: Outbox;
   readonly #pool: BackendPool;
   readonly #method: Method;
   readonly #connection: GrpcConnection;
@@ -128,8 +132,6 @@ class GrpcCall implements Incoming {
   #deadline: NodeJS.Timeout | undefined;
   #ended: AbortController | undefined;
   #onInput: (() => void) | undefined;
-  #drained: Promise<void> | undefined;
-  #onDrained: (() => void) | undefined;
 
   constructor(
     pool: BackendPool,
@@ -143,6 +145,21 @@ class GrpcCall implements Incoming {
     this.#stream = stream;
     this.#reader = new MessageReader(method.kind === 'open' ? LOGIN_BYTES_MAX : MESSAGE_BYTES_MAX);
     this.memory = pool.memory.open(connection.socket);
+    this.#outbox = new Outbox(pool.node.turns, this.memory, {
+      isOpen: () => !this.memory.isClosed && isOpen(stream),
+      write: (part, done) => {
+        if (!stream.headersSent) stream.respond(RESPONSE_HEADERS, RESPONSE_OPTIONS);
+        stream.write(part, done);
+      },
+      fail: (error) => {
+        pool.node.failed(error);
+        connection.socket.destroy();
+      },
+    });
+  }
+
+  get unsentBytes(): number {
+    return this.#outbox.unsentBytes;
   }
 
   start(headers: IncomingHttpHeaders, bytes: number, timeoutMs: number | undefined): void {
@@ -189,8 +206,7 @@ class GrpcCall implements Incoming {
 
   async request(): Promise<object> {
     const message = await this.#next();
-    if (message !== undefined && (await this.#next()) === undefined)
-      return decode(this.#method.request, message);
+    if (message !== undefined && (await this.#next()) === undefined) return this.#decode(message);
     throw new EtcdError('Unimplemented', 'raftd: this call takes exactly one request');
   }
 
@@ -204,37 +220,33 @@ class GrpcCall implements Incoming {
   }
 
   send(message: object, isLast = false): boolean {
-    const stream = this.#stream;
-    if (this.#isEnded || this.memory.isClosed || !isOpen(stream)) return true;
-    const framed = frameMessage(encode(this.#method.response, message));
-    const bytes = ITEM_BYTES + framed.length;
-    this.unsentBytes += bytes;
-    if (!stream.headersSent) stream.respond(RESPONSE_HEADERS, RESPONSE_OPTIONS);
-    if (isLast) this.#connection.batch.expectTrailers(framed);
-    stream.write(framed, () => {
-      this.unsentBytes -= bytes;
-      this.memory.add(-bytes);
-      if (this.unsentBytes > 0) return;
-      this.#drained = undefined;
-      this.#onDrained?.();
-    });
-    this.memory.add(bytes);
-    return this.unsentBytes <= WINDOW_BYTES;
+    if (this.#isEnded) return true;
+    const listBytes = rowsBytes(message);
+    return this.#outbox.send(this.#encode(message, listBytes > 0, isLast), listBytes);
   }
 
   drained(): Promise<void> {
-    if (this.#isEnded || this.unsentBytes <= WINDOW_BYTES) return Promise.resolve();
-    this.#drained ??= new Promise((resolve) => {
-      this.#onDrained = resolve;
-    });
-    return this.#drained;
+    return this.#outbox.drained();
+  }
+
+  *#encode(message: object, hasRows: boolean, isLast: boolean): Steps<readonly Buffer[]> {
+    const type = this.#method.response;
+    const body = hasRows ? yield* protobufParts(type, message) : [encode(type, message)];
+    const parts = joinedIfSmall([messagePrefix(lengthOf(body)), ...body]);
+    if (isLast && parts.length === 1) this.#connection.batch.expectTrailers(parts[0] as Buffer);
+    return parts;
+  }
+
+  #decode(message: Buffer): object | Promise<object> {
+    const { turns } = this.#pool.node;
+    return turns.decode(message.length, () => decode(this.#method.request, message));
   }
 
   async *#decodeAll(): AsyncIterable<object> {
     for (let message = await this.#next(); message; message = await this.#next()) {
       // A packet can hold thousands of small requests, so each one waits for its turn like a call.
-      await this.#pool.turn();
-      yield decode(this.#method.request, message);
+      await this.#pool.node.turns.take();
+      yield this.#decode(message);
       this.memory.add(-ITEM_BYTES - message.length);
     }
   }
@@ -300,7 +312,7 @@ class GrpcCall implements Incoming {
     this.#abort();
     // Discard further input, so that the stream can close.
     this.#stream.resume();
-    sendStatus(this.#stream, error, this.#connection);
+    this.#outbox.end(() => sendStatus(this.#stream, error, this.#connection));
   }
 
   /** Aborts the call's signal and wakes any code that waits for a request or for `drained()`. */
@@ -309,7 +321,7 @@ class GrpcCall implements Incoming {
     this.#isEnded = true;
     clearTimeout(this.#deadline);
     // Thousands of lasting calls can end with their connection, so each waits for its turn.
-    const turn = this.#method.isLasting ? this.#pool.turn() : undefined;
+    const turn = this.#method.isLasting ? this.#pool.node.turns.take() : undefined;
     if (turn === undefined) this.#wake();
     else void turn.then(this.#connection.guard(() => this.#wake()));
   }
@@ -317,7 +329,7 @@ class GrpcCall implements Incoming {
   #wake(): void {
     this.#ended?.abort(ENDED);
     this.#onInput?.();
-    this.#onDrained?.();
+    this.#outbox.release();
   }
 
   #closePart(): void {

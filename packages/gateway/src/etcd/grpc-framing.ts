@@ -24,12 +24,12 @@ export function parseTimeout(header: string | undefined): number | undefined {
   return timeoutMs > TIMER_MS_MAX ? undefined : timeoutMs;
 }
 
-export function frameMessage(message: Uint8Array): Buffer {
-  const framed = Buffer.allocUnsafe(PREFIX_BYTES + message.length);
-  framed.writeUInt8(0);
-  framed.writeUInt32BE(message.length, 1);
-  framed.set(message, PREFIX_BYTES);
-  return framed;
+/** The bytes that precede a message of this length. */
+export function messagePrefix(length: number): Buffer {
+  const prefix = Buffer.allocUnsafe(PREFIX_BYTES);
+  prefix.writeUInt8(0);
+  prefix.writeUInt32BE(length, 1);
+  return prefix;
 }
 
 /** Splits the bytes of a call into messages. */

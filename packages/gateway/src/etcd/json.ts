@@ -114,9 +114,10 @@ export function toJson(type: protobuf.Type, message: object): object {
   return json;
 }
 
-function valueJson({ long, resolvedType }: protobuf.Field, value: unknown): unknown {
+export function valueJson({ long, resolvedType }: protobuf.Field, value: unknown): unknown {
   if (resolvedType instanceof protobuf.Type) return toJson(resolvedType, value as object);
   if (resolvedType instanceof protobuf.Enum) return resolvedType.valuesById[value as number];
-  if (value instanceof Uint8Array) return Buffer.from(value).toString('base64');
+  if (value instanceof Uint8Array)
+    return Buffer.from(value.buffer, value.byteOffset, value.length).toString('base64');
   return long ? String(value) : value;
 }

@@ -18,7 +18,9 @@ import type {
   TxnRequest,
 } from './messages.js';
 import { rangeOf, toDelete, toNumber, toPut, toRange, toTxn, txnOf } from './operations.js';
+import { recordBytes } from './response-size.js';
 import { header, keyValue } from './responses.js';
+import { listOf } from './rows.js';
 import { Pager, read, write } from './store.js';
 
 const { keyBytesMax, valueBytesMax } = DEFAULT_WIRE_LIMITS;
@@ -69,7 +71,7 @@ export async function deleteRange(call: Call, request: DeleteRangeRequest): Prom
 /** Deletes a range whose records do not fit in the reply to a write, and reads them separately. */
 async function deleteAndRead(call: Call, { start, end }: KeyRange): Promise<object> {
   const { backend } = call;
-  type Read = { readonly header: { readonly revision: number }; readonly kvs: readonly object[] };
+  type Read = { readonly header: { readonly revision: number }; readonly kvs: unknown };
   const readAt = (revision: number): Promise<Read> =>
     run(call, rangeOf({ start, end }, { revision }), false) as Promise<Read>;
   // Read first, so that a response that is too large is refused before anything is deleted.
@@ -169,8 +171,9 @@ function respond(root: EtcdOperation, result: EtcdResult, pager: Pager): Promise
     const output = outputs.shift() as EtcdOutput;
     const { revision, records, count, truncated } =
       operation.type === 'range' ? await pager.complete(operation, output) : output;
-    const kvs = records.map(keyValue);
-    if (operation.type === 'put') return { header: { revision }, prev_kv: kvs[0] };
+    if (operation.type === 'put')
+      return { header: { revision }, prev_kv: records[0] && keyValue(records[0]) };
+    const kvs = listOf(records, recordBytes, keyValue);
     if (operation.type === 'range')
       return { header: { revision }, kvs, more: truncated === 'limit', count };
     return { header: { revision }, deleted: count, prev_kvs: kvs };

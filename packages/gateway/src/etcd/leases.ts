@@ -6,6 +6,7 @@ import { etcdError } from './errors.js';
 import type { Int64 } from './messages.js';
 import { recordBytes, ResponseSize } from './response-size.js';
 import { header, keyBytes } from './responses.js';
+import { listOf } from './rows.js';
 import { storeStatus } from './store.js';
 
 /** The minimum TTL. It matches etcd's minimum with the default election timeout. */
@@ -92,7 +93,7 @@ export async function timeToLive(
     ...response,
     TTL,
     grantedTTL: Math.floor(shown.lease.ttlMs / 1000),
-    keys: names.map(keyBytes),
+    keys: listOf(names, nameBytes, keyBytes),
   };
 }
 
@@ -101,8 +102,12 @@ export async function list(call: Call): Promise<object> {
   const names = await allNames(call, (after) => ({ type: 'etcd-leases', after }));
   return {
     header: header(backend.node),
-    leases: names.map((name) => ({ ID: etcdLeaseNumber(name).toString() })),
+    leases: listOf(names, nameBytes, (name) => ({ ID: etcdLeaseNumber(name).toString() })),
   };
+}
+
+function nameBytes(key: ByteString): number {
+  return recordBytes({ key });
 }
 
 async function allNames(
@@ -110,15 +115,15 @@ async function allNames(
   pageAfter: (after: ByteString) => Query,
 ): Promise<readonly ByteString[]> {
   const size = new ResponseSize(call, 'use `raftctl lease list` or `raftctl lease show`');
-  let all: readonly ByteString[] = [];
+  const all: ByteString[] = [];
   for (;;) {
     const { names, more } = await call.backend.query(
       'etcd-names',
       pageAfter(all.at(-1) ?? ('' as ByteString)),
     );
-    all = all.concat(names);
+    for (const name of names) all.push(name);
     if (!more) break;
-    size.add(names.reduce((sum, key) => sum + recordBytes({ key }), 0));
+    size.add(names.reduce((sum, key) => sum + nameBytes(key), 0));
   }
   size.release();
   return all;

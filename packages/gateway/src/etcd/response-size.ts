@@ -1,3 +1,4 @@
+import type { KeyRecord } from '@raftd/protocol';
 import type { Call } from '../call.js';
 import type { LocalNode } from '../local-node.js';
 import { ITEM_BYTES } from '../memory-limit.js';
@@ -5,14 +6,11 @@ import { EtcdError } from './errors.js';
 
 const MIB = 1024 * 1024;
 
-/**
- * The response size limit. It is needed because encoding a large response blocks the event loop and
- * delays Raft heartbeats.
- */
+/** The response size limit. It is needed because a whole response is kept in memory. */
 const RESPONSE_MIB_MAX = 64;
 
-export function recordBytes(record: { readonly key: string; readonly value?: Uint8Array }): number {
-  return ITEM_BYTES + record.key.length + (record.value?.length ?? 0);
+export function recordBytes(record: Pick<KeyRecord, 'key'> & Partial<KeyRecord>): number {
+  return ITEM_BYTES + record.key.length + (record.valueBytes ?? record.value?.length ?? 0);
 }
 
 /** Returns an error if `bytes` exceeds RESPONSE_MIB_MAX or half of the gateway's memory limit. */

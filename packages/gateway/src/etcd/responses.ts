@@ -35,12 +35,13 @@ export function keyBytes(key: string): Buffer {
 }
 
 export function keyValue(record: KeyRecord): object {
+  const { value } = record;
   return {
     key: keyBytes(record.key),
     create_revision: record.createRevision,
     mod_revision: record.modRevision,
     version: record.version,
-    value: record.value.length === 0 ? undefined : record.value,
+    value: value.length === 0 ? undefined : value,
     lease: record.lease && etcdLeaseNumber(record.lease).toString(),
   };
 }

@@ -1,22 +1,21 @@
 import type { RaftdError } from '@raftd/client';
 import type { KeyRange } from '@raftd/coordinator';
-import type { ChangeEvent, Changes } from '@raftd/protocol';
+import type { Changes, Steps } from '@raftd/protocol';
 import { type StreamCall, untilAborted } from '../call.js';
 import { Feed } from '../feed.js';
 import { EtcdError, etcdError, INTERNAL_ERROR, isLimit, toEtcdError } from './errors.js';
 import type { Int64, WatchCreateRequest, WatchRequest } from './messages.js';
 import { rangeOf, toKeyRange, toNumber, txnOf } from './operations.js';
-import { recordBytes, sizeRefusal } from './response-size.js';
-import { header, keyBytes, keyValue } from './responses.js';
+import { sizeRefusal } from './response-size.js';
+import { header } from './responses.js';
+import { Rows, type Slice } from './rows.js';
 import { read, storeStatus } from './store.js';
+import { EVENT_TYPES, eventSlices, type Selection } from './watch-events.js';
 
 const METHOD = '/etcdserverpb.Watch/Watch';
 
 /** The watch id of responses that concern the whole stream. */
 const NO_WATCH = '-1';
-
-/** Event types, indexed by the values of etcd's EventType and FilterType enums. */
-const EVENT_TYPES: readonly ChangeEvent['type'][] = ['put', 'delete'];
 
 const WATCHES_PER_STREAM_MAX = 10_000;
 const BATCH_BYTES = 512 * 1024;
@@ -35,7 +34,8 @@ interface Watch {
    * The request's options. The key and range end are omitted because their buffers would keep the
    * whole message in memory.
    */
-  readonly request: Pick<WatchCreateRequest, 'filters' | 'fragment' | 'progress_notify'>;
+  readonly request: Pick<WatchCreateRequest, 'fragment' | 'progress_notify'>;
+  readonly selection: Selection;
   readonly bytes: number;
   /**
    * True if the watch has sent no event in the current `progress_notify` interval. Only idle
@@ -48,7 +48,7 @@ interface Watch {
 interface Batch {
   readonly id: Int64;
   readonly watch: Watch;
-  readonly events: object[];
+  readonly slices: Slice[];
   revision: number;
   bytes: number;
 }
@@ -110,7 +110,14 @@ class WatchSet {
     this.#isClosed = true;
     clearInterval(this.#notifier);
     clearInterval(this.#progressPoll);
-    for (const { feed } of this.#watches.values()) feed.close();
+    this.#call.backend.node.turns.run(this.#closeFeeds());
+  }
+
+  *#closeFeeds(): Steps {
+    for (const { feed } of this.#watches.values()) {
+      this.#guard(() => feed.close())();
+      yield WATCH_BYTES;
+    }
   }
 
   async #create(request: WatchCreateRequest): Promise<void> {
@@ -133,8 +140,11 @@ class WatchSet {
     if (from < compacted) return this.#cancel(id, { compact_revision: compacted }, 0);
     const { output, memory } = this.#call;
     const feed = new Feed(backend, {
+      // Thousands of watches may wait for one stream, so each resumes in its turn.
       busyUntil: () =>
-        output.unsentBytes > this.#limit(UNSENT_BYTES_MAX) ? output.drained() : undefined,
+        output.unsentBytes > this.#limit(UNSENT_BYTES_MAX)
+          ? output.drained().then(() => backend.node.turns.take())
+          : undefined,
       target: { type: 'range', ...keys },
       from: Math.max(1, from),
       view: { only: undefined, previous: request.prev_kv },
@@ -147,7 +157,8 @@ class WatchSet {
     const bytes = WATCH_BYTES + keys.start.length + (keys.end?.length ?? 0);
     const created: Watch = {
       feed,
-      request: { filters, fragment, progress_notify },
+      request: { fragment, progress_notify },
+      selection: { ...keys, filters, previous: request.prev_kv },
       bytes,
       isIdle: true,
     };
@@ -193,30 +204,23 @@ class WatchSet {
   }
 
   /** Queues a revision's events. Revisions that arrive together are sent in one response. */
-  #deliver(id: Int64, watch: Watch, { revision, events }: Changes): void {
-    const { filters, fragment } = watch.request;
-    const shown = events
-      .filter((event) => event.type === 'put' || event.type === 'delete')
-      .filter(({ type }) => !filters.includes(EVENT_TYPES.indexOf(type)));
-    const bytes = shown.reduce((sum, event) => sum + eventBytes(event), 0);
+  #deliver(id: Int64, watch: Watch, changes: Changes): void {
+    if (this.#isClosed) return;
+    const { revision } = changes;
+    const slices = eventSlices(this.#call.backend.node, watch.selection, changes);
+    const bytes = slices.reduce((sum, slice) => sum + slice.bytes, 0);
     const refusal = sizeRefusal(this.#call.backend.node, bytes, 'watch fewer keys or omit prev_kv');
     if (refusal !== undefined)
       return this.#cancel(id, { cancel_reason: reasonOf(this.#refusal(refusal)) });
-    for (const event of shown) {
-      const type = EVENT_TYPES.indexOf(event.type);
+    for (const slice of slices) {
       if (this.#batch?.watch !== watch) this.#flush();
-      else if (fragment && this.#batch.bytes >= BATCH_BYTES) this.#flush(true);
+      else if (watch.request.fragment && this.#batch.bytes >= BATCH_BYTES) this.#flush(true);
       if (this.#batch === undefined) {
-        this.#batch = { id, watch, revision, events: [], bytes: 0 };
+        this.#batch = { id, watch, revision, slices: [], bytes: 0 };
         queueMicrotask(this.#guard(() => this.#flush()));
       }
-      const { previous } = event;
-      const kv =
-        event.type === 'put'
-          ? keyValue(event.record)
-          : { key: keyBytes(event.key), mod_revision: revision };
-      this.#batch.events.push({ type, kv, prev_kv: previous && keyValue(previous) });
-      this.#batch.bytes += eventBytes(event);
+      this.#batch.slices.push(slice);
+      this.#batch.bytes += slice.bytes;
       this.#batch.revision = revision;
       this.#progressRevision = Math.max(this.#progressRevision, revision);
     }
@@ -226,10 +230,10 @@ class WatchSet {
 
   #flush(fragment = false): void {
     if (this.#batch === undefined) return;
-    const { id, watch, revision, events } = this.#batch;
+    const { id, watch, revision, slices } = this.#batch;
     this.#batch = undefined;
     watch.isIdle = false;
-    this.#send(id, revision, { events, fragment });
+    this.#send(id, revision, { events: new Rows(slices), fragment });
   }
 
   #onFailed(id: Int64, error: RaftdError): void {
@@ -315,11 +319,6 @@ class WatchSet {
       ...fields,
     });
   }
-}
-
-function eventBytes(event: Extract<ChangeEvent, { type: 'put' | 'delete' }>): number {
-  const previousBytes = event.previous ? recordBytes(event.previous) : 0;
-  return recordBytes(event.type === 'put' ? event.record : event) + previousBytes;
 }
 
 /** Formats an error as a watch's `cancel_reason`, in the form that etcd's Go client expects. */

@@ -21,7 +21,7 @@ const STATUSES: Partial<Record<ErrorCode, number>> = {
 /** Serves raftd's own HTTP API for elections under `/v1`. */
 export function serveV1(pool: BackendPool): HttpHandler {
   return async (request, response, path) => {
-    const exchange = new HttpExchange(request, response, pool.memory);
+    const exchange = new HttpExchange(request, response, pool);
     const route = path.slice('/v1/'.length);
     if (route === 'openapi.json') return exchange.end(200, openApiDocument());
     const refusal = Object.hasOwn(SCHEMAS, route)

@@ -1,6 +1,7 @@
 import { assertNever } from '../assert.js';
 import { packError, readError } from '../errors/error-fields.js';
-import { packChanges, readChanges } from '../records/changes.js';
+import { readChanges } from '../records/changes.js';
+import { RecordWriter } from '../snapshot/record-writer.js';
 import { type Decoded, decodingFrame } from '../wire/decoded.js';
 import { expectLength, list, natural, optional, text, unknownTag } from '../wire/fields.js';
 import { checkVersion, unpackFrame } from '../wire/frame-bytes.js';
@@ -35,12 +36,34 @@ export function encodeServerFrame(
     case 'replies':
       return pack([tag, frame.replies.map((reply) => packReply(reply, version))]);
     case 'events':
-      return pack([tag, frame.watchId, frame.changes.map(packChanges)]);
+      return encodeEvents(frame);
     case 'watch-ended':
       return pack([tag, frame.watchId, packError(frame.error, version)]);
     default:
       return assertNever(frame);
   }
+}
+
+type EventsFrame = Extract<ServerToClientFrame, { readonly type: 'events' }>;
+
+/** The server gives all watches of one target the same list of changes, which is encoded once. */
+const encodedChanges = new WeakMap<EventsFrame['changes'], Uint8Array>();
+
+function encodeEvents({ watchId, changes }: EventsFrame): Uint8Array {
+  let body = encodedChanges.get(changes);
+  if (body === undefined) {
+    const writer = new RecordWriter();
+    writer.array(changes.length);
+    for (const { revision, more, events } of changes) {
+      writer.changesHeader(revision, more, events.length);
+      for (const event of events) writer.event(event);
+    }
+    body = Buffer.from(writer.bytes);
+    encodedChanges.set(changes, body);
+  }
+  // The body replaces the last field, whose nil takes one byte.
+  const head = pack([SERVER_FRAME.events, watchId, null]);
+  return Buffer.concat([head.subarray(0, -1), body]);
 }
 
 /** Decodes a server frame. Never throws. On an error, close the connection. */

@@ -78,7 +78,7 @@ function readPrevious(fields: readonly unknown[], at: number): { readonly previo
   return fields.length === at + 1 ? { previous: readKeyRecord(fields[at]) } : {};
 }
 
-function readChangeEvent(value: unknown): ChangeEvent {
+export function readChangeEvent(value: unknown): ChangeEvent {
   const fields = taggedRow(value, 'event');
   switch (fields[0]) {
     case CHANGE_EVENT.put:

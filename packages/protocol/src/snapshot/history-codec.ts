@@ -1,15 +1,19 @@
 import type { ChangeEvent, Changes, KeyRecord } from '@raftd/coordinator';
-import { packChangeEvent, readChanges, REASONS } from '../records/changes.js';
-import { type Decoded, decoding } from '../wire/decoded.js';
-import { list } from '../wire/fields.js';
+import { readChangeEvent, readChanges } from '../records/changes.js';
+import { revision } from '../records/records.js';
+import { type Decoded, DecodeFault, decoding, invalid } from '../wire/decoded.js';
+import { flag, list } from '../wire/fields.js';
 import { unpack } from '../wire/pack.js';
-import { CHANGE_EVENT } from '../wire/tags.js';
+import { arrayHeaderBytes, arrayItems, valueEnd } from '../wire/wire-shape.js';
 import { RecordWriter } from './record-writer.js';
 
 const DEPTH_MAX = 8;
-const FALSE = 0xc2;
 /** More than the headers and numbers of an event or a key record take. */
 const FIELDS_BYTES = 48;
+/** A block with more events or bytes is encoded and decoded in steps. */
+const LARGE_EVENTS = 4_096;
+const LARGE_BYTES = 2 * 1024 * 1024;
+const STEP_EVENTS = 512;
 const STEP_BYTES = 1024 * 1024;
 
 /** Encodes a block of history as a list of changes, in the format of an events frame. */
@@ -22,39 +26,30 @@ export function encodeHistory(block: readonly Changes[]): Uint8Array {
 }
 
 /**
- * Like `encodeHistory`, but a large block pauses at each MiB. One revision can delete so many keys
+ * Like `encodeHistory`, but a large block is encoded in steps. One revision can delete so many keys
  * that encoding their last values would block the event loop for an election timeout.
  */
 export function* encodeHistoryInSteps(block: readonly Changes[]): Generator<void, Uint8Array> {
-  const writer = new RecordWriter(keyEventBytes(block));
-  let pauseAt = 0;
+  const count = block.reduce((sum, { events }) => sum + events.length, 0);
+  const isLarge = count > LARGE_EVENTS || keyEventBytes(block) > LARGE_BYTES;
+  if (isLarge) yield;
+  const writer = new RecordWriter(isLarge ? keyEventBytes(block) : undefined);
+  let pauseAt = STEP_BYTES;
+  let eventsLeft = STEP_EVENTS;
   writer.array(block.length);
   for (const { revision, events } of block) {
-    writer.array(3);
-    writer.natural(revision);
-    writer.byte(FALSE);
-    writer.array(events.length);
+    writer.changesHeader(revision, false, events.length);
     for (const event of events) {
-      if (writer.length > pauseAt && !writer.isShared) {
+      if (isLarge && (writer.length > pauseAt || eventsLeft === 0)) {
         yield;
         pauseAt = writer.length + STEP_BYTES;
+        eventsLeft = STEP_EVENTS;
       }
-      writeEvent(writer, event);
+      eventsLeft -= 1;
+      writer.event(event);
     }
   }
   return writer.finish();
-}
-
-function writeEvent(writer: RecordWriter, event: ChangeEvent): void {
-  if (event.type !== 'put' && event.type !== 'delete') return writer.row(packChangeEvent(event));
-  writer.array((event.type === 'put' ? 2 : 3) + (event.previous === undefined ? 0 : 1));
-  writer.natural(CHANGE_EVENT[event.type]);
-  if (event.type === 'put') writer.keyRecord(event.record);
-  else {
-    writer.byteString(event.key);
-    writer.natural(REASONS.indexOf(event.reason));
-  }
-  if (event.previous !== undefined) writer.keyRecord(event.previous);
 }
 
 /** Estimates the encoded size of a block's puts and deletes. */
@@ -81,4 +76,53 @@ export function decodeHistory(bytes: Uint8Array): Decoded<readonly Changes[]> {
     const rows = unpack(bytes, 'history', { depthMax: DEPTH_MAX, valuesMax: bytes.length });
     return list(rows, 'history', bytes.length, readChanges);
   });
+}
+
+/** Like `decodeHistory`, but a block with many `events` or bytes is decoded in steps. */
+export function* decodeHistoryInSteps(
+  bytes: Uint8Array,
+  events: number,
+): Generator<void, Decoded<readonly Changes[]>> {
+  if (events <= LARGE_EVENTS && bytes.length <= LARGE_BYTES) return decodeHistory(bytes);
+  try {
+    return { ok: true, value: yield* readInSteps(bytes) };
+  } catch (fault) {
+    if (fault instanceof DecodeFault) return { ok: false, error: fault.body() };
+    throw fault;
+  }
+}
+
+function* readInSteps(bytes: Uint8Array): Generator<void, readonly Changes[]> {
+  let at = 0;
+  const items = (): number => {
+    const count = arrayItems(bytes, at);
+    if (count < 0) throw invalid('history', 'must be an array');
+    at += arrayHeaderBytes(bytes[at]);
+    return count;
+  };
+  const value = (): unknown => {
+    const one = bytes.subarray(at, valueEnd(bytes, at));
+    at += one.length;
+    return unpack(one, 'history', { depthMax: DEPTH_MAX, valuesMax: one.length });
+  };
+  const block: Changes[] = [];
+  let pauseAt = STEP_BYTES;
+  let eventsLeft = STEP_EVENTS;
+  for (let revisions = items(); revisions > 0; revisions -= 1) {
+    if (items() !== 3) throw invalid('changes', 'must have 3 fields');
+    const events: ChangeEvent[] = [];
+    block.push({ revision: revision(value()), events });
+    flag(value(), 'more');
+    for (let count = items(); count > 0; count -= 1) {
+      if (at > pauseAt || eventsLeft === 0) {
+        yield;
+        pauseAt = at + STEP_BYTES;
+        eventsLeft = STEP_EVENTS;
+      }
+      eventsLeft -= 1;
+      events.push(readChangeEvent(value()));
+    }
+  }
+  if (at !== bytes.length) throw invalid('history', 'has bytes after its end');
+  return block;
 }

@@ -1,5 +1,7 @@
-import type { KeyRecord } from '@raftd/coordinator';
+import type { ChangeEvent, KeyRecord } from '@raftd/coordinator';
+import { packChangeEvent, REASONS } from '../records/changes.js';
 import { pack } from '../wire/pack.js';
+import { CHANGE_EVENT } from '../wire/tags.js';
 
 const SCRATCH_BYTES = 2 * 1024 * 1024;
 /** The most that a number, a header or nil takes. */
@@ -16,17 +18,12 @@ export class RecordWriter {
   #buffer: Buffer;
   #at = 0;
 
-  /** With `expectedBytes`, a large output is not copied as it grows. */
-  constructor(expectedBytes = 0) {
+  /** With `expectedBytes`, the writer has a buffer of its own, which starts at that size. */
+  constructor(expectedBytes?: number) {
     this.#buffer =
-      expectedBytes > SCRATCH_BYTES
+      expectedBytes !== undefined
         ? Buffer.allocUnsafeSlow(expectedBytes)
         : (scratch ??= Buffer.allocUnsafeSlow(SCRATCH_BYTES));
-  }
-
-  /** Whether the bytes are in the buffer that the next writer will overwrite. */
-  get isShared(): boolean {
-    return this.#buffer === scratch;
   }
 
   get length(): number {
@@ -41,7 +38,7 @@ export class RecordWriter {
   /** Returns the bytes in memory that no other writer uses. */
   finish(): Uint8Array {
     const { buffer, byteOffset } = this.#buffer;
-    if (this.isShared) return new Uint8Array(this.bytes);
+    if (this.#buffer === scratch) return new Uint8Array(this.bytes);
     return new Uint8Array(buffer, byteOffset, this.#at);
   }
 
@@ -72,6 +69,27 @@ export class RecordWriter {
   /** Writes any array, through `pack`. */
   row(fields: readonly unknown[]): void {
     this.#copy(pack(fields));
+  }
+
+  /** Starts the same as `row(packChanges(…))`. The events follow. */
+  changesHeader(revision: number, more: boolean, events: number): void {
+    this.array(3);
+    this.natural(revision);
+    this.byte(more ? 0xc3 : 0xc2);
+    this.array(events);
+  }
+
+  /** Writes the same as `row(packChangeEvent(event))`. */
+  event(event: ChangeEvent): void {
+    if (event.type !== 'put' && event.type !== 'delete') return this.row(packChangeEvent(event));
+    this.array((event.type === 'put' ? 2 : 3) + (event.previous === undefined ? 0 : 1));
+    this.natural(CHANGE_EVENT[event.type]);
+    if (event.type === 'put') this.keyRecord(event.record);
+    else {
+      this.byteString(event.key);
+      this.natural(REASONS.indexOf(event.reason));
+    }
+    if (event.previous !== undefined) this.keyRecord(event.previous);
   }
 
   /** Writes the same as `row(packKeyRecord(record))`. */

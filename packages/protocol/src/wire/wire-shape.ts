@@ -71,6 +71,21 @@ const SCALAR_FAULTS: readonly string[] = [
   'holds text that is not UTF-8',
 ];
 
+/** The offset after the value at `start`. If the value is invalid, so are the bytes up to there. */
+export function valueEnd(bytes: Uint8Array, start: number): number {
+  let position = start;
+  for (let expected = 1; expected > 0 && position < bytes.length; expected -= 1) {
+    const items = arrayItems(bytes, position);
+    if (items === NOT_ARRAY) position = scalarEnd(bytes, position);
+    else {
+      position += arrayHeaderBytes(bytes[position]);
+      expected += items;
+    }
+    if (position < 0) return bytes.length;
+  }
+  return Math.min(position, bytes.length);
+}
+
 /** The declared length of the array at `position`, or a negative number if it is not an array. */
 export function arrayItems(bytes: Uint8Array, position: number): number {
   const token = bytes[position];
@@ -92,7 +107,7 @@ function bomAt(bytes: Uint8Array, position: number): number | undefined {
   return bytes[at] === 0xef && bytes[at + 1] === 0xbb && bytes[at + 2] === 0xbf ? at : undefined;
 }
 
-function arrayHeaderBytes(token: number | undefined): number {
+export function arrayHeaderBytes(token: number | undefined): number {
   return token === 0xdc ? 3 : token === 0xdd ? 5 : 1;
 }
 

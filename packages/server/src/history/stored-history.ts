@@ -1,4 +1,11 @@
-import { type Changes, decodeHistory, encodeHistory, encodeHistoryInSteps } from '@raftd/protocol';
+import {
+  type Changes,
+  type Decoded,
+  decodeHistory,
+  decodeHistoryInSteps,
+  encodeHistory,
+  encodeHistoryInSteps,
+} from '@raftd/protocol';
 import { HISTORY_BYTES, HISTORY_EVENTS, type ServerLimits } from '../options.js';
 import type { Ports } from '../ports.js';
 import { eventBytes } from '../requests/sizes.js';
@@ -27,6 +34,8 @@ export class StoredHistory {
   readonly #unwrittenBytesMax: number;
   readonly #files: BlockFiles;
   readonly #log: Ports['log'];
+  readonly #timers: Ports['timers'];
+  #isStopped = false;
   /** The blocks from before the restart, until the node knows the revision at which it starts. */
   #found: readonly HistoryBlock[] | undefined;
   #blocks: HistoryBlock[] = [];
@@ -46,6 +55,7 @@ export class StoredHistory {
     this.#unwrittenBytesMax = Math.min(limits.windowBytesMax, this.#bytesMax);
     this.#files = new BlockFiles(store, ports);
     this.#log = ports.log;
+    this.#timers = ports.timers;
     this.#found = store.found;
   }
 
@@ -142,8 +152,7 @@ export class StoredHistory {
     if (block === undefined || revision > block.through) {
       throw new Error(`revision ${revision} is not in a block of the history`);
     }
-    this.#files.read(block, (error, bytes) => {
-      const span = bytes && decodeSpan(block.after, bytes);
+    const finish = (error: Error | undefined, span: Span | undefined): void => {
       if (span?.changes.at(-1)?.revision === block.through) return done(span);
       if (this.#blocks.includes(block)) {
         this.#warnShortened(error?.message ?? `the block after ${block.after} cannot be decoded`);
@@ -151,10 +160,22 @@ export class StoredHistory {
         this.onShortened();
       }
       done(undefined);
+    };
+    this.#files.read(block, (error, bytes) => {
+      if (bytes === undefined) return finish(error, undefined);
+      const steps = decodeHistoryInSteps(bytes, block.events);
+      const decode = (): void => {
+        if (this.#isStopped) return;
+        const step = steps.next();
+        if (step.done === true) finish(undefined, spanOf(block.after, step.value));
+        else this.#timers.defer(decode);
+      };
+      decode();
     });
   }
 
   stop(): void {
+    this.#isStopped = true;
     this.#files.stop();
   }
 
@@ -210,7 +231,10 @@ export class StoredHistory {
 
 /** Returns undefined unless the bytes hold changes after `after`, in revision order. */
 export function decodeSpan(after: number, bytes: Uint8Array): Span | undefined {
-  const decoded = decodeHistory(bytes);
+  return spanOf(after, decodeHistory(bytes));
+}
+
+function spanOf(after: number, decoded: Decoded<readonly Changes[]>): Span | undefined {
   if (!decoded.ok) return undefined;
   const changes = decoded.value;
   const isOrdered = changes.every((one, at) => one.revision > (changes[at - 1]?.revision ?? after));

@@ -1,3 +1,4 @@
+import { TurnBudget, type TurnClock } from '@raftd/protocol';
 import type { Entry } from '@raftd/raft';
 
 /**
@@ -18,6 +19,9 @@ const PER_TURN_BYTES_MAX = 256 * 1024;
  */
 const PER_TURN_EVENTS_MAX = 5_000;
 
+/** The limit on the time, because a small entry without events can compare thousands of keys. */
+const PER_TURN_MS_MAX = 15;
+
 /** Committed entries that are waiting to be applied. */
 export class ApplyQueue {
   #batches: (readonly Entry[])[] = [];
@@ -27,8 +31,14 @@ export class ApplyQueue {
    */
   #taken = 0;
   #left = PER_TURN_MAX;
-  #bytesLeft = PER_TURN_BYTES_MAX;
   #eventsLeft = PER_TURN_EVENTS_MAX;
+  readonly #budget: TurnBudget;
+  /** The size of the entry that is being applied. */
+  #bytes = 0;
+
+  constructor(clock: TurnClock) {
+    this.#budget = new TurnBudget(clock, PER_TURN_BYTES_MAX, PER_TURN_MS_MAX);
+  }
 
   get isEmpty(): boolean {
     return this.#batches.length === 0;
@@ -36,7 +46,7 @@ export class ApplyQueue {
 
   beginTurn(): void {
     this.#left = PER_TURN_MAX;
-    this.#bytesLeft = PER_TURN_BYTES_MAX;
+    this.#budget.beginTurn();
     this.#eventsLeft = PER_TURN_EVENTS_MAX;
   }
 
@@ -54,10 +64,11 @@ export class ApplyQueue {
   take(): Entry | undefined {
     const batch = this.#batches[0];
     if (batch === undefined) return undefined;
-    if (this.#left === 0 || this.#bytesLeft <= 0 || this.#eventsLeft <= 0) return undefined;
+    if (this.#left === 0 || this.#budget.isSpent || this.#eventsLeft <= 0) return undefined;
     const entry = batch[this.#taken] as Entry;
     this.#left -= 1;
-    this.#bytesLeft -= entry.payload.length;
+    this.#bytes = entry.payload.length;
+    this.#budget.beginStep();
     this.#taken += 1;
     if (this.#taken === batch.length) {
       this.#batches.shift();
@@ -66,8 +77,9 @@ export class ApplyQueue {
     return entry;
   }
 
-  /** Counts the events that applying an entry has caused. */
+  /** Counts the entry that was just applied, and the events that it has caused. */
   countEvents(events: number): void {
     this.#eventsLeft -= events;
+    this.#budget.endStep(this.#bytes);
   }
 }

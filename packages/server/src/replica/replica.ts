@@ -90,7 +90,7 @@ export class Replica implements ReadSource {
   readonly #handlers: ReplicaHandlers;
   #appliedIndex: LogIndex = NO_INDEX;
   #writing: WriteInFlight | undefined;
-  readonly #applyQueue = new ApplyQueue();
+  readonly #applyQueue: ApplyQueue;
   /** Reads that a quorum has confirmed but whose index is not applied yet. */
   #confirmed: readonly ConfirmedRead[] = [];
   #turnQueued = false;
@@ -102,6 +102,7 @@ export class Replica implements ReadSource {
   constructor(raft: Raft, ports: Ports, clusterClock: ClusterClock, handlers: ReplicaHandlers) {
     this.#raft = raft;
     this.#ports = ports;
+    this.#applyQueue = new ApplyQueue(ports.clock);
     this.#clusterClock = clusterClock;
     this.#handlers = handlers;
   }

@@ -11,7 +11,8 @@ import {
 } from '@raftd/protocol';
 import type { ServerLimits } from '../options.js';
 import type { ClientConnection } from '../ports.js';
-import type { Watch, WatchedChanges, WatchOwner } from '../watches/watches.js';
+import type { WatchedChanges } from '../watches/event-frames.js';
+import type { Watch, WatchOwner } from '../watches/watches.js';
 import { slowConsumer } from './error-bodies.js';
 import { replyBytes } from './sizes.js';
 

@@ -5,6 +5,8 @@ import {
   type Query,
   refusalBody,
   type ReplyBody,
+  TurnBudget,
+  type TurnClock,
 } from '@raftd/protocol';
 import { QueueSet } from '@raftd/queues';
 import type { ServerLimits } from '../options.js';
@@ -55,8 +57,9 @@ export class ReplyQueue {
   readonly #scanning = new Set<PendingQuery>();
   /** The total request size of all pending queries, including those that wait for a quorum. */
   #queryBytes = 0;
-  /** How many more bytes of replies to new queries this loop iteration may build. */
-  #bytesLeft: number;
+  /** What this loop iteration may spend on new queries, and on deferred replies. */
+  readonly #newBudget: TurnBudget;
+  readonly #deferredBudget: TurnBudget;
   readonly #waiting = new Map<Connection, (PendingQuery | Result)[]>();
   /** Connections with queries or command results that still await a reply, in round-robin order. */
   readonly #next = new QueueSet<Connection>();
@@ -69,11 +72,13 @@ export class ReplyQueue {
     source: Pick<AccessControl, 'query' | 'mayQuery'>,
     limits: ServerLimits,
     pastReads: PastReads,
+    clock: TurnClock,
   ) {
     this.#pastReads = pastReads;
     this.#source = source;
     this.#limits = limits;
-    this.#bytesLeft = limits.answerBytesPerTurn;
+    this.#newBudget = new TurnBudget(clock, limits.answerBytesPerTurn);
+    this.#deferredBudget = new TurnBudget(clock, limits.answerBytesPerTurn);
   }
 
   /** Admits a query. If too many are pending, replies OVERLOADED and returns false. */
@@ -96,23 +101,25 @@ export class ReplyQueue {
 
   /**
    * Builds a query's reply from the current state. Returns undefined if the reply must be deferred,
-   * because this iteration's byte limit is reached, the client's send buffer is full, or the query
+   * because this iteration's budget is spent, the client's send buffer is full, or the query
    * needs history from disk.
    */
   build({ connection, query }: PendingQuery): ReplyBody | undefined {
-    if (this.#bytesLeft <= 0 || !connection.isReading) return undefined;
+    if (this.#newBudget.isSpent || !connection.isReading) return undefined;
     if (this.#pastReads.needs(query)) return undefined;
+    this.#newBudget.beginStep();
     const body = this.#answer(connection, query);
-    this.#bytesLeft -= replyBytes(body);
+    this.#newBudget.endStep(replyBytes(body));
     return body;
   }
 
-  /** Sends a command result, queueing it if it is large. */
+  /** Sends a command result, queueing it if it is large. A renewal waits only for its client. */
   give(connection: Connection, requestId: number, body: ReplyBody): void {
     const bytes = replyBytes(body);
     // An oversized result becomes a small REPLY_DROPPED error, so it need not be queued.
     const isKept = bytes >= LARGE_RESULT_BYTES && bytes <= this.#limits.replyBytesMax;
-    if (!isKept || !connection.open) {
+    const isRenewal = body.type === 'command' && body.result.type === 'lease-renew';
+    if (!isKept || !connection.open || (isRenewal && connection.isReading)) {
       connection.reply(requestId, body);
       return;
     }
@@ -139,15 +146,19 @@ export class ReplyQueue {
    * Sends deferred replies, up to one loop iteration's limit. Returns true if more may be ready.
    */
   flush(): boolean {
-    let bytesLeft = this.#limits.answerBytesPerTurn;
-    this.#bytesLeft = bytesLeft;
+    const budget = this.#deferredBudget;
+    budget.beginTurn();
+    this.#newBudget.beginTurn();
     for (const connection of this.#next) {
-      if (bytesLeft <= 0) return true;
+      if (budget.isSpent) return true;
       // A connection with more work is re-added at the end, where this loop visits it again.
       this.#next.delete(connection);
       if (!connection.open) this.#drop(connection, GONE);
       else if (!connection.isReading) this.#slow.add(connection);
-      else bytesLeft -= this.#answerOne(connection);
+      else {
+        budget.beginStep();
+        budget.endStep(this.#answerOne(connection));
+      }
     }
     return false;
   }

@@ -242,7 +242,7 @@ export class Requests {
     const { reads, replica, leaderHint, clock } = this.#parts;
     const { requestId, query } = request;
     if (query.type === 'etcd-status' && query.progress) {
-      this.#parts.watches.sendProgressTo(connection.watches.values());
+      this.#parts.watches.sendProgressTo(connection.watches);
     }
     if (request.consistency === 'stale') {
       // Refuse the read if the node has just restarted, because its state is still empty.

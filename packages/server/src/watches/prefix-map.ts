@@ -24,6 +24,10 @@ export class PrefixMap<V> {
     if (prefixes.size === 0) this.#byLength.delete(prefix.length);
   }
 
+  get(prefix: string): ReadonlySet<V> | undefined {
+    return this.#byLength.get(prefix.length)?.get(prefix);
+  }
+
   /** Visits the values stored under each prefix that `name` starts with. */
   forEach(name: string, visit: (value: V) => void): void {
     for (const [length, prefixes] of this.#byLength) {

@@ -108,21 +108,45 @@ export class WatchIndex<W extends Targeted> {
     }
   }
 
-  forEach(event: ChangeEvent, visit: (watch: W, event: ChangeEvent) => void): void {
+  /** Returns a watch that has this target and passes the test. */
+  find(target: WatchTarget, test: (watch: W) => boolean): W | undefined {
+    for (const watch of this.#stored(target) ?? []) {
+      // Campaigns of different elections may have the same id.
+      const isOther = target.type === 'campaign' && !isAbout(target, watch.target);
+      if (!isOther && test(watch)) return watch;
+    }
+    return undefined;
+  }
+
+  forEach(event: ChangeEvent, visit: (watch: W) => void): void {
     const subject = subjectOf(event);
-    const visitOne = (watch: W): void => visit(watch, event);
     if (subject.type === 'key') {
-      this.#keys.get(subject.key)?.forEach(visitOne);
-      this.#keyPrefixes.forEach(subject.key, visitOne);
+      this.#keys.get(subject.key)?.forEach(visit);
+      this.#keyPrefixes.forEach(subject.key, visit);
       for (const { range, watches } of this.#ranges.values()) {
-        if (isWithin(subject.key, range)) watches.forEach(visitOne);
+        if (isWithin(subject.key, range)) watches.forEach(visit);
       }
     } else {
-      this.#elections.get(subject.election)?.forEach(visitOne);
-      this.#electionPrefixes.forEach(subject.election, visitOne);
+      this.#elections.get(subject.election)?.forEach(visit);
+      this.#electionPrefixes.forEach(subject.election, visit);
       for (const watch of this.#campaigns.get(subject.campaignId) ?? []) {
-        if (isAbout(subject, watch.target)) visitOne(watch);
+        if (isAbout(subject, watch.target)) visit(watch);
       }
+    }
+  }
+
+  #stored(target: WatchTarget): ReadonlySet<W> | undefined {
+    switch (target.type) {
+      case 'campaign':
+        return this.#campaigns.get(target.campaignId);
+      case 'election':
+        return this.#elections.get(target.election);
+      case 'elections':
+        return this.#electionPrefixes.get(target.prefix);
+      case 'range':
+        if (isOneKey(target)) return this.#keys.get(target.start);
+        if (isPrefix(target)) return this.#keyPrefixes.get(target.start);
+        return this.#ranges.get(nameOf(target))?.watches;
     }
   }
 

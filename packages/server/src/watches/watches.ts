@@ -1,23 +1,31 @@
 import {
-  type ChangeEvent,
   type ChangeHistory,
   type Changes,
   errorBody,
   type ErrorBody,
   type Revision,
+  STEP_BYTES,
+  type Steps,
+  type TurnClock,
+  TurnQueue,
   type WatchTarget,
   type WatchView,
 } from '@raftd/protocol';
-import { QueueSet } from '@raftd/queues';
 import { History } from '../history/history.js';
 import type { ServerLimits } from '../options.js';
 import { limitReached, slowConsumer } from '../requests/error-bodies.js';
 import { eventBytes } from '../requests/sizes.js';
 import { ChangedElections } from './changed-elections.js';
+import {
+  type EventFrame,
+  framesOf,
+  isShown,
+  type WatchedChanges,
+  withoutPrevious,
+} from './event-frames.js';
 import { shareAmong, SlowReaders } from './slow-readers.js';
-import { concerns, rangeKeyOf, WatchIndex } from './watch-index.js';
-
-export type WatchedChanges = Changes & { readonly more: boolean };
+import { type Backlog, type WatchGroup, WatchGroups } from './watch-groups.js';
+import { concerns, rangeKeyOf } from './watch-index.js';
 
 /** The connection a watch belongs to. */
 export interface WatchOwner {
@@ -41,37 +49,23 @@ export interface Watch {
   readonly watchId: number;
   readonly target: WatchTarget;
   readonly view: WatchView;
-  /** Earlier revisions are never delivered, even if this node is lagging (K-038, K-043). */
   readonly fromRevision: number;
-  /** The next revision to replay from the history, or undefined once caught up. */
-  position: number | undefined;
-  /** Events of the revision that is being published. */
-  events: ChangeEvent[];
-  /** Changes to send at the end of the loop iteration. */
-  outbox: WatchedChanges[];
-  outboxBytes: number;
+  /** Earlier revisions are not delivered, even if this node is lagging (K-038, K-043). */
+  position: number;
+  /** Undefined while the watch replays the history. */
+  group: WatchGroup<Watch> | undefined;
   /** The last revision sent to the client, as events or as a progress notification. */
   sentRevision: number;
 }
 
 /**
- * The number of revisions that one watch may replay per loop iteration, so that a long replay does
- * not delay other watches.
+ * What a step costs besides the size of its events, in bytes of a turn's budget: for each watch
+ * that it visits, each frame, each connection's socket write, and each event that a replay checks.
  */
-const CATCH_UP_CHANGES = 1_000;
-
-/**
- * The number of revisions that all watches together may replay per loop iteration. The limit is
- * needed because many watches resume here at once when another node fails.
- */
-const CATCH_UP_CHANGES_PER_TURN = 10_000;
-const CATCH_UP_FRAMES_PER_TURN = 2;
-
-/**
- * How many frames' worth of new events to send per loop iteration. Watches that are not served
- * within this limit replay their events later.
- */
-const LIVE_FRAMES_PER_TURN = 2;
+const WATCH_COST = 256;
+const FRAME_COST = 1_024;
+const WRITE_COST = 8 * 1_024;
+const CHECK_COST = 64;
 
 /**
  * Progress notifications are sent at this interval, or sooner if new events have filled a quarter
@@ -82,26 +76,25 @@ const PROGRESS_PART = 4;
 const PROGRESS_EVENTS = 25_000;
 
 /**
- * The limit on progress notifications per tick. Each is a separate frame, and sending 100,000 at
- * once would block the node for an election timeout.
- */
-const PROGRESS_PER_TICK = 1_000;
-
-/**
  * Ordered, gapless, resumable event streams. A watch from a past revision first replays the
- * `History` at its client's pace, then receives new events as they occur.
+ * `History` at its client's pace, then receives new events as they occur. All delivery is
+ * done in steps. Replays have a budget of their own, so that they do not delay new events.
  */
 export class Watches {
   readonly #limits: ServerLimits;
   readonly #history: History;
   readonly #elections = new ChangedElections();
-  readonly #index = new WatchIndex<Watch>();
-  readonly #catchingUp = new QueueSet<Watch>();
+  readonly #groups: WatchGroups<Watch>;
+  /** The groups that have a task in `#live`. */
+  readonly #delivering = new Set<WatchGroup<Watch>>();
+  readonly #live: TurnQueue;
+  readonly #replays: TurnQueue;
+  readonly #catchingUp = new Set<Watch>();
+  /** The replays that wait for their client to read, or for the disk. */
+  readonly #stalled = new Map<WatchOwner, Set<Watch>>();
   readonly #readers = new SlowReaders();
-  /** The revisions and bytes replayed so far in this loop iteration. */
-  #caughtUp = { changes: 0, bytes: 0 };
-  readonly #touched: Watch[] = [];
-  #unsent: Watch[] = [];
+  /** The connections that were sent a frame in this loop iteration. */
+  readonly #written = new Set<WatchOwner>();
   readonly #all = new Set<Watch>();
   /**
    * The number of watches for each distinct range and for each distinct prefix length. Used to
@@ -112,12 +105,20 @@ export class Watches {
   #revision = 0;
   /** The time and revision of the last progress notification. */
   #progress = { atMs: 0, revision: 0 };
-  /** The watches that are due a progress notification and have not been sent one yet. */
-  #awaitingProgress: Watch[] = [];
+  /** The collections of watches that are being sent progress notifications. */
+  readonly #notifying = new Set<object>();
+  #isMatching = false;
 
-  constructor(limits: ServerLimits, history: History = new History(limits)) {
+  constructor(limits: ServerLimits, clock: TurnClock, history: History = new History(limits)) {
     this.#limits = limits;
     this.#history = history;
+    this.#live = new TurnQueue(clock);
+    this.#replays = new TurnQueue(clock);
+    this.#groups = new WatchGroups(limits, (group) => {
+      if (this.#delivering.has(group)) return;
+      this.#delivering.add(group);
+      this.#live.add(this.#deliver(group));
+    });
   }
 
   get count(): number {
@@ -142,24 +143,21 @@ export class Watches {
     const isUnchanged =
       'election' in target && this.#elections.isUnchanged(target.election, fromRevision);
     const isBehind = fromRevision <= this.#revision && !isUnchanged;
-    const position = isBehind ? fromRevision : undefined;
     const watch: Watch = {
       owner,
       watchId,
       target,
       view,
       fromRevision,
-      position,
-      events: [],
-      outbox: [],
-      outboxBytes: 0,
+      position: fromRevision,
+      group: undefined,
       sentRevision: fromRevision - 1,
     };
     owner.watches.set(watchId, watch);
     this.#all.add(watch);
     this.#countSearch(target, 1);
-    if (position === undefined) this.#index.add(watch);
-    else this.#catchingUp.add(watch);
+    if (isBehind) this.#replayFrom(watch, fromRevision);
+    else watch.group = this.#groups.join(watch);
     return { revision: fromRevision as Revision };
   }
 
@@ -168,8 +166,10 @@ export class Watches {
     watch.owner.watches.delete(watch.watchId);
     this.#readers.forget(watch.owner);
     this.#countSearch(watch.target, -1);
-    if (!this.#catchingUp.delete(watch)) this.#index.remove(watch);
-    watch.outbox = [];
+    this.#catchingUp.delete(watch);
+    const stalled = this.#stalled.get(watch.owner);
+    if (stalled?.delete(watch) === true && stalled.size === 0) this.#stalled.delete(watch.owner);
+    if (watch.group !== undefined) this.#groups.leave(watch.group, watch);
   }
 
   /**
@@ -179,14 +179,10 @@ export class Watches {
     this.#history.push(changes);
     this.#elections.push(changes);
     this.#revision = changes.revision;
-    if (this.#all.size === this.#catchingUp.size) return;
-    for (const event of changes.events) this.#index.forEach(event, this.#touch);
-    for (const watch of this.#touched) {
-      const { events } = watch;
-      watch.events = [];
-      if (changes.revision >= watch.fromRevision) this.#deliver(watch, changes.revision, events);
-    }
-    this.#touched.length = 0;
+    this.#groups.push(changes, this.#searches.size);
+    if (this.#isMatching || this.#groups.firstUnmatched === undefined) return;
+    this.#isMatching = true;
+    this.#live.add(this.#match());
   }
 
   /**
@@ -204,71 +200,41 @@ export class Watches {
     this.#revision = revision;
   }
 
-  /** Sends queued events. Returns true if watches that are catching up have more events ready. */
+  /** Sends one loop iteration's share of the queued events. Returns true if more are ready. */
   flush(): boolean {
-    let bytesLeft = LIVE_FRAMES_PER_TURN * this.#limits.frameBytesTarget;
-    for (const watch of this.#takeUnsent()) {
-      if (!this.#all.has(watch)) continue;
-      const mustWait =
-        bytesLeft <= 0 || this.#readers.measure(watch.owner) > this.#readers.shareBytes;
-      if (mustWait && this.#fallBehind(watch)) continue;
-      bytesLeft -= watch.outboxBytes;
-      this.#send(watch);
+    if (this.#written.size > 0) this.#written.clear();
+    for (const [owner, watches] of this.#stalled) {
+      if (!this.#hasRoomForReplay(owner)) continue;
+      this.#stalled.delete(owner);
+      this.#replays.add(this.#resume(watches));
     }
-    const more = this.#catchUpInTurn();
+    this.#live.beginTurn();
+    this.#replays.beginTurn();
+    const hasLive = this.#live.run();
+    const hasReplays = this.#replays.run();
     if (this.#catchingUp.size === 0) this.#history.dropCached();
-    for (const watch of this.#takeUnsent()) this.#send(watch);
-    return more;
-  }
-
-  #takeUnsent(): readonly Watch[] {
-    const unsent = this.#unsent;
-    if (unsent.length > 0) this.#unsent = [];
-    return unsent;
+    return hasLive || hasReplays;
   }
 
   /**
-   * Drops a watch's queued events, to replay them later. Returns false, and drops nothing, if they
-   * are no longer available for replay.
-   */
-  #fallBehind(watch: Watch): boolean {
-    const [first] = watch.outbox;
-    if (first === undefined || first.revision < this.#history.lowestRevision) return false;
-    watch.outbox = [];
-    watch.outboxBytes = 0;
-    watch.position = first.revision;
-    this.#index.remove(watch);
-    this.#catchingUp.add(watch);
-    return true;
-  }
-
-  /**
-   * Sends the current revision to idle watches. After a reconnect they resume from it. Without
+   * Queues the current revision for idle watches. After a reconnect they resume from it. Without
    * this, a watch on a rarely changed key would resume from an old revision and get COMPACTED.
    */
   sendProgress(nowMs: number): void {
     const { atMs, revision } = this.#progress;
     const dueAfter = Math.min(this.#history.eventsMax / PROGRESS_PART, PROGRESS_EVENTS);
     const isDue = this.#revision - revision >= dueAfter;
-    if (this.#awaitingProgress.length === 0) {
-      if (!isDue && nowMs - atMs < PROGRESS_MS) return;
-      this.#progress = { atMs: nowMs, revision: this.#revision };
-      this.#readers.measureAll();
-      this.#awaitingProgress = [...this.#all];
-    }
-    const watches = this.#awaitingProgress.splice(0, PROGRESS_PER_TICK);
-    this.sendProgressTo(watches.filter((watch) => this.#all.has(watch)));
+    if (!isDue && nowMs - atMs < PROGRESS_MS) return;
+    this.#progress = { atMs: nowMs, revision: this.#revision };
+    this.#readers.measureAll();
+    this.sendProgressTo(this.#all);
   }
 
-  /** Sends the current revision to each of the given watches that has no events left to send. */
-  sendProgressTo(watches: Iterable<Watch>): void {
-    for (const watch of watches) {
-      const hasAll = watch.position === undefined && watch.outbox.length === 0;
-      if (!hasAll || watch.sentRevision >= this.#revision) continue;
-      watch.sentRevision = this.#revision;
-      const mark = { revision: this.#revision as Revision, events: [], more: false };
-      watch.owner.sendEvents(watch.watchId, [mark]);
-    }
+  /** Queues the current revision for each of the given watches that has no events left to send. */
+  sendProgressTo(watches: { values(): Iterable<Watch> }): void {
+    if (this.#notifying.has(watches)) return;
+    this.#notifying.add(watches);
+    this.#live.add(this.#notify(watches));
   }
 
   /** Ends every watch; each can be resumed at another node. */
@@ -276,128 +242,145 @@ export class Watches {
     for (const watch of [...this.#all]) this.#end(watch, error);
   }
 
-  readonly #touch = (watch: Watch, event: ChangeEvent): void => {
-    const shown = applyView(watch.view, event);
-    if (shown === undefined) return;
-    if (watch.events.length === 0) this.#touched.push(watch);
-    watch.events.push(shown);
-  };
-
-  /**
-   * Replays past events to the watches that are catching up, within the limits for one event-loop
-   * iteration. Returns true if more events are ready to replay.
-   */
-  #catchUpInTurn(): boolean {
-    const bytesMax = CATCH_UP_FRAMES_PER_TURN * this.#limits.frameBytesTarget;
-    this.#caughtUp = { changes: 0, bytes: 0 };
-    let more = false;
-    let unseen = this.#catchingUp.size;
-    for (const watch of this.#catchingUp) {
-      if (unseen === 0) break;
-      unseen -= 1;
-      const { changes, bytes } = this.#caughtUp;
-      if (changes >= CATCH_UP_CHANGES_PER_TURN || bytes >= bytesMax) return true;
-      if (!this.#catchUp(watch)) continue;
-      more = true;
-      // Move this watch to the end of the queue, so that other watches go first next time.
-      this.#catchingUp.delete(watch);
-      this.#catchingUp.add(watch);
+  *#notify(watches: { values(): Iterable<Watch> }): Steps {
+    for (const watch of [...watches.values()]) {
+      const revision = ((this.#groups.firstUnmatched ?? this.#revision + 1) - 1) as Revision;
+      const hasAll = watch.group !== undefined && !this.#delivering.has(watch.group);
+      if (hasAll && watch.sentRevision < revision && this.#all.has(watch)) {
+        watch.sentRevision = revision;
+        yield this.#sendFrame(watch, [{ revision, events: [], more: false }]);
+      } else yield WATCH_COST;
     }
-    return more;
+    this.#notifying.delete(watches);
   }
 
-  /**
-   * Replays one batch of past events to a watch. Returns true if more events are ready to replay.
-   */
-  #catchUp(watch: Watch): boolean {
-    const bytesMax = Math.min(this.#limits.frameBytesTarget, this.#readers.shareBytes);
-    if (this.#readers.measure(watch.owner) > bytesMax) return false;
-    let position = watch.position ?? this.#revision + 1;
-    if (position < this.#history.lowestRevision) {
-      // The watch's next events are no longer kept. Report the gap instead of skipping it (K-036).
-      this.#end(watch, this.#compacted());
-      return false;
+  *#match(): Steps {
+    while (this.#groups.firstUnmatched !== undefined) {
+      this.#groups.match(this.#searches.size);
+      yield STEP_BYTES;
     }
-    const next = this.#history.from(position);
-    if (next === undefined) return false;
-    const stop = this.#caughtUp.changes + CATCH_UP_CHANGES;
+    this.#isMatching = false;
+  }
+
+  /** Sends a group's backlog to each of its watches, until no new backlog has formed meanwhile. */
+  *#deliver(group: WatchGroup<Watch>): Steps {
+    for (let next = this.#groups.take(group); next; next = this.#groups.take(group)) {
+      const frames = next.changes && this.#framesOf(next.changes);
+      for (const watch of [...group.watches]) yield* this.#deliverTo(watch, next, frames);
+    }
+    this.#delivering.delete(group);
+  }
+
+  *#deliverTo(watch: Watch, backlog: Backlog, frames: readonly EventFrame[] | undefined): Steps {
+    if (watch.position > backlog.last || !this.#all.has(watch)) return yield WATCH_COST;
+    const first = Math.max(watch.position, backlog.first);
+    const isSlow = this.#readers.measure(watch.owner) > this.#readers.shareBytes;
+    if (frames === undefined || (isSlow && first >= this.#history.lowestRevision)) {
+      this.#replayFrom(watch, first);
+      return yield WATCH_COST;
+    }
+    watch.position = backlog.last + 1;
+    if (first === backlog.first) return yield* this.#send(watch, frames);
+    const own = backlog.changes?.filter(({ revision }) => revision >= first) ?? [];
+    yield* this.#send(watch, this.#framesOf(own));
+  }
+
+  #replayFrom(watch: Watch, revision: number): void {
+    if (watch.group !== undefined) this.#groups.leave(watch.group, watch);
+    watch.group = undefined;
+    watch.position = revision;
+    this.#catchingUp.add(watch);
+    this.#replays.add(this.#replay(watch));
+  }
+
+  *#resume(watches: Set<Watch>): Steps {
+    for (const watch of watches) {
+      this.#replays.add(this.#replay(watch));
+      yield WATCH_COST;
+    }
+  }
+
+  /** Replays past events until the watch has caught up, or has to wait. */
+  *#replay(watch: Watch): Steps {
+    while (this.#all.has(watch)) {
+      if (watch.position > this.#revision) {
+        this.#catchingUp.delete(watch);
+        watch.group = this.#groups.join(watch);
+        return;
+      }
+      if (!this.#hasRoomForReplay(watch.owner)) return this.#stall(watch);
+      // If the next events are no longer kept, report the gap instead of skipping it (K-036).
+      if (watch.position < this.#history.lowestRevision) return this.#end(watch, this.#compacted());
+      const next = this.#history.from(watch.position);
+      if (next === undefined) return this.#stall(watch);
+      const { batch, cost } = this.#nextBatch(watch, next);
+      if (batch.length === 0) yield cost;
+      else yield* this.#send(watch, this.#framesOf(batch), cost);
+    }
+  }
+
+  #hasRoomForReplay(owner: WatchOwner): boolean {
+    const bytes = this.#readers.measure(owner);
+    return bytes <= Math.min(this.#limits.frameBytesTarget, this.#readers.shareBytes);
+  }
+
+  #stall(watch: Watch): void {
+    const { owner } = watch;
+    this.#stalled.set(owner, (this.#stalled.get(owner) ?? new Set<Watch>()).add(watch));
+  }
+
+  /** Selects the watch's events from one step's worth of past revisions, and moves past those. */
+  #nextBatch(watch: Watch, past: Iterable<Changes>): { batch: readonly Changes[]; cost: number } {
+    const { target, view } = watch;
     // Limit the batch size, because a TLS socket keeps a buffer as large as its largest write.
-    const batchBytes = Math.min(bytesMax, shareAmong(this.#catchingUp.size));
-    for (const changes of next) {
-      if (changes.revision > this.#revision) break;
-      if (this.#caughtUp.changes >= stop || watch.outboxBytes >= batchBytes) break;
-      position = changes.revision + 1;
-      const events: ChangeEvent[] = [];
-      for (const event of changes.events) {
-        const shown = concerns(event, watch.target) ? applyView(watch.view, event) : undefined;
-        if (shown !== undefined) events.push(shown);
-      }
-      if (events.length > 0) this.#deliver(watch, changes.revision, events);
-      this.#caughtUp.changes += 1;
+    const shareBytes = Math.min(this.#readers.shareBytes, shareAmong(this.#catchingUp.size));
+    const bytesMax = Math.min(this.#frameBytes, shareBytes);
+    const batch: Changes[] = [];
+    let bytes = 0;
+    let cost = WATCH_COST;
+    for (const changes of past) {
+      if (changes.revision > this.#revision || cost >= STEP_BYTES || bytes >= bytesMax) break;
+      watch.position = changes.revision + 1;
+      cost += CHECK_COST * (1 + changes.events.length);
+      const shown = changes.events.filter((one) => concerns(one, target) && isShown(view, one));
+      if (shown.length === 0) continue;
+      const events = view.previous ? shown : shown.map(withoutPrevious);
+      for (const event of events) bytes += eventBytes(event);
+      batch.push({ revision: changes.revision, events });
     }
-    this.#caughtUp.bytes += watch.outboxBytes;
-    if (position <= this.#revision) {
-      watch.position = position;
-      return true;
-    }
-    watch.position = undefined;
-    this.#catchingUp.delete(watch);
-    this.#index.add(watch);
-    return false;
+    return { batch, cost };
   }
 
-  /** Queues one revision in frame-sized parts, with `more` set on all but the last. */
-  #deliver(watch: Watch, revision: Revision, events: readonly ChangeEvent[]): void {
-    watch.sentRevision = revision;
-    if (watch.outbox.length === 0) this.#unsent.push(watch);
-    let start = 0;
-    let partBytes = 0;
-    for (const [at, event] of events.entries()) {
-      const bytes = eventBytes(event);
-      if (at > start && partBytes + bytes > this.#limits.frameBytesTarget) {
-        watch.outbox.push({ revision, events: events.slice(start, at), more: true });
-        start = at;
-        partBytes = 0;
-      }
-      partBytes += bytes;
-      watch.outboxBytes += bytes;
-    }
-    watch.outbox.push({
-      revision,
-      events: start === 0 ? events : events.slice(start),
-      more: false,
-    });
+  get #frameBytes(): number {
+    return Math.min(this.#limits.frameBytesTarget, STEP_BYTES);
   }
 
-  #send(watch: Watch): void {
-    if (!this.#all.has(watch)) return;
-    const { outbox } = watch;
-    watch.outbox = [];
-    watch.outboxBytes = 0;
-    let start = 0;
-    let frameBytes = 0;
-    for (const [at, changes] of outbox.entries()) {
-      let bytes = 0;
-      for (const event of changes.events) bytes += eventBytes(event);
-      if (at > start && frameBytes + bytes > this.#limits.frameBytesTarget) {
-        if (!this.#sendFrame(watch, outbox.slice(start, at))) return;
-        start = at;
-        frameBytes = 0;
-      }
-      frameBytes += bytes;
-    }
-    this.#sendFrame(watch, start === 0 ? outbox : outbox.slice(start));
+  #framesOf(revisions: readonly Changes[]): readonly EventFrame[] {
+    return framesOf(revisions, this.#frameBytes);
   }
 
-  /** Sends a frame. If the client has too much unread data, ends the watch and returns false. */
-  #sendFrame(watch: Watch, changes: readonly WatchedChanges[]): boolean {
-    const bytes = watch.owner.bufferedBytes();
-    if (bytes > this.#limits.watchBufferedBytesMax) {
-      this.#end(watch, slowConsumer(bytes));
-      return false;
+  /** Sends one frame in each step. If the client has too much unread data, ends the watch. */
+  *#send(watch: Watch, frames: readonly EventFrame[], costSoFar = 0): Steps {
+    let cost = costSoFar;
+    for (const { changes, bytes } of frames) {
+      if (!this.#all.has(watch)) return;
+      const unread = watch.owner.bufferedBytes();
+      if (unread > this.#limits.watchBufferedBytesMax) {
+        this.#end(watch, slowConsumer(unread));
+        return yield cost + FRAME_COST;
+      }
+      watch.sentRevision = (changes.at(-1) as WatchedChanges).revision;
+      yield cost + bytes + this.#sendFrame(watch, changes);
+      cost = 0;
     }
-    watch.owner.sendEvents(watch.watchId, changes);
-    return true;
+  }
+
+  /** Returns the cost of the frame without its events. */
+  #sendFrame({ owner, watchId }: Watch, changes: readonly WatchedChanges[]): number {
+    owner.sendEvents(watchId, changes);
+    if (this.#written.has(owner)) return FRAME_COST;
+    this.#written.add(owner);
+    return FRAME_COST + WRITE_COST;
   }
 
   #end(watch: Watch, error: ErrorBody): void {
@@ -447,11 +430,3 @@ const SNAPSHOT_RESTORED: ErrorBody = errorBody(
 );
 
 const PLAIN: WatchView = { only: undefined, previous: false };
-
-/** Applies the watch's options to an event. Returns undefined if the event is filtered out. */
-function applyView({ only, previous }: WatchView, event: ChangeEvent): ChangeEvent | undefined {
-  if (event.type !== 'put' && event.type !== 'delete') return event;
-  if (only !== undefined && only !== event.type) return undefined;
-  if (previous || event.previous === undefined) return event;
-  return { ...event, previous: undefined };
-}

@@ -9,8 +9,8 @@ const TXN = 'packages/coordinator/src/keys/txn.ts';
 export const QUERY_BUGS: readonly Mutant[] = [
   mutant('P33', 'a', 'leaves keys behind when their lease ends, without a lease', {
     file: 'packages/coordinator/src/leases/leases.ts',
-    anchor: '  for (const key of keys) deleteKey(state, entry, key, reason);\n',
-    replacement: `  for (const key of keys) {
+    anchor: '  deleteLeaseKeys(state, entry, lease, reason);\n',
+    replacement: `  for (const key of lease.keys) {
     const record = state.keys.get(key);
     if (record !== undefined) state.keys.set(key, { ...record, lease: undefined });
   }
@@ -96,8 +96,8 @@ export const ANSWER_BUGS: readonly Mutant[] = [
   }),
   mutant('P104', 'b', 'reports a partial range delete as complete', {
     file: KV,
-    anchor: 'if (keys.length === max) return { keys, more: true };',
-    replacement: 'if (keys.length === max) return { keys, more: false };',
+    anchor: '  return { deleted, more };\n}',
+    replacement: '  return { deleted, more: false };\n}',
     caughtBy: ['I15'],
   }),
   mutant('P105', 'a', 'leaves a key on the lease that it had when it is put without one', {

@@ -107,19 +107,19 @@ export const SERVER_BUGS: readonly Mutant[] = [
   }),
   mutant('P50', 'b', 'resumes a watch one change too late', {
     file: WATCHES,
-    anchor: 'isBehind ? fromRevision : undefined;',
-    replacement: 'isBehind ? fromRevision + 1 : undefined;',
+    anchor: 'if (isBehind) this.#replayFrom(watch, fromRevision);',
+    replacement: 'if (isBehind) this.#replayFrom(watch, fromRevision + 1);',
     caughtBy: ['L9'],
   }),
   mutant('P52', 'a', 'drops what was published while a watch was catching up', {
     file: WATCHES,
-    anchor: 'if (position <= this.#revision) {\n      watch.position',
-    replacement: 'if (position < this.#revision) {\n      watch.position',
+    anchor: 'if (watch.position > this.#revision) {',
+    replacement: 'if (watch.position >= this.#revision) {',
     moreEdits: [
       {
         file: WATCHES,
-        anchor: 'if (changes.revision > this.#revision) break;',
-        replacement: 'if (changes.revision >= this.#revision) break;',
+        anchor: 'if (changes.revision > this.#revision ||',
+        replacement: 'if (changes.revision >= this.#revision ||',
       },
     ],
     caughtBy: ['L9'],

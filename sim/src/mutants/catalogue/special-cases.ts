@@ -142,13 +142,8 @@ export const DIRECTED_BUGS: readonly Mutant[] = [
   }),
   mutant('P86', 'a', 'skips compacted events that a watch has not received', {
     file: WATCHES,
-    anchor: `      this.#end(watch, this.#compacted());
-      return false;
-    }
-    const next =`,
-    replacement: `      position = this.#history.lowestRevision;
-    }
-    const next =`,
+    anchor: 'return this.#end(watch, this.#compacted());',
+    replacement: 'watch.position = this.#history.lowestRevision;',
     caughtBy: ['L9'],
     quickSeed: 6,
     directed: { storm: 'short-event-window' },

@@ -1,9 +1,9 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { TurnBudget } from '../src/turn-budget.js';
+import { Turns } from '../src/turns.js';
 
 test('a burst starts in order, over several event loop iterations', async () => {
-  const budget = new TurnBudget(2);
+  const budget = new Turns(2);
   let started = '';
   for (const call of 'abcde') void Promise.resolve(budget.take()).then(() => (started += call));
   await Promise.resolve();

@@ -1,0 +1,21 @@
+import { parentPort, workerData } from 'node:worker_threads';
+
+import { connect } from '@raftd/client';
+
+import { parallel } from '../parallel.js';
+import type { HoldersTask } from './holders.js';
+
+const { addresses, name, count, ttlMs } = workerData as HoldersTask;
+const client = await connect(addresses);
+await parallel(count, 100, () => {
+  return new Promise<unknown>((resolve, reject) => {
+    client
+      .election(name)
+      .campaign({ ttlMs, onQueued: resolve })
+      .then(({ signal }) => {
+        signal.addEventListener('abort', () => parentPort?.postMessage('lost'));
+        resolve(undefined);
+      }, reject);
+  });
+});
+parentPort?.postMessage('ready');

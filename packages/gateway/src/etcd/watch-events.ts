@@ -1,0 +1,69 @@
+import type { KeyRange } from '@raftd/coordinator';
+import type { ChangeEvent, Changes } from '@raftd/protocol';
+import type { LocalNode } from '../local-node.js';
+import { recordBytes } from './response-size.js';
+import { keyBytes, keyValue } from './responses.js';
+import { type Slice, slicesOf } from './rows.js';
+
+type KeyEvent = Extract<ChangeEvent, { readonly type: 'put' | 'delete' }>;
+
+/** Event types, indexed by the values of etcd's EventType and FilterType enums. */
+export const EVENT_TYPES: readonly ChangeEvent['type'][] = ['put', 'delete'];
+
+/** Decides which events of a revision a watch gets, and in what form. */
+export interface Selection extends KeyRange {
+  readonly filters: readonly number[];
+  readonly previous: boolean;
+}
+
+interface Converted {
+  readonly selection: Selection;
+  readonly revision: number;
+  readonly slices: readonly Slice[];
+}
+
+/** A revision with fewer bytes of events is cheap to convert for each watch. */
+const SHARED_BYTES_MIN = 16 * 1024;
+
+/** Each node's last large revision, while there is memory for it. */
+const lastConverted = new WeakMap<LocalNode, WeakRef<Converted>>();
+
+/** Converts a revision's events. Watches with an equal selection share those of a large one. */
+export function eventSlices(
+  node: LocalNode,
+  selection: Selection,
+  { revision, events }: Changes,
+): readonly Slice[] {
+  if (events.length === 0) return [];
+  const last = lastConverted.get(node)?.deref();
+  if (last?.revision === revision && isSame(last.selection, selection)) return last.slices;
+  const shown = events.filter((event): event is KeyEvent => {
+    const type = EVENT_TYPES.indexOf(event.type);
+    return type >= 0 && !selection.filters.includes(type);
+  });
+  const slices = slicesOf(shown, eventBytes, (event) => toEvent(event, revision));
+  if ((slices[0]?.bytes ?? 0) >= SHARED_BYTES_MIN)
+    lastConverted.set(node, new WeakRef({ selection, revision, slices }));
+  return slices;
+}
+
+function isSame(one: Selection, other: Selection): boolean {
+  return (
+    one.start === other.start &&
+    one.end === other.end &&
+    one.previous === other.previous &&
+    one.filters.join() === other.filters.join()
+  );
+}
+
+function toEvent(event: KeyEvent, revision: number): object {
+  const { type, previous } = event;
+  const kv =
+    type === 'put' ? keyValue(event.record) : { key: keyBytes(event.key), mod_revision: revision };
+  return { type: EVENT_TYPES.indexOf(type), kv, prev_kv: previous && keyValue(previous) };
+}
+
+function eventBytes(event: KeyEvent): number {
+  const previousBytes = event.previous ? recordBytes(event.previous) : 0;
+  return recordBytes(event.type === 'put' ? event.record : event) + previousBytes;
+}

@@ -1,0 +1,151 @@
+import { STEP_BYTES, type Steps } from '@raftd/protocol';
+import { type CallMemory, ITEM_BYTES } from './memory-limit.js';
+import type { Turns } from './turns.js';
+
+/** Above this many unsent bytes, a sender should wait for `drained`. */
+const READY_BYTES_MAX = 64 * 1024;
+
+/** Writing pauses while this much is in the stream, which would send it all in one turn. */
+const WRITTEN_BYTES_MAX = 4 * STEP_BYTES;
+
+/** What a write costs besides its size, in bytes of a turn's budget. */
+const WRITE_COST = 4 * 1024;
+
+export interface Sink {
+  isOpen(): boolean;
+  write(part: Buffer, done: () => void): void;
+  /** Handles an exception from a step that ran in a later turn. */
+  fail(error: unknown): void;
+}
+
+interface Queued {
+  readonly encoding: Steps<readonly Buffer[]>;
+  readonly bytes: number;
+}
+
+/** Encodes and writes the responses of one call, in order and in steps. */
+export class Outbox {
+  readonly #turns: Turns;
+  readonly #memory: CallMemory;
+  readonly #sink: Sink;
+  #queue: Queued[] = [];
+  #task: Steps | undefined;
+  #isWaiting = false;
+  #unsentBytes = 0;
+  #writtenBytes = 0;
+  #drained: Promise<void> | undefined;
+  #onDrained: (() => void) | undefined;
+  #end: (() => void) | undefined;
+  #isReleased = false;
+
+  constructor(turns: Turns, memory: CallMemory, sink: Sink) {
+    this.#turns = turns;
+    this.#memory = memory;
+    this.#sink = sink;
+  }
+
+  get unsentBytes(): number {
+    return this.#unsentBytes;
+  }
+
+  /**
+   * Sends a response. `listBytes` estimates the size of its long lists. A response without any,
+   * such as that to a renewal, does not wait for other calls. Returns false if the caller should
+   * wait for `drained()`.
+   */
+  send(encoding: Steps<readonly Buffer[]>, listBytes = 0): boolean {
+    if (this.#end !== undefined || !this.#sink.isOpen()) return true;
+    if (listBytes === 0 && this.#task === undefined) {
+      let step = encoding.next();
+      while (step.done !== true) step = encoding.next();
+      this.#count(sizeOf(step.value));
+      for (const part of step.value) this.#write(part);
+    } else {
+      this.#queue.push({ encoding, bytes: ITEM_BYTES + listBytes });
+      this.#count(ITEM_BYTES + listBytes);
+      if (this.#task === undefined) {
+        this.#task = this.#sendQueued();
+        this.#turns.run(this.#untilFull(this.#task));
+      }
+    }
+    return this.#unsentBytes <= READY_BYTES_MAX;
+  }
+
+  /** Accepts no more responses, and calls `end` once the earlier ones are written. */
+  end(end: () => void): void {
+    if (this.#end !== undefined) return;
+    this.#end = end;
+    if (this.#task === undefined) end();
+  }
+
+  /** Resolves when the responses are sent, or `release` is called. */
+  drained(): Promise<void> {
+    if (this.#isReleased || this.#unsentBytes <= READY_BYTES_MAX) return Promise.resolve();
+    this.#drained ??= new Promise((resolve) => {
+      this.#onDrained = resolve;
+    });
+    return this.#drained;
+  }
+
+  /** Stops `drained` from waiting, because the call has ended. */
+  release(): void {
+    this.#isReleased = true;
+    this.#onDrained?.();
+  }
+
+  /** Runs the task until it ends or the stream is full. A finished write continues it. */
+  *#untilFull(task: Steps): Steps {
+    try {
+      while (this.#writtenBytes <= WRITTEN_BYTES_MAX && this.#sink.isOpen()) {
+        const step = task.next();
+        if (step.done === true) return;
+        yield step.value;
+      }
+      this.#isWaiting = true;
+    } catch (error) {
+      this.#sink.fail(error);
+    }
+  }
+
+  *#sendQueued(): Steps {
+    while (this.#queue.length > 0) {
+      const queue = this.#queue.reverse();
+      this.#queue = [];
+      for (let next = queue.pop(); next !== undefined; next = queue.pop()) {
+        const parts = yield* next.encoding;
+        this.#count(sizeOf(parts) - next.bytes);
+        for (const part of parts) {
+          this.#write(part);
+          yield WRITE_COST + part.length;
+        }
+      }
+    }
+    this.#task = undefined;
+    this.#end?.();
+  }
+
+  #write(part: Buffer): void {
+    const { length } = part;
+    this.#writtenBytes += length;
+    this.#sink.write(part, () => {
+      this.#writtenBytes -= length;
+      this.#count(-ITEM_BYTES - length);
+      if (this.#isWaiting && this.#task !== undefined) {
+        this.#isWaiting = false;
+        this.#turns.run(this.#untilFull(this.#task));
+      }
+      if (this.#unsentBytes > 0) return;
+      this.#drained = undefined;
+      this.#onDrained?.();
+    });
+  }
+
+  #count(bytes: number): void {
+    this.#unsentBytes += bytes;
+    this.#memory.add(bytes);
+  }
+}
+
+function sizeOf(parts: readonly Buffer[]): number {
+  return parts.reduce((sum, part) => sum + ITEM_BYTES + part.length, 0);
+}

@@ -1,0 +1,107 @@
+// The rule that keeps heartbeats and renewals on time: work whose size a client controls is done in
+// steps, and each kind of work takes only as many steps in one event loop iteration (a turn) as its
+// `TurnBudget` allows.
+
+/** The most data that one step should handle. Each record or event counts with an overhead. */
+export const STEP_BYTES: number = 256 * 1024;
+
+const TURN_BYTES = 2 * 1024 * 1024;
+const TURN_MS = 5;
+
+/** Work that can pause. Each step yields the bytes that it has handled. */
+export type Steps<Result = void> = Generator<number, Result, void>;
+
+export interface TurnClock {
+  monotonicMs(): number;
+}
+
+/**
+ * What one kind of work may still do in this turn. The limit on bytes also covers what a step
+ * leaves for later, such as socket writes. The limit on time covers steps that are slow for their
+ * size, such as a query that scans many keys and returns none.
+ */
+export class TurnBudget {
+  readonly #clock: TurnClock;
+  readonly #bytesMax: number;
+  readonly #msMax: number;
+  #bytes = 0;
+  #ms = 0;
+  #sinceMs = 0;
+
+  constructor(clock: TurnClock, bytesMax: number = TURN_BYTES, msMax: number = TURN_MS) {
+    this.#clock = clock;
+    this.#bytesMax = bytesMax;
+    this.#msMax = msMax;
+  }
+
+  get isSpent(): boolean {
+    return this.#bytes >= this.#bytesMax || this.#ms >= this.#msMax;
+  }
+
+  beginTurn(): void {
+    this.#bytes = 0;
+    this.#ms = 0;
+  }
+
+  beginStep(): void {
+    this.#sinceMs = this.#clock.monotonicMs();
+  }
+
+  endStep(bytes: number): void {
+    this.#bytes += bytes;
+    this.#ms += this.#clock.monotonicMs() - this.#sinceMs;
+  }
+}
+
+interface Task {
+  readonly steps: Steps;
+  next: Task | undefined;
+}
+
+/** Runs tasks round-robin, one step at a time, within a budget for each turn. */
+export class TurnQueue {
+  readonly #budget: TurnBudget;
+  #first: Task | undefined;
+  #last: Task | undefined;
+  #isRunning = false;
+
+  constructor(clock: TurnClock) {
+    this.#budget = new TurnBudget(clock);
+  }
+
+  add(steps: Steps): void {
+    this.#append({ steps, next: undefined });
+  }
+
+  beginTurn(): void {
+    this.#budget.beginTurn();
+  }
+
+  /** Takes steps until this turn's budget is spent. Returns true if tasks remain. */
+  run(): boolean {
+    if (this.#isRunning) return true;
+    this.#isRunning = true;
+    try {
+      while (this.#first !== undefined && !this.#budget.isSpent) this.#step(this.#first);
+    } finally {
+      this.#isRunning = false;
+    }
+    return this.#first !== undefined;
+  }
+
+  #step(task: Task): void {
+    this.#first = task.next;
+    if (task.next === undefined) this.#last = undefined;
+    task.next = undefined;
+    this.#budget.beginStep();
+    const step = task.steps.next();
+    this.#budget.endStep(step.done === true ? 0 : step.value);
+    if (step.done !== true) this.#append(task);
+  }
+
+  #append(task: Task): void {
+    if (this.#last === undefined) this.#first = task;
+    else this.#last.next = task;
+    this.#last = task;
+  }
+}
