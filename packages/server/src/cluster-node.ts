@@ -104,7 +104,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#leadership = new Leadership(ports, clusterClock, announcements, limits, this.#quota);
     this.#history = this.#makeHistory();
     this.#watches = new Watches(limits, ports.clock, this.#history.changes);
-    this.#access = new AccessControl(options, ports, connections, this.#watches);
+    this.#access = new AccessControl(options, ports, this.#watches);
     const answers = new ReplyQueue(this.#access, limits, this.#history.pastReads, ports.clock);
     this.#proposals = new Proposals(answers, limits.proposalTimeoutMs);
     const readTimeoutMs = limits.readTimeoutElections * options.electionTimeoutMs;

@@ -489,6 +489,28 @@ describe('the work of one turn', () => {
     );
   });
 
+  test('does not include selecting the events of every range at once', () => {
+    for (let watchId = 0; watchId < 100; watchId += 1) watch(watchId, range('k', `l${watchId}`));
+    publish(...many(12_000), put('z'), put('k/last'));
+    while (owner.frames.length === 0) watches.flush();
+    const parts = [...owner.watches.values()].flatMap(({ group }) => group.backlog?.parts ?? []);
+    expect(parts.length).toBeGreaterThan(80);
+    expect(new Set(parts.map(({ changes }) => changes)).size).toBe(1);
+    flushAll();
+    expect(eventsOf(owner.frames.filter(({ watchId }) => watchId === 99))).toHaveLength(12_001);
+  });
+
+  test('is bounded when many watches lose their permission, and they get nothing more', () => {
+    for (let watchId = 0; watchId < 10_000; watchId += 1) watch(watchId, prefix(`k/${watchId}/`));
+    const denied = { code: 'PERMISSION_DENIED' } as ErrorBody;
+    watches.review(({ watchId }) => (watchId === 9_998 ? undefined : denied));
+    publish(put('k/9998/a'), put('k/9999/a'));
+    expect(owner.ended.size).toBeLessThan(2_500);
+    expect(mostPerTurn(() => owner.ended.size)).toBeLessThan(2_500);
+    expect(owner.frames.map(({ watchId }) => watchId)).toEqual([9_998]);
+    expect([...owner.watches.keys()]).toEqual([9_998]);
+  });
+
   test('ends when its time is up', () => {
     watches = new Watches(DEFAULT_SERVER_LIMITS, { monotonicMs: () => owner.frames.length });
     for (let watchId = 0; watchId < 20; watchId += 1) watch(watchId, EVERYTHING);
@@ -513,7 +535,7 @@ describe('the work of one turn', () => {
     start({ windowBytesMax: 10_000 });
     for (let watchId = 0; watchId < 20; watchId += 1) watch(watchId, range('a', `b${watchId}`));
     for (let at = 0; at < 5; at += 1) publish(put('a', 1_000));
-    expect(owner.watches.get(0)?.group?.backlog).toMatchObject({ changes: undefined });
+    expect(owner.watches.get(0)?.group?.backlog).toMatchObject({ parts: undefined });
     flushAll();
     expect(owner.revisions(0)).toEqual([1, 2, 3, 4, 5]);
   });

@@ -14,7 +14,7 @@ import {
 } from '@raftd/protocol';
 import type { ServerOptions } from '../options.js';
 import type { Ports } from '../ports.js';
-import type { Connection, Connections } from '../requests/connections.js';
+import type { Connection } from '../requests/connections.js';
 import type { Watches } from '../watches/watches.js';
 import { RefusalLog } from './refusal-log.js';
 import { checkRequest, checkWatch } from './request-rules.js';
@@ -23,16 +23,14 @@ import { checkRequest, checkWatch } from './request-rules.js';
 export class AccessControl {
   readonly #options: ServerOptions;
   readonly #ports: Ports;
-  readonly #connections: Connections;
   readonly #watches: Watches;
   readonly #refusals: RefusalLog;
   /** The users and roles as they were when watch permissions were last checked. */
   #reviewed: AuthTable | undefined;
 
-  constructor(options: ServerOptions, ports: Ports, connections: Connections, watches: Watches) {
+  constructor(options: ServerOptions, ports: Ports, watches: Watches) {
     this.#options = options;
     this.#ports = ports;
-    this.#connections = connections;
     this.#watches = watches;
     this.#refusals = new RefusalLog(ports.log, ports.timers);
   }
@@ -102,16 +100,13 @@ export class AccessControl {
     const { auth } = this.#ports.machine;
     if (auth === this.#reviewed) return;
     this.#reviewed = auth;
-    for (const connection of this.#connections.all) {
-      for (const watch of connection.watches.values()) {
-        const error = this.#check(connection, checkWatch, watch.target);
-        if (error === undefined) continue;
-        // Flush replies first, because the one that confirms the watch may still be queued.
-        connection.flush();
-        this.#watches.unsubscribe(watch);
-        connection.sendWatchEnded(watch.watchId, error);
-      }
-    }
+    this.#watches.review(({ owner, target }) => {
+      const connection = owner as Connection;
+      const error = this.#check(connection, checkWatch, target);
+      // Flush replies first, because the one that confirms the watch may still be queued.
+      if (error !== undefined) connection.flush();
+      return error;
+    });
   }
 
   #denied({ principal, remote }: Connection, { message: reason }: ErrorBody): void {

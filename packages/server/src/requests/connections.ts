@@ -224,10 +224,6 @@ export class Connections implements ConnectionListener {
     return connection;
   }
 
-  get all(): Iterable<Connection> {
-    return this.#all;
-  }
-
   remove(connection: Connection): void {
     this.#all.delete(connection);
     connection.closed();

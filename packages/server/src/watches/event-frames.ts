@@ -1,5 +1,11 @@
-import type { ChangeEvent, Changes, WatchView } from '@raftd/protocol';
+import type { ChangeEvent, Changes, WatchTarget, WatchView } from '@raftd/protocol';
 import { eventBytes } from '../requests/sizes.js';
+import { concerns } from './watch-index.js';
+
+export interface Selector {
+  readonly target: WatchTarget;
+  readonly view: WatchView;
+}
 
 export type WatchedChanges = Changes & { readonly more: boolean };
 
@@ -31,6 +37,15 @@ export function framesOf(revisions: readonly Changes[], bytesMax: number): reado
   }
   if (changes.length > 0) frames.push({ changes, bytes });
   return frames;
+}
+
+/** Those of the events that a watch gets, in the form in which it gets them. */
+export function shownEvents(
+  { target, view }: Selector,
+  events: readonly ChangeEvent[],
+): readonly ChangeEvent[] {
+  const shown = events.filter((one) => concerns(one, target) && isShown(view, one));
+  return view.previous ? shown : shown.map(withoutPrevious);
 }
 
 /** Whether the view lets a watch see the event. */

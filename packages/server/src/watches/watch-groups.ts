@@ -1,14 +1,7 @@
-import {
-  type ChangeEvent,
-  type Changes,
-  type Revision,
-  STEP_BYTES,
-  type WatchTarget,
-  type WatchView,
-} from '@raftd/protocol';
+import { type ChangeEvent, type Changes, STEP_BYTES } from '@raftd/protocol';
 import type { ServerLimits } from '../options.js';
 import { eventBytes } from '../requests/sizes.js';
-import { isShown, withoutPrevious } from './event-frames.js';
+import { isShown, type Selector, shownEvents, withoutPrevious } from './event-frames.js';
 import { WatchIndex } from './watch-index.js';
 
 /** What matching an event costs, in bytes of a step: once, per range, and per match. */
@@ -16,9 +9,15 @@ const EVENT_COST = 128;
 const RANGE_COST = 4;
 const MATCH_COST = 16;
 
-interface Member {
-  readonly target: WatchTarget;
-  readonly view: WatchView;
+/**
+ * The part of a revision, from its first to its last event for a group. The events are selected
+ * only when they are sent, because a copy for each of many groups would take too long to make.
+ */
+interface Part {
+  readonly changes: Changes;
+  readonly start: number;
+  end: number;
+  bytes: number;
 }
 
 /** The revisions from `first` to `last` that have events for a group. */
@@ -26,21 +25,27 @@ export interface Backlog {
   readonly first: number;
   last: number;
   /** Undefined if the events were dropped to save memory, and must be replayed from the history. */
-  changes: { readonly revision: Revision; readonly events: ChangeEvent[] }[] | undefined;
+  parts: Part[] | undefined;
   bytes: number;
 }
 
 /** The watches that have the same target and view, and so get the same events. */
-export interface WatchGroup<W> extends Member {
+export interface WatchGroup<W> extends Selector {
   readonly watches: Set<W>;
-  /** The events so far of the revision that is being matched. */
-  events: ChangeEvent[];
-  eventBytes: number;
+  /** The part so far of the revision that is being matched. */
+  part: Part | undefined;
   backlog: Backlog | undefined;
 }
 
+/** The events of a group's backlog, unless they were dropped. */
+export function changesOf(group: Selector, { parts }: Backlog): readonly Changes[] | undefined {
+  return parts?.map(({ changes: { revision, events }, start, end }) => {
+    return { revision, events: shownEvents(group, events.slice(start, end)) };
+  });
+}
+
 /** Sorts new events into the backlogs of groups. The cost does not depend on a group's size. */
-export class WatchGroups<W extends Member> {
+export class WatchGroups<W extends Selector> {
   readonly #limits: ServerLimits;
   readonly #onBacklog: (group: WatchGroup<W>) => void;
   readonly #index = new WatchIndex<WatchGroup<W>>();
@@ -71,7 +76,7 @@ export class WatchGroups<W extends Member> {
       (one) => one.view.only === view.only && one.view.previous === view.previous,
     );
     if (group === undefined) {
-      group = { target, view, watches: new Set(), events: [], eventBytes: 0, backlog: undefined };
+      group = { target, view, watches: new Set(), part: undefined, backlog: undefined };
       this.#index.add(group);
       this.#count += 1;
     }
@@ -98,17 +103,16 @@ export class WatchGroups<W extends Member> {
   match(ranges: number): void {
     let cost = 0;
     for (let [changes] = this.#unmatched; changes !== undefined; [changes] = this.#unmatched) {
-      const { revision, events } = changes;
-      while (this.#matchedEvents < events.length) {
+      while (this.#matchedEvents < changes.events.length) {
         if (cost >= STEP_BYTES) return;
-        const matches = this.#matchOne(events[this.#matchedEvents] as ChangeEvent);
+        const matches = this.#matchOne(changes, this.#matchedEvents);
         cost += EVENT_COST + RANGE_COST * ranges + MATCH_COST * matches;
         this.#matchedEvents += 1;
         this.#unmatchedEvents -= 1;
       }
       this.#unmatched.shift();
       this.#matchedEvents = 0;
-      for (const group of this.#touched) this.#addToBacklog(group, revision);
+      for (const group of this.#touched) this.#addToBacklog(group);
       this.#touched.length = 0;
     }
   }
@@ -121,37 +125,43 @@ export class WatchGroups<W extends Member> {
     return backlog;
   }
 
-  #matchOne(event: ChangeEvent): number {
+  #matchOne(changes: Changes, at: number): number {
+    const event = changes.events[at] as ChangeEvent;
     let matches = 0;
-    let plain: ChangeEvent | undefined;
+    let plainBytes: number | undefined;
     this.#index.forEach(event, (group) => {
       matches += 1;
       if (!isShown(group.view, event)) return;
-      const shown = group.view.previous ? event : (plain ??= withoutPrevious(event));
-      if (group.events.push(shown) === 1) this.#touched.push(group);
-      group.eventBytes += eventBytes(shown);
+      if (group.part === undefined) this.#touched.push(group);
+      group.part ??= { changes, start: at, end: at, bytes: 0 };
+      group.part.end = at + 1;
+      group.part.bytes += group.view.previous
+        ? eventBytes(event)
+        : (plainBytes ??= eventBytes(withoutPrevious(event)));
     });
     return matches;
   }
 
-  #addToBacklog(group: WatchGroup<W>, revision: Revision): void {
-    const { backlog, events, eventBytes: bytes } = group;
-    group.events = [];
-    group.eventBytes = 0;
+  #addToBacklog(group: WatchGroup<W>): void {
+    const { backlog } = group;
+    const part = group.part as Part;
+    const { bytes } = part;
+    const { revision } = part.changes;
+    group.part = undefined;
     if (backlog === undefined) {
-      group.backlog = { first: revision, last: revision, changes: [{ revision, events }], bytes };
+      group.backlog = { first: revision, last: revision, parts: [part], bytes };
       this.#bytes += bytes;
       this.#onBacklog(group);
       return;
     }
     backlog.last = revision;
-    if (backlog.changes === undefined) return;
-    backlog.changes.push({ revision, events });
+    if (backlog.parts === undefined) return;
+    backlog.parts.push(part);
     backlog.bytes += bytes;
     this.#bytes += bytes;
     if (this.#bytes <= this.#limits.windowBytesMax) return;
     this.#bytes -= backlog.bytes;
     backlog.bytes = 0;
-    backlog.changes = undefined;
+    backlog.parts = undefined;
   }
 }

@@ -16,16 +16,10 @@ import type { ServerLimits } from '../options.js';
 import { limitReached, slowConsumer } from '../requests/error-bodies.js';
 import { eventBytes } from '../requests/sizes.js';
 import { ChangedElections } from './changed-elections.js';
-import {
-  type EventFrame,
-  framesOf,
-  isShown,
-  type WatchedChanges,
-  withoutPrevious,
-} from './event-frames.js';
+import { type EventFrame, framesOf, shownEvents, type WatchedChanges } from './event-frames.js';
 import { shareAmong, SlowReaders } from './slow-readers.js';
-import { type Backlog, type WatchGroup, WatchGroups } from './watch-groups.js';
-import { concerns, rangeKeyOf } from './watch-index.js';
+import { type Backlog, changesOf, type WatchGroup, WatchGroups } from './watch-groups.js';
+import { rangeKeyOf } from './watch-index.js';
 
 /** The connection a watch belongs to. */
 export interface WatchOwner {
@@ -57,6 +51,23 @@ export interface Watch {
   /** The last revision sent to the client, as events or as a progress notification. */
   sentRevision: number;
 }
+
+/** The events that a group's watches are being sent. */
+interface Batch {
+  readonly changes: readonly Changes[];
+  readonly frames: readonly EventFrame[];
+}
+
+/** Returns the error with which a watch must end, if any. */
+type WatchCheck = (watch: Watch) => ErrorBody | undefined;
+
+/** A check in progress, and the watches that it has yet to visit. */
+interface Review {
+  readonly check: WatchCheck;
+  readonly rest: Iterator<Watch, undefined>;
+}
+
+const REVIEWED_PER_STEP = 256;
 
 /**
  * What a step costs besides the size of its events, in bytes of a turn's budget: for each watch
@@ -108,6 +119,7 @@ export class Watches {
   /** The collections of watches that are being sent progress notifications. */
   readonly #notifying = new Set<object>();
   #isMatching = false;
+  #review: Review | undefined;
 
   constructor(limits: ServerLimits, clock: TurnClock, history: History = new History(limits)) {
     this.#limits = limits;
@@ -242,11 +254,46 @@ export class Watches {
     for (const watch of [...this.#all]) this.#end(watch, error);
   }
 
+  /**
+   * Ends the watches that fail `check`, in steps. Until all are checked, a watch is also checked
+   * before each frame, so that one that fails gets nothing more. Replaces a review in progress.
+   */
+  review(check: WatchCheck): void {
+    const review = { check, rest: this.#all.values() };
+    this.#review = review;
+    if (this.#reviewSome(review)) this.#live.add(this.#finishReview(review));
+  }
+
+  *#finishReview(review: Review): Steps {
+    while (this.#review === review && this.#reviewSome(review)) yield STEP_BYTES;
+  }
+
+  /** Returns true if watches remain. */
+  #reviewSome({ rest }: Review): boolean {
+    for (let count = 0; count < REVIEWED_PER_STEP; count += 1) {
+      const { done, value: watch } = rest.next();
+      if (done === true) {
+        this.#review = undefined;
+        return false;
+      }
+      this.#isOpen(watch);
+    }
+    return true;
+  }
+
+  /** Whether the watch may be sent a frame. Ends it if it fails the review in progress. */
+  #isOpen(watch: Watch): boolean {
+    if (!this.#all.has(watch)) return false;
+    const error = this.#review?.check(watch);
+    if (error !== undefined) this.#end(watch, error);
+    return error === undefined;
+  }
+
   *#notify(watches: { values(): Iterable<Watch> }): Steps {
     for (const watch of [...watches.values()]) {
       const revision = ((this.#groups.firstUnmatched ?? this.#revision + 1) - 1) as Revision;
       const hasAll = watch.group !== undefined && !this.#delivering.has(watch.group);
-      if (hasAll && watch.sentRevision < revision && this.#all.has(watch)) {
+      if (hasAll && watch.sentRevision < revision && this.#isOpen(watch)) {
         watch.sentRevision = revision;
         yield this.#sendFrame(watch, [{ revision, events: [], more: false }]);
       } else yield WATCH_COST;
@@ -265,23 +312,24 @@ export class Watches {
   /** Sends a group's backlog to each of its watches, until no new backlog has formed meanwhile. */
   *#deliver(group: WatchGroup<Watch>): Steps {
     for (let next = this.#groups.take(group); next; next = this.#groups.take(group)) {
-      const frames = next.changes && this.#framesOf(next.changes);
-      for (const watch of [...group.watches]) yield* this.#deliverTo(watch, next, frames);
+      const changes = changesOf(group, next);
+      const batch = changes && { changes, frames: this.#framesOf(changes) };
+      for (const watch of [...group.watches]) yield* this.#deliverTo(watch, next, batch);
     }
     this.#delivering.delete(group);
   }
 
-  *#deliverTo(watch: Watch, backlog: Backlog, frames: readonly EventFrame[] | undefined): Steps {
+  *#deliverTo(watch: Watch, backlog: Backlog, batch: Batch | undefined): Steps {
     if (watch.position > backlog.last || !this.#all.has(watch)) return yield WATCH_COST;
     const first = Math.max(watch.position, backlog.first);
     const isSlow = this.#readers.measure(watch.owner) > this.#readers.shareBytes;
-    if (frames === undefined || (isSlow && first >= this.#history.lowestRevision)) {
+    if (batch === undefined || (isSlow && first >= this.#history.lowestRevision)) {
       this.#replayFrom(watch, first);
       return yield WATCH_COST;
     }
     watch.position = backlog.last + 1;
-    if (first === backlog.first) return yield* this.#send(watch, frames);
-    const own = backlog.changes?.filter(({ revision }) => revision >= first) ?? [];
+    if (first === backlog.first) return yield* this.#send(watch, batch.frames);
+    const own = batch.changes.filter(({ revision }) => revision >= first);
     yield* this.#send(watch, this.#framesOf(own));
   }
 
@@ -331,7 +379,6 @@ export class Watches {
 
   /** Selects the watch's events from one step's worth of past revisions, and moves past those. */
   #nextBatch(watch: Watch, past: Iterable<Changes>): { batch: readonly Changes[]; cost: number } {
-    const { target, view } = watch;
     // Limit the batch size, because a TLS socket keeps a buffer as large as its largest write.
     const shareBytes = Math.min(this.#readers.shareBytes, shareAmong(this.#catchingUp.size));
     const bytesMax = Math.min(this.#frameBytes, shareBytes);
@@ -342,9 +389,8 @@ export class Watches {
       if (changes.revision > this.#revision || cost >= STEP_BYTES || bytes >= bytesMax) break;
       watch.position = changes.revision + 1;
       cost += CHECK_COST * (1 + changes.events.length);
-      const shown = changes.events.filter((one) => concerns(one, target) && isShown(view, one));
-      if (shown.length === 0) continue;
-      const events = view.previous ? shown : shown.map(withoutPrevious);
+      const events = shownEvents(watch, changes.events);
+      if (events.length === 0) continue;
       for (const event of events) bytes += eventBytes(event);
       batch.push({ revision: changes.revision, events });
     }
@@ -363,7 +409,7 @@ export class Watches {
   *#send(watch: Watch, frames: readonly EventFrame[], costSoFar = 0): Steps {
     let cost = costSoFar;
     for (const { changes, bytes } of frames) {
-      if (!this.#all.has(watch)) return;
+      if (!this.#isOpen(watch)) return yield cost + FRAME_COST;
       const unread = watch.owner.bufferedBytes();
       if (unread > this.#limits.watchBufferedBytesMax) {
         this.#end(watch, slowConsumer(unread));
