@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import type { Client } from '@raftd/client';
@@ -47,17 +48,19 @@ const times = <T>(count: number, item: (at: number) => T): T[] =>
 interface Filling {
   readonly valueBytes?: number;
   readonly keyBytes?: number;
+  /** Gives each key another value. */
+  readonly isRandom?: boolean;
 }
 
 /** Writes `count` keys, and returns the revision of the last write. */
 async function fill({ client }: Setting, count: number, filling: Filling = {}): Promise<number> {
-  const { valueBytes = 16, keyBytes = 0 } = filling;
+  const { valueBytes = 16, keyBytes = 0, isRandom = false } = filling;
   const value = Buffer.alloc(valueBytes);
   const batch = Math.max(1, Math.min(100, Math.floor(MIB / 4 / (valueBytes + keyBytes))));
   const revisions = await parallel(Math.ceil(count / batch), 2, async (index) => {
     const then = times(Math.min(batch, count - index * batch), (at) => {
       const key = keyAt(index * batch + at).padEnd(keyBytes, '.');
-      return { type: 'put', key, value } as const;
+      return { type: 'put', key, value: isRandom ? randomBytes(valueBytes) : value } as const;
     });
     return (await client.txn({ then })).revision;
   });
@@ -124,7 +127,7 @@ function scan(count: number, method: 'range' | 'txn', request: object): Case {
   return {
     apis: ETCD,
     prepare: async (setting) => {
-      await fill(setting, count);
+      await fill(setting, count, { isRandom: true });
       return () => parallel(10, 10, () => setting.api.call(method, request));
     },
   };
@@ -153,6 +156,7 @@ export const CASES: Readonly<Record<string, Case>> = {
   'read-200000-keys': read(200_000, 16),
   'read-100-at-once': read(5_000, 16, 100),
   sort: scan(100_000, 'range', { ...etcdKeys(KEYS), sort_target: 3, sort_order: 2, limit: 100 }),
+  'sort-values': scan(100_000, 'range', { ...etcdKeys(KEYS), sort_target: 4, limit: 100 }),
   filter: scan(400_000, 'range', { ...etcdKeys(KEYS), min_mod_revision: 2 ** 40 }),
   compare: scan(100_000, 'txn', {
     compare: [{ ...etcdKeys(KEYS), target: 0, result: 1, version: 0 }],

@@ -128,7 +128,7 @@ export class Evaluation {
 
   #chooseSteps(txn: EtcdTxn): readonly Step[] {
     const succeeded = txn.compares.every((compare) => {
-      const weight = compare.target === 'value' ? weightOf(compare.operand) : 0;
+      const weight = compare.target === 'value' ? weightOf(compare.operand.length) : 0;
       const keys = countIn(this.#keys, compare);
       return this.#mayScan(keys * (1 + weight)) && passes(this.#keys, compare);
     });
@@ -208,8 +208,9 @@ export class Evaluation {
     if (range.returns !== 'count') {
       const budget = this.#budgetFor(range, count);
       if (budget === undefined) return SCAN_TOO_LARGE;
-      for (const { value } of range.sortBy === 'value' ? recordsIn(keys, range) : []) {
-        if (!this.#mayScan(weightOf(value))) return SCAN_TOO_LARGE;
+      for (const record of range.sortBy === 'value' ? recordsIn(keys, range) : []) {
+        const bytes = record.valueBytes ?? record.value.length;
+        if (!this.#mayScan(weightOf(bytes))) return SCAN_TOO_LARGE;
       }
       const isPaged =
         this.#mode.type === 'query' && !needsScan(range) && this.#undone < PAGE_RECORDS_MAX;
@@ -268,6 +269,6 @@ function withoutValue(record: KeyRecord): KeyRecord {
   return { key, value: NO_VALUE, createRevision, modRevision, version, lease };
 }
 
-function weightOf(value: Uint8Array): number {
-  return Math.floor(value.length / BYTES_PER_SCANNED_KEY);
+function weightOf(valueBytes: number): number {
+  return Math.floor(valueBytes / BYTES_PER_SCANNED_KEY);
 }

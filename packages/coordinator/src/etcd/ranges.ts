@@ -1,6 +1,6 @@
 import { compareBytes, isOrdered } from '../keys/compares.js';
-import { byCodeUnits } from '../state/ordered-map.js';
 import type { KeyTable } from '../state/state.js';
+import { valueText } from '../state/stored-record.js';
 import type { ByteString, KeyRecord } from '../types.js';
 import { etcdLeaseNumber } from './lease-ids.js';
 import type { ChangeHistory, EtcdCompare, EtcdRange, KeyRange } from './types.js';
@@ -94,25 +94,31 @@ function matches({ modRevision, createRevision }: KeyRecord, range: EtcdRange): 
 function sorted(keys: KeyTable, range: EtcdRange, budget: Budget): readonly KeyRecord[] {
   const { sortBy, skip, limit } = range;
   const sign = range.descending ? -1 : 1;
-  const order = (a: KeyRecord, b: KeyRecord): number => {
-    if (sortBy === 'key') return sign * byCodeUnits(a.key, b.key);
-    return sign * (sortBy === 'value' ? compareBytes(a.value, b.value) : a[sortBy] - b[sortBy]);
-  };
+  const fieldOf = (record: KeyRecord): number | string =>
+    sortBy === 'value' ? valueText(record) : record[sortBy];
+  const order = (a: number | string, b: number | string): number =>
+    a === b ? 0 : a < b ? -sign : sign;
   const wanted = skip + limit + 1;
   const selects = limit > 0 && wanted <= SELECTED_MAX && sortBy !== 'value';
   const kept: KeyRecord[] = [];
+  const fieldAt = (at: number): number | string => fieldOf(kept[at] as KeyRecord);
   let isOver = false;
   visitWhile(keys, range, (record) => {
     const isMatch = matches(record, range);
     isOver = !(isMatch && !selects ? budget.keep() : budget.visit());
     if (isOver || !isMatch) return !isOver;
     let at = kept.length;
-    for (; selects && at > 0 && order(record, kept[at - 1] as KeyRecord) < 0; at -= 1)
+    for (; selects && at > 0 && order(fieldOf(record), fieldAt(at - 1)) < 0; at -= 1)
       if (at < wanted) kept[at] = kept[at - 1] as KeyRecord;
     if (!selects || at < wanted) kept[at] = record;
     return true;
   });
-  return isOver ? [] : kept.sort(order);
+  if (isOver) return [];
+  // Reading each field once is several times faster than reading two in every comparison.
+  const fields = kept.map(fieldOf);
+  return Array.from(fields.keys())
+    .sort((a, b) => order(fields[a] as number | string, fields[b] as number | string))
+    .map((at) => kept[at] as KeyRecord);
 }
 
 /**

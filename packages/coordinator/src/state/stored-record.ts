@@ -56,6 +56,11 @@ function textOf({ buffer, byteOffset, length }: Uint8Array): string {
   return whole.toString('latin1', byteOffset, byteOffset + length);
 }
 
+/** A record's value with one character per byte, which sorts in byte order. */
+export function valueText(record: KeyRecord): string {
+  return record.valueLatin1 ?? textOf(record.value);
+}
+
 /** Returns an equal record that does not keep the buffer of a log entry or snapshot alive. */
 export function storedRecord(record: KeyRecord): KeyRecord {
   const { key, value, createRevision, modRevision, version, lease } = record;
