@@ -5,6 +5,7 @@ import { addGrant, isInUse, setDeadline } from '../elections/grants.js';
 import { addHandOver } from '../elections/history.js';
 import { addLease } from '../leases/leases.js';
 import { addSession, endsAtMs } from '../leases/sessions.js';
+import { orderedMapOf } from '../state/ordered-map.js';
 import { ownBytes } from '../state/own-bytes.js';
 import { storedRecord } from '../state/stored-record.js';
 import {
@@ -23,7 +24,14 @@ import {
   type Session,
   type State,
 } from '../state/state.js';
-import type { CampaignId, HandOver, KeyRecord, LeaderRecord, LeaseId } from '../types.js';
+import type {
+  ByteString,
+  CampaignId,
+  HandOver,
+  KeyRecord,
+  LeaderRecord,
+  LeaseId,
+} from '../types.js';
 import { expectValid } from './snapshot-error.js';
 import type { SnapshotHead, SnapshotRecord } from './snapshot-parts.js';
 
@@ -39,7 +47,7 @@ interface Names {
 
 /**
  * An empty set, which disables the duplicate name check. History records need this, because all
- * records of one election carry the same name. Keys are checked when they are inserted.
+ * records of one election carry the same name. Keys are checked by their order.
  */
 const NO_NAMES: Names = new Set<string>();
 
@@ -66,6 +74,8 @@ export class StateBuilder {
    * counts the campaigns that have so far appeared only under their lease.
    */
   #unclaimed = 0;
+  readonly #keys: ByteString[] = [];
+  readonly #keyRecords: KeyRecord[] = [];
 
   constructor(head: SnapshotHead) {
     const { appliedIndex, clusterTimeMs, wallOffsetMs, revision, token } = head;
@@ -136,7 +146,7 @@ export class StateBuilder {
       this.#unclaimed === 0,
       `${this.#unclaimed} campaigns are listed by a lease but missing from their election`,
     );
-    return this.#state;
+    return Object.assign(this.#state, { keys: orderedMapOf(this.#keys, this.#keyRecords) });
   }
 
   #begin(kind: Kind, name: string, known: Names, following: number): void {
@@ -275,8 +285,11 @@ export class StateBuilder {
   #addKey(record: KeyRecord): void {
     this.#begin('key', record.key, NO_NAMES, 0);
     // Build the message only on failure, because this runs for every key.
-    const isNew = this.#state.keys.set(record.key, storedRecord(record));
-    if (!isNew) expectValid(false, `duplicate key ${record.key}`);
+    const last = this.#keys.at(-1);
+    if (last !== undefined && record.key <= last)
+      expectValid(false, `${record.key === last ? 'duplicate' : 'misplaced'} key ${record.key}`);
+    this.#keys.push(record.key);
+    this.#keyRecords.push(storedRecord(record));
     this.#state.keyBytes += recordBytes(record);
     if (record.lease === undefined) return;
     const lease = this.#state.leases.get(record.lease);

@@ -1,4 +1,5 @@
 import sortedBtree from 'sorted-btree';
+import { bulkLoad } from 'sorted-btree/extended/bulkLoad.js';
 
 /**
  * sorted-btree is CommonJS with `exports.default`. Its default import is the exports object in
@@ -20,4 +21,11 @@ export function byCodeUnits(a: string, b: string): number {
 
 export function createOrderedMap<K extends string, V>(): OrderedMap<K, V> {
   return new BTree<K, V>(undefined, byCodeUnits);
+}
+
+const NODE_SIZE = 32;
+
+/** Builds a map from keys in ascending order. This is several times faster than inserting them. */
+export function orderedMapOf<K extends string, V>(keys: K[], values: V[]): OrderedMap<K, V> {
+  return bulkLoad<K, V>(keys, values, NODE_SIZE, byCodeUnits);
 }
