@@ -3,7 +3,7 @@ import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { StorageError } from '@raftd/storage';
 
-const CHECK_EVERY_MS = 500;
+const CHECK_EVERY_MS = 1_000;
 
 /** They stay in place while a store is open. The first two are also open, so keep their numbers. */
 const OPEN_FILES = ['mark', 'log/LOCK'];

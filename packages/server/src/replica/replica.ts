@@ -201,12 +201,21 @@ export class Replica implements ReadSource {
   onMessages(messages: readonly Message[]): void {
     if (this.#stopped) return;
     const nowMs = this.#ports.clock.monotonicMs();
+    let hasWork = false;
     for (const message of messages) {
       const fault = rollbackFault(this.#raft.state, message);
       if (fault !== undefined) return this.fail(fault);
+      hasWork ||= !this.#onlyResetsTimer(message);
       this.#raft.step(message, nowMs);
     }
-    this.wake();
+    if (hasWork) this.wake();
+  }
+
+  /** Whether the message is a heartbeat that needs no reply and tells this node nothing new. */
+  #onlyResetsTimer(message: Message): boolean {
+    if (message.type !== 'heartbeat' || message.round !== 0) return false;
+    const { term, from, commitIndex } = message;
+    return term === this.term && from === this.leader && commitIndex <= this.commitIndex;
   }
 
   onPeerDown(peer: NodeId): void {
