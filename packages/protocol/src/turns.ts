@@ -58,18 +58,32 @@ interface Task {
   next: Task | undefined;
 }
 
-/** Runs tasks round-robin, one step at a time, within a budget for each turn. */
+/**
+ * Runs tasks round-robin, one step at a time, within a budget for each turn. Tasks beyond
+ * `activeMax` start only when another has ended, which bounds the memory that they hold.
+ */
 export class TurnQueue {
   readonly #budget: TurnBudget;
   #first: Task | undefined;
   #last: Task | undefined;
   #isRunning = false;
+  readonly #unstarted: Steps[] = [];
+  /** The position of the next task in `#unstarted`. */
+  #nextAt = 0;
+  #room: number;
 
-  constructor(clock: TurnClock) {
+  constructor(clock: TurnClock, activeMax: number = Number.POSITIVE_INFINITY) {
     this.#budget = new TurnBudget(clock);
+    this.#room = activeMax;
+  }
+
+  get isEmpty(): boolean {
+    return this.#first === undefined;
   }
 
   add(steps: Steps): void {
+    if (this.#room === 0) return void this.#unstarted.push(steps);
+    this.#room -= 1;
     this.#append({ steps, next: undefined });
   }
 
@@ -96,7 +110,16 @@ export class TurnQueue {
     this.#budget.beginStep();
     const step = task.steps.next();
     this.#budget.endStep(step.done === true ? 0 : step.value);
-    if (step.done !== true) this.#append(task);
+    if (step.done !== true) return this.#append(task);
+    this.#room += 1;
+    const next = this.#unstarted[this.#nextAt];
+    if (next === undefined) return;
+    this.#nextAt += 1;
+    if (2 * this.#nextAt >= this.#unstarted.length) {
+      this.#unstarted.splice(0, this.#nextAt);
+      this.#nextAt = 0;
+    }
+    this.add(next);
   }
 
   #append(task: Task): void {

@@ -511,6 +511,38 @@ describe('the work of one turn', () => {
     expect([...owner.watches.keys()]).toEqual([9_998]);
   });
 
+  test.each([
+    ['new', undefined],
+    ['replayed', 1],
+  ])('includes only a few deliveries of a large %s revision at a time', (_, from) => {
+    if (from !== undefined) publish(...many(12_000));
+    for (let id = 0; id < 20; id += 1) watch(id, range('k', `l${id}`), from);
+    if (from === undefined) publish(...many(12_000));
+    flushAll();
+    const unfinished = new Set<number>();
+    for (const { watchId, changes } of owner.frames) {
+      if (changes[0].more) unfinished.add(watchId);
+      else unfinished.delete(watchId);
+      expect(unfinished.size).toBeLessThanOrEqual(4);
+    }
+    expect(eventsOf(owner.frames)).toHaveLength(20 * 12_000);
+  });
+
+  test('does not send a long backlog faster than the client reads', () => {
+    watch(1, EVERYTHING);
+    owner.unreadPerFrame = 2 ** 20;
+    const others = Array.from({ length: 15 }, () => Object.assign(new Owner(), { buffered: 1e5 }));
+    for (const one of others) watches.subscribe(one, { watchId: 1, target: prefix('other') });
+    publish(put('other'));
+    flushAll();
+    for (let count = 0; count < 30; count += 1) publish(put('a', 2 ** 20));
+    for (let read = 0; read < 100; read += 1) {
+      flushAll();
+      owner.buffered = 0;
+    }
+    expect([owner.ended.size, owner.revisions(1).length]).toEqual([0, 31]);
+  });
+
   test('ends when its time is up', () => {
     watches = new Watches(DEFAULT_SERVER_LIMITS, { monotonicMs: () => owner.frames.length });
     for (let watchId = 0; watchId < 20; watchId += 1) watch(watchId, EVERYTHING);

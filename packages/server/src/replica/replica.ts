@@ -51,6 +51,8 @@ const LOADED_TAIL = 0.25;
 
 /** Callbacks from the replica loop. */
 export interface ReplicaHandlers {
+  /** Whether output waits for a client to read, so that even an empty iteration is useful. */
+  hasSlowClients(): boolean;
   /**
    * Called after all input is processed and before `Raft.ready()` is called. The handler should
    * request read indexes for waiting reads at this point.
@@ -208,7 +210,7 @@ export class Replica implements ReadSource {
       hasWork ||= !this.#onlyResetsTimer(message);
       this.#raft.step(message, nowMs);
     }
-    if (hasWork) this.wake();
+    if (hasWork || this.#handlers.hasSlowClients()) this.wake();
   }
 
   /** Whether the message is a heartbeat that needs no reply and tells this node nothing new. */

@@ -15,7 +15,10 @@ export interface EventFrame {
   readonly bytes: number;
 }
 
-/** Divides revisions into frames. All parts of a divided revision but the last have `more` set. */
+/**
+ * Divides revisions into frames. All parts of a divided revision but the last have `more` set. The
+ * last one ends its frame, so that a slow watch can stop there.
+ */
 export function framesOf(revisions: readonly Changes[], bytesMax: number): readonly EventFrame[] {
   const frames: EventFrame[] = [];
   let changes: WatchedChanges[] = [];
@@ -34,6 +37,10 @@ export function framesOf(revisions: readonly Changes[], bytesMax: number): reado
       bytes += size;
     }
     changes.push({ revision, events: start === 0 ? events : events.slice(start), more: false });
+    if (start === 0) continue;
+    frames.push({ changes, bytes });
+    changes = [];
+    bytes = 0;
   }
   if (changes.length > 0) frames.push({ changes, bytes });
   return frames;

@@ -52,10 +52,11 @@ export interface Watch {
   sentRevision: number;
 }
 
-/** The events that a group's watches are being sent. */
+/** The past revisions that one step of a replay has selected. */
 interface Batch {
-  readonly changes: readonly Changes[];
-  readonly frames: readonly EventFrame[];
+  readonly batch: readonly Changes[];
+  readonly bytes: number;
+  readonly cost: number;
 }
 
 /** Returns the error with which a watch must end, if any. */
@@ -68,6 +69,10 @@ interface Review {
 }
 
 const REVIEWED_PER_STEP = 256;
+
+/** A delivery holds its selected and encoded events, so only a few large ones run at a time. */
+const LARGE_BYTES = 2 * STEP_BYTES;
+const LARGE_AT_ONCE = 4;
 
 /**
  * What a step costs besides the size of its events, in bytes of a turn's budget: for each watch
@@ -96,10 +101,12 @@ export class Watches {
   readonly #history: History;
   readonly #elections = new ChangedElections();
   readonly #groups: WatchGroups<Watch>;
-  /** The groups that have a task in `#live`. */
+  /** The groups that have a task in `#live` or `#large`. */
   readonly #delivering = new Set<WatchGroup<Watch>>();
   readonly #live: TurnQueue;
   readonly #replays: TurnQueue;
+  readonly #large: TurnQueue;
+  readonly #queues: readonly TurnQueue[];
   readonly #catchingUp = new Set<Watch>();
   /** The replays that wait for their client to read, or for the disk. */
   readonly #stalled = new Map<WatchOwner, Set<Watch>>();
@@ -126,6 +133,8 @@ export class Watches {
     this.#history = history;
     this.#live = new TurnQueue(clock);
     this.#replays = new TurnQueue(clock);
+    this.#large = new TurnQueue(clock, LARGE_AT_ONCE);
+    this.#queues = [this.#live, this.#replays, this.#large];
     this.#groups = new WatchGroups(limits, (group) => {
       if (this.#delivering.has(group)) return;
       this.#delivering.add(group);
@@ -135,6 +144,11 @@ export class Watches {
 
   get count(): number {
     return this.#all.size;
+  }
+
+  /** Whether a replay waits for its client to read, which only `flush` notices. */
+  get isStalled(): boolean {
+    return this.#stalled.size > 0;
   }
 
   get history(): ChangeHistory {
@@ -220,12 +234,13 @@ export class Watches {
       this.#stalled.delete(owner);
       this.#replays.add(this.#resume(watches));
     }
-    this.#live.beginTurn();
-    this.#replays.beginTurn();
-    const hasLive = this.#live.run();
-    const hasReplays = this.#replays.run();
+    for (const queue of this.#queues) {
+      queue.beginTurn();
+      queue.run();
+    }
     if (this.#catchingUp.size === 0) this.#history.dropCached();
-    return hasLive || hasReplays;
+    // A task may have moved to a queue that has had its turn.
+    return !this.#queues.every(({ isEmpty }) => isEmpty);
   }
 
   /**
@@ -311,26 +326,48 @@ export class Watches {
 
   /** Sends a group's backlog to each of its watches, until no new backlog has formed meanwhile. */
   *#deliver(group: WatchGroup<Watch>): Steps {
-    for (let next = this.#groups.take(group); next; next = this.#groups.take(group)) {
-      const changes = changesOf(group, next);
-      const batch = changes && { changes, frames: this.#framesOf(changes) };
-      for (const watch of [...group.watches]) yield* this.#deliverTo(watch, next, batch);
+    while (group.backlog !== undefined) {
+      if (group.backlog.bytes > LARGE_BYTES) return this.#large.add(this.#deliverLarge(group));
+      yield* this.#deliverBacklog(group);
     }
     this.#delivering.delete(group);
   }
 
-  *#deliverTo(watch: Watch, backlog: Backlog, batch: Batch | undefined): Steps {
-    if (watch.position > backlog.last || !this.#all.has(watch)) return yield WATCH_COST;
-    const first = Math.max(watch.position, backlog.first);
-    const isSlow = this.#readers.measure(watch.owner) > this.#readers.shareBytes;
-    if (batch === undefined || (isSlow && first >= this.#history.lowestRevision)) {
-      this.#replayFrom(watch, first);
-      return yield WATCH_COST;
+  *#deliverLarge(group: WatchGroup<Watch>): Steps {
+    yield* this.#deliverBacklog(group);
+    this.#live.add(this.#deliver(group));
+  }
+
+  *#deliverBacklog(group: WatchGroup<Watch>): Steps {
+    const backlog = this.#groups.take(group) as Backlog;
+    const changes = group.watches.size === 0 ? undefined : changesOf(group, backlog);
+    const frames = changes && this.#framesOf(changes);
+    for (const watch of [...group.watches]) {
+      const first = Math.max(watch.position, backlog.first);
+      if (first > backlog.last || !this.#all.has(watch)) yield WATCH_COST;
+      else if (changes === undefined || frames === undefined) {
+        this.#replayFrom(watch, first);
+        yield WATCH_COST;
+      } else {
+        watch.position = backlog.last + 1;
+        const own = first > backlog.first && changes.filter(({ revision }) => revision >= first);
+        yield* this.#deliverTo(watch, own === false ? frames : this.#framesOf(own));
+      }
     }
-    watch.position = backlog.last + 1;
-    if (first === backlog.first) return yield* this.#send(watch, batch.frames);
-    const own = batch.changes.filter(({ revision }) => revision >= first);
-    yield* this.#send(watch, this.#framesOf(own));
+  }
+
+  /** Sends one frame in each step. A watch whose client reads slowly replays the rest instead. */
+  *#deliverTo(watch: Watch, frames: readonly EventFrame[]): Steps {
+    for (const frame of frames) {
+      if (!this.#all.has(watch)) return;
+      const { revision } = frame.changes[0] as WatchedChanges;
+      const maySwitch = revision > watch.sentRevision && revision >= this.#history.lowestRevision;
+      if (maySwitch && this.#readers.measure(watch.owner) > this.#readers.shareBytes) {
+        this.#replayFrom(watch, revision);
+        return yield WATCH_COST;
+      }
+      yield this.#send(watch, frame);
+    }
   }
 
   #replayFrom(watch: Watch, revision: number): void {
@@ -348,8 +385,11 @@ export class Watches {
     }
   }
 
-  /** Replays past events until the watch has caught up, or has to wait. */
-  *#replay(watch: Watch): Steps {
+  /**
+   * Replays past events until the watch has caught up, or has to wait. With `isLarge`, it is a task
+   * of `#large`, and leaves that queue after one batch.
+   */
+  *#replay(watch: Watch, isLarge = false): Steps {
     while (this.#all.has(watch)) {
       if (watch.position > this.#revision) {
         this.#catchingUp.delete(watch);
@@ -361,9 +401,17 @@ export class Watches {
       if (watch.position < this.#history.lowestRevision) return this.#end(watch, this.#compacted());
       const next = this.#history.from(watch.position);
       if (next === undefined) return this.#stall(watch);
-      const { batch, cost } = this.#nextBatch(watch, next);
-      if (batch.length === 0) yield cost;
-      else yield* this.#send(watch, this.#framesOf(batch), cost);
+      const { position } = watch;
+      const { batch, bytes, cost } = this.#nextBatch(watch, next);
+      if (bytes > LARGE_BYTES && !isLarge) {
+        watch.position = position;
+        this.#large.add(this.#replay(watch, true));
+        return yield cost;
+      }
+      const [first, ...rest] = this.#framesOf(batch);
+      yield cost + (first === undefined ? 0 : this.#send(watch, first));
+      for (const frame of rest) if (this.#all.has(watch)) yield this.#send(watch, frame);
+      if (isLarge) return this.#replays.add(this.#replay(watch));
     }
   }
 
@@ -378,7 +426,7 @@ export class Watches {
   }
 
   /** Selects the watch's events from one step's worth of past revisions, and moves past those. */
-  #nextBatch(watch: Watch, past: Iterable<Changes>): { batch: readonly Changes[]; cost: number } {
+  #nextBatch(watch: Watch, past: Iterable<Changes>): Batch {
     // Limit the batch size, because a TLS socket keeps a buffer as large as its largest write.
     const shareBytes = Math.min(this.#readers.shareBytes, shareAmong(this.#catchingUp.size));
     const bytesMax = Math.min(this.#frameBytes, shareBytes);
@@ -394,7 +442,7 @@ export class Watches {
       for (const event of events) bytes += eventBytes(event);
       batch.push({ revision: changes.revision, events });
     }
-    return { batch, cost };
+    return { batch, bytes, cost };
   }
 
   get #frameBytes(): number {
@@ -405,20 +453,16 @@ export class Watches {
     return framesOf(revisions, this.#frameBytes);
   }
 
-  /** Sends one frame in each step. If the client has too much unread data, ends the watch. */
-  *#send(watch: Watch, frames: readonly EventFrame[], costSoFar = 0): Steps {
-    let cost = costSoFar;
-    for (const { changes, bytes } of frames) {
-      if (!this.#isOpen(watch)) return yield cost + FRAME_COST;
-      const unread = watch.owner.bufferedBytes();
-      if (unread > this.#limits.watchBufferedBytesMax) {
-        this.#end(watch, slowConsumer(unread));
-        return yield cost + FRAME_COST;
-      }
-      watch.sentRevision = (changes.at(-1) as WatchedChanges).revision;
-      yield cost + bytes + this.#sendFrame(watch, changes);
-      cost = 0;
+  /** Returns the cost of the step. If the client has too much unread data, ends the watch. */
+  #send(watch: Watch, { changes, bytes }: EventFrame): number {
+    if (!this.#isOpen(watch)) return FRAME_COST;
+    const unread = watch.owner.bufferedBytes();
+    if (unread > this.#limits.watchBufferedBytesMax) {
+      this.#end(watch, slowConsumer(unread));
+      return FRAME_COST;
     }
+    watch.sentRevision = (changes.at(-1) as WatchedChanges).revision;
+    return bytes + this.#sendFrame(watch, changes);
   }
 
   /** Returns the cost of the frame without its events. */
