@@ -1,7 +1,9 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { joined, jsonParts, protobufParts } from '../src/etcd/encoding.js';
+import { etcdError } from '../src/etcd/errors.js';
 import { toJson } from '../src/etcd/json.js';
+import { range } from '../src/etcd/kv.js';
 import { recordBytes } from '../src/etcd/response-size.js';
 import { keyValue } from '../src/etcd/responses.js';
 import { listOf, rowsBytes } from '../src/etcd/rows.js';
@@ -81,6 +83,23 @@ test.each([
   for (const { done } of written) done();
   await outbox.drained();
   expect(memory.bytes).toBe(0);
+});
+
+test('a read of the current revision starts again if it is compacted between pages', async () => {
+  const [first, second] = records(2);
+  const page = (revision, record, truncated) => () => {
+    return { revision, branches: [true], outputs: [{ revision, records: [record], truncated }] };
+  };
+  const compacted = () => Promise.reject(etcdError('compacted'));
+  const replies = [page(2, first, 'size'), compacted, page(3, first, 'size'), page(3, second)];
+  const status = () => ({ clusterId: 'c', id: 'n1', term: 1 });
+  const node = { status, options: { memoryBytesMax: 2 ** 30 } };
+  const memory = { bytes: 0, add: (bytes) => (memory.bytes += bytes) };
+  const backend = { node, query: async () => replies.shift()() };
+  const call = { backend, memory, signal: () => new AbortController().signal };
+  const request = messageType('RangeRequest').fromObject({ key: Buffer.from('k') });
+  expect(await range(call, request)).toMatchObject({ header: { revision: 3 } });
+  expect([replies.length, memory.bytes]).toEqual([0, 0]);
 });
 
 test('watches share the events of a large revision only if they select the same', () => {

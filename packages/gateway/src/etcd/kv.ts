@@ -8,7 +8,7 @@ import {
 import { type ByteString, DEFAULT_WIRE_LIMITS } from '@raftd/protocol';
 import { type Backend, hasCode } from '../backend.js';
 import type { Call } from '../call.js';
-import { etcdError } from './errors.js';
+import { etcdError, toEtcdError } from './errors.js';
 import type {
   DeleteRangeRequest,
   Int64,
@@ -26,6 +26,7 @@ import { Pager, read, write } from './store.js';
 const { keyBytesMax, valueBytesMax } = DEFAULT_WIRE_LIMITS;
 
 const DELETE_BATCH_KEYS = 2_000;
+const READ_ATTEMPTS = 3;
 
 const RESPONSE_FIELDS = {
   range: 'response_range',
@@ -145,11 +146,20 @@ async function run(call: Call, operation: EtcdOperation, serializable: boolean):
   const isPast = all.some((each) => each.type === 'range' && each.revision > 0);
   const isLocal = serializable && !(isPast && backend.node.hasLeader);
   const whole = operation.type === 'txn' ? operation : txnOf(operation);
-  const result = await (writes ? write(backend, whole) : read(backend, whole, isLocal));
-  const pager = new Pager(call, result, isLocal);
-  const response = await respond(operation, result, pager);
-  pager.release();
-  return { ...response, header: header(backend.node, result.revision) };
+  for (let attempt = 1; ; attempt += 1) {
+    const result = await (writes ? write(backend, whole) : read(backend, whole, isLocal));
+    const pager = new Pager(call, result, isLocal);
+    try {
+      const response = await respond(operation, result, pager);
+      return { ...response, header: header(backend.node, result.revision) };
+    } catch (error) {
+      // The revision of the first page may be compacted before the last page is read.
+      const isCompacted = toEtcdError(error).message === etcdError('compacted').message;
+      if (!isCompacted || writes || isPast || attempt === READ_ATTEMPTS) throw error;
+    } finally {
+      pager.release();
+    }
+  }
 }
 
 /**
