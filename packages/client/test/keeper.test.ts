@@ -64,6 +64,19 @@ describe('the keep-alive worker', () => {
     expect(errorOf(outcome).message).toContain("keepAlive: 'worker'");
   });
 
+  it('does not take a stalled main thread for late renewals', async () => {
+    const client = await main.connect({ blockedMaxMs: 3 * TTL });
+    for (let count = 0; count < 100; count += 1) void client.lease({ ttlMs: TTL });
+    await world.advance(1_000);
+    main.stall();
+    await world.advance(TTL / 2);
+    main.resume();
+    await world.advance(10);
+    const newcomer = watchOutcome(client.lease({ ttlMs: TTL }));
+    await world.advance(100);
+    expect(newcomer.now.state).toBe('resolved');
+  });
+
   it('keeps a grant while the main thread stalls for two TTLs', async () => {
     const client = await main.connect({ blockedMaxMs: 3 * TTL });
     const leadership = await lead(world, client);

@@ -72,6 +72,18 @@ test.each([
   expect(valueOf(newcomer).held).toBe(true);
 });
 
+test('delayed campaigns do not use up the room of other calls', async () => {
+  client = await cluster.connect({ silenceMs: 60_000, waitingMax: 100 });
+  campaigns(100);
+  await world.advance(2_000);
+  world.block(2_000);
+  await world.advance(100);
+  const refused = campaigns(101).at(-1);
+  const put = watchOutcome(client.put('a', '1'));
+  await world.advance(100);
+  expect([errorOf(refused).code, put.now.state]).toEqual(['TOO_MANY_REQUESTS', 'resolved']);
+});
+
 test('a late lease that has ended does not delay campaigns until the others are renewed', async () => {
   for (let count = 0; count < 100; count += 1) void client.lease({ ttlMs: 3_600_000 });
   const [short] = campaigns(1);

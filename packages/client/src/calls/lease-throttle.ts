@@ -47,8 +47,9 @@ export class LeaseThrottle {
     this.#host = host;
   }
 
-  get delayedCount(): number {
-    return this.#delayed.size;
+  /** The number of calls that this new one would wait behind. */
+  delayedBefore(call: Call): number {
+    return newTtlOf(call) === undefined ? 0 : this.#delayed.size;
   }
 
   isDelayed(call: Call): boolean {

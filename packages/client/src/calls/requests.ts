@@ -276,7 +276,7 @@ export class Requests implements CallOwner, Caller {
     // Renewals and releases are exempt from the queue limits.
     if (call.urgent) return undefined;
     const { waitingMax, pendingBytesMax } = this.#options;
-    const waiting = this.#waiting.size + this.#throttle.delayedCount;
+    const waiting = this.#waiting.size + this.#throttle.delayedBefore(call);
     if (waiting >= waitingMax) return { reason: tooMany('waiting calls', waitingMax) };
     if (this.#liveBytes + call.bytes > pendingBytesMax) {
       return { reason: tooMany('pending bytes', pendingBytesMax) };

@@ -157,13 +157,12 @@ export class RemoteKeepAlive implements Renewals {
     }
     if (report.type === 'renewed') {
       this.#metrics.renewals = report.renewals;
-      const { result, instance, sentAt } = report;
+      const { result, instance, sentAt, tookMs } = report;
       const renewed = this.#leases.get(result.lease);
       if (renewed === undefined || instanceOf(renewed) !== instance) return;
-      const nowMs = this.#ports.clock.monotonicMs();
       // A third of the TTL includes the next renewal, which shows whether the delay lasts.
-      if (nowMs - sentAt.monotonicMs > lateMs(renewed.ttlMs))
-        this.#lateUntilMs = nowMs + renewed.ttlMs / 3;
+      if (tookMs > lateMs(renewed.ttlMs))
+        this.#lateUntilMs = sentAt.monotonicMs + tookMs + renewed.ttlMs / 3;
       renewed.renewed(result, sentAt);
       return;
     }

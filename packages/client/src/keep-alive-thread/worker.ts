@@ -81,7 +81,8 @@ export class KeepAliveWorker {
       isAlive: () => this.#isAlive(),
       onRenewed: (result, sent) => {
         const { renewals } = this.#core.metrics;
-        this.#ports.report({ type: 'renewed', result, instance, sentAt: sent, renewals });
+        const tookMs = this.#ports.clock.monotonicMs() - sent.monotonicMs;
+        this.#ports.report({ type: 'renewed', result, instance, sentAt: sent, tookMs, renewals });
       },
       onShaken: () => {
         const atMs = this.#ports.clock.monotonicMs();
