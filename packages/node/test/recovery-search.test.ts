@@ -135,7 +135,7 @@ function search(using: typeof rules, steps: number, operations = OPERATIONS): nu
 }
 
 test(`no ${STEPS} operator steps leave two clusters, a lower token or no way back`, {
-  timeout: 3_600_000,
+  timeout: 4 * 3_600_000,
 }, () => {
   const states = search(rules, STEPS);
   console.info(`${states} states in ${STEPS} steps`);

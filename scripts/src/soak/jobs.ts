@@ -52,7 +52,7 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     environment: { RAFTD_LOST_VOLUMES: '1' },
   },
   'recovery-search': {
-    about: 'every state that five operator steps reach in a model of three nodes',
+    about: 'every state that five operator steps reach in a model of three nodes (about an hour)',
     args: [TEST, 'packages/node/test/recovery-search.test.ts'],
     environment: { RAFTD_RECOVERY_STEPS: '5' },
   },
