@@ -35,9 +35,8 @@ const DEFAULT_PARTS = 'idle,throughput,delay,failover,large-state,elections';
 
 /** The options that `--targets` stands for. */
 const TARGETS = {
-  only: 'idle,throughput,failover,large-state',
-  workloads: 'memory,connections-256,put-1,renew,lock,handover,lock-new-names',
-  faults: 'stop,stop-client',
+  only: 'idle,throughput,delay,large-state',
+  workloads: 'memory,put-1000,put-1,lock,handover,lock-new-names',
 };
 
 /** `memory` is sustained writes, which also warm up the servers for the other workloads. */
@@ -209,7 +208,7 @@ async function failover(): Promise<void> {
   const kills = positive('failover');
   const timeouts = ['--heartbeat-interval=50', '--election-timeout=300'];
   const tuned: Start = () => startEtcd({ name: 'etcd, raftd timeouts', flags: timeouts });
-  for (const start of starts.includes(startEtcd) && !preset ? [...starts, tuned] : starts) {
+  for (const start of starts.includes(startEtcd) ? [...starts, tuned] : starts) {
     await using cluster = await start();
     const { protocol } = await cluster.target();
     // ZooKeeper waits ten seconds for a frozen leader.
@@ -295,11 +294,7 @@ const loads = choose(
   flags.workloads ?? preset?.workloads ?? Object.keys(LOADS).join(),
   LOADS,
 );
-const faults = choose(
-  'faults',
-  flags.faults ?? preset?.faults ?? Object.keys(FAULTS).join(),
-  FAULTS,
-);
+const faults = choose('faults', flags.faults ?? Object.keys(FAULTS).join(), FAULTS);
 const peers = choose('peers', peerNames(), PEERS);
 const ownStarts: Start[] = [startRaftd];
 if (flags.baseline !== undefined) {

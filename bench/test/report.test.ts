@@ -28,9 +28,9 @@ it('lists a lower rate or a higher cost as a loss, but not against an unreplicat
 
 it('judges a target against the better peer, and a baseline within a tenth', () => {
   const figures = figuresOf(
-    ['rate', LOCK.title, { raftd: 30, etcd: 10, ZooKeeper: 15, baseline: 32 }],
+    ['rate', LOCK.title, { raftd: 30, etcd: 10, ZooKeeper: 20, baseline: 32 }],
     ['cpu', LOCK.title, { raftd: 12, baseline: 10 }],
   );
-  expect(targetRows(figures).map((row) => row.slice(1))).toEqual([['2', '≥ 2.5', '**no**']]);
+  expect(targetRows(figures).map((row) => row.slice(1))).toEqual([['1.5', '≥ 1.6', '**no**']]);
   expect(baselineRows(figures).map((row) => row.at(-1))).toEqual(['yes', '**no**']);
 });

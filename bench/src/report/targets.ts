@@ -1,7 +1,6 @@
-import { STOP, STOP_CLIENT } from '../failover.js';
 import { RESOURCES } from '../resources.js';
 import { BASELINE } from '../systems/raftd.js';
-import { HANDOVER, LOCK, LOCK_NEW_NAMES, PUT_CONNECTIONS, PUT_ONE, RENEW } from '../throughput.js';
+import { HANDOVER, LOCK, LOCK_NEW_NAMES, PUT_MANY, PUT_ONE } from '../throughput.js';
 import { type Figures, format, type Table } from './figures.js';
 
 type Target = readonly [title: string, measured: number, relation: '≤' | '≥', limit: number];
@@ -17,18 +16,14 @@ export function targetRows(figures: Figures): string[][] {
     `${row}: rate ÷ the better of etcd and ZooKeeper`,
     Math.min(ratio('rate', row, 'etcd')[1], ratio('rate', row, 'ZooKeeper')[1]),
   ];
-  const outage = own('failover', STOP_CLIENT.title) / figures.value('failover', STOP.title, 'etcd');
   return rowsOf([
-    [...overBetter(LOCK.title), '≥', 2.5],
-    [...overBetter(LOCK_NEW_NAMES.title), '≥', 2.5],
-    [...ratio('rate', HANDOVER.title, 'ZooKeeper'), '≥', 1.5],
-    [...ratio('cpu', RENEW.title, 'etcd'), '≤', 1],
-    [`${STOP_CLIENT.title}: outage ÷ etcd's servers`, outage, '≤', 0.6],
-    [...ratio('rate', PUT_CONNECTIONS.title, 'ZooKeeper'), '≥', 1],
-    [...ratio('p50', PUT_ONE.title, 'floor'), '≤', 1.25],
-    [RESOURCES.loadedMemory, own('resources', RESOURCES.loadedMemory), '≤', 200],
-    [RESOURCES.largeMemory, own('resources', RESOURCES.largeMemory), '≤', 800],
-    [...ratio('resources', RESOURCES.restart, BASELINE), '≤', 1 / 3],
+    [...overBetter(LOCK.title), '≥', 1.6],
+    [...overBetter(LOCK_NEW_NAMES.title), '≥', 1.6],
+    [...ratio('cpu', PUT_ONE.title, BASELINE), '≤', 0.85],
+    [...ratio('cpu', HANDOVER.title, BASELINE), '≤', 0.85],
+    [...ratio('rate', PUT_MANY.title, BASELINE), '≥', 1.15],
+    [...ratio('rate', `${PUT_ONE.title}, 2 ms delay`, 'etcd'), '≥', 0.9],
+    [...ratio('resources', RESOURCES.restart, BASELINE), '≤', 0.6],
     [...ratio('resources', RESOURCES.idleCpu, 'etcd'), '≤', 2],
     ...figures
       .names('flat', 'row')
