@@ -63,7 +63,7 @@ test('a stall shorter than an election timeout does not depose the leader', () =
   expect(leader.role).toBe('follower');
 });
 
-/** Whether each of the next six heartbeats to `b` asks for a reply. Only `answering` nodes reply. */
+/** Whether each of the next six heartbeats asks for a reply. Only `answering` nodes reply. */
 function asked(settings, answering = ['b', 'c']) {
   const cluster = new Cluster(THREE, { settings });
   const leader = cluster.elect('a');

@@ -110,12 +110,10 @@ export class WatchIndex<W extends Targeted> {
 
   /** Returns a watch that has this target and passes the test. */
   find(target: WatchTarget, test: (watch: W) => boolean): W | undefined {
-    for (const watch of this.#stored(target) ?? []) {
+    return Array.from(this.#stored(target) ?? []).find(
       // Campaigns of different elections may have the same id.
-      const isOther = target.type === 'campaign' && !isAbout(target, watch.target);
-      if (!isOther && test(watch)) return watch;
-    }
-    return undefined;
+      (watch) => (target.type !== 'campaign' || isAbout(target, watch.target)) && test(watch),
+    );
   }
 
   forEach(event: ChangeEvent, visit: (watch: W) => void): void {
