@@ -38,8 +38,8 @@ function costsOf(act?: (connect: () => TestClient) => void) {
 test('an idle second', () => {
   expect(costsOf()).toMatchInlineSnapshot(`
     {
-      "peerBytes": 965,
-      "peerMessages": 80,
+      "peerBytes": 679,
+      "peerMessages": 54,
       "replyBytes": 0,
       "replyFrames": 0,
       "syncs": 0,
