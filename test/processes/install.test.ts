@@ -132,7 +132,7 @@ describe('installed from npm pack', () => {
       session.on('Debugger.scriptParsed', ({ params }) => console.log(params.url));
       session.post('Debugger.enable');`);
     const packages = new Set(loaded.match(/(?<=node_modules\/raftd\/dist\/)\w+/g));
-    expect(packages).toEqual(new Set(['client', 'protocol', 'transport']));
+    expect(packages).toEqual(new Set(['client', 'protocol', 'queues', 'transport']));
     expect(loaded).not.toMatch(/node_modules\/(classic-level|pino)\//);
   });
 

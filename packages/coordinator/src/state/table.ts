@@ -78,7 +78,7 @@ export class Table<K extends string, R extends TableRecord> {
     return this.#records.get(name);
   }
 
-  values(): MapIterator<R> {
+  values(): IterableIterator<R> {
     return this.#records.values();
   }
 
