@@ -92,7 +92,8 @@ describe('the client package', () => {
     const sources = files
       .filter((file) => /\.c?js$/.test(file))
       .flatMap((file) => read(modules, file).match(/(?<=^\/\/ dist\/)\w+/gm) ?? []);
-    expect(new Set(sources)).toEqual(new Set(['client', 'fencing', 'protocol', 'transport']));
+    const own = ['client', 'fencing', 'protocol', 'queues', 'transport'];
+    expect(new Set(sources)).toEqual(new Set(own));
   });
 
   test.each(RUNTIMES)(
