@@ -146,7 +146,8 @@ export class StateBuilder {
       this.#unclaimed === 0,
       `${this.#unclaimed} campaigns are listed by a lease but missing from their election`,
     );
-    return Object.assign(this.#state, { keys: orderedMapOf(this.#keys, this.#keyRecords) });
+    Object.assign(this.#state, { keys: orderedMapOf(this.#keys, this.#keyRecords) });
+    return this.#state;
   }
 
   #begin(kind: Kind, name: string, known: Names, following: number): void {
