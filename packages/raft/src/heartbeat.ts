@@ -6,7 +6,7 @@ import { isSingleVoter } from './membership.js';
 import type { Heartbeat, HeartbeatResponse } from './messages.js';
 import { sendDurably, sendNow } from './persistence.js';
 import { isIdle, type Progress, resume } from './progress.js';
-import { confirmReads, openRound, sentMsOf } from './read-index.js';
+import { confirmReads, openRound } from './read-index.js';
 import type { FollowedLeader, LeaderState, RaftState } from './state.js';
 import { noteGoal } from './up-to-date.js';
 
@@ -56,22 +56,7 @@ function sendHeartbeat(
 export function sendScheduledHeartbeats(state: RaftState, role: LeaderState): void {
   role.heartbeatDeadlineMs = state.nowMs + state.options.heartbeatMs;
   for (const progress of role.progress) progress.beatSinceSent = true;
-  if (needsReplies(state, role)) return startRound(state, role);
-  for (const progress of role.progress) sendHeartbeat(state, progress, NO_ROUND, 0);
-}
-
-/**
- * An idle leader whose peers have all answered the last round asks only with every third heartbeat.
- * It asks more often if CheckQuorum would otherwise have less than half an election timeout left.
- */
-function needsReplies(state: RaftState, { reads, progress, transfer }: LeaderState): boolean {
-  const { leaseReads, heartbeatMs, electionTimeoutMs } = state.options;
-  if (leaseReads || reads.pending.length > 0 || transfer !== undefined) return true;
-  const sentMs = sentMsOf(reads, reads.startedRound) ?? Number.NEGATIVE_INFINITY;
-  const everyMs = Math.min(3 * heartbeatMs, electionTimeoutMs / 2);
-  // Half an interval allows for timers that fire late.
-  if (state.nowMs + heartbeatMs - sentMs >= everyMs + heartbeatMs / 2) return true;
-  return !progress.every((one) => isIdle(one) && one.ackedRound === reads.startedRound);
+  startRound(state, role);
 }
 
 /**

@@ -47,7 +47,7 @@ test('a leader that has stepped down after a stall refuses proposals and reads',
 test('a leader with recent responses stays leader despite a late timer', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
-  leader.raft.heartbeatDue(cluster.nowMs + 150);
+  leader.raft.heartbeatDue(cluster.nowMs + 10);
   leader.step(heartbeatAnswer('b>a', 1, 2), cluster.nowMs + 300);
   leader.raft.tick(cluster.nowMs + 400);
   expect(leader.role).toBe('leader');
@@ -61,30 +61,6 @@ test('a stall shorter than an election timeout does not depose the leader', () =
   expect(leader.role).toBe('leader');
   leader.raft.tick(cluster.nowMs + 290 + 51);
   expect(leader.role).toBe('follower');
-});
-
-/** Whether each of the next six heartbeats asks for a reply. Only `answering` nodes reply. */
-function asked(settings, answering = ['b', 'c']) {
-  const cluster = new Cluster(THREE, { settings });
-  const leader = cluster.elect('a');
-  return [1, 2, 3, 4, 5, 6].map((beat) => {
-    const nowMs = cluster.nowMs + 51 * beat;
-    leader.raft.tick(nowMs);
-    leader.pump();
-    const [{ round }] = only(leader.take(), 'heartbeat');
-    for (const id of round > 0 ? answering : [])
-      leader.step(heartbeatAnswer(`${id}>a`, 1, round), nowMs);
-    expect(leader.role).toBe('leader');
-    return Number(round > 0);
-  });
-}
-
-test('an idle leader asks for a reply to every third heartbeat, while that is safe', () => {
-  expect(asked({})).toEqual([0, 0, 1, 0, 0, 1]);
-  expect(asked({}, ['b'])).toEqual([0, 0, 1, 1, 1, 1]);
-  expect(asked({ electionTimeoutMs: 200 })).toEqual([0, 1, 0, 1, 0, 1]);
-  expect(asked({ electionTimeoutMs: 100 })).toEqual([1, 1, 1, 1, 1, 1]);
-  expect(asked({ leaseReads: true })).toEqual([1, 1, 1, 1, 1, 1]);
 });
 
 test('a stalled follower does not campaign, because heartbeats may be unread', () => {

@@ -42,8 +42,8 @@ import { Watches } from './watches/watches.js';
 const TICK_MS = 50;
 
 /**
- * Loop iterations run the periodic work when it is due. Heartbeats cause an iteration (on an idle
- * follower, every third one does), so its own timer fires only at this interval, in case they stop.
+ * Loop iterations run the periodic work when it is due. While heartbeats cause enough iterations,
+ * its own timer is needed only in case they stop, and fires at this interval.
  */
 const FALLBACK_TICK_MS = 250;
 
@@ -63,7 +63,6 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   readonly #leadership: Leadership;
   readonly #proposals: Proposals;
   readonly #reads: Reads;
-  readonly #answers: ReplyQueue;
   readonly #history: NodeHistory;
   readonly #watches: Watches;
   readonly #requests: Requests;
@@ -107,7 +106,6 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.#watches = new Watches(limits, ports.clock, this.#history.changes);
     this.#access = new AccessControl(options, ports, this.#watches);
     const answers = new ReplyQueue(this.#access, limits, this.#history.pastReads, ports.clock);
-    this.#answers = answers;
     this.#proposals = new Proposals(answers, limits.proposalTimeoutMs);
     const readTimeoutMs = limits.readTimeoutElections * options.electionTimeoutMs;
     this.#reads = new Reads(answers, options.reads, readTimeoutMs);
@@ -309,10 +307,6 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
       quotaBytes: this.#quota.bytes,
       wallMs: Math.max(0, Math.floor(this.#ports.clock.wallMs())),
     };
-  }
-
-  hasSlowClients(): boolean {
-    return this.#watches.isStalled || this.#answers.hasDeferred;
   }
 
   beforePump(): void {

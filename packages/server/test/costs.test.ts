@@ -38,8 +38,8 @@ function costsOf(act?: (connect: () => TestClient) => void) {
 test('an idle second', () => {
   expect(costsOf()).toMatchInlineSnapshot(`
     {
-      "peerBytes": 679,
-      "peerMessages": 54,
+      "peerBytes": 965,
+      "peerMessages": 80,
       "replyBytes": 0,
       "replyFrames": 0,
       "syncs": 0,

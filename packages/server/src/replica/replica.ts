@@ -51,8 +51,6 @@ const LOADED_TAIL = 0.25;
 
 /** Callbacks from the replica loop. */
 export interface ReplicaHandlers {
-  /** Whether output waits for a client to read, so that even an empty iteration is useful. */
-  hasSlowClients(): boolean;
   /**
    * Called after all input is processed and before `Raft.ready()` is called. The handler should
    * request read indexes for waiting reads at this point.
@@ -203,21 +201,12 @@ export class Replica implements ReadSource {
   onMessages(messages: readonly Message[]): void {
     if (this.#stopped) return;
     const nowMs = this.#ports.clock.monotonicMs();
-    let hasWork = false;
     for (const message of messages) {
       const fault = rollbackFault(this.#raft.state, message);
       if (fault !== undefined) return this.fail(fault);
-      hasWork ||= !this.#onlyResetsTimer(message);
       this.#raft.step(message, nowMs);
     }
-    if (hasWork || this.#handlers.hasSlowClients()) this.wake();
-  }
-
-  /** Whether the message is a heartbeat that needs no reply and tells this node nothing new. */
-  #onlyResetsTimer(message: Message): boolean {
-    if (message.type !== 'heartbeat' || message.round !== 0) return false;
-    const { term, from, commitIndex } = message;
-    return term === this.term && from === this.leader && commitIndex <= this.commitIndex;
+    this.wake();
   }
 
   onPeerDown(peer: NodeId): void {

@@ -174,10 +174,6 @@ export class ReplyQueue {
     this.#slow.clear();
   }
 
-  get hasDeferred(): boolean {
-    return this.#waiting.size > 0;
-  }
-
   rejectAll(error: ErrorBody): void {
     for (const connection of this.#waiting.keys()) this.#drop(connection, error);
     for (const pending of this.#scanning) this.settle(pending, { type: 'error', error });

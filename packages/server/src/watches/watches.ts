@@ -146,11 +146,6 @@ export class Watches {
     return this.#all.size;
   }
 
-  /** Whether a replay waits for its client to read, which only `flush` notices. */
-  get isStalled(): boolean {
-    return this.#stalled.size > 0;
-  }
-
   get history(): ChangeHistory {
     return this.#history;
   }

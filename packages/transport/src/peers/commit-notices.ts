@@ -7,7 +7,7 @@ import type { Message, Timers } from '../ports.js';
 const HOLD_MS = 5;
 
 /**
- * Reduces the commit notices sent to one peer. A commit notice is a heartbeat that only raises the
+ * Reduces the commit notices sent to one peer. A commit notice is a heartbeat that only updates the
  * commit index (its `round` is 0). The first is sent at once. Those that follow closely are held
  * back, and dropped if an append follows, because appends carry the commit index too.
  */
@@ -17,7 +17,6 @@ export class CommitNotices {
   #held: Message | undefined;
   #isHolding = false;
   #hasHeld = false;
-  #commitIndex = 0;
 
   constructor(timers: Timers, send: (message: Message) => void) {
     this.#timers = timers;
@@ -25,11 +24,7 @@ export class CommitNotices {
   }
 
   send(message: Message): void {
-    const isNotice =
-      message.type === 'heartbeat' &&
-      message.round === 0 &&
-      message.commitIndex > this.#commitIndex;
-    if (message.type === 'heartbeat') this.#commitIndex = message.commitIndex;
+    const isNotice = message.type === 'heartbeat' && message.round === 0;
     if (isNotice && this.#isHolding) {
       this.#held = message;
       this.#hasHeld = true;
