@@ -138,8 +138,10 @@ export function deleteLeaseKeys(state: State, entry: Entry, lease: Lease, reason
     for (const key of keys) deleteKey(state, entry, key, reason);
     return;
   }
-  state.keys.editRange(first, last, true, (_, record) => {
-    if (record.lease !== lease.id) return undefined;
+  let deleted = 0;
+  state.keys.editRange(first, last, true, (key, record) => {
+    if (key !== keys[deleted]) return undefined;
+    deleted += 1;
     noteDeleted(state, entry, record, reason);
     return DELETE;
   });
