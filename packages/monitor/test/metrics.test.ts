@@ -65,7 +65,7 @@ test('a scrape is bounded with the longest names, and prefixes choose the electi
     status: () => ({ id: 'n1', version: '1' }),
     notReady: () => undefined,
     hasState: () => true,
-    renewalDelayRatio: () => 0,
+    renewalLoadRatio: () => 0,
   };
   const sources = {
     ...node,

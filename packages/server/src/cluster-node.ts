@@ -93,7 +93,6 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     announcements: PeerAnnouncements,
   ) {
     const { id, incarnation, limits } = options;
-    const { machine } = ports;
     this.identity = identity;
     this.#options = options;
     this.#ports = ports;
@@ -114,13 +113,14 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     const onChecked = (check: StateCheck): void => this.#reports.checked(check);
     this.#checks = new StateChecks(ports, { onChecked, onFault });
     this.#applier = new Applier(
-      machine,
+      ports,
       this.#proposals,
       this.#watches,
       this.#leadership,
       this.#checks,
       this.#leaseConnections,
       this.#access,
+      this.admission,
     );
     this.#replica = new Replica(createRaft(options, ports, identity), ports, clusterClock, this);
     this.members = new Members({ id, incarnation }, identity, this.#replica, {

@@ -120,9 +120,9 @@ export class Server {
     return this.#node?.hasState() === true;
   }
 
-  /** The longest recent delay of a lease renewal. Above 1, the leader refuses new leases. */
-  renewalDelayRatio(): number {
-    return this.#node?.admission.delayRatio(this.#ports.clock.monotonicMs()) ?? 0;
+  /** The recent peak load from lease renewals. Above 1, the leader refuses new leases. */
+  renewalLoadRatio(): number {
+    return this.#node?.admission.loadRatio(this.#ports.clock.monotonicMs()) ?? 0;
   }
 
   /** The current state, for a backup. Undefined while this node is behind or has no leader. */

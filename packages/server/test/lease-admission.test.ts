@@ -1,6 +1,7 @@
 import { type ClientCommand, commandCodec, type LeaseId } from '@raftd/protocol';
 import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, expect, test } from 'vitest';
+import { RenewalTime } from '../src/requests/renewal-time.js';
 import { stamp, type TestClient } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
 
@@ -67,7 +68,7 @@ test.each(['commit', 'input'] as const)(
   (where) => {
     hold(1_000);
     DELAYS[where](600);
-    expect(leader.server.renewalDelayRatio()).toBeCloseTo(0.6, 1);
+    expect(leader.server.renewalLoadRatio()).toBeCloseTo(0.6, 1);
     expect(outcomeOf(grant())).toBe('command');
     DELAYS[where](1_100);
     expect(outcomeOf(grant())).toBe('OVERLOADED');
@@ -77,9 +78,9 @@ test.each(['commit', 'input'] as const)(
     expect(outcomeOf(grant())).toBe('OVERLOADED');
     time.advance(TTL / 10);
     expect(outcomeOf(grant())).toBe('command');
-    expect(leader.server.renewalDelayRatio()).toBeGreaterThan(1);
+    expect(leader.server.renewalLoadRatio()).toBeGreaterThan(1);
     leader.clock.frozenAtMs = time.nowMs + 60_000;
-    expect(leader.server.renewalDelayRatio()).toBe(0);
+    expect(leader.server.renewalLoadRatio()).toBe(0);
   },
 );
 
@@ -97,4 +98,42 @@ test('a cluster with few leases refuses none after a late renewal', () => {
   hold(10);
   DELAYS.commit(2_000);
   expect(outcomeOf(grant())).toBe('command');
+});
+
+/** Renews four times per TTL. Applying each renewal takes `spentMs` of `node`'s time. */
+function renewFor(node: TestNode, rounds: number, spentMs: number): void {
+  const { machine, clock } = node;
+  const apply = machine.apply.bind(machine);
+  machine.apply = (...args) => {
+    const applied = apply(...args);
+    if (applied.result.type === 'lease-renew') clock.aheadMs = (clock.aheadMs ?? 0) + spentMs;
+    return applied;
+  };
+  for (let round = 0; round < rounds; round += 1) {
+    for (let part = 0; part < 25; part += 1) {
+      renew();
+      time.advance(TTL / 4 / 25);
+    }
+  }
+  machine.apply = apply;
+}
+
+test('renewals that are on time but take much of the CPU stop new leases', () => {
+  for (let count = 0; count < 1_000; count += 1)
+    send({ type: 'lease-grant', lease: `l${sequence}` as LeaseId, ttlMs: count ? 600_000 : TTL });
+  time.advance(100);
+  renewFor(leader, 8, 6);
+  expect(leader.server.renewalLoadRatio()).toBeCloseTo(0.6, 1);
+  expect(outcomeOf(grant())).toBe('command');
+  renewFor(leader, 4, 15);
+  expect(outcomeOf(grant())).toBe('OVERLOADED');
+  expect(outcomeOf(renew())).toBe('command');
+  renewFor(leader, 4, 2);
+  expect(outcomeOf(grant())).toBe('command');
+});
+
+test('one pause of the process during a renewal does not stop new leases', () => {
+  const renewals = new RenewalTime();
+  renewals.add(30_000, TTL, 0);
+  expect(renewals.share(0)).toBeLessThan(0.05);
 });

@@ -29,8 +29,8 @@ export interface TestNode {
   readonly machine: TestMachine;
   readonly disk: TestDisk;
   readonly peers: VirtualPeers;
-  /** Set `frozenAtMs` to stop the monotonic clock while timers still fire. */
-  readonly clock: { frozenAtMs?: number };
+  /** Set `frozenAtMs` to stop the monotonic clock while timers still fire, or `aheadMs` to skip. */
+  readonly clock: { frozenAtMs?: number; aheadMs?: number };
   /** Fatal errors. The first one stops the node. */
   readonly faults: Error[];
 }
@@ -109,7 +109,7 @@ export class TestCluster {
     const { raftLimits } = options;
     const ports: Ports = {
       clock: {
-        monotonicMs: () => clock.frozenAtMs ?? this.#time.nowMs,
+        monotonicMs: () => clock.frozenAtMs ?? this.#time.nowMs + (clock.aheadMs ?? 0),
         wallMs: () => START_WALL_MS + this.#time.nowMs,
       },
       timers: process,

@@ -139,7 +139,7 @@ tests:
               runbook_url: docs/runbook.md#raftdeventloopdelay
   - interval: 1m
     input_series:
-      - series: 'raftd_renewal_delay_ratio{job="raftd",instance="a"}'
+      - series: 'raftd_renewal_load_ratio{job="raftd",instance="a"}'
         values: 0.4x20 0.6x20
     alert_rule_test:
       - { alertname: RaftdRenewalsSlow, eval_time: 20m, exp_alerts: [] }

@@ -66,7 +66,7 @@ groups:
           summary: "{{ $labels.instance }} stalls for more than 100 ms."
           runbook_url: docs/runbook.md#raftdeventloopdelay
       - alert: RaftdRenewalsSlow
-        expr: max by (job) (raftd_renewal_delay_ratio) > 0.5
+        expr: max by (job) (raftd_renewal_load_ratio) > 0.5
         for: 2m
         labels: { severity: warning }
         annotations:

@@ -70,9 +70,9 @@ function addNode(metrics: Instruments, { server, machine, clusterName }: Sources
     ['keys', 'Stored keys.', state.keys.size],
     ['leases', 'Live leases.', state.leases.size],
     [
-      'renewal_delay_ratio',
-      'The longest recent delay of a lease renewal. Above 1, the leader refuses new leases.',
-      server.renewalDelayRatio(),
+      'renewal_load_ratio',
+      'The recent peak load from lease renewals. Above 1, the leader refuses new leases.',
+      server.renewalLoadRatio(),
     ],
     ['sessions', 'Client sessions, including recently closed ones.', state.sessions.size],
     ['elections', 'Elections and locks, including vacant ones.', state.elections.size],

@@ -1,6 +1,7 @@
 import type { Entry, Snapshot } from '@raftd/raft';
 import type { AccessControl } from '../auth/access-control.js';
-import type { StateMachine } from '../ports.js';
+import type { Clock, Ports, StateMachine } from '../ports.js';
+import type { LeaseAdmission } from '../requests/lease-admission.js';
 import type { Proposals } from '../requests/proposals.js';
 import type { Watches } from '../watches/watches.js';
 import { applyEntry } from './apply-entry.js';
@@ -19,16 +20,21 @@ export class Applier {
   readonly #checks: StateChecks;
   readonly #leaseConnections: LeaseConnections;
   readonly #access: AccessControl;
+  readonly #admission: LeaseAdmission;
+  readonly #clock: Clock;
 
   constructor(
-    machine: StateMachine,
+    { machine, clock }: Pick<Ports, 'machine' | 'clock'>,
     proposals: Proposals,
     watches: Watches,
     leadership: Leadership,
     checks: StateChecks,
     leaseConnections: LeaseConnections,
     access: AccessControl,
+    admission: LeaseAdmission,
   ) {
+    this.#clock = clock;
+    this.#admission = admission;
     this.#access = access;
     this.#machine = machine;
     this.#proposals = proposals;
@@ -41,8 +47,12 @@ export class Applier {
   /** Applies an entry, replies to its proposer, then notifies watches. Returns its event count. */
   apply(entry: Entry): number {
     const { index, term } = entry;
+    const startedAtMs = this.#clock.monotonicMs();
     const applied = applyEntry(this.#machine, entry);
     const { result, changes, carried } = applied;
+    if (result.type === 'lease-renew') {
+      this.#admission.renewed(result, startedAtMs, this.#clock.monotonicMs());
+    }
     const from = this.#proposals.applied(index, term, result);
     if (carried !== undefined) this.#leaseConnections.applied(carried, from);
     if (changes !== undefined) this.#watches.publish(changes);

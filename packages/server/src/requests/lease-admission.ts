@@ -1,5 +1,6 @@
-import { type ClientCommand, errorBody, type ErrorBody } from '@raftd/protocol';
+import { type ClientCommand, type CommandResult, errorBody, type ErrorBody } from '@raftd/protocol';
 import type { Logger, Ports, StateMachine } from '../ports.js';
+import { RenewalTime } from './renewal-time.js';
 
 /** With fewer leases, they are not the cause of a delay, and refusing more would not help. */
 const LEASES_MIN = 1_000;
@@ -7,13 +8,21 @@ const LEASES_MIN = 1_000;
 /** A command is late after a tenth of its lease's TTL, but not before this time. */
 const LATE_MIN_MS = 250;
 
-/** `delayRatio` covers one to two of these periods, so that every scrape interval is included. */
+/**
+ * The most time that applying renewals may take. Receiving, replicating and answering them takes
+ * several times as much, and after a failover all of them are repeated at once.
+ */
+const RENEWAL_SHARE_MAX = 0.1;
+
+/** `loadRatio` covers one to two of these periods, so that every scrape interval is included. */
 const PEAK_PERIOD_MS = 30_000;
 
 const LATE: ErrorBody = errorBody(
   'OVERLOADED',
   'the cluster is too busy to renew more leases in time; try again later',
 );
+
+type Renewed = Extract<CommandResult, { type: 'lease-renew' }>;
 
 /** A proposed command that creates or renews leases. */
 interface Pending {
@@ -24,12 +33,14 @@ interface Pending {
 }
 
 /**
- * Refuses new leases while the leader is too slow for those that exist, so that overload fails the
- * newcomers and not the holders. It measures only the time within this node, because one client
- * that renews late must not lock out the others.
+ * Refuses new leases while those that exist take too much of the leader's time or are renewed late,
+ * so that overload fails the newcomers and not the holders. The delay alone would warn too late,
+ * because it stays low until the CPU is saturated. Only the time within this node is measured,
+ * because one client that renews late must not lock out the others.
  */
 export class LeaseAdmission {
-  readonly #machine: Pick<StateMachine, 'leaseCount' | 'leaseTtlMs'>;
+  readonly #machine: Pick<StateMachine, 'leaseCount' | 'leaseTtlMs' | 'clusterTimeMs'>;
+  readonly #renewalTime = new RenewalTime();
   readonly #log: Logger;
   /** In log order. */
   #pending: Pending[] = [];
@@ -42,13 +53,13 @@ export class LeaseAdmission {
     this.#log = log;
   }
 
-  /** The longest recent delay of a renewal, divided by the delay at which it is late. */
-  delayRatio(nowMs: number): number {
+  /** The highest recent delay or share of time of renewals, each divided by its limit. */
+  loadRatio(nowMs: number): number {
     this.#rotatePeaks(nowMs);
     return Math.max(this.#peaks.current, this.#peaks.previous);
   }
 
-  /** Returns OVERLOADED for a new lease if a renewal was late, or if this command would be. */
+  /** Returns OVERLOADED for a new lease if renewals passed a limit, or if it would be late. */
   refusal(command: ClientCommand, waitedMs: number, nowMs: number): ErrorBody | undefined {
     if (command.type !== 'lease-grant' && command.type !== 'acquire') return undefined;
     const leases = this.#machine.leaseCount;
@@ -73,13 +84,24 @@ export class LeaseAdmission {
     }
   }
 
+  /** Counts the time that a renewal took to apply. Followers do too, because they may lead next. */
+  renewed({ renewals }: Renewed, startedAtMs: number, nowMs: number): void {
+    const renewal = renewals.find((one) => one.outcome === 'renewed');
+    if (renewal === undefined) return;
+    const { clusterTimeMs } = this.#machine;
+    this.#renewalTime.add(nowMs - startedAtMs, renewal.ttlMs, clusterTimeMs);
+    const share = this.#renewalTime.share(clusterTimeMs);
+    this.#judge(share / RENEWAL_SHARE_MAX, renewal.ttlMs, nowMs);
+  }
+
   /** Measures the delay of the renewals up to `appliedIndex`. */
   settle(appliedIndex: number, nowMs: number): void {
     let count = 0;
     for (const { index, arrivedAtMs, renewedTtlMs } of this.#pending) {
       if (index > appliedIndex) break;
       count += 1;
-      if (renewedTtlMs !== undefined) this.#measure(nowMs - arrivedAtMs, renewedTtlMs, nowMs);
+      if (renewedTtlMs === undefined) continue;
+      this.#judge((nowMs - arrivedAtMs) / lateMs(renewedTtlMs), renewedTtlMs, nowMs);
     }
     if (count > 0) this.#pending.splice(0, count);
   }
@@ -89,11 +111,10 @@ export class LeaseAdmission {
     this.#pending = [];
   }
 
-  #measure(delayMs: number, ttlMs: number, nowMs: number): void {
-    const ratio = delayMs / lateMs(ttlMs);
+  #judge(ratio: number, ttlMs: number, nowMs: number): void {
     this.#rotatePeaks(nowMs);
     this.#peaks.current = Math.max(this.#peaks.current, ratio);
-    // A third of the TTL includes the lease's next renewal, which shows whether the delay lasts.
+    // A third of the TTL includes the lease's next renewal, which shows whether the load lasts.
     if (ratio > 1) this.#refusesUntilMs = Math.max(this.#refusesUntilMs, nowMs + ttlMs / 3);
   }
 
