@@ -122,13 +122,13 @@ function read(count: number, valueBytes: number, calls = 1): Case {
   };
 }
 
-/** Sends an etcd request about `count` keys, 10 times at once. */
-function scan(count: number, method: 'range' | 'txn', request: object): Case {
+/** Sends an etcd request about `count` keys, several times at once. */
+function scan(count: number, method: 'range' | 'txn', request: object, calls = 10): Case {
   return {
     apis: ETCD,
     prepare: async (setting) => {
       await fill(setting, count, { isRandom: true });
-      return () => parallel(10, 10, () => setting.api.call(method, request));
+      return () => parallel(calls, calls, () => setting.api.call(method, request));
     },
   };
 }
@@ -157,6 +157,10 @@ export const CASES: Readonly<Record<string, Case>> = {
   'read-100-at-once': read(5_000, 16, 100),
   sort: scan(100_000, 'range', { ...etcdKeys(KEYS), sort_target: 3, sort_order: 2, limit: 100 }),
   'sort-values': scan(100_000, 'range', { ...etcdKeys(KEYS), sort_target: 4, limit: 100 }),
+  'sort-all-values': scan(100_000, 'range', { ...etcdKeys(KEYS), sort_target: 4 }, 1),
+  counts: scan(400_000, 'txn', {
+    success: times(128, () => ({ request_range: { ...etcdKeys(KEYS), count_only: true } })),
+  }),
   filter: scan(400_000, 'range', { ...etcdKeys(KEYS), min_mod_revision: 2 ** 40 }),
   compare: scan(100_000, 'txn', {
     compare: [{ ...etcdKeys(KEYS), target: 0, result: 1, version: 0 }],

@@ -35,6 +35,8 @@ import { noteRefusedWrite } from './elections/history.js';
 import { onIntervention } from './elections/interventions.js';
 import { onReclaim } from './elections/reclaim.js';
 import { onEtcdCommand } from './etcd/commands.js';
+import type { Pausable } from './etcd/pausable.js';
+import { readEtcd } from './etcd/queries.js';
 import type { ChangeHistory } from './etcd/types.js';
 import { Cursors } from './keys/cursors.js';
 import { onDelete, onDeleteRange, onPut } from './keys/kv.js';
@@ -232,6 +234,16 @@ export class Coordinator {
    */
   query(query: Query, history?: ChangeHistory, principal?: Principal): QueryResult {
     return answerQuery(this.#state, this.#cursors, query, history, principal);
+  }
+
+  /** Like `query`, but a long read pauses. It sees the state and the history of its first step. */
+  *queryInSteps(
+    query: Query,
+    history?: ChangeHistory,
+    principal?: Principal,
+  ): Pausable<QueryResult> {
+    if (query.type === 'etcd-read') return yield* readEtcd(this.#state, query.txn, history);
+    return this.query(query, history, principal);
   }
 
   /** Returns a refusal if authentication is on and the principal may not run the query. */

@@ -149,6 +149,12 @@ export interface StateMachine {
     readonly audited?: Audited | undefined;
   };
   query(query: Query, history?: ChangeHistory, principal?: Principal): QueryResult;
+  /** Like `query`, but a long read pauses. It sees the state and the history of its first step. */
+  queryInSteps(
+    query: Query,
+    history?: ChangeHistory,
+    principal?: Principal,
+  ): Generator<void, QueryResult, void>;
   /** Returns an error if the user may not run the query. */
   queryRefusal(query: Query, principal: Principal | undefined): Refusal | undefined;
   /** Returns an error if the user may not send the command, as of the applied state. */

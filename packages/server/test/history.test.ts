@@ -293,7 +293,10 @@ describe('a read of a revision on disk', () => {
     node.history.pastReads.add({
       query,
       isWanted: () => true,
-      answer: (history) => (result = history ? ranges.map((one) => undo(history, one)) : 'large'),
+      answer: (history, done) => {
+        result = history ? ranges.map((one) => undo(history, one)) : 'large';
+        time.after(0, done);
+      },
     });
     meanwhile();
     time.advance(50);

@@ -110,8 +110,9 @@ describe('a linearizable read by lease', () => {
 
 test('slow queries with small replies are answered over several turns', () => {
   let nowMs = 0;
-  const query = vi.fn(() => {
+  const query = vi.fn(function* () {
     nowMs += 10;
+    yield* [];
     return { type: 'get', revision: 1, record: undefined };
   });
   const clock = { monotonicMs: () => nowMs };
@@ -127,4 +128,61 @@ test('slow queries with small replies are answered over several turns', () => {
   queue.give(connection, 5, { type: 'command', result });
   while (reads.flush());
   expect(connection.reply.mock.calls.map(([requestId]) => requestId)).toEqual([0, 1, 5, 2, 3, 4]);
+});
+
+describe('long reads', () => {
+  const bounds = { skip: 0, limit: 20, minMod: 0, maxMod: 0, minCreate: 0, maxCreate: 0 };
+  const range = { type: 'range', start: 'k', revision: 0, sortBy: 'modRevision', ...bounds };
+  const txn = { type: 'txn', compares: [], success: [range], failure: [] };
+  const request = { type: 'query', consistency: 'stale', query: { type: 'etcd-read', txn } };
+
+  beforeEach(() => {
+    start('quorum');
+    for (let at = 0; at < 50_000; at += 1) {
+      const record = { key: `k${at}`, value: new Uint8Array(), createRevision: 1, modRevision: at };
+      leader.machine.state.keys.set(record.key, record);
+    }
+  });
+
+  test('run a few at a time, and a later short read overtakes them', () => {
+    const { machine } = leader;
+    const queryInSteps = machine.queryInSteps.bind(machine);
+    let [running, most] = [0, 0];
+    machine.queryInSteps = function* (...args) {
+      const steps = queryInSteps(...args);
+      const first = steps.next();
+      if (first.done) return first.value;
+      yield;
+      most = Math.max(most, (running += 1));
+      const result = yield* steps;
+      running -= 1;
+      return result;
+    };
+    const client = cluster.client(leader);
+    const long = client.send(...Array(10).fill(request));
+    const short = client.get('a', 'stale');
+    time.advance(10);
+    const order = [...client.replies.keys()];
+    expect(order.toSorted((a, b) => a - b)).toEqual([...long, short]);
+    expect(order.indexOf(short)).toBeLessThan(5);
+    expect(client.replyTo(long[9]).result.outputs[0].records[19].key).toBe('k19');
+    expect(most).toBe(4);
+  });
+
+  test('get one error each if the node stops meanwhile', () => {
+    const query = function* () {
+      for (;;) yield;
+    };
+    const clock = { monotonicMs: () => 0 };
+    const queue = new ReplyQueue({ query }, DEFAULT_SERVER_LIMITS, { needs: () => false }, clock);
+    const reads = new Reads(queue, 'quorum', 1_000);
+    const connection = { open: true, isReading: true, reply: vi.fn() };
+    for (let requestId = 0; requestId < 10; requestId += 1)
+      reads.addStale({ connection, requestId, query: request.query });
+    expect([reads.flush(), reads.flush()]).toEqual([true, true]);
+    reads.stop({ code: 'SHUTTING_DOWN' });
+    expect(reads.flush()).toBe(false);
+    const codes = connection.reply.mock.calls.map(([id, { error }]) => [id, error.code]);
+    expect(codes.sort()).toEqual(Array.from({ length: 10 }, (_, id) => [id, 'SHUTTING_DOWN']));
+  });
 });

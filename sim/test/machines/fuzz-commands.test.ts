@@ -10,7 +10,7 @@ import { type MachineRun, runMachines, SMALL_SETTINGS } from './run-machines.js'
 
 /** Seeds are fixed: a red build stays red. */
 const FIRST_SEED = 20_250_101;
-const SEEDS = 6;
+const SEEDS = 12;
 const STEPS = 2_500;
 
 /** As `CODE`, or `CODE name` with the name of the limit or the argument. */

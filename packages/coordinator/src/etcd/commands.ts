@@ -8,6 +8,7 @@ import type { State } from '../state/state.js';
 import type { Revision, Settings } from '../types.js';
 import { ETCD_REASONS, Evaluation } from './evaluation.js';
 import { etcdSettings } from './limits.js';
+import { finish } from './pausable.js';
 import type { EtcdCommand, EtcdTxn } from './types.js';
 
 export function onEtcdCommand(
@@ -47,7 +48,7 @@ export function raiseRevisions(state: State, atLeast: number, compacted: number)
 
 function onEtcdTxn(state: State, entry: Entry, settings: Settings, txn: EtcdTxn): CommandResult {
   const evaluation = new Evaluation(state, etcdSettings(state, settings), { type: 'command' });
-  const result = evaluation.run(txn);
+  const result = finish(evaluation.run(txn));
   if ('code' in result) return refused(result);
   for (const write of evaluation.writes) {
     if (write.type === 'put') putKey(state, entry, write);

@@ -1,4 +1,5 @@
 import type { PutOperation } from '../commands/commands.js';
+import type { Changes } from '../commands/events.js';
 import { invalidArgument, limitExceeded } from '../commands/refusals.js';
 import type { Refusal } from '../commands/results.js';
 import { guardMissing } from '../elections/binds.js';
@@ -7,7 +8,17 @@ import { recordBytes } from '../state/sizes.js';
 import type { KeyTable, State } from '../state/state.js';
 import type { KeyRecord, LeaseId, Revision, Settings } from '../types.js';
 import { ETCD_LIMITS_FROM_LEVEL } from './limits.js';
-import { type Budget, countIn, needsScan, passes, pastKeys, recordsIn, scan } from './ranges.js';
+import { type Pausable, STEP_RECORDS } from './pausable.js';
+import {
+  type Budget,
+  countIn,
+  needsScan,
+  passes,
+  pastKeys,
+  recordsIn,
+  scan,
+  visitInSteps,
+} from './ranges.js';
 import type {
   ChangeHistory,
   EtcdDelete,
@@ -72,7 +83,7 @@ type Mode =
 export class Evaluation {
   readonly writes: (PutOperation | EtcdDelete)[] = [];
   #writtenKeys = 0;
-  readonly #state: State;
+  #state: State;
   readonly #settings: Settings;
   readonly #mode: Mode;
   readonly #branches: boolean[] = [];
@@ -83,6 +94,8 @@ export class Evaluation {
    * a query or a single operation.
    */
   #draft: KeyTable | undefined;
+  /** For each range of a past revision that the history reaches, the changes since then. */
+  #later: Map<Step, readonly Changes[] | 'too-many'> | undefined;
   #scanned = 0;
   #undone = 0;
   #replyBytes = 0;
@@ -94,7 +107,8 @@ export class Evaluation {
     this.#mode = mode;
   }
 
-  run(txn: EtcdTxn): EtcdResult | Refusal {
+  /** A query may be paused while the state changes. A command must be run without a pause. */
+  *run(txn: EtcdTxn): Pausable<EtcdResult | Refusal> {
     const steps = this.#chooseSteps(txn);
     if (this.#scanned > SCANNED_KEYS_MAX) return SCAN_TOO_LARGE;
     // Validate all writes before any read, because etcd reports errors in that order.
@@ -103,9 +117,16 @@ export class Evaluation {
       if (refusal !== undefined) return refusal;
     }
     if (steps.length > 1 && this.#mode.type === 'command') this.#draft = this.#state.keys.clone();
+    // Later writes copy the nodes that they share with a clone, so one key is read without one.
+    const ranges = steps as readonly EtcdRange[];
+    if (this.#mode.type === 'query' && !isOneKey(ranges)) this.#freeze(ranges, this.#mode.history);
+    let pauseAt = this.#scanned + STEP_RECORDS;
     for (const step of steps) {
-      const refusal = this.#execute(step);
+      const refusal = step.type === 'range' ? yield* this.#read(step) : this.#write(step);
       if (refusal !== undefined) return refusal;
+      if (this.#scanned + this.#undone < pauseAt) continue;
+      pauseAt = this.#scanned + this.#undone + STEP_RECORDS;
+      yield;
     }
     if (this.#mode.type === 'command' && this.#replyBytes > this.#settings.txnReplyBytesMax) {
       return limitExceeded('txnReplyBytesMax', this.#settings);
@@ -138,6 +159,22 @@ export class Evaluation {
     );
   }
 
+  /** Keeps the keys and the history that the ranges read, as they are now. */
+  #freeze(ranges: readonly EtcdRange[], history: ChangeHistory | undefined): void {
+    const { keys, revision } = this.#state;
+    this.#state = { ...this.#state, keys: keys.clone() };
+    let undone = 0;
+    for (const range of ranges) {
+      const isPast = range.revision > 0 && range.revision < revision;
+      const changes = isPast ? history?.changesAfter(range.revision) : undefined;
+      if (changes === undefined) continue;
+      const later = undone > UNDONE_EVENTS_MAX ? [] : [...changes];
+      for (const { events } of later) undone += events.length;
+      this.#later ??= new Map();
+      this.#later.set(range, undone > UNDONE_EVENTS_MAX ? 'too-many' : later);
+    }
+  }
+
   #mayScan(keys: number): boolean {
     this.#scanned += keys;
     return this.#scanned <= SCANNED_KEYS_MAX;
@@ -167,8 +204,7 @@ export class Evaluation {
     };
   }
 
-  #execute(step: Step): Refusal | undefined {
-    if (step.type === 'range') return this.#read(step);
+  #write(step: EtcdPut | EtcdDelete): Refusal | undefined {
     const count = step.type === 'put' ? 1 : countIn(this.#keys, step);
     if (this.#writtenKeys + count > this.#settings.keysPerEntryMax) {
       return limitExceeded('keysPerEntryMax', this.#settings);
@@ -199,8 +235,8 @@ export class Evaluation {
     return records;
   }
 
-  #read(range: EtcdRange): Refusal | undefined {
-    const keys = this.#keysFor(range);
+  *#read(range: EtcdRange): Pausable<Refusal | undefined> {
+    const keys = range.revision === 0 ? this.#keys : yield* this.#keysAt(range);
     if ('code' in keys) return keys;
     const count = countIn(keys, range);
     const records: KeyRecord[] = [];
@@ -208,13 +244,15 @@ export class Evaluation {
     if (range.returns !== 'count') {
       const budget = this.#budgetFor(range, count);
       if (budget === undefined) return SCAN_TOO_LARGE;
-      for (const record of range.sortBy === 'value' ? recordsIn(keys, range) : []) {
-        const bytes = record.valueBytes ?? record.value.length;
-        if (!this.#mayScan(weightOf(bytes))) return SCAN_TOO_LARGE;
+      if (range.sortBy === 'value') {
+        yield* visitInSteps(keys, range, (record) =>
+          this.#mayScan(weightOf(record.valueBytes ?? record.value.length)),
+        );
+        if (this.#scanned > SCANNED_KEYS_MAX) return SCAN_TOO_LARGE;
       }
       const isPaged =
         this.#mode.type === 'query' && !needsScan(range) && this.#undone < PAGE_RECORDS_MAX;
-      scan(keys, range, budget, (found) => {
+      yield* scan(keys, range, budget, (found) => {
         const record = range.returns === 'keys' ? withoutValue(found) : found;
         if (range.limit > 0 && records.length === range.limit) truncated = 'limit';
         else if (isPaged && this.#replyRecords >= PAGE_RECORDS_MAX) truncated = 'size';
@@ -246,9 +284,8 @@ export class Evaluation {
     return isFirst || this.#replyBytes <= this.#settings.txnReplyBytesMax;
   }
 
-  #keysFor(range: EtcdRange): KeyTable | Refusal {
+  *#keysAt(range: EtcdRange): Pausable<KeyTable | Refusal> {
     const { keys, revision, etcd } = this.#state;
-    if (range.revision === 0) return this.#keys;
     if (range.revision === revision) return keys;
     if (range.revision > revision) return invalidArgument('revision', ETCD_REASONS.future);
     const compacted = invalidArgument('revision', ETCD_REASONS.compacted);
@@ -256,12 +293,18 @@ export class Evaluation {
     if (this.#mode.type === 'command') {
       return invalidArgument('revision', 'must be current in a transaction that writes');
     }
-    const { history } = this.#mode;
-    for (const { events } of history?.changesAfter(range.revision) ?? [])
-      this.#undone += events.length;
-    if (this.#undone <= UNDONE_EVENTS_MAX) return pastKeys(keys, range, history) ?? compacted;
-    return { code: 'LIMIT_EXCEEDED', field: 'undoneEvents', limit: UNDONE_EVENTS_MAX };
+    const later = this.#later?.get(range);
+    if (later === undefined) return compacted;
+    if (later === 'too-many')
+      return { code: 'LIMIT_EXCEEDED', field: 'undoneEvents', limit: UNDONE_EVENTS_MAX };
+    for (const { events } of later) this.#undone += events.length;
+    return yield* pastKeys(keys, range, later);
   }
+}
+
+function isOneKey([range, other]: readonly EtcdRange[]): boolean {
+  if (range === undefined) return true;
+  return other === undefined && range.revision === 0 && range.end === `${range.start}\0`;
 }
 
 function withoutValue(record: KeyRecord): KeyRecord {

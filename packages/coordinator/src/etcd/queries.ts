@@ -4,7 +4,8 @@ import { byCodeUnits } from '../state/ordered-map.js';
 import type { State } from '../state/state.js';
 import type { ByteString, LeaseId } from '../types.js';
 import { Evaluation } from './evaluation.js';
-import type { ChangeHistory, EtcdQuery } from './types.js';
+import { finish, type Pausable } from './pausable.js';
+import type { ChangeHistory, EtcdQuery, EtcdTxn } from './types.js';
 
 const PAGE_BYTES_MAX = 1024 * 1024;
 const PAGE_NAMES_MAX = 5_000;
@@ -15,11 +16,8 @@ export function answerEtcdQuery(
   history: ChangeHistory | undefined,
 ): QueryResult {
   switch (query.type) {
-    case 'etcd-read': {
-      const settings = state.settings ?? DEFAULT_SETTINGS;
-      const result = new Evaluation(state, settings, { type: 'query', history }).run(query.txn);
-      return 'code' in result ? { type: 'refused', refusal: result } : result;
-    }
+    case 'etcd-read':
+      return finish(readEtcd(state, query.txn, history));
     case 'etcd-status':
       return { type: 'etcd-status', revision: state.revision, compacted: state.etcd?.compacted };
     case 'etcd-lease-keys': {
@@ -29,6 +27,16 @@ export function answerEtcdQuery(
     case 'etcd-leases':
       return page(state, state.etcdLeases.keys(query.after as string as LeaseId), query.after);
   }
+}
+
+export function* readEtcd(
+  state: State,
+  txn: EtcdTxn,
+  history: ChangeHistory | undefined,
+): Pausable<QueryResult> {
+  const settings = state.settings ?? DEFAULT_SETTINGS;
+  const result = yield* new Evaluation(state, settings, { type: 'query', history }).run(txn);
+  return 'code' in result ? { type: 'refused', refusal: result } : result;
 }
 
 function page({ revision }: State, sorted: Iterable<string>, after: string): QueryResult {

@@ -1,9 +1,13 @@
+import type { Changes } from '../commands/events.js';
 import { compareBytes, isOrdered } from '../keys/compares.js';
+import { countBelow } from '../state/ordered-map.js';
 import type { KeyTable } from '../state/state.js';
 import { valueText } from '../state/stored-record.js';
 import type { ByteString, KeyRecord } from '../types.js';
 import { etcdLeaseNumber } from './lease-ids.js';
-import type { ChangeHistory, EtcdCompare, EtcdRange, KeyRange } from './types.js';
+import { type Pausable, STEP_RECORDS } from './pausable.js';
+import { sortedPositions } from './sort.js';
+import type { EtcdCompare, EtcdRange, KeyRange } from './types.js';
 
 export function* recordsIn(keys: KeyTable, { start, end }: KeyRange): Generator<KeyRecord, void> {
   for (const record of keys.values(start)) {
@@ -25,11 +29,28 @@ function visitWhile(
 
 const STOP = { break: 0 } as const;
 
-/** Counts the keys in a range from the sizes of the B-tree's leaves, without visiting each key. */
+/** Like `visitWhile`, but with pauses, during which `keys` must not change. */
+export function* visitInSteps(
+  keys: KeyTable,
+  range: KeyRange,
+  visit: (record: KeyRecord) => boolean,
+): Pausable {
+  for (let next: ByteString | undefined = range.start; next !== undefined; ) {
+    const rest = { start: next, end: range.end };
+    let left = STEP_RECORDS;
+    next = undefined;
+    visitWhile(keys, rest, (record) => {
+      if (left === 0) next = record.key;
+      left -= 1;
+      return left >= 0 && visit(record);
+    });
+    if (left < 0) yield;
+  }
+}
+
 export function countIn(keys: KeyTable, { start, end }: KeyRange): number {
-  const last = end ?? keys.maxKey();
-  if (last === undefined || last < start) return 0;
-  return keys.forRange(start, last, end === undefined);
+  const below = end === undefined ? keys.size : countBelow(keys, end);
+  return Math.max(0, below - countBelow(keys, start));
 }
 
 /** Whether the range has a filter, a `skip`, or an order other than ascending keys. */
@@ -56,17 +77,14 @@ const SELECTED_MAX = 8;
  * `budget` runs out. Ties stay in key order. It visits at least one more record than `limit` if
  * there is one.
  */
-export function scan(
+export function* scan(
   keys: KeyTable,
   range: EtcdRange,
   budget: Budget,
   take: (record: KeyRecord) => boolean,
-): void {
-  if (!needsScan(range)) return visitWhile(keys, range, take);
-  if (range.sortBy !== 'key')
-    return void sorted(keys, range, budget)
-      .slice(range.skip)
-      .every((record) => take(record));
+): Pausable {
+  if (!needsScan(range)) return yield* visitInSteps(keys, range, take);
+  if (range.sortBy !== 'key') return yield* scanSorted(keys, range, budget, take);
   let { skip } = range;
   const visit = (record: KeyRecord): boolean => {
     if (!budget.visit()) return false;
@@ -75,9 +93,11 @@ export function scan(
     skip -= 1;
     return true;
   };
-  if (!range.descending) return visitWhile(keys, range, visit);
+  if (!range.descending) return yield* visitInSteps(keys, range, visit);
+  let visited = 0;
   for (const [key, record] of keys.entriesReversed(range.end)) {
     if (key < range.start || (key !== range.end && !visit(record))) return;
+    if ((visited += 1) % STEP_RECORDS === 0) yield;
   }
 }
 
@@ -91,7 +111,12 @@ function matches({ modRevision, createRevision }: KeyRecord, range: EtcdRange): 
   );
 }
 
-function sorted(keys: KeyTable, range: EtcdRange, budget: Budget): readonly KeyRecord[] {
+function* scanSorted(
+  keys: KeyTable,
+  range: EtcdRange,
+  budget: Budget,
+  take: (record: KeyRecord) => boolean,
+): Pausable {
   const { sortBy, skip, limit } = range;
   const sign = range.descending ? -1 : 1;
   const fieldOf = (record: KeyRecord): number | string =>
@@ -102,23 +127,27 @@ function sorted(keys: KeyTable, range: EtcdRange, budget: Budget): readonly KeyR
   const selects = limit > 0 && wanted <= SELECTED_MAX && sortBy !== 'value';
   const kept: KeyRecord[] = [];
   const fieldAt = (at: number): number | string => fieldOf(kept[at] as KeyRecord);
+  const fields: (number | string)[] = [];
   let isOver = false;
-  visitWhile(keys, range, (record) => {
+  yield* visitInSteps(keys, range, (record) => {
     const isMatch = matches(record, range);
     isOver = !(isMatch && !selects ? budget.keep() : budget.visit());
     if (isOver || !isMatch) return !isOver;
+    if (!selects) fields.push(fieldOf(record));
     let at = kept.length;
     for (; selects && at > 0 && order(fieldOf(record), fieldAt(at - 1)) < 0; at -= 1)
       if (at < wanted) kept[at] = kept[at - 1] as KeyRecord;
     if (!selects || at < wanted) kept[at] = record;
     return true;
   });
-  if (isOver) return [];
-  // Reading each field once is several times faster than reading two in every comparison.
-  const fields = kept.map(fieldOf);
-  return Array.from(fields.keys())
-    .sort((a, b) => order(fields[a] as number | string, fields[b] as number | string))
-    .map((at) => kept[at] as KeyRecord);
+  if (isOver) return;
+  const positions = selects
+    ? [...kept.keys()]
+    : yield* sortedPositions(fields, sign, limit > 0 ? wanted : kept.length);
+  for (let at = skip; at < positions.length; at += 1) {
+    if (!take(kept[positions[at] as number] as KeyRecord)) return;
+    if ((at + 1) % STEP_RECORDS === 0) yield;
+  }
 }
 
 /**
@@ -139,21 +168,18 @@ export function passes(keys: KeyTable, compare: EtcdCompare): boolean {
   return result ?? test();
 }
 
-/**
- * Returns a copy of `keys` with the range rolled back to the requested revision, or undefined if
- * `history` does not go back that far.
- */
-export function pastKeys(
+/** Returns a copy of `keys` in which the `later` changes to the range are undone. */
+export function* pastKeys(
   keys: KeyTable,
-  { start, end, revision }: EtcdRange,
-  history: ChangeHistory | undefined,
-): KeyTable | undefined {
-  const later = history?.changesAfter(revision);
-  if (later === undefined) return undefined;
+  { start, end }: KeyRange,
+  later: readonly Changes[],
+): Pausable<KeyTable> {
+  let visited = 0;
   const past = keys.clone();
   const restored = new Set<ByteString>();
   for (const { events } of later) {
     for (const event of events) {
+      if ((visited += 1) % STEP_RECORDS === 0) yield;
       if (event.type !== 'put' && event.type !== 'delete') continue;
       const key = event.type === 'put' ? event.record.key : event.key;
       if (key < start || (end !== undefined && key >= end) || restored.has(key)) continue;

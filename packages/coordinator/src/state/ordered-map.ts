@@ -29,3 +29,27 @@ const NODE_SIZE = 32;
 export function orderedMapOf<K extends string, V>(keys: K[], values: V[]): OrderedMap<K, V> {
   return bulkLoad<K, V>(keys, values, NODE_SIZE, byCodeUnits);
 }
+
+/** A node of sorted-btree. In an inner node, `keys` has the highest key of each child. */
+interface TreeNode {
+  readonly keys: readonly string[];
+  readonly children?: readonly TreeNode[];
+  size(): number;
+}
+
+/**
+ * The number of keys that are less than `key`, in logarithmic time. sorted-btree keeps the size of
+ * every subtree, but its public methods count a range leaf by leaf.
+ */
+export function countBelow<K extends string, V>(map: OrderedMap<K, V>, key: K): number {
+  let count = 0;
+  let node: TreeNode | undefined = (map as unknown as { readonly _root: TreeNode })._root;
+  while (node !== undefined) {
+    const { keys, children }: TreeNode = node;
+    let at = 0;
+    for (; at < keys.length && (keys[at] as string) < key; at += 1)
+      count += children?.[at]?.size() ?? 1;
+    node = children?.[at];
+  }
+  return count;
+}

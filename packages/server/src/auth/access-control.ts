@@ -54,15 +54,15 @@ export class AccessControl {
    * Runs a query if the user is allowed to. The permission check and the read use the same state,
    * so that a user never sees a write made after its access was revoked.
    */
-  query(
+  *query(
     connection: Connection,
     query: Query,
     history: ChangeHistory = this.#watches.history,
-  ): QueryResult {
+  ): Generator<void, QueryResult, void> {
     const { machine } = this.#ports;
     const { principal } = connection;
     const refusal = machine.queryRefusal(query, principal);
-    if (refusal === undefined) return machine.query(query, history, principal);
+    if (refusal === undefined) return yield* machine.queryInSteps(query, history, principal);
     this.#denied(connection, refusalBody(refusal));
     return { type: 'refused', refusal };
   }

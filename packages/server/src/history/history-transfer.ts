@@ -1,12 +1,12 @@
 import {
-  encodeHistory,
+  encodeHistoryInSteps,
   errorBody,
   type MemberAddress,
   type SnapshotRequest,
 } from '@raftd/protocol';
 import { type LogIndex, NO_TERM } from '@raftd/raft';
 import type { Ports, SnapshotStream } from '../ports.js';
-import { decodeSpan, type Span, type StoredHistory } from './stored-history.js';
+import type { Span, StoredHistory } from './stored-history.js';
 
 // A node asks a peer for history with a snapshot request whose term is 0, which no snapshot has.
 // The request's index is a revision, and the answer is the block that holds it. The first part is
@@ -36,8 +36,11 @@ export function serveHistory(
       stream.fail(errorBody('SNAPSHOT_GONE', `revision ${revision} is not in the history`));
       return;
     }
-    const bytes = encodeHistory(span.changes);
-    const parts: Uint8Array[] = [Buffer.from(String(span.after))];
+    // The copy keeps new changes out of a span that is still open.
+    stored.run(encodeHistoryInSteps([...span.changes]), (bytes) => sendAll(span.after, bytes));
+  };
+  const sendAll = (after: number, bytes: Uint8Array): void => {
+    const parts: Uint8Array[] = [Buffer.from(String(after))];
     for (let at = 0; at < bytes.length; at += PART_BYTES) {
       parts.push(bytes.subarray(at, at + PART_BYTES));
     }
@@ -110,20 +113,22 @@ export class HistoryFetcher {
         taken();
       },
       onEnd: (result) => {
-        this.#cancel = undefined;
         const isWhole = result.type === 'complete' && result.checksum === checksum;
-        const span = isWhole ? spanOf(parts) : undefined;
-        if (span !== undefined && this.#stored.prepend(span)) {
-          this.#failures = 0;
-          this.observe();
-          return;
-        }
-        this.#failures = (this.#failures ?? 0) + 1;
-        this.#turn += 1;
-        this.#retryLater();
+        const after = Number(Buffer.from(parts[0] ?? []).toString());
+        if (!isWhole || !Number.isSafeInteger(after) || after < 0) return this.#fetched(false);
+        const steps = this.#stored.prepend(after, Buffer.concat(parts.slice(1)));
+        this.#stored.run(steps, (isAdded) => this.#fetched(isAdded));
       },
     });
     this.#cancel = () => fetch.cancel();
+  }
+
+  #fetched(isAdded: boolean): void {
+    this.#cancel = undefined;
+    this.#failures = isAdded ? 0 : (this.#failures ?? 0) + 1;
+    if (isAdded) return this.observe();
+    this.#turn += 1;
+    this.#retryLater();
   }
 
   #retryLater(): void {
@@ -132,11 +137,4 @@ export class HistoryFetcher {
       this.observe();
     });
   }
-}
-
-function spanOf([head, ...rest]: readonly Uint8Array[]): Span | undefined {
-  const after = Number(Buffer.from(head ?? []).toString());
-  return Number.isSafeInteger(after) && after >= 0
-    ? decodeSpan(after, Buffer.concat(rest))
-    : undefined;
 }

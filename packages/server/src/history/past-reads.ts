@@ -36,10 +36,10 @@ export interface PastRead {
   readonly query: Query;
   isWanted(): boolean;
   /**
-   * Must run the query before it returns. `history` is undefined if the old records of the query's
-   * ranges exceed `bytesMax`.
+   * Must start the query before it returns, and call `done` later. `history` is undefined if the
+   * old records of the query's ranges exceed `bytesMax`.
    */
-  answer(history: ChangeHistory | undefined): void;
+  answer(history: ChangeHistory | undefined, done: () => void): void;
 }
 
 /**
@@ -102,11 +102,14 @@ export class PastReads {
   }
 
   #serve(): void {
-    for (let [read] = this.#queue; read !== undefined; [read] = this.#queue) {
-      if (!this.#advance(read, this.#begin(read.query))) return;
-      this.#queue.shift();
-    }
+    const [read] = this.#queue;
+    if (read !== undefined) this.#advance(read, this.#begin(read.query));
   }
+
+  readonly #serveNext = (): void => {
+    this.#queue.shift();
+    this.#serve();
+  };
 
   #begin(query: Query): Scan {
     // Include the ranges that are still in memory, because they may leave it during the scan.
@@ -122,12 +125,10 @@ export class PastReads {
     return { undos, through: Math.min(...ranges.map(({ revision }) => revision)), bytes: 0 };
   }
 
-  /** Scans until the rest is in memory, then answers. Returns false if it waits for the disk. */
-  #advance(read: PastRead, scan: Scan): boolean {
-    if (!read.isWanted() || scan.bytes > this.bytesMax) {
-      read.answer(undefined);
-      return true;
-    }
+  /** Scans until the rest is in memory, then answers. */
+  #advance(read: PastRead, scan: Scan): void {
+    if (!read.isWanted() || scan.bytes > this.bytesMax)
+      return read.answer(undefined, this.#serveNext);
     const next = scan.through + 1;
     const isStored =
       next >= this.#history.lowestRevision &&
@@ -136,17 +137,17 @@ export class PastReads {
     if (isStored && open === undefined) {
       this.#stored.read(next, (span) => {
         if (span !== undefined) collect(scan, span.changes);
-        if (!this.#advance(read, scan)) return;
-        this.#queue.shift();
-        this.#serve();
+        this.#advance(read, scan);
         this.#wake();
       });
-      return false;
+      return;
     }
     if (open !== undefined) collect(scan, open.changes);
     this.#keep(scan);
-    read.answer({ changesAfter: (revision) => this.#changesAfter(scan, revision) });
-    return true;
+    read.answer(
+      { changesAfter: (revision) => this.#changesAfter(scan, revision) },
+      this.#serveNext,
+    );
   }
 
   #changesAfter({ undos, through }: Scan, revision: number): Iterable<Changes> | undefined {

@@ -1,9 +1,7 @@
 import {
   type Changes,
   type Decoded,
-  decodeHistory,
   decodeHistoryInSteps,
-  encodeHistory,
   encodeHistoryInSteps,
 } from '@raftd/protocol';
 import { HISTORY_BYTES, HISTORY_EVENTS, type ServerLimits } from '../options.js';
@@ -122,20 +120,31 @@ export class StoredHistory {
   }
 
   /**
-   * Adds the changes of an older span that precede the history. Returns false if the span does not
-   * reach the history's start, or if the bound has no room for it.
+   * Adds the changes of an encoded older span that precede the history. Returns false if the span
+   * is invalid or does not reach the history's start, or if the bound has no room for it.
    */
-  prepend({ after, changes }: Span): boolean {
+  *prepend(after: number, encoded: Uint8Array): Generator<void, boolean> {
     const through = this.after;
-    const older = changes.filter(({ revision }) => revision <= through);
-    if (!this.isShort || older.at(-1)?.revision !== through) return false;
-    const bytes = encodeHistory(older);
+    // The number of events is not known yet, so assume small ones.
+    const span = spanOf(after, yield* decodeHistoryInSteps(encoded, encoded.length / 16));
+    const older = span?.changes.filter(({ revision }) => revision <= through) ?? [];
+    if (older.at(-1)?.revision !== through) return false;
+    const bytes = yield* encodeHistoryInSteps(older);
+    if (this.after !== through || !this.isShort) return false;
     if (this.#bytes + bytes.length > this.#bytesMax) return false;
     const events = older.reduce((sum, one) => sum + Math.max(1, one.events.length), 0);
     const block = { after, through, events, bytes: bytes.length };
     this.#blocks.unshift(block);
     this.#store(block, bytes);
     return true;
+  }
+
+  /** Takes the first step now, and one in each later loop iteration until the history stops. */
+  run<Result>(steps: Generator<void, Result>, done: (result: Result) => void): void {
+    if (this.#isStopped) return;
+    const step = steps.next();
+    if (step.done === true) done(step.value);
+    else this.#timers.defer(() => this.run(steps, done));
   }
 
   /** The changes that are not in a block yet, if `revision` is among or after them. */
@@ -164,13 +173,7 @@ export class StoredHistory {
     this.#files.read(block, (error, bytes) => {
       if (bytes === undefined) return finish(error, undefined);
       const steps = decodeHistoryInSteps(bytes, block.events);
-      const decode = (): void => {
-        if (this.#isStopped) return;
-        const step = steps.next();
-        if (step.done === true) finish(undefined, spanOf(block.after, step.value));
-        else this.#timers.defer(decode);
-      };
-      decode();
+      this.run(steps, (decoded) => finish(undefined, spanOf(block.after, decoded)));
     });
   }
 
@@ -230,10 +233,6 @@ export class StoredHistory {
 }
 
 /** Returns undefined unless the bytes hold changes after `after`, in revision order. */
-export function decodeSpan(after: number, bytes: Uint8Array): Span | undefined {
-  return spanOf(after, decodeHistory(bytes));
-}
-
 function spanOf(after: number, decoded: Decoded<readonly Changes[]>): Span | undefined {
   if (!decoded.ok) return undefined;
   const changes = decoded.value;

@@ -1,7 +1,8 @@
 import { errorBody, type ErrorBody } from '@raftd/protocol';
 import { QueueMap } from '@raftd/queues';
 import type { LogIndex } from '@raftd/raft';
-import type { PendingQuery, ReplyQueue } from './reply-queue.js';
+import type { PendingQuery } from './long-reads.js';
+import type { ReplyQueue } from './reply-queue.js';
 
 interface Read extends PendingQuery {
   readonly deadlineMs: number;
@@ -57,9 +58,9 @@ export class Reads {
     this.#waiting.push({ connection, requestId, query, deadlineMs: nowMs + this.#timeoutMs });
   }
 
-  /** Answers from the local state without confirming leadership. */
-  addStale(pending: PendingQuery): void {
-    if (this.#answers.take(pending)) this.#answer(pending);
+  /** Answers from the local state without confirming leadership. Returns false if it must wait. */
+  addStale(pending: PendingQuery): boolean {
+    return !this.#answers.take(pending) || this.#answer(pending);
   }
 
   /**
@@ -157,10 +158,11 @@ export class Reads {
     return true;
   }
 
-  #answer(pending: PendingQuery): void {
+  #answer(pending: PendingQuery): boolean {
     const body = this.#answers.build(pending);
     if (body === undefined) this.#answers.wait(pending);
     else this.#answers.settle(pending, body);
+    return body !== undefined;
   }
 
   #reject(reads: readonly Read[], error: ErrorBody): void {

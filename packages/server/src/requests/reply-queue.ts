@@ -2,9 +2,9 @@ import {
   type ChangeHistory,
   errorBody,
   type ErrorBody,
-  type Query,
   refusalBody,
   type ReplyBody,
+  STEP_BYTES,
   TurnBudget,
   type TurnClock,
 } from '@raftd/protocol';
@@ -14,14 +14,8 @@ import type { AccessControl } from '../auth/access-control.js';
 import type { PastReads } from '../history/past-reads.js';
 import type { Connection } from './connections.js';
 import { limitReached } from './error-bodies.js';
+import { LongReads, type PendingQuery, type ReplySteps } from './long-reads.js';
 import { queryBytes, replyBytes } from './sizes.js';
-
-/** A query that has not been answered yet. */
-export interface PendingQuery {
-  readonly connection: Connection;
-  readonly requestId: number;
-  readonly query: Query;
-}
 
 /** A command result that is waiting to be sent. */
 interface Result {
@@ -53,8 +47,7 @@ export class ReplyQueue {
   readonly #source: Pick<AccessControl, 'query' | 'mayQuery'>;
   readonly #limits: ServerLimits;
   readonly #pastReads: PastReads;
-  /** Queries that wait for history from disk. */
-  readonly #scanning = new Set<PendingQuery>();
+  readonly #long: LongReads;
   /** The total request size of all pending queries, including those that wait for a quorum. */
   #queryBytes = 0;
   /** What this loop iteration may spend on new queries, and on deferred replies. */
@@ -75,6 +68,7 @@ export class ReplyQueue {
     clock: TurnClock,
   ) {
     this.#pastReads = pastReads;
+    this.#long = new LongReads(this, pastReads, clock);
     this.#source = source;
     this.#limits = limits;
     this.#newBudget = new TurnBudget(clock, limits.answerBytesPerTurn);
@@ -102,15 +96,15 @@ export class ReplyQueue {
   /**
    * Builds a query's reply from the current state. Returns undefined if the reply must be deferred,
    * because this iteration's budget is spent, the client's send buffer is full, or the query
-   * needs history from disk.
+   * needs history from disk or several steps.
    */
-  build({ connection, query }: PendingQuery): ReplyBody | undefined {
-    if (this.#newBudget.isSpent || !connection.isReading) return undefined;
-    if (this.#pastReads.needs(query)) return undefined;
+  build(pending: PendingQuery): ReplyBody | undefined {
+    if (this.#newBudget.isSpent || !pending.connection.isReading) return undefined;
+    if (this.#pastReads.needs(pending.query)) return undefined;
     this.#newBudget.beginStep();
-    const body = this.#answer(connection, query);
-    this.#newBudget.endStep(replyBytes(body));
-    return body;
+    const body = this.steps(pending).next().value;
+    this.#newBudget.endStep(body ? replyBytes(body) : STEP_BYTES);
+    return body ?? undefined;
   }
 
   /** Sends a command result, queueing it if it is large. A renewal waits only for its client. */
@@ -150,7 +144,7 @@ export class ReplyQueue {
     budget.beginTurn();
     this.#newBudget.beginTurn();
     for (const connection of this.#next) {
-      if (budget.isSpent) return true;
+      if (budget.isSpent) break;
       // A connection with more work is re-added at the end, where this loop visits it again.
       this.#next.delete(connection);
       if (!connection.open) this.#drop(connection, GONE);
@@ -160,7 +154,7 @@ export class ReplyQueue {
         budget.endStep(this.#answerOne(connection));
       }
     }
-    return false;
+    return this.#long.flush() || this.#next.size > 0;
   }
 
   /** Retries the connections whose send buffer was full. Called on every tick. */
@@ -176,8 +170,7 @@ export class ReplyQueue {
 
   rejectAll(error: ErrorBody): void {
     for (const connection of this.#waiting.keys()) this.#drop(connection, error);
-    for (const pending of this.#scanning) this.settle(pending, { type: 'error', error });
-    this.#scanning.clear();
+    this.#long.rejectAll(error);
     this.#next.clear();
     this.#slow.clear();
   }
@@ -194,33 +187,16 @@ export class ReplyQueue {
       this.#release(pending);
       return pending.bytes;
     }
-    if (this.#startScan(pending)) return 0;
-    const body = this.#answer(connection, pending.query);
-    this.settle(pending, body);
-    return replyBytes(body);
-  }
-
-  /** If the query needs history from disk, answers it once that is read, and returns true. */
-  #startScan(pending: PendingQuery): boolean {
-    const { connection, query } = pending;
-    const pastReads = this.#pastReads;
-    if (!pastReads.needs(query) || !this.#source.mayQuery(connection, query)) return false;
-    this.#scanning.add(pending);
-    pastReads.add({
-      query,
-      isWanted: () => connection.open && this.#scanning.has(pending),
-      answer: (history) => {
-        if (!this.#scanning.delete(pending)) return;
-        const error = refusalBody({
-          code: 'LIMIT_EXCEEDED',
-          field: 'undoneBytes',
-          limit: pastReads.bytesMax,
-        });
-        const body = history && this.#answer(connection, query, history);
-        this.settle(pending, body ?? { type: 'error', error });
-      },
-    });
-    return true;
+    const { query } = pending;
+    if (this.#pastReads.needs(query) && this.#source.mayQuery(connection, query)) {
+      this.#long.addFromDisk(pending);
+      return 0;
+    }
+    // A long read begins again later, so that only a few hold memory at a time.
+    const body = this.steps(pending).next().value;
+    if (body) this.settle(pending, body);
+    else this.#long.add(pending);
+    return body ? replyBytes(body) : STEP_BYTES;
   }
 
   #drop(connection: Connection, error: ErrorBody): void {
@@ -240,8 +216,8 @@ export class ReplyQueue {
     connection.reply(requestId, body);
   }
 
-  #answer(connection: Connection, query: Query, history?: ChangeHistory): ReplyBody {
-    const result = this.#source.query(connection, query, history);
+  *steps({ connection, query }: PendingQuery, history?: ChangeHistory): ReplySteps {
+    const result = yield* this.#source.query(connection, query, history);
     if (result.type === 'refused') return { type: 'error', error: refusalBody(result.refusal) };
     if (result.type !== 'cursor-expired') return { type: 'query', result };
     const error = errorBody('CURSOR_EXPIRED', 'the cursor has expired; read the range again');

@@ -247,7 +247,7 @@ export class Requests {
     if (request.consistency === 'stale') {
       // Refuse the read if the node has just restarted, because its state is still empty.
       if (!this.#parts.hasState()) connection.replyError(requestId, NO_STATE);
-      else reads.addStale({ connection, requestId, query });
+      else if (!reads.addStale({ connection, requestId, query })) replica.wake();
     } else if (!this.#leads()) connection.replyError(requestId, notLeader(leaderHint()));
     else {
       reads.add({ connection, requestId, query }, clock.monotonicMs());
