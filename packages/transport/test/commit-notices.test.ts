@@ -7,14 +7,14 @@ const NOTICE = heartbeat(0);
 
 function filter() {
   const sent: Message[] = [];
-  const due: (() => void)[] = [];
+  const due = new Set<() => void>();
   const after = (_: number, callback: () => void) => {
-    due.push(callback);
-    return () => undefined;
+    due.add(callback);
+    return () => due.delete(callback);
   };
   const notices = new CommitNotices({ after, defer: () => undefined }, (one) => sent.push(one));
   const wait = () => {
-    while (due.length > 0) due.shift()?.();
+    for (const callback of due) if (due.delete(callback)) callback();
   };
   return { sent, notices, wait };
 }
@@ -30,6 +30,16 @@ test('a series of writes sends only its first and last notice, and delays no lat
   expect(sent.slice(101)).toEqual([NOTICE]);
   notices.send(NOTICE);
   expect(sent).toHaveLength(103);
+});
+
+test('no notice is sent between writes that take long to commit', () => {
+  const { sent, notices, wait } = filter();
+  for (let write = 0; write < 100; write += 1) {
+    notices.send(append(1));
+    wait();
+    notices.send(NOTICE);
+  }
+  expect(sent).toHaveLength(101);
 });
 
 test('a held notice keeps its order with other messages', () => {

@@ -4,19 +4,20 @@ import type { Message, Timers } from '../ports.js';
  * The longest time that a commit index update is held back. Watch events on a follower can be
  * delayed by this much, because the follower needs the update to apply entries.
  */
-const HOLD_MS = 5;
+const HOLD_MS = 3;
 
 /**
  * Reduces the commit notices sent to one peer. A commit notice is a heartbeat that only updates the
- * commit index (its `round` is 0). The first is sent at once. Those that follow closely are held
- * back, and dropped if an append follows, because appends carry the commit index too.
+ * commit index (its `round` is 0). The first is sent at once. If an append follows it closely, the
+ * next is held back, and dropped if an append follows again, because appends carry the commit index
+ * too. During a series of writes, no timer fires, however long each write takes.
  */
 export class CommitNotices {
   readonly #timers: Timers;
   readonly #send: (message: Message) => void;
   #held: Message | undefined;
   #isHolding = false;
-  #hasHeld = false;
+  #cancel: (() => void) | undefined;
 
   constructor(timers: Timers, send: (message: Message) => void) {
     this.#timers = timers;
@@ -24,27 +25,27 @@ export class CommitNotices {
   }
 
   send(message: Message): void {
-    const isNotice = message.type === 'heartbeat' && message.round === 0;
-    if (isNotice && this.#isHolding) {
-      this.#held = message;
-      this.#hasHeld = true;
+    if (message.type === 'heartbeat' && message.round === 0) {
+      if (this.#isHolding) this.#held = message;
+      else this.#send(message);
+      this.#isHolding = true;
+      this.#cancel ??= this.#timers.after(HOLD_MS, this.#onQuiet);
       return;
     }
-    if (message.type === 'append-request') this.#held = undefined;
+    if (message.type === 'append-request') {
+      this.#held = undefined;
+      this.#cancel?.();
+      this.#cancel = undefined;
+    }
     this.#release();
     this.#send(message);
-    if (isNotice) this.#hold();
   }
 
-  #hold(): void {
-    this.#isHolding = true;
-    this.#hasHeld = false;
-    this.#timers.after(HOLD_MS, () => {
-      this.#isHolding = false;
-      this.#release();
-      if (this.#hasHeld) this.#hold();
-    });
-  }
+  readonly #onQuiet = (): void => {
+    this.#cancel = undefined;
+    this.#isHolding = false;
+    this.#release();
+  };
 
   #release(): void {
     if (this.#held !== undefined) this.#send(this.#held);
