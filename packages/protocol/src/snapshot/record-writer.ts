@@ -7,6 +7,9 @@ const SCRATCH_BYTES = 2 * 1024 * 1024;
 /** The most that a number, a header or nil takes. */
 const SCALAR_BYTES = 9;
 
+/** Up to this length, copying a string in a loop is faster than a call into Node.js. */
+const SHORT_TEXT = 32;
+
 let scratch: Buffer | undefined;
 
 /**
@@ -113,7 +116,12 @@ export class RecordWriter {
   byteString(text: string): void {
     this.#smallest(0xc4, text.length);
     this.#reserve(text.length);
-    this.#at += this.#buffer.write(text, this.#at, text.length, 'latin1');
+    const buffer = this.#buffer;
+    const at = this.#at;
+    if (text.length > SHORT_TEXT) buffer.write(text, at, text.length, 'latin1');
+    else
+      for (let char = 0; char < text.length; char += 1) buffer[at + char] = text.charCodeAt(char);
+    this.#at = at + text.length;
   }
 
   #copy(bytes: Uint8Array): void {
