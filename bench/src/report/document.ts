@@ -57,12 +57,25 @@ export function tablesOf(figures: Figures): Record<string, string> {
   return Object.fromEntries(tables.filter(([, text]) => text !== ''));
 }
 
+function latencyTable(figures: Figures): string {
+  const systems = figures.names('p50', 'system');
+  const both = (row: string, system: string): string => {
+    const values = (['p50', 'p99'] as const).map((table) => figures.value(table, row, system));
+    return values.some(Number.isNaN) ? '' : values.map(format).join('/');
+  };
+  const rows = figures
+    .names('p50', 'row')
+    .map((row) => [row, ...systems.map((it) => both(row, it))]);
+  return markdown(['Latency, median/99th percentile, ms', ...systems], rows);
+}
+
 /** Redraws the plots, and replaces each `<!-- NAME -->` … `<!-- /NAME -->` part of the pages. */
 export function writeDocument(figures: Figures, machine: string): void {
   const setting = 'Three nodes on shared cores, default settings';
   const parts: Record<string, string> = {
     ...tablesOf(figures),
     machine,
+    latency: latencyTable(figures),
     headline: markdown([setting, 'raftd', ...COMPARED], headlineRows(figures)),
     losses: markdown(['Measurement', 'Best', 'Better by a factor of'], lossRows(figures)),
   };

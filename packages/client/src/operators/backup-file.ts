@@ -3,7 +3,7 @@ import type { SnapshotSource } from './snapshot.js';
 
 /**
  * The first line of a backup file. A JSON header line follows, then the CRC-32 of both lines, then
- * length-prefixed parts with a running checksum. See "Backups" in docs/raftctl.md.
+ * length-prefixed parts with a running checksum. See docs/internals/storage.md.
  */
 export const BACKUP_TITLE = 'raftd snapshot 1\n';
 
