@@ -406,7 +406,8 @@ export class Client {
    * Stops a service's work in order: aborts the signals of all `run()`, `schedule()` and `shards()`
    * callbacks, waits for them while leases are still renewed, releases what they held, and closes
    * the client. Those calls resolve, except `run()` of a lock or semaphore, which rejects with
-   * CLIENT_CLOSED. If a callback does not stop in time, closes the client and rejects with TIMEOUT.
+   * CLIENT_CLOSED; its `details.body` tells how far the callback got. If a callback does not stop
+   * in time, closes the client and rejects with TIMEOUT.
    */
   async shutdown(options: ShutdownOptions = {}): Promise<void> {
     checkOptions(this.#core, shapes.TIMEOUT, options);

@@ -64,6 +64,8 @@ export type LossReason =
   | 'aborted'
   /** The health check failed or timed out. */
   | 'unhealthy'
+  /** The lock was held for `maxHoldMs`. */
+  | 'held-too-long'
   | 'resigned'
   /** The client was closed. */
   | 'closed'

@@ -117,6 +117,29 @@ describe('shutdown()', () => {
       expect((await other.election('taken').show())?.queue).toEqual([]);
     }));
 
+  test.for(['lock', 'semaphore'])('the error of a %s tells how far its body got', (kind) =>
+    withTestCluster({ nodes: 1 }, async (cluster) => {
+      const [client, other] = [await cluster.connect(), await cluster.connect()];
+      await other.lock('taken').acquire();
+      const run = (name: string, body) => client[kind](name, { permits: 1 }).run(body);
+      const outcomes = [
+        run('a', ({ signal }) => once(signal, 'abort')),
+        run('b', ({ signal }) => once(signal, 'abort').then(() => signal.throwIfAborted())),
+        run('c', () => run('d', ({ signal }) => once(signal, 'abort'))),
+        run('taken', () => expect.unreachable()),
+      ].map((running) => running.catch((error) => error));
+      await cluster.advance(500);
+      const closing = client.shutdown();
+      outcomes.push(run('during', () => expect.unreachable()).catch((error) => error));
+      await closing;
+      outcomes.push(run('after', () => expect.unreachable()).catch((error) => error));
+      const bodies = ['returned', 'threw', 'threw', 'not-started', 'not-started', 'not-started'];
+      expect(await Promise.all(outcomes)).toMatchObject(
+        bodies.map((body) => ({ code: 'CLIENT_CLOSED', details: { body } })),
+      );
+    }),
+  );
+
   test('it rejects, and releases nothing, if a callback ignores its signal', () =>
     withTestCluster({ nodes: 1 }, async (cluster) => {
       const [client, other] = [await cluster.connect(), await cluster.connect()];

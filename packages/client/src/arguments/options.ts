@@ -41,13 +41,13 @@ const checkDuration: Check = (field, value) => checkWait(field, value, 1);
  * and names, are checked by the function that converts them.
  */
 const CHECKS: Readonly<Record<string, Check>> = {
-  signal: checkSignal,
+  ...each(checkSignal, 'signal', 'waitSignal'),
   ...each(checkFlag, 'ifAbsent', 'now', 'force', 'shared', 'reclaim', 'previous', 'progress'),
   ...each(checkFlag, 'allFailed', 'dryRun'),
   ...each(checkFunction, 'health', 'onQueued', 'onOpened', 'onError', 'onNotice'),
   ...each(checkWait, 'waitMs', 'calmMs', 'healthTimeoutMs', 'stuckAfterMs', 'exitAfterMs'),
   ...each(checkDuration, 'callTimeoutMs', 'connectTimeoutMs', 'releaseTimeoutMs'),
-  ...each(checkDuration, 'silenceMs', 'probeMs', 'lateMs', 'runTimeoutMs'),
+  ...each(checkDuration, 'silenceMs', 'probeMs', 'lateMs', 'runTimeoutMs', 'maxHoldMs'),
   ...each((field, value) => checkInteger(field, value, 0), 'priority', 'lockDelayMs'),
   ...each(
     (field, value) => checkAtLeast(field, value, 0),

@@ -47,7 +47,7 @@ type Queue = 'candidate' | 'metadata' | 'priority' | 'onQueued';
 type Exclusive = Lease | Queue | 'onSuspect' | 'calmMs' | 'onLease';
 type Candidacy = Exclusive | 'shared';
 type Work = 'stuckAfterMs' | 'onStuck' | 'exitAfterMs';
-type Lock = Candidacy | 'waitMs';
+type Lock = Candidacy | 'waitMs' | 'waitSignal' | 'maxHoldMs';
 type Bounds = 'prefix' | 'start' | 'end';
 type Evict = Call | 'reason' | 'expectToken' | 'now';
 
@@ -193,10 +193,10 @@ const exclusive = {
 } as const;
 const candidacy = { ...exclusive, shared: 1 } as const;
 const work = { stuckAfterMs: 1, onStuck: 1, exitAfterMs: 1 } as const;
-const lock = { ...candidacy, waitMs: 1 } as const;
+const lock = { ...candidacy, waitMs: 1, waitSignal: 1, maxHoldMs: 1 } as const;
 const RUN_ONLY: Advice = [/^(onstuck|stuckafterms|exitafterms)$/, 'it applies only to run()'];
 const LOCK_HINTS: readonly Advice[] = [
-  [/^timeout(ms)?$/, 'use waitMs to limit the wait'],
+  [/^timeout(ms)?$/, 'use waitMs to limit the wait, or maxHoldMs to limit the time held'],
   RUN_ONLY,
 ];
 

@@ -5,7 +5,7 @@ import { whenAborted } from '../waiting.js';
 
 /** Limits how long a campaign waits for the leadership or lock. */
 export interface WaitLimit {
-  /** Aborts on the caller's signal, on client shutdown or at the timeout. */
+  /** Aborts on the caller's signals, on client shutdown or at the timeout. */
   readonly signal: AbortSignal;
   /** The reason with which `signal` aborts at the timeout. */
   readonly late: RaftdError;
@@ -19,6 +19,7 @@ export interface WaitLimit {
 
 export interface WaitLimitOptions {
   readonly signal?: AbortSignal | undefined;
+  readonly waitSignal?: AbortSignal | undefined;
   readonly timeoutMs?: number | undefined;
 }
 
@@ -31,7 +32,7 @@ const NO_TIMEOUT = new RaftdError('TIMEOUT', 'the wait has no timeout');
 export function waitLimit(
   core: CallContext,
   election: string,
-  { signal, timeoutMs }: WaitLimitOptions,
+  { signal, waitSignal, timeoutMs }: WaitLimitOptions,
   failure = 'was not acquired',
 ): WaitLimit {
   const within = timeoutMs === 0 ? 'at once' : `within ${timeoutMs} ms`;
@@ -41,11 +42,14 @@ export function waitLimit(
       : new RaftdError('TIMEOUT', `${election} ${failure} ${within}`);
   const controller = new AbortController();
   const onCaller = (): void => controller.abort(signal?.reason);
+  const onWaitSignal = (): void => controller.abort(waitSignal?.reason);
   const onClosing = (): void => controller.abort(core.closing.reason);
   const onLate = (): void => controller.abort(late);
   if (signal?.aborted) onCaller();
+  if (waitSignal?.aborted) onWaitSignal();
   if (core.closing.aborted) onClosing();
   const unlisten = whenAborted(signal, onCaller);
+  const unlistenWait = whenAborted(waitSignal, onWaitSignal);
   const unlistenClosing = whenAborted(core.closing, onClosing);
   // A timeout of 0 needs no timer, because `onQueued` ends the wait as soon as the cluster replies
   // that the campaign is queued.
@@ -59,6 +63,7 @@ export function waitLimit(
     },
     unlink: () => {
       unlisten();
+      unlistenWait();
       unlistenClosing();
       cancel?.();
     },
@@ -76,7 +81,8 @@ export function sharedWaitLimit(
   election: string,
   options: WaitLimitOptions,
 ): WaitLimit {
-  const { signal = core.closing, timeoutMs } = options;
-  if (signal !== core.closing || timeoutMs !== undefined) return waitLimit(core, election, options);
+  const { signal = core.closing, waitSignal, timeoutMs } = options;
+  const hasOwnLimit = signal !== core.closing || (waitSignal ?? timeoutMs) !== undefined;
+  if (hasOwnLimit) return waitLimit(core, election, options);
   return { signal, late: NO_TIMEOUT, onQueued: ignore, unlink: ignore };
 }

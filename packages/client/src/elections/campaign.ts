@@ -80,6 +80,8 @@ export interface GrantOptions extends CampaignOptions {
   readonly shared?: boolean | undefined;
   readonly permits?: number | undefined;
   readonly reclaims?: Grant | undefined;
+  readonly waitSignal?: AbortSignal | undefined;
+  readonly maxHoldMs?: number | undefined;
 }
 
 /** Validates a campaign's arguments. Limits that are cluster settings are left to the cluster. */
@@ -126,6 +128,7 @@ class Campaign {
   readonly #given: Pick<GrantOptions, 'onLease' | 'graceMs' | 'onQueued' | 'permits' | 'reclaims'> &
     Pick<CampaignCommand, 'shared' | 'priority'>;
   readonly #ttlMs: number;
+  readonly #maxHoldMs: number | undefined;
   readonly #stop: WaitLimit;
   readonly #waiting: WaitingCampaign;
   /**
@@ -148,6 +151,7 @@ class Campaign {
     this.#who = { election, candidate, metadata, onSuspect, calmMs };
     this.#given = { onLease, graceMs, onQueued, shared, priority, permits, reclaims };
     this.#ttlMs = ttlMs;
+    this.#maxHoldMs = options.maxHoldMs;
     this.#stop = sharedWaitLimit(core, election, options);
     this.#waiting = core.metrics.wait({ election, candidate });
   }
@@ -162,6 +166,7 @@ class Campaign {
           // the order of their calls.
           if (options.health !== undefined) await untilHealthy(core, options, this.#ttlMs, stop);
           const grant = await this.#attempt();
+          if (this.#maxHoldMs !== undefined) grant.limitHold(this.#maxHoldMs);
           if (options.health !== undefined) {
             void keepHealthy(core, options, {
               name: election,

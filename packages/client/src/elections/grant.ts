@@ -5,6 +5,7 @@ import { LeadershipLostError, type LossReason, RaftdError } from '../errors.js';
 import type { HeldLease } from '../leases/held-lease.js';
 import { afterReading, callListener, type Cancel, timerDelayMs } from '../ports.js';
 import { traced, type TracedOperation } from '../tracing.js';
+import { OnceWarning } from '../warn-once.js';
 import type { Claim } from './claim.js';
 import type { LeadershipState } from './leadership-state.js';
 import { SuspectState } from './suspect-state.js';
@@ -28,6 +29,8 @@ interface GrantFacts {
   readonly token: FencingToken;
   readonly metadata: Uint8Array;
 }
+
+const heldTooLong = new OnceWarning('RAFTD_HELD_TOO_LONG');
 
 /**
  * The client's state for one grant, which is one period of holding a leadership or lock. An ended
@@ -69,6 +72,8 @@ export class Grant {
   #released = false;
   #isBound = false;
   #cancelCalm: Cancel | undefined;
+  /** Set by `limitHold()`. `untilMs` is on the monotonic clock. */
+  #limit: { readonly untilMs: number; readonly cancel: Cancel; exceed(): void } | undefined;
 
   constructor(core: LeaseContext, facts: GrantFacts, lease: HeldLease, options: GrantTerms) {
     this.facts = facts;
@@ -114,7 +119,11 @@ export class Grant {
 
   /** Time until work must stop, or 0 if the leadership or lock has ended. */
   get remainingMs(): number {
-    return this.#check() ? this.lease.remainingMs : 0;
+    if (!this.#check()) return 0;
+    const { remainingMs } = this.lease;
+    if (this.#limit === undefined) return remainingMs;
+    const allowedMs = this.#limit.untilMs - this.#core.ports.clock.monotonicMs();
+    return Math.max(0, Math.min(remainingMs, allowedMs));
   }
 
   get held(): boolean {
@@ -161,7 +170,7 @@ export class Grant {
 
   assertHeld(minRemainingMs: number): void {
     this.assertAlive();
-    const { remainingMs } = this.lease;
+    const { remainingMs } = this;
     if (!this.isPaused && remainingMs >= minRemainingMs) return;
     const { election, token } = this.facts;
     const message = `leadership of ${election} may end in ${Math.floor(remainingMs)} ms`;
@@ -217,6 +226,25 @@ export class Grant {
       this.#notify();
     }
     if (!options.renew) this.#stopRenewing();
+  }
+
+  /**
+   * Ends the lock after `maxHoldMs`. It is left to expire instead of being released, because the
+   * work may still be running.
+   */
+  limitHold(maxHoldMs: number): void {
+    if (!this.#check()) return;
+    const { clock, log, timers } = this.#core.ports;
+    const { election } = this.facts;
+    const exceed = (): void => {
+      this.stop('held-too-long', { renew: false });
+      const message =
+        `lock ${JSON.stringify(election)} was held for its maxHoldMs of ${maxHoldMs} and is no ` +
+        'longer renewed; release it sooner, or raise maxHoldMs';
+      heldTooLong.emit(log, election, { event: 'held_too_long', election }, message);
+    };
+    const cancel = timers.after(maxHoldMs, exceed, { ref: false });
+    this.#limit = { untilMs: clock.monotonicMs() + maxHoldMs, cancel, exceed };
   }
 
   /**
@@ -287,6 +315,10 @@ export class Grant {
       this.lose(this.lease.lost ?? 'expired');
       return false;
     }
+    if (this.#limit !== undefined && now.monotonicMs >= this.#limit.untilMs) {
+      this.#limit.exceed();
+      return false;
+    }
     const suspect = this.lease.isSuspectAt(now);
     const nowMs = now.monotonicMs;
     this.#suspect.refresh(suspect, nowMs);
@@ -349,6 +381,7 @@ export class Grant {
    * carry this leadership's fencing token.
    */
   #stopRenewing(): void {
+    this.#limit?.cancel();
     this.#unlisten();
     this.#stopWatch();
     this.lease.lose(this.#lossReason ?? 'resigned');

@@ -3,6 +3,7 @@ import * as shapes from '../arguments/shapes.js';
 import { checkFunction, checkName } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
 import type { LeaseContext } from '../contexts.js';
+import { invalidArgument, RaftdError } from '../errors.js';
 import {
   campaign,
   type CampaignOptions,
@@ -19,6 +20,13 @@ export interface LockOptions extends Omit<CampaignOptions, 'candidate' | 'timeou
   readonly shared?: boolean | undefined;
   /** The maximum wait before failing with TIMEOUT; 0 tries once. Default: no limit. */
   readonly waitMs?: number | undefined;
+  /** Aborts the wait. Unlike `signal`, it has no effect once the lock is held. */
+  readonly waitSignal?: AbortSignal | undefined;
+  /**
+   * After this long, the lock's signal aborts (reason `held-too-long`) and renewals stop, so the
+   * lock is free once it is released or its TTL has passed. Not with `onLease`. Default: no limit.
+   */
+  readonly maxHoldMs?: number | undefined;
   /** A display name. Default: the client's `label`. */
   readonly candidate?: string | undefined;
 }
@@ -56,6 +64,7 @@ export class Lock {
    * Acquires the lock, runs the callback once, and releases the lock when the callback finishes.
    * Resolves with the callback's value, or rejects with its error, `signal.reason` or
    * LEADERSHIP_LOST. Also rejects if the lock is not acquired, for example within `waitMs`.
+   * With CLIENT_CLOSED, `details.body` is `not-started`, `threw` or `returned`.
    */
   run<T>(body: LockBody<T>): Promise<T>;
   run<T>(options: LockRunOptions, body: LockBody<T>): Promise<T>;
@@ -79,18 +88,46 @@ export async function runLocked<T>(
 ): Promise<T> {
   checkFunction('body', body);
   checkKillSwitch(core, options);
-  const grant = await campaign(core, name, toCampaign(core, name, options));
-  const end = await work(core, grant, options, () => within(new HeldLock(core, grant), body));
-  const { loss } = end;
-  const over = loss?.reason === 'aborted' ? loss.cause : loss;
-  if (end.type === 'threw') throw isEndedBy(loss, end.error) ? over : end.error;
-  if (loss !== undefined) throw over;
-  return end.value;
+  let state: BodyState = 'not-started';
+  try {
+    const grant = await campaign(core, name, toCampaign(core, name, options));
+    const end = await work(core, grant, options, () => {
+      state = 'threw';
+      return within(new HeldLock(core, grant), body);
+    });
+    const { loss } = end;
+    const over = loss?.reason === 'aborted' ? loss.cause : loss;
+    if (end.type === 'threw') throw isEndedBy(loss, end.error) ? over : end.error;
+    state = 'returned';
+    if (loss !== undefined) throw over;
+    return end.value;
+  } catch (error) {
+    throw withBodyState(error, state);
+  }
+}
+
+type BodyState = 'not-started' | 'threw' | 'returned';
+
+/**
+ * Adds `details.body` to a CLIENT_CLOSED error. It makes a copy, because one error serves all calls
+ * of a client, and a nested `run()` has its own state.
+ */
+export function withBodyState(error: unknown, body: BodyState): unknown {
+  if (!(error instanceof RaftdError) || error.code !== 'CLIENT_CLOSED') return error;
+  return new RaftdError(error.code, error.message, {
+    class: error.class,
+    attempts: error.attempts,
+    details: { ...error.details, body },
+    cause: error,
+  });
 }
 
 /** Validates a lock's name and options, and returns the options of its campaign. */
 export function toCampaign(core: LeaseContext, name: string, options: LockOptions): GrantOptions {
   const { waitMs, candidate, ...rest } = options;
+  if (rest.maxHoldMs !== undefined && rest.onLease !== undefined) {
+    throw invalidArgument('maxHoldMs', 'cannot be combined with onLease, which keeps the lock');
+  }
   const asked = { ...rest, candidate: candidate ?? core.options.label, timeoutMs: waitMs };
   checkCampaign(core, checkName('lock', name), asked);
   return asked;

@@ -17,6 +17,7 @@ import {
   type LockRunOptions,
   runLocked,
   toCampaign,
+  withBodyState,
 } from './lock.js';
 import { optionsAndBody, type RunArguments } from './work.js';
 
@@ -77,7 +78,9 @@ export class Semaphore {
   ): Promise<T> {
     checkOptions(this.#core, shapes.LOCK_RUN, options);
     checkFunction('body', body);
-    const waitMs = await this.#configure(options);
+    const waitMs = await this.#configure(options).catch((error: unknown) => {
+      throw withBodyState(error, 'not-started');
+    });
     const asked = { ...options, waitMs, shared: true, permits: this.#carried };
     return runLocked(this.#core, this.name, asked, body);
   }
@@ -85,7 +88,7 @@ export class Semaphore {
   /** Stores `permits` in the cluster. Returns how much of `waitMs` is left afterwards. */
   async #configure(options: SemaphoreRunOptions): Promise<number | undefined> {
     const core = this.#core;
-    const { signal, waitMs } = options;
+    const { signal, waitSignal, waitMs } = options;
     const permits = this.#permits;
     if (this.#mayBeUnlimited) void this.#warnIfUnlimited().catch(() => undefined);
     if (permits === undefined) return waitMs;
@@ -94,7 +97,7 @@ export class Semaphore {
     checkKillSwitch(core, options);
     toCampaign(core, this.name, options);
     const startedAtMs = core.ports.clock.monotonicMs();
-    const stop = waitLimit(core, this.name, { signal, timeoutMs: waitMs });
+    const stop = waitLimit(core, this.name, { signal, waitSignal, timeoutMs: waitMs });
     try {
       await this.#store(permits, stop.signal);
     } catch (error) {
