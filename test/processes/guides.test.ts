@@ -112,6 +112,33 @@ describe('the client package', () => {
     },
   );
 
+  /** Saves the code of a section of docs/process-managers.md, and runs a program that uses it. */
+  function runPattern(heading: string, program: string, endpoints: string) {
+    const [code] = blocksOf(docsPage('process-managers', heading), 'js');
+    writeFileSync(join(project, 'pattern.mjs'), code.replace("'raftd'", "'@raftd/client'"));
+    cpSync(join(INSTALLED, program), join(project, program));
+    return execute(project, 'env', `RAFTD_ENDPOINTS=${endpoints}`, process.execPath, program);
+  }
+
+  test('the hot reload pattern replaces the job, and a reload without it warns', async () => {
+    await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
+    const lines = (await runPattern('Hot reload', 'reload.mjs', cluster.endpoints)).split('\n');
+    expect(lines).toEqual([
+      'v1',
+      'v2',
+      'v3',
+      expect.stringMatching(/^RAFTD_WAITS_FOR_ITSELF schedule\(\) of "report" .* abort the signal/),
+      expect.stringMatching(/^RAFTD_WAITS_FOR_ITSELF "nested" .* pass the held one/),
+      '',
+    ]);
+  });
+
+  test('the serverless pattern leaves nothing open or held between invocations', async () => {
+    await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
+    const output = await runPattern('Serverless functions', 'invoke.mjs', cluster.endpoints);
+    expect(JSON.parse(output)).toEqual({ versions: [1, 2, 3], refused: 'TIMEOUT', leases: [] });
+  });
+
   // Installing and compiling NestJS is slow, so only `npm run soak -- guides` does it.
   const frameworks = process.env['RAFTD_ALL_GUIDES'] === '1' ? ['express', 'nestjs'] : ['express'];
   test.for(frameworks)('docs/%s.md works as written', async (name, context) => {

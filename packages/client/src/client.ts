@@ -50,6 +50,7 @@ import type { Job, ScheduleOptions } from './recipes/jobs/plan.js';
 import { listJobs } from './recipes/jobs/read.js';
 import type { JobStatus } from './recipes/jobs/status.js';
 import { type ShardBody, type ShardOptions, shards } from './recipes/shards.js';
+import { enterLoop } from './self-wait.js';
 import { serializable } from './serializable.js';
 import { withEitherSignal } from './waiting.js';
 import {
@@ -202,7 +203,9 @@ export class Client {
    */
   async schedule(name: string, options: ScheduleOptions, job: Job): Promise<void> {
     checkOptions(this.#core, shapes.SCHEDULE, options);
-    await schedule(this.#recipeHost(), name, options, job);
+    checkName('election', name);
+    const leave = enterLoop(this.#core, { method: 'schedule', name, signal: options.signal });
+    await schedule(this.#recipeHost(), name, options, job).finally(leave);
   }
 
   /** Returns a handle to inspect and control the job that `schedule(name)` runs. */
@@ -229,9 +232,16 @@ export class Client {
     checkOptions(this.#core, shapes.SHARDS, options);
     const shutdown = this.#core.shutdown.signal;
     shutdown.throwIfAborted();
+    const call = {
+      method: 'shards',
+      name: checkName('name', name),
+      signal: options.signal,
+    } as const;
+    // With an id, the workers' group reports a duplicate.
+    const leave = options.id === undefined ? enterLoop(this.#core, call) : undefined;
     await withEitherSignal(shutdown, options.signal, (signal) =>
       shards(this.#recipeHost(), name, { ...options, signal }, body),
-    );
+    ).finally(leave);
   }
 
   #recipeHost(): RecipeHost {

@@ -9,6 +9,7 @@ import type { Renewals } from './leases/keep-alive.js';
 import type { LoopWatch } from './leases/loop-watch.js';
 import type { Metrics } from './metrics.js';
 import type { Cancel } from './ports.js';
+import type { Origin } from './self-wait.js';
 import type { Shutdown } from './shutdown.js';
 import type { CorePorts } from './timekeeper.js';
 import type { WatchHost } from './watches/watch-stream.js';
@@ -45,6 +46,7 @@ export interface LeaseContext extends WatchContext {
   readonly worker: { readonly canKill: boolean } | undefined;
   readonly loop: LoopWatch;
   readonly shutdown: Shutdown;
+  readonly origin: Origin;
   readonly metrics: Metrics;
   /** When the `acquire` command may be tried again, on the monotonic clock. */
   acquireFromMs: number;

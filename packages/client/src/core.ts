@@ -15,6 +15,7 @@ import { RenewalsById } from './leases/renewals-by-id.js';
 import { Metrics } from './metrics.js';
 import { warnProcess } from './own-process.js';
 import { afterReading, type Cancel, type ClientPorts } from './ports.js';
+import type { Origin } from './self-wait.js';
 import { Shutdown } from './shutdown.js';
 import { type CorePorts, Timekeeper } from './timekeeper.js';
 import { whenAborted } from './waiting.js';
@@ -34,6 +35,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
   readonly metrics: Metrics;
   readonly idle = { ref: true };
   readonly shutdown: Shutdown = new Shutdown();
+  readonly origin: Origin;
   readonly resumes: ResumeQueue;
   readonly renewalsById: RenewalsById;
   acquireFromMs: number = Number.NEGATIVE_INFINITY;
@@ -58,6 +60,11 @@ export class ClientCore implements LeaseContext, OperatorContext {
     this.resumes = new ResumeQueue(ports.timers);
     this.options = options;
     this.endpoints = endpoints;
+    this.origin = {
+      process: outside.process ?? {},
+      addresses: endpoints.addresses,
+      clusterId: () => this.router.clusterId,
+    };
     this.loop = new LoopWatch(ports);
     this.metrics = new Metrics(ports.clock);
     const clusterTime = new ClusterTime(ports, {

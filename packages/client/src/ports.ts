@@ -26,6 +26,11 @@ export interface ClientPorts {
   readonly endProcess?: (() => void) | undefined;
   /** Starts the keep-alive thread. If undefined, `keepAlive: 'worker'` is refused. */
   readonly startKeeper?: StartKeeper | undefined;
+  /**
+   * Clients with the same object here warn when they wait for each other. Default: each client
+   * counts as a process of its own.
+   */
+  readonly process?: object | undefined;
 }
 
 /** The main thread's handle for the keep-alive thread. Its methods never block or throw. */

@@ -29,6 +29,7 @@ export function realPorts(log: Logger, security: Security = {}): ClientPorts {
     hashes,
     log,
     endProcess,
+    process: globalThis,
     startKeeper: (task, handlers) => startKeeper({ ...task, security }, handlers),
   };
 }

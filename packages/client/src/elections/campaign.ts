@@ -11,6 +11,7 @@ import { type HealthOptions, keepHealthy, untilHealthy } from '../leases/health.
 import { LeaseShare } from '../leases/held-lease.js';
 import { heldLeaseOf, type Lease, TTL_DEFAULT_MS } from '../leases/lease.js';
 import type { WaitingCampaign } from '../metrics.js';
+import { type NestedWait, nestedWait } from '../self-wait.js';
 import { traced, type TracedOperation } from '../tracing.js';
 import { pause, whenAborted } from '../waiting.js';
 import { acquire, mayAcquire } from './acquire.js';
@@ -131,6 +132,7 @@ class Campaign {
   readonly #maxHoldMs: number | undefined;
   readonly #stop: WaitLimit;
   readonly #waiting: WaitingCampaign;
+  readonly #nested: NestedWait | undefined;
   /**
    * Withdrawals that the cluster has not confirmed. Each value is the pending request, or undefined
    * if the request failed.
@@ -153,6 +155,7 @@ class Campaign {
     this.#ttlMs = ttlMs;
     this.#maxHoldMs = options.maxHoldMs;
     this.#stop = sharedWaitLimit(core, election, options);
+    this.#nested = nestedWait(core, election);
     this.#waiting = core.metrics.wait({ election, candidate });
   }
 
@@ -193,6 +196,7 @@ class Campaign {
       throw error === stop.late ? await this.#notGranted() : error;
     } finally {
       core.metrics.waited(this.#waiting);
+      this.#nested?.end();
       stop.unlink();
     }
   }
@@ -217,6 +221,7 @@ class Campaign {
       this.#wasQueued = true;
       this.#isUnanswered = false;
       if (position !== undefined) this.#waiting.place = { campaignId, position };
+      this.#nested?.onQueued();
       this.#stop.onQueued();
       if (position === undefined || position === reported || signal.aborted) return;
       reported = position;

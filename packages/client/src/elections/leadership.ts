@@ -7,13 +7,13 @@ import type { CallContext, LeaseContext } from '../contexts.js';
 import { invalidArgument, type LeadershipLostError, RaftdError } from '../errors.js';
 import { stopBudgetMs, workMs } from '../leases/deadline.js';
 import { afterReading } from '../ports.js';
+import { currentHolder } from '../self-wait.js';
 import { whenAborted } from '../waiting.js';
 import type { Grant } from './grant.js';
 import { guardOf, type LeadershipGuard } from './leadership-guard.js';
 import type { LeadershipState } from './leadership-state.js';
 import { type Progress, resume } from './progress.js';
 import { standingOf } from './standing.js';
-import { AsyncLocalStorage } from 'node:async_hooks';
 
 export interface LeadershipEvents {
   /** Emitted with the new state on each change. */
@@ -204,21 +204,14 @@ export class Leadership {
   }
 }
 
-const leaderships = new AsyncLocalStorage<Leadership>();
-
-/** Runs `work` with this leadership as its asynchronous context. */
-export function within<L extends Leadership, T>(leadership: L, work: (leadership: L) => T): T {
-  return leaderships.run(leadership, work, leadership);
-}
-
 /** Returns the leadership or lock of the enclosing `run` body, if any. It may have been lost. */
 export function currentLeadership(): Leadership | undefined {
-  return leaderships.getStore();
+  return currentHolder() as Leadership | undefined;
 }
 
 /** Returns the fencing token of the enclosing `run` body, if any. */
 export function currentToken(): FencingToken | undefined {
-  return leaderships.getStore()?.token;
+  return currentLeadership()?.token;
 }
 
 /**

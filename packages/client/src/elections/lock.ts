@@ -4,6 +4,7 @@ import { checkFunction, checkName } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
 import type { LeaseContext } from '../contexts.js';
 import { invalidArgument, RaftdError } from '../errors.js';
+import { within } from '../self-wait.js';
 import {
   campaign,
   type CampaignOptions,
@@ -12,7 +13,7 @@ import {
   win,
 } from './campaign.js';
 import { checkKillSwitch } from './kill-switch.js';
-import { Leadership, within } from './leadership.js';
+import { Leadership } from './leadership.js';
 import { isEndedBy, optionsAndBody, type RunArguments, work, type WorkOptions } from './work.js';
 
 export interface LockOptions extends Omit<CampaignOptions, 'candidate' | 'timeoutMs'> {
@@ -93,7 +94,7 @@ export async function runLocked<T>(
     const grant = await campaign(core, name, toCampaign(core, name, options));
     const end = await work(core, grant, options, () => {
       state = 'threw';
-      return within(new HeldLock(core, grant), body);
+      return within(core, new HeldLock(core, grant), body);
     });
     const { loss } = end;
     const over = loss?.reason === 'aborted' ? loss.cause : loss;

@@ -4,6 +4,7 @@ import { checkFunction } from '../arguments/values.js';
 import { backOffMs, type BackOffOptions } from '../calls/back-off.js';
 import type { LeaseContext } from '../contexts.js';
 import { hasCode, isTransient, type LeadershipLostError, RaftdError } from '../errors.js';
+import { enterLoop, within } from '../self-wait.js';
 import { eitherSignal, pause } from '../waiting.js';
 import {
   campaign,
@@ -14,7 +15,7 @@ import {
 } from './campaign.js';
 import type { Grant } from './grant.js';
 import { checkKillSwitch } from './kill-switch.js';
-import { Leadership, within } from './leadership.js';
+import { Leadership } from './leadership.js';
 import { isInvoluntary, standingOf } from './standing.js';
 import { isEndedBy, type ReclaimOptions, work, type WorkOptions } from './work.js';
 
@@ -48,6 +49,8 @@ export async function run(
   checkKillSwitch(core, options);
   core.shutdown.signal.throwIfAborted();
   const { signal, unlink } = eitherSignal(core.shutdown.signal, options.signal);
+  const worker = options.candidate ?? core.options.label;
+  const leave = enterLoop(core, { method: 'election.run', name: election, worker, signal });
   /**
    * The previous leadership, if this client considers it lost but the cluster may not have ended it
    * yet. The next campaign tries to regain it.
@@ -94,6 +97,7 @@ export async function run(
       await pause(core.ports.timers, delayMs, [signal, core.closing]);
     }
   } finally {
+    leave();
     unlink();
     // Release the leadership in `reclaims`, which was lost locally and kept so that the next
     // campaign could regain it. Releasing it twice is harmless.
@@ -107,7 +111,7 @@ export async function run(
  */
 async function lead(core: LeaseContext, grant: Grant, body: RunBody): Promise<void> {
   try {
-    await within(new Leadership(core, grant), body);
+    await within(core, new Leadership(core, grant), body);
   } catch (error) {
     if (!grant.held || !hasCode(error, 'FENCED')) throw error;
     await standingOf(core, grant)

@@ -20,6 +20,7 @@ import { rangeAll } from '../keys/range.js';
 import { txn } from '../keys/txn.js';
 import { lease, type Lease, type LeaseOptions } from '../leases/lease.js';
 import type { ClientPorts } from '../ports.js';
+import { enterLoop } from '../self-wait.js';
 import { eitherSignal, pause, withEitherSignal } from '../waiting.js';
 import { observeView } from '../watches/observe-keys.js';
 import type { Subscription } from '../watches/subscription.js';
@@ -90,11 +91,15 @@ export class Group {
     core.shutdown.signal.throwIfAborted();
     const { signal, unlink } = eitherSignal(core.shutdown.signal, options.signal);
     const endHold = core.shutdown.hold();
+    // Members without an id never wait for each other.
+    const call = { method: 'group.run', name: this.name, worker: options.id, signal } as const;
+    const leave = options.id === undefined ? undefined : enterLoop(core, call);
     const join = (): Promise<Membership> => this.join({ ...options, signal, waitMs: RUN_WAIT_MS });
     const stay = (stop: AbortSignal): Promise<void> => stayJoined(core.ports, join, body, stop);
     try {
       await core.untilClosed(withEitherSignal(core.closing, signal, stay));
     } finally {
+      leave?.();
       endHold();
       unlink();
     }

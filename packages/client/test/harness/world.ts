@@ -26,6 +26,8 @@ export class World {
   /** The times at which the client exited the process because of `onStuck: 'exit'`. */
   readonly exits: number[] = [];
   readonly logged: { readonly level: string; readonly event: string }[] = [];
+  /** Set this to make the clients that connect afterwards parts of one process. */
+  process: object | undefined;
   #random = 1;
   #ids = 0;
 
@@ -64,6 +66,7 @@ export class World {
       },
       dial,
       log: this.#logger(),
+      process: this.process,
       endProcess: () => this.exits.push(this.nowMs),
     };
   }
