@@ -30,6 +30,14 @@ const CLIENT = `raftd-client-${version}.tgz`;
 const FULL = `raftd-${version}.tgz`;
 const NPM_SETTINGS = ['audit=false', 'fund=false', 'prefer-offline=true', 'update-notifier=false'];
 
+/** The last releases that run on Node.js 20. */
+const TRACING = [
+  '@opentelemetry/api@1.9.1',
+  '@opentelemetry/sdk-trace-node@2.12.2',
+  '@opentelemetry/instrumentation-pg@0.76.0',
+  'pg@8.23.1',
+];
+
 /** The commands that run a script, separated by commas, such as `bun,deno run -A`. */
 const RUNTIMES = process.env['RAFTD_RUNTIMES']?.split(',') ?? [process.execPath];
 
@@ -168,6 +176,40 @@ describe('the raftd package', () => {
     expect(await passed(`ENDPOINTS=${cluster.endpoints}`, ...jest)).toBe(13);
     expect(await passed('MAPPED=yes', ...jest, '--config=mapped.json', '-t', 'mapping')).toBe(1);
   });
+
+  test.for([
+    ['raftd', FULL],
+    ['@raftd/client', CLIENT],
+  ])(
+    "%s puts a job's attempt, its queries and a refusal in one trace",
+    async ([name, tarball], context) => {
+      requireProgram(context, findDatabaseProgram('postgres') ?? 'postgres');
+      const project = emptyProject(tarball);
+      await execute(project, 'npm', 'install', '--ignore-scripts', tarball, ...TRACING);
+      cpSync(join(INSTALLED, 'traced.cjs'), join(project, 'traced.cjs'));
+      await using database = await startPostgres();
+      await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
+      // The last of these loads the CommonJS bundle.
+      for (const how of ['import', 'require', 'require --no-experimental-require-module']) {
+        const [loader, ...flags] = how.split(' ');
+        const args = [...flags, 'traced.cjs', loader, name, cluster.endpoints, database.url];
+        const { job, token, trace } = JSON.parse(await execute(project, process.execPath, ...args));
+        const attributes = { 'raftd.name': job, 'raftd.token': token };
+        const parent = 'raftd.job.attempt';
+        const insert = { 'db.query.text': 'INSERT INTO charges VALUES (1)' };
+        const refusal = { ...attributes, 'error.type': 'FENCED' };
+        const expected = [
+          { name: parent, parent: null, attributes },
+          { name: expect.stringMatching(/^pg\.query/), parent, attributes: insert },
+          { name: 'raftd.guard.refusal', parent, attributes: refusal },
+        ];
+        for (const span of expected) {
+          const like = { ...span, attributes: expect.objectContaining(span.attributes) };
+          expect(trace, how).toContainEqual(like);
+        }
+      }
+    },
+  );
 
   test('the billing example works as its README says', async (context) => {
     requireProgram(context, findDatabaseProgram('postgres') ?? 'postgres');

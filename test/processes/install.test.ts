@@ -24,7 +24,7 @@ const SUBPATHS = Object.keys(MANIFEST.exports)
   .map((subpath) => `raftd${subpath.slice(1)}`);
 /** The subpaths that must work without an optional peer. */
 const WITHOUT_DRIVERS = SUBPATHS.filter(
-  (path) => !/(postgres|mysql|sqlite|mongodb|s3)$/.test(path),
+  (path) => !/(postgres|mysql|sqlite|mongodb|s3|opentelemetry)$/.test(path),
 );
 const ORMS = ['drizzle-orm', '@prisma/client', '@prisma/adapter-pg'];
 const INSTALL_MS = 1_200_000;
@@ -116,7 +116,7 @@ describe('installed from npm pack', () => {
     await expectFrozenWorkerFenced(project);
   });
 
-  test('no database driver is installed, and only the database guards need one', async () => {
+  test('no optional peer is installed, and only database guards and tracing need one', async () => {
     const installed = readdirSync(join(project, 'node_modules'));
     expect(installed.filter((name) => name in MANIFEST.peerDependencies)).toEqual([]);
     await evaluate(WITHOUT_DRIVERS.map((path) => `import '${path}';`).join(''));
@@ -267,10 +267,12 @@ describe('installed from npm pack', () => {
   describe('with TypeScript and the database drivers', () => {
     beforeAll(async () => {
       const fencing = JSON.parse(readFileSync(join(ROOT, 'packages/fencing/package.json'), 'utf8'));
+      const client = JSON.parse(readFileSync(join(ROOT, 'packages/client/package.json'), 'utf8'));
       const tests = JSON.parse(readFileSync(join(ROOT, 'test/package.json'), 'utf8'));
       const versions = {
         ...fencing.devDependencies,
         ...Object.fromEntries(ORMS.map((name) => [name, tests.devDependencies[name]])),
+        '@opentelemetry/api': client.devDependencies['@opentelemetry/api'],
         typescript: OLDEST_TYPESCRIPT,
         '@types/node': MANIFEST.devDependencies['@types/node'],
       };

@@ -1,3 +1,4 @@
+import { channel } from 'node:diagnostics_channel';
 import { Counters, type FenceCounts } from './counters.js';
 import { FenceError, isRefusal } from './fence-error.js';
 import { type GrantSource, readGrant } from './grant-source.js';
@@ -42,6 +43,8 @@ interface Standing {
   /** Asks the cluster, which also updates `isLost`. Returns a holder that has replaced this one. */
   successor(): Promise<Maximum | undefined>;
 }
+
+const refusals = channel('raftd:refusal');
 
 /** A guard goes on without the cluster's answer after this time. */
 const ASK_CLUSTER_MS = 1_000;
@@ -198,6 +201,7 @@ export abstract class BaseFence {
   #report<E>(error: E): E {
     if (isRefusal(error)) {
       this.#counters.add(error.lock, error.code);
+      refusals.publish({ operation: 'refuse', election: error.lock, token: error.token, error });
       this.#options.onRefused?.(error);
     }
     return error;

@@ -81,7 +81,11 @@ interface Manifest extends Record<string, unknown> {
 function manifestOf(packages: Packages, entries: readonly Entry[]): Manifest {
   const own: Record<string, unknown> = { ...readManifest('.') };
   const kept = ['name', 'version', 'description', 'license', 'type', 'engines'];
-  const peerDependencies = { ...packages.get('fencing')?.peerDependencies, 'prom-client': '*' };
+  const peerDependencies = {
+    ...packages.get('client')?.peerDependencies,
+    ...packages.get('fencing')?.peerDependencies,
+    'prom-client': '*',
+  };
   const optional = Object.keys(peerDependencies).map((name) => [name, { optional: true }]);
   return {
     ...Object.fromEntries(kept.map((field) => [field, own[field]])),

@@ -6,7 +6,8 @@ import type {
   QueryResult,
 } from '@raftd/protocol';
 import { toConsistency } from '../arguments/values.js';
-import { mismatch } from '../errors.js';
+import { mismatch, RaftdError } from '../errors.js';
+import { traceRefusal } from '../tracing.js';
 import type {
   AdministrationAnswer,
   AdministrationRequest,
@@ -40,9 +41,22 @@ export async function command<T extends CommandResult['type']>(
   body: CommandBody,
   options: SubmitOptions,
 ): Promise<Of<CommandResult, T>> {
-  const answer = await caller.submit(body, options);
-  if (answer.type !== type) throw mismatch(type, answer.type);
-  return answer as Of<CommandResult, T>;
+  try {
+    const answer = await caller.submit(body, options);
+    if (answer.type !== type) throw mismatch(type, answer.type);
+    return answer as Of<CommandResult, T>;
+  } catch (error) {
+    traceIfRefused(body.command, error);
+    throw error;
+  }
+}
+
+function traceIfRefused(asked: ClientCommand, error: unknown): void {
+  if (!(error instanceof RaftdError) || !['FENCED', 'GUARD_REQUIRED'].includes(error.code)) return;
+  if (asked.type === 'fence-advance') return traceRefusal(error, asked.election, asked.token);
+  if (!('guards' in asked)) return;
+  const election = String(error.details['election']);
+  traceRefusal(error, election, asked.guards.find((it) => it.election === election)?.token);
 }
 
 export async function query<T extends QueryResult['type']>(

@@ -18,6 +18,7 @@ import { acquire, mayAcquire } from './acquire.js';
 import { Candidacy, type CandidacyFacts } from './candidacy.js';
 import type { CampaignCommand, Claim, Claimed } from './claim.js';
 import type { Grant, SuspectPolicy } from './grant.js';
+import { traceUntilEnded } from './hold-trace.js';
 import { encodeMetadata, type Metadata } from './metadata.js';
 import { SeparateClaim, SharedLeaseClaim } from './separate-claim.js';
 
@@ -81,6 +82,7 @@ export interface GrantOptions extends CampaignOptions {
   readonly shared?: boolean | undefined;
   readonly permits?: number | undefined;
   readonly reclaims?: Grant | undefined;
+  readonly isLock?: boolean | undefined;
   readonly waitSignal?: AbortSignal | undefined;
   readonly maxHoldMs?: number | undefined;
 }
@@ -113,10 +115,17 @@ export function campaign(
   election: string,
   options: GrantOptions,
 ): Promise<Grant> {
-  const describe = (): TracedOperation => ({ operation: 'campaign', election });
-  return traced('election', describe, async () => {
+  const describe = (): TracedOperation => ({
+    operation: 'campaign',
+    election,
+    isLock: options.isLock === true,
+  });
+  return traced('election', describe, async (context) => {
     core.assertOpen();
-    return new Campaign(core, election, options).untilGranted();
+    const granting = new Campaign(core, election, options).untilGranted();
+    if (context === undefined) return granting;
+    Object.assign(context, { token: (await granting).facts.token });
+    return granting;
   });
 }
 
@@ -378,5 +387,6 @@ async function won(core: LeaseContext, election: string, options: GrantOptions):
     unlisten();
     untrack();
   });
+  traceUntilEnded(grant, options.isLock === true);
   return grant;
 }

@@ -15,6 +15,7 @@ import {
   type WriteOptions,
 } from '../keys/kv.js';
 import { guardPlaces, txn, type Txn, type TxnResult } from '../keys/txn.js';
+import { traceRefusal } from '../tracing.js';
 import type { Grant } from './grant.js';
 
 /**
@@ -36,8 +37,13 @@ export function guardOf(core: LeaseContext, grant: Grant): LeadershipGuard {
     places: () => readonly object[] = () => [],
   ): Promise<T> {
     checkObject('options', options);
-    grant.assertWritable();
     const { election, token } = grant.facts;
+    try {
+      grant.assertWritable();
+    } catch (error) {
+      traceRefusal(error, election, token);
+      throw error;
+    }
     const given = isHandle(options) ? {} : options;
     const guard = toGuards({ guard: { election, token } }, given);
     try {

@@ -92,10 +92,11 @@ export async function runLocked<T>(
   let state: BodyState = 'not-started';
   try {
     const grant = await campaign(core, name, toCampaign(core, name, options));
-    const end = await work(core, grant, options, () => {
+    const start = (): Promise<T> | T => {
       state = 'threw';
       return within(core, new HeldLock(core, grant), body);
-    });
+    };
+    const end = await work(core, grant, options, start, true);
     const { loss } = end;
     const over = loss?.reason === 'aborted' ? loss.cause : loss;
     if (end.type === 'threw') throw isEndedBy(loss, end.error) ? over : end.error;
@@ -129,7 +130,8 @@ export function toCampaign(core: LeaseContext, name: string, options: LockOption
   if (rest.maxHoldMs !== undefined && rest.onLease !== undefined) {
     throw invalidArgument('maxHoldMs', 'cannot be combined with onLease, which keeps the lock');
   }
-  const asked = { ...rest, candidate: candidate ?? core.options.label, timeoutMs: waitMs };
+  const label = candidate ?? core.options.label;
+  const asked = { ...rest, candidate: label, timeoutMs: waitMs, isLock: true };
   checkCampaign(core, checkName('lock', name), asked);
   return asked;
 }

@@ -2,6 +2,7 @@ import type { LeaseContext } from '../contexts.js';
 import { LeadershipLostError } from '../errors.js';
 import { whenAborted } from '../waiting.js';
 import type { Grant } from './grant.js';
+import { traceHold } from './hold-trace.js';
 import { armKillSwitch, type KillSwitchOptions } from './kill-switch.js';
 
 export interface WorkOptions extends KillSwitchOptions {
@@ -62,11 +63,16 @@ export async function work<T>(
   grant: Grant,
   options: WorkOptions & ReclaimOptions,
   body: () => Promise<T> | T,
+  isLock = false,
 ): Promise<WorkEnd<T>> {
   const unlink = stopWith(core, grant, options.signal);
-  const end = await settled(core, grant, options, body);
-  unlink();
   const { election, token } = grant.facts;
+  const check = (result: Settled<T> | 'stuck'): void => {
+    if (result === 'stuck') throw new LeadershipLostError(election, token, 'stuck', grant.loss);
+    if (result.type === 'threw') throw result.error;
+  };
+  const end = await traceHold(grant, isLock, () => settled(core, grant, options, body), check);
+  unlink();
   if (end === 'stuck') {
     grant.abandon();
     throw new LeadershipLostError(election, token, 'stuck', grant.loss);

@@ -1,6 +1,7 @@
 import type { Leadership } from '../../elections/leadership.js';
 import { hasCode, RaftdError } from '../../errors.js';
 import type { Cancel } from '../../ports.js';
+import { type TracedOperation, tracedOutcome } from '../../tracing.js';
 import { whenAborted } from '../../waiting.js';
 import type { RecipeHost } from '../host.js';
 import type { Plan, Tick } from './plan.js';
@@ -45,7 +46,25 @@ export class Attempts {
   }
 
   /** Never rejects. */
-  async run({ scheduledAtMs, attempt, cause }: RunStart, date: string): Promise<AttemptEnd> {
+  run(start: RunStart, date: string): Promise<AttemptEnd> {
+    const { election, token } = this.#leadership;
+    const { attempt, scheduledAtMs } = start;
+    const idempotencyKey = `${election}@${iso(scheduledAtMs)}`;
+    const describe = (): TracedOperation => ({
+      operation: 'attempt',
+      election,
+      token,
+      idempotencyKey,
+      attempt,
+    });
+    const check = ({ type, error }: AttemptEnd): void => {
+      if (type !== 'succeeded') throw error;
+    };
+    return tracedOutcome('job', describe, () => this.#run(start, date, idempotencyKey), check);
+  }
+
+  async #run(start: RunStart, date: string, idempotencyKey: string): Promise<AttemptEnd> {
+    const { scheduledAtMs, attempt, cause } = start;
     const leadership = this.#leadership;
     const { timers } = this.#host.ports;
     const {
@@ -59,7 +78,7 @@ export class Attempts {
       scheduledAt: new Date(scheduledAtMs),
       date,
       cause,
-      idempotencyKey: `${leadership.election}@${iso(scheduledAtMs)}`,
+      idempotencyKey,
       attempt,
       token: leadership.token,
       leadership,
