@@ -131,3 +131,12 @@ describe.each(['lock', 'semaphore'])('a %s', (kind) => {
     expect(await messageOf({ maxHoldMs: 1, onLease })).toMatch(/^maxHoldMs .* onLease/);
   });
 });
+
+it('an election ignores the limits of locks, and warns', async () => {
+  stop.abort();
+  const options: LockOptions = { maxHoldMs: 100, waitSignal: stop.signal };
+  const campaigning = watchOutcome(client.election('e').campaign(options));
+  await world.advance(1_000);
+  expect(valueOf(campaigning).held).toBe(true);
+  expect(logged('option_ignored')).toHaveLength(2);
+});

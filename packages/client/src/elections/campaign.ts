@@ -162,8 +162,15 @@ class Campaign {
     this.#who = { election, candidate, metadata, onSuspect, calmMs };
     this.#given = { onLease, graceMs, onQueued, shared, priority, permits, reclaims };
     this.#ttlMs = ttlMs;
-    this.#maxHoldMs = options.maxHoldMs;
-    this.#stop = sharedWaitLimit(core, election, options);
+    // Elections ignore the options of locks.
+    const lock = options.isLock === true ? options : undefined;
+    const { signal, timeoutMs } = options;
+    this.#maxHoldMs = lock?.maxHoldMs;
+    this.#stop = sharedWaitLimit(core, election, {
+      signal,
+      timeoutMs,
+      waitSignal: lock?.waitSignal,
+    });
     this.#nested = nestedWait(core, election);
     this.#waiting = core.metrics.wait({ election, candidate });
   }

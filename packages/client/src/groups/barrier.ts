@@ -48,7 +48,8 @@ export class Barrier {
     const { timeoutMs, ...join } = options;
     checkWait('timeoutMs', timeoutMs);
     const prefix = prefixOf(this.name);
-    const stop = waitLimit(core, `barrier ${this.name}`, options, 'did not open');
+    const limits = { signal: options.signal, timeoutMs };
+    const stop = waitLimit(core, `barrier ${this.name}`, limits, 'did not open');
     const gone = new AbortController();
     let isCounted = false;
     const onStop = (): void => {

@@ -41,7 +41,7 @@ export const CLIENT_BUGS: readonly Mutant[] = [
   mutant('N12', 'a', 'checks leadership by timers without reading the clocks', {
     seenIn: 'jepsen-io/etcd',
     file: GRANT,
-    anchor: '    this.assertAlive();\n    const { remainingMs } = this.lease;',
+    anchor: '    this.assertAlive();\n    const { remainingMs } = this;',
     replacement: `    if (this.#end !== 'none') throw this.#loss ?? this.#lossError('expired');
     if (minRemainingMs === 0) return;
     const { remainingMs } = this.lease;`,

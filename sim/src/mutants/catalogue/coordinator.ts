@@ -306,8 +306,8 @@ export const LOCK_BUGS: readonly Mutant[] = [
   }),
   mutant('P144', 'a', 'requests an exclusive lock as shared', {
     file: LOCK,
-    anchor: 'const asked = { ...rest, candidate: candidate ??',
-    replacement: 'const asked = { ...rest, shared: true, candidate: candidate ??',
+    anchor: '...rest, candidate: label,',
+    replacement: '...rest, shared: true, candidate: label,',
     caughtBy: ['L4'],
     quickSeed: 12,
   }),
