@@ -446,6 +446,7 @@ export class Client {
     return this.#closing;
   }
 
+  /** Closes the client at the end of an `await using` block. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }

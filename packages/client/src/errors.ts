@@ -16,14 +16,18 @@ export interface Attempt {
 }
 
 export interface RaftdErrorOptions {
+  /** Values that describe the error, such as a field or a limit. */
   readonly details?: ErrorDetails;
+  /** The requests that the call sent. */
   readonly attempts?: readonly Attempt[];
+  /** The error that led to this one. */
   readonly cause?: unknown;
   /**
    * Overrides the error class (such as `rejected` or `indeterminate`) that the error code has by
    * default. Set it if more is known about whether this call took effect.
    */
   readonly class?: ErrorClass;
+  /** Overrides the default for the error code. */
   readonly retryable?: boolean;
 }
 

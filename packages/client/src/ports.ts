@@ -35,7 +35,9 @@ export interface ClientPorts {
 
 /** The main thread's handle for the keep-alive thread. Its methods never block or throw. */
 export interface KeeperThread {
+  /** Sends the thread a message. */
   post(order: WorkerCommand): void;
+  /** Ends the thread. */
   stop(): void;
 }
 
@@ -103,23 +105,32 @@ export function afterReading(
 
 /** Callbacks for one connection. `onClose` is called exactly once, last. */
 export interface DialHandlers {
+  /** The node has accepted the connection. */
   onWelcome(welcome: Welcome): void;
+  /** Replies to requests have arrived. */
   onReplies(replies: readonly Reply[]): void;
+  /** Events of a watch have arrived. */
   onEvents(frame: EventsFrame): void;
+  /** The node has ended a watch. */
   onWatchEnded(frame: WatchEndedFrame): void;
+  /** The connection has closed, or could not be opened. */
   onClose(error: ErrorBody): void;
 }
 
 export interface DialOptions {
   /** HOST:PORT */
   readonly address: string;
+  /** The first frame to send. */
   readonly hello: ClientHello;
+  /** Receives the connection's frames. */
   readonly handlers: DialHandlers;
 }
 
 /** A transport connection. Its methods never block or throw. */
 export interface Wire {
+  /** Sends a frame to the node. */
   send(requests: readonly ClientRequest[]): void;
+  /** Closes the connection. */
   close(): void;
   /** Stops the connection from keeping the process alive. */
   unref?(): void;
@@ -132,9 +143,13 @@ export type Dial = (options: DialOptions) => Wire;
 
 /** A pino-compatible logger. `details.event` is a stable name for each message. */
 export interface Logger {
+  /** Logs a detail for diagnosis. */
   debug(details: object, message: string): void;
+  /** Logs a normal event. */
   info(details: object, message: string): void;
+  /** Logs a problem that the client works around. */
   warn(details: object, message: string): void;
+  /** Logs a problem that needs attention. */
   error(details: object, message: string): void;
 }
 

@@ -9,13 +9,18 @@ import {
   Converter,
   type DeclarationReflection,
   type ProjectReflection,
+  type Reflection,
   ReflectionKind,
   type TypeDocOptions,
 } from 'typedoc';
+import { splitClientPage } from './api-pages.js';
 import { publicEntries, readPackages } from './manifests.js';
 
 const PAGE = /^api(-.*)?\.md$/;
 const DEPRECATED = /@deprecated .*\*\/\s*(?:type )?(?:\w+ as )?(\w+)/g;
+const CALLED = ReflectionKind.Function | ReflectionKind.Method | ReflectionKind.Accessor;
+/** A section that only repeats the signature's return type. It is useful if it has a link. */
+const RETURNS = /^#+ Returns\n\n(.+)\n(?:\n(?=[#<*])|(?![^]))/gm;
 const NOTICE =
   '<!-- Generated from the doc comments in the sources by `npm run api-reference`. -->';
 
@@ -97,18 +102,38 @@ async function generate(): Promise<ReadonlyMap<string, string>> {
       entries.find(({ types }) => types.endsWith(`/${module.name}/index.d.ts`));
     module.name = `raftd${entry?.subpath.slice(1)}`;
   }
+  requireDescriptions(project);
   removeInheritanceNotes(project);
   await app.generateOutputs(project);
   const directory = join(scratch, 'pages');
-  return new Map(
-    readdirSync(directory).map((name) => {
-      const text = readFileSync(join(directory, name), 'utf8');
-      return [
-        pageName(name),
-        `${NOTICE}\n\n${text.replace(/(?<=\]\()raftd[\w.]*\.md/g, pageName)}`,
-      ];
-    }),
-  );
+  const pages = readdirSync(directory).map((name): [string, string] => {
+    const text = readFileSync(join(directory, name), 'utf8')
+      .replace(/(?<=\]\()raftd[\w.]*\.md/g, pageName)
+      .replace(/^#+ Get Signature\n\n/gm, '')
+      .replace(RETURNS, (_, type: string) => (type.includes('](') ? `Returns ${type}.\n\n` : ''));
+    return [pageName(name), text];
+  });
+  const split = [...splitClientPage(new Map(pages))];
+  return new Map(split.map(([name, text]) => [name, `${NOTICE}\n\n${text}`]));
+}
+
+/** Throws unless each of the client's functions, methods, accessors and options has a comment. */
+function requireDescriptions(project: ProjectReflection): void {
+  const isDescribed = (one: Reflection | undefined): boolean => one?.hasComment() === true;
+  const missing = Object.values(project.reflections).filter((one) => {
+    if (
+      !one.isDeclaration() ||
+      !one.parent?.kindOf(ReflectionKind.ClassOrInterface | ReflectionKind.Module)
+    )
+      return false;
+    if (!one.getFriendlyFullName().startsWith('raftd.')) return false;
+    const isOption = one.kindOf(ReflectionKind.Property) && one.parent.name.endsWith('Options');
+    if (!isOption && !one.kindOf(CALLED)) return false;
+    return ![one, one.getSignature, ...(one.signatures ?? [])].some(isDescribed);
+  });
+  if (missing.length === 0) return;
+  const names = missing.map((one) => one.getFriendlyFullName());
+  throw new Error(`these need a doc comment:\n${names.join('\n')}`);
 }
 
 /** Removes deprecated aliases, and constructors that only raftd calls. */

@@ -43,7 +43,9 @@ export type AdministrationAnswer = Extract<
 export type Answer = CommandResult | QueryResult | AdministrationAnswer;
 
 export interface CallOptions {
+  /** Cancels the call. A write that was already sent may still be applied. */
   readonly signal?: AbortSignal | undefined;
+  /** The time limit of the call, including retries. Default: the client's `callTimeoutMs`. */
   readonly timeoutMs?: number | undefined;
 }
 

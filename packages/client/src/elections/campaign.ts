@@ -39,6 +39,7 @@ export interface CampaignOptions extends HealthOptions {
    * Raft failover. Must be at least 200 and less than the TTL. Default: none.
    */
   readonly graceMs?: number | undefined;
+  /** Data that observers see with this candidate, such as its address. */
   readonly metadata?: Metadata | undefined;
   /**
    * Candidates with a higher priority go first in the queue, but never preempt the leader. From 0

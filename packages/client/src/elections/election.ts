@@ -188,6 +188,7 @@ export class Election {
     return this.#bind(prefix, true, options);
   }
 
+  /** Removes a prefix that `bind` added, so that its keys can be written without a token. */
   unbind(prefix: Bytes, options: CallOptions = {}): Promise<void> {
     return this.#bind(prefix, false, options);
   }

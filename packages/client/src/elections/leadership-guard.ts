@@ -23,9 +23,13 @@ import type { Grant } from './grant.js';
  * A `run()` callback that was told to stop can still use these methods until it finishes.
  */
 export interface LeadershipGuard {
+  /** Like `client.put`, but refused unless the grant is current. */
   put(key: Bytes, value: Bytes, options?: PutOptions): Promise<PutResult>;
+  /** Like `client.delete`, but refused unless the grant is current. */
   delete(key: Bytes, options?: WriteOptions): Promise<DeleteResult>;
+  /** Like `client.deleteRange`, but refused unless the grant is current. */
   deleteRange(range: KeyRange, options?: WriteOptions): Promise<DeleteRangeResult>;
+  /** Like `client.txn`, but refused unless the grant is current. */
   txn(asked: Txn, options?: WriteOptions): Promise<TxnResult>;
 }
 

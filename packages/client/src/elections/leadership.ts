@@ -40,10 +40,12 @@ export class Leadership {
     this.guard = guardOf(core, grant);
   }
 
+  /** The name of the election or lock. */
   get election(): string {
     return this.#grant.facts.election;
   }
 
+  /** The name under which this worker campaigned. */
   get candidate(): string {
     return this.#grant.facts.candidate;
   }
@@ -58,14 +60,17 @@ export class Leadership {
     return this.#grant.facts.campaignId;
   }
 
+  /** The id of the lease on which the grant depends. */
   get lease(): LeaseId {
     return this.#grant.lease.id;
   }
 
+  /** The TTL of the grant's lease. */
   get ttlMs(): number {
     return this.#grant.lease.ttlMs;
   }
 
+  /** The metadata of the campaign. */
   get metadata(): Uint8Array {
     return this.#grant.facts.metadata;
   }
@@ -193,6 +198,7 @@ export class Leadership {
     return this.#grant.resign(options);
   }
 
+  /** Gives up the grant at the end of an `await using` block. */
   async [Symbol.asyncDispose](): Promise<void> {
     const { election } = this;
     await this.resign().catch((error: unknown) => {

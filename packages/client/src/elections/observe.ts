@@ -13,6 +13,7 @@ import { type Listed, type Observed, StateStream } from '../watches/state-stream
 import { type Sink, Subscription } from '../watches/subscription.js';
 
 export interface ObserveOptions {
+  /** Ends the subscription. */
   readonly signal?: AbortSignal | undefined;
 }
 

@@ -28,6 +28,7 @@ import type { Subscription } from '../watches/subscription.js';
 export interface JoinOptions extends Omit<LeaseOptions, 'id'> {
   /** The member id. It must be unique in the group and contain no slash. Default: random. */
   readonly id?: string | undefined;
+  /** Data that others see with this member, such as its address. */
   readonly metadata?: Metadata | undefined;
 }
 
@@ -115,6 +116,7 @@ export class Group {
     }
   }
 
+  /** Lists the current members. */
   async members(options: CallOptions = {}): Promise<readonly GroupMember[]> {
     checkOptions(this.#core, shapes.READ, options);
     const prefix = prefixOf(this.name);
@@ -232,6 +234,7 @@ export class Membership {
     return this.#lease.revoke();
   }
 
+  /** Leaves the group at the end of an `await using` block. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.#lease[Symbol.asyncDispose]();
   }

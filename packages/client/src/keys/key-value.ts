@@ -38,6 +38,7 @@ export class KeyValue {
     this.lease = record.lease;
   }
 
+  /** The key as text. */
   get key(): Uint8Array {
     return keyBytes(this.#key);
   }
@@ -61,6 +62,7 @@ export class KeyValue {
     }
   }
 
+  /** Returns the form that `JSON.stringify` writes. */
   toJSON(): KeyValueJson {
     const { key, value, createRevision, modRevision, version, lease } = this;
     return {

@@ -7,6 +7,7 @@ import { RaftdError } from '../errors.js';
 import { forLeases } from './instances.js';
 
 export interface GrantOptions extends CallOptions {
+  /** How long the lease lasts without a renewal. */
   readonly ttlMs: number;
   /** The lease id. Default: a random id. */
   readonly id?: string | undefined;

@@ -95,6 +95,7 @@ export class Lease {
     await this.#revoking;
   }
 
+  /** Revokes the lease at the end of an `await using` block. */
   async [Symbol.asyncDispose](): Promise<void> {
     await this.revoke().catch((error: unknown) => {
       this.#core.ports.log.warn(

@@ -114,6 +114,7 @@ export class Auth {
     return this.#change('auth-disable', {}, options);
   }
 
+  /** Creates a user. */
   async addUser(user: NewUser, options: CallOptions = {}): Promise<void> {
     checkObject('user', user, '{ name, roles, password }');
     checkFields(this.#core, shapes.NEW_USER, user);
@@ -122,14 +123,17 @@ export class Auth {
     await this.#change('user-add', { name, roles, secret }, options);
   }
 
+  /** Deletes a user and its credentials. */
   removeUser(name: string, options: CallOptions = {}): Promise<void> {
     return this.#change('user-remove', { name }, options);
   }
 
+  /** Gives a user further roles. */
   grantRoles(name: string, roles: readonly string[], options: CallOptions = {}): Promise<void> {
     return this.#change('user-grant', { name, roles }, options);
   }
 
+  /** Takes roles from a user. */
   revokeRoles(name: string, roles: readonly string[], options: CallOptions = {}): Promise<void> {
     return this.#change('user-revoke', { name, roles }, options);
   }
@@ -163,6 +167,7 @@ export class Auth {
     );
   }
 
+  /** Creates a role. */
   async addRole(
     name: string,
     permissions: Permissions = [],
@@ -176,6 +181,7 @@ export class Auth {
     return this.#change('role-remove', { name }, options);
   }
 
+  /** Adds permissions to a role. */
   async grantPermissions(
     name: string,
     permissions: Permissions,

@@ -50,6 +50,7 @@ export class Members {
     return this.#core.endpoints.members;
   }
 
+  /** Asks the cluster for its members. */
   async list(options: CallOptions = {}): Promise<MemberList> {
     checkOptions(this.#core, shapes.CALL, options);
     return this.#ask({ type: 'member-list' }, options);

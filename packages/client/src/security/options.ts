@@ -7,6 +7,7 @@ export interface TlsOptions {
   readonly ca?: string | Uint8Array | undefined;
   /** A client certificate. Its common name is the user. */
   readonly cert?: string | Uint8Array | undefined;
+  /** The private key of `cert`. */
   readonly key?: string | Uint8Array | undefined;
   /** The name that the nodes' certificates must have. Default: the host of each address. */
   readonly servername?: string | undefined;

@@ -6,6 +6,7 @@ import { type Sink, type Source, Subscription } from './subscription.js';
 export type ConnectionState = 'ready' | 'reconnecting' | 'closed';
 
 export interface StatesOptions {
+  /** Ends the subscription. */
   readonly signal?: AbortSignal | undefined;
 }
 

@@ -54,6 +54,7 @@ export class Subscription<T> implements AsyncIterableIterator<T> {
     });
   }
 
+  /** Waits for the next value. */
   next(): Promise<IteratorResult<T, undefined>> {
     return new Promise((resolve, reject) => {
       if (this.#head < this.#items.length) resolve({ value: this.#take(), done: false });
@@ -62,6 +63,7 @@ export class Subscription<T> implements AsyncIterableIterator<T> {
     });
   }
 
+  /** Ends the subscription, as leaving a `for await` loop does. */
   return(): Promise<IteratorResult<T, undefined>> {
     this.#items.length = 0;
     this.#head = 0;
@@ -69,10 +71,12 @@ export class Subscription<T> implements AsyncIterableIterator<T> {
     return Promise.resolve({ value: undefined, done: true });
   }
 
+  /** Lets `for await` read the values. */
   [Symbol.asyncIterator](): this {
     return this;
   }
 
+  /** Ends the subscription at the end of an `await using` block. */
   async [Symbol.asyncDispose](): Promise<void> {
     await this.return();
   }

@@ -22,6 +22,7 @@ export interface WatchOptions {
    * revision after the current one.
    */
   readonly fromRevision?: number | undefined;
+  /** Ends the watch. */
   readonly signal?: AbortSignal | undefined;
   /** Reports only puts or only deletes. Default: both. */
   readonly only?: 'put' | 'delete' | undefined;

@@ -65,6 +65,7 @@ export interface TriggerOptions extends JobRequestOptions {
 }
 
 export interface JobTickOptions extends JobRequestOptions {
+  /** The tick's time or idempotency key. */
   readonly tick?: TimeInput | undefined;
   /** Instead of one tick, takes all that have failed, up to the oldest 1,000. */
   readonly allFailed?: boolean | undefined;

@@ -1,0 +1,94 @@
+// Splits the client's API reference into one page for each common class and its relatives.
+
+interface Page {
+  readonly file: string;
+  readonly title: string;
+  /** The page's own declarations. Every other one goes to the last page that uses it. */
+  readonly own: RegExp;
+}
+
+const CLIENT = 'api-client.md';
+
+/** In the order in which the index lists them. */
+const PAGES: readonly Page[] = [
+  { file: CLIENT, title: 'Client', own: /^(connect|Client|(Connect|Call|Shard)Options|Logger)$/ },
+  { file: 'api-lock.md', title: 'Lock', own: /^(Lock|HeldLock|Semaphore)/ },
+  {
+    file: 'api-election.md',
+    title: 'Election',
+    own: /^(Election|(Run|Campaign|Evict|History|Observe)Options|Interven|(Stuck|Suspect)Policy)/,
+  },
+  { file: 'api-leadership.md', title: 'Leadership', own: /^(Leadership(?!Lost)|current|Fencing)/ },
+  { file: 'api-jobs.md', title: 'Jobs', own: /^(Job|Schedule|Tick)/ },
+  { file: 'api-errors.md', title: 'Errors', own: /Error/ },
+  {
+    file: 'api-keys.md',
+    title: 'Keys, leases and watches',
+    own: /^(Key|Lease|Subscription|Txn|Watch|Range|Put|Delete|Revision)|Lease$/,
+  },
+  {
+    file: 'api-groups.md',
+    title: 'Groups and barriers',
+    own: /^(Group|Membership|Barrier|Entered)/,
+  },
+  { file: 'api-cluster.md', title: 'Members and users', own: /^(Members|Auth|Cluster|Node)/ },
+  { file: 'api-ports.md', title: 'Custom transports and clocks', own: /^connectWith$/ },
+];
+
+/** The start of a declaration: an optional anchor, then its heading. */
+const DECLARATION = /^(?=<a id="[^"]+"><\/a>\n\n### )/m;
+const GROUP_OR_RULE = /^(## .*|\*\*\*)\n/gm;
+
+/** Returns `pages` with the client's page split, and with all links and the index adjusted. */
+export function splitClientPage(pages: ReadonlyMap<string, string>): Map<string, string> {
+  const sections = new Map<string, string>();
+  for (const text of (pages.get(CLIENT) ?? '').split(DECLARATION).slice(1)) {
+    const name = /^### (?:~~)?(\w+)/m.exec(text)?.[1] ?? '';
+    sections.set(
+      name,
+      text
+        .replace(GROUP_OR_RULE, '')
+        .replace(/^#(?=##)/gm, '')
+        .trim(),
+    );
+  }
+  const result = new Map(pages);
+  const fileOf = new Map<string, string>();
+  for (const [{ file, title }, names] of assign(sections)) {
+    const text = names.map((name) => sections.get(name)).join('\n\n');
+    for (const [, anchor = ''] of text.matchAll(/<a id="([^"]+)"/g)) fileOf.set(anchor, file);
+    const linked = text.replaceAll('](#', `](${CLIENT}#`);
+    result.set(file, `# ${title}\n\nPart of the [API reference](api.md).\n\n${linked}\n`);
+  }
+  for (const [file, text] of result) {
+    const relink = (_: string, anchor: string): string =>
+      `](${fileOf.get(anchor) === file ? '' : fileOf.get(anchor)}#${anchor})`;
+    result.set(file, text.replace(/\]\(api-client\.md#([^)]+)\)/g, relink));
+  }
+  const list = PAGES.map(({ file, title }) => `  - [${title}](${file})`).join('\n');
+  const index = result.get('api.md') ?? '';
+  return result.set('api.md', index.replace(`[raftd](${CLIENT})`, `raftd\n${list}`));
+}
+
+function assign(sections: ReadonlyMap<string, string>): ReadonlyMap<Page, readonly string[]> {
+  const rest = new Set(sections.keys());
+  const owned = new Map(
+    PAGES.map((page) => [
+      page,
+      [...rest].filter((name) => page.own.test(name) && rest.delete(name)),
+    ]),
+  );
+  const withUsed = (page: Page): string[] => {
+    // The class for which the page is named comes first.
+    const isTitle = (name: string): number => Number(name === page.title);
+    const all = (owned.get(page) ?? []).toSorted((a, b) => isTitle(b) - isTitle(a));
+    for (const name of all)
+      for (const [word] of (sections.get(name) ?? '').matchAll(/(?<!\.)\b[A-Z]\w+/g))
+        if (rest.delete(word)) all.push(word);
+    return all;
+  };
+  // The client uses almost every type, so its page gets those that the others leave.
+  const [client, ...others] = PAGES as [Page, ...Page[]];
+  const assigned = new Map(others.toReversed().map((page) => [page, withUsed(page)]));
+  return assigned.set(client, [...withUsed(client), ...rest]);
+}
