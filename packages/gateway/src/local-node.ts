@@ -54,7 +54,7 @@ export class LocalNode {
   }
 
   /** Logs that an etcd call or watch was refused because of a limit. */
-  limitReached(method: string, user: string | undefined, reason: string): void {
+  limitReached(method: string | undefined, user: string | undefined, reason: string): void {
     const line = { event: 'etcd_limit_reached', method, user, reason };
     this.refusals.warn(line, 'refused an etcd request because of a limit');
   }

@@ -7,6 +7,7 @@ import { MessageReader, messagePrefix, parseTimeout } from '../src/etcd/grpc-fra
 import { parseMessages } from '../src/etcd/json.js';
 import { METHODS } from '../src/etcd/methods.js';
 import { decode, encode, messageType } from '../src/etcd/schema.js';
+import { StreamResets } from '../src/etcd/stream-resets.js';
 import { scanJson } from '../src/json-scan.js';
 import { parseRequest } from '../src/v1/http.js';
 import { SCHEMAS } from '../src/v1/schemas.js';
@@ -239,7 +240,7 @@ describe('the HTTP/2 filter', () => {
       ),
     ]);
   const filter = (bytes, cuts) => {
-    const one = new Http2Filter();
+    const one = new Http2Filter((streamId) => (streamId === 1 ? 'remove' : 'keep'));
     return Buffer.concat(
       chunksOf(Buffer.from(bytes), cuts).map((chunk) => one.write(chunk)),
     ).toString('hex');
@@ -250,6 +251,32 @@ describe('the HTTP/2 filter', () => {
       expect(filter(connection(all), cuts)).toBe(connection(all, () => '-').toString('hex'));
     });
     fc.assert(property, RUNS);
+  });
+
+  test('removes only the resets that it is told to, wherever the bytes are split', () => {
+    const removed = frame(3, 0, Buffer.alloc(4));
+    const other = Buffer.from(removed).fill(3, 8, 9);
+    const kept = [other, frame(3, 0, Buffer.alloc(5)), frame(0, 0, removed)];
+    const joined = (all) => Buffer.concat([connection([]), ...all]);
+    const sent = fc.array(fc.constantFrom(removed, ...kept));
+    const property = fc.property(sent, fc.array(fc.nat()), (all, cuts) => {
+      const expected = joined(all.filter((one) => one !== removed));
+      expect(filter(joined(all), cuts)).toBe(expected.toString('hex'));
+    });
+    fc.assert(property, RUNS);
+  });
+
+  test('passes on a flood of resets in small parts, and loses none', () => {
+    const resets = new StreamResets(() => undefined);
+    const one = new Http2Filter((streamId) => resets.received(streamId));
+    const sent = Buffer.concat([connection([]), ...Array(300).fill(frame(3, 0, Buffer.alloc(4)))]);
+    const parts = [one.write(sent)];
+    while (resets.isTurnFull) {
+      resets.nextTurn();
+      parts.push(one.write(Buffer.alloc(0)));
+    }
+    expect(parts).toHaveLength(3);
+    expect(Buffer.concat(parts)).toEqual(sent);
   });
 
   test('never throws or adds bytes, and treats mutated input the same for every split', () => {

@@ -12,6 +12,7 @@ import type { BackendPool } from '../backend-pool.js';
 import { Http2Filter } from './http2-filter.js';
 import { type GrpcConnection, HEADER_BYTES_MAX, serveCall } from './grpc-call.js';
 import { SHORT_CALLS_MAX, StreamLimit } from './stream-limit.js';
+import { NO_RESET_LIMIT, StreamResets } from './stream-resets.js';
 import { WriteBatch } from './write-batch.js';
 
 const SERVER_OPTIONS = {
@@ -24,6 +25,7 @@ const SERVER_OPTIONS = {
   // In MB. Node.js refuses new streams above this limit, even for one large response. The gateway's
   // own memory limit applies instead.
   maxSessionMemory: 2 ** 20,
+  ...NO_RESET_LIMIT,
 };
 
 /** Pings detect clients that have gone without closing their connection. */
@@ -55,7 +57,11 @@ export function serveGrpc(pool: BackendPool): (socket: Socket) => void {
       certificate: verifiedCertificate(socket),
       guard: (action) => pool.node.guard(action, () => socket.destroy()),
     };
-    const session = openSession(server, filtered(connection));
+    const resets = new StreamResets((reason) =>
+      pool.node.limitReached(undefined, undefined, `${address}: ${reason}`),
+    );
+    const session = openSession(server, filtered(connection, resets));
+    session.on('stream', (stream) => resets.opened(stream));
     const limit = new StreamLimit(session);
     session.on(
       'stream',
@@ -80,25 +86,32 @@ function openSession(server: Http2Server, stream: Duplex): ServerHttp2Session {
  * Wraps a socket in a stream that filters its input. Given a socket, the HTTP/2 server would take
  * over its native handle. This way the socket has one reader and one writer for its whole life.
  */
-function filtered({ socket, batch, guard }: GrpcConnection): Duplex {
-  const filter = new Http2Filter();
+function filtered({ socket, batch, guard }: GrpcConnection, resets: StreamResets): Duplex {
+  const filter = new Http2Filter((streamId) => resets.received(streamId));
   let turnBytes = 0;
   let isFull = false;
   const flow = (): void => {
-    if (isFull || turnBytes >= TURN_BYTES) socket.pause();
+    if (isFull || turnBytes >= TURN_BYTES || resets.isTurnFull) socket.pause();
     else if (socket.readableFlowing !== true) socket.resume();
   };
   const nextTurn = (): void => {
+    const { isTurnFull } = resets;
     turnBytes = 0;
-    flow();
+    resets.nextTurn();
+    // Continue with the frames that the filter has held back.
+    if (isTurnFull) onData(Buffer.alloc(0));
+    else flow();
   };
   const stream = new Duplex({
     read: () => {
       isFull = false;
       flow();
     },
-    writev: (chunks, done) =>
-      batch.write(Buffer.concat(chunks.map(({ chunk }) => chunk as Buffer)), done),
+    writev: (chunks, done) => {
+      const frames = Buffer.concat(chunks.map(({ chunk }) => chunk as Buffer));
+      resets.sent(frames);
+      batch.write(frames, done);
+    },
     final: (done) => {
       batch.flush();
       socket.end(done);
@@ -111,7 +124,7 @@ function filtered({ socket, batch, guard }: GrpcConnection): Duplex {
   const onData = guard((chunk: Buffer) => {
     if (stream.destroyed) return;
     if (turnBytes === 0) setImmediate(nextTurn);
-    turnBytes += chunk.length;
+    turnBytes += Math.max(1, chunk.length);
     isFull = !stream.push(filter.write(chunk));
     flow();
   });

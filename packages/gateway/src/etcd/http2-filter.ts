@@ -1,4 +1,4 @@
-// The two changes to a client's bytes before Node.js reads them.
+// The three changes to a client's bytes before Node.js reads them.
 //
 // etcd's Go clients put text that is not a host name in the HTTP/2 `:authority` header. Version 3.4
 // sends the whole URL for maintenance calls, and 3.5.0 sends `#initially=[…]` for all calls.
@@ -9,12 +9,17 @@
 // Node.js uses freed memory if a request follows a client's GOAWAY frame in the same read, and can
 // crash. That frame only concerns streams that the server opens, so it is turned into one that
 // HTTP/2 ignores. The client closes the connection itself.
+//
+// Node.js limits how often a client may reset streams, and counts the resets of closed streams too.
+// grpc-js 1.8 sends one after every call. They have no other effect, so they are removed.
 
 const PREFACE_BYTES = 24;
 const FRAME_HEADER_BYTES = 9;
 /** HTTP/2's default frame size limit. Node.js closes the connection of a larger frame. */
 const FRAME_BYTES_MAX = 16_384;
 const HEADERS = 1;
+const RST_STREAM = 3;
+const RESET_BYTES = 4;
 const GOAWAY = 7;
 const UNKNOWN_TYPE = 0xff;
 const PADDED_OR_PRIORITY = 0x28;
@@ -32,14 +37,22 @@ const REPLACEMENT = Buffer.from('\x01-');
 
 const NOTHING = Buffer.alloc(0);
 
+/** `wait` holds back the reset and all that follows, until the next `write`. */
+export type ResetAction = 'keep' | 'remove' | 'wait';
+
 /**
- * Filters the bytes that a client sends. It holds back at most one incomplete HEADERS frame.
+ * Filters the bytes that a client sends. It holds back an incomplete HEADERS or RST_STREAM frame.
  * Everything else passes unchanged, also if it is invalid.
  */
 export class Http2Filter {
   /** The bytes that pass unread before the next frame starts. */
   #skip = PREFACE_BYTES;
   #held: Buffer = NOTHING;
+  readonly #onReset: (streamId: number) => ResetAction;
+
+  constructor(onReset: (streamId: number) => ResetAction) {
+    this.#onReset = onReset;
+  }
 
   /** Returns the bytes to pass on. It may change `chunk`. */
   write(chunk: Buffer): Buffer {
@@ -51,6 +64,14 @@ export class Http2Filter {
       const length = bytes.readUIntBE(at, 3);
       const end = at + FRAME_HEADER_BYTES + length;
       if (bytes[at + 3] === GOAWAY) bytes[at + 3] = UNKNOWN_TYPE;
+      if (bytes[at + 3] === RST_STREAM && length === RESET_BYTES) {
+        const action = end > bytes.length ? 'wait' : this.#onReset(bytes.readUInt32BE(at + 5));
+        if (action === 'wait') break;
+        if (action === 'remove') {
+          parts.push(bytes.subarray(passed, at));
+          passed = end;
+        }
+      }
       const isPlain = (bytes.readUInt8(at + 4) & PADDED_OR_PRIORITY) === 0;
       if (bytes[at + 3] === HEADERS && isPlain && length <= FRAME_BYTES_MAX) {
         if (end > bytes.length) break;
@@ -69,6 +90,16 @@ export class Http2Filter {
     const rest = bytes.subarray(passed, at);
     return parts.length === 0 ? rest : Buffer.concat([...parts, rest]);
   }
+}
+
+/** Returns the error code of the GOAWAY frame among the server's whole frames, if there is one. */
+export function goawayCode(frames: Buffer): number | undefined {
+  const codeAt = FRAME_HEADER_BYTES + 4;
+  for (let at = 0; at + codeAt + 4 <= frames.length; ) {
+    if (frames[at + 3] === GOAWAY) return frames.readUInt32BE(at + codeAt);
+    at += FRAME_HEADER_BYTES + frames.readUIntBE(at, 3);
+  }
+  return undefined;
 }
 
 /** Finds a literal, non-empty `:authority` value in a header block, with its length prefix. */

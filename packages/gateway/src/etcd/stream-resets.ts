@@ -1,0 +1,62 @@
+import { constants, type ServerHttp2Stream } from 'node:http2';
+import { goawayCode, type ResetAction } from './http2-filter.js';
+
+/** Before 22.10, Node.js allows a connection this many resets at once, and then 33 a second. */
+const FIXED_BURST = 1_000;
+
+/**
+ * The resets that pass per event loop iteration. Each one lets the client open another stream, so
+ * the limit on open streams does not bound the work.
+ */
+const TURN_RESETS = 128;
+
+const REASON =
+  `the client canceled more than ${FIXED_BURST} calls in a short time, so its connection is ` +
+  'closed; Node.js 22.10 and later have no such limit';
+
+/** Options for the HTTP/2 server that lift the limit. Older versions ignore them. */
+export const NO_RESET_LIMIT = { streamResetBurst: 1e9, streamResetRate: 1e9 } as const;
+
+/** Decides which of a connection's resets reach Node.js, and reports if they exceed its limit. */
+export class StreamResets {
+  readonly #onLimit: (reason: string) => void;
+  readonly #open = new Set<number>();
+  #lastId = 0;
+  #kept = 0;
+  #turnResets = 0;
+
+  constructor(onLimit: (reason: string) => void) {
+    this.#onLimit = onLimit;
+  }
+
+  opened(stream: ServerHttp2Stream): void {
+    const { id = 0 } = stream;
+    this.#lastId = id;
+    this.#open.add(id);
+    stream.on('close', () => this.#open.delete(id));
+  }
+
+  /** Whether further resets wait for `nextTurn`. */
+  get isTurnFull(): boolean {
+    return this.#turnResets === TURN_RESETS;
+  }
+
+  nextTurn(): void {
+    this.#turnResets = 0;
+  }
+
+  received(streamId: number): ResetAction {
+    // Stream ids only rise, so this stream is closed.
+    if (streamId > 0 && streamId <= this.#lastId && !this.#open.has(streamId)) return 'remove';
+    if (this.isTurnFull) return 'wait';
+    this.#turnResets += 1;
+    this.#kept += 1;
+    return 'keep';
+  }
+
+  /** Reads the server's output, because Node.js has no event for the GOAWAY frame that it sends. */
+  sent(frames: Buffer): void {
+    if (this.#kept > FIXED_BURST && goawayCode(frames) === constants.NGHTTP2_INTERNAL_ERROR)
+      this.#onLimit(REASON);
+  }
+}
