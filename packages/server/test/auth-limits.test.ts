@@ -6,12 +6,14 @@ import { UserBacklog } from '../src/auth/user-backlog.js';
 
 function setUp() {
   const time = new Scheduler(1_000);
-  const derive = vi.fn((password, _salt, done) => time.after(100, () => done(password)));
+  const derive = vi.fn((password, salt, done) =>
+    time.after(100, () => done(salt + password.trim())),
+  );
   const hashes = { digest: (key) => key, fingerprint: (text) => text, derive };
   const passwords = new Passwords(hashes, { monotonicMs: () => time.nowMs });
   const results = [];
-  const attempt = (password, address = 'a', user = 'user') => {
-    const secret = { id: 'salt', kind: 'password', digest: 'right' };
+  const attempt = (password, address = 'a', user = 'user', id = '') => {
+    const secret = { id, kind: 'password', digest: `${id}right` };
     passwords.verify({ address, user, password, secret }, (result) =>
       results.push(result.key ?? result),
     );
@@ -47,11 +49,46 @@ test('an overlong user name is refused before it is stored or hashed', () => {
   expect(derive).not.toHaveBeenCalled();
 });
 
-test('passwords are hashed one at a time, from a bounded queue', () => {
+test('passwords are hashed two at a time, from a bounded queue', () => {
   const { derive, attempt, results } = setUp();
-  for (const guess of '0123456789') attempt(guess, guess);
-  expect(derive).toHaveBeenCalledOnce();
+  for (let at = 0; at < 130; at += 1) attempt(`guess ${at}`, `address ${at}`);
+  expect(derive).toHaveBeenCalledTimes(2);
   expect(results).toEqual(['throttled', 'throttled']);
+});
+
+test('64 users log in from one address at once, and leave room for other addresses', () => {
+  const { time, attempt, results } = setUp();
+  for (let at = 0; at < 65; at += 1) attempt('right', 'a', `user${at}`);
+  attempt('right', 'b');
+  time.advance(3_300);
+  expect(results).toEqual(['throttled', ...Array(65).fill('right')]);
+});
+
+test('a user whose password is set again and again is not throttled', () => {
+  const { time, attempt, results } = setUp();
+  const salts = Array.from({ length: 30 }, (_, at) => `salt${at}`);
+  for (const salt of salts) {
+    attempt('right', 'a', 'user', salt);
+    time.advance(100);
+  }
+  expect(results).toEqual(salts.map((salt) => `${salt}right`));
+});
+
+test('queued guesses from one address cost 20 hashes, and then one a second', () => {
+  const { time, derive, attempt, results } = setUp();
+  for (let at = 0; at < 64; at += 1) attempt('guess', 'a', `user${at}`);
+  time.advance(1_100);
+  expect(results).toHaveLength(64);
+  expect(derive).toHaveBeenCalledTimes(21);
+});
+
+test('other spellings of a right password count as guesses', () => {
+  const { time, attempt, results } = setUp();
+  for (let spaces = 0; spaces < 7; spaces += 1) {
+    attempt(`right${' '.repeat(spaces)}`);
+    time.advance(100);
+  }
+  expect(results).toEqual([...Array(6).fill('right'), 'throttled']);
 });
 
 test('every refusal is counted in a bounded number of log lines', () => {

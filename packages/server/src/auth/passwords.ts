@@ -3,7 +3,11 @@ import { QueueMap } from '@raftd/queues';
 import type { Clock } from '../ports.js';
 import { RateLimit } from './rate-limit.js';
 
-const QUEUED_MAX = 8;
+/** Hashing shares Node's pool of four threads with Raft log writes. */
+const RUNNING_MAX = 2;
+const QUEUED_MAX = 128;
+/** One address cannot fill the queue. */
+const QUEUED_PER_ADDRESS_MAX = 64;
 const USER_CHARS_MAX = 64;
 
 export interface PasswordAttempt {
@@ -20,7 +24,12 @@ export interface PasswordAttempt {
 export type PasswordResult = { readonly key: string } | 'wrong' | 'throttled';
 type Done = (result: PasswordResult) => void;
 
-/** Verifies passwords one at a time, because hashing shares a thread pool with Raft log writes. */
+interface Check {
+  readonly attempt: PasswordAttempt;
+  readonly waiting: Done[];
+}
+
+/** Verifies passwords, a few at a time. */
 export class Passwords {
   readonly #hashes: Hashes;
   readonly #clock: Clock;
@@ -30,9 +39,10 @@ export class Passwords {
   readonly #verified = new Map<string, { readonly fingerprint: string; readonly key: string }>();
   /**
    * Pending checks, keyed by a fast hash of the credentials so that identical logins share one
-   * check. The first one in the map is running.
+   * check. The first `#running` ones in the map are running.
    */
-  readonly #queue = new QueueMap<string, { attempt: PasswordAttempt; waiting: Done[] }>();
+  readonly #queue = new QueueMap<string, Check>();
+  #running = 0;
 
   constructor(hashes: Hashes, clock: Clock) {
     this.#hashes = hashes;
@@ -44,7 +54,7 @@ export class Passwords {
     // The name is too long to be valid. Reject it before the rate limiter stores it.
     if (user.length > USER_CHARS_MAX) return done('wrong');
     const nowMs = this.#clock.monotonicMs();
-    const guesser = `${address} ${user}`;
+    const guesser = guesserOf(attempt);
     // Apply the rate limit before the cache lookup, which would otherwise allow unlimited guesses.
     if (!this.#guesses.allows(guesser, nowMs)) return done('throttled');
     const fingerprint = this.#hashes.fingerprint(JSON.stringify([user, secret, password]));
@@ -53,26 +63,52 @@ export class Passwords {
     const queued = this.#queue.get(fingerprint);
     if (queued !== undefined) return void queued.waiting.push(done);
     this.#guesses.count(guesser, nowMs);
-    if (this.#queue.size >= QUEUED_MAX || !this.#hashing.allows(address, nowMs)) {
-      return done('throttled');
-    }
-    this.#hashing.count(address, nowMs);
+    if (!this.#hasRoom(address) || !this.#hashing.allows(address, nowMs)) return done('throttled');
     this.#queue.set(fingerprint, { attempt, waiting: [done] });
-    if (this.#queue.size === 1) this.#hashNext();
+    this.#hashNext();
+  }
+
+  #hasRoom(address: string): boolean {
+    if (this.#queue.size >= QUEUED_MAX) return false;
+    const own = [...this.#queue].filter(([, { attempt }]) => attempt.address === address);
+    return own.length < QUEUED_PER_ADDRESS_MAX;
   }
 
   #hashNext(): void {
-    const [next] = this.#queue;
+    const next = this.#running < RUNNING_MAX ? [...this.#queue][this.#running] : undefined;
     if (next === undefined) return;
+    this.#running += 1;
     const [fingerprint, { attempt, waiting }] = next;
-    const { user, password, secret } = attempt;
-    this.#hashes.derive(password, secret?.id ?? user, (key) => {
+    const { address, user, password, secret } = attempt;
+    const finish = (key: string | undefined): void => {
       const isRight = key !== undefined && this.#hashes.digest(key) === secret?.digest;
-      if (isRight) this.#verified.set(user, { fingerprint, key });
+      if (isRight) this.#accept(attempt, fingerprint, key);
       this.#queue.delete(fingerprint);
+      this.#running -= 1;
       this.#hashNext();
       const failure = key === undefined ? 'throttled' : 'wrong';
       for (const done of waiting) done(isRight ? { key } : failure);
-    });
+    };
+    // The limit is checked again, because the attempts ahead in the queue may have been wrong.
+    const nowMs = this.#clock.monotonicMs();
+    if (!this.#hashing.allows(address, nowMs)) return finish(undefined);
+    this.#hashing.count(address, nowMs);
+    this.#hashes.derive(password, secret?.id ?? user, finish);
   }
+
+  /**
+   * The first login with a password does not count towards the limits. Later ones that miss the
+   * cache do, because one password has many spellings, which would allow unlimited hashing.
+   */
+  #accept(attempt: PasswordAttempt, fingerprint: string, key: string): void {
+    if (this.#verified.get(attempt.user)?.key !== key) {
+      this.#guesses.refund(guesserOf(attempt));
+      this.#hashing.refund(attempt.address);
+    }
+    this.#verified.set(attempt.user, { fingerprint, key });
+  }
+}
+
+function guesserOf({ address, user }: PasswordAttempt): string {
+  return `${address} ${user}`;
 }

@@ -27,4 +27,10 @@ export class RateLimit {
     const [oldest = key] = this.#restoredAtMs.keys();
     if (this.#restoredAtMs.size > KEYS_MAX) this.#restoredAtMs.delete(oldest);
   }
+
+  /** Takes back one counted attempt. */
+  refund(key: string): void {
+    const restoredAtMs = this.#restoredAtMs.get(key);
+    if (restoredAtMs !== undefined) this.#restoredAtMs.set(key, restoredAtMs - this.#intervalMs);
+  }
 }
