@@ -11,7 +11,8 @@ import type { ElectionSettings, HistoryLimits, Settings } from './types.js';
  * - 7: removing a user disowns its leases, and large replies need not stay cached.
  * - 8: locks in two commands, early removal of unused elections, larger limits for the etcd API,
  *   and permissions for key ranges and backups.
- * - 9: a lease is told apart from earlier ones with its id, and a semaphore's permits can expire.
+ * - 9: a lease is told apart from earlier ones with its id, a semaphore's permits can expire,
+ *   and the keys of an etcd lease decide who may renew and revoke it.
  */
 export const FEATURE_LEVEL = 9;
 
@@ -38,6 +39,7 @@ export const ACQUIRE_FROM_LEVEL = 8;
 export const EARLY_REMOVAL_FROM_LEVEL = 8;
 export const LEASE_INSTANCES_FROM_LEVEL = 9;
 export const SEMAPHORES_FROM_LEVEL = 9;
+export const ETCD_LEASE_KEYS_FROM_LEVEL = 9;
 
 /** A larger reply need not stay cached. Changing this requires a new feature level. */
 export const LARGE_REPLY_BYTES = 4_096;

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { Rights } from '../src/auth/rights.js';
-import { FEATURE_LEVEL } from '../src/index.js';
+import { etcdLeaseId, FEATURE_LEVEL } from '../src/index.js';
 import { bytes, TestLog } from './support.js';
 
 const put = (key, more = {}) => ({ type: 'put', key, value: bytes('v'), guards: [], ...more });
@@ -198,6 +198,89 @@ test('a lease from before authentication stays usable by users who may use its c
   });
   expect(renew('other', 'old', 1).outcome).toBe('not-found');
   expect(renew('peer', 'old', 1).applied).toBe(true);
+});
+
+const ETCD_LEASE = etcdLeaseId(1n);
+const grantEtcd = { type: 'lease-grant', lease: ETCD_LEASE, ttlMs: 10_000 };
+
+test.each([
+  [8, ETCD_LEASE, 'lease-revoke', 'ok'],
+  [9, ETCD_LEASE, 'lease-revoke', 'write'],
+  [9, ETCD_LEASE, 'release', 'write'],
+  [9, 'native', 'lease-revoke', 'ok'],
+])('at level %i, ending %s with a foreign key by %s: %s', (level, lease, type, expected) => {
+  const { send } = setUp(undefined, level);
+  send('owner', { ...grantEtcd, lease });
+  for (const key of ['a/1', 'b']) send('admin', put(key, { lease }));
+  expect(outcome(send('owner', { ...withdraw, type, lease }))).toBe(expected);
+});
+
+test('a denied revoke is allowed once the keys or the permissions have changed', () => {
+  const { send, admin, machine } = setUp();
+  const revoke = { type: 'lease-revoke', lease: ETCD_LEASE };
+  const check = () => outcome({ refusal: machine.commandRefusal(revoke, { user: 'owner' }) });
+  send('owner', grantEtcd);
+  const steps = [
+    () => send('admin', put('a/1', { lease: ETCD_LEASE })),
+    () => send('admin', put('b', { lease: ETCD_LEASE })),
+    () => send('admin', put('b')),
+    () => send('admin', put('c', { lease: ETCD_LEASE })),
+    () => admin('role-grant', 'worker', allow('c', 'write')),
+  ];
+  expect(steps.map((step) => step() && check())).toEqual(['ok', 'write', 'ok', 'write', 'ok']);
+});
+
+test.each([
+  ['without keys', 9, 'peer', () => undefined, true],
+  [
+    'with writable keys',
+    9,
+    'peer',
+    (it) => it.send('owner', put('a/1', { lease: ETCD_LEASE })),
+    true,
+  ],
+  ['below level 9', 8, 'peer', () => undefined, false],
+  ['without any write permission', 9, 'other', () => undefined, false],
+  [
+    'with a foreign key',
+    9,
+    'peer',
+    (it) => it.send('admin', put('b', { lease: ETCD_LEASE })),
+    false,
+  ],
+  ['with a campaign', 9, 'peer', (it) => it.send('owner', campaign('a/2', ETCD_LEASE)), false],
+  ['of a removed user', 9, 'peer', (it) => it.admin('user-remove', 'owner'), false],
+])("renewing and showing another user's etcd lease %s", (_, level, user, prepare, isAllowed) => {
+  const cluster = setUp(undefined, level);
+  const { send, renew, machine } = cluster;
+  send('owner', grantEtcd);
+  prepare(cluster);
+  expect(renew(user, ETCD_LEASE, 1).outcome).toBe(isAllowed ? 'renewed' : 'not-found');
+  for (const type of ['lease-show', 'etcd-lease-keys']) {
+    const refusal = machine.queryRefusal({ type, lease: ETCD_LEASE, after: '' }, { user });
+    expect(outcome({ refusal })).toBe(isAllowed ? 'ok' : 'lease');
+  }
+  expect(outcome(send(user, { type: 'lease-revoke', lease: ETCD_LEASE }))).toBe('lease');
+});
+
+test("another user's attempt number does not block the owner's renewals", () => {
+  const { send, renew } = setUp();
+  send('owner', grantEtcd);
+  expect(renew('peer', ETCD_LEASE, Number.MAX_SAFE_INTEGER).applied).toBe(true);
+  expect(renew('owner', ETCD_LEASE, 1).applied).toBe(true);
+});
+
+test("a command that names a lease many times checks the lease's keys once", (context) => {
+  const { send } = setUp((log) => {
+    log.grantLease('old');
+    for (let at = 0; at < 100; at += 1) log.put(`a/${at}`, 'v', { lease: 'old' });
+  });
+  const has = vi.spyOn(Rights.prototype, 'has');
+  context.onTestFinished(() => has.mockRestore());
+  const renewals = Array.from({ length: 50 }, (_, at) => ({ lease: 'old', attempt: at + 1 }));
+  expect(send('peer', { type: 'lease-renew', renewals }).renewals.at(-1).applied).toBe(true);
+  // The test log has two replicas.
+  expect(has).toHaveBeenCalledTimes(2 * 100);
 });
 
 test('candidates may size a semaphore once', () => {

@@ -96,8 +96,9 @@ test.for([
     failure: [{ request_txn: { success: [{ request_put: { key } }] } }],
   });
   await allowed('Watch', 'watch', { create_request: { key } });
-  const renewals = await allowed('LeaseKeepAlive', 'lease/keepalive', { ID }, { denial: /^ok/ });
-  expect(renewals.map(({ TTL = '0' }) => TTL)).toEqual(['0', '600']);
+  await allowed('Put', 'kv/put', { key, lease: ID });
+  const [, renewal] = await allowed('LeaseKeepAlive', 'lease/keepalive', { ID });
+  expect(renewal.TTL).toBe('600');
   await allowed('LeaseTimeToLive', 'lease/timetolive', { ID, keys: true });
   await allowed('LeaseLeases', 'lease/leases', {}, { right: 'root' });
   await allowed('DeleteRange', 'kv/deleterange', { key });
@@ -162,6 +163,21 @@ test.for([
     await allowed(method, `auth/${route}`, request, admin);
   for (const route of ['auth/disable', 'maintenance/transfer-leadership'])
     expect(textOf(await http('app').call(`/v3/${route}`))).toMatch('permission denied');
+});
+
+test('a denied keep-alive ends its stream after the other renewals are answered', async () => {
+  await http('root').call('LeaseGrant', { ID: 11, TTL: 600 });
+  await http('root').call('Put', { key: base64('secret'), lease: 11 });
+  await http('app').call('LeaseGrant', { ID: 12, TTL: 600 });
+  // The JSON requests arrive together.
+  const requests = [11, 12, 13].map((ID) => ({ ID }));
+  const { ended, responses } = http('app').stream('LeaseKeepAlive', ...requests);
+  await ended;
+  expect(responses.map((it) => [it.ID, it.TTL, textOf(it)])).toEqual([
+    ['12', '600', 'ok'],
+    ['13', undefined, 'ok'],
+    [undefined, undefined, 'etcdserver: permission denied'],
+  ]);
 });
 
 test('all other calls need a user and name a raftctl command', async () => {

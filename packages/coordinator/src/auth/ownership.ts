@@ -1,6 +1,7 @@
 import type { Guard } from '../commands/commands.js';
 import type { Refusal } from '../commands/results.js';
-import { DISOWN_FROM_LEVEL } from '../settings.js';
+import { isEtcdLease } from '../etcd/lease-ids.js';
+import { DISOWN_FROM_LEVEL, ETCD_LEASE_KEYS_FROM_LEVEL } from '../settings.js';
 import type { Lease, State } from '../state/state.js';
 import type { LeaseId } from '../types.js';
 import type { Rights } from './rights.js';
@@ -28,15 +29,38 @@ export function checkLease(
   id: LeaseId | undefined,
 ): Refusal | undefined {
   const lease = id === undefined ? undefined : state.leases.get(id);
-  return lease === undefined || owns(rights, lease) ? undefined : rights.denied('lease', lease.id);
+  if (lease === undefined || owns(rights, state, lease)) return undefined;
+  return rights.denied('lease', lease.id);
+}
+
+/**
+ * Revoking a lease deletes its keys, so the owner of an etcd lease must be allowed to write them.
+ * The owner of a native lease need not be, because it must always be able to give up its grants.
+ */
+export function checkRevoke(rights: Rights, state: State, id: LeaseId): Refusal | undefined {
+  const lease = state.leases.get(id);
+  const refusal = checkLease(rights, state, id);
+  if (refusal !== undefined || lease === undefined || !hasEtcdRules(state, lease)) return refusal;
+  // The refusal names no key, because the user may not be allowed to read it.
+  return mayWriteKeys(rights, state, lease) ? undefined : rights.denied('write', '');
 }
 
 /**
  * Renewing a lease requires owning it and having `campaign` permission for every election that the
  * lease is used in, so that a user who loses that permission cannot remain the holder.
  */
-export function mayRenew(rights: Rights, lease: Lease): boolean {
-  return owns(rights, lease) && mayCampaign(rights, lease);
+export function mayRenew(rights: Rights, state: State, lease: Lease): boolean {
+  return owns(rights, state, lease) ? mayCampaign(rights, lease) : isGuest(rights, state, lease);
+}
+
+/**
+ * Whether the user may renew and show an etcd lease that it does not own. It must be allowed to
+ * write all the lease's keys, so it could also keep them by writing them again.
+ */
+export function isGuest(rights: Rights, state: State, lease: Lease): boolean {
+  if (!hasEtcdRules(state, lease) || owns(rights, state, lease)) return false;
+  if (lease.user === REMOVED_USER || lease.campaigns.size > 0) return false;
+  return rights.hasAny('write') && mayWriteKeys(rights, state, lease);
 }
 
 /**
@@ -56,10 +80,35 @@ export function checkGuard(rights: Rights, state: State, guard: Guard): Refusal 
  * An administrator owns every lease. A lease created anonymously belongs to any user who may write
  * all its keys and campaign in all its elections.
  */
-function owns(rights: Rights, lease: Lease): boolean {
+function owns(rights: Rights, state: State, lease: Lease): boolean {
   if (rights.isAdmin) return true;
   if (lease.user !== undefined) return lease.user === rights.user;
-  return mayCampaign(rights, lease) && [...lease.keys].every((key) => rights.has('write', key));
+  return mayCampaign(rights, lease) && mayWriteKeys(rights, state, lease);
+}
+
+function hasEtcdRules({ featureLevel }: State, { id }: Lease): boolean {
+  return featureLevel >= ETCD_LEASE_KEYS_FROM_LEVEL && isEtcdLease(id);
+}
+
+interface KeyCheck {
+  readonly rights: Rights;
+  readonly revision: number;
+  readonly isAllowed: boolean;
+}
+
+/**
+ * Each lease's last check, because one command can name a lease thousands of times. A lease's keys
+ * change only together with the revision, and a change of permissions creates new `Rights`.
+ */
+const keyChecks = new WeakMap<Lease, KeyCheck>();
+
+function mayWriteKeys(rights: Rights, { revision }: State, lease: Lease): boolean {
+  if (rights.isAdmin || lease.keys.size === 0) return true;
+  const last = keyChecks.get(lease);
+  if (last?.rights === rights && last.revision === revision) return last.isAllowed;
+  const isAllowed = [...lease.keys].every((key) => rights.has('write', key));
+  keyChecks.set(lease, { rights, revision, isAllowed });
+  return isAllowed;
 }
 
 function mayCampaign(rights: Rights, lease: Lease): boolean {

@@ -5,7 +5,8 @@ import { ETCD_LIMITS_FROM_LEVEL } from '../etcd/limits.js';
 import type { EtcdTxn } from '../etcd/types.js';
 import { parseCursor } from '../keys/cursors.js';
 import type { State } from '../state/state.js';
-import { checkGuard, checkLease } from './ownership.js';
+import type { LeaseId } from '../types.js';
+import { checkGuard, checkLease, checkRevoke, isGuest } from './ownership.js';
 import { endOfPrefix, type Rights } from './rights.js';
 
 // Permission rules. Changing a command's rule changes how log entries are applied, so it requires
@@ -79,7 +80,7 @@ const COMMANDS: Rules<ClientCommand> = {
     rights.hasAny('write') || rights.hasAny('campaign') ? undefined : rights.denied('campaign', ''),
   // The renewal code checks each lease, so that one denied lease does not fail the whole batch.
   'lease-renew': anyUser,
-  'lease-revoke': (rights, { lease }, state) => checkLease(rights, state, lease),
+  'lease-revoke': (rights, { lease }, state) => checkRevoke(rights, state, lease),
   campaign: (rights, { election, lease }, state) =>
     rights.check('campaign', election) ?? checkLease(rights, state, lease),
   withdraw: (rights, { election, lease, campaignId }, state) => {
@@ -87,7 +88,7 @@ const COMMANDS: Rules<ClientCommand> = {
     return isLive && rights.has('operate', election) ? undefined : checkLease(rights, state, lease);
   },
   acquire: (rights, { election }) => rights.check('campaign', election),
-  release: (rights, { lease }, state) => checkLease(rights, state, lease),
+  release: (rights, { lease }, state) => checkRevoke(rights, state, lease),
   reclaim: (rights, command, state) =>
     rights.check('campaign', command.election) ??
     checkGuard(rights, state, command) ??
@@ -119,6 +120,11 @@ const COMMANDS: Rules<ClientCommand> = {
   'etcd-advance': (rights) => rights.check('admin'),
 };
 
+function checkShown(rights: Rights, state: State, id: LeaseId): Refusal | undefined {
+  const lease = state.leases.get(id);
+  return lease && isGuest(rights, state, lease) ? undefined : checkLease(rights, state, id);
+}
+
 const QUERIES: Rules<Query> = {
   get: OPERATIONS.get,
   range: (rights, keys, state) => checkKeys(rights, state, 'read', keys),
@@ -127,7 +133,7 @@ const QUERIES: Rules<Query> = {
     return from && checkKeys(rights, state, 'read', from);
   },
   'lease-show': (rights, { lease }, state) =>
-    rights.has('monitor') ? undefined : checkLease(rights, state, lease),
+    rights.has('monitor') ? undefined : checkShown(rights, state, lease),
   'lease-list': (rights) => rights.check('monitor'),
   'election-show': observe,
   'election-list': (rights, { prefix }) =>
@@ -143,7 +149,7 @@ const QUERIES: Rules<Query> = {
     const mayRead = [...(state.leases.get(lease)?.keys ?? [])].every((key) =>
       rights.has('read', key),
     );
-    return checkLease(rights, state, lease) ?? (mayRead ? undefined : rights.denied('read', ''));
+    return checkShown(rights, state, lease) ?? (mayRead ? undefined : rights.denied('read', ''));
   },
 };
 

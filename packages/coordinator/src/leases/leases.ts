@@ -1,5 +1,5 @@
 import { assert } from '../assert.js';
-import { mayRenew } from '../auth/ownership.js';
+import { isGuest, mayRenew } from '../auth/ownership.js';
 import type { ClientCommand, LeaseTerms, Renewal, SystemCommand } from '../commands/commands.js';
 import { levelRefusal } from '../commands/feature-level.js';
 import { capacityReached, emptyName, invalidArgument, refused } from '../commands/refusals.js';
@@ -126,7 +126,8 @@ function renew(
   if (lease === undefined || lease.ending || renewal.attempt <= lease.attempt) return false;
   const hadTimeLeft = lease.expiresAtMs > entry.timeMs;
   const draft = state.leases.edit(lease);
-  draft.attempt = renewal.attempt;
+  // Another user's attempt number is not stored, because a high one would block the owner.
+  if (!(entry.rights && isGuest(entry.rights, state, lease))) draft.attempt = renewal.attempt;
   draft.renewals += 1;
   draft.expiresAtMs = entry.timeMs + lease.ttlMs;
   state.deadlines.leases.set(lease, lease.expiresAtMs);
@@ -146,7 +147,7 @@ function renew(
  */
 function renewable(state: State, { rights }: Entry, id: LeaseId): Lease | undefined {
   const lease = state.leases.get(id);
-  return lease && rights && !mayRenew(rights, lease) ? undefined : lease;
+  return lease && rights && !mayRenew(rights, state, lease) ? undefined : lease;
 }
 
 function renewalResult(

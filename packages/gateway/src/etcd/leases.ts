@@ -1,6 +1,8 @@
 import { randomBytes } from 'node:crypto';
+import { RaftdError } from '@raftd/client';
 import { ETCD_LIMITS, etcdLeaseId, etcdLeaseNumber } from '@raftd/coordinator';
-import type { ByteString, Query } from '@raftd/protocol';
+import type { ByteString, LeaseId, Query } from '@raftd/protocol';
+import { type Backend, hasCode } from '../backend.js';
 import { type Call, type StreamCall, untilAborted } from '../call.js';
 import { etcdError } from './errors.js';
 import type { Int64 } from './messages.js';
@@ -49,19 +51,25 @@ export async function revoke({ backend }: Call, { ID }: LeaseRequest): Promise<o
 
 /**
  * Serves a keep-alive stream. Renewals run concurrently and are answered in request order. An ended
- * lease is reported with a TTL of 0.
+ * lease is reported with a TTL of 0. A denied renewal ends the stream, but only once the others
+ * are answered, because a client gives up a lease whose renewals get no answer.
  */
 export function keepAlive(call: StreamCall, requests: AsyncIterable<LeaseRequest>): Promise<void> {
   const { backend, signal } = call;
   const serve = async (fail: (error: unknown) => void): Promise<void> => {
     const pending: Promise<unknown>[] = [];
+    let isDenied = false;
     for await (const { ID } of requests) {
       signal().throwIfAborted();
+      if (isDenied) break;
       call.memory.add(RENEWAL_BYTES);
-      const sent = Promise.all([backend.renew(etcdLeaseId(BigInt(ID))), pending.at(-1)]).then(
-        ([renewal]) =>
-          call.output.send({ header: header(backend.node), ID, TTL: (renewal?.ttlMs ?? 0) / 1000 }),
-      );
+      const renewal = renew(backend, etcdLeaseId(BigInt(ID)));
+      const sent: Promise<void> = Promise.all([renewal, pending.at(-1)]).then(([TTL]) => {
+        if (TTL === 'denied') isDenied = true;
+        else call.output.send({ header: header(backend.node), ID, TTL });
+        if (isDenied && sent === pending.at(-1))
+          throw new RaftdError('PERMISSION_DENIED', 'the user may not renew this lease');
+      });
       sent.then(() => call.memory.add(-RENEWAL_BYTES), fail);
       if (pending.push(sent) > RENEWALS_MAX) await pending.shift();
       await call.output.drained();
@@ -72,6 +80,21 @@ export function keepAlive(call: StreamCall, requests: AsyncIterable<LeaseRequest
     serve(reject).then(resolve, reject);
     return () => undefined;
   });
+}
+
+/** Returns the lease's new TTL in seconds, which is 0 if it has ended. */
+async function renew(backend: Backend, lease: LeaseId): Promise<number | 'denied'> {
+  const renewal = await backend.renew(lease);
+  if (renewal !== undefined) return renewal.ttlMs / 1000;
+  if (!backend.node.options.isAuthEnabled()) return 0;
+  // The cluster reports a lease that the user may not renew as missing.
+  try {
+    const shown = await backend.query('lease-show', { type: 'lease-show', lease });
+    return shown.lease === undefined || shown.lease.ending ? 0 : 'denied';
+  } catch (error) {
+    if (hasCode(error, 'PERMISSION_DENIED')) return 'denied';
+    throw error;
+  }
 }
 
 export async function timeToLive(

@@ -11,10 +11,11 @@ import type {
   SessionId,
 } from '@raftd/coordinator';
 import type { Rng } from '../../kernel/random.js';
-import { FuzzEtcd } from './fuzz-etcd.js';
+import { FuzzEtcd, FUZZED_LEASES } from './fuzz-etcd.js';
 
 const USERS = ['u1', 'u2', 'u3'] as const;
 const ROLES = ['r1', 'r2'] as const;
+const ETCD_LEASE = FUZZED_LEASES[0] as LeaseId;
 const SECRETS = ['token1', 'token2', 'password1', 'password2'] as const;
 const PREFIXES: Readonly<Record<Exclude<Access, 'admin' | 'backup'>, readonly string[]>> = {
   read: ['', 'a', 'b'],
@@ -77,7 +78,9 @@ export class FuzzUsers {
     if (rng.percent(15)) return this.#log(this.#change(), rng.percent(85) ? ROOT : this.sender());
     if (rng.percent(15))
       return this.#log({ type: 'etcd-txn', txn: new FuzzEtcd(rng, 0).txn(60) }, this.sender());
-    if (rng.percent(85)) return this.#log(command, this.sender());
+    if (rng.percent(15)) return this.#etcdLeaseCommand();
+    if (rng.percent(10)) return this.#log(READ, this.sender());
+    if (rng.percent(80)) return this.#log(command, this.sender());
     const reads = this.#sent.filter((one) => one.command.type.endsWith('txn'));
     const earlier = rng.pick(reads.length > 0 && rng.percent(60) ? reads : this.#sent);
     return earlier.stamp && rng.percent(25) ? { ...earlier, principal: this.sender() } : earlier;
@@ -92,7 +95,7 @@ export class FuzzUsers {
   query(): Query {
     const rng = this.#rng;
     const key = rng.pick(['a', 'ab', 'b', 'c']) as ByteString;
-    const lease = `l${rng.whole(1, 5)}` as LeaseId;
+    const lease = rng.percent(20) ? ETCD_LEASE : (`l${rng.whole(1, 5)}` as LeaseId);
     return rng.pick<Query>([
       { type: 'get', key },
       {
@@ -109,6 +112,20 @@ export class FuzzUsers {
       { type: 'election-history', election: `e${rng.whole(1, 3)}`, limit: 9 },
       { type: 'auth-show' },
     ]);
+  }
+
+  /** The administrator attaches keys that the lease's other users may not be allowed to write. */
+  #etcdLeaseCommand(): LoggedCommand {
+    const rng = this.#rng;
+    const lease = ETCD_LEASE;
+    const key = rng.pick(['a', 'b', 'c']) as ByteString;
+    const command = rng.pick<ClientCommand>([
+      { type: 'lease-grant', lease, ttlMs: 2_000 },
+      { type: 'put', key, value: Uint8Array.of(1), lease, guards: [] },
+      { type: 'lease-renew', renewals: [{ lease, attempt: this.#sent.length }] },
+      { type: 'lease-revoke', lease },
+    ]);
+    return this.#log(command, command.type === 'put' ? ROOT : this.sender());
   }
 
   #change(): AuthChange {
@@ -146,6 +163,15 @@ export class FuzzUsers {
     return { stamp, command, principal };
   }
 }
+
+/** Its cached reply contains values, which a repeat must not reveal after a revocation. */
+const READ: ClientCommand = {
+  type: 'txn',
+  compares: [],
+  success: (['a', 'b'] as ByteString[]).map((key) => ({ type: 'get', key })),
+  failure: [],
+  guards: [],
+};
 
 const ROOT: Principal = { user: 'root', secret: undefined };
 

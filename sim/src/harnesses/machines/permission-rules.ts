@@ -11,6 +11,8 @@ import type {
 import { InvariantBroken } from '../../checkers/invariants/invariant.js';
 import type { MachineEntry } from './machine-rules.js';
 
+const REMOVED = 'a removed user';
+
 export const PERMISSION_RULES: readonly string[] = ['A1', 'A2', 'A3', 'A4'];
 
 /**
@@ -27,6 +29,8 @@ export class PermissionRules {
   readonly #ran = new Set<string>();
   /** The cluster time until which each lease certainly exists. */
   readonly #liveUntilMs = new Map<string, number>();
+  /** The lease of each key that has one. */
+  readonly #keyLeases = new Map<string, string>();
   #context = '';
 
   judge(entry: MachineEntry): void {
@@ -50,6 +54,8 @@ export class PermissionRules {
     for (const event of changes?.events ?? []) {
       if (event.type === 'granted')
         this.#owners.set(event.leader.token, this.#owners.get(event.leader.lease));
+      if (event.type === 'delete') this.#keyLeases.delete(event.key);
+      if (event.type === 'put') this.#keyLeases.set(event.record.key, event.record.lease ?? '');
     }
   }
 
@@ -65,8 +71,7 @@ export class PermissionRules {
     if (command.type === 'auth-change') this.#model.follow(command, user);
     if (command.type === 'auth-change' && command.action === 'user-remove') {
       for (const [id, owner] of this.#owners)
-        if (owner === command.name && !this.#sessions.has(id))
-          this.#owners.set(id, 'a removed user');
+        if (owner === command.name && !this.#sessions.has(id)) this.#owners.set(id, REMOVED);
     }
     this.#sessions.add(session);
     if (command.type === 'lease-grant' || command.type === 'acquire')
@@ -109,14 +114,16 @@ export class PermissionRules {
     };
     if (result.type === 'lease-list') this.#require('A2', user, 'monitor');
     else if (result.type !== 'lease-show') visit(result);
-    else if (!this.#model.allows(user, 'monitor')) this.#requireOwner(user, result.lease?.lease);
+    else if (!this.#model.allows(user, 'monitor')) this.#requireKeeper(user, result.lease?.lease);
   }
 
   #checkEffects(user: string, command: ClientCommand, entry: MachineEntry): void {
     const { result, changes, clusterTimeMs } = entry;
+    const endsEtcdLease =
+      (command.type === 'lease-revoke' || command.type === 'release') && isEtcd(command.lease);
     for (const event of changes?.events ?? []) {
       if (event.type === 'put') this.#require('A1', user, 'write', event.record.key);
-      if (event.type === 'delete' && event.reason === 'user')
+      if (event.type === 'delete' && (event.reason === 'user' || endsEtcdLease))
         this.#require('A1', user, 'write', event.key);
     }
     for (const { election, token } of 'guards' in command ? command.guards : []) {
@@ -129,7 +136,7 @@ export class PermissionRules {
     for (const { start, end } of command.type === 'etcd-txn' ? command.txn.compares : [])
       if (end === undefined || start < end) this.#require('A2', user, 'read', start);
     for (const { outcome, lease } of result.type === 'lease-renew' ? result.renewals : []) {
-      if (outcome === 'renewed') this.#requireOwner(user, lease);
+      if (outcome === 'renewed') this.#requireKeeper(user, lease);
     }
     const { type } = command;
     if (type === 'put' || type === 'campaign' || type === 'lease-revoke')
@@ -159,11 +166,24 @@ export class PermissionRules {
     throw new InvariantBroken(rule, `${this.#context}: ${user} lacks ${access} for '${name}'`);
   }
 
+  /** Besides its owner, a user who may write all its keys may renew and show an etcd lease. */
+  #requireKeeper(user: string, lease: string | undefined): void {
+    const isShared = lease !== undefined && isEtcd(lease) && this.#owners.get(lease) !== REMOVED;
+    const mayWrite = [...this.#keyLeases].every(
+      ([key, its]) => its !== lease || this.#model.allows(user, 'write', key),
+    );
+    if (!isShared || !mayWrite) this.#requireOwner(user, lease);
+  }
+
   #requireOwner(user: string, id: string | bigint | undefined): void {
     const owner = (id === undefined ? undefined : this.#owners.get(id)) ?? user;
     if (owner === user || this.#model.allows(user, 'admin')) return;
     throw new InvariantBroken('A3', `${this.#context}: ${user} used ${id} of ${owner}`);
   }
+}
+
+function isEtcd(lease: string): boolean {
+  return lease.startsWith('etcd:');
 }
 
 /** Whether a retry gets the same result. */
