@@ -8,6 +8,7 @@ import {
   JsonClient,
 } from '../../src/etcd/clients.js';
 import { EVENTUALLY } from '../../src/etcd/program.js';
+import { addTenant, removeAll, useTenant } from '../../src/etcd/provisioning.js';
 import { RandomAuthCalls, USERS } from '../../src/etcd/random-auth-calls.js';
 import { RandomCalls } from '../../src/etcd/random-calls.js';
 import { followerAddress, startEtcd } from '../../src/etcd/servers.js';
@@ -160,6 +161,72 @@ test('users, roles, elections, locks and limits work as in etcd', async (context
   await compareElectionsAndLimits(etcd, cluster);
 }, 1_200_000);
 
+test('provisioning works as in etcd when it is repeated and concurrent', async (context) => {
+  await using etcd = await startEtcd(requireProgram(context, 'etcd'));
+  await using cluster = await startCluster({ nodes: 3 });
+  const [expected, actual] = await Promise.all(
+    [etcd.url, await followerAddress(cluster)].map(provision),
+  );
+  expect(actual).toEqual(expected);
+  expect(expected.concurrent).toEqual(
+    Array(TENANTS).fill(['Put ok', 'Put etcdserver: permission denied']),
+  );
+}, 600_000);
+
+/** More users than one address may try wrong passwords for. */
+const TENANTS = 24;
+/** More runs than one user may have wrong passwords. */
+const RUNS = 7;
+
+/** Runs provisioning scripts on one system, and returns all that they saw. */
+async function provision(address: string) {
+  let rootToken: string | undefined;
+  const send = async (method, request, token = rootToken) => {
+    using client = new GrpcClient(address, token === undefined ? {} : { token });
+    return await client.call(method, request);
+  };
+  const shown = async (method, request) =>
+    comparable({ ...(await send(method, request)), header: undefined });
+  const lists = async () => [await shown('UserList'), await shown('RoleList')];
+  const enable = async () => {
+    await send('UserAdd', { name: 'root', password: 'secret' });
+    await send('RoleAdd', { name: 'root' });
+    await send('UserGrantRole', { user: 'root', role: 'root' });
+    const enabled = await shown('AuthEnable');
+    rootToken = (await send('Authenticate', { name: 'root', password: 'secret' })).token;
+    return [enabled, await lists()];
+  };
+  const disable = async () => {
+    const disabled = await shown('AuthDisable');
+    rootToken = undefined;
+    return disabled;
+  };
+  const repeated = [await lists()];
+  for (let run = 0; run < RUNS; run += 1)
+    repeated.push(await enable(), await disable(), await removeAll(send), await lists());
+  await enable();
+  // Of several runs of one script, exactly one adds the user and one the role.
+  const copies = await Promise.all([1, 2, 3].map(() => addTenant(send, 'shared')));
+  const again = [await addTenant(send, 'shared'), await shown('RoleGet', { role: 'shared' })];
+  const names = Array.from({ length: TENANTS }, (_, at) => `tenant${at}`);
+  const added = await Promise.all(names.map((name) => addTenant(send, name)));
+  const concurrent = await Promise.all(names.map((name) => useTenant(send, name)));
+  const rootRole = { key: base64('a') };
+  const end = [
+    await lists(),
+    await shown('RoleGrantPermission', { name: 'root', perm: rootRole }),
+    await shown('RoleRevokePermission', { role: 'root', ...rootRole }),
+    await disable(),
+    await shown('RoleDelete', { role: 'root' }),
+    await shown('UserGet', { name: 'root' }),
+    await shown('AuthEnable'),
+  ];
+  // Concurrent fixtures fail to delete what another has deleted, but leave nothing.
+  await Promise.all([1, 2, 3].map(() => removeAll(send)));
+  const left = await lists();
+  return { repeated, copies: copies.flat().sort(), again, added, concurrent, end, left };
+}
+
 async function compareElectionsAndLimits(etcd, cluster) {
   const clients = [etcd.url, await followerAddress(cluster)].map(
     (address) => new JsonClient(address),
@@ -197,6 +264,24 @@ async function compareElectionsAndLimits(etcd, cluster) {
   const again = await Promise.all(clients.map((it) => it.call('/v3/lock/lock', { name, lease })));
   expect(again.map((it) => it.key)).toEqual([key, key]);
   expect(again.map((it) => it.header.revision - first.header.revision)).toEqual([0, 1]);
+}
+
+async function compareLeaseRights(same, logIn) {
+  const name = 'tenant';
+  await addTenant(async (...call) => (await same('root', ...call))[0], name);
+  await logIn(name);
+  await same(name, 'LeaseGrant', { ID: 1, TTL: 600 });
+  await same('root', 'Put', { key: base64('outside'), lease: 1 });
+  await same(name, 'LeaseRevoke', { ID: 1 });
+  await same('root', 'Range', { key: base64('outside') });
+  await same('root', 'Put', { key: base64('outside') });
+  await same(name, 'LeaseRevoke', { ID: 1 });
+  await same('root', 'LeaseGrant', { ID: 2, TTL: 600 });
+  for (const ID of [1, 2]) await same(name, 'LeaseKeepAlive', { ID });
+  await same('root', 'Put', { key: base64('tenant/key'), lease: 2 });
+  await same(name, 'LeaseKeepAlive', { ID: 2 });
+  await same(name, 'LeaseTimeToLive', { ID: 2, keys: true });
+  await same('root', 'LeaseRevoke', { ID: 2 });
 }
 
 /** Compares Auth calls and permission checks across restarts, and leaves authentication off. */
@@ -259,6 +344,7 @@ async function compareAuth(context, etcd, cluster) {
   await Promise.all(logins.root.map((it) => it.call('RoleGrantPermission', noKey)));
   await logIn('empty');
   await same('empty', 'Range', { key: base64('a') });
+  await compareLeaseRights(same, logIn);
   await same('root', 'UserChangePassword', { name: 'u1', password: 'new' });
   await same('u1', 'Range', { key: base64('a') });
   await same('none', 'Authenticate', { name: 'u1', password: 'new' });

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { connect } from 'node:http2';
+import { createConnection } from 'node:net';
 import { startCluster } from '@raftd/scripts';
 import { beforeAll, expect, test } from 'vitest';
 import { base64, GrpcClient, JsonClient } from '../../src/etcd/clients.js';
@@ -11,6 +12,7 @@ import { logged } from '../../src/logged.js';
 const shared = new SharedCluster();
 const under = (name: string) => ({ key: base64(`${name}/`), range_end: base64(`${name}0`) });
 const key = base64('key');
+const SOON = { ...EVENTUALLY, interval: 5 };
 let follower: string;
 let grpc: GrpcClient;
 let json: JsonClient;
@@ -151,6 +153,59 @@ test('watch ids are unique in a stream, and a canceled watch gets no events', as
   watch.close();
 });
 
+test('a watch of a negative revision is refused, and its stream stays usable', async () => {
+  const create = (start_revision) => ({ create_request: { key, start_revision } });
+  const watch = grpc.stream('Watch', create(-1), create('-9223372036854775808'), create(0));
+  const refused = {
+    watch_id: '-1',
+    created: true,
+    canceled: true,
+    cancel_reason: 'etcdserver: mvcc: required revision has been compacted',
+  };
+  await expect
+    .poll(() => watch.responses, EVENTUALLY)
+    .toMatchObject([refused, refused, { watch_id: '0', canceled: false }]);
+  watch.close();
+});
+
+test('a stream reports no progress before the revision of a future watch', async () => {
+  const put = async () => Number((await grpc.call('Put', { key })).header.revision);
+  const start_revision = (await put()) + 3;
+  const progress = { progress_request: {} };
+  // Requests are served in order, so the refusal shows that the progress request was served.
+  const refused = { create_request: { key, watch_id: 1 } };
+  const create = { create_request: { key, start_revision, watch_id: 1 } };
+  const watch = grpc.stream('Watch', create, progress, refused);
+  await expect.poll(() => watch.responses.at(-1)?.canceled, EVENTUALLY).toBe(true);
+  expect(watch.responses).toHaveLength(2);
+  for (let count = 0; count < 2; count += 1) await put();
+  watch.call.write(progress);
+  await expect.poll(() => watch.responses, EVENTUALLY).toHaveLength(3);
+  await put();
+  await expect
+    .poll(() => watch.responses.slice(2), EVENTUALLY)
+    .toMatchObject([
+      { watch_id: '-1', header: { revision: String(start_revision - 1) } },
+      { watch_id: '1', events: [{ kv: { mod_revision: String(start_revision) } }] },
+    ]);
+  watch.close();
+});
+
+test('an alarm cannot be activated, and a password hash cannot be set', async () => {
+  const alarm = (action, type) => json.call('/v3/maintenance/alarm', { action, alarm: type });
+  for (const type of ['NOSPACE', 'CORRUPT']) {
+    expect(await alarm('ACTIVATE', type)).toMatchObject({
+      code: 12,
+      message: expect.stringContaining('state quota'),
+    });
+    expect(await alarm('DEACTIVATE', type)).toMatchObject({ status: 200 });
+  }
+  expect(await alarm('ACTIVATE', 'NONE')).toMatchObject({ status: 200 });
+  expect(
+    await json.call('/v3/auth/user/changepw', { name: 'a', hashedPassword: 'x' }),
+  ).toMatchObject({ code: 3, message: expect.stringContaining('send the password') });
+});
+
 test('a JSON watch ends when its revision is compacted', async () => {
   const { revision } = (await grpc.call('Put', { key })).header;
   await grpc.call('Compact', { revision });
@@ -273,6 +328,80 @@ test('open streams never make a call wait, and too many are refused and logged',
       },
       { reason: 'etcdserver: too large lease TTL' },
     ]);
+});
+
+/** Opens an HTTP/2 connection that writes its frames itself. Its calls are keep-alive streams. */
+function rawConnection(address: string) {
+  const [host, port] = address.split(':');
+  const socket = createConnection(Number(port), host);
+  const frame = (type, flags, id, payload = Buffer.alloc(0)) => {
+    const head = Buffer.of(0, 0, payload.length, type, flags, 0, 0, 0, 0);
+    head.writeUInt32BE(id, 5);
+    return Buffer.concat([head, payload]);
+  };
+  const field = (name, text) => Buffer.of(...name, text.length, ...Buffer.from(text));
+  const headers = Buffer.concat([
+    Buffer.of(0x83, 0x86),
+    field([4], '/etcdserverpb.Lease/LeaseKeepAlive'),
+    field([1], 'node'),
+    field([15, 16], 'application/grpc'),
+  ]);
+  const seen = { ended: 0, pings: 0, isClosed: false };
+  let input = Buffer.alloc(0);
+  socket.on('error', () => undefined).on('close', () => (seen.isClosed = true));
+  socket.on('data', (chunk) => {
+    input = Buffer.concat([input, chunk]);
+    while (input.length >= 9 && input.length >= 9 + input.readUIntBE(0, 3)) {
+      const [type, flags] = input.subarray(3);
+      if (type === 1 && flags & 1) seen.ended += 1;
+      if (type === 6 && flags & 1) seen.pings += 1;
+      if (type === 7) seen.isClosed = true;
+      input = input.subarray(9 + input.readUIntBE(0, 3));
+    }
+  });
+  socket.write('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
+  socket.write(frame(4, 0, 0));
+  return {
+    seen,
+    open: (id, isEnded) => socket.write(frame(1, isEnded ? 5 : 4, id, headers)),
+    reset: (id) => socket.write(frame(3, 0, id, Buffer.of(0, 0, 0, 8))),
+    /** Whether the connection still works after the node has read all frames so far. */
+    async survives() {
+      for (let count = 0; count < 2; count += 1) {
+        const { pings } = seen;
+        socket.write(frame(6, 0, 0, Buffer.alloc(8)));
+        await expect.poll(() => seen.isClosed || seen.pings > pings, SOON).toBe(true);
+      }
+      return !seen.isClosed;
+    },
+    [Symbol.dispose]: () => socket.destroy(),
+  };
+}
+
+test('resetting many ended calls, as grpc-js 1.8 does, keeps the connection open', async () => {
+  using connection = rawConnection(follower);
+  const ids = Array.from({ length: 3_000 }, (_, at) => 2 * at + 1);
+  for (let at = 0; at < ids.length; at += 500) {
+    for (const id of ids.slice(at, at + 500)) connection.open(id, true);
+    await expect.poll(() => connection.seen.ended, SOON).toBe(at + 500);
+  }
+  for (const id of ids) connection.reset(id);
+  expect(await connection.survives()).toBe(true);
+});
+
+test('canceling many open calls works from Node.js 22.10, and is logged before', async () => {
+  const [major, minor] = process.versions.node.split('.').map(Number);
+  const hasLimit = major < 22 || (major === 22 && minor < 10);
+  await using cluster = await startCluster({ nodes: 1 });
+  using connection = rawConnection(cluster.address('n1'));
+  for (let id = 1; id < 8_000; id += 2) {
+    connection.open(id, false);
+    connection.reset(id);
+  }
+  expect(await connection.survives()).toBe(!hasLimit);
+  await expect
+    .poll(() => logged(cluster.node('n1'), 'etcd_limit_reached'), EVENTUALLY)
+    .toMatchObject(hasLimit ? [{ reason: expect.stringContaining('Node.js 22.10') }] : []);
 });
 
 test('without a quorum, only the serializable health check passes', async () => {

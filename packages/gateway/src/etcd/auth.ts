@@ -4,7 +4,7 @@ import type { AuthAction, AuthChange, AuthRecord, Secret } from '@raftd/coordina
 import { hashes } from '@raftd/transport';
 import { type Backend, hasCode } from '../backend.js';
 import type { Call } from '../call.js';
-import { etcdError, type KnownError } from './errors.js';
+import { EtcdError, etcdError, type KnownError } from './errors.js';
 import type { EtcdPermission, Keys } from './messages.js';
 import { header } from './responses.js';
 import { etcdPermissions, etcdRole, nativePermissions, nativeRole, ROOT } from './roles.js';
@@ -32,6 +32,9 @@ const ERRORS: Errors = {
   'role is built in': 'invalidAuthChange',
   'authentication needs at least': 'invalidAuthChange',
 };
+
+/** The errors of a revocation after another call has revoked the role or deleted the user. */
+const ALREADY_REVOKED = [etcdError('roleNotGranted').message, etcdError('userNotFound').message];
 
 /** The state machine accepts no empty role name, so this name, which no role can have, is sent. */
 const NO_ROLE = '(none)';
@@ -73,9 +76,15 @@ export async function addUser(
 
 export async function changePassword(
   { backend }: Call,
-  { name, password }: Named & { readonly password: string },
+  request: Named & { readonly password: string; readonly hashedPassword: string },
 ): Promise<object> {
+  const { name, password, hashedPassword } = request;
   requireAdmin(await show(backend));
+  if (hashedPassword !== '')
+    throw new EtcdError(
+      'InvalidArgument',
+      'raftd: bcrypt hashes cannot be used; send the password',
+    );
   // Nobody can log in with an empty password, so a random one has the same effect.
   return change(backend, 'secret-add', { name, secret: await hash(password || randomId()) });
 }
@@ -123,8 +132,21 @@ export async function addRole({ backend }: Call, { name }: Named): Promise<objec
   return { header: header(backend.node) };
 }
 
-export function deleteRole({ backend }: Call, { role }: OfRole): Promise<object> {
-  return change(backend, 'role-remove', { name: nativeRole(role) });
+export async function deleteRole({ backend }: Call, { role }: OfRole): Promise<object> {
+  if (role !== ROOT) return change(backend, 'role-remove', { name: nativeRole(role) });
+  // The role `root` is built in, so it is only taken from its users.
+  for (const name of rootUsers(await refuseWhileEnabled(backend))) {
+    await change(backend, 'user-revoke', { name, roles: [nativeRole(ROOT)] }).catch(
+      (error: unknown) => {
+        if (!(error instanceof EtcdError && ALREADY_REVOKED.includes(error.message))) throw error;
+      },
+    );
+  }
+  return { header: header(backend.node) };
+}
+
+function rootUsers({ users }: AuthRecord): readonly string[] {
+  return users.filter(({ roles }) => roles.includes(nativeRole(ROOT))).map(({ name }) => name);
 }
 
 export async function getRole({ backend }: Call, { role }: OfRole): Promise<object> {
@@ -137,8 +159,12 @@ export async function getRole({ backend }: Call, { role }: OfRole): Promise<obje
 }
 
 export async function listRoles({ backend }: Call): Promise<object> {
-  const { roles } = requireAdmin(await show(backend));
-  return { header: header(backend.node), roles: roles.map(({ name }) => etcdRole(name)).sort() };
+  const shown = requireAdmin(await show(backend));
+  // `root` is listed only while a user has it, so that a new or emptied cluster has no roles.
+  const roles = shown.roles
+    .map(({ name }) => etcdRole(name))
+    .filter((name) => name !== ROOT || rootUsers(shown).length > 0);
+  return { header: header(backend.node), roles: roles.sort() };
 }
 
 export async function grantPermission(
@@ -154,7 +180,12 @@ export async function grantPermission(
   return { header: header(backend.node) };
 }
 
-export function revokePermission({ backend }: Call, request: OfRole & Keys): Promise<object> {
+export async function revokePermission({ backend }: Call, request: OfRole & Keys): Promise<object> {
+  if (request.role === ROOT) {
+    // Granting the permission did nothing either.
+    requireAdmin(await show(backend));
+    return { header: header(backend.node) };
+  }
   const permissions = nativePermissions({ ...request, permType: 0 });
   return change(backend, 'role-unset-keys', { name: nativeRole(request.role), permissions });
 }
@@ -176,8 +207,10 @@ function requireAdmin(shown: AuthRecord): AuthRecord {
   throw etcdError('permissionDenied');
 }
 
-async function refuseWhileEnabled(backend: Backend): Promise<void> {
-  if (requireAdmin(await show(backend)).enabled) throw etcdError('invalidAuthChange');
+async function refuseWhileEnabled(backend: Backend): Promise<AuthRecord> {
+  const shown = requireAdmin(await show(backend));
+  if (shown.enabled) throw etcdError('invalidAuthChange');
+  return shown;
 }
 
 /** Applies a change. As in etcd, it is in effect on this node when the call returns. */

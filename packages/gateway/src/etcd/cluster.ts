@@ -74,15 +74,20 @@ export async function defragment({ backend }: Call): Promise<object> {
 
 /**
  * Handles etcd's Alarm call. raftd has no alarms to list or disarm, because writes resume
- * automatically as soon as there is space.
+ * automatically as soon as there is space. As in etcd, activating no alarm type does nothing.
  */
 export async function alarm(
   { backend }: Call,
-  request: { readonly action: number },
+  request: { readonly action: number; readonly alarm: number },
 ): Promise<object> {
-  const isActivation = request.action === 1;
-  if (isActivation)
-    throw new EtcdError('Unimplemented', 'raftd has no alarms; see `raftctl status`');
+  const isActivation = request.action === 1 && request.alarm !== 0;
+  if (isActivation) {
+    throw new EtcdError(
+      'Unimplemented',
+      'raftd has no alarms: writes stop and resume by themselves at the state quota. ' +
+        'To stop writes by hand, revoke the write permissions.',
+    );
+  }
   return { header: header(backend.node) };
 }
 

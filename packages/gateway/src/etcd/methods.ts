@@ -133,7 +133,7 @@ export const METHODS: readonly Method[] = [
   unary('Auth/UserList auth/user/list', auth.listUsers),
   unary('Auth/UserDelete auth/user/delete UserGetRequest HeaderOnly', auth.deleteUser),
   unary(
-    'Auth/UserChangePassword auth/user/changepw AuthenticateRequest HeaderOnly',
+    'Auth/UserChangePassword auth/user/changepw PasswordRequest HeaderOnly',
     auth.changePassword,
   ),
   unary('Auth/UserGrantRole auth/user/grant UserGrantRoleRequest HeaderOnly', auth.grantRole),

@@ -128,12 +128,13 @@ const MESSAGES: Readonly<Record<string, readonly string[]>> = {
     'int64 dbSizeInUse',
     'bool isLearner',
   ],
-  AlarmRequest: ['AlarmAction action'],
+  AlarmRequest: ['AlarmAction action', 'uint64 memberID', 'AlarmType alarm'],
   AuthenticateRequest: ['string name', 'string password'],
   AuthenticateResponse: [HEADER, 'string token'],
   AuthStatusResponse: [HEADER, 'bool enabled'],
   UserAddRequest: ['string name', 'string password', 'UserAddOptions options'],
   UserAddOptions: ['bool no_password'],
+  PasswordRequest: ['string name', 'string password', 'string hashedPassword'],
   UserGetRequest: ['string name'],
   UserGetResponse: [HEADER, 'string[] roles'],
   UserListRequest: [],
@@ -177,6 +178,7 @@ const ENUMS: Readonly<Record<string, readonly string[]>> = {
   PermissionType: ['READ', 'WRITE', 'READWRITE'],
   ServingStatus: ['UNKNOWN', 'SERVING', 'NOT_SERVING', 'SERVICE_UNKNOWN'],
   AlarmAction: ['GET', 'ACTIVATE', 'DEACTIVATE'],
+  AlarmType: ['NONE', 'NOSPACE', 'CORRUPT'],
 };
 
 function buildType(name: string, fields: readonly string[]): protobuf.Type {

@@ -36,6 +36,8 @@ interface Watch {
    */
   readonly request: Pick<WatchCreateRequest, 'fragment' | 'progress_notify'>;
   readonly selection: Selection;
+  /** The first revision to deliver. */
+  readonly from: number;
   readonly bytes: number;
   /**
    * True if the watch has sent no event in the current `progress_notify` interval. Only idle
@@ -146,7 +148,7 @@ class WatchSet {
           ? output.drained().then(() => backend.node.turns.take())
           : undefined,
       target: { type: 'range', ...keys },
-      from: Math.max(1, from),
+      from,
       view: { only: undefined, previous: request.prev_kv },
       onChanges: (changes) => this.#deliver(id, created, changes),
       onFailed: (error) => this.#onFailed(id, error),
@@ -159,15 +161,21 @@ class WatchSet {
       feed,
       request: { fragment, progress_notify },
       selection: { ...keys, filters, previous: request.prev_kv },
+      from,
       bytes,
       isIdle: true,
     };
+    this.#progressRevision = Math.max(this.#progressRevision, revision);
     this.#watches.set(id, created);
     memory.add(bytes);
   }
 
-  async #admit({ key, range_end, watch_id }: WatchCreateRequest): Promise<KeyRange> {
+  async #admit(request: WatchCreateRequest): Promise<KeyRange> {
+    const { key, range_end, watch_id, start_revision } = request;
     const { backend } = this.#call;
+    // As in etcd, this reason has no gRPC status.
+    if (toNumber(start_revision) < 0)
+      throw new EtcdError('Unknown', etcdError('compacted').message);
     const keys = toKeyRange({ key: key.length === 0 ? Buffer.of(0) : key, range_end });
     if (keys.end !== undefined && keys.end <= keys.start)
       throw new EtcdError('Unknown', 'mvcc: watcher range is empty');
@@ -297,6 +305,9 @@ class WatchSet {
     if (watches.some(({ feed }) => feed.revision < this.#progressRevision)) return;
     clearInterval(this.#progressPoll);
     this.#progressPoll = undefined;
+    // A client resumes all its watches after the reported revision, so a watch of a future revision
+    // would get earlier events. As in etcd, the request then has no answer.
+    if (watches.some(({ from }) => from > this.#progressRevision + 1)) return;
     this.#send(NO_WATCH, this.#progressRevision, {});
   }
 
