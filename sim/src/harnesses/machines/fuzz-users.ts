@@ -79,7 +79,7 @@ export class FuzzUsers {
     if (rng.percent(15))
       return this.#log({ type: 'etcd-txn', txn: new FuzzEtcd(rng, 0).txn(60) }, this.sender());
     if (rng.percent(15)) return this.#etcdLeaseCommand();
-    if (rng.percent(10)) return this.#log(READ, this.sender());
+    if (rng.percent(15)) return this.#log(rng.pick([READ, READ, SWAP]), this.sender());
     if (rng.percent(80)) return this.#log(command, this.sender());
     const reads = this.#sent.filter((one) => one.command.type.endsWith('txn'));
     const earlier = rng.pick(reads.length > 0 && rng.percent(60) ? reads : this.#sent);
@@ -171,6 +171,26 @@ const READ: ClientCommand = {
   success: (['a', 'b'] as ByteString[]).map((key) => ({ type: 'get', key })),
   failure: [],
   guards: [],
+};
+
+/** A write that needs the `read` permission too. */
+const SWAP: ClientCommand = {
+  type: 'etcd-txn',
+  txn: {
+    type: 'txn',
+    compares: [],
+    success: [
+      {
+        type: 'put',
+        key: 'a' as ByteString,
+        value: Uint8Array.of(1),
+        lease: undefined,
+        keepLease: false,
+        previous: true,
+      },
+    ],
+    failure: [],
+  },
 };
 
 const ROOT: Principal = { user: 'root', secret: undefined };
