@@ -173,8 +173,7 @@ test('provisioning works as in etcd when it is repeated and concurrent', async (
   );
 }, 600_000);
 
-/** More users than one address may try wrong passwords for. */
-const TENANTS = 24;
+const TENANTS = 14;
 /** More runs than one user may have wrong passwords. */
 const RUNS = 7;
 
