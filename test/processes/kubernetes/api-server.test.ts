@@ -7,6 +7,7 @@ import { allocatePorts } from '@raftd/scripts';
 import { expect, onTestFinished, test } from 'vitest';
 import { requireProgram } from '../../src/index.js';
 import { docsPage, stepsOf } from '../../src/page.js';
+import { LAST_RELEASE } from '../../src/releases.js';
 import { EVERYTHING, find, makeSite, ROOT } from './site.js';
 
 // `npm run soak -- kubernetes` runs this. No controller or kubelet runs, so no pod starts.
@@ -96,4 +97,65 @@ test('kube-apiserver accepts the chart and the manifest', SOAK, async (context) 
   expect(await shell(`${apply} -f ${ROOT}/${manifest}`)).toContain(
     'statefulset.apps/raftd configured',
   );
+});
+
+/** A site with a running API server, and with the released chart in `released`. */
+async function startSite(context) {
+  const site = makeSite(context);
+  await startApiServer(context, site);
+  const shell = (script: string) => site.run(['bash', '-euo', 'pipefail', '-c', script]);
+  await shell(`git -C ${ROOT} archive ${LAST_RELEASE}:packages/cli/deploy | tar -x helm prometheus
+    cp -rL helm/raftd released`);
+  const list = async (kinds: string) =>
+    JSON.parse(await shell(`kubectl get ${kinds} -l app.kubernetes.io/name -o json`)).items;
+  const bootstraps = async () =>
+    Object.fromEntries(
+      (await list('configmaps')).map(({ metadata, data }) => [metadata.name, data.RAFTD_BOOTSTRAP]),
+    );
+  /** An equal result means that nothing was replaced, and that no pod has to restart. */
+  const installed = async () =>
+    (await list('statefulsets,services,poddisruptionbudgets,networkpolicies')).map(
+      ({ metadata: { name, uid }, spec }) => ({ name, uid, spec }),
+    );
+  return { ...site, shell, bootstraps, installed };
+}
+
+test('an application installs the chart, and adds a second copy later', SOAK, async (context) => {
+  const { shell, dependOn, bootstraps } = await startSite(context);
+  const raftd = { condition: 'raftd.enabled' };
+  await dependOn(raftd);
+  await shell('helm install billing ./billing --set raftd.enabled=true');
+  expect(await bootstraps()).toEqual({ 'billing-raftd': 'true' });
+  await dependOn(raftd, { alias: 'locks' });
+  await shell('helm upgrade billing ./billing');
+  expect(await bootstraps()).toEqual({ 'billing-raftd': 'false', 'billing-locks': 'true' });
+  await shell('helm upgrade billing ./billing');
+  expect(await bootstraps()).toEqual({ 'billing-raftd': 'false', 'billing-locks': 'false' });
+  expect((await shell('kubectl get deployments,statefulsets -o name')).split(/\s/)).toEqual([
+    'deployment.apps/billing',
+    'statefulset.apps/billing-locks',
+    'statefulset.apps/billing-raftd',
+    '',
+  ]);
+});
+
+test('a released installation upgrades in place, also as a dependency', SOAK, async (context) => {
+  const { shell, dependOn, bootstraps, installed } = await startSite(context);
+  await dependOn({ repository: 'file://../released' });
+  // The released chart could only be the dependency of a chart without a Service of that name.
+  await shell(`rm -r billing/templates
+    helm install alone ./released -f values.yaml --set image.tag=0.2.0
+    helm install wrapped ./billing --set raftd.image.tag=0.2.0`);
+  const before = await installed();
+  expect(before).toHaveLength(9);
+  await dependOn({});
+  for (const flag of ['--reuse-values', '--reset-then-reuse-values']) {
+    await shell(`helm upgrade alone ./raftd ${flag}; helm upgrade wrapped ./billing ${flag}`);
+    expect(await installed()).toEqual(before);
+    expect(await bootstraps()).toEqual({ alone: 'false', wrapped: 'false' });
+  }
+  await dependOn({}, { alias: 'locks' });
+  await shell('helm upgrade wrapped ./billing --reset-then-reuse-values');
+  expect(await installed()).toEqual(expect.arrayContaining(before));
+  expect(await bootstraps()).toEqual({ alone: 'false', wrapped: 'false', 'wrapped-locks': 'true' });
 });

@@ -6,7 +6,7 @@ import { PodDisruptionBudget } from 'kubernetes-models/policy/v1/PodDisruptionBu
 import { ConfigMap } from 'kubernetes-models/v1/ConfigMap';
 import { Service } from 'kubernetes-models/v1/Service';
 import { expect, test } from 'vitest';
-import { parse } from 'yaml';
+import { parse, parseAllDocuments } from 'yaml';
 import { containerOf, EVERYTHING, find, makeSite, read, ROOT } from './site.js';
 
 const DEPLOY = join(ROOT, 'packages/cli/deploy');
@@ -53,6 +53,9 @@ test('unknown values and other sizes are refused', async (context) => {
     ['backup.existingClaim=shared', 'backup.enabled'],
     ['resources.limit.memory=4Gi', 'limit'],
     ['storage.size=10GB', 'size'],
+    ['enabled=false', 'condition: raftd.enabled'],
+    ['fullnameOverride=Locks', 'DNS label.*fullnameOverride'],
+    [`fullnameOverride=${'a'.repeat(53)}`, '52 characters'],
   ]) {
     // The message starts with the command, which also has the field's name.
     await expect(render(`--set=${value}`)).rejects.toThrow(new RegExp(`Error: .*${field}`, 's'));
@@ -66,6 +69,46 @@ test('only an install may form a cluster, unless the values say otherwise', asyn
   expect(await bootstrap('--is-upgrade')).toBe('false');
   expect(await bootstrap('--set=bootstrap=false')).toBe('false');
   expect(await bootstrap('--is-upgrade', '--set=bootstrap=true')).toBe('true');
+});
+
+test('two dependencies share no name or pod with each other or the application', async (context) => {
+  const { run, dependOn } = makeSite(context);
+  await dependOn({ condition: 'raftd.enabled' }, { alias: 'job_Locks' });
+  const render = async (...args: string[]) =>
+    parseAllDocuments(await run(['helm', 'template', 'billing', './billing', ...args])).map((it) =>
+      it.toJS(),
+    );
+  const values = ['raftd', 'job_Locks'].flatMap((name) =>
+    EVERYTHING.map((flag) => flag.replace(/(?<=^--set=|,)/g, `${name}.`)),
+  );
+  const resources = await render('--set=raftd.enabled=true', ...values);
+  const ids = resources.map(({ kind, metadata }) => `${kind} ${metadata.name}`);
+  expect(ids).toEqual([...new Set(ids)]);
+  const workloads = resources.filter(({ spec }) => spec?.template);
+  const names = workloads.map(({ metadata }) => metadata.name);
+  expect(names.toSorted()).toEqual(['billing', 'billing-job-locks', 'billing-raftd']);
+  for (const { kind, metadata, spec } of resources) {
+    const selector = spec?.selector ?? spec?.podSelector;
+    if (selector === undefined || kind === 'ServiceMonitor') continue;
+    const labels = Object.entries(selector.matchLabels ?? selector);
+    const selected = names.filter((_, at) =>
+      labels.every(([key, value]) => workloads[at].spec.template.metadata.labels[key] === value),
+    );
+    expect(selected, kind).toEqual([metadata.name.replace(/-client$/, '')]);
+  }
+
+  expect(find(await render('--set=raftd.enabled=false'), 'StatefulSet', 'billing-raftd')).toBe(
+    undefined,
+  );
+  // Without a server, nothing shows that this upgrade adds the dependency.
+  const { data } = find(await render('--is-upgrade'), 'ConfigMap', 'billing-raftd');
+  expect(data.RAFTD_BOOTSTRAP).toBe('false');
+});
+
+test('fullnameOverride replaces the name of the release everywhere', async (context) => {
+  const { run, template } = makeSite(context);
+  const other = ['helm', 'template', 'other', './raftd', '-n', 'raftd', ...EVERYTHING];
+  expect(await run([...other, '--set=fullnameOverride=raftd'])).toBe(await template(...EVERYTHING));
 });
 
 test('OpenShift chooses the user and the group', async (context) => {

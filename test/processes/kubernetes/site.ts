@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -51,7 +51,20 @@ export function makeSite(context: TestContext) {
     run(['helm', 'template', 'raftd', './raftd', '-n', 'raftd', ...args]);
   const render = async (...args: string[]) =>
     parseAllDocuments(await template(...args)).map((it) => it.toJS());
-  return { cwd, env, attempt, run, template, render };
+  /** Makes `billing`, a new application's chart, depend on these copies of the chart. */
+  const dependOn = async (...dependencies: object[]) => {
+    if (!existsSync(join(cwd, 'billing'))) await run(['helm', 'create', 'billing']);
+    const chart = {
+      ...{ apiVersion: 'v2', name: 'billing', version: '1.0.0', appVersion: '1' },
+      dependencies: dependencies.map((it) => ({
+        ...{ name: 'raftd', version: '*', repository: 'file://../raftd' },
+        ...it,
+      })),
+    };
+    writeFileSync(join(cwd, 'billing/Chart.yaml'), JSON.stringify(chart));
+    await run(['helm', 'dependency', 'update', '--skip-refresh', 'billing']);
+  };
+  return { cwd, env, attempt, run, template, render, dependOn };
 }
 
 export const find = (resources, kind: string, name = 'raftd') =>

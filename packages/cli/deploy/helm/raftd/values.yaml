@@ -1,10 +1,15 @@
-# docs/kubernetes.md has the procedures. NAME below is the name of the release.
+# docs/kubernetes.md has the procedures. A parent chart may also set `enabled`, for its `condition`.
+
+# NAME below, with which the names of all resources start. Default: the name of the release, or
+# RELEASE-raftd (RELEASE-ALIAS) in a dependency. Do not change it later: the volumes have it too.
+fullnameOverride: ""
 
 # 3 or 5. Remove the members before you lower it.
 replicas: 3
 
-# Whether pods that all have empty volumes form a new cluster. `auto` allows it from `helm install`
-# until the first `helm upgrade`. Set it to false after the first start if you use `helm template`.
+# Whether pods that all have empty volumes form a new cluster. `auto` allows it from the command
+# that adds the chart until the next `helm upgrade`. With `helm template`, set it to false after the
+# first start.
 bootstrap: auto
 
 image:

@@ -1,5 +1,32 @@
+{{/* The name of the StatefulSet, with which all other names start. */}}
+{{- define "raftd.name" -}}
+{{- $name := .Values.fullnameOverride }}
+{{- if and (not $name) (or .Chart.IsRoot (include "raftd.hasReleaseName" .)) }}
+{{- .Release.Name }}
+{{- else }}
+{{- $name = $name | default (printf "%s-%s" .Release.Name .Chart.Name | lower | replace "_" "-") }}
+{{- /* A pod's revision label is the name and 11 more characters, and may have 63. */}}
+{{- if not (regexMatch "^[a-z]([-a-z0-9]{0,50}[a-z0-9])?$" $name) }}
+{{- fail (printf "%q is not a DNS label of at most 52 characters: set fullnameOverride to one" $name) }}
+{{- end }}
+{{- $name }}
+{{- end }}
+{{- end }}
+
+{{/*
+Not empty if this dependency is installed under the name of the release, as chart 0.2.0 did it.
+Another name would leave its volumes behind.
+*/}}
+{{- define "raftd.hasReleaseName" -}}
+{{- if .Release.IsUpgrade }}
+{{- $found := lookup "v1" "ConfigMap" .Release.Namespace .Release.Name }}
+{{- $owner := dig "metadata" "annotations" "raftd/dependency" .Chart.Name $found }}
+{{- if and (dig "data" "RAFTD_BOOTSTRAP" "" $found) (eq $owner .Chart.Name) }}true{{ end }}
+{{- end }}
+{{- end }}
+
 {{- define "raftd.selector" -}}
-app.kubernetes.io/name: {{ .Release.Name }}
+app.kubernetes.io/name: {{ include "raftd.name" . }}
 {{- end }}
 
 {{/* The namespace and labels of every resource. */}}
@@ -11,19 +38,28 @@ labels:
 
 {{/* Appended to a pod's name, this gives its host name. */}}
 {{- define "raftd.domain" -}}
-{{ .Release.Name }}.{{ .Release.Namespace }}.svc
+{{ include "raftd.name" . }}.{{ .Release.Namespace }}.svc
 {{- end }}
 
 {{- define "raftd.clientHost" -}}
-{{ .Release.Name }}-client.{{ .Release.Namespace }}.svc
+{{ include "raftd.name" . }}-client.{{ .Release.Namespace }}.svc
 {{- end }}
 
 {{- define "raftd.prometheusSecret" -}}
-{{ .Values.monitoring.secretName | default (printf "%s-prometheus" .Release.Name) }}
+{{ .Values.monitoring.secretName | default (printf "%s-prometheus" (include "raftd.name" .)) }}
 {{- end }}
 
 {{- define "raftd.bootstrap" -}}
-{{ eq (toString .Values.bootstrap) "auto" | ternary .Release.IsInstall .Values.bootstrap }}
+{{- if ne (toString .Values.bootstrap) "auto" }}
+{{- .Values.bootstrap }}
+{{- else if or .Release.IsInstall .Chart.IsRoot }}
+{{- .Release.IsInstall }}
+{{- else if lookup "v1" "ConfigMap" .Release.Namespace (include "raftd.name" .) }}
+{{- false }}
+{{- else }}
+{{- /* This upgrade adds the dependency, unless Helm has no server to ask. Then no list is returned. */}}
+{{- hasKey (lookup "v1" "ConfigMap" .Release.Namespace "") "items" }}
+{{- end }}
 {{- end }}
 
 {{/* A volume claim template. Takes a list of its name and its values. */}}

@@ -1,5 +1,5 @@
 {{- if .Values.tls.certManager.enabled }}
-{{- $name := .Release.Name }}
+{{- $name := include "raftd.name" . }}
 {{- $issuer := .Values.tls.certManager.issuerRef }}
 {{- if not $issuer }}
 {{- $issuer = dict "name" (printf "%s-ca" $name) }}

@@ -1,7 +1,7 @@
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "raftd.name" . }}
   {{- include "raftd.metadata" . | nindent 2 }}
 spec:
   maxUnavailable: 1

@@ -4,7 +4,7 @@
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "raftd.name" . }}
   {{- include "raftd.metadata" . | nindent 2 }}
     {{- with .Values.monitoring.labels }}
     {{- toYaml . | nindent 4 }}
@@ -28,7 +28,7 @@ spec:
       relabelings:
         # The alerts expect one job per cluster, with a name that starts with raftd.
         - targetLabel: job
-          replacement: raftd/{{ .Release.Namespace }}/{{ .Release.Name }}
+          replacement: raftd/{{ .Release.Namespace }}/{{ include "raftd.name" . }}
         - sourceLabels: [__meta_kubernetes_pod_name]
           targetLabel: instance
 {{- end }}
@@ -37,7 +37,7 @@ spec:
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "raftd.name" . }}
   {{- include "raftd.metadata" . | nindent 2 }}
     {{- with .Values.monitoring.labels }}
     {{- toYaml . | nindent 4 }}

@@ -2,7 +2,7 @@
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "raftd.name" . }}
   {{- include "raftd.metadata" . | nindent 2 }}
 spec:
   podSelector:

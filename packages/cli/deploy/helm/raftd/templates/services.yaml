@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "raftd.name" . }}
   {{- include "raftd.metadata" . | nindent 2 }}
     app.kubernetes.io/component: peers
 spec:
@@ -17,7 +17,7 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name }}-client
+  name: {{ include "raftd.name" . }}-client
   {{- include "raftd.metadata" . | nindent 2 }}
 spec:
   selector:

@@ -1,5 +1,8 @@
-{{- $name := .Release.Name }}
+{{- $name := include "raftd.name" . }}
 {{- $backup := .Values.backup -}}
+{{- if eq (toString .Values.enabled) "false" -}}
+{{- fail (printf "enabled=false needs `condition: %s.enabled` in the parent's Chart.yaml" .Chart.Name) -}}
+{{- end -}}
 {{- if and $backup.existingClaim (not $backup.enabled) -}}
 {{- fail "backup.existingClaim has no effect without backup.enabled" -}}
 {{- end -}}
