@@ -2,7 +2,7 @@ import { connect } from '@raftd/client';
 import { findDatabaseProgram, startCluster, startPostgres } from '@raftd/scripts';
 import axe from 'axe-core';
 import pg from 'pg';
-import { chromium, type Page } from 'playwright-core';
+import { chromium, type Locator, type Page } from 'playwright-core';
 import { expect, test, type TestContext } from 'vitest';
 import { billingExample } from '../src/billing/example.js';
 import { httpGet } from '../src/http-get.js';
@@ -62,8 +62,18 @@ test.for([
   await page.goto(playground.url);
   await see('Cluster health', 'Healthy');
 
-  const button = await page.getByText('Freeze the leading worker').boundingBox();
-  expect(button.y + button.height, 'on the first screen').toBeLessThan(viewport.height);
+  const expectOnFirstScreen = async (element: Locator) => {
+    const { y, height } = await element.boundingBox();
+    const bottom = y + height + (await page.evaluate<number>('scrollY'));
+    expect(bottom, String(element)).toBeLessThan(viewport.height);
+  };
+  const firstJob = (name: string) =>
+    page.getByRole('region', { name }).locator('li, tbody tr').first();
+  await expectOnFirstScreen(page.getByText('Freeze the leading worker'));
+  await expectOnFirstScreen(firstJob('Jobs that need attention'));
+  await follow('Jobs');
+  await expectOnFirstScreen(firstJob('Scheduled jobs'));
+  await follow('Overview');
   await click('Freeze the leading worker');
   const refusal = page.getByText('so the write was refused');
   const [frozen] = (await refusal.innerText()).split(' ');
@@ -78,6 +88,7 @@ test.for([
   await follow('Overview');
   const leader = page.locator('[data-role=leader] h3').first();
   const killed = await leader.innerText();
+  if (width === 390) await page.getByText('More faults').click();
   await click(`Kill ${killed}`);
   await see('Cluster health', 'Degraded');
   await leader.filter({ hasNotText: killed }).waitFor();

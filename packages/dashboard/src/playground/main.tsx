@@ -13,6 +13,9 @@ const OUTCOMES: Record<LedgerRow['outcome'], Tone> = {
 
 const RESTORE = { frozen: 'Wake', partitioned: 'Reconnect', killed: 'Restart' };
 
+/** In one column (see style.css), the full controls would push the dashboard off the screen. */
+const IS_WIDE: boolean = !matchMedia('(max-width: 1200px)').matches;
+
 function explain({ workers, incident }: PlaygroundView): readonly [Tone, string] {
   if (incident !== undefined) {
     const { worker, invoice, outcome } = incident;
@@ -94,14 +97,17 @@ function Controls({ view }: { view: PlaygroundView }): VNode {
           Freeze the leading worker
         </button>
       </div>
-      <ul class="rows" aria-label="Worker controls">
-        {view.workers.map(({ id, state, leads }) =>
-          row(id, state, ['Freeze'], leads ? 'leading' : 'standby'),
-        )}
-      </ul>
-      <ul class="rows" aria-label="Node controls">
-        {view.nodes.map(({ id, state }) => row(id, state, ['Kill', 'Freeze', 'Partition'], 'up'))}
-      </ul>
+      <details class="faults" open={IS_WIDE}>
+        <summary>More faults</summary>
+        <ul class="rows" aria-label="Worker controls">
+          {view.workers.map(({ id, state, leads }) =>
+            row(id, state, ['Freeze'], leads ? 'leading' : 'standby'),
+          )}
+        </ul>
+        <ul class="rows" aria-label="Node controls">
+          {view.nodes.map(({ id, state }) => row(id, state, ['Kill', 'Freeze', 'Partition'], 'up'))}
+        </ul>
+      </details>
     </Card>
   );
 }
