@@ -117,6 +117,39 @@ test('a first start does not wait for the other members, and its client does', a
   await untilVoters(client, ['n0', 'n1', 'n2']);
 });
 
+test('without data or a leader, bootstrap: false starts, closes, and joins later', async () => {
+  const peers = { n1: await freeAddress(), n2: await freeAddress() };
+  const onError = vi.fn();
+  const options = { ...(await single()), id: 'n2', peers, bootstrap: false, onError };
+  const closed = await start(options);
+  expect((await fetch(`http://${closed.address}/readyz`)).status).toBe(503);
+  await closed.close();
+  expect(await closed.closed).toBeUndefined();
+
+  const node = await start(options);
+  await start({ ...(await single()), peers: { n1: peers.n1 } });
+  await using client = await connect(node, SLOW);
+  await untilVoters(client, ['n1', 'n2']);
+  await node.close();
+  expect(onError).not.toHaveBeenCalled();
+});
+
+test('bootstrap: false reports a refusal at the start, or later to onError', async () => {
+  const leader = await single();
+  const impostor = {
+    ...(await single()),
+    peers: { n1: await freeAddress(), n2: leader.peers.n1 },
+    bootstrap: false,
+  };
+  const onError = vi.fn();
+  const waiting = await start({ ...impostor, onError });
+  await start(leader);
+  const error = await waiting.closed;
+  expect(error).toMatchObject({ code: 'MEMBER_EXISTS' });
+  expect(onError.mock.calls).toEqual([[error]]);
+  await expect(start(impostor)).rejects.toMatchObject({ code: 'MEMBER_EXISTS' });
+});
+
 test('a signal cancels a start that waits to join, and leaves no process', async () => {
   const silent = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
   onTestFinished(() => void silent.close());

@@ -18,6 +18,9 @@ import { otherNodes, peerAddress, type RaftdSettings } from '../settings/setting
 import { changesAuth, closeStorage, openStorage, saveIdentity } from '../host/storage.js';
 import { UsageError } from '../settings/usage-error.js';
 
+/** A cluster with a leader admits or refuses a node in this time, so a refusal fails the start. */
+const LEADER_ANSWER_MS = 5_000;
+
 /** The opened storage and cluster identity with which the replica starts. */
 export interface EnteredCluster {
   readonly store: LogStore;
@@ -36,7 +39,7 @@ export interface EnteredCluster {
  */
 export async function enterCluster(
   settings: RaftdSettings,
-  entrance: Entrance,
+  entrance: Entrance & { readonly onWaiting?: (() => void) | undefined },
   serveProbes: () => Promise<() => Promise<void>>,
 ): Promise<EnteredCluster> {
   const { log, watch } = entrance;
@@ -56,6 +59,7 @@ export async function enterCluster(
   watch.load(readKnown(settings.dataDirectory));
   watch.start();
   const closePort = await serveProbes();
+  const waiting = setTimeout(() => entrance.onWaiting?.(), LEADER_ANSWER_MS);
   try {
     log.warn({ event: 'waiting_for_cluster', endpoints }, WAITING_NOTICE);
     await requestWithRetries({ endpoints, tls: settings.tls }, log, (client) =>
@@ -63,6 +67,7 @@ export async function enterCluster(
     );
     return await reopen();
   } finally {
+    clearTimeout(waiting);
     await closePort();
   }
 }

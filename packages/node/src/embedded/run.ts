@@ -36,13 +36,19 @@ async function run({ values, rejoin, forceNewCluster, fenceAbove }: Launch): Pro
   const { version } = JSON.parse(manifest) as { readonly version: string };
   const warnings = settingsWarnings(settings).map(withOptionNames);
   log = makeLogger(settings, output);
-  const node = await runNode(settings, { log, version, fatal, certificates, warnings });
+  // Every step of the start is crash-safe, so a node that has not finished it only has to exit.
+  let stop = (): Promise<void> => Promise.resolve();
   process.once('message', () => {
     log?.info({ event: 'stopping' }, 'stopping');
-    node.stop().then(() => exit(0), fatal);
+    stop().then(() => exit(0), fatal);
   });
   const { id, advertise: address } = settings;
-  report({ type: 'ready', id, address, endpoints: endpointsOf(settings) });
+  const ready = (): void =>
+    report({ type: 'ready', id, address, endpoints: endpointsOf(settings) });
+  const onWaiting = settings.join === undefined && !rejoin ? ready : undefined;
+  const node = await runNode(settings, { log, version, fatal, certificates, warnings, onWaiting });
+  stop = () => node.stop();
+  ready();
 }
 
 function endpointsOf(settings: RaftdSettings): string {
