@@ -20,6 +20,7 @@ import { execute } from '../src/execute.js';
 import { followGuide } from '../src/guide.js';
 import { PATIENT, requireProgram } from '../src/index.js';
 import { freezeAndWake, LineWorker } from '../src/line-worker.js';
+import { packClient } from '../src/pack-client.js';
 import { blocksOf, docsPage } from '../src/page.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -44,15 +45,10 @@ const RUNTIMES = process.env['RAFTD_RUNTIMES']?.split(',') ?? [process.execPath]
 const scratch = mkdtempSync(join(tmpdir(), 'raftd-guides-'));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
-/** A copy of packages/client to pack, because other tests read the real manifest meanwhile. */
 const packed = join(scratch, 'clone/packages/client');
 
 beforeAll(async () => {
-  for (const file of ['package.json', 'README.md']) {
-    cpSync(join(ROOT, 'packages/client', file), join(packed, file));
-  }
-  symlinkSync(join(ROOT, 'scripts'), join(scratch, 'clone/scripts'));
-  await execute(packed, 'npm', 'pack', '--pack-destination', scratch);
+  await packClient(scratch);
   mkdirSync(join(scratch, 'bin'));
   for (const name of ['raftd', 'raftctl']) {
     symlinkSync(join(ROOT, `packages/cli/bin/${name}.js`), join(scratch, 'bin', name));

@@ -7,6 +7,7 @@ import { bundleDashboard } from './bundle-dashboard.js';
 import { bundleRaftctl } from './bundle-raftctl.js';
 import { bundleRaftd } from './bundle-raftd.js';
 import { inlineWorker } from './inline-worker.js';
+import { addTracedFiles } from './traced-files.js';
 
 const STEPS: readonly ((root: string) => Promise<void> | void)[] = [
   inlineWorker,
@@ -14,6 +15,7 @@ const STEPS: readonly ((root: string) => Promise<void> | void)[] = [
   bundleDashboard,
   bundleRaftd,
   assemblePackage,
+  addTracedFiles,
   addCommonJs,
 ];
 

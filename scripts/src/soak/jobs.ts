@@ -101,6 +101,11 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: [TEST, 'test/processes/install.test.ts', '-t', 'git URL'],
     environment: { RAFTD_INSTALL_FROM_GIT: '1' },
   },
+  packagers: {
+    about: 'services with embedded nodes from the tarballs, under Yarn, pnpm and Next.js',
+    args: [TEST, 'test/processes/packagers.test.ts'],
+    environment: { RAFTD_PACKAGERS: '1' },
+  },
   guides: {
     about: 'the application how-tos, including NestJS; RAFTD_RUNTIMES lists other runtimes to try',
     args: [TEST, 'test/processes/guides.test.ts'],

@@ -1,6 +1,7 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { loaderFlags } from '../host/loader-flags.js';
 import type { BackupSeries, NewBackup, StoredBackup } from './backup-directory.js';
 
 /** Stores the backup that arrives on stdin. Without `backup`, finds the newest one. */
@@ -29,10 +30,14 @@ export class BackupProcess {
 
   constructor(task: BackupTask, limitMs: number) {
     const program = join(fileURLToPath(import.meta.url), PROGRAM);
-    const child = spawn(process.execPath, [program, JSON.stringify(task)], {
-      // NODE_OPTIONS may open the node's inspector port again.
-      env: { ...process.env, NODE_OPTIONS: undefined },
-    });
+    const child = spawn(
+      process.execPath,
+      [...loaderFlags(program), program, JSON.stringify(task)],
+      {
+        // NODE_OPTIONS may open the node's inspector port again.
+        env: { ...process.env, NODE_OPTIONS: undefined },
+      },
+    );
     this.#child = child;
     this.exited = new Promise((resolve) => child.once('close', () => resolve()));
     this.result = new Promise((resolve, reject) => {

@@ -1,6 +1,7 @@
 // The process of an embedded node. It ends when the application closes it, or with the application.
 
 import { withHeapTuning } from '../host/heap-tuning.js';
+import { bundledMessage, type Report } from './messages.js';
 
 // A terminal or a process manager sends these signals to the application's children too. The node
 // must outlive them, because the application still needs the cluster to release its locks.
@@ -12,4 +13,13 @@ for (const signal of SIGNALS) process.on(signal, () => undefined);
 process.on('disconnect', () => process.exit(0));
 if (!process.connected) process.exit(0);
 
-void withHeapTuning(() => import('./run.js')).then(({ runEmbedded }) => runEmbedded(SIGNALS));
+void withHeapTuning(() => import('./run.js')).then(
+  ({ runEmbedded }) => runEmbedded(SIGNALS),
+  (error: NodeJS.ErrnoException) => {
+    // A packager has copied this program without its libraries.
+    if (error.code !== 'MODULE_NOT_FOUND') throw error;
+    const message = bundledMessage(`a library (${error.message.split('\n')[0]})`);
+    const report: Report = { type: 'failed', code: 'BUNDLED', message };
+    process.send?.(report, undefined, {}, () => process.exit(1));
+  },
+);

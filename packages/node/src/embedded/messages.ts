@@ -11,6 +11,7 @@ export interface Launch {
   readonly fenceAbove: string | undefined;
 }
 
+/** A node that waits for its cluster sends this again once it has joined. */
 export interface Ready {
   readonly type: 'ready';
   readonly id: string;
@@ -22,3 +23,12 @@ export interface Ready {
 export type Report =
   | Ready
   | { readonly type: 'failed'; readonly code: string; readonly message: string };
+
+/** The message of a `BUNDLED` error. */
+export function bundledMessage(missing: string): string {
+  return (
+    `raftd/node cannot find ${missing}, probably because it was bundled; mark raftd/node as ` +
+    'external, and install raftd beside the bundle. In Next.js, set ' +
+    "serverExternalPackages: ['raftd']"
+  );
+}

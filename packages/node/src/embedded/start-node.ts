@@ -3,9 +3,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
+import { loaderFlags } from '../host/loader-flags.js';
 import { STOP_MAX_MS } from '../host/stop-limit.js';
 import { checkOptions } from './check-options.js';
-import type { Launch, Ready, Report } from './messages.js';
+import { bundledMessage, type Launch, type Ready, type Report } from './messages.js';
 import { NodeError } from './node-error.js';
 import type { NodeOptions } from './options.js';
 
@@ -30,7 +31,8 @@ export interface EmbeddedNode {
 
 /**
  * Starts a member of a cluster in a child process that ends with the application. Resolves once the
- * node is listening, which may be before the cluster has formed or has a leader.
+ * node is listening, which may be before the cluster has formed or has a leader. With `join` or
+ * `rejoin`, a node without data first waits until it has joined.
  *
  * @throws {NodeError} or the reason of `options.signal`. The node's process has then exited.
  */
@@ -78,8 +80,9 @@ class NodeProcess {
   #hasTimedOut = false;
 
   constructor(launch: Launch, execArgv: readonly string[]) {
-    const child = fork(programPath(), [], {
-      execArgv: [...execArgv],
+    const program = programPath();
+    const child = fork(/* turbopackIgnore: true */ program, [], {
+      execArgv: [...loaderFlags(program), ...execArgv],
       // NODE_OPTIONS may load the application's hooks or open its inspector port again. With the
       // default of four threads, slow name look-ups could hold up fsync.
       env: { ...process.env, NODE_OPTIONS: undefined, UV_THREADPOOL_SIZE: '16' },
@@ -146,8 +149,5 @@ function programPath(): string {
   const path =
     url?.startsWith('file:') && join(fileURLToPath(url), '../../../dist/embedded/raftd-node.cjs');
   if (path && existsSync(path)) return path;
-  const message =
-    "raftd/node cannot find the node's program, probably because it was bundled; mark " +
-    'raftd/node as external, and install raftd beside the bundle';
-  throw new NodeError('BUNDLED', message);
+  throw new NodeError('BUNDLED', bundledMessage("the node's program"));
 }
