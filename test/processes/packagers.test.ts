@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+import { connect } from '@raftd/client';
 import { allocatePorts } from '@raftd/scripts';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 
@@ -14,6 +15,7 @@ import { execute } from '../src/execute.js';
 import { httpGet } from '../src/http-get.js';
 import { packClient } from '../src/pack-client.js';
 import { blocksOf, docsPage } from '../src/page.js';
+import { snapshotFiles } from '../src/snapshot-files.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const SOAK = { timeout: 1_200_000, skip: process.env['RAFTD_PACKAGERS'] !== '1' };
@@ -66,10 +68,9 @@ async function expectFrozenLeaderFenced(cwd: string, command: string[]) {
   const ports = await allocatePorts(3);
   const peers = Object.fromEntries(ports.map((port, at) => [`n${at}`, `127.0.0.1:${port}`]));
   const backupDir = mkdtempSync(join(scratch, 'backups '));
+  const settings = { peers, backupDir, electionTimeout: '1s', snapshotLog: '1MiB' };
   const services = await Promise.all(
-    Object.keys(peers).map((id) =>
-      startService(cwd, command, { id, peers, backupDir, electionTimeout: '1s' }),
-    ),
+    Object.keys(peers).map((id) => startService(cwd, command, { ...settings, id })),
   );
   for (const { call } of services) expect(await call('start')).toMatch(/^\d+$/);
   const [first, second] = services;
@@ -86,7 +87,13 @@ async function expectFrozenLeaderFenced(cwd: string, command: string[]) {
   expect(await second.call('write')).toBe('written');
   first.signal('SIGCONT');
   expect(await first.call('write')).toMatch(/^FENCED/);
-  return Object.values(peers).join();
+
+  // A snapshot syncs files through Node.js, whose functions Yarn replaces.
+  const endpoints = Object.values(peers).join();
+  await using client = await connect(endpoints, { timeoutMs: 60_000, callTimeoutMs: 60_000 });
+  for (let at = 0; at < 40; at += 1) await client.put('large', Buffer.alloc(32_768));
+  await expect.poll(() => snapshotFiles(join(cwd, 'n0.raftd')).finished).not.toEqual([]);
+  return endpoints;
 }
 
 describe('three services with embedded nodes elect a leader and fence it', SOAK, () => {
@@ -117,8 +124,11 @@ describe('three services with embedded nodes elect a leader and fence it', SOAK,
     await yarn('add', ...tarballs);
     expect(readdirSync(project)).toContain('.pnp.cjs');
     const endpoints = await expectFrozenLeaderFenced(project, [...YARN, 'node', 'server.mjs']);
-    const lock = ['--endpoints', endpoints, '--timeout=60s', 'lock', 'job', '--', 'echo', 'ran'];
-    expect(await yarn('raftctl', ...lock)).toBe('ran\n');
+    const raftctl = (...args: string[]) =>
+      yarn('raftctl', '--endpoints', endpoints, '--timeout=60s', ...args);
+    expect(await raftctl('lock', 'job', '--', 'echo', 'ran')).toBe('ran\n');
+    await raftctl('snapshot', 'save', 'backup');
+    expect(await yarn('raftctl', 'snapshot', 'restore', 'backup', '--id=n9')).toContain('restored');
     writeFileSync(join(project, 'raftd.yaml'), 'cluster: billing');
     expect(await yarn('raftd', '--config=raftd.yaml', '--check-config')).toContain('billing');
     for (const name of ['raftd', '@raftd/client']) {

@@ -1,4 +1,4 @@
-import { BackupError } from '@raftd/node/internal/values';
+import { BackupError, enableFileSync } from '@raftd/node/internal/values';
 import { CommanderError } from 'commander';
 
 import { EXIT } from '../exit-codes.js';
@@ -16,6 +16,7 @@ import { withHint } from './program/usage-hints.js';
 export async function runRaftctl(version: () => string): Promise<void> {
   const stdout = new StandardOutput();
   try {
+    await enableFileSync();
     await run(stdout, version);
   } catch (error) {
     process.stderr.write(`raftctl: ${describe(error)}\n`);

@@ -1,7 +1,7 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { loaderFlags } from '../host/loader-flags.js';
+import { loaderFlags } from '../host/plug-n-play.js';
 import type { BackupSeries, NewBackup, StoredBackup } from './backup-directory.js';
 
 /** Stores the backup that arrives on stdin. Without `backup`, finds the newest one. */

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
-import { loaderFlags } from '../host/loader-flags.js';
+import { loaderFlags } from '../host/plug-n-play.js';
 import { STOP_MAX_MS } from '../host/stop-limit.js';
 import { checkOptions } from './check-options.js';
 import { bundledMessage, type Launch, type Ready, type Report } from './messages.js';

@@ -37,6 +37,7 @@ import { type StartedNode, startWithAutoRejoin } from './auto-rejoin.js';
 import { warnIfUnsecured } from './exposure.js';
 import { createGateway } from './gateway.js';
 import { tuneHeapForGrowth } from '../host/heap-tuning.js';
+import { enableFileSync } from '../host/plug-n-play.js';
 import { auditedJobRequest } from './job-audit.js';
 import { ListenFailure } from './listen-failure.js';
 import { startMonitoring } from './monitoring.js';
@@ -86,6 +87,7 @@ export interface RunningNode {
 
 /** Starts the server on real storage, sockets and clocks. Resolves once it is listening. */
 export async function runNode(settings: RaftdSettings, context: NodeContext): Promise<RunningNode> {
+  await enableFileSync();
   logWarnings(settings, context);
   context.certificates?.watch(context.log);
   const limits = chooseLimits(settings, context.log);
