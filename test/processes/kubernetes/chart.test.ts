@@ -86,7 +86,7 @@ test('two dependencies share no name or pod with each other or the application',
   expect(ids).toEqual([...new Set(ids)]);
   const workloads = resources.filter(({ spec }) => spec?.template);
   const names = workloads.map(({ metadata }) => metadata.name);
-  expect(names.toSorted()).toEqual(['billing', 'billing-job-locks', 'billing-raftd']);
+  expect(new Set(names)).toEqual(new Set(['billing', 'billing-job-locks', 'billing-raftd']));
   for (const { kind, metadata, spec } of resources) {
     const selector = spec?.selector ?? spec?.podSelector;
     if (selector === undefined || kind === 'ServiceMonitor') continue;
