@@ -148,7 +148,9 @@ describe('three services with embedded nodes elect a leader and fence it', SOAK,
     ['pnpm 12 and Turbopack', [...pnpm(12), 'add'], []],
   ])('in a Next.js standalone build with %s', async ([, install, flags]) => {
     const project = makeProject({
-      'next.config.mjs': nextConfig,
+      'next.config.mjs': flags.includes('--webpack')
+        ? nextConfig.replace("'raftd'", "'raftd', '@raftd/client'")
+        : nextConfig,
       'pnpm-workspace.yaml': pnpmSettings,
     });
     await execute(project, ...install, ...NEXT, ...tarballs);
@@ -164,6 +166,9 @@ describe('three services with embedded nodes elect a leader and fence it', SOAK,
       const deployed = await buildNext(project, ...flags);
       const { call } = await startService(deployed, [process.execPath, 'server.js'], {});
       expect(await call('start')).toMatch(/^BUNDLED: .*serverExternalPackages: \['raftd'\]/);
+      // Only webpack breaks the client. With Turbopack, it waits for a node.
+      const isRefused = /^INVALID_ARGUMENT: .*serverExternalPackages/.test(await call('connect'));
+      expect(isRefused).toBe(flags.includes('--webpack'));
     },
   );
 });

@@ -14,10 +14,21 @@ import { rereading, withCredentials } from './security/credentials.js';
 import type { Security } from './security/options.js';
 import { tlsDialer } from './security/real-tls.js';
 import { SharedTimers } from './shared-timers.js';
-import { DEFAULT_TRANSPORT_SETTINGS, dialClient, hashes, type TlsDialer } from '@raftd/transport';
+import {
+  DEFAULT_TRANSPORT_SETTINGS,
+  dialClient,
+  hashes,
+  isMaskingBroken,
+  type TlsDialer,
+} from '@raftd/transport';
+import { invalidArgument } from './errors.js';
 
 /** The real clocks, timers, randomness and sockets. */
 export function realPorts(log: Logger, security: Security = {}): ClientPorts {
+  if (isMaskingBroken()) {
+    const advice = "in Next.js, add 'raftd' or '@raftd/client' to serverExternalPackages";
+    throw invalidArgument('ws', `was bundled with an empty bufferutil and cannot send; ${advice}`);
+  }
   const { tls, auth, secretFile } = security;
   const dial = dialWith(tls && tlsDialer(tls, log));
   return {

@@ -50,3 +50,4 @@ export { trialHandshake } from './tls/trial-handshake.js';
 export { browserRefusal, hostOf } from './listener/browser-check.js';
 export { verboseReadiness } from './listener/http-routes.js';
 export { lookup } from './peers/resolver.js';
+export { isMaskingBroken } from './sockets/masking.js';

@@ -14,6 +14,7 @@ const routes = {
     node = await startNode(JSON.parse(process.env.NODE_SETTINGS));
     return node.pid;
   },
+  connect: () => connectAlone(`127.0.0.1:${process.env.PORT}`, { timeoutMs: 1 }),
   async campaign() {
     client = await connect(node, THREAD);
     const { election, token } = await client.election('billing').campaign({ ttlMs: 5_000 });
