@@ -85,3 +85,12 @@ test.each([
   expect(Math.max(...counts)).toBeLessThanOrEqual(6 * STEP_RECORDS);
   expect(counts.length).toBeGreaterThan(4);
 });
+
+test('a read of one key does not pause, because it has no frozen copy of the keys', () => {
+  const state = createState();
+  const value = new Uint8Array(1 << 20);
+  state.keys.set('k', { key: 'k', value, createRevision: 1, modRevision: 1 });
+  const range = { type: 'range', start: 'k', end: 'k\0', revision: 0, sortBy: 'value' };
+  const txn = { type: 'txn', compares: [], success: [range], failure: [] };
+  expect(readEtcd(state, txn, undefined).next().done).toBe(true);
+});

@@ -127,7 +127,8 @@ test('renewals that are on time but take much of the CPU stop new leases', () =>
   expect(outcomeOf(grant())).toBe('command');
   renewFor(leader, 4, 15);
   expect(outcomeOf(grant())).toBe('OVERLOADED');
-  expect(outcomeOf(renew())).toBe('command');
+  const long = send({ type: 'lease-renew', renewals: [{ lease: 'l1' as LeaseId, attempt: 1 }] });
+  expect(outcomeOf(long)).toBe('command');
   renewFor(leader, 4, 2);
   expect(outcomeOf(grant())).toBe('command');
 });

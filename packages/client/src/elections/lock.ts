@@ -26,6 +26,7 @@ export interface LockOptions extends Omit<CampaignOptions, 'candidate' | 'timeou
   /**
    * After this long, the lock's signal aborts (reason `held-too-long`) and renewals stop, so the
    * lock is free once it is released or its TTL has passed. Not with `onLease`. Default: no limit.
+   * While the main thread is blocked, a keep-alive thread renews for up to `blockedMaxMs`.
    */
   readonly maxHoldMs?: number | undefined;
   /** A display name. Default: the client's `label`. */

@@ -38,7 +38,7 @@ export class KeyValue {
     this.lease = record.lease;
   }
 
-  /** The key as text. */
+  /** The key as bytes. */
   get key(): Uint8Array {
     return keyBytes(this.#key);
   }

@@ -122,11 +122,12 @@ export class Evaluation {
     if (this.#mode.type === 'query' && !isOneKey(ranges)) this.#freeze(ranges, this.#mode.history);
     let pauseAt = this.#scanned + STEP_RECORDS;
     for (const step of steps) {
+      if (this.#scanned + this.#undone >= pauseAt) {
+        pauseAt = this.#scanned + this.#undone + STEP_RECORDS;
+        yield;
+      }
       const refusal = step.type === 'range' ? yield* this.#read(step) : this.#write(step);
       if (refusal !== undefined) return refusal;
-      if (this.#scanned + this.#undone < pauseAt) continue;
-      pauseAt = this.#scanned + this.#undone + STEP_RECORDS;
-      yield;
     }
     if (this.#mode.type === 'command' && this.#replyBytes > this.#settings.txnReplyBytesMax) {
       return limitExceeded('txnReplyBytesMax', this.#settings);

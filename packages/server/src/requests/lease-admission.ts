@@ -14,6 +14,8 @@ const LATE_MIN_MS = 250;
  */
 const RENEWAL_SHARE_MAX = 0.1;
 
+const JUDGED_TTL_MAX_MS = 10_000;
+
 /** `loadRatio` covers one to two of these periods, so that every scrape interval is included. */
 const PEAK_PERIOD_MS = 30_000;
 
@@ -65,7 +67,10 @@ export class LeaseAdmission {
     const leases = this.#machine.leaseCount;
     if (leases + this.#pending.length < LEASES_MIN) return undefined;
     const delayMs = Math.max(waitedMs, nowMs - (this.#pending[0]?.arrivedAtMs ?? nowMs));
-    if (nowMs >= this.#refusesUntilMs && delayMs <= lateMs(command.ttlMs)) return undefined;
+    const isBusy =
+      nowMs < this.#refusesUntilMs ||
+      this.#renewalTime.share(this.#machine.clusterTimeMs) > RENEWAL_SHARE_MAX;
+    if (!isBusy && delayMs <= lateMs(command.ttlMs)) return undefined;
     if (nowMs - this.#warnedAtMs >= PEAK_PERIOD_MS) {
       this.#warnedAtMs = nowMs;
       this.#log.warn({ event: 'leases_refused', leases }, 'too busy; refusing new leases');
@@ -91,7 +96,8 @@ export class LeaseAdmission {
     const { clusterTimeMs } = this.#machine;
     this.#renewalTime.add(nowMs - startedAtMs, renewal.ttlMs, clusterTimeMs);
     const share = this.#renewalTime.share(clusterTimeMs);
-    this.#judge(share / RENEWAL_SHARE_MAX, renewal.ttlMs, nowMs);
+    // The share may come from other leases, so a long TTL must not prolong the refusals.
+    this.#judge(share / RENEWAL_SHARE_MAX, Math.min(renewal.ttlMs, JUDGED_TTL_MAX_MS), nowMs);
   }
 
   /** Measures the delay of the renewals up to `appliedIndex`. */
