@@ -3,7 +3,7 @@ import { QueueMap } from '@raftd/queues';
 import type { Clock } from '../ports.js';
 import { RateLimit } from './rate-limit.js';
 
-/** Hashing shares Node's pool of four threads with Raft log writes. */
+/** Hashing shares Node's thread pool with Raft log writes. */
 const RUNNING_MAX = 2;
 const QUEUED_MAX = 128;
 /** One address cannot fill the queue. */
