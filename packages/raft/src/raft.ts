@@ -55,7 +55,7 @@ import {
   type RaftState,
 } from './state.js';
 import { passTermGate } from './term-gate.js';
-import { advanceTime, checkQuorum, fireTimers, nextDeadlineMs } from './timers.js';
+import { advanceTime, excuseApply, checkQuorum, fireTimers, nextDeadlineMs } from './timers.js';
 import { onTimeoutNow, resign, startTransfer, type TransferRequested } from './transfer.js';
 import type {
   Configuration,
@@ -181,6 +181,11 @@ export class Raft {
     advanceTime(state, nowMs);
     if (state.role.type !== 'leader') return { type: 'rejected', code: 'NOT_LEADER' };
     return startTransfer(state, state.role, to);
+  }
+
+  /** Reports how long applying entries has just blocked this node, so that it causes no election. */
+  applyTook(spentMs: number, nowMs: number): void {
+    excuseApply(this.#state, spentMs, nowMs);
   }
 
   /** Steps down even if no successor is ready, for example because the disk has stalled. */

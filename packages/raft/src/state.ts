@@ -150,6 +150,8 @@ export interface LeaderState {
    * can still win an election, so lease reads are unsafe.
    */
   handedOverIndex: LogIndex | undefined;
+  /** CheckQuorum passes until this time, because the peers are applying a slow entry. */
+  excusedUntilMs?: number;
 }
 
 export interface VoterPromise {

@@ -54,6 +54,18 @@ function beat(state: RaftState, role: LeaderState): void {
   continueTransfer(state, role);
 }
 
+/**
+ * Allows for an entry that took `spentMs` to apply. Every node stalls on it, the followers after
+ * the leader, so the silence can last an election timeout although each stall is shorter.
+ */
+export function excuseApply(state: RaftState, spentMs: number, nowMs: number): void {
+  const { role, options } = state;
+  // After a longer stall, the other nodes have certainly stopped waiting for this one.
+  if (spentMs < options.electionTimeoutMs / 6 || spentMs >= 2 * options.electionTimeoutMs) return;
+  if (role.type === 'leader') role.excusedUntilMs = nowMs + spentMs + options.electionTimeoutMs;
+  else if (role.electionDeadlineMs !== undefined) role.electionDeadlineMs += spentMs;
+}
+
 /** Steps down if no quorum has responded for an election timeout (CheckQuorum, §6.2). */
 export function checkQuorum(state: RaftState, excusedMs: number): void {
   const { role } = state;

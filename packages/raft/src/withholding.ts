@@ -44,6 +44,7 @@ function isActiveLeader(state: RaftState, role: LeaderState): boolean {
  * responses.
  */
 export function isQuorumSilent(state: RaftState, role: LeaderState, excusedMs: number): boolean {
+  if (state.nowMs < (role.excusedUntilMs ?? 0)) return false;
   const contactMs = agreedValue(state, role, state.nowMs, (progress) => progress.contactMs);
   const silentMs = state.nowMs - contactMs;
   return silentMs - excusedMs >= state.options.electionTimeoutMs;

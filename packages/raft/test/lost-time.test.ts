@@ -98,3 +98,34 @@ test('electionTimeout has no effect on a leader', () => {
   leader.raft.electionTimeout(cluster.nowMs);
   expect(leader.role).toBe('leader');
 });
+
+test('a leader that applied a slow entry waits as long for its followers, and no longer', () => {
+  const cluster = new Cluster(THREE);
+  const leader = cluster.elect('a');
+  const doneMs = cluster.nowMs + 250;
+  leader.raft.applyTook(250, doneMs);
+  for (let ms = 0; ms < 550; ms += 50) leader.raft.tick(doneMs + ms);
+  expect(leader.role).toBe('leader');
+  leader.raft.tick(doneMs + 550);
+  expect(leader.role).toBe('follower');
+});
+
+test('a leader that was frozen while it applied an entry steps down', () => {
+  const cluster = new Cluster(THREE);
+  const leader = cluster.elect('a');
+  leader.raft.applyTook(600, cluster.nowMs + 600);
+  leader.raft.tick(cluster.nowMs + 600);
+  expect(leader.role).toBe('follower');
+});
+
+test('a follower does not count a slow entry as silence of the leader', () => {
+  const cluster = new Cluster(THREE);
+  cluster.elect('a');
+  const follower = cluster.node('b');
+  const deadlineMs = follower.raft.nextDeadlineMs();
+  follower.raft.applyTook(250, deadlineMs);
+  follower.raft.tick(deadlineMs + 249);
+  expect(follower.role).toBe('follower');
+  follower.raft.tick(deadlineMs + 250);
+  expect(follower.role).toBe('pre-candidate');
+});

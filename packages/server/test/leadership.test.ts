@@ -157,3 +157,23 @@ describe('leadership', () => {
     expect(leader.machine.featureLevel).toBe(1);
   });
 });
+
+test('a leader outlasts followers that stall on an entry that was slow for it too', () => {
+  const time = new Scheduler(1_000);
+  const cluster = new TestCluster(time, 3);
+  const leader = cluster.start();
+  const { machine, clock, server } = leader;
+  const apply = machine.apply.bind(machine);
+  machine.apply = (...args) => {
+    machine.apply = apply;
+    clock.aheadMs = 200;
+    cluster.isolate(leader.id);
+    return apply(...args);
+  };
+  const { term } = server.status();
+  cluster.client(leader).put('k', stamp(1));
+  time.advance(220);
+  cluster.heal();
+  time.advance(1_000);
+  expect([clock.aheadMs, server.status()]).toMatchObject([200, { role: 'leader', term }]);
+});

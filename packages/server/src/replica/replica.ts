@@ -193,6 +193,10 @@ export class Replica implements ReadSource {
     return this.#raft.state.installation !== undefined;
   }
 
+  get isTurnQueued(): boolean {
+    return this.#turnQueued;
+  }
+
   get isTransferring(): boolean {
     const { role } = this.#raft.state;
     return role.type === 'leader' && role.transfer !== undefined;
@@ -388,6 +392,8 @@ export class Replica implements ReadSource {
   #apply(committed: readonly Entry[]): boolean {
     const queue = this.#applyQueue;
     queue.add(committed);
+    if (queue.isEmpty) return false;
+    const startedAtMs = this.#ports.clock.monotonicMs();
     let last: Entry | undefined;
     try {
       for (let entry = queue.take(); entry !== undefined; entry = queue.take()) {
@@ -401,6 +407,8 @@ export class Replica implements ReadSource {
     if (last !== undefined) {
       this.#appliedIndex = last.index;
       this.#raft.applied(last.index);
+      const nowMs = this.#ports.clock.monotonicMs();
+      this.#raft.applyTook(nowMs - startedAtMs, nowMs);
     }
     return !queue.isEmpty;
   }
