@@ -223,6 +223,20 @@ export const CASES: Readonly<Record<string, Case>> = {
       return () => onLease.revoke();
     },
   },
+  'shared-waiters': {
+    apis: NATIVE,
+    prepare: async ({ client }) => {
+      const onLease = await client.lease({ ttlMs: 60_000 });
+      const writer = await client.lock('e').acquire();
+      const held: Promise<unknown>[] = [];
+      await parallel(9_999, 200, () => {
+        return new Promise((onQueued, reject) => {
+          held.push(client.lock('e').acquire({ onLease, shared: true, onQueued }).catch(reject));
+        });
+      });
+      return () => Promise.all([writer.release(), ...held]);
+    },
+  },
   'expiring-waiters': {
     apis: NATIVE,
     prepare: async ({ addresses, client }) => {

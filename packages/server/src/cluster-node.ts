@@ -83,6 +83,8 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   #tickDueMs = Number.NEGATIVE_INFINITY;
   /** Set during a loop iteration, until it sends the queued replies. */
   #willFlush = false;
+  /** Whether the last flush left replies or events for the next one. */
+  #hasBacklog = false;
   #stopped = false;
 
   constructor(
@@ -430,10 +432,15 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
    * Sends queued replies, then watch events, so that a watch is confirmed before its first event.
    */
   #flush(): void {
-    const moreAnswers = this.#reads.flush();
+    // Timers and completed writes also flush. A backlog gets one share of the event loop iteration,
+    // which the queued turn takes.
+    const isDeferred = this.#hasBacklog && this.#replica.isTurnQueued;
+    const moreAnswers = !isDeferred && this.#reads.flush();
     this.#willFlush = false;
     this.#connections.flush();
-    if (this.#watches.flush() || moreAnswers) this.#replica.wake();
+    if (isDeferred) return;
+    this.#hasBacklog = this.#watches.flush() || moreAnswers;
+    if (this.#hasBacklog) this.#replica.wake();
   }
 
   readonly #onTickTimer = (): void => {

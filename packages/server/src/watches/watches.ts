@@ -79,7 +79,7 @@ const LARGE_AT_ONCE = 4;
  * that it visits, each frame, each connection's socket write, and each event that a replay checks.
  */
 const WATCH_COST = 256;
-const FRAME_COST = 1_024;
+const FRAME_COST = 4 * 1_024;
 const WRITE_COST = 8 * 1_024;
 const CHECK_COST = 64;
 
