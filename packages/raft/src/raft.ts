@@ -183,7 +183,7 @@ export class Raft {
     return startTransfer(state, state.role, to);
   }
 
-  /** Reports how long applying entries has just blocked this node, so that it causes no election. */
+  /** Reports how long applying entries has just taken, so that the stall causes no election. */
   applyTook(spentMs: number, nowMs: number): void {
     excuseApply(this.#state, spentMs, nowMs);
   }

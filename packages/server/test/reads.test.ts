@@ -183,6 +183,8 @@ describe('long reads', () => {
     reads.stop({ code: 'SHUTTING_DOWN' });
     expect(reads.flush()).toBe(false);
     const codes = connection.reply.mock.calls.map(([id, { error }]) => [id, error.code]);
-    expect(codes.sort()).toEqual(Array.from({ length: 10 }, (_, id) => [id, 'SHUTTING_DOWN']));
+    expect(codes.sort(([a], [b]) => a - b)).toEqual(
+      Array.from({ length: 10 }, (_, id) => [id, 'SHUTTING_DOWN']),
+    );
   });
 });

@@ -55,7 +55,8 @@ export function* sortedPositions(
       packed[index] = Math.abs(digit - origin) * length + index;
     }
     if (isLong) yield;
-    packed.sort();
+    // Unlike an array's, this default order is numeric. A comparator would make it slow.
+    Float64Array.prototype.sort.call(packed);
     for (let next = 0; next < length && sorted.length < wanted; ) {
       const first = packed[next] as number;
       const base = first - (first % length);

@@ -16,7 +16,8 @@ export class RenewalTime {
   readonly #averages = new Map<number, Average>();
 
   add(spentMs: number, ttlMs: number, atMs: number): void {
-    const periodMs = 2 ** Math.round(Math.log2(ttlMs / 2));
+    let periodMs = 1;
+    while (periodMs < ttlMs / 3) periodMs *= 2;
     const average = this.#averages.get(periodMs) ?? { share: 0, atMs };
     average.share = decayed(average, periodMs, atMs) + Math.min(spentMs, SAMPLE_MAX_MS) / periodMs;
     average.atMs = atMs;
@@ -31,5 +32,7 @@ export class RenewalTime {
 }
 
 function decayed(average: Average, periodMs: number, atMs: number): number {
-  return average.share * Math.exp(Math.min(0, average.atMs - atMs) / periodMs);
+  // A series for the exponential function, whose rounding would depend on the JavaScript engine.
+  const x = Math.max(0, atMs - average.atMs) / periodMs;
+  return average.share / (1 + x * (1 + (x / 2) * (1 + x / 3)));
 }
