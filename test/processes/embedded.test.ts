@@ -44,6 +44,7 @@ test.each([
   [{ peers: new Map() }, 'INVALID_VALUE', '`peers` must be a string, an array or a plain object'],
   [{ dataDir: undefined }, 'INVALID_VALUE', '`dataDir` must be a directory, not undefined'],
   [{ tlsCa: Buffer.of(1) }, 'INVALID_VALUE', '`tlsCa` must be a string, as for raftd --tls-ca'],
+  [{ bootstrap: 0 }, 'INVALID_VALUE', '`bootstrap` must be true or false'],
   [{ rejoin: 'false' }, 'INVALID_VALUE', '`rejoin` must be true or false'],
   [{ execArgv: ['app.js'] }, 'INVALID_VALUE', '`execArgv` must be an array of Node.js flags'],
   [{ electionTimeout: 500 }, 'INVALID_VALUE', '`electionTimeout`: "500" has no unit; write 500ms'],

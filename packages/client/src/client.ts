@@ -1,5 +1,5 @@
 import type { ElectionRecord, FencingToken, LeaseRecord } from '@raftd/protocol';
-import { checkFields, checkOptions } from './arguments/options.js';
+import { checkFields, checkNoOptions, checkOptions } from './arguments/options.js';
 import * as shapes from './arguments/shapes.js';
 import {
   checkLeaseId,
@@ -209,7 +209,9 @@ export class Client {
   }
 
   /** Returns a handle to inspect and control the job that `schedule(name)` runs. */
-  job(name: string): JobHandle {
+  job(name: string): JobHandle;
+  job(name: string, extra?: unknown): JobHandle {
+    checkNoOptions(this.#core, 'job', extra);
     return new JobHandle(this.#recipeHost(), name);
   }
 
@@ -256,12 +258,16 @@ export class Client {
   }
 
   /** Returns a handle for an election, in which one candidate leads at a time. */
-  election(name: string): Election {
+  election(name: string): Election;
+  election(name: string, extra?: unknown): Election {
+    checkNoOptions(this.#core, 'election', extra);
     return new Election(this.#core, name);
   }
 
   /** Returns a handle for a lock. Use `election()` for a long-running leader. */
-  lock(name: string): Lock {
+  lock(name: string): Lock;
+  lock(name: string, extra?: unknown): Lock {
+    checkNoOptions(this.#core, 'lock', extra);
     return new Lock(this.#core, name);
   }
 
@@ -272,7 +278,9 @@ export class Client {
   }
 
   /** Returns a handle for a group, whose members are removed when their leases end. */
-  group(name: string): Group {
+  group(name: string): Group;
+  group(name: string, extra?: unknown): Group {
+    checkNoOptions(this.#core, 'group', extra);
     return new Group(this.#core, name);
   }
 

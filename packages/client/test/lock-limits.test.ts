@@ -28,7 +28,7 @@ async function expireLeases() {
 const logged = (event: string) => world.logged.filter((line) => line.event === event);
 
 describe.each(['lock', 'semaphore'])('a %s', (kind) => {
-  const handle = () => client[kind]('x', { permits: 1 });
+  const handle = () => (kind === 'lock' ? client.lock('x') : client.semaphore('x', { permits: 1 }));
   async function acquire(options: LockOptions = {}) {
     const outcome = watchOutcome(handle().acquire(options));
     await world.advance(20);

@@ -126,3 +126,11 @@ it('forgets a call that has ended', async () => {
   await warningsAfter(client.schedule('x', { cron: 'invalid' }, () => {}));
   expect(Reflect.get(world.process, Symbol.for('raftd.loops')).size).toBe(0);
 });
+
+it.each(['lock', 'election', 'group', 'job'])('%s() warns of a second argument', (method) => {
+  const ignored = () => world.logged.filter(({ event }) => event === 'option_ignored').length;
+  ['a', 'b'].map(client[method], client);
+  expect(ignored()).toBe(0);
+  client[method]('x', method === 'lock' ? () => {} : { ttlMs: 2_000 });
+  expect(ignored()).toBe(1);
+});

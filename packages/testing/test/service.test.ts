@@ -135,7 +135,11 @@ describe('shutdown()', () => {
       outcomes.push(run('after', () => expect.unreachable()).catch((error) => error));
       const bodies = ['returned', 'threw', 'threw', 'not-started', 'not-started', 'not-started'];
       expect(await Promise.all(outcomes)).toMatchObject(
-        bodies.map((body) => ({ code: 'CLIENT_CLOSED', details: { body } })),
+        bodies.map((body) => ({
+          code: 'CLIENT_CLOSED',
+          class: body === 'not-started' ? 'rejected' : 'indeterminate',
+          details: { body },
+        })),
       );
     }),
   );

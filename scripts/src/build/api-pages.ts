@@ -79,8 +79,9 @@ function assign(sections: ReadonlyMap<string, string>): ReadonlyMap<Page, readon
     ]),
   );
   const withUsed = (page: Page): string[] => {
-    // The class for which the page is named comes first.
-    const isTitle = (name: string): number => Number(name === page.title);
+    // The class for which the page is named comes first, and then its options.
+    const isTitle = (name: string): number =>
+      name === page.title ? 2 : Number(name === `${page.title}Options`);
     const all = (owned.get(page) ?? []).toSorted((a, b) => isTitle(b) - isTitle(a));
     for (const name of all)
       for (const [word] of (sections.get(name) ?? '').matchAll(/(?<!\.)\b[A-Z]\w+/g))

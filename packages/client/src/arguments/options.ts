@@ -173,3 +173,15 @@ export function warnIgnored(log: Logger, option: string, hint: string): void {
   const message = `option ${JSON.stringify(option)} is ignored (${hint})`;
   ignored.emit(log, option, { event: 'option_ignored', option }, message);
 }
+
+/** Warns of options or a body that were given to a method that only returns a handle. */
+export function checkNoOptions(
+  { ports }: { readonly ports: { readonly log: Logger } },
+  method: string,
+  extra: unknown,
+): void {
+  // `Array.prototype.map` passes an index.
+  if (extra === undefined || typeof extra === 'number') return;
+  const hint = `${method}() only returns a handle; pass options and a body to the handle's methods`;
+  warnIgnored(ports.log, `second argument of ${method}()`, hint);
+}

@@ -117,12 +117,17 @@ type BodyState = 'not-started' | 'threw' | 'returned';
  */
 export function withBodyState(error: unknown, body: BodyState): unknown {
   if (!(error instanceof RaftdError) || error.code !== 'CLIENT_CLOSED') return error;
-  return new RaftdError(error.code, error.message, {
-    class: error.class,
-    attempts: error.attempts,
-    details: { ...error.details, body },
-    cause: error,
-  });
+  const hasRun = body !== 'not-started';
+  return new RaftdError(
+    error.code,
+    hasRun ? `the client is closed; the body ${body}` : error.message,
+    {
+      class: hasRun ? 'indeterminate' : error.class,
+      attempts: error.attempts,
+      details: { ...error.details, body },
+      cause: error,
+    },
+  );
 }
 
 /** Validates a lock's name and options, and returns the options of its campaign. */

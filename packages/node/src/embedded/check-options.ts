@@ -1,4 +1,5 @@
 import {
+  BOOLEAN_KEYS,
   camelCase,
   type Environment,
   type Key,
@@ -65,7 +66,8 @@ export function checkOptions(options: NodeOptions, environment: Environment): La
     if (LIST_KEYS.includes(key) && typeof value !== 'string') checkItems(camelCase(key), value);
     const lacksUnit = typeof value === 'number' && WITH_UNIT.includes(key);
     const text = lacksUnit ? String(value) : settingText(key, value);
-    if (text === undefined) throw invalid(camelCase(key), `a string, as for raftd --${key}`);
+    const expected = BOOLEAN_KEYS.includes(key) ? BOOLEAN[0] : `a string, as for raftd --${key}`;
+    if (text === undefined) throw invalid(camelCase(key), expected);
     values[key] = text;
   }
   checkDefaults(options, environment);

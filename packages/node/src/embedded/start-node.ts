@@ -34,7 +34,7 @@ export interface EmbeddedNode {
  * node is listening, which may be before the cluster has formed or has a leader. With `join` or
  * `rejoin`, a node without data first waits until it has joined.
  *
- * @throws {NodeError} or the reason of `options.signal`. The node's process has then exited.
+ * @throws A `NodeError`, or the reason of `options.signal`. The node's process has then exited.
  */
 export async function startNode(options: NodeOptions): Promise<EmbeddedNode> {
   const launch = checkOptions(options, process.env);

@@ -40,7 +40,7 @@ export const LIST_KEYS: readonly Key[] = ['peers', 'join', 'http-hosts'];
 /** The settings that contain addresses of nodes. */
 export const ADDRESS_KEYS: readonly Key[] = ['peers', 'join', 'listen', 'advertise'];
 
-const BOOLEAN_KEYS: readonly Key[] = [
+export const BOOLEAN_KEYS: readonly Key[] = [
   'auto-rejoin',
   'bootstrap',
   'etcd-api',

@@ -100,7 +100,9 @@ export const ERRORS: Readonly<Record<ErrorCode, ErrorRow>> = {
   LEADERSHIP_SUSPECT: rejected('No recent renewal was acknowledged. Do not start new work yet.'),
   LEASE_LOST: refused('The lease is lost. Create a new one.'),
   CHECKPOINT_MOVED: refused('The checkpoint changed since it was read. Resume from its new value.'),
-  CLIENT_CLOSED: refused('The client is closed. The request was not sent.'),
+  CLIENT_CLOSED: refused(
+    'The client is closed. Nothing was sent, unless `details.body` says that a body ran.',
+  ),
 };
 
 export function isErrorCode(text: string): text is ErrorCode {
