@@ -60,7 +60,8 @@ export class Turns {
     const starting = this.#waiting.splice(0, this.#callsPerTurn);
     this.#calls = starting.length;
     for (const start of starting) start();
-    this.#tasks.beginTurn();
+    // This ends the iteration, so it shares the budget of the tasks that started during its input.
     if (this.#tasks.run() || this.#calls > 0) this.#schedule();
+    this.#tasks.beginTurn();
   }
 }

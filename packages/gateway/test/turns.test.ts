@@ -13,3 +13,19 @@ test('a burst starts in order, over several event loop iterations', async () => 
   }
   expect(budget.take()).toBeUndefined();
 });
+
+test('tasks that start at once and tasks that wait share the budget of an iteration', async () => {
+  const turns = new Turns();
+  let steps = 0;
+  function* large() {
+    for (let left = 3; left > 0; left -= 1) {
+      steps += 1;
+      yield 4 * 1024 * 1024;
+    }
+  }
+  turns.run(large());
+  for (const expected of [1, 2, 3]) {
+    await nextTurn();
+    expect(steps).toBe(expected);
+  }
+});

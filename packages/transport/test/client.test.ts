@@ -60,6 +60,26 @@ test('events and the end of a watch reach the client', async () => {
   expect(await client.ended.next()).toEqual({ type: 'watch-ended', watchId: 3, error });
 });
 
+test('a node decodes one large frame per loop iteration, also if its relay resumes', async () => {
+  const node = await startNode(n1);
+  const relay = dialNode(node.address, clientHello, 'n1');
+  await relay.welcomes.next();
+  const connection = await node.client.connections.next();
+  const result = {
+    type: 'get',
+    revision: 1,
+    record: { ...recordNumbers, value: Buffer.alloc(1e5) },
+  };
+  for (let requestId = 1; requestId <= 20; requestId += 1)
+    connection.send({ type: 'replies', replies: [{ requestId, body: { type: 'query', result } }] });
+  for (let count = 1; count <= 20; count += 1) {
+    await relay.replies.next();
+    relay.dial.setPaused(false);
+    await new Promise(setImmediate);
+    expect(relay.replies.all.length).toBeLessThanOrEqual(count + 1);
+  }
+});
+
 test('only the invalid request is refused, and its connection stays open', async () => {
   const node = await startNode(n1);
   const client = dialNode(node.address);

@@ -274,7 +274,11 @@ export interface Dialled {
   readonly closes: Arrivals<ErrorBody>;
 }
 
-export function dialNode(address: string, hello: ClientHello = clientHello): Dialled {
+export function dialNode(
+  address: string,
+  hello: ClientHello = clientHello,
+  node?: string,
+): Dialled {
   const welcomes = new Arrivals<Welcome>();
   const replies = new Arrivals<readonly Reply[]>();
   const events = new Arrivals<EventsFrame>();
@@ -283,6 +287,7 @@ export function dialNode(address: string, hello: ClientHello = clientHello): Dia
   const dial = dialClient({
     address,
     hello,
+    node,
     handlers: {
       onWelcome: welcomes.push,
       onReplies: replies.push,

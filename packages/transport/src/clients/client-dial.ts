@@ -71,6 +71,12 @@ export function dialClient(options: ClientDialOptions): ClientDial {
   };
 }
 
+/**
+ * After a frame of this size, a node reads on only in its next event loop iteration. One iteration
+ * can otherwise read 2 MiB from a socket, and decoding that many records would delay heartbeats.
+ */
+const LARGE_FRAME_BYTES = 64 * 1024;
+
 class OutboundClient implements ClientDial {
   readonly #options: ClientDialOptions;
   readonly #frames: FrameSocket;
@@ -81,6 +87,8 @@ class OutboundClient implements ClientDial {
   /** The underlying TCP socket, once connected. */
   #stream: Pick<Socket, 'unref'> | undefined;
   #isUnref = false;
+  /** Reading stops while the caller, or a large frame of this iteration, has paused it. */
+  readonly #pauses = { caller: false, frame: false };
 
   constructor(options: ClientDialOptions, socket: NamedCloseSocket) {
     this.#options = options;
@@ -125,7 +133,12 @@ class OutboundClient implements ClientDial {
   }
 
   setPaused(isPaused: boolean): void {
-    if (isPaused) this.#frames.pause();
+    this.#pause('caller', isPaused);
+  }
+
+  #pause(reason: 'caller' | 'frame', isPaused: boolean): void {
+    this.#pauses[reason] = isPaused;
+    if (this.#pauses.caller || this.#pauses.frame) this.#frames.pause();
     else this.#frames.resume();
   }
 
@@ -139,6 +152,10 @@ class OutboundClient implements ClientDial {
 
   #onBytes(bytes: Uint8Array): void {
     this.#keepAlive?.heard();
+    if (bytes.length >= LARGE_FRAME_BYTES && this.#options.node !== undefined) {
+      this.#pause('frame', true);
+      this.#options.timers.defer(() => this.#pause('frame', false));
+    }
     const decoded = decodeServerFrame(bytes, this.#options.limits, this.#frames.version);
     if (decoded.ok) this.#onFrame(decoded.value);
     else this.#frames.refuse(decoded.error);
