@@ -77,29 +77,41 @@ export class CoordinatorObserver implements CommandObserver {
   afterCommand(logged: LoggedCommand, { result, changes }: Applied, state: State): void {
     const isNew = state.appliedIndex > this.replayedIndex;
     if (result.type === 'refused') this.#onRefusal(result.refusal, logged, state, isNew);
-    if (isNew && changes !== undefined) {
-      for (const event of changes.events) this.#onEvent(event, state);
-    }
+    if (isNew && changes !== undefined) this.#onEvents(changes.events, state);
     if (this.#expiring.size === 0) return;
     const expired = [...this.#expiring.keys()].filter((id) => !state.leases.has(id));
     if (isNew) this.#expiries.inc(expired.length);
     this.#expiring.clear();
   }
 
-  #onEvent(event: ChangeEvent, state: State): void {
+  /** One entry can grant or end thousands of locks, so each counter is raised once for all. */
+  #onEvents(events: readonly ChangeEvent[], state: State): void {
+    let granted = 0;
+    let ended: Map<string, number> | undefined;
+    for (const event of events) {
+      if (event.type === 'granted') granted += 1;
+      if (event.type === 'ended') {
+        ended ??= new Map();
+        ended.set(event.reason, (ended.get(event.reason) ?? 0) + 1);
+      }
+      this.#timeFailover(event, state);
+    }
+    if (granted > 0) this.#granted.inc(granted);
+    ended?.forEach((count, reason) => this.#ended.inc({ reason }, count));
+  }
+
+  #timeFailover(event: ChangeEvent, state: State): void {
     if (event.type !== 'granted' && event.type !== 'ended' && event.type !== 'left') return;
     const name = event.type === 'granted' ? event.leader.election : event.election;
     const election = state.elections.get(name);
     if (election === undefined) return;
     if (event.type === 'granted') {
-      this.#granted.inc();
       const sinceMs = this.#failingOver.get(election);
       if (sinceMs === undefined) return;
       this.#failingOver.delete(election);
       this.#failover.observe((state.clusterTimeMs - sinceMs) / 1_000);
       return;
     }
-    if (event.type === 'ended') this.#ended.inc({ reason: event.reason });
     const renewedMs = event.type === 'ended' ? this.#expiring.get(event.lease) : undefined;
     if (renewedMs === undefined && !this.#failingOver.has(election)) return;
     const oldest = election.grants.first;

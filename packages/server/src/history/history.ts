@@ -1,5 +1,6 @@
 import type { ChangeHistory, Changes } from '@raftd/protocol';
 import type { ServerLimits } from '../options.js';
+import { keptBytes } from '../requests/sizes.js';
 import { EventWindow } from '../watches/event-window.js';
 import type { Span, StoredHistory } from './stored-history.js';
 
@@ -44,8 +45,9 @@ export class History implements ChangeHistory {
   }
 
   push(changes: Changes): void {
-    this.#window.push(changes);
-    this.#stored?.push(changes);
+    const bytes = keptBytes(changes.events);
+    this.#window.push(changes, bytes);
+    this.#stored?.push(changes, bytes);
   }
 
   /** Continues after a snapshot restore to `revision`. `last` holds that revision's changes. */

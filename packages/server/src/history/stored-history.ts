@@ -6,7 +6,7 @@ import {
 } from '@raftd/protocol';
 import { HISTORY_BYTES, HISTORY_EVENTS, type ServerLimits } from '../options.js';
 import type { Ports } from '../ports.js';
-import { eventBytes } from '../requests/sizes.js';
+import { previousBytes } from '../requests/sizes.js';
 import { type BlockContent, BlockFiles } from './block-files.js';
 import type { HistoryBlock, HistoryStore } from './history-ports.js';
 
@@ -93,11 +93,12 @@ export class StoredHistory {
     this.onShortened();
   }
 
-  push(changes: Changes): void {
+  /** `kept` is the `keptBytes` of the events. */
+  push(changes: Changes, kept: number): void {
     if (this.#found !== undefined) this.restartAfter(0);
     if (changes.revision <= this.#through) return;
-    let bytes = 0;
-    for (const event of changes.events) bytes += eventBytes(event);
+    let bytes = kept;
+    for (const event of changes.events) bytes += previousBytes(event);
     if (bytes > this.#unwrittenBytesMax) {
       this.#warnShortened(`revision ${changes.revision} has ${bytes} bytes of events`);
       while (this.#blocks.length > 0) this.#dropFirst();

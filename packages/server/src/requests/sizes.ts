@@ -18,20 +18,11 @@ const ROW_BYTES = 96;
 
 // These functions estimate upper bounds, which are used only to split frames and limit buffers.
 
-/** An upper bound on the UTF-8 size. */
+/** The UTF-8 size. */
 function textBytes(...texts: readonly (string | undefined)[]): number {
   let bytes = 0;
-  for (const text of texts) {
-    if (text === undefined) continue;
-    for (let at = 0; at < text.length; at += 1) bytes += unitBytes(text.charCodeAt(at));
-  }
+  for (const text of texts) if (text !== undefined) bytes += Buffer.byteLength(text);
   return bytes;
-}
-
-/** UTF-8 bytes per UTF-16 unit. A surrogate pair is overestimated as six. */
-function unitBytes(unit: number): number {
-  if (unit < 0x80) return 1;
-  return unit < 0x800 ? 2 : 3;
 }
 
 /**
@@ -72,9 +63,13 @@ function sum<T>(items: readonly T[], bytesOf: (item: T) => number): number {
 
 /** The event's size on the wire, including the key's previous record if the event carries it. */
 export function eventBytes(event: ChangeEvent): number {
+  return changeBytes(event) + previousBytes(event);
+}
+
+/** The part of `eventBytes` that `keptBytes` leaves out. */
+export function previousBytes(event: ChangeEvent): number {
   const isOfKey = event.type === 'put' || event.type === 'delete';
-  const previous = isOfKey && event.previous !== undefined ? recordBytes(event.previous) : 0;
-  return changeBytes(event) + previous;
+  return isOfKey && event.previous !== undefined ? recordBytes(event.previous) : 0;
 }
 
 function changeBytes(event: ChangeEvent): number {

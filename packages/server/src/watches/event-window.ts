@@ -47,8 +47,7 @@ export class EventWindow {
     this.#lowestRevision = revision + 1;
   }
 
-  push(changes: Changes): void {
-    const bytes = keptBytes(changes.events);
+  push(changes: Changes, bytes: number = keptBytes(changes.events)): void {
     const only = changes.events.length === 1 ? changes.events[0] : undefined;
     const isPut = only?.type === 'put' && only.record.modRevision === changes.revision;
     this.#changes.push(isPut ? only.record : changes);
