@@ -434,7 +434,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   #flush(): void {
     // Timers and completed writes also flush. A backlog gets one share of the event loop iteration,
     // which the queued turn takes.
-    const isDeferred = this.#hasBacklog && this.#replica.isTurnQueued;
+    const isDeferred = this.#hasBacklog && this.#replica.awaitsQueuedTurn;
     const moreAnswers = !isDeferred && this.#reads.flush();
     this.#willFlush = false;
     this.#connections.flush();

@@ -188,3 +188,24 @@ describe('long reads', () => {
     );
   });
 });
+
+test('deferred reads are answered while entries also wait for their turn', () => {
+  const time = new Scheduler(1_000);
+  const cluster = new TestCluster(time, 1);
+  const node = cluster.start();
+  const { machine, clock } = node;
+  const steps: string[] = [];
+  for (const name of ['apply', 'query']) {
+    const run = machine[name].bind(machine);
+    machine[name] = (...args) => {
+      clock.aheadMs = (clock.aheadMs ?? 0) + 20;
+      if (steps.push(name) === 1) for (let at = 0; at < 8; at += 1) client.get('k', 'stale');
+      return run(...args);
+    };
+  }
+  const client = cluster.client(node);
+  for (let count = 1; count <= 20; count += 1) client.put('k', stamp(count));
+  time.advance(100);
+  expect(steps.filter((step) => step === 'query')).toHaveLength(8);
+  expect(steps.at(-1)).toBe('apply');
+});

@@ -94,6 +94,7 @@ export class Replica implements ReadSource {
   /** Reads that a quorum has confirmed but whose index is not applied yet. */
   #confirmed: readonly ConfirmedRead[] = [];
   #turnQueued = false;
+  #isInQueuedTurn = false;
   #stopped = false;
   #whenIdle: (() => void)[] = [];
   #cancelTimer: (() => void) | undefined;
@@ -193,8 +194,9 @@ export class Replica implements ReadSource {
     return this.#raft.state.installation !== undefined;
   }
 
-  get isTurnQueued(): boolean {
-    return this.#turnQueued;
+  /** Whether a queued turn has yet to run. A turn that has queued the next one does not count. */
+  get awaitsQueuedTurn(): boolean {
+    return this.#turnQueued && !this.#isInQueuedTurn;
   }
 
   get isTransferring(): boolean {
@@ -305,7 +307,9 @@ export class Replica implements ReadSource {
 
   readonly #queuedTurn = (): void => {
     this.#turnQueued = false;
+    this.#isInQueuedTurn = true;
     this.#turn();
+    this.#isInQueuedTurn = false;
   };
 
   #turn(): void {
