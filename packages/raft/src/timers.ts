@@ -62,8 +62,10 @@ export function excuseApply(state: RaftState, spentMs: number, nowMs: number): v
   const { role, options } = state;
   // After a longer stall, the other nodes have certainly stopped waiting for this one.
   if (spentMs < options.electionTimeoutMs / 6 || spentMs >= 2 * options.electionTimeoutMs) return;
-  if (role.type === 'leader') role.excusedUntilMs = nowMs + spentMs + options.electionTimeoutMs;
-  else if (role.electionDeadlineMs !== undefined) role.electionDeadlineMs += spentMs;
+  if (role.type === 'leader') {
+    const untilMs = nowMs + spentMs + options.electionTimeoutMs;
+    role.excusedUntilMs = Math.max(role.excusedUntilMs ?? untilMs, untilMs);
+  } else if (role.electionDeadlineMs !== undefined) role.electionDeadlineMs += spentMs;
 }
 
 /** Steps down if no quorum has responded for an election timeout (CheckQuorum, §6.2). */

@@ -110,6 +110,16 @@ test('a leader that applied a slow entry waits as long for its followers, and no
   expect(leader.role).toBe('follower');
 });
 
+test('a faster entry does not shorten the wait for a slow one', () => {
+  const cluster = new Cluster(THREE);
+  const leader = cluster.elect('a');
+  const doneMs = cluster.nowMs + 400;
+  leader.raft.applyTook(400, doneMs);
+  leader.raft.applyTook(50, doneMs + 50);
+  for (let ms = 50; ms < 700; ms += 50) leader.raft.tick(doneMs + ms);
+  expect(leader.role).toBe('leader');
+});
+
 test('a leader that was frozen while it applied an entry steps down', () => {
   const cluster = new Cluster(THREE);
   const leader = cluster.elect('a');
