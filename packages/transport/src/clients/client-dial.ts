@@ -72,10 +72,10 @@ export function dialClient(options: ClientDialOptions): ClientDial {
 }
 
 /**
- * After a frame of this size, a node reads on only in its next event loop iteration. One iteration
+ * After frames of this total size, a node reads on only in its next event loop iteration. One iteration
  * can otherwise read 2 MiB from a socket, and decoding that many records would delay heartbeats.
  */
-const LARGE_FRAME_BYTES = 64 * 1024;
+const BYTES_PER_TURN = 64 * 1024;
 
 class OutboundClient implements ClientDial {
   readonly #options: ClientDialOptions;
@@ -87,8 +87,9 @@ class OutboundClient implements ClientDial {
   /** The underlying TCP socket, once connected. */
   #stream: Pick<Socket, 'unref'> | undefined;
   #isUnref = false;
-  /** Reading stops while the caller, or a large frame of this iteration, has paused it. */
+  /** Reading stops while the caller, or `BYTES_PER_TURN`, has paused it. */
   readonly #pauses = { caller: false, frame: false };
+  #bytesSincePause = 0;
 
   constructor(options: ClientDialOptions, socket: NamedCloseSocket) {
     this.#options = options;
@@ -152,7 +153,9 @@ class OutboundClient implements ClientDial {
 
   #onBytes(bytes: Uint8Array): void {
     this.#keepAlive?.heard();
-    if (bytes.length >= LARGE_FRAME_BYTES && this.#options.node !== undefined) {
+    this.#bytesSincePause += bytes.length;
+    if (this.#bytesSincePause >= BYTES_PER_TURN && this.#options.node !== undefined) {
+      this.#bytesSincePause = 0;
       this.#pause('frame', true);
       this.#options.timers.defer(() => this.#pause('frame', false));
     }
