@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import { type Client, connect, RaftdError } from '@raftd/client';
+import { type Client, connect, type Leadership, RaftdError } from '@raftd/client';
 
 import type { Context } from './context.js';
 import { parallel } from './parallel.js';
@@ -15,8 +15,9 @@ export const ELECTIONS = {
 } as const;
 
 /**
- * Holds elections, each on its own lease, kills the Raft leader and waits longer than the TTL. It
- * starts no more campaigns once one fails. Throws if a grant is lost.
+ * Holds elections, each on its own lease, kills the Raft leader and waits longer than the TTL. Once
+ * a campaign is refused, it starts as many again at once, up to `count` in all. Throws if a grant
+ * is lost.
  */
 export async function measureElections(
   { figures, say }: Context,
@@ -34,16 +35,22 @@ export async function measureElections(
       if (!isFull) say(`a campaign failed: ${error.message}`);
       isFull = true;
     };
-    const grants = await parallel(count, 1_000, async (index) =>
-      isFull ? undefined : electionAt(index).campaign({ ttlMs }).catch(onFailure),
-    );
+    const grants: (Leadership | undefined)[] = [];
+    const campaign = async (): Promise<void> => {
+      const index = grants.push(undefined) - 1;
+      grants[index] = await electionAt(index).campaign({ ttlMs }).catch(onFailure);
+    };
+    await parallel(count, 1_000, async () => (isFull ? undefined : campaign()));
+    const excess = Math.min(grants.length, count - grants.length);
+    await parallel(excess, excess, campaign);
+    const started = grants.length;
     const given = grants.filter((grant) => grant !== undefined).length;
     const countLost = (): number => grants.filter((grant) => grant?.held === false).length;
     const pid = cluster.pids()[await cluster.leader()] as number;
-    say(`${given} elections won, ${countLost()} lost; killing the Raft leader`);
+    say(`${given} of ${started} elections won, ${countLost()} lost; killing the Raft leader`);
     process.kill(pid, 'SIGKILL');
     await sleep(1.2 * ttlMs);
-    const haveEnded = await parallel(count, 100, async (index) => {
+    const haveEnded = await parallel(started, 100, async (index) => {
       const token = grants[index]?.token;
       return token !== undefined && (await electionAt(index).show())?.leader?.token !== token;
     });

@@ -68,7 +68,7 @@ test.each(['commit', 'input'] as const)(
   (where) => {
     hold(1_000);
     DELAYS[where](600);
-    expect(leader.server.renewalLoadRatio()).toBeCloseTo(0.6, 1);
+    expect(leader.server.renewalLoadRatio()).toBeCloseTo(0.57, 1);
     expect(outcomeOf(grant())).toBe('command');
     DELAYS[where](1_100);
     expect(outcomeOf(grant())).toBe('OVERLOADED');
@@ -122,10 +122,10 @@ test('renewals that are on time but take much of the CPU stop new leases', () =>
   for (let count = 0; count < 1_000; count += 1)
     send({ type: 'lease-grant', lease: `l${sequence}` as LeaseId, ttlMs: count ? 600_000 : TTL });
   time.advance(100);
-  renewFor(leader, 8, 6);
-  expect(leader.server.renewalLoadRatio()).toBeCloseTo(0.6, 1);
+  renewFor(leader, 8, 4);
+  expect(leader.server.renewalLoadRatio()).toBeCloseTo(0.57, 1);
   expect(outcomeOf(grant())).toBe('command');
-  renewFor(leader, 4, 15);
+  renewFor(leader, 8, 9);
   expect(outcomeOf(grant())).toBe('OVERLOADED');
   const long = send({ type: 'lease-renew', renewals: [{ lease: 'l1' as LeaseId, attempt: 1 }] });
   expect(outcomeOf(long)).toBe('command');

@@ -12,7 +12,7 @@ const LATE_MIN_MS = 250;
  * The most time that applying renewals may take. Receiving, replicating and answering them takes
  * several times as much, and after a failover all of them are repeated at once.
  */
-const RENEWAL_SHARE_MAX = 0.1;
+const RENEWAL_SHARE_MAX = 0.07;
 
 const JUDGED_TTL_MAX_MS = 10_000;
 
