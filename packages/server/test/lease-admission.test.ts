@@ -68,7 +68,7 @@ test.each(['commit', 'input'] as const)(
   (where) => {
     hold(1_000);
     DELAYS[where](600);
-    expect(leader.server.renewalLoadRatio()).toBeCloseTo(0.57, 1);
+    expect(leader.server.renewalLoadRatio()).toBeCloseTo(0.6, 1);
     expect(outcomeOf(grant())).toBe('command');
     DELAYS[where](1_100);
     expect(outcomeOf(grant())).toBe('OVERLOADED');
