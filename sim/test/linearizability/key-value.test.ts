@@ -402,3 +402,18 @@ describe('long histories', () => {
     }
   });
 });
+
+it('decides a burst of reads and writes in a number of steps that is not exponential', () => {
+  const keys = Array.from({ length: 24 }, (_, at) => `k${at}`);
+  const then = keys.map((key): KvAction => ({ type: 'get', key }));
+  const results = keys.map(() => ({ type: 'get', record: undefined }) as const);
+  // Each read is called after a write of its key, but was answered before all writes.
+  const burst = keys.flatMap((key, at) => [
+    put(['a', 10 + at, 100], key, 'new'),
+    get(['b', 50 + at, 99], key),
+  ]);
+  const lines = [txn(['a', 0, 1], { then }, { succeeded: true, results }), ...burst];
+  const verdict = judge(...lines);
+  expect(verdict.type).toBe('linearizable');
+  expect(verdict.steps).toBeLessThan(1_000);
+});

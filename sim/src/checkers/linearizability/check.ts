@@ -42,7 +42,8 @@ export function checkLinearizable<State extends object | string | number, Input,
     work += search.work;
     if (end === 'none') return explain(model, partition, { limits, search, history });
     if (end === 'spent') {
-      undecided ??= { type: 'undecided', partition: partition.name, steps: search.steps };
+      const spent = Math.min(search.steps, limits.stepsMax);
+      undecided ??= { type: 'undecided', partition: partition.name, steps: spent };
     }
   }
   const conflict = model.conflict?.(history);

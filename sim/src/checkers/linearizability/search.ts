@@ -47,9 +47,9 @@ const NOWHERE: Reach = { entry: HEAD, placed: -1, taken: 0 };
 /**
  * Wing and Gong's search with Lowe's cache, as in Porcupine: place any operation that the model
  * accepts and that was called before the first remaining return, or else backtrack.
- * It tries known outcomes by call time, then spontaneous operations, then unknown outcomes, which
- * are optional. A matching read is placed without backtracking, since any valid order can move it
- * here.
+ * A matching read is placed first and without backtracking, since any valid order can move it here.
+ * Then it tries known outcomes by call time, spontaneous operations, and unknown outcomes, which
+ * are optional.
  */
 export class Search<State extends object | string | number, Input, Output, Added> {
   steps = 0;
@@ -79,6 +79,8 @@ export class Search<State extends object | string | number, Input, Output, Added
   #entry: number;
   #candidate: number = UNASKED;
   #choice = 0;
+  /** Whether no move has been tried from this state. */
+  #isFresh = true;
 
   /** The current path. Unknown outcome n is ~n, and a spontaneous operation is UNASKED_STEP. */
   readonly #path: number[] = [];
@@ -126,7 +128,7 @@ export class Search<State extends object | string | number, Input, Output, Added
   run(record?: Reach): SearchEnd {
     while (this.#placedCount < this.#known.length) {
       if (this.#isSpent()) return 'spent';
-      if (this.#placeKnown() || this.#takeUnknown()) continue;
+      if (this.#placeRead() || this.#placeKnown() || this.#takeUnknown()) continue;
       this.#noteDeadEnd(record);
       if (!this.#goBack()) return 'none';
     }
@@ -141,6 +143,25 @@ export class Search<State extends object | string | number, Input, Output, Added
   #isSpent(): boolean {
     const { stepsMax, cacheWordsMax } = this.#limits;
     return this.work >= stepsMax || this.#seen.wordsUsed > cacheWordsMax;
+  }
+
+  /** Without this, a write that is placed too early is found out only after all its successors. */
+  #placeRead(): boolean {
+    if (!this.#isFresh) return false;
+    this.#isFresh = false;
+    const { isCall, owner, next } = this.#timeline;
+    for (let entry = this.#entry; isCall[entry] === 1; entry = next[entry] as number) {
+      this.#passed += 1;
+      const number = owner[entry] as number;
+      const operation = this.#known[number] as Operation<Input, Output>;
+      if (!this.#ranks.hasTurn(number) || !this.#isRead(operation)) continue;
+      if (this.#try(number, operation, { freeOnly: true })) return true;
+    }
+    return false;
+  }
+
+  #isRead({ input, output }: Operation<Input, Output>): boolean {
+    return output !== undefined && this.#model.isRead?.(input, output) === true;
   }
 
   /** Places an operation with a known outcome. If none fits, `#entry` stops at the first return. */
@@ -186,7 +207,11 @@ export class Search<State extends object | string | number, Input, Output, Added
   }
 
   /** Tries the choices from `#choice` on, and resets it to 0 if none works. */
-  #try(step: number, operation: Operation<Input, Output> | undefined): boolean {
+  #try(
+    step: number,
+    operation: Operation<Input, Output> | undefined,
+    { freeOnly } = { freeOnly: false },
+  ): boolean {
     const { input, output } = operation as Operation<Input, Output>;
     const choices = this.#model.choices?.(input, output) ?? 1;
     for (; this.#choice < choices; this.#choice += 1) {
@@ -195,10 +220,9 @@ export class Search<State extends object | string | number, Input, Output, Added
       if (state === undefined) continue;
       const isFree =
         step >= 0 &&
-        output !== undefined &&
-        this.#model.isRead?.(input, output) === true &&
+        this.#isRead(operation as Operation<Input, Output>) &&
         this.#model.covers(state, this.#state);
-      if (this.#enter(step, state, { isFree })) return true;
+      if ((isFree || !freeOnly) && this.#enter(step, state, { isFree })) return true;
     }
     this.#choice = 0;
     return false;
@@ -224,6 +248,7 @@ export class Search<State extends object | string | number, Input, Output, Added
     this.#entry = this.#timeline.next[HEAD] as number;
     this.#candidate = UNASKED;
     this.#choice = 0;
+    this.#isFresh = true;
     return true;
   }
 
