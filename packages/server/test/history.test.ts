@@ -264,6 +264,7 @@ describe('stored history', () => {
     const ports = {
       machine: { sizeBytes: 0, snapshot: () => state },
       storage: { snapshots: { create: () => ({ finish: (done) => done(undefined) }) } },
+      clock: { monotonicMs: () => 0 },
       log: { info: () => undefined },
     };
     new SnapshotMaker(ports, LIMITS, replica, node.history).observe(0);

@@ -2,6 +2,7 @@ import { type ClientCommand, commandCodec, type LeaseId, utf8ByteString } from '
 import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { DEFAULT_SERVER_LIMITS } from '../src/index.js';
+import { SnapshotMaker } from '../src/snapshots/snapshot-maker.js';
 import { stamp, type TestClient } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
 
@@ -114,6 +115,36 @@ describe('a snapshot', () => {
     time.advance(200);
     expect(Math.min(...snapshotIndexes())).toBeGreaterThan(before);
   });
+
+  test.each([
+    { partMs: 0, grownBytes: 1e9, parts: 16, pauseMs: 0 },
+    { partMs: 4, grownBytes: 1e9, parts: 3, pauseMs: 0 },
+    { partMs: 4, grownBytes: 1e6, parts: 1, pauseMs: 12 },
+  ])(
+    'with parts of $partMs ms and $grownBytes new log bytes, writes $parts and pauses $pauseMs ms',
+    ({ partMs, grownBytes, parts, pauseMs }) => {
+      let nowMs = 0;
+      const replica = { appliedLogBytes: 1e9, limitLog() {}, snapshotPoint: () => ({ index: 1 }) };
+      const next = () => {
+        nowMs += partMs;
+        replica.appliedLogBytes = 1e9 + grownBytes;
+        return new Uint8Array(64 * 1024);
+      };
+      const seen = {};
+      const writeAll = (written, done) => {
+        seen.parts = written.length;
+        done(undefined);
+      };
+      const ports = {
+        machine: { sizeBytes: 1e8, snapshot: () => ({ index: 1, next }) },
+        storage: { snapshots: { create: () => ({ writeAll }) } },
+        clock: { monotonicMs: () => nowMs },
+        timers: { defer: () => (seen.pauseMs = 0), after: (ms) => (seen.pauseMs = ms) },
+      };
+      new SnapshotMaker(ports, DEFAULT_SERVER_LIMITS, replica, undefined).observe(0);
+      expect(seen).toEqual({ parts, pauseMs });
+    },
+  );
 
   test('replaces the older ones on disk', () => {
     write(80);

@@ -1,7 +1,8 @@
+import { TurnBudget } from '@raftd/protocol';
 import type { Snapshot } from '@raftd/raft';
 import type { NodeHistory } from '../history/node-history.js';
 import type { ServerLimits } from '../options.js';
-import type { Logger, Ports, StateMachine, Storage, Timers } from '../ports.js';
+import type { Clock, Logger, Ports, StateMachine, Storage, Timers } from '../ports.js';
 import { freezeState } from './frozen-state.js';
 import type { SnapshotWriter, StateSnapshot } from './snapshot-ports.js';
 
@@ -36,13 +37,24 @@ const EARLY_FACTOR = 8;
 const RETRY_MS = 10_000;
 
 /**
- * A snapshot should be complete before the log has grown by this fraction of the threshold. One
- * part per loop iteration is too slow for that if each iteration also applies many entries.
+ * After each part, a snapshot pauses for this multiple of the time that the part took. All nodes
+ * begin at about the same entry, and renewals would be late if they gave it all their spare time.
+ */
+const PAUSE_FACTOR = 3;
+
+/**
+ * Once the log has grown by this fraction of the threshold, a snapshot must keep a pace that
+ * completes it within as much again. One part per loop iteration is too slow for that if each
+ * iteration also applies many entries.
  */
 const GROWTH_WHILE_WRITING = 0.125;
 
-/** The most that one loop iteration encodes in order to keep that pace. */
+/**
+ * The most that one loop iteration encodes in order to keep that pace. The time limit applies to
+ * small records, such as leases, which cost many times as much per byte as large values.
+ */
 const STEP_BYTES_MAX = 1024 * 1024;
+const STEP_MS_MAX = 10;
 
 interface PendingSnapshot {
   readonly snapshot: Snapshot;
@@ -52,6 +64,8 @@ interface PendingSnapshot {
   /** The size of the applied log when the snapshot began. */
   readonly logBytes: number;
   writtenBytes: number;
+  /** The pause that the parts so far call for, and that has not been taken. */
+  pauseMs: number;
 }
 
 /**
@@ -62,17 +76,19 @@ export class SnapshotMaker {
   readonly #machine: StateMachine;
   readonly #storage: Storage;
   readonly #timers: Timers;
+  readonly #clock: Clock;
   readonly #log: Logger;
   readonly #limits: ServerLimits;
   readonly #replica: CompactedLog;
   readonly #history: Pick<NodeHistory, 'flush'>;
+  readonly #budget: TurnBudget;
   #pending: PendingSnapshot | undefined;
   #retryAtMs = 0;
   /** Whether the latest snapshot is unreadable and must be replaced. */
   #isDamaged = false;
 
   constructor(
-    ports: Pick<Ports, 'machine' | 'storage' | 'timers' | 'log'>,
+    ports: Pick<Ports, 'machine' | 'storage' | 'timers' | 'clock' | 'log'>,
     limits: ServerLimits,
     replica: CompactedLog,
     history: Pick<NodeHistory, 'flush'>,
@@ -80,10 +96,12 @@ export class SnapshotMaker {
     this.#machine = ports.machine;
     this.#storage = ports.storage;
     this.#timers = ports.timers;
+    this.#clock = ports.clock;
     this.#log = ports.log;
     this.#limits = limits;
     this.#replica = replica;
     this.#history = history;
+    this.#budget = new TurnBudget(ports.clock, STEP_BYTES_MAX, STEP_MS_MAX);
   }
 
   /** The log size that triggers a snapshot. */
@@ -135,13 +153,16 @@ export class SnapshotMaker {
     const writer = this.#storage.snapshots.create(snapshot);
     const state = freezeState(this.#machine, snapshot);
     const logBytes = this.#replica.appliedLogBytes;
-    this.#pending = { snapshot, state, writer, sinceMs, logBytes, writtenBytes: 0 };
+    this.#pending = { snapshot, state, writer, sinceMs, logBytes, writtenBytes: 0, pauseMs: 0 };
     this.#writeNext(this.#pending);
   }
 
   #writeNext(pending: PendingSnapshot): void {
     if (this.#pending !== pending) return;
-    const part = pending.state.next();
+    this.#budget.beginTurn();
+    const startedAtMs = this.#clock.monotonicMs();
+    const part = this.#nextPart(pending);
+    pending.pauseMs += PAUSE_FACTOR * (this.#clock.monotonicMs() - startedAtMs);
     if (part === undefined) {
       // The log can no longer replace the history up to the snapshot once it is compacted.
       this.#history.flush(() => {
@@ -152,24 +173,42 @@ export class SnapshotMaker {
     }
     const done = (error: Error | undefined): void => {
       if (error !== undefined) this.#onFailed(pending, error);
-      else this.#timers.defer(() => this.#writeNext(pending));
+      else this.#continueLater(pending);
     };
-    pending.writtenBytes += part.length;
     pending.writer.writeAll([part, ...this.#overdueParts(pending)], done);
+  }
+
+  #continueLater(pending: PendingSnapshot): void {
+    const next = (): void => this.#writeNext(pending);
+    if (this.#isOverdue(pending)) pending.pauseMs = 0;
+    const pauseMs = Math.floor(pending.pauseMs);
+    pending.pauseMs -= pauseMs;
+    if (pauseMs === 0) this.#timers.defer(next);
+    else this.#timers.after(Math.min(pauseMs, PAUSE_FACTOR * STEP_MS_MAX), next);
+  }
+
+  #isOverdue({ logBytes, writtenBytes }: PendingSnapshot): boolean {
+    const grown = this.#replica.appliedLogBytes - logBytes;
+    const dueShare = grown / (GROWTH_WHILE_WRITING * this.thresholdBytes) - 1;
+    return writtenBytes < dueShare * this.#machine.sizeBytes;
   }
 
   /** Takes as many further parts as the growth of the log calls for. */
   *#overdueParts(pending: PendingSnapshot): Generator<Uint8Array, void> {
-    const grown = this.#replica.appliedLogBytes - pending.logBytes;
-    const dueBytes =
-      (this.#machine.sizeBytes * grown) / (GROWTH_WHILE_WRITING * this.thresholdBytes);
-    const end = Math.min(dueBytes, pending.writtenBytes + STEP_BYTES_MAX);
-    while (pending.writtenBytes < end) {
-      const part = pending.state.next();
+    while (this.#isOverdue(pending) && !this.#budget.isSpent) {
+      const part = this.#nextPart(pending);
       if (part === undefined) return;
-      pending.writtenBytes += part.length;
       yield part;
     }
+  }
+
+  #nextPart(pending: PendingSnapshot): Uint8Array | undefined {
+    this.#budget.beginStep();
+    const part = pending.state.next();
+    const bytes = part?.length ?? 0;
+    this.#budget.endStep(bytes);
+    pending.writtenBytes += bytes;
+    return part;
   }
 
   #onFinished(pending: PendingSnapshot, error: Error | undefined): void {
