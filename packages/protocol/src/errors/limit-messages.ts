@@ -1,6 +1,6 @@
 /** User-facing messages for state machine limits, keyed by setting name. */
 const LIMITS: ReadonlyMap<string, (limit: number) => string> = new Map([
-  ['keysPerEntryMax', (limit) => `a transaction can change at most ${limit} keys: split it up`],
+  ['keysPerEntryMax', (limit) => `one request can change at most ${limit} keys: split it up`],
   [
     'txnReplyBytesMax',
     (limit) => `a transaction can read at most ${limit} bytes: get fewer keys at once`,
