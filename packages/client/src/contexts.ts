@@ -23,7 +23,10 @@ export interface Closable {
 export interface CallContext {
   readonly ports: CorePorts;
   readonly options: CoreOptions;
-  readonly requests: Pick<Requests, 'submit' | 'submitTraced' | 'start' | 'connectionErrors'>;
+  readonly requests: Pick<
+    Requests,
+    'submit' | 'submitTraced' | 'start' | 'connectionErrors' | 'overload'
+  >;
   readonly closing: AbortSignal;
   assertOpen(): void;
   background(work: Promise<unknown>): void;

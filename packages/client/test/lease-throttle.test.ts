@@ -1,5 +1,6 @@
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { Client } from '../src/client.js';
+import { HeldLease } from '../src/leases/held-lease.js';
 import { FakeCluster } from './harness/cluster.js';
 import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
@@ -18,9 +19,9 @@ beforeEach(async () => {
   names = 0;
 });
 
-function campaigns(count: number) {
+function campaigns(count: number, ttlMs = TTL) {
   return Array.from({ length: count }, () =>
-    watchOutcome(client.election(`e${names++}`).campaign({ ttlMs: TTL })),
+    watchOutcome(client.election(`e${names++}`).campaign({ ttlMs })),
   );
 }
 
@@ -109,4 +110,48 @@ test('a busy leader is not asked again for every campaign that waits', async () 
   cluster.node(1).script = undefined;
   await world.advance(1_000);
   expect(waiting.filter(({ now }) => now.state !== 'resolved')).toHaveLength(0);
+});
+
+test.each([
+  [0.1, 'resolved'],
+  [0.7, 'pending'],
+])(
+  'if each of 100 renewals takes %f ms and is on time, a new campaign is %s',
+  async (ms, state) => {
+    const held = campaigns(100, 1_000);
+    await world.advance(200);
+    const { renewed } = HeldLease.prototype;
+    const slow = vi.spyOn(HeldLease.prototype, 'renewed').mockImplementation(function (...given) {
+      world.block(ms);
+      return renewed.apply(this, given);
+    });
+    onTestFinished(() => slow.mockRestore());
+    await world.advance(2 * TTL);
+    const [newcomer] = campaigns(1);
+    await world.advance(1_000);
+    expect(newcomer.now.state).toBe(state);
+    expect(held.filter((one) => !valueOf(one).held)).toHaveLength(0);
+  },
+);
+
+test('campaigns that time out while they are delayed fail with OVERLOADED', async () => {
+  limitCapacity(100);
+  const all = Array.from({ length: 500 }, (_, at) =>
+    watchOutcome(client.election(`e${at}`).campaign({ ttlMs: 60_000, timeoutMs: 7_000 })),
+  );
+  await world.advance(2 * TTL);
+  const errors = all.filter(({ now }) => now.state !== 'resolved').map(errorOf);
+  expect(new Set(errors.map(({ code }) => code))).toEqual(new Set(['OVERLOADED']));
+});
+
+test.each([
+  ['campaigns', (at) => client.election(`e${at}`).campaign({ ttlMs: 2_000 })],
+  ['leases', () => client.lease({ ttlMs: 2_000 })],
+])('%s that expire while their process starts many more fail with OVERLOADED', async (_, start) => {
+  const all = Array.from({ length: 200 }, (_, at) => watchOutcome(start(at)));
+  await world.settle();
+  await world.blockClients(2_500);
+  await world.advance(TTL);
+  const errors = all.filter(({ now }) => now.state !== 'resolved').map(errorOf);
+  expect(new Set(errors.map(({ code }) => code))).toEqual(new Set(['OVERLOADED']));
 });

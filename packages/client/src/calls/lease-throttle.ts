@@ -17,8 +17,8 @@ export function lateMs(ttlMs: number): number {
 /** The leases that the client renews. */
 export interface RenewalLoad {
   readonly count: number;
-  /** Whether the current renewal is late, or the last one was. */
-  isLate(nowMs: number): boolean;
+  /** Whether the current or last renewal is late, or renewals take too much of the time. */
+  isBusy(nowMs: number): boolean;
 }
 
 interface ThrottleHost {
@@ -30,8 +30,8 @@ interface ThrottleHost {
 
 /**
  * Delays calls that create a lease, so that they cannot take the time that renewals need, in this
- * process or in the cluster. None is sent while renewals are late. The number in flight drops to
- * one when such a call is late or refused, and grows by one with each that is on time.
+ * process or in the cluster. None is sent while renewals are late or costly. The number in flight
+ * drops to one when such a call is late or refused, and grows by one with each that is on time.
  */
 export class LeaseThrottle {
   readonly #ports: Pick<ClientPorts, 'clock' | 'timers'>;
@@ -41,6 +41,7 @@ export class LeaseThrottle {
   readonly #delayed = new QueueSet<Call>();
   #window = FEW_LEASES;
   #cancelRecheck: Cancel | undefined;
+  #heldBackAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(ports: Pick<ClientPorts, 'clock' | 'timers'>, host: ThrottleHost) {
     this.#ports = ports;
@@ -56,6 +57,11 @@ export class LeaseThrottle {
     return this.#delayed.has(call);
   }
 
+  /** Whether a new lease has been delayed or refused since that time. */
+  hasHeldBack(sinceMs: number): boolean {
+    return this.#delayed.size > 0 || this.#heldBackAtMs >= sinceMs;
+  }
+
   /** Returns false if the call must wait. It is then passed to `send` later. */
   admit(call: Call): boolean {
     const ttlMs = newTtlOf(call);
@@ -65,6 +71,7 @@ export class LeaseThrottle {
       this.#inFlight.set(call, nowMs + lateMs(ttlMs));
       return true;
     }
+    this.#heldBackAtMs = nowMs;
     this.#delayed.add(call);
     this.#recheckLater();
     return false;
@@ -73,6 +80,7 @@ export class LeaseThrottle {
   /** Like `admit`, for the retry of a call that the leader refused because it is busy. */
   readmit(call: Call): boolean {
     if (!this.#inFlight.delete(call)) return true;
+    this.#heldBackAtMs = this.#ports.clock.monotonicMs();
     this.#window = 1;
     this.#drain();
     return this.admit(call);
@@ -91,7 +99,7 @@ export class LeaseThrottle {
   #hasRoom(nowMs: number): boolean {
     const renewals = this.#host.renewals();
     if (renewals.count + this.#inFlight.size < FEW_LEASES) return true;
-    return this.#inFlight.size < this.#window && !renewals.isLate(nowMs);
+    return this.#inFlight.size < this.#window && !renewals.isBusy(nowMs);
   }
 
   #drain(): void {

@@ -1,6 +1,7 @@
 import {
   encodeClientCommand,
   type ErrorBody,
+  type ErrorClass,
   refusalBody,
   type ReplyBody,
   TransientMap,
@@ -53,6 +54,10 @@ export interface RequestsOptions {
 
 const CONNECTION_ERRORS_KEPT = 8;
 
+const TOO_MANY_LEASES =
+  'the client or the cluster is too busy to renew more leases in time: ' +
+  'try again later, use longer TTLs, or share leases with onLease';
+
 /** Sends calls, retries them unchanged until their deadline, and settles each exactly once. */
 export class Requests implements CallOwner, Caller {
   readonly #ports: CorePorts;
@@ -79,8 +84,8 @@ export class Requests implements CallOwner, Caller {
       this.submit({ type: 'command', lane, command }, { timeoutMs, urgent: true }),
     );
     const expire = (call: Call): void => {
-      const isDelayed = this.#throttle.isDelayed(call) && router.leader() !== undefined;
-      this.#fail(call, isDelayed ? leaseDelayed() : timeoutError(call, this.#connectionErrors));
+      const overload = this.#throttle.isDelayed(call) ? this.overload(call.startedAtMs) : undefined;
+      this.#fail(call, overload ?? timeoutError(call, this.#connectionErrors));
     };
     const send = (call: Call): void => this.#sendOrWait(call);
     this.#throttle = new LeaseThrottle(ports, { renewals: options.renewals, send, expire });
@@ -103,6 +108,15 @@ export class Requests implements CallOwner, Caller {
 
   get connectionErrors(): readonly Attempt[] {
     return this.#connectionErrors;
+  }
+
+  /**
+   * The error for a new lease that was requested at `sinceMs` and did not arrive in time, if there
+   * are too many leases. Otherwise the cause is an outage or a pause, and this returns undefined.
+   */
+  overload(sinceMs: number, options?: { readonly class: ErrorClass }): RaftdError | undefined {
+    if (this.#router.leader() === undefined || !this.#throttle.hasHeldBack(sinceMs)) return;
+    return new RaftdError('OVERLOADED', TOO_MANY_LEASES, options);
   }
 
   submit(body: CallBody, options: SubmitOptions): Promise<Answer> {
@@ -466,11 +480,6 @@ export class Requests implements CallOwner, Caller {
     if (call.session !== undefined) call.session.settled(call.sequence);
     if (this.#live.size > 0 && this.commandsWait) this.#schedulePump();
   }
-}
-
-function leaseDelayed(): RaftdError {
-  const message = 'the client or the cluster is too busy to renew more leases in time';
-  return new RaftdError('OVERLOADED', message);
 }
 
 function tooMany(what: string, limit: number): RaftdError {

@@ -2,8 +2,8 @@ import type { ClientCommand, Stamp } from '@raftd/protocol';
 import type { Answer, SubmitOptions } from '../calls/call.js';
 import { command as sendCommand, controlCommand } from '../calls/caller.js';
 import type { LeaseContext } from '../contexts.js';
-import { LeaseLostError, mayHaveHappened, mismatch, RaftdError } from '../errors.js';
-import { holdLease } from '../leases/grant-lease.js';
+import { mayHaveHappened, mismatch, RaftdError } from '../errors.js';
+import { grantedTooLate, holdLease } from '../leases/grant-lease.js';
 import { warnIfShort } from '../leases/held-lease.js';
 import { isGone, isUnsupported, revoke } from '../leases/lease-commands.js';
 import { serverOf, traced, type TracedOperation } from '../tracing.js';
@@ -97,7 +97,7 @@ function send(
       const lease = holdLease(core, command, call);
       if (lease === undefined) {
         undoIfSent();
-        return reject(new LeaseLostError(command.lease, 'expired'));
+        return reject(grantedTooLate(core, command.lease, call));
       }
       claim.status = status;
       warnIfShort(lease.ttlMs, core.ports.log);

@@ -68,8 +68,9 @@ export interface CampaignOptions extends HealthOptions {
   readonly signal?: AbortSignal | undefined;
   /**
    * The maximum wait; 0 tries once. Default: no limit. On timeout, the campaign is withdrawn, which
-   * can take up to `releaseTimeoutMs` longer. The call then fails with TIMEOUT, or UNAVAILABLE if
-   * the cluster did not answer. The error is `indeterminate` if the withdrawal was not confirmed.
+   * can take up to `releaseTimeoutMs` longer. The call then fails with TIMEOUT, UNAVAILABLE if the
+   * cluster did not answer, or OVERLOADED if there are too many leases. The error is
+   * `indeterminate` if the withdrawal was not confirmed.
    */
   readonly timeoutMs?: number | undefined;
 }
@@ -309,7 +310,7 @@ class Campaign {
     this.#unconfirmed.set(claim, ending);
   }
 
-  /** The error after the timeout: UNAVAILABLE if no Raft leader answered, otherwise TIMEOUT. */
+  /** The error after the timeout: OVERLOADED or UNAVAILABLE without an answer, else TIMEOUT. */
   async #notGranted(): Promise<RaftdError> {
     const { late } = this.#stop;
     for (const [claim, ending] of this.#unconfirmed) if (ending === undefined) this.#end(claim);
@@ -322,6 +323,8 @@ class Campaign {
     const why = this.#wasQueued ? ' because it is held, paused or changing holders' : '';
     if (!this.#isUnanswered)
       return new RaftdError('TIMEOUT', `${late.message}${why}: ${end}`, options);
+    const overload = this.#core.requests.overload(this.#waiting.sinceMs, options);
+    if (overload !== undefined) return overload;
     const message = `${late.message} because no Raft leader answered: ${end}`;
     const { connectionErrors } = this.#core.requests;
     return new RaftdError('UNAVAILABLE', message, { ...options, attempts: connectionErrors });

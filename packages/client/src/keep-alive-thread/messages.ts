@@ -42,8 +42,8 @@ export type WorkerReport =
       readonly result: RenewalResult;
       readonly instance?: string | undefined;
       readonly sentAt: Instant;
-      /** The round trip, without the time for which this report waits for the main thread. */
-      readonly tookMs: number;
+      /** The time of this report, if the thread is too busy to renew more leases. */
+      readonly busyAtMs: number | undefined;
       readonly renewals: RenewalMetrics;
     }
   /**

@@ -1,6 +1,5 @@
 import type { LeaseId } from '@raftd/protocol';
 import type { Connection } from '../calls/connection.js';
-import { lateMs } from '../calls/lease-throttle.js';
 import { RaftdError } from '../errors.js';
 import type { HeldLease } from '../leases/held-lease.js';
 import { instanceOf } from '../leases/instances.js';
@@ -12,6 +11,9 @@ import type { CorePorts } from '../timekeeper.js';
 import { Heartbeat } from './heartbeat.js';
 import { LeaseMemory } from './lease-memory.js';
 import type { WorkerReport, WorkerTask } from './messages.js';
+
+/** The load may come from other leases, so a long TTL must not prolong the delay of new ones. */
+const BUSY_MAX_MS = 3_000;
 
 /**
  * How many times per `blockedMaxMs` the main thread tells the keep-alive thread that it is running.
@@ -42,7 +44,7 @@ export class RemoteKeepAlive implements Renewals {
   /** Callbacks that wait for the thread. Undefined once it is ready. */
   #onceReady: (() => void)[] | undefined = [];
   #canKill = true;
-  #lateUntilMs = Number.NEGATIVE_INFINITY;
+  #busyUntilMs = Number.NEGATIVE_INFINITY;
 
   constructor(ports: CorePorts, own: Renewals, options: RemoteOptions) {
     const { start, task, metrics, onStartFailed } = options;
@@ -69,8 +71,8 @@ export class RemoteKeepAlive implements Renewals {
     return this.#leases.size + this.#own.count;
   }
 
-  isLate(nowMs: number): boolean {
-    return nowMs < this.#lateUntilMs || this.#own.isLate(nowMs);
+  isBusy(nowMs: number): boolean {
+    return nowMs < this.#busyUntilMs || this.#own.isBusy(nowMs);
   }
 
   add(lease: HeldLease, granted: Granted): void {
@@ -157,12 +159,12 @@ export class RemoteKeepAlive implements Renewals {
     }
     if (report.type === 'renewed') {
       this.#metrics.renewals = report.renewals;
-      const { result, instance, sentAt, tookMs } = report;
+      const { result, instance, sentAt, busyAtMs } = report;
       const renewed = this.#leases.get(result.lease);
       if (renewed === undefined || instanceOf(renewed) !== instance) return;
-      // A third of the TTL includes the next renewal, which shows whether the delay lasts.
-      if (tookMs > lateMs(renewed.ttlMs))
-        this.#lateUntilMs = sentAt.monotonicMs + tookMs + renewed.ttlMs / 3;
+      // A third of the TTL includes the next renewal, which shows whether the load lasts.
+      if (busyAtMs !== undefined)
+        this.#busyUntilMs = busyAtMs + Math.min(renewed.ttlMs / 3, BUSY_MAX_MS);
       renewed.renewed(result, sentAt);
       return;
     }

@@ -81,8 +81,9 @@ export class KeepAliveWorker {
       isAlive: () => this.#isAlive(),
       onRenewed: (result, sent) => {
         const { renewals } = this.#core.metrics;
-        const tookMs = this.#ports.clock.monotonicMs() - sent.monotonicMs;
-        this.#ports.report({ type: 'renewed', result, instance, sentAt: sent, tookMs, renewals });
+        const nowMs = this.#ports.clock.monotonicMs();
+        const busyAtMs = this.#core.keepAlive.isBusy(nowMs) ? nowMs : undefined;
+        this.#ports.report({ type: 'renewed', result, instance, sentAt: sent, busyAtMs, renewals });
       },
       onShaken: () => {
         const atMs = this.#ports.clock.monotonicMs();

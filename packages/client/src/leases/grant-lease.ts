@@ -2,7 +2,7 @@ import type { LeaseId } from '@raftd/protocol';
 import type { Answer, Call, CallOptions } from '../calls/call.js';
 import { sharedWaitLimit } from '../calls/wait-limit.js';
 import type { LeaseContext } from '../contexts.js';
-import { LeaseLostError, mayHaveHappened, mismatch } from '../errors.js';
+import { LeaseLostError, mayHaveHappened, mismatch, type RaftdError } from '../errors.js';
 import { traced } from '../tracing.js';
 import { checkSpan } from './deadline.js';
 import { checkGrace, Grace } from './grace.js';
@@ -66,7 +66,7 @@ async function granted(
         const lease = holdLease(core, terms, granting);
         if (lease === undefined) {
           core.background(revoke(core, meant));
-          return reject(new LeaseLostError(id, 'expired'));
+          return reject(grantedTooLate(core, id, granting));
         }
         resolve(lease);
       };
@@ -110,4 +110,9 @@ export function holdLease(
   core.keepAlive.add(lease, call);
   core.loop.watch(lease);
   return lease;
+}
+
+/** The error for a lease that `holdLease` did not accept. */
+export function grantedTooLate(core: LeaseContext, id: LeaseId, call: Call): RaftdError {
+  return core.requests.overload(call.startedAtMs) ?? new LeaseLostError(id, 'expired');
 }

@@ -1,4 +1,4 @@
-import { DEFAULT_WIRE_LIMITS, type LeaseId } from '@raftd/protocol';
+import { DEFAULT_WIRE_LIMITS, type LeaseId, RenewalTime } from '@raftd/protocol';
 import { backOffMs } from '../calls/back-off.js';
 import type { Answer, Call, CallBody, StartOptions } from '../calls/call.js';
 import type { Connection } from '../calls/connection.js';
@@ -65,6 +65,12 @@ interface Round {
 const JITTER = 0.1;
 
 /**
+ * The most time that sending renewals and handling their replies may take. Decoding, timers and
+ * garbage collection take as much again, and the process may get less CPU later.
+ */
+const RENEWAL_SHARE_MAX = 0.15;
+
+/**
  * The minimum wait for a reply before trying another node. It is long enough that a leader with a
  * slow disk is not abandoned.
  */
@@ -95,6 +101,7 @@ export class KeepAlive implements Renewals {
   /** When the renewal that is not acknowledged yet was due. */
   #owedSinceMs: number | undefined;
   #wasLate = false;
+  readonly #time = new RenewalTime();
 
   constructor(ports: ClientPorts, path: RenewalPath) {
     this.#ports = ports;
@@ -109,8 +116,17 @@ export class KeepAlive implements Renewals {
     return this.#leases.size;
   }
 
-  isLate(nowMs: number): boolean {
-    return this.#wasLate || this.#isOverdue(nowMs);
+  isBusy(nowMs: number): boolean {
+    return this.#wasLate || this.#isOverdue(nowMs) || this.#time.share(nowMs) > RENEWAL_SHARE_MAX;
+  }
+
+  /** Counts the time that `work` takes for these leases. */
+  #timed(leases: readonly HeldLease[], work: () => void): void {
+    const startedAtMs = this.#nowMs();
+    work();
+    const nowMs = this.#nowMs();
+    // One lease stands for the batch.
+    this.#time.add(nowMs - startedAtMs, leases[0]?.ttlMs ?? 0, nowMs);
   }
 
   #isOverdue(nowMs: number): boolean {
@@ -234,7 +250,8 @@ export class KeepAlive implements Renewals {
     // Repeating many renewals sooner than usual would add load when there is too much already.
     this.#scheduleAt(this.#nowMs() + shortestMs / (leases.length < FEW_LEASES ? 6 : 4));
     for (let start = 0; start < leases.length; start += renewalsMax) {
-      this.#sendPart(round, leases.slice(start, start + renewalsMax), timeoutMs);
+      const part = leases.slice(start, start + renewalsMax);
+      this.#timed(part, () => this.#sendPart(round, part, timeoutMs));
     }
   }
 
@@ -246,7 +263,7 @@ export class KeepAlive implements Renewals {
       single: true,
       urgent: true,
       timeoutMs,
-      resolve: (answer) => this.#onAnswer(round, leases, call, answer),
+      resolve: (answer) => this.#timed(leases, () => this.#onAnswer(round, leases, call, answer)),
       reject: (error) => this.#onFailure(round, error),
     });
     round.calls.push(call);

@@ -60,7 +60,10 @@ export const ERRORS: Readonly<Record<ErrorCode, ErrorRow>> = {
   TLS_FAILED: invalid('A certificate was rejected, or only one side uses TLS. See the message.'),
   NOT_LEADER: rejected('This node is not the leader. Retry at the leader, if the error names it.'),
   UNAVAILABLE: rejected('No leader or quorum is reachable. Retry later.'),
-  OVERLOADED: rejected('The node has too much pending work. Retry later.'),
+  OVERLOADED: rejected(
+    'The node has too much pending work, or there are ' +
+      '[too many leases](ttl.md#how-many-leases). Retry later.',
+  ),
   OUTCOME_UNKNOWN: indeterminate(
     'The command may have been applied. Retry with the same request id.',
   ),

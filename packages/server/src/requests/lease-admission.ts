@@ -1,6 +1,11 @@
-import { type ClientCommand, type CommandResult, errorBody, type ErrorBody } from '@raftd/protocol';
+import {
+  type ClientCommand,
+  type CommandResult,
+  errorBody,
+  type ErrorBody,
+  RenewalTime,
+} from '@raftd/protocol';
 import type { Logger, Ports, StateMachine } from '../ports.js';
-import { RenewalTime } from './renewal-time.js';
 
 /** With fewer leases, they are not the cause of a delay, and refusing more would not help. */
 const LEASES_MIN = 1_000;
@@ -21,7 +26,7 @@ const PEAK_PERIOD_MS = 30_000;
 
 const LATE: ErrorBody = errorBody(
   'OVERLOADED',
-  'the cluster is too busy to renew more leases in time; try again later',
+  'the cluster is too busy to renew more leases in time: try again later, or use longer TTLs',
 );
 
 type Renewed = Extract<CommandResult, { type: 'lease-renew' }>;

@@ -7,9 +7,9 @@ interface Average {
 }
 
 /**
- * The share of time that this node spends on applying renewals. Renewals come in bursts, a quarter
- * of their TTL apart, so each counts for about half its TTL. `atMs` is the cluster time, so
- * that replaying a log measures the load of the time when it was written.
+ * The share of time that a node or client spends on renewals. Renewals come in bursts, a quarter
+ * of their TTL apart, so each counts for about half its TTL. On a node, `atMs` is the cluster time,
+ * so that replaying a log measures the load of the time when it was written.
  */
 export class RenewalTime {
   /** Exponential moving averages by their time constant, which is a power of two. */
