@@ -77,6 +77,21 @@ describe('the keep-alive worker', () => {
     expect(newcomer.now.state).toBe('resolved');
   });
 
+  it('delays new leases from a late renewal to the next, also with a long TTL', async () => {
+    const client = await main.connect({ silenceMs: 60_000 });
+    for (let count = 0; count < 100; count += 1) void client.lease({ ttlMs: 60_000 });
+    await world.advance(1_000);
+    cluster.node(1).answerDelayMs = 7_000;
+    await world.advance(23_000);
+    cluster.node(1).answerDelayMs = 1;
+    await world.advance(3_000);
+    const newcomer = watchOutcome(client.lease({ ttlMs: TTL, timeoutMs: 60_000 }));
+    await world.advance(1_000);
+    expect(newcomer.now.state).toBe('pending');
+    await world.advance(30_000);
+    expect(newcomer.now.state).toBe('resolved');
+  });
+
   it('keeps a grant while the main thread stalls for two TTLs', async () => {
     const client = await main.connect({ blockedMaxMs: 3 * TTL });
     const leadership = await lead(world, client);

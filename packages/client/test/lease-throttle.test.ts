@@ -134,15 +134,29 @@ test.each([
   },
 );
 
-test('campaigns that time out while they are delayed fail with OVERLOADED', async () => {
-  limitCapacity(100);
-  const all = Array.from({ length: 500 }, (_, at) =>
-    watchOutcome(client.election(`e${at}`).campaign({ ttlMs: 60_000, timeoutMs: 7_000 })),
-  );
-  await world.advance(2 * TTL);
-  const errors = all.filter(({ now }) => now.state !== 'resolved').map(errorOf);
-  expect(new Set(errors.map(({ code }) => code))).toEqual(new Set(['OVERLOADED']));
-});
+const LOG_FULL = {
+  type: 'error',
+  error: { code: 'OVERLOADED', message: 'the log is full', details: {} },
+};
+
+test.each([
+  ['slow', 500, () => limitCapacity(100), 'too busy to renew more leases'],
+  ['silent', 500, () => (cluster.node(1).script = () => undefined), 'no Raft leader answered'],
+  ['refusing', 1, () => (cluster.node(1).script = () => LOG_FULL), 'the log is full'],
+])(
+  'with a %s leader, %i campaigns that time out name the cause',
+  async (_, count, fault, cause) => {
+    fault();
+    const all = Array.from({ length: count }, (_, at) =>
+      watchOutcome(client.election(`e${at}`).campaign({ ttlMs: 60_000, timeoutMs: 7_000 })),
+    );
+    await world.advance(2 * TTL);
+    const errors = all.filter(({ now }) => now.state !== 'resolved').map(errorOf);
+    expect(
+      new Set(errors.map(({ code, message }) => `${code} ${message.includes(cause)}`)),
+    ).toEqual(new Set(['UNAVAILABLE true']));
+  },
+);
 
 test.each([
   ['campaigns', (at) => client.election(`e${at}`).campaign({ ttlMs: 2_000 })],

@@ -9,6 +9,10 @@ export const FEW_LEASES = 64;
 /** How often delayed calls check whether renewals are on time again. */
 const RECHECK_MS = 100;
 
+const TOO_MANY_LEASES =
+  'the client or the cluster is too busy to renew more leases in time; ' +
+  'try again later, use longer TTLs, or share leases with onLease';
+
 /** The time after which the creation or renewal of a lease is late. */
 export function lateMs(ttlMs: number): number {
   return Math.max(250, ttlMs / 10);
@@ -41,7 +45,8 @@ export class LeaseThrottle {
   readonly #delayed = new QueueSet<Call>();
   #window = FEW_LEASES;
   #cancelRecheck: Cancel | undefined;
-  #heldBackAtMs = Number.NEGATIVE_INFINITY;
+  #delayedAtMs = Number.NEGATIVE_INFINITY;
+  #refusal: { readonly atMs: number; readonly message: string } | undefined;
 
   constructor(ports: Pick<ClientPorts, 'clock' | 'timers'>, host: ThrottleHost) {
     this.#ports = ports;
@@ -57,9 +62,11 @@ export class LeaseThrottle {
     return this.#delayed.has(call);
   }
 
-  /** Whether a new lease has been delayed or refused since that time. */
-  hasHeldBack(sinceMs: number): boolean {
-    return this.#delayed.size > 0 || this.#heldBackAtMs >= sinceMs;
+  /** Why new leases have waited since that time, or undefined if none has. */
+  reasonSince(sinceMs: number): string | undefined {
+    if (this.#delayed.size > 0 || this.#delayedAtMs >= sinceMs) return TOO_MANY_LEASES;
+    const refusal = this.#refusal;
+    return refusal !== undefined && refusal.atMs >= sinceMs ? refusal.message : undefined;
   }
 
   /** Returns false if the call must wait. It is then passed to `send` later. */
@@ -71,7 +78,7 @@ export class LeaseThrottle {
       this.#inFlight.set(call, nowMs + lateMs(ttlMs));
       return true;
     }
-    this.#heldBackAtMs = nowMs;
+    this.#delayedAtMs = nowMs;
     this.#delayed.add(call);
     this.#recheckLater();
     return false;
@@ -80,7 +87,8 @@ export class LeaseThrottle {
   /** Like `admit`, for the retry of a call that the leader refused because it is busy. */
   readmit(call: Call): boolean {
     if (!this.#inFlight.delete(call)) return true;
-    this.#heldBackAtMs = this.#ports.clock.monotonicMs();
+    const message = call.attempts.at(-1)?.message ?? TOO_MANY_LEASES;
+    this.#refusal = { atMs: this.#ports.clock.monotonicMs(), message };
     this.#window = 1;
     this.#drain();
     return this.admit(call);

@@ -1,7 +1,6 @@
 import {
   encodeClientCommand,
   type ErrorBody,
-  type ErrorClass,
   refusalBody,
   type ReplyBody,
   TransientMap,
@@ -53,10 +52,6 @@ export interface RequestsOptions {
 }
 
 const CONNECTION_ERRORS_KEPT = 8;
-
-const TOO_MANY_LEASES =
-  'the client or the cluster is too busy to renew more leases in time: ' +
-  'try again later, use longer TTLs, or share leases with onLease';
 
 /** Sends calls, retries them unchanged until their deadline, and settles each exactly once. */
 export class Requests implements CallOwner, Caller {
@@ -111,12 +106,15 @@ export class Requests implements CallOwner, Caller {
   }
 
   /**
-   * The error for a new lease that was requested at `sinceMs` and did not arrive in time, if there
-   * are too many leases. Otherwise the cause is an outage or a pause, and this returns undefined.
+   * The error for a new lease that was requested at `sinceMs` and did not arrive in time, if new
+   * leases had to wait. Returns undefined during an outage, which makes them wait too.
    */
-  overload(sinceMs: number, options?: { readonly class: ErrorClass }): RaftdError | undefined {
-    if (this.#router.leader() === undefined || !this.#throttle.hasHeldBack(sinceMs)) return;
-    return new RaftdError('OVERLOADED', TOO_MANY_LEASES, options);
+  overload(sinceMs: number): RaftdError | undefined {
+    const nowMs = this.#ports.clock.monotonicMs();
+    const silentMs = this.#router.leader()?.silentMs(nowMs) ?? Number.POSITIVE_INFINITY;
+    if (silentMs > (nowMs - sinceMs) / 2) return undefined;
+    const reason = this.#throttle.reasonSince(sinceMs);
+    return reason === undefined ? undefined : new RaftdError('OVERLOADED', reason);
   }
 
   submit(body: CallBody, options: SubmitOptions): Promise<Answer> {

@@ -68,9 +68,8 @@ export interface CampaignOptions extends HealthOptions {
   readonly signal?: AbortSignal | undefined;
   /**
    * The maximum wait; 0 tries once. Default: no limit. On timeout, the campaign is withdrawn, which
-   * can take up to `releaseTimeoutMs` longer. The call then fails with TIMEOUT, UNAVAILABLE if the
-   * cluster did not answer, or OVERLOADED if there are too many leases. The error is
-   * `indeterminate` if the withdrawal was not confirmed.
+   * can take up to `releaseTimeoutMs` longer. The call then fails with TIMEOUT, or UNAVAILABLE if
+   * the cluster did not answer. The error is `indeterminate` if the withdrawal was not confirmed.
    */
   readonly timeoutMs?: number | undefined;
 }
@@ -153,6 +152,7 @@ class Campaign {
   #wasQueued = false;
   /** Whether the current attempt is still waiting for its first reply. */
   #isUnanswered = false;
+  #attemptedAtMs = 0;
 
   constructor(core: LeaseContext, election: string, options: GrantOptions) {
     const { onLease, graceMs, onQueued, ttlMs = onLease?.ttlMs ?? TTL_DEFAULT_MS } = options;
@@ -229,6 +229,7 @@ class Campaign {
     const { signal } = this.#stop;
     this.#waiting.place = undefined;
     this.#isUnanswered = true;
+    this.#attemptedAtMs = core.ports.clock.monotonicMs();
     onLease?.signal.throwIfAborted();
     const isPlain = onLease === undefined && this.#given.reclaims === undefined;
     const acquired = isPlain && mayAcquire(core) ? await this.#acquire() : undefined;
@@ -310,9 +311,11 @@ class Campaign {
     this.#unconfirmed.set(claim, ending);
   }
 
-  /** The error after the timeout: OVERLOADED or UNAVAILABLE without an answer, else TIMEOUT. */
+  /** The error after the timeout: UNAVAILABLE if the campaign got no answer, otherwise TIMEOUT. */
   async #notGranted(): Promise<RaftdError> {
     const { late } = this.#stop;
+    const createsLease = this.#given.onLease === undefined;
+    const overload = createsLease ? this.#core.requests.overload(this.#attemptedAtMs) : undefined;
     for (const [claim, ending] of this.#unconfirmed) if (ending === undefined) this.#end(claim);
     await Promise.allSettled(this.#unconfirmed.values());
     const isWithdrawn = this.#unconfirmed.size === 0;
@@ -323,9 +326,9 @@ class Campaign {
     const why = this.#wasQueued ? ' because it is held, paused or changing holders' : '';
     if (!this.#isUnanswered)
       return new RaftdError('TIMEOUT', `${late.message}${why}: ${end}`, options);
-    const overload = this.#core.requests.overload(this.#waiting.sinceMs, options);
-    if (overload !== undefined) return overload;
-    const message = `${late.message} because no Raft leader answered: ${end}`;
+    const cause =
+      overload === undefined ? 'no Raft leader answered' : `of load (${overload.message})`;
+    const message = `${late.message} because ${cause}: ${end}`;
     const { connectionErrors } = this.#core.requests;
     return new RaftdError('UNAVAILABLE', message, { ...options, attempts: connectionErrors });
   }

@@ -3,7 +3,7 @@ import type { Connection } from '../calls/connection.js';
 import { RaftdError } from '../errors.js';
 import type { HeldLease } from '../leases/held-lease.js';
 import { instanceOf } from '../leases/instances.js';
-import type { Granted, Renewals } from '../leases/keep-alive.js';
+import { type Granted, type Renewals, TtlCounts } from '../leases/keep-alive.js';
 import type { Metrics } from '../metrics.js';
 import { warnProcess } from '../own-process.js';
 import type { Cancel, KeeperThread, StartKeeper } from '../ports.js';
@@ -11,9 +11,6 @@ import type { CorePorts } from '../timekeeper.js';
 import { Heartbeat } from './heartbeat.js';
 import { LeaseMemory } from './lease-memory.js';
 import type { WorkerReport, WorkerTask } from './messages.js';
-
-/** The load may come from other leases, so a long TTL must not prolong the delay of new ones. */
-const BUSY_MAX_MS = 3_000;
 
 /**
  * How many times per `blockedMaxMs` the main thread tells the keep-alive thread that it is running.
@@ -39,6 +36,7 @@ export class RemoteKeepAlive implements Renewals {
   readonly #heartbeat = new Heartbeat();
   readonly #beatMs: number;
   readonly #leases = new Map<LeaseId, HeldLease>();
+  readonly #ttls = new TtlCounts();
   #worker: KeeperThread | undefined;
   #cancelBeat: Cancel | undefined;
   /** Callbacks that wait for the thread. Undefined once it is ready. */
@@ -84,6 +82,7 @@ export class RemoteKeepAlive implements Renewals {
     const memory = new LeaseMemory();
     lease.follow(memory);
     this.#leases.set(id, lease);
+    this.#ttls.change(ttlMs, 1);
     lease.listen({ onLost: () => this.#drop(lease) });
     if (this.#cancelBeat === undefined) this.#beat();
     const sentAtMs = (granted.firstSentAt ?? this.#ports.time.now()).monotonicMs;
@@ -133,8 +132,9 @@ export class RemoteKeepAlive implements Renewals {
     this.#own.close();
   }
 
-  #drop({ id }: HeldLease): void {
+  #drop({ id, ttlMs }: HeldLease): void {
     this.#leases.delete(id);
+    this.#ttls.change(ttlMs, -1);
     this.#worker?.post({ type: 'drop', lease: id });
     if (this.#leases.size > 0) return;
     this.#cancelBeat?.();
@@ -163,8 +163,7 @@ export class RemoteKeepAlive implements Renewals {
       const renewed = this.#leases.get(result.lease);
       if (renewed === undefined || instanceOf(renewed) !== instance) return;
       // A third of the TTL includes the next renewal, which shows whether the load lasts.
-      if (busyAtMs !== undefined)
-        this.#busyUntilMs = busyAtMs + Math.min(renewed.ttlMs / 3, BUSY_MAX_MS);
+      if (busyAtMs !== undefined) this.#busyUntilMs = busyAtMs + this.#ttls.shortestMs / 3;
       renewed.renewed(result, sentAt);
       return;
     }
