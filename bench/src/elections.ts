@@ -49,7 +49,9 @@ export async function measureElections(
     const pid = cluster.pids()[await cluster.leader()] as number;
     say(`${given} of ${started} elections won, ${countLost()} lost; killing the Raft leader`);
     process.kill(pid, 'SIGKILL');
-    await sleep(1.2 * ttlMs);
+    // A client renews its leases together, so one grant stands for each client.
+    const leftMs = await leastTimeLeftMs(grants.slice(0, CLIENTS), 1.2 * ttlMs);
+    say(`the grants had at least ${Math.floor(leftMs)} ms left`);
     const haveEnded = await parallel(started, 100, async (index) => {
       const token = grants[index]?.token;
       return token !== undefined && (await electionAt(index).show())?.leader?.token !== token;
@@ -66,4 +68,15 @@ export async function measureElections(
   } finally {
     await Promise.all(clients.map((client) => client.close()));
   }
+}
+
+async function leastTimeLeftMs(
+  grants: readonly (Leadership | undefined)[],
+  durationMs: number,
+): Promise<number> {
+  let leastMs = Number.POSITIVE_INFINITY;
+  for (const endMs = performance.now() + durationMs; performance.now() < endMs; await sleep(10)) {
+    for (const grant of grants) leastMs = Math.min(leastMs, grant?.remainingMs ?? leastMs);
+  }
+  return leastMs;
 }
