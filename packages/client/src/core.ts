@@ -57,7 +57,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
     setMaxListeners(0, this.#closing.signal);
     const ports = { ...outside, time: new Timekeeper(outside.clock) };
     this.ports = ports;
-    this.resumes = new ResumeQueue(ports.timers);
+    this.resumes = new ResumeQueue(ports, () => this.keepAlive);
     this.options = options;
     this.endpoints = endpoints;
     this.origin = {

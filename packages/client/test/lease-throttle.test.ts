@@ -1,6 +1,7 @@
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { Client } from '../src/client.js';
 import { HeldLease } from '../src/leases/held-lease.js';
+import { RESUMING_BUSY_MAX } from '../src/watches/resume-queue.js';
 import { FakeCluster } from './harness/cluster.js';
 import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
@@ -39,6 +40,18 @@ function limitCapacity(leaseMs: number): void {
     return undefined;
   };
 }
+
+/** Makes the client take `ms` to handle the renewal of each lease. */
+function slowRenewals(ms: number): void {
+  const { renewed } = HeldLease.prototype;
+  const slow = vi.spyOn(HeldLease.prototype, 'renewed').mockImplementation(function (...given) {
+    world.block(ms);
+    return renewed.apply(this, given);
+  });
+  onTestFinished(() => slow.mockRestore());
+}
+
+const countWon = (all) => all.filter(({ now }) => now.state === 'resolved').length;
 
 test('with more campaigns than the cluster can renew, the newcomers fail and no grant is lost', async () => {
   // The node can renew 250 leases in a quarter of the TTL.
@@ -120,12 +133,7 @@ test.each([
   async (ms, state) => {
     const held = campaigns(100, 1_000);
     await world.advance(200);
-    const { renewed } = HeldLease.prototype;
-    const slow = vi.spyOn(HeldLease.prototype, 'renewed').mockImplementation(function (...given) {
-      world.block(ms);
-      return renewed.apply(this, given);
-    });
-    onTestFinished(() => slow.mockRestore());
+    slowRenewals(ms);
     await world.advance(2 * TTL);
     const [newcomer] = campaigns(1);
     await world.advance(1_000);
@@ -133,6 +141,68 @@ test.each([
     expect(held.filter((one) => !valueOf(one).held)).toHaveLength(0);
   },
 );
+
+test('the clients of one process share the time for renewals, until they close', async () => {
+  world.process = {};
+  const first = (client = await cluster.connect({ silenceMs: 60_000 }));
+  campaigns(100, 1_000);
+  client = await cluster.connect({ silenceMs: 60_000 });
+  campaigns(100, 1_000);
+  await world.advance(200);
+  // Each client takes 8% of the time.
+  slowRenewals(0.2);
+  await world.advance(TTL);
+  const [newcomer] = campaigns(1);
+  await world.advance(1_000);
+  expect(newcomer.now.state).toBe('pending');
+  void first.close();
+  await world.advance(1_000);
+  expect(valueOf(newcomer).held).toBe(true);
+});
+
+test('a burst of campaigns stops near the limit, and so do those that wait for room', async () => {
+  const held = campaigns(100, 1_000);
+  await world.advance(200);
+  // The limit is 150 leases.
+  slowRenewals(0.2);
+  await world.advance(TTL);
+  const burst = [];
+  while (burst.length < 250) {
+    burst.push(...campaigns(10, 1_000));
+    await world.advance(10);
+  }
+  expect(countWon(burst)).toBeGreaterThan(40);
+  expect(countWon(burst)).toBeLessThan(75);
+  for (const one of held.slice(0, 40)) void valueOf(one).resign();
+  await world.advance(500);
+  expect(countWon(burst)).toBeGreaterThan(80);
+  expect(countWon(burst)).toBeLessThan(140);
+});
+
+test('after a failover, few watches reopen at a time until the leases are renewed', async () => {
+  cluster = new FakeCluster(world);
+  client = await cluster.connect({ to: [1], silenceMs: 60_000 });
+  const held = campaigns(200);
+  await world.advance(1_000);
+  const unanswered = { watch: [], command: [] };
+  for (const node of cluster.nodes) {
+    node.script = (request, usual, connection) => {
+      if (!(request.type in unanswered)) return usual();
+      unanswered[request.type].push(() => connection.reply(request.requestId, usual()));
+      return undefined;
+    };
+  }
+  cluster.elect(2);
+  cluster.node(1).kill();
+  await world.advance(200);
+  expect(unanswered.watch).toHaveLength(RESUMING_BUSY_MAX);
+  for (const node of cluster.nodes) node.script = undefined;
+  for (const answer of [...unanswered.command, ...unanswered.watch]) answer();
+  await world.advance(TTL);
+  const watches = cluster.received.filter(({ request }) => request.type === 'watch');
+  expect(watches.filter(({ node }) => node !== cluster.node(1))).toHaveLength(200);
+  expect(held.filter((one) => !valueOf(one).held)).toHaveLength(0);
+});
 
 const LOG_FULL = {
   type: 'error',

@@ -176,5 +176,5 @@ export {
   encodeHistory,
   encodeHistoryInSteps,
 } from './snapshot/history-codec.js';
-export { RenewalTime } from './renewal-time.js';
+export { lateMs } from './lateness.js';
 export { STEP_BYTES, type Steps, TurnBudget, type TurnClock, TurnQueue } from './turns.js';

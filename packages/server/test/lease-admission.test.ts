@@ -1,6 +1,7 @@
-import { type ClientCommand, commandCodec, type LeaseId, RenewalTime } from '@raftd/protocol';
+import { type ClientCommand, commandCodec, type LeaseId } from '@raftd/protocol';
 import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, expect, test } from 'vitest';
+import { RenewalTime } from '../src/requests/renewal-time.js';
 import { stamp, type TestClient } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
 

@@ -1,3 +1,4 @@
+import { lateMs } from '@raftd/protocol';
 import { QueueSet } from '@raftd/queues';
 import type { Cancel, ClientPorts } from '../ports.js';
 import type { Call } from './call.js';
@@ -12,11 +13,6 @@ const RECHECK_MS = 100;
 const TOO_MANY_LEASES =
   'the client or the cluster is too busy to renew more leases in time; ' +
   'try again later, use longer TTLs, or share leases with onLease';
-
-/** The time after which the creation or renewal of a lease is late. */
-export function lateMs(ttlMs: number): number {
-  return Math.max(250, ttlMs / 10);
-}
 
 /** The leases that the client renews. */
 export interface RenewalLoad {
@@ -35,7 +31,8 @@ interface ThrottleHost {
 /**
  * Delays calls that create a lease, so that they cannot take the time that renewals need, in this
  * process or in the cluster. None is sent while renewals are late or costly. The number in flight
- * drops to one when such a call is late or refused, and grows by one with each that is on time.
+ * drops to one then, or when such a call is late or refused, and grows by one with each that is on
+ * time.
  */
 export class LeaseThrottle {
   readonly #ports: Pick<ClientPorts, 'clock' | 'timers'>;
@@ -107,7 +104,9 @@ export class LeaseThrottle {
   #hasRoom(nowMs: number): boolean {
     const renewals = this.#host.renewals();
     if (renewals.count + this.#inFlight.size < FEW_LEASES) return true;
-    return this.#inFlight.size < this.#window && !renewals.isBusy(nowMs);
+    if (!renewals.isBusy(nowMs)) return this.#inFlight.size < this.#window;
+    this.#window = 1;
+    return false;
   }
 
   #drain(): void {

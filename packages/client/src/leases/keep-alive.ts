@@ -1,8 +1,8 @@
-import { DEFAULT_WIRE_LIMITS, type LeaseId, RenewalTime } from '@raftd/protocol';
+import { DEFAULT_WIRE_LIMITS, lateMs, type LeaseId } from '@raftd/protocol';
 import { backOffMs } from '../calls/back-off.js';
 import type { Answer, Call, CallBody, StartOptions } from '../calls/call.js';
 import type { Connection } from '../calls/connection.js';
-import { FEW_LEASES, lateMs, type RenewalLoad } from '../calls/lease-throttle.js';
+import { FEW_LEASES, type RenewalLoad } from '../calls/lease-throttle.js';
 import { RaftdError } from '../errors.js';
 import type { Metrics } from '../metrics.js';
 import {
@@ -15,6 +15,7 @@ import {
 import { GracePings } from './grace-pings.js';
 import type { HeldLease, LeaseListener } from './held-lease.js';
 import { forLeases } from './instances.js';
+import { RenewalCost } from './renewal-cost.js';
 
 interface RenewalPath {
   start(body: CallBody, options: StartOptions): Call;
@@ -66,9 +67,9 @@ const JITTER = 0.1;
 
 /**
  * The most time that sending renewals and handling their replies may take. Decoding, timers and
- * garbage collection take as much again, and the process may get less CPU later.
+ * garbage collection take more than that again, and after a stall all leases are due at once.
  */
-const RENEWAL_SHARE_MAX = 0.15;
+const RENEWAL_SHARE_MAX = 0.12;
 
 /**
  * The minimum wait for a reply before trying another node. It is long enough that a leader with a
@@ -100,12 +101,14 @@ export class KeepAlive implements Renewals {
   #cancelTimer: Cancel | undefined;
   /** When the renewal that is not acknowledged yet was due. */
   #owedSinceMs: number | undefined;
+  /** Whether the last renewal was late, or its connection has failed since. */
   #wasLate = false;
-  readonly #time = new RenewalTime();
+  readonly #cost: RenewalCost;
 
   constructor(ports: ClientPorts, path: RenewalPath) {
     this.#ports = ports;
     this.#path = path;
+    this.#cost = RenewalCost.of(ports.process ?? this);
     this.#pings = new GracePings(ports, {
       renew: () => this.#renewElsewhere(),
       suspect: (silenceMs) => path.suspect(Math.max(silenceMs, SILENCE_MIN_MS)),
@@ -117,16 +120,15 @@ export class KeepAlive implements Renewals {
   }
 
   isBusy(nowMs: number): boolean {
-    return this.#wasLate || this.#isOverdue(nowMs) || this.#time.share(nowMs) > RENEWAL_SHARE_MAX;
+    return this.#wasLate || this.#isOverdue(nowMs) || this.#cost.share > RENEWAL_SHARE_MAX;
   }
 
-  /** Counts the time that `work` takes for these leases. */
+  /** Counts the time of one half of these leases' renewal: the request or the reply. */
   #timed(leases: readonly HeldLease[], work: () => void): void {
     const startedAtMs = this.#nowMs();
     work();
     const nowMs = this.#nowMs();
-    // One lease stands for the batch.
-    this.#time.add(nowMs - startedAtMs, leases[0]?.ttlMs ?? 0, nowMs);
+    this.#cost.add(nowMs - startedAtMs, leases.length / 2, nowMs);
   }
 
   #isOverdue(nowMs: number): boolean {
@@ -138,6 +140,7 @@ export class KeepAlive implements Renewals {
     this.loseBefore(lease.id);
     this.#leases.set(lease.id, lease);
     this.#ttls.change(lease.ttlMs, 1);
+    this.#cost.changeLeases(lease.ttlMs, 1);
     lease.listen(this.#listener);
     this.#renewalConnection ??= granted.answeredBy;
     const sentAtMs = granted.firstSentAt?.monotonicMs ?? this.#nowMs();
@@ -159,6 +162,7 @@ export class KeepAlive implements Renewals {
     if (this.#leases.get(lease.id) !== lease) return;
     this.#leases.delete(lease.id);
     this.#ttls.change(lease.ttlMs, -1);
+    this.#cost.changeLeases(lease.ttlMs, -1);
     if (this.#leases.size === 0) this.#rest();
   }
 
@@ -171,6 +175,7 @@ export class KeepAlive implements Renewals {
     this.#renewalConnection = undefined;
     for (const lease of [...this.#leases.values()]) lease.shake();
     if (this.#leases.size === 0) return;
+    this.#wasLate = true;
     const latest = this.#latest;
     // Start a new round of renewals, unless a round is already queued or in flight on another
     // connection.
@@ -195,7 +200,7 @@ export class KeepAlive implements Renewals {
   }
 
   close(): void {
-    this.#leases.clear();
+    for (const lease of this.#leases.values()) this.remove(lease);
     this.#pings.close();
     this.#rest();
   }

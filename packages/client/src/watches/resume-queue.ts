@@ -1,25 +1,31 @@
 import { QueueSet } from '@raftd/queues';
-import type { Cancel, Timers } from '../ports.js';
+import { FEW_LEASES, type RenewalLoad } from '../calls/lease-throttle.js';
+import type { Cancel, ClientPorts } from '../ports.js';
 
 /** The maximum number of watches that one client may be reopening at the same time. */
 export const RESUMING_MAX = 128;
+
+/** The same while the renewals of many leases need the time. */
+export const RESUMING_BUSY_MAX = 4;
 
 /**
  * Limits how many watches reopen at once after a failover, so that lease renewals are not delayed.
  */
 export class ResumeQueue {
-  readonly #timers: Timers;
+  readonly #ports: Pick<ClientPorts, 'clock' | 'timers'>;
+  readonly #renewals: () => RenewalLoad;
   readonly #resuming = new Set<object>();
   readonly #waiters = new QueueSet<() => void>();
   #isDrainQueued = false;
 
-  constructor(timers: Timers) {
-    this.#timers = timers;
+  constructor(ports: Pick<ClientPorts, 'clock' | 'timers'>, renewals: () => RenewalLoad) {
+    this.#ports = ports;
+    this.#renewals = renewals;
   }
 
   /** Reserves a slot for reopening the watch. Returns false if all slots are in use. */
   begin(watch: object): boolean {
-    if (this.#resuming.size >= RESUMING_MAX) return false;
+    if (this.#isFull()) return false;
     this.#resuming.add(watch);
     return true;
   }
@@ -35,13 +41,21 @@ export class ResumeQueue {
     this.#isDrainQueued = true;
     // Wake the waiting watches in a later event-loop turn, so that they do not reopen on a
     // connection that is being closed.
-    this.#timers.defer(() => this.#drain());
+    this.#ports.timers.defer(() => this.#drain());
+  }
+
+  #isFull(): boolean {
+    const { size } = this.#resuming;
+    if (size < RESUMING_BUSY_MAX) return false;
+    if (size >= RESUMING_MAX) return true;
+    const renewals = this.#renewals();
+    return renewals.count >= FEW_LEASES && renewals.isBusy(this.#ports.clock.monotonicMs());
   }
 
   #drain(): void {
     this.#isDrainQueued = false;
     for (const waiter of this.#waiters) {
-      if (this.#resuming.size >= RESUMING_MAX) return;
+      if (this.#isFull()) return;
       this.#waiters.delete(waiter);
       waiter();
     }

@@ -3,15 +3,13 @@ import {
   type CommandResult,
   errorBody,
   type ErrorBody,
-  RenewalTime,
+  lateMs,
 } from '@raftd/protocol';
 import type { Logger, Ports, StateMachine } from '../ports.js';
+import { RenewalTime } from './renewal-time.js';
 
 /** With fewer leases, they are not the cause of a delay, and refusing more would not help. */
 const LEASES_MIN = 1_000;
-
-/** A command is late after a tenth of its lease's TTL, but not before this time. */
-const LATE_MIN_MS = 250;
 
 /**
  * The most time that applying renewals may take. Receiving, replicating and answering them takes
@@ -135,8 +133,4 @@ export class LeaseAdmission {
     if (period === old.period) return;
     this.#peaks = { period, current: 0, previous: period === old.period + 1 ? old.current : 0 };
   }
-}
-
-function lateMs(ttlMs: number): number {
-  return Math.max(LATE_MIN_MS, ttlMs / 10);
 }
