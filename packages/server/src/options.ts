@@ -125,7 +125,7 @@ export interface ServerLimits {
   readonly snapshotLogBytesMax: number;
   /**
    * Takes a snapshot early if the log has reached this size and is over eight times the state's
-   * size. If set, a snapshot is also taken at half the threshold, but not below its lower bound.
+   * size.
    */
   readonly earlySnapshotLogBytes?: number | undefined;
   /** How long a proposal may take to be applied. After that, it fails with OUTCOME_UNKNOWN. */

@@ -85,21 +85,6 @@ describe('a snapshot', () => {
     expect(snapshotIndexes()[0] !== 0).toBe(isEarly);
   });
 
-  test('of a large state is taken early, at half the threshold', () => {
-    const bounds = { snapshotLogBytesMin: MIN, snapshotLogBytesMax: MAX };
-    const limits = { ...DEFAULT_SERVER_LIMITS, ...bounds, earlySnapshotLogBytes: 1 };
-    cluster = new TestCluster(time, 1, { limits });
-    leader = cluster.start();
-    leader.machine.size = 1_000_000;
-    client = cluster.client(leader);
-    write(25);
-    time.advance(200);
-    expect(snapshotIndexes()).toEqual([0]);
-    write(15);
-    time.advance(200);
-    expect(snapshotIndexes()[0]).toBeGreaterThan(25);
-  });
-
   test('waits until the log is as large as the state or reaches the upper bound', () => {
     for (const { machine } of cluster.nodes.values()) machine.size = 46_000;
     write(35);

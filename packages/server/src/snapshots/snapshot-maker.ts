@@ -30,7 +30,10 @@ const LOG_CAP_FACTOR = 2;
  */
 const TRANSFER_FACTOR = 1.5;
 
-/** A small state is saved early once the log is this many times its size. */
+/**
+ * Below the normal threshold, a snapshot is taken only if the log is this many times the size of
+ * the state.
+ */
 const EARLY_FACTOR = 8;
 
 /** The delay before retrying a failed snapshot. */
@@ -122,18 +125,12 @@ export class SnapshotMaker {
     // A snapshot would only delay the end of the replay, and with it the first write.
     if (this.#replica.isReplaying === true) return;
     const { appliedLogBytes } = this.#replica;
-    const isWorth = appliedLogBytes >= Math.min(this.#earlyBytes(), this.thresholdBytes);
+    const { earlySnapshotLogBytes = Number.POSITIVE_INFINITY } = this.#limits;
+    const isCheap =
+      appliedLogBytes >= earlySnapshotLogBytes &&
+      appliedLogBytes >= EARLY_FACTOR * this.#machine.sizeBytes;
+    const isWorth = isCheap || appliedLogBytes >= this.thresholdBytes;
     if (isWorth || (this.#isDamaged && appliedLogBytes > 0)) this.#begin(nowMs);
-  }
-
-  /** The log size from which a snapshot is taken below the threshold, to shorten a restart. */
-  #earlyBytes(): number {
-    const { earlySnapshotLogBytes, snapshotLogBytesMin } = this.#limits;
-    if (earlySnapshotLogBytes === undefined) return Number.POSITIVE_INFINITY;
-    const ofSmallState = Math.max(earlySnapshotLogBytes, EARLY_FACTOR * this.#machine.sizeBytes);
-    // Replaying a byte of log takes about twice as long as restoring a byte of state.
-    const ofLargeState = Math.max(snapshotLogBytesMin, this.thresholdBytes / 2);
-    return Math.min(ofSmallState, ofLargeState);
   }
 
   /** Schedules a new snapshot from the in-memory state to replace an unreadable one. */
