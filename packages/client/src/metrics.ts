@@ -65,7 +65,7 @@ export interface ClientMetrics {
 
 interface Grant extends Pick<LeadershipMetrics, 'state' | 'remainingMs'> {
   readonly facts: Pick<LeadershipMetrics, 'election' | 'candidate' | 'token'>;
-  readonly loss: { readonly reason: LossReason } | undefined;
+  readonly lossReason: LossReason | undefined;
   onChange(listener: () => void): () => void;
 }
 
@@ -152,7 +152,7 @@ export class Metrics {
       if (HELD.includes(state)) return;
       stop();
       this.#held.delete(grant);
-      const reason = grant.loss?.reason ?? 'resigned';
+      const reason = grant.lossReason ?? 'resigned';
       this.#ended[reason] = (this.#ended[reason] ?? 0) + 1;
     };
     const stop = grant.onChange(refresh);

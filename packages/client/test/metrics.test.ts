@@ -1,5 +1,6 @@
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { Client } from '../src/client.js';
+import { Grant } from '../src/elections/grant.js';
 import { FakeCluster } from './harness/cluster.js';
 import { lead, TTL } from './harness/lead.js';
 import { MainThread } from './harness/main-thread.js';
@@ -103,4 +104,13 @@ it('include renewals sent by the keep-alive worker', async () => {
   const { renewals } = client.metrics();
   expect(renewals.acknowledged).toBeGreaterThan(2);
   expect(renewals.roundTripMs).toBe(2);
+});
+
+it('a release is counted without creating its error, whose stack trace is expensive', async () => {
+  const loss = vi.spyOn(Grant.prototype, 'loss', 'get');
+  onTestFinished(() => loss.mockRestore());
+  void (await lead(world, client)).resign();
+  await world.advance(10);
+  expect(client.metrics().ended).toEqual({ resigned: 1 });
+  expect(loss).not.toHaveBeenCalled();
 });

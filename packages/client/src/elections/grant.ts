@@ -136,6 +136,12 @@ export class Grant {
     return this.#loss;
   }
 
+  /** The reason of `loss`, without the cost of creating the error. */
+  get lossReason(): LossReason | undefined {
+    this.#check();
+    return this.#lossReason;
+  }
+
   assertAlive(): void {
     if (!this.#check()) throw this.#loss ?? this.#lossError('expired');
   }

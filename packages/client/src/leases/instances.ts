@@ -16,6 +16,11 @@ export function instanceOf(handle: object): string | undefined {
 
 /** Restricts a command to the instances of these leases. A plain id means any lease with it. */
 export function forLeases<C extends ClientCommand>(command: C, leases: readonly unknown[]): C {
-  const instances = leases.flatMap((lease) => instancesOfHandles.get(lease as object) ?? []);
+  const instances: LeaseInstance[] = [];
+  // A loop, because `flatMap` is slow and this runs for every put and renewal.
+  for (const lease of leases) {
+    const instance = instancesOfHandles.get(lease as object);
+    if (instance !== undefined) instances.push(instance);
+  }
   return instances.length === 0 ? command : { ...command, instances };
 }
