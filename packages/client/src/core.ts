@@ -57,7 +57,6 @@ export class ClientCore implements LeaseContext, OperatorContext {
     setMaxListeners(0, this.#closing.signal);
     const ports = { ...outside, time: new Timekeeper(outside.clock) };
     this.ports = ports;
-    this.resumes = new ResumeQueue(ports, () => this.keepAlive);
     this.options = options;
     this.endpoints = endpoints;
     this.origin = {
@@ -97,6 +96,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
       suspect: (silenceMs) => this.router.suspect(silenceMs),
       metrics: this.metrics,
     });
+    this.resumes = new ResumeQueue(ports.timers, keepAlive);
     const { startKeeper: start } = ports;
     const task = { addresses: endpoints.addresses, options, blockedMaxMs: options.blockedMaxMs };
     const onStartFailed = (error: RaftdError): void => this.#failConnect(error);

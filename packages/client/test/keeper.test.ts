@@ -92,6 +92,18 @@ describe('the keep-alive worker', () => {
     expect(newcomer.now.state).toBe('resolved');
   });
 
+  it('does not delay new leases after a short reconnect', async () => {
+    const client = await main.connect({ silenceMs: 60_000 });
+    for (let count = 0; count < 100; count += 1) void client.lease({ ttlMs: 60_000 });
+    await world.advance(20_000);
+    cluster.elect(2);
+    cluster.node(1).kill();
+    await world.advance(1_000);
+    const newcomer = watchOutcome(client.lease({ ttlMs: TTL }));
+    await world.advance(1_000);
+    expect(newcomer.now.state).toBe('resolved');
+  });
+
   it('keeps a grant while the main thread stalls for two TTLs', async () => {
     const client = await main.connect({ blockedMaxMs: 3 * TTL });
     const leadership = await lead(world, client);

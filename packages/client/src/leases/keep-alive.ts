@@ -101,8 +101,8 @@ export class KeepAlive implements Renewals {
   #cancelTimer: Cancel | undefined;
   /** When the renewal that is not acknowledged yet was due. */
   #owedSinceMs: number | undefined;
-  /** Whether the last renewal was late, or its connection has failed since. */
   #wasLate = false;
+  #isInterrupted = false;
   readonly #cost: RenewalCost;
 
   constructor(ports: ClientPorts, path: RenewalPath) {
@@ -121,6 +121,12 @@ export class KeepAlive implements Renewals {
 
   isBusy(nowMs: number): boolean {
     return this.#wasLate || this.#isOverdue(nowMs) || this.#cost.share > RENEWAL_SHARE_MAX;
+  }
+
+  /** Whether many leases are renewed late, or have not been renewed since a connection failed. */
+  get isBehind(): boolean {
+    if (this.#leases.size < FEW_LEASES) return false;
+    return this.#isInterrupted || this.#wasLate || this.#isOverdue(this.#nowMs());
   }
 
   /** Counts the time of one half of these leases' renewal: the request or the reply. */
@@ -175,7 +181,7 @@ export class KeepAlive implements Renewals {
     this.#renewalConnection = undefined;
     for (const lease of [...this.#leases.values()]) lease.shake();
     if (this.#leases.size === 0) return;
-    this.#wasLate = true;
+    this.#isInterrupted = true;
     const latest = this.#latest;
     // Start a new round of renewals, unless a round is already queued or in flight on another
     // connection.
@@ -211,6 +217,7 @@ export class KeepAlive implements Renewals {
     this.#dueAtMs = Number.POSITIVE_INFINITY;
     this.#latest = undefined;
     this.#wasLate = false;
+    this.#isInterrupted = false;
     this.#owedSinceMs = undefined;
     this.#failures = 0;
     this.#conflicts = 0;
@@ -292,6 +299,7 @@ export class KeepAlive implements Renewals {
     if (round !== this.#latest || round.unanswered > 0 || round.failed) return;
     if (this.#leases.size === 0) return;
     this.#wasLate = this.#isOverdue(this.#nowMs());
+    this.#isInterrupted = false;
     this.#owedSinceMs = undefined;
     if (round.superseded.length > 0) return this.#renewAgain(round.superseded);
     this.#conflicts = 0;

@@ -1,25 +1,24 @@
 import { QueueSet } from '@raftd/queues';
-import { FEW_LEASES, type RenewalLoad } from '../calls/lease-throttle.js';
-import type { Cancel, ClientPorts } from '../ports.js';
+import type { Cancel, Timers } from '../ports.js';
 
 /** The maximum number of watches that one client may be reopening at the same time. */
 export const RESUMING_MAX = 128;
 
-/** The same while the renewals of many leases need the time. */
+/** The same while the renewals of many leases are behind. */
 export const RESUMING_BUSY_MAX = 4;
 
 /**
  * Limits how many watches reopen at once after a failover, so that lease renewals are not delayed.
  */
 export class ResumeQueue {
-  readonly #ports: Pick<ClientPorts, 'clock' | 'timers'>;
-  readonly #renewals: () => RenewalLoad;
+  readonly #timers: Timers;
+  readonly #renewals: { readonly isBehind: boolean };
   readonly #resuming = new Set<object>();
   readonly #waiters = new QueueSet<() => void>();
   #isDrainQueued = false;
 
-  constructor(ports: Pick<ClientPorts, 'clock' | 'timers'>, renewals: () => RenewalLoad) {
-    this.#ports = ports;
+  constructor(timers: Timers, renewals: { readonly isBehind: boolean }) {
+    this.#timers = timers;
     this.#renewals = renewals;
   }
 
@@ -41,15 +40,11 @@ export class ResumeQueue {
     this.#isDrainQueued = true;
     // Wake the waiting watches in a later event-loop turn, so that they do not reopen on a
     // connection that is being closed.
-    this.#ports.timers.defer(() => this.#drain());
+    this.#timers.defer(() => this.#drain());
   }
 
   #isFull(): boolean {
-    const { size } = this.#resuming;
-    if (size < RESUMING_BUSY_MAX) return false;
-    if (size >= RESUMING_MAX) return true;
-    const renewals = this.#renewals();
-    return renewals.count >= FEW_LEASES && renewals.isBusy(this.#ports.clock.monotonicMs());
+    return this.#resuming.size >= (this.#renewals.isBehind ? RESUMING_BUSY_MAX : RESUMING_MAX);
   }
 
   #drain(): void {
