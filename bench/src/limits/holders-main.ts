@@ -9,13 +9,7 @@ const { addresses, name, count, ttlMs } = workerData as HoldersTask;
 const client = await connect(addresses);
 await parallel(count, 100, () => {
   return new Promise<unknown>((resolve, reject) => {
-    client
-      .election(name)
-      .campaign({ ttlMs, onQueued: resolve })
-      .then(({ signal }) => {
-        signal.addEventListener('abort', () => parentPort?.postMessage('lost'));
-        resolve(undefined);
-      }, reject);
+    client.election(name).campaign({ ttlMs, onQueued: resolve }).then(resolve, reject);
   });
 });
-parentPort?.postMessage('ready');
+parentPort?.on('message', () => parentPort?.postMessage(client.metrics())).postMessage('ready');

@@ -1,6 +1,8 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 
+import type { ClientMetrics } from '@raftd/client';
+
 export interface HoldersTask {
   readonly addresses: readonly string[];
   readonly name: string;
@@ -11,17 +13,18 @@ export interface HoldersTask {
 
 /** Disposing it stops the renewals, so that the leases expire. */
 export interface Holders extends AsyncDisposable {
-  readonly isLost: boolean;
+  metrics(): Promise<ClientMetrics>;
 }
 
 /** Starts candidates in a thread of their own, so that the load cannot delay their renewals. */
 export async function startHolders(task: HoldersTask): Promise<Holders> {
   const worker = new Worker(new URL('holders-main.js', import.meta.url), { workerData: task });
-  const holders = {
-    isLost: false,
+  await once(worker, 'message');
+  return {
+    metrics: async () => {
+      worker.postMessage('metrics');
+      return ((await once(worker, 'message')) as [ClientMetrics])[0];
+    },
     [Symbol.asyncDispose]: async () => void (await worker.terminate()),
   };
-  await once(worker, 'message');
-  worker.on('message', () => (holders.isLost = true));
-  return holders;
 }

@@ -38,11 +38,16 @@ export async function measureLimits(
         ],
       });
       const label = `${cluster.name} ${api}`;
-      const { turnsMs, faults } = await runCase(cluster, directory, one, api)
-        .catch((error: unknown) => ({ turnsMs: [], faults: [`not measured: ${String(error)}`] }))
+      const { turnsMs, renewalMs, faults } = await runCase(cluster, directory, one, api)
+        .catch((error: unknown) => ({
+          turnsMs: [],
+          renewalMs: NaN,
+          faults: [`not measured: ${String(error)}`],
+        }))
         .finally(() => rmSync(directory, { recursive: true }));
       figures.add('turns', row, label, Math.max(...turnsMs));
-      say([`${row}, ${label}: ${turnsMs.map(Math.round).join(', ')} ms`, ...faults].join('; '));
+      const turns = `${row}, ${label}: ${turnsMs.map(Math.round).join(', ')} ms`;
+      say([turns, `slowest renewal ${Math.round(renewalMs)} ms`, ...faults].join('; '));
       failures.push(...faults.map((fault) => `${row}, ${label}: ${fault}`));
     }
   }
@@ -54,7 +59,7 @@ async function runCase(
   directory: string,
   { prepare }: Case,
   name: ApiName,
-): Promise<{ turnsMs: readonly number[]; faults: readonly string[] }> {
+): Promise<{ turnsMs: readonly number[]; renewalMs: number; faults: readonly string[] }> {
   const { addresses } = await cluster.target();
   const opened: Api[] = [];
   const open = async (): Promise<Api> => {
@@ -85,8 +90,10 @@ async function runCase(
     await sleep(SETTLE_MS);
     const turnsMs = await longestTurns(cluster, directory);
     if ((await termOf(client)) !== term) faults.push('a Raft election');
-    if (holder.isLost) faults.push('a lost lock');
-    return { turnsMs, faults };
+    const { leaderships, renewals, loopLagMaxMs } = await holder.metrics();
+    const stall = `its holder stalled for up to ${Math.round(loopLagMaxMs)} ms`;
+    if (leaderships.length === 0) faults.push(`a lost lock (${stall})`);
+    return { turnsMs, renewalMs: renewals.roundTripMaxMs, faults };
   } finally {
     await closeAll();
   }
