@@ -128,6 +128,18 @@ describe('a lease', () => {
     expect(lease.held).toBe(true);
   });
 
+  it('stays with a slow leader that answers, although new handshakes with it hang', async () => {
+    const lease = await grant({ ttlMs: 2_000 });
+    const leader = cluster.node(1);
+    leader.answerDelayMs = 450;
+    const accept = leader.accept.bind(leader);
+    leader.accept = (options) =>
+      accept({ ...options, handlers: { ...options.handlers, onWelcome: () => undefined } });
+    await world.advance(20_000);
+    expect(lease.held).toBe(true);
+    expect(leader.connections.length).toBeLessThan(3);
+  });
+
   it('ignores overtaken renewals and retries with a higher attempt number', async () => {
     const lease = await grant();
     const counted = sentAt(lease);

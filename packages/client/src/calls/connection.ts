@@ -36,6 +36,8 @@ export interface ConnectionEvents {
   onLate(connection: Connection): void;
   /** Called when requests are pending and nothing has arrived for `silenceMs`. */
   onSilent(connection: Connection): void;
+  /** Called before an abandoned connection closes, if a command on it has just committed. */
+  onCaughtUp(connection: Connection): void;
 }
 
 export interface ConnectionOptions {
@@ -265,6 +267,12 @@ export class Connection {
     this.retire();
   }
 
+  /** Reverses `abandon`. */
+  reinstate(): void {
+    this.#abandoned = false;
+    this.#retired = false;
+  }
+
   close(error: ErrorBody): void {
     this.#wire.close();
     this.#onClose(error);
@@ -329,6 +337,8 @@ export class Connection {
       this.#longestWaitMs = Math.max(this.silentMs(nowMs), WAIT_DECAY * this.#longestWaitMs);
       this.#heardAtMs = nowMs;
     }
+    // Keep a settled call from closing the connection before `onCaughtUp`.
+    this.#holders += 1;
     for (const { requestId, body } of replies) {
       if (requestId === this.#asideId) this.#asideId = undefined;
       const sink = this.#pending.get(requestId);
@@ -336,6 +346,10 @@ export class Connection {
       this.#pending.delete(requestId);
       if (body.type === 'status') this.#events.onMembers(body.status.members);
       sink.onReply(body, this);
+    }
+    this.#holders -= 1;
+    if (this.#abandoned && !this.isWaiting && replies.some(({ body }) => body.type === 'command')) {
+      this.#events.onCaughtUp(this);
     }
     this.#closeIfDone();
   }

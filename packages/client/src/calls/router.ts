@@ -325,6 +325,7 @@ export class Router {
       onMembers: (members) => this.#endpoints.learned(members),
       onLate: (connection) => this.#onLate(connection),
       onSilent: (connection) => this.#onSilent(connection),
+      onCaughtUp: (connection) => this.#onCaughtUp(connection),
     };
     const { connectTimeoutMs } = this.#options;
     const clusterId = this.#hasSeenLeader ? this.#clusterId : undefined;
@@ -468,6 +469,23 @@ export class Router {
     else this.#events.onConnectionError(connection, error);
     connection.abandon(error);
     if (wasTarget) this.#retarget();
+  }
+
+  /**
+   * Returns to a leader that was only slow. A new handshake takes several of its event loop
+   * iterations, and would be abandoned as well.
+   */
+  #onCaughtUp(connection: Connection): void {
+    const { address, welcome, ready, relayTo } = connection;
+    const { leader } = this.#endpoints;
+    if (!ready || relayTo !== undefined || this.leader() !== undefined) return;
+    if (leader === undefined || leader.id !== welcome?.nodeId) return;
+    const newer = this.#connections.get(address);
+    this.#endpoints.noteLeader(leader, leader.id);
+    connection.reinstate();
+    this.#connections.set(address, connection);
+    this.#adopt(connection);
+    newer?.retire();
   }
 
   #onClosed(connection: Connection, error: ErrorBody): void {
