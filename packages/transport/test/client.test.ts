@@ -242,3 +242,22 @@ test('a client that answers no pings is dropped', async () => {
   raw.socket.pause();
   expect(await node.client.closes.next()).toBe(connection);
 });
+
+test('few of the large frames of many clients are completed in one loop iteration', async () => {
+  const perIteration = [];
+  let count = 0;
+  const onRequests = () => {
+    if (count++ === 0) setImmediate(() => (count = 0));
+    perIteration.push(count);
+    node.client.requests.push([]);
+  };
+  const node = await startNode(n1, {
+    settings: { ...settings, clientTurnMs: 60_000 },
+    client: (connection) => ({ ...node.client.accept(connection), onRequests }),
+  });
+  const clients = Array.from({ length: 12 }, () => dialNode(node.address));
+  await Promise.all(clients.map(({ welcomes }) => welcomes.next()));
+  for (const { dial } of clients) dial.send([put(1, new Uint8Array(400_000))]);
+  await Promise.all(clients.map(() => node.client.requests.next()));
+  expect(Math.max(...perIteration)).toBeLessThanOrEqual(3);
+});

@@ -13,6 +13,7 @@ import {
 import { InboundSocket } from '../sockets/inbound-socket.js';
 import type { ClientConnection, ClientHandlers, Timers } from '../ports.js';
 import type { TransportSettings } from '../settings.js';
+import type { LargeReads } from '../sockets/large-reads.js';
 import type { UnfinishedFrames } from '../sockets/unfinished-frames.js';
 import type { NamedCloseSocket } from '../sockets/web-socket.js';
 import { ClientInbox, type FramePart } from './client-inbox.js';
@@ -23,6 +24,7 @@ interface InboundClientOptions {
   readonly stream: Duplex;
   readonly remote: Remote;
   readonly unfinished: UnfinishedFrames;
+  readonly largeReads: LargeReads;
   readonly scheduler: ClientScheduler;
   readonly limits: WireLimits;
   readonly settings: TransportSettings;
@@ -56,6 +58,7 @@ export class InboundClient implements ClientConnection {
       socket,
       stream,
       unfinished,
+      largeReads: options.largeReads,
       settings,
       timers,
       who: 'client',

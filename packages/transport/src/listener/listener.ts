@@ -32,6 +32,7 @@ import {
   verifiedCertificate,
 } from '../tls/identity.js';
 import { TLS_REQUIRED_HEADER } from '../tls/problems.js';
+import { LargeReads } from '../sockets/large-reads.js';
 import { UnfinishedFrames } from '../sockets/unfinished-frames.js';
 import { NamedCloseSocket, socketLimits } from '../sockets/web-socket.js';
 import { Admission } from './admission.js';
@@ -119,6 +120,7 @@ class NodeListener implements Listener {
   readonly #admission: Admission;
   readonly #limits: ConnectionLimits;
   readonly #unfinished: UnfinishedFrames;
+  readonly #largeReads: LargeReads;
   readonly #inboundLog: InboundLog;
   readonly #scheduler: ClientScheduler;
   readonly #connections = new Set<Inbound>();
@@ -131,6 +133,7 @@ class NodeListener implements Listener {
     this.#admission = new Admission(options.settings, options.clock);
     this.#unfinished = new UnfinishedFrames(options.settings.unfinishedBytesMax);
     const { clock, timers, settings, log, http2 } = options;
+    this.#largeReads = new LargeReads(timers);
     this.#inboundLog = new InboundLog(settings, clock, log);
     this.#limits = new ConnectionLimits(settings, new InboundLog(settings, clock, log));
     this.#scheduler = new ClientScheduler(settings.clientTurnMs, clock, timers);
@@ -312,6 +315,7 @@ class NodeListener implements Listener {
       socket,
       stream,
       unfinished: this.#unfinished,
+      largeReads: this.#largeReads,
       scheduler: this.#scheduler,
       remote: this.#remoteOf(stream),
       limits,

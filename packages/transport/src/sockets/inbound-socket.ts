@@ -1,6 +1,7 @@
 import type { Duplex } from 'node:stream';
 import { errorBody, type ErrorBody, type ProtocolVersion } from '@raftd/protocol';
 import { KeepAlive } from './keep-alive.js';
+import { LARGE_FRAME_BYTES, type LargeReads } from './large-reads.js';
 import type { Timers } from '../ports.js';
 import type { TransportSettings } from '../settings.js';
 import type { UnfinishedFrames } from './unfinished-frames.js';
@@ -12,6 +13,8 @@ interface InboundSocketOptions {
   /** The underlying TCP stream. */
   readonly stream: Duplex;
   readonly unfinished: UnfinishedFrames;
+  /** Undefined for a peer, which is always read at once. */
+  readonly largeReads?: LargeReads;
   readonly settings: TransportSettings;
   readonly timers: Timers;
   readonly who: 'client' | 'peer';
@@ -23,7 +26,7 @@ interface InboundSocketOptions {
   readonly onClosed: () => void;
 }
 
-type PauseReason = 'inbox' | 'relay';
+type PauseReason = 'inbox' | 'relay' | 'large';
 
 const BATCH_BYTES_MAX = 32 * 1024;
 
@@ -41,7 +44,7 @@ export class InboundSocket {
   #unfinishedBytes = 0;
   /** The bytes read so far, or undefined once the hello is accepted. */
   #helloBytes: number | undefined = 0;
-  readonly #pauses: Record<PauseReason, boolean> = { inbox: false, relay: false };
+  readonly #pauses: Record<PauseReason, boolean> = { inbox: false, relay: false, large: false };
 
   constructor(options: InboundSocketOptions) {
     this.#options = options;
@@ -99,7 +102,8 @@ export class InboundSocket {
 
   resume(reason: PauseReason = 'inbox'): void {
     this.#pauses[reason] = false;
-    if (!this.#pauses.inbox && !this.#pauses.relay) this.#frames.resume();
+    const { inbox, relay, large } = this.#pauses;
+    if (!inbox && !relay && !large) this.#frames.resume();
   }
 
   get version(): ProtocolVersion {
@@ -158,10 +162,11 @@ export class InboundSocket {
     const lastRead = this.#lastRead;
     this.#lastRead = undefined;
     if (lastRead === 'beat' && bytes <= CONTROL_FRAME_BYTES_MAX) return;
-    const { who, unfinished } = this.#options;
+    const { who, unfinished, largeReads } = this.#options;
     const isCounted = this.isOpen && (who === 'client' || this.#cancelHandshake !== undefined);
     this.#unfinishedBytes = lastRead === 'frame' || !isCounted ? 0 : this.#unfinishedBytes + bytes;
     unfinished.update(this, this.#unfinishedBytes);
+    if (this.#unfinishedBytes >= LARGE_FRAME_BYTES) largeReads?.onRead(this);
   }
 
   #limitHello(bytes: number): void {
