@@ -133,6 +133,20 @@ function scan(count: number, method: 'range' | 'txn', request: object, calls = 1
   };
 }
 
+/** Keeps 32 transactions of the largest size in flight. */
+function transactions(connections: number): Case {
+  return {
+    apis: ALL,
+    prepare: async ({ open }) => {
+      const apis = await parallel(connections, 1, open);
+      const value = Buffer.alloc(12_000);
+      const write = (at: number): Promise<unknown> =>
+        (apis[at % connections] as Api).putAll(times(128, keyAt), value);
+      return () => parallel(64, 32, write);
+    },
+  };
+}
+
 /** Each documented limit at its maximum, and the products of two limits. */
 export const CASES: Readonly<Record<string, Case>> = {
   delete: deletion({}),
@@ -166,13 +180,8 @@ export const CASES: Readonly<Record<string, Case>> = {
     compare: [{ ...etcdKeys(KEYS), target: 0, result: 1, version: 0 }],
     success: [{ request_put: { key: Buffer.from('other') } }],
   }),
-  transactions: {
-    apis: ALL,
-    prepare: ({ api }) => {
-      const write = (): Promise<unknown> => api.putAll(times(128, keyAt), Buffer.alloc(12_000));
-      return Promise.resolve(() => parallel(16, 4, write));
-    },
-  },
+  transactions: transactions(1),
+  'transactions-32-connections': transactions(32),
   'read-past': {
     apis: ETCD,
     prepare: async (setting) => {

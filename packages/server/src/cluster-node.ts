@@ -386,16 +386,16 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
   }
 
   /**
-   * Handles requests that were queued during a leader change. A follower redirects the reads and
-   * commands to the leader, and a leader proposes the commands. During a leadership transfer they
-   * stay queued. This method checks the current role instead of relying on a role-change callback,
-   * because none fires if a node wins and loses leadership within one loop iteration.
+   * Handles queued requests. A follower redirects the reads and commands to the leader, and a
+   * leader proposes the commands. During a leadership transfer they stay queued. This method checks
+   * the current role instead of relying on a role-change callback, because none fires if a node
+   * wins and loses leadership within one loop iteration.
    */
   #settleQueued(): void {
     if (this.#replica.role !== 'leader') {
       if (!this.#administration.isTransferPending) this.#redirectQueued();
-    } else if (this.#requests.heldCount > 0 && !this.#replica.isTransferring) {
-      if (this.#leadership.serving) this.#requests.proposeHeld();
+    } else if (this.#requests.heldCount > 0 && this.#leadership.serving) {
+      this.#requests.proposeHeld();
     }
   }
 

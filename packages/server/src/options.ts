@@ -59,7 +59,7 @@ export interface ServerLimits {
   readonly pipelinedRequestsMax: number;
   /** The maximum number of commands queued during a leader change. More fail with OVERLOADED. */
   readonly heldCommandsMax: number;
-  /** Total size of commands queued during a leader change. More fail with OVERLOADED. */
+  /** Total size of commands that a leader has not proposed yet. More fail with OVERLOADED. */
   readonly heldBytesMax: number;
   /** The maximum number of watches per connection. More fail with TOO_MANY_WATCHES. */
   readonly watchesPerConnectionMax: number;

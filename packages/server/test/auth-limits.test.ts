@@ -3,6 +3,8 @@ import { expect, test, vi } from 'vitest';
 import { Passwords } from '../src/auth/passwords.js';
 import { RefusalLog } from '../src/auth/refusal-log.js';
 import { UserBacklog } from '../src/auth/user-backlog.js';
+import { HeldCommands } from '../src/requests/held-commands.js';
+import { putRequest, stamp } from './test-client.js';
 
 function setUp() {
   const time = new Scheduler(1_000);
@@ -111,4 +113,14 @@ test("a user's backlog blocks neither other users nor its own renewals", () => {
   expect(backlog.refusal('busy', 1)).toBeUndefined();
   for (let index = 0; index < 8_192; index += 1) backlog.add('busy', 9 + index, 1);
   expect(backlog.refusal('busy', 1).details.field).toBe('pendingCommandsPerUser');
+});
+
+test("commands that wait to be proposed count toward their user's backlog", () => {
+  const backlog = new UserBacklog();
+  const held = new HeldCommands(backlog);
+  const request = putRequest('a', stamp(1), new Uint8Array(2 ** 20));
+  for (let count = 0; count < 8; count += 1) held.add({ request, user: 'busy' });
+  expect(backlog.refusal('busy', 1).details.field).toBe('pendingBytesPerUser');
+  expect([...held.take(() => true)]).toHaveLength(8);
+  expect(backlog.refusal('busy', 1)).toBeUndefined();
 });

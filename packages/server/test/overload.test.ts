@@ -1,5 +1,4 @@
 import { type ClientCommand, commandCodec, type LeaseId, utf8ByteString } from '@raftd/protocol';
-import { DEFAULT_LIMITS } from '@raftd/raft';
 import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, expect, test } from 'vitest';
 import { DEFAULT_SERVER_LIMITS } from '../src/index.js';
@@ -14,7 +13,7 @@ let leader: TestNode;
 let client: TestClient;
 let sequence: number;
 
-/** A leader at its limit of uncommitted bytes, with stalled follower disks. */
+/** A leader with stalled follower disks. */
 beforeEach(() => {
   time = new Scheduler(1_000);
   const cluster = new TestCluster(time, 3, {
@@ -26,14 +25,6 @@ beforeEach(() => {
   for (const node of cluster.others(leader)) node.disk.frozen = true;
   client = cluster.client(leader);
   sequence = 0;
-  const put: ClientCommand = {
-    type: 'put',
-    key: utf8ByteString('a'),
-    value: new Uint8Array(MIB),
-    lease: undefined,
-    guards: [],
-  };
-  for (let at = 0; at < DEFAULT_LIMITS.uncommittedBytesMax / MIB - 1; at += 1) send(put);
 });
 
 function send(command: ClientCommand): number {
@@ -58,13 +49,22 @@ const large: ClientCommand = {
   guards: [],
 };
 
-test('at the uncommitted limit, writes are refused but renewals and releases pass (K-016)', () => {
-  expect(refusalOf(large)).toBe('OVERLOADED');
+/** Sends the command until it is refused as overloaded, and returns how often it was accepted. */
+function fillWith(command: ClientCommand): number {
+  let accepted = 0;
+  while (accepted < 1_000 && refusalOf(command) === undefined) accepted += 1;
+  expect(refusalOf(command)).toBe('OVERLOADED');
+  return accepted;
+}
+
+test('with a full queue, writes are refused but renewals and releases pass (K-016)', () => {
+  expect(fillWith(large)).toBe(65);
+  fillWith({ ...large, value: new Uint8Array(4_000) });
+  fillWith({ type: 'lease-grant', lease, ttlMs: 1_000 });
   const renewals = Array.from({ length: 30_000 }, (_, at) => {
     return { lease: `lease-${at}-${'x'.repeat(20)}` as LeaseId, attempt: 1 };
   });
   expect(refusalOf({ type: 'lease-renew', renewals })).toBeUndefined();
-  expect(refusalOf({ type: 'lease-grant', lease, ttlMs: 1_000 })).toBe('OVERLOADED');
   expect(refusalOf({ type: 'lease-revoke', lease })).toBeUndefined();
   const campaign = { election: 'e', lease, campaignId: 'c' as never };
   expect(refusalOf({ type: 'withdraw', ...campaign })).toBeUndefined();
@@ -89,7 +89,11 @@ test('a command above the feature level is rejected and not logged', () => {
 });
 
 test('the state machine’s own proposals, such as expiry, are accepted too (K-088)', () => {
-  expect(refusalOf(large)).toBe('OVERLOADED');
+  fillWith(large);
+  // Only renewals can fill the log up to its limit of uncommitted bytes.
+  const renewals = Array(8_000).fill({ lease: 'x'.repeat(128), attempt: 1 });
+  for (let count = 0; count < 66; count += 1) send({ type: 'lease-renew', renewals });
+  time.advance(20);
   const payload = new Uint8Array(MIB + 1);
   leader.machine.due = () => [payload];
   time.advance(20);

@@ -240,3 +240,39 @@ describe('a node that stops', () => {
     expect(stopped).toBe(true);
   });
 });
+
+describe('behind large writes', () => {
+  const large = (count: number) =>
+    Array.from({ length: count }, (_, at) =>
+      putRequest('a', stamp(at + 1), new Uint8Array(2 ** 20)),
+    );
+
+  test('a renewal waits for at most two of them, and other commands keep their order', () => {
+    const client = cluster.client(leader);
+    const command = { type: 'lease-renew', renewals: [] } as const;
+    const logged: LoggedCommand = { stamp: stamp(22), command };
+    const renewing = { type: 'command', payload: commandCodec.encode(logged), logged } as const;
+    const writes = client.send(...large(20), putRequest('b', stamp(21)));
+    const [renewal] = client.send(renewing);
+    time.advance(1_000);
+    expect([...client.replies.keys()]).toEqual(writes.toSpliced(2, 0, renewal));
+    expect(leader.machine.revision).toBeGreaterThanOrEqual(21);
+  });
+
+  test('the limit on commands during a leader change does not apply', () => {
+    start({ heldCommandsMax: 1 });
+    const client = cluster.client(leader);
+    const writes = client.send(...large(6));
+    time.advance(1_000);
+    expect(writes.map((write) => client.replyTo(write)?.type)).toEqual(Array(6).fill('command'));
+  });
+
+  test('commands that were not proposed are rejected if leadership is lost', () => {
+    const client = cluster.client(leader);
+    cluster.isolate(leader.id);
+    const writes = client.send(...large(4));
+    time.advance(2_000);
+    const codes = writes.map((write) => client.errorTo(write)?.code);
+    expect(codes).toEqual(['OUTCOME_UNKNOWN', 'OUTCOME_UNKNOWN', 'UNAVAILABLE', 'UNAVAILABLE']);
+  });
+});

@@ -116,11 +116,12 @@ export function stamp(sequence: number, session = 's1', openedAtMs = 0): Stamp {
 export function putRequest(
   key: string,
   by: Stamp,
+  value: Uint8Array = new Uint8Array([1, 2, 3]),
 ): WithoutId<Extract<ClientRequest, { type: 'command' }>> {
   const command: ClientCommand = {
     type: 'put',
     key: utf8ByteString(key),
-    value: new Uint8Array([1, 2, 3]),
+    value,
     lease: undefined,
     guards: [],
   };

@@ -10,12 +10,12 @@ interface Backlog {
 }
 
 /**
- * Limits each user's unapplied proposals, so that one user cannot delay lease renewals for long.
+ * Limits each user's unapplied commands, so that one user cannot delay the others for long.
  */
 export class UserBacklog {
   readonly #users = new Map<string, Backlog>();
   /** The proposals that are not applied yet, in log order. */
-  readonly #proposed: { index: number; bytes: number; backlog: Backlog }[] = [];
+  readonly #proposed: { index: number; bytes: number; user: string }[] = [];
 
   /**
    * Returns OVERLOADED if the number or size of the user's unapplied commands has reached its
@@ -31,20 +31,24 @@ export class UserBacklog {
     return limitReached('OVERLOADED', 'pendingBytesPerUser', BYTES_MAX);
   }
 
-  add(user: string, index: number, bytes: number): void {
+  change(user: string, commands: number, bytes: number): void {
     const backlog = this.#users.get(user) ?? { commands: 0, bytes: 0 };
     this.#users.set(user, backlog);
-    backlog.commands += 1;
+    backlog.commands += commands;
     backlog.bytes += bytes;
-    this.#proposed.push({ index, bytes, backlog });
+  }
+
+  /** Counts a proposal until `settle` reaches its index. */
+  add(user: string, index: number, bytes: number): void {
+    this.change(user, 1, bytes);
+    this.#proposed.push({ index, bytes, user });
   }
 
   settle(appliedIndex: number): void {
     let count = 0;
-    for (const { index, bytes, backlog } of this.#proposed) {
+    for (const { index, bytes, user } of this.#proposed) {
       if (index > appliedIndex) break;
-      backlog.commands -= 1;
-      backlog.bytes -= bytes;
+      this.change(user, -1, -bytes);
       count += 1;
     }
     if (count > 0) this.#proposed.splice(0, count);

@@ -49,6 +49,9 @@ const EMPTY_READY: Ready = {
  */
 const LOADED_TAIL = 0.25;
 
+/** The share of `uncommittedBytesMax` that keeps replication busy: 2 MiB by default. */
+const BACKLOG_SHARE = 1 / 32;
+
 /** Callbacks from the replica loop. */
 export interface ReplicaHandlers {
   /**
@@ -171,6 +174,12 @@ export class Replica implements ReadSource {
   /** Size of the log after the last snapshot. */
   get logBytes(): number {
     return this.#raft.logBytes;
+  }
+
+  /** Whether so much of the log is unapplied that more would only delay the entries after it. */
+  get isBacklogged(): boolean {
+    const { logBytes, appliedLogBytes, state } = this.#raft;
+    return logBytes - appliedLogBytes >= BACKLOG_SHARE * state.options.limits.uncommittedBytesMax;
   }
 
   /** The part of `logBytes` that a snapshot taken now would cover. */

@@ -18,19 +18,14 @@ import type { Administration } from './administration.js';
 import { isUrgent, needsDiskSpace } from './command-policy.js';
 import type { Connection } from './connections.js';
 import { limitReached, notLeader, SHUTTING_DOWN } from './error-bodies.js';
+import { type CommandRequest, HeldCommands, isRenewal } from './held-commands.js';
 import type { LeaseAdmission } from './lease-admission.js';
 import type { Proposals } from './proposals.js';
 import type { Reads } from './reads.js';
 import type { StateQuota } from './state-quota.js';
 
-type CommandRequest = Extract<ClientRequest, { readonly type: 'command' }>;
 type QueryRequest = Extract<ClientRequest, { readonly type: 'query' }>;
 type WatchRequest = Extract<ClientRequest, { readonly type: 'watch' }>;
-
-interface HeldCommand {
-  readonly connection: Connection;
-  readonly request: CommandRequest;
-}
 
 export interface RequestParts {
   readonly limits: ServerLimits;
@@ -92,17 +87,17 @@ function headroomOf(request: ClientRequest): number {
 /** Applies request limits and routes each request to its handler. */
 export class Requests {
   readonly #parts: RequestParts;
-  /** Commands queued while the leader is starting up or transferring leadership. */
-  #held: HeldCommand[] = [];
-  #heldBytes = 0;
+  /** Commands queued while the leader starts, transfers leadership or has enough to replicate. */
+  readonly #held: HeldCommands;
   #stopping = false;
 
   constructor(parts: RequestParts) {
     this.#parts = parts;
+    this.#held = new HeldCommands(parts.backlog);
   }
 
   get heldCount(): number {
-    return this.#held.length;
+    return this.#held.size;
   }
 
   onRequests(connection: Connection, requests: readonly ClientRequest[]): void {
@@ -152,32 +147,36 @@ export class Requests {
 
   #onCommand(connection: Connection, request: CommandRequest): void {
     const { leadership, leaderHint } = this.#parts;
-    if (leadership.serving) this.#propose(connection, request);
+    const isNext = this.#held.size === 0 || isRenewal(request);
+    if (leadership.serving && isNext && this.#hasRoom(request)) this.#propose(connection, request);
     else if (!this.#leads()) connection.replyError(request.requestId, notLeader(leaderHint()));
     else this.#hold(connection, request);
   }
 
-  #hold(connection: Connection, request: CommandRequest): void {
-    const { heldCommandsMax, heldBytesMax } = this.#parts.limits;
-    const { requestId, payload } = request;
-    const bytes = this.#heldBytes + payload.length;
-    const headroom = headroomOf(request);
-    if (this.#held.length >= heldCommandsMax * headroom) {
-      const error = limitReached('OVERLOADED', 'heldCommands', heldCommandsMax);
-      connection.replyError(requestId, error);
-    } else if (bytes > heldBytesMax * headroom) {
-      connection.replyError(requestId, limitReached('OVERLOADED', 'heldBytes', heldBytesMax));
-    } else {
-      this.#held.push({ connection, request });
-      this.#heldBytes = bytes;
-    }
+  /** A renewal cannot overtake the entries in the log, so other commands wait outside it. */
+  #hasRoom(request: CommandRequest): boolean {
+    return isRenewal(request) || !this.#parts.replica.isBacklogged;
   }
 
-  #takeHeld(): readonly HeldCommand[] {
-    const held = this.#held;
-    this.#held = [];
-    this.#heldBytes = 0;
-    return held;
+  #hold(connection: Connection, request: CommandRequest): void {
+    const user = this.#parts.machine.auth && connection.principal?.user;
+    const refusal = this.#refusalToHold(request, user);
+    if (refusal === undefined) this.#held.add({ connection, request, user });
+    else connection.replyError(request.requestId, refusal);
+  }
+
+  #refusalToHold(request: CommandRequest, user: string | undefined): ErrorBody | undefined {
+    const { backlog, leadership, limits, replica } = this.#parts;
+    const { heldCommandsMax, heldBytesMax } = limits;
+    const headroom = headroomOf(request);
+    const isChanging = !leadership.serving || replica.isTransferring;
+    if (isChanging && this.#held.size >= heldCommandsMax * headroom) {
+      return limitReached('OVERLOADED', 'heldCommands', heldCommandsMax);
+    }
+    if (this.#held.bytes + request.payload.length > heldBytesMax * headroom) {
+      return limitReached('OVERLOADED', 'heldBytes', heldBytesMax);
+    }
+    return user === undefined ? undefined : backlog.refusal(user, headroom);
   }
 
   #propose(connection: Connection, request: CommandRequest): void {
@@ -275,14 +274,17 @@ export class Requests {
     else connection.reply(requestId, { type: 'watching', revision: subscribed.revision });
   }
 
-  /** Proposes the queued commands in order of arrival. */
+  /** Proposes the queued commands for which the log has room. */
   proposeHeld(): void {
-    for (const { connection, request } of this.#takeHeld()) this.#propose(connection, request);
+    if (this.#parts.replica.isTransferring) return;
+    for (const { connection, request } of this.#held.take((next) => this.#hasRoom(next))) {
+      this.#propose(connection, request);
+    }
   }
 
   /** Rejects the queued commands, which were never proposed. */
   rejectHeld(error: ErrorBody): void {
-    for (const { connection, request } of this.#takeHeld()) {
+    for (const { connection, request } of this.#held.take(() => true)) {
       connection.replyError(request.requestId, error);
     }
   }
