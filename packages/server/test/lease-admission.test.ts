@@ -138,3 +138,14 @@ test('one pause of the process during a renewal does not stop new leases', () =>
   renewals.add(30_000, TTL, 0);
   expect(renewals.share(0)).toBeLessThan(0.05);
 });
+
+test('a new lease that became late in the queue behind large writes is refused', () => {
+  hold(1_000);
+  freezeDisks(true);
+  const value = new Uint8Array(2 ** 20);
+  for (const key of 'ab') send({ type: 'put', key, value, lease: undefined, guards: [] });
+  const late = send({ type: 'lease-grant', lease: 'late' as LeaseId, ttlMs: 2_000 });
+  time.advance(280);
+  freezeDisks(false);
+  expect(outcomeOf(late)).toBe('OVERLOADED');
+});

@@ -259,6 +259,18 @@ describe('behind large writes', () => {
     expect(leader.machine.revision).toBeGreaterThanOrEqual(21);
   });
 
+  test('a retry of a proposed or queued write is answered without another log entry', () => {
+    start({ heldBytesMax: 5 * 2 ** 20 });
+    time.advance(200);
+    const [first, second] = [cluster.client(leader), cluster.client(leader)];
+    const before = leader.server.status().commitIndex;
+    first.send(...large(6));
+    const retries = second.send(...large(6));
+    time.advance(200);
+    expect(retries.map((retry) => second.replyTo(retry)?.type)).toEqual(Array(6).fill('command'));
+    expect(leader.server.status().commitIndex - before).toBe(6);
+  });
+
   test('the limit on commands during a leader change does not apply', () => {
     start({ heldCommandsMax: 1 });
     const client = cluster.client(leader);

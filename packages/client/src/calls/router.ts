@@ -491,7 +491,7 @@ export class Router {
   #onClosed(connection: Connection, error: ErrorBody): void {
     this.#all.delete(connection);
     const isFailedDial = connection.welcome === undefined && connection.relayTo === undefined;
-    if (isFailedDial) this.#endpoints.dialFailed(connection.address);
+    if (isFailedDial && !connection.retired) this.#endpoints.dialFailed(connection.address);
     this.#unlist(connection);
     if (!connection.retired) this.#events.onConnectionError(connection, error);
     if (this.#closed) return;

@@ -10,16 +10,27 @@ export interface HeldCommand {
   readonly request: CommandRequest;
   /** The user whose backlog includes the command. */
   readonly user: string | undefined;
+  readonly arrivedAtMs: number;
+  /** Later attempts of the same command. Their own copies of it are not kept. */
+  retries?: { readonly connection: Connection; readonly requestId: number }[];
 }
 
 export function isRenewal({ logged }: CommandRequest): boolean {
   return logged.command.type === 'lease-renew';
 }
 
+/** Each renewal attempt is a command of its own, so it has no key. */
+function keyOf(request: CommandRequest, user: string | undefined): string | undefined {
+  const { stamp } = request.logged;
+  if (stamp === undefined || isRenewal(request)) return undefined;
+  return JSON.stringify([user, stamp.session, stamp.sequence]);
+}
+
 /** The commands that a leader has not proposed yet. Renewals go first; the rest keep their order. */
 export class HeldCommands {
   readonly #renewals = new QueueSet<HeldCommand>();
   readonly #others = new QueueSet<HeldCommand>();
+  readonly #byKey = new Map<string | undefined, HeldCommand>();
   readonly #backlog: UserBacklog;
   #bytes = 0;
 
@@ -35,19 +46,33 @@ export class HeldCommands {
     return this.#bytes;
   }
 
+  /** Attaches a retry to its command. Returns false if that is not queued. */
+  join({ connection, request, user }: HeldCommand): boolean {
+    const original = this.#byKey.get(keyOf(request, user));
+    if (original === undefined) return false;
+    (original.retries ??= []).push({ connection, requestId: request.requestId });
+    return true;
+  }
+
   add(held: HeldCommand): void {
+    const key = keyOf(held.request, held.user);
+    if (key !== undefined) this.#byKey.set(key, held);
     (isRenewal(held.request) ? this.#renewals : this.#others).add(held);
     this.#count(held, 1);
   }
 
-  /** Removes and yields the next command for as long as `isWanted` accepts it. */
+  /** Removes and yields the next command and its retries, as long as `isWanted` accepts it. */
   *take(isWanted: (request: CommandRequest) => boolean): Generator<HeldCommand, void> {
     for (const queue of [this.#renewals, this.#others]) {
       for (const held of queue) {
         if (!isWanted(held.request)) return;
         queue.delete(held);
+        this.#byKey.delete(keyOf(held.request, held.user));
         this.#count(held, -1);
         yield held;
+        for (const { connection, requestId } of held.retries ?? []) {
+          yield { ...held, connection, request: { ...held.request, requestId } };
+        }
       }
     }
   }

@@ -159,10 +159,24 @@ export class Requests {
   }
 
   #hold(connection: Connection, request: CommandRequest): void {
-    const user = this.#parts.machine.auth && connection.principal?.user;
+    const { clock, machine } = this.#parts;
+    const user = machine.auth && connection.principal?.user;
+    const arrivedAtMs = clock.monotonicMs() - connection.waitedMs;
+    const held = { connection, request, user, arrivedAtMs };
+    if (this.#joinProposal(connection, request) || this.#held.join(held)) return;
     const refusal = this.#refusalToHold(request, user);
-    if (refusal === undefined) this.#held.add({ connection, request, user });
+    if (refusal === undefined) this.#held.add(held);
     else connection.replyError(request.requestId, refusal);
+  }
+
+  /**
+   * Makes a retry wait for the entry that is already pending. Each lease renewal attempt gets its
+   * own entry, because the client counts the TTL from when it sent that attempt.
+   */
+  #joinProposal(connection: Connection, request: CommandRequest): boolean {
+    const { stamp } = request.logged;
+    if (stamp === undefined || isRenewal(request)) return false;
+    return this.#parts.proposals.join(stamp, connection, request.requestId);
   }
 
   #refusalToHold(request: CommandRequest, user: string | undefined): ErrorBody | undefined {
@@ -170,7 +184,7 @@ export class Requests {
     const { heldCommandsMax, heldBytesMax } = limits;
     const headroom = headroomOf(request);
     const isChanging = !leadership.serving || replica.isTransferring;
-    if (isChanging && this.#held.size >= heldCommandsMax * headroom) {
+    if (isChanging && !isRenewal(request) && this.#held.size >= heldCommandsMax * headroom) {
       return limitReached('OVERLOADED', 'heldCommands', heldCommandsMax);
     }
     if (this.#held.bytes + request.payload.length > heldBytesMax * headroom) {
@@ -179,7 +193,8 @@ export class Requests {
     return user === undefined ? undefined : backlog.refusal(user, headroom);
   }
 
-  #propose(connection: Connection, request: CommandRequest): void {
+  /** `heldSinceMs` is when the command arrived, if it was queued. */
+  #propose(connection: Connection, request: CommandRequest, heldSinceMs?: number): void {
     const { clock, leadership, proposals, replica, leaderHint, quota, backlog } = this.#parts;
     const { requestId, logged } = request;
     if (logged.stamp === undefined) {
@@ -188,10 +203,7 @@ export class Requests {
       return;
     }
     const { stamp, command } = logged;
-    // Give each lease renewal attempt its own log entry, because the client counts the TTL from
-    // when it sent that attempt. A retry of any other command waits for the entry that is already
-    // pending.
-    if (command.type !== 'lease-renew' && proposals.join(stamp, connection, requestId)) return;
+    if (this.#joinProposal(connection, request)) return;
     const unavailable = this.#parts.machine.unavailable(command);
     if (unavailable !== undefined) {
       connection.replyError(requestId, refusalBody(unavailable));
@@ -210,9 +222,11 @@ export class Requests {
     const charged = isDenied ? SESSION_ONLY : command;
     const growth = this.#parts.machine.growthOf(stamp, charged);
     const nowMs = clock.monotonicMs();
-    const { waitedMs } = connection;
+    const waitedMs = heldSinceMs === undefined ? connection.waitedMs : nowMs - heldSinceMs;
+    // A queued command has passed its user's limit, and must not fail because of later ones.
+    const limited = heldSinceMs === undefined ? principal : undefined;
     const overQuota =
-      (principal && backlog.refusal(principal.user, headroomOf(request))) ??
+      (limited && backlog.refusal(limited.user, headroomOf(request))) ??
       quota.refusal(connection, charged, growth) ??
       this.#parts.admission.refusal(charged, waitedMs, nowMs);
     if (overQuota !== undefined) {
@@ -277,8 +291,8 @@ export class Requests {
   /** Proposes the queued commands for which the log has room. */
   proposeHeld(): void {
     if (this.#parts.replica.isTransferring) return;
-    for (const { connection, request } of this.#held.take((next) => this.#hasRoom(next))) {
-      this.#propose(connection, request);
+    for (const held of this.#held.take((next) => this.#hasRoom(next))) {
+      this.#propose(held.connection, held.request, held.arrivedAtMs);
     }
   }
 
