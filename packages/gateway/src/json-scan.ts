@@ -64,6 +64,9 @@ function skip(bytes: Uint8Array, from: number, kind: number): number {
 }
 
 function stringEnd(bytes: Uint8Array, from: number): number {
+  // A native search is much faster for a long string, and enough unless it finds an escape.
+  const quote = bytes.indexOf(QUOTE, from);
+  if (quote !== -1 && bytes[quote - 1] !== BACKSLASH) return quote + 1;
   let at = from;
   while (at < bytes.length && bytes[at] !== QUOTE) at += bytes[at] === BACKSLASH ? 2 : 1;
   return at + 1;

@@ -40,11 +40,15 @@ export function parseMessages(type: protobuf.Type, body: Buffer, max: number): r
   }
   let values: readonly unknown[];
   try {
-    values = JSON.parse(`[${items.trim().replace(/,$/, '') || '{}'}]`) as unknown[];
+    values = JSON.parse(`[${withoutLastComma(items.trim()) || '{}'}]`) as unknown[];
   } catch {
     throw invalid('the body', 'must be valid JSON');
   }
   return values.map((value) => decode(type, encode(type, readMessage(type, value, 'the body'))));
+}
+
+function withoutLastComma(text: string): string {
+  return text.endsWith(',') ? text.slice(0, -1) : text;
 }
 
 /**
@@ -93,7 +97,7 @@ function readValue({ name, type, resolvedType }: protobuf.Field, value: unknown)
 
 /** Whether the text is padded base64. Allows line breaks, which the `base64` command inserts. */
 function isBase64(text: string): boolean {
-  const joined = text.replace(/[\r\n]/g, '');
+  const joined = text.includes('\n') || text.includes('\r') ? text.replace(/[\r\n]/g, '') : text;
   return joined.length % 4 === 0 && BASE64.test(joined);
 }
 
