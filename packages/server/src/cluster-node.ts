@@ -255,7 +255,8 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
    * of the leases that it was renewing.
    */
   forget(connection: Connection): void {
-    for (const watch of [...connection.watches.values()]) this.#watches.unsubscribe(watch);
+    this.#watches.unsubscribeInSteps([...connection.watches.values()]);
+    if (connection.watches.size > 0) this.wake();
     this.#administration.forget(connection);
     if (this.#leaseConnections.closed(connection)) this.#replica.wake();
   }

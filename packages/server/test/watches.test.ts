@@ -99,6 +99,15 @@ test('progress reaches thousands of watches over several turns, except those tha
   expect(owner.frames.map(({ watchId }) => watchId)).toEqual([...owner.watches.keys()]);
 });
 
+test('the watches of a closed connection are removed over several turns', () => {
+  for (let id = 1; id <= 10_000; id += 1) watch(id, EVERYTHING);
+  watches.unsubscribeInSteps([...owner.watches.values()]);
+  const counts = [watches.count];
+  while (watches.flush()) counts.push(watches.count);
+  expect(counts[1]).toBeGreaterThan(1_000);
+  expect(watches.count).toBe(0);
+});
+
 test('the history returns single puts with their previous records as it slides', () => {
   start({ windowEventsMax: 100 });
   const all = [];

@@ -193,6 +193,18 @@ export class Watches {
     if (watch.group !== undefined) this.#groups.leave(watch.group, watch);
   }
 
+  /** For the watches of a closed connection, because many connections may close at once. */
+  unsubscribeInSteps(watches: readonly Watch[]): void {
+    if (watches.length > 0) this.#live.add(this.#unsubscribeEach(watches));
+  }
+
+  *#unsubscribeEach(watches: readonly Watch[]): Steps {
+    for (const watch of watches) {
+      this.unsubscribe(watch);
+      yield WATCH_COST;
+    }
+  }
+
   /**
    * Stores a revision's changes and queues them for matching watches. Call it in revision order.
    */
