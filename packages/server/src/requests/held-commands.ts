@@ -26,7 +26,7 @@ function keyOf(request: CommandRequest, user: string | undefined): string | unde
   return JSON.stringify([user, stamp.session, stamp.sequence]);
 }
 
-/** The commands that a leader has not proposed yet. Renewals go first; the rest keep their order. */
+/** The commands that a leader has not proposed yet, in order, except that renewals go first. */
 export class HeldCommands {
   readonly #renewals = new QueueSet<HeldCommand>();
   readonly #others = new QueueSet<HeldCommand>();
