@@ -169,8 +169,8 @@ export const UNDETECTED_BUGS: readonly Mutant[] = [
   // Caught by packages/server/test/requests.test.ts.
   mutant('P49', 'b', 'forgets the commands that it held while it began to lead', {
     file: REQUESTS,
-    anchor: 'this.#takeHeld()) this.#propose(connection, request);',
-    replacement: 'this.#takeHeld()) void [connection, request];',
+    anchor: 'this.#propose(held.connection, held.request, held.arrivedAtMs);',
+    replacement: 'void held;',
     caughtBy: ['liveness'],
   }),
   // The client must learn of its grant, miss the event that ends it, and still get the reply to
