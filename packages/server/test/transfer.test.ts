@@ -1,7 +1,7 @@
 import type { NodeId } from '@raftd/raft';
 import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { stamp, type TestClient } from './test-client.js';
+import { putRequest, stamp, type TestClient } from './test-client.js';
 import { TestCluster, type TestNode } from './test-cluster.js';
 
 let time: Scheduler;
@@ -166,6 +166,25 @@ describe('a leader with a stalled disk', () => {
     const request = retry.put('a', stamp(1));
     time.advance(50);
     expect(retry.replyTo(request)).toMatchObject({ type: 'command', result: { revision: 1 } });
+  });
+
+  test.each([
+    { when: 'the other disks are nearly as slow', ownMs: 450, othersMs: 250, bytes: 1 },
+    { when: 'it is slow only for a large write', ownMs: 450, othersMs: 2, bytes: 2 ** 20 },
+  ])('stays leader if $when', ({ ownMs, othersMs, bytes }) => {
+    leader.disk.delayMs = ownMs;
+    for (const node of others) node.disk.delayMs = othersMs;
+    const [request] = client.send(putRequest('a', stamp(1), new Uint8Array(bytes)));
+    time.advance(2_000);
+    expect(client.replyTo(request)?.type).toBe('command');
+    expect(leader.server.status()).toMatchObject({ role: 'leader', term: 1 });
+  });
+
+  test('steps down during a large write as well', () => {
+    leader.disk.frozen = true;
+    client.send(putRequest('a', stamp(1), new Uint8Array(2 ** 20)));
+    time.advance(700);
+    expect(leader.server.status().role).toBe('follower');
   });
 
   test('stays leader if all disks are stalled', () => {

@@ -52,6 +52,9 @@ const LOADED_TAIL = 0.25;
 /** The share of `uncommittedBytesMax` that keeps replication busy: 2 MiB by default. */
 const BACKLOG_SHARE = 1 / 32;
 
+/** A disk that writes this much in an election timeout is busy, not stalled. */
+const WRITE_BYTES_PER_TIMEOUT = 1024 * 1024;
+
 /** Callbacks from the replica loop. */
 export interface ReplicaHandlers {
   /**
@@ -76,7 +79,8 @@ export interface ReplicaHandlers {
 }
 
 interface WriteInFlight {
-  readonly sinceMs: number;
+  /** When the other nodes were first seen to have committed entries that this node's disk lacks. */
+  behindSinceMs: number | undefined;
   readonly write: LogWrite;
   readonly messagesAfterWrite: readonly Message[];
 }
@@ -336,16 +340,24 @@ export class Replica implements ReadSource {
   }
 
   /**
-   * Steps down if a log write has been in flight for an election timeout and the other nodes have
-   * committed entries without this node. The second condition is needed because a new leader would
-   * not help if all disks are stalled.
+   * Steps down if a log write is still in flight an election timeout after the other nodes have
+   * committed entries without this node. Only that time counts, because a new leader would not help
+   * if all disks are slow. A large write gets longer.
    */
   #yieldIfDiskStalls(nowMs: number): void {
-    if (this.#writing === undefined) return;
+    const writing = this.#writing;
+    if (writing === undefined || this.role !== 'leader') return;
     const { commitIndex, persistence, options } = this.#raft.state;
-    if (nowMs - this.#writing.sinceMs < options.electionTimeoutMs) return;
     if (commitIndex <= persistence.durableIndex) return;
-    if (this.#raft.hearsQuorum(nowMs, { beside: true })) this.#raft.stepDown(nowMs);
+    writing.behindSinceMs ??= nowMs;
+    const behindMs = nowMs - writing.behindSinceMs;
+    if (behindMs < options.electionTimeoutMs) return;
+    const bytes = writing.write.entries.reduce((sum, { payload }) => sum + payload.length, 0);
+    if (behindMs < options.electionTimeoutMs * (1 + bytes / WRITE_BYTES_PER_TIMEOUT)) return;
+    if (!this.#raft.hearsQuorum(nowMs, { beside: true })) return;
+    const fields = { event: 'disk_stalled', behindMs: Math.round(behindMs), bytes };
+    this.#ports.log.warn(fields, 'stepping down, because the other nodes write faster');
+    this.#raft.stepDown(nowMs);
   }
 
   /**
@@ -374,8 +386,7 @@ export class Replica implements ReadSource {
     const { write, messagesAfterWrite } = ready;
     if (write === undefined) return;
     if (this.#writing !== undefined) throw new Error('a log write is already in flight');
-    const sinceMs = this.#ports.clock.monotonicMs();
-    this.#writing = { sinceMs, write, messagesAfterWrite };
+    this.#writing = { behindSinceMs: undefined, write, messagesAfterWrite };
     this.#ports.storage.append(write, this.#onWritten);
   }
 
