@@ -140,6 +140,38 @@ describe('a lease', () => {
     expect(leader.connections.length).toBeLessThan(3);
   });
 
+  it('stays with a slow leader while its writes wait longer than its renewals', async () => {
+    const lease = await grant({ ttlMs: 2_000 });
+    const leader = cluster.node(1);
+    leader.answerDelayMs = 450;
+    leader.script = (request, usual) =>
+      request.logged?.command.type === 'put' ? undefined : usual();
+    const accept = leader.accept.bind(leader);
+    leader.accept = (options) =>
+      accept({ ...options, handlers: { ...options.handlers, onWelcome: () => undefined } });
+    watchOutcome(client.put('k', 'v'));
+    await world.advance(8_000);
+    expect(lease.held).toBe(true);
+  });
+
+  it('leaves no old watches on a slow leader that it returns to', async () => {
+    await grant({ ttlMs: 2_000 });
+    client.watch({ prefix: 'a/' });
+    await world.advance(5);
+    const leader = cluster.node(1);
+    const [connection] = leader.connections;
+    const before = [...connection.watches.keys()];
+    leader.answerDelayMs = 450;
+    const accept = leader.accept.bind(leader);
+    leader.accept = (options) =>
+      accept({ ...options, handlers: { ...options.handlers, onWelcome: () => undefined } });
+    await world.advance(1_500);
+    leader.answerDelayMs = 0;
+    await world.advance(5_000);
+    expect(before).toHaveLength(1);
+    expect(connection.watches.has(before[0])).toBe(false);
+  });
+
   it('ignores overtaken renewals and retries with a higher attempt number', async () => {
     const lease = await grant();
     const counted = sentAt(lease);

@@ -36,8 +36,8 @@ export interface ConnectionEvents {
   onLate(connection: Connection): void;
   /** Called when requests are pending and nothing has arrived for `silenceMs`. */
   onSilent(connection: Connection): void;
-  /** Called before an abandoned connection closes, if a command on it has just committed. */
-  onCaughtUp(connection: Connection): void;
+  /** Called when a command has committed on an abandoned connection, before that can close. */
+  onLateCommit(connection: Connection): void;
 }
 
 export interface ConnectionOptions {
@@ -73,6 +73,7 @@ export class Connection {
   #closed = false;
   #retired = false;
   #abandoned = false;
+  readonly #abandonedWatches: number[] = [];
   #outgoing: ClientRequest[] = [];
   readonly #pending = new TransientMap<ReplySink>();
   readonly #watches = new Map<number, WatchSink>();
@@ -232,6 +233,12 @@ export class Connection {
     if (this.#cancelWatchdog === undefined) this.#armWatchdog('probe', this.#options.probeMs);
   }
 
+  /** Cancels a watch on the node. */
+  unwatch(watchId: number): void {
+    this.send({ type: 'unwatch', requestId: this.#options.nextRequestId(), watchId }, IGNORED);
+    this.removeWatch(watchId);
+  }
+
   removeWatch(watchId: number): void {
     this.#watches.delete(watchId);
     this.#closeIfDone();
@@ -261,16 +268,20 @@ export class Connection {
    */
   abandon(error: ErrorBody): void {
     this.#abandoned = true;
-    const watches = [...this.#watches.values()];
+    const watches = [...this.#watches];
     this.#watches.clear();
-    for (const sink of watches) sink.onEnded(error);
+    for (const [watchId, sink] of watches) {
+      this.#abandonedWatches.push(watchId);
+      sink.onEnded(error);
+    }
     this.retire();
   }
 
-  /** Reverses `abandon`. */
+  /** Reverses `abandon`, and cancels the watches that it ended, which the node still serves. */
   reinstate(): void {
     this.#abandoned = false;
     this.#retired = false;
+    for (const watchId of this.#abandonedWatches.splice(0)) this.unwatch(watchId);
   }
 
   close(error: ErrorBody): void {
@@ -337,7 +348,7 @@ export class Connection {
       this.#longestWaitMs = Math.max(this.silentMs(nowMs), WAIT_DECAY * this.#longestWaitMs);
       this.#heardAtMs = nowMs;
     }
-    // Keep a settled call from closing the connection before `onCaughtUp`.
+    // Keep a settled call from closing the connection before `onLateCommit`.
     this.#holders += 1;
     for (const { requestId, body } of replies) {
       if (requestId === this.#asideId) this.#asideId = undefined;
@@ -348,8 +359,8 @@ export class Connection {
       sink.onReply(body, this);
     }
     this.#holders -= 1;
-    if (this.#abandoned && !this.isWaiting && replies.some(({ body }) => body.type === 'command')) {
-      this.#events.onCaughtUp(this);
+    if (this.#abandoned && replies.some(({ body }) => body.type === 'command')) {
+      this.#events.onLateCommit(this);
     }
     this.#closeIfDone();
   }

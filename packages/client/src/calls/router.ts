@@ -325,7 +325,7 @@ export class Router {
       onMembers: (members) => this.#endpoints.learned(members),
       onLate: (connection) => this.#onLate(connection),
       onSilent: (connection) => this.#onSilent(connection),
-      onCaughtUp: (connection) => this.#onCaughtUp(connection),
+      onLateCommit: (connection) => this.#onLateCommit(connection),
     };
     const { connectTimeoutMs } = this.#options;
     const clusterId = this.#hasSeenLeader ? this.#clusterId : undefined;
@@ -475,7 +475,7 @@ export class Router {
    * Returns to a leader that was only slow. A new handshake takes several of its event loop
    * iterations, and would be abandoned as well.
    */
-  #onCaughtUp(connection: Connection): void {
+  #onLateCommit(connection: Connection): void {
     const { address, welcome, ready, relayTo } = connection;
     const { leader } = this.#endpoints;
     if (!ready || relayTo !== undefined || this.leader() !== undefined) return;

@@ -225,10 +225,6 @@ export class WatchStream {
     this.#connection = undefined;
     this.#watchId = 0;
     this.#parts = [];
-    if (connection === undefined || connection.closed) return;
-    const requestId = this.#host.nextRequestId();
-    const ignore = (): void => undefined;
-    connection.send({ type: 'unwatch', requestId, watchId }, { onReply: ignore, onLost: ignore });
-    connection.removeWatch(watchId);
+    if (connection?.closed === false) connection.unwatch(watchId);
   }
 }
