@@ -20,7 +20,10 @@ export interface BackupStatus {
 
 /** What the daemon tells the monitor about its node. */
 export interface NodeSources {
-  readonly server: Pick<Server, 'status' | 'notReady' | 'hasState' | 'renewalLoadRatio'>;
+  readonly server: Pick<
+    Server,
+    'status' | 'notReady' | 'hasState' | 'renewalLoadRatio' | 'queuedCommands'
+  >;
   readonly clusterName: string;
   readonly process: Pick<NodeJS.Process, 'cpuUsage' | 'memoryUsage'>;
   readonly tlsMode: 'off' | 'optional' | 'required';

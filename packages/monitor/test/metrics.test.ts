@@ -66,6 +66,7 @@ test('a scrape is bounded with the longest names, and prefixes choose the electi
     notReady: () => undefined,
     hasState: () => true,
     renewalLoadRatio: () => 0,
+    queuedCommands: () => 0,
   };
   const sources = {
     ...node,

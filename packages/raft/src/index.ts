@@ -9,7 +9,7 @@ export { checkInvariants } from './invariants.js';
 export { LEASE_SLACK_MS, leaseMs } from './lease.js';
 export type { Membership } from './membership-state.js';
 export { configurationOf, isQuorum, isVoter, placeOf } from './membership.js';
-export { isLater, lastIndex, LOG_ORIGIN } from './log.js';
+export { entryBytes, isLater, lastIndex, LOG_ORIGIN } from './log.js';
 export type { ChangeProposed } from './membership-change.js';
 export type {
   AppendAccepted,

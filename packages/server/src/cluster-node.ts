@@ -376,6 +376,7 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
     this.members.observe(this.#replica);
     this.#administration.observe();
     this.#history.observe();
+    this.#requests.sweep(nowMs);
     this.#settleQueued();
   }
 
@@ -494,6 +495,10 @@ export class ClusterNode implements ReplicaHandlers, LeadershipListener {
    */
   hasState(): boolean {
     return this.#caughtUp && !this.#replica.isRestoring;
+  }
+
+  get queuedCommands(): number {
+    return this.#requests.heldCount;
   }
 
   #isLeftBehind(nowMs: number): boolean {

@@ -128,7 +128,10 @@ export interface ServerLimits {
    * size.
    */
   readonly earlySnapshotLogBytes?: number | undefined;
-  /** How long a proposal may take to be applied. After that, it fails with OUTCOME_UNKNOWN. */
+  /**
+   * How long a proposal may take to be applied. After that, it fails with OUTCOME_UNKNOWN. A
+   * command that waits this long to be proposed fails with OVERLOADED.
+   */
   readonly proposalTimeoutMs: number;
   /** The interval at which members automatically compare checksums of their state. */
   readonly stateCheckEveryMs: number;

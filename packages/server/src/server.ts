@@ -125,6 +125,11 @@ export class Server {
     return this.#node?.admission.loadRatio(this.#ports.clock.monotonicMs()) ?? 0;
   }
 
+  /** How many commands wait to be proposed. */
+  queuedCommands(): number {
+    return this.#node?.queuedCommands ?? 0;
+  }
+
   /** The current state, for a backup. Undefined while this node is behind or has no leader. */
   freeze(): FrozenState | undefined {
     return this.#node?.freeze();

@@ -1,4 +1,5 @@
 import { type ClientRequest, commandCodec, type LoggedCommand } from '@raftd/protocol';
+import { entryBytes } from '@raftd/raft';
 import { Scheduler } from '@raftd/testing/internal';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { DEFAULT_SERVER_LIMITS, type ServerLimits } from '../src/index.js';
@@ -9,13 +10,24 @@ let time: Scheduler;
 let cluster: TestCluster;
 let leader: TestNode;
 
-function start(limits: Partial<ServerLimits> = {}): void {
+function start(limits: Partial<ServerLimits> = {}, featureLevel = 1): void {
   time = new Scheduler(1_000);
-  cluster = new TestCluster(time, 3, { limits: { ...DEFAULT_SERVER_LIMITS, ...limits } });
+  cluster = new TestCluster(time, 3, {
+    limits: { ...DEFAULT_SERVER_LIMITS, ...limits },
+    featureLevel,
+  });
   leader = cluster.start();
 }
 
 beforeEach(() => start());
+
+function renewalRequest(sequence: number) {
+  const logged: LoggedCommand = {
+    stamp: stamp(sequence),
+    command: { type: 'lease-renew', renewals: [] },
+  };
+  return { type: 'command', payload: commandCodec.encode(logged), logged } as const;
+}
 
 /**
  * Elects a new leader that cannot serve requests yet, because slow disks delay its first commit.
@@ -163,7 +175,7 @@ describe('a request', () => {
 
   test.each([
     { limit: 'heldCommandsMax' as const, max: 1 },
-    { limit: 'heldBytesMax' as const, max: putRequest('a', stamp(1)).payload.length + 1 },
+    { limit: 'heldBytesMax' as const, max: entryBytes(putRequest('a', stamp(1)).payload) + 1 },
   ])('above $limit before leadership starts is refused as overloaded', ({ limit, max }) => {
     start({ [limit]: max });
     const client = cluster.client(electSlowly());
@@ -176,18 +188,21 @@ describe('a request', () => {
 
   test('to renew a lease is queued even if the queue is full', () => {
     const puts = Array.from({ length: 11 }, (_, at) => putRequest('a', stamp(at + 1)));
-    start({ heldBytesMax: 10 * putRequest('a', stamp(1)).payload.length });
+    start({ heldBytesMax: 10 * entryBytes(putRequest('a', stamp(1)).payload) });
     const client = cluster.client(electSlowly());
     const refused = client.send(...puts).at(-1);
-    const logged: LoggedCommand = {
-      stamp: stamp(12),
-      command: { type: 'lease-renew', renewals: [] },
-    };
-    const payload = commandCodec.encode(logged);
-    const [renewal] = client.send({ type: 'command', payload, logged });
+    const [renewal] = client.send(renewalRequest(12));
     time.settle();
     expect(client.errorTo(refused ?? 0)?.code).toBe('OVERLOADED');
     expect(client.replyTo(renewal ?? 0)).toBeUndefined();
+  });
+
+  test('to renew a lease is queued however many commands wait', () => {
+    start({ heldCommandsMax: 1 });
+    const client = cluster.client(electSlowly());
+    const renewals = client.send(...[1, 2, 3, 4].map(renewalRequest));
+    time.advance(200);
+    expect(renewals.map((one) => client.replyTo(one)?.type)).toEqual(Array(4).fill('command'));
   });
 
   test('that is queued is rejected if leadership is lost', () => {
@@ -249,11 +264,8 @@ describe('behind large writes', () => {
 
   test('a renewal waits for at most two of them, and other commands keep their order', () => {
     const client = cluster.client(leader);
-    const command = { type: 'lease-renew', renewals: [] } as const;
-    const logged: LoggedCommand = { stamp: stamp(22), command };
-    const renewing = { type: 'command', payload: commandCodec.encode(logged), logged } as const;
     const writes = client.send(...large(20), putRequest('b', stamp(21)));
-    const [renewal] = client.send(renewing);
+    const [renewal] = client.send(renewalRequest(22));
     time.advance(1_000);
     expect([...client.replies.keys()]).toEqual(writes.toSpliced(2, 0, renewal));
     expect(leader.machine.revision).toBeGreaterThanOrEqual(21);
@@ -271,12 +283,51 @@ describe('behind large writes', () => {
     expect(leader.server.status().commitIndex - before).toBe(6);
   });
 
+  test("a queued write is not refused because of its user's later commands", () => {
+    start({}, 5);
+    time.advance(200);
+    const other = cluster.client(leader);
+    other.send(...large(2));
+    const client = cluster.client(leader, undefined, 'busy');
+    const writes = client.send(...large(11).slice(2));
+    time.advance(1_000);
+    const outcomes = writes.map((write) => client.errorTo(write)?.details.field ?? 'written');
+    expect(outcomes).toEqual([...Array(8).fill('written'), 'pendingBytesPerUser']);
+  });
+
   test('the limit on commands during a leader change does not apply', () => {
     start({ heldCommandsMax: 1 });
     const client = cluster.client(leader);
     const writes = client.send(...large(6));
     time.advance(1_000);
     expect(writes.map((write) => client.replyTo(write)?.type)).toEqual(Array(6).fill('command'));
+  });
+
+  test('a command that is never proposed is rejected after the proposal timeout', () => {
+    for (const node of cluster.nodes.values()) node.disk.frozen = true;
+    const client = cluster.client(leader);
+    const queued = client.send(...large(3)).at(-1);
+    time.advance(9_000);
+    expect(client.replyTo(queued)).toBeUndefined();
+    expect(leader.server.queuedCommands()).toBe(1);
+    time.advance(1_100);
+    expect(client.errorTo(queued)?.code).toBe('OVERLOADED');
+    expect(leader.server.queuedCommands()).toBe(0);
+  });
+
+  test('small commands leave the queue in steps', () => {
+    const client = cluster.client(leader);
+    const small = Array.from({ length: 5_000 }, (_, at) => putRequest('b', stamp(at + 3)));
+    const writes = client.send(...large(2), ...small);
+    const steps = [];
+    const untilMs = time.nowMs + 1_000;
+    let queued = leader.server.queuedCommands();
+    while (time.runDeferred() || time.runNext(untilMs)) {
+      steps.push(queued - leader.server.queuedCommands());
+      queued = leader.server.queuedCommands();
+    }
+    expect(Math.max(...steps)).toBe(1_024);
+    expect(writes.filter((write) => client.replyTo(write)?.type !== 'command')).toEqual([]);
   });
 
   test('commands that were not proposed are rejected if leadership is lost', () => {

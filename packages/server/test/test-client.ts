@@ -12,7 +12,7 @@ import type {
 import { commandCodec, encodeServerFrame, utf8ByteString } from '@raftd/protocol';
 import type { ClientHandlers, Server } from '../src/index.js';
 
-/** One client connection, which records every frame that it receives. */
+/** One client connection, which records its frames. `user` is the name in its certificate. */
 export class TestClient {
   readonly frames: ServerToClientFrame[] = [];
   readonly replies = new Map<number, ReplyBody[]>();
@@ -28,8 +28,9 @@ export class TestClient {
   readonly handlers: ClientHandlers;
   #requestId = 0;
 
-  constructor(server: Server, clusterId?: string) {
+  constructor(server: Server, clusterId?: string, user?: string) {
     this.handlers = server.acceptClient({
+      remote: user === undefined ? undefined : { address: '127.0.0.1', user },
       send: (frame) => this.#onFrame(frame),
       bufferedBytes: () => this.buffered,
       waitedMs: () => this.waitedMs,

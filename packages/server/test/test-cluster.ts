@@ -184,8 +184,8 @@ export class TestCluster {
     this.network.heal();
   }
 
-  client(node: TestNode, clusterId?: string): TestClient {
-    return new TestClient(node.server, clusterId);
+  client(node: TestNode, clusterId?: string, user?: string): TestClient {
+    return new TestClient(node.server, clusterId, user);
   }
 
   /** Creates a transport, and kills any earlier process at its address. */

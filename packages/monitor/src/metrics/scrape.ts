@@ -27,7 +27,8 @@ export async function scrape(
 ): Promise<string> {
   const current = new Instruments();
   addNode(current, sources);
-  if (sources.consensus.raft !== undefined) addQuorum(current, sources.consensus.raft);
+  const { raft } = sources.consensus;
+  if (raft !== undefined) addQuorum(current, raft, sources.server.queuedCommands());
   addProcess(current, sources);
   if (sources.backups !== undefined) addBackups(current, sources.backups.status());
   if (sources.server.hasState())
@@ -81,10 +82,11 @@ function addNode(metrics: Instruments, { server, machine, clusterName }: Sources
   for (const [name, help, value] of gauges) metrics.value(name, help, value);
 }
 
-function addQuorum(metrics: Instruments, raft: Raft): void {
+function addQuorum(metrics: Instruments, raft: Raft, queued: number): void {
   const { role, membership, nowMs, options, commitIndex, log } = raft.state;
   metrics.value('voters', 'Voting members.', new Set(membership.halves.flat()).size);
-  metrics.value('pending_entries', 'Entries not yet committed.', lastIndex(log) - commitIndex);
+  const pending = lastIndex(log) - commitIndex + queued;
+  metrics.value('pending_entries', 'Entries not yet committed, including queued writes.', pending);
   if (role.type !== 'leader') return;
   const up = metrics.gauge('peer_up', '1 if the peer answers the leader.', ['peer']);
   const lag = metrics.gauge('peer_lag_entries', 'Committed entries that the peer lacks.', ['peer']);

@@ -1,5 +1,6 @@
 import type { ClientRequest } from '@raftd/protocol';
 import { QueueSet } from '@raftd/queues';
+import { entryBytes } from '@raftd/raft';
 import type { UserBacklog } from '../auth/user-backlog.js';
 import type { Connection } from './connections.js';
 
@@ -42,6 +43,7 @@ export class HeldCommands {
     return this.#renewals.size + this.#others.size;
   }
 
+  /** The size that the commands will have in the log. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -61,11 +63,11 @@ export class HeldCommands {
     this.#count(held, 1);
   }
 
-  /** Removes and yields the next command and its retries, as long as `isWanted` accepts it. */
-  *take(isWanted: (request: CommandRequest) => boolean): Generator<HeldCommand, void> {
+  /** Removes and yields commands and their retries, up to the first unwanted one of each kind. */
+  *take(isWanted: (held: HeldCommand) => boolean): Generator<HeldCommand, void> {
     for (const queue of [this.#renewals, this.#others]) {
       for (const held of queue) {
-        if (!isWanted(held.request)) return;
+        if (!isWanted(held)) break;
         queue.delete(held);
         this.#byKey.delete(keyOf(held.request, held.user));
         this.#count(held, -1);
@@ -78,8 +80,7 @@ export class HeldCommands {
   }
 
   #count({ request, user }: HeldCommand, by: 1 | -1): void {
-    const bytes = by * request.payload.length;
-    this.#bytes += bytes;
-    if (user !== undefined) this.#backlog.change(user, by, bytes);
+    this.#bytes += by * entryBytes(request.payload);
+    if (user !== undefined) this.#backlog.change(user, by, by * request.payload.length);
   }
 }

@@ -7,6 +7,7 @@ import {
   refusalBody,
   withPrincipal,
 } from '@raftd/protocol';
+import { entryBytes } from '@raftd/raft';
 import type { AccessControl } from '../auth/access-control.js';
 import type { UserBacklog } from '../auth/user-backlog.js';
 import type { ServerLimits } from '../options.js';
@@ -18,7 +19,7 @@ import type { Administration } from './administration.js';
 import { isUrgent, needsDiskSpace } from './command-policy.js';
 import type { Connection } from './connections.js';
 import { limitReached, notLeader, SHUTTING_DOWN } from './error-bodies.js';
-import { type CommandRequest, HeldCommands, isRenewal } from './held-commands.js';
+import { type CommandRequest, type HeldCommand, HeldCommands, isRenewal } from './held-commands.js';
 import type { LeaseAdmission } from './lease-admission.js';
 import type { Proposals } from './proposals.js';
 import type { Reads } from './reads.js';
@@ -73,6 +74,11 @@ const FULL = {
   logBytesMax: 'the log is full until a snapshot is written; try again later',
 } as const;
 
+const WAITED_TOO_LONG: ErrorBody = errorBody('OVERLOADED', FULL.uncommittedBytesMax);
+
+/** How many queued commands are proposed or rejected before other work gets a turn. */
+const HELD_STEP = 1_024;
+
 /**
  * Urgent commands, such as lease renewals, may exceed the queue and pipelining limits by this
  * factor.
@@ -82,6 +88,10 @@ const URGENT_HEADROOM = 1.25;
 function headroomOf(request: ClientRequest): number {
   if (request.type !== 'command' || request.logged.stamp === undefined) return 1;
   return isUrgent(request.logged.command) ? URGENT_HEADROOM : 1;
+}
+
+function reject(commands: Iterable<HeldCommand>, error: ErrorBody): void {
+  for (const { connection, request } of commands) connection.replyError(request.requestId, error);
 }
 
 /** Applies request limits and routes each request to its handler. */
@@ -187,7 +197,7 @@ export class Requests {
     if (isChanging && !isRenewal(request) && this.#held.size >= heldCommandsMax * headroom) {
       return limitReached('OVERLOADED', 'heldCommands', heldCommandsMax);
     }
-    if (this.#held.bytes + request.payload.length > heldBytesMax * headroom) {
+    if (this.#held.bytes + entryBytes(request.payload) > heldBytesMax * headroom) {
       return limitReached('OVERLOADED', 'heldBytes', heldBytesMax);
     }
     return user === undefined ? undefined : backlog.refusal(user, headroom);
@@ -291,21 +301,36 @@ export class Requests {
   /** Proposes the queued commands for which the log has room. */
   proposeHeld(): void {
     if (this.#parts.replica.isTransferring) return;
-    for (const held of this.#held.take((next) => this.#hasRoom(next))) {
+    for (const held of this.#takeStep(({ request }) => this.#hasRoom(request))) {
       this.#propose(held.connection, held.request, held.arrivedAtMs);
     }
   }
 
-  /** Rejects the queued commands, which were never proposed. */
+  /** Rejects a step of the queued commands, which were never proposed. */
   rejectHeld(error: ErrorBody): void {
-    for (const { connection, request } of this.#held.take(() => true)) {
-      connection.replyError(request.requestId, error);
-    }
+    const step = this.#takeStep(() => true);
+    reject(step, error);
+  }
+
+  /** Rejects the queued commands that have waited for `proposalTimeoutMs`. */
+  sweep(nowMs: number): void {
+    if (this.#held.size === 0) return;
+    const latestMs = nowMs - this.#parts.limits.proposalTimeoutMs;
+    const late = this.#takeStep(({ arrivedAtMs }) => arrivedAtMs <= latestMs);
+    reject(late, WAITED_TOO_LONG);
   }
 
   stop(): void {
     this.#stopping = true;
-    this.rejectHeld(SHUTTING_DOWN);
+    const all = this.#held.take(() => true);
+    reject(all, SHUTTING_DOWN);
+  }
+
+  /** Takes up to `HELD_STEP` queued commands, and asks for another turn if more are wanted. */
+  *#takeStep(isWanted: (held: HeldCommand) => boolean): Generator<HeldCommand, void> {
+    let count = 0;
+    yield* this.#held.take((held) => isWanted(held) && (count += 1) <= HELD_STEP);
+    if (count > HELD_STEP) this.#parts.replica.wake();
   }
 
   #leads(): boolean {
