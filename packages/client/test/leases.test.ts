@@ -152,6 +152,8 @@ describe('a lease', () => {
     watchOutcome(client.put('k', 'v'));
     await world.advance(8_000);
     expect(lease.held).toBe(true);
+    const puts = cluster.received.filter(({ request }) => request.logged?.command.type === 'put');
+    expect(puts).toHaveLength(1);
   });
 
   it('leaves no old watches on a slow leader that it returns to', async () => {

@@ -361,6 +361,11 @@ export class Requests implements CallOwner, Caller {
     }
     call.request ??= call.plainRequest();
     call.at = connection;
+    // A connection that is used again after a timeout may still answer the earlier attempt.
+    if (call.earlier?.includes(connection) === true) {
+      call.earlier = call.earlier.filter((other) => other !== connection);
+      return true;
+    }
     call.uncertainAttempts += 1;
     connection.send(call.request, call);
     return true;

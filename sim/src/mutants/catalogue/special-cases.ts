@@ -124,9 +124,8 @@ export const DIRECTED_BUGS: readonly Mutant[] = [
   }),
   mutant('P62', 'a', 'counts the lease from the last attempt of its grant, not from the first', {
     file: CLIENT_REQUESTS,
-    anchor: '    call.at = connection;\n    call.uncertainAttempts += 1;',
+    anchor: '    call.uncertainAttempts += 1;',
     replacement: `    call.firstSentAt &&= this.#ports.time.now();
-    call.at = connection;
     call.uncertainAttempts += 1;`,
     caughtBy: ['L4'],
     quickSeed: 2,
