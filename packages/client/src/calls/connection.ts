@@ -15,6 +15,7 @@ import {
 import type { Instant } from '../instant.js';
 import { afterReading, type Cancel, timerDelayMs, type Wire } from '../ports.js';
 import type { CorePorts } from '../timekeeper.js';
+import { LargeCommands } from './large-commands.js';
 
 /** Receives the outcome of one request. Exactly one of the methods is called. */
 export interface ReplySink {
@@ -76,6 +77,7 @@ export class Connection {
   readonly #abandonedWatches: number[] = [];
   #outgoing: ClientRequest[] = [];
   readonly #pending = new TransientMap<ReplySink>();
+  readonly #large = new LargeCommands();
   readonly #watches = new Map<number, WatchSink>();
   #holders = 0;
   #heardAtMs: number;
@@ -208,6 +210,11 @@ export class Connection {
     return due ? nowMs - this.#heardAtMs : 0;
   }
 
+  /** Whether a command with this many bytes of keys and values may be sent now. */
+  hasRoomFor(bytes: number): boolean {
+    return this.#large.hasRoomFor(bytes);
+  }
+
   /** Sends a request. `sink` receives the reply, or an error if the connection closes first. */
   send(request: ClientRequest, sink: ReplySink): void {
     if (this.#closed) {
@@ -217,14 +224,20 @@ export class Connection {
     }
     if (this.#pending.size === 0) this.#heardAtMs = this.#ports.clock.monotonicMs();
     this.#pending.set(request.requestId, sink);
+    this.#large.add(request);
     if (this.#outgoing.push(request) === 1) this.#ports.timers.defer(() => this.#flush());
     if (!this.#awaitsReply) this.#awaitReply(0);
   }
 
-  /** Drops any later reply to the request. */
+  /** Drops any later reply to the request, unless other commands may be waiting for that reply. */
   forget(requestId: number): void {
-    this.#pending.delete(requestId);
+    if (this.#retired || !this.#large.forget(requestId)) this.#remove(requestId);
     this.#closeIfDone();
+  }
+
+  #remove(requestId: number): void {
+    this.#pending.delete(requestId);
+    this.#large.delete(requestId);
   }
 
   /** Registers a watch. Call this before sending the watch request, so that no event is missed. */
@@ -259,6 +272,7 @@ export class Connection {
   /** Closes the connection once it has no pending requests or watches. */
   retire(): void {
     this.#retired = true;
+    for (const requestId of this.#large.forgotten) this.#remove(requestId);
     this.#closeIfDone();
   }
 
@@ -354,7 +368,7 @@ export class Connection {
       if (requestId === this.#asideId) this.#asideId = undefined;
       const sink = this.#pending.get(requestId);
       if (sink === undefined) continue;
-      this.#pending.delete(requestId);
+      this.#remove(requestId);
       if (body.type === 'status') this.#events.onMembers(body.status.members);
       sink.onReply(body, this);
     }

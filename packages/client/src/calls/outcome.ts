@@ -74,7 +74,11 @@ export function attemptError(call: Call, body: ErrorBody): RaftdError {
 }
 
 /** The error for a call that timed out. It is indeterminate if a write may have been applied. */
-export function timeoutError(call: Call, connectionErrors: readonly Attempt[]): RaftdError {
+export function timeoutError(
+  call: Call,
+  connectionErrors: readonly Attempt[],
+  hasLeader: boolean,
+): RaftdError {
   const waitedMs = Math.round(call.deadlineMs - call.startedAtMs);
   const attempts = call.attempts.length > 0 ? call.attempts : connectionErrors;
   const details = { timeoutMs: waitedMs, attempts: attempts.length };
@@ -86,6 +90,9 @@ export function timeoutError(call: Call, connectionErrors: readonly Attempt[]): 
   if (last !== undefined && isCongestion(last.code)) {
     return new RaftdError(last.code, last.message, { details, attempts });
   }
-  const message = `no leader answered within ${waitedMs} ms`;
+  const message =
+    hasLeader && call.request === undefined
+      ? `not sent within ${waitedMs} ms: the leader has not answered this client's earlier calls`
+      : `no leader answered within ${waitedMs} ms`;
   return new RaftdError('UNAVAILABLE', message, { details, attempts });
 }

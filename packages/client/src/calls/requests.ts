@@ -80,7 +80,8 @@ export class Requests implements CallOwner, Caller {
     );
     const expire = (call: Call): void => {
       const overload = this.#throttle.isDelayed(call) ? this.overload(call.startedAtMs) : undefined;
-      this.#fail(call, overload ?? timeoutError(call, this.#connectionErrors));
+      const hasLeader = this.#router.leader() !== undefined;
+      this.#fail(call, overload ?? timeoutError(call, this.#connectionErrors, hasLeader));
     };
     const send = (call: Call): void => this.#sendOrWait(call);
     this.#throttle = new LeaseThrottle(ports, { renewals: options.renewals, send, expire });
@@ -207,7 +208,8 @@ export class Requests implements CallOwner, Caller {
   }
 
   onReply(call: Call, body: ReplyBody, from: Connection): void {
-    if (call.settled) return;
+    // A large command keeps others waiting until its reply, even if its call has ended.
+    if (call.settled) return this.#schedulePump();
     call.answeredBy = from;
     switch (body.type) {
       case 'command':
@@ -329,6 +331,7 @@ export class Requests implements CallOwner, Caller {
     // `acquire` may reconnect to get the cluster's current time from a new handshake. This call or
     // an earlier one may have triggered that, so check `leader.ready` again.
     if (session === undefined || !session.hasRoom(windowShare) || !leader.ready) return false;
+    if (!leader.hasRoomFor(call.bytes)) return false;
     const stamp = session.stamp(windowShare);
     call.firstSentAt = now;
     call.sentOver = leader;
