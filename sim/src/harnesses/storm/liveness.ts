@@ -70,6 +70,9 @@ export async function demandLiveness(run: LivenessRun): Promise<void> {
   if (!(await waitFor(run, CONVERGE_MS, isEqual, 'the healthy nodes do not converge'))) return;
   demandEqualStates(run, votersOf(cluster, core));
   if (!(await demandShown(run, core))) return;
+  // A leader may still step down because it did not hear a quorum before the repair.
+  if (!(await run.advance(Math.max(cluster.trueMs, healedMs + 2 * electionMs)))) return;
+  if (!(await waitFor(run, ELECTIONS_MAX * electionMs, leads, unled))) return;
   const changes = run.leaderChanges();
   if (!(await run.advance(cluster.trueMs + 2 * ELECTIONS_MAX * electionMs))) return;
   if (run.leaderChanges() === changes) return;
