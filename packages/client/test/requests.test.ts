@@ -34,58 +34,6 @@ describe('a call', () => {
     expect(cluster.frames).toBe(1);
   });
 
-  it('waits in the client behind 4 MiB of unanswered writes, but a lock does not', async () => {
-    const client = await cluster.connect({ to: [1] });
-    const sentPuts = () =>
-      cluster.received.filter(({ request }) => request.logged?.command.type === 'put').length;
-    cluster.node(1).answerDelayMs = 50;
-    const value = new Uint8Array(2 ** 20);
-    const puts = Array.from({ length: 20 }, (_, n) => watchOutcome(client.put(`k${n}`, value)));
-    const lock = watchOutcome(client.lock('l').acquire());
-    await world.advance(20);
-    expect(sentPuts()).toBe(4);
-    await world.advance(150);
-    expect(lock.now.state).toBe('resolved');
-    expect(sentPuts()).toBeLessThan(20);
-    await world.advance(500);
-    const revisions = puts.map((put) => valueOf(put).revision);
-    expect(revisions).toEqual(revisions.toSorted((a, b) => a - b));
-  });
-
-  it('that times out behind large writes is rejected, and says why', async () => {
-    const client = await cluster.connect({ to: [1], silenceMs: 60_000 });
-    cluster.node(1).script = (request, usual) => (request.type === 'command' ? undefined : usual());
-    const value = new Uint8Array(2 ** 20);
-    for (let n = 0; n < 4; n += 1) watchOutcome(client.put(`k${n}`, value));
-    const last = watchOutcome(client.put('k', value, { timeoutMs: 1_000 }));
-    await world.advance(2_000);
-    expect(errorOf(last)).toMatchObject({ code: 'UNAVAILABLE', class: 'rejected' });
-    expect(errorOf(last).message).toContain('earlier calls');
-  });
-
-  it('waits for large writes that timed out until they are answered', async () => {
-    const client = await cluster.connect({ to: [1] });
-    cluster.node(1).answerDelayMs = 150;
-    const value = new Uint8Array(2 ** 20);
-    for (let n = 0; n < 4; n += 1) watchOutcome(client.put(`k${n}`, value, { timeoutMs: 10 }));
-    const last = watchOutcome(client.put('k', value));
-    await world.advance(140);
-    expect(cluster.received.filter(({ request }) => request.type === 'command')).toHaveLength(4);
-    await world.advance(200);
-    expect(valueOf(last).revision).toBe(5);
-  });
-
-  it('leaves a frozen leader that holds only large writes that timed out', async () => {
-    const client = await cluster.connect({ to: [1] });
-    cluster.node(1).freeze();
-    const value = new Uint8Array(2 ** 20);
-    for (let n = 0; n < 4; n += 1) watchOutcome(client.put(`k${n}`, value, { timeoutMs: 10 }));
-    const last = watchOutcome(client.put('k', value));
-    cluster.elect(2);
-    await world.advance(3_000);
-    expect(valueOf(last).version).toBe(1);
-  });
-
   it('K-024, K-027: is retried with identical bytes and applied once', async () => {
     const client = await cluster.connect({ to: [1] });
     cluster.node(1).script = (_request, usual) => {

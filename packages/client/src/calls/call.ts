@@ -5,9 +5,11 @@ import {
   type Consistency,
   type ErrorBody,
   etcdBytes,
+  type Operation,
   type Query,
   type QueryResult,
   type ReplyBody,
+  type Stamp,
 } from '@raftd/protocol';
 import type { Attempt } from '../errors.js';
 import type { Instant } from '../instant.js';
@@ -98,7 +100,7 @@ export class Call implements ReplySink {
   /** Built for the first attempt and reused for retries. */
   request: ClientRequest | undefined;
   session: Session | undefined;
-  sequence = 0;
+  stamp: Stamp | undefined;
   /** The time just before the first attempt was sent. */
   firstSentAt: Instant | undefined;
   /** The connection of the first attempt. Cleared when the call is retried. */
@@ -143,6 +145,10 @@ export class Call implements ReplySink {
     this.#owner.onLost(this, error, from);
   }
 
+  get sequence(): number {
+    return this.stamp?.sequence ?? 0;
+  }
+
   /** Whether the call is a stale read, which any node may answer. */
   get stale(): boolean {
     return this.body.type === 'query' && this.body.consistency === 'stale';
@@ -178,6 +184,7 @@ export class Call implements ReplySink {
   unstamp(): void {
     this.session?.settled(this.sequence);
     this.session = undefined;
+    this.stamp = undefined;
     this.request = undefined;
     this.firstSentAt = undefined;
   }
@@ -212,15 +219,23 @@ export function operationOf(body: CallBody): string {
 function bytesOfBody(body: CallBody): number {
   if (body.type !== 'command') return 0;
   const { command } = body;
-  if (command.type === 'put') return command.key.length + command.value.length;
+  if (command.type === 'put') return bytesOf(command);
   if (command.type === 'campaign' || command.type === 'acquire') return command.metadata.length;
   if (command.type === 'etcd-txn') return etcdBytes(command.txn);
   if (command.type !== 'txn') return 0;
   let bytes = 0;
-  for (const operation of [...command.success, ...command.failure]) {
-    if (operation.type === 'put') bytes += operation.key.length + operation.value.length;
+  for (const { key, operand } of command.compares) {
+    bytes += key.length + (typeof operand === 'number' ? 0 : operand.length);
   }
+  for (const operation of [...command.success, ...command.failure]) bytes += bytesOf(operation);
   return bytes;
+}
+
+function bytesOf(operation: Operation): number {
+  if (operation.type === 'delete-range') {
+    return operation.start.length + (operation.end?.length ?? 0);
+  }
+  return operation.key.length + (operation.type === 'put' ? operation.value.length : 0);
 }
 
 /**

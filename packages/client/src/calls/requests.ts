@@ -6,6 +6,7 @@ import {
   TransientMap,
 } from '@raftd/protocol';
 import { type Attempt, invalidArgument, RaftdError } from '../errors.js';
+import type { Instant } from '../instant.js';
 import { TIMER_MAX_MS } from '../ports.js';
 import type { CorePorts } from '../timekeeper.js';
 import { serverOf, traced, type TracedOperation } from '../tracing.js';
@@ -176,6 +177,7 @@ export class Requests implements CallOwner, Caller {
       const sendStamped = (call: Call): boolean => this.#sendStamped(call, leader);
       this.#waiting.drain('windowless', sendStamped);
       this.#waiting.drain('again', (call) => this.#send(call, leader));
+      this.#waiting.drain('held', (call) => this.#sendFirst(call, leader));
       this.#waiting.drain('query', (call) => this.#send(call, leader));
       this.#waiting.drain('urgent', sendStamped);
       this.#waiting.drain('control', sendStamped);
@@ -290,7 +292,7 @@ export class Requests implements CallOwner, Caller {
     // Renewals and releases are exempt from the queue limits.
     if (call.urgent) return undefined;
     const { waitingMax, pendingBytesMax } = this.#options;
-    const waiting = this.#waiting.size + this.#throttle.delayedBefore(call);
+    const waiting = this.#waiting.size - this.#waiting.held + this.#throttle.delayedBefore(call);
     if (waiting >= waitingMax) return { reason: tooMany('waiting calls', waitingMax) };
     if (this.#liveBytes + call.bytes > pendingBytesMax) {
       return { reason: tooMany('pending bytes', pendingBytesMax) };
@@ -322,21 +324,33 @@ export class Requests implements CallOwner, Caller {
     if (this.#router.leader() === undefined) this.#router.need();
   }
 
+  /**
+   * Numbers a command and sends it, or holds it until the connection has room. Only renewals
+   * overtake held commands, so a release or a close still follows the writes before it.
+   */
   #sendStamped(call: Call, leader: Connection): boolean {
     const { body, windowShare } = call;
     if (body.type !== 'command') return false;
-    // Read the clock before sending, so that a lease deadline computed from it is never too late.
     const now = this.#ports.time.now();
     const session = this.#sessions.acquire(body.lane, now);
     // `acquire` may reconnect to get the cluster's current time from a new handshake. This call or
     // an earlier one may have triggered that, so check `leader.ready` again.
     if (session === undefined || !session.hasRoom(windowShare) || !leader.ready) return false;
-    if (!leader.hasRoomFor(call.bytes)) return false;
-    const stamp = session.stamp(windowShare);
+    call.session = session;
+    call.stamp = session.stamp(windowShare);
+    const isNext = this.#waiting.held === 0 || body.command.type === 'lease-renew';
+    if (!isNext || !this.#sendFirst(call, leader, now)) this.#waiting.add(call);
+    return true;
+  }
+
+  /** Sends the first attempt of a numbered command. Returns false if it must wait. */
+  #sendFirst(call: Call, leader: Connection, now: Instant = this.#ports.time.now()): boolean {
+    const { body, stamp } = call;
+    if (body.type !== 'command' || stamp === undefined) return false;
+    if (!leader.ready || !leader.hasRoomFor(call.bytes)) return false;
+    // The clock is read before sending, so that a lease deadline computed from it is not too late.
     call.firstSentAt = now;
     call.sentOver = leader;
-    call.session = session;
-    call.sequence = stamp.sequence;
     const { command } = body;
     try {
       const payload = encodeClientCommand(stamp, command);

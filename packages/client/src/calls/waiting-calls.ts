@@ -4,17 +4,19 @@ import type { Call, Lane } from './call.js';
 /**
  * The queues, by the calls that they hold:
  * - `again`: retries of commands that already have a sequence number
+ * - `held`: commands that have a sequence number and wait for large ones to be answered
  * - `query`, `stale`: requests that need no session
  * - `windowless`: commands that are exempt from the limit on unanswered commands
  * - `urgent`: commands that are sent ahead of others, such as releases
  * - `data`, `control`: all other commands
  */
-type Line = 'again' | 'query' | 'stale' | 'windowless' | 'urgent' | Lane;
+type Line = 'again' | 'held' | 'query' | 'stale' | 'windowless' | 'urgent' | Lane;
 
 /** FIFO queues of calls that cannot be sent yet. */
 export class WaitingCalls {
   readonly #lines: Readonly<Record<Line, QueueSet<Call>>> = {
     again: new QueueSet(),
+    held: new QueueSet(),
     query: new QueueSet(),
     stale: new QueueSet(),
     windowless: new QueueSet(),
@@ -25,12 +27,16 @@ export class WaitingCalls {
 
   get size(): number {
     const { again, query, stale } = this.#lines;
-    return again.size + query.size + stale.size + this.#unstamped;
+    return again.size + query.size + stale.size + this.held + this.#unstamped;
   }
 
-  /** Whether any command is still waiting for a sequence number. */
+  get held(): number {
+    return this.#lines.held.size;
+  }
+
+  /** Whether any command is still waiting for its first attempt. */
   get unsent(): boolean {
-    return this.#unstamped > 0;
+    return this.held + this.#unstamped > 0;
   }
 
   get #unstamped(): number {
@@ -61,9 +67,10 @@ export class WaitingCalls {
   }
 }
 
-function lineOf({ body, stale, request, urgent, windowShare }: Call): Line {
+function lineOf({ body, stale, request, stamp, urgent, windowShare }: Call): Line {
   if (body.type !== 'command') return stale ? 'stale' : 'query';
   if (request !== undefined) return 'again';
+  if (stamp !== undefined) return 'held';
   if (windowShare === 'none') return 'windowless';
   return urgent ? 'urgent' : body.lane;
 }

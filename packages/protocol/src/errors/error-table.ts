@@ -59,7 +59,9 @@ export const ERRORS: Readonly<Record<ErrorCode, ErrorRow>> = {
   PERMISSION_DENIED: invalid('No role of the user allows this. Ask an administrator to grant it.'),
   TLS_FAILED: invalid('A certificate was rejected, or only one side uses TLS. See the message.'),
   NOT_LEADER: rejected('This node is not the leader. Retry at the leader, if the error names it.'),
-  UNAVAILABLE: rejected('No leader or quorum is reachable. Retry later.'),
+  UNAVAILABLE: rejected(
+    'No leader or quorum is reachable, or the call was not sent in time. Retry later.',
+  ),
   OVERLOADED: rejected(
     'The node has too much pending work, or there are ' +
       '[too many leases](ttl.md#how-many-leases). Retry later.',
