@@ -72,7 +72,8 @@ export async function demandLiveness(run: LivenessRun): Promise<void> {
   if (!(await demandShown(run, core))) return;
   // A leader may still step down because it did not hear a quorum before the repair.
   if (!(await run.advance(Math.max(cluster.trueMs, healedMs + 2 * electionMs)))) return;
-  if (!(await waitFor(run, ELECTIONS_MAX * electionMs, leads, unled))) return;
+  const leftMs = Math.max(0, healedMs + ELECTIONS_MAX * electionMs - cluster.trueMs);
+  if (!(await waitFor(run, leftMs, leads, unled, 'they converged'))) return;
   const changes = run.leaderChanges();
   if (!(await run.advance(cluster.trueMs + 2 * ELECTIONS_MAX * electionMs))) return;
   if (run.leaderChanges() === changes) return;
