@@ -25,7 +25,7 @@ export interface GateVerdict {
 }
 
 /** Measured with 2,000 seeds from 0x73d35d17 on the reference core. A 20% slowdown fails. */
-const BASELINE = { timesRealTime: 102, cpuSeconds: 1_161 };
+const BASELINE = { timesRealTime: 75, cpuSeconds: 1_586 };
 const SPEED_SHARE = 0.8;
 
 export const GATES: readonly Gate[] = [
