@@ -156,6 +156,44 @@ describe('a lease', () => {
     expect(puts).toHaveLength(1);
   });
 
+  it.each([0, 1, 2].flatMap((relays) => [450, 600, 750].map((delayMs) => [relays, delayMs])))(
+    'stays with a slow leader that accepts only %i relayed connections and answers in %i ms',
+    async (relays, delayMs) => {
+      const lease = await grant({ ttlMs: 2_000 });
+      const leader = cluster.node(1);
+      leader.answerDelayMs = delayMs;
+      const dial = cluster.dial.bind(cluster);
+      let relayed = 0;
+      cluster.dial = (options) => {
+        const isRelay = options.hello.target !== undefined;
+        if (!isRelay && options.address !== leader.address) return dial(options);
+        if (isRelay && ++relayed <= relays) return leader.accept(options);
+        return leader.accept({ ...options, handlers: { ...options.handlers, onWelcome() {} } });
+      };
+      await world.advance(10_000);
+      expect(relayed).toBeGreaterThan(0);
+      expect(lease.held).toBe(true);
+    },
+  );
+
+  it('stays with a slow leader that it reaches only through a relay', async () => {
+    const lease = await grant({ ttlMs: 2_000 });
+    const leader = cluster.node(1);
+    const dial = cluster.dial.bind(cluster);
+    cluster.dial = (options) => {
+      const isRelay = options.hello.target !== undefined;
+      if (!isRelay && options.address !== leader.address) return dial(options);
+      if (isRelay && leader.answerDelayMs === 0) return leader.accept(options);
+      return leader.accept({ ...options, handlers: { ...options.handlers, onWelcome() {} } });
+    };
+    leader.dropConnections();
+    await world.advance(3_000);
+    expect(lease.held).toBe(true);
+    leader.answerDelayMs = 450;
+    await world.advance(10_000);
+    expect(lease.held).toBe(true);
+  });
+
   it('leaves no old watches on a slow leader that it returns to', async () => {
     await grant({ ttlMs: 2_000 });
     client.watch({ prefix: 'a/' });

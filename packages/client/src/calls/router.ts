@@ -293,20 +293,20 @@ export class Router {
     this.#open(address, leader.id, (relay) => this.#adopt(relay));
   }
 
-  /**
-   * Switches to a connection that was opened in the background and reached the leader. Switches
-   * only if the client has no connection to the leader, or if the current connection is relayed and
-   * the new one is direct.
-   */
-  #adopt(connection: Connection): void {
-    const isRelay = connection.relayTo !== undefined;
+  /** Whether the client has no connection to the leader, or a relayed one while this is direct. */
+  #isBetter({ ready, relayTo }: Connection): boolean {
     const current = this.leader();
-    const isBetter = current === undefined || (current.relayTo !== undefined && !isRelay);
-    if (isBetter && connection.ready && this.#leads(connection)) {
+    if (current === undefined) return ready;
+    return ready && relayTo === undefined && current.relayTo !== undefined;
+  }
+
+  /** Switches to a connection that reached the leader in the background, if it is better. */
+  #adopt(connection: Connection): void {
+    if (this.#isBetter(connection) && this.#leads(connection)) {
       this.#cancelBackOff?.();
       this.#setTarget(connection);
       this.#found();
-    } else if (isRelay) connection.retire();
+    } else if (connection.relayTo !== undefined) connection.retire();
   }
 
   /** Removes the connection from the address map. Returns false if it was not in the map. */
@@ -476,14 +476,14 @@ export class Router {
    * iterations, and would be abandoned as well.
    */
   #onLateCommit(connection: Connection): void {
-    const { address, welcome, ready, relayTo } = connection;
+    const { address, welcome, relayTo } = connection;
     const { leader } = this.#endpoints;
-    if (!ready || relayTo !== undefined || this.leader() !== undefined) return;
+    if (!this.#isBetter(connection)) return;
     if (leader === undefined || leader.id !== welcome?.nodeId) return;
-    const newer = this.#connections.get(address);
+    const newer = relayTo === undefined ? this.#connections.get(address) : undefined;
     this.#endpoints.noteLeader(leader, leader.id);
     connection.reinstate();
-    this.#connections.set(address, connection);
+    if (relayTo === undefined) this.#connections.set(address, connection);
     this.#adopt(connection);
     newer?.retire();
   }
