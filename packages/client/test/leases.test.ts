@@ -26,6 +26,17 @@ async function grant(options: LeaseOptions = {}): Promise<Lease> {
   return valueOf(granting);
 }
 
+/** The leader answers no more handshakes, except relayed ones while `isWelcome` returns true. */
+function welcomeOnlyRelays(leader, isWelcome) {
+  const dial = cluster.dial.bind(cluster);
+  cluster.dial = (options) => {
+    const isRelay = options.hello.target !== undefined;
+    if (!isRelay && options.address !== leader.address) return dial(options);
+    if (isRelay && isWelcome()) return leader.accept(options);
+    return leader.accept({ ...options, handlers: { ...options.handlers, onWelcome() {} } });
+  };
+}
+
 /**
  * The send time of the request (creation or renewal) from which the lease's deadline is counted.
  */
@@ -162,14 +173,8 @@ describe('a lease', () => {
       const lease = await grant({ ttlMs: 2_000 });
       const leader = cluster.node(1);
       leader.answerDelayMs = delayMs;
-      const dial = cluster.dial.bind(cluster);
       let relayed = 0;
-      cluster.dial = (options) => {
-        const isRelay = options.hello.target !== undefined;
-        if (!isRelay && options.address !== leader.address) return dial(options);
-        if (isRelay && ++relayed <= relays) return leader.accept(options);
-        return leader.accept({ ...options, handlers: { ...options.handlers, onWelcome() {} } });
-      };
+      welcomeOnlyRelays(leader, () => ++relayed <= relays);
       await world.advance(10_000);
       expect(relayed).toBeGreaterThan(0);
       expect(lease.held).toBe(true);
@@ -179,13 +184,7 @@ describe('a lease', () => {
   it('stays with a slow leader that it reaches only through a relay', async () => {
     const lease = await grant({ ttlMs: 2_000 });
     const leader = cluster.node(1);
-    const dial = cluster.dial.bind(cluster);
-    cluster.dial = (options) => {
-      const isRelay = options.hello.target !== undefined;
-      if (!isRelay && options.address !== leader.address) return dial(options);
-      if (isRelay && leader.answerDelayMs === 0) return leader.accept(options);
-      return leader.accept({ ...options, handlers: { ...options.handlers, onWelcome() {} } });
-    };
+    welcomeOnlyRelays(leader, () => leader.answerDelayMs === 0);
     leader.dropConnections();
     await world.advance(3_000);
     expect(lease.held).toBe(true);

@@ -18,7 +18,7 @@ import type { Session, WindowShare } from './session.js';
 
 /**
  * The two client sessions that a command can use: `data` for key writes, and `control` for lease
- * and election commands. They are separate so that control commands never wait for writes.
+ * and election commands. They are separate so that writes cannot fill the `control` window.
  */
 export type Lane = 'data' | 'control';
 
