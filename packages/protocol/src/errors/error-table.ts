@@ -106,7 +106,8 @@ export const ERRORS: Readonly<Record<ErrorCode, ErrorRow>> = {
   LEASE_LOST: refused('The lease is lost. Create a new one.'),
   CHECKPOINT_MOVED: refused('The checkpoint changed since it was read. Resume from its new value.'),
   CLIENT_CLOSED: refused(
-    'The client is closed. Nothing was sent, unless `details.body` says that a body ran.',
+    'The client is closed. Nothing took effect, unless the error is indeterminate or ' +
+      '`details.body` says that a body ran.',
   ),
 };
 
