@@ -52,14 +52,16 @@ export async function demandLiveness(run: LivenessRun): Promise<void> {
     return;
   }
   healCore(run, core);
-  const healedMs = cluster.trueMs;
+  const healedMs = faultsEndMs(cluster, core);
   const electionMs = profile.electionTimeoutMs;
   const members = (): readonly CoreMember[] => votersOf(cluster, core).map(coreMember);
   const before = progressOf(members());
   const leads = (): boolean => leaderOfCore(members(), before) !== undefined;
   const unled = 'the healthy nodes have no common leader that commits entries';
-  if (!(await waitFor(run, ELECTIONS_MAX * electionMs, leads, unled))) return;
-  run.elected((cluster.trueMs - healedMs) / electionMs);
+  const waitForLeader = (): Promise<boolean> =>
+    waitFor(run, ELECTIONS_MAX * electionMs, leads, unled, { atMs: healedMs });
+  if (!(await waitForLeader())) return;
+  run.elected(Math.max(0, cluster.trueMs - healedMs) / electionMs);
   const open = (): string => `calls are still pending: ${run.clientPool.pending().join(', ')}`;
   if (!(await waitForCalls(run, core, open))) return;
   const isSettled = (): boolean => hasSettled(cluster, core);
@@ -72,8 +74,7 @@ export async function demandLiveness(run: LivenessRun): Promise<void> {
   if (!(await demandShown(run, core))) return;
   // A leader may still step down because it did not hear a quorum before the repair.
   if (!(await run.advance(Math.max(cluster.trueMs, healedMs + 2 * electionMs)))) return;
-  const leftMs = Math.max(0, healedMs + ELECTIONS_MAX * electionMs - cluster.trueMs);
-  if (!(await waitFor(run, leftMs, leads, unled, 'they converged'))) return;
+  if (!(await waitForLeader())) return;
   const changes = run.leaderChanges();
   if (!(await run.advance(cluster.trueMs + 2 * ELECTIONS_MAX * electionMs))) return;
   if (run.leaderChanges() === changes) return;
@@ -114,13 +115,9 @@ async function form(run: LivenessRun): Promise<boolean> {
   cluster.observe({ type: 'rewired', cuts: [] });
   for (const node of cluster.nodes) repair(node);
   const hasFormed = (): boolean => cluster.hasFormed;
-  return waitFor(
-    run,
-    CONVERGE_MS,
-    hasFormed,
-    'the cluster does not form',
-    'the network was healed',
-  );
+  return waitFor(run, CONVERGE_MS, hasFormed, 'the cluster does not form', {
+    since: 'the network was healed',
+  });
 }
 
 /** Stops operator requests, because a late one could remove a healthy node. */
@@ -129,13 +126,9 @@ async function endAdministration(run: LivenessRun): Promise<boolean> {
   run.cluster.crashMidChange(undefined);
   administrators.close();
   const isQuiet = (): boolean => administrators.isQuiet;
-  return waitFor(
-    run,
-    CONVERGE_MS,
-    isQuiet,
-    'admin requests are still pending',
-    'the fault phase ended',
-  );
+  return waitFor(run, CONVERGE_MS, isQuiet, 'admin requests are still pending', {
+    since: 'the fault phase ended',
+  });
 }
 
 function healCore({ cluster, clientPool, plan }: LivenessRun, core: readonly StormNode[]): void {
@@ -158,6 +151,15 @@ function healCore({ cluster, clientPool, plan }: LivenessRun, core: readonly Sto
   cluster.administrators.becomeCalm();
   for (const node of core) repair(node);
   clientPool.heal(core.map(({ id }) => addressOf(id)));
+}
+
+/**
+ * A fault lasts until what it has delayed is done. For example, each late heartbeat of a dead
+ * leader restarts an election timer.
+ */
+function faultsEndMs({ network, trueMs }: StormCluster, core: readonly StormNode[]): number {
+  const endsMs = core.flatMap((node) => [network.emptyAtMs(node), node.disk.stalledUntilMs]);
+  return Math.max(trueMs, ...endsMs);
 }
 
 function repair(node: StormNode): void {
@@ -246,14 +248,20 @@ async function demandShown(run: LivenessRun, core: readonly StormNode[]): Promis
   return waitForCalls(run, core, open);
 }
 
+/** The event from which a time limit counts, and its true time. */
+interface WaitStart {
+  readonly since?: string;
+  readonly atMs?: number;
+}
+
 async function waitFor(
   run: LivenessRun,
   limitMs: number,
   isReached: () => boolean,
   complaint: string | (() => string),
-  since = 'faults stopped on a quorum',
+  { since = 'faults stopped on a quorum', atMs = run.cluster.trueMs }: WaitStart = {},
 ): Promise<boolean> {
-  const endMs = run.cluster.trueMs + limitMs;
+  const endMs = atMs + limitMs;
   while (!isReached()) {
     const nowMs = run.cluster.trueMs;
     if (nowMs >= endMs) {

@@ -60,6 +60,11 @@ export class PeerNetwork {
     }
   }
 
+  /** The time by which all packets that are on their way to this node have arrived. */
+  emptyAtMs(to: PeerEnd): number {
+    return Math.max(...this.#ends.map((from) => this.#wire(from, to).emptyAtMs));
+  }
+
   #wire(from: PeerEnd, to: PeerEnd): Wire {
     const wire = this.#wires[from.position]?.[to.position];
     if (wire === undefined) throw new Error(`no wire from ${from.id} to ${to.id}`);

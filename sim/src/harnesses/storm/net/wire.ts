@@ -115,6 +115,7 @@ export class Wire {
   /** For each lane, the current frame and the latest arrival time so far. */
   readonly #frames: [Frame | undefined, Frame | undefined] = [undefined, undefined];
   readonly #latestMs: [number, number] = [0, 0];
+  #emptyAtMs = 0;
 
   constructor(from: PeerEnd, to: PeerEnd, around: WireDependencies) {
     this.#from = from;
@@ -139,9 +140,16 @@ export class Wire {
     return this.#around.links.isCut(this.#from.position, this.to.position);
   }
 
+  /** The time by which all packets that were sent so far have arrived. */
+  get emptyAtMs(): number {
+    return this.#emptyAtMs;
+  }
+
   /** Draws the latency of the next packet. */
   latencyMs(): number {
-    return this.#latency.nextMs();
+    const latencyMs = this.#latency.nextMs();
+    this.#emptyAtMs = Math.max(this.#emptyAtMs, this.#around.eventQueue.nowMs + latencyMs);
+    return latencyMs;
   }
 
   /** Sends a handshake packet. It is lost only on a cut link, because TCP retransmits. */

@@ -84,6 +84,7 @@ export class StormDisk implements DiskProbe {
   #pending: PendingWrite | undefined;
   readonly #fileWork = new Set<Booking>();
   #extraMs = 0;
+  #stalledUntilMs = 0;
   #isFull = false;
   #isCrowded = false;
   #failsNext = false;
@@ -172,7 +173,7 @@ export class StormDisk implements DiskProbe {
   write(content: DiskWrite, done: (error: DiskFault | undefined) => void): void {
     if (this.#pending !== undefined) throw new Error('one write in flight at a time');
     const { eventQueue, draws, writeMs } = this.#options;
-    const tookMs = draws.between(writeMs[0], writeMs[1]) + this.#extraMs;
+    const tookMs = draws.between(writeMs[0], writeMs[1]) + this.#stallMs();
     if (this.#extraMs > 0) this.#options.onFault('disk-stall');
     const booking = eventQueue.at(eventQueue.nowMs + tookMs, () => {
       this.#complete();
@@ -187,7 +188,7 @@ export class StormDisk implements DiskProbe {
   runFile({ synced, land }: FileOperation, done: (error: DiskFault | undefined) => void): void {
     const { eventQueue, fileDraws, writeMs } = this.#options;
     const [low, high] = synced ? writeMs : CACHED_MS;
-    const tookMs = fileDraws.between(low, high) + (synced ? this.#extraMs : 0);
+    const tookMs = fileDraws.between(low, high) + (synced ? this.#stallMs() : 0);
     const booking = eventQueue.at(eventQueue.nowMs + tookMs, () => {
       this.#fileWork.delete(booking);
       const fault = this.#isFull ? this.#takeFault() : undefined;
@@ -209,7 +210,7 @@ export class StormDisk implements DiskProbe {
       if (entry !== undefined) entries.push(entry);
     }
     const fails = this.isDamaged || (this.#failsNext && fileDraws.percent(FAILED_READ_PERCENT));
-    const tookMs = fileDraws.between(CACHED_MS[0], this.#options.writeMs[1]) + this.#extraMs;
+    const tookMs = fileDraws.between(CACHED_MS[0], this.#options.writeMs[1]) + this.#stallMs();
     const booking = eventQueue.at(eventQueue.nowMs + tookMs, () => {
       this.#fileWork.delete(booking);
       done(fails ? new DiskFault('DISK_FAILED') : undefined, entries);
@@ -226,6 +227,7 @@ export class StormDisk implements DiskProbe {
     pending?.booking.cancel();
     for (const booking of this.#fileWork) booking.cancel();
     this.#fileWork.clear();
+    this.#stalledUntilMs = 0;
     this.directory.cut(this.#options.fileDraws.next());
     const { fileDraws } = this.#options;
     this.history.cut(() => fileDraws.percent(HISTORY_UNDONE_PERCENT));
@@ -250,6 +252,18 @@ export class StormDisk implements DiskProbe {
 
   stall(extraMs: number): void {
     this.#extraMs = extraMs;
+  }
+
+  /** The time at which the stalls of the operations in flight end. */
+  get stalledUntilMs(): number {
+    return this.#stalledUntilMs;
+  }
+
+  /** Returns how long an operation that starts now stalls. */
+  #stallMs(): number {
+    const untilMs = this.#options.eventQueue.nowMs + this.#extraMs;
+    this.#stalledUntilMs = Math.max(this.#stalledUntilMs, untilMs);
+    return this.#extraMs;
   }
 
   fill(): void {
