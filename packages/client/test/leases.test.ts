@@ -193,6 +193,34 @@ describe('a lease', () => {
     expect(lease.held).toBe(true);
   });
 
+  it.each([1_200, 1_700])(
+    'stays on a fast relay while the direct connection answers in %i ms',
+    async (delayMs) => {
+      const leader = cluster.node(1);
+      const dial = cluster.dial.bind(cluster);
+      let isSlow = false;
+      let relays = 0;
+      cluster.dial = (options) => {
+        const { handlers, hello, address } = options;
+        if (hello.target !== undefined) relays += 1;
+        if (hello.target !== undefined) return leader.accept(options);
+        if (address !== leader.address) return dial(options);
+        const onWelcome = (welcome) => isSlow || handlers.onWelcome(welcome);
+        const onReplies = (replies) =>
+          world.after(isSlow ? delayMs : 0, () => handlers.onReplies(replies));
+        return leader.accept({ ...options, handlers: { ...handlers, onWelcome, onReplies } });
+      };
+      client = await cluster.connect({ to: [1] });
+      const lease = await grant({ ttlMs: 2_000 });
+      isSlow = true;
+      for (let n = 0; n < 100; n += 1) {
+        watchOutcome(client.put('k', 'v'));
+        await world.advance(100);
+      }
+      expect({ relays, held: lease.held }).toEqual({ relays: 1, held: true });
+    },
+  );
+
   it('leaves no old watches on a slow leader that it returns to', async () => {
     await grant({ ttlMs: 2_000 });
     client.watch({ prefix: 'a/' });

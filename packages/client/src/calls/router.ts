@@ -293,20 +293,19 @@ export class Router {
     this.#open(address, leader.id, (relay) => this.#adopt(relay));
   }
 
-  /** Whether the client has no connection to the leader, or a relayed one while this is direct. */
-  #isBetter({ ready, relayTo }: Connection): boolean {
-    const current = this.leader();
-    if (current === undefined) return ready;
-    return ready && relayTo === undefined && current.relayTo !== undefined;
-  }
-
-  /** Switches to a connection that reached the leader in the background, if it is better. */
+  /**
+   * Switches to a connection that reached the leader in the background, if the client has no
+   * connection to the leader, or a relayed one while this is direct.
+   */
   #adopt(connection: Connection): void {
-    if (this.#isBetter(connection) && this.#leads(connection)) {
+    const isRelay = connection.relayTo !== undefined;
+    const current = this.leader();
+    const isBetter = current === undefined || (current.relayTo !== undefined && !isRelay);
+    if (isBetter && connection.ready && this.#leads(connection)) {
       this.#cancelBackOff?.();
       this.#setTarget(connection);
       this.#found();
-    } else if (connection.relayTo !== undefined) connection.retire();
+    } else if (isRelay) connection.retire();
   }
 
   /** Removes the connection from the address map. Returns false if it was not in the map. */
@@ -472,13 +471,13 @@ export class Router {
   }
 
   /**
-   * Returns to a leader that was only slow. A new handshake takes several of its event loop
-   * iterations, and would be abandoned as well.
+   * Returns to a leader that was only slow, unless another connection to it is in use. A new
+   * handshake takes several of its event loop iterations, and would be abandoned as well.
    */
   #onLateCommit(connection: Connection): void {
-    const { address, welcome, relayTo } = connection;
+    const { address, welcome, ready, relayTo } = connection;
     const { leader } = this.#endpoints;
-    if (!this.#isBetter(connection)) return;
+    if (!ready || this.leader() !== undefined) return;
     if (leader === undefined || leader.id !== welcome?.nodeId) return;
     const newer = relayTo === undefined ? this.#connections.get(address) : undefined;
     this.#endpoints.noteLeader(leader, leader.id);
