@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { FakeCluster } from './harness/cluster.js';
 import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';
@@ -59,14 +60,73 @@ describe('a call', () => {
     expect(sent.at(-3).key).toBe('k27');
   });
 
-  it('that waits behind large writes is sent before the client closes', async () => {
-    const client = await cluster.connect({ to: [1] });
+  it('keeps its order with large writes and a release when the leader changes', async () => {
+    const sizes = fc.array(fc.constantFrom(1, 2 ** 20, 2 ** 20), { maxLength: 12, size: 'max' });
+    const node = fc.constantFrom(1, 2, 3);
+    const ms = fc.constantFrom(0, 5, 60);
+    const keepsOrder = async (bytes, first, next, delayMs, electMs) => {
+      world = new World();
+      cluster = new FakeCluster(world);
+      const client = await cluster.connect({ to: [first] });
+      const acquired = watchOutcome(client.lock('l').acquire({ ttlMs: 10_000 }));
+      await world.advance(100);
+      const lock = valueOf(acquired);
+      cluster.node(1).answerDelayMs = delayMs;
+      const puts = bytes.map((size) => watchOutcome(lock.guard.put('k', new Uint8Array(size))));
+      const released = watchOutcome(lock.release());
+      if (electMs > 0) await world.advance(electMs);
+      cluster.elect(next);
+      await world.advance(2_000);
+      expect(puts.map((put) => valueOf(put).version)).toEqual(puts.map((_, n) => n + 1));
+      expect(released.now.state).toBe('resolved');
+    };
+    await fc.assert(fc.asyncProperty(sizes, node, node, ms, ms, keepsOrder), { numRuns: 60 });
+  });
+
+  it('that releases a lock still follows large writes that outlast its timeout', async () => {
+    const client = await cluster.connect({ to: [1], releaseTimeoutMs: 200 });
+    const other = await cluster.connect({ to: [1] });
+    const acquired = watchOutcome(client.lock('l').acquire({ ttlMs: 30_000 }));
+    await world.advance(20);
+    cluster.node(1).answerDelayMs = 150;
+    const value = new Uint8Array(2 ** 20);
+    const puts = Array.from({ length: 32 }, (_, n) => watchOutcome(client.put(`k${n}`, value)));
+    const released = watchOutcome(valueOf(acquired).release());
+    const next = watchOutcome(other.lock('l').acquire({ ttlMs: 30_000 }));
+    await world.advance(250);
+    expect(errorOf(released)).toMatchObject({ code: 'OUTCOME_UNKNOWN', class: 'indeterminate' });
+    await world.advance(2_000);
+    expect(valueOf(next).token).toBeGreaterThan(valueOf(puts.at(-1)).revision);
+  });
+
+  it('that releases a lock is dropped if the writes before it find no leader', async () => {
+    const client = await cluster.connect({ to: [1], releaseTimeoutMs: 200, callTimeoutMs: 3_000 });
+    const acquired = watchOutcome(client.lock('l').acquire({ ttlMs: 30_000 }));
     watchOutcome(client.put('first', 'v'));
     await world.advance(20);
     const value = new Uint8Array(2 ** 20);
-    const puts = Array.from({ length: 14 }, (_, n) => watchOutcome(client.put(`k${n}`, value)));
+    const leader = cluster.node(1);
+    leader.script = (request, usual) => (request.type === 'command' ? undefined : usual());
+    for (let n = 0; n < 8; n += 1) watchOutcome(client.put(`k${n}`, value));
+    watchOutcome(valueOf(acquired).release());
+    for (const id of [1, 2, 3]) cluster.node(id).freeze();
+    await world.advance(6_000);
+    const before = sentCommands().length;
+    for (const id of [1, 2, 3]) cluster.node(id).thaw();
+    await world.advance(3_000);
+    const types = sentCommands().map(({ type }) => type);
+    expect(types.slice(before)).not.toContain('release');
+  });
+
+  it.each([0, 150])('is sent before the client closes, with replies after %i ms', async (ms) => {
+    const client = await cluster.connect({ to: [1] });
+    watchOutcome(client.put('first', 'v'));
+    await world.advance(20);
+    cluster.node(1).answerDelayMs = ms;
+    const value = new Uint8Array(2 ** 20);
+    const puts = Array.from({ length: 40 }, (_, n) => watchOutcome(client.put(`k${n}`, value)));
     watchOutcome(client.close());
-    await world.advance(500);
+    await world.advance(2_000);
     expect(puts.map(({ now }) => now.state)).toEqual(puts.map(() => 'resolved'));
   });
 

@@ -87,7 +87,7 @@ export class Call implements ReplySink {
   /** Total size of the keys and values. */
   readonly bytes: number;
   readonly startedAtMs: number;
-  readonly deadlineMs: number;
+  deadlineMs: number;
   // See `SubmitOptions`.
   readonly single: boolean;
   readonly via: Connection | undefined;

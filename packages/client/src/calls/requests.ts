@@ -34,6 +34,7 @@ import {
   isRetried,
   leaderHintOf,
   timeoutError,
+  unansweredError,
 } from './outcome.js';
 import type { Router } from './router.js';
 import { Sessions } from './sessions.js';
@@ -82,6 +83,7 @@ export class Requests implements CallOwner, Caller {
     const expire = (call: Call): void => {
       const overload = this.#throttle.isDelayed(call) ? this.overload(call.startedAtMs) : undefined;
       const hasLeader = this.#router.leader() !== undefined;
+      if (call.urgent && this.#outlastWrites(call)) return;
       this.#fail(call, overload ?? timeoutError(call, this.#connectionErrors, hasLeader));
     };
     const send = (call: Call): void => this.#sendOrWait(call);
@@ -177,7 +179,9 @@ export class Requests implements CallOwner, Caller {
       const sendStamped = (call: Call): boolean => this.#sendStamped(call, leader);
       this.#waiting.drain('windowless', sendStamped);
       this.#waiting.drain('again', (call) => this.#send(call, leader));
-      this.#waiting.drain('held', (call) => this.#sendFirst(call, leader));
+      if (this.#waiting.held > 0 && !this.#hasCommandsBeside(leader)) {
+        this.#waiting.drain('held', (call) => this.#sendFirst(call, leader));
+      }
       this.#waiting.drain('query', (call) => this.#send(call, leader));
       this.#waiting.drain('urgent', sendStamped);
       this.#waiting.drain('control', sendStamped);
@@ -254,6 +258,7 @@ export class Requests implements CallOwner, Caller {
    */
   async closeSessions(timeoutMs: number): Promise<void> {
     this.#ending = true;
+    this.pump();
     if (this.#router.leader() !== undefined) await this.#sessions.closeAll(timeoutMs);
   }
 
@@ -343,11 +348,34 @@ export class Requests implements CallOwner, Caller {
     return true;
   }
 
+  /** Whether a command awaits its reply on another connection, and so may be sent again. */
+  #hasCommandsBeside(leader: Connection): boolean {
+    for (const { at, request, single } of this.#live.values()) {
+      if (at !== undefined && at !== leader && request?.type === 'command' && !single) return true;
+    }
+    return false;
+  }
+
+  /**
+   * Keeps a release that has timed out behind held writes, as if it had been sent, and ends only
+   * its caller's wait. Otherwise the lock would stay taken until its lease expires.
+   */
+  #outlastWrites(call: Call): boolean {
+    const writes = this.#waiting.heldBefore(call).filter(({ urgent }) => !urgent);
+    if (writes.length === 0) return false;
+    call.reject(unansweredError(call, call.attempts));
+    const timeoutMs = call.deadlineMs - call.startedAtMs;
+    call.deadlineMs = Math.max(...writes.map(({ deadlineMs }) => deadlineMs)) + timeoutMs;
+    this.#sweepOf(call).postponed(call);
+    return true;
+  }
+
   /** Sends the first attempt of a numbered command. Returns false if it must wait. */
   #sendFirst(call: Call, leader: Connection, now: Instant = this.#ports.time.now()): boolean {
     const { body, stamp } = call;
     if (body.type !== 'command' || stamp === undefined) return false;
-    if (!leader.ready || !leader.hasRoomFor(call.bytes)) return false;
+    // The limit protects renewals, which a closing client no longer needs.
+    if (!leader.ready || !(this.#ending || leader.hasRoomFor(call.bytes))) return false;
     // The clock is read before sending, so that a lease deadline computed from it is not too late.
     call.firstSentAt = now;
     call.sentOver = leader;

@@ -49,6 +49,13 @@ export class WaitingCalls {
     return this.#lines[lineOf(call)].size > 0;
   }
 
+  /** The held commands ahead of this call. Empty if the call is not held. */
+  heldBefore(call: Call): readonly Call[] {
+    if (!this.#lines.held.has(call)) return [];
+    const held = [...this.#lines.held];
+    return held.slice(0, held.indexOf(call));
+  }
+
   add(call: Call): void {
     this.#lines[lineOf(call)].add(call);
   }
