@@ -99,6 +99,25 @@ describe('a call', () => {
     expect(valueOf(next).token).toBeGreaterThan(valueOf(puts.at(-1)).revision);
   });
 
+  it.each([
+    ['times out with them', 1_000, false],
+    ['is aborted', 10_000, true],
+  ])('that revokes a lease behind large writes is sent though it %s', async (_, ms, aborts) => {
+    const client = await cluster.connect({ to: [1], callTimeoutMs: ms, releaseTimeoutMs: ms });
+    const granted = watchOutcome(client.lease({ ttlMs: 30_000 }));
+    await world.advance(20);
+    cluster.node(1).answerDelayMs = 150;
+    const value = new Uint8Array(2 ** 20);
+    for (let n = 0; n < 40; n += 1) watchOutcome(client.put(`k${n}`, value));
+    const abort = new AbortController();
+    const revoked = watchOutcome(valueOf(granted).revoke({ signal: abort.signal }));
+    await world.advance(500);
+    if (aborts) abort.abort();
+    await world.advance(3_000);
+    expect(revoked.now.state).toBe('rejected');
+    expect(sentCommands().at(-1).type).toBe('lease-revoke');
+  });
+
   it('that releases a lock is dropped if the writes before it find no leader', async () => {
     const client = await cluster.connect({ to: [1], releaseTimeoutMs: 200, callTimeoutMs: 3_000 });
     const acquired = watchOutcome(client.lock('l').acquire({ ttlMs: 30_000 }));

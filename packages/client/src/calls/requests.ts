@@ -83,7 +83,7 @@ export class Requests implements CallOwner, Caller {
     const expire = (call: Call): void => {
       const overload = this.#throttle.isDelayed(call) ? this.overload(call.startedAtMs) : undefined;
       const hasLeader = this.#router.leader() !== undefined;
-      if (call.urgent && this.#outlastWrites(call)) return;
+      if (this.#outlastWrites(call, () => unansweredError(call, call.attempts))) return;
       this.#fail(call, overload ?? timeoutError(call, this.#connectionErrors, hasLeader));
     };
     const send = (call: Call): void => this.#sendOrWait(call);
@@ -306,7 +306,9 @@ export class Requests implements CallOwner, Caller {
   }
 
   #listen(call: Call, signal: AbortSignal): void {
-    const onAbort = (): void => this.#fail(call, signal.reason);
+    const onAbort = (): void => {
+      if (!this.#outlastWrites(call, () => signal.reason)) this.#fail(call, signal.reason);
+    };
     call.unlisten = whenAborted(signal, onAbort);
   }
 
@@ -357,13 +359,16 @@ export class Requests implements CallOwner, Caller {
   }
 
   /**
-   * Keeps a release that has timed out behind held writes, as if it had been sent, and ends only
-   * its caller's wait. Otherwise the lock would stay taken until its lease expires.
+   * Keeps a release behind held writes when its caller stops waiting, as if it had been sent.
+   * Otherwise the lock would stay taken until its lease expires. Returns false for other calls.
    */
-  #outlastWrites(call: Call): boolean {
+  #outlastWrites(call: Call, reason: () => unknown): boolean {
+    if (!call.urgent || this.#waiting.held === 0) return false;
+    // The writes before it may just have ended.
+    this.pump();
     const writes = this.#waiting.heldBefore(call).filter(({ urgent }) => !urgent);
     if (writes.length === 0) return false;
-    call.reject(unansweredError(call, call.attempts));
+    call.reject(reason());
     const timeoutMs = call.deadlineMs - call.startedAtMs;
     call.deadlineMs = Math.max(...writes.map(({ deadlineMs }) => deadlineMs)) + timeoutMs;
     this.#sweepOf(call).postponed(call);
