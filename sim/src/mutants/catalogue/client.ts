@@ -90,8 +90,8 @@ export const CLIENT_BUGS: readonly Mutant[] = [
   }),
   mutant('P64', 'a', 'reports a timed-out command as rejected', {
     file: OUTCOME,
-    anchor: `if (call.changes && call.uncertainAttempts > 0) {`,
-    replacement: `if (call.changes && call.uncertainAttempts > 1_000) {`,
+    anchor: `if (call.changes && call.uncertainAttempts > 0) return`,
+    replacement: `if (call.changes && call.uncertainAttempts > 1_000) return`,
     caughtBy: ['linearizability', 'I14'],
     quickSeed: 4,
   }),
