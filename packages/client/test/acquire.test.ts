@@ -87,6 +87,33 @@ it('an acquire stays cancelled if its release overtakes it while an older comman
   expect(cluster.state.election('l')).toBeUndefined();
 });
 
+it('an acquire stays cancelled if a clock jump replaces its session before the release', async () => {
+  const { world, cluster, client } = await start();
+  const delayed = [];
+  cluster.node(1).script = (request, usual) =>
+    isAcquire(request) ? void delayed.push(usual) : usual();
+  const stop = new AbortController();
+  watchOutcome(client.lock('l').acquire({ signal: stop.signal }));
+  await world.advance(10);
+  world.wallOffsetMs += 600_000;
+  stop.abort();
+  await world.advance(100);
+  expect(delayed[0]().result).toMatchObject({ type: 'refused' });
+  expect(cluster.state.election('l')).toBeUndefined();
+});
+
+it('an unanswered acquire whose session has expired is undone by revoking its lease', async () => {
+  const { world, cluster, client } = await start();
+  cluster.node(1).script = (request, usual) => (isAcquire(request) ? void usual() : usual());
+  const stop = new AbortController();
+  watchOutcome(client.lock('l').acquire({ ttlMs: 60_000, signal: stop.signal }));
+  await world.advance(10);
+  cluster.state.expireSessions();
+  stop.abort();
+  await world.advance(1_000);
+  expect([...cluster.state.leases.values()]).toMatchObject([{ ending: true }]);
+});
+
 it('an unanswered acquire whose release times out is undone by revoking its lease', async () => {
   const { world, cluster, client } = await start();
   cluster.node(1).script = (request, usual) => {

@@ -57,6 +57,8 @@ export interface SubmitOptions extends CallOptions {
    * cursor exists only on the node that served the first page.
    */
   readonly via?: Connection;
+  /** If set, the command must use this session, even if the client has replaced it. */
+  readonly inSession?: Session | undefined;
   /**
    * Exempts the call from queue limits and sends it ahead of other commands. Set for lease
    * renewals, releases and session maintenance.
@@ -91,6 +93,7 @@ export class Call implements ReplySink {
   // See `SubmitOptions`.
   readonly single: boolean;
   readonly via: Connection | undefined;
+  readonly inSession: Session | undefined;
   readonly urgent: boolean;
   readonly keepsAlive: boolean;
   readonly resolve: (answer: Answer) => void;
@@ -131,6 +134,7 @@ export class Call implements ReplySink {
     this.deadlineMs = startedAtMs + timeoutMs;
     this.single = options.single ?? false;
     this.via = options.via;
+    this.inSession = options.inSession;
     this.urgent = options.urgent ?? false;
     this.keepsAlive = options.keepsAlive ?? true;
     this.resolve = options.resolve;

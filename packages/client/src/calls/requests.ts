@@ -339,7 +339,7 @@ export class Requests implements CallOwner, Caller {
     const { body, windowShare } = call;
     if (body.type !== 'command') return false;
     const now = this.#ports.time.now();
-    const session = this.#sessions.acquire(body.lane, now);
+    const session = call.inSession ?? this.#sessions.acquire(body.lane, now);
     // `acquire` may reconnect to get the cluster's current time from a new handshake. This call or
     // an earlier one may have triggered that, so check `leader.ready` again.
     if (session === undefined || !session.hasRoom(windowShare) || !leader.ready) return false;

@@ -1,6 +1,7 @@
-import type { ClientCommand, Stamp } from '@raftd/protocol';
+import type { ClientCommand } from '@raftd/protocol';
 import type { Answer, SubmitOptions } from '../calls/call.js';
 import { command as sendCommand, controlCommand } from '../calls/caller.js';
+import type { Session } from '../calls/session.js';
 import type { LeaseContext } from '../contexts.js';
 import { mayHaveHappened, mismatch, RaftdError } from '../errors.js';
 import { grantedTooLate, holdLease } from '../leases/grant-lease.js';
@@ -11,9 +12,6 @@ import { type CampaignStatus, Claim, type Claimed } from './claim.js';
 
 type AcquireCommand = Extract<ClientCommand, { readonly type: 'acquire' }>;
 
-/** Identifies one command of a session. */
-type RequestId = Pick<Stamp, 'session' | 'sequence'>;
-
 interface AcquireOptions {
   readonly signal: AbortSignal;
   /** Must end the claim. Called if the call fails although the command was, or may be, applied. */
@@ -23,8 +21,8 @@ interface AcquireOptions {
 /** A campaign and its lease, which `acquire` creates and `release` ends. */
 class AcquiredClaim extends Claim {
   status: CampaignStatus | undefined;
-  /** The `acquire` command, if it may still be on its way. */
-  cancels: RequestId | undefined;
+  /** The `acquire` command, if it may still be on its way. Only its own session can cancel it. */
+  unanswered: { readonly session: Session; readonly sequence: number } | undefined;
 
   start(): Promise<CampaignStatus | undefined> {
     const { status } = this;
@@ -34,10 +32,12 @@ class AcquiredClaim extends Claim {
 
   protected async withdraw(options: SubmitOptions): Promise<void> {
     const { election, lease, campaignId } = this.name;
-    const { cancels } = this;
+    const { unanswered } = this;
+    const cancels = unanswered && { session: unanswered.session.id, sequence: unanswered.sequence };
+    const sending = unanswered ? { ...options, inSession: unanswered.session } : options;
     const asked = controlCommand({ type: 'release', election, lease, campaignId, cancels });
     try {
-      await sendCommand(this.core.requests, 'withdraw', asked, options);
+      await sendCommand(this.core.requests, 'withdraw', asked, sending);
     } catch (error) {
       // A cluster that lacks this command cannot have applied the `acquire` either.
       if (!isGone(error) && !(cancels !== undefined && isUnsupported(error))) throw error;
@@ -90,7 +90,7 @@ function send(
     let hasStarted = false;
     const undoIfSent = (): void => {
       if (!hasStarted || call.session === undefined || call.uncertainAttempts === 0) return;
-      claim.cancels = { session: call.session.id, sequence: call.sequence };
+      claim.unanswered = { session: call.session, sequence: call.sequence };
       undo(claim);
     };
     const onApplied = (status: CampaignStatus | undefined): void => {
