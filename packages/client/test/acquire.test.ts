@@ -25,6 +25,14 @@ async function start(featureLevel?: number) {
 
 const isAcquire = (request) => request.logged?.command.type === 'acquire';
 
+/** Returns a list that gets a function for each `acquire`, which lets the leader apply it. */
+function delayAcquires(cluster) {
+  const delayed = [];
+  cluster.node(1).script = (request, usual) =>
+    isAcquire(request) ? void delayed.push(usual) : usual();
+  return delayed;
+}
+
 describe('the cost of a lock', () => {
   it('is two commands in two round trips, without a watch', async () => {
     const { cluster, cost, lockOnce } = await start();
@@ -74,9 +82,7 @@ describe('a cluster without the acquire command', () => {
 
 it('an acquire stays cancelled if its release overtakes it while an older command is open', async () => {
   const { world, cluster, client } = await start();
-  const delayed = [];
-  cluster.node(1).script = (request, usual) =>
-    isAcquire(request) ? void delayed.push(usual) : usual();
+  const delayed = delayAcquires(cluster);
   const stop = new AbortController();
   watchOutcome(client.lock('older').acquire());
   watchOutcome(client.lock('l').acquire({ signal: stop.signal }));
@@ -89,9 +95,7 @@ it('an acquire stays cancelled if its release overtakes it while an older comman
 
 it('an acquire stays cancelled if a clock jump replaces its session before the release', async () => {
   const { world, cluster, client } = await start();
-  const delayed = [];
-  cluster.node(1).script = (request, usual) =>
-    isAcquire(request) ? void delayed.push(usual) : usual();
+  const delayed = delayAcquires(cluster);
   const stop = new AbortController();
   watchOutcome(client.lock('l').acquire({ signal: stop.signal }));
   await world.advance(10);

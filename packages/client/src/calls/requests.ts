@@ -81,9 +81,9 @@ export class Requests implements CallOwner, Caller {
       this.submit({ type: 'command', lane, command }, { timeoutMs, urgent: true }),
     );
     const expire = (call: Call): void => {
+      if (this.#outlastWrites(call, () => unansweredError(call, call.attempts))) return;
       const overload = this.#throttle.isDelayed(call) ? this.overload(call.startedAtMs) : undefined;
       const hasLeader = this.#router.leader() !== undefined;
-      if (this.#outlastWrites(call, () => unansweredError(call, call.attempts))) return;
       this.#fail(call, overload ?? timeoutError(call, this.#connectionErrors, hasLeader));
     };
     const send = (call: Call): void => this.#sendOrWait(call);
