@@ -51,7 +51,7 @@ export class HeldLocks {
     const lock = this.#locks.find(({ election }) => election === name);
     if (lock !== undefined) return lock;
     // A guard that is given this object takes it for HTTP headers.
-    const hint = `to use one with a guard, pass locks.get('${this.#locks[0]?.election}')`;
+    const hint = 'with a guard, raise each lock and check each in the transaction';
     throw invalidArgument('name', `'${name}' is not one of these locks; ${hint}`);
   }
 
