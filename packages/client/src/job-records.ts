@@ -14,8 +14,8 @@ export {
   requestPrefix,
   schedulesKey,
   ticksLeft,
-} from './recipes/jobs/records.js';
-export { parseSchedules } from './recipes/jobs/schedules.js';
-export { encodeOutcomes, failedTicks, parseOutcomes, withEntry } from './recipes/jobs/outcomes.js';
-export { JobView, type StoredKeys, withCurrentSummary } from './recipes/jobs/ticks.js';
-export { type JobElection, type JobStatus, jobStatus, fullHistory } from './recipes/jobs/status.js';
+} from './jobs/records.js';
+export { parseSchedules } from './jobs/schedules.js';
+export { encodeOutcomes, failedTicks, parseOutcomes, withEntry } from './jobs/outcomes.js';
+export { JobView, type StoredKeys, withCurrentSummary } from './jobs/ticks.js';
+export { type JobElection, type JobStatus, jobStatus, fullHistory } from './jobs/status.js';

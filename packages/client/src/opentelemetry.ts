@@ -9,8 +9,8 @@ import {
   SpanStatusCode,
   trace,
 } from '@opentelemetry/api';
-import { warnProcess } from './own-process.js';
-import { AROUND, type Around, type TracedOperation } from './tracing.js';
+import { warnProcess } from './base/own-process.js';
+import { AROUND, type Around, type TracedOperation } from './telemetry/tracing.js';
 
 type Message = TracedOperation & { [AROUND]?: Around; readonly error?: unknown };
 

@@ -1,5 +1,5 @@
 import { Counter, Gauge, type Registry, type RegistryContentType } from 'prom-client';
-import type { ClientMetrics } from './metrics.js';
+import type { ClientMetrics } from './telemetry/metrics.js';
 
 /**
  * An object from `raftd/fencing/*` that checks fencing tokens and counts the calls that it accepts

@@ -6,7 +6,7 @@ import type {
   StateCheck,
 } from '@raftd/protocol';
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Client } from '../src/client.js';
+import type { Client } from '../src/api/client.js';
 import { FakeCluster, FakeNode } from './harness/cluster.js';
 import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';

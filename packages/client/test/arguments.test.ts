@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
-import type { Client } from '../src/client.js';
-import { connect } from '../src/connect.js';
+import type { Client } from '../src/api/client.js';
+import { connect } from '../src/api/connect.js';
 import type { WriteGuard } from '../src/keys/kv.js';
 import type { RunOptions } from '../src/elections/run.js';
 import type { TxnCompare } from '../src/keys/txn.js';

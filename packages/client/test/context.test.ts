@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
-import type { Client } from '../src/client.js';
+import type { Client } from '../src/api/client.js';
 import { currentLeadership, currentToken } from '../src/elections/leadership.js';
 import { FakeCluster } from './harness/cluster.js';
 import { TTL } from './harness/lead.js';

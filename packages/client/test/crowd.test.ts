@@ -1,6 +1,6 @@
 import type { ClientRequest } from '@raftd/protocol';
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Client } from '../src/client.js';
+import type { Client } from '../src/api/client.js';
 import { FakeCluster } from './harness/cluster.js';
 import { does } from './harness/coordinator.js';
 import { lead } from './harness/lead.js';

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Client } from '../src/client.js';
+import type { Client } from '../src/api/client.js';
 import type { Leadership } from '../src/elections/leadership.js';
 import { holdMs, stopBudgetMs } from '../src/leases/deadline.js';
 import { FakeCluster } from './harness/cluster.js';

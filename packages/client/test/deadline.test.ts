@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Deadline, holdMs, stopBudgetMs } from '../src/leases/deadline.js';
-import { elapsedMs, Timekeeper } from '../src/timekeeper.js';
+import { elapsedMs, Timekeeper } from '../src/time/timekeeper.js';
 
 const HOUR = 3_600_000;
 

@@ -2,7 +2,7 @@ import type { LeaderHint, Welcome } from '@raftd/protocol';
 import { describe, expect, it } from 'vitest';
 import { backOffMs } from '../src/calls/back-off.js';
 import { Endpoints, parseEndpoints } from '../src/calls/endpoints.js';
-import { RaftdError } from '../src/errors.js';
+import { RaftdError } from '../src/base/errors.js';
 
 const hint = (term: number, id: string): LeaderHint =>
   ({ term, id, address: `${id}:7400` }) as LeaderHint;

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Client } from '../src/client.js';
+import type { Client } from '../src/api/client.js';
 import { FakeCluster } from './harness/cluster.js';
 import { lead, TTL } from './harness/lead.js';
 import { valueOf, watchOutcome } from './harness/outcome.js';

@@ -1,13 +1,13 @@
 import { beforeAll, expect, it } from 'vitest';
-import { Client } from '../src/client.js';
+import { Client } from '../src/api/client.js';
 import { Election } from '../src/elections/election.js';
 import { Leadership } from '../src/elections/leadership.js';
 import { HeldLock, Lock } from '../src/elections/lock.js';
 import { Progress } from '../src/elections/progress.js';
 import { Semaphore } from '../src/elections/semaphore.js';
 import { Barrier, Entered } from '../src/groups/barrier.js';
-import { ClientCore } from '../src/core.js';
-import { DEFAULT_CORE_OPTIONS } from '../src/core-options.js';
+import { ClientCore } from '../src/core/core.js';
+import { DEFAULT_CORE_OPTIONS } from '../src/core/core-options.js';
 import { Endpoints } from '../src/calls/endpoints.js';
 import { Group } from '../src/groups/group.js';
 import { Lease } from '../src/leases/lease.js';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Connection } from '../src/calls/connection.js';
 import { holdMs, stopBudgetMs } from '../src/leases/deadline.js';
 import { Grace, type Sending } from '../src/leases/grace.js';
-import type { Instant } from '../src/instant.js';
+import type { Instant } from '../src/time/instant.js';
 
 const GRACE_MS = 1_000;
 

@@ -8,8 +8,8 @@ import {
   unrepairedOf,
   upToDate,
   withEntry,
-} from '../src/recipes/jobs/outcomes.js';
-import { Timeline } from '../src/recipes/jobs/timeline.js';
+} from '../src/jobs/outcomes.js';
+import { Timeline } from '../src/jobs/timeline.js';
 
 const MINUTE = 60_000;
 const START = Date.UTC(2026, 0, 1);

@@ -2,14 +2,14 @@ import type { ErrorBody, LeaseId, RenewalResult } from '@raftd/protocol';
 import { DEFAULT_WIRE_LIMITS } from '@raftd/protocol';
 import { describe, expect, it } from 'vitest';
 import { Call, type CallBody } from '../src/calls/call.js';
-import { DEFAULT_CORE_OPTIONS } from '../src/core-options.js';
-import { RaftdError } from '../src/errors.js';
+import { DEFAULT_CORE_OPTIONS } from '../src/core/core-options.js';
+import { RaftdError } from '../src/base/errors.js';
 import { HeldLease } from '../src/leases/held-lease.js';
 import { KeepAlive } from '../src/leases/keep-alive.js';
 import { LeaseLoad } from '../src/leases/lease-load.js';
-import { Metrics } from '../src/metrics.js';
+import { Metrics } from '../src/telemetry/metrics.js';
 import type { StartOptions } from '../src/calls/requests.js';
-import { type CorePorts, Timekeeper } from '../src/timekeeper.js';
+import { type CorePorts, Timekeeper } from '../src/time/timekeeper.js';
 import { World } from './harness/world.js';
 
 const TTL = 12_000;

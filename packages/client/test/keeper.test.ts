@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { connectWith } from '../src/connect.js';
+import { connectWith } from '../src/api/connect.js';
 import { MainClock } from '../src/keep-alive-thread/main-clock.js';
 import { holdMs, stopBudgetMs } from '../src/leases/deadline.js';
-import type { StartKeeper } from '../src/ports.js';
+import type { StartKeeper } from '../src/base/ports.js';
 import { FakeCluster } from './harness/cluster.js';
 import { lead, TTL } from './harness/lead.js';
 import { MainThread } from './harness/main-thread.js';

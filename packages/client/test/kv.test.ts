@@ -1,6 +1,6 @@
 import type { ByteString, ClientRequest, ReplyBody, Revision } from '@raftd/protocol';
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Client } from '../src/client.js';
+import type { Client } from '../src/api/client.js';
 import type { RangePage } from '../src/keys/range.js';
 import { FakeCluster } from './harness/cluster.js';
 import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';

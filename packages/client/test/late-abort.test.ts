@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { connectWith } from '../src/connect.js';
+import { connectWith } from '../src/api/connect.js';
 import { FakeCluster } from './harness/cluster.js';
 import { TTL } from './harness/lead.js';
 import { valueOf, watchOutcome } from './harness/outcome.js';

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Client } from '../src/client.js';
+import type { Client } from '../src/api/client.js';
 import { holdMs, stopBudgetMs } from '../src/leases/deadline.js';
-import { LeadershipLostError, RaftdError } from '../src/errors.js';
+import { LeadershipLostError, RaftdError } from '../src/base/errors.js';
 import type { Leadership } from '../src/elections/leadership.js';
 import { FakeCluster } from './harness/cluster.js';
 import { lead, TTL } from './harness/lead.js';

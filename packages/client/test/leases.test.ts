@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { holdMs, stopBudgetMs } from '../src/leases/deadline.js';
-import { LeaseLostError } from '../src/errors.js';
-import type { Client } from '../src/client.js';
+import { LeaseLostError } from '../src/base/errors.js';
+import type { Client } from '../src/api/client.js';
 import type { Lease, LeaseOptions } from '../src/leases/lease.js';
 import { FakeCluster } from './harness/cluster.js';
 import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';

@@ -1,6 +1,6 @@
 import { getEventListeners, once } from 'node:events';
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Client } from '../src/client.js';
+import type { Client } from '../src/api/client.js';
 import type { LockOptions } from '../src/elections/lock.js';
 import { FakeCluster } from './harness/cluster.js';
 import { TTL } from './harness/lead.js';

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Client } from '../src/client.js';
+import type { Client } from '../src/api/client.js';
 import type { HeldLock, LockOptions } from '../src/elections/lock.js';
 import { FakeCluster } from './harness/cluster.js';
 import { does } from './harness/coordinator.js';

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Client } from '../src/client.js';
+import type { Client } from '../src/api/client.js';
 import type { ElectionView } from '../src/elections/observe.js';
 import type { Subscription } from '../src/watches/subscription.js';
 import { FakeCluster } from './harness/cluster.js';

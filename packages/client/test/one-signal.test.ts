@@ -1,7 +1,7 @@
 import { getEventListeners } from 'node:events';
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Client } from '../src/client.js';
-import { whenAborted } from '../src/waiting.js';
+import type { Client } from '../src/api/client.js';
+import { whenAborted } from '../src/time/waiting.js';
 import { FakeCluster } from './harness/cluster.js';
 import { watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Client } from '../src/client.js';
+import type { Client } from '../src/api/client.js';
 import type { Leadership } from '../src/elections/leadership.js';
 import { FakeCluster } from './harness/cluster.js';
 import { lead } from './harness/lead.js';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Calendar } from '../src/recipes/calendar.js';
-import { ambiguities, describe } from '../src/recipes/cron-expression.js';
+import { Calendar } from '../src/jobs/calendar.js';
+import { ambiguities, describe } from '../src/jobs/cron-expression.js';
 import { rebalance } from '../src/recipes/rebalance.js';
 
 // In 2026 Berlin skips 02:00 to 03:00 on 29 March and repeats it on 25 October.

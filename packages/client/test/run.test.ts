@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Client } from '../src/client.js';
+import type { Client } from '../src/api/client.js';
 import type { Leadership } from '../src/elections/leadership.js';
 import type { RunBody, RunOptions } from '../src/elections/run.js';
 import { FakeCluster } from './harness/cluster.js';

@@ -1,6 +1,6 @@
 import type { ClientCommand, ReplyBody } from '@raftd/protocol';
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Client } from '../src/client.js';
+import type { Client } from '../src/api/client.js';
 import { FakeCluster } from './harness/cluster.js';
 import { does } from './harness/coordinator.js';
 import { errorOf, type Outcome, valueOf, watchOutcome } from './harness/outcome.js';

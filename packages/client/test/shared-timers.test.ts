@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { SharedTimers } from '../src/shared-timers.js';
+import { SharedTimers } from '../src/time/shared-timers.js';
 
 // The class bypasses the global timers, which are the ones that can be faked.
 vi.mock('node:timers', () => ({

@@ -1,8 +1,8 @@
 import { crc32 } from 'node:zlib';
 import type { ReplyBody } from '@raftd/protocol';
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Client } from '../src/client.js';
-import { RaftdError } from '../src/errors.js';
+import type { Client } from '../src/api/client.js';
+import { RaftdError } from '../src/base/errors.js';
 import type { SnapshotPart } from '../src/operators/snapshot.js';
 import { FakeCluster, type FakeNode } from './harness/cluster.js';
 import { World } from './harness/world.js';

@@ -1,7 +1,7 @@
 import { channel, tracingChannel } from 'node:diagnostics_channel';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { Client } from '../src/client.js';
-import type { TracedOperation } from '../src/tracing.js';
+import type { Client } from '../src/api/client.js';
+import type { TracedOperation } from '../src/telemetry/tracing.js';
 import { FakeCluster } from './harness/cluster.js';
 import { lead } from './harness/lead.js';
 import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';

@@ -1,6 +1,6 @@
 import type { ByteString, ChangeEvent, Revision } from '@raftd/protocol';
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Client } from '../src/client.js';
+import type { Client } from '../src/api/client.js';
 import { RESUMING_MAX } from '../src/watches/resume-queue.js';
 import type { Subscription } from '../src/watches/subscription.js';
 import type { WatchEvent } from '../src/watches/watch.js';

@@ -8,8 +8,8 @@ import {
   type FencingToken,
   type LeaseId,
 } from '@raftd/protocol';
-import { invalidArgument, limitExceeded } from '../errors.js';
-import { TIMER_MAX_MS } from '../ports.js';
+import { invalidArgument, limitExceeded } from '../base/errors.js';
+import { TIMER_MAX_MS } from '../base/ports.js';
 
 /**
  * Matches an unpaired surrogate. UTF-8 encodes all of them as U+FFFD, so different strings would

@@ -11,8 +11,8 @@ import {
   type QueryResult,
   type ReplyBody,
 } from '@raftd/protocol';
-import type { Attempt } from '../errors.js';
-import type { Instant } from '../instant.js';
+import type { Attempt } from '../base/errors.js';
+import type { Instant } from '../time/instant.js';
 import type { Connection, ReplySink } from './connection.js';
 import type { Session } from './session.js';
 

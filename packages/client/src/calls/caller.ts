@@ -6,8 +6,8 @@ import type {
   QueryResult,
 } from '@raftd/protocol';
 import { toConsistency } from '../arguments/values.js';
-import { mismatch, RaftdError } from '../errors.js';
-import { traceRefusal } from '../tracing.js';
+import { mismatch, RaftdError } from '../base/errors.js';
+import { traceRefusal } from '../telemetry/tracing.js';
 import type {
   AdministrationAnswer,
   AdministrationRequest,

@@ -1,7 +1,7 @@
 import type { Welcome } from '@raftd/protocol';
-import type { Instant } from '../instant.js';
-import type { Cancel } from '../ports.js';
-import { type CorePorts, elapsedMs } from '../timekeeper.js';
+import type { Instant } from '../time/instant.js';
+import type { Cancel } from '../base/ports.js';
+import { type CorePorts, elapsedMs } from '../time/timekeeper.js';
 import { backOffMs } from './back-off.js';
 
 /**

@@ -1,4 +1,4 @@
-import { afterReading, type Cancel, type Clock, timerDelayMs, type Timers } from '../ports.js';
+import { afterReading, type Cancel, type Clock, timerDelayMs, type Timers } from '../base/ports.js';
 import type { Call } from './call.js';
 
 export interface SweepOptions {

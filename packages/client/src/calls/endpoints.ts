@@ -1,5 +1,5 @@
 import type { LeaderHint, MemberAddress, Welcome } from '@raftd/protocol';
-import { invalidArgument } from '../errors.js';
+import { invalidArgument } from '../base/errors.js';
 
 export type NodeId = MemberAddress['id'];
 export type Term = LeaderHint['term'];

@@ -1,6 +1,6 @@
 import type { ReplyBody } from '@raftd/protocol';
-import { afterReading, type Cancel, timerDelayMs } from '../ports.js';
-import type { CorePorts } from '../timekeeper.js';
+import { afterReading, type Cancel, timerDelayMs } from '../base/ports.js';
+import type { CorePorts } from '../time/timekeeper.js';
 import type { Connection } from './connection.js';
 import type { Endpoints } from './endpoints.js';
 

@@ -1,5 +1,5 @@
 import { QueueSet } from '@raftd/queues';
-import type { Cancel, ClientPorts } from '../ports.js';
+import type { Cancel, ClientPorts } from '../base/ports.js';
 import type { Call } from './call.js';
 
 /** How often delayed calls are tried again. */

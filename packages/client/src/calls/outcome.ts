@@ -1,5 +1,5 @@
 import { type ErrorBody, type ErrorCode, isRefusalCode, type LeaderHint } from '@raftd/protocol';
-import { type Attempt, fromBody, RaftdError } from '../errors.js';
+import { type Attempt, fromBody, RaftdError } from '../base/errors.js';
 import type { Call } from './call.js';
 import type { NodeId, Term } from './endpoints.js';
 

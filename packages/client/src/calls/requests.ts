@@ -6,13 +6,13 @@ import {
   TransientMap,
 } from '@raftd/protocol';
 import { QueueSet } from '@raftd/queues';
-import type { CoreOptions } from '../core-options.js';
-import { type Attempt, invalidArgument, RaftdError } from '../errors.js';
+import type { CoreOptions } from '../core/core-options.js';
+import { type Attempt, invalidArgument, RaftdError } from '../base/errors.js';
 import type { LeaseLoad } from '../leases/lease-load.js';
-import { TIMER_MAX_MS } from '../ports.js';
-import type { CorePorts } from '../timekeeper.js';
-import { serverOf, traced, type TracedOperation } from '../tracing.js';
-import { whenAborted } from '../waiting.js';
+import { TIMER_MAX_MS } from '../base/ports.js';
+import type { CorePorts } from '../time/timekeeper.js';
+import { serverOf, traced, type TracedOperation } from '../telemetry/tracing.js';
+import { whenAborted } from '../time/waiting.js';
 import { backOffMs } from './back-off.js';
 import {
   type Answer,

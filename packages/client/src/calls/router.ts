@@ -1,8 +1,8 @@
 import type { ErrorBody, LeaderHint, NodeStatus, ReplyBody, Welcome } from '@raftd/protocol';
-import type { CoreOptions } from '../core-options.js';
-import type { Instant } from '../instant.js';
-import { afterReading, type Cancel } from '../ports.js';
-import type { CorePorts } from '../timekeeper.js';
+import type { CoreOptions } from '../core/core-options.js';
+import type { Instant } from '../time/instant.js';
+import { afterReading, type Cancel } from '../base/ports.js';
+import type { CorePorts } from '../time/timekeeper.js';
 import { backOffMs, type BackOffOptions, DEFAULT_BACK_OFF } from './back-off.js';
 import { Connection, type ConnectionEvents } from './connection.js';
 import type { Endpoints, NodeId } from './endpoints.js';

@@ -1,6 +1,6 @@
 import type { SessionId } from '@raftd/protocol';
-import type { Instant } from '../instant.js';
-import { elapsedMs } from '../timekeeper.js';
+import type { Instant } from '../time/instant.js';
+import { elapsedMs } from '../time/timekeeper.js';
 
 /** An idle session is refreshed this often, because the cluster expires it after 10 minutes. */
 export const SESSION_TOUCH_MS: number = 3 * 60_000;

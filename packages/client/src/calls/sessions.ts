@@ -1,6 +1,6 @@
 import type { ClientCommand, SessionId } from '@raftd/protocol';
-import type { Cancel } from '../ports.js';
-import type { CorePorts } from '../timekeeper.js';
+import type { Cancel } from '../base/ports.js';
+import type { CorePorts } from '../time/timekeeper.js';
 import type { Lane } from './call.js';
 import type { ClusterTime } from './cluster-time.js';
 import { Session, SESSION_TOUCH_MS } from './session.js';

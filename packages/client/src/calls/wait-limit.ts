@@ -1,7 +1,7 @@
-import type { CallContext } from '../contexts.js';
-import { RaftdError } from '../errors.js';
-import { afterReading } from '../ports.js';
-import { whenAborted } from '../waiting.js';
+import type { CallContext } from '../core/contexts.js';
+import { RaftdError } from '../base/errors.js';
+import { afterReading } from '../base/ports.js';
+import { whenAborted } from '../time/waiting.js';
 
 /** Limits how long a campaign waits for the leadership or lock. */
 export interface WaitLimit {

@@ -1,6 +1,6 @@
 import { sharedWaitLimit, type WaitLimit, type WaitLimitOptions } from '../calls/wait-limit.js';
-import type { CallContext } from '../contexts.js';
-import { afterReading } from '../ports.js';
+import type { CallContext } from '../core/contexts.js';
+import { afterReading } from '../base/ports.js';
 
 /** The least time that the cluster gets for its first answer. */
 const FIRST_ANSWER_MS = 1_000;

@@ -9,10 +9,10 @@ import type {
 } from '@raftd/protocol';
 import { backOffMs, type BackOffOptions } from '../calls/back-off.js';
 import { query } from '../calls/caller.js';
-import type { LeaseContext } from '../contexts.js';
-import { type LossReason, RaftdError } from '../errors.js';
+import type { LeaseContext } from '../core/contexts.js';
+import { type LossReason, RaftdError } from '../base/errors.js';
 import type { HeldLease } from '../leases/held-lease.js';
-import type { Cancel } from '../ports.js';
+import type { Cancel } from '../base/ports.js';
 import { WatchStream } from '../watches/watch-stream.js';
 import type { Claim, Claimed } from './claim.js';
 import { Grant, type SuspectPolicy } from './grant.js';

@@ -1,6 +1,6 @@
 import type { CampaignState, ClientCommand, Revision } from '@raftd/protocol';
 import type { CallOptions, SubmitOptions } from '../calls/call.js';
-import type { LeaseContext } from '../contexts.js';
+import type { LeaseContext } from '../core/contexts.js';
 import type { HeldLease } from '../leases/held-lease.js';
 import { type CandidacyName, own } from '../leases/lease-commands.js';
 

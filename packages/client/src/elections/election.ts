@@ -17,11 +17,11 @@ import {
 } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
 import { command, controlCommand, query } from '../calls/caller.js';
-import type { LeaseContext } from '../contexts.js';
+import type { LeaseContext } from '../core/contexts.js';
 import { type Bytes, toKey } from '../keys/keys.js';
 import type { ReadOptions } from '../keys/kv.js';
 import { withdraw, type WithdrawResult } from '../leases/lease-commands.js';
-import { serializable } from '../serializable.js';
+import { serializable } from '../base/serializable.js';
 import type { Subscription } from '../watches/subscription.js';
 import { type CampaignOptions, checkCampaign, win } from './campaign.js';
 import { Leadership } from './leadership.js';

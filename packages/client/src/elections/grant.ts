@@ -1,11 +1,11 @@
 import type { CampaignId, ChangeEvent, FencingToken, LiveGrant } from '@raftd/protocol';
 import type { CallOptions } from '../calls/call.js';
-import type { LeaseContext } from '../contexts.js';
-import { LeadershipLostError, type LossReason, RaftdError } from '../errors.js';
+import type { LeaseContext } from '../core/contexts.js';
+import { LeadershipLostError, type LossReason, RaftdError } from '../base/errors.js';
 import type { HeldLease } from '../leases/held-lease.js';
-import { afterReading, callListener, type Cancel, timerDelayMs } from '../ports.js';
-import { traced, type TracedOperation } from '../tracing.js';
-import { OnceWarning } from '../warn-once.js';
+import { afterReading, callListener, type Cancel, timerDelayMs } from '../base/ports.js';
+import { traced, type TracedOperation } from '../telemetry/tracing.js';
+import { OnceWarning } from '../warnings/warn-once.js';
 import type { Claim } from './claim.js';
 import type { LeadershipState } from './leadership-state.js';
 import { SuspectState } from './suspect-state.js';

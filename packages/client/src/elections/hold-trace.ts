@@ -1,5 +1,5 @@
-import { isTraced, type TracedOperation, tracedOutcome } from '../tracing.js';
-import { whenAborted } from '../waiting.js';
+import { isTraced, type TracedOperation, tracedOutcome } from '../telemetry/tracing.js';
+import { whenAborted } from '../time/waiting.js';
 import type { Grant } from './grant.js';
 import { isInvoluntary } from './standing.js';
 

@@ -1,6 +1,6 @@
-import type { LeaseContext } from '../contexts.js';
-import { invalidArgument } from '../errors.js';
-import { type Cancel, timerDelayMs } from '../ports.js';
+import type { LeaseContext } from '../core/contexts.js';
+import { invalidArgument } from '../base/errors.js';
+import { type Cancel, timerDelayMs } from '../base/ports.js';
 import type { Grant } from './grant.js';
 
 /** What to do if a `run()` callback keeps running after its leadership or lock has ended. */

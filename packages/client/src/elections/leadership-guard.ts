@@ -1,7 +1,7 @@
 import { isHandle } from '../arguments/options.js';
 import { checkObject } from '../arguments/values.js';
-import type { LeaseContext } from '../contexts.js';
-import { RaftdError } from '../errors.js';
+import type { LeaseContext } from '../core/contexts.js';
+import { RaftdError } from '../base/errors.js';
 import { toGuards } from '../keys/guards.js';
 import type { Bytes, KeyRange } from '../keys/keys.js';
 import {
@@ -15,7 +15,7 @@ import {
   type WriteOptions,
 } from '../keys/kv.js';
 import { guardPlaces, txn, type Txn, type TxnResult } from '../keys/txn.js';
-import { traceRefusal } from '../tracing.js';
+import { traceRefusal } from '../telemetry/tracing.js';
 import type { Grant } from './grant.js';
 
 /**

@@ -2,9 +2,9 @@ import { checkOptions } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import { checkFunction, checkName } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
-import type { LeaseContext } from '../contexts.js';
-import { afterBody, type BodyState, invalidArgument, isStuck, RaftdError } from '../errors.js';
-import { within } from '../self-wait.js';
+import type { LeaseContext } from '../core/contexts.js';
+import { afterBody, type BodyState, invalidArgument, isStuck, RaftdError } from '../base/errors.js';
+import { within } from '../warnings/self-wait.js';
 import {
   campaign,
   type CampaignOptions,

@@ -1,5 +1,5 @@
 import { DEFAULT_WIRE_LIMITS } from '@raftd/protocol';
-import { invalidArgument, limitExceeded } from '../errors.js';
+import { invalidArgument, limitExceeded } from '../base/errors.js';
 import { textOf } from '../keys/keys.js';
 
 /** Data that a candidate publishes: bytes, a string, or an object that is stored as JSON. */

@@ -8,7 +8,7 @@ import type {
 } from '@raftd/protocol';
 import { checkName, toNamePrefix } from '../arguments/values.js';
 import { query } from '../calls/caller.js';
-import type { WatchContext } from '../contexts.js';
+import type { WatchContext } from '../core/contexts.js';
 import { type Listed, type Observed, StateStream } from '../watches/state-stream.js';
 import { type Sink, Subscription } from '../watches/subscription.js';
 

@@ -4,13 +4,13 @@ import * as shapes from '../arguments/shapes.js';
 import { checkList } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
 import type { Caller } from '../calls/caller.js';
-import { invalidArgument, limitExceeded, RaftdError } from '../errors.js';
+import { invalidArgument, limitExceeded, RaftdError } from '../base/errors.js';
 import { toGuards } from '../keys/guards.js';
 import type { KeyValue } from '../keys/key-value.js';
 import { get, type WriteOptions } from '../keys/kv.js';
 import type { Txn, TxnOperation } from '../keys/txn.js';
-import { type Logger, SILENT } from '../ports.js';
-import { withEitherSignal } from '../waiting.js';
+import { type Logger, SILENT } from '../base/ports.js';
+import { withEitherSignal } from '../time/waiting.js';
 import type { LeadershipGuard } from './leadership-guard.js';
 import { toJson } from './metadata.js';
 

@@ -1,5 +1,5 @@
 import { query } from '../calls/caller.js';
-import type { LeaseContext } from '../contexts.js';
+import type { LeaseContext } from '../core/contexts.js';
 
 /** The minimum time between two refreshes. */
 const REFRESH_EVERY_MS = 5_000;

@@ -2,11 +2,11 @@ import { checkOptions } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import { checkFunction } from '../arguments/values.js';
 import { backOffMs, type BackOffOptions } from '../calls/back-off.js';
-import type { LeaseContext } from '../contexts.js';
-import { hasCode, isTransient, type LeadershipLostError, RaftdError } from '../errors.js';
-import { runLastingBody } from '../returned-at-once.js';
-import { enterLoop, within } from '../self-wait.js';
-import { eitherSignal, pause } from '../waiting.js';
+import type { LeaseContext } from '../core/contexts.js';
+import { hasCode, isTransient, type LeadershipLostError, RaftdError } from '../base/errors.js';
+import { runLastingBody } from '../warnings/returned-at-once.js';
+import { enterLoop, within } from '../warnings/self-wait.js';
+import { eitherSignal, pause } from '../time/waiting.js';
 import {
   campaign,
   type CampaignOptions,

@@ -1,12 +1,12 @@
 import type { ClientCommand, FencingToken } from '@raftd/protocol';
 import type { SubmitOptions } from '../calls/call.js';
 import { command, controlCommand } from '../calls/caller.js';
-import type { LeaseContext } from '../contexts.js';
-import { mayHaveHappened, RaftdError } from '../errors.js';
+import type { LeaseContext } from '../core/contexts.js';
+import { mayHaveHappened, RaftdError } from '../base/errors.js';
 import type { HeldLease } from '../leases/held-lease.js';
 import { forLeases } from '../leases/instances.js';
 import { own, revoke, withdraw } from '../leases/lease-commands.js';
-import { pause } from '../waiting.js';
+import { pause } from '../time/waiting.js';
 import { type CampaignCommand, type CampaignStatus, Claim } from './claim.js';
 
 const WITHDRAW_AGAIN_MS = 250;

@@ -1,6 +1,6 @@
 import { query } from '../calls/caller.js';
-import type { LeaseContext } from '../contexts.js';
-import type { LeadershipLostError } from '../errors.js';
+import type { LeaseContext } from '../core/contexts.js';
+import type { LeadershipLostError } from '../base/errors.js';
 import type { Grant } from './grant.js';
 
 interface Successor {

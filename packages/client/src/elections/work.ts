@@ -1,6 +1,6 @@
-import type { LeaseContext } from '../contexts.js';
-import { afterBody, LeadershipLostError } from '../errors.js';
-import { whenAborted } from '../waiting.js';
+import type { LeaseContext } from '../core/contexts.js';
+import { afterBody, LeadershipLostError } from '../base/errors.js';
+import { whenAborted } from '../time/waiting.js';
 import type { Grant } from './grant.js';
 import { traceHold } from './hold-trace.js';
 import { armKillSwitch, type KillSwitchOptions } from './kill-switch.js';

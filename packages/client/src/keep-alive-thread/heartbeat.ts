@@ -1,4 +1,4 @@
-import type { Instant } from '../instant.js';
+import type { Instant } from '../time/instant.js';
 
 /**
  * The time at which the main thread last ran, in shared memory. The keep-alive thread stops

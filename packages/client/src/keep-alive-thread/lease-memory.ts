@@ -1,4 +1,4 @@
-import type { Instant } from '../instant.js';
+import type { Instant } from '../time/instant.js';
 
 /**
  * The layout of the shared buffer. Each field is a 64-bit integer that only one thread writes.

@@ -1,6 +1,6 @@
 import type { LeaseId, RenewalResult } from '@raftd/protocol';
-import type { CoreOptions } from '../core-options.js';
-import type { Instant } from '../instant.js';
+import type { CoreOptions } from '../core/core-options.js';
+import type { Instant } from '../time/instant.js';
 import type { RenewalMetrics } from '../leases/renewal-metrics.js';
 import type { Security } from '../security/options.js';
 

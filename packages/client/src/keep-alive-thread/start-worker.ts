@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import { Worker } from 'node:worker_threads';
-import type { StartKeeper } from '../ports.js';
+import type { StartKeeper } from '../base/ports.js';
 import type { FromThread, ThreadStart, ToThread, WorkerCommand, WorkerTask } from './messages.js';
 
 /** Starts the keep-alive thread. */

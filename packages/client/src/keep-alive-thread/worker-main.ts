@@ -1,7 +1,7 @@
 import { parentPort, workerData } from 'node:worker_threads';
-import { isInitProcess, killProcess } from '../own-process.js';
-import { SILENT } from '../ports.js';
-import { realPorts } from '../real-ports.js';
+import { isInitProcess, killProcess } from '../base/own-process.js';
+import { SILENT } from '../base/ports.js';
+import { realPorts } from '../core/real-ports.js';
 import { prepareAbort } from './abort.js';
 import { MainClock } from './main-clock.js';
 import type { FromThread, ThreadStart, ToThread } from './messages.js';

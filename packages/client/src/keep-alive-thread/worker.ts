@@ -1,12 +1,12 @@
 import type { LeaseId, RenewalResult } from '@raftd/protocol';
 import { Endpoints } from '../calls/endpoints.js';
-import { ClientCore } from '../core.js';
-import type { Instant } from '../instant.js';
+import { ClientCore } from '../core/core.js';
+import type { Instant } from '../time/instant.js';
 import { holdMs } from '../leases/deadline.js';
 import { HeldLease } from '../leases/held-lease.js';
 import { identify } from '../leases/instances.js';
-import { type ClientPorts, timerDelayMs } from '../ports.js';
-import type { CorePorts } from '../timekeeper.js';
+import { type ClientPorts, timerDelayMs } from '../base/ports.js';
+import type { CorePorts } from '../time/timekeeper.js';
 import { Heartbeat } from './heartbeat.js';
 import { LeaseMemory } from './lease-memory.js';
 import type { WorkerCommand, WorkerReport, WorkerTask } from './messages.js';

@@ -3,7 +3,7 @@ import { isHandle } from '../arguments/options.js';
 import { checkName, toToken } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
 import { type Caller, command, dataCommand } from '../calls/caller.js';
-import { invalidArgument } from '../errors.js';
+import { invalidArgument } from '../base/errors.js';
 
 /** Makes a write fail with FENCED unless this fencing token is the election's current one. */
 export interface WriteGuard {

@@ -7,7 +7,7 @@ import {
   utf8ByteString,
 } from '@raftd/protocol';
 import { checkObject, checkText } from '../arguments/values.js';
-import { invalidArgument, limitExceeded } from '../errors.js';
+import { invalidArgument, limitExceeded } from '../base/errors.js';
 
 /** A key or a value. Strings are encoded as UTF-8. */
 export type Bytes = string | Uint8Array;

@@ -3,7 +3,7 @@ import { toConsistency, toLimit } from '../arguments/values.js';
 import type { Answer, CallBody, CallOptions, SubmitOptions } from '../calls/call.js';
 import type { Caller } from '../calls/caller.js';
 import type { Connection } from '../calls/connection.js';
-import { mismatch, RaftdError } from '../errors.js';
+import { mismatch, RaftdError } from '../base/errors.js';
 import { readGuard } from './guards.js';
 import { KeyValue } from './key-value.js';
 import { type KeyRange, toRange } from './keys.js';

@@ -1,6 +1,6 @@
-import { invalidArgument } from '../errors.js';
-import type { Instant } from '../instant.js';
-import { elapsedMs } from '../timekeeper.js';
+import { invalidArgument } from '../base/errors.js';
+import type { Instant } from '../time/instant.js';
+import { elapsedMs } from '../time/timekeeper.js';
 
 /** The assumed maximum drift rate of client and node clocks. */
 export const CLOCK_RATE_BOUND = 0.01;

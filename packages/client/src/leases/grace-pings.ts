@@ -1,5 +1,5 @@
 import type { Connection } from '../calls/connection.js';
-import { afterReading, type Cancel, type ClientPorts, timerDelayMs } from '../ports.js';
+import { afterReading, type Cancel, type ClientPorts, timerDelayMs } from '../base/ports.js';
 import type { HeldLease } from './held-lease.js';
 
 /** How many pings are sent within the shortest grace period. */

@@ -1,9 +1,9 @@
 import type { Call } from '../calls/call.js';
 import type { Connection } from '../calls/connection.js';
-import { invalidArgument } from '../errors.js';
-import type { Instant } from '../instant.js';
-import type { ClientPorts } from '../ports.js';
-import { elapsedMs } from '../timekeeper.js';
+import { invalidArgument } from '../base/errors.js';
+import type { Instant } from '../time/instant.js';
+import type { ClientPorts } from '../base/ports.js';
+import { elapsedMs } from '../time/timekeeper.js';
 import { checkSpan, holdMs, stopBudgetMs } from './deadline.js';
 
 /** When and on which connection a request to create or renew a lease was sent. */

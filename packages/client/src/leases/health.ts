@@ -1,8 +1,8 @@
 import type { WaitLimit } from '../calls/wait-limit.js';
-import type { CallContext } from '../contexts.js';
-import { RaftdError } from '../errors.js';
-import { afterReading, timerDelayMs } from '../ports.js';
-import { pause } from '../waiting.js';
+import type { CallContext } from '../core/contexts.js';
+import { RaftdError } from '../base/errors.js';
+import { afterReading, timerDelayMs } from '../base/ports.js';
+import { pause } from '../time/waiting.js';
 
 /** The check fails if it returns false, throws or times out. `signal` aborts on a timeout. */
 export type HealthCheck = (options: {

@@ -1,9 +1,9 @@
 import type { LeaseId, LiveGrant, RenewalResult } from '@raftd/protocol';
-import type { LossReason } from '../errors.js';
-import type { Instant } from '../instant.js';
+import type { LossReason } from '../base/errors.js';
+import type { Instant } from '../time/instant.js';
 import type { LeaseMemory } from '../keep-alive-thread/lease-memory.js';
-import { type Cancel, type Logger, timerDelayMs } from '../ports.js';
-import type { CorePorts } from '../timekeeper.js';
+import { type Cancel, type Logger, timerDelayMs } from '../base/ports.js';
+import type { CorePorts } from '../time/timekeeper.js';
 import { Deadline } from './deadline.js';
 import type { Grace, Sending } from './grace.js';
 

@@ -2,15 +2,15 @@ import { DEFAULT_WIRE_LIMITS, type LeaseId } from '@raftd/protocol';
 import { backOffMs } from '../calls/back-off.js';
 import type { Answer, Call, CallBody, StartOptions } from '../calls/call.js';
 import type { Connection } from '../calls/connection.js';
-import { RaftdError } from '../errors.js';
-import type { Metrics } from '../metrics.js';
+import { RaftdError } from '../base/errors.js';
+import type { Metrics } from '../telemetry/metrics.js';
 import {
   afterReading,
   type Cancel,
   type ClientPorts,
   TIMER_MAX_MS,
   timerDelayMs,
-} from '../ports.js';
+} from '../base/ports.js';
 import { GracePings } from './grace-pings.js';
 import type { HeldLease, LeaseListener } from './held-lease.js';
 import { forLeases } from './instances.js';

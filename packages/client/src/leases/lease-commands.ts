@@ -2,8 +2,8 @@ import type { CampaignId, LeaseId } from '@raftd/protocol';
 import { checkInteger, checkLeaseId } from '../arguments/values.js';
 import type { CallOptions, SubmitOptions } from '../calls/call.js';
 import { command, controlCommand, dataCommand } from '../calls/caller.js';
-import type { CallContext } from '../contexts.js';
-import { RaftdError } from '../errors.js';
+import type { CallContext } from '../core/contexts.js';
+import { RaftdError } from '../base/errors.js';
 import { forLeases } from './instances.js';
 
 export interface GrantOptions extends CallOptions {

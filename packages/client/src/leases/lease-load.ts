@@ -1,6 +1,6 @@
 import { type ClientCommand, RenewalCost } from '@raftd/protocol';
-import type { CoreOptions } from '../core-options.js';
-import type { ClientPorts } from '../ports.js';
+import type { CoreOptions } from '../core/core-options.js';
+import type { ClientPorts } from '../base/ports.js';
 
 /** The leases of all clients on one thread. */
 interface Shared {

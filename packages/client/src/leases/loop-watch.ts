@@ -1,4 +1,4 @@
-import { type Cancel, type ClientPorts, timerDelayMs } from '../ports.js';
+import { type Cancel, type ClientPorts, timerDelayMs } from '../base/ports.js';
 import type { HeldLease, LeaseListener } from './held-lease.js';
 import { TtlCounts } from './keep-alive.js';
 

@@ -8,7 +8,7 @@ import {
 import { checkLeaseId } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
 import { type Caller, command, dataCommand, query } from '../calls/caller.js';
-import { RaftdError } from '../errors.js';
+import { RaftdError } from '../base/errors.js';
 import type { GrantedLease } from './lease-commands.js';
 
 export interface RenewedLease extends GrantedLease {

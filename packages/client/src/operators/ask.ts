@@ -2,10 +2,10 @@ import type { ClientRequest, MemberAddress, ReplyBody } from '@raftd/protocol';
 import type { Unnumbered } from '../calls/call.js';
 import type { Connection } from '../calls/connection.js';
 import type { NodeId } from '../calls/endpoints.js';
-import type { OperatorContext } from '../contexts.js';
-import { fromBody, RaftdError } from '../errors.js';
-import { afterReading } from '../ports.js';
-import { whenAborted } from '../waiting.js';
+import type { OperatorContext } from '../core/contexts.js';
+import { fromBody, RaftdError } from '../base/errors.js';
+import { afterReading } from '../base/ports.js';
+import { whenAborted } from '../time/waiting.js';
 
 export interface AskOptions {
   readonly timeoutMs: number;

@@ -18,10 +18,10 @@ import * as shapes from '../arguments/shapes.js';
 import { checkChoice, checkList, checkName, checkObject, checkText } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
 import { command, controlCommand, query } from '../calls/caller.js';
-import type { CallContext } from '../contexts.js';
-import { invalidArgument, RaftdError } from '../errors.js';
+import type { CallContext } from '../core/contexts.js';
+import { invalidArgument, RaftdError } from '../base/errors.js';
 import { checkCredential } from '../security/options.js';
-import { pause } from '../waiting.js';
+import { pause } from '../time/waiting.js';
 
 export interface RolePermission {
   readonly access: Access;

@@ -11,8 +11,8 @@ import { checkFlag, checkName, checkObject } from '../arguments/values.js';
 import type { AdministrationAnswer, AdministrationRequest, CallOptions } from '../calls/call.js';
 import { administer } from '../calls/caller.js';
 import { isAddress, type NodeId } from '../calls/endpoints.js';
-import type { OperatorContext } from '../contexts.js';
-import { invalidArgument, RaftdError } from '../errors.js';
+import type { OperatorContext } from '../core/contexts.js';
+import { invalidArgument, RaftdError } from '../base/errors.js';
 
 /** The cluster's membership according to its leader. */
 export interface MemberList {

@@ -4,9 +4,9 @@ import { backOffMs } from '../calls/back-off.js';
 import type { CallOptions } from '../calls/call.js';
 import type { Connection } from '../calls/connection.js';
 import type { NodeId } from '../calls/endpoints.js';
-import type { OperatorContext } from '../contexts.js';
-import { mismatch, RaftdError } from '../errors.js';
-import { pause } from '../waiting.js';
+import type { OperatorContext } from '../core/contexts.js';
+import { mismatch, RaftdError } from '../base/errors.js';
+import { pause } from '../time/waiting.js';
 import { ask, type AskOptions } from './ask.js';
 
 /** Identifies a backup's state and the node that serves it. */

@@ -4,9 +4,9 @@ import type { CallOptions } from '../calls/call.js';
 import { administer } from '../calls/caller.js';
 import type { Connection } from '../calls/connection.js';
 import type { NodeId } from '../calls/endpoints.js';
-import type { OperatorContext } from '../contexts.js';
-import { fromBody, mismatch, RaftdError } from '../errors.js';
-import { pause } from '../waiting.js';
+import type { OperatorContext } from '../core/contexts.js';
+import { fromBody, mismatch, RaftdError } from '../base/errors.js';
+import { pause } from '../time/waiting.js';
 import { ask, askThroughRelays } from './ask.js';
 
 export interface CheckedNode {

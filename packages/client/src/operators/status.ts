@@ -3,8 +3,8 @@ import { checkWait } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
 import type { Connection } from '../calls/connection.js';
 import type { NodeId } from '../calls/endpoints.js';
-import type { OperatorContext } from '../contexts.js';
-import { mismatch, RaftdError } from '../errors.js';
+import type { OperatorContext } from '../core/contexts.js';
+import { mismatch, RaftdError } from '../base/errors.js';
 import { ask, askThroughRelays } from './ask.js';
 
 export type NodeReport = ReachableNode | UnreachableNode;

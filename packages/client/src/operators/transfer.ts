@@ -3,9 +3,9 @@ import { checkName, checkWait } from '../arguments/values.js';
 import { backOffMs } from '../calls/back-off.js';
 import type { CallOptions } from '../calls/call.js';
 import type { NodeId } from '../calls/endpoints.js';
-import type { OperatorContext } from '../contexts.js';
-import { mismatch, RaftdError } from '../errors.js';
-import { pause } from '../waiting.js';
+import type { OperatorContext } from '../core/contexts.js';
+import { mismatch, RaftdError } from '../base/errors.js';
+import { pause } from '../time/waiting.js';
 
 export interface TransferOptions extends CallOptions {
   /** The node to transfer to. Default: the leader chooses. */

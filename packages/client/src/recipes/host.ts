@@ -1,6 +1,6 @@
 import type { CallOptions } from '../calls/call.js';
 import type { Election } from '../elections/election.js';
-import { isTransient } from '../errors.js';
+import { isTransient } from '../base/errors.js';
 import type { Group } from '../groups/group.js';
 import type { KeyValue } from '../keys/key-value.js';
 import type { KeyRange } from '../keys/keys.js';
@@ -9,8 +9,8 @@ import type { Txn, TxnResult } from '../keys/txn.js';
 import type { Auth } from '../operators/auth.js';
 import type { Members } from '../operators/members.js';
 import type { ClusterStatus } from '../operators/status.js';
-import type { ClientPorts } from '../ports.js';
-import { pause } from '../waiting.js';
+import type { ClientPorts } from '../base/ports.js';
+import { pause } from '../time/waiting.js';
 import type { ConnectionState } from '../watches/connection-states.js';
 
 /** What `schedule()` and `shards()` need: part of the public client API, a clock and a logger. */

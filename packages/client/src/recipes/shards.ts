@@ -3,11 +3,11 @@ import { checkFunction, checkInteger, checkName } from '../arguments/values.js';
 import { isLeaseUnusable } from '../elections/campaign.js';
 import type { Leadership } from '../elections/leadership.js';
 import type { WorkOptions } from '../elections/work.js';
-import { invalidArgument, isStuck, RaftdError } from '../errors.js';
+import { invalidArgument, isStuck, RaftdError } from '../base/errors.js';
 import { isMember, type JoinOptions, type Membership } from '../groups/group.js';
 import type { KeyValue } from '../keys/key-value.js';
-import { callListener } from '../ports.js';
-import { pause, whenAborted, withEitherSignal } from '../waiting.js';
+import { callListener } from '../base/ports.js';
+import { pause, whenAborted, withEitherSignal } from '../time/waiting.js';
 import { type RecipeHost, retryDelayMs, retryTransient } from './host.js';
 import { rebalance } from './rebalance.js';
 

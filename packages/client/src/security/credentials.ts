@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { type Credentials, errorBody, type ErrorBody, type Reply } from '@raftd/protocol';
-import type { Dial, Logger } from '../ports.js';
+import type { Dial, Logger } from '../base/ports.js';
 import { readSecretFile } from './environment.js';
 import { type AuthOptions, checkCredential, type SecretFile } from './options.js';
 

@@ -1,5 +1,5 @@
 import { CREDENTIAL_CHARS_MAX } from '@raftd/protocol';
-import { invalidArgument, limitExceeded } from '../errors.js';
+import { invalidArgument, limitExceeded } from '../base/errors.js';
 
 /** Each of `ca`, `cert` and `key` is PEM data or a path. Files are read for each new connection. */
 export interface TlsOptions {

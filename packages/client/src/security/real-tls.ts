@@ -6,8 +6,8 @@ import {
   readPems,
   TlsDialer,
 } from '@raftd/transport';
-import { invalidArgument } from '../errors.js';
-import type { Logger } from '../ports.js';
+import { invalidArgument } from '../base/errors.js';
+import type { Logger } from '../base/ports.js';
 import type { TlsOptions } from './options.js';
 
 /**

@@ -1,5 +1,5 @@
-import type { WatchContext } from '../contexts.js';
-import type { Cancel } from '../ports.js';
+import type { WatchContext } from '../core/contexts.js';
+import type { Cancel } from '../base/ports.js';
 import { type Sink, type Source, Subscription } from './subscription.js';
 
 /** `ready` while any node is connected, and `reconnecting` while none is. `closed` is final. */

@@ -1,5 +1,5 @@
 import { byteString, type Changes, DEFAULT_WIRE_LIMITS, type WatchTarget } from '@raftd/protocol';
-import type { WatchContext } from '../contexts.js';
+import type { WatchContext } from '../core/contexts.js';
 import { KeyValue } from '../keys/key-value.js';
 import { type Bytes, keyBytes, type KeyRange, toKey, toRange } from '../keys/keys.js';
 import { rangeAll } from '../keys/range.js';

@@ -1,5 +1,5 @@
 import { QueueSet } from '@raftd/queues';
-import type { Cancel, Timers } from '../ports.js';
+import type { Cancel, Timers } from '../base/ports.js';
 
 /** The maximum number of watches that one client may be reopening at the same time. */
 export const RESUMING_MAX = 128;

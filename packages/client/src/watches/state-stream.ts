@@ -1,8 +1,8 @@
 import type { Changes, Revision, WatchTarget } from '@raftd/protocol';
 import { backOffMs } from '../calls/back-off.js';
-import type { WatchContext } from '../contexts.js';
-import { RaftdError } from '../errors.js';
-import type { Cancel } from '../ports.js';
+import type { WatchContext } from '../core/contexts.js';
+import { RaftdError } from '../base/errors.js';
+import type { Cancel } from '../base/ports.js';
 import type { Source } from './subscription.js';
 import { WatchStream } from './watch-stream.js';
 

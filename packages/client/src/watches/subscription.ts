@@ -1,5 +1,5 @@
-import type { WatchContext } from '../contexts.js';
-import { whenAborted } from '../waiting.js';
+import type { WatchContext } from '../core/contexts.js';
+import { whenAborted } from '../time/waiting.js';
 
 /** Produces a subscription's items. It is paused while the buffer is full. */
 export interface Source {

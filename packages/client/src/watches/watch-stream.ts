@@ -11,8 +11,8 @@ import type {
 import { backOffMs, type BackOffOptions, DEFAULT_BACK_OFF } from '../calls/back-off.js';
 import type { Connection } from '../calls/connection.js';
 import type { Idle } from '../calls/router.js';
-import { fromBody, type RaftdError } from '../errors.js';
-import type { Cancel, ClientPorts } from '../ports.js';
+import { fromBody, type RaftdError } from '../base/errors.js';
+import type { Cancel, ClientPorts } from '../base/ports.js';
 import type { ResumeQueue } from './resume-queue.js';
 
 export interface WatchHost {

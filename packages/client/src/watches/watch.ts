@@ -1,6 +1,6 @@
 import type { ChangeEvent, Changes, EndReason, KeyRecord, Revision } from '@raftd/protocol';
 import { checkObject } from '../arguments/values.js';
-import type { WatchContext } from '../contexts.js';
+import type { WatchContext } from '../core/contexts.js';
 import { KeyValue } from '../keys/key-value.js';
 import {
   type Bytes,
@@ -10,7 +10,7 @@ import {
   toRange,
   toSingleRange,
 } from '../keys/keys.js';
-import { callListener } from '../ports.js';
+import { callListener } from '../base/ports.js';
 import { Subscription } from './subscription.js';
 import { type WatchHandlers, WatchStream } from './watch-stream.js';
 

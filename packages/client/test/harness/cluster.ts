@@ -9,9 +9,9 @@ import type {
 } from '@raftd/protocol';
 import { decodeClientFrame, DEFAULT_WIRE_LIMITS, encodeClientFrame } from '@raftd/protocol';
 import { VirtualProcess } from '@raftd/testing/internal';
-import type { Client } from '../../src/client.js';
-import { type ConnectOptions, connectWith } from '../../src/connect.js';
-import type { DialOptions, Wire } from '../../src/ports.js';
+import type { Client } from '../../src/api/client.js';
+import { type ConnectOptions, connectWith } from '../../src/api/connect.js';
+import type { DialOptions, Wire } from '../../src/base/ports.js';
 import { does, TestCoordinator } from './coordinator.js';
 import { CLIENT_HOST, type World } from './world.js';
 

@@ -1,5 +1,5 @@
 import type { CampaignOptions } from '../../src/elections/campaign.js';
-import type { Client } from '../../src/client.js';
+import type { Client } from '../../src/api/client.js';
 import type { Leadership } from '../../src/elections/leadership.js';
 import { valueOf, watchOutcome } from './outcome.js';
 import type { World } from './world.js';

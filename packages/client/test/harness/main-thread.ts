@@ -1,8 +1,8 @@
 import { VirtualProcess } from '@raftd/testing/internal';
-import type { Client } from '../../src/client.js';
-import { type ConnectOptions, connectWith } from '../../src/connect.js';
+import type { Client } from '../../src/api/client.js';
+import { type ConnectOptions, connectWith } from '../../src/api/connect.js';
 import { KeepAliveWorker } from '../../src/keep-alive-thread/worker.js';
-import type { ClientPorts, DialHandlers, StartKeeper } from '../../src/ports.js';
+import type { ClientPorts, DialHandlers, StartKeeper } from '../../src/base/ports.js';
 import type { FakeCluster } from './cluster.js';
 
 /** A main thread that can stall while the keep-alive worker keeps running. */

@@ -1,4 +1,4 @@
-import { RaftdError } from '../../src/errors.js';
+import { RaftdError } from '../../src/base/errors.js';
 
 export type Outcome<T> =
   | { readonly state: 'pending' }

@@ -1,5 +1,5 @@
 import { Network, Scheduler } from '@raftd/testing/internal';
-import type { ClientPorts, Logger } from '../../src/ports.js';
+import type { ClientPorts, Logger } from '../../src/base/ports.js';
 
 export const START_WALL_MS = Date.UTC(2026, 0, 1);
 /**

@@ -1,0 +1,58 @@
+/** The `*Context` interfaces list the members of `ClientCore` that each module may use. */
+import type { Connection } from '../calls/connection.js';
+import type { Endpoints } from '../calls/endpoints.js';
+import type { Requests } from '../calls/requests.js';
+import type { Router } from '../calls/router.js';
+import type { CoreOptions } from './core-options.js';
+import type { RaftdError } from '../base/errors.js';
+import type { Renewals } from '../leases/keep-alive.js';
+import type { LoopWatch } from '../leases/loop-watch.js';
+import type { Metrics } from '../telemetry/metrics.js';
+import type { Cancel } from '../base/ports.js';
+import type { Origin } from '../warnings/self-wait.js';
+import type { Shutdown } from './shutdown.js';
+import type { CorePorts } from '../time/timekeeper.js';
+import type { WatchHost } from '../watches/watch-stream.js';
+
+/** A resource that is closed with the client. */
+export interface Closable {
+  /** `error` is set if the client closed because its cluster was replaced. */
+  close(error?: RaftdError): void;
+}
+
+export interface CallContext {
+  readonly ports: CorePorts;
+  readonly options: CoreOptions;
+  readonly requests: Pick<
+    Requests,
+    'submit' | 'submitTraced' | 'start' | 'connectionErrors' | 'overload'
+  >;
+  readonly closing: AbortSignal;
+  assertOpen(): void;
+  background(work: Promise<unknown>): void;
+}
+
+export interface OperatorContext extends CallContext {
+  readonly endpoints: Endpoints;
+  readonly router: Pick<Router, 'clusterId' | 'connectionTo' | 'relayTo'>;
+  nextRequestId(): number;
+  leave(connection: Connection): void;
+}
+
+export interface WatchContext extends CallContext, Omit<WatchHost, keyof CallContext> {
+  track(closable: Closable): Cancel;
+  onConnectionError(listener: () => void): Cancel;
+}
+
+export interface LeaseContext extends WatchContext {
+  readonly keepAlive: Renewals;
+  readonly worker: { readonly canKill: boolean } | undefined;
+  readonly loop: LoopWatch;
+  readonly shutdown: Shutdown;
+  readonly origin: Origin;
+  readonly metrics: Metrics;
+  /** When the `acquire` command may be tried again, on the monotonic clock. */
+  acquireFromMs: number;
+  ended(inDoubt: boolean): RaftdError;
+  untilClosed<T>(asking: Promise<T>): Promise<T>;
+}

@@ -1,0 +1,90 @@
+import { randomBytes } from 'node:crypto';
+import { performance } from 'node:perf_hooks';
+import { clearTimeout, setImmediate, setTimeout } from 'node:timers';
+import { DEFAULT_WIRE_LIMITS } from '@raftd/protocol';
+import { startKeeper } from '../keep-alive-thread/start-worker.js';
+import { endProcess } from '../base/own-process.js';
+import {
+  afterReading,
+  type ClientPorts,
+  type Dial,
+  type Logger,
+  TIMER_MAX_MS,
+  type Timers,
+} from '../base/ports.js';
+import { rereading, withCredentials } from '../security/credentials.js';
+import type { Security } from '../security/options.js';
+import { tlsDialer } from '../security/real-tls.js';
+import { SharedTimers } from '../time/shared-timers.js';
+import {
+  DEFAULT_TRANSPORT_SETTINGS,
+  dialClient,
+  hashes,
+  isMaskingBroken,
+  type TlsDialer,
+} from '@raftd/transport';
+import { invalidArgument } from '../base/errors.js';
+
+/** The real clocks, timers, randomness and sockets. */
+export function realPorts(log: Logger, security: Security = {}): ClientPorts {
+  if (isMaskingBroken()) {
+    const advice = "in Next.js, add 'raftd' or '@raftd/client' to serverExternalPackages";
+    throw invalidArgument('ws', `was bundled with an empty bufferutil and cannot send; ${advice}`);
+  }
+  const { tls, auth, secretFile } = security;
+  const dial = dialWith(tls && tlsDialer(tls, log));
+  return {
+    clock: { monotonicMs: () => performance.now(), wallMs: () => Date.now() },
+    timers: { ...TIMERS, shared: new SharedTimers() },
+    random: Math.random,
+    randomId,
+    dial: auth ? withCredentials(dial, rereading(auth, secretFile, log)) : dial,
+    hashes,
+    log,
+    endProcess,
+    process: globalThis,
+    startKeeper: (task, handlers) => startKeeper({ ...task, security }, handlers),
+  };
+}
+
+const ID_BYTES = 16;
+let entropy: Buffer = Buffer.alloc(0);
+
+/** Returns a random id. Bytes are fetched in batches, because each `randomBytes` call is slow. */
+function randomId(): string {
+  if (entropy.length === 0) entropy = randomBytes(64 * ID_BYTES);
+  const id = entropy.toString('hex', 0, ID_BYTES);
+  entropy = entropy.subarray(ID_BYTES);
+  return id;
+}
+
+/** Imported instead of global, so that the fake timers of a test do not stop the client. */
+const TIMERS: Timers = {
+  after(delayMs, callback, { ref }) {
+    if (!(delayMs <= TIMER_MAX_MS)) throw new RangeError(`a timer of ${delayMs} ms is too long`);
+    const timer = setTimeout(callback, delayMs);
+    if (!ref) timer.unref();
+    return () => clearTimeout(timer);
+  },
+  defer(callback) {
+    setImmediate(callback);
+  },
+};
+
+/**
+ * Creates the function that connects to a node. An open socket keeps the process alive, but the
+ * connection's timers do not.
+ */
+const dialWith =
+  (tls: TlsDialer | undefined): Dial =>
+  (options) =>
+    dialClient({
+      ...options,
+      tls,
+      limits: DEFAULT_WIRE_LIMITS,
+      settings: DEFAULT_TRANSPORT_SETTINGS,
+      timers: {
+        after: (delayMs, callback) => afterReading(TIMERS, delayMs, callback, { ref: false }),
+        defer: (callback) => TIMERS.defer(callback),
+      },
+    });

@@ -1,0 +1,40 @@
+import { clientClosed } from '../base/errors.js';
+import type { Cancel, Timers } from '../base/ports.js';
+import { pause } from '../time/waiting.js';
+
+/** The state of `Client.shutdown()`: tells running work to stop, and waits until it has. */
+export class Shutdown {
+  readonly #started = new AbortController();
+  readonly #idle = new AbortController();
+  readonly #running = new Set<{ readonly name: string }>();
+
+  /** Aborts with CLIENT_CLOSED when the shutdown starts. */
+  get signal(): AbortSignal {
+    return this.#started.signal;
+  }
+
+  get isIdle(): boolean {
+    return this.#running.size === 0;
+  }
+
+  /** The locks and elections whose callbacks are running. */
+  get names(): readonly string[] {
+    return Array.from(this.#running, ({ name }) => name);
+  }
+
+  /** Makes the shutdown wait until the returned function is called. Call that once. */
+  hold(name: string): Cancel {
+    const callback = { name };
+    this.#running.add(callback);
+    return () => {
+      this.#running.delete(callback);
+      if (this.isIdle && this.signal.aborted) this.#idle.abort();
+    };
+  }
+
+  /** Aborts `signal`, and waits until no work runs, `timeoutMs` has passed or `closing` aborts. */
+  async stopWork(timers: Timers, timeoutMs: number, closing: AbortSignal): Promise<void> {
+    this.#started.abort(clientClosed(false));
+    if (!this.isIdle) await pause(timers, timeoutMs, [this.#idle.signal, closing]);
+  }
+}

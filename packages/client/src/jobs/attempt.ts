@@ -1,0 +1,141 @@
+import type { Leadership } from '../elections/leadership.js';
+import { hasCode, RaftdError } from '../base/errors.js';
+import type { Cancel } from '../base/ports.js';
+import { type TracedOperation, tracedOutcome } from '../telemetry/tracing.js';
+import { whenAborted } from '../time/waiting.js';
+import type { RecipeHost } from '../recipes/host.js';
+import type { Plan, Tick } from './plan.js';
+import { iso, type RunStart } from './records.js';
+
+const STUCK_AFTER_MS = 30_000;
+/** How long before the election's own limit a job that outlasts its leadership is abandoned. */
+const ABANDON_EARLIER_MS = 50;
+
+export interface AttemptEnd {
+  /**
+   * `stopped`: the leadership is ending or in doubt. `busy`: a fencing guard is blocked by an older
+   * leader. Neither is a failure of the job.
+   */
+  readonly type: 'succeeded' | 'failed' | 'timed-out' | 'skipped' | 'stopped' | 'busy';
+  readonly error?: unknown;
+  readonly tick: Tick;
+  /** Set if the job ignored its signal and is still running. Resolves when the job ends. */
+  readonly abandoned?: Promise<unknown>;
+}
+
+/** Calls the job of one leadership, one attempt at a time, and limits how long it runs. */
+export class Attempts {
+  readonly #host: RecipeHost;
+  readonly #plan: Plan;
+  readonly #leadership: Leadership;
+  /** That of the latest attempt. It aborts with the leadership even after the job has returned. */
+  #controller: AbortController | undefined;
+  #cutShort: ((type: 'timed-out' | 'skipped', error: Error) => void) | undefined;
+
+  constructor(host: RecipeHost, plan: Plan, leadership: Leadership) {
+    this.#host = host;
+    this.#plan = plan;
+    this.#leadership = leadership;
+    const { signal } = leadership;
+    whenAborted(signal, () => this.#controller?.abort(signal.reason));
+  }
+
+  /** Tells the running job, if there is one, to stop because an operator skipped its tick. */
+  skip(): void {
+    this.#cutShort?.('skipped', new DOMException('an operator skipped the tick', 'AbortError'));
+  }
+
+  /** Never rejects. */
+  run(start: RunStart, date: string): Promise<AttemptEnd> {
+    const { election, token } = this.#leadership;
+    const { attempt, scheduledAtMs } = start;
+    const idempotencyKey = `${election}@${iso(scheduledAtMs)}`;
+    const describe = (): TracedOperation => ({
+      operation: 'attempt',
+      election,
+      token,
+      idempotencyKey,
+      attempt,
+    });
+    const check = ({ type, error }: AttemptEnd): void => {
+      if (type !== 'succeeded') throw error;
+    };
+    return tracedOutcome('job', describe, () => this.#run(start, date, idempotencyKey), check);
+  }
+
+  async #run(start: RunStart, date: string, idempotencyKey: string): Promise<AttemptEnd> {
+    const { scheduledAtMs, attempt, cause } = start;
+    const leadership = this.#leadership;
+    const { timers } = this.#host.ports;
+    const {
+      runTimeoutMs,
+      run: { stuckAfterMs = STUCK_AFTER_MS, onStuck },
+    } = this.#plan;
+    const controller = new AbortController();
+    this.#controller = controller;
+    if (leadership.signal.aborted) controller.abort(leadership.signal.reason);
+    const tick: Tick = {
+      scheduledAt: new Date(scheduledAtMs),
+      date,
+      cause,
+      idempotencyKey,
+      attempt,
+      token: leadership.token,
+      leadership,
+      signal: controller.signal,
+    };
+    const timeouts: Cancel[] = [];
+    let cut: AttemptEnd | undefined;
+    const end = await new Promise<AttemptEnd>((resolve) => {
+      this.#cutShort = (type, error) => {
+        if (cut !== undefined || !leadership.held) return;
+        cut = { type, error, tick };
+        const abandon = (): void => resolve({ type, error, tick, abandoned: working });
+        timeouts.push(timers.after(stuckAfterMs, abandon, { ref: true }));
+        controller.abort(error);
+      };
+      const limit = (): void => {
+        if (runTimeoutMs === undefined) return;
+        const message = `the run took longer than ${runTimeoutMs} ms`;
+        const timeOut = (): void =>
+          this.#cutShort?.('timed-out', new RaftdError('TIMEOUT', message));
+        timeouts.push(timers.after(runTimeoutMs, timeOut, { ref: false }));
+      };
+      const working = this.#call(tick, limit).then((called) => resolve(cut ?? called));
+      // The election would reject because of a job that is stuck, and so end the worker.
+      const onLost = (): void => {
+        if (isStopping(leadership) || onStuck === 'exit') return;
+        const error: unknown = leadership.signal.reason;
+        const abandon = (): void => resolve({ type: 'stopped', error, tick, abandoned: working });
+        const delayMs = Math.max(0, stuckAfterMs - ABANDON_EARLIER_MS);
+        timeouts.push(timers.after(delayMs, abandon, { ref: true }));
+      };
+      timeouts.push(whenAborted(leadership.signal, onLost));
+    });
+    this.#cutShort = undefined;
+    for (const cancel of timeouts) cancel();
+    return end;
+  }
+
+  async #call(tick: Tick, onStart: () => void): Promise<AttemptEnd> {
+    try {
+      await this.#leadership.untilHeld();
+      tick.signal.throwIfAborted();
+      onStart();
+      await this.#plan.job(tick);
+      return { type: 'succeeded', tick };
+    } catch (error) {
+      const { signal } = this.#leadership;
+      if (signal.aborted) return { type: 'stopped', error: signal.reason, tick };
+      // The job's `assertHeld()` calls throw LEADERSHIP_SUSPECT while lease renewals are
+      // unacknowledged, as during a Raft failover.
+      if (error instanceof RaftdError && error.code === 'LEADERSHIP_SUSPECT')
+        return { type: 'stopped', error, tick };
+      return { type: hasCode(error, 'FENCE_BUSY') ? 'busy' : 'failed', error, tick };
+    }
+  }
+}
+
+export function isStopping({ loss }: Leadership): boolean {
+  return loss?.reason === 'aborted' || loss?.reason === 'closed';
+}

@@ -1,0 +1,417 @@
+import type { Leadership } from '../elections/leadership.js';
+import { hasCode } from '../base/errors.js';
+import { whenAborted } from '../time/waiting.js';
+import { ClusterClock } from './cluster-clock.js';
+import { type RecipeHost, retryDelayMs, retryTransient } from '../recipes/host.js';
+import { type AttemptEnd, Attempts, isStopping } from './attempt.js';
+import { errorFields } from './error-text.js';
+import { isMissingTick } from './missing.js';
+import { endingOf, isTriggered } from './outcomes.js';
+import { type Job, makePlan, type Plan, type ScheduleOptions } from './plan.js';
+import { type Change, finished, kept, withOpenTicks } from './progress.js';
+import { readHistory, readRequests, requestsIn } from './read.js';
+import {
+  iso,
+  type JobRequest,
+  type JobRun,
+  openTicks,
+  requestPrefix,
+  type RunResult,
+  type RunStart,
+  type StoredRequest,
+  ticksLeft,
+  type Unfinished,
+} from './records.js';
+import { JobReporter } from './reporter.js';
+import { isDateSkipped, skipOf, skipState } from './skips.js';
+import { JobStore, type NewEntry, RecordChanged } from './store.js';
+import { takeOver } from './take-over.js';
+
+type Origin = Pick<JobRequest, 'user' | 'reason'>;
+
+/** The most history entries or deletions in one write. */
+const BATCH_MAX = 50;
+
+const RESULTS: Readonly<Record<AttemptEnd['type'], RunResult>> = {
+  succeeded: 'succeeded',
+  failed: 'failed',
+  'timed-out': 'timed-out',
+  skipped: 'skipped',
+  stopped: 'interrupted',
+  busy: 'interrupted',
+};
+
+/**
+ * Runs a job's ticks, one at a time, during one leadership. The schedule and each request go
+ * through their ticks in order. While one of them waits to retry a tick, the others continue.
+ */
+class JobLeader {
+  readonly #host: RecipeHost;
+  readonly #plan: Plan;
+  readonly #leadership: Leadership;
+  readonly #clock: ClusterClock;
+  readonly #store: JobStore;
+  readonly #attempts: Attempts;
+  /** The operators' requests as read at the start of this step. */
+  #requests: readonly StoredRequest[] = [];
+  /** The same as last reported by the watch. */
+  #watched: readonly StoredRequest[] = [];
+  /** Aborts when the requests change. */
+  #wake = new AbortController();
+  #running: Unfinished | undefined;
+  /** Scheduled and requested ticks take turns, so that neither kind can block the other. */
+  #isRequestsTurn = false;
+  /** The request whose tick has just failed. Later requests go first once. */
+  #yielding = 0;
+  /** By unfinished tick, its attempts in this leadership and the monotonic time of its next one. */
+  readonly #retries = new Map<number, { readonly count: number; readonly atMs: number }>();
+
+  constructor(host: RecipeHost, plan: Plan, leadership: Leadership) {
+    this.#host = host;
+    this.#plan = plan;
+    this.#leadership = leadership;
+    this.#clock = new ClusterClock(host, leadership.signal);
+    this.#store = new JobStore(host, plan, leadership);
+    this.#attempts = new Attempts(host, plan, leadership);
+  }
+
+  /** Resolves when the leadership ends or no tick is left. */
+  async lead(): Promise<void> {
+    const leadership = this.#leadership;
+    const successor = { host: this.#host, plan: this.#plan, leadership, store: this.#store };
+    // Without the watch, requests are still read before each tick and once a minute.
+    this.#watchRequests().catch(() => undefined);
+    while (leadership.held) {
+      try {
+        this.#retries.clear();
+        await takeOver(successor, Math.floor(await this.#clock.now()));
+        while (leadership.held) if (!(await this.#step())) return;
+      } catch (error) {
+        if (!(error instanceof RecordChanged)) throw error;
+      }
+    }
+  }
+
+  async #watchRequests(): Promise<void> {
+    const range = { prefix: requestPrefix(this.#plan.name) };
+    const { signal } = this.#leadership;
+    for await (const records of this.#host.client.observe(range, { signal })) {
+      this.#watched = requestsIn(records);
+      if (this.#running && this.#skipOf(this.#running, this.#watched)) this.#attempts.skip();
+      this.#wake.abort();
+    }
+  }
+
+  /** Makes one attempt, skips ticks or waits. Returns false if no tick is left. */
+  async #step(): Promise<boolean> {
+    const host = this.#host;
+    const { signal } = this.#leadership;
+    this.#wake = new AbortController();
+    const wake = this.#wake.signal;
+    this.#requests = await retryTransient(host, () =>
+      readRequests(host, this.#plan.name, { signal }),
+    );
+    const nowMs = Math.floor(await this.#clock.now());
+    if (await this.#tidyRequests(nowMs)) return true;
+    const tick = await this.#nextTick(nowMs);
+    if (tick === 'again') return true;
+    if (tick === undefined) return this.#idle(wake, nowMs);
+    const request = this.#requests.find(({ id }) => id === tick.request);
+    const isGivenUp = request === undefined && isDateSkipped(this.#store, tick.scheduledAtMs);
+    const skip = this.#skipOf(tick) ?? (isGivenUp ? { reason: 'its date was skipped' } : undefined);
+    if (this.#isSettled(tick, request)) await this.#store.save(this.#finished(tick));
+    else if (skip !== undefined) await this.#skip(tick, this.#start(tick, request, nowMs), skip);
+    else await this.#attempt({ ...tick, attempt: tick.attempt + 1 }, request);
+    return true;
+  }
+
+  /** The one check that keeps a tick from running twice, whoever asks for it. */
+  #isSettled(tick: Unfinished, request: JobRequest | undefined): boolean {
+    const { record, outcomes } = this.#store;
+    const ending = endingOf(outcomes, tick.scheduledAtMs);
+    const open = openTicks(record).find((it) => it.scheduledAtMs === tick.scheduledAtMs);
+    if (request === undefined) return ending !== undefined;
+    if (open !== undefined && open.request !== request.id) return true;
+    return ending === 'succeeded' && request.force !== true;
+  }
+
+  #skipOf(tick: Unfinished, requests = this.#requests): StoredRequest | undefined {
+    return skipOf(tick, requests, this.#store.timeline);
+  }
+
+  #finished(tick: Unfinished, total?: 'completed' | 'failed'): Change {
+    return finished(this.#store.record, tick, this.#requests, total);
+  }
+
+  /** The time until an unfinished tick may have its next attempt. */
+  #waitMs(tick: Unfinished): number {
+    const retry = this.#retries.get(tick.scheduledAtMs);
+    if (retry === undefined || this.#skipOf(tick) !== undefined) return 0;
+    return retry.atMs - this.#host.ports.clock.monotonicMs();
+  }
+
+  async #idle(wake: AbortSignal, nowMs: number): Promise<boolean> {
+    const { record } = this.#store;
+    const times = openTicks(record).map((tick) => nowMs + this.#waitMs(tick));
+    if (record.attempt === 0 && typeof record.nextMs === 'number') times.push(record.nextMs);
+    if (times.length > 0) await this.#clock.sleep(Math.min(...times), wake);
+    else {
+      const text = `the schedule '${this.#plan.calendar.cron}' has no future run, so it has ended`;
+      this.#plan.notify('warn', 'job_finished', text);
+    }
+    return times.length > 0;
+  }
+
+  /**
+   * Skips failed ticks, and forgets requests that are finished or canceled. Returns false if there
+   * was nothing to do.
+   */
+  async #tidyRequests(nowMs: number): Promise<boolean> {
+    const { record } = this.#store;
+    const requests = this.#requests;
+    const open = openTicks(record);
+    const isWanted = ({ request, scheduledAtMs }: Unfinished): boolean =>
+      request === undefined ||
+      requests.some((it) => it.id === request && ticksLeft(record, it)[0] === scheduledAtMs);
+    for (const tickMs of this.#retries.keys())
+      if (!open.some(({ scheduledAtMs }) => scheduledAtMs === tickMs)) this.#retries.delete(tickMs);
+    const deleted = requests
+      .filter((it) => it.action !== 'skip' && ticksLeft(record, it).length === 0)
+      .map(({ key }) => key)
+      .slice(0, BATCH_MAX);
+    if (deleted.length > 0 || !open.every(isWanted)) {
+      await this.#store.save({ record: withOpenTicks(open.filter(isWanted)), deleted });
+      return true;
+    }
+    for (const skip of requests)
+      if (skip.action === 'skip' && (await this.#tidySkip(skip, nowMs))) return true;
+    return false;
+  }
+
+  async #tidySkip(skip: StoredRequest, nowMs: number): Promise<boolean> {
+    const store = this.#store;
+    const { failedMs, isWaiting, whyVoid } = skipState(skip, this.#requests, store);
+    if (failedMs.length > 0) {
+      const entries = failedMs.slice(0, BATCH_MAX).map((scheduledAtMs) => {
+        const tick = { scheduledAtMs, attempt: 0, failures: 0, crashes: 0 };
+        return skipped(this.#start(tick, undefined, nowMs), skip);
+      });
+      await store.save({}, entries);
+      for (const entry of entries) this.#onSkipped(entry);
+      return true;
+    }
+    if (isWaiting) return false;
+    const note = { type: 'skip-void', atMs: nowMs, worker: this.#leadership.candidate } as const;
+    const notes: NewEntry[] = whyVoid === undefined ? [] : [{ ...note, text: whyVoid }];
+    await store.save({ deleted: [skip.key] }, notes);
+    if (whyVoid !== undefined) this.#plan.notify('warn', 'job_skip_void', whyVoid);
+    return true;
+  }
+
+  /** Returns the tick to start now, if any. `again` means that the record has changed instead. */
+  async #nextTick(nowMs: number): Promise<Unfinished | 'again' | undefined> {
+    const { record } = this.#store;
+    const { nextMs } = record;
+    const openOf = (id?: number): Unfinished | undefined =>
+      openTicks(record).find(({ request }) => request === id);
+    const ready = this.#requests.filter(({ action, id }) => {
+      const open = openOf(id);
+      return action !== 'skip' && (open === undefined || this.#waitMs(open) <= 0);
+    });
+    const request = ready.find(({ id }) => id > this.#yielding) ?? ready[0];
+    const scheduled = openOf();
+    const dueMs = typeof nextMs === 'number' && nextMs <= nowMs ? nextMs : undefined;
+    const isDue = scheduled === undefined ? dueMs !== undefined : this.#waitMs(scheduled) <= 0;
+    if (request !== undefined) {
+      const [tickMs = 0] = ticksLeft(record, request);
+      // Older workers do not know of ticks that ran ahead of the schedule, so it passes them first.
+      const isAhead = !isTriggered(tickMs) && tickMs > Date.parse(record.tick);
+      if (!isDue || (this.#isRequestsTurn && !isAhead))
+        return openOf(request.id) ?? this.#requested(request, tickMs);
+    }
+    return isDue ? (scheduled ?? this.#scheduled(dueMs ?? nowMs, nowMs)) : undefined;
+  }
+
+  async #requested(request: StoredRequest, scheduledAtMs: number): Promise<Unfinished> {
+    const host = this.#host;
+    const { signal } = this.#leadership;
+    const { history } = await retryTransient(host, () =>
+      readHistory(host, this.#plan.name, { signal }),
+    );
+    const attempts = history.flatMap((entry) =>
+      entry.type === 'run' && entry.scheduledAtMs === scheduledAtMs ? entry.attempt : [],
+    );
+    // The history may no longer show the attempts that a tick has had.
+    const ending = endingOf(this.#store.outcomes, scheduledAtMs);
+    const isRepeat = ending === 'failed' || ending === 'succeeded';
+    const isNew = ending === undefined && isMissingTick(this.#store.timeline, scheduledAtMs);
+    const isRetry = request.action === 'retry' && attempts.length === 0 && !isNew;
+    const least = isRepeat || isRetry ? 1 : 0;
+    const attempt = Math.max(least, ...attempts);
+    return { scheduledAtMs, attempt, failures: 0, crashes: 0, request: request.id };
+  }
+
+  /** Applies the `missed` policy to the ticks from `nextMs` until now. */
+  async #scheduled(nextMs: number, nowMs: number): Promise<Unfinished | 'again'> {
+    const { missed, lateMs } = this.#plan;
+    const { timeline, record, outcomes } = this.#store;
+    const latest = (timeMs: number): number => Math.max(nextMs, timeline.latest(timeMs) ?? nextMs);
+    const tickMs = missed === 'all' ? nextMs : latest(nowMs);
+    const isLate = missed === 'skip' && nowMs - tickMs > lateMs;
+    const tick = { scheduledAtMs: tickMs, attempt: 0, failures: 0, crashes: 0 };
+    // A request may have started these ticks, or finished them.
+    const { attempt = 0 } = openTicks(record).find((it) => it.scheduledAtMs === tickMs) ?? {};
+    if (endingOf(outcomes, nextMs) !== undefined) return { ...tick, scheduledAtMs: nextMs };
+    if (tickMs === nextMs && !isLate) return { ...tick, attempt };
+    const lastMs = isLate ? tickMs : latest(tickMs - 1);
+    const start = this.#start({ ...tick, scheduledAtMs: lastMs }, undefined, nowMs);
+    const reason = isLate ? `more than ${lateMs} ms late` : 'a later tick was due';
+    const skippedFromMs = lastMs === nextMs ? undefined : nextMs;
+    const run = { type: 'run', ...start, result: 'skipped', endedAtMs: nowMs } as const;
+    await this.#store.save({ record: { tick: iso(lastMs) } }, [{ ...run, reason, skippedFromMs }]);
+    const ticks = [...new Set([nextMs, lastMs])].map((ms) => timeline.text(ms)).join(' to ');
+    this.#plan.notify(isLate ? 'warn' : 'info', 'job_skipped', `skipped ${ticks}: ${reason}`);
+    // Keep the chosen tick, because choosing again could skip a fast schedule forever.
+    return isLate ? 'again' : { ...tick, attempt };
+  }
+
+  #start(tick: Unfinished, request: JobRequest | undefined, startedAtMs: number): RunStart {
+    const { scheduledAtMs, attempt } = tick;
+    const { candidate: worker, token } = this.#leadership;
+    const { action = 'schedule', user, reason } = request ?? {};
+    const cause = action as RunStart['cause'];
+    return {
+      scheduledAtMs,
+      attempt,
+      worker,
+      token: String(token),
+      startedAtMs,
+      cause,
+      user,
+      reason,
+    };
+  }
+
+  async #skip(tick: Unfinished, start: RunStart, skip: Origin): Promise<void> {
+    await this.#store.save(this.#finished(tick), [skipped(start, skip)]);
+    this.#onSkipped(tick);
+  }
+
+  #onSkipped({ scheduledAtMs }: Pick<Unfinished, 'scheduledAtMs'>): void {
+    const tick = this.#store.timeline.text(scheduledAtMs);
+    this.#plan.notify('info', 'job_skipped', `an operator skipped ${tick}`);
+  }
+
+  /** Records the attempt before it starts, so that the next leader can detect an interruption. */
+  async #attempt(tick: Unfinished, request: JobRequest | undefined): Promise<void> {
+    const { clock } = this.#host.ports;
+    const store = this.#store;
+    const { attempt } = tick;
+    const running = this.#start(tick, request, Math.floor(await this.#clock.now()));
+    const startMs = clock.monotonicMs();
+    this.#leadership.signal.throwIfAborted();
+    this.#isRequestsTurn = request === undefined;
+    const duplicateAttempts = store.record.duplicateAttempts + Number(attempt > 1);
+    await store.save({ record: { ...kept(store.record, tick), duplicateAttempts, running } });
+    if (attempt > 1) this.#host.metrics.duplicateJobAttempts += 1;
+    const end = await this.#run(tick, running);
+    if (end.type === 'stopped' && end.abandoned !== undefined) {
+      await this.#abandon(end.tick.idempotencyKey, end.abandoned);
+      throw end.error;
+    }
+    const endedAtMs = running.startedAtMs + Math.round(clock.monotonicMs() - startMs);
+    const isReported = ['failed', 'timed-out', 'busy'].includes(end.type);
+    // The job may have been fenced by a newer leader that this worker does not know of yet. Then
+    // the write of the result is refused, and the error is no failure of the job.
+    const mayBeDeposed = hasCode(end.error, 'FENCED');
+    if (isReported && !mayBeDeposed) this.#plan.onError(end.error, end.tick);
+    try {
+      await this.#record(tick, end, {
+        type: 'run',
+        ...running,
+        result: RESULTS[end.type],
+        endedAtMs,
+      });
+    } finally {
+      if (end.abandoned !== undefined) await this.#abandon(end.tick.idempotencyKey, end.abandoned);
+    }
+    if (isReported && mayBeDeposed) this.#plan.onError(end.error, end.tick);
+    if (end.type === 'skipped') this.#onSkipped(tick);
+    if (end.type === 'stopped') throw end.error;
+  }
+
+  async #run(tick: Unfinished, running: RunStart): Promise<AttemptEnd> {
+    const leadership = this.#leadership;
+    let marking: Promise<void> | undefined;
+    // Mark a shutdown at once, so that it is no crash if the process is killed before the job ends.
+    const unlisten = whenAborted(leadership.signal, () => {
+      if (!isStopping(leadership)) return;
+      const stopping = { running: { ...running, stopping: true } };
+      marking = this.#store.save({ record: stopping }).catch(() => undefined);
+    });
+    this.#running = tick;
+    const ending = this.#attempts.run(running, this.#store.timeline.dateOf(tick.scheduledAtMs));
+    if (this.#skipOf(tick, this.#watched) !== undefined) this.#attempts.skip();
+    const end = await ending;
+    this.#running = undefined;
+    unlisten();
+    await marking;
+    return end;
+  }
+
+  async #record(tick: Unfinished, end: AttemptEnd, run: Omit<JobRun, 'id'>): Promise<void> {
+    const { record } = this.#store;
+    const isFailure = end.type === 'failed' || end.type === 'timed-out';
+    const open = isFailure ? { ...tick, failures: tick.failures + 1, crashes: 0 } : tick;
+    const count = (this.#retries.get(tick.scheduledAtMs)?.count ?? 0) + 1;
+    let change: Change | undefined;
+    let details: Partial<JobRun> = errorFields(end.error);
+    if (end.type === 'succeeded') {
+      change = this.#finished(tick, 'completed');
+      change = { ...change, record: { ...change.record, succeededAtMs: run.endedAtMs } };
+      details = {};
+    } else if (end.type === 'skipped') {
+      const { user, reason } = this.#skipOf(tick, this.#watched) ?? {};
+      change = this.#finished(tick);
+      details = { user, reason };
+    } else if (isFailure && open.failures > this.#plan.retries) {
+      change = this.#finished(tick, 'failed');
+    } else if (isFailure) {
+      details = { ...details, willRetry: true };
+    } else if (end.type === 'stopped' && isStopping(this.#leadership)) {
+      details = { error: 'the worker was stopped' };
+    }
+    await this.#store.save(change ?? { record: kept(record, open) }, [{ ...run, ...details }]);
+    const atMs = this.#host.ports.clock.monotonicMs() + retryDelayMs(count - 1);
+    this.#retries.set(tick.scheduledAtMs, { count, atMs });
+    if (tick.request !== undefined) this.#yielding = change === undefined ? tick.request : 0;
+  }
+
+  /** Gives up the token that a job still uses, so that fenced stores can refuse its writes. */
+  async #abandon(idempotencyKey: string, working: Promise<unknown>): Promise<void> {
+    const text = `${idempotencyKey} ignores its signal and is still running; this worker resigns`;
+    this.#plan.notify('warn', 'job_run_abandoned', text);
+    if (this.#leadership.held) await this.#leadership.resign().catch(() => undefined);
+    // With this option the process exits, provided that the leadership's callback is still running.
+    if (this.#plan.run.onStuck === 'exit') await working;
+  }
+}
+
+function skipped(start: RunStart, { user, reason }: Origin): Omit<JobRun, 'id'> {
+  return { type: 'run', ...start, user, reason, result: 'skipped', endedAtMs: start.startedAtMs };
+}
+
+export async function schedule(
+  host: RecipeHost,
+  name: string,
+  options: ScheduleOptions,
+  job: Job,
+): Promise<void> {
+  const plan = makePlan(host, name, options, job);
+  using reporter = new JobReporter(host, plan);
+  await host.client.election(name).run(plan.run, (leadership) => {
+    reporter.onElected();
+    leadership.on('lost', (loss) => reporter.onLost(loss));
+    return new JobLeader(host, plan, leadership).lead();
+  });
+}

@@ -1,0 +1,154 @@
+import { checkFunction, checkName } from '../arguments/values.js';
+import type { Leadership } from '../elections/leadership.js';
+import type { RunOptions } from '../elections/run.js';
+import { warnProcess } from '../base/own-process.js';
+import { callListener } from '../base/ports.js';
+import { Calendar } from './calendar.js';
+import type { RecipeHost } from '../recipes/host.js';
+import { errorFields } from './error-text.js';
+import type { RunCause } from './records.js';
+
+export type MissedPolicy = 'skip' | 'latest' | 'all';
+
+export interface ScheduleOptions extends RunOptions {
+  /**
+   * A cron expression with five fields, or with six if the first is seconds. Names such as
+   * `@daily`, `@every 90s` and the prefix `CRON_TZ=ZONE` also work. If it differs from the stored
+   * one, it applies from the moment that this worker leads.
+   */
+  readonly cron: string;
+  /** An IANA time zone. Default: UTC, whatever the worker's own zone is. */
+  readonly timezone?: string | undefined;
+  /**
+   * How to handle runs that were missed during an outage or a long job. `latest` (default) runs
+   * only the most recent one, and `all` runs each in order. `skip` runs the most recent one only if
+   * it is at most `lateMs` overdue. A run that was interrupted is repeated under every policy.
+   */
+  readonly missed?: MissedPolicy | undefined;
+  /** With `missed: 'skip'`, how long after its scheduled time a run may start. Default: 30,000. */
+  readonly lateMs?: number | undefined;
+  /**
+   * How many times to retry a job that throws or times out. The delay between attempts grows from
+   * 1 s to 60 s. Default: 0. May be Infinity.
+   */
+  readonly retries?: number | undefined;
+  /**
+   * Aborts the signal of an attempt that takes longer, and counts it as failed. If the job is still
+   * running `stuckAfterMs` later, the worker resigns, which invalidates the job's fencing token.
+   * Default: no limit.
+   */
+  readonly runTimeoutMs?: number | undefined;
+  /**
+   * A tick fails once its worker has died or lost its lease in this many attempts in a row.
+   * Default: 10, or Infinity if `retries` is Infinity.
+   */
+  readonly maxCrashes?: number | undefined;
+  /** Called for each attempt that throws or times out. Default: a process warning. */
+  readonly onError?: ((error: unknown, tick: Tick) => void) | undefined;
+  /**
+   * Called with each message that the job writes to the client's logger. Default: a process warning
+   * for each message of the level `warn`.
+   */
+  readonly onNotice?: ((notice: JobNotice) => void) | undefined;
+}
+
+export interface JobNotice {
+  readonly level: 'info' | 'warn';
+  /** The name of the log event, such as `job_overdue`. */
+  readonly event: string;
+  readonly job: string;
+  readonly message: string;
+}
+
+export interface Tick {
+  readonly scheduledAt: Date;
+  /** The date of `scheduledAt` in the job's time zone, as YYYY-MM-DD. */
+  readonly date: string;
+  /** Why this attempt runs: for the schedule, or for one of an operator's requests. */
+  readonly cause: RunCause;
+  /**
+   * `NAME@TIME`. The same for every attempt of this tick, on every worker. A trigger is another
+   * tick, so key work that must happen once per period by that period, for example by `date`.
+   */
+  readonly idempotencyKey: string;
+  /**
+   * The attempt number, from 1. Above 1, an earlier attempt may have done some or all of the work.
+   */
+  readonly attempt: number;
+  readonly token: Leadership['token'];
+  /** The leadership under which the job runs. Pass it to a fencing guard to protect writes. */
+  readonly leadership: Leadership;
+  /**
+   * Aborts when leadership is lost, the schedule is stopped, the run times out or an operator skips
+   * it. Each attempt has its own.
+   */
+  readonly signal: AbortSignal;
+}
+
+/**
+ * The scheduled function. Returning marks the run as complete, so a job that stops early must
+ * throw, for example with `signal.throwIfAborted()`.
+ */
+export type Job = (tick: Tick) => unknown;
+
+/** The validated arguments of `schedule()`. */
+export interface Plan {
+  readonly name: string;
+  readonly calendar: Calendar;
+  readonly missed: MissedPolicy;
+  readonly lateMs: number;
+  readonly retries: number;
+  readonly runTimeoutMs: number | undefined;
+  readonly maxCrashes: number;
+  readonly job: Job;
+  /** The options for the election. */
+  readonly run: RunOptions;
+  onError(error: unknown, tick: Tick): void;
+  notify(level: JobNotice['level'], event: string, text: string): void;
+}
+
+const CRASHES_DEFAULT = 10;
+
+export function makePlan(host: RecipeHost, name: string, options: ScheduleOptions, job: Job): Plan {
+  const {
+    cron,
+    timezone,
+    missed = 'latest',
+    lateMs = 30_000,
+    retries = 0,
+    runTimeoutMs,
+    maxCrashes = retries === Number.POSITIVE_INFINITY ? retries : CRASHES_DEFAULT,
+    onError = warnOfError,
+    onNotice = warnOfNotice,
+    ...run
+  } = options;
+  const calendar = new Calendar(cron, timezone);
+  checkFunction('job', job);
+  checkName('election', name);
+  const { log } = host.ports;
+  return {
+    ...{ name, calendar, missed, lateMs, retries, runTimeoutMs, maxCrashes, job, run },
+    onError: (error, tick) => {
+      const { idempotencyKey, date, attempt } = tick;
+      const details = { event: 'job_attempt_failed', job: name, idempotencyKey, date, attempt };
+      log.warn({ ...details, err: error }, 'a run of the job failed');
+      callListener(log, () => onError(error, tick));
+    },
+    notify: (level, event, text) => {
+      const message = `job '${name}': ${text}`;
+      log[level]({ event, job: name }, message);
+      callListener(log, () => onNotice({ level, event, job: name, message }));
+    },
+  };
+}
+
+function warnOfError(error: unknown, { idempotencyKey, date, attempt }: Tick): void {
+  warnProcess(
+    'RAFTD_JOB_FAILED',
+    `${idempotencyKey} (${date}), attempt ${attempt}: ${errorFields(error).error}`,
+  );
+}
+
+function warnOfNotice({ level, event, message }: JobNotice): void {
+  if (level === 'warn') warnProcess(`RAFTD_${event.toUpperCase()}`, message);
+}

@@ -1,0 +1,158 @@
+import { type LeadershipLostError, RaftdError } from '../base/errors.js';
+import { pause } from '../time/waiting.js';
+import { readClusterTime } from './cluster-clock.js';
+import { ambiguities, describe } from './cron-expression.js';
+import type { RecipeHost } from '../recipes/host.js';
+import { tickText } from './dates.js';
+import type { Plan } from './plan.js';
+import { readElection, readRecord } from './read.js';
+import { iso, type JobRecord, NO_COUNTS, recordKey } from './records.js';
+import { jobStatus, type JobStatus, nameTakenText, OVERDUE_AFTER_MS } from './status.js';
+
+const TIMEOUT_MS = 3_000;
+/** The delay after the start or an outage, in which a leader can start the ticks that are due. */
+const SETTLE_MS = 5_000;
+/** The longest time between two checks, and between two reports of a lasting problem. */
+const REPEAT_MS = 600_000;
+const LOSSES: Partial<Record<LeadershipLostError['reason'], string>> = {
+  expired: 'its lease was not renewed in time',
+  revoked: 'it was revoked, for example by a pause or an eviction',
+};
+
+/**
+ * Logs a job's schedule, and why the job is not running when it should be. Every worker does this,
+ * because the leader may be the one that is stuck, or there may be no leader.
+ */
+export class JobReporter {
+  readonly #host: RecipeHost;
+  readonly #plan: Plan;
+  readonly #end = new AbortController();
+  #wake = new AbortController();
+  /** The cluster's time at the first check. */
+  #startedAtMs: number | undefined;
+  /** The last leader of the election that had not started the job. */
+  #stranger: { readonly token: bigint; isReported: boolean } | undefined;
+  #hasLed = false;
+  #reported: { readonly problem: string; readonly atMs: number } | undefined;
+
+  constructor(host: RecipeHost, plan: Plan) {
+    this.#host = host;
+    this.#plan = plan;
+    for (const text of ambiguities(plan.calendar)) plan.notify('warn', 'job_ambiguous', text);
+    void this.#checkRepeatedly();
+    // The subscription fails only when the client closes, which `schedule()` reports.
+    this.#followConnection()
+      .catch(() => undefined)
+      .finally(() => this.#end.abort());
+  }
+
+  onElected(): void {
+    this.#hasLed = true;
+  }
+
+  onLost({ reason }: LeadershipLostError): void {
+    const why = LOSSES[reason] ?? reason;
+    this.#plan.notify('warn', 'job_leadership_lost', `this worker lost the leadership: ${why}`);
+    this.#wake.abort();
+  }
+
+  [Symbol.dispose](): void {
+    this.#end.abort();
+  }
+
+  async #followConnection(): Promise<void> {
+    for await (const state of this.#host.client.states({ signal: this.#end.signal }))
+      if (state === 'reconnecting' && this.#reported?.problem !== 'unreachable') this.#wake.abort();
+  }
+
+  async #checkRepeatedly(): Promise<void> {
+    const { signal } = this.#end;
+    while (!signal.aborted) {
+      this.#wake = new AbortController();
+      const delayMs = await this.#check().catch((error: unknown) => this.#onFailure(error));
+      await pause(this.#host.ports.timers, delayMs, [signal, this.#wake.signal]);
+    }
+  }
+
+  /** Returns the time until the next check. */
+  async #check(): Promise<number> {
+    const { name, calendar } = this.#plan;
+    const options = { signal: this.#end.signal, timeoutMs: TIMEOUT_MS };
+    const nowMs = await readClusterTime(this.#host, options);
+    if (this.#startedAtMs === undefined) {
+      this.#startedAtMs = nowMs;
+      const nextMs = calendar.after(nowMs);
+      const next =
+        nextMs === undefined ? 'no future run' : `next run at ${tickText([calendar], nextMs)}`;
+      this.#plan.notify('info', 'job_scheduled', `${describe(calendar)}; ${next}`);
+      return SETTLE_MS;
+    }
+    const stored = await readRecord(this.#host, name, options);
+    const election = await readElection(this.#host, name, options);
+    if (this.#reported?.problem === 'unreachable') {
+      this.#reported = undefined;
+      this.#plan.notify('info', 'job_cluster_reachable', 'the cluster answers again');
+      return SETTLE_MS;
+    }
+    // Until a current worker has led the job, the record lacks the next tick or does not exist.
+    const record = stored ?? { tick: iso(this.#startedAtMs), ...NO_COUNTS };
+    const doneMs = Date.parse(record.tick);
+    const nextMs = (record.nextMs ?? 0) > doneMs ? record.nextMs : calendar.after(doneMs);
+    const status = jobStatus(name, { ...record, nextMs }, election, nowMs);
+    const delayMs = this.#onStatus(status, nowMs);
+    const { leader } = election ?? {};
+    const isUnled = stored === undefined || status.state === 'no-worker';
+    if (leader === undefined || !isUnled || this.#hasLed) return delayMs;
+    // A leader of the job writes the record at once, and is given until the next check to do so.
+    if (this.#stranger?.token !== leader.token) {
+      this.#stranger = { token: leader.token, isReported: false };
+      return SETTLE_MS;
+    }
+    if (!this.#stranger.isReported)
+      this.#plan.notify('warn', 'job_name_taken', nameTakenText(leader.candidate));
+    this.#stranger.isReported = true;
+    if (stored === undefined) await this.#createRecord({ ...record, nextMs });
+    return delayMs;
+  }
+
+  /** With a record, the job appears in lists, in `doctor` and in the metrics. */
+  async #createRecord(record: JobRecord): Promise<void> {
+    const { name, calendar } = this.#plan;
+    const schedules = [{ cron: calendar.cron, timezone: calendar.timezone }];
+    const key = recordKey(name);
+    const value = JSON.stringify({ ...record, schedules, description: describe(calendar) });
+    const compare = [{ key, target: 'version', operator: '=', operand: 0 }] as const;
+    const options = { signal: this.#end.signal, timeoutMs: TIMEOUT_MS };
+    // The next check tries again, as after a full quota.
+    await this.#host.client
+      .txn({ compare, then: [{ type: 'put', key, value }] }, options)
+      .catch(() => undefined);
+  }
+
+  #onStatus({ state, problem, overdueMs, nextRunAtMs }: JobStatus, nowMs: number): number {
+    if (problem !== undefined && overdueMs >= OVERDUE_AFTER_MS) {
+      this.#report(state, 'job_overdue', problem);
+      return OVERDUE_AFTER_MS;
+    }
+    this.#reported = undefined;
+    const untilDueMs = overdueMs > 0 ? -overdueMs : (nextRunAtMs ?? nowMs) - nowMs;
+    return Math.min(Math.max(untilDueMs + OVERDUE_AFTER_MS, 1_000), REPEAT_MS);
+  }
+
+  #onFailure(error: unknown): number {
+    if (this.#end.signal.aborted || !(error instanceof RaftdError)) return SETTLE_MS;
+    if (error.code === 'CLIENT_CLOSED') return SETTLE_MS;
+    const reasons = new Set([error, ...error.attempts].map(({ message }) => message));
+    const why = [...reasons].join('; ');
+    const text = `this worker cannot run the job until the cluster answers: ${why}`;
+    this.#report('unreachable', 'job_cluster_unreachable', text);
+    return SETTLE_MS;
+  }
+
+  #report(problem: string, event: string, text: string): void {
+    const atMs = this.#host.ports.clock.monotonicMs();
+    if (this.#reported?.problem === problem && atMs - this.#reported.atMs < REPEAT_MS) return;
+    this.#reported = { problem, atMs };
+    this.#plan.notify('warn', event, text);
+  }
+}

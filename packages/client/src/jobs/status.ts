@@ -1,0 +1,279 @@
+import { zoneProblem } from './cron-expression.js';
+import { dateText, dayOf, tickText } from './dates.js';
+import {
+  type JobHistoryEntry,
+  type JobRecord,
+  type JobRequest,
+  type JobRun,
+  openTicks,
+  type RunResult,
+  unrecordedOf,
+} from './records.js';
+import { firstUnskipped } from './skips.js';
+
+/** A job counts as overdue once a tick has waited this long, which allows for a failover. */
+export const OVERDUE_AFTER_MS = 30_000;
+
+/** The first of these that applies. The first five come with a `problem`. */
+export type JobState =
+  | 'paused'
+  | 'no-worker'
+  | 'failing'
+  /** One run has been going on for so long that the next tick is overdue. */
+  | 'stuck'
+  | 'overdue'
+  | 'running'
+  /** The expression has no future tick. */
+  | 'finished'
+  | 'idle';
+
+/** Fields whose value is unknown are undefined, as for a job that only older workers have run. */
+export interface JobStatus {
+  readonly name: string;
+  readonly state: JobState;
+  /** What is wrong and why, in words. */
+  readonly problem: string | undefined;
+  /** Set if the time zone is an abbreviation that may not mean what was intended. */
+  readonly warning: string | undefined;
+  readonly cron: string | undefined;
+  readonly timezone: string | undefined;
+  /** The schedule in words. */
+  readonly description: string | undefined;
+  /** The first tick that has not started and is not to be skipped. Past, if the job is behind. */
+  readonly nextRunAtMs: number | undefined;
+  /** How long a tick has been waiting to start, or to finish after a failure or interruption. */
+  readonly overdueMs: number;
+  /** Whether a tick is unrepaired or is being retried after a failure, or the last run failed. */
+  readonly failing: boolean;
+  /** The number of failed ticks that nobody has retried with success or skipped. */
+  readonly unrepaired: number;
+  /** The latest of those ticks. */
+  readonly unrepairedAtMs: number | undefined;
+  /**
+   * The latest five dates, as YYYY-MM-DD, that a change of the schedule or the clocks left without
+   * a tick, and that nobody has run with `retry` or given up with `skip`.
+   */
+  readonly missingDates: readonly string[];
+  readonly finished: boolean;
+  readonly paused: boolean;
+  /** The leading worker. Null if there is none, undefined if the user may not observe it. */
+  readonly worker: string | null | undefined;
+  /** The leader and the candidates. */
+  readonly workers: number | undefined;
+  readonly running: JobRun | undefined;
+  /** The last run that ended. Its error is shortened; the history has all of it. */
+  readonly lastRun: JobRun | undefined;
+  readonly lastResult: RunResult | undefined;
+  readonly lastSuccessAtMs: number | undefined;
+  readonly completed: number;
+  readonly failed: number;
+  readonly duplicateAttempts: number;
+}
+
+/** The part of a job's election that its status depends on. */
+export interface JobElection {
+  readonly leader: { readonly candidate: string; readonly token: bigint } | undefined;
+  readonly workers: number;
+  readonly paused: boolean;
+}
+
+/** `election` is undefined if the user may not observe it. */
+export function jobStatus(
+  name: string,
+  record: JobRecord,
+  election: JobElection | undefined,
+  nowMs: number,
+  requests: readonly JobRequest[] = [],
+): JobStatus {
+  const { completed, failed, duplicateAttempts, description, nextMs, schedules = [] } = record;
+  const open = openRun(record, election);
+  const running = open?.result === 'running' ? open : undefined;
+  const last = lastOutcome(record, open);
+  const started = openTicks(record);
+  const [unfinished] = started;
+  const { ticks: unrepaired = 0, lastMs: unrepairedAtMs } = record.unrepaired ?? {};
+  const timezone = record.schedules?.at(-1)?.timezone;
+  // An older worker moves `tick` without updating `nextMs`.
+  const isNextKnown = typeof nextMs === 'number' && nextMs > Date.parse(record.tick);
+  const nextRunAtMs = isNextKnown ? firstUnskipped(record, nextMs, requests) : undefined;
+  const isOlder = isLedByOlder(record, election);
+  const { failures = 0, crashes = 0 } = unfinished ?? {};
+  const isHeldUp = failures > 0 || crashes > 1 || (running === undefined && !isOlder);
+  const heldUpMs = isHeldUp && unfinished?.request === undefined && unfinished?.scheduledAtMs;
+  const dueMs = heldUpMs || nextRunAtMs;
+  const facts = {
+    warning: timezone && zoneProblem(timezone),
+    cron: record.schedules?.at(-1)?.cron,
+    timezone,
+    description,
+    nextRunAtMs,
+    overdueMs: Math.max(0, Math.floor(nowMs - (dueMs ?? nowMs))),
+    failing: unrepaired > 0 || started.some((it) => it.failures > 0) || isFailure(last.lastResult),
+    unrepaired,
+    unrepairedAtMs,
+    missingDates: (record.missingMs ?? []).slice(-5).map((ms) => dateText(dayOf(schedules, ms))),
+    finished: nextMs === null && unfinished === undefined,
+    paused: election?.paused ?? false,
+    worker: election && (election.leader?.candidate ?? null),
+    workers: election?.workers,
+    running,
+    ...last,
+    completed,
+    failed,
+    duplicateAttempts,
+  };
+  const isBusy = running !== undefined || (isOlder && record.attempt > 0);
+  const isTaken = isOlder && record.written === undefined && !hasStarted(record);
+  const text = (tickMs: number): string => tickText(schedules, tickMs);
+  const [state, why] = diagnose(facts, { nowMs, isOlder, isBusy, isTaken, text });
+  const isOverdue = dueMs !== undefined && facts.overdueMs >= OVERDUE_AFTER_MS;
+  const late = isOverdue ? `the tick ${text(dueMs)} is ${span(facts.overdueMs)} overdue: ` : '';
+  return { name, state, problem: why && `${late}${why}`, ...facts };
+}
+
+type Facts = Omit<JobStatus, 'name' | 'state' | 'problem'>;
+
+interface Situation {
+  readonly nowMs: number;
+  readonly isOlder: boolean;
+  readonly isBusy: boolean;
+  /** Whether the job has never been led, although its election has a leader. */
+  readonly isTaken: boolean;
+  text(tickMs: number): string;
+}
+
+/** A record with a schedule and no attempt was written by a worker that could not lead. */
+function hasStarted({ schedules, attempt, completed, failed }: JobRecord): boolean {
+  return schedules === undefined || attempt + completed + failed > 0;
+}
+
+export function nameTakenText(leader: string): string {
+  return (
+    `the election of this name is held by ${leader}, which does not run the job; a job uses the ` +
+    'election of its name, so give one of them another name'
+  );
+}
+
+export function missingText(name: string, dates: readonly string[]): string {
+  const date = dates.length === 1 ? dates[0] : 'DATE';
+  return (
+    `the schedule has no tick on ${dates.join(', ')}, because it or the clocks changed; run ` +
+    `"raftctl job retry ${name} ${date}", or "raftctl job skip ${name} ${date}" to give it up`
+  );
+}
+
+const isFailure = (result: RunResult | undefined): boolean =>
+  result === 'failed' || result === 'timed-out';
+
+function diagnose(job: Facts, situation: Situation): readonly [JobState, why?: string] {
+  const { running } = job;
+  const isOverdue = job.overdueMs >= OVERDUE_AFTER_MS;
+  const also = job.failing ? `, and ${whyFailing(job, situation)}` : '';
+  if (job.paused) return ['paused', `the job is paused${also}`];
+  if (job.workers === 0 && !job.finished) return ['no-worker', `no worker is connected${also}`];
+  if (situation.isTaken) return ['no-worker', nameTakenText(job.worker ?? '')];
+  const runMs = situation.nowMs - (running?.startedAtMs ?? situation.nowMs);
+  if (isOverdue && running !== undefined && runMs >= OVERDUE_AFTER_MS) {
+    const stuck = `${attemptText(running, situation)} has been running for ${span(runMs)}${also}`;
+    return [job.failing ? 'failing' : 'stuck', stuck];
+  }
+  if (job.failing && (!isOverdue || isFailure(job.lastResult)))
+    return ['failing', whyFailing(job, situation)];
+  if (isOverdue) return [job.failing ? 'failing' : 'overdue', whyOverdue(job, situation) + also];
+  return [situation.isBusy ? 'running' : job.finished ? 'finished' : 'idle'];
+}
+
+function whyFailing(job: Facts, situation: Situation): string {
+  const { lastRun, lastResult, unrepaired, unrepairedAtMs = 0 } = job;
+  const last =
+    lastRun === undefined ? 'a run of an older worker failed' : runText(lastRun, situation);
+  if (unrepaired === 0)
+    return isFailure(lastResult) ? last : 'a tick is being retried after a failure';
+  const ticks =
+    unrepaired === 1
+      ? `the failed tick ${situation.text(unrepairedAtMs)} needs a retry or a skip`
+      : `${unrepaired} failed ticks up to ${situation.text(unrepairedAtMs)} need a retry or a skip`;
+  if (!isFailure(lastResult)) return ticks;
+  return unrepaired === 1 && lastRun?.scheduledAtMs === unrepairedAtMs ? last : `${last}; ${ticks}`;
+}
+
+function whyOverdue({ running, lastRun, worker }: Facts, situation: Situation): string {
+  const { isOlder, isBusy } = situation;
+  if (isOlder) {
+    const why = isBusy ? 'is still running a tick' : 'has not started it';
+    return `the leader ${worker} ${why}; it is an older worker or another program`;
+  }
+  if (lastRun?.result === 'interrupted') return runText(lastRun, situation);
+  if (running !== undefined) return `${running.worker} is running other ticks first`;
+  if (worker === undefined) return 'no worker has started it';
+  return worker === null ? 'no worker leads' : `${worker} has not started it yet`;
+}
+
+/** Whether the election's leader has not written the record in the current format. */
+export function isLedByOlder({ written }: JobRecord, election: JobElection | undefined): boolean {
+  return election?.leader !== undefined && String(election.leader.token) !== written?.token;
+}
+
+/** The attempt whose end is not recorded. It was interrupted if its worker no longer leads. */
+function openRun(record: JobRecord, election: JobElection | undefined): JobRun | undefined {
+  if (record.running === undefined) return undefined;
+  const { stopping, ...start } = record.running;
+  const run = { type: 'run', id: record.nextId ?? 0, ...start } as const;
+  if (election === undefined || String(election.leader?.token) === start.token)
+    return { ...run, result: 'running' };
+  const error = stopping === true ? 'the worker was stopped' : 'the worker no longer leads';
+  return { ...run, result: 'interrupted', error };
+}
+
+/**
+ * Adds to the stored entries the attempt whose end is not recorded, and the last run if the quota
+ * left no room for its entry. Returns them newest first.
+ */
+export function fullHistory(
+  entries: readonly JobHistoryEntry[],
+  record: JobRecord,
+  election: JobElection | undefined,
+): readonly JobHistoryEntry[] {
+  const missing = [record.last, openRun(record, election)].flatMap((run) =>
+    run === undefined || entries.some(({ id }) => id === run.id) ? [] : [run],
+  );
+  return [...entries, ...missing].sort((one, other) => other.id - one.id);
+}
+
+function lastOutcome(
+  record: JobRecord,
+  open: JobRun | undefined,
+): Pick<JobStatus, 'lastRun' | 'lastResult' | 'lastSuccessAtMs'> {
+  const unrecorded = unrecordedOf(record);
+  const lastSuccessAtMs = record.succeededAtMs;
+  if (unrecorded === undefined) {
+    const lastRun = open?.result === 'interrupted' ? open : record.last;
+    return { lastRun, lastResult: lastRun?.result as RunResult | undefined, lastSuccessAtMs };
+  }
+  // An older worker stores only totals, so its last result is known only if all are the same.
+  if (unrecorded.failed === 0)
+    return {
+      lastRun: undefined,
+      lastResult: 'succeeded',
+      lastSuccessAtMs: Date.parse(record.tick),
+    };
+  const lastResult = unrecorded.completed === 0 ? 'failed' : undefined;
+  return { lastRun: undefined, lastResult, lastSuccessAtMs };
+}
+
+function attemptText({ attempt, scheduledAtMs, worker }: JobRun, { text }: Situation): string {
+  return `attempt ${attempt} of ${text(scheduledAtMs)} on ${worker}`;
+}
+
+function runText(run: JobRun, situation: Situation): string {
+  const verb = run.result === 'interrupted' ? 'was interrupted' : run.result.replace('-', ' ');
+  const why = run.error === undefined ? '' : `: ${run.error}`;
+  return `${attemptText(run, situation)} ${verb}${why}`;
+}
+
+function span(ms: number): string {
+  const seconds = Math.floor(ms / 1_000);
+  if (seconds < 120) return `${seconds} s`;
+  if (seconds < 7_200) return `${Math.floor(seconds / 60)} min`;
+  return seconds < 172_800 ? `${Math.floor(seconds / 3_600)} h` : `${Math.floor(ms / 864e5)} days`;
+}

@@ -1,0 +1,170 @@
+import type { HandOver } from '@raftd/protocol';
+import type { Leadership } from '../elections/leadership.js';
+import { describe } from './cron-expression.js';
+import { type RecipeHost, retryTransient } from '../recipes/host.js';
+import type { Plan } from './plan.js';
+import { type Change, finished, kept } from './progress.js';
+import { readRequests } from './read.js';
+import { iso, type JobRecord, openTicks, unrecordedOf } from './records.js';
+import { isSameSchedule, withSchedule } from './schedules.js';
+import { OVERDUE_AFTER_MS } from './status.js';
+import type { JobStore, NewEntry } from './store.js';
+
+export interface Successor {
+  readonly host: RecipeHost;
+  readonly plan: Plan;
+  readonly leadership: Leadership;
+  readonly store: JobStore;
+}
+
+/** The changes that a new leader makes to the record, and the history entries that go with them. */
+interface Update {
+  record: JobRecord;
+  change?: Change;
+  readonly entries: NewEntry[];
+  readonly nowMs: number;
+}
+
+/**
+ * Brings the record up to date for a new leader: ends the attempt that the previous leader left
+ * open, notes what workers of older versions did, and applies this worker's schedule.
+ */
+export async function takeOver(successor: Successor, nowMs: number): Promise<void> {
+  const { plan, store } = successor;
+  await store.load(nowMs);
+  const update: Update = { record: store.record, entries: [], nowMs };
+  await endOpenRun(successor, update);
+  await noteUnrecorded(successor, update);
+  applySchedule(successor, update);
+  await store.save({ ...update.change, record: update.record }, update.entries);
+  warnOfBacklog(successor, nowMs);
+  for (const entry of update.entries) {
+    if (entry.type === 'schedule-changed') plan.notify('info', 'job_schedule_changed', entry.text);
+    if (entry.type !== 'run') continue;
+    const tick = store.timeline.text(entry.scheduledAtMs);
+    const text = `attempt ${entry.attempt} of ${tick} on ${entry.worker}`;
+    if (entry.result === 'failed') plan.notify('warn', 'job_crashed', `${text}: ${entry.error}`);
+    else plan.notify('info', 'job_interrupted', `${text} was interrupted: ${entry.error}`);
+  }
+}
+
+/** Such a backlog also builds up while the same work runs under another name. */
+function warnOfBacklog({ plan, store }: Successor, nowMs: number): void {
+  const { nextMs, attempt } = store.record;
+  if (plan.missed !== 'all' || attempt > 0 || typeof nextMs !== 'number') return;
+  if ((store.timeline.after(nextMs) ?? nowMs) > nowMs - OVERDUE_AFTER_MS) return;
+  const risk = 'if the job ran under another name since then, that repeats its work';
+  const text = `running every tick since ${store.timeline.text(nextMs)}; ${risk}`;
+  plan.notify('warn', 'job_catching_up', text);
+}
+
+async function handOvers({ host, plan, leadership }: Successor): Promise<readonly HandOver[]> {
+  const options = { limit: 100, signal: leadership.signal };
+  const read = await retryTransient(host, () => host.client.election(plan.name).history(options));
+  return read?.handOvers ?? [];
+}
+
+async function endOpenRun(successor: Successor, update: Update): Promise<void> {
+  const { record, nowMs } = update;
+  if (record.running === undefined) return;
+  const { stopping, ...start } = record.running;
+  const end = (await handOvers(successor)).find(({ from }) => String(from?.token) === start.token);
+  const isOwn = start.token === String(successor.leadership.token);
+  const cause = end?.cause ?? 'lease-expired';
+  const isCrash = cause === 'lease-expired' && stopping !== true && !isOwn;
+  let error = `the worker lost its leadership: ${cause}`;
+  if (stopping === true) error = 'the worker was stopped';
+  if (isOwn) error = 'the record was edited during the run';
+  if (isCrash) error = 'the worker died, froze or lost the cluster';
+  const endedAtMs = Math.max(start.startedAtMs, Math.min(end?.atWallMs ?? nowMs, nowMs));
+  const run = { type: 'run', ...start, endedAtMs } as const;
+  const open = openTicks(record).find((it) => it.scheduledAtMs === start.scheduledAtMs);
+  // A worker of an older version may have continued the tick in the meantime.
+  const isLatest = open?.attempt === start.attempt;
+  const crashes = (open?.crashes ?? 0) + Number(isCrash);
+  if (isLatest && isCrash && crashes >= successor.plan.maxCrashes) {
+    const {
+      host,
+      plan,
+      leadership: { signal },
+    } = successor;
+    const requests = await retryTransient(host, () => readRequests(host, plan.name, { signal }));
+    update.change = finished(record, open, requests, 'failed');
+    update.record = { ...record, ...update.change.record };
+    const { written } = record;
+    // Keep the two totals in step, or this failure would look like that of an older worker.
+    if (written)
+      update.record = { ...update.record, written: { ...written, failed: written.failed + 1 } };
+    error = `${error} in ${crashes} attempts in a row, so the tick has failed`;
+    update.entries.push({ ...run, result: 'failed', error });
+    return;
+  }
+  update.record = {
+    ...record,
+    running: undefined,
+    ...(isLatest && kept(record, { ...open, crashes })),
+  };
+  update.entries.push({ ...run, result: 'interrupted', error });
+}
+
+async function noteUnrecorded(successor: Successor, update: Update): Promise<void> {
+  const { record, nowMs } = update;
+  const unrecorded = unrecordedOf(record);
+  if (unrecorded === undefined) return;
+  const { completed, failed } = unrecorded;
+  const tickMs = Date.parse(record.tick);
+  const timeline = successor.store.timelineOf(record);
+  const ticks = `ticks up to ${timeline.text(tickMs)}`;
+  update.entries.push({
+    type: 'unrecorded-runs',
+    atMs: nowMs,
+    worker: successor.leadership.candidate,
+    text: `older workers completed ${completed} and failed ${failed} ${ticks}`,
+  });
+  const succeededAtMs = failed === 0 ? tickMs : record.succeededAtMs;
+  update.record = { ...record, last: undefined, succeededAtMs };
+  const current = record.schedules?.at(-1);
+  const isForeign = current && tickMs > (current.sinceMs ?? 0);
+  if (!isForeign || timeline.has(tickMs)) return;
+  // The older worker ran a tick that the stored schedule does not have, so it followed another
+  // expression. The stored one applies again only from the end of that worker's leadership.
+  const end = (await handOvers(successor)).findLast(({ from }) => from !== undefined);
+  const endMs = Math.max(tickMs, Math.min(end?.atWallMs ?? nowMs, nowMs));
+  if (record.attempt === 0) update.record = { ...update.record, tick: iso(endMs) };
+  else {
+    const ended = timeline.schedules.with(-1, { ...current, untilMs: tickMs });
+    const schedules = withSchedule(ended, { ...current, sinceMs: endMs });
+    update.record = { ...update.record, schedules };
+  }
+}
+
+function applySchedule({ plan, leadership, store }: Successor, update: Update): void {
+  const { record, nowMs } = update;
+  const { cron, timezone } = plan.calendar;
+  const description = describe(plan.calendar);
+  const { schedules = [] } = record;
+  const current = schedules.at(-1);
+  if (current === undefined || isSameSchedule(current, plan.calendar)) {
+    update.record = { ...record, schedules: record.schedules ?? [{ cron, timezone }], description };
+    return;
+  }
+  const doneMs = Date.parse(record.tick);
+  const sinceMs = Math.max(nowMs, doneMs, current.sinceMs ?? 0);
+  const isOwed =
+    record.attempt > 0 || (store.timelineOf(record).after(doneMs) ?? Infinity) <= sinceMs;
+  update.record = {
+    ...record,
+    // Workers of older versions apply their expression to all time after `tick`.
+    tick: isOwed ? record.tick : iso(sinceMs),
+    schedules: withSchedule(schedules, { cron, timezone, sinceMs }),
+    description,
+  };
+  const [from, to] = [`'${current.cron}' (${current.timezone})`, `'${cron}' (${timezone})`];
+  const text = `the schedule changed from ${from} to ${to}`;
+  update.entries.push({
+    type: 'schedule-changed',
+    atMs: sinceMs,
+    worker: leadership.candidate,
+    text,
+  });
+}

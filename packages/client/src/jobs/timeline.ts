@@ -1,0 +1,109 @@
+import { invalidArgument } from '../base/errors.js';
+import { Calendar } from './calendar.js';
+import { dateText, type Day, dayIn, dayOf, firstMsOf, lastMsOf, tickText } from './dates.js';
+import type { JobRecord, StoredSchedule } from './records.js';
+
+/** The time in which one schedule applies. */
+export interface Period {
+  readonly calendar: Calendar;
+  readonly afterMs: number;
+  readonly throughMs: number;
+}
+
+/** The ticks of a job whose schedule has changed. Each moment follows the schedule of its time. */
+export class Timeline {
+  readonly schedules: readonly StoredSchedule[];
+  readonly periods: readonly Period[];
+  /** A deployment can switch between the same two schedules many times. */
+  readonly #calendars = new Map<string, Calendar>();
+
+  /** `key` names the source of the schedules in an error. */
+  constructor(key: string, schedules: readonly StoredSchedule[]) {
+    this.schedules = schedules;
+    try {
+      this.periods = schedules.map((schedule, at) => ({
+        calendar: this.calendarOf(schedule),
+        afterMs: schedule.sinceMs ?? Number.NEGATIVE_INFINITY,
+        throughMs: schedule.untilMs ?? schedules[at + 1]?.sinceMs ?? Number.POSITIVE_INFINITY,
+      }));
+    } catch (error) {
+      throw invalidArgument(key, `holds an invalid schedule: ${(error as Error).message}`);
+    }
+  }
+
+  calendarOf({ cron, timezone }: StoredSchedule): Calendar {
+    const calendar = this.#calendars.get(`${timezone} ${cron}`) ?? new Calendar(cron, timezone);
+    this.#calendars.set(`${timezone} ${cron}`, calendar);
+    return calendar;
+  }
+
+  /** The first tick after `timeMs`, if there is one. */
+  after(timeMs: number): number | undefined {
+    for (const { calendar, afterMs, throughMs } of this.periods) {
+      if (throughMs <= timeMs) continue;
+      const tickMs = calendar.after(Math.max(timeMs, afterMs));
+      if (tickMs !== undefined && tickMs <= throughMs) return tickMs;
+    }
+    return undefined;
+  }
+
+  /** The last tick at or before `timeMs`, if there is one. */
+  latest(timeMs: number): number | undefined {
+    for (const { calendar, afterMs, throughMs } of this.periods.toReversed()) {
+      if (afterMs >= timeMs) continue;
+      const tickMs = calendar.latest(Math.min(timeMs, throughMs));
+      if (tickMs !== undefined && tickMs > afterMs) return tickMs;
+    }
+    return undefined;
+  }
+
+  has(timeMs: number): boolean {
+    return this.after(timeMs - 1) === timeMs;
+  }
+
+  /** The date of a tick, as YYYY-MM-DD, in the zone of the schedule of its time. */
+  dateOf(tickMs: number): string {
+    return dateText(dayOf(this.schedules, tickMs));
+  }
+
+  /** A tick as messages show it: in the job's zone, so that it starts with its date. */
+  text(tickMs: number): string {
+    return tickText(this.schedules, tickMs);
+  }
+
+  /** The ticks that have this date, oldest first. */
+  *ticksOn(day: Day): Generator<number, void> {
+    const lastMs = lastMsOf(this.schedules, day);
+    let ms = this.after(firstMsOf(this.schedules, day) - 1);
+    for (; ms !== undefined && ms <= lastMs; ms = this.after(ms))
+      if (dayOf(this.schedules, ms) === day) yield ms;
+  }
+
+  /**
+   * For a time that was the only tick of its day until the schedule changed, the tick that is now
+   * the only one of that day.
+   */
+  moved(timeMs: number): number | undefined {
+    if (this.periods.length < 2 || this.has(timeMs)) return undefined;
+    const { calendar } =
+      this.periods.findLast((it) => it.calendar.after(timeMs - 1) === timeMs) ?? {};
+    if (calendar === undefined) return undefined;
+    const day = dayIn(calendar.timezone, timeMs);
+    const neighbors = (ticks: Calendar | Timeline, ms: number): readonly number[] =>
+      [ticks.latest(ms - 1), ticks.after(ms)].filter((it) => it !== undefined);
+    const isThatDay = (ms: number): boolean => dayOf(this.schedules, ms) === day;
+    if (neighbors(calendar, timeMs).some((ms) => dayIn(calendar.timezone, ms) === day))
+      return undefined;
+    const tickMs = neighbors(this, timeMs).find(isThatDay);
+    return tickMs === undefined || neighbors(this, tickMs).some(isThatDay) ? undefined : tickMs;
+  }
+}
+
+/** The record's timeline, which has no ticks if the record has no valid schedule. */
+export function readableTimeline({ schedules = [] }: JobRecord): Timeline {
+  try {
+    return new Timeline('', schedules);
+  } catch {
+    return new Timeline('', []);
+  }
+}

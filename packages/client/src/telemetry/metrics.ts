@@ -1,0 +1,189 @@
+import type { CampaignId, FencingToken, QueuedCandidate } from '@raftd/protocol';
+import type { LeadershipState } from '../elections/leadership-state.js';
+import type { LossReason } from '../base/errors.js';
+import type { RenewalMetrics } from '../leases/renewal-metrics.js';
+import type { Clock } from '../base/ports.js';
+
+/** One leadership or lock that is held. */
+export interface LeadershipMetrics {
+  readonly election: string;
+  readonly candidate: string;
+  readonly token: FencingToken;
+  readonly state: LeadershipState;
+  readonly remainingMs: number;
+}
+
+/** A campaign that is still waiting. */
+export interface CampaignMetrics {
+  readonly election: string;
+  readonly candidate: string;
+  readonly waitingMs: number;
+  /** Position in the queue, where 1 is next. Undefined until the campaign is queued. */
+  readonly position: number | undefined;
+  /** Candidates in that queue, this one included; undefined until it has been looked up. */
+  readonly queueLength: number | undefined;
+}
+
+/** A waiting campaign and its last known queue position. */
+export interface WaitingCampaign {
+  readonly election: string;
+  readonly candidate: string;
+  readonly sinceMs: number;
+  place:
+    | {
+        readonly campaignId: CampaignId;
+        readonly position: number;
+        readonly queueLength?: number;
+      }
+    | undefined;
+}
+
+/** A snapshot of the client's metrics. Counters start when the client connects. */
+export interface ClientMetrics {
+  readonly leaderships: readonly LeadershipMetrics[];
+  readonly campaigns: readonly CampaignMetrics[];
+  readonly renewals: RenewalMetrics;
+  /** The number of leaderships and locks acquired. `acquireMs` is how long the last one took. */
+  readonly acquired: number;
+  readonly acquireMs: number | undefined;
+  /**
+   * The number of times that a leadership or lock became `suspect` because its renewals were not
+   * acknowledged. `suspectMs` is the total time in that state, without periods that are still in
+   * progress.
+   */
+  readonly suspects: number;
+  readonly suspectMs: number;
+  /** The number of leaderships and locks that ended, by reason, including `resigned`. */
+  readonly ended: Readonly<Partial<Record<LossReason, number>>>;
+  /** Writes that the cluster refused because of an outdated fencing token. */
+  readonly fencedWrites: number;
+  /** How many times `schedule()` started a job again for the same scheduled time. */
+  readonly duplicateJobAttempts: number;
+  /** The longest event-loop stall while a lease was held. */
+  readonly loopLagMaxMs: number;
+}
+
+interface Grant extends Pick<LeadershipMetrics, 'state' | 'remainingMs'> {
+  readonly facts: Pick<LeadershipMetrics, 'election' | 'candidate' | 'token'>;
+  readonly lossReason: LossReason | undefined;
+  onChange(listener: () => void): () => void;
+}
+
+const HELD: readonly LeadershipState[] = ['leading', 'suspect'];
+
+export class Metrics {
+  readonly #clock: Clock;
+  readonly #held = new Set<Grant>();
+  readonly #waiting = new Set<WaitingCampaign>();
+  readonly #ended: Partial<Record<LossReason, number>> = {};
+  /** The renewal metrics. With `keepAlive: 'worker'`, they come from the keep-alive thread. */
+  renewals: RenewalMetrics = {
+    acknowledged: 0,
+    missed: 0,
+    roundTripMs: undefined,
+    roundTripMaxMs: 0,
+  };
+  fencedWrites = 0;
+  duplicateJobAttempts = 0;
+  #acquired = 0;
+  #acquireMs: number | undefined;
+  #suspects = 0;
+  #suspectMs = 0;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  renewed(roundTripMs: number): void {
+    const { renewals } = this;
+    const acknowledged = renewals.acknowledged + 1;
+    const roundTripMaxMs = Math.max(renewals.roundTripMaxMs, roundTripMs);
+    this.renewals = { ...renewals, acknowledged, roundTripMs, roundTripMaxMs };
+  }
+
+  missed(): void {
+    this.renewals = { ...this.renewals, missed: this.renewals.missed + 1 };
+  }
+
+  /** Tracks a campaign until `waited()` is called. */
+  wait(campaign: Pick<WaitingCampaign, 'election' | 'candidate'>): WaitingCampaign {
+    const sinceMs = this.#clock.monotonicMs();
+    const waiting: WaitingCampaign = { sinceMs, place: undefined, ...campaign };
+    this.#waiting.add(waiting);
+    return waiting;
+  }
+
+  waited(waiting: WaitingCampaign): void {
+    this.#waiting.delete(waiting);
+  }
+
+  /** The elections in which this client is queued. */
+  get queues(): ReadonlySet<string> {
+    const standing = [...this.#waiting].filter(({ place }) => place !== undefined);
+    return new Set(standing.map(({ election }) => election));
+  }
+
+  onQueue(election: string, queue: readonly QueuedCandidate[]): void {
+    for (const waiting of this.#waiting) {
+      const { place } = waiting;
+      if (waiting.election !== election || place === undefined) continue;
+      const { campaignId } = place;
+      const position = queue.find((one) => one.campaignId === campaignId)?.position;
+      // A campaign that has won or was withdrawn is missing from `queue`.
+      if (position !== undefined) waiting.place = { ...place, position, queueLength: queue.length };
+    }
+  }
+
+  /** Counts a newly won leadership or lock, and records its state changes until it ends. */
+  follow(grant: Grant, acquireMs: number): void {
+    this.#acquired += 1;
+    this.#acquireMs = acquireMs;
+    this.#held.add(grant);
+    let last: LeadershipState = 'leading';
+    let sinceMs = this.#clock.monotonicMs();
+    const refresh = (): void => {
+      const { state } = grant;
+      if (state === last) return;
+      const nowMs = this.#clock.monotonicMs();
+      if (last === 'suspect') this.#suspectMs += nowMs - sinceMs;
+      if (state === 'suspect') this.#suspects += 1;
+      last = state;
+      sinceMs = nowMs;
+      if (HELD.includes(state)) return;
+      stop();
+      this.#held.delete(grant);
+      const reason = grant.lossReason ?? 'resigned';
+      this.#ended[reason] = (this.#ended[reason] ?? 0) + 1;
+    };
+    const stop = grant.onChange(refresh);
+    refresh();
+  }
+
+  snapshot(loopLagMaxMs: number): ClientMetrics {
+    const leaderships = [...this.#held].map((grant) => {
+      const { election, candidate, token } = grant.facts;
+      const { state, remainingMs } = grant;
+      return { election, candidate, token, state, remainingMs };
+    });
+    return {
+      // Omit leaderships and locks that turned out to have expired when their state was read above.
+      leaderships: leaderships.filter(({ state }) => HELD.includes(state)),
+      campaigns: [...this.#waiting].map(({ election, candidate, sinceMs, place }) => ({
+        election,
+        candidate,
+        waitingMs: this.#clock.monotonicMs() - sinceMs,
+        position: place?.position,
+        queueLength: place?.queueLength,
+      })),
+      renewals: this.renewals,
+      acquired: this.#acquired,
+      acquireMs: this.#acquireMs,
+      suspects: this.#suspects,
+      suspectMs: this.#suspectMs,
+      ended: { ...this.#ended },
+      fencedWrites: this.fencedWrites,
+      duplicateJobAttempts: this.duplicateJobAttempts,
+      loopLagMaxMs,
+    };
+  }
+}

@@ -1,0 +1,53 @@
+import { performance } from 'node:perf_hooks';
+import { clearTimeout, setTimeout } from 'node:timers';
+import type { Cancel } from '../base/ports.js';
+
+interface Group {
+  readonly timer: NodeJS.Timeout;
+  readonly callbacks: ((() => void) | undefined)[];
+  waiting: number;
+}
+
+/** Uses one Node.js timer for all callbacks that are due in the same millisecond. */
+export class SharedTimers {
+  readonly #groups = new Map<number, Group>();
+
+  after(delayMs: number, callback: () => void): Cancel {
+    const atMs = Math.ceil(performance.now() + delayMs);
+    const group = this.#groups.get(atMs) ?? this.#open(atMs, delayMs);
+    const slot = group.callbacks.push(callback) - 1;
+    group.waiting += 1;
+    return () => {
+      if (group.callbacks[slot] === undefined) return;
+      group.callbacks[slot] = undefined;
+      group.waiting -= 1;
+      if (group.waiting > 0) return;
+      clearTimeout(group.timer);
+      this.#groups.delete(atMs);
+    };
+  }
+
+  #open(atMs: number, delayMs: number): Group {
+    const callbacks: Group['callbacks'] = [];
+    const timer = setTimeout(() => {
+      this.#groups.delete(atMs);
+      callbacks.forEach(run);
+    }, delayMs);
+    const group = { timer, callbacks, waiting: 0 };
+    this.#groups.set(atMs, group);
+    return group;
+  }
+}
+
+function run(callback: (() => void) | undefined, slot: number, all: Group['callbacks']): void {
+  all[slot] = undefined;
+  try {
+    callback?.();
+  } catch (error) {
+    // Rethrow in a microtask, so that the error is uncaught, as from a normal timer, and the
+    // remaining callbacks still run.
+    queueMicrotask(() => {
+      throw error;
+    });
+  }
+}

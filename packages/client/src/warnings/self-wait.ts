@@ -1,0 +1,175 @@
+/**
+ * Warns when a call waits for a name that only its own process can give up. Independent tasks that
+ * take turns at a lock are not reported.
+ *
+ * All copies of this module in a process share their state, because a reload or a bundler can load
+ * several. To change the layout of that state, use new symbols.
+ */
+import { AsyncLocalStorage } from 'node:async_hooks';
+import type { Cancel, ClientPorts } from '../base/ports.js';
+import { OnceWarning } from './warn-once.js';
+
+/** The process of a client, and the cluster that it uses. */
+export interface Origin {
+  readonly process: object;
+  readonly addresses: readonly string[];
+  clusterId(): string | undefined;
+}
+
+interface Host {
+  readonly origin: Origin;
+  readonly ports: Pick<ClientPorts, 'log' | 'timers'>;
+  readonly closing: AbortSignal;
+  readonly shutdown: { readonly signal: AbortSignal };
+}
+
+interface Holder {
+  readonly election: string;
+  readonly held: boolean;
+}
+
+/** A `run()` body. */
+interface Scope {
+  readonly holder: Holder;
+  readonly origin: Origin;
+}
+
+/** A call that keeps its name until it is stopped. */
+interface Loop {
+  readonly origin: Origin;
+  isStopping(): boolean;
+}
+
+/** A body may start a call without awaiting it, and then end. That gets no warning. */
+const NESTED_WAIT_MS = 1_000;
+
+const warning = new OnceWarning('RAFTD_WAITS_FOR_ITSELF');
+
+function shared<T>(owner: object, name: string, create: () => T): T {
+  return ((owner as Record<symbol, T | undefined>)[Symbol.for(name)] ??= create());
+}
+
+/** The enclosing bodies, outermost first. */
+const scopes = shared(globalThis, 'raftd.scopes', () => new AsyncLocalStorage<readonly Scope[]>());
+
+/** Runs `body` with this leadership or lock as its asynchronous context. */
+export function within<H extends Holder, T>(
+  { origin }: Host,
+  holder: H,
+  body: (holder: H) => T,
+): T {
+  const chain = scopes.getStore()?.filter((outer) => outer.holder.held) ?? [];
+  chain.push({ holder, origin });
+  return scopes.run(chain, body, holder);
+}
+
+export function currentHolder(): Holder | undefined {
+  return scopes.getStore()?.at(-1)?.holder;
+}
+
+/** Watches one campaign that started inside a body of the same name. */
+export interface NestedWait {
+  onQueued(): void;
+  end(): void;
+}
+
+/** Returns undefined unless the caller is inside a body of this name. */
+export function nestedWait(host: Host, name: string): NestedWait | undefined {
+  const outer = scopes.getStore()?.filter(({ holder }) => holder.election === name);
+  if (outer === undefined || outer.length === 0) return undefined;
+  const check = (): void => {
+    if (!outer.some(({ holder, origin }) => holder.held && isSame(origin, host.origin))) return;
+    const text =
+      `${JSON.stringify(name)} is requested inside the body that holds it, and may wait forever: ` +
+      'locks, permits and leaderships are not reentrant; pass the held one to the nested code';
+    warn(host, name, text);
+  };
+  let cancel: Cancel | undefined;
+  return {
+    onQueued: () => {
+      cancel ??= host.ports.timers.after(NESTED_WAIT_MS, check, { ref: false });
+    },
+    end: () => cancel?.(),
+  };
+}
+
+/** How many pairs of nested locks a process remembers. */
+const ORDERS_MAX = 1_000;
+
+/** By lock, the locks that were requested inside its body. */
+interface Orders {
+  readonly after: Map<string, Set<string>>;
+  size: number;
+}
+
+const orderWarning = new OnceWarning('RAFTD_LOCK_ORDER');
+
+/** Warns if this lock is requested inside another that, elsewhere, is requested inside this one. */
+export function checkLockOrder({ origin, ports }: Host, name: string): void {
+  for (const scope of scopes.getStore() ?? []) {
+    const { election: outer } = scope.holder;
+    if (outer === name || !scope.holder.held || !isSame(scope.origin, origin)) continue;
+    const create = (): Orders => ({ after: new Map(), size: 0 });
+    const orders = shared(origin.process, 'raftd.lock-orders', create);
+    const [from, to] = [`${origin.clusterId()}\0${outer}`, `${origin.clusterId()}\0${name}`];
+    if (orders.after.get(from)?.has(to) === true) continue;
+    if (leadsTo(orders, to, from)) {
+      const pair = [outer, name].map((it) => JSON.stringify(it)).join(' and ');
+      const text =
+        `this process takes the locks ${pair} in both orders, so two tasks can wait for each ` +
+        'other forever; take them in one call with client.locks()';
+      orderWarning.emit(ports.log, name, { event: 'lock_order', election: name }, text);
+    }
+    if (orders.size === ORDERS_MAX) Object.assign(orders, create());
+    orders.after.set(from, (orders.after.get(from) ?? new Set<string>()).add(to));
+    orders.size += 1;
+  }
+}
+
+function leadsTo({ after }: Orders, start: string, goal: string): boolean {
+  const reached = new Set([start]);
+  for (const lock of reached) for (const next of after.get(lock) ?? []) reached.add(next);
+  return reached.has(goal);
+}
+
+export interface LoopCall {
+  readonly method: 'schedule' | 'shards' | 'election.run' | 'group.run';
+  readonly name: string;
+  /** Calls that the user has named differently are separate workers on purpose. */
+  readonly worker?: string | undefined;
+  readonly signal: AbortSignal | undefined;
+}
+
+/** Records a call until the returned function is called, and warns if it is a duplicate. */
+export function enterLoop(host: Host, { method, name, worker, signal }: LoopCall): Cancel {
+  const { origin, closing, shutdown } = host;
+  const all = shared(origin.process, 'raftd.loops', () => new Map<string, Set<Loop>>());
+  const key = `${method}\0${name}\0${worker ?? ''}`;
+  const loops = all.get(key) ?? new Set();
+  const stops = [closing, shutdown.signal, signal];
+  const own = { origin, isStopping: () => stops.some((stop) => stop?.aborted === true) };
+  const isRival = (other: Loop): boolean => !other.isStopping() && isSame(other.origin, origin);
+  if (!own.isStopping() && [...loops].some(isRival)) {
+    const text =
+      `${method}() of ${JSON.stringify(name)} is already running in this process, and the ` +
+      'earlier call keeps its work; abort the signal of that call first, as on a hot reload';
+    warn(host, name, text);
+  }
+  all.set(key, loops.add(own));
+  return () => {
+    loops.delete(own);
+    if (loops.size === 0) all.delete(key);
+  };
+}
+
+/** A client that has not connected yet knows its cluster only by the addresses. */
+function isSame(one: Origin, other: Origin): boolean {
+  if (one.process !== other.process) return false;
+  const [id, otherId] = [one.clusterId(), other.clusterId()];
+  if (id !== undefined && otherId !== undefined) return id === otherId;
+  return one.addresses.some((address) => other.addresses.includes(address));
+}
+
+function warn({ ports }: Host, name: string, message: string): void {
+  warning.emit(ports.log, name, { event: 'waits_for_itself', election: name }, message);
+}
