@@ -51,6 +51,30 @@ const LAYERS = {
   },
 };
 
+/** The folders of the client. Each may import values only from those before it. */
+const CLIENT_FOLDERS = [
+  'base',
+  'time',
+  'warnings',
+  'telemetry',
+  'arguments',
+  'security',
+  'calls',
+  'leases',
+  'keys',
+  'watches',
+  'elections',
+  'groups',
+  'operators',
+  'recipes',
+  'jobs',
+  'keep-alive-thread',
+  'core',
+  'api',
+];
+const CLIENT_ENTRY_POINTS = ['index', 'internal', 'job-records', 'opentelemetry', 'prometheus'];
+
+const CLIENT = '^packages/client/src/';
 const WORKSPACE = '^(packages/[^/]+|sim|bench|test|scripts)/';
 const anyOf = (names) => `(${names.join('|')})`;
 const forbid = (name, from, to) => ({ name, severity: 'error', from, to });
@@ -70,6 +94,19 @@ function layerRules([name, { values = [], types = [], libraries }]) {
         pathNot: `node_modules/${anyOf(libraries)}/`,
       }),
   ].filter(Boolean);
+}
+
+function clientFolderRule(folder, index) {
+  return forbid(
+    'client-folder-order',
+    // The program of the keep-alive thread creates a core of its own.
+    { path: `${CLIENT}${folder}/`, pathNot: '/keep-alive-thread/worker(-main)?\\.ts$' },
+    {
+      path: CLIENT,
+      pathNot: `${CLIENT}${anyOf(CLIENT_FOLDERS.slice(0, index + 1))}/`,
+      dependencyTypesNot: ['type-only', 'type-import'],
+    },
+  );
 }
 
 export default {
@@ -104,6 +141,15 @@ export default {
       { dependencyTypes: ['core'] },
     ),
     ...Object.entries(LAYERS).flatMap(layerRules),
+    ...CLIENT_FOLDERS.map(clientFolderRule),
+    forbid(
+      'client-file-outside-listed-folders',
+      {},
+      {
+        path: CLIENT,
+        pathNot: `${CLIENT}(${anyOf(CLIENT_FOLDERS)}/|${anyOf(CLIENT_ENTRY_POINTS)}\\.ts$)`,
+      },
+    ),
   ],
   options: {
     doNotFollow: { path: 'node_modules|/dist/' },
