@@ -19,7 +19,7 @@ jobs:
     timeout-minutes: 90
     # The tests need Debian's packages, and root for network namespaces.
     container:
-      image: node:20-bookworm
+      image: node:24-bookworm
       options: --init --privileged
     steps:
       - uses: actions/checkout@v4
@@ -29,6 +29,21 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       - run: git config --global --add safe.directory '*'
       - run: bash .ci/run
+
+  test:
+    if: github.event_name == 'push' || github.event_name == 'pull_request'
+    strategy:
+      fail-fast: false
+      matrix:
+        node: [20, 22, 24, 26]
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: ${{ matrix.node }}
+      - run: npm test
 
   list-soak-jobs:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
@@ -43,7 +58,6 @@ jobs:
           names=$(npm run --silent soak -- --help | awk '/^  / { print $1 }' | jq -Rnc '[inputs]')
           echo "names=$names" >>"$GITHUB_OUTPUT"
 
-  # Together, the jobs take longer than one runner may run.
   soak:
     needs: list-soak-jobs
     strategy:
@@ -52,7 +66,7 @@ jobs:
         name: ${{ fromJSON(needs.list-soak-jobs.outputs.names) }}
     runs-on: ubuntu-latest
     container:
-      image: node:20-bookworm
+      image: node:24-bookworm
       options: --init --privileged
     steps:
       - uses: actions/checkout@v4
