@@ -2,6 +2,7 @@ export type { ClusterOptions } from './cluster/local-cluster.js';
 export { LocalCluster, startCluster } from './cluster/local-cluster.js';
 export type { Exit, NodeOptions } from './cluster/node-process.js';
 export { NodeExited, NodeProcess } from './cluster/node-process.js';
+export { tryMachineLock } from './cluster/machine-lock.js';
 export { allocatePorts } from './cluster/ports.js';
 export { DatabaseServer, unprivilegedUser } from './databases/server.js';
 export {

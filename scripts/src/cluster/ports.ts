@@ -1,28 +1,37 @@
 import { createServer } from 'node:net';
 
+import { tryMachineLock } from './machine-lock.js';
+
 // Below the kernel's ephemeral range, so that outgoing connections never take one of ours.
 const FIRST_PORT = 20_000;
-const LAST_PORT = 29_999;
+const RANGE_SIZE = 50;
+const RANGES = 200;
 
-const given = new Set<number>();
-let next = FIRST_PORT + ((process.pid * 37) % (LAST_PORT - FIRST_PORT));
+const unused = freePorts();
 
 /**
- * Returns `count` free loopback ports that this process has not allocated before. Another process
- * may take one first, so callers must retry with new ports (see `startCluster`).
+ * Returns `count` free loopback ports. No other call returns them, in any process, until this
+ * process exits. An unrelated program may still take one first (see `startCluster`).
  */
 export async function allocatePorts(count: number): Promise<number[]> {
   const ports: number[] = [];
-  for (let tries = 0; ports.length < count; tries += 1) {
-    if (tries > LAST_PORT - FIRST_PORT) throw new Error('no free port between 20000 and 29999');
-    next = next >= LAST_PORT ? FIRST_PORT : next + 1;
-    // A concurrent call may advance `next` during the test.
-    const port = next;
-    if (given.has(port) || !(await isFree(port))) continue;
-    given.add(port);
-    ports.push(port);
+  while (ports.length < count) {
+    const next = await unused.next();
+    if (next.done) throw new Error('no free port between 20000 and 29999');
+    ports.push(next.value);
   }
   return ports;
+}
+
+/** Reserves one range after another for the life of this process, and yields their free ports. */
+async function* freePorts(): AsyncGenerator<number, void> {
+  for (let tried = 0; tried < RANGES; tried += 1) {
+    const first = FIRST_PORT + ((process.pid + tried) % RANGES) * RANGE_SIZE;
+    if ((await tryMachineLock(first)) === undefined) continue;
+    for (let port = first; port < first + RANGE_SIZE; port += 1) {
+      if (await isFree(port)) yield port;
+    }
+  }
 }
 
 function isFree(port: number): Promise<boolean> {
