@@ -19,6 +19,7 @@ import {
   FIRST_RELEASE,
   SECOND_RELEASE,
   THIRD_RELEASE,
+  FOURTH_RELEASE,
   LAST_RELEASE,
 } from '../src/releases.js';
 
@@ -60,7 +61,9 @@ async function fill(client: ClientModule.Client) {
   return keys;
 }
 
-describe.each([FIRST_RELEASE, SECOND_RELEASE, THIRD_RELEASE, LAST_RELEASE])('%s', (commit) => {
+const RELEASES = [FIRST_RELEASE, SECOND_RELEASE, THIRD_RELEASE, FOURTH_RELEASE, LAST_RELEASE];
+
+describe.each(RELEASES)('%s', (commit) => {
   let released: Checkout;
   /** CI checks the stored data of every release, but runs only the last beside this checkout. */
   const mixed = { tags: commit === LAST_RELEASE ? [] : ['releases'] };

@@ -8,7 +8,6 @@ import { type LocalCluster, startCluster } from '@raftd/scripts';
 import { expect, test } from 'vitest';
 
 import { leaderOf, PATIENT, requireProgram, run, untilVoters } from '../src/index.js';
-import { versionToTest } from '../src/recovery/site.js';
 
 const ASKING = { timeoutMs: 60_000 };
 
@@ -70,18 +69,15 @@ test('one survivor of three forms a new cluster once, and the others rejoin it',
 
 test('a request that root leaves under a strict umask is carried out by the node', async (context) => {
   requireProgram(context, 'setpriv', ['--reuid=65534', 'true']);
-  const version = await versionToTest(context);
   let wrapper: string[] = [];
-  const bin = () => version?.bin('raftd');
-  await using cluster = await startCluster({ nodes: 1, bin, wrapper: () => wrapper });
+  await using cluster = await startCluster({ nodes: 1, wrapper: () => wrapper });
   await tokenAfterPut(cluster, 'kept');
   await cluster.kill('n1');
   const directory = cluster.dataDirectory('n1');
   chmodSync(cluster.directory, 0o755);
   execFileSync('chown', ['-R', '65534:65534', directory]);
   wrapper = ['setpriv', '--reuid=65534', '--regid=65534', '--clear-groups'];
-  const raftctl =
-    version?.bin('raftctl') ?? join(import.meta.dirname, '../../packages/cli/bin/raftctl.js');
+  const raftctl = join(import.meta.dirname, '../../packages/cli/bin/raftctl.js');
   const command = [process.execPath, raftctl, 'force-new-cluster', '--data-dir', directory];
   const request = () => execFileSync('sh', ['-c', 'umask 027; exec "$@"', 'sh', ...command]);
 

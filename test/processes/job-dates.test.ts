@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 
 import { connectAs, CURRENT, libraryOf } from '../src/jobs/libraries.js';
-import { BUILD_MS, LAST_RELEASE } from '../src/releases.js';
+import { BUILD_MS, FOURTH_RELEASE } from '../src/releases.js';
 
 const RUNS = Number(process.env['RAFTD_JOB_RUNS'] ?? 25);
 const HOUR = 3_600_000;
@@ -58,12 +58,11 @@ class Team {
 
   constructor(
     readonly cluster,
-    readonly subject,
     readonly older,
   ) {}
 
   async run({ schedule, steps }) {
-    this.client = (await connectAs(this.subject, this.cluster)).client;
+    this.client = (await connectAs(CURRENT, this.cluster)).client;
     this.job = this.client.job('billing');
     await this.deploy({ schedule });
     for (const next of [{ type: 'pass', hours: 30 }, ...steps, { type: 'pass', hours: 75 }]) {
@@ -147,7 +146,7 @@ class Team {
   async deploy({ schedule, isOlder }) {
     this.lastChange = 'a deployment';
     if (isOlder) await this.#start(this.older, schedule);
-    await this.#start(this.subject, schedule);
+    await this.#start(CURRENT, schedule);
   }
 
   async flap({ schedule, isOlder }) {
@@ -155,7 +154,7 @@ class Team {
     const former = this.#schedule;
     for (let move = 0; move < 5; move += 1) {
       const isNew = move % 2 === 0;
-      await this.#start(isOlder && !isNew ? this.older : this.subject, isNew ? schedule : former);
+      await this.#start(isOlder && !isNew ? this.older : CURRENT, isNew ? schedule : former);
       await this.pass({ hours: move === 2 ? 1 : 0.01 });
     }
   }
@@ -165,7 +164,7 @@ class Team {
     this.lastChange = 'a repair';
     await this.#stop();
     await this.client.put('schedule/billing', JSON.stringify({ tick: this.cluster.date }));
-    await this.#start(this.subject, this.#schedule);
+    await this.#start(CURRENT, this.#schedule);
   }
 
   fail() {
@@ -184,7 +183,7 @@ class Team {
     const ticks = await this.#ticks();
     const [firstMs] = this.calls.keys();
     const open = ticks.filter((it) => it.outcome !== 'succeeded' && it.scheduledAtMs >= firstMs);
-    if (by === 'backfill' || this.subject === this.older) {
+    if (by === 'backfill') {
       await this.job.backfill({ from: firstMs }).catch((error) => {
         if (!/only succeeded/.test(error.message))
           this.faults.add(`a backfill is refused: ${error}`);
@@ -199,10 +198,10 @@ class Team {
   }
 }
 
-function tryPlan(plan, subject, older) {
+function tryPlan(plan, older) {
   const startTime = `2026-${plan.start}T07:10:00Z`;
   return withTestCluster({ nodes: 1, seed: plan.seed, startTime }, async (cluster) => {
-    const team = new Team(cluster, subject, older);
+    const team = new Team(cluster, older);
     await team.run(plan);
     return team;
   });
@@ -211,33 +210,14 @@ function tryPlan(plan, subject, older) {
 test('every date is billed once, or is visibly not billed and can be run', {
   timeout: BUILD_MS + RUNS * 60_000,
 }, async (context) => {
-  const older = await libraryOf(context, LAST_RELEASE);
+  const older = await libraryOf(context, FOURTH_RELEASE);
   let missing = 0;
   const property = fc.asyncProperty(plans, async (plan) => {
-    const team = await tryPlan(plan, CURRENT, older);
+    const team = await tryPlan(plan, older);
     missing += team.missing.size;
     expect([...team.faults]).toEqual([]);
   });
   await fc.assert(property, { numRuns: RUNS, endOnFailure: true });
   console.info({ plans: RUNS, missing });
   expect(missing).toBeGreaterThan(RUNS / 5);
-});
-
-test('the same plans find the faults of the last release', {
-  tags: ['releases'],
-  timeout: BUILD_MS,
-}, async (context) => {
-  const older = await libraryOf(context, LAST_RELEASE);
-  const unseen = new Set([
-    'a date is lost silently',
-    'a billed date runs again',
-    'an outcome is erased by a repair',
-    'an outcome is erased by a deployment',
-  ]);
-  for (const plan of fc.sample(plans, { seed: 1, numRuns: 40 })) {
-    if (unseen.size === 0) break;
-    const { faults } = await tryPlan(plan, older, older);
-    for (const fault of faults) unseen.delete(fault.split(':')[0]);
-  }
-  expect([...unseen]).toEqual([]);
 });

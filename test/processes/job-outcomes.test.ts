@@ -367,29 +367,6 @@ test('no request is lost or blocked, no success repeats, and no failure is hidde
   expect(attempts).toBeGreaterThan(100 * RUNS);
 });
 
-test('the same plans find the faults of the third release', {
-  tags: ['releases'],
-  timeout: BUILD_MS,
-}, async (context) => {
-  const libraries = await librariesOf(context);
-  const missing = new Set([
-    'a backfill is lost',
-    'a failure is hidden',
-    'a succeeded tick repeats',
-    'the schedule is blocked',
-    'a trigger is lost',
-  ]);
-  let tried = 0;
-  for (const plan of fc.sample(plans, { seed: 1, numRuns: 40 })) {
-    if (missing.size === 0) break;
-    const { faults } = await tryPlan({ ...libraries, subject: libraries.last }, plan);
-    for (const fault of faults) missing.delete(fault.split(':')[0]);
-    tried += 1;
-  }
-  console.info({ tried });
-  expect([...missing]).toEqual([]);
-});
-
 test('a year of ticks a minute apart with 100 failures takes at most 100 kB of the quota', async () => {
   await using cluster = await startCluster({ nodes: 1 });
   await using client = await current.connect(cluster.endpoints);

@@ -10,12 +10,11 @@ import { httpGet } from '../src/http-get.js';
 import { logged, untilVoters } from '../src/index.js';
 import { Production } from '../src/recovery/neighbors.js';
 import { EVENTS } from '../src/recovery/outside.js';
-import { versionToTest } from '../src/recovery/site.js';
 
 const ASKING = { timeoutMs: 60_000, callTimeoutMs: 60_000 };
 
-test.concurrent('a staging copy serves by itself, and never joins its original', async (context) => {
-  await using production = await Production.start(await versionToTest(context), true);
+test.concurrent('a staging copy serves by itself, and never joins its original', async () => {
+  await using production = await Production.start(true);
   const { site } = production;
   const staging = await production.startNeighbor({ kind: 'copy', hasSameNames: false });
   await staging.wipe(['n3']);
@@ -42,7 +41,7 @@ test.concurrent('a staging copy serves by itself, and never joins its original',
 });
 
 test.concurrent('a wrong DNS answer in a cluster with the same names is only reported', async (context) => {
-  await using production = await Production.start(await versionToTest(context));
+  await using production = await Production.start();
   const { site } = production;
   const other = await production.startNeighbor({ kind: 'unrelated', hasSameNames: true });
   other.misroute('n1', site);
@@ -64,8 +63,8 @@ test.concurrent('a wrong DNS answer in a cluster with the same names is only rep
   expect(known).not.toContain(logged(n1, 'peer_conflict')[0].peerClusterId);
 });
 
-test.concurrent('a survivor ignores the cluster that has the address of a lost node', async (context) => {
-  await using production = await Production.start(await versionToTest(context));
+test.concurrent('a survivor ignores the cluster that has the address of a lost node', async () => {
+  await using production = await Production.start();
   const { site } = production;
   const other = await production.startNeighbor({ kind: 'unrelated', hasSameNames: false });
   await site.stop();
@@ -82,15 +81,15 @@ test.concurrent('a survivor ignores the cluster that has the address of a lost n
   expect((await client.get('writes'))?.valueText).toBe('3');
 });
 
-test.concurrent('late answers show no rollback', async (context) => {
-  await using production = await Production.start(await versionToTest(context));
+test.concurrent('late answers show no rollback', async () => {
+  await using production = await Production.start();
   await EVENTS['late answers'](production, 'n2', 'n3');
   await production.assertUnharmed();
   expect(production.site.running).toHaveLength(3);
 });
 
-test.concurrent('an emptied node that its cluster calls founds no second one', async (context) => {
-  await using production = await Production.start(await versionToTest(context), true);
+test.concurrent('an emptied node that its cluster calls founds no second one', async () => {
+  await using production = await Production.start(true);
   const { site } = production;
   await site.wipe(['n1']);
   await site.start(['n1']);
@@ -100,8 +99,8 @@ test.concurrent('an emptied node that its cluster calls founds no second one', a
   expect((await site.grant('n1')).cluster).toBe((await site.grant('n2')).cluster);
 });
 
-test.concurrent('the false records of release 0.3.0 stop no node', async (context) => {
-  await using production = await Production.start(await versionToTest(context));
+test.concurrent('the false records of release 0.3.0 stop no node', async () => {
+  await using production = await Production.start();
   const { site } = production;
   await site.stop();
   const write = (id: string, name: string, content: object) => {
@@ -132,7 +131,7 @@ test.concurrent('the false records of release 0.3.0 stop no node', async (contex
 });
 
 test.concurrent('an empty node elsewhere does not replace a member that restarts', async (context) => {
-  await using production = await Production.start(await versionToTest(context));
+  await using production = await Production.start();
   const { site } = production;
   const other = await production.startNeighbor({ kind: 'unrelated', hasSameNames: false });
   await other.wipe();
@@ -152,7 +151,7 @@ test.concurrent('an empty node elsewhere does not replace a member that restarts
 });
 
 test.concurrent('a restore on one member alone leaves no second cluster', async (context) => {
-  await using production = await Production.start(await versionToTest(context), true);
+  await using production = await Production.start(true);
   const { site } = production;
   await site.raftctl(['--timeout', '1m', 'snapshot', 'save', site.backup]);
   await site.stop();

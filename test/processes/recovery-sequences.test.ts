@@ -10,7 +10,7 @@ import { untilVoters } from '../src/index.js';
 import { Production } from '../src/recovery/neighbors.js';
 import { EVENTS, planOutside } from '../src/recovery/outside.js';
 import { describeStep, planSteps, type Step } from '../src/recovery/plan.js';
-import { type Grant, Site, versionToTest } from '../src/recovery/site.js';
+import { type Grant, Site } from '../src/recovery/site.js';
 
 const SEQUENCES = Number(process.env['RAFTD_RECOVERIES'] ?? 2);
 const SEED = Number(process.env['RAFTD_SEED'] ?? 1);
@@ -177,7 +177,7 @@ async function untilStartsAreKnown(site: Site, workers: Workers, sinceMs: number
   const grants = workers.since(sinceMs);
   const isServing = (id: string) =>
     grants.some(({ node, cluster }) => node === id && cluster === grants.at(-1).cluster);
-  if (site.version === undefined) await site.untilStartsAreKnown(site.ids.filter(isServing));
+  await site.untilStartsAreKnown(site.ids.filter(isServing));
 }
 
 /** Follows docs/backups.md, and repeats it with the `--fence-above` that a message names. */
@@ -206,9 +206,8 @@ async function restoreAsDocumented(site: Site) {
 }
 
 async function followOperator(seed: number, context) {
-  const version = await versionToTest(context);
   const beganMs = performance.now();
-  await using site = await Site.start(version, []);
+  await using site = await Site.start(undefined, []);
   await using workers = new Workers(site, performance.now() - beganMs);
   await context.expect.poll(() => workers.witnessed.size, { timeout: 60_000 }).toBe(3);
   expect(await site.raftctl(['--timeout', '1m', 'snapshot', 'save', site.backup])).toMatchObject({
@@ -246,7 +245,7 @@ async function followOperator(seed: number, context) {
 
 async function followNeighbor(seed: number, context) {
   const { isGrown, neighbor, steps } = planOutside(seed, EVENTS_EACH);
-  await using production = await Production.start(await versionToTest(context), isGrown);
+  await using production = await Production.start(isGrown);
   const done = [JSON.stringify({ isGrown, ...neighbor })];
   try {
     await production.startNeighbor(neighbor);

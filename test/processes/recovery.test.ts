@@ -5,14 +5,14 @@ import { startCluster } from '@raftd/scripts';
 import { expect, test } from 'vitest';
 
 import { logged, PATIENT, run, untilVoters } from '../src/index.js';
-import { type Grant, Site, versionToTest } from '../src/recovery/site.js';
+import { type Grant, Site } from '../src/recovery/site.js';
 import { BUILD_MS, buildRelease, THIRD_RELEASE } from '../src/releases.js';
 
 const ASKING = { timeoutMs: 60_000, callTimeoutMs: 60_000 };
 const HIGH = 2_000_000_000_000_000n;
 const FORCE_HIGH = ['--force-new-cluster', '--fence-above', String(HIGH)];
 
-async function backedUp(version: Site['version']): Promise<Site> {
+async function backedUp(version?: Site['version']): Promise<Site> {
   const site = await Site.start(version);
   await site.grant('n1');
   expect(await site.raftctl(['--timeout', '1m', 'snapshot', 'save', site.backup])).toMatchObject({
@@ -21,16 +21,13 @@ async function backedUp(version: Site['version']): Promise<Site> {
   return site;
 }
 
-async function single(context, flags: string[] = []) {
-  const version = await versionToTest(context);
+async function single(flags: string[] = []) {
   const cluster = await startCluster({
     nodes: 1,
     flags: [...PATIENT, ...flags],
-    bin: () => version?.bin('raftd'),
   });
   const raftctl = (...args: string[]) =>
     run('raftctl', args, {
-      bin: version?.bin('raftctl'),
       environment: { RAFTD_ENDPOINTS: cluster.endpoints },
     });
   return Object.assign(cluster, { raftctl });
@@ -42,8 +39,8 @@ async function expectExit(site: Site, id: string, reason: RegExp, code = 13) {
   expect([(await node.exited).code, node.stderr]).toEqual([code, expect.stringMatching(reason)]);
 }
 
-test('a restore on one node stops the empty cluster that the wiped nodes formed', async (context) => {
-  await using site = await backedUp(await versionToTest(context));
+test('a restore on one node stops the empty cluster that the wiped nodes formed', async () => {
+  await using site = await backedUp();
   await site.wipe();
   await site.start();
   for (const id of site.ids) await site.grant(id);
@@ -84,8 +81,8 @@ test('a recovered node that gives way can still replace the other cluster', asyn
   expect((await site.grant('n2')).token).toBeGreaterThan(other.token);
 });
 
-test('two survivors that are forced at the same time do not both serve', async (context) => {
-  await using site = await backedUp(await versionToTest(context));
+test('two survivors that are forced at the same time do not both serve', async () => {
+  await using site = await backedUp();
   await site.stop();
   await site.start(['n1', 'n2'], ['--force-new-cluster']);
   expect(site.running.length).toBeLessThan(2);
@@ -93,8 +90,8 @@ test('two survivors that are forced at the same time do not both serve', async (
   for (const id of stopped) expect(site.cluster.node(id).stderr).toMatch(/--rejoin|--fence-above/);
 });
 
-test('clusters that could not reach each other become one when they can', async (context) => {
-  await using site = await backedUp(await versionToTest(context));
+test('clusters that could not reach each other become one when they can', async () => {
+  await using site = await backedUp();
   for (const id of ['n2', 'n3']) site.cluster.node(id).kill('SIGSTOP');
   await site.stop(['n1']);
   await site.start(['n1'], ['--force-new-cluster']);
@@ -169,7 +166,7 @@ test('a restore is refused if a directory, also of an earlier release, knew high
   await site.stop();
   await site.start(['n2'], FORCE_HIGH);
   const high = await site.grant('n2');
-  site.version = await versionToTest(context);
+  site.version = undefined;
   const restored = await site.restore();
   expect(restored.map(({ code }) => code)).toEqual([0, 2, 0]);
 
@@ -317,8 +314,8 @@ test('an emptied node that joined one recovery does not follow another with lowe
   expect(logged(site.cluster.node('n2'), 'data_archived')).toEqual([]);
 });
 
-test('a watch from a revision before a restore gets an error', async (context) => {
-  await using cluster = await single(context);
+test('a watch from a revision before a restore gets an error', async () => {
+  await using cluster = await single();
   const backup = join(cluster.directory, 'backup');
   const put = async (count: number) => {
     await using client = await connect(cluster.endpoints, ASKING);
@@ -358,8 +355,8 @@ test.for([
       renameSync(`${path}.copy`, path);
     },
   ],
-] as const)('a node exits if its directory is %s', async ([, harm], context) => {
-  await using cluster = await single(context);
+] as const)('a node exits if its directory is %s', async ([, harm]) => {
+  await using cluster = await single();
   const node = cluster.node('n1');
   harm(cluster.dataDirectory('n1'));
   await expect.poll(() => node.running, { timeout: 30_000 }).toBe(false);
@@ -369,9 +366,9 @@ test.for([
   ]);
 });
 
-test('doctor reports a history that cannot be written, and a setting without effect', async (context) => {
+test('doctor reports a history that cannot be written, and a setting without effect', async () => {
   const flags = ['--history-events', '100', '--no-etcd-api', '--etcd-version', '3.4.23'];
-  await using cluster = await single(context, flags);
+  await using cluster = await single(flags);
   writeFileSync(join(cluster.dataDirectory('n1'), 'history'), 'a file where the directory belongs');
   await using client = await connect(cluster.endpoints, ASKING);
   for (let at = 0; at < 20; at += 1) await client.put('key', 'value');
@@ -381,8 +378,8 @@ test('doctor reports a history that cannot be written, and a setting without eff
   expect(stdout).toMatch(/n1 +settings +warning +--etcd-version has no effect/);
 });
 
-test('a backup that is dated in the future does not count as a recent one', async (context) => {
-  await using cluster = await single(context);
+test('a backup that is dated in the future does not count as a recent one', async () => {
+  await using cluster = await single();
   await using client = await connect(cluster.endpoints, ASKING);
   const directory = join(cluster.directory, 'backups');
   mkdirSync(directory);
@@ -395,9 +392,9 @@ test('a backup that is dated in the future does not count as a recent one', asyn
     .toHaveLength(2);
 });
 
-test('status fails if a node answers as another cluster', async (context) => {
-  await using one = await single(context);
-  await using other = await single(context);
+test('status fails if a node answers as another cluster', async () => {
+  await using one = await single();
+  await using other = await single();
   const status = () =>
     one.raftctl('--endpoints', `${one.endpoints},${other.address('n1')}`, 'status');
   // On a busy machine, the first status requests may time out.

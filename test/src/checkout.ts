@@ -24,10 +24,14 @@ export class Checkout {
     const archive = join(directory, 'source.tar');
     await execute(this.#root, 'git', 'archive', '--output', archive, commit);
     await execute(directory, 'tar', '-xf', archive);
-    // Checking the types takes most of the time, and does not change the output.
+    // Checking the types takes most of the time, and does not change the output. Commits before
+    // 57b43d89 check them even with --types-later, so their command line is edited.
     const setup = join(directory, 'scripts/setup.mjs');
     writeFileSync(setup, readFileSync(setup, 'utf8').replace("'-b']", "'-b', '--noCheck']"));
-    await execute(directory, process.execPath, setup);
+    await execute(directory, process.execPath, setup, '--types-later');
+    // With that flag, the exit code is 0 even if the compiler fails.
+    if (!existsSync(join(directory, 'node_modules/.raftd/built')))
+      throw new Error(`${commit} does not compile`);
     return new Checkout(directory);
   }
 

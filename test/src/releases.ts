@@ -1,7 +1,10 @@
 import { existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+
+import { tryMachineLock } from '@raftd/scripts';
 
 import { Checkout } from './checkout.js';
 import { requireProgram } from './require-program.js';
@@ -9,15 +12,19 @@ import { requireProgram } from './require-program.js';
 export const FIRST_RELEASE = '5080b92fccb4be5b7e4477ea701c144062d2e375';
 export const SECOND_RELEASE = '079fe8ab4804e160ed388ad74e09b7c88dcb1e45';
 export const THIRD_RELEASE = '57b43d8961005b939b78c99dd2e099d79894d76e';
-export const LAST_RELEASE = 'f943e7583d40d2d22e3bcfbf352acc6e37dfe9b2';
+export const FOURTH_RELEASE = 'f943e7583d40d2d22e3bcfbf352acc6e37dfe9b2';
+export const LAST_RELEASE = 'fe7788852f5df3a3e1c3d7991a0fcf4e1922c993';
 /** A time limit for a hook or test that may have to build a release. */
 export const BUILD_MS = 1_200_000;
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
+/** Just below the ranges that `allocatePorts` locks. */
+const BUILD_LOCK = 19_999;
 
 /**
  * Returns a built copy of a released commit, and skips the test without the git history. The copy
- * stays in the temporary directory, so that all test files and later runs share it.
+ * stays in the temporary directory, so that all test files and later runs share it. A machine builds
+ * one release at a time.
  */
 export async function buildRelease(
   context: { skip(reason: string): never },
@@ -26,14 +33,21 @@ export async function buildRelease(
   requireProgram(context, 'git', ['-C', ROOT, 'cat-file', '-t', commit]);
   const name = `raftd-${commit.slice(0, 8)}-${process.version}-${process.getuid?.() ?? ''}`;
   const directory = join(tmpdir(), name);
-  if (existsSync(directory)) return new Checkout(directory);
+  while (!existsSync(directory)) {
+    using lock = await tryMachineLock(BUILD_LOCK);
+    if (lock === undefined) await sleep(250);
+    else if (!existsSync(directory)) await build(commit, directory);
+  }
+  return new Checkout(directory);
+}
+
+/** Creates `directory` only once the build is complete. */
+async function build(commit: string, directory: string): Promise<void> {
   const scratch = mkdtempSync(`${directory}-`);
   try {
     await new Checkout(ROOT).buildCommit(commit, scratch);
-    // Another test file may have finished the same build in the meantime.
-    if (!existsSync(directory)) renameSync(scratch, directory);
+    renameSync(scratch, directory);
   } finally {
     rmSync(scratch, { recursive: true, force: true });
   }
-  return new Checkout(directory);
 }

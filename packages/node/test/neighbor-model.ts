@@ -148,9 +148,7 @@ export class Neighborhood {
         const isMutual = this.#dialledBy(other).includes(at);
         const isLinked = isMutual && !this.#isTaken(at, other) && !this.#isTaken(other, at);
         this.#hear(at, other, isLinked);
-        // The rules of a release may act on a caller too.
-        if (this.#rules.believesCallers) this.#hear(other, at, true);
-        else if (!isMutual) this.#checkCaller(other, at);
+        if (!isMutual) this.#checkCaller(other, at);
       }
     }
   }

@@ -1,9 +1,5 @@
-import { execFileSync } from 'node:child_process';
 import { hash } from 'node:crypto';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { NEIGHBORS, Neighborhood, PRODUCTION } from './neighbor-model.js';
 import { rules } from './recovery-model.js';
 
@@ -56,32 +52,10 @@ function search(using: typeof rules, steps: number, wanted = '') {
   return { worlds: seen.size, harms: Object.fromEntries(harms) };
 }
 
-/** The rules of release 0.3.0, and what its node did without asking them. */
-async function releasedRules(): Promise<typeof rules> {
-  const directory = mkdtempSync(join(tmpdir(), 'raftd-rules-'));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
-  const source = 'f943e758:packages/node/src/cluster/recovery-rules.ts';
-  writeFileSync(join(directory, 'rules.ts'), execFileSync('git', ['show', source]));
-  const released = await import(join(directory, 'rules.ts'));
-  return {
-    ...rules,
-    ...released,
-    believesCallers: true,
-    meet: (self, other) => {
-      return { ...released.meet(self, other), conflict: released.rollbackOf(other, self)?.type };
-    },
-    isProof: () => true,
-    hasMoved: () => false,
-    acceptable: (_, offers) => offers,
-    doubtAfterCall: () => undefined,
-  };
-}
-
 test(`no ${STEPS} steps outside a cluster stop it, or change its data or members`, {
   timeout: 3_600_000,
 }, async () => {
-  const using = process.env['RAFTD_ON_RELEASE'] === '1' ? await releasedRules() : rules;
-  const { worlds, harms } = search(using, STEPS);
+  const { worlds, harms } = search(rules, STEPS);
   console.info(`${worlds} worlds in ${STEPS} steps`);
   expect(harms).toEqual({});
   expect(worlds).toBeGreaterThan(500);

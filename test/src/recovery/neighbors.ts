@@ -2,7 +2,6 @@ import { cpSync, readdirSync, rmSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { type Client, connect } from '@raftd/client';
 
-import type { Checkout } from '../checkout.js';
 import { logged } from '../logged.js';
 import { untilVoters } from '../members.js';
 import { Site } from './site.js';
@@ -28,8 +27,8 @@ export class Production {
   }
 
   /** If `isGrown`, n2 and n3 have joined n1, and the log holds the addresses. */
-  static async start(version: Checkout | undefined, isGrown = false): Promise<Production> {
-    const site = await (isGrown ? Site.grow(version) : Site.start(version));
+  static async start(isGrown = false): Promise<Production> {
+    const site = await (isGrown ? Site.grow() : Site.start());
     const production = new Production(site);
     await production.assertUnharmed();
     await site.untilStartsAreKnown();

@@ -15,7 +15,6 @@ import { allocatePorts, LocalCluster } from '@raftd/scripts';
 
 import type { Checkout } from '../checkout.js';
 import { grow, PATIENT } from '../members.js';
-import { buildRelease } from '../releases.js';
 import { type Ran, run } from '../run.js';
 import type { Network } from './network-hook.js';
 
@@ -29,13 +28,6 @@ export interface Grant {
   readonly token: bigint;
   readonly fromMs: number;
   readonly toMs: number;
-}
-
-/** With `RAFTD_ON_RELEASE=1`, the last release is tested, to show that it fails. */
-export async function versionToTest(
-  context: Parameters<typeof buildRelease>[0],
-): Promise<Checkout | undefined> {
-  return process.env['RAFTD_ON_RELEASE'] === '1' ? buildRelease(context) : undefined;
 }
 
 /** Three nodes, and what an operator can do to them.  */
@@ -78,7 +70,7 @@ export class Site {
   }
 
   static async start(
-    version: Checkout | undefined,
+    version?: Checkout,
     flags: readonly string[] = PATIENT,
     nodes = 3,
   ): Promise<Site> {
@@ -93,8 +85,8 @@ export class Site {
   }
 
   /** Starts n1 alone, and lets n2 and n3 join it. */
-  static async grow(version: Checkout | undefined): Promise<Site> {
-    const site = await Site.start(version, PATIENT, 1);
+  static async grow(): Promise<Site> {
+    const site = await Site.start(undefined, PATIENT, 1);
     await grow(site.cluster, 2);
     for (const id of site.ids) site.#earlierStarts.set(id, undefined);
     return site;

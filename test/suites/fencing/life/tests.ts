@@ -2,7 +2,7 @@ import { findDatabaseProgram } from '@raftd/scripts';
 import fc from 'fast-check';
 import { afterAll, beforeEach, expect, test } from 'vitest';
 import { blocksOf, docsPage } from '../../../src/page.js';
-import { BUILD_MS, buildRelease } from '../../../src/releases.js';
+import { BUILD_MS, buildRelease, FOURTH_RELEASE } from '../../../src/releases.js';
 import { requireProgram } from '../../../src/require-program.js';
 import { openLibrary } from '../libraries.mjs';
 import { attempt } from '../sql-protection.js';
@@ -37,7 +37,7 @@ export function testLife(dialect: 'postgres' | 'mysql') {
   let servers: Servers;
   let guards;
   const load = async (context) =>
-    await (await buildRelease(context)).load(`@raftd/fencing/${dialect}`);
+    await (await buildRelease(context, FOURTH_RELEASE)).load(`@raftd/fencing/${dialect}`);
   const current = () =>
     dialect === 'mysql' ? import('@raftd/fencing/mysql') : import('@raftd/fencing/postgres');
 
