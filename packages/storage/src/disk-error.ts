@@ -10,10 +10,12 @@ const UNWRITABLE_CODES: ReadonlySet<string> = new Set([
   'ELOOP',
   'ENAMETOOLONG',
 ]);
-const UNWRITABLE_TEXT = /permission denied|read-only file system|not a directory|not permitted/i;
+const UNWRITABLE_TEXT =
+  /permission denied|read-only file system|not a directory|not permitted|access (is )?denied/i;
 /** LevelDB's messages for missing or truncated files. */
-const LOSS_TEXT = /does not exist|no such file|missing files|\.ldb: invalid argument/i;
-const FULL_TEXT = /no space left|quota exceeded|file too large/i;
+const LOSS_TEXT =
+  /does not exist|no such file|cannot find the file|file not found|missing files|\.ldb: invalid argument/i;
+const FULL_TEXT = /no space left|not enough space on|quota exceeded|file too large/i;
 
 /**
  * Converts a LevelDB or file system error to a `StorageError`. `doing` describes the failed

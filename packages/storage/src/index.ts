@@ -1,9 +1,10 @@
 export { retireDirectory } from './directory/content.js';
 export { copyContent } from './directory/copy.js';
-export { makeDirectory, syncDirectory } from './directory/directory.js';
+export { makeDirectory } from './directory/directory.js';
 export { MemoryStore } from './memory-store.js';
 export type { LevelStorageOptions, OpenStorage } from './open.js';
 export { openLevelStorage } from './open.js';
+export { syncDirectory } from './platform.js';
 export type { SeedOptions } from './directory/seed.js';
 export { seedDirectory } from './directory/seed.js';
 export type { SnapshotReader, SnapshotStore, SnapshotWriter } from './snapshots/snapshot-store.js';

@@ -4,7 +4,7 @@ import { crc32 } from 'node:zlib';
 import type { Entry, NodeId } from '@raftd/raft';
 import { Ballast, withDiskSpace } from './directory/ballast.js';
 import { settleContent } from './directory/content.js';
-import { makeDirectory, syncDirectory } from './directory/directory.js';
+import { makeDirectory } from './directory/directory.js';
 import { Space } from './directory/space.js';
 import { diskError } from './disk-error.js';
 import { HistoryDirectory } from './history/history-directory.js';
@@ -28,6 +28,7 @@ import {
 import { scanLog } from './log/scan.js';
 import type { Seal } from './log/seal.js';
 import { encodeSeal, UNCOMPACTED } from './log/seal.js';
+import { syncDirectory } from './platform.js';
 import { SnapshotDirectory } from './snapshots/snapshot-directory.js';
 import { damaged } from './storage-error.js';
 import type { LoadedStore, LogStore } from './store.js';

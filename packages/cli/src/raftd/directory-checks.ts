@@ -9,6 +9,7 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { UsageError } from '@raftd/node/internal/values';
+import { isHeldOpen } from '@raftd/storage/internal/platform';
 
 /** What a node opens in its data directory, besides the JSON files, which it only reads. */
 const WRITTEN: readonly string[] = ['log', 'snapshots', 'history', 'mark'];
@@ -16,9 +17,10 @@ const WRITTEN: readonly string[] = ['log', 'snapshots', 'history', 'mark'];
 /** @throws {UsageError} unless this user can create or write the directory. */
 export function checkDirectory(flag: string, directory: string): void {
   let existing = directory;
-  while (!existsSync(existing)) existing = dirname(existing);
+  while (!existsSync(existing) && existing !== dirname(existing)) existing = dirname(existing);
   const invalid = (problem: string): UsageError =>
     new UsageError('INVALID_VALUE', `${flag} ${directory}: ${existing} ${problem}`);
+  if (!existsSync(existing)) throw invalid('does not exist');
   if (!statSync(existing).isDirectory()) throw invalid('is not a directory');
   try {
     accessSync(existing, constants.W_OK | constants.X_OK);
@@ -40,8 +42,8 @@ export function checkDataFiles(directory: string): void {
       for (const name of readdirSync(path).filter(isData)) check(join(path, name));
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
-      // A running node may have deleted the file.
-      if (code === 'ENOENT') return;
+      // A running node may have deleted or locked the file.
+      if (code === 'ENOENT' || isHeldOpen(error)) return;
       if (error instanceof UsageError) throw error;
       throw new UsageError(
         'INVALID_VALUE',

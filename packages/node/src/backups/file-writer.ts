@@ -2,6 +2,7 @@ import { lstat, open, realpath, rename, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { type BackupHeader, backupPair, encodeBackupHeader } from '@raftd/client/internal';
+import { syncDirectoryInBackground } from '@raftd/storage/internal/platform';
 import { BackupError } from './backup-error.js';
 import { BackupReader } from './file-reader.js';
 
@@ -65,8 +66,7 @@ export async function writeBackupFile<T extends object>(
     await handle.close();
     await readBack(unfinished);
     await rename(unfinished, file);
-    const directory = await open(dirname(file), 'r');
-    await directory.sync().finally(() => directory.close());
+    await syncDirectoryInBackground(dirname(file));
     return { ...saved, replaced: isTaken };
   } catch (error) {
     await handle.close().catch(() => undefined);

@@ -2,9 +2,10 @@ import { existsSync, readdirSync, renameSync, rmdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path';
 import { diskError } from '../disk-error.js';
 import { whileLocked } from '../leveldb/lock.js';
+import { syncDirectory } from '../platform.js';
 import { StorageError } from '../storage-error.js';
 import { Ballast, withDiskSpace } from './ballast.js';
-import { makeDirectory, syncDirectory } from './directory.js';
+import { makeDirectory } from './directory.js';
 
 /**
  * The parts of a data directory, in the order in which they are moved to an archive (`retired-N`).
@@ -161,7 +162,7 @@ async function assertUnused(directory: string): Promise<void> {
     const error = diskError(cause, `locking data directory ${directory}`);
     // Ignore LevelDB errors other than DATA_LOCKED, such as a full disk. They occur only after this
     // process has taken the lock, which shows that no other process is using the directory.
-    const hadLock = (cause as NodeJS.ErrnoException).syscall !== 'mkdtemp';
+    const hadLock = !['mkdtemp', 'open'].includes((cause as NodeJS.ErrnoException).syscall ?? '');
     if (error.code === 'DATA_LOCKED' || !hadLock) throw error;
   }
 }

@@ -1,11 +1,16 @@
-import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { syncDirectory } from '../platform.js';
 import { StorageError } from '../storage-error.js';
 
 /** Durably creates `path`, which only its owner can read, and any missing parents. */
 export function makeDirectory(path: string): void {
   const missing: string[] = [];
-  for (let above = resolve(path); !existsSync(above); above = dirname(above)) missing.push(above);
+  for (let above = resolve(path); !existsSync(above); above = dirname(above)) {
+    // On Windows, the root itself is missing if there is no such drive.
+    if (above === dirname(above)) throw cannotCreate(path);
+    missing.push(above);
+  }
   if (missing.length === 0 && !statSync(path).isDirectory()) mkdirSync(path);
   // Create the directories one by one. A recursive mkdir loops forever if the system returns ENOENT
   // although the parent exists, as it does under /proc.
@@ -25,17 +30,11 @@ function makeOne(path: string, mode: number): void {
     // The parent directory exists, so this ENOENT means that the file system does not allow the new
     // directory. Report that, because a plain ENOENT would be classified as lost data.
     if ((cause as NodeJS.ErrnoException).code !== 'ENOENT') throw cause;
-    const message = `cannot create ${path}: choose another data directory`;
-    throw new StorageError('DATA_UNWRITABLE', message, { cause });
+    throw cannotCreate(path, cause);
   }
 }
 
-/** Syncs a directory, so that files created or renamed in it survive a power failure. */
-export function syncDirectory(path: string): void {
-  const descriptor = openSync(path, 'r');
-  try {
-    fsyncSync(descriptor);
-  } finally {
-    closeSync(descriptor);
-  }
+function cannotCreate(path: string, cause?: unknown): StorageError {
+  const message = `cannot create ${path}: choose another data directory`;
+  return new StorageError('DATA_UNWRITABLE', message, { cause });
 }

@@ -4,6 +4,7 @@ import { setImmediate } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
 import { makeDirectory } from '../directory/directory.js';
 import { diskError } from '../disk-error.js';
+import { syncDirectoryInBackground } from '../platform.js';
 import { damaged, type StorageError } from '../storage-error.js';
 
 /** One file of history. It holds the changes of the revisions in (after, through]. */
@@ -128,12 +129,7 @@ export class HistoryDirectory {
 
   async #sync(): Promise<void> {
     if (!this.#exists && this.found.length === 0) return;
-    const directory = await open(this.#path, 'r');
-    try {
-      await directory.sync();
-    } finally {
-      await directory.close();
-    }
+    await syncDirectoryInBackground(this.#path);
   }
 
   #nameOf({ after, through, events }: HistoryBlock): string {

@@ -8,7 +8,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { syncDirectory } from '../directory/directory.js';
+import { canUnlinkOpenFiles, hasLevelReport, syncDirectory } from '../platform.js';
 
 /**
  * The LevelDB files that a `Checkpoint` preserves with hard links. On opening, LevelDB may replace
@@ -76,11 +76,11 @@ export class Checkpoint {
    * loss, because a power failure can leave that file outdated too.
    */
   assertRecovered(): void {
-    if (this.#lastLogNumber === 0) return;
+    if (this.#lastLogNumber === 0 || !hasLevelReport(this.#log)) return;
     const report = readFileSync(join(this.#log, 'LOG'), 'utf8');
     const ignored = /ignoring error.*?(IO error: .*)/i.exec(report);
     if (ignored !== null) throw new Error(ignored[1]);
-    if (report.includes(`Recovering log #${this.#lastLogNumber}\n`)) return;
+    if (new RegExp(`Recovering log #${this.#lastLogNumber}\\r?\\n`).test(report)) return;
     throw new Error(`LevelDB did not report reading write-ahead log ${this.#lastLogNumber}`);
   }
 
@@ -130,9 +130,9 @@ function dataFiles(directory: string): readonly string[] {
 
 function linkOrCopy(from: string, to: string): void {
   try {
-    linkSync(from, to);
+    if (canUnlinkOpenFiles()) return linkSync(from, to);
   } catch (error) {
     if (!lacksLinks(error)) throw error;
-    writeFileSync(to, readFileSync(from), { flush: true });
   }
+  writeFileSync(to, readFileSync(from), { flush: true });
 }

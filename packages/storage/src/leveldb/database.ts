@@ -1,7 +1,6 @@
-import { open } from 'node:fs/promises';
-import { platform } from 'node:os';
 import { resolve } from 'node:path';
 import { Level } from 'level';
+import { needsDriveFlush, syncDirectoryInBackground } from '../platform.js';
 import { checkTables } from './table-check.js';
 
 export type Operation =
@@ -92,7 +91,7 @@ export class LevelDatabase implements Database {
     // CPU time of a write.
     if (this.#level.status === 'open') await this.#level._batch(operations, SYNCED);
     else await this.#level.batch(operations, SYNCED);
-    if (platform() === 'darwin') await flushDriveCache(this.#level.location);
+    if (needsDriveFlush()) await syncDirectoryInBackground(this.#level.location);
   }
 
   async write(operations: Operation[]): Promise<void> {
@@ -145,18 +144,5 @@ export class LevelDatabase implements Database {
   async close(): Promise<void> {
     await this.#level.close();
     opened.delete(this.#level);
-  }
-}
-
-/**
- * Flushes the drive's cache on macOS. LevelDB's `fsync` does not do that, but a sync from Node.js
- * does, because it uses `F_FULLFSYNC`.
- */
-async function flushDriveCache(directory: string): Promise<void> {
-  const handle = await open(directory, 'r');
-  try {
-    await handle.sync();
-  } finally {
-    await handle.close();
   }
 }

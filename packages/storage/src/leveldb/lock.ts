@@ -1,11 +1,12 @@
-import { existsSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
+import { closeSync, existsSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { openLockFile } from '../platform.js';
 import { isOpenInThisProcess, LevelDatabase } from './database.js';
 
 /**
  * Runs `work` while holding a data directory's LevelDB lock. Opening the log database would modify
- * its files, and Node.js has no file locks, so this opens a temporary empty database that shares
- * the log's lock file. That database is created in `scratch`.
+ * its files, and Node.js has no Unix file locks, so this opens a temporary empty database that
+ * shares the log's lock file. That database is created in `scratch`.
  */
 export async function whileLocked(
   directory: string,
@@ -14,6 +15,14 @@ export async function whileLocked(
 ): Promise<void> {
   const log = resolve(directory, 'log');
   assertNotOpen(log);
+  const lock = openLockFile(join(log, 'LOCK'));
+  if (lock !== undefined) {
+    try {
+      return work();
+    } finally {
+      closeSync(lock);
+    }
+  }
   const path = mkdtempSync(join(scratch, 'probe-'));
   try {
     symlinkSync(join(log, 'LOCK'), join(path, 'LOCK'));

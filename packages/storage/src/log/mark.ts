@@ -9,7 +9,7 @@ import {
   writeSync,
 } from 'node:fs';
 import { dirname } from 'node:path';
-import { syncDirectory } from '../directory/directory.js';
+import { syncDirectory } from '../platform.js';
 import type { Seal } from './seal.js';
 import { decodeSeal, encodeSeal } from './seal.js';
 

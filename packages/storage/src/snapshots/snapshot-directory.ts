@@ -1,10 +1,11 @@
 import { readdirSync } from 'node:fs';
-import { open, rename, rm } from 'node:fs/promises';
+import { rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { LogPosition, Snapshot } from '@raftd/raft';
 import { assert } from '../assert.js';
 import { makeDirectory } from '../directory/directory.js';
 import { diskError } from '../disk-error.js';
+import { syncDirectoryInBackground } from '../platform.js';
 import type { StorageError } from '../storage-error.js';
 import { SerialQueue } from './serial-queue.js';
 import type { SnapshotFile } from './snapshot-file.js';
@@ -137,7 +138,7 @@ export class SnapshotDirectory implements SnapshotStore {
     const publish = async (file: SnapshotFile): Promise<void> => {
       const name = snapshotFileName(file);
       await rename(path, join(this.#path, name));
-      await syncNames(this.#path);
+      await syncDirectoryInBackground(this.#path);
       this.#files.delete(name);
       this.#files.set(name, file);
     };
@@ -175,14 +176,4 @@ function latestReceived(names: readonly string[], index: number): string | undef
     reached = Number(end);
   }
   return latest;
-}
-
-/** A non-blocking `syncDirectory`. */
-async function syncNames(path: string): Promise<void> {
-  const handle = await open(path, 'r');
-  try {
-    await handle.sync();
-  } finally {
-    await handle.close();
-  }
 }

@@ -1,0 +1,72 @@
+// How files and LevelDB differ between Linux, macOS and Windows. It loads no other module of this
+// package, so that a program that only writes a backup does not load LevelDB.
+
+import { closeSync, constants, fsyncSync, openSync } from 'node:fs';
+import { open } from 'node:fs/promises';
+import { platform } from 'node:os';
+
+/** libuv's `UV_FS_O_EXLOCK` on Windows, which Node.js accepts but does not export. */
+const O_UNSHARED = 0x1000_0000;
+
+const isWindows = (): boolean => platform() === 'win32';
+
+/**
+ * Syncs a directory, so that files created or renamed in it survive a power failure. Does nothing
+ * on Windows, where that call fails.
+ */
+export function syncDirectory(path: string): void {
+  if (isWindows()) return;
+  const descriptor = openSync(path, 'r');
+  try {
+    fsyncSync(descriptor);
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+/** Like `syncDirectory`, but does not block. */
+export async function syncDirectoryInBackground(path: string): Promise<void> {
+  if (isWindows()) return;
+  const handle = await open(path, 'r');
+  await handle.sync().finally(() => handle.close());
+}
+
+/**
+ * Whether a sync from Node.js must follow LevelDB's. On macOS, only that of Node.js flushes the
+ * drive's cache, because it uses `F_FULLFSYNC`.
+ */
+export function needsDriveFlush(): boolean {
+  return platform() === 'darwin';
+}
+
+/** Whether a hard link can be deleted while LevelDB has the file open. */
+export function canUnlinkOpenFiles(): boolean {
+  return !isWindows();
+}
+
+/**
+ * Whether LevelDB writes its `LOG` file in this directory. On Windows, it reads the path of that
+ * one file in the system's code page instead of UTF-8.
+ */
+export function hasLevelReport(directory: string): boolean {
+  return !isWindows() || /^[ -~]*$/.test(directory);
+}
+
+/**
+ * Takes LevelDB's lock without LevelDB, and returns the descriptor that holds it. That is possible
+ * only on Windows, where the lock is an open file that is not shared. Returns undefined elsewhere.
+ */
+export function openLockFile(path: string): number | undefined {
+  if (!isWindows()) return undefined;
+  try {
+    return openSync(path, constants.O_RDWR | constants.O_CREAT | O_UNSHARED);
+  } catch (error) {
+    if (!isHeldOpen(error)) throw error;
+    throw Object.assign(error as Error, { code: 'LEVEL_LOCKED' });
+  }
+}
+
+/** Whether Windows refused to open a file because a process has it open without sharing it. */
+export function isHeldOpen(error: unknown): boolean {
+  return isWindows() && (error as NodeJS.ErrnoException).code === 'EBUSY';
+}
