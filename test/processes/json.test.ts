@@ -145,7 +145,7 @@ function waiting(name: string, candidate: string): Promise<void> {
 /** Lists the leaf commands under `words`, according to raftctl's own help. */
 async function commandsBelow(...words: readonly string[]): Promise<readonly string[]> {
   const { stdout } = await shared.raftctl([...words, '--help']);
-  const [, list = ''] = stdout.split('\nCommands:\n');
+  const list = stdout.match(/commands:\n(.+\n)+/gi)?.join('') ?? '';
   const below = [...list.matchAll(/^ {2}(?<name>[a-z-]+)(?<takes> [[<])?/gm)]
     .map(({ groups }) => ({
       name: groups?.['name'] ?? '',

@@ -42,7 +42,7 @@ async function run(stdout: StandardOutput, version: () => string): Promise<void>
   for (const command of commands) {
     command.configureOutput({
       writeOut: (text) => help.push(text),
-      outputError: (text, write) => write(printableLines(withHint(command.name(), text))),
+      outputError: (text, write) => write(printableLines(withHint(command.name(), text, args))),
     });
   }
   try {

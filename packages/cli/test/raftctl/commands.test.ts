@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
+import { platform } from 'node:os';
 
 import { RaftdError } from '@raftd/client';
 import { ERRORS } from '@raftd/protocol';
 import { StorageError } from '@raftd/storage';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 import { EXAMPLES } from '../../src/raftctl/program/examples.js';
 import { allCommands, makeProgram } from '../../src/raftctl/program/program.js';
@@ -34,6 +35,7 @@ const fake = vi.hoisted(() => {
 vi.mock('../../src/raftctl/session/connect.js', () => ({
   connectTo: vi.fn(async () => fake.client),
 }));
+vi.mock('node:os', { spy: true });
 // A mock of a wrong path is ignored, and the examples would then connect to their addresses.
 if (!vi.isMockFunction(connectTo)) throw new Error('connectTo is not mocked');
 vi.mock('../../src/raftctl/snapshot/restore.js', () => ({ restore: fake.method('restore') }));
@@ -115,6 +117,23 @@ test('the help of every command has an example and the global options', async ()
     expect(stdout).toContain(`$ raftctl ${words(command)}`.trim());
     expect(stdout).toMatch(/--endpoints.*--output/s);
   }
+});
+
+test.each([
+  'status --endpoints a:1, b:1',
+  '--endpoints a:1, b:1 status',
+  'cert init --out x --peers a, b',
+])('%s says that the list has a space', async (line) => {
+  expect((await raftctl(line)).stderr).toMatch(/write the list after --\w+ without spaces/);
+});
+
+test.each(['lock a', 'elect a', 'cron a @daily'])('%s refuses only on Windows', async (line) => {
+  onTestFinished(() => void vi.mocked(platform).mockReset());
+  vi.mocked(platform).mockReturnValue('win32');
+  const refusal = { code: 2, stderr: expect.stringContaining('WSL'), calls: [] };
+  expect(await raftctl(`${line} -- node`)).toMatchObject(refusal);
+  vi.mocked(platform).mockReturnValue('darwin');
+  expect((await raftctl(`${line} -- node`)).calls).toHaveLength(1);
 });
 
 test.each(['version', '--version', '-V'])('%s prints the version', async (line) => {

@@ -50,43 +50,56 @@ export function makeProgram(stdout: StandardOutput, version: () => string): Comm
         .argParser(durationMs)
         .default(10_000, '10s'),
     )
-    .configureHelp({ showGlobalOptions: true })
     .exitOverride();
   const globals = (): GlobalOptions => globalsOf(command, stdout);
-  addCredentialFlags(command);
-  addStatusCommand(command, globals);
-  addKvCommands(command, globals);
-  addWatchCommand(command, globals);
-  addLeaseCommands(command, globals);
-  addElectionCommands(command, globals);
+  addCredentialFlags(command.optionsGroup('TLS and login options:'));
+  command.commandsGroup('Election, lock and job commands:');
   addElectCommand(command, globals);
   addLockCommand(command, globals);
   addCronCommand(command, globals);
+  addElectionCommands(command, globals);
   addJobCommands(command, globals);
   addFenceCommand(command, globals);
+  command.commandsGroup('Key commands:');
+  addKvCommands(command, globals);
+  addWatchCommand(command, globals);
+  addLeaseCommands(command, globals);
+  addImportCommand(command, globals);
+  command.commandsGroup('Cluster commands:');
+  addStatusCommand(command, globals);
+  addDoctorCommand(command, globals);
+  addCheckCommand(command, globals);
   addMemberCommands(command, globals);
   addLeaderCommands(command, globals);
+  addSnapshotCommands(command, globals);
+  addForceCommand(command, globals);
+  command.commandsGroup('Security commands:');
   addCertCommands(command, globals);
   addAuthCommands(command, globals);
   addUserCommands(command, globals);
   addRoleCommands(command, globals);
-  addSnapshotCommands(command, globals);
-  addForceCommand(command, globals);
-  addImportCommand(command, globals);
-  addCheckCommand(command, globals);
-  addDoctorCommand(command, globals);
+  command.commandsGroup('Other commands:');
   addCompletionCommand(command, globals);
   command
     .command('version')
     .description('print the version of raftctl (also -V, --version)')
     .action(() => outputTo(stdout, globals().output).value({ version: version() }, version()));
+  command.helpCommand(true);
   for (const each of allCommands(command)) {
+    if (each !== command) each.addHelpText('after', () => globalOptionsHelp(command));
     each.addHelpText('after', () => examplesHelp(each));
     watchRepeatedFlags(each, (name) => {
       process.stderr.write(`raftctl: warning: ${repeatedWarning(name)}\n`);
     });
   }
   return command;
+}
+
+/** Lists only the names, so that a command's own help stays in view. */
+function globalOptionsHelp(program: Command): string {
+  const flags = program.options.flatMap(({ short, long }) => (short ? [short, long] : [long]));
+  const lines = program.createHelp().boxWrap(flags.join(', '), 78).replace(/^/gm, '  ');
+  return `\nGlobal options (see raftctl --help):\n${lines}`;
 }
 
 function globalsOf(command: Command, stdout: StandardOutput): GlobalOptions {

@@ -1,3 +1,5 @@
+import { splitListHint } from '../../split-list.js';
+
 export const INSPECT_HINT: string =
   'to see the holders, use raftctl election ls or raftctl election show NAME';
 
@@ -33,7 +35,8 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Appends the first matching hint, if any, to a usage error from commander. */
-export function withHint(command: string, error: string): string {
-  const [, hint] = HINTS.find(([pattern]) => pattern.test(`${command} ${error}`)) ?? [];
+export function withHint(command: string, error: string, args: readonly string[]): string {
+  const ofList = /too many arguments|unknown command/.test(error) ? splitListHint(args) : undefined;
+  const hint = ofList ?? HINTS.find(([pattern]) => pattern.test(`${command} ${error}`))?.[1];
   return hint === undefined ? error : `${error}hint: ${hint}\n`;
 }
