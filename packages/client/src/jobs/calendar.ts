@@ -1,6 +1,11 @@
 import { Cron } from 'croner';
 import { invalidArgument } from '../base/errors.js';
-import { type Expression, intervalOf, readExpression } from './cron-expression.js';
+import {
+  crontabLineError,
+  type Expression,
+  intervalOf,
+  readExpression,
+} from './cron-expression.js';
 
 const DAY_MS = 86_400_000;
 
@@ -15,11 +20,15 @@ export class Calendar implements Expression {
 
   /** Throws INVALID_ARGUMENT if `text` or `zone` is invalid. */
   constructor(text: string, zone?: string) {
-    const { cron, timezone } = readExpression(text, zone);
-    this.cron = cron;
-    this.timezone = timezone;
-    this.#rule = intervalOf(cron) ?? parse(cron, timezone);
-    if (this.after(0) === undefined) throw invalidArgument('cron', `matches no date: ${cron}`);
+    try {
+      const { cron, timezone } = readExpression(text, zone);
+      this.cron = cron;
+      this.timezone = timezone;
+      this.#rule = intervalOf(cron) ?? parse(cron, timezone);
+    } catch (error) {
+      throw crontabLineError(text) ?? error;
+    }
+    if (this.after(0) === undefined) throw invalidArgument('cron', `matches no date: ${this.cron}`);
   }
 
   /** The first scheduled time after `timeMs`, if there is one. */

@@ -171,3 +171,17 @@ function zoneWarnings(timezone: string): readonly string[] {
   const meaning = timeZone.includes('/') ? `which is read as ${timeZone}` : 'an abbreviation';
   return [`uses ${timezone}, ${meaning}; name a place, such as America/New_York`];
 }
+
+/** A name such as `@daily`, an interval, or five to seven fields that begin with a time. */
+const SCHEDULE = /(?:(?:CRON_)?TZ=\S+ )?(?:@every \w+[dhms]|@(?!every)\w+|[\d*]\S*(?: \S+){4,6}?)/;
+/** How a command begins: with a path, shell syntax, or a word that does not look like a weekday. */
+const COMMAND = /[.~$(["']|\/[a-z]|(?!sun|mon|tue|wed|thu|fri|sat)[a-z]{2}(?:[\w.]{2}|\w? \D)/;
+const CRONTAB_LINE = new RegExp(`^(${SCHEDULE.source})(?<![,-]) (?:${COMMAND.source})`, 'i');
+
+/** The error for an invalid expression that is a whole line of a crontab, with its command. */
+export function crontabLineError(text: unknown): Error | undefined {
+  if (typeof text !== 'string') return undefined;
+  const schedule = CRONTAB_LINE.exec(text.trim().replaceAll(/\s+/g, ' '))?.[1];
+  if (schedule === undefined) return undefined;
+  return invalidArgument('cron', `takes only the schedule, without a command; write '${schedule}'`);
+}

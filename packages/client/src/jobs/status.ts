@@ -201,7 +201,7 @@ function whyOverdue({ running, lastRun, worker }: Facts, situation: Situation): 
   const { isOlder, isBusy } = situation;
   if (isOlder) {
     const why = isBusy ? 'is still running a tick' : 'has not started it';
-    return `the leader ${worker} ${why}; it is an older worker or another program`;
+    return `the leader ${worker} ${why}`;
   }
   if (lastRun?.result === 'interrupted') return runText(lastRun, situation);
   if (running !== undefined) return `${running.worker} is running other ticks first`;
