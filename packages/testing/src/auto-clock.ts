@@ -72,13 +72,18 @@ export class AutoClock {
     });
   }
 
-  advance(ms: number): Promise<void> {
+  advance(ms: number, signal?: AbortSignal): Promise<void> {
     if (!(ms >= 0)) throw new RangeError(`ms must be at least 0, not ${ms}`);
     const endMs = this.nowMs + Math.ceil(ms);
     // The clock jumps from one timer to the next, so schedule an empty timer to make it reach
     // exactly `endMs`.
-    this.after(ms, () => undefined);
-    return this.until(() => this.nowMs >= endMs);
+    const cancel = this.after(ms, () => undefined);
+    return this.until(() => {
+      if (signal?.aborted !== true) return this.nowMs >= endMs;
+      cancel();
+      const error = new Error('The operation was aborted', { cause: signal.reason });
+      throw Object.assign(error, { name: 'AbortError', code: 'ABORT_ERR' });
+    });
   }
 
   /**

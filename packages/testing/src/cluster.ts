@@ -1,3 +1,4 @@
+import type { TimerOptions } from 'node:timers';
 import { type Client, type ConnectOptions, connectWith, type TimeInput } from '@raftd/client';
 import { coreOf, onNodeClocksJumped, toTimeMs } from '@raftd/client/internal';
 import type { MemberAddress } from '@raftd/protocol';
@@ -60,6 +61,7 @@ export class TestCluster {
     }
     this.nodes = Array.from({ length: nodes }, (_, at) => `n${at + 1}`);
     this.#members = this.nodes.map((id) => ({ id: id as NodeId, address: `${id}:${PORT}` }));
+    this.advance = this.advance.bind(this);
     this.#random = (name) => randomStream(seed, name);
     this.#time = new AutoClock({
       limitMs,
@@ -125,10 +127,12 @@ export class TestCluster {
 
   /**
    * Resolves after `ms` of virtual time. The clock advances by itself and this call only waits, so
-   * the code under test can also use it to sleep.
+   * the code under test can also use it to sleep: pass `cluster.advance` in place of `setTimeout`
+   * from `node:timers/promises`. Like that function, it resolves with `value`, and rejects with an
+   * `AbortError` when `options.signal` aborts. `options.ref` has no effect.
    */
-  advance(ms: number): Promise<void> {
-    return this.#time.advance(ms);
+  advance<T = void>(ms = 1, value?: T, options?: TimerOptions): Promise<T> {
+    return this.#time.advance(ms, options?.signal).then(() => value as T);
   }
 
   /**
