@@ -55,7 +55,10 @@ function installPackages() {
   // npm passes its flags on to scripts. These must not apply to the tools of the build.
   const outerFlag = /^npm_config_(dry_run|global|json|location|omit|prefix|production)$/i;
   const variables = Object.entries(process.env).filter(([name]) => !outerFlag.test(name));
-  const run = spawnSync('npx', [...pnpm, '--prod=false', '--config.confirmModulesPurge=false'], {
+  const command = `npx ${pnpm.join(' ')}`;
+  const run = spawnSync(`${command} --prod=false --config.confirmModulesPurge=false`, {
+    // On Windows, npx is a batch file. A shell also says so if npx is missing.
+    shell: true,
     cwd: root,
     env: Object.fromEntries(variables),
     stdio: ['ignore', 2, 2],
@@ -63,8 +66,8 @@ function installPackages() {
   if (run.status !== 0) {
     fail(
       'the packages could not be installed; what npm and pnpm said is above. ' +
-        'A fresh checkout needs the npm registry: is this machine offline or behind a proxy?\n' +
-        `  by hand: npx ${pnpm.join(' ')}`,
+        'A fresh checkout needs npx, and access to the npm registry.\n' +
+        `  by hand: ${command}`,
     );
   }
   writeStamp('installed', stamp);

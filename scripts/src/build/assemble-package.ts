@@ -9,12 +9,13 @@ import {
 } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { type Packages, readPackages } from './manifests.js';
+import { withSlashes } from '../platform.js';
 
 /** A symbolic link to the alert rules. It becomes a copy, because npm does not pack links. */
 const CHART_ALERTS = 'helm/raftd/alerts.yaml';
 
 const MODULE = /\.(js|d\.ts)$/;
-const BUNDLE = /\.(cjs|LICENSES\.txt)$|^assets\//;
+const BUNDLE = /\.(cjs|LICENSES\.txt)$|^assets[\\/]/;
 const WORKSPACE_IMPORT = /(?<=\b(?:from |import |import\()['"])@raftd\/([\w-]+)([\w/-]*)/g;
 const COMMENT = /^\s*(\/\/|\/\*|\* )/;
 
@@ -30,7 +31,8 @@ export function assemblePackage(root: string): void {
   cpSync(deploy, join(root, 'dist/cli/deploy'), {
     recursive: true,
     // Certificates and archives that a user has put beside the Dockerfile.
-    filter: (path) => !/\/tls$|\.(tgz|key)$/.test(path) && path !== join(deploy, CHART_ALERTS),
+    filter: (path) =>
+      !/[\\/]tls$|\.(tgz|key)$/.test(path) && !withSlashes(path).endsWith(CHART_ALERTS),
   });
   cpSync(join(deploy, 'prometheus/alerts.yaml'), join(root, 'dist/cli/deploy', CHART_ALERTS));
   for (const [name, { version, sideEffects, bin }] of packages) {
@@ -52,7 +54,7 @@ export function relocate(text: string, path: string, packages: Packages): string
   const toRelative = (specifier: string, name: string, subpath: string): string => {
     const target = packages.get(name)?.exports[`.${subpath}`];
     if (typeof target !== 'object') throw new Error(`${path}: cannot resolve ${specifier}`);
-    return relative(dirname(path), join(name, target.default));
+    return withSlashes(relative(dirname(path), join(name, target.default)));
   };
   return text
     .split('\n')

@@ -2,6 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { build, type BuildOptions, type Metafile } from 'esbuild';
 import { commonJsFiles, type Entry, publicEntries, readPackages } from './manifests.js';
+import { withSlashes } from '../platform.js';
 
 const BUNDLE = 'dist/commonjs/bundle.cjs';
 
@@ -43,7 +44,7 @@ export async function bundleCommonJs(
     const files = commonJsFiles(subpath);
     if (files === undefined) continue;
     const directory = dirname(files.default);
-    const from = (path: string): string => `'./${relative(directory, path)}'`;
+    const from = (path: string): string => `'./${withSlashes(relative(directory, path))}'`;
     // Plain properties instead of the bundle's getters, so that a test can replace them.
     const exported = `{ __esModule: true, ...require(${from(BUNDLE)})['${subpath}']() }`;
     mkdirSync(join(to, directory), { recursive: true });

@@ -3,6 +3,7 @@ import { join, relative } from 'node:path';
 import { build, type Plugin } from 'esbuild';
 import { BUNDLE_OPTIONS, OPTIONAL_ADDONS } from './bundle-options.js';
 import { licensesOf } from './licenses.js';
+import { withSlashes } from '../platform.js';
 
 const DIRECTORY = 'packages/cli/dist/raftctl';
 
@@ -106,7 +107,7 @@ export function keepModuleUrls(directory: string): Plugin {
     name: 'keep-module-urls',
     setup(plugin) {
       plugin.onLoad({ filter: /\.js$/ }, ({ path }) => {
-        const file = `__dirname + ${JSON.stringify(`/${relative(directory, path)}`)}`;
+        const file = `__dirname + ${JSON.stringify(`/${withSlashes(relative(directory, path))}`)}`;
         const url = `require("node:url").pathToFileURL(${file}).href`;
         const text = readFileSync(path, 'utf8');
         const define = { 'import.meta.url': '__moduleUrl' };

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 
 export interface PackageManifest {
   readonly name: string;
@@ -59,7 +59,7 @@ export function commonJsFiles(subpath: string): { types: string; default: string
 
 /** The manifest fields that expose the entries, whose files are below `directory`. */
 export function entryFields(entries: readonly Entry[], directory = '.'): Record<string, unknown> {
-  const at = (path: string): string => `./${join(directory, path)}`;
+  const at = (path: string): string => `./${posix.join(directory, path)}`;
   const exports = entries.map(({ subpath, types, module }) => {
     const esm = { types: at(types), default: at(module) };
     const commonJs = commonJsFiles(subpath);
@@ -108,7 +108,7 @@ export function derivedFields(packages: Packages): Record<string, unknown> {
 
 /** Where a file of a workspace package is in the `raftd` package. */
 function copyOf(name: string, file: string): string {
-  return `./${join('dist', name, file)}`;
+  return `./${posix.join('dist', name, file)}`;
 }
 
 function objectOf(entries: readonly (readonly unknown[])[]): unknown {

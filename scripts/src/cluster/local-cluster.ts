@@ -171,7 +171,7 @@ export class LocalCluster {
   /** Stops all nodes, including frozen ones, and removes the directory if it is temporary. */
   async stop(): Promise<void> {
     for (const node of this.#nodes.values()) {
-      node.kill('SIGCONT');
+      node.thaw();
       node.kill('SIGTERM');
     }
     await Promise.all([...this.#nodes.values()].map((node) => node.exited));

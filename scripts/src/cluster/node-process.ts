@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
+import { FREEZE_REFUSAL } from '../platform.js';
 
 const RAFTD_BIN: string = fileURLToPath(
   new URL('../bin/raftd.js', import.meta.resolve('@raftd/cli')),
@@ -85,6 +86,11 @@ export class NodeProcess {
       const exit = await Promise.race([data, this.exited]);
       if (exit !== undefined) throw new NodeExited(this.id, exit, this.#stderr);
     }
+  }
+
+  /** Resumes the node if it is frozen. */
+  thaw(): void {
+    if (FREEZE_REFUSAL === undefined) this.kill('SIGCONT');
   }
 
   kill(signal: NodeJS.Signals): void {

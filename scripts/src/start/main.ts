@@ -12,6 +12,7 @@ import { allocatePorts } from '../cluster/ports.js';
 import { NodeFaults, prepareNodes } from './node-faults.js';
 import { servePlayground } from './playground.js';
 import { Workers } from './workers.js';
+import { SHELL } from '../platform.js';
 
 const NODES_MAX = 9;
 
@@ -124,7 +125,7 @@ const leader = await findLeader();
 const nodeUrl = `${secure ? 'https' : 'http'}://${cluster.address('n1')}/`;
 const url = script === undefined ? nodeUrl : await startPlayground();
 const credentials = Object.entries(tls ?? {}).map(
-  ([kind, path]) => `\n  export RAFTD_TLS_${kind.toUpperCase()}='${path.replaceAll("'", "'\\''")}'`,
+  ([kind, path]) => `\n  ${SHELL.set(`RAFTD_TLS_${kind.toUpperCase()}`, path)}`,
 );
 const security = secure
   ? '\nTLS and authentication are on. The variables below log raftctl and connect() in as admin.' +
@@ -137,15 +138,15 @@ Data in ${directory}${directory === scratch ? ' (temporary)' : ''}.${security}
 
 ${bold(script === undefined ? 'Dashboard' : 'Dashboard and playground')}: ${url}
 
-Try this in another terminal, in the same directory:
-  export PATH="$PWD/node_modules/.bin:$PATH"
-  export RAFTD_ENDPOINTS=${endpoints}${credentials.join('')}
+Try this in another ${SHELL.name}, in the same directory:
+  ${SHELL.addBinToPath}
+  ${SHELL.set('RAFTD_ENDPOINTS', endpoints)}${credentials.join('')}
   raftctl status
   raftctl put greeting hello
   raftctl get greeting
-  raftctl elect billing -- sh -c 'echo "I lead with token $RAFTD_TOKEN"; sleep 60'
+  ${SHELL.lead}
   raftctl election show billing
-  kill -9 ${cluster.node('n1').pid}        # kills n1; the cluster keeps working
+  ${SHELL.kill(cluster.node('n1').pid)}        # kills n1; the cluster keeps working
 
 Ctrl-C stops the cluster.
 `);

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { ProcessState } from '@raftd/dashboard';
 import type { LocalCluster } from '../cluster/local-cluster.js';
+import { FREEZE_REFUSAL } from '../platform.js';
 
 const PARTITIONS = 'partitions.json';
 
@@ -33,12 +34,14 @@ export class NodeFaults {
   }
 
   async set(id: string, state: ProcessState): Promise<void> {
+    if (state === 'frozen' && FREEZE_REFUSAL !== undefined) throw new Error(FREEZE_REFUSAL);
     const node = this.#cluster.node(id);
     this.#states.set(id, state);
     this.#writePartitions();
     if (state === 'killed') await this.#cluster.kill(id);
     else if (state === 'running' && !node.running) await this.#cluster.startNode(id);
-    else node.kill(state === 'frozen' ? 'SIGSTOP' : 'SIGCONT');
+    else if (state === 'frozen') node.kill('SIGSTOP');
+    else node.thaw();
   }
 
   #writePartitions(): void {

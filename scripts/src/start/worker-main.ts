@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect, type Leadership, RaftdError } from '@raftd/client';
 import type { WorkerCommand, WorkerReport, WorkerTask } from './worker-messages.js';
+import { freezeSelf } from '../platform.js';
 
 const CURSOR = 'sample/billing/last-invoice';
 const CHARGE_MS = 600;
@@ -29,7 +30,7 @@ function freezeIfAsked(): void {
   if (!mustFreeze) return;
   mustFreeze = false;
   report({ type: 'frozen' });
-  process.kill(process.pid, 'SIGSTOP');
+  freezeSelf();
 }
 
 const [{ id: candidate, endpoints, options }] = (await once(process, 'message')) as [WorkerTask];

@@ -1,6 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import type { LedgerRow, PlaygroundView, ProcessState } from '@raftd/dashboard';
 import type { WorkerCommand, WorkerReport, WorkerTask } from './worker-messages.js';
+import { thaw } from '../platform.js';
 
 export const WORKER_IDS: readonly string[] = ['worker-a', 'worker-b', 'worker-c'];
 
@@ -55,7 +56,7 @@ export class Workers {
   restore(id: string): void {
     const worker = this.#workers.get(id);
     if (worker === undefined || worker.state === 'killed') return this.#start(id);
-    worker.child.kill('SIGCONT');
+    if (worker.state === 'frozen') thaw(worker.child);
     worker.state = 'running';
     worker.leads &&= worker.chargesMissed === 0;
     worker.chargesMissed = 0;
@@ -66,7 +67,10 @@ export class Workers {
   }
 
   #start(id: string): void {
-    const child = fork(new URL('worker-main.js', import.meta.url), { stdio: 'ignore' });
+    const child = fork(new URL('worker-main.js', import.meta.url), {
+      stdio: ['pipe', 'ignore', 'ignore', 'ipc'],
+    });
+    child.stdin?.on('error', () => undefined);
     const worker: Worker = { id, child, state: 'running', leads: false, chargesMissed: 0 };
     this.#workers.set(id, worker);
     child.on('message', (report: WorkerReport) => this.#onReport(worker, report));
