@@ -51,9 +51,9 @@ export class OpenSsl {
     const name = `issued-${this.#count}`;
     const signer = by ? ` -CA ${by.name}.crt -CAkey ${by.name}.key` : '';
     const line =
-      `req -x509 -config /dev/null -nodes -newkey ${algorithm} -days ${days} -subj ${subject} ` +
+      `req -x509 -config /dev/null -nodes -newkey ${algorithm} -days ${days} -utf8 ` +
       `-keyout ${name}.key -out ${name}.crt${signer}`;
-    this.run(line + extensions.map((one) => ` -addext ${one}`).join(''), offset);
+    this.run(line + extensions.map((one) => ` -addext ${one}`).join(''), offset, '-subj', subject);
     const key = this.run(`pkey -in ${name}.key${traditional ? ' -traditional' : ''}`);
     return { name, key, cert: readFileSync(join(this.#cwd, `${name}.crt`), 'utf8') };
   }
@@ -63,10 +63,10 @@ export class OpenSsl {
     return this.issue(id, { subject, extensions: [BOTH, LOCAL], ...options });
   }
 
-  run(line: string, offset?: string): string {
+  run(line: string, offset?: string, ...more: readonly string[]): string {
     const [command = '', ...args] = [...(offset ? withFakeClock({ offset }) : []), 'openssl'];
     const options = { cwd: this.#cwd, encoding: 'utf8', stdio: 'pipe' } as const;
-    return execFileSync(command, [...args, ...line.split(' ')], options);
+    return execFileSync(command, [...args, ...line.split(' '), ...more], options);
   }
 }
 

@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
 export interface Ran {
+  /** The exit code, or the signal that ended the program. */
   readonly code: number | string | null;
   readonly stdout: string;
   readonly stderr: string;
@@ -31,7 +32,8 @@ export function run(
         timeout: options.timeoutMs ?? 60_000,
         killSignal: 'SIGKILL',
       },
-      (error, stdout, stderr) => resolve({ code: error?.code ?? 0, stdout, stderr }),
+      (error, stdout, stderr) =>
+        resolve({ code: error?.code ?? error?.signal ?? 0, stdout, stderr }),
     );
     if (options.input !== undefined) child.stdin?.end(options.input);
   });

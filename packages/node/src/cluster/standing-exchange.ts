@@ -4,6 +4,7 @@ import { request as secureRequest } from 'node:https';
 import {
   type HttpRoute,
   lookup,
+  readCertificateSafely,
   remoteOf,
   type TlsDialer,
   verifiedCertificate,
@@ -108,7 +109,10 @@ export async function exchange(
       const signal = AbortSignal.timeout(TIMEOUT_MS);
       const options = { ...tls, method: 'POST', agent: false, lookup, signal };
       const url = `${tls ? 'https' : 'http'}://${address}${PATH}`;
-      (tls ? secureRequest : plainRequest)(url, options, resolve).on('error', reject).end(body);
+      (tls ? secureRequest : plainRequest)(url, options, resolve)
+        .on('socket', readCertificateSafely)
+        .on('error', reject)
+        .end(body);
     });
     const theirs = await readBody(response);
     if (response.statusCode !== 200) return response.statusCode === 404 ? 'older' : 'opaque';

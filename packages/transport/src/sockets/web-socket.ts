@@ -1,7 +1,9 @@
+import type { ClientRequest } from 'node:http';
 import { errorBody, type ErrorBody, SUBPROTOCOLS } from '@raftd/protocol';
 import { type ClientOptions, type RawData, WebSocket } from 'ws';
 import { closeReason } from './close-reason.js';
 import { lookup } from '../peers/resolver.js';
+import { readCertificateSafely } from '../tls/certificate-fields.js';
 import type { TlsDialer } from '../tls/tls-dialer.js';
 
 /** Options for the `ws` library's client and server. Its published types lack some of them. */
@@ -102,10 +104,15 @@ export function dial(
   if (!URL.canParse(url)) return undefined;
   // `lookup` is not a `ws` option, but it takes effect because `ws` forwards unknown options to
   // `http.request`.
-  const withLookup = { ...options, ...secure, lookup };
+  const withLookup = { ...options, ...secure, ...(secure && { finishRequest }), lookup };
   const socket = new NamedCloseSocket(url, [...SUBPROTOCOLS], withLookup);
   tls?.observe(address, socket);
   return socket;
+}
+
+function finishRequest(request: ClientRequest): void {
+  request.on('socket', readCertificateSafely);
+  request.end();
 }
 
 /** Returns a binary message's bytes, or undefined for a text message. */

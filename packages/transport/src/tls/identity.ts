@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net';
 import type { PeerCertificate, TLSSocket } from 'node:tls';
 import { errorBody, type ErrorBody, type Remote } from '@raftd/protocol';
+import { peerCertificate } from './certificate-fields.js';
 import { certificateProblem } from './problems.js';
 
 /** The organizational unit that marks a node certificate. */
@@ -42,14 +43,14 @@ export function isEncrypted(socket: Socket): socket is TLSSocket {
 
 /** The other side's certificate, if it presented one that the CA has signed. */
 export function verifiedCertificate(socket: Socket): PeerCertificate | undefined {
-  return isEncrypted(socket) && socket.authorized ? socket.getPeerCertificate() : undefined;
+  return isEncrypted(socket) && socket.authorized ? peerCertificate(socket) : undefined;
 }
 
 /** The error for a certificate that was presented but is not valid. */
 export function certificateRefusal(socket: Socket): ErrorBody | undefined {
   if (!isEncrypted(socket) || socket.authorized) return undefined;
-  const certificate = socket.getPeerCertificate() as Partial<PeerCertificate> | null;
-  if (certificate?.raw === undefined) return undefined;
+  const certificate = peerCertificate(socket);
+  if (certificate === undefined) return undefined;
   const reason = String(socket.authorizationError);
   const name = (commonName(certificate) ?? '').slice(0, 64);
   const message = `the node rejected the certificate of "${name}": ${certificateProblem(reason)}`;

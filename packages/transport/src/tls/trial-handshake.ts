@@ -1,5 +1,6 @@
 import { Duplex } from 'node:stream';
 import { connect, type TLSSocket } from 'node:tls';
+import { readCertificateSafely } from './certificate-fields.js';
 import type { LoadedCertificates } from './certificates.js';
 import { TlsDialer } from './tls-dialer.js';
 import { createTlsServer } from './tls-server.js';
@@ -40,9 +41,9 @@ export function trialHandshake(
       .on('tlsClientError', fail)
       .emit('connection', serverEnd);
     const options = new TlsDialer({ context: () => client.context }).optionsFor('', id);
-    connect({ ...options, socket: clientEnd })
-      .on('error', fail)
-      .on('data', () => resolve(verdict));
+    const socket = connect({ ...options, socket: clientEnd });
+    readCertificateSafely(socket);
+    socket.on('error', fail).on('data', () => resolve(verdict));
   }).finally(() => {
     serverEnd.destroy();
     clientEnd.destroy();

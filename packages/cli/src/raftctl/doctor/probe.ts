@@ -4,7 +4,7 @@ import { text } from 'node:stream/consumers';
 import type { TLSSocket } from 'node:tls';
 import type { ConnectOptions } from '@raftd/client';
 import type { StatusDocument } from '@raftd/monitor';
-import type { TlsDialer } from '@raftd/transport';
+import { peerCertificate, readCertificateSafely, type TlsDialer } from '@raftd/transport';
 
 import type { Probe } from './checks.js';
 
@@ -29,10 +29,13 @@ export async function probe(address: string, options: ProbeOptions): Promise<Pro
     const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
       const url = `${tls ? 'https' : 'http'}://${address}/status`;
       const request = { ...tls, auth: login, signal, agent: false };
-      (tls ? https : http).get(url, request, resolve).on('error', reject);
+      (tls ? https : http)
+        .get(url, request, resolve)
+        .on('socket', readCertificateSafely)
+        .on('error', reject);
     });
     const roundTripMs = Date.now() - sentMs;
-    const own = tls && (response.socket as TLSSocket).getPeerCertificate();
+    const own = tls && peerCertificate(response.socket as TLSSocket);
     const validity = own && {
       fromMs: Date.parse(own.valid_from),
       expiryMs: Date.parse(own.valid_to),
