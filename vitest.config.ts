@@ -30,6 +30,7 @@ export default defineConfig({
         testTimeout: timeoutMs,
         hookTimeout: timeoutMs,
         isolate: !sharesProcess,
+        setupFiles: ['processes', 'smoke'].includes(name) ? ['test/suites/node-crashes.ts'] : [],
         // Each file starts a cluster, so by default two run at once, after the other projects.
         ...(name === 'processes' && { maxWorkers: 2, sequence: { groupOrder: 1 } }),
       },

@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
+import { channel } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { FREEZE_REFUSAL } from '../platform.js';
@@ -57,6 +58,8 @@ export class NodeProcess {
       this.#exit = { code: code as number | null, signal: signal as NodeJS.Signals | null };
       return this.#exit;
     });
+    // For test/suites/node-crashes.ts.
+    channel('raftd:node-process').publish(this);
   }
 
   get id(): string {
