@@ -1,4 +1,4 @@
-import { copyFileSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdirSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
@@ -13,7 +13,11 @@ const shared = new SharedCluster();
 /** Starts a standby, waits until it is queued, then deletes the Node.js executable that runs it. */
 async function startStandby(name: string, script: string): Promise<RaftctlProcess> {
   const { client, cluster } = shared;
-  const node = join(cluster.directory, `node-${name}`);
+  const prefix = join(cluster.directory, `node-${name}`);
+  const node = join(prefix, 'bin/node');
+  mkdirSync(join(prefix, 'bin'), { recursive: true });
+  // Some builds load `libnode.so` from there.
+  symlinkSync(join(process.execPath, '../../lib'), join(prefix, 'lib'));
   copyFileSync(process.execPath, node);
   const command = ['--restart', 'always', '--', 'sh', '-c', script];
   const standby = startRaftctl(cluster.endpoints, ['elect', name, ...command], node);
