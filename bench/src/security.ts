@@ -7,8 +7,8 @@ import { measureThroughput, PUT_CONNECTIONS, PUT_MANY, PUT_ONE } from './through
 
 /** Compares a plain cluster with one that requires TLS and checks the role of a token's user. */
 export async function measureSecurity(context: Context): Promise<void> {
-  await using plain = await startCluster({ nodes: 3 });
-  await using secure = await startCluster({ nodes: 3, secure: true });
+  await using plain = await startCluster({ nodes: 3, shippedTiming: true });
+  await using secure = await startCluster({ nodes: 3, shippedTiming: true, secure: true });
   await using admin = await connect(secure.endpoints, secure.admin);
   await admin.auth.addRole('writer', [
     { access: 'read', prefix: '' },

@@ -18,7 +18,7 @@ export async function measureStartup(
   rounds: number,
   raftctl: string = RAFTCTL,
 ): Promise<StartupSummary> {
-  await using cluster = await startCluster({ nodes: 3 });
+  await using cluster = await startCluster({ nodes: 3, shippedTiming: true });
   const command = [raftctl, '--endpoints', cluster.endpoints];
   cpuMs([...command, 'put', 'key', 'value']);
   const runs = rounds * RUNS_PER_ROUND;

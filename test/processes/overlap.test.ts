@@ -15,7 +15,7 @@ let cluster: LocalCluster;
 
 beforeAll(async () => {
   console.info(`RAFTD_OVERLAPS=${OVERLAPS} RAFTD_SEED=${SEED}`);
-  cluster = await startCluster({ nodes: 3 });
+  cluster = await startCluster({ nodes: 3, shippedTiming: true });
   await leaderOf(cluster);
 });
 

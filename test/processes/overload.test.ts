@@ -22,7 +22,12 @@ test.each([
 ])(
   'too many %s cause no other user to lose a grant, and no Raft election',
   async (kind, expected) => {
-    await using cluster = await startCluster({ nodes: 3, secure: true, flags });
+    await using cluster = await startCluster({
+      nodes: 3,
+      shippedTiming: true,
+      secure: true,
+      flags,
+    });
     await using admin = await connect(cluster.endpoints, cluster.admin);
     for (const name of ['noisy', 'quiet']) {
       await admin.auth.addRole(

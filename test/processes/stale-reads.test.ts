@@ -9,7 +9,11 @@ const ROUNDS = 20;
 test.concurrent.for(['quorum', 'lease'])(
   'a leader that was frozen never serves the old value when it resumes (--reads %s)',
   async (reads, { expect }) => {
-    await using cluster = await startCluster({ nodes: 3, flags: ['--reads', reads] });
+    await using cluster = await startCluster({
+      nodes: 3,
+      shippedTiming: true,
+      flags: ['--reads', reads],
+    });
     let answered = 0;
     for (let round = 0; round < ROUNDS; round += 1) {
       const old = await leaderOf(cluster);

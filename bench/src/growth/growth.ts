@@ -45,7 +45,7 @@ export async function measureGrowth(options: GrowthOptions): Promise<GrowthSumma
   const { puts, keys, say } = options;
   let isWatched = true;
   const wrapper = (id: string): readonly string[] => (isWatched ? delaysWrapper(id) : []);
-  const cluster = await startCluster({ nodes: 3, wrapper });
+  const cluster = await startCluster({ nodes: 3, shippedTiming: true, wrapper });
   try {
     const started = performance.now();
     const most = await fillAndWatch(cluster, options);

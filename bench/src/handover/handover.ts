@@ -29,7 +29,7 @@ export async function measureHandOvers(
   handOvers: number,
   say: (line: string) => void,
 ): Promise<readonly HandOverRow[]> {
-  const cluster = await startCluster({ nodes: 3 });
+  const cluster = await startCluster({ nodes: 3, shippedTiming: true });
   try {
     const rows: HandOverRow[] = [];
     for (const waiting of queues) {

@@ -11,6 +11,7 @@ import { allocatePorts } from './ports.js';
 
 const EXIT_ADDRESS_IN_USE = 10;
 const PORT_TRIES = 5;
+const LONG_ELECTION_TIMEOUT = ['--election-timeout', '1s'];
 
 export interface ClusterOptions {
   readonly nodes: number;
@@ -18,6 +19,11 @@ export interface ClusterOptions {
   readonly secure?: boolean;
   /** Further `raftd` flags for every node. */
   readonly flags?: readonly string[];
+  /**
+   * Keeps the election timeout that `raftd` ships with. Otherwise a cluster of several nodes has a
+   * longer one, so that a busy machine causes no elections. `flags` can override either.
+   */
+  readonly shippedTiming?: boolean;
   /** The parent of the data directories. Default: a temporary directory that `stop` removes. */
   readonly directory?: string;
   /** Loopback ports. By default, free ports are chosen, with a retry if one is taken. */
@@ -109,7 +115,9 @@ export class LocalCluster {
   flags(id: string): readonly string[] {
     const place = this.#joined.get(id) ?? ['--peers', this.#peers];
     const tls = this.#options.secure ? this.certificates.flags(id) : [];
-    return [...place, ...tls, '--log-level', 'warn', ...(this.#options.flags ?? [])];
+    const { nodes, shippedTiming, flags = [] } = this.#options;
+    const timing = shippedTiming || nodes === 1 ? [] : LONG_ELECTION_TIMEOUT;
+    return [...place, ...tls, '--log-level', 'warn', ...timing, ...flags];
   }
 
   /** Allocates an address for a new node. `startNode` then makes it join. */

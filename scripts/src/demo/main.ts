@@ -65,7 +65,7 @@ function printLedger(result: RunResult): void {
 async function main(): Promise<DemoReport> {
   await using postgres =
     store === 'postgres' ? await startPostgres().catch(exitWithUsage) : undefined;
-  await using cluster = await startCluster({ nodes: 3 });
+  await using cluster = await startCluster({ nodes: 3, shippedTiming: true });
   // The nodes have no terminal, so they would outlive a closed one.
   process.once('SIGHUP', () => void cluster.stop().then(() => process.exit(129)));
   const finished = new AbortController();

@@ -80,6 +80,7 @@ if (!secure && existsSync(join(directory, 'certs', 'admin.crt'))) {
 }
 const script = flags['no-playground'] ? undefined : prepareNodes(scratch);
 const cluster = await startCluster({
+  shippedTiming: true,
   nodes,
   ports,
   secure,

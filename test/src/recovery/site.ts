@@ -54,6 +54,7 @@ export class Site {
     const directory = mkdtempSync(join(tmpdir(), 'raftd-'));
     const options = {
       nodes: ports.length,
+      shippedTiming: true,
       flags,
       bin: () => this.version?.bin('raftd'),
       wrapper: (id: string) => [
