@@ -19,6 +19,7 @@ export type { ClusterProbe, DiskProbe, NodeProbe } from './kernel/cluster-probe.
 export type { CoreSnapshot, CoreView, ProgressView } from './kernel/core-view.js';
 export { snapshotOf } from './kernel/core-view.js';
 export { type DiskWrite, type DriverFault, type Durable, SimulatedDisk } from './kernel/disk.js';
+export { EventQueue } from './kernel/event-queue.js';
 export type { ReadKind, WorldEvent, WorldObserver } from './kernel/events.js';
 export {
   type ChainHash,
@@ -54,6 +55,8 @@ export type { StormEvent, StormObserver } from './harnesses/storm/events.js';
 export type { StormFailure, StormResult } from './harnesses/storm/recorder.js';
 export type { StormOptions } from './harnesses/storm/run.js';
 export type { StormProbe } from './harnesses/storm/cluster.js';
+export { checksum, SnapshotFiles } from './harnesses/storm/node/snapshot-files.js';
+export { StormDisk } from './harnesses/storm/node/storm-disk.js';
 export { planStorm } from './harnesses/storm/planner/plan-storm.js';
 export { runStorm } from './harnesses/storm/run.js';
 export { SOMETIMES } from './harnesses/storm/sometimes/sometimes.js';

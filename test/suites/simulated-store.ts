@@ -1,84 +1,45 @@
-import type { ClusterIdentity, Entry, HardState, LogWrite } from '@raftd/raft';
-import type { DiskWrite, SimulatedDisk } from '@raftd/sim';
+import type { NodeId } from '@raftd/raft';
+import { EventQueue, RandomStream, SnapshotFiles, StormDisk } from '@raftd/sim';
+import type { StorePlace } from './storage-contract-steps.js';
 
-/** The contents of the store when it was opened. */
-export interface SimulatedContent {
-  /** Identifies the disk. A node with a new disk has a new incarnation. */
-  readonly incarnation: string;
-  readonly cluster: ClusterIdentity | undefined;
-  readonly hardState: HardState;
-  readonly entries: readonly Entry[];
+/** Runs each event on a later turn of the real event loop. */
+class RunningQueue extends EventQueue {
+  override at(dueMs: number, run: () => void): ReturnType<EventQueue['at']> {
+    setImmediate(() => this.step(Number.POSITIVE_INFINITY));
+    return super.at(dueMs, run);
+  }
 }
 
-type Done = (error: undefined) => void;
-
-/** The due time of the store's writes, which complete through `later` and never by timer. */
-const NEVER_MS = Number.POSITIVE_INFINITY;
-
-/**
- * The replica's store on a simulated disk. Like the real one, it has one write in flight, and calls
- * `done` once and asynchronously.
- */
-export class SimulatedStore {
-  readonly #disk: SimulatedDisk;
-  readonly #incarnation: string;
-  /** Schedules a write's completion to run after the current call has returned. */
-  readonly #later: (complete: () => void) => void;
-  #isBusy = false;
-  #isClosed = false;
-  #onClosed: (() => void) | undefined;
-
-  constructor(
-    disk: SimulatedDisk,
-    options: { readonly incarnation: string; readonly later: (complete: () => void) => void },
-  ) {
-    this.#disk = disk;
-    this.#incarnation = options.incarnation;
-    this.#later = options.later;
-  }
-
-  /** Returns the durable state that a node starts from. */
-  load(): SimulatedContent {
-    const { hardState, entries, identity } = this.#disk.durable;
-    return {
-      incarnation: this.#incarnation,
-      cluster: identity,
-      hardState,
-      entries: entries.slice(),
-    };
-  }
-
-  append(write: LogWrite, done: Done): void {
-    this.#submit({ type: 'log', write }, done);
-  }
-
-  saveIdentity(identity: ClusterIdentity, done: Done): void {
-    this.#submit({ type: 'identity', identity }, done);
-  }
-
-  close(done: () => void): void {
-    if (this.#isClosed) throw new Error('the store is already closed');
-    this.#isClosed = true;
-    if (this.#isBusy) this.#onClosed = done;
-    else this.#later(done);
-  }
-
-  #submit(content: DiskWrite, done: Done): void {
-    if (this.#isClosed) throw new Error('cannot write to a closed store');
-    if (this.#isBusy) throw new Error('only one write in flight at a time');
-    this.#isBusy = true;
-    this.#disk.append(content, NEVER_MS, () => {
-      this.#finish(done);
-    });
-    this.#later(() => {
-      this.#disk.completeNext();
-    });
-  }
-
-  #finish(done: Done): void {
-    this.#isBusy = false;
-    done(undefined);
-    this.#onClosed?.();
-    this.#onClosed = undefined;
-  }
+/** The disk of a storm's node, without faults. */
+export function onStormDisk(): StorePlace {
+  const disk = new StormDisk({
+    id: 'n1' as NodeId,
+    eventQueue: new RunningQueue(),
+    draws: new RandomStream(1, 'disk'),
+    fileDraws: new RandomStream(1, 'files'),
+    writeMs: [0.1, 1],
+    faults: new Set(),
+    onFault: () => undefined,
+  });
+  return {
+    open: async () => {
+      const recovered = disk.open();
+      if (recovered.type === 'refused') throw new Error(recovered.fact);
+      return {
+        loaded: { ...recovered.content, start: disk.logStart },
+        store: {
+          append: (write, done) => disk.write({ type: 'log', write }, done),
+          saveIdentity: (identity, done) => disk.write({ type: 'identity', identity }, done),
+          read: (load, done) => disk.read(load, done),
+          freeBytes: (done) => done(disk.freeBytes),
+          snapshots: new SnapshotFiles(disk.directory, {
+            run: (work, done) => disk.runFile(work, done),
+            onMade: () => undefined,
+          }),
+          // A storm's node never closes its disk.
+          close: (done) => done(),
+        },
+      };
+    },
+  };
 }

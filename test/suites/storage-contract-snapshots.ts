@@ -21,14 +21,19 @@ import { beginsAsAModelDoes } from './storage-contract-model.js';
 import type { StorePlace } from './storage-contract-steps.js';
 import { addition, append, close, reopen, suffix } from './storage-contract-steps.js';
 
+type Checksum = (bytes: Uint8Array, before: number) => number;
+
 /** The additional store behavior that a replica needs to take, send and receive snapshots. */
-export function snapshotContract(name: string, make: () => StorePlace): void {
+export function snapshotContract(
+  name: string,
+  make: () => StorePlace,
+  extend: Checksum = crc32,
+): void {
   describe(`the snapshot contract: ${name}`, () => {
     compactions(make);
     installations(make);
-    mistakes(make);
-    files(make);
-    receivedFiles(make);
+    files(make, extend);
+    receivedFiles(make, extend);
     beginsAsAModelDoes(make);
   });
 }
@@ -145,7 +150,8 @@ function installations(make: () => StorePlace): void {
   });
 }
 
-function mistakes(make: () => StorePlace): void {
+/** For a store that checks its writes. */
+export function invalidWrites(make: () => StorePlace): void {
   it('throws on invalid writes', async () => {
     const { store } = await make().open();
     const refuse = (write: LogWrite, message: RegExp): void => {
@@ -167,14 +173,14 @@ function mistakes(make: () => StorePlace): void {
   });
 }
 
-function files(make: () => StorePlace): void {
+function files(make: () => StorePlace, extend: Checksum): void {
   it('returns the parts of a snapshot and one checksum for all of them', async () => {
     const place = make();
     const { store } = await place.open();
     const snapshot = snapshotAt(10, 1);
     await takeAndBegin(store, snapshot);
     const parts = partsOf(snapshot);
-    const checksum = parts.reduce((before, part) => crc32(part, before), 0);
+    const checksum = parts.reduce((before, part) => extend(part, before), 0);
     const second = await reopen(place, store);
     for (let time = 1; time <= 2; time += 1) {
       const reader = await openSnapshot(second.store, snapshot);
@@ -289,7 +295,7 @@ function files(make: () => StorePlace): void {
   });
 }
 
-function receivedFiles(make: () => StorePlace): void {
+function receivedFiles(make: () => StorePlace, extend: Checksum): void {
   it('resumes a partly received snapshot, also after a restart', async () => {
     const place = make();
     const { store } = await place.open();
@@ -306,7 +312,7 @@ function receivedFiles(make: () => StorePlace): void {
     const third = await resume(opened.store, snapshot);
     expect(third.parts).toBe(4);
     await writeParts(third, parts.slice(4));
-    expect(third.checksum).toBe(parts.reduce((before, part) => crc32(part, before), 0));
+    expect(third.checksum).toBe(parts.reduce((before, part) => extend(part, before), 0));
     await finish(third);
     expect(await readAll(await openSnapshot(opened.store, snapshot))).toEqual(parts.map(textOf));
     await close(opened.store);

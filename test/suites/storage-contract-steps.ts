@@ -2,18 +2,7 @@ import { crc32 } from 'node:zlib';
 import type { ClusterIdentity, Entry, LogIndex, LogWrite, NodeId, Term } from '@raftd/raft';
 import type { LoadedStore, LogStore } from '@raftd/storage';
 
-/**
- * The part of a store that does not involve snapshots: the log, the hard state and the identity.
- */
-export type LogOnly = Pick<LogStore, 'append' | 'saveIdentity' | 'close'>;
-export type LoadedLog = Omit<LoadedStore, 'start'>;
-
 /** One storage location. Calling `open` again after `close` simulates a restart. */
-export interface LogOnlyPlace {
-  open(): Promise<{ readonly store: LogOnly; readonly loaded: LoadedLog }>;
-}
-
-/** A storage location whose store also supports snapshots. */
 export interface StorePlace {
   open(): Promise<{ readonly store: LogStore; readonly loaded: LoadedStore }>;
 }
@@ -66,25 +55,25 @@ export function bareHardState(term: number, lastIndex: number, lastTerm: number)
   };
 }
 
-export function append(store: LogOnly, write: LogWrite): Promise<void> {
+export function append(store: LogStore, write: LogWrite): Promise<void> {
   return new Promise((resolve, reject) => {
     store.append(write, (error) => (error === undefined ? resolve() : reject(error)));
   });
 }
 
-export function saveIdentity(store: LogOnly, identity: ClusterIdentity): Promise<void> {
+export function saveIdentity(store: LogStore, identity: ClusterIdentity): Promise<void> {
   return new Promise((resolve, reject) => {
     store.saveIdentity(identity, (error) => (error === undefined ? resolve() : reject(error)));
   });
 }
 
-export function close(store: LogOnly): Promise<void> {
+export function close(store: LogStore): Promise<void> {
   return new Promise((resolve) => store.close(resolve));
 }
 
 export async function reopen<Opened>(
   place: { open(): Promise<Opened> },
-  store: LogOnly,
+  store: LogStore,
 ): Promise<Opened> {
   await close(store);
   return place.open();

@@ -2,13 +2,13 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { NodeId } from '@raftd/raft';
-import { SimulatedDisk } from '@raftd/sim';
+import { checksum } from '@raftd/sim';
 import { MemoryStore, openLevelStorage } from '@raftd/storage';
-import { afterAll } from 'vitest';
-import { SimulatedStore } from './simulated-store.js';
-import { snapshotContract } from './storage-contract-snapshots.js';
+import { afterAll, describe } from 'vitest';
+import { onStormDisk } from './simulated-store.js';
+import { invalidWrites, snapshotContract } from './storage-contract-snapshots.js';
 import type { StorePlace } from './storage-contract-steps.js';
-import { storageContract } from './storage-contract.js';
+import { closing, storageContract } from './storage-contract.js';
 
 const root = mkdtempSync(join(tmpdir(), 'raftd-contract-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
@@ -35,18 +35,16 @@ function onLevelDb(): StorePlace {
 
 storageContract('in memory', inMemory);
 storageContract('on LevelDB', onLevelDb);
+storageContract('in storms', onStormDisk);
 snapshotContract('in memory', inMemory);
 snapshotContract('on LevelDB', onLevelDb);
+snapshotContract('in storms', onStormDisk, checksum);
 
-storageContract('simulated', () => {
-  const disk = new SimulatedDisk();
-  return {
-    open: async () => {
-      const store = new SimulatedStore(disk, {
-        incarnation: 'first-life',
-        later: (complete) => setImmediate(complete),
-      });
-      return { store, loaded: store.load() };
-    },
-  };
+// A storm never closes its disk, and leaves invalid writes to its checkers.
+describe.each([
+  ['in memory', inMemory],
+  ['on LevelDB', onLevelDb],
+])('a store of the product: %s', (_, make) => {
+  closing(make);
+  invalidWrites(make);
 });

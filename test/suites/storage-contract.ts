@@ -1,7 +1,8 @@
+import { promisify } from 'node:util';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Entry, HardState, LogWrite, NodeId, Term } from '@raftd/raft';
-import type { LogOnlyPlace } from './storage-contract-steps.js';
+import type { StorePlace } from './storage-contract-steps.js';
 import {
   addition,
   append,
@@ -16,7 +17,7 @@ import {
 } from './storage-contract-steps.js';
 
 /** The behavior that a replica needs from any store. `make` returns a new, empty location. */
-export function storageContract(name: string, make: () => LogOnlyPlace): void {
+export function storageContract(name: string, make: () => StorePlace): void {
   describe(`the store contract: ${name}`, () => {
     aNewStore(make);
     writes(make);
@@ -25,7 +26,7 @@ export function storageContract(name: string, make: () => LogOnlyPlace): void {
   });
 }
 
-function aNewStore(make: () => LogOnlyPlace): void {
+function aNewStore(make: () => StorePlace): void {
   it('initially holds only an incarnation, which does not change', async () => {
     const place = make();
     const { store, loaded } = await place.open();
@@ -47,7 +48,7 @@ function aNewStore(make: () => LogOnlyPlace): void {
   });
 }
 
-function writes(make: () => LogOnlyPlace): void {
+function writes(make: () => StorePlace): void {
   it('returns term, vote, promise and entries as they were written', async () => {
     const place = make();
     const { store } = await place.open();
@@ -136,6 +137,17 @@ function writes(make: () => LogOnlyPlace): void {
     expect(third.loaded.entries).toEqual([...suffix(1, 3, 1).entries, ...suffix(4, 4, 2).entries]);
   });
 
+  it('reads a range of the entries that are current', async () => {
+    const { store } = await make().open();
+    await append(store, suffix(1, 9, 1));
+    await append(store, suffix(5, 8, 2));
+    const entries = await promisify(store.read.bind(store))({ after: 3, through: 6 });
+    expect(describeEntries(entries)).toEqual(
+      describeEntries([entry(4, 1), ...suffix(5, 6, 2).entries]),
+    );
+    await close(store);
+  });
+
   it('replaces the whole log', async () => {
     const place = make();
     const { store } = await place.open();
@@ -146,7 +158,7 @@ function writes(make: () => LogOnlyPlace): void {
   });
 }
 
-function completion(make: () => LogOnlyPlace): void {
+function completion(make: () => StorePlace): void {
   it('calls done exactly once, and after append has returned', async () => {
     const { store } = await make().open();
     let calls = 0;
@@ -175,7 +187,10 @@ function completion(make: () => LogOnlyPlace): void {
     await append(store, addition(2, 2, 1));
     await close(store);
   });
+}
 
+/** For a store that can be closed. */
+export function closing(make: () => StorePlace): void {
   it('completes the write in flight before it completes closing', async () => {
     const place = make();
     const { store } = await place.open();
@@ -200,7 +215,7 @@ const step = fc.oneof(
   fc.record({ type: fc.constant('restart' as const) }),
 );
 
-function agreesWithTheModel(make: () => LogOnlyPlace): void {
+function agreesWithTheModel(make: () => StorePlace): void {
   it('matches an array model under any sequence of writes and restarts', async () => {
     const steps = fc.array(step, { minLength: 1, maxLength: 25 });
     await fc.assert(

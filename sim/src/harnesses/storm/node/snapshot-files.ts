@@ -226,7 +226,7 @@ class Writer implements SnapshotWriter {
     { synced, done }: { readonly synced: boolean; readonly done: Done },
     act: () => void,
   ): void {
-    if (this.#isOver) throw new Error('the snapshot writer is finished, aborted or replaced');
+    if (this.#isOver) throw new Error('the snapshot writer is closed');
     if (this.#isBusy) throw new Error('the snapshot writer already has a call in flight');
     this.#isBusy = true;
     const land = (): void => {
@@ -261,13 +261,14 @@ class Reader implements SnapshotReader {
   }
 
   skipTo(part: number): void {
-    if (part < this.#next) throw new Error(`cannot skip back to part ${part}`);
+    this.#assertIdle();
+    if (part < this.#next) throw new Error(`cannot seek back to part ${part}`);
     this.#next = part;
   }
 
   next(done: (error: Error | undefined, part: Uint8Array | undefined) => void): void {
     if (this.#isClosed) throw new Error('the snapshot reader is closed');
-    if (this.#isBusy) throw new Error('the snapshot reader already has a call in flight');
+    this.#assertIdle();
     this.#isBusy = true;
     const at = this.#next;
     this.#next += 1;
@@ -281,5 +282,9 @@ class Reader implements SnapshotReader {
 
   close(): void {
     this.#isClosed = true;
+  }
+
+  #assertIdle(): void {
+    if (this.#isBusy) throw new Error('the snapshot reader already has a call in flight');
   }
 }
