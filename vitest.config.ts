@@ -1,12 +1,18 @@
 import { defineConfig } from 'vitest/config';
 import { COUNTS_VARIABLE, CountingReporter } from './scripts/src/test/counts.js';
-import { BRANCHES_VARIABLE, PROJECTS, SOAK_TAGS } from './scripts/src/test/projects.js';
+import {
+  BRANCHES_VARIABLE,
+  PROJECTS,
+  SOAK_TAGS,
+  VERBOSE_VARIABLE,
+} from './scripts/src/test/projects.js';
 
 // Sources, not dist: one truth while developing. Real processes (test/) run dist.
 const source = { conditions: ['@raftd/source', 'node'] };
 
 // Set by npm test, which ends with the counts.
 const countsFile = process.env[COUNTS_VARIABLE];
+const isVerbose = process.env[VERBOSE_VARIABLE] !== undefined;
 const branches = Object.entries<number>(JSON.parse(process.env[BRANCHES_VARIABLE] ?? '{}'));
 
 export default defineConfig({
@@ -16,7 +22,11 @@ export default defineConfig({
     pool: 'forks',
     // By itself it leaves a core idle, which on two of them doubles the time.
     maxWorkers: '100%',
-    reporters: ['default', ...(countsFile === undefined ? [] : [new CountingReporter(countsFile)])],
+    disableConsoleIntercept: isVerbose,
+    reporters: [
+      isVerbose ? 'verbose' : 'default',
+      ...(countsFile === undefined ? [] : [new CountingReporter(countsFile)]),
+    ],
     // Tests wait for a condition with `expect.poll`. The limit only ends a wait that would hang.
     expect: { poll: { timeout: 60_000, interval: 20 } },
     tags: Object.entries(SOAK_TAGS).map(([name, description]) => ({ name, description })),

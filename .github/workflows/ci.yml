@@ -82,3 +82,5 @@ jobs:
       - run: npm run soak -- "$NAME"
         env:
           NAME: ${{ matrix.name }}
+          # Enough for every mutant.
+          RAFTD_MUTANT_MINUTES: 300

@@ -33,7 +33,7 @@ const everything = args.every((arg) => arg === '-u' || arg === '--update');
 if (args.includes('--sim-coverage')) {
   // The required percentages apply to the tests' own seeds.
   delete process.env['RAFTD_SEED'];
-  await runTests('sim', ['sim/test/'], { branches: SIM_BRANCHES });
+  await runTests('sim', ['sim/test/', '--project=!checkers'], { branches: SIM_BRANCHES });
 } else if (everything) {
   const runs = SUITES[suite];
   const background = runs.filter(isBackground).map(runProjects);
@@ -74,6 +74,8 @@ async function runVitest(name: string, vitestArgs: string[], settings: Settings)
     env: {
       ...(workers !== undefined && { VITEST_MAX_WORKERS: String(workers) }),
       ...process.env,
+      // Test files share what they build here.
+      RAFTD_TEST_DIRECTORY: directory,
       [COUNTS_VARIABLE]: countsFile,
       [BRANCHES_VARIABLE]: JSON.stringify(branches ?? {}),
     },

@@ -9,9 +9,9 @@ test('what one project excludes, another includes', () => {
     expect(included).toEqual(expect.arrayContaining([...exclude]));
 });
 
-test('the suites run each project once, except the one for the soak run', () => {
+test('the suites run each project once, except those of the soak', () => {
   const run = Object.values(SUITES).flatMap((runs) => runs.flatMap(({ projects }) => projects));
-  expect([...run, 'soak'].sort()).toEqual(PROJECTS.map(({ name }) => name).sort());
+  expect([...run, 'soak', 'checkers'].sort()).toEqual(PROJECTS.map(({ name }) => name).sort());
 });
 
 test('every file that a project names exists', () => {

@@ -61,6 +61,7 @@ test(
     const outcomes = new Map<string, number>();
     for (const damage of plannedDamage()) {
       const outcome = `${damage.kind} ${damage.how}: ${await outcomeOf(damage)}`;
+      console.info(outcome);
       outcomes.set(outcome, (outcomes.get(outcome) ?? 0) + 1);
     }
     console.info(

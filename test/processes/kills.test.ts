@@ -83,6 +83,7 @@ class Killer {
         if (this.#isDone()) return;
         await round();
       }
+      console.info(`${this.#kills} of ${KILLS} kills`);
     }
   }
 
@@ -91,9 +92,12 @@ class Killer {
     return rows.map((row) => `${String(this.#hits.get(row) ?? 0).padStart(4)}  ${row}`).join('\n');
   }
 
+  get #kills(): number {
+    return [...this.#hits.values()].reduce((sum, count) => sum + count, 0);
+  }
+
   #isDone(): boolean {
-    const kills = [...this.#hits.values()].reduce((sum, count) => sum + count, 0);
-    return kills >= KILLS && PHASES.every((phase) => this.#hits.has(phase));
+    return this.#kills >= KILLS && PHASES.every((phase) => this.#hits.has(phase));
   }
 
   async #writing(): Promise<void> {

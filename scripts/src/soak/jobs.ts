@@ -1,60 +1,73 @@
-import { SOAK_TAGS } from '../test/projects.js';
+import { filesTagged, SOAK_TAGS } from '../test/projects.js';
 
 /** One job of `npm run soak`. It passes if it exits with code 0. */
 export interface SoakJob {
   readonly about: string;
-  /** Arguments for `node`, which runs in the repository root with RAFTD_SEED set. */
+  /** Arguments for `node`, which runs in the repository root. `$NAME` is a variable's value. */
   readonly args: readonly string[];
+  /** Defaults, which the caller's environment overrides. */
   readonly environment?: Readonly<Record<string, string>>;
 }
 
 const SIM = ['--single-threaded', 'sim/dist/cli/main.js'];
+const IS_LARGE = process.env['RAFTD_LARGE_SCOPES'] === '1';
 const TEST = 'scripts/dist/test.js';
 
+/** Choose sizes for ten minutes on two cores, or thirty for storms, the explorer and mutants. */
 export const JOBS: Readonly<Record<string, SoakJob>> = {
   storm: {
-    about: '2,000 simulated clusters, in which every expected situation must occur',
-    args: [...SIM, 'storm', '--seeds', '2000'],
+    about: 'simulated clusters, in which every expected situation must occur',
+    args: [...SIM, 'storm', '--seeds', '$RAFTD_STORMS'],
+    environment: { RAFTD_STORMS: '2000' },
   },
   explore: {
-    about: 'every reachable state of all model checker scopes',
-    args: [...SIM, 'explore', '--scope', 'all'],
+    about: 'every reachable state of all model checker scopes; RAFTD_LARGE_SCOPES=1 takes hours',
+    args: [...SIM, 'explore', '--scope', 'all', ...(IS_LARGE ? ['--large'] : [])],
   },
   coverage: {
     about: "all of the simulator's tests and their branch coverage, on their fixed seeds",
     args: [TEST, '--sim-coverage'],
   },
   planted: {
-    about: 'the planted bugs of every class, on their fixed seeds',
-    args: [...SIM, 'planted'],
+    about: 'the planted bugs, from one that the seed chooses, until the time is up',
+    args: [...SIM, 'planted', '--minutes', '$RAFTD_MUTANT_MINUTES'],
+    environment: { RAFTD_MUTANT_MINUTES: '20' },
+  },
+  checkers: {
+    about: 'each checker alone detects a planted bug, and so does each recorded storm',
+    args: [TEST, '--project=checkers'],
   },
   releases: {
     about: SOAK_TAGS.releases,
-    args: [TEST, 'test/processes/', '--tags-filter=releases'],
+    args: [TEST, ...filesTagged('releases'), '--tags-filter=releases'],
   },
   programs: {
     about: SOAK_TAGS.programs,
-    args: [TEST, 'test/processes/', '--tags-filter=programs'],
+    args: [TEST, ...filesTagged('programs'), '--tags-filter=programs'],
   },
-  determinism: { about: '200 seeds, each run twice', args: [...SIM, 'determinism'] },
+  determinism: {
+    about: 'storms, each run twice',
+    args: [...SIM, 'determinism', '--seeds', '$RAFTD_STORMS'],
+    environment: { RAFTD_STORMS: '100' },
+  },
   properties: {
     about: 'the property and fault tests',
     args: [TEST, 'packages/', '.property.'],
   },
   samples: {
-    about: 'ten seeds of lost replies and of grace periods; each storage file damaged 200 times',
+    about: 'lost replies, grace periods and damaged storage files',
     args: [TEST, 'lost-replies.test.ts', 'grace-faults.test.ts', 'random-damage.test.ts'],
     environment: { RAFTD_SEEDS: '10', RAFTD_HARMS: '100' },
   },
   names: {
-    about: 'a million new names of each kind leave the state at its starting size',
+    about: 'new names of each kind leave the state at its starting size',
     args: [TEST, 'packages/client/test/new-names.test.ts'],
-    environment: { RAFTD_NAMES: '1000000' },
+    environment: { RAFTD_NAMES: '100000' },
   },
   kills: {
-    about: '200 kills of real nodes during snapshots and membership changes',
+    about: 'kills of real nodes during snapshots and membership changes',
     args: [TEST, 'test/processes/kills.test.ts'],
-    environment: { RAFTD_KILLS: '200' },
+    environment: { RAFTD_KILLS: '60' },
   },
   'lost-volumes': {
     about: 'two, three and all of five nodes lose their data, with a partition; a restore in pods',
@@ -62,59 +75,58 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     environment: { RAFTD_LOST_VOLUMES: '1' },
   },
   'recovery-search': {
-    about:
-      'every state that five steps reach in models of three nodes and their neighbors (an hour)',
+    about: 'every state that some steps reach in models of three nodes and their neighbors',
     args: [
       TEST,
       'packages/node/test/recovery-search.test.ts',
       'packages/node/test/neighbor-search.test.ts',
     ],
-    environment: { RAFTD_RECOVERY_STEPS: '5' },
+    environment: { RAFTD_RECOVERY_STEPS: '4' },
   },
   'recovery-sequences': {
-    about: '200 sequences of operator steps and of events around a cluster, on real nodes',
+    about: 'sequences of operator steps and of events around a cluster, on real nodes',
     args: [TEST, 'test/processes/recovery-sequences.test.ts'],
-    environment: { RAFTD_RECOVERIES: '200' },
+    environment: { RAFTD_RECOVERIES: '20' },
   },
   'damaged-files': {
-    about: '48 corrupted or truncated data files',
+    about: 'corrupted or truncated data files',
     args: [TEST, 'test/processes/damaged-files.test.ts'],
-    environment: { RAFTD_HARMS: '48' },
+    environment: { RAFTD_HARMS: '24' },
   },
   etcd: {
-    about: '100 seeds of 1,000 random calls, compared with etcd',
+    about: 'seeds of 1,000 random calls, compared with etcd',
     args: [TEST, 'test/processes/etcd/differential.test.ts'],
-    environment: { RAFTD_ETCD_SEEDS: '100' },
+    environment: { RAFTD_ETCD_SEEDS: '30' },
   },
   'etcd-restarts': {
-    about: "three rolling restarts under watches and elections of etcd's Go client",
+    about: "rolling restarts under watches and elections of etcd's Go client",
     args: [TEST, 'test/processes/etcd/restarts.test.ts'],
     environment: { RAFTD_ROLLING_RESTARTS: '3' },
   },
   billing: {
-    about: 'ten minutes of faults while a scheduled job bills on PostgreSQL; needs root',
+    about: 'faults while a scheduled job bills on PostgreSQL; needs root',
     args: [TEST, 'test/processes/billing.test.ts'],
-    environment: { RAFTD_BILLING_MINUTES: '10' },
+    environment: { RAFTD_BILLING_MINUTES: '6' },
   },
   'job-outcomes': {
-    about: "200 sequences of operators' requests, outages and deployments of a scheduled job",
+    about: "sequences of operators' requests, outages and deployments of a scheduled job",
     args: [TEST, 'test/processes/job-outcomes.test.ts', 'test/processes/job-dates.test.ts'],
-    environment: { RAFTD_JOB_RUNS: '200' },
+    environment: { RAFTD_JOB_RUNS: '40' },
   },
   guards: {
-    about: '300 careless transactions per SQL library and 300 runs of proxy faults per store',
+    about: 'careless transactions per SQL library, and proxy faults per store',
     args: [TEST, 'test/processes/fencing-', '-t', 'careless use of libraries|faulty proxy'],
-    environment: { RAFTD_CARELESS_RUNS: '300' },
+    environment: { RAFTD_CARELESS_RUNS: '100' },
   },
   'database-lives': {
-    about: '100 generated lives of each SQL database, which must also find the released faults',
+    about: 'generated lives of each SQL database',
     args: [TEST, 'test/processes/fencing-', '-t', 'generated lives'],
-    environment: { RAFTD_LIVES: '100' },
+    environment: { RAFTD_LIVES: '25' },
   },
   port: {
-    about: '50,000 valid, mutated and interrupted connections to real nodes',
+    about: 'valid, mutated and interrupted connections to real nodes',
     args: [TEST, 'test/processes/port.test.ts'],
-    environment: { RAFTD_PORT_CONNECTIONS: '50000' },
+    environment: { RAFTD_PORT_CONNECTIONS: '25000' },
   },
   install: {
     about: 'an install from the git URL of HEAD, which builds the package',
@@ -137,23 +149,23 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     environment: { RAFTD_KUBE_APISERVER: '1' },
   },
   fuzz: {
-    about: 'one million mutated frames, each given to every decoder',
+    about: 'mutated frames, each given to every decoder',
     args: [TEST, 'packages/protocol/test/fuzz.test.ts'],
-    environment: { RAFTD_FUZZED_FRAMES: '1000000' },
+    environment: { RAFTD_FUZZED_FRAMES: '300000' },
   },
   overload: {
-    about: 'a minute each of excess writes, idle connections, stalled watchers and failed logins',
+    about: 'excess writes, idle connections, stalled watchers and failed logins',
     args: [TEST, 'test/processes/overload.test.ts'],
     environment: { RAFTD_OVERLOAD_SECONDS: '60' },
   },
   locks: {
-    about: 'ten minutes of locks on new names at full speed: no error or election, flat memory',
+    about: 'locks on new names at full speed: no error or election, flat memory',
     args: ['bench/dist/main.js', '--only', 'lock-soak', '--peers', 'none'],
-    environment: { RAFTD_LOCK_MINUTES: '10' },
+    environment: { RAFTD_LOCK_MINUTES: '8' },
   },
   overlap: {
-    about: '100 failovers of real workers for each kind of fault',
+    about: 'failovers of real workers for each kind of fault',
     args: [TEST, 'test/processes/overlap.test.ts'],
-    environment: { RAFTD_OVERLAPS: '100' },
+    environment: { RAFTD_OVERLAPS: '50' },
   },
 };

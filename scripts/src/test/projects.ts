@@ -26,6 +26,9 @@ export type Percentages = Readonly<Record<string, number>>;
 /** The variable that passes a run's `branches` to vitest.config.ts, as JSON. */
 export const BRANCHES_VARIABLE = 'RAFTD_TEST_BRANCHES';
 
+/** If this variable is set, vitest.config.ts prints each test and its output at once. */
+export const VERBOSE_VARIABLE = 'RAFTD_TEST_VERBOSE';
+
 /** Coverage slows the simulator too much for CI, so only `npm run soak` requires this. */
 export const SIM_BRANCHES: Percentages = { raft: 98, coordinator: 95 };
 
@@ -63,8 +66,11 @@ const SMOKE_PROCESSES = ['test/processes/leader-kill.test.ts', 'test/processes/r
 /** At most one leader per term, among other invariants. */
 const SAFETY = 'sim/test/safety.property.test.ts';
 
+/** Searches and replays that a change of timing affects. `npm run soak -- checkers` runs them. */
+const CHECKERS = ['sim/test/mutants/recorded.test.ts', 'sim/test/mutants/sample.test.ts'];
+
 /**
- * Random samples that only `npm run soak -- coverage` runs. CI relies on its storms, mutants and
+ * Random samples that only `npm run soak -- coverage` runs. CI relies on its storms and
  * regression tests instead.
  */
 const SOAK = [
@@ -89,6 +95,15 @@ const SIM = 'sim/test/**/*.test.ts';
 const PROCESSES = 'test/processes/**/*.test.ts';
 
 const ROOT = new URL('../../../', import.meta.url);
+
+/** The files that have a test with this tag. Vitest would import every file to find them. */
+export function filesTagged(tag: keyof typeof SOAK_TAGS): readonly string[] {
+  const tagged = new RegExp(`\\btags: .*'${tag}'`);
+  return readdirSync(new URL('test/processes/', ROOT), { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.test.ts'))
+    .map((file) => `test/processes/${file}`)
+    .filter((path) => tagged.test(readFileSync(new URL(path, ROOT), 'utf8')));
+}
 
 /** Matches a test that changes or measures its whole process: mocks, fake timers, the heap. */
 const NEEDS_OWN_PROCESS = /\bvi\.|\bgc\b|globalThis|\bprocess\.(?!env\['RAFTD_SEED|platform)/;
@@ -117,11 +132,12 @@ export const PROJECTS: readonly TestProject[] = [
   {
     name: 'sim',
     include: [SIM],
-    exclude: [SAFETY, ...SOAK],
+    exclude: [SAFETY, ...SOAK, ...CHECKERS],
     timeoutMs: 900_000,
     sharesProcess: true,
   },
   { name: 'soak', include: SOAK, timeoutMs: 900_000 },
+  { name: 'checkers', include: CHECKERS, timeoutMs: 900_000 },
   { name: 'processes', include: [PROCESSES], exclude: SMOKE_PROCESSES, timeoutMs: 300_000 },
 ];
 

@@ -94,7 +94,10 @@ async function exploreAll(
     onLost: ({ scope }, { reason }) => ({ exploration: brokenOff(scope, reason), wallMs: 0 }),
     limitMs: LIMIT_MS,
   });
-  for await (const result of explored) results.push(result);
+  for await (const result of explored) {
+    results.push(result);
+    terminal.progress(`explored ${results.length} of ${scopes.length} scopes`);
+  }
   return results;
 }
 

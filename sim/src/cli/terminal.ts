@@ -28,9 +28,9 @@ function colorsFor(stream: { readonly isTTY?: boolean }): Colors {
 export interface Terminal {
   readonly paint: Colors;
   print(text: string): void;
-  /** Replaces the previous progress line. Prints nothing to files and pipes. */
+  /** Replaces the previous progress line. Files and pipes get at most one line a minute. */
   progress(text: string): void;
-  /** Like `progress`, but also prints to files and pipes, so use it sparingly. */
+  /** Like `progress`, but always prints to files and pipes, so use it sparingly. */
   milestone(text: string): void;
   /** Prints a permanent line on stderr. */
   say(text: string): void;
@@ -40,6 +40,7 @@ export function processTerminal(): Terminal {
   const { stdout, stderr } = process;
   const isWatched = stderr.isTTY;
   let shown = false;
+  let loggedMs = performance.now();
   const wipe = (): void => {
     if (shown) stderr.write('\r\u001b[K');
     shown = false;
@@ -58,6 +59,10 @@ export function processTerminal(): Terminal {
     },
     progress: (text) => {
       if (isWatched) progress(text);
+      else if (performance.now() - loggedMs >= 60_000) {
+        loggedMs = performance.now();
+        stderr.write(`${text}\n`);
+      }
     },
     milestone: (text) => {
       if (isWatched) progress(text);

@@ -31,7 +31,7 @@ function totalsOf(seeds: number, cpuSeconds: number): StormTotals {
 }
 
 describe('the summary of a run', () => {
-  it('adds up what the seeds gave', () => {
+  it('sums the results of all seeds', () => {
     const totals = totalsOf(8, 2);
     expect(totals).toMatchObject({ seeds: 8, operations: 40, leaderChanges: 8, faults: 16 });
     expect(totals.slowestRecovery).toBe(2);
@@ -63,7 +63,7 @@ describe('the summary of a run', () => {
     expect(sentences).not.toContain('the fault crash,');
   });
 
-  it('what nobody told of never happened, even if every seed broke off', () => {
+  it('counts unreported situations as missing, even if every seed crashed', () => {
     const tally = new StormTally();
     for (let seed = 1; seed <= 2_000; seed += 1) {
       tally.add(lostSeed(seed, 'out of memory', 'assertion'));
@@ -90,7 +90,7 @@ describe('the summary of a run', () => {
     expect(onReferenceCore({ ...totals, yardstickMs: undefined }).cpuSeconds).toBe(10);
   });
 
-  it('is one document for scripts', () => {
+  it('is available as one JSON document', () => {
     expect(stormDocument(1, totalsOf(8, 2), [])).toMatchObject({
       seeds: 8,
       failures: 0,
@@ -127,7 +127,7 @@ describe('the page of a failure', () => {
     PLAIN,
   );
 
-  it('begins with the sentence and names who found it, and the exit code', () => {
+  it('begins with the message, the checker and the exit code', () => {
     expect(page.trimStart().split('\n')[0]).toBe(failure.sentence);
     expect(page).toContain('S10 (correctness, exit code 129)');
   });
@@ -160,5 +160,7 @@ it('the soak run has enough seeds for every gate to apply', () => {
     'utf8',
   );
   const needed = Math.max(SOMETIMES_FROM_SEEDS, ...GATES.map(({ fromSeeds }) => fromSeeds));
-  expect(Number(/'storm', '--seeds', '(\d+)'/.exec(script)?.[1])).toBeGreaterThanOrEqual(needed);
+  expect(Number(/ storm: .*?RAFTD_STORMS: '(\d+)'/s.exec(script)?.[1])).toBeGreaterThanOrEqual(
+    needed,
+  );
 });

@@ -1,71 +1,71 @@
-// One mutant per checker. `npm run soak -- planted` runs the whole catalogue.
+// One mutant per checker, with the others disabled. `npm run soak -- checkers` runs this.
 
-import { expect, test } from 'vitest';
+import { availableParallelism } from 'node:os';
+import { expect, test, vi } from 'vitest';
 import { CATALOGUE } from '../../src/mutants/catalogue/catalogue.js';
 import { hunt, ordersFor } from '../../src/mutants/run.js';
 
-/** The search starts at the seed. If that stops detecting the mutant, it only takes longer. */
 const SAMPLE = [
-  ['A1', 'P301', 'permissions', 1],
-  ['A2', 'P302', 'permissions', 6],
-  ['A3', 'P303', 'permissions', 1],
-  ['A4', 'P308', 'permissions', 3],
-  ['C1', 'P31', 'storm', 6],
-  ['C3', 'P30', 'storm', 2],
-  ['C5', 'P26', 'storm', 2],
-  ['C6', 'P32', 'storm', 1],
-  ['C20', 'P66', 'storm', 17],
-  ['C26', 'P148', 'storm', 68],
-  ['C27', 'P409', 'storm', 43],
-  ['C28', 'P407', 'storm', 18],
-  ['C29', 'P408', 'storm', 42],
-  ['I12', 'P39', 'storm', 9],
-  ['I13', 'D07', 'storm', 15],
-  ['I14', 'M39', 'storm', 9],
-  ['I15', 'P35', 'storm', 1],
-  ['I16', 'P135', 'storm', 3],
-  ['I17', 'N07', 'storm', 2],
-  ['L1', 'N06', 'storm', 1],
-  ['L2', 'P27', 'storm', 2],
-  ['L3', 'D06', 'storm', 7],
-  ['L4', 'P48', 'storm', 5],
-  ['L5', 'N01', 'storm', 1],
-  ['L6', 'P23', 'storm', 2],
-  ['L7', 'P81', 'storm', 1],
-  ['L8', 'N09', 'storm', 18],
-  ['L9', 'P403', 'storm', 1],
-  ['L11', 'P33', 'storm', 2],
-  ['L12', 'P152', 'storm', 17],
-  ['L13', 'P150', 'storm', 2],
-  ['L14', 'P405', 'storm', 9],
-  ['S1', 'M29', 'storm', 1],
-  ['S2', 'M03', 'storm', 3],
-  ['S3', 'M01', 'storm', 1],
-  ['S4', 'M18b', 'storm', 3],
-  ['S5', 'P08', 'storm', 1],
-  ['S6', 'P124', 'schedule', 6],
-  ['S7', 'M24', 'storm', 1],
-  ['S9', 'P06', 'storm', 4],
-  ['S11', 'M16', 'explore:replication', 1],
-  ['S13', 'P125', 'schedule', 14],
-  ['S14', 'M18a', 'storm', 1],
-  ['S15', 'P115', 'schedule', 1],
-  ['S16', 'P02', 'storm', 1],
-  ['S17', 'M10b', 'storm', 15],
-  ['S18', 'M19', 'storm', 1],
-  ['S19', 'P09', 'storm', 1],
-  ['S20', 'M33', 'schedule', 2],
-  ['S22', 'M31a', 'schedule', 6],
-  ['S23', 'P114', 'schedule', 3],
-  ['S24', 'P11', 'storm', 1],
-  ['S25', 'P121', 'schedule', 28],
-  ['S31', 'M35', 'storm', 1],
-  ['S32', 'P92', 'storm', 1],
-  ['S33', 'P17', 'storm', 1],
-  ['S34', 'M13', 'explore:replication', 1],
-  ['S36', 'P118', 'schedule', 1],
-  ['linearizability', 'P35', 'storm', 1],
-  ['liveness', 'M23', 'storm', 1],
+  ['A1', 'P301', 'permissions'],
+  ['A2', 'P302', 'permissions'],
+  ['A3', 'P303', 'permissions'],
+  ['A4', 'P308', 'permissions'],
+  ['C1', 'P31', 'storm'],
+  ['C3', 'P30', 'storm'],
+  ['C5', 'P26', 'storm'],
+  ['C6', 'P32', 'storm'],
+  ['C20', 'P66', 'storm'],
+  ['C26', 'P148', 'storm'],
+  ['C27', 'P409', 'storm'],
+  ['C28', 'P407', 'storm'],
+  ['C29', 'P408', 'storm'],
+  ['I12', 'P39', 'storm'],
+  ['I13', 'D07', 'storm'],
+  ['I14', 'M39', 'storm'],
+  ['I15', 'P35', 'storm'],
+  ['I16', 'P135', 'storm'],
+  ['I17', 'N07', 'storm'],
+  ['L1', 'N06', 'storm'],
+  ['L2', 'P27', 'storm'],
+  ['L3', 'D06', 'storm'],
+  ['L4', 'P48', 'storm'],
+  ['L5', 'N01', 'storm'],
+  ['L6', 'P23', 'storm'],
+  ['L7', 'P81', 'storm'],
+  ['L8', 'N09', 'storm'],
+  ['L9', 'P403', 'storm'],
+  ['L11', 'P33', 'storm'],
+  ['L12', 'P152', 'storm'],
+  ['L13', 'P150', 'storm'],
+  ['L14', 'P405', 'storm'],
+  ['S1', 'M29', 'storm'],
+  ['S2', 'M03', 'storm'],
+  ['S3', 'M01', 'storm'],
+  ['S4', 'M18b', 'storm'],
+  ['S5', 'P08', 'storm'],
+  ['S6', 'P124', 'schedule'],
+  ['S7', 'M24', 'storm'],
+  ['S9', 'P06', 'storm'],
+  ['S11', 'M16', 'explore:replication'],
+  ['S13', 'P125', 'schedule'],
+  ['S14', 'M18a', 'storm'],
+  ['S15', 'P115', 'schedule'],
+  ['S16', 'P02', 'storm'],
+  ['S17', 'M10b', 'storm'],
+  ['S18', 'M19', 'storm'],
+  ['S19', 'P09', 'storm'],
+  ['S20', 'M33', 'schedule'],
+  ['S22', 'M31a', 'schedule'],
+  ['S23', 'P114', 'schedule'],
+  ['S24', 'P11', 'storm'],
+  ['S25', 'P121', 'schedule'],
+  ['S31', 'M35', 'storm'],
+  ['S32', 'P92', 'storm'],
+  ['S33', 'P17', 'storm'],
+  ['S34', 'M13', 'explore:replication'],
+  ['S36', 'P118', 'schedule'],
+  ['linearizability', 'P35', 'storm'],
+  ['liveness', 'M23', 'storm'],
 ] as const;
 
 /** Under every mutant, another check fails first. The checkers' own tests cover these. */
@@ -77,9 +77,11 @@ test('the sample covers every checker that the catalogue names', () => {
   expect(new Set([...SAMPLE.map(([checker]) => checker), ...NEVER_FIRST])).toEqual(CHECKERS);
 });
 
-test.for(SAMPLE)('%s alone detects %s in %s', async ([checker, id, harness, quickSeed]) => {
+vi.setConfig({ maxConcurrency: availableParallelism() });
+
+test.concurrent.for(SAMPLE)('%s alone detects %s in %s', async ([checker, id, harness]) => {
   const mutant = CATALOGUE.find((bug) => bug.id === id);
-  const bug = { ...mutant, caughtBy: [checker], by: [harness], quickSeed };
+  const bug = { ...mutant, caughtBy: [checker], by: [harness], quickSeed: undefined };
   const except = [...CHECKERS].filter((other) => other !== checker);
   const outcome = await hunt(bug, { ...ordersFor(bug, { once: true }), except });
   expect(outcome).toMatchObject({ broken: undefined, hunts: [{ found: true, checker }] });
