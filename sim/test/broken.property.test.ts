@@ -92,7 +92,7 @@ describe('the controls', () => {
   const causes = Array.from({ length: 35 }, (_, at) => `S${at + 1}`);
   const except = causes.filter((id) => !consequences.includes(id));
 
-  it('a disk with fsync off loses a committed entry, seen by its consequences alone', () => {
+  it('a disk without fsync loses a committed entry, which is detected by its effects', () => {
     expectCaught(findFailure({ world: { faults: ['lying-disk'] }, except }), consequences);
   });
 

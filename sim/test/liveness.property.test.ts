@@ -22,7 +22,7 @@ const profile = profileArbitrary({
 });
 
 describe('after any storm, with a minority broken for ever', () => {
-  it('a quorum elects a leader, commits, brings all its logs level and then stays calm', () => {
+  it('a quorum elects a leader, commits, converges and keeps that leader', () => {
     const waits: number[] = [];
     assertHolds({
       schedules: scheduleArbitrary(profile),

@@ -25,7 +25,7 @@ describe('while members come and go, logs are compacted and leaders hand over', 
     expectHappened(tally, CHANGES);
   });
 
-  it('a quorum of the members goes on, ends every change and brings all its members level', () => {
+  it('a quorum makes progress, finishes every change and converges', () => {
     const waits: number[] = [];
     assertHolds({
       schedules: drawnSchedule,

@@ -62,7 +62,7 @@ describe('clocks', () => {
     expect(fast.monotonicMs()).toBeLessThan(777.01);
   });
 
-  it('get another zero at a reboot, and count elapsed time through it', () => {
+  it('get a new origin at a reboot, and count elapsed time across it', () => {
     const time = new TrueClock();
     const clock = new ProcessClock(time, { rate: 1, bootOffsetMs: 0, wallOffsetMs: 0 });
     time.moveTo(100);
@@ -97,7 +97,7 @@ describe('the network', () => {
     expect(network.takeDue(9)?.body).toBe('late');
   });
 
-  it('doubles what is under way and replays what has long arrived', () => {
+  it('duplicates messages in flight and replays delivered ones', () => {
     const network = new Network<string>();
     network.send('a', 'b', 'x', 1);
     network.duplicate(0, 2);
@@ -131,7 +131,7 @@ describe('the disk', () => {
     expect([disk.hardState, disk.lastIndex]).toEqual([hardState(1, 'a'), 1]);
   });
 
-  it('may have landed a write that nobody was told of', () => {
+  it('may keep an unacknowledged write after a crash', () => {
     const disk = new SimulatedDisk();
     let isTold = false;
     disk.append(log({ entries: [entry(1, 1)] }), 5, () => {
@@ -152,7 +152,7 @@ describe('the disk', () => {
     expect(() => disk.completeNext()).toThrow(/gap/);
   });
 
-  it('that lies loses what it has acknowledged', () => {
+  it('without fsync loses acknowledged writes', () => {
     const disk = new SimulatedDisk({ lies: true });
     let isTold = false;
     disk.append(log({ entries: [entry(1, 1)] }), 1, () => {
@@ -176,14 +176,14 @@ describe('a world', () => {
     ],
   };
 
-  it('tells one schedule the same way twice, to the letter', () => {
+  it('gives the same trace for the same schedule', () => {
     const once = retell(schedule);
     expect(once.failure).toBeUndefined();
     expect(once.lines.length).toBeGreaterThan(200);
     expect(retell(schedule).lines).toEqual(once.lines);
   });
 
-  it('tells another seed otherwise', () => {
+  it('gives a different trace for a different seed', () => {
     const other = { ...schedule, profile: { ...schedule.profile, seed: 12 } };
     expect(retell(other).lines).not.toEqual(retell(schedule).lines);
   });

@@ -17,7 +17,7 @@ describe('arguments', () => {
     expect(seedAt(0xffff_fffe, 3)).toBe(1);
   });
 
-  it('a number out of range is told the range', () => {
+  it('the error for a number out of range gives the range', () => {
     const seeds = wholeNumber('--seeds', { min: 1, max: 10 });
     expect(seeds('10')).toBe(10);
     expect(() => seeds('11')).toThrow('--seeds 11: must be from 1 to 10');
@@ -25,7 +25,7 @@ describe('arguments', () => {
     expect(decimal('--minutes', { min: 0, max: 5 })('0.5')).toBe(0.5);
   });
 
-  it('an unknown name is told the names', () => {
+  it('the error for an unknown name lists the valid names', () => {
     expect(() => oneOf('--class', ['a', 'b'])('z')).toThrow('--class z: expected one of a, b');
   });
 

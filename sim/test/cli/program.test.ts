@@ -72,7 +72,7 @@ describe('npm run sim', () => {
     await expect(missing).rejects.toMatchObject({ code: 'FILE_UNREADABLE' });
   });
 
-  it('reads regular files alone, which end', async () => {
+  it('reads only regular files', async () => {
     for (const command of ['replay', 'check-history']) {
       const refused = run(failing, command, directory);
       await expect(refused).rejects.toMatchObject({ code: 'FILE_UNREADABLE' });
@@ -95,7 +95,7 @@ describe('npm run sim', () => {
     expect(code).toBe(expected);
   });
 
-  it('ends with 1 where nobody knows whether a history is linearizable', async () => {
+  it('exits with code 1 if linearizability is undecided', async () => {
     const path = join(directory, 'undecided.jsonl');
     const head = '{"format":"raftd-history","version":1,"model":"register"}';
     const lines = Array.from({ length: 60 }, (_, at) =>

@@ -7,17 +7,17 @@ import { entry } from '../support/cluster-by-hand.js';
 describe('S7 between nodes', () => {
   const leaderLog = [ofTerm(1), ofTerm(3)];
 
-  it('takes an acknowledgement of what the leader has', () => {
+  it('accepts an acknowledgement of entries that the leader has', () => {
     expect(judge(facts({ diskLog: leaderLog }), 2)).toBeUndefined();
   });
 
-  it('is broken by one of as many entries that are not those of the leader', () => {
+  it('refuses an acknowledgement of different entries at the same indexes', () => {
     const other = [ofTerm(1), ofTerm(2)];
     expect(judge(facts({ diskLog: other }), 2)).toMatchObject({ invariant: 'S7' });
     expect(judge(facts({ diskLog: other }), 1)).toBeUndefined();
   });
 
-  it('asks nothing of one to a leader that has gone on', () => {
+  it('ignores an acknowledgement to a former leader', () => {
     const gone = facts({ role: 'follower', term: 4, log: leaderLog });
     expect(judge(facts({}), 2, gone)).toBeUndefined();
   });

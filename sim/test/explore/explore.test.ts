@@ -29,13 +29,13 @@ function board(size: number, options: { hole?: Place; throwsAt?: Place } = {}): 
 }
 
 describe('an exhaustive search', () => {
-  it('visits each state once and counts each way between two', () => {
+  it('visits each state once and counts each transition', () => {
     const found = explore(board(100));
     expect(found).toMatchObject({ states: 10_000, transitions: 19_800, depth: 198 });
     expect(found).toMatchObject({ exhausted: true, violations: [], frontierMax: 100 });
   });
 
-  it('shows a shortest way to what is broken', () => {
+  it('shows a shortest path to a violation', () => {
     const { violations, exhausted } = explore(board(10, { hole: { x: 2, y: 1 } }));
     expect(violations).toHaveLength(1);
     expect(violations[0]?.invariant).toBe('hole');
@@ -43,13 +43,13 @@ describe('an exhaustive search', () => {
     expect(exhausted).toBe(false);
   });
 
-  it('goes on around what is broken, if asked to', () => {
+  it('can continue after a violation', () => {
     const found = explore(board(3, { hole: { x: 1, y: 1 } }), { violationsMax: 2 });
     expect(found).toMatchObject({ states: 9, exhausted: true });
     expect(found.violations).toHaveLength(1);
   });
 
-  it('takes what the code throws for a find, and names the way there', () => {
+  it('reports an exception as a violation, with its path', () => {
     const { violations } = explore(board(9, { throwsAt: { x: 1, y: 0 } }));
     expect(violations[0]).toMatchObject({ invariant: 'crash', sentence: 'the board is broken' });
     expect(violations[0]?.trace).toEqual(['right', 'then the code threw: the board is broken']);
@@ -59,7 +59,7 @@ describe('an exhaustive search', () => {
     expect(explore(board(100), { statesMax: 50 })).toMatchObject({ exhausted: false, states: 50 });
   });
 
-  it('walks several worlds as one, the choice being the first step', () => {
+  it('searches several variants, choosing one in the first step', () => {
     const worlds = [
       { what: 'a small one', scope: board(2) },
       { what: 'a broken one', scope: board(3, { hole: { x: 1, y: 0 } }) },
@@ -89,7 +89,7 @@ describe('the table of fingerprints', () => {
     expect(table.bytes / table.size).toBeLessThan(27);
   });
 
-  it('tells a longer writing from a shorter one', () => {
+  it('distinguishes encodings of different lengths', () => {
     const table = new FingerprintTable();
     const writer = new StateWriter();
     for (let length = 0; length < 300; length += 1) {
@@ -98,7 +98,7 @@ describe('the table of fingerprints', () => {
     }
   });
 
-  it('tells texts in a row, absent numbers and flags apart', () => {
+  it('distinguishes adjacent strings, absent numbers and flags', () => {
     const table = new FingerprintTable();
     const write = (writing: (into: StateWriter) => void): boolean => {
       const writer = new StateWriter();

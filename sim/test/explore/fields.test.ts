@@ -64,7 +64,7 @@ function lastOf(state: ClusterState): number {
   return state.nodes.at(-1) ?? -1;
 }
 
-describe('the writing of a cluster state', () => {
+describe('the encoding of a cluster state', () => {
   for (const bounds of WORLDS) {
     it(`changes with each field, in the world "${bounds.name}"`, () => {
       const scope = new ClusterScope(bounds);
@@ -83,7 +83,7 @@ describe('the writing of a cluster state', () => {
     });
   }
 
-  it('changes with each word of what was committed and of who voted for whom', () => {
+  it('changes with each part of the commit and vote history', () => {
     const [bounds] = WORLDS;
     if (bounds === undefined) throw new Error('there is no world');
     const scope = new ClusterScope(bounds);
@@ -166,7 +166,7 @@ describe('the key of a node state', () => {
     for (const path of LEAVES) expect(flipped).toContain(path);
   });
 
-  it('tells apart who shares a hard state from who has an equal one', () => {
+  it('distinguishes a shared hard state from an equal copy', () => {
     const [node] = nodesOf(replicationBounds('small')[0] ?? failed());
     const state = node?.core.state ?? failed();
     const context = { names: new Map<string, string>(), nowMs: state.nowMs, oldMs: 2 };

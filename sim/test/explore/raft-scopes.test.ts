@@ -41,7 +41,7 @@ const GOLDEN_SMALL: Readonly<Record<string, Golden>> = {
 
 describe('every state of the real core within small bounds', () => {
   for (const [name, worlds] of Object.entries(SMALL)) {
-    it(`keeps all rules in the scope ${name}, with as many states as ever`, () => {
+    it(`keeps all rules in the scope ${name}, with the expected number of states`, () => {
       const found = search(worlds);
       expect(found.violations).toEqual([]);
       expect(found.exhausted).toBe(true);
@@ -65,7 +65,7 @@ describe('symmetry', () => {
     expect(on.states).toBeGreaterThanOrEqual(off.states / 6);
   });
 
-  it('hides no bug and makes no way to it longer', () => {
+  it('hides no bug and makes no counterexample longer', () => {
     const fault = 'messages-before-write' as const;
     const on = search(worlds, { fault, slowWritesMax: 1 });
     const off = search(worlds, { fault, slowWritesMax: 1, symmetric: false });

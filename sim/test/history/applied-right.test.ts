@@ -58,7 +58,7 @@ function compare(
   return { target, key: A, operator, operand };
 }
 
-describe('I15, what an entry must come to', () => {
+describe('I15, the expected result of an entry', () => {
   const held: readonly Compare[] = [
     compare('version', '=', 2),
     compare('create-revision', '=', 1),
@@ -110,7 +110,7 @@ describe('I15, what an entry must come to', () => {
     }
   });
 
-  it('refuses results that are left out, or tell something else', () => {
+  it('refuses missing or wrong results', () => {
     const get: Operation = { type: 'get', key: B };
     const record = keyRecord('b', '3', 3);
     const wrong: readonly (KeyRecord | undefined)[] = [
@@ -154,7 +154,7 @@ describe('I15, what an entry must come to', () => {
     expectBroken('I15', () => run.forge(touch, { events: [stray] }));
   });
 
-  it('refuses that a range is said to be gone where an entry could not take all of it', () => {
+  it('refuses a range delete that is reported as complete but exceeds the limit of one entry', () => {
     const right = filled(1);
     const command = { ...RANGE, guards: [] } as const;
     const { result: told } = right.commit(right.from('c1', command));
@@ -169,7 +169,7 @@ describe('I15, what an entry must come to', () => {
     }
   });
 
-  it('refuses a refusal that nothing calls for, and a deed that had to be refused', () => {
+  it('refuses a rejection without cause, and a success that should have been rejected', () => {
     const refused = {
       type: 'refused',
       refusal: { code: 'LIMIT_EXCEEDED', field: 'keysPerEntryMax', limit: 1 },
@@ -204,7 +204,7 @@ describe('I15, what an entry must come to', () => {
   });
 });
 
-describe('I14, what a client is told of a transaction', () => {
+describe('I14, the reply to a transaction', () => {
   const call: Extract<Call, { readonly type: 'odd-transaction' }> = {
     type: 'odd-transaction',
     compares: [{ target: 'mod-revision', key: 'a', operator: '>', operand: 1 }],
@@ -285,7 +285,7 @@ describe('I14, what a client is told of a transaction', () => {
     expectBroken('I14', () => run.answer('c1', operation, right));
   });
 
-  it('says of a range what the entry left of it', () => {
+  it('reports the part of a range that the entry did not delete', () => {
     for (const more of [true, false]) {
       const run = filled(1);
       const operation = run.invoke('c1', { type: 'delete-range', start: 'a', end: 'z' });
@@ -299,11 +299,11 @@ describe('I14, what a client is told of a transaction', () => {
   });
 });
 
-describe('L11, which keys go with a lease', () => {
+describe('L11, the keys that are deleted with a lease', () => {
   const bound = (lease: string | undefined): ClientCommand =>
     ({ ...putCommand('a', lease ?? 'none'), lease }) as ClientCommand;
 
-  it('are those that were put on it last', () => {
+  it('are those whose last put named the lease', () => {
     const run = new HandRun();
     run.grantLease('c1', 'la');
     run.grantLease('c1', 'lb');
@@ -314,7 +314,7 @@ describe('L11, which keys go with a lease', () => {
     expect(run.commit(expireCommand('lb', 0)).changes?.events).toHaveLength(1);
   });
 
-  it('are never keys that were put on another since (as L6 sees it), or on none', () => {
+  it('exclude keys that have since moved to another lease (L6) or to none', () => {
     for (const [next, id] of [
       ['lb', 'L6'],
       [undefined, 'L11'],
@@ -331,7 +331,7 @@ describe('L11, which keys go with a lease', () => {
     }
   });
 
-  it('go entry by entry where there are more than one entry may touch', () => {
+  it('are deleted over several entries if they exceed the limit of one', () => {
     const run = new HandRun({ tight: { settings: { keysPerEntryMax: 1 }, core: {} } });
     for (const lease of ['la', 'lb']) {
       run.grantLease('c1', lease);

@@ -5,7 +5,7 @@ import { expectBroken, HandRun, keyRecord, putCommand } from './support/hand-run
 
 const N2 = 'n2' as NodeId;
 
-it('accepts that another node, or the same in another life, applies the same', () => {
+it('accepts the same entry on another node or after a restart', () => {
   const run = new HandRun();
   const applied = run.commit(run.from('c1', putCommand('k0', '1')));
   const payload = Uint8Array.from(applied.payload);
@@ -20,7 +20,7 @@ it('I7: refuses other bytes, and another stamp, at the same index', () => {
   expectBroken('I7', () => run.tell({ ...applied, node: N2, clusterTimeMs: 7 }));
 });
 
-it('I7: refuses an entry that leaves one out', () => {
+it('I7: refuses a skipped entry', () => {
   const run = new HandRun();
   const applied = run.commit(run.from('c1', putCommand('k0', '1')));
   expectBroken('I7', () => run.tell({ ...applied, index: applied.index + 2 }));

@@ -55,7 +55,7 @@ describe('L4, held in true time', () => {
     expectBroken('L4', () => run.expire());
   });
 
-  it('asks a frozen client when it thaws, and a killed one never', () => {
+  it('checks a frozen client when it resumes, and never a killed one', () => {
     const run = Handover.begun();
     run.life('client-frozen');
     run.expire();
@@ -68,7 +68,7 @@ describe('L4, held in true time', () => {
     expect(dead.asked).toBe(0);
   });
 
-  it('refuses a win that comes too late and still counts', () => {
+  it('refuses a late grant that the client treats as held', () => {
     const run = Handover.begun();
     run.end('expired');
     run.trueMs = 600;
@@ -77,14 +77,14 @@ describe('L4, held in true time', () => {
     expectBroken('L4', () => run.won('a', 101n));
   });
 
-  it('refuses that what was lost once passes again', () => {
+  it('refuses a lost grant that passes its check again', () => {
     const run = Handover.begun();
     run.end('fenced');
     run.holds = true;
     expectBroken('L4', () => run.finish());
   });
 
-  it('asks nobody who may hold, as asking moves the handle', () => {
+  it('does not query a legitimate holder, because a query changes its handle', () => {
     const run = Handover.begun();
     run.life('client-frozen');
     run.life('client-thawed');
@@ -92,14 +92,14 @@ describe('L4, held in true time', () => {
     expect(run.asked).toBe(0);
   });
 
-  it('refuses that a handle runs out less than its stop budget before it passes on', () => {
+  it('refuses a deadline that leaves less than the stop budget before the next grant', () => {
     const run = Handover.begun();
     run.trueMs = 470;
     run.end('expired');
     expectBroken('L4', () => run.expire());
   });
 
-  it('says nothing of a budget where a freeze made the news late, or the holder let go', () => {
+  it('ignores the stop budget after a freeze or a voluntary release', () => {
     const frozen = Handover.begun();
     frozen.life('client-frozen');
     frozen.trueMs = 490;
@@ -112,7 +112,7 @@ describe('L4, held in true time', () => {
     resigned.expire();
   });
 
-  it('demands nothing where clocks are beyond their bound', () => {
+  it('checks nothing if clock drift exceeds its bound', () => {
     const run = Handover.begun({ clientSkews: [0, -1.5] });
     run.expire();
     run.finish();

@@ -48,7 +48,7 @@ it('L1: refuses a token that is not above all before it', () => {
   expectBroken('L1', () => run.forge(expireCommand('la', 0), { events }));
 });
 
-it('L1: refuses a second token of one campaign, and another one than was granted', () => {
+it('L1: refuses a second token for one campaign, and a token that was not granted', () => {
   const run = queued();
   const again = run.from('a', campaignCommand('la', 'a'));
   expectBroken('L1', () => run.forge(again, { events: [granted('a', 'la', 102n)] }));
@@ -88,7 +88,7 @@ it('C5: refuses that the second in line is granted before the first', () => {
   expectBroken('C5', () => run.forge(expireCommand('la', 0), { events }));
 });
 
-it('C5: accepts that one without time left is passed over, until a renewal gives it time', () => {
+it('C5: accepts that a candidate with an expired lease is skipped until it renews', () => {
   const run = new HandRun();
   for (const name of ['a', 'b']) {
     run.grantLease(name, `l${name}`, 500);
@@ -166,7 +166,7 @@ it('C3: refuses that a client is told FENCED while its grant is current', () => 
   run.fail('a', late, 'rejected', 'FENCED');
 });
 
-it('C3: refuses a fence that is moved by who may not, or not moved by who may', () => {
+it('C3: refuses a fence advance that is wrongly accepted or wrongly rejected', () => {
   const advance = (run: HandRun, election: string, token: bigint): LoggedCommand => {
     const guard = { election, token: token as FencingToken };
     return run.from('a', { type: 'fence-advance', resource: 'r0', ...guard });

@@ -27,7 +27,7 @@ it('I14: refuses a value that is written twice, by whatever request', () => {
   expectBroken('I14', () => run.commit(run.from('c2', putCommand('k0', '1'))));
 });
 
-it('I14: refuses an answer before any node has applied the write, or with another place', () => {
+it('I14: refuses a reply before the write is applied, or with the wrong position', () => {
   const run = new HandRun();
   const operation = run.invoke('c1', PUT);
   const written = { type: 'written', revision: 1, version: 1 } as const;
@@ -37,7 +37,7 @@ it('I14: refuses an answer before any node has applied the write, or with anothe
   expectBroken('I14', () => run.answer('c1', other, { ...written, version: 2 }));
 });
 
-it('I14: refuses that what was rejected happened, before or after', () => {
+it('I14: refuses a rejected write that takes effect before or after its reply', () => {
   const run = new HandRun();
   const early = run.invoke('c1', PUT);
   run.commit(run.from('c1', putCommand('k0', '1')));
@@ -57,7 +57,7 @@ it('I14: accepts that an unknown outcome happens late, or never', () => {
   run.finish();
 });
 
-it('I14: refuses that a transaction whose comparison failed wrote, and a part of one', () => {
+it('I14: refuses writes after a failed comparison, and a partly applied transaction', () => {
   const run = new HandRun();
   const compares = [{ key: 'k0', version: 0 }];
   const writes = [
@@ -86,7 +86,7 @@ it('I14: refuses a count of deletes that the log does not have', () => {
   expectBroken('I14', () => run.answer('c1', operation, deleted));
 });
 
-it('I14: refuses that a request which comes again is answered otherwise', () => {
+it('I14: refuses a different reply to a repeated request', () => {
   const run = new HandRun();
   const put = run.from('c1', putCommand('k0', '1'));
   const { result } = run.commit(put);

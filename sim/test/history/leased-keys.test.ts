@@ -31,7 +31,7 @@ function look(run: HandRun, record: typeof RECORD | undefined): void {
 }
 
 describe('a key that is bound to a lease', () => {
-  it('is there until its lease ends, and goes with it unasked', () => {
+  it('exists until its lease ends, and is then deleted automatically', () => {
     const run = boundRun();
     run.trueMs = 500;
     look(run, RECORD);
@@ -75,7 +75,7 @@ describe('a key that is bound to a lease', () => {
     expectBroken('I12', () => run.answer('c2', read, { type: 'record', record: RECORD }));
   });
 
-  it('I14: was written if that was answered', () => {
+  it('I14: was written if its put was acknowledged', () => {
     const run = new HandRun();
     run.grantLease('c1', 'la');
     const put = run.invoke('c1', PUT);

@@ -27,7 +27,7 @@ function renewed(attempt: number, applied: boolean) {
   return { type: 'lease-renew', renewals: [{ ...result, ttlMs: 1_000, grants }] } as const;
 }
 
-it('accepts renewals, an expiry that comes too late for one, and one in its time', () => {
+it('accepts renewals, an expiry that a renewal overtook, and a timely expiry', () => {
   const run = leading();
   run.trueMs = 900;
   run.commit(run.from('c1', renewCommand('l1', 1)));
@@ -47,7 +47,7 @@ it('L6: refuses an expiry that ends a lease renewed since (K-001)', () => {
   expectBroken('L6', () => run.forge(expireCommand('l1', 0), { events: [ended('a', 'l1', 101n)] }));
 });
 
-it('L6: refuses that a renewal finds a living lease gone', () => {
+it('L6: refuses a renewal that reports a live lease as missing', () => {
   const run = leading();
   const renewals = [{ outcome: 'not-found', lease: LEASE, attempt: 1 }] as const;
   const renew = run.from('c1', renewCommand('l1', 1));
@@ -60,7 +60,7 @@ it('L7: refuses an expiry before its time', () => {
   expectBroken('L7', () => run.forge(expireCommand('l1', 0), { events: [ended('a', 'l1', 101n)] }));
 });
 
-it('L6, L7: refuses that a lease on which nothing lives expires early, or though it was renewed', () => {
+it('L6, L7: refuses that an unused lease expires early or despite a renewal', () => {
   const run = new HandRun();
   run.grantLease('c1', 'l1', 1_000);
   run.trueMs = 999;
@@ -72,13 +72,13 @@ it('L6, L7: refuses that a lease on which nothing lives expires early, or though
   expectBroken('L6', () => other.forge(expireCommand('l1', 0), { leasesGone: ['l1'] }));
 });
 
-it('L7: refuses that a new renewal moves nothing', () => {
+it('L7: refuses a new renewal that does not extend the lease', () => {
   const run = leading();
   const renew = run.from('c1', renewCommand('l1', 1));
   expectBroken('L7', () => run.forge(renew, { result: renewed(1, false) }));
 });
 
-it('L8: refuses that an old renewal moves a lease, and one after the end revives it', () => {
+it('L8: refuses an old renewal that extends a lease, and a late one that revives it', () => {
   const run = leading();
   run.commit(run.from('c1', renewCommand('l1', 2)));
   const old = run.from('c1', renewCommand('l1', 1));
@@ -162,7 +162,7 @@ it('L11: refuses, in liveness mode, a lease that is not ended long after its tim
   expectBroken('L11', () => run.commit(undefined, 8_001));
 });
 
-it('L11: refuses a lease that no leader ends, though none proposes anything any more', () => {
+it('L11: refuses an overdue lease even if no more entries are proposed', () => {
   const run = leading();
   run.tell({ type: 'phase', phase: 'liveness', core: [] });
   run.commit(undefined, 500);

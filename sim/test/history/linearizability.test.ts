@@ -103,7 +103,7 @@ it('accepts a delete that found nothing, right after one of unknown outcome', ()
   run.finish();
 });
 
-it('accepts a win that is told only after a stranger has marked it', () => {
+it('accepts a grant whose reply arrives after another client has marked it', () => {
   const run = new HandRun();
   run.grantLease('a', 'la', 5_000);
   const campaign = run.invoke('a', { type: 'other', name: 'campaign' });
@@ -119,7 +119,7 @@ it('accepts a win that is told only after a stranger has marked it', () => {
   run.finish();
 });
 
-it('accepts a win that others saw first, where one moment answers several campaigns', () => {
+it('accepts a grant that others saw first when several campaigns return at once', () => {
   const run = new HandRun({}, ['I12', 'L10']);
   run.grantLease('a', 'la', 5_000);
   const first = run.invoke('a', { type: 'other', name: 'campaign' });

@@ -76,7 +76,7 @@ describe('L2, locks that are shared', () => {
     expectBroken('L2', () => run.forge(again, { events: [shares('c', 103n)] }));
   });
 
-  it('refuses who wants it alone beside those who share it, and them beside him', () => {
+  it('refuses an exclusive holder together with shared holders, in either order', () => {
     for (const isAlone of [true, false]) {
       const run = new HandRun();
       join(run, 'a', isAlone);
@@ -87,8 +87,8 @@ describe('L2, locks that are shared', () => {
   });
 });
 
-describe('C5, whose turn it is', () => {
-  it('refuses that somebody who shares overtakes who waits to have it alone', () => {
+describe('C5, the order of grants', () => {
+  it('refuses a shared request that overtakes a waiting exclusive one', () => {
     const run = new HandRun();
     join(run, 'a', true);
     join(run, 'b', false);
@@ -98,7 +98,7 @@ describe('C5, whose turn it is', () => {
     });
   });
 
-  it('refuses that a place stays free which a change of the permits has made', () => {
+  it('refuses that a newly added permit stays unused', () => {
     const run = new HandRun();
     operate(run, configure({ permits: 1 }));
     for (const name of ['a', 'b']) join(run, name, true);
@@ -106,7 +106,7 @@ describe('C5, whose turn it is', () => {
     expectBroken('C5', () => run.forge(more, { result: INTERVENED }));
   });
 
-  it('refuses a grant while the election is paused, and that nobody follows a pause', () => {
+  it('refuses a grant during a pause, and a missing grant after it', () => {
     const paused = (): HandRun => {
       const run = new HandRun();
       operate(run, PAUSE);
@@ -136,7 +136,7 @@ describe('C5, whose turn it is', () => {
     return run;
   }
 
-  it('refuses a grant before the lock delay is over, and none once it is', () => {
+  it('refuses a grant during the lock delay, and a missing grant after it', () => {
     const end: LoggedCommand = {
       stamp: undefined,
       command: { type: 'end-lock-delays', elections: ['e0'] },
@@ -153,7 +153,7 @@ describe('C5, whose turn it is', () => {
     expectBroken('C5', () => late.forge(end, {}));
   });
 
-  it('refuses that anybody but the one whom an operator put first comes next', () => {
+  it('refuses a grant that skips the candidate that an operator put first', () => {
     const transferred = (): HandRun => {
       const run = new HandRun();
       for (const name of ['a', 'b', 'c']) join(run, name, false, 10_000);
@@ -176,8 +176,8 @@ describe('C5, whose turn it is', () => {
   });
 });
 
-describe('C26, an operator ends the grant that he saw', () => {
-  it('refuses that he ends another one, or one that is no more', () => {
+describe('C26, an operator ends only the named grant', () => {
+  it('refuses the end of another grant, or of one that has already ended', () => {
     const run = new HandRun();
     join(run, 'a', false);
     operate(run, evict(100n));
@@ -187,7 +187,7 @@ describe('C26, an operator ends the grant that he saw', () => {
     expectBroken('C26', () => run.forge(run.from('operator', evict(100n, true)), { events }));
   });
 
-  it('refuses that he is told it is no more while it is', () => {
+  it('refuses a reply that a current grant has ended', () => {
     const run = new HandRun();
     join(run, 'a', false);
     const refusal = { code: 'FENCED', election: 'e0', current: undefined } as const;
@@ -196,7 +196,7 @@ describe('C26, an operator ends the grant that he saw', () => {
   });
 });
 
-describe('L13, a leadership that is taken back', () => {
+describe('L13, a reclaimed leadership', () => {
   function reclaim(run: HandRun, token: bigint): LoggedCommand {
     const named = { election: 'e0', token: token as FencingToken };
     const again = { lease: 'l2' as LeaseId, campaignId: 'a2' as CampaignId };
@@ -217,7 +217,7 @@ describe('L13, a leadership that is taken back', () => {
     run.finish();
   });
 
-  it('refuses that it is given back after somebody else has led, or to somebody else', () => {
+  it('refuses a reclaim after another leader, or by another candidate', () => {
     const back = [ended('a', 'la', 101n), granted('a2', 'l2', 102n)];
     const wrong: readonly (readonly [token: bigint, events: readonly ChangeEvent[]])[] = [
       [100n, back],
@@ -248,7 +248,7 @@ describe('L12, progress that the next leader takes over', () => {
     expectBroken('L12', () => write(run, 6, 3));
   });
 
-  it('refuses that a leader resumes from anything but what stood when it asked, or came since', () => {
+  it('refuses a resume from a checkpoint that was not current during the call', () => {
     const run = new HandRun();
     write(run, 3, 0);
     write(run, 5, 3);
@@ -264,7 +264,7 @@ describe('L12, progress that the next leader takes over', () => {
     expectBroken('L12', () => run.answer('b', resume(), { type: 'progress', last: undefined }));
   });
 
-  it('refuses an acknowledged step that is nowhere', () => {
+  it('refuses an acknowledged checkpoint that was not stored', () => {
     const run = new HandRun();
     const value = { step: 1, after: 0 };
     const written = run.invoke('a', { type: 'checkpoint', value, guarded: by });

@@ -73,8 +73,8 @@ function passOn(at: HandRun = run): void {
   at.trueMs = 600;
 }
 
-describe('I12, looks at elections', () => {
-  it('accepts what stood at any time of the look', () => {
+describe('I12, election queries', () => {
+  it('accepts any state that was current during the query', () => {
     look(AT_ELECTION, election(leader('a', 101n), ['b']));
     const before = run.invoke('c', AT_ELECTION);
     const after = run.invoke('c', AT_ELECTIONS);
@@ -86,7 +86,7 @@ describe('I12, looks at elections', () => {
     run.finish();
   });
 
-  it('refuses who led before it was asked, and a mark that is not shown', () => {
+  it('refuses a former leader, and a missing mark', () => {
     passOn();
     expectBroken('I12', () => look(AT_ELECTION, election(leader('a', 101n), ['b'])));
     run.commit(run.from('x', revokeCommand('lb')));
@@ -102,7 +102,7 @@ describe('I12, looks at elections', () => {
     }
   });
 
-  it('refuses a queue that never stood so', () => {
+  it('refuses a queue that never existed', () => {
     expectBroken('I12', () => look(AT_ELECTION, election(leader('a', 101n))));
     expectBroken('I12', () => look(AT_ELECTION, election(leader('a', 101n), ['b', 'c'])));
   });
@@ -117,7 +117,7 @@ describe('I12, looks at elections', () => {
     }
   });
 
-  it('accepts of a stale one whatever once stood, and nothing else', () => {
+  it('accepts any past state for a stale query, and no other', () => {
     passOn();
     const stale = { ...AT_ELECTION, stale: true } as const;
     look(stale, election(undefined));
@@ -126,10 +126,10 @@ describe('I12, looks at elections', () => {
   });
 });
 
-describe('I12, looks at leases', () => {
+describe('I12, lease queries', () => {
   const b = lease({ lease: 'lb', ttlMs: 5_000, remainingMs: 5_000, grants: [] });
 
-  it('accepts what stood at any time of the look', () => {
+  it('accepts any state that was current during the query', () => {
     const now = { remainingMs: 400 } as const;
     run.commit(undefined);
     look(AT_LEASE, leases([lease(now)]));
@@ -142,21 +142,21 @@ describe('I12, looks at leases', () => {
     run.finish();
   });
 
-  it('refuses a renewal that is not shown, and a mark', () => {
+  it('refuses a result that omits a renewal or a mark', () => {
     run.commit(run.from('a', renewCommand('la', 1)));
     expectBroken('I12', () => look(AT_LEASE, leases([lease()])));
     run.commit(run.from('x', revokeCommand('la')));
     expectBroken('I12', () => look(AT_LEASE, leases([lease({ attempt: 1 })])));
   });
 
-  it('refuses a lease that had ended, and that a living one is not there', () => {
+  it('refuses an ended lease that is shown, and a live one that is missing', () => {
     expectBroken('I12', () => look(AT_LEASE, leases([])));
     passOn();
     look(AT_LEASE, leases([]));
     expectBroken('I12', () => look(AT_LEASE, leases([lease({ remainingMs: 0 })])));
   });
 
-  it('refuses more time left than at any time of the look, and less', () => {
+  it('refuses a remaining time that is too long or too short', () => {
     run.commit(undefined);
     expectBroken('I12', () => look(AT_LEASE, leases([lease({ remainingMs: 401 })])));
     expectBroken('I12', () => look(AT_LEASE, leases([lease({ remainingMs: 399 })])));
@@ -167,7 +167,7 @@ describe('I12, looks at leases', () => {
     expectBroken('I12', () => look(AT_LEASES, leases([b, lease()])));
   });
 
-  it('refuses that a lease does not show who leads on it', () => {
+  it('refuses a lease that omits its grants', () => {
     expectBroken('I12', () => look(AT_LEASE, leases([lease({ grants: [] })])));
   });
 });
@@ -182,7 +182,7 @@ describe('linearizability of elections', () => {
     run = contested(ONLY_AT_THE_END);
   });
 
-  it('accepts looks, writes and refusals in the order of the grants', () => {
+  it('accepts queries, writes and refusals in the order of the grants', () => {
     look(AT_ELECTION, election(leader('a', 101n), ['b']));
     const before = run.invoke('a', PUT);
     run.commit(run.from('a', putCommand('k0', '1', [guarded])));
@@ -195,7 +195,7 @@ describe('linearizability of elections', () => {
     run.finish();
   });
 
-  it('refuses that nobody is said to hold what somebody holds, whoever was told of it', () => {
+  it('refuses that a held election is shown as vacant', () => {
     look(AT_ELECTION, election(undefined));
     expectBroken('linearizability', () => run.finish());
   });
@@ -221,7 +221,7 @@ describe('linearizability of elections', () => {
     expectBroken('linearizability', () => run.finish());
   });
 
-  it('does not ask stale looks', () => {
+  it('ignores stale queries', () => {
     passOn();
     look({ ...AT_ELECTION, stale: true }, election(leader('a', 101n), ['b']));
     run.finish();

@@ -11,7 +11,7 @@ function seen(key: string, value: string, revision: number, version: number): Se
 const GET = { type: 'get', key: 'k0', stale: false } as const;
 
 describe('I12, reads', () => {
-  it('accepts what stood at any time of the call, and anything older of a stale one', () => {
+  it('accepts any value that was current during the call, and older ones for a stale read', () => {
     const run = new HandRun();
     run.put('c1', 'k0', '1');
     const asked = run.invoke('c2', GET);
@@ -22,7 +22,7 @@ describe('I12, reads', () => {
     run.finish();
   });
 
-  it('refuses what was no more when it was asked', () => {
+  it('refuses a value that was replaced before the call', () => {
     const run = new HandRun();
     run.put('c1', 'k0', '1');
     run.put('c1', 'k0', '2');
@@ -72,7 +72,7 @@ describe('I12, reads', () => {
     expectBroken('I12', () => run.answer('c2', before, old));
   });
 
-  it('refuses that a transaction shows, or is answered, what was no more when it was asked', () => {
+  it('refuses a transaction that sees a state from before its call', () => {
     const run = new HandRun();
     run.put('c1', 'k0', '1');
     const call = { type: 'transact', compares: [], reads: ['k0'], writes: [] } as const;
@@ -177,7 +177,7 @@ describe('L9, watches', () => {
     expectBroken('L9', () => skipping.tell(SECOND));
   });
 
-  it('refuses a beginning that was not asked for, or that leaves out what comes next', () => {
+  it('refuses a start revision that was not requested, or that skips changes', () => {
     const run = new HandRun();
     change(run);
     open(run, 2);
@@ -189,7 +189,7 @@ describe('L9, watches', () => {
     expectBroken('L9', () => run.tell(FIRST));
   });
 
-  it('refuses that what was in the log once the core had converged is never shown', () => {
+  it('refuses that a change from before convergence is never delivered', () => {
     const converged = (run: HandRun): HandRun => {
       run.tell({ type: 'phase', phase: 'converged' });
       return run;
@@ -234,7 +234,7 @@ describe('L9, observers', () => {
     return run;
   }
 
-  it('accepts every hand-over from any beginning on', () => {
+  it('accepts all hand-overs from any starting point', () => {
     const run = observed();
     for (const token of [undefined, 101n, 102n, undefined]) run.tell(leader(token));
     const late = observed();
@@ -275,7 +275,7 @@ describe('L9, observers', () => {
   });
 
   // Seed 0x00092986
-  it('accepts silence of an observer that began anew and found all as it was', () => {
+  it('accepts no event from an observer that restarted and found no change', () => {
     const shownVacant = (isToldOfGap: boolean): HandRun => {
       const run = new HandRun();
       const scope = { type: 'election', election: 'e0' } as const;
@@ -293,7 +293,7 @@ describe('L9, observers', () => {
   });
 
   // Seed 0x0009288f: the observer began anew right after its leader was marked.
-  it('accepts that an observer begins anew with the ending of what came next', () => {
+  it('accepts an observer that restarts while the next grant is ending', () => {
     const run = new HandRun();
     const scope = { type: 'election', election: 'e0' } as const;
     run.tell({ type: 'watch-opened', client: 'c2', watch: 1, scope });
@@ -309,7 +309,7 @@ describe('L9, observers', () => {
     run.tell(leader(102n));
   });
 
-  it('accepts a gap of which a node told its client', () => {
+  it('accepts a gap that a node reported to the client', () => {
     const run = observed();
     run.tell(leader(101n));
     run.tell(gap);

@@ -34,26 +34,26 @@ function twiceA(): UnclaimedDeletes {
   return unclaimed;
 }
 
-describe('deletes that nobody claims', () => {
-  it('go to the calls that can have done them, each once', () => {
+describe('deletes in the log that no reply accounts for', () => {
+  it('are each matched once to a call that could have caused them', () => {
     const unclaimed = twiceA();
     expect(unclaimed.take(asked('a'), 5, NOBODY)?.revision).toBe(2);
     expect(unclaimed.take(asked('a'), 5, NOBODY)?.revision).toBe(5);
     expect(unclaimed.take(asked('a'), 5, NOBODY)).toBeUndefined();
   });
 
-  it('are never of a call that came after', () => {
+  it('are not matched to a later call', () => {
     const unclaimed = twiceA();
     expect(unclaimed.take(asked('a'), 51, NOBODY)).toBeUndefined();
     expect(unclaimed.take(asked('a'), 50, NOBODY)?.appliedAtMs).toBe(50);
   });
 
-  it('are not those that an answer named', () => {
+  it('exclude those that a reply reported', () => {
     expect(twiceA().take(asked('a'), 0, new Set([2]))?.revision).toBe(5);
   });
 
   // Seed 0x1000490: the range took the delete of the one key, whose own call then had no effect.
-  it('are of a call that asked for the same keys, not of one for which only these were there', () => {
+  it('are matched by the requested keys, not by the deleted ones', () => {
     const unclaimed = new UnclaimedDeletes();
     deletes(unclaimed, 13, asked('k0'), ['k0']);
     deletes(unclaimed, 16, asked('k0', 'k2'), ['k0', 'k1']);
@@ -61,7 +61,7 @@ describe('deletes that nobody claims', () => {
     expect(unclaimed.take(asked('k0'), 0, NOBODY)?.revision).toBe(13);
   });
 
-  it('had an effect, and were asked for', () => {
+  it('include only requested deletes that had an effect', () => {
     const unclaimed = new UnclaimedDeletes();
     const command = { type: 'delete', key: utf8ByteString('a') };
     unclaimed.follow({ logged: { command }, appliedAtMs: 10 } as unknown as Entry);

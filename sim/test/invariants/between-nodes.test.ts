@@ -111,7 +111,7 @@ describe('S12, leader completeness', () => {
     );
   });
 
-  it('asks nothing of the leader of an earlier term', () => {
+  it('does not apply to the leader of an earlier term', () => {
     const history = emptyHistory();
     committedHistory(history, log(1, 4), 4);
     const [cluster, invariant] = [new HandCluster('a', 'b'), leaderCompleteness(history)];
@@ -120,8 +120,8 @@ describe('S12, leader completeness', () => {
   });
 });
 
-describe('S13, applied alike', () => {
-  it('refuses another sequence on another node, and in another life', () => {
+describe('S13, all nodes apply the same entries', () => {
+  it('refuses a different sequence on another node or after a restart', () => {
     const [cluster, invariant] = [new HandCluster('a', 'b'), appliedAlike()];
     cluster.tell(invariant, applied('a', entry(1, 1)));
     cluster.tell(invariant, applied('a', entry(2, 1)));

@@ -111,7 +111,7 @@ describe('S20, the configuration in force is that of the log', () => {
   });
 });
 
-describe('S21, quorums meet', () => {
+describe('S21, quorums overlap', () => {
   it('refuses single changes of two leaders that know nothing of each other (raft-dev 2015)', () => {
     const [cluster, invariant] = [new HandCluster('a', 'b', 'c', 'd'), quorumsIntersect()];
     cluster.step(invariant, 'a', { entries: [configured(1, 1, 'a b c d e')] });
@@ -121,7 +121,7 @@ describe('S21, quorums meet', () => {
     );
   });
 
-  it('asks nothing of who lacks something committed: nobody elects that one', () => {
+  it('ignores a node that lacks a committed entry, because it cannot be elected', () => {
     const [cluster, invariant] = [new HandCluster('a', 'b', 'c', 'd'), quorumsIntersect()];
     cluster.step(invariant, 'a', { entries: [configured(1, 1, 'a b c d e')] });
     cluster.step(invariant, 'b', { term: 2, entries: log(2), commitIndex: 1 });
@@ -129,7 +129,7 @@ describe('S21, quorums meet', () => {
   });
 });
 
-describe('S36, who hands over takes nothing on', () => {
+describe('S36, a leader accepts no work during a transfer', () => {
   it('refuses a command and a read meanwhile (R-051)', () => {
     const invariant = transferQuiet();
     const cluster = led(invariant, 'a', 'b');
@@ -150,7 +150,7 @@ describe('S36, who hands over takes nothing on', () => {
     cluster.step(invariant, 'a', { entries: log(1, 1) }, { type: 'propose' });
   });
 
-  it('S19: refuses a new leader that hands over already', () => {
+  it('S19: refuses a new leader with a transfer in progress', () => {
     const [cluster, invariant] = [new HandCluster('a', 'b'), leaderStartsClean()];
     expectBroken(invariant, () =>
       cluster.step(invariant, 'a', { ...leading('a', 2), transferTo: 'b' }),
@@ -223,14 +223,14 @@ describe('S25, a promise and an election that the leader asked for', () => {
     return cluster;
   }
 
-  it('lets the vote go to whom the leader has called', () => {
+  it('accepts a vote for the target of the transfer', () => {
     const invariant = promiseKept();
     const cluster = promised(invariant);
     cluster.tell(invariant, sent(call));
     cluster.step(invariant, 'a', { term: 2, votedFor: 'c' }, received(asked));
   });
 
-  it('refuses it to who only says so, or was called for another term', () => {
+  it('refuses a vote for a false target, or the target of another term', () => {
     for (const term of [undefined, 2]) {
       const invariant = promiseKept();
       const cluster = promised(invariant);
@@ -306,21 +306,21 @@ describe('quorums of the members in force', () => {
     expectBroken(invariant, () => cluster.step(invariant, 'a', { role: 'pre-candidate' }));
   });
 
-  it('S33: lets one stand that only an uncommitted entry has removed (§4.2.2)', () => {
+  it('S33: accepts a candidate whose removal is not committed (§4.2.2)', () => {
     const [cluster, invariant] = [new HandCluster('a', 'b'), roleConsistent()];
     cluster.step(invariant, 'a', { entries: [configured(1, 1, 'b')] });
     cluster.step(invariant, 'a', { role: 'pre-candidate' });
   });
 
-  it('S32: refuses members of long ago that nothing can bring back', () => {
+  it('S32: refuses a retained configuration that no truncation can restore', () => {
     const [cluster, invariant] = [new HandCluster('a', 'b'), bounded(DEFAULT_LIMITS)];
     cluster.step(invariant, 'a', { entries: [configured(1, 1, 'a b')], formerConfigurations: 1 });
     expectBroken(invariant, () => cluster.step(invariant, 'a', { formerConfigurations: 2 }));
   });
 });
 
-describe('a machine with an empty disk is somebody else', () => {
-  it('who owes nothing of what the former one said: S1, S2', () => {
+describe('a node with an empty disk is a new incarnation', () => {
+  it('S1, S2: that is not bound by its earlier terms and votes', () => {
     const [cluster, terms, votes] = [new HandCluster('a', 'b', 'c'), termMonotonic(), voteOnce()];
     const grant = { type: 'vote-response', from: 'a', granted: true, term: 3 } as const;
     cluster.set('a', { durable: { hardState: hardState(3), entries: [] } });
@@ -332,7 +332,7 @@ describe('a machine with an empty disk is somebody else', () => {
     cluster.tell(votes, sent({ ...grant, to: 'c' }));
   });
 
-  it('S18: of whom a leader that removed it before knows nothing (R-026)', () => {
+  it('S18: for which a leader keeps no progress from before its removal (R-026)', () => {
     const invariant = progressTrue(emptyHistory());
     const cluster = led(invariant, 'a', 'b');
     cluster.set('b', { durable: { hardState: hardState(1), entries: log(1) } });

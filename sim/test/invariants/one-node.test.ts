@@ -59,7 +59,7 @@ describe('S1, terms never decrease', () => {
 });
 
 describe('S2, one vote a term', () => {
-  it('refuses a second grant in a term, also in a later life', () => {
+  it('refuses a second vote in a term, also after a restart', () => {
     const [cluster, invariant] = [new HandCluster('a', 'b', 'c'), voteOnce()];
     cluster.tell(invariant, sent({ ...grant, to: 'b', term: 3 }));
     cluster.tell(invariant, sent({ ...grant, to: 'b', term: 3 }));
@@ -124,7 +124,7 @@ describe('S4, the commit index', () => {
 });
 
 describe('S5, applied in order', () => {
-  it('refuses what is applied twice, skipped or uncommitted; a new life starts over', () => {
+  it('refuses repeated, skipped or uncommitted entries, and starts over at a restart', () => {
     const [cluster, invariant] = [new HandCluster('a'), appliedInOrder()];
     cluster.set('a', { entries: log(1, 1, 1), commitIndex: 2 });
     cluster.tell(invariant, applied('a', entry(1, 1)));
@@ -244,14 +244,14 @@ describe('S18, what a leader knows of its peers', () => {
     }
   });
 
-  it('refuses bytes in flight in no message', () => {
+  it('refuses bytes in flight without a message in flight', () => {
     const [cluster, invariant] = [new HandCluster('a', 'b'), progressTrue(emptyHistory())];
     const b = { ...progress(0, 1), inflightBytes: 10 };
     expectBroken(invariant, () => cluster.step(invariant, 'a', { ...leader, progress: { b } }));
   });
 });
 
-describe('S19, a new leader knows nothing', () => {
+describe('S19, a new leader starts without earlier leader state', () => {
   it('refuses a match or a waiting read from an earlier leadership', () => {
     const [cluster, invariant] = [new HandCluster('a', 'b'), leaderStartsClean()];
     cluster.step(invariant, 'a', { ...leading('a', 2), progress: { b: progress(0, 1) } });

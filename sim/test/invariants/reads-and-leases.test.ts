@@ -47,7 +47,7 @@ function objector(kind: ReadKind, clocksHold: boolean): unknown {
 }
 
 describe('S23, fresh reads', () => {
-  it('asks of reads by lease only while clocks keep their bound, of others always', () => {
+  it('checks lease reads only within the drift bound, and other reads always', () => {
     expect([objector('lease', true), objector('quorum', true)]).toEqual(['S23', 'S23']);
     // That a lease is covered by promises is a matter of the leader's own clock.
     expect([objector('lease', false), objector('quorum', false)]).toEqual(['S24', 'S23']);

@@ -73,7 +73,7 @@ const LEASE_READ: WorldEvent = {
   outcome: { type: 'served', appliedIndex: 1 as LogIndex, readIndex: 1 as LogIndex },
 };
 
-describe('S23, reads are confirmed by rounds that left after them', () => {
+describe('S23, reads are confirmed by rounds that were sent after them', () => {
   it('accepts a read once a quorum answered a later round, and one that waits to be taken', () => {
     const invariant = readConfirmed();
     const leader = new Leader(invariant, 'a', 'b', 'c', 'd', 'e');
@@ -111,7 +111,7 @@ describe('S23, reads are confirmed by rounds that left after them', () => {
     });
   });
 
-  it('refuses one by answers to rounds of an earlier term, or to none that left', () => {
+  it('refuses a read confirmed by a round of an earlier term, or by one that was never sent', () => {
     for (const answer of [{ round: 1, term: 1 }, { round: 7 }]) {
       const invariant = readConfirmed();
       const leader = new Leader(invariant, 'a', 'b', 'c');
@@ -161,7 +161,7 @@ describe('S24, leases end before the promises that cover them', () => {
   /** Promised for 1000 ms: so long on a fast voter's clock is this on a slow leader's. */
   const worstMs = (1000 * 0.99) / 1.01;
 
-  it('accepts a lease up to the worst of both clocks, from when its round left', () => {
+  it('accepts a lease that starts when its round was sent and allows for drift', () => {
     const invariant = leaseCovered();
     const leader = new Leader(invariant, 'a', 'b', 'c');
     leader.sends(1, 500);
@@ -171,7 +171,7 @@ describe('S24, leases end before the promises that cover them', () => {
     leader.ticks(600 + worstMs, false);
   });
 
-  it('refuses one that takes clocks for alike', () => {
+  it('refuses a lease that ignores clock drift', () => {
     const invariant = leaseCovered();
     const leader = new Leader(invariant, 'a', 'b', 'c');
     leader.sends(1, 500);
@@ -189,7 +189,7 @@ describe('S24, leases end before the promises that cover them', () => {
     });
   });
 
-  it('refuses one by fewer promises than block an election, or shorter ones', () => {
+  it('refuses a lease with too few or too short promises', () => {
     for (const promiseMs of [0, 500, 1000]) {
       const invariant = leaseCovered();
       const leader = new Leader(invariant, 'a', 'b', 'c', 'd', 'e');
@@ -214,7 +214,7 @@ describe('S24, leases end before the promises that cover them', () => {
     }
   });
 
-  it('refuses one that is held, or read by, after its cover, whatever end it names', () => {
+  it('refuses a lease that is held or used after its promises end', () => {
     for (const holds of ['ticks', 'serves'] as const) {
       const invariant = leaseCovered();
       const leader = new Leader(invariant, 'a', 'b', 'c');
@@ -226,7 +226,7 @@ describe('S24, leases end before the promises that cover them', () => {
     }
   });
 
-  it('takes the bound that it is told, and leaves a cluster alone that needs no promise', () => {
+  it('uses the configured drift bound, and skips clusters that need no promise', () => {
     const invariant = leaseCovered(0.09);
     const leader = new Leader(invariant, 'a', 'b', 'c');
     leader.sends(1, 500);

@@ -66,8 +66,8 @@ function applying(invariant: Invariant): HandCluster {
   return cluster;
 }
 
-describe('S22, what a snapshot stands for', () => {
-  it('accepts one of the state as applied, and knows it again wherever it goes', () => {
+describe('S22, the content of a snapshot', () => {
+  it('accepts a snapshot of the applied state on any node', () => {
     const invariant = snapshotTrue();
     const cluster = applying(invariant);
     const snapshot = snapshotAt(3, 2);
@@ -89,7 +89,7 @@ describe('S22, what a snapshot stands for', () => {
     refuse(taken(cluster, snapshotAt(3, 2), 7));
   });
 
-  it('refuses members that came later, and none of those that had come (R-027, R-031)', () => {
+  it('refuses a configuration that is too new or too old (R-027, R-031)', () => {
     const invariant = snapshotTrue();
     const cluster = new HandCluster('a', 'b', 'c');
     const entries = [entry(1, 1), configured(2, 1, 'a b'), entry(3, 1), configured(4, 1, 'a')];
@@ -124,7 +124,7 @@ describe('S22, what a snapshot stands for', () => {
 });
 
 describe('S5 and S13, a machine that is restored', () => {
-  it('goes on behind its snapshot, and is never taken back (R-066)', () => {
+  it('continues after its snapshot, and never moves back (R-066)', () => {
     const invariant = appliedInOrder();
     const cluster = applying(invariant);
     cluster.tell(invariant, restored('a', snapshotAt(2, 1)));
@@ -133,7 +133,7 @@ describe('S5 and S13, a machine that is restored', () => {
     expectBroken(invariant, () => cluster.tell(invariant, restored('a', snapshotAt(2, 1))));
   });
 
-  it('applies from there on what all others apply there', () => {
+  it('applies the same later entries as the other nodes', () => {
     const [cluster, invariant] = [new HandCluster('a', 'b'), appliedAlike()];
     for (const one of log(1, 1, 2)) cluster.tell(invariant, applied('a', one));
     cluster.tell(invariant, restored('b', snapshotAt(2, 1)));
@@ -157,7 +157,7 @@ describe('S9, a snapshot in place of a log', () => {
     );
   });
 
-  it('refuses one that takes away entries behind its own end, which the log held', () => {
+  it('refuses one that removes matching entries after its index', () => {
     const invariant = truncationJustified();
     const cluster = applying(invariant);
     cluster.step(invariant, 'b', { term: 2, entries: log(1, 1, 2, 2) });
@@ -174,7 +174,7 @@ describe('S9, a snapshot in place of a log', () => {
 });
 
 describe('logs that begin with a snapshot', () => {
-  it('S6: refuses one that lacks more than its snapshot holds, and a gap after it', () => {
+  it('S6: refuses compaction beyond the snapshot, and a gap after it', () => {
     const start = startAt(snapshotAt(2, 1));
     const later = { ...start, base: { index: 3 as LogIndex, term: 1 as Term } };
     for (const wrong of [
@@ -187,7 +187,7 @@ describe('logs that begin with a snapshot', () => {
     }
   });
 
-  it('S6: refuses entries of older terms behind it', () => {
+  it('S6: refuses entries of older terms after the snapshot', () => {
     const [cluster, invariant] = [new HandCluster('a', 'b'), logOrdered()];
     const change = { term: 2, start: startAt(snapshotAt(2, 2)), entries: [entry(3, 1)] };
     expectBroken(invariant, () => cluster.step(invariant, 'a', { ...change, commitIndex: 2 }));
@@ -209,7 +209,7 @@ describe('logs that begin with a snapshot', () => {
     }
   });
 
-  it('S4: refuses a restart that knows no commit up to there', () => {
+  it('S4: refuses a restart with a commit index below the snapshot', () => {
     const [cluster, invariant] = [new HandCluster('a'), commitMonotonic()];
     const change = { start: startAt(snapshotAt(2, 1, 'a')), commitIndex: 1 };
     expectBroken(invariant, () => cluster.step(invariant, 'a', change, { type: 'boot' }));

@@ -6,7 +6,7 @@ import { entry, log } from '../support/cluster-by-hand.js';
 const first = 1 as LogIndex;
 
 describe('a copy of a disk', () => {
-  it('is damaged without the one it was copied from', () => {
+  it('can be damaged without affecting the original', () => {
     const disk = written();
     const copy = disk.copy();
     copy.flipBit(first);
@@ -22,7 +22,7 @@ describe('a copy of a disk', () => {
     expect(payload.toString()).toBe('abc');
   });
 
-  it('loses its end', () => {
+  it('can lose the end of its log', () => {
     const copy = written().copy();
     copy.loseFrom(2 as LogIndex);
     expect(copy.lastIndex).toBe(1);

@@ -6,7 +6,7 @@ function runAll(eventQueue: EventQueue): void {
 }
 
 describe('the event queue', () => {
-  it('lets things happen in order of time, and in order of planning at one moment', () => {
+  it('runs events in order of time, then in the order they were scheduled', () => {
     const eventQueue = new EventQueue();
     const seen: string[] = [];
     for (const [ms, name] of [
@@ -34,7 +34,7 @@ describe('the event queue', () => {
     expect(eventQueue.happened).toBe(34);
   });
 
-  it('stops at the given end, and what is planned for the past happens now', () => {
+  it('stops at the given time, and runs overdue events at once', () => {
     const eventQueue = new EventQueue();
     const seen: number[] = [];
     eventQueue.at(10, () => {

@@ -5,7 +5,7 @@ import { collect, coreWith, coreWithin, followersOf, leaderOf, ledWorld } from '
 const ENTRY_BYTES = 292;
 
 describe('a leader', () => {
-  it('that cannot commit takes only so much, and more once it can', () => {
+  it('limits its uncommitted proposals, and accepts more after a commit', () => {
     const uncommittedBytesMax = 10 * ENTRY_BYTES;
     const world = ledWorld({}, { createCore: coreWithin({ uncommittedBytesMax }) });
     const proposed = collect(world, 'proposed');
@@ -41,7 +41,7 @@ describe('a leader', () => {
     expect(proposed.at(-1)).toMatchObject({ outcome: 'OVERLOADED' });
   });
 
-  it('lets so many reads wait, refuses the next, and serves those that waited', () => {
+  it('limits its pending reads, and serves those that it accepted', () => {
     const world = ledWorld({}, { createCore: coreWithin({ pendingReadsMax: 3 }) });
     const answers = collect(world, 'read-answered');
     const leader = leaderOf(world);

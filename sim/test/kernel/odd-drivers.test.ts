@@ -23,7 +23,7 @@ const plain = (_name: string, value: unknown): unknown =>
   value instanceof Uint8Array ? value.length : value;
 
 describe('a core', () => {
-  it('takes no completion for one of another write', () => {
+  it('ignores the completion of a different write', () => {
     const world = ledWorld(
       {},
       { createCore: (options, loaded, nowMs) => new ToldTwice(options, loaded, nowMs) },
@@ -37,7 +37,7 @@ describe('a core', () => {
     for (const node of world.nodes) expect(node.view?.appliedIndex).toBe(51);
   });
 
-  it('copied at any moment is the same, and goes its own way', () => {
+  it('can be copied at any time, and the copy is equal and independent', () => {
     const cores = new Map<string, Raft>();
     const world = ledWorld(
       { leaseReads: true },

@@ -40,7 +40,7 @@ describe('nodes whose options cannot work do not start, and say which', () => {
     expect(refusal.message).toBe('electionTimeoutMs is 90000, above limits.promiseMsMax (60000)');
   });
 
-  it('a node without a name, and one with a limit of nothing', () => {
+  it('a node without an id, and one with a limit of zero', () => {
     const nameless = { createCore: coreWith(() => ({ id: '' as RaftOptions['id'] })) };
     expect(refusalOf(() => checkedWorld({}, nameless).start()).option).toBe('id');
     const limited = { createCore: coreWithin({ logBytesMax: -1 }) };

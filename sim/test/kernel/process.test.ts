@@ -45,7 +45,7 @@ describe('a process', () => {
     expect(seen).toEqual(['input 1', 'input 2', 'timer']);
   });
 
-  it('takes nothing of an old life into a new one', () => {
+  it('runs no callback from before a restart', () => {
     const { eventQueue, process } = createProcess();
     const seen: string[] = [];
     process.start(() => {
@@ -76,7 +76,7 @@ describe('a process', () => {
     expect(fired).toBe(false);
   });
 
-  it('an inputs flood beyond what sockets hold is lost, not kept', () => {
+  it('drops input that exceeds its socket buffers', () => {
     const { process } = createProcess();
     let handled = 0;
     process.start(() => undefined);

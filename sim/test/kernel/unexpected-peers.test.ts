@@ -24,8 +24,8 @@ function sometimes(alter: (message: Message) => Message): (message: Message) => 
   return (message) => (rng.percent(10) ? alter(message) : message);
 }
 
-describe('a cluster keeps its word and goes on', () => {
-  it('when messages come in the name of strangers, or of their receivers', () => {
+describe('a cluster stays safe and makes progress', () => {
+  it('when messages name an unknown sender, or their receiver as the sender', () => {
     for (const from of [STRANGER, undefined]) {
       const world = checkedWorld(
         {},
@@ -70,8 +70,8 @@ describe('a cluster keeps its word and goes on', () => {
   });
 });
 
-describe('a node stops rather than believe', () => {
-  it('that a peer holds more than there is', () => {
+describe('a node stops', () => {
+  it('if a peer acknowledges entries beyond the end of the log', () => {
     const boast = (message: Message): Message =>
       message.type === 'append-accepted'
         ? { ...message, matchIndex: (message.matchIndex + 1_000) as typeof message.matchIndex }
@@ -81,7 +81,7 @@ describe('a node stops rather than believe', () => {
     expect(() => world.advance(3_000)).toThrow('peer acknowledged beyond the last index');
   });
 
-  it('that its leader contradicts what was committed', () => {
+  it('if its leader contradicts a committed entry', () => {
     let lies = false;
     const contradict = (message: Message): Message =>
       lies && message.type === 'append-request' && message.prevIndex > 0

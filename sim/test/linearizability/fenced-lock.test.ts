@@ -109,7 +109,7 @@ describe('a fenced lock', () => {
     expect(late(false, 90)).toBe('linearizable');
   });
 
-  it('refuses a write accepted after one that was fenced: an expired grant stays so', () => {
+  it('refuses a write that is accepted after its grant was fenced', () => {
     const verdict = judge(
       acquire(['a', 0, 1], 50, 5),
       write(['a', 60, 61], 5, false),
@@ -152,7 +152,7 @@ describe('a fenced lock', () => {
     );
   });
 
-  it('may have been acquired by an owner who never heard of it, and be freed at any time', () => {
+  it('may be held after an acquire with an unknown outcome, and be freed at any time', () => {
     const lost = acquire(['a', 0, undefined], 1000, 0);
     expect(judge(lost, acquire(['b', 5, 6], 100, 7)).type).toBe('linearizable');
     expect(judge(lost, holder(5, 6, { owner: 'a', token: 4 })).type).toBe('linearizable');
@@ -163,7 +163,7 @@ describe('a fenced lock', () => {
     expect(backAgain).toMatchObject({ type: 'not-linearizable', firstUnplaceable: { id: 3 } });
   });
 
-  it('may have been released by a word whose answer was lost', () => {
+  it('may be free after a release with an unknown outcome', () => {
     const held = acquire(['a', 0, 1], 1000, 5);
     const next = acquire(['b', 10, 11], 2000, 6);
     expect(judge(held, next).type).toBe('not-linearizable');
@@ -171,7 +171,7 @@ describe('a fenced lock', () => {
     expect(judge(held, release(['a', 20, undefined], 5), next).type).toBe('not-linearizable');
   });
 
-  it('is judged lock by lock', () => {
+  it('is checked separately for each lock', () => {
     const other: LockLine = [
       'b',
       2,

@@ -141,7 +141,7 @@ const STALE = { freshValues: false, comparesRevisions: false };
 const HIDES = { freshValues: false, comparesRevisions: true, hides: true };
 
 /** 100,000 histories and more in all: criterion D2. */
-describe('linearizable by construction is accepted, one changed answer is judged as by force', () => {
+describe('generated histories are accepted, and altered ones get the verdict of a brute-force search', () => {
   it('register: 30,000 histories', () => {
     const shape = { ...SMALL, name: 'register', runs: 30_000, changes: 8_000 };
     const tally = fuzz(registerTwin, registerModel(), shape);
@@ -185,7 +185,7 @@ describe('linearizable by construction is accepted, one changed answer is judged
     expectBoth(tally, 200);
   });
 
-  it('keys that go with their lease: 7,000 histories', () => {
+  it('leased keys: 7,000 histories', () => {
     const twin = kvTwin({ ...KV, leases: true, keys: ['a'] });
     const shape = { ...SMALL, operationsMax: 4, name: 'leases', runs: 7_000, changes: 3_000 };
     const tally = fuzz(twin, keyValueModel, shape);

@@ -116,7 +116,7 @@ describe('a history file', () => {
     expect(report.text).toContain('Nothing is proved either way.');
   });
 
-  it('of many unknown transactions comes to an end: all work is bounded, not steps alone', () => {
+  it('with many unknown transactions is checked within a limit on total work', () => {
     const key = (at: number) => `k${at % 5}`;
     const lost = Array.from({ length: 24 }, (_, at) =>
       json({
@@ -145,7 +145,7 @@ describe('a history file', () => {
     expect(verdict.steps).toBeLessThan(200_000);
   });
 
-  it('of many parts that are hard each is bounded as a whole', () => {
+  it('with many hard partitions has one budget for all of them', () => {
     const part = (key: string): readonly string[] => [
       ...Array.from({ length: 8 }, (_, at) =>
         json({ process: `w${at}`, operation: 'put', key, value: at + 1, call: 0, return: 9 }),
@@ -170,13 +170,13 @@ describe('a history file', () => {
     expect(checkHistoryText(text).verdict.type).toBe('linearizable');
   });
 
-  it('with a field twice is read as the last one says', () => {
+  it('with a repeated field uses the last value', () => {
     const write = '{"process":"a","operation":"write","value":1,"value":2,"call":0,"return":1}';
     const read = '{"process":"b","operation":"read","call":2,"return":3,"result":{"value":2}}';
     expect(checkHistoryText(file(HEAD, write, read)).verdict.type).toBe('linearizable');
   });
 
-  it('comes back as it was written', () => {
+  it('is unchanged by writing and parsing', () => {
     const random = new RandomStream(7, 'files');
     const shape = { operationsMax: 30, processes: 4, unknownChance: 20 };
     const twin = {

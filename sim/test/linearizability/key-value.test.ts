@@ -104,7 +104,7 @@ describe('keys', () => {
     ['version', record('two', 3, 4, 7)],
     ['create revision', record('two', 2, 5, 7)],
     ['mod revision', record('two', 2, 4, 6)],
-  ])('refuse a record whose %s is not the one', (_, shown) => {
+  ])('refuse a record with the wrong %s', (_, shown) => {
     const verdict = judge(
       put(['a', 0, 1], 'x', 'one', { version: 1, revision: 4 }),
       put(['a', 2, 3], 'x', 'two', { version: 2, revision: 7 }),
@@ -124,7 +124,7 @@ describe('keys', () => {
     expect(puts(5, 5)).toBe('not-linearizable');
   });
 
-  it('learn of one revision what that of another can be: there is a change in between', () => {
+  it('bound an unknown revision by a known one if a change lies between them', () => {
     const puts = [put(['a', 0, 1], 'x', 'one'), put(['a', 2, 3], 'x', 'two')];
     const seen = (shown: Partial<KvRecordShown>) =>
       judge(...puts, get(['b', 4, 5], 'x', { value: 'two', version: 2, ...shown })).type;
@@ -140,7 +140,7 @@ describe('keys', () => {
     expect(later(5)).toBe('not-linearizable');
   });
 
-  it('learn from comparisons which failed, and what is ruled out', () => {
+  it('use failed comparisons to rule out states', () => {
     const is = (operator: KvCompare['operator'], operand: number): KvCompare => {
       return { key: 'x', target: 'mod-revision', operator, operand };
     };
@@ -181,7 +181,7 @@ describe('keys', () => {
     );
   });
 
-  it('go with the lease that holds them from its earliest end on, not before', () => {
+  it('may disappear from the earliest expiry of their lease, and not before', () => {
     const leased: KvInput = { type: 'put', key: 'x', value: 'one', leaseEndsFromMs: 10 };
     const bound: KvLine = ['a', 0, 1, leased, { type: 'put', version: 1, revision: 1 }];
     expect(judge(bound, get(['b', 8, 9], 'x')).type).toBe('not-linearizable');
@@ -194,8 +194,8 @@ describe('keys', () => {
   });
 });
 
-describe('an unknown put that an answer shows', () => {
-  it('is named, with what the answer proves of it, where it has no place', () => {
+describe('a put with an unknown outcome that a later answer reveals', () => {
+  it('is named in the report if it cannot be ordered', () => {
     const verdict = judge(
       put(['a', 0, 1], 'x', 'one', { version: 1, revision: 5 }),
       put(['b', 2, undefined], 'x', 'lost'),
@@ -310,7 +310,7 @@ describe('transactions', () => {
   });
 });
 
-describe('keys apart', () => {
+describe('independent keys', () => {
   it.each([
     [5, 3, 'not-linearizable'],
     [5, 5, 'not-linearizable'],
@@ -329,7 +329,7 @@ describe('keys apart', () => {
     });
   });
 
-  it('need a revision for each change, also of unknown outcome, also for what gets show', () => {
+  it('need a revision for each change, including unknown outcomes and changes that gets reveal', () => {
     const same = (revision: number) =>
       judge(
         put(['a', 0, 9], 'x', 'one', { revision: 5 }),

@@ -131,7 +131,7 @@ describe('a register', () => {
   });
 });
 
-describe('what cannot be a history is refused as a mistake of the caller', () => {
+describe('an invalid history is refused as a usage error', () => {
   const operation = {
     id: 0,
     process: 'a',

@@ -70,17 +70,17 @@ function refusalOf(result: CommandResult): string | undefined {
   return refusal.code;
 }
 
-describe('machines in a cluster that strangers write to', () => {
+describe('state machines under arbitrary commands', () => {
   // The rules and the checkers of the cores judge each entry while it runs.
   beforeAll(() => {
     runs = Array.from({ length: SEEDS }, (_, at) => runMachines(FIRST_SEED + at, STEPS));
   });
 
-  it('make the same of every entry, do nothing twice and keep every limit', () => {
+  it('agree on every entry, apply no request twice and keep every limit', () => {
     for (const { cluster } of runs) expect(cluster.outcomes.length).toBeGreaterThan(STEPS / 3);
   });
 
-  it('refuse for every reason there is, and also do what is asked', () => {
+  it('produce every kind of rejection, and also successes', () => {
     const results = runs.flatMap(({ cluster }) => cluster.outcomes.map(({ result }) => result));
     const refusals = new Set(results.flatMap((result) => refusalOf(result) ?? []));
     expect([...refusals].sort()).toEqual(EVERY_REFUSAL);
@@ -128,8 +128,8 @@ function withoutMemory(codec: CommandCodec): CommandCodec {
   };
 }
 
-describe('what must be caught', () => {
-  it('is a machine that makes something else of an entry', () => {
+describe('the harness detects', () => {
+  it('a machine with a different result for an entry', () => {
     const createMachine = (codec: CommandCodec, node: string): Coordinator =>
       node === 'n2'
         ? new Forgetful({ codec, snapshotCodec })
@@ -137,13 +137,13 @@ describe('what must be caught', () => {
     expect(() => runMachines(FIRST_SEED, STEPS, { createMachine })).toThrow(/^L5/);
   });
 
-  it('is a machine that does the same request twice', () => {
+  it('a machine that applies a request twice', () => {
     const createMachine = (codec: CommandCodec): Coordinator =>
       new Coordinator({ codec: withoutMemory(codec), snapshotCodec });
     expect(() => runMachines(FIRST_SEED, STEPS, { createMachine })).toThrow(/^I14/);
   });
 
-  it('is a machine that keeps other limits than it was told', () => {
+  it('a machine that ignores its configured limits', () => {
     for (const limit of ['leasesMax', 'electionsMax', 'keysPerEntryMax'] as const) {
       const settings = { ...SMALL_SETTINGS, [limit]: SMALL_SETTINGS[limit] - 1 };
       // One life may miss it.

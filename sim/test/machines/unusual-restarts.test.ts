@@ -52,7 +52,7 @@ describe('the feature level of a cluster', () => {
     for (const machine of machines) expect(machine.raiseFeatureLevel(2)).toBeUndefined();
   });
 
-  it('is not spoken of before the cluster is initialized', () => {
+  it('is not proposed before the cluster is initialized', () => {
     const cluster = new MachineCluster({ profile: {}, settings: SMALL_SETTINGS });
     cluster.advanceUntilLed();
     for (const node of cluster.world.nodes) {
@@ -60,7 +60,7 @@ describe('the feature level of a cluster', () => {
     }
   });
 
-  it('stops a machine that does not know it, rather than let it guess', () => {
+  it('stops a machine that does not support it', () => {
     const cluster = start();
     const raise = { type: 'raise-feature-level', level: FEATURE_LEVEL + 1 } as const;
     cluster.propose({ stamp: undefined, command: raise });
@@ -68,8 +68,8 @@ describe('the feature level of a cluster', () => {
   });
 });
 
-describe('the pages of many readers', () => {
-  it('are kept for the last of them; whoever was idle for longest must start again', () => {
+describe('range cursors above the limit', () => {
+  it('are dropped, starting with the one that was idle longest', () => {
     const cluster = start();
     const [node] = cluster.world.nodes;
     if (node === undefined) throw new Error('a world without nodes');

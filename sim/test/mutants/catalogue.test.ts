@@ -14,7 +14,7 @@ import { patchOf } from '../../src/mutants/patch.js';
 
 describe('every planted bug', () => {
   for (const bug of [...CATALOGUE, ...UNDETECTED_BUGS]) {
-    it(`${bug.id} stands on text that the source has exactly once, and builds`, async () => {
+    it(`${bug.id} has anchors that occur exactly once, and builds`, async () => {
       const files = new Set(bug.edits.map(({ file }) => file));
       expect(await patchOf(bug)).toHaveLength(files.size);
     });
@@ -49,14 +49,14 @@ describe('the catalogue', () => {
     expect(new Set(ids).size).toBe(ids.length);
   });
 
-  it('names for each bug a way to find it and the checkers that must', () => {
+  it('names a harness and a checker for each bug', () => {
     for (const { id, by, caughtBy } of CATALOGUE) {
       expect(by.length, id).toBeGreaterThan(0);
       expect(caughtBy.length, id).toBeGreaterThan(0);
     }
   });
 
-  it('has bugs of class a that go by seeds: class a is met in three ranges of them', () => {
+  it('gives each bug of class a a harness that uses seeds', () => {
     const unmet = CATALOGUE.filter((bug) => bug.class === 'a' && !bug.by.some(usesSeeds));
     expect(unmet.map(({ id }) => id)).toEqual([]);
   });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { lengthOf } from '../../src/mutants/shrinking.js';
 
 describe('the length of a counterexample', () => {
-  it('counts all that happened, and what an adversary decided of it', () => {
+  it('counts all steps, and separately the injected ones', () => {
     const trace = [
       'three elections, three values, a crash',
       'n1 begins an election and asks n2',
@@ -15,7 +15,7 @@ describe('the length of a counterexample', () => {
     expect(lengthOf(trace)).toEqual({ steps: 6, decisions: 3 });
   });
 
-  it('counts no step that only says which world it is, and a request once', () => {
+  it('skips the choice of a variant, and counts a request once', () => {
     const asked = ['lease-grant of A is applied', 'the reply to lease-grant of A arrives'];
     expect(lengthOf(['variant 1', 'variant 2', ...asked])).toEqual({ steps: 2, decisions: 1 });
     expect(lengthOf([...asked, 'A sends renewal 1'])).toEqual({ steps: 3, decisions: 1 });

@@ -23,7 +23,7 @@ describe('planting', () => {
     expect(() => plant(SOURCE, [edit])).toThrow(AnchorLost);
   });
 
-  it('refuses an anchor that stands twice', () => {
+  it('refuses an anchor that occurs twice', () => {
     const edit = { file: FILE, anchor: ' > known', replacement: ' >= known' };
     expect(() => plant(SOURCE, [edit])).toThrow('2 times');
   });

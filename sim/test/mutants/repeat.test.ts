@@ -29,11 +29,11 @@ describe('a failure', () => {
     expect(await repeat(engineOf([7, 7, 7], FAILURE))).toBe(true);
   });
 
-  it('is not if the third differs', async () => {
+  it('is not repeatable if the third run differs', async () => {
     expect(await repeat(engineOf([7, 7, 8], FAILURE))).toBe(false);
   });
 
-  it('is none if nothing fails', async () => {
+  it('is not repeatable if no run fails', async () => {
     expect(await repeat(engineOf([7, 7, 7], undefined))).toBe(false);
   });
 });

@@ -52,7 +52,7 @@ it('starts at `quickSeed` only with `once`, and keeps the seed budget', () => {
   expect(ordersFor(bug, {}).ranges.map(({ first }) => first)).toEqual([1, 1_000_001, 2_000_001]);
 });
 
-describe('a hunt', { timeout: 180_000 }, () => {
+describe('the search for a mutant', { timeout: 180_000 }, () => {
   it('with `once`, finds a bug in one seed range and does not repeat it', async () => {
     const options = { catalogue: [HALF_A_QUORUM], once: true, seedsMax: 2, stormMs: 6_000 };
     const { found, missed, outcomes } = await runPlanted(options);
@@ -68,13 +68,13 @@ describe('a hunt', { timeout: 180_000 }, () => {
     expect(Object.keys(outcomes[0]?.hunts[0]?.others ?? {}).length).toBeGreaterThan(0);
   });
 
-  it('finds nothing where the change is none', async () => {
+  it('finds nothing if the edit does not change behavior', async () => {
     const { missed, outcomes } = await hunt(HARMLESS, 1_000);
     expect(missed).toEqual(['T2']);
     expect(outcomes[0]?.hunts[0]).toMatchObject({ tried: 2, others: {} });
   });
 
-  it('counts a failure that cannot be had again as a miss', async () => {
+  it('counts a failure that does not repeat as a miss', async () => {
     const { outcomes } = await hunt(HALF_A_QUORUM);
     const [found] = outcomes[0]?.hunts ?? [];
     if (found === undefined) throw new Error('no hunt');

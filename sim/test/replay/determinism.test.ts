@@ -51,7 +51,7 @@ describe('the determinism check', () => {
     }
   });
 
-  it('a plan that asks for nothing is equal too', async () => {
+  it('finds two runs of an empty plan equal', async () => {
     expect((await checkDeterminism(cores, planOf(1, 10, []))).type).toBe('same');
   });
 });

@@ -35,7 +35,7 @@ function changed(change: (document: never) => void): string {
 }
 
 describe('a plan as a file', () => {
-  it('comes back as it was, with what it is known for', () => {
+  it('is unchanged by writing and parsing, with its failure details', () => {
     const file = { plan, checker: 'S10', sentence: 'Two "leaders".', bug: 'M01' };
     expect(JSON.parse(JSON.stringify(parsePlanFile(showPlanFile(file))))).toEqual(
       JSON.parse(JSON.stringify(file)),
@@ -136,12 +136,12 @@ describe('a plan as a file', () => {
     expect(() => parsePlanFile(changed(change as (document: never) => void))).toThrow(message);
   });
 
-  it('may begin with a byte order mark, and name nodes and clients round', () => {
+  it('may begin with a byte order mark, and use positions that wrap around', () => {
     const far = planOf(3, 1_000, [[0, { type: 'cut-client', client: 77, node: 9 }]]);
     expect(parsePlanFile(`\uFEFF${showPlanFile({ plan: far })}`).plan.commands).toHaveLength(1);
   });
 
-  it('is refused in one line, whatever it is', () => {
+  it('is refused with a one-line message', () => {
     for (const text of ['{\n"plan": x\n}\n', '\n\n[1,\n2', 'a\nb']) {
       expect(() => parsePlanFile(text)).toThrow(/^.+$/);
       try {

@@ -35,7 +35,7 @@ async function shrink(budget?: { runsMax: number; eventsMax: number }) {
 }
 
 describe('shrinking', () => {
-  it('leaves the commands that matter, and none that can go', async () => {
+  it('keeps exactly the commands that the failure needs', async () => {
     const shrunk = await shrink();
     expect(shrunk.plan.commands.map(({ command }) => command.type)).toEqual([
       'crash',
@@ -65,14 +65,14 @@ describe('shrinking', () => {
     });
   });
 
-  it('keeps to its budget, and says that there may be less', async () => {
+  it('stops at its budget, and reports that the plan may not be minimal', async () => {
     const shrunk = await shrink({ runsMax: 6, eventsMax: 1_000_000 });
     expect(shrunk.runs).toBe(6);
     expect(shrunk.isMinimal).toBe(false);
     expect(trial(shrunk.plan).failure?.checker).toBe('S7');
   });
 
-  it('finds when it was broken where the checker looked at the end only', async () => {
+  it('finds the time of a violation that is only checked at the end', async () => {
     const run = (candidate: StormPlan): Promise<Trial> => {
       const { stormMs } = candidate.profile;
       const failure = { checker: 'linearizability', sentence: 'no order', atMs: stormMs };

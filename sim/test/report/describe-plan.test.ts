@@ -10,7 +10,7 @@ import { planOf } from '../support/core-engine.js';
 
 const SIZE = { nodeCount: 3, clientCount: 1 };
 
-describe('a command for people', () => {
+describe('the description of a command', () => {
   it.each<readonly [StormCommand, string]>([
     [{ type: 'crash', node: 2, landed: 'torn' }, 'crash n3 landed torn'],
     [{ type: 'crash', node: 4, landed: 'torn' }, 'crash n2 landed torn'],
@@ -41,16 +41,16 @@ describe('a command for people', () => {
       },
       'holder: end-grant e1 by revoke',
     ],
-  ])('%j names whom it means as events do: %s', (command, words) => {
+  ])('%j uses the same names as events: %s', (command, words) => {
     expect(describeCommand(command, SIZE)).toBe(words);
   });
 
-  it('without the size of the world counts on', () => {
+  it('does not wrap positions if the cluster size is unknown', () => {
     expect(describeCommand({ type: 'restart', node: 4 })).toBe('restart n5');
   });
 });
 
-describe('a plan for people', () => {
+describe('the description of a plan', () => {
   const plan = planOf(7, 2_000, [
     [1, { type: 'crash', node: 1, landed: 'nothing' }],
     [2, { type: 'restart', node: 1 }],
@@ -60,7 +60,7 @@ describe('a plan for people', () => {
     [6, { type: 'stall-disk', node: 1, extraMs: 0 }],
   ]);
 
-  it('says how large its world is', () => {
+  it('gives the numbers of nodes and clients', () => {
     expect(describeSize(SIZE)).toBe('3 nodes, 1 client');
   });
 

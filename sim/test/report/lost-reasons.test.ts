@@ -39,8 +39,8 @@ async function losses(): Promise<ReadonlyMap<string, ReadonlySet<boolean>>> {
   return found;
 }
 
-describe('why a message never came', () => {
-  it('says that a node is down only of nodes that are', async () => {
+describe('the reason for a lost message', () => {
+  it('reports a node as down only if it is down', async () => {
     const found = await losses();
     expect(found.get('node-down')).toEqual(new Set([false]));
     expect(found.get('stale-connection')).toEqual(new Set([true]));
@@ -49,7 +49,7 @@ describe('why a message never came', () => {
 });
 
 describe('a fault that no command names', () => {
-  it('is told of each process once', async () => {
+  it('is reported once for each process', async () => {
     const words: string[] = [];
     const tell = (event: StormEvent): void => {
       if (event.type !== 'fault-injected' || event.kind !== 'clock-rate') return;

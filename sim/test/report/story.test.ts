@@ -16,8 +16,8 @@ const plan = planOf(7, 2_000, [
   [1_400, { type: 'thaw', node: 0, timersFirst: false }],
 ]);
 
-describe('the story of a run', () => {
-  it('stands in columns: every line has its words at the same place', async () => {
+describe('the text trace of a run', () => {
+  it('has aligned columns', async () => {
     const lines: string[] = [];
     const told = await tracePlan(engine, plan, {
       last: 5,
@@ -46,7 +46,7 @@ describe('the story of a run', () => {
     for (const line of heading) expect(line.length).toBeLessThanOrEqual(100);
   });
 
-  it('tells roles, crashes, freezes and what clients do', async () => {
+  it('shows roles, crashes, freezes and client operations', async () => {
     const { lastLines } = await tracePlan(engine, plan, { last: 10_000, heartbeats: true });
     const text = lastLines.join('\n');
     for (const mark of ['! ', '^ ', '~ ', '* ', '% ']) expect(text).toContain(mark);
@@ -64,7 +64,7 @@ describe('the story of a run', () => {
     expect(text).toContain('pre-vote');
   });
 
-  it('is the same twice, to the letter', async () => {
+  it('is identical in two runs', async () => {
     const one = await tracePlan(engine, plan, { last: 10_000, heartbeats: true });
     const two = await tracePlan(engine, plan, { last: 10_000, heartbeats: true });
     expect(two).toEqual(one);
@@ -79,7 +79,7 @@ describe('the story of a run', () => {
 });
 
 describe('the drawing of a run', () => {
-  it('is one page that needs nothing from elsewhere', async () => {
+  it('is a self-contained page', async () => {
     const page = await drawPlan(engine, plan, { events: 3_000, heartbeats: true });
     expect(page).toMatch(/^<!doctype html>/);
     expect(page).not.toMatch(/https?:|src=|@import|url\(/);
@@ -96,7 +96,7 @@ describe('the drawing of a run', () => {
     expect(page).toMatch(/fill:hsl\(\d+ 65% var\(--tone(-deep|-pale)?\)\)"/);
   });
 
-  it('says why it failed where it ended, and what came before at the top', async () => {
+  it('shows the failure at the end, and the last events at the top', async () => {
     const page = await drawPlan(engine, plan, { events: 3_000, heartbeats: false });
     const [top = '', drawing = ''] = page.split('<svg');
     expect(top).toMatch(/last events.*1400\.000 +(n1)? *--- thaw n1.*✗ +Term 2 has &lt;two&gt;/s);
@@ -119,7 +119,7 @@ describe('the drawing of a run', () => {
       expect(page).toContain(`>${name}</b>`);
   });
 
-  it('says what can go wrong in it', async () => {
+  it('lists the possible faults', async () => {
     const page = await drawPlan(engine, plan, { events: 100, heartbeats: false });
     expect(page).toContain('random faults: drop; scheduled faults: 1 × freeze, 1 × crash');
   });

@@ -17,7 +17,7 @@ const meanings = ['bad', 'cold', 'gold', 'good'].flatMap((name) =>
 );
 
 describe('the colour of a term', () => {
-  it('is none of those that mean something else', () => {
+  it('differs from the reserved colours', () => {
     expect(meanings).toHaveLength(8);
     for (let term = 1; term <= 40; term += 1) {
       const hue = Number(/^hsl\((\d+) /.exec(termColour(term))?.[1]);
@@ -28,7 +28,7 @@ describe('the colour of a term', () => {
     }
   });
 
-  it('is another for each of nine terms in a row', () => {
+  it('differs among nine consecutive terms', () => {
     for (let term = 1; term <= 40; term += 1) {
       const row = Array.from({ length: 9 }, (_, at) => termColour(term + at));
       expect(new Set(row).size).toBe(9);

@@ -26,7 +26,7 @@ async function play(commands: readonly Timed[], profile: Partial<StormProfile> =
   return result;
 }
 
-describe('what happened to the world', () => {
+describe('the counts of faults', () => {
   it('a torn tail is cut when its node starts, not when the power goes', async () => {
     const slow = { writeMs: [40, 50] as const };
     const crash: Timed = [4_030, { type: 'crash', node: 'leader', landed: 'torn' }];
@@ -37,7 +37,7 @@ describe('what happened to the world', () => {
     expect(started.sometimes['torn write truncated at startup']).toBe(1);
   });
 
-  it('a clock that nobody has does not jump', async () => {
+  it('a clock jump without a target is not counted', async () => {
     const jump = (client: 'holder' | 0): Timed => [
       4_000,
       { type: 'jump-client-clock', client, byMs: 500 },
@@ -46,7 +46,7 @@ describe('what happened to the world', () => {
     expect((await play([jump(0)])).sometimes['clock jumps forward']).toBe(1);
   });
 
-  it('a leader is cut off one way if there is one, and from all others', async () => {
+  it('a one-way isolation counts only for a leader that is cut off from all others', async () => {
     const name = 'leader isolated by a one-way partition';
     const mute = { type: 'mute', node: 'leader' } as const;
     expect((await play([[4_000, mute]])).sometimes[name]).toBe(1);
@@ -55,7 +55,7 @@ describe('what happened to the world', () => {
     expect((await play([[4_000, one]])).sometimes[name]).toBe(0);
   });
 
-  it('no majority means that none is in touch', async () => {
+  it('a lost majority counts only if no majority is connected', async () => {
     const name = 'request fails without a quorum';
     const apart = [0, 1, 2].map((node): Timed => [3_000, { type: 'isolate', node }]);
     expect((await play(apart)).sometimes[name]).toBeGreaterThan(0);
@@ -71,7 +71,7 @@ describe('what happened to the world', () => {
     expect(all.sometimes[name]).toBe(1);
   });
 
-  it('a record that is damaged already is damaged once', async () => {
+  it('a record that is damaged twice counts once', async () => {
     const { faults, sometimes } = await play([
       [4_000, { type: 'corrupt', node: 0, fraction: 0.5 }],
       [4_500, { type: 'corrupt', node: 0, fraction: 0.7 }],
@@ -87,16 +87,16 @@ describe('a retry answered from the kept reply', () => {
   const put = stamped(putCommand('k', 'v'));
   const done: CommandResult = { type: 'put', revision: 1 as Revision, version: 1 };
 
-  it('is a request that ran and comes again', () => {
+  it('is counted for a repeated request that was applied', () => {
     expect(countRetries([put, done], [put, done])).toBe(1);
   });
 
-  it('is none that was turned away', () => {
+  it('is not counted for a rejected request', () => {
     const refusal = { code: 'SESSION_EXPIRED' } as const;
     expect(countRetries([put, done], [put, { type: 'refused', refusal }])).toBe(0);
   });
 
-  it('is no renewal: each runs', () => {
+  it('is not counted for a renewal, which runs every time', () => {
     const renew = stamped({
       type: 'lease-renew',
       renewals: [{ lease: 'l' as LeaseId, attempt: 1 }],

@@ -30,11 +30,11 @@ describe('the leader of a healthy core', () => {
   });
 
   it.each([
-    ['is of an earlier term than one of them knew', [LEADER, member('n2', { term: 5 })]],
-    ['has one who follows another', [LEADER, member('n2', { leader: 'n3' })]],
-    ['has one who is of an earlier term', [LEADER, member('n2', { term: 3 })]],
-    ['has one who is down', [LEADER, { ...member('n2'), view: undefined }]],
-    ['is none by its role', [member('n1'), member('n2')]],
+    ['has a lower term than a member', [LEADER, member('n2', { term: 5 })]],
+    ['has a member that follows another node', [LEADER, member('n2', { leader: 'n3' })]],
+    ['has a member in an earlier term', [LEADER, member('n2', { term: 3 })]],
+    ['has a member that is down', [LEADER, { ...member('n2'), view: undefined }]],
+    ['does not have the leader role', [member('n1'), member('n2')]],
     [
       'has committed nothing in its term',
       [member('n1', { role: 'leader', commitTerm: 3 }), member('n2')],
@@ -43,11 +43,11 @@ describe('the leader of a healthy core', () => {
       'lacks what was committed before',
       [member('n1', { role: 'leader', commitIndex: 8 }), member('n2', { commitIndex: 9 })],
     ],
-  ])('is nobody if he %s', (_, core: readonly CoreMember[]) => {
+  ])('does not count if it %s', (_, core: readonly CoreMember[]) => {
     expect(leaderOfCore(core, progressOf([...core, member('n9')]))).toBeUndefined();
   });
 
-  it('is not one who was deposed unawares before the core was healed', () => {
+  it('is not a stale leader from before the repair', () => {
     const stale = member('n1', { role: 'leader', term: 3, commitTerm: 3 });
     expect(leaderOfCore([stale, member('n2', { term: 3 })], BEFORE)).toBeUndefined();
   });

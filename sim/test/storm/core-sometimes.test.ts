@@ -42,21 +42,21 @@ class Ballot {
 }
 
 describe('a split vote', () => {
-  it('is none if one alone asks and nobody answers', () => {
+  it('is not counted for a single candidate without answers', () => {
     const ballot = new Ballot();
     ballot.step('n1', { term: 2, role: 'candidate', votedFor: 'n1' });
     ballot.step('n1', { role: 'pre-candidate' });
     expect(ballot.count('split vote')).toBe(0);
   });
 
-  it('is a term whose votes two have and that nobody wins', () => {
+  it('is counted if two candidates get votes and neither wins', () => {
     const ballot = new Ballot();
     ballot.step('n1', { term: 2, role: 'candidate', votedFor: 'n1' });
     ballot.ask('n1', 'n2', 2, [0, 0], {});
     expect(ballot.count('split vote')).toBe(1);
   });
 
-  it('is none if one of the two wins, however late', () => {
+  it('is not counted if one candidate wins late', () => {
     const ballot = new Ballot();
     ballot.step('n1', { term: 2, role: 'candidate', votedFor: 'n1' });
     ballot.ask('n1', 'n2', 2, [0, 0], {});
@@ -66,7 +66,7 @@ describe('a split vote', () => {
 });
 
 describe('a vote refused for the log', () => {
-  it('is one that somebody behind asks for', () => {
+  it('is counted if the candidate is behind', () => {
     for (const end of [[2, 1] as const, [1, 2] as const]) {
       const ballot = new Ballot();
       ballot.step('n1', { term: 2, entries: log(1, 2) });
@@ -75,7 +75,7 @@ describe('a vote refused for the log', () => {
     }
   });
 
-  it('is none that is withheld from somebody who is up to date', () => {
+  it('is not counted if the candidate is up to date', () => {
     const ballot = new Ballot();
     ballot.step('n1', { term: 2, entries: log(1, 2) });
     ballot.ask('n1', 'n2', 3, [2, 2], {});

@@ -10,7 +10,7 @@ function stalled(atMs: number, extraMs: number): readonly Timed[] {
 }
 
 describe('a leader that changes the members', () => {
-  it('falls while both halves have to agree, and the next one finishes it', async () => {
+  it('crashes in the joint configuration, and the next leader finishes the change', async () => {
     const plan = handMadePlan(
       [
         [3_000, { type: 'crash-mid-change', landed: 'whole', afterMs: 2 }],

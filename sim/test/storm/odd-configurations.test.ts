@@ -31,7 +31,7 @@ describe('a node whose operator mistyped its options does not start', () => {
     expect(twice).toContain('listed contains a duplicate id');
   });
 
-  it('where its times cannot work', async () => {
+  it('if its timeouts are invalid', async () => {
     const sentence = await refusalOf((options) => ({ ...options, heartbeatMs: 400 }));
     expect(sentence).toContain('electionTimeoutMs is 300, below twice heartbeatMs (400)');
   });
@@ -95,8 +95,8 @@ describe('a node of no cluster, or of another, is kept out', () => {
   });
 });
 
-describe('a cluster that holds little', () => {
-  it('refuses what is beyond, by the code that says so, and nothing breaks', async () => {
+describe('a cluster with low limits', () => {
+  it('rejects excess requests with the right code, and keeps all invariants', async () => {
     const codes = new Map<string, number>();
     const plan = handMadePlan([], {
       tight: { settings: { sessionsMax: 1 }, core: { uncommittedBytesMax: 4_096 } },
@@ -120,7 +120,7 @@ describe('a cluster that holds little', () => {
     expect(codes.get('CAPACITY_REACHED')).toBeGreaterThan(30);
   });
 
-  it('is told of its limits by the core it runs', async () => {
+  it('passes its limits to each Raft core', async () => {
     const limits: number[] = [];
     await runStorm(handMadePlan([], { tight: { settings: {}, core: { pendingReadsMax: 3 } } }), {
       createCore: (options, loaded, nowMs) => {

@@ -49,7 +49,7 @@ describe('the plan of a storm', () => {
     }
   });
 
-  it('bounds clusters or cores tightly in about a third of seeds', () => {
+  it('sets low limits in about a third of seeds', () => {
     expect(share(({ profile }) => profile.tight !== undefined)).toBeGreaterThan(0.25);
     expect(share(({ profile }) => profile.tight !== undefined)).toBeLessThan(0.45);
     expect(share(({ profile }) => profile.tight?.settings.leasesMax !== undefined)).toBeGreaterThan(
@@ -60,7 +60,7 @@ describe('the plan of a storm', () => {
     ).toBeGreaterThan(0.06);
   });
 
-  it('leaves a majority out of lasting harm, and makes the healthy core of it', () => {
+  it('keeps a majority free of permanent faults, as the healthy core', () => {
     for (const { commands, profile, liveness } of PLANS) {
       const harmed = new Set(
         commands.flatMap(({ command }) =>
@@ -87,7 +87,7 @@ describe('the plan of a storm', () => {
     }
   });
 
-  it('with exactly the kinds asked for has no command of another', () => {
+  it('contains only the requested kinds of fault', () => {
     const { commands, profile } = planStorm(9, { faults: ['freeze-client'] });
     expect(profile.faults).toEqual(['freeze-client']);
     const types = new Set(commands.map(({ command }) => command.type));

@@ -138,7 +138,7 @@ describe('a storm of real servers', () => {
     expect(result.faults['write-failure']).toBe(1);
   });
 
-  it('stays alive beside nodes that are broken for ever, however they are', async () => {
+  it('makes progress with each kind of permanently broken node', async () => {
     for (const how of ['down', 'frozen', 'isolated', 'mute', 'deaf'] as const) {
       const plan = handMadePlan([], {}, { core: [0, 2], broken: [{ node: 1, how }] });
       const { result } = await watch(plan, []);
@@ -192,24 +192,24 @@ describe('two runs of one plan', () => {
   });
 });
 
-describe('what must be caught', () => {
+describe('a storm detects', () => {
   const crashes = handMadePlan([
     [3_000, { type: 'crash-all', landed: 'nothing' }],
     [3_100, { type: 'restart-all' }],
   ]);
 
-  it('is a disk that acknowledges what it can still lose', async () => {
+  it('a disk that acknowledges writes before they are durable', async () => {
     const result = await runStorm(crashes, { driverFaults: ['lying-disk'] });
     expect(['S3', 'S7', 'S15']).toContain(result.failure?.checker);
   });
 
-  it('is a disk whose lies no other checker may tell of', async () => {
+  it('such a disk with other checkers disabled', async () => {
     const except = ['S3', 'S7', 'S15', 'S16', 'S18', 'S33', 'S2'];
     const result = await runStorm(crashes, { driverFaults: ['lying-disk'], except });
     expect(result.failure).toBeDefined();
   });
 
-  it('is a core that throws', async () => {
+  it('a Raft core that throws', async () => {
     const result = await runStorm(handMadePlan([]), {
       createCore: () => {
         throw new Error('a planted defect');
@@ -219,7 +219,7 @@ describe('what must be caught', () => {
     expect(result.failure?.sentence).toContain('a planted defect');
   });
 
-  it('is a healthy core without a leader', async () => {
+  it('a healthy quorum without a leader', async () => {
     const result = await runStorm(handMadePlan([]), {
       createCore: (options, loaded, nowMs) => {
         const core = new Raft(options, loaded, nowMs);
@@ -233,7 +233,7 @@ describe('what must be caught', () => {
     expect(result.failure).toMatchObject({ checker: 'liveness' });
   });
 
-  it('is an observer that complains', async () => {
+  it('a violation that an observer reports', async () => {
     const complaining = {
       observe: () => undefined,
       finish: () => {

@@ -81,7 +81,7 @@ const ALIKE: Readonly<Record<string, readonly StormEvent[]>> = {
 
 describe('the hash of a trace', () => {
   for (const [what, events] of Object.entries(ALIKE)) {
-    it(`tells by ${what}`, () => {
+    it(`depends on ${what}`, () => {
       expect(new Set(events.map(hashOf)).size).toBe(events.length);
     });
   }

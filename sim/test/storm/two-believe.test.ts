@@ -29,13 +29,13 @@ async function storm(skews: { nodeSkews: number[]; clientSkews: number[] }) {
   });
 }
 
-it('a client whose clock is a fifth slow believes to lead after another has won', async () => {
+it('a client whose clock is 20% slow still leads after another has won', async () => {
   const { failure, sometimes } = await storm({ nodeSkews: [20, 20, 20], clientSkews: [-20, 0] });
   expect(failure).toBeUndefined();
   expect(sometimes['two clients both consider themselves leader']).toBe(1);
 });
 
-it('with clocks at the edge of their bound it has stopped before', async () => {
+it('a client with the largest allowed drift stops before another wins', async () => {
   const { failure, sometimes } = await storm({ nodeSkews: [1, 1, 1], clientSkews: [-1, 0] });
   expect(failure).toBeUndefined();
   expect(sometimes['two clients both consider themselves leader']).toBe(0);

@@ -45,7 +45,7 @@ function isSeen(event: StormEvent): event is KeySeen {
 }
 
 describe('a node that fell behind', () => {
-  it('takes no old news for new ones, though its clients reach it before its leader does', async () => {
+  it('serves no old events as new if clients reach it before its leader does', async () => {
     const clients = 4;
     const commands: (readonly [number, StormCommand])[] = [
       ...cutOff(READY_MS, clients),
@@ -71,7 +71,7 @@ describe('a node that fell behind', () => {
     for (const [opened, first] of watches) expect(first).toBeGreaterThan(opened);
   });
 
-  it('serves watches after its restart in a quiet cluster, where no append tells it anything', async () => {
+  it('serves watches after a restart in an idle cluster', async () => {
     const seen = await playScript({
       seed: SEED,
       commands: [

@@ -20,7 +20,7 @@ function returned(seen: Seen, operation: number): OperationReturned['outcome'] |
 }
 
 describe('a pool of real clients', () => {
-  it('records a put that crossed, and a get that sees it', async () => {
+  it('records a completed put, and a get that sees it', async () => {
     const seen = await playScript({
       commands: [
         [READY_MS, operate(0, { type: 'put', key: 3 })],
@@ -60,7 +60,7 @@ describe('a pool of real clients', () => {
     });
   });
 
-  it('leaves the operation of a killed client open for ever, and its next life works', async () => {
+  it('leaves the operation of a killed client pending, and works after a restart', async () => {
     const seen = await playScript({
       commands: [
         [READY_MS, operate(0, { type: 'put', key: 0 })],
@@ -96,7 +96,7 @@ describe('a pool of real clients', () => {
     ]);
   });
 
-  it('catches a leader between asking and writing: what it writes after the thaw is refused', async () => {
+  it('refuses the write of a leader that was frozen between its check and the write', async () => {
     const refused: boolean[] = [];
     // The freeze must fall between a check and its write, so try times across one work period.
     for (let offsetMs = 0; offsetMs < 30 && !refused.includes(true); offsetMs += 2) {
@@ -117,7 +117,7 @@ describe('a pool of real clients', () => {
     expect(refused).toContain(true);
   });
 
-  it('lets a cut connection stay up until the client finds its silence', async () => {
+  it('keeps a cut connection open until the client times out', async () => {
     const seen = await playScript({
       commands: [
         [READY_MS, operate(0, { type: 'put', key: 0 })],
@@ -161,7 +161,7 @@ describe('a pool of real clients', () => {
     expect(seen.of('watch-closed')).toEqual([{ type: 'watch-closed', watch: 1, code: undefined }]);
   });
 
-  it('winds down once the world is healed: every call of the living is settled', async () => {
+  it('settles every call of the running clients after faults end', async () => {
     const seen = await playScript({
       commands: [
         [READY_MS, operate(0, { ...LEAD, holdMs: 90_000 })],

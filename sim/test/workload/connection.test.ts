@@ -198,7 +198,7 @@ describe('a connection of a client', () => {
     ]);
   });
 
-  it('always delivers once the world is calm', () => {
+  it('always delivers after faults have ended', () => {
     for (let seed = 1; seed <= 10; seed += 1) {
       const pair = new Pair(seed);
       const wire = pair.connect();
@@ -221,7 +221,7 @@ describe('a connection of a client', () => {
     expect(pair.serverClosed).toBe(1);
   });
 
-  it('brings what a node sent before it crashed, and then its end', () => {
+  it('delivers what a node sent before it crashed, then closes', () => {
     const pair = new Pair();
     const wire = pair.connect();
     const ids = sendMany(wire, 1, 50);

@@ -51,7 +51,7 @@ describe('queries and leased keys with real clients', () => {
     ]);
   });
 
-  it('records what looks at elections and leases were shown', async () => {
+  it('records the results of election and lease queries', async () => {
     const looks = Array.from(
       { length: 40 },
       (_, turn) =>

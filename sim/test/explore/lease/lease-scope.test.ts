@@ -25,7 +25,7 @@ function broken(machine: new (codec: CommandCodec) => LeaseMachine): Partial<Lea
 const SMALL: Partial<LeaseConfig> = { horizon: 3, renewers: 0 };
 
 describe('the lease scope', () => {
-  it('ends without a violation, with as many states as ever, past the dangers it is for', () => {
+  it('has no violation, has the expected number of states, and reaches its target situations', () => {
     const scope = leaseScope([
       { ...SMALL, asksUntil: 0, leaderChangesMax: 1 },
       { ...SMALL, asksUntil: 1, pausesMax: 1, writers: 1 },
@@ -118,12 +118,12 @@ describe('the lease scope', () => {
     expect(violations[0]?.trace.length).toBeGreaterThan(0);
   });
 
-  it('L4: finds that drift eats the margin, before anything happens', () => {
+  it('L4: finds in the initial state that drift exceeds the margin', () => {
     const { violations } = explore(leaseScope([{ ...SMALL, mistake: 'slow-clock-unnoticed' }]));
     expect(violations).toMatchObject([{ invariant: 'L4', trace: [] }]);
   });
 
-  it('promises no exclusion where no clock is to be trusted, but tokens all the same', () => {
+  it('with unbounded drift, guarantees tokens but not mutual exclusion', () => {
     for (const outside of [
       { clocks: 'beyond' },
       { pauseShowsOn: 'neither', pausesMax: 1 },
@@ -134,7 +134,7 @@ describe('the lease scope', () => {
     }
   });
 
-  it('writes every field of a state', () => {
+  it('encodes every field of a state', () => {
     const scope = leaseScope([{ ...SMALL, leaderChangesMax: 1 }]);
     const state = scope.initial();
     const other = successor(scope, state, 'lease-grant of A is applied');
