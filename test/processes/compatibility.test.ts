@@ -16,11 +16,9 @@ import { PATIENT, snapshotFiles, untilVoters } from '../src/index.js';
 import {
   BUILD_MS,
   buildRelease,
-  FIRST_RELEASE,
-  SECOND_RELEASE,
-  THIRD_RELEASE,
-  FOURTH_RELEASE,
   LAST_RELEASE,
+  LOG_ONLY_RELEASE,
+  RELEASES,
 } from '../src/releases.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -61,8 +59,6 @@ async function fill(client: ClientModule.Client) {
   return keys;
 }
 
-const RELEASES = [FIRST_RELEASE, SECOND_RELEASE, THIRD_RELEASE, FOURTH_RELEASE, LAST_RELEASE];
-
 describe.each(RELEASES)('%s', (commit) => {
   let released: Checkout;
   /** CI checks the stored data of every release, but runs only the last beside this checkout. */
@@ -71,15 +67,16 @@ describe.each(RELEASES)('%s', (commit) => {
     released = await buildRelease(context, commit);
   }, BUILD_MS);
 
-  test.each([
-    ['keys in the log', ['--snapshot-log', '64MiB'], false],
-    ['keys in a snapshot', ['--snapshot-log', '1MiB'], true],
-  ])(
-    'released data directories with %s open whole after kill -9',
-    async (_, flags, hasSnapshot) => {
+  const hasSnapshots = commit !== LOG_ONLY_RELEASE;
+
+  test.each(hasSnapshots ? ['the log', 'a snapshot'] : ['the log'])(
+    'released data directories with keys in %s open whole after kill -9',
+    async (place) => {
+      const hasSnapshot = place === 'a snapshot';
+      const flags = hasSnapshot ? PATIENT : [];
       let version = released;
       const bin = () => version.bin('raftd');
-      await using cluster = await startCluster({ nodes: 3, flags: [...PATIENT, ...flags], bin });
+      await using cluster = await startCluster({ nodes: 3, flags, bin });
       await using before = await connect(released, cluster);
       const held = await before.election('billing').campaign({ candidate: 'a', ttlMs: 600_000 });
       const lease = await before.lease({ ttlMs: 600_000 });
@@ -100,6 +97,30 @@ describe.each(RELEASES)('%s', (commit) => {
       await raftctl(current, cluster, 'check');
     },
   );
+
+  test('a released LevelDB fence keeps its data, its highest token and its holder', async () => {
+    const open = async (version: Checkout) => {
+      const { Level } = await version.load<typeof LevelModule>('level');
+      const { createFence } = await version.load<typeof FenceModule>('@raftd/fencing/level');
+      const db = new Level(join(scratch, commit));
+      return { db, fence: createFence(db) };
+    };
+    const grant = { lock: 'billing', token: 2n ** 52n + 1n, holder: 'a' };
+    const before = await open(released);
+    await before.fence.write(grant, [{ type: 'put', key: 'paid', value: '5.00' }]);
+    await before.db.close();
+
+    const { db, fence } = await open(current);
+    await expect(fence.raise({ ...grant, token: 2n ** 52n })).rejects.toMatchObject({
+      code: 'FENCED',
+    });
+    expect(await fence.maximum('billing')).toMatchObject({ token: grant.token, holder: 'a' });
+    await fence.write(grant, [{ type: 'put', key: 'next', value: '1.00' }]);
+    expect(await db.getMany(['paid', 'next'])).toEqual(['5.00', '1.00']);
+    await db.close();
+  });
+
+  if (!hasSnapshots) return;
 
   test('a released backup is restored whole, and tokens continue above its own', async () => {
     let version = released;
@@ -129,28 +150,6 @@ describe.each(RELEASES)('%s', (commit) => {
     expect(await allKeys(after)).toEqual(keys);
     const next = await after.election('billing').campaign({ candidate: 'b' });
     expect(next.token).toBeGreaterThan(token);
-  });
-
-  test('a released LevelDB fence keeps its data, its highest token and its holder', async () => {
-    const open = async (version: Checkout) => {
-      const { Level } = await version.load<typeof LevelModule>('level');
-      const { createFence } = await version.load<typeof FenceModule>('@raftd/fencing/level');
-      const db = new Level(join(scratch, commit));
-      return { db, fence: createFence(db) };
-    };
-    const grant = { lock: 'billing', token: 2n ** 52n + 1n, holder: 'a' };
-    const before = await open(released);
-    await before.fence.write(grant, [{ type: 'put', key: 'paid', value: '5.00' }]);
-    await before.db.close();
-
-    const { db, fence } = await open(current);
-    await expect(fence.raise({ ...grant, token: 2n ** 52n })).rejects.toMatchObject({
-      code: 'FENCED',
-    });
-    expect(await fence.maximum('billing')).toMatchObject({ token: grant.token, holder: 'a' });
-    await fence.write(grant, [{ type: 'put', key: 'next', value: '1.00' }]);
-    expect(await db.getMany(['paid', 'next'])).toEqual(['5.00', '1.00']);
-    await db.close();
   });
 
   test.each([

@@ -1,0 +1,12 @@
+// Builds every release. `.ci/run` does this first, so that no compiler runs beside the clusters.
+
+import { buildRelease, RELEASES } from './releases.js';
+
+function skip(reason: string): never {
+  throw new Error(reason);
+}
+
+for (const commit of RELEASES) {
+  process.stdout.write(`building ${commit}\n`);
+  await buildRelease({ skip }, commit);
+}
