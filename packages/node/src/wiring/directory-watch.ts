@@ -11,6 +11,9 @@ const FAILURES_MAX = 3;
 const OPEN_FILES = ['mark', 'log/LOCK'];
 const OTHER_FILES = ['log/CURRENT', 'snapshots'];
 
+/** Without that file nothing is lost yet, but a second process could open the data. */
+const LOCK_ADVICE = 'If only the lock file was deleted, start the node again. ';
+
 /** Other errors, such as those of a network file system that is away, may be temporary. */
 const GONE = new Set(['ENOENT', 'ENOTDIR']);
 
@@ -21,11 +24,12 @@ const GONE = new Set(['ENOENT', 'ENOTDIR']);
 export function watchDirectory(
   directory: string,
   onLost: (error: StorageError) => void,
+  hasSnapshot: () => boolean,
 ): () => void {
   const files = [...OPEN_FILES, ...OTHER_FILES].map((name) => {
     const path = join(directory, name);
     const opened = OPEN_FILES.includes(name) ? statSync(path, { bigint: true }) : undefined;
-    return { path, opened };
+    return { name, path, opened };
   });
   const problemOf = ({ path, opened }: (typeof files)[number]): Promise<string | undefined> =>
     stat(path, { bigint: true }).then(
@@ -40,15 +44,18 @@ export function watchDirectory(
   // One call at a time, so that a hung disk holds only one thread.
   const check = async (): Promise<void> => {
     for (const file of files) {
+      // A clean-up job may delete the empty folder. The store creates it again.
+      if (file.name === 'snapshots' && !hasSnapshot()) continue;
       const problem = await problemOf(file);
       if (isStopped) return;
       if (problem === undefined) continue;
       failures += 1;
       if (failures < FAILURES_MAX) return void timer.refresh();
+      const mild = file.name === 'log/LOCK' ? LOCK_ADVICE : '';
       const message =
         `data directory ${directory} was deleted, replaced or unmounted while the node ran ` +
-        `(${problem}). If the volume was unmounted, mount it and start the node. Otherwise start ` +
-        'it with --rejoin, or run raftctl snapshot restore if all nodes have lost their data';
+        `(${problem}). ${mild}If the volume was unmounted, mount it and start the node. Otherwise ` +
+        'start it with --rejoin, or run raftctl snapshot restore if all nodes have lost their data';
       return onLost(new StorageError('DATA_DAMAGED', message));
     }
     failures = 0;

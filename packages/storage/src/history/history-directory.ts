@@ -97,7 +97,8 @@ export class HistoryDirectory {
 
   async #write(name: string, bytes: Uint8Array): Promise<void> {
     await this.#removals;
-    if (!this.#exists) makeDirectory(this.#path);
+    // A clean-up job may have deleted the folder while it was empty.
+    makeDirectory(this.#path);
     this.#exists = true;
     const checksum = Buffer.alloc(CHECKSUM_BYTES);
     checksum.writeUInt32BE(await checksumOf(name, bytes));
@@ -129,6 +130,7 @@ export class HistoryDirectory {
 
   async #sync(): Promise<void> {
     if (!this.#exists && this.found.length === 0) return;
+    makeDirectory(this.#path);
     await syncDirectoryInBackground(this.#path);
   }
 

@@ -61,7 +61,11 @@ export class SnapshotDirectory implements SnapshotStore {
     this.#ownWriter?.abort();
     const path = join(this.#path, OWN);
     const writer = this.#writer(snapshot, path, this.#ownQueue);
-    void writer.open(() => UnfinishedFile.begin(path));
+    void writer.open(async () => {
+      // A clean-up job may have deleted the folder while it was empty.
+      makeDirectory(this.#path);
+      return UnfinishedFile.begin(path);
+    });
     this.#ownWriter = writer;
     return writer;
   }
@@ -76,6 +80,7 @@ export class SnapshotDirectory implements SnapshotStore {
     const writer = this.#writer(snapshot, path, this.#receivedQueue);
     this.#receivedWriter = writer;
     const opened = writer.open(async () => {
+      makeDirectory(this.#path);
       await this.#removeDownloadsExcept(name);
       return UnfinishedFile.resume(path);
     });
