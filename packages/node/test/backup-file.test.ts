@@ -125,3 +125,11 @@ describe('a snapshot file', () => {
     });
   });
 });
+
+it('saves again after a kill, although a container gives it the same process id', async () => {
+  const left = `${file}.${process.pid}.unfinished`;
+  writeFileSync(left, 'half');
+  await writeBackup(file, header, parts());
+  rmSync(left);
+  expect(await read()).toEqual(PARTS);
+});

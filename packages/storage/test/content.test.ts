@@ -11,7 +11,7 @@ import {
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { SeedOptions } from '../src/index.js';
-import { retireDirectory, seedDirectory } from '../src/index.js';
+import { copyContent, retireDirectory, seedDirectory } from '../src/index.js';
 import { IDENTITY } from './history.js';
 import {
   addition,
@@ -232,7 +232,10 @@ describe('seeding a directory', () => {
       for (const [from, to] of moves.slice(0, done)) {
         renameSync(join(directory, from), join(directory, to));
       }
-      expect([done, await openWhole(directory)]).toEqual([done, done === 0 ? before : after]);
+      const copy = memoryDirectory();
+      await copyContent(directory, copy);
+      for (const one of [copy, directory])
+        expect([done, await openWhole(one)]).toEqual([done, done === 0 ? before : after]);
       if (done > 0) expect(await openWhole(join(directory, 'retired-1'))).toBe(before);
       rmSync(directory, { recursive: true });
     }

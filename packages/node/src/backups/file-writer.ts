@@ -1,3 +1,4 @@
+import { randomInt } from 'node:crypto';
 import { lstat, open, realpath, rename, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { crc32 } from 'node:zlib';
@@ -56,7 +57,8 @@ export async function writeBackupFile<T extends object>(
   fill: (write: Write) => Promise<T>,
 ): Promise<T & { readonly replaced: boolean }> {
   const { file, isTaken } = await placeOf(name);
-  const unfinished = `${file}.${process.pid}.unfinished`;
+  // In a container, the process id would be that of a killed run, whose file is still there.
+  const unfinished = `${file}.${randomInt(2 ** 32)}.unfinished`;
   const handle = await open(unfinished, 'wx', mode).catch((error: unknown) => {
     throw writeFailure(file, error);
   });

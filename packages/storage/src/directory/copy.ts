@@ -1,4 +1,12 @@
-import { accessSync, constants, cpSync, existsSync, readdirSync, statSync } from 'node:fs';
+import {
+  accessSync,
+  constants,
+  cpSync,
+  existsSync,
+  readdirSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { basename, join } from 'node:path';
 import { diskError } from '../disk-error.js';
 import { whileLocked } from '../leveldb/lock.js';
@@ -21,6 +29,8 @@ export async function copyContent(directory: string, target: string): Promise<vo
         filter: (path) => basename(path) !== 'LOCK',
       });
     }
+    // If a killed command has left no `mark`, only this file shows that the log is raftd's.
+    if (existsSync(join(directory, 'log', 'LOCK'))) writeFileSync(join(target, 'log', 'LOCK'), '');
   };
   try {
     if (canLock(directory)) await whileLocked(directory, copy, target);
