@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { type Key, KEYS, type RawSettings, settingText } from '@raftd/node/internal';
-import { expandHome, UsageError } from '@raftd/node/internal/values';
+import { intendedPath, UsageError } from '@raftd/node/internal/values';
 import type * as Yaml from 'yaml';
 import { decodeText, type ParsedDocument, parseJson, type RepeatedKey } from '../json-text.js';
 import { suggestion } from './suggestion.js';
@@ -47,7 +47,7 @@ function isMap(value: unknown): value is object {
 
 function parseFile(path: string, source: string): ParsedDocument {
   try {
-    const text = decodeText(readFileSync(expandHome(path)));
+    const text = decodeText(readFileSync(intendedPath(path)));
     if (text === undefined) throw new Error('the file is not UTF-8');
     const isJson = /\.json$/i.test(path) || text.trimStart().startsWith('{');
     return isJson ? parseJson(text) : parseYaml(text.replace(/\r\n?/g, '\n'));

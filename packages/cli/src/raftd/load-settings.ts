@@ -10,7 +10,7 @@ import {
   startsSingleNodeCluster,
   variableOf,
 } from '@raftd/node/internal';
-import { UsageError } from '@raftd/node/internal/values';
+import { intendedPath, UsageError } from '@raftd/node/internal/values';
 import { repeatedWarning } from '../repeated-flags.js';
 import { type ConfigFile, readConfigFile } from './config-file.js';
 import type { Flags } from './flags.js';
@@ -107,7 +107,7 @@ function ignoredVariables(environment: Environment, given: readonly string[]): r
     // Node.js keeps little more of such a file than its undecodable byte order mark.
     if (variable.startsWith('\uFFFD\uFFFD'))
       return [{ message: 'an env file is in UTF-16; save it as UTF-8', isSuspect: true }];
-    if (!/^RAFTD_\w+_DIR$/.test(variable) || !/^["']|\s#/.test(value)) return [];
+    if (!/^RAFTD_\w+_DIR$/.test(variable) || !/^["']|\s#/.test(intendedPath(value))) return [];
     const message = `${variable} has quotes or a comment, which become part of the path: ${value}`;
     return [{ message, isSuspect: false }];
   });

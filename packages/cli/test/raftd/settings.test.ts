@@ -1,6 +1,6 @@
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir, hostname, tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { type RaftdSettings, settingsWarnings } from '@raftd/node/internal';
 import {
   normalizeEndpoints,
@@ -65,10 +65,48 @@ test('a directory that a misread variable has created stays in use, with a warni
   expect(errorOf([], { RAFTD_DATA_DIR }).message).toContain('name the right one');
 });
 
-test('an env file in UTF-16 starts no cluster, and a quoted directory is reported', () => {
+test('an env file in UTF-16 starts no cluster, and a comment in a directory is reported', () => {
   expect(errorOf([], { '\uFFFD\uFFFDR': '' }).message).toContain('save it as UTF-8');
-  const { warnings } = loadSettings(parseFlags([], '0.0.0'), { RAFTD_DATA_DIR: '"/data"' });
-  expect(warnings).toEqual([expect.stringContaining('RAFTD_DATA_DIR has quotes')]);
+  const { warnings } = loadSettings(parseFlags([], '0.0.0'), { RAFTD_DATA_DIR: '/data # x' });
+  expect(warnings).toEqual([expect.stringContaining('RAFTD_DATA_DIR has quotes or a comment')]);
+});
+
+test.each(['"PATH"', "'PATH'", ' "PATH" ', 'PATH '])('every path may be written as %j', (form) => {
+  const paths = {
+    RAFTD_CONFIG: configFile({ id: 'n7' }),
+    RAFTD_DATA_DIR: '/srv/my data',
+    RAFTD_BACKUP_DIR: '~/backups',
+    RAFTD_TLS_CA: '/tls/ca.crt',
+    RAFTD_TLS_CERT: '/tls/n7.crt',
+    RAFTD_TLS_KEY: '/tls/n7.key',
+  };
+  const written = Object.entries(paths).map(([name, path]) => [name, form.replace('PATH', path)]);
+  const load = (environment) => loadSettings(parseFlags([], '0.0.0'), environment);
+  expect(load(Object.fromEntries(written))).toEqual(load(paths));
+});
+
+test.each([
+  ['false', 'is not a directory name'],
+  ['Off', 'is not a directory name'],
+  ['undefined', 'is not a directory name'],
+  ['""', 'is empty'],
+  ['"/srv" # data', 'starts with a quote'],
+  ['~raftd/data', 'contains ~raftd'],
+])('the directory %j is refused', (value, cause) => {
+  for (const key of ['data-dir', 'backup-dir']) {
+    const { message } = errorOf(['--config', configFile({ [key]: value })]);
+    expect(message).toMatch(new RegExp(`^${key} in .*${cause}`));
+  }
+  expect(settingsOf(['--data-dir', `./${value}`]).dataDirectory).toBe(resolve(value));
+});
+
+test.each(['"/srv/raftd"', 'false', 'data '])('an existing directory %j stays in use', (name) => {
+  const before = process.cwd();
+  onTestFinished(() => process.chdir(before));
+  process.chdir(mkdtempSync(join(scratch, 'cwd-')));
+  mkdirSync(join(name, 'log'), { recursive: true });
+  expect(settingsOf([], { RAFTD_DATA_DIR: name }).dataDirectory).toBe(resolve(name));
+  expect(settingsOf([], { RAFTD_BACKUP_DIR: name }).backups.directory).toBe(resolve(name));
 });
 
 describe('defaults', () => {

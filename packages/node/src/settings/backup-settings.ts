@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { directorySetting } from './home-path.js';
+import { directorySetting } from './paths.js';
 import type { SourcedSettings } from './settings-sources.js';
 import { UsageError } from './usage-error.js';
 

@@ -1,5 +1,5 @@
 import { UsageError } from './usage-error.js';
-import { expandHome } from './home-path.js';
+import { intendedPath } from './paths.js';
 import { ADDRESS_KEYS, type Key, type SourcedSettings } from './settings-sources.js';
 
 export interface TlsSettings {
@@ -34,7 +34,7 @@ export function tlsSettings(
     return undefined;
   const file = (key: Key): string => {
     const path = sourced.get(key)?.value.trim();
-    if (path) return expandHome(path);
+    if (path) return intendedPath(path);
     const needer = requiresCertificate ? 'TLS, which --client-cert-auth requires,' : 'TLS';
     const message = `--${key} is missing: ${needer} needs --tls-cert, --tls-key and --tls-ca`;
     throw new UsageError('INVALID_VALUE', message);

@@ -1,10 +1,10 @@
-import { X509Certificate } from 'node:crypto';
+import { randomUUID, X509Certificate } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { domainToASCII } from 'node:url';
 import {
-  expandHome,
+  intendedPath,
   NODE_ID_PATTERN,
   NODE_ID_RULE,
   parseHostPort,
@@ -48,7 +48,7 @@ export function issueNode(
   options: IssueOptions,
 ): Promise<string[]> {
   if (!NODE_ID_PATTERN.test(id)) throw usage(`'${id}' is not a node id: ${NODE_ID_RULE}`);
-  const kept = hostsOf(join(expandHome(options.out), `${id}.crt`));
+  const kept = hostsOf(join(intendedPath(options.out), `${id}.crt`));
   return issue(node(id, [...hosts, ...kept]), options);
 }
 
@@ -88,7 +88,7 @@ function node(name: string, addresses: readonly string[]): Subject {
 }
 
 async function issue(subject: Subject, options: IssueOptions): Promise<string[]> {
-  const directory = expandHome(options.caDir ?? options.out);
+  const directory = intendedPath(options.caDir ?? options.out);
   const read = (file: string): string => readFileSync(join(directory, file), 'utf8');
   let authority: Authority;
   try {
@@ -107,14 +107,14 @@ function save(
   options: IssueOptions,
   advice: string,
 ): string[] {
-  const directory = expandHome(options.out);
+  const directory = intendedPath(options.out);
   const files = [...pairs].flatMap(([name, { crt, key }]) => [
     { path: join(directory, `${name}.crt`), text: crt, mode: 0o644 },
     { path: join(directory, `${name}.key`), text: key, mode: 0o600 },
   ]);
   const existing = files.find(({ path }) => existsSync(path));
   if (existing && options.force !== true) throw usage(`${existing.path} exists; ${advice}`);
-  const suffix = `.${process.pid}.tmp`;
+  const suffix = `.${randomUUID()}.tmp`;
   try {
     mkdirSync(directory, { recursive: true });
     for (const { path, text, mode } of files)

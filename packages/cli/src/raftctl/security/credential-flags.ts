@@ -1,5 +1,5 @@
 import {
-  expandHome,
+  intendedPath,
   PASSWORD_VARIABLES,
   TOKEN_VARIABLES,
   unsetVariables,
@@ -29,7 +29,7 @@ export function addCredentialFlags(program: Command): void {
     const option = new Option(flags, description).env(variable);
     program.addOption(option).on(`option:${option.name()}`, (value: string) => {
       if (value === '') throw new ExitError(EXIT.usage, `--${option.name()} is empty`);
-      given[variable] = expandHome(value);
+      given[variable] = flags.endsWith('<FILE>') ? intendedPath(value) : value;
     });
   }
   program.hook('preAction', () => {

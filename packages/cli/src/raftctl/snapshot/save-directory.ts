@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import type { Coordinator } from '@raftd/coordinator';
 import { readMarker, readStoppedNode } from '@raftd/node/internal';
 import type { BackupPart } from '@raftd/node/internal/backup-files';
-import { expandHome } from '@raftd/node/internal/values';
+import { intendedPath } from '@raftd/node/internal/values';
 import { printable } from '../output/printable.js';
 import type { GlobalOptions } from '../session/session.js';
 import { Destination } from './destination.js';
@@ -14,7 +14,7 @@ export async function saveDirectory(
   globals: GlobalOptions,
 ): Promise<void> {
   const destination = new Destination(file, globals);
-  const directory = resolve(expandHome(path));
+  const directory = resolve(intendedPath(path));
   const { header, machine } = await readStoppedNode(directory);
   const fault = readMarker(directory, 'unfit')?.message;
   if (fault !== undefined)
