@@ -34,6 +34,15 @@ test('requests that offer an upgrade to h2c get HTTP/1.1 answers on one connecti
   }
 });
 
+test('an idle connection stays open for two minutes, and not for ever', async () => {
+  const sockets = new Arrivals();
+  const noting = ({ socket }) => void sockets.push(socket);
+  const node = await startNode(n1, { routes: [noting, echo] });
+  expect(await answer(send(node, post(0)))).toContain('Keep-Alive: timeout=120\r\n');
+  const socket = await sockets.next();
+  await expect.poll(() => socket.timeout).toBeGreaterThanOrEqual(120_000);
+});
+
 test('a body may take longer than any timeout while it makes progress', async () => {
   const timeouts = { handshakeTimeoutMs: 200, bodyStallMs: 800 };
   const node = await startNode(n1, { routes: [echo], settings: { ...settings, ...timeouts } });

@@ -15,6 +15,9 @@ const HEADER_BYTES_MAX = 16 * 1024;
 /** A connection with more unanswered requests is closed. One read can hold thousands of them. */
 const PIPELINED_MAX = 256;
 
+/** Longer than most clients and proxies keep an idle connection, so that they close it first. */
+const IDLE_MS = 120_000;
+
 /**
  * Creates the HTTP/1 server. Headers must arrive within a fixed time. A body may take any time, as
  * long as it makes progress.
@@ -29,6 +32,7 @@ export function createHttpServer(
     maxHeaderSize: HEADER_BYTES_MAX,
     headersTimeout: handshakeTimeoutMs,
     requestTimeout: 0,
+    keepAliveTimeout: IDLE_MS,
     connectionsCheckingInterval: handshakeTimeoutMs,
   });
   const unanswered = new WeakMap<Duplex, number>();
