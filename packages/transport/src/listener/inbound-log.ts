@@ -24,6 +24,8 @@ export class InboundLog {
   }
 
   refused(peer: string | undefined, error: ErrorBody): void {
+    // The peer connects again, and is reported then if its check has failed.
+    if (error.details['reason'] === 'UNCHECKED') return;
     const unsaid = this.#takeLine();
     if (unsaid === undefined) return;
     this.#log.warn(

@@ -199,6 +199,8 @@ export class PeerLink {
     if (!this.#isReached && probeMs === undefined) this.#misses += 1;
     const cancel = timers.after(probeMs ?? this.#backOff.nextMs(), () => this.#dial());
     this.#state = { type: 'waiting', cancel };
+    // The peer is still finding out who has called.
+    if (error.details['reason'] === 'UNCHECKED') return;
     const complaint = `${error.code}: ${error.message}`;
     const details = { peer: peer.id, lane, error: complaint };
     // Warn once per outage and kind of error. An unreachable peer is reported only for the control
