@@ -10,6 +10,7 @@ import { httpGet } from '../src/http-get.js';
 import { logged, untilVoters } from '../src/index.js';
 import { Production } from '../src/recovery/neighbors.js';
 import { EVENTS } from '../src/recovery/outside.js';
+import { Site } from '../src/recovery/site.js';
 
 const ASKING = { timeoutMs: 60_000, callTimeoutMs: 60_000 };
 
@@ -79,6 +80,40 @@ test.concurrent('a survivor ignores the cluster that has the address of a lost n
   await using client = await connect(site.cluster.address('n2'), ASKING);
   await untilVoters(client, ['n1', 'n2']);
   expect((await client.get('writes'))?.valueText).toBe('3');
+});
+
+test.concurrent('a wrong DNS answer that leads to a drill delays only a cold start', async (context) => {
+  await using production = await Production.start();
+  const { site } = production;
+  const drill = await production.startNeighbor({ kind: 'drill', hasSameNames: false });
+  site.misroute('n1', drill);
+  await site.stop(['n2']);
+  await site.start(['n2']);
+  expect(site.running).toHaveLength(3);
+
+  await site.stop();
+  const starting = site.start();
+  const waits = () => logged(site.cluster.node('n2'), 'waiting_beside_recovery');
+  await context.expect.poll(waits).toMatchObject([{ peer: 'n1' }]);
+  site.misroute('n1', undefined);
+  await starting;
+  await production.assertUnharmed();
+});
+
+test.concurrent('a peer is reported as rejected only once its check has failed', async (context) => {
+  await using site = await Site.start();
+  await using nowhere = await Site.beside(site, false, []);
+  const rejections = (id: string) => logged(site.cluster.node(id), 'peer_rejected');
+  await site.wipe();
+  site.delayAnswers(700);
+  for (const id of site.ids) await site.start([id]);
+  await site.grant('n1');
+  expect(site.ids.flatMap(rejections)).toEqual([]);
+
+  await site.stop(['n3']);
+  site.misroute('n3', nowhere);
+  await site.start(['n3']);
+  await context.expect.poll(() => rejections('n1')[0]?.error).toContain('does not reach');
 });
 
 test.concurrent('late answers show no rollback', async () => {

@@ -1,8 +1,16 @@
-import { cpSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { connect } from '@raftd/client';
 import { startCluster } from '@raftd/scripts';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 
 import { logged, PATIENT, run, untilVoters } from '../src/index.js';
 import { type Grant, Site } from '../src/recovery/site.js';
@@ -99,6 +107,45 @@ test('clusters that could not reach each other become one when they can', async 
   for (const id of ['n2', 'n3']) await expectExit(site, id, /was replaced.*--rejoin/);
   expect(await site.grant('n1')).toBeDefined();
 });
+
+test.for(['cannot dial them', 'has its peers on new hosts'])(
+  'replaced nodes wait beside a recovery that %s',
+  async (which) => {
+    await using site = await Site.start();
+    await using elsewhere = await Site.beside(site, false, []);
+    const { cluster } = site;
+    const old = ['n2', 'n3'];
+    await site.grant('n1');
+    await site.untilStartsAreKnown();
+    await site.stop();
+    const isCutOff = which === 'cannot dial them';
+    const moved = elsewhere.peers.replace(elsewhere.cluster.address('n1'), cluster.address('n1'));
+    const flags = isCutOff ? [] : ['--peers', moved];
+    if (isCutOff) for (const id of old) site.misroute(id, elsewhere);
+    await site.start(['n1'], ['--force-new-cluster', ...flags]);
+    const recovery = await site.grant('n1');
+    const known = () =>
+      old.map((id) => readFileSync(join(cluster.dataDirectory(id), 'known.json')));
+    const before = known();
+
+    const ready = site.start(old).then(() => 'ready');
+    const waits = (id: string) => logged(cluster.node(id), 'waiting_beside_recovery').length > 0;
+    const waiting = vi.waitUntil(() => old.every(waits), 60_000).catch(() => false);
+    expect(await Promise.race([ready, waiting])).toBe(true);
+    await site.stop(['n1']);
+    await site.start(['n1'], flags);
+    expect(await Promise.race([ready, site.grant('n1')])).toMatchObject({
+      cluster: recovery.cluster,
+    });
+    expect(known()).toEqual(before);
+
+    for (const id of old) site.misroute(id, undefined);
+    if (isCutOff) for (const id of old) await expectExit(site, id, /was replaced.*--rejoin/);
+    await site.stop(old);
+    await site.start(['n2'], ['--rejoin', recovery.cluster]);
+    expect(await site.grant('n2')).toMatchObject({ cluster: recovery.cluster });
+  },
+);
 
 /** Copies the directories of `copied`, runs `writers`, and puts the copies back. */
 async function rollBack(site: Site, copied: string[], writers: readonly string[]) {

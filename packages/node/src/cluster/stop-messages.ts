@@ -1,7 +1,7 @@
 import { RaftdError } from '@raftd/client';
 import { NodeFault } from '@raftd/server';
 import type { Peer } from './known-peers.js';
-import type { Conflict, Rivalry, Stop } from './recovery-rules.js';
+import type { Conflict, Rivalry, Standing, Stop } from './recovery-rules.js';
 
 interface Place {
   readonly id: string;
@@ -44,6 +44,15 @@ export function unrestoredError(cluster: string, place: Place, cause: RaftdError
     `cluster ${cluster}, which knows ${place.id} with its earlier data. A restore on this node ` +
     `alone has no effect on them. ${keepOrRestore(cluster)}`;
   return new RaftdError(cause.code, message, { cause });
+}
+
+/** Why the node `id` does not start yet. */
+export function describeSuccessor({ id: peer, address, cluster }: Standing, id: string): string {
+  return (
+    `${id} waits, because ${peer} (${address}) serves cluster ${cluster}, a restore or forced ` +
+    `recovery with higher tokens. If that has replaced this cluster, stop ${id}, or start it with ` +
+    `--rejoin ${cluster}. If it is a separate cluster, correct the address or DNS`
+  );
 }
 
 /** What a node reports about a process whose traffic it refuses. `cluster` is that process's. */
