@@ -94,3 +94,18 @@ test.each([false, true])(
     fc.assert(property);
   },
 );
+
+test.each([
+  ['0 3 31 * *', 1],
+  ['0 3 15,30 * *', 1],
+  ['0 3 31 MAR,JUN *', 1],
+  ['0 3 31 12 *', 0],
+  ['0 3 30 3-12 *', 0],
+  ['0 3 28-31 * *', 0],
+  ['0 3 28,29,30,31 * *', 0],
+  ['0 3 L * *', 0],
+])('%s gets %i warnings about short months', (cron, count) => {
+  expect(ambiguities(new Calendar(cron))).toEqual(
+    Array(count).fill(expect.stringMatching('write L')),
+  );
+});

@@ -61,6 +61,16 @@ test('metrics and views show a job that is overdue without a worker', async () =
   expect((await jobDetail(query, '日本')).history).toHaveLength(100);
 });
 
+test('a gauge counts the missing dates', async () => {
+  const { add, metrics } = jobs();
+  add('whole', 'succeeded');
+  add('moved', 'succeeded', { missingMs: [1, 86_400_002] });
+  expect((await metrics()).match(/^raftd_job_missing_dates.*/gm)).toEqual([
+    'raftd_job_missing_dates{name="moved"} 2',
+    'raftd_job_missing_dates{name="whole"} 0',
+  ]);
+});
+
 test('fields of the wrong type in a record are ignored', async () => {
   const { add, metrics, query } = jobs();
   add('job', 'failed', {
@@ -81,7 +91,7 @@ test.each([
   ['tenant/000000/billing', 0],
   ['"語'.repeat(120), 1],
 ])(
-  'the series of 1,000 jobs stay under 850 kB, and include a failing one (%#)',
+  'the series of 1,000 jobs stay under 920 kB, and include a failing one (%#)',
   async (name, isCut) => {
     const { add, campaign, metrics } = jobs();
     for (let at = 0; at < 1_000; at += 1) {
@@ -89,7 +99,7 @@ test.each([
       campaign(`${name}${at}`, 'a');
     }
     const text = await metrics();
-    expect(Buffer.byteLength(text)).toBeLessThan(850_000);
+    expect(Buffer.byteLength(text)).toBeLessThan(920_000);
     expect(text).toContain(`raftd_job_series_truncated ${isCut}\n`);
     expect(text).toMatch(/^raftd_job_failing{.*999"} 1$/m);
   },

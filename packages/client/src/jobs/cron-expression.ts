@@ -1,3 +1,4 @@
+import { Cron } from 'croner';
 import cronstrue from 'cronstrue';
 import { invalidArgument } from '../base/errors.js';
 
@@ -115,7 +116,7 @@ function inWords(cron: string): string {
 export function ambiguities({ cron, timezone }: Expression): readonly string[] {
   const fields = fieldsOf(cron);
   const [, , , day = '*', , weekday = '*'] = fields;
-  const warnings = [...unevenSteps(fields), ...zoneWarnings(timezone)];
+  const warnings = [...unevenSteps(fields), ...shortMonths(fields), ...zoneWarnings(timezone)];
   if (day !== '*' && weekday !== '*' && !weekday.startsWith('+')) {
     const linux = /^\*/.test(day) || /^\*/.test(weekday) ? ', unlike in a Linux crontab' : '';
     warnings.push(
@@ -128,6 +129,19 @@ export function ambiguities({ cron, timezone }: Expression): readonly string[] {
       'counts weekdays from 0 for Sunday, not from 1 as Quartz does; write their names',
     );
   return warnings.map((warning) => `the schedule '${cron}' ${warning}`);
+}
+
+function shortMonths([, , , days = '*', months]: readonly string[]): readonly string[] {
+  const day = Math.min(
+    ...days
+      .split(',')
+      .map(Number)
+      .filter((one) => one >= 28),
+  );
+  if (day > 31 || /L/i.test(days)) return [];
+  const ends = new Cron(`0 0 L ${months} *`, { timezone: 'UTC', sloppyRanges: true });
+  if (ends.nextRuns(12, new Date(0)).every((end) => end.getUTCDate() >= day)) return [];
+  return [`leaves out day ${day} in shorter months; for the last day of each month, write L`];
 }
 
 const CYCLES = [

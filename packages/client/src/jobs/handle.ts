@@ -99,7 +99,10 @@ export interface JobRequested extends JobRequest {
   readonly leftOut: readonly LeftOut[];
   /** Whether this is an earlier trigger with the same key, so that nothing was stored. */
   readonly repeated: boolean;
-  /** Set if no tick was named, and a failed one may have been meant. `warning` has the details. */
+  /**
+   * Set if another tick may have been meant: none was named while one has failed, or the date is not
+   * in the schedule. `warning` has the details.
+   */
   readonly ambiguous?: true;
 }
 
@@ -172,7 +175,7 @@ export class JobHandle {
 
   /**
    * Requests another attempt at a tick that failed or was skipped, with the same idempotency key.
-   * Also runs a missing date. Default: the tick that failed last.
+   * Also runs a past date that has no tick, once. Default: the tick that failed last.
    */
   async retry(options: JobRetryOptions = {}): Promise<JobRequested> {
     this.#check(shapes.JOB_RETRY, options);

@@ -5,7 +5,7 @@ import { ClusterClock } from './cluster-clock.js';
 import { type RecipeHost, retryDelayMs, retryTransient } from '../recipes/host.js';
 import { type AttemptEnd, Attempts, isStopping } from './attempt.js';
 import { errorFields } from './error-text.js';
-import { isMissingTick } from './missing.js';
+import { dayOfDateTick } from './dates.js';
 import { endingOf, isTriggered } from './outcomes.js';
 import { type Job, makePlan, type Plan, type ScheduleOptions } from './plan.js';
 import { type Change, finished, kept, withOpenTicks } from './progress.js';
@@ -244,7 +244,8 @@ class JobLeader {
     // The history may no longer show the attempts that a tick has had.
     const ending = endingOf(this.#store.outcomes, scheduledAtMs);
     const isRepeat = ending === 'failed' || ending === 'succeeded';
-    const isNew = ending === undefined && isMissingTick(this.#store.timeline, scheduledAtMs);
+    const isDate = dayOfDateTick(this.#store.timeline.schedules, scheduledAtMs) !== undefined;
+    const isNew = ending === undefined && isDate;
     const isRetry = request.action === 'retry' && attempts.length === 0 && !isNew;
     const least = isRepeat || isRetry ? 1 : 0;
     const attempt = Math.max(least, ...attempts);

@@ -1,8 +1,9 @@
 // Dates on which the job should have run, but which have no tick. A change of the schedule causes
 // one if the old time has not come yet and the new time has passed. So does a change of the clocks
-// that moves a tick past midnight.
+// that moves a tick past midnight. A week or month without a tick counts as one such date.
 
 import { dateTickOf, type Day, DAY_MS, dayIn, dayOf, dayOfDateTick, startIn } from './dates.js';
+import { lostPeriods } from './lost-periods.js';
 import type { Period, Timeline } from './timeline.js';
 
 interface Reign {
@@ -38,7 +39,8 @@ export function isMissing(timeline: Timeline, day: Day): boolean {
 /** Whether this is the tick of a date that has no scheduled one. */
 export function isMissingTick(timeline: Timeline, tickMs: number): boolean {
   const day = dayOfDateTick(timeline.schedules, tickMs);
-  return day !== undefined && isMissing(timeline, day);
+  if (day === undefined) return false;
+  return isMissing(timeline, day) || missingAround(timeline, tickMs).includes(tickMs);
 }
 
 /** The ticks of the missing dates between two consecutive scheduled ticks, oldest first. */
@@ -57,7 +59,8 @@ export function missingBetween(
     let day = calendar.firstDayFrom(Math.max(first, reign.first));
     for (; day <= Math.min(last, reign.last); day = calendar.firstDayFrom(day + 1)) named.add(day);
   }
-  const missing = [...named].filter((day) => isMissing(timeline, day));
+  const days = [...named].filter((day) => isMissing(timeline, day));
+  const missing = [...new Set([...days, ...lostPeriods(timeline, previousMs, nextMs)])];
   return missing.sort((one, other) => one - other).map((day) => dateTickOf(schedules, day));
 }
 

@@ -2,7 +2,7 @@
 // request would do nothing, or would run a tick twice.
 
 import { invalidArgument, limitExceeded } from '../base/errors.js';
-import { dateText, dateTickOf, dayOf } from './dates.js';
+import { dateText, dateTickOf, dayOf, dayOfDateTick } from './dates.js';
 import { missingBetween } from './missing.js';
 import { failedTicks, rangeOf, unrepairedOf } from './outcomes.js';
 import { keepsOutcomes, openTicks, recordKey } from './records.js';
@@ -18,7 +18,7 @@ export interface Choice {
   readonly unknownMs?: readonly number[];
   readonly leftOut?: readonly LeftOut[];
   readonly warnings?: readonly (string | false)[];
-  /** Set if the default tick may not be the one that the operator means. */
+  /** Set if the tick may not be the one that the operator means. */
   readonly doubt?: string | false;
 }
 
@@ -48,7 +48,7 @@ const leftOut = (view: JobView, scheduledAtMs: number): LeftOut => {
 };
 
 /** The tick that an operator means by a date, or by a time without its milliseconds. */
-function tickAt(view: JobView, when: When): number {
+function tickAt(view: JobView, when: When, mayAdd = false): number {
   const { timeline, outcomes, record } = view;
   const { schedules } = timeline;
   const started = openTicks(record).map(({ scheduledAtMs }) => scheduledAtMs);
@@ -66,6 +66,13 @@ function tickAt(view: JobView, when: When): number {
   const unfinished = [...new Set(open.filter((ms) => dayOf(schedules, ms) === when.day))];
   const [only, other] = unfinished.length > 0 ? unfinished : [first, second];
   if (only !== undefined && other === undefined) return only;
+  // A trigger on that date has already given the job the date.
+  const triggered = [
+    ...outcomes.triggered.map((it) => it.fromMs),
+    ...view.requests.flatMap((it) => it.ticksMs),
+  ];
+  if (only === undefined && mayAdd)
+    return triggered.find((ms) => dayOf(schedules, ms) === when.day) ?? dateTick;
   const why =
     only === undefined || other === undefined
       ? 'has no tick'
@@ -148,15 +155,25 @@ function lastFailure(view: JobView): number | undefined {
   );
 }
 
+/** Whether this is the tick of a date that no stored schedule names, and that has not run. */
+function isUnscheduledDate(view: JobView, tickMs: number): boolean {
+  const { timeline } = view;
+  const day = dayOfDateTick(timeline.schedules, tickMs);
+  if (day === undefined || tickMs < (timeline.schedules[0]?.sinceMs ?? 0)) return false;
+  return view.outcomeOf(tickMs) === 'unknown' && timeline.ticksOn(day).next().done === true;
+}
+
 export function retryTick(view: JobView, given: When | undefined, force: boolean): Choice {
-  const tickMs = given === undefined ? lastFailure(view) : tickAt(view, given);
+  const tickMs = given === undefined ? lastFailure(view) : tickAt(view, given, true);
   if (tickMs === undefined) throw noFailure(view, 'retry');
   const refuse = (reason: string): Error =>
     invalidArgument('tick', `${view.timeline.text(tickMs)} ${reason}`);
   if (view.isPending(tickMs)) throw refuse('is already running or waiting to run');
-  if (view.outcomeOf(tickMs) === 'missing') {
+  const isExtra = isUnscheduledDate(view, tickMs);
+  if (isExtra || view.outcomeOf(tickMs) === 'missing') {
     if (tickMs > view.nowMs + 1_000) throw refuse('has not begun yet');
-    return { ticksMs: [tickMs] };
+    const doubt = `the schedule has no tick on ${view.timeline.text(tickMs)}, so this is an extra run`;
+    return { ticksMs: [tickMs], doubt: isExtra && doubt };
   }
   if (!hasEnded(view, tickMs)) {
     if (!view.timeline.has(tickMs)) throw refuse('is not a tick of the job');

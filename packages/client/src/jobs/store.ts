@@ -270,9 +270,12 @@ export class JobStore {
 }
 
 function withRecentSchedules(record: JobRecord, outcomes: Outcomes, timeline: Timeline): JobRecord {
-  // A failed tick needs the schedule of its time to keep its date in a retry.
+  // A failed or missing tick needs the schedule of its time to keep its date in a retry.
   const [failedMs = Infinity] = failedTicks(outcomes, timeline);
-  const neededMs = Math.min(Date.parse(record.tick), failedMs - 1);
+  const neededMs = Math.min(
+    Date.parse(record.tick),
+    ...[failedMs, ...(record.missingMs ?? [])].map((ms) => ms - 1),
+  );
   return { ...record, schedules: recentSchedules(timeline.schedules, neededMs) };
 }
 

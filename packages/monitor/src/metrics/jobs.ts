@@ -6,9 +6,9 @@ import { mayObserve, type Viewer } from '../viewer.js';
 import { Instruments } from './instruments.js';
 
 /** The most that the series of all jobs may add to a scrape. */
-const BYTES_MAX = 850_000;
+const BYTES_MAX = 920_000;
 /** An upper limit for the series of one job, without its name. */
-const JOB_BYTES = 400;
+const JOB_BYTES = 440;
 
 type Gauge = readonly [name: string, help: string, value: (job: JobStatus) => number | undefined];
 
@@ -24,6 +24,11 @@ const GAUGES: readonly Gauge[] = [
     'job_failing',
     '1 if a tick has failed and has not been retried with success or skipped.',
     ({ failing }) => Number(failing),
+  ],
+  [
+    'job_missing_dates',
+    'Dates without a tick that nobody has run or skipped, up to 5.',
+    ({ missingDates }) => missingDates.length,
   ],
   ['job_paused', '1 if an operator paused the job.', ({ paused }) => Number(paused)],
   [
@@ -83,8 +88,9 @@ export async function jobMetrics(state: State, viewer: Viewer): Promise<string> 
 
 /** Jobs with a problem go first, so that their alerts fire even if other jobs are left out. */
 function withinLimit(jobs: readonly JobStatus[]): readonly JobStatus[] {
-  const healthy = jobs.filter(({ problem }) => problem === undefined);
-  const ordered = [...jobs.filter(({ problem }) => problem !== undefined), ...healthy];
+  const isHealthy = (job: JobStatus): boolean =>
+    job.problem === undefined && job.missingDates.length === 0;
+  const ordered = [...jobs.filter((job) => !isHealthy(job)), ...jobs.filter(isHealthy)];
   let bytes = 0;
   const end = ordered.findIndex(({ name }) => {
     // JSON escapes at least the characters that Prometheus does.

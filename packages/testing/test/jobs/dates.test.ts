@@ -108,6 +108,74 @@ test.each([
   }),
 );
 
+const at3 = (days: string) => ({ cron: `0 3 ${days}`, missed: 'all' });
+
+test.each([
+  // 2026-03-10 is a Tuesday.
+  ['15 * *', '1 * *', ['2026-03-01']],
+  ['L * *', '5 * *', ['2026-03-05']],
+  ['* * FRI', '* * MON', ['2026-03-09']],
+  ['L 3,6,9,12 *', '1 2,5,8,11 *', ['2026-02-01']],
+  ['1 12 *', '1 3 *', ['2026-03-01']],
+  // The gap is longer than either schedule has, but each month or week has had its tick.
+  ['1 * *', '9 * *', []],
+  ['* * MON', '* * TUE', []],
+  ['1 * *', '15 * *', []],
+  ['15 * *', '12 * *', []],
+  ['15 * *', '* * MON', []],
+  ['* * FRI', '1 * *', []],
+  ['* * *', '1 1 *', []],
+])('a change from the days %s to %s on 10 March misses %j', (from, to, missingDates) =>
+  withTestCluster({ nodes: 1, startTime: '2026-01-30T12:00:00Z' }, async (cluster) => {
+    const changed = await change(cluster, at3(from), '2026-03-10T12:00:00Z', at3(to), 40);
+    const { job, client, dates, logged } = changed;
+    expect(logged('job_date_missing')).toHaveLength(missingDates.length);
+    expect((await client.listJobs()).jobs).toMatchObject([{ missingDates }]);
+    const missing = (await job.ticks()).filter(({ outcome }) => outcome === 'missing');
+    expect(missing.map(({ date }) => date)).toEqual(missingDates);
+    dates.length = 0;
+    if (missing.length > 0) await job.backfill({ from: '2026-01-31' });
+    await cluster.advance(1_000);
+    expect([dates, (await job.show()).missingDates]).toEqual([missingDates, []]);
+  }),
+);
+
+test('a month is missing once however often deployments flap, and not after a rollback', () =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    const { job, stop } = await change(cluster, at3('15 * *'), '2026-03-10T12:00Z', at3('1 * *'));
+    await stop();
+    for (const day of [15, 2, 15, 1]) {
+      const next = await worker(cluster, () => 0, at3(`${day} * *`));
+      await cluster.advance(500);
+      expect((await job.show()).missingDates).toEqual(day === 15 ? [] : ['2026-03-01']);
+      await next.stop();
+    }
+    await job.skip({ tick: '2026-03-01' });
+    await worker(cluster, () => 0, at3('1 * *'));
+    await cluster.advance(500);
+    expect((await listed(job)).at(-1)).toBe('2026-03-01 skipped');
+  }));
+
+test('any past date runs once, unless a trigger has run it', () =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    const monthly = { ...at3('15 * *'), timezone: 'Asia/Tokyo' };
+    const { job, dates } = await change(cluster, monthly, '2026-01-20T00:00:00Z', monthly, 0);
+    const tick = '2026-01-07';
+    expect(await job.retry({ tick, dryRun: true })).toMatchObject({
+      ambiguous: true,
+      warning: expect.stringContaining('no tick on 2026-01-07'),
+    });
+    await Promise.allSettled([job.retry({ tick }), job.retry({ tick })]);
+    await job.trigger();
+    await cluster.advance(1_000);
+    expect(dates).toEqual(['2026-01-15', tick, '2026-01-20']);
+    expect((await listed(job))[0]).toBe('2026-01-07 succeeded');
+    for (const date of dates)
+      await expect(job.retry({ tick: date })).rejects.toThrow('has succeeded');
+    await expect(job.retry({ tick: '2026-01-21' })).rejects.toThrow('has not begun');
+    await expect(job.skip({ tick: '2026-01-08' })).rejects.toThrow('has no tick');
+  }));
+
 test('a tick that daylight saving moves past midnight leaves a missing date', () =>
   withTestCluster({ nodes: 1, startTime: '2026-03-27T12:00:00Z' }, async (cluster) => {
     const { client, logged } = await worker(cluster, () => 0, {

@@ -34,8 +34,10 @@ export function jsonOf(value: unknown): unknown {
 }
 
 export function jobsTable(jobs: readonly JobStatus[]): Table {
+  const headings = ['JOB', 'STATE', 'SCHEDULE', 'LAST RESULT', 'LAST TICK', 'NEXT RUN', 'WORKER'];
+  const hasMissing = jobs.some(({ missingDates }) => missingDates.length > 0);
   return {
-    headings: ['JOB', 'STATE', 'SCHEDULE', 'LAST RESULT', 'LAST TICK', 'NEXT RUN', 'WORKER'],
+    headings: hasMissing ? [...headings, 'MISSING'] : headings,
     rows: jobs.map((job) => [
       job.name,
       job.state,
@@ -45,6 +47,7 @@ export function jobsTable(jobs: readonly JobStatus[]): Table {
         optionalTime([{ timezone: job.timezone ?? 'UTC' }], timeMs),
       ),
       job.worker ?? undefined,
+      ...(hasMissing ? [job.missingDates.join() || undefined] : []),
     ]),
   };
 }
