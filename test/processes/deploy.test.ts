@@ -87,6 +87,8 @@ test('the systemd units are valid, and run a secure cluster and a worker', async
   const node = read(DEPLOY, 'systemd/raftd.service');
   const worker = read(DEPLOY, 'systemd/raftd-worker@.service').replaceAll('%i', 'billing');
   for (const unit of [node, worker]) {
+    // systemd counts a death by SIGHUP, which a reload causes just after a start, as no failure.
+    expect(unit).toMatch(/^Restart=always$/m);
     const file = join(site.cwd, 'raftd.service');
     writeFileSync(file, site.local(0, unit));
     expect((await execute(analyze, ['verify', file])).stderr).not.toContain('raftd');
@@ -126,6 +128,16 @@ test('the Dockerfile and the Compose file are valid, and run a secure cluster', 
   }
   await site.secure();
   await expect.poll(() => healthCheck(0), PATIENT).toBe(0);
+});
+
+test('the Dockerfile refuses to choose between two archives', async () => {
+  const { cwd, shell } = await hosts('Docker Compose');
+  const [target] = all(DOCKERFILE, /^COPY raftd-\*\.tgz (.*\/)$/gm);
+  const check = all(DOCKERFILE, /^RUN (set -- .*)/gm)[0].replace(target, `${cwd}/`);
+  await shell(`touch raftd-1.tgz; ${check}`);
+  await expect(shell(`touch raftd-2.tgz; ${check}`)).rejects.toMatchObject({
+    stdout: expect.stringContaining('only one'),
+  });
 });
 
 test.for([

@@ -48,6 +48,7 @@ test('unknown values and other sizes are refused', async (context) => {
   const { render } = makeSite(context);
   for (const [value, field] of [
     ['replicas=4', 'replicas'],
+    ['featureLevel=latest', 'featureLevel'],
     ['backup.enable=true', 'enable'],
     ['backup.enabled=true,backup.interval=1hr', 'interval'],
     ['backup.existingClaim=shared', 'backup.enabled'],
@@ -60,6 +61,26 @@ test('unknown values and other sizes are refused', async (context) => {
     // The message starts with the command, which also has the field's name.
     await expect(render(`--set=${value}`)).rejects.toThrow(new RegExp(`Error: .*${field}`, 's'));
   }
+});
+
+test('a rollout goes on only after DNS caches of 30 s have the new address', async (context) => {
+  const [{ readinessProbe }] = podOf(await makeSite(context).render()).containers;
+  expect(readinessProbe.initialDelaySeconds).toBeGreaterThan(30);
+});
+
+test('featureLevel and an IPv6 address reach the node, and restart the pods', async (context) => {
+  const { cwd, run, render } = makeSite(context);
+  const listen = '--set=extraArgs={--listen=[::]:7400}';
+  const [held, free] = [await render(listen, '--set=featureLevel=9'), await render(listen)];
+  expect(podOf(held)).not.toEqual(podOf(free));
+  expect(containerOf(free, 'raftd-0').variables).not.toHaveProperty('RAFTD_FEATURE_LEVEL');
+  const container = JSON.stringify(containerOf(held, 'raftd-0'));
+  const { args, variables } = JSON.parse(container.replace(/\/(etc|var)\//g, `${cwd}$&`));
+  await run(['raftctl', 'cert', 'init', '--out=etc/raftd/tls', '--peers', variables.RAFTD_PEERS]);
+  const checked = await run(['raftd', ...args, '--check-config'], variables);
+  expect(checked).toMatch(/feature-level: "?9/);
+  expect(checked).toContain('[::]:7400');
+  expect(checked).not.toContain('warning');
 });
 
 test('only an install may form a cluster, unless the values say otherwise', async (context) => {
@@ -132,6 +153,7 @@ test('a node accepts a certificate that is issued as cert-manager is asked to', 
   const { cwd, run, render } = makeSite(context);
   const resources = await render(...EVERYTHING);
   const { spec } = find(resources, 'Certificate', 'raftd-4');
+  expect(spec.dnsNames).toContain('raftd-client.raftd.svc.cluster.local');
   const openssl = (line: string) =>
     run(`openssl req -x509 -config /dev/null -newkey rsa:2048 -nodes ${line}`.split(' '));
   await openssl('-subj /CN=ca -addext basicConstraints=CA:TRUE -keyout ca.key -out ca.crt');

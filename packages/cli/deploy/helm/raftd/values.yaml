@@ -52,7 +52,10 @@ resources:
   requests: { cpu: 500m, memory: 2Gi }
   limits: { memory: 2Gi }
 
-# Further flags of raftd, such as --election-timeout=1s.
+# Holds the cluster at this feature level, so that an upgrade can be rolled back. 0 is the newest.
+featureLevel: 0
+
+# Further flags of raftd, such as --election-timeout=1s. For IPv6, add "--listen=[::]:7400".
 extraArgs: []
 
 # How strictly pods are spread: required, preferred or none. With `required`, hosts or zones that

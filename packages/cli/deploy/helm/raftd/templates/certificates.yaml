@@ -50,6 +50,8 @@ spec:
   dnsNames:
     - {{ $pod }}.{{ include "raftd.domain" $ }}
     - {{ include "raftd.clientHost" $ }}
+    - {{ $pod }}.{{ include "raftd.domain" $ }}.cluster.local
+    - {{ include "raftd.clientHost" $ }}.cluster.local
     - localhost
   ipAddresses: [127.0.0.1]
   usages: [digital signature, server auth, client auth]

@@ -84,7 +84,9 @@ spec:
         - name: raftd
           image: {{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
           args:
+            {{- if not (regexMatch "(^| )--listen[= ]" (join " " .Values.extraArgs)) }}
             - --listen=0.0.0.0:7400
+            {{- end }}
             - --auto-rejoin
             - --auth-admin={{ .Values.auth.admin }}
             {{- if $backup.enabled }}
@@ -106,6 +108,9 @@ spec:
             - { name: RAFTD_TLS_CA, value: /etc/raftd/tls/ca.crt }
             - { name: RAFTD_TLS_CERT, value: /etc/raftd/tls/$(RAFTD_ID).crt }
             - { name: RAFTD_TLS_KEY, value: /etc/raftd/tls/$(RAFTD_ID).key }
+            {{- with .Values.featureLevel }}
+            - { name: RAFTD_FEATURE_LEVEL, value: {{ quote . }} }
+            {{- end }}
           ports:
             - { name: raftd, containerPort: 7400 }
           startupProbe:
@@ -117,6 +122,9 @@ spec:
             timeoutSeconds: 5
           readinessProbe:
             httpGet: { path: /readyz, port: raftd, scheme: HTTPS }
+            # DNS may give the other pods this pod's former address for 30 s, and a rollout must not
+            # stop one of them meanwhile.
+            initialDelaySeconds: 35
             periodSeconds: 2
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
