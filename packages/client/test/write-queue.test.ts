@@ -1,5 +1,8 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { Endpoints } from '../src/calls/endpoints.js';
+import { DEFAULT_CORE_OPTIONS } from '../src/core/core-options.js';
+import { ClientCore } from '../src/core/core.js';
 import { FakeCluster } from './harness/cluster.js';
 import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
@@ -276,4 +279,61 @@ describe('a call', () => {
     await world.advance(3_000);
     expect(valueOf(last).version).toBe(1);
   });
+});
+
+describe('a call above the size limit', () => {
+  const HUGE = 'x'.repeat(5_000_000);
+  const puts = (count: number, bytes: number) => ({
+    then: Array.from({ length: count }, (_, n) => {
+      return { type: 'put', key: `${n}`, value: new Uint8Array(bytes) };
+    }),
+  });
+
+  it.each([
+    ['a transaction', (client) => client.txn(puts(100, 50_000))],
+    ['a transaction that fits until it is encoded', (client) => client.txn(puts(2, 786_430))],
+    ['a role', (client) => client.auth.addRole(HUGE)],
+    ['an address', (client) => client.members.add({ id: 'n9', address: `${HUGE}:1` })],
+    ['a member', (client) => client.members.remove(HUGE)],
+    ['a leader', (client) => client.transferLeadership({ to: HUGE })],
+    ['a prefix', (client) => client.listElections({ prefix: HUGE })],
+    ['a reason', (client) => client.election('e').pause({ reason: HUGE })],
+  ])('is not sent, and the next write does not wait for it: %s', async (_, call) => {
+    const client = await cluster.connect({ to: [1] });
+    const calls = [client.put('a', 'v'), call(client), client.put('b', 'v')].map(watchOutcome);
+    await world.advance(20);
+    expect(calls.map(({ now }) => now.state)).toEqual(['resolved', 'rejected', 'resolved']);
+    expect(errorOf(calls[1]).code).toBe('LIMIT_EXCEEDED');
+    expect(sentRequests().map(({ place }) => place.after)).toEqual([0, 1]);
+  });
+
+  it('fails without a connection too, while one just below it is applied', async () => {
+    const client = await cluster.connect({ to: [1] });
+    const fitting = watchOutcome(client.txn(puts(2, 786_000)));
+    await world.advance(20);
+    expect(valueOf(fitting).succeeded).toBe(true);
+    for (const node of cluster.nodes) node.kill();
+    await world.advance(20);
+    const large = watchOutcome(client.txn(puts(100, 50_000)));
+    await world.settle();
+    expect(errorOf(large).details).toMatchObject({ field: 'command', limit: 1536 * 1024 });
+  });
+});
+
+it('drops a canceled write only until it has been sent', async () => {
+  const ports = world.ports((options) => cluster.dial(options));
+  const endpoints = new Endpoints([cluster.node(1).address], ports.random);
+  const { requests } = new ClientCore(ports, endpoints, DEFAULT_CORE_OPTIONS);
+  cluster.node(1).answerDelayMs = 100;
+  const caller = new AbortController();
+  const command = { type: 'put', key: 'k', value: new Uint8Array(2 ** 20), guards: [] };
+  const options = { untilSent: () => caller.signal };
+  const puts = Array.from({ length: 6 }, () =>
+    watchOutcome(requests.submit({ type: 'command', lane: 'data', command }, options)),
+  );
+  await world.advance(50);
+  caller.abort();
+  await world.advance(500);
+  expect(sentCommands()).toHaveLength(4);
+  expect(puts.filter(({ now }) => now.state === 'resolved')).toHaveLength(4);
 });

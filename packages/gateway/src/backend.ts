@@ -82,9 +82,11 @@ export class Backend {
     });
   }
 
+  /** If the signal of `untilSent` aborts while the command is queued, it is dropped. */
   async command<T extends CommandResult['type']>(
     type: T,
     asked: ClientCommand,
+    untilSent?: () => AbortSignal,
   ): Promise<Result<CommandResult, T>> {
     const lane = WRITES.has(asked.type) ? 'data' : 'control';
     const urgent = asked.type === 'lease-renew';
@@ -95,7 +97,7 @@ export class Backend {
         const answer = await new Promise<{ readonly type: string }>((resolve, reject) => {
           this.core.requests.start(
             { type: 'command', lane, command: asked },
-            { urgent, resolve, reject },
+            { urgent, untilSent, resolve, reject },
           );
         });
         if (answer.type !== type) throw new Error(`unexpected reply to ${asked.type}`);

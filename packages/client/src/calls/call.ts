@@ -63,6 +63,11 @@ export interface SubmitOptions extends CallOptions {
   readonly urgent?: boolean;
   /** If true, the call gets one attempt only, and the caller decides whether to retry. */
   readonly single?: boolean;
+  /**
+   * In place of `signal`, one that cancels the call only until it is sent. It is asked for only if
+   * the call has to wait, because a signal is slow to create.
+   */
+  readonly untilSent?: (() => AbortSignal) | undefined;
   /** Whether the pending call keeps the process alive. */
   readonly keepsAlive?: boolean;
 }

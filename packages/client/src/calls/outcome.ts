@@ -1,4 +1,10 @@
-import { type ErrorBody, type ErrorCode, isRefusalCode, type LeaderHint } from '@raftd/protocol';
+import {
+  DEFAULT_WIRE_LIMITS,
+  type ErrorBody,
+  type ErrorCode,
+  isRefusalCode,
+  type LeaderHint,
+} from '@raftd/protocol';
 import { type Attempt, fromBody, RaftdError } from '../base/errors.js';
 import type { Call } from './call.js';
 import type { NodeId, Term } from './endpoints.js';
@@ -94,4 +100,14 @@ export function timeoutError(
       ? `not sent within ${waitedMs} ms: the leader has not answered this client's earlier calls`
       : `no leader answered within ${waitedMs} ms`;
   return new RaftdError('UNAVAILABLE', message, { details, attempts });
+}
+
+/** The error for a command that no node accepts. A node may close the connection that sends it. */
+export function sizeError(actual: number): RaftdError | undefined {
+  const limit = DEFAULT_WIRE_LIMITS.txnBytesMax;
+  if (actual <= limit) return undefined;
+  const message = `command has ${actual} bytes, above its limit of ${limit}`;
+  return new RaftdError('LIMIT_EXCEEDED', message, {
+    details: { field: 'command', limit, actual },
+  });
 }

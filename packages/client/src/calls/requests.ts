@@ -35,6 +35,7 @@ import {
   isCongestion,
   isRetried,
   leaderHintOf,
+  sizeError,
   timeoutError,
 } from './outcome.js';
 import type { Router } from './router.js';
@@ -164,7 +165,17 @@ export class Requests implements CallOwner, Caller {
     this.#sweepOf(call).watch(call);
     if (call.createsLease && this.#throttle.delayed.size > 0) this.#throttle.add(call);
     else this.#enqueue(call);
+    if (options.untilSent !== undefined && call.request === undefined)
+      this.#dropIfUnsent(call, options.untilSent());
     return call;
+  }
+
+  #dropIfUnsent(call: Call, signal: AbortSignal): void {
+    const drop = (): void => {
+      if (call.request === undefined) this.#fail(call, signal.reason);
+    };
+    if (signal.aborted) drop();
+    call.unlisten ??= whenAborted(signal, drop);
   }
 
   /** Sends waiting calls. Called when a connection is ready or a session can take more commands. */
@@ -277,6 +288,8 @@ export class Requests implements CallOwner, Caller {
     if (foreign !== undefined) {
       return { reason: invalidArgument(foreign, 'must be a string, number or boolean') };
     }
+    const tooLarge = sizeError(call.bytes);
+    if (tooLarge !== undefined) return { reason: tooLarge };
     // Renewals and releases are exempt from the queue limits.
     if (call.urgent) return undefined;
     const { waitingMax, pendingBytesMax } = this.#options;
@@ -373,6 +386,8 @@ export class Requests implements CallOwner, Caller {
     const stamp = { session: id, openedAtMs, sequence, mark: this.#writes.mark };
     try {
       const payload = encodeClientCommand(stamp, command);
+      const tooLarge = sizeError(payload.length);
+      if (tooLarge !== undefined) throw tooLarge;
       call.request = { type: 'command', requestId, payload, logged: { stamp, command }, place };
     } catch (error) {
       // An encoding error must not affect the other calls in this batch.

@@ -91,9 +91,11 @@ export class WriteQueue {
       this.delete(call);
       this.#numbered.set(call, call);
       this.#bytes += call.bytes;
-      call.sequence = this.#lastSent = this.#next;
+      call.sequence = this.#next;
       this.#next += 1;
       this.#host.send(call, leader, after);
+      // A write that could not be encoded was not sent, so the next one must not wait for it.
+      if (!call.settled) this.#lastSent = call.sequence;
     }
   }
 

@@ -7,7 +7,7 @@ import type {
 } from '@raftd/protocol';
 import { checkOptions } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
-import { checkFlag, checkName, checkObject } from '../arguments/values.js';
+import { checkFlag, checkName, checkObject, checkText } from '../arguments/values.js';
 import type { AdministrationAnswer, AdministrationRequest, CallOptions } from '../calls/call.js';
 import { administer } from '../calls/caller.js';
 import { isAddress, type NodeId } from '../calls/endpoints.js';
@@ -149,11 +149,14 @@ function matchesRequest({ members }: MemberList, change: MemberChange): boolean 
   }
 }
 
+const ADDRESS_CHARS_MAX = 512;
+
 function toMember(member: NewMember): { readonly id: NodeId; readonly address: string } {
   checkObject('member', member);
   const { id, address } = member;
   if (typeof address !== 'string' || !isAddress(address)) {
     throw invalidArgument('address', `must be HOST:PORT, not '${String(address)}'`);
   }
+  checkText('address', address, ADDRESS_CHARS_MAX);
   return { id: checkName('id', id) as NodeId, address };
 }

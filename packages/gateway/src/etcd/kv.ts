@@ -53,7 +53,8 @@ export async function put(call: Call, request: PutRequest): Promise<object> {
   if (hasOptions || key.length > keyBytesMax || value.length > valueBytesMax)
     return run(call, operation, false);
   // raftd's own put command is cheaper than a transaction, but has lower limits.
-  const { revision } = await backend.command('put', { type: 'put', key, value, lease, guards: [] });
+  const plain = { type: 'put', key, value, lease, guards: [] } as const;
+  const { revision } = await backend.command('put', plain, call.signal);
   return { header: header(backend.node, revision) };
 }
 
@@ -78,7 +79,7 @@ async function deleteAndRead(call: Call, { start, end }: KeyRange): Promise<obje
   // Read first, so that a response that is too large is refused before anything is deleted.
   let before = await readAt(0);
   const deletion = { type: 'delete-range', start, end, previous: false } as const;
-  const { revision, outputs } = await write(backend, txnOf(deletion));
+  const { revision, outputs } = await write(backend, txnOf(deletion), call.signal);
   const deleted = outputs[0]?.count;
   if (deleted === 0) return { header: header(backend.node, revision) };
   if (before.header.revision !== revision - 1) {
@@ -147,7 +148,9 @@ async function run(call: Call, operation: EtcdOperation, serializable: boolean):
   const isLocal = serializable && !(isPast && backend.node.hasLeader);
   const whole = operation.type === 'txn' ? operation : txnOf(operation);
   for (let attempt = 1; ; attempt += 1) {
-    const result = await (writes ? write(backend, whole) : read(backend, whole, isLocal));
+    const result = await (writes
+      ? write(backend, whole, call.signal)
+      : read(backend, whole, isLocal));
     const pager = new Pager(call, result, isLocal);
     try {
       const response = await respond(operation, result, pager);

@@ -28,9 +28,13 @@ export async function enableEtcd(backend: Backend): Promise<void> {
   backend.node.isEtcdEnabled = true;
 }
 
-export function write(backend: Backend, txn: EtcdTxn): Promise<EtcdResult> {
+export function write(
+  backend: Backend,
+  txn: EtcdTxn,
+  signal?: () => AbortSignal,
+): Promise<EtcdResult> {
   checkSize(txn);
-  return backend.command('etcd-result', { type: 'etcd-txn', txn });
+  return backend.command('etcd-result', { type: 'etcd-txn', txn }, signal);
 }
 
 export async function read(

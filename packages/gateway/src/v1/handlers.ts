@@ -145,7 +145,7 @@ async function observe(call: StreamCall, request: Requests['observe']): Promise<
   }
 }
 
-async function write({ backend }: Call, request: Requests['write']): Promise<object> {
+async function write({ backend, signal }: Call, request: Requests['write']): Promise<object> {
   const success = [
     ...request.delete.map((key): Operation => ({ type: 'delete', key: byteString(toBuffer(key)) })),
     ...request.put.map(
@@ -158,13 +158,8 @@ async function write({ backend }: Call, request: Requests['write']): Promise<obj
     ),
   ];
   const guards = [{ election: request.election, token: BigInt(request.token) as FencingToken }];
-  const { revision } = await backend.command('txn', {
-    type: 'txn',
-    compares: [],
-    success,
-    failure: [],
-    guards,
-  });
+  const txn = { type: 'txn', compares: [], success, failure: [], guards } as const;
+  const { revision } = await backend.command('txn', txn, signal);
   return { revision };
 }
 
