@@ -3,17 +3,19 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 
 /** `\s` also matches a byte order mark. After one, Node.js adds a first comment to the name. */
 const NAME = /(?:^|\n)\s*(?:export\s+)?(RAFTD_\w+)\s*$/i;
+const FILE = /^RAFTD_(TLS_(CA|CERT|KEY)|\w+_FILE)$/;
 
 /**
  * Removes from the `RAFTD_*` variables what readers of env files leave in them: a byte order mark,
- * spaces or `export` around a name, and a carriage return after a value.
+ * spaces or `export` around a name, a carriage return after a value, and quotes around a file name.
  */
 export function cleanEnvironment(environment: Environment): Environment {
   const entries = Object.entries(environment).map(([given, value]) => {
     const name = NAME.exec(given)?.[1];
     if (name === undefined) return [given, value];
     // A variable that is set properly takes precedence, as it does over the rest of the file.
-    return [name, (environment[name] ?? value)?.replace(/\r$/, '')];
+    const text = (environment[name] ?? value)?.replace(/\r$/, '');
+    return [name, FILE.test(name) ? text?.replace(/^\s*(["'])(.+)\1\s*$/, '$2') : text];
   });
   return Object.fromEntries(entries);
 }
