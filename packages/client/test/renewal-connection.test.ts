@@ -90,3 +90,42 @@ test.each([
   await world.advance(5_000);
   expect(lock.held).toBe(true);
 });
+
+test.each([{}, { ttlMs: 8_000, graceMs: 2_000 }])(
+  'only the present leader keeps a connection for renewals: %j',
+  async (options) => {
+    const lock = await acquire(options);
+    for (const leader of [1, 2, 3, 1]) {
+      cluster.elect(leader);
+      watchOutcome(client.get('k'));
+      await world.advance(6_000);
+    }
+    expect(cluster.nodes.map(({ connections }) => connections.length)).toEqual([2, 1, 1]);
+    expect(lock.held).toBe(true);
+  },
+);
+
+test('the connection to a former leader stays while a grace period depends on it', async () => {
+  const lock = await acquire({ ttlMs: 60_000, graceMs: 2_000 });
+  watchOutcome(client.get('k'));
+  await world.advance(17_000);
+  cluster.elect(2);
+  watchOutcome(client.get('k'));
+  await world.advance(5_000);
+  expect(cluster.node(1).connections).toHaveLength(2);
+  await world.advance(15_000);
+  expect([cluster.node(1).connections.length, lock.held]).toEqual([1, true]);
+});
+
+test.each([
+  ['keeps arriving', 5_000, false],
+  ['stops arriving', 1_000, true],
+])('a node whose large reply %s', async (_, forMs, isSilent) => {
+  const node = cluster.node(1);
+  const untilMs = world.nowMs + forMs;
+  node.answerDelayMs = 5_000;
+  node.connections[0].isReceiving = () => world.nowMs < untilMs;
+  watchOutcome(client.get('k'));
+  await world.advance(5_100);
+  expect(world.logged.some(({ event }) => event === 'node_silent')).toBe(isSilent);
+});

@@ -1,14 +1,17 @@
+import { once } from 'node:events';
 import {
   decodeServerFrame,
   DEFAULT_WIRE_LIMITS,
   encodeClientCommand,
   encodeClientFrame,
+  encodeServerFrame,
   type ClientCommand,
   type ClientRequest,
   type SessionId,
   utf8ByteString,
 } from '@raftd/protocol';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
+import { WebSocketServer } from 'ws';
 import { clientHello, closed, dialNode, n1, rawSocket, settings, startNode } from './support.js';
 
 function put(requestId: number, value: Uint8Array): ClientRequest {
@@ -260,4 +263,23 @@ test('few of the large frames of many clients are completed in one loop iteratio
   for (const { dial } of clients) dial.send([put(1, new Uint8Array(400_000))]);
   await Promise.all(clients.map(() => node.client.requests.next()));
   expect(Math.max(...perIteration)).toBeLessThanOrEqual(3);
+});
+
+test('only new bytes of an unfinished frame count as receiving', async () => {
+  const server = new WebSocketServer({ host: '127.0.0.1', port: 0 });
+  onTestFinished(() => server.close());
+  await once(server, 'listening');
+  const { dial, replies } = dialNode(`127.0.0.1:${server.address().port}`);
+  const [socket] = await once(server, 'connection');
+  socket.ping();
+  await once(socket, 'pong');
+  expect(dial.isReceiving()).toBe(false);
+  const reply = { requestId: 1, body: { type: 'unwatched' } };
+  const bytes = encodeServerFrame({ type: 'replies', replies: [reply] });
+  socket.send(bytes.subarray(0, 2), { fin: false });
+  await expect.poll(() => dial.isReceiving()).toBe(true);
+  expect(dial.isReceiving()).toBe(false);
+  socket.send(bytes.subarray(2));
+  await replies.next();
+  expect(dial.isReceiving()).toBe(false);
 });

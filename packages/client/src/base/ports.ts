@@ -138,6 +138,8 @@ export interface Wire {
   unref?(): void;
   /** Why the connection is not up yet, if the transport knows. */
   waitingFor?(): string | undefined;
+  /** Whether more of a frame that is still unfinished has arrived since the last call. */
+  isReceiving?(): boolean;
 }
 
 /** Starts connecting and returns immediately. A failure is reported through `onClose`. */

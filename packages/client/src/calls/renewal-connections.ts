@@ -8,18 +8,24 @@ const REDIAL_MS = 2_000;
 /**
  * Gives lease renewals a connection of their own, because a renewal cannot overtake what has been
  * written to a socket. It is opened only beside a connection that carries values, and renewals use
- * that one whenever theirs is not ready. One to a former leader stays open, because closing it
- * would end the grace periods of its leases.
+ * that one whenever theirs is not ready. One to a former leader stays open only while the grace
+ * period of a lease depends on it.
  */
 export class RenewalConnections {
   readonly #clock: Clock;
   readonly #open: (address: string, node: NodeId) => Connection;
+  readonly #hasGrace: (connection: Connection) => boolean;
   readonly #byNode = new Map<NodeId, Connection>();
   #current: Connection | undefined;
 
-  constructor(clock: Clock, open: (address: string, node: NodeId) => Connection) {
+  constructor(
+    clock: Clock,
+    open: (address: string, node: NodeId) => Connection,
+    hasGrace: (connection: Connection) => boolean,
+  ) {
     this.#clock = clock;
     this.#open = open;
+    this.#hasGrace = hasGrace;
   }
 
   /**
@@ -30,6 +36,7 @@ export class RenewalConnections {
     if (leader === undefined) return undefined;
     const known = this.#byNode.get(leader);
     const isMainToLeader = main?.welcome?.nodeId === leader;
+    if (isMainToLeader) this.#retireAllBut(known);
     if (known !== undefined && !known.closed && !known.retired) {
       if (isMainToLeader && known.ready) this.#current = known;
       return known === this.#current ? known : undefined;
@@ -39,6 +46,11 @@ export class RenewalConnections {
       this.#byNode.set(leader, this.#open(main.address, leader));
     }
     return undefined;
+  }
+
+  #retireAllBut(kept: Connection | undefined): void {
+    for (const one of this.#byNode.values())
+      if (one !== kept && !one.retired && !this.#hasGrace(one)) one.retire();
   }
 
   /** Stops using the connection until the main one has reached its node again. */

@@ -30,6 +30,8 @@ export interface RouterEvents {
   onReplaced(error: ErrorBody): void;
   /** Whether this thread renews leases. */
   hasLeases(): boolean;
+  /** Whether closing this connection could start the grace period of a lease. */
+  hasGrace(connection: Connection): boolean;
   /** Whether any call or watch needs a connection, so that the leader search should continue. */
   wanted(): boolean;
 }
@@ -108,8 +110,10 @@ export class Router {
     this.#endpoints = endpoints;
     this.#options = options;
     this.#events = events;
-    this.#renewals = new RenewalConnections(ports.clock, (address, id) =>
-      this.#open(address, id, 'renewals'),
+    this.#renewals = new RenewalConnections(
+      ports.clock,
+      (address, id) => this.#open(address, id, 'renewals'),
+      (connection) => events.hasGrace(connection),
     );
   }
 

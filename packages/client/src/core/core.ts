@@ -84,6 +84,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
         onConnectionError: (connection, error) => this.#onConnectionError(connection, error),
         onReplaced: (error) => this.#onReplaced(error),
         hasLeases: () => keepAlive.count > 0,
+        hasGrace: (connection) => keepAlive.hasGrace(connection),
         wanted: () => this.requests.waiting || this.#waiters.size > 0,
       },
     );

@@ -113,6 +113,10 @@ export class KeepAlive implements Renewals {
     return this.#leases.size;
   }
 
+  hasGrace(connection: Connection): boolean {
+    return [...this.#leases.values()].some(({ grace }) => grace?.connections.has(connection));
+  }
+
   add(lease: HeldLease, granted: Granted): void {
     // The id was free, so an earlier lease with it has ended.
     this.loseBefore(lease.id);

@@ -49,6 +49,8 @@ export interface ClientDial {
   setPaused(isPaused: boolean): void;
   /** Why the connection is not up yet, if the transport knows. */
   waitingFor(): string | undefined;
+  /** Whether more of a frame that is still unfinished has arrived since the last call. */
+  isReceiving(): boolean;
 }
 
 /** Connects in the background. A connection failure is reported through `onClose`. */
@@ -68,6 +70,7 @@ export function dialClient(options: ClientDialOptions): ClientDial {
     unref: ignore,
     setPaused: ignore,
     waitingFor: ignore,
+    isReceiving: () => false,
   };
 }
 
@@ -85,7 +88,9 @@ class OutboundClient implements ClientDial {
   /** The error from the server's goodbye frame. */
   #goodbye: ErrorBody | undefined;
   /** The underlying TCP socket, once connected. */
-  #stream: Pick<Socket, 'unref'> | undefined;
+  #stream: Pick<Socket, 'unref' | 'bytesRead'> | undefined;
+  /** Its `bytesRead` at the last frame, ping, pong or call of `isReceiving`. */
+  #bytesSeen = 0;
   #isUnref = false;
   /** Reading stops while the caller, or `BYTES_PER_TURN`, has paused it. */
   readonly #pauses = { caller: false, frame: false };
@@ -96,6 +101,7 @@ class OutboundClient implements ClientDial {
     const { address, settings, timers } = options;
     socket.on('upgrade', ({ socket: stream }) => {
       this.#stream = stream;
+      this.#bytesSeen = stream.bytesRead;
       if (this.#isUnref) stream.unref();
     });
     socket.on('unexpected-response', (request, response) => this.#onRefused(request, response));
@@ -106,7 +112,7 @@ class OutboundClient implements ClientDial {
       goodbye: undefined,
       onOpen: () => this.#send(options.hello),
       onBytes: (bytes) => this.#onBytes(bytes),
-      onBeat: () => this.#keepAlive?.heard(),
+      onBeat: () => this.#heard(),
       onClosed: (end) => this.#onClosed(end),
     });
     this.#cancelHandshake = timers.after(settings.handshakeTimeoutMs, () => {
@@ -147,12 +153,23 @@ class OutboundClient implements ClientDial {
     return pendingLookup(this.#options.address);
   }
 
+  isReceiving(): boolean {
+    const hasMore = (this.#stream?.bytesRead ?? 0) > this.#bytesSeen;
+    if (hasMore) this.#heard();
+    return hasMore;
+  }
+
+  #heard(): void {
+    this.#bytesSeen = this.#stream?.bytesRead ?? 0;
+    this.#keepAlive?.heard();
+  }
+
   #send(frame: ClientToServerFrame): void {
     this.#frames.send(encodeClientFrame(frame, this.#frames.version));
   }
 
   #onBytes(bytes: Uint8Array): void {
-    this.#keepAlive?.heard();
+    this.#heard();
     this.#bytesSincePause += bytes.length;
     if (this.#bytesSincePause >= BYTES_PER_TURN && this.#options.node !== undefined) {
       this.#bytesSincePause = 0;
