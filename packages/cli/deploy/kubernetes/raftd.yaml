@@ -133,6 +133,9 @@ spec:
             timeoutSeconds: 5
           readinessProbe:
             httpGet: { path: /readyz, port: raftd, scheme: HTTPS }
+            # DNS may give the other pods this pod's former address for 30 s, and a rollout must not
+            # stop one of them meanwhile.
+            initialDelaySeconds: 35
             periodSeconds: 2
           resources:
             limits:
