@@ -1,7 +1,12 @@
 import { once } from 'node:events';
-import { createServer } from 'node:http';
+import { createServer, request as httpRequest } from 'node:http';
 import { expect, onTestFinished, test } from 'vitest';
-import { isWorthSaving, mayHaveMoved, meet as meetBy } from '../src/cluster/recovery-rules.js';
+import {
+  isSuccessor,
+  isWorthSaving,
+  mayHaveMoved,
+  meet as meetBy,
+} from '../src/cluster/recovery-rules.js';
 import { exchange, standingRoute } from '../src/cluster/standing-exchange.js';
 import { nextStart, withStarts } from '../src/cluster/starts.js';
 import { chooseBase, MARGIN } from '../src/cluster/token-records.js';
@@ -46,6 +51,19 @@ test.each([
 test('a recovery that does not reach a node, or is not reached by it, proves nothing', () => {
   const [one, other] = [standing(0, 'a', 10 * MARGIN), standing(1, 'b', 20 * MARGIN)];
   expect(meet(one, other, false)).toEqual({ clusters: one.clusters, conflict: 'other-cluster' });
+});
+
+test.each([
+  ['a recovery with a leader', {}, true],
+  ['a recovery that has other peers', { peers: [], listed: [] }, true],
+  ['a recovery without a leader', { hasLeader: false }, false],
+  ['a recovery under another name', { name: 'staging' }, false],
+  ['the cluster that it has replaced', standing(1, 'b', MARGIN), false],
+  ['an unrelated cluster', { clusters: [reached('b', 20 * MARGIN)] }, false],
+  ['a member or a copy that is ahead', standing(1, 'a', 20 * MARGIN), false],
+])('whether a starting node waits beside %s', (_, more, waits) => {
+  const [one, other] = [standing(0, 'a', 10 * MARGIN), standing(1, 'b', 20 * MARGIN, more)];
+  expect(isSuccessor(one, other)).toBe(waits);
 });
 
 test("a member's record of a higher cluster is not taken over", () => {
@@ -157,6 +175,18 @@ test('the route answers nodes, and refuses web pages and bad bodies', async () =
   await expect.poll(() => exchange(address, call, undefined)).toMatchObject(own);
   own.clusters = [reached('a', 2 ** 53 - 1)];
   expect(await exchange(address, call, undefined)).toBe('opaque');
+});
+
+test('a caller without a node certificate is refused before it has sent its body', async () => {
+  const route = standingRoute(() => true, { id: 'n1' });
+  const server = createServer(route).listen(0, '127.0.0.1');
+  server.on('connection', (socket) => Object.assign(socket, { encrypted: true }));
+  await once(server, 'listening');
+  const url = `http://127.0.0.1:${server.address().port}/peer/standing`;
+  const request = httpRequest(url, { method: 'POST' }).on('error', () => undefined);
+  onTestFinished(() => void server.close().closeAllConnections());
+  request.write('{');
+  expect((await once(request, 'response'))[0].statusCode).toBe(403);
 });
 
 test('an answer to an earlier question is ignored', async () => {

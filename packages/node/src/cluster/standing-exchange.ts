@@ -138,11 +138,15 @@ export function standingRoute(
     if (request.url !== PATH || request.method !== 'POST') return false;
     const send = (status: number, body: string): void =>
       void response.writeHead(status, { connection: 'close' }).end(body);
+    const refuse = (): void => send(403, 'only a node may call this route\n');
+    if (!isFromNode(request, isMember)) {
+      refuse();
+      return true;
+    }
     void readBody(request).then(async (theirs) => {
       if (theirs === undefined) return send(400, 'not the standing of a node\n');
       const call = theirs.call ?? olderCall(theirs, handlers.id);
-      if (!isFromNode(request, call.id, isMember))
-        return send(403, 'only a node may call this route\n');
+      if (!isFromNode(request, isMember, call.id)) return refuse();
       const own = await handlers.answer(call);
       if (response.destroyed) return handlers.onSent();
       response.once('close', () => handlers.onSent());
@@ -158,16 +162,16 @@ function olderCall({ id, address, name, cluster, hasLeader, peers }: Body, to: s
   return { id, address, name, cluster, hasLeader, to, isMember, isCallback: false };
 }
 
-/** Browsers send an Origin header with every POST. */
+/** Without `id`, any node will do. Browsers send an Origin header with every POST. */
 function isFromNode(
   { headers, socket }: IncomingMessage,
-  id: string,
   isMember: (id: string) => boolean,
+  id?: string,
 ): boolean {
   if (headers.origin !== undefined) return false;
-  return (
-    !('encrypted' in socket) || remoteOf('', verifiedCertificate(socket), isMember).node === id
-  );
+  if (!('encrypted' in socket)) return true;
+  const { node } = remoteOf('', verifiedCertificate(socket), isMember);
+  return node !== undefined && node === (id ?? node);
 }
 
 async function readBody(message: IncomingMessage): Promise<Body | undefined> {
