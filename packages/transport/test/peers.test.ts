@@ -228,3 +228,15 @@ test('closing a network ends its connections on the other side', async () => {
   await closed(network);
   expect(network.connected()).toEqual([]);
 });
+
+test('a message that a proxy has split into 4 KiB fragments arrives whole', async () => {
+  const node = await startNode(n2);
+  const { socket, frames, end } = await rawSocket(node.address, '/peer');
+  socket.send(encodePeerFrame(new PeerSide(n1).hello(n2, 'bulk')));
+  await frames.next();
+  const bytes = encodePeerFrame({ type: 'peer-messages', messages: [append(1_000_000)] });
+  for (let at = 0; at < bytes.length; at += 4_096)
+    socket.send(bytes.subarray(at, at + 4_096), { fin: at + 4_096 >= bytes.length });
+  const received = node.peer.messages.next().then(([{ type }]) => type);
+  expect(await Promise.race([received, end])).toBe('append-request');
+});

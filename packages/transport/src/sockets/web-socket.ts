@@ -10,15 +10,12 @@ import type { TlsDialer } from '../tls/tls-dialer.js';
 interface SocketLimits {
   readonly perMessageDeflate: false;
   readonly maxPayload: number;
-  readonly maxFragments: number;
   readonly maxBufferedChunks: number;
   readonly maxPendingAutoPongs: number;
   readonly skipUTF8Validation: boolean;
   readonly closeTimeout: number;
 }
 
-/** The limit on fragments per message. raftd never fragments messages, but a proxy might. */
-const FRAGMENTS_MAX = 64;
 const BUFFERED_CHUNKS_MAX = 64 * 1024;
 const PENDING_PONGS_MAX = 16;
 
@@ -26,7 +23,6 @@ export function socketLimits(frameBytesMax: number, closeTimeoutMs: number): Soc
   return {
     perMessageDeflate: false,
     maxPayload: frameBytesMax,
-    maxFragments: FRAGMENTS_MAX,
     maxBufferedChunks: BUFFERED_CHUNKS_MAX,
     maxPendingAutoPongs: PENDING_PONGS_MAX,
     skipUTF8Validation: false,
