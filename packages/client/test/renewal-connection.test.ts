@@ -129,3 +129,21 @@ test.each([
   await world.advance(5_100);
   expect(world.logged.some(({ event }) => event === 'node_silent')).toBe(isSilent);
 });
+
+test.each([
+  [10, 3_000],
+  [2 ** 20, 4_000],
+])(
+  'a node gets longer to answer 1 MiB, but is silent if %i bytes take %i ms',
+  async (bytes, ms) => {
+    const isSilentFor = async (value, delayMs: number) => {
+      world.logged.length = 0;
+      cluster.node(1).answerDelayMs = delayMs;
+      watchOutcome(client.put('k', value));
+      await world.advance(2 * delayMs);
+      return world.logged.some(({ event }) => event === 'node_silent');
+    };
+    expect(await isSilentFor(MIB, 3_000)).toBe(false);
+    expect(await isSilentFor(new Uint8Array(bytes), ms)).toBe(true);
+  },
+);
