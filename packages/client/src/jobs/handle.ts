@@ -100,8 +100,8 @@ export interface JobRequested extends JobRequest {
   /** Whether this is an earlier trigger with the same key, so that nothing was stored. */
   readonly repeated: boolean;
   /**
-   * Set if another tick may have been meant: none was named while one has failed, or the date is not
-   * in the schedule. `warning` has the details.
+   * Set if another tick may have been meant: none was named while one has failed, or the date is
+   * not in the schedule. `warning` has the details.
    */
   readonly ambiguous?: true;
 }

@@ -14,8 +14,8 @@ function periodOf(day: Day, intervalMs: number): number {
 }
 
 /**
- * One date for each period between two consecutive ticks in which the old schedule's tick was yet to
- * come and the new one's had passed. It is the date of the latter, so it can be run at once.
+ * One date for each period between two consecutive ticks in which the old schedule's tick was yet
+ * to come and the new one's had passed. It is the date of the latter, so it can be run at once.
  */
 export function lostPeriods(timeline: Timeline, previousMs: number, nextMs: number): Day[] {
   const { periods, schedules } = timeline;

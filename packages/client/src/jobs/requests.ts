@@ -172,7 +172,7 @@ export function retryTick(view: JobView, given: When | undefined, force: boolean
   const isExtra = isUnscheduledDate(view, tickMs);
   if (isExtra || view.outcomeOf(tickMs) === 'missing') {
     if (tickMs > view.nowMs + 1_000) throw refuse('has not begun yet');
-    const doubt = `the schedule has no tick on ${view.timeline.text(tickMs)}, so this is an extra run`;
+    const doubt = `the schedule has no tick on ${view.timeline.text(tickMs)}, so this adds a run`;
     return { ticksMs: [tickMs], doubt: isExtra && doubt };
   }
   if (!hasEnded(view, tickMs)) {

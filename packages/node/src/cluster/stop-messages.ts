@@ -50,8 +50,8 @@ export function unrestoredError(cluster: string, place: Place, cause: RaftdError
 export function describeSuccessor({ id: peer, address, cluster }: Standing, id: string): string {
   return (
     `${id} waits, because ${peer} (${address}) serves cluster ${cluster}, a restore or forced ` +
-    `recovery with higher tokens. If that has replaced this cluster, stop ${id}, or start it with ` +
-    `--rejoin ${cluster}. If it is a separate cluster, correct the address or DNS`
+    `recovery with higher tokens. If that has replaced this cluster, stop ${id}, or start it ` +
+    `with --rejoin ${cluster}. If it is a separate cluster, correct the address or DNS`
   );
 }
 

@@ -54,7 +54,7 @@ export function watchDirectory(
       const mild = file.name === 'log/LOCK' ? LOCK_ADVICE : '';
       const message =
         `data directory ${directory} was deleted, replaced or unmounted while the node ran ` +
-        `(${problem}). ${mild}If the volume was unmounted, mount it and start the node. Otherwise ` +
+        `(${problem}). ${mild}If the volume was unmounted, mount it and start the node. If not, ` +
         'start it with --rejoin, or run raftctl snapshot restore if all nodes have lost their data';
       return onLost(new StorageError('DATA_DAMAGED', message));
     }
