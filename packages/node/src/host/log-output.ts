@@ -1,6 +1,7 @@
-import { constants, fstatSync, openSync } from 'node:fs';
+import { fstatSync } from 'node:fs';
 import { destination, type Logger, pino } from 'pino';
 import type { RaftdSettings } from '../settings/settings.js';
+import { reopenWithoutBlocking } from './platform.js';
 
 const STDERR = 2;
 
@@ -120,13 +121,9 @@ export function openStderr(): number {
   // Use a regular file as it is: writes to it never wait for a reader, and reopening it would reset
   // its offset.
   if (kind.isFile()) return STDERR;
-  try {
-    const { O_WRONLY, O_NONBLOCK, O_NOCTTY } = constants;
-    return openSync(`/proc/self/fd/${STDERR}`, O_WRONLY | O_NONBLOCK | O_NOCTTY);
-  } catch {
-    process.stderr.on('error', () => undefined);
-    return STDERR;
-  }
+  const reopened = reopenWithoutBlocking(STDERR);
+  if (reopened === undefined) process.stderr.on('error', () => undefined);
+  return reopened ?? STDERR;
 }
 
 function pause(ms: number): void {
