@@ -1,4 +1,5 @@
-import { afterEach, expect, test, vi } from 'vitest';
+import { basename, dirname } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { requireProgram } from '../src/require-program.js';
 
 const context = {
@@ -7,15 +8,18 @@ const context = {
   },
 };
 
+const NODE = basename(process.execPath);
+
+beforeEach(() => void vi.stubEnv('PATH', dirname(process.execPath)));
 afterEach(() => vi.unstubAllEnvs());
 
 test('returns the path of a program that works', () => {
-  expect(requireProgram(context, 'sh', ['-c', 'true'])).toMatch(/^\/.*\/sh$/);
+  expect(requireProgram(context, NODE, ['--version'])).toBe(process.execPath);
 });
 
 test.each([
   ['no-such-program', undefined, 'no-such-program is not installed'],
-  ['sh', ['-c', 'false'], 'sh -c false failed: '],
+  [NODE, ['-e', 'process.exit(1)'], `${NODE} -e process.exit(1) failed: `],
 ])('an unusable %s skips the test locally and fails it in CI', (name, probe, reason) => {
   vi.stubEnv('CI', '');
   expect(() => requireProgram(context, name, probe)).toThrow(`skipped: ${reason}`);

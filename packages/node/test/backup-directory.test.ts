@@ -51,7 +51,8 @@ test('a node keeps its newest files, and touches no others', async () => {
   const own = ['20260131T030002Z-abc-2-n1.backup', '20260131T030010Z-abc-10-n1.backup'];
   expect(names()).toEqual([...others, ...own].sort());
   expect(await newestBackup(series())).toEqual(last);
-  expect(statSync(last.file).mode & 0o777).toBe(0o600);
+  // Windows has no Unix file modes.
+  expect(statSync(last.file).mode & 0o777).toBe(process.platform === 'win32' ? 0o666 : 0o600);
 });
 
 test.each([

@@ -44,7 +44,8 @@ interface Line {
   readonly msg: string;
 }
 
-test('unread lines are buffered up to a limit, then counted', async () => {
+test('unread lines are buffered up to a limit, then counted', async ({ skip }) => {
+  skip(process.platform !== 'linux', 'needs a Linux FIFO');
   const pipe = new Pipe();
   const output = new LogOutput(pipe.fd, 1_000);
   pipe.fill();
@@ -58,7 +59,8 @@ test('unread lines are buffered up to a limit, then counted', async () => {
   expect(pipe.read()).toBe('from now on as ever\n');
 });
 
-test('once the log is read again, a line reports the number of dropped lines', async () => {
+test('once the log is read again, a line reports the number of dropped lines', async ({ skip }) => {
+  skip(process.platform !== 'linux', 'needs a Linux FIFO');
   const pipe = new Pipe();
   const log = makeLogger({ id: 'n1' as NodeId, logLevel: 'info' }, new LogOutput(pipe.fd, 10_000));
   pipe.fill();
@@ -78,7 +80,8 @@ test('once the log is read again, a line reports the number of dropped lines', a
   expect(lines().at(-1)).toMatchObject({ node: 'n1', lines: count - news.length });
 });
 
-test('logging does not throw on a full disk or a closed pipe', () => {
+test('logging does not throw on a full disk or a closed pipe', ({ skip }) => {
+  skip(process.platform !== 'linux', 'needs /dev/full');
   const full = openSync('/dev/full', 'w');
   onTestFinished(() => closeSync(full));
   const output = new LogOutput(full, 1_000);

@@ -24,7 +24,8 @@ it('asks LevelDB to sync writes that must survive a power failure (R-070)', asyn
   expect(options).toEqual([{ sync: true }, expect.not.objectContaining({ sync: true })]);
 });
 
-it("on macOS a synced write succeeds only once the drive's cache is flushed", async () => {
+it("on macOS a synced write succeeds only once the drive's cache is flushed", async ({ skip }) => {
+  skip(process.platform === 'win32', 'needs the sync of a directory');
   const path = join(temporaryDirectory(), 'log');
   const database = await LevelDatabase.open({ path, create: true, writeBufferBytes: 1 << 20 });
   const handle = await open(path);

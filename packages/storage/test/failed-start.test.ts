@@ -51,15 +51,19 @@ function contentOf(log: string) {
   return names.map((name) => [name, readFileSync(join(log, name), 'hex')]);
 }
 
-it.each(['current', 'behind'])('an unreadable log is kept when the mark is %s', async (state) => {
-  const { directory, mark, olderMark, wal } = await written();
-  if (state === 'behind') writeFileSync(mark, olderMark);
-  chmodSync(wal, 0);
-  const error = await unprivileged(directory, () => errorOf(open(directory)));
-  expect(error).toMatchObject({ code: 'DATA_UNWRITABLE', message: expect.stringContaining(wal) });
-  chmodSync(wal, 0o600);
-  expect((await load(directory)).entries).toHaveLength(5);
-});
+it.for(['current', 'behind'])(
+  'an unreadable log is kept when the mark is %s',
+  async (state, { skip }) => {
+    skip(process.platform === 'win32', 'needs Unix file modes');
+    const { directory, mark, olderMark, wal } = await written();
+    if (state === 'behind') writeFileSync(mark, olderMark);
+    chmodSync(wal, 0);
+    const error = await unprivileged(directory, () => errorOf(open(directory)));
+    expect(error).toMatchObject({ code: 'DATA_UNWRITABLE', message: expect.stringContaining(wal) });
+    chmodSync(wal, 0o600);
+    expect((await load(directory)).entries).toHaveLength(5);
+  },
+);
 
 it.each(['with', 'without'])('a failed start changes no data, %s hard links', async (links) => {
   const { directory, log, wal } = await written();
@@ -104,7 +108,10 @@ it('a start that finds the directory in use leaves it alone', async () => {
   expect((await load(directory)).entries).toHaveLength(6);
 });
 
-it('without symbolic links an unreadable log is kept, and a readable one opens', async () => {
+it('without symbolic links an unreadable log is kept, and a readable one opens', async ({
+  skip,
+}) => {
+  skip(process.platform === 'win32', 'needs Unix file modes');
   const { directory, wal } = await written();
   vi.mocked(symlinkSync).mockImplementation(() => {
     throw Object.assign(new Error('not permitted'), { code: 'EPERM', syscall: 'symlink' });

@@ -71,7 +71,8 @@ describe('a directory', () => {
     await close((await open(directory, 'n2')).store);
   });
 
-  it('that cannot be created is unwritable', async () => {
+  it('that cannot be created is unwritable', async ({ skip }) => {
+    skip(process.platform !== 'linux', 'needs /proc');
     const file = join(temporaryDirectory(), 'file');
     writeFileSync(file, '');
     const unmounted = join(temporaryDirectory(), 'link');
@@ -84,7 +85,8 @@ describe('a directory', () => {
     }
   });
 
-  it('without permission is unwritable', async () => {
+  it('without permission is unwritable', async ({ skip }) => {
+    skip(process.platform === 'win32', 'needs Unix file modes');
     const directory = temporaryDirectory();
     chmodSync(directory, 0o500);
     const error = await unprivileged(directory, () => errorOf(open(directory)));
