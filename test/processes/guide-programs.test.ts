@@ -13,6 +13,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+import { connect } from '@raftd/client';
 import {
   allocatePorts,
   findDatabaseProgram,
@@ -40,6 +41,7 @@ const PACKAGES = [
   '@opentelemetry/resources@2.12.2',
   '@opentelemetry/sdk-trace-node@2.12.2',
   'ioredis@5.11.1',
+  'nodemon@3.1.15',
   'pg@8.23.1',
   'redlock@5.0.0-beta.2',
 ];
@@ -54,6 +56,7 @@ const codeOf = (page) => blocksOf(page, '(?:js|mjs|javascript|ts|typescript)');
 /** The programs that no `console` block runs. Each has its own test below. */
 const [TUTORIAL] = codeOf(docsPage('tutorial'));
 const [EMBEDDED] = codeOf(docsPage('embedding'));
+const [SERVICE, EVICT, HOT_RELOAD] = codeOf(docsPage('develop-locally'));
 const [VITEST] = codeOf(docsPage('test-runners', 'With Vitest'));
 const [MEMORY] = codeOf(docsPage('fencing-stores', 'Memory'));
 
@@ -92,12 +95,13 @@ test('a block counts as a complete program unless it uses an undefined name', ()
 test('every complete program in the manual is run by a test', () => {
   const run = [
     ...Object.values(FOLLOWED).flatMap(usedFiles),
-    ...[TUTORIAL, EMBEDDED, VITEST, MEMORY],
+    ...[TUTORIAL, EMBEDDED, VITEST, MEMORY, SERVICE],
     // guides.test.ts runs these.
     ...['express', 'nestjs', 'test-runners'].flatMap((name) => [
       ...filesOf(docsPage(name)).values(),
     ]),
-    ...['hot-reload', 'serverless'].map((name) => codeOf(docsPage(name))[0]),
+    HOT_RELOAD,
+    codeOf(docsPage('serverless'))[0],
   ];
   const pages = readdirSync(join(ROOT, 'docs'))
     .filter((file) => file.endsWith('.md') && !file.startsWith('api-'))
@@ -106,6 +110,13 @@ test('every complete program in the manual is run by a test', () => {
   const programs = [README, ...pages].flatMap(codeOf).filter(isComplete);
   expect(programs).toEqual(expect.arrayContaining([TUTORIAL, EMBEDDED, VITEST, MEMORY]));
   expect([...programs, ...saved].filter((code) => !run.includes(code))).toEqual([]);
+});
+
+test('every signal handler in the manual takes SIGINT and SIGTERM, also a second time', () => {
+  const pages = readdirSync(join(ROOT, 'docs')).filter((file) => file.endsWith('.md'));
+  const code = [README, ...pages.map((file) => docsPage(file.slice(0, -3)))].flatMap(codeOf);
+  const handlers = code.join('').match(/^.*'SIG(INT|TERM)'.*$/gm);
+  expect(handlers.filter((it) => !it.includes("['SIGINT', 'SIGTERM']) process.on("))).toEqual([]);
 });
 
 describe('from the packed package', { concurrent: true }, () => {
@@ -131,10 +142,13 @@ describe('from the packed package', { concurrent: true }, () => {
     return directory;
   }
 
-  function start(context, cwd, file, env) {
+  /** Runs Node.js in a process group of its own, as a shell does. */
+  function start(context, cwd, args, env) {
     const stdio = ['ignore', 'pipe', 'pipe'];
-    const child = spawn(process.execPath, [file], { cwd, env, stdio });
-    context.onTestFinished(() => void child.kill('SIGKILL'));
+    const child = spawn(process.execPath, args.split(' '), { cwd, env, stdio, detached: true });
+    context.onTestFinished(() => {
+      if (child.exitCode === null && !child.signalCode) process.kill(-child.pid, 'SIGKILL');
+    });
     const worker = { child, output: '', errors: '', exit: once(child, 'close') };
     child.stdout.on('data', (data) => (worker.output += data));
     child.stderr.on('data', (data) => (worker.errors += data));
@@ -221,15 +235,94 @@ describe('from the packed package', { concurrent: true }, () => {
   test('three instances of the embedding example form a cluster, and stop', async (context) => {
     const ports = await allocatePorts(3);
     const program = EMBEDDED.replace(/10\.0\.0\.(\d):7400/g, (_, n) => `127.0.0.1:${ports[n - 1]}`);
-    const file = { 'service.mjs': program.replace('/var/lib/billing/raftd', 'data') };
+    const work = `await client.election(node.id).run(({ signal }) => {
+      console.log('leads');
+      return new Promise((resolve) => signal.addEventListener('abort', resolve));
+    });`;
+    const file = { 'service.mjs': program.replace('/var/lib/billing/raftd', 'data') + work };
     const ids = ['n1', 'n2', 'n3'];
     const instances = ids.map((NODE_ID) =>
       start(context, project(file), 'service.mjs', { NODE_ID }),
     );
-    for (const [at, id] of ids.entries()) await untilPrinted(instances[at], `${id} is connected`);
-    for (const { child } of instances) child.kill('SIGTERM');
+    for (const [at, id] of ids.entries())
+      await untilPrinted(instances[at], `${id} is connected\nleads`);
+    for (const [at, { child }] of instances.entries()) child.kill(at ? 'SIGTERM' : 'SIGINT');
     for (const instance of instances)
       expect(await instance.exit, instance.errors).toEqual([0, null]);
+  });
+
+  test.for([
+    ['README', 'job.mjs', 'report for'],
+    ['client', 'service.mjs', 'working'],
+    ['elections', 'worker.mjs', 'leads'],
+    ['shards', 'shards.mjs', 'took shard'],
+  ])('%s: %s releases its grants on SIGINT and SIGTERM', async ([page, file, text], context) => {
+    await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
+    await using client = await connect(cluster.endpoints);
+    const directory = project(Object.fromEntries(filesOf(FOLLOWED[page])));
+    for (const signal of ['SIGINT', 'SIGTERM']) {
+      const worker = start(context, directory, file, { RAFTD_ENDPOINTS: cluster.endpoints });
+      await untilPrinted(worker, text);
+      worker.child.kill(signal);
+      expect(await worker.exit, worker.errors).toEqual([0, null]);
+      expect((await client.listLeases()).leases).toEqual([]);
+    }
+  });
+
+  /** The service of "Develop locally" on a free port, with a TTL that outlasts the test. */
+  async function localService() {
+    const [port] = await allocatePorts(1);
+    const listen = `listen: '127.0.0.1:${port}', dataDir`;
+    return SERVICE.replace('dataDir', listen).replace('10_000', '600_000');
+  }
+
+  test.for(blocksOf(docsPage('develop-locally'), 'sh')[0].trim().split('\n'))(
+    '%s starts once for each save, and hands over at each save and at Ctrl-C',
+    async (command, context) => {
+      const code = `console.log('loaded');\n${await localService()}`;
+      const directory = project({ 'service.mjs': code });
+      const args = command.replace('node ', '').replace('npx ', 'node_modules/.bin/');
+      const watcher = start(context, directory, args, { PATH: process.env['PATH'] });
+      await untilPrinted(watcher, 'v1 leads');
+      for (const version of ['v2', 'v3']) {
+        // Without truncation, so that a save is one change.
+        writeFileSync(join(directory, 'service.mjs'), code.replace('v1', version), { flag: 'r+' });
+        await untilPrinted(watcher, `${version} leads`);
+      }
+      process.kill(-watcher.child.pid, 'SIGINT');
+      await watcher.exit;
+      expect(watcher.output.match(/loaded/g)).toHaveLength(3);
+      expect(watcher.errors).not.toContain('Error');
+      await untilPrinted(start(context, directory, 'service.mjs --dev', {}), 'v3 leads');
+    },
+  );
+
+  test('a local service that evicts the old process leads at once after a kill', async (context) => {
+    const code = (await localService()).replace('async function', `${EVICT}$&`);
+    const directory = project({ 'service.mjs': code });
+    for (let round = 0; round < 2; round += 1) {
+      const service = start(context, directory, 'service.mjs --dev', {});
+      await untilPrinted(service, 'v1 leads');
+      service.child.kill('SIGKILL');
+      expect(await service.exit).toEqual([null, 'SIGKILL']);
+    }
+  });
+
+  test('a local service that a newer cluster has fenced writes after starting afresh', async (context) => {
+    await using database = await postgres(context);
+    const code = `import pg from 'pg';
+      import { createFence } from 'raftd/fencing/postgres';
+      const pool = new pg.Pool({ connectionString: '${database.url}' });
+      ${(await localService()).split('await client.election')[0]}
+      const raised = createFence(pool).raise(await client.election('cleanup').campaign());
+      console.log(await raised.then(() => 'raised', (error) => error.code));
+      await Promise.all([stop(), pool.end()]);`;
+    const [older, newer] = [project({ 'raise.mjs': code }), project({ 'raise.mjs': code })];
+    const raise = (directory) => execute(directory, process.execPath, 'raise.mjs', '--dev');
+    expect([await raise(older), await raise(newer)]).toEqual(['raised\n', 'raised\n']);
+    expect(await raise(older)).toBe('FENCED\n');
+    rmSync(join(older, '.raftd'), { recursive: true });
+    expect(await raise(older)).toBe('raised\n');
   });
 
   test('the Vitest example passes', async () => {

@@ -111,7 +111,7 @@ describe('the client package', () => {
 
   /** Saves the code of a page, and runs a program that uses it. */
   function runPattern(page: string, program: string, endpoints: string) {
-    const [code] = blocksOf(docsPage(page), 'js');
+    const [code] = blocksOf(page, 'js');
     writeFileSync(join(project, 'pattern.mjs'), code.replace("'raftd'", "'@raftd/client'"));
     cpSync(join(INSTALLED, program), join(project, program));
     return execute(project, 'env', `RAFTD_ENDPOINTS=${endpoints}`, process.execPath, program);
@@ -119,7 +119,8 @@ describe('the client package', () => {
 
   test('the hot reload pattern replaces the job, and a reload without it warns', async () => {
     await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
-    const lines = (await runPattern('hot-reload', 'reload.mjs', cluster.endpoints)).split('\n');
+    const page = docsPage('develop-locally', 'Hot reload');
+    const lines = (await runPattern(page, 'reload.mjs', cluster.endpoints)).split('\n');
     expect(lines).toEqual([
       'v1',
       'v2',
@@ -132,7 +133,7 @@ describe('the client package', () => {
 
   test('the serverless pattern leaves nothing open or held between invocations', async () => {
     await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
-    const output = await runPattern('serverless', 'invoke.mjs', cluster.endpoints);
+    const output = await runPattern(docsPage('serverless'), 'invoke.mjs', cluster.endpoints);
     expect(JSON.parse(output)).toEqual({ versions: [1, 2, 3], refused: 'TIMEOUT', leases: [] });
   });
 

@@ -10,7 +10,7 @@ async function main(): Promise<void> {
   const pool = new Pool().on('error', console.error);
   const label = `${hostname()}-${process.pid}`;
   const client = await connect(process.env['RAFTD_ENDPOINTS'], { background: true, label });
-  for (const signal of ['SIGTERM', 'SIGINT']) process.once(signal, () => void client.shutdown());
+  for (const signal of ['SIGTERM', 'SIGINT']) process.on(signal, () => void client.shutdown());
   console.log('started');
   await billNightly(client, postgresLedger(pool));
   await pool.end();
