@@ -7,7 +7,7 @@ const NAMES = Number(process.env['RAFTD_NAMES'] ?? 200);
 const AT_ONCE = 50;
 const DAY_MS = 86_400_000;
 
-/** What a worker does with a name. Only a checkpoint is documented to stay. */
+/** What a worker does with a name. Only a checkpoint and a shard count are documented to stay. */
 const KINDS = {
   semaphore: (client, name) => client.semaphore(name, { permits: 2 }).run(() => undefined),
   lease: async (client, id) => (await client.lease({ id })).revoke(),
@@ -41,9 +41,9 @@ it.each(Object.keys(KINDS))(
       state.expire();
       cluster.forget();
     }
-    expect(state.machine.state.keys.size).toBe(kind === 'checkpoint' ? NAMES : 0);
+    expect(state.machine.state.keys.size).toBe(['checkpoint', 'shards'].includes(kind) ? NAMES : 0);
     while (state.machine.state.keys.size > 0)
-      await finish(client.deleteRange({ prefix: 'checkpoint/' }));
+      await finish(client.deleteRange({ prefix: `${kind}/` }));
     await finish(client.close());
     state.clockRate += (2 * DAY_MS) / world.nowMs;
     for (let round = 0; round < 200; round += 1) state.expire();

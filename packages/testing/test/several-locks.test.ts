@@ -213,3 +213,21 @@ scenario('nor is a body that passes on the refusal of one of its calls', async (
 scenario('an asynchronous condition is refused', async ({ cluster }) => {
   await expect(cluster.until(async () => false)).rejects.toThrow('returned a promise');
 });
+
+test.each([
+  ['locks.guard', (_, locks) => locks.guard.put('k', 'v')],
+  ["one lock's guard", (_, locks) => locks.get('a').guard.put('k', 'v')],
+  ['the set as guard', (client, locks) => client.put('k', 'v', { guard: locks })],
+  ['the set as options', (client, locks) => client.put('k', 'v', locks)],
+  ['one lock as guard', (client, locks) => client.txn({ guard: [locks.get('a')] })],
+])('a write with %s needs every lock', (_, write) =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    const client = await cluster.connect();
+    const locks = await client.locks(['a', 'b']).acquire();
+    await write(client, locks);
+    // The holder has no watch yet, and so does not learn of this.
+    await evict(client, 'b');
+    const refusal = { code: 'FENCED', details: { election: 'b' } };
+    await expect(write(client, locks)).rejects.toMatchObject(refusal);
+  }),
+);

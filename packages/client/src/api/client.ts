@@ -248,7 +248,8 @@ export class Client {
   }
 
   #recipeHost(): RecipeHost {
-    return { client: this, ports: this.#core.ports, metrics: this.#core.metrics };
+    const { requests, ports, metrics } = this.#core;
+    return { client: this, requests, ports, metrics };
   }
 
   /** Creates a lease that is renewed until it is revoked or lost, or the client closes. */

@@ -22,6 +22,7 @@ export interface CandidacyFacts {
   readonly candidate: string;
   readonly campaignId: CampaignId;
   readonly metadata: Uint8Array;
+  readonly shared: boolean;
   readonly onSuspect: SuspectPolicy;
   readonly calmMs: number;
 }
@@ -225,8 +226,8 @@ export class Candidacy {
     this.#unlisten?.();
     this.#unlisten = undefined;
     this.#onQueued = undefined;
-    const { election, candidate, campaignId, metadata, onSuspect, calmMs } = this.#facts;
-    const facts = { election, candidate, campaignId, token, metadata };
+    const { election, candidate, campaignId, metadata, shared, onSuspect, calmMs } = this.#facts;
+    const facts = { election, candidate, campaignId, token, metadata, shared };
     const stopWatch = (): void => this.#unfollow();
     const options = { claim: this.#claim, onSuspect, calmMs, stopWatch };
     this.#grant = new Grant(this.#core, facts, this.#lease, options);

@@ -28,6 +28,7 @@ interface GrantFacts {
   /** The fencing token that the cluster issued. */
   readonly token: FencingToken;
   readonly metadata: Uint8Array;
+  readonly shared: boolean;
 }
 
 const heldTooLong = new OnceWarning('RAFTD_HELD_TOO_LONG');
@@ -66,6 +67,8 @@ export class Grant {
   readonly #unlisten: Cancel;
   #end: 'none' | 'resigning' | 'resigned' | 'lost' = 'none';
   #lossReason: LossReason | undefined;
+  /** Set if the grant was lost while its work was already stopping. */
+  #laterReason: LossReason | undefined;
   #lossCause: unknown;
   #createdLoss: LeadershipLostError | undefined;
   #resigning: Promise<void> | undefined;
@@ -142,6 +145,13 @@ export class Grant {
     return this.#lossReason;
   }
 
+  /** Why the work had to stop, and why the grant was lost after that. Empty while it is held. */
+  get endReasons(): readonly LossReason[] {
+    if (this.#check()) return [];
+    if (this.#isRenewing && !this.lease.check()) this.lose(this.lease.lost ?? 'expired');
+    return [this.#lossReason, this.#laterReason].filter((reason) => reason !== undefined);
+  }
+
   assertAlive(): void {
     if (!this.#check()) throw this.#loss ?? this.#lossError('expired');
   }
@@ -214,7 +224,10 @@ export class Grant {
    * the work may still be running.
    */
   lose(reason: LossReason, cause?: unknown): void {
-    if (this.#end !== 'none') return this.#stopRenewing();
+    if (this.#end !== 'none') {
+      if (this.#isRenewing) this.#laterReason = reason;
+      return this.#stopRenewing();
+    }
     this.#end = 'lost';
     this.#finish(reason, cause);
     this.#stopRenewing();
@@ -298,6 +311,7 @@ export class Grant {
    * fails to stop in time. Any other leaderships and locks on the same lease are lost too.
    */
   abandon(): void {
+    this.#laterReason = 'stuck';
     this.stop('stuck', { renew: false });
     this.lease.whole.lose('stuck');
   }

@@ -17,10 +17,12 @@ import {
 import { guardPlaces, txn, type Txn, type TxnResult } from '../keys/txn.js';
 import { traceRefusal } from '../telemetry/tracing.js';
 import type { Grant } from './grant.js';
+import type { Standing } from './standing.js';
 
 /**
  * Write methods that commit only while this leadership is current, and fail with FENCED otherwise.
- * A `run()` callback that was told to stop can still use these methods until it finishes.
+ * A `run()` callback that was told to stop can still use these methods until it finishes. The guard
+ * of one of several locks checks all of them.
  */
 export interface LeadershipGuard {
   /** Like `client.put`, but refused unless the grant is current. */
@@ -33,7 +35,7 @@ export interface LeadershipGuard {
   txn(asked: Txn, options?: WriteOptions): Promise<TxnResult>;
 }
 
-export function guardOf(core: LeaseContext, grant: Grant): LeadershipGuard {
+export function guardOf(core: LeaseContext, grant: Grant, standing: Standing): LeadershipGuard {
   /** `places` returns the write's other arguments, which may name further tokens to check. */
   async function guarded<T>(
     options: PutOptions,
@@ -49,7 +51,7 @@ export function guardOf(core: LeaseContext, grant: Grant): LeadershipGuard {
       throw error;
     }
     const given = isHandle(options) ? {} : options;
-    const guard = toGuards({ guard: { election, token } }, given);
+    const guard = toGuards({ guard: standing.set ?? { election, token } }, given);
     try {
       return await write({ ...given, guard });
     } catch (error) {

@@ -5,6 +5,7 @@ import { checkFunction, checkWait } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
 import type { CallContext, LeaseContext } from '../core/contexts.js';
 import { invalidArgument, type LeadershipLostError, RaftdError } from '../base/errors.js';
+import { STANDING } from '../keys/guards.js';
 import { stopBudgetMs, workMs } from '../leases/deadline.js';
 import { afterReading } from '../base/ports.js';
 import { currentHolder } from '../warnings/self-wait.js';
@@ -22,9 +23,8 @@ export interface LeadershipEvents {
   readonly lost: LeadershipLostError;
 }
 
-/** The guards of `@raftd/fencing` use these members. They do not import this package. */
+/** The guards of `@raftd/fencing` use this member. They do not import this package. */
 const GUARDED = Symbol.for('raftd.guarded');
-const STANDING = Symbol.for('raftd.standing');
 
 /** One period of leadership. Once lost or resigned, it never becomes valid again. */
 export class Leadership {
@@ -36,8 +36,9 @@ export class Leadership {
     this.#core = core;
     this.#grant = grant;
     Object.defineProperty(this, GUARDED, { value: () => (grant.isGuarded = true) });
-    Object.defineProperty(this, STANDING, { value: standingOf(core, grant) });
-    this.guard = guardOf(core, grant);
+    const standing = standingOf(core, grant);
+    Object.defineProperty(this, STANDING, { value: standing });
+    this.guard = guardOf(core, grant, standing);
   }
 
   /** The name of the election or lock. */

@@ -9,6 +9,7 @@ import { whenAborted } from '../time/waiting.js';
 import { campaign, type GrantOptions, win } from './campaign.js';
 import type { Grant } from './grant.js';
 import { checkKillSwitch } from './kill-switch.js';
+import type { LeadershipGuard } from './leadership-guard.js';
 import {
   HeldLock,
   type LockOptions,
@@ -17,14 +18,14 @@ import {
   valueOf,
   withBodyState,
 } from './lock.js';
-import { isInvoluntary } from './standing.js';
+import { isInvoluntary, standingIn } from './standing.js';
 import { optionsAndBody, type RunArguments, work, type WorkEnd } from './work.js';
 
 export type LocksBody<T> = (locks: HeldLocks) => Promise<T> | T;
 
 const LOCKS_MAX = 100;
 
-/** Several acquired locks. When one of them ends, they all do. */
+/** Several acquired locks. When one of them ends, they all do. Pass it to a guard. */
 export class HeldLocks {
   readonly #locks: readonly HeldLock[];
   readonly #signal: AbortSignal;
@@ -32,6 +33,12 @@ export class HeldLocks {
   constructor(core: LeaseContext, grants: readonly Grant[], signal: AbortSignal) {
     this.#locks = grants.map((grant) => new HeldLock(core, grant));
     this.#signal = signal;
+    for (const lock of this.#locks) standingIn(lock).set = this.#locks;
+  }
+
+  /** Write methods that commit only while all of the locks are current. */
+  get guard(): LeadershipGuard {
+    return (this.#locks[0] as HeldLock).guard;
   }
 
   /** Aborts with LEADERSHIP_LOST as soon as one of the locks ends. */
@@ -46,13 +53,11 @@ export class HeldLocks {
     return this.#locks.every(({ held }) => held);
   }
 
-  /** One of the locks, with its own token and guard. Throws INVALID_ARGUMENT for another name. */
+  /** One of the locks, with its own token. Throws INVALID_ARGUMENT for another name. */
   get(name: string): HeldLock {
     const lock = this.#locks.find(({ election }) => election === name);
     if (lock !== undefined) return lock;
-    // A guard that is given this object takes it for HTTP headers.
-    const hint = 'with a guard, raise each lock and check each in the transaction';
-    throw invalidArgument('name', `'${name}' is not one of these locks; ${hint}`);
+    throw invalidArgument('name', `'${name}' is not one of these locks`);
   }
 
   /** The locks, in the order of their names. */

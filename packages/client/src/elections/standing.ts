@@ -1,6 +1,7 @@
 import { query } from '../calls/caller.js';
 import type { LeaseContext } from '../core/contexts.js';
-import type { LeadershipLostError } from '../base/errors.js';
+import type { LeadershipLostError, LossReason } from '../base/errors.js';
+import { STANDING, type WriteGuard } from '../keys/guards.js';
 import type { Grant } from './grant.js';
 
 interface Successor {
@@ -8,21 +9,41 @@ interface Successor {
   readonly holder: string;
 }
 
-/** Tells a guard whether a token that its store does not know yet may be stored. */
+/** The last change of a shard count. Its token is between those of the old and new holders. */
+export interface CountChange extends Successor {
+  /** The lock that issued the token. */
+  readonly lock: string;
+  /** The locks of the shards of all earlier counts. */
+  readonly shards: readonly string[];
+}
+
+/** What a guard must know of a grant besides its token. */
 export interface Standing {
+  readonly isShared: boolean;
+  /** For one of several locks, all of them. */
+  set?: readonly WriteGuard[];
+  countChange?: CountChange | undefined;
   isLost(): boolean;
   /** Asks the cluster, and ends the grant if it is no longer held there. */
   successor(): Promise<Successor | undefined>;
 }
 
+const GIVEN_UP: readonly LossReason[] = ['aborted', 'closed', 'resigned'];
+
 /** Whether a leadership expired or was taken away, rather than given up. */
 export function isInvoluntary(loss: LeadershipLostError | undefined): boolean {
-  return loss !== undefined && !['aborted', 'closed', 'resigned'].includes(loss.reason);
+  return loss !== undefined && !GIVEN_UP.includes(loss.reason);
+}
+
+/** The standing that guards read from a `Leadership`. */
+export function standingIn(leadership: WriteGuard): Standing {
+  return Reflect.get(leadership, STANDING) as Standing;
 }
 
 export function standingOf(core: LeaseContext, grant: Grant): Standing {
   return {
-    isLost: () => isInvoluntary(grant.loss),
+    isShared: grant.facts.shared,
+    isLost: () => grant.endReasons.some((reason) => !GIVEN_UP.includes(reason)),
     async successor() {
       const { election, token } = grant.facts;
       const asked = { type: 'election-show', election } as const;

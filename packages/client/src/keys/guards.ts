@@ -20,28 +20,51 @@ export interface GuardInput {
   readonly token: bigint | string;
 }
 
+/** One token, the result of `locks()`, a job's tick, or an array of these. */
+export type GuardSource =
+  | GuardInput
+  | { readonly leadership: GuardInput }
+  | (Iterable<GuardSource> & object);
+
+/** The member of a `Leadership` that has its `Standing`. `@raftd/fencing` uses it too. */
+export const STANDING: symbol = Symbol.for('raftd.standing');
+
 export interface Guarded {
   /**
    * Fencing tokens that must all be current, or the call fails with FENCED. If a call has guards in
    * several places, such as its options and a transaction's operations, all of them are checked.
+   * One lock of `locks()` stands for all of them.
    */
-  readonly guard?: GuardInput | readonly GuardInput[] | undefined;
+  readonly guard?: GuardSource | undefined;
   /** The same as `guard`. */
-  readonly guards?: GuardInput | readonly GuardInput[] | undefined;
+  readonly guards?: GuardSource | undefined;
 }
 
 /** Collects the `guard` and `guards` properties of the given objects, without duplicates. */
 export function toGuards(...places: readonly object[]): readonly Guard[] {
   const found: Guard[] = [];
-  for (const { guard, guards } of places as readonly Guarded[]) {
+  for (const place of places) {
+    // The result of `locks()` can be passed as the options, and its `guard` has the write methods.
+    const { guard, guards } = (
+      Symbol.iterator in place && isHandle(place) ? { guard: place } : place
+    ) as Guarded;
     if (guard === undefined && guards === undefined) continue;
-    const given = [guard, guards].filter((one) => one !== undefined).flat();
-    for (const next of given.map(toGuard)) {
+    const given = [guard, guards].filter((one) => one !== undefined).flatMap(partsOf);
+    for (const next of [...new Set(given)].map(toGuard)) {
       const isKnown = found.some((it) => it.election === next.election && it.token === next.token);
       if (!isKnown) found.push(next);
     }
   }
   return found;
+}
+
+function partsOf(source: unknown): readonly unknown[] {
+  if (typeof source !== 'object' || source === null) return [source];
+  // An iterator is refused: at its second use it would be empty, and check nothing.
+  const isList = Symbol.iterator in source && !('next' in source);
+  if (isList) return [...(source as Iterable<unknown>)].flatMap(partsOf);
+  if ('leadership' in source && !('election' in source)) return [source.leadership];
+  return (Reflect.get(source, STANDING) as { set?: unknown[] } | undefined)?.set ?? [source];
 }
 
 function toGuard(guard: unknown): Guard {

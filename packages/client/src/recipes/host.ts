@@ -1,5 +1,7 @@
 import type { CallOptions } from '../calls/call.js';
+import type { Caller } from '../calls/caller.js';
 import type { Election } from '../elections/election.js';
+import type { Lock } from '../elections/lock.js';
 import { isTransient } from '../base/errors.js';
 import type { Group } from '../groups/group.js';
 import type { KeyValue } from '../keys/key-value.js';
@@ -19,6 +21,7 @@ export interface RecipeHost {
     readonly members: Pick<Members, 'list'>;
     readonly auth: Pick<Auth, 'status'>;
     election(name: string): Election;
+    lock(name: string): Lock;
     group(name: string): Group;
     get(key: string, options: CallOptions): Promise<KeyValue | undefined>;
     range(range: KeyRange, options: CallOptions): AsyncIterable<RangePage>;
@@ -31,6 +34,7 @@ export interface RecipeHost {
     ): AsyncIterable<readonly KeyValue[]>;
     status(options: CallOptions): Promise<ClusterStatus>;
   };
+  readonly requests: Caller;
   readonly ports: Pick<ClientPorts, 'clock' | 'timers' | 'log' | 'randomId'>;
   readonly metrics: { duplicateJobAttempts: number };
 }

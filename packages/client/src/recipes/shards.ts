@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { checkFunction, checkInteger, checkName } from '../arguments/values.js';
 import { isLeaseUnusable } from '../elections/campaign.js';
 import type { Leadership } from '../elections/leadership.js';
+import { standingIn } from '../elections/standing.js';
 import type { WorkOptions } from '../elections/work.js';
 import { invalidArgument, isStuck, RaftdError } from '../base/errors.js';
 import { isMember, type JoinOptions, type Membership } from '../groups/group.js';
@@ -10,6 +11,7 @@ import { callListener } from '../base/ports.js';
 import { pause, whenAborted, withEitherSignal } from '../time/waiting.js';
 import { type RecipeHost, retryDelayMs, retryTransient } from './host.js';
 import { rebalance } from './rebalance.js';
+import { COUNT_MAX, ShardCount } from './shard-count.js';
 
 export interface ShardOptions extends Omit<JoinOptions, 'metadata'>, WorkOptions {
   /** The number of shards, from 1 to 4,096. All running workers must use the same count. */
@@ -27,9 +29,6 @@ export interface ShardOptions extends Omit<JoinOptions, 'metadata'>, WorkOptions
  */
 export type ShardBody = (shard: number, leadership: Leadership) => Promise<void> | void;
 
-/** The shard count is limited because each lease renewal reply lists all of a worker's shards. */
-const COUNT_MAX = 4_096;
-
 interface Task {
   readonly name: string;
   readonly count: number;
@@ -45,6 +44,8 @@ interface WorkerInfo {
   readonly ranks?: boolean;
   /** Whether the worker knows the key `LEASED_PLAN`. */
   readonly leasesPlan?: boolean;
+  /** Whether the worker's guards fence the holders of an earlier count. */
+  readonly fences?: boolean;
 }
 
 /** The running workers, and the features that all of them have. */
@@ -52,6 +53,9 @@ interface Workers {
   readonly workers: readonly number[];
   readonly isRanked: boolean;
   readonly isLeased: boolean;
+  readonly isFenced: boolean;
+  /** False while a worker with another count has yet to leave. */
+  readonly isAgreed: boolean;
 }
 
 /** A worker that is stopping moves its key from `ID` to `ID` plus this suffix. */
@@ -81,7 +85,7 @@ export async function shards(
   checkInteger('count', count, 1, COUNT_MAX);
   const task = { name, count, body, onError, work: { stuckAfterMs, onStuck, exitAfterMs } };
   const group = host.client.group(`shards/${checkName('name', name)}`);
-  const metadata = { count, ranks: true, leasesPlan: true };
+  const metadata = { count, ranks: true, leasesPlan: true, fences: true };
   while (options.signal?.aborted !== true) {
     await group.run({ ...join, metadata }, (membership, signal) =>
       new ShardWorker(host, task, membership).run(signal),
@@ -98,6 +102,7 @@ class ShardWorker {
   readonly #task: Task;
   readonly #membership: Membership;
   readonly #prefix: string;
+  readonly #count: ShardCount;
   readonly #assigned = new Map<number, AbortController>();
   readonly #running = new Set<Promise<void>>();
   readonly #end = new AbortController();
@@ -110,6 +115,7 @@ class ShardWorker {
     this.#task = task;
     this.#membership = membership;
     this.#prefix = `shards/${task.name}/`;
+    this.#count = new ShardCount(host, task.name, task.count, membership);
   }
 
   async run(stop: AbortSignal): Promise<void> {
@@ -149,10 +155,13 @@ class ShardWorker {
       for await (const records of this.#host.client.observe({ prefix: this.#prefix }, { signal })) {
         const running = this.#workersIn(records);
         if (signal.aborted || !running.workers.includes(this.#membership.joinedAt)) return;
+        if (!(await this.#count.settle(records, running.isAgreed, signal))) continue;
+        if (this.#count.change !== undefined && !running.isFenced) this.#count.warnOfOlderWorker();
         this.#assign(this.#plan(records, running));
       }
     } catch (error) {
-      if (!signal.aborted) throw error;
+      const onLease = this.#membership.lease;
+      if (!signal.aborted && !isLeaseUnusable({ onLease }, error)) throw error;
     }
   }
 
@@ -185,7 +194,9 @@ class ShardWorker {
     // All workers must compute the same assignment, so one older worker turns the ranking off.
     const isRanked = ranked.every(({ ranks }) => ranks === true);
     const isLeased = ranked.every(({ leasesPlan }) => leasesPlan === true);
-    return { workers: ranked.map(({ joinedAt }) => joinedAt), isRanked, isLeased };
+    const isFenced = ranked.every(({ fences }) => fences === true);
+    const workers = ranked.map(({ joinedAt }) => joinedAt);
+    return { workers, isRanked, isLeased, isFenced, isAgreed: ranked.length === members.length };
   }
 
   /**
@@ -258,6 +269,7 @@ class ShardWorker {
     const { body, onError } = this.#task;
     const { clock, log, timers } = this.#host.ports;
     const { signal } = leadership;
+    standingIn(leadership).countChange = this.#count.change;
     for (let failures = 0; leadership.held; failures += 1) {
       const startMs = clock.monotonicMs();
       try {
