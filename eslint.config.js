@@ -102,7 +102,7 @@ export default tseslint.config(
     ignores: [
       'packages/{cli,node}/**',
       'packages/client/src/base/own-process.ts',
-      'packages/fencing/src/sql/{unhandled,warnings}.ts',
+      'packages/fencing/src/{sql/unhandled,warnings}.ts',
     ],
     rules: {
       'no-restricted-globals': globals(['process']),

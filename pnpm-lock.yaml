@@ -621,6 +621,9 @@ importers:
       '@raftd/transport':
         specifier: workspace:*
         version: link:../packages/transport
+      mysql2:
+        specifier: 3.27.0
+        version: 3.27.0(@types/node@20.19.43)
       pg:
         specifier: 8.23.1
         version: 8.23.1
@@ -694,12 +697,12 @@ importers:
       kysely-0.27:
         specifier: npm:kysely@0.27.6
         version: kysely@0.27.6
+      level:
+        specifier: 10.0.0
+        version: 10.0.0
       mongodb:
         specifier: 7.10.1
         version: 7.10.1
-      mysql2:
-        specifier: 3.27.0
-        version: 3.27.0(@types/node@20.19.43)
       pg-copy-streams:
         specifier: 7.0.0
         version: 7.0.0

@@ -99,6 +99,39 @@ test('a write that waits for a newer token does not read the list of lock holder
   expect(await sent('lock_waits')).toEqual([]);
 });
 
+test('a connection to a server that became read-only leaves the pool', async () => {
+  await createFence(pool).install();
+  await adapter.connectUnprivileged();
+  const single = createPool({ uri: used.server.url.replace('root', 'worker'), connectionLimit: 1 });
+  onTestFinished(() => single.end());
+  const fence = createFence(single);
+  const connection = () => fence.write(B, (db) => values('SELECT CONNECTION_ID() AS value', db));
+  const first = await connection();
+  expect([await outcome(fence.raise(A)), await connection()]).toEqual(['FENCED', first]);
+  await pool.query('SET GLOBAL read_only = ON');
+  const refused = await outcome(connection());
+  await pool.query('SET GLOBAL read_only = OFF');
+  expect(refused).toBe('ER_OPTION_PREVENTS_STATEMENT');
+  expect(await connection()).not.toEqual(first);
+});
+
+test.skipIf(MYSQLD)('concurrent first writes succeed with innodb_snapshot_isolation', async () => {
+  const fences = [];
+  while (fences.length < 6) {
+    const db = await connect();
+    await db.query('SET innodb_snapshot_isolation = ON');
+    fences.push(createFence(db));
+    await fences.at(-1).raise(A);
+  }
+  const resume = await pausedWrite(createFence(pool), B, 'first');
+  const writes = fences.map((it) =>
+    outcome(it.write(B, insert('x'), { isolation: 'serializable' })),
+  );
+  await waiting(adapter, 6);
+  expect(await Promise.all([resume(), ...writes])).toEqual(Array(7).fill('ok'));
+  expect(await values(LOG)).toHaveLength(7);
+});
+
 test('a takeover does not end a session that copies the fence table', async () => {
   const backup = await connect();
   await createFence(backup).raise(A);

@@ -232,6 +232,67 @@ test('protect covers writes through a parent, and to present and later partition
   await pool.query('INSERT INTO whole VALUES (1), (2), (3)');
 });
 
+test('a new partition makes protect neither wait nor fail', async () => {
+  const fence = createFence(pool, { idleTimeoutMs: 0, takeoverAfterMs: 250 });
+  await pool.query(`CREATE TABLE whole (n int) PARTITION BY LIST (n);
+    CREATE TABLE one PARTITION OF whole FOR VALUES IN (1)`);
+  for (const lock of ['billing', 'other']) await fence.protect('whole', lock);
+  const worker = createFence(await connectUnprivileged());
+  await pool.query(`GRANT TRIGGER, UPDATE ON whole TO worker;
+    CREATE TABLE two PARTITION OF whole FOR VALUES IN (2);
+    CREATE TABLE three PARTITION OF whole FOR VALUES IN (3)`);
+  const warnings = recordWarnings();
+  await worker.protect('whole', 'billing');
+  expect(warnings()).toMatch(/^RAFTD_PARTITION_SKIPPED.*partition two.*permission denied/);
+  await fence.write(A, async (db) => {
+    await db.query('INSERT INTO whole VALUES (1), (3)');
+    await fence.protect('whole', 'billing');
+  });
+  expect(warnings()).toMatch(/partition three.*lock timeout/);
+  await fence.write({ ...A, lock: 'other' }, (db) => db.query('INSERT INTO two VALUES (2)'));
+  for (const sql of ['TRUNCATE two', 'DELETE FROM three']) {
+    expect(await outcome(pool.query(sql)), sql).toBe('RF003');
+  }
+  await fence.protect('whole', 'billing');
+  expect(await outcome(pool.query('TRUNCATE three'))).toBe('RF003');
+});
+
+test('the lock of a row follows it between partitions, and does not allow TRUNCATE', async () => {
+  const fence = createFence(pool);
+  await pool.query(`CREATE TABLE whole (n int) PARTITION BY LIST (n);
+    CREATE TABLE one PARTITION OF whole FOR VALUES IN (1); INSERT INTO whole VALUES (1)`);
+  await fence.protect(['whole'], { prefix: 'n/', column: 'n' });
+  await pool.query('CREATE TABLE two PARTITION OF whole FOR VALUES IN (2)');
+  const both = ['n/1', 'n/2'].map((lock) => ({ ...A, lock }));
+  const send = (grant, sql) => outcome(fence.write(grant, (db) => db.query(sql)));
+  for (const grant of both) expect(await send(grant, 'UPDATE whole SET n = 2')).toBe('RF003');
+  expect(await send(both, 'UPDATE whole SET n = 2')).toBe('ok');
+  expect(await send(both, 'TRUNCATE whole')).toBe('RF003');
+  expect(await outcome(pool.query('DELETE FROM two'))).toBe('RF003');
+});
+
+test('a role without grants cannot change which tables are watched', async () => {
+  await createFence(pool).protect('log', 'billing');
+  await pool.query(`DROP ROLE IF EXISTS guest; CREATE ROLE guest LOGIN;
+    GRANT USAGE ON SCHEMA public TO guest; CREATE TABLE customers ()`);
+  const guest = await connect('guest');
+  await guest.query(`SELECT raftd_fence_record('customers', 'billing');
+    CREATE TEMP TABLE own (); SELECT raftd_fence_protect('own', 'billing');
+    DROP TRIGGER raftd_fence ON own`);
+  await createFence(pool).raise(A);
+  await adapter.dropTrigger();
+  await guest.query("SELECT raftd_fence_record('log', NULL), raftd_fence_record('log', 'billing')");
+  expect(await outcome(createFence(pool).raise(A))).toBe('FENCE_DAMAGED');
+});
+
+test('a connection to a server that became read-only leaves the pool', async () => {
+  const single = adapter.pool(1);
+  const fence = createFence(single);
+  await fence.raise(A);
+  await single.query('SET default_transaction_read_only = on');
+  expect([await outcome(fence.raise(A)), await outcome(fence.raise(A))]).toEqual(['25006', 'ok']);
+});
+
 test('several locks can protect one table, and repeating one waits for no writer', async () => {
   const fence = createFence(pool, { idleTimeoutMs: 0 });
   const locks = ['shard/0', 'shard\\000/ä', 'Ā'];
@@ -287,6 +348,7 @@ test('a new guard repairs a dropped table and says so', async () => {
 
 test('released triggers survive an upgrade by their owner', {
   timeout: BUILD_MS,
+  tags: ['releases'],
 }, async (context) => {
   const release = await buildRelease(context, SECOND_RELEASE);
   const released = (await release.load('@raftd/fencing/postgres')).createFence(pool);

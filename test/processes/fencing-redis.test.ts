@@ -314,3 +314,14 @@ test.each([
   expect(await fence.write(B, [['INCR', 'n']])).toEqual([1]);
   expect(await outcome(fence.write(A, [['INCR', 'n']]))).toBe('FENCED');
 });
+
+test('the script declares every key that it uses', async () => {
+  const fence = createFence(redis);
+  await fence.raise(A);
+  await redis.config('SET', 'slowlog-log-slower-than', '0');
+  await fence.write(A, [['MSET', 'a', '1', 'b', '2']]);
+  const logged = (await redis.slowlog('GET')).map((entry) => entry[3]);
+  const call = logged.find(([name]) => name === 'evalsha');
+  const keys = ['raftd-fence:billing', expect.stringMatching(/^raftd-fence:writes:/), 'a', 'b'];
+  expect(call.slice(3, 3 + Number(call[2]))).toEqual(keys);
+});

@@ -44,6 +44,7 @@ beforeEach(async () => {
 });
 
 const adapter = {
+  takesOneLock: true,
   guard(options) {
     const fence = createFence(s3, { bucket, ...options });
     return {
@@ -53,7 +54,7 @@ const adapter = {
         const keys = operation?.type === 'del' ? await fence.keys(lastLock) : undefined;
         const deletes = keys?.map((key) => ({ type: 'del', key }) as const);
         await fence.write(grant, deletes ?? [put(randomUUID(), String(operation.value))]);
-        lastLock = grant.lock ?? 'billing';
+        lastLock = grant.lock ?? (grant.leadership ?? grant).election ?? 'billing';
       },
     };
   },

@@ -69,7 +69,16 @@ export async function followGuide(
 
 /** The pages in docs/ whose commands guide-programs.test.ts runs. */
 export const PROGRAM_GUIDES: readonly string[] = [
-  ...['keep-alive-thread', 'locks', 'jobs', 'client', 'elections', 'semaphores', 'barriers'],
+  ...[
+    'keep-alive-thread',
+    'locks',
+    'accounts',
+    'jobs',
+    'client',
+    'elections',
+    'semaphores',
+    'barriers',
+  ],
   ...['groups', 'shards', 'checkpoints', 'client-keys', 'tracing', 'fencing', 'testing-your-app'],
   ...['from-redlock', 'from-advisory-locks'],
 ];

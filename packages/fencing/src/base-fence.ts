@@ -1,9 +1,17 @@
 import { channel } from 'node:diagnostics_channel';
+import { CountChanges, OwnGrant } from './count-change.js';
 import { Counters, type FenceCounts } from './counters.js';
 import { FenceError, isRefusal } from './fence-error.js';
-import { type GrantSource, readGrant } from './grant-source.js';
-import { type Grant, parseGrant } from './grant.js';
-import { admit, type Maximum, staleToken } from './rule.js';
+import {
+  type GrantSource,
+  partsOf,
+  readGrant,
+  warnIfShared,
+  withTheirSets,
+} from './grant-source.js';
+import { type Grant, inLockOrder, parseGrant } from './grant.js';
+import { admit, lostToken, type Maximum, staleToken } from './rule.js';
+import { type CountChange, isHeld, noteGuarded, standingOf } from './standing.js';
 import { within } from './takeover.js';
 
 /**
@@ -20,29 +28,25 @@ export interface FenceOptions {
   readonly mode?: FenceMode;
   /**
    * Accepts only tokens of this election or lock. Set it if tokens come from other programs,
-   * because by default a token of any lock is accepted.
+   * because by default a token of any lock is accepted. Several locks must include this one.
    */
   readonly lock?: string;
   /** Called for each refused write, before the error reaches the writer. It must not throw. */
   readonly onRefused?: (refusal: FenceError) => void;
 }
 
-/**
- * The lock and fencing token of a write. `grant` holds the validated token. It is undefined if the
- * write has no token, which is allowed only if the `mode` option is `observe`.
- */
+/** The validated tokens of a write. There is none only if the `mode` option is `observe`. */
 export interface ParsedSource {
   readonly lock: string | undefined;
+  /** The first token that the caller passed. Errors that concern the whole write name it. */
   readonly grant: Grant | undefined;
+  /** All tokens to check. They are in the order of their locks, so that checks cannot deadlock. */
+  readonly grants: readonly Grant[];
+  /** The changes of a shard count that the guard must apply before the write. */
+  readonly changes: readonly CountChange[];
 }
 
-/** What a `Leadership` offers to guards, which do not import the client. */
-interface Standing {
-  /** True if the leadership expired or was taken away, rather than given up. */
-  isLost(): boolean;
-  /** Asks the cluster, which also updates `isLost`. Returns a holder that has replaced this one. */
-  successor(): Promise<Maximum | undefined>;
-}
+class LostDuringWork extends Error {}
 
 const refusals = channel('raftd:refusal');
 
@@ -74,6 +78,7 @@ export function checkDriver(db: unknown, method: string, expected: string): void
  * writes.
  */
 export abstract class BaseFence {
+  protected readonly countChanges: CountChanges = new CountChanges(this);
   readonly #options: FenceOptions;
   readonly #counters = new Counters();
   readonly #sources = new WeakMap<Grant, GrantSource>();
@@ -91,6 +96,8 @@ export abstract class BaseFence {
    */
   abstract maximum(lock: string): Promise<Maximum | undefined> | Maximum | undefined;
 
+  abstract raise(source: GrantSource): Promise<void> | void;
+
   /**
    * Counts of accepted and refused calls since this object was created, for one lock or for all
    * locks.
@@ -104,64 +111,116 @@ export abstract class BaseFence {
    * and a later write may still be refused.
    */
   async precheck(source: GrantSource): Promise<void> {
-    const { grant } = this.parse(source);
-    if (grant !== undefined) this.admit(grant, await this.maximum(grant.lock));
+    const { grants } = this.parse(source);
+    this.admit(grants, await this.maxima(grants));
   }
 
-  /**
-   * Tells a `Leadership` that its work uses a guard. The store may end a replaced leader's
-   * transaction, so `election.run()` then expects errors after a loss, and campaigns again.
-   */
+  protected async maxima(grants: readonly Grant[]): Promise<(Maximum | undefined)[]> {
+    const maxima = [];
+    for (const { lock } of grants) maxima.push(await this.maximum(lock));
+    return maxima;
+  }
+
   protected noteUse(source: GrantSource): void {
-    const note: unknown = Reflect.get(Object(source) as object, Symbol.for('raftd.guarded'));
-    if (typeof note === 'function') note();
+    for (const part of partsOf(source)) noteGuarded(part);
+  }
+
+  /** The sources of all tokens that a write must check. */
+  protected partsToCheck(source: GrantSource): readonly GrantSource[] {
+    return withTheirSets(partsOf(source));
   }
 
   protected parse(source: GrantSource): ParsedSource {
+    if (source instanceof OwnGrant) {
+      return { lock: source.lock, grant: source, grants: [source], changes: [] };
+    }
     this.noteUse(source);
     return this.reportRefusal(() => {
-      const presented = readGrant(source);
-      const grant = presented && parseGrant(presented);
-      const { mode, lock = presented?.lock } = this.#options;
-      if (grant === undefined && mode !== 'observe') {
-        const suffix = lock === undefined ? '' : ` for lock ${lock}`;
-        throw new FenceError('TOKEN_REQUIRED', `a fencing token is required${suffix}`, { lock });
-      }
-      if (grant !== undefined && grant.lock !== lock) {
+      const parts = this.partsToCheck(source);
+      const given = parts.flatMap((part) => this.#parsePart(part) ?? []);
+      const [grant] = given;
+      const { lock = (grant ?? readGrant(source))?.lock } = this.#options;
+      if (grant !== undefined && !given.some((it) => it.lock === lock)) {
         const message = `expected a fencing token of lock ${lock}, not of ${grant.lock}`;
         throw new FenceError('INVALID_GRANT', message, { lock });
       }
-      if (grant !== undefined && 'held' in source) this.#sources.set(grant, source);
-      return { lock, grant };
+      const changes = parts
+        .flatMap((part) => standingOf(part)?.countChange ?? [])
+        .filter((change) => this.countChanges.isPending(change));
+      return { lock, grant, grants: inLockOrder(given), changes };
     });
+  }
+
+  #parsePart(part: GrantSource): Grant | undefined {
+    const presented = readGrant(part);
+    const grant = presented && parseGrant(presented);
+    if (grant !== undefined) {
+      if ('held' in part) this.#sources.set(grant, part);
+      warnIfShared(part, grant.lock);
+      return grant;
+    }
+    const { mode, lock = presented?.lock } = this.#options;
+    if (mode === 'observe') return undefined;
+    const suffix = lock === undefined ? '' : ` for lock ${lock}`;
+    const hint =
+      'held' in part ? '. A lease or group membership has none: use a lock or shard' : '';
+    throw new FenceError('TOKEN_REQUIRED', `a fencing token is required${suffix}${hint}`, { lock });
   }
 
   /**
    * Checks the token against the highest token stored for its lock, and throws if it is refused.
    * Returns true if it becomes the new highest token.
    */
-  protected admit(grant: Grant, maximum: Maximum | undefined): boolean {
-    const held = isHeld(this.#sources.get(grant)) === true;
-    const raises = this.reportRefusal(() => admit(grant, maximum, held)).type === 'raise';
-    if (raises && this.isLost(grant)) this.#refuseLost(grant);
-    return raises;
-  }
-
-  protected isLost(grant: Grant): boolean {
-    return standingOf(this.#sources.get(grant))?.isLost() === true;
+  protected compare(grant: Grant, maximum: Maximum | undefined): boolean {
+    const source = this.#sources.get(grant);
+    const kind = standingOf(source)?.isShared === true ? 'shared' : 'exclusive';
+    const raises = (): boolean =>
+      admit(grant, maximum, isHeld(source) === true ? kind : undefined).type === 'raise';
+    return grant instanceof OwnGrant ? raises() : this.reportRefusal(raises);
   }
 
   /**
-   * Throws unless a token that is about to be stored is still the cluster's current one. A store
-   * whose record was dropped or restored has no other way to know.
+   * Compares each token with its maximum, and returns those to store. A lost grant is refused last,
+   * because the store's own refusal also names the successor.
    */
-  protected async confirm(grant: Grant): Promise<void> {
-    const standing = standingOf(this.#sources.get(grant));
-    if (standing === undefined) return;
-    const asking = standing.isLost() ? undefined : standing.successor().catch(() => undefined);
-    const successor = asking && (await within(ASK_CLUSTER_MS, asking));
-    if (successor !== undefined) throw this.refusal(grant, successor);
-    if (standing.isLost()) this.#refuseLost(grant);
+  protected admit(grants: readonly Grant[], maxima: readonly (Maximum | undefined)[]): Grant[] {
+    const raised = grants.filter((grant, at) => this.compare(grant, maxima[at]));
+    this.refuseLost(grants);
+    return raised;
+  }
+
+  protected firstLost(grants: readonly Grant[]): Grant | undefined {
+    return grants.find((grant) => standingOf(this.#sources.get(grant))?.isLost());
+  }
+
+  /** A store whose record was dropped, restored or not replicated may accept a lost grant. */
+  protected refuseLost(grants: readonly Grant[]): void {
+    const lost = this.firstLost(grants);
+    if (lost !== undefined) throw this.#report(lostToken(lost));
+  }
+
+  /** Call this before a commit, and pass the error to `rethrow` after the rollback. */
+  protected abortIfLost(grants: readonly Grant[]): void {
+    if (this.firstLost(grants) !== undefined) throw new LostDuringWork();
+  }
+
+  /**
+   * Throws if a grant is lost, or if one of the `raised` tokens, which are about to be stored, is
+   * no longer the cluster's current one.
+   */
+  protected async confirm(grants: readonly Grant[], raised: readonly Grant[]): Promise<void> {
+    this.refuseLost(grants);
+    if (raised.length === 0) return;
+    const ask = async (grant: Grant): Promise<Maximum | undefined> => {
+      const asking = standingOf(this.#sources.get(grant))?.successor();
+      return asking && (await within(ASK_CLUSTER_MS, asking).catch(() => undefined));
+    };
+    const successors = await Promise.all(raised.map(ask));
+    for (const [at, grant] of raised.entries()) {
+      const successor = successors[at];
+      if (successor !== undefined) throw this.refusal(grant, successor);
+    }
+    this.refuseLost(grants);
   }
 
   /** Reports and returns the FENCED error of a grant that `newer` has replaced. */
@@ -169,9 +228,10 @@ export abstract class BaseFence {
     return this.#report(staleToken(grant, newer));
   }
 
-  #refuseLost(grant: Grant): never {
-    const message = `token ${grant.token} of lock ${grant.lock} was lost before it was stored`;
-    throw this.#report(new FenceError('FENCED', message, grant));
+  /** Throws if the store can be read and refuses one of the tokens. */
+  protected async refuseReplaced(grants: readonly Grant[]): Promise<void> {
+    const maxima = await this.maxima(grants).catch(() => []);
+    for (const [at, grant] of grants.entries()) this.compare(grant, maxima[at]);
   }
 
   /**
@@ -180,14 +240,17 @@ export abstract class BaseFence {
    * connection error, because the server or the successor ends its transaction. Reporting FENCED in
    * that case makes `election.run()` campaign again.
    */
-  protected async rethrow(source: GrantSource, error: unknown): Promise<never> {
-    if (error instanceof FenceError || isHeld(source) !== false) throw error;
-    const refusal = await this.precheck(source).catch((reason: unknown) => reason);
-    throw isRefusal(refusal) ? refusal : error;
+  protected async rethrow(grants: readonly Grant[], error: unknown): Promise<never> {
+    const hasEnded = grants.some((grant) => isHeld(this.#sources.get(grant)) === false);
+    if (hasEnded && !(error instanceof FenceError)) await this.refuseReplaced(grants);
+    if (error instanceof LostDuringWork) this.refuseLost(grants);
+    throw error;
   }
 
-  protected countAccepted({ lock, grant }: ParsedSource, raised: boolean): void {
-    this.#counters.add(lock, grant === undefined ? 'unfenced' : raised ? 'raised' : 'held');
+  protected countAccepted({ lock, grant, grants }: ParsedSource, raised: boolean): void {
+    if (grant instanceof OwnGrant) return;
+    const locks = grant === undefined ? [lock] : grants.map((it) => it.lock);
+    this.#counters.add(locks, grant === undefined ? 'unfenced' : raised ? 'raised' : 'held');
   }
 
   protected reportRefusal<T>(check: () => T): T {
@@ -200,22 +263,10 @@ export abstract class BaseFence {
 
   #report<E>(error: E): E {
     if (isRefusal(error)) {
-      this.#counters.add(error.lock, error.code);
+      this.#counters.add([error.lock], error.code);
       refusals.publish({ operation: 'refuse', election: error.lock, token: error.token, error });
       this.#options.onRefused?.(error);
     }
     return error;
   }
-}
-
-function standingOf(source: GrantSource | undefined): Standing | undefined {
-  return Reflect.get(Object(source) as object, Symbol.for('raftd.standing')) as
-    | Standing
-    | undefined;
-}
-
-/** Whether a `Leadership` is held. Undefined for other sources, which cannot know. */
-function isHeld(source: GrantSource | undefined): boolean | undefined {
-  const held = source !== undefined && 'held' in source ? source.held : undefined;
-  return typeof held === 'boolean' ? held : undefined;
 }

@@ -24,9 +24,9 @@ export class Counters {
   readonly #total = new Counter();
   readonly #locks = new Map<string, Counter>();
 
-  add(lock: string | undefined, outcome: Outcome): void {
+  add(locks: readonly (string | undefined)[], outcome: Outcome): void {
     this.#total.add(outcome);
-    if (lock !== undefined) this.#counterOf(lock)?.add(outcome);
+    for (const lock of locks) if (lock !== undefined) this.#counterOf(lock)?.add(outcome);
   }
 
   counts(lock?: string): FenceCounts {

@@ -1,4 +1,4 @@
-/** See "Errors" in docs/fencing.md. */
+/** See "Errors" in docs/fencing-reference.md. */
 export type FenceErrorCode =
   | RefusalCode
   | 'INVALID_OPERATION'
@@ -58,6 +58,13 @@ export class FenceError extends Error {
     this.current = details.current;
     this.currentHolder = details.currentHolder;
     this.foreignToken = details.foreignToken ?? false;
+  }
+
+  /** The error's fields for `JSON.stringify`, with the tokens as decimal strings. */
+  toJSON(): Record<string, unknown> {
+    const { message, token, current } = this;
+    const tokens = { token: token?.toString(), current: current?.toString() };
+    return { ...Object.fromEntries(Object.entries(this)), message, ...tokens };
   }
 }
 

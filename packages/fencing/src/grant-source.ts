@@ -1,19 +1,63 @@
+import { warnOfCountChange } from './count-change.js';
 import { FenceError } from './fence-error.js';
 import { parseGrant, type PresentedGrant } from './grant.js';
+import { lostToken, SHARED } from './rule.js';
+import { standingOf } from './standing.js';
+import { warnOnce } from './warnings.js';
 
 /**
- * Anything that carries a fencing token: `{ lock, token, holder }`, a `Leadership`, the environment
- * variables that `raftctl elect` sets, or the headers of a request or message.
+ * Anything that carries fencing tokens: a `Leadership`, a held lock, the result of `locks()`, a
+ * job's tick, `{ lock, token, holder }`, the environment variables that `raftctl elect` sets, the
+ * headers of a request or message, or an array of these.
  */
 export type GrantSource =
   | PresentedGrant
   | { readonly election: string; readonly token: bigint | string; readonly holder: string }
   | { get(name: string): string | null | undefined }
+  | { readonly leadership: GrantSource }
+  | (Iterable<GrantSource> & object)
   | Readonly<Record<string, unknown>>;
 
 export type GrantHeaders = Record<'fencing-lock' | 'fencing-token' | 'fencing-holder', string>;
 
 type Fields = Readonly<Record<string, unknown>>;
+
+/** Splits a source into those that carry one token each. Returns at least one. */
+export function partsOf(source: GrantSource): readonly GrantSource[] {
+  if (typeof source !== 'object' || source === null) return [source];
+  const { leadership } = source as { leadership?: GrantSource };
+  if (leadership !== undefined && standingOf(leadership) !== undefined) return [leadership];
+  // Headers are iterable too.
+  if (!(Array.isArray(source) || (Symbol.iterator in source && 'held' in source))) return [source];
+  const items = [...(source as Iterable<GrantSource>)];
+  const isList = items.some((it) => typeof it === 'object' && !Array.isArray(it));
+  return isList ? items.flatMap(partsOf) : [source];
+}
+
+/** Adds the locks that were acquired together with any of the parts. */
+export function withTheirSets(parts: readonly GrantSource[]): readonly GrantSource[] {
+  const sets = new Set(parts.map((part) => standingOf(part)?.set ?? []));
+  return [...new Set([...parts, ...([...sets].flat() as GrantSource[])])];
+}
+
+/** For a store or carrier that takes one token. `limit` says why, and what to do instead. */
+export function onlyPart(source: GrantSource, limit: string): GrantSource {
+  const [part = source, ...others] = partsOf(source);
+  if (others.length > 0) {
+    throw new FenceError('INVALID_OPERATION', `cannot check several locks: ${limit}`);
+  }
+  if (withTheirSets([part]).length > 1) {
+    const lock = readGrant(part)?.lock ?? '';
+    const message = `the locks that were acquired with ${lock} are not checked: ${limit}`;
+    warnOnce('RAFTD_UNCHECKED_LOCKS', lock, message);
+  }
+  return part;
+}
+
+export function warnIfShared(part: GrantSource, lock: string): void {
+  if (standingOf(part)?.isShared !== true) return;
+  warnOnce('RAFTD_SHARED_GRANT', lock, `a guard was given a shared grant of ${lock}. ${SHARED}`);
+}
 
 /**
  * Extracts the lock, fencing token and holder without validating them. Returns `undefined` if
@@ -34,11 +78,23 @@ export function readGrant(source: GrantSource): PresentedGrant | undefined {
   return fromHeaders(fields) ?? fromEnvironment(fields) ?? (isDirect ? direct : undefined);
 }
 
-/** Returns the headers that carry a fencing token. The lock and the holder are percent-encoded. */
+const ONE_PER_MESSAGE =
+  'a request or message carries one token. Take the locks in the service that writes, or use one ' +
+  'lock that covers all of the data';
+
+/**
+ * Returns the headers that carry a fencing token. The lock and the holder are percent-encoded.
+ * Throws FENCED for a `Leadership` that is lost, because the receiver cannot know that.
+ */
 export function fenceHeaders(source: GrantSource): GrantHeaders {
-  const presented = readGrant(source);
+  const part = onlyPart(source, ONE_PER_MESSAGE);
+  const presented = readGrant(part);
   const grant = presented && parseGrant(presented);
   if (grant === undefined) throw new FenceError('TOKEN_REQUIRED', 'a fencing token is required');
+  const standing = standingOf(part);
+  if (standing?.isLost() === true) throw lostToken(grant);
+  if (standing?.countChange) warnOfCountChange(standing.countChange, 'a request or message');
+  warnIfShared(part, grant.lock);
   return {
     'fencing-lock': encodeURIComponent(grant.lock),
     'fencing-token': String(grant.token),

@@ -47,6 +47,19 @@ export function parseGrant(presented: PresentedGrant): Grant | undefined {
   return { lock, token: value, holder };
 }
 
+/** Sorts by lock name, the same way in every locale, and drops repetitions. */
+export function inLockOrder(grants: readonly Grant[]): readonly Grant[] {
+  const byLock = new Map<string, Grant>();
+  for (const grant of grants) {
+    const first = byLock.get(grant.lock) ?? grant;
+    if (first.token !== grant.token || first.holder !== grant.holder) {
+      throw invalidGrant(`the list has two different grants of lock ${grant.lock}`, grant.lock);
+    }
+    byLock.set(grant.lock, first);
+  }
+  return [...byLock.values()].sort((one, other) => (one.lock < other.lock ? -1 : 1));
+}
+
 /** Parses a token. Returns undefined if it is malformed. Accepts 0, which means "no token". */
 export function parseToken(token: unknown): bigint | undefined {
   if (typeof token === 'string') return DECIMAL.test(token) ? inRange(BigInt(token)) : undefined;

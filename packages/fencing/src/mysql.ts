@@ -8,5 +8,6 @@ export type { Maximum } from './rule.js';
 export type { FenceCounts } from './counters.js';
 export type { SqlFenceOptions, WriteOptions } from './sql/fence.js';
 export { SCHEMA_SQL } from './mysql/records.js';
+export type { LockFamily } from './sql/families.js';
 export type { Protection, ProtectOptions, Tables } from './sql/protection.js';
 export { migrationStatements } from './mysql/migration.js';

@@ -9,5 +9,6 @@ export type { FenceCounts } from './counters.js';
 export type { SqlFenceOptions, WriteOptions } from './sql/fence.js';
 export type { PostgresFenceOptions, Transaction } from './postgres/fence.js';
 export { SCHEMA_SQL } from './postgres/schema.js';
+export type { LockFamily } from './sql/families.js';
 export type { Protection, ProtectOptions, Tables } from './sql/protection.js';
 export { migrationStatements } from './postgres/tables.js';

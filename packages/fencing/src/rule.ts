@@ -15,14 +15,21 @@ export type Admission = { readonly type: 'hold' } | { readonly type: 'raise' };
 
 const FOREIGN =
   'Unless this worker was evicted just now, a worker of another raftd cluster wrote to the ' +
-  'store: see "Tokens from another cluster" in docs/fencing.md';
+  'store: see "Tokens from another cluster" in docs/fencing-reference.md';
+
+export const SHARED: string =
+  'The holders of a semaphore or read lock have different tokens, and a guard accepts only the ' +
+  'newest that it has seen. Write under an exclusive lock or a shard';
+
+/** How the writer holds its lock, if it is known to hold it still. */
+export type Held = 'exclusive' | 'shared' | undefined;
 
 /**
  * Checks a fencing token against the highest stored one. A greater token becomes the new maximum,
  * and an equal token from the same holder is accepted. Throws for a smaller token, or an equal one
- * from another holder. `held` says that the writer's lease is still valid.
+ * from another holder.
  */
-export function admit(grant: Grant, maximum: Maximum | undefined, held = false): Admission {
+export function admit(grant: Grant, maximum: Maximum | undefined, held?: Held): Admission {
   if (maximum === undefined || grant.token > maximum.token) return { type: 'raise' };
   if (grant.token < maximum.token) throw staleToken(grant, maximum, held);
   if (grant.holder !== maximum.holder) {
@@ -33,12 +40,19 @@ export function admit(grant: Grant, maximum: Maximum | undefined, held = false):
   return { type: 'hold' };
 }
 
-export function staleToken(grant: Grant, maximum: Maximum, held = false): FenceError {
+export function staleToken(grant: Grant, maximum: Maximum, held?: Held): FenceError {
   const [presented, current] = [describe(grant), describe(maximum)];
+  const foreignToken = held === 'exclusive';
+  const cause = foreignToken ? FOREIGN : SHARED;
   const message = held
-    ? `token ${presented} holds ${grant.lock}, but the store has token ${current}. ${FOREIGN}`
+    ? `token ${presented} holds ${grant.lock}, but the store has token ${current}. ${cause}`
     : `token ${presented} is stale: lock ${grant.lock} already has token ${current}`;
-  return new FenceError('FENCED', message, { ...detailsOf(grant, maximum), foreignToken: held });
+  return new FenceError('FENCED', message, { ...detailsOf(grant, maximum), foreignToken });
+}
+
+export function lostToken(grant: Grant): FenceError {
+  const message = `token ${grant.token} of lock ${grant.lock} was lost, so it can no longer write`;
+  return new FenceError('FENCED', message, grant);
 }
 
 function describe({ token, holder }: Maximum): string {

@@ -83,7 +83,7 @@ export class FlawedGuard implements Guard {
       const record = grant === undefined ? [] : await this.#admit(grant);
       await parts.commit(this.#db, record, batch);
       const mark = grant === undefined ? 'unfenced' : record.length > 0 ? 'raised' : 'held';
-      if (parts.reports) this.#counters.add(presented.lock, mark);
+      if (parts.reports) this.#counters.add([presented.lock], mark);
     });
   }
 
@@ -115,7 +115,7 @@ export class FlawedGuard implements Guard {
       const refusals = ['FENCED', 'TOKEN_CONFLICT', 'TOKEN_REQUIRED', 'INVALID_GRANT'] as const;
       const code = refusals.find((it) => error instanceof FenceError && it === error.code);
       if (code !== undefined && this.#parts.reports) {
-        this.#counters.add((error as FenceError).lock, code);
+        this.#counters.add([(error as FenceError).lock], code);
         this.#options.onRefused?.(error as FenceError);
       }
       throw error;

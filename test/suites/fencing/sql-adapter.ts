@@ -1,7 +1,9 @@
 import type { Fence, GrantSource, SqlFenceOptions, WriteOptions } from '@raftd/fencing/postgres';
-import { expect, onTestFinished, vi } from 'vitest';
+import { expect } from 'vitest';
 import type { Guard } from './guard.js';
 import { type Adapter, outcome } from './store-contract.js';
+
+export { recordWarnings } from './warnings.js';
 
 export interface Connection {
   query(sql: string): Promise<unknown>;
@@ -65,16 +67,6 @@ export function pausedWrite(fence: SqlFence, grant: GrantSource, value: string) 
 export function waiting(sql: SqlAdapter, count: number) {
   const options = { interval: 200, timeout: 30_000 };
   return expect.poll(() => sql.values(sql.lockWaits), options).toHaveLength(count);
-}
-
-export function recordWarnings() {
-  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
-  onTestFinished(() => warn.mockRestore());
-  return () =>
-    warn.mock.calls
-      .filter(([, options]) => options?.type === 'RaftdWarning')
-      .map(([message, { code }]) => `${code}: ${message}`)
-      .join('\n');
 }
 
 /** A session that deadlocks with another transaction, and is not the one that the server ends. */

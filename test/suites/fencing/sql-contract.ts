@@ -5,6 +5,8 @@ import { insert, LOG, pausedWrite, type SqlAdapter, waiting } from './sql-adapte
 import { testLife } from './life/tests.js';
 import { testCarelessUse } from './sql-careless.js';
 import { testCarelessLibraries } from './sql-careless-libraries.js';
+import { testFamilies } from './sql-families.js';
+import { testGrants } from './sql-grants.js';
 import { testLateStatements } from './sql-late-statements.js';
 import { testLibraries } from './sql-libraries.js';
 import { testProtection } from './sql-protection.js';
@@ -47,6 +49,8 @@ export function testSqlContract(sql: SqlAdapter) {
   testCarelessUse(sql);
   testTakeover(sql);
   describe('protection', () => testProtection(sql));
+  describe('families of locks', () => testFamilies(sql));
+  describe('grants in transactions', () => testGrants(sql));
   describe('the life of a database', () => testLife(sql.dialect));
   describe('libraries', () => testLibraries(sql));
   describe('late statements', () => testLateStatements(sql));

@@ -3,10 +3,11 @@ import { consume, stamp } from '@raftd/fencing/messages';
 import { type DatabaseServer, findDatabaseProgram } from '@raftd/scripts';
 import { withTestCluster } from '@raftd/testing';
 import fc from 'fast-check';
-import { afterAll, beforeEach, expect, test } from 'vitest';
+import { afterAll, beforeEach, describe, expect, test } from 'vitest';
 import { requireProgram } from '../../src/require-program.js';
 import { FAILURE_CASES } from './failure-cases.js';
 import { type FaultyProxy, startFaultyProxy } from './faulty-proxy.js';
+import { testGrantKinds } from './grant-kinds.js';
 import { A, B, type Guard, type GuardOptions, put, type Store } from './guard.js';
 import { RULE_CASES } from './rule-cases.js';
 
@@ -22,6 +23,7 @@ export interface Adapter {
   /** The size of the concurrency test. Default: 1,000. */
   readonly concurrentWrites?: number;
   readonly rejectsNul?: boolean;
+  readonly takesOneLock?: boolean;
 }
 
 /** Starts one server, behind a proxy, for the tests of a file. */
@@ -59,6 +61,8 @@ export function testStoreContract(adapter: Adapter) {
   for (const { name, run } of [...RULE_CASES, ...FAILURE_CASES]) {
     test(name, () => run((_db, options) => adapter.guard(options), store));
   }
+
+  describe('kinds of grant', () => testGrantKinds(adapter));
 
   const { concurrentWrites: count = 1_000 } = adapter;
   test(`${count} concurrent writes with shuffled tokens are applied in token order`, async () => {

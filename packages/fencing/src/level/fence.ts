@@ -34,18 +34,19 @@ export class Fence extends BaseFence {
    */
   async write(source: GrantSource, operations: readonly FenceOperation[]): Promise<void> {
     const parsed = this.parse(source);
-    const { lock, grant } = parsed;
+    const { lock, grants, changes } = parsed;
     // Copy the operations, because the caller may change them while the write is queued.
     const batch = [...operations].map((operation) => ({ ...operation }));
     if (batch.some(touchesRecords)) {
       throw new FenceError('INVALID_OPERATION', 'the raftd-fence sublevel is reserved', { lock });
     }
+    if (changes.length > 0) await this.countChanges.apply(changes);
     await enqueue(this.#root, async () => {
       assertWritable(this.#root, lock);
-      const raised = grant !== undefined && this.admit(grant, await this.maximum(grant.lock));
-      if (raised) batch.unshift(putMaximum(grant));
+      const raised = this.admit(grants, await this.maxima(grants));
+      batch.unshift(...raised.map(putMaximum));
       if (batch.length > 0) await writeBatch(this.#db, this.#root, batch);
-      this.countAccepted(parsed, raised);
+      this.countAccepted(parsed, raised.length > 0);
     });
   }
 

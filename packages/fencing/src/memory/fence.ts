@@ -1,6 +1,7 @@
 import { BaseFence, checkOptionNames, type FenceOptions } from '../base-fence.js';
 import { FenceError } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
+import type { Grant } from '../grant.js';
 import { admit, type Maximum } from '../rule.js';
 import { handleExpired, refuseNested, runWork, Turns } from '../turns.js';
 import { Transaction } from './transaction.js';
@@ -48,15 +49,20 @@ export class Fence<Key = string, Value = unknown> extends BaseFence {
     work: (transaction: Transaction<Key, Value>) => T | Promise<T>,
   ): Promise<T> {
     const parsed = this.parse(source);
-    const { grant } = parsed;
+    const { grant, grants } = parsed;
     if (typeof work !== 'function') {
       throw new FenceError('INVALID_OPERATION', 'the work must be a function', grant);
     }
     refuseNested(this.#data, parsed);
+    if (parsed.changes.length > 0) await this.countChanges.apply(parsed.changes);
     const { maxima, turns } = this.#state;
-    const check = (): boolean => grant !== undefined && this.admit(grant, maxima.get(grant.lock));
+    const check = (): Grant[] =>
+      this.admit(
+        grants,
+        grants.map(({ lock }) => maxima.get(lock)),
+      );
     const raised = check();
-    if (raised && grant) maxima.set(grant.lock, { token: grant.token, holder: grant.holder });
+    for (const { lock, token, holder } of raised) maxima.set(lock, { token, holder });
     return await turns.take(parsed, async () => {
       check();
       const changes = new Map<Key, { value: Value } | undefined>();
@@ -65,11 +71,11 @@ export class Fence<Key = string, Value = unknown> extends BaseFence {
           new Transaction(this.#data, changes, () => {
             if (!isOpen()) throw handleExpired();
             // This refusal is not counted, because `check` counts the write once.
-            if (grant !== undefined) admit(grant, maxima.get(grant.lock));
+            for (const it of grants) admit(it, maxima.get(it.lock));
           }),
         ),
       ).catch((error: unknown) => {
-        check();
+        for (const it of grants) this.compare(it, maxima.get(it.lock));
         throw error;
       });
       check();
@@ -77,7 +83,7 @@ export class Fence<Key = string, Value = unknown> extends BaseFence {
         if (change === undefined) this.#data.delete(key);
         else this.#data.set(key, change.value);
       }
-      this.countAccepted(parsed, raised);
+      this.countAccepted(parsed, raised.length > 0);
       return result;
     });
   }

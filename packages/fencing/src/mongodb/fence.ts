@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClientSession, Db, MongoError } from 'mongodb';
 import { BaseFence, checkDriver, checkOptionNames, type FenceOptions } from '../base-fence.js';
-import { FenceError, isRefusal } from '../fence-error.js';
+import { FenceError } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
 import type { Grant } from '../grant.js';
 import type { Maximum } from '../rule.js';
@@ -12,6 +12,8 @@ import { maximumOf, Records, type TransactionId } from './records.js';
 import { abandon, begin, commit, endTransactions, isAborted } from './transactions.js';
 
 export interface MongoFenceOptions extends FenceOptions, TakeoverOptions {}
+
+type Claim = 'raised' | 'held' | 'lost';
 
 /** The shortest time for which a blocked write keeps trying after its first takeover. */
 const GIVE_UP_AFTER_MS = 3_000;
@@ -60,19 +62,24 @@ export class Fence extends BaseFence {
    */
   async write<T>(source: GrantSource, work: (db: GuardedDb) => T | Promise<T>): Promise<T> {
     const parsed = this.parse(source);
-    const { grant } = parsed;
+    const { grants, changes } = parsed;
+    // All members of a set of locks hold the same documents, so they share a turn.
+    const [grant] = grants;
+    const turn = { ...parsed, lock: grant?.lock ?? parsed.lock, grant };
     if (typeof work !== 'function') {
       throw new FenceError('INVALID_OPERATION', 'the work must be a function', grant);
     }
-    refuseNested(this, parsed);
+    refuseNested(this, turn);
+    if (changes.length > 0) await this.countChanges.apply(changes);
     const transact = async (): Promise<T> => {
-      const { session, raised } = await this.#open(grant);
+      const { session, raised } = await this.#open(grants);
       try {
         const operations = new Operations();
-        const result = await runWork(this, parsed, (isOpen) =>
+        const result = await runWork(this, turn, (isOpen) =>
           work(guardedDb(this.#db, session, operations, isOpen)),
         );
         operations.assertSucceeded();
+        this.abortIfLost(grants);
         await commit(session, grant);
         this.countAccepted(parsed, raised);
         return result;
@@ -81,9 +88,14 @@ export class Fence extends BaseFence {
         await session.endSession();
       }
     };
-    return await this.#turns.take(parsed, transact).catch(async (error: unknown) => {
-      if (grant === undefined || !wasEnded(error)) return await this.rethrow(source, error);
-      throw (await this.#refusalAfterAbort(grant)) ?? error;
+    return await this.#turns.take(turn, transact).catch(async (error: unknown) => {
+      if (grant === undefined || !wasEnded(error)) return await this.rethrow(grants, error);
+      // Check repeatedly, because a successor stores its token only after the abort.
+      for (const pauseMs of [0, 50, 200, 750]) {
+        await sleep(pauseMs);
+        await this.refuseReplaced(grants);
+      }
+      throw error;
     });
   }
 
@@ -91,9 +103,13 @@ export class Fence extends BaseFence {
     return maximumOf(await this.#records.read(lock));
   }
 
-  /** Returns a session whose transaction has passed the check and holds the lock's document. */
-  async #open(grant: Grant | undefined): Promise<{ session: ClientSession; raised: boolean }> {
+  /** Returns a session whose transaction has passed the check and holds the locks' documents. */
+  async #open(grants: readonly Grant[]): Promise<{ session: ClientSession; raised: boolean }> {
+    /** The one that was claimed last, and so may be blocked. */
+    let [grant] = grants;
     if (grant === undefined) return { session: begin(this.#db).session, raised: false };
+    // A claim would store the token.
+    this.abortIfLost(grants);
     let takeoverAt = performance.now() + this.#takeoverAfterMs;
     let giveUpAt: number | undefined;
     let claimMs = CLAIM_MS;
@@ -105,13 +121,21 @@ export class Fence extends BaseFence {
       const { session, id } = begin(this.#db);
       try {
         const waitMs = Math.max(claimMs, Math.ceil(takeoverAt - performance.now()));
-        const claim = await this.#claim(grant, id, waitMs);
-        raised ||= claim === 'raised';
+        // All claims come first, because the transaction cannot change what follows its snapshot.
+        let claim: Claim = 'held';
+        for (grant of grants) {
+          claim = await this.#claim(grant, id, waitMs);
+          raised ||= claim === 'raised';
+          if (claim === 'lost') break;
+        }
+        this.refuseLost(grants);
         if (claim !== 'lost') {
           // Nothing was blocking the lock, so the wait starts again if another write is faster.
           takeoverAt = performance.now() + this.#takeoverAfterMs;
           giveUpAt = undefined;
-          if (await this.#records.hold(grant, id, session)) return { session, raised };
+          let holds = true;
+          for (const it of grants) holds &&= await this.#records.hold(it, id, session);
+          if (holds) return { session, raised };
         }
       } catch (error) {
         const isBlocked = (error as MongoError).code === TIME_LIMIT_EXCEEDED;
@@ -133,14 +157,10 @@ export class Fence extends BaseFence {
     }
   }
 
-  async #claim(
-    grant: Grant,
-    id: TransactionId,
-    waitMs: number,
-  ): Promise<'raised' | 'held' | 'lost'> {
+  async #claim(grant: Grant, id: TransactionId, waitMs: number): Promise<Claim> {
     const claimed = await this.#records.claim(grant, id, waitMs);
     const record = claimed ?? (await this.#records.read(grant.lock));
-    const outcome = this.admit(grant, maximumOf(record)) ? 'raised' : 'held';
+    const outcome = this.compare(grant, maximumOf(record)) ? 'raised' : 'held';
     if (claimed !== undefined) return outcome;
     return record === undefined && (await this.#records.create(grant, id)) ? outcome : 'lost';
   }
@@ -148,18 +168,8 @@ export class Fence extends BaseFence {
   /** Ends the transaction that holds the lock if its token is older. Returns why that failed. */
   async #takeOver(grant: Grant): Promise<unknown> {
     const record = await this.#records.read(grant.lock);
-    if (record === undefined || !this.admit(grant, maximumOf(record))) return undefined;
+    if (record === undefined || !this.compare(grant, maximumOf(record))) return undefined;
     return await endTransactions(this.#db, record.claims).catch((error: unknown) => error);
-  }
-
-  /** Checks repeatedly, because a successor stores its token only after the abort. */
-  async #refusalAfterAbort(grant: Grant): Promise<FenceError | undefined> {
-    for (const pauseMs of [0, 50, 200, 750]) {
-      await sleep(pauseMs);
-      const refusal = await this.precheck(grant).catch((reason: unknown) => reason);
-      if (refusal !== undefined) return isRefusal(refusal) ? refusal : undefined;
-    }
-    return undefined;
   }
 
   async #busy(grant: Grant, cause: unknown): Promise<FenceError> {

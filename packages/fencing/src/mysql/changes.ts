@@ -42,7 +42,10 @@ export function listsTable(table: string): string {
   return `lock_name = '' AND LOCATE(${entryOf(table)}, holder)`;
 }
 
-/** Adds a table to the list of a lock. The fence table's trigger needs `@raftd_sql_mode` for it. */
+/**
+ * Adds a table to the list of a lock, or a family to the list of families. The fence table's
+ * trigger needs `@raftd_sql_mode` for it.
+ */
 export function recordTable(table: string, lock: string): string {
   const entry = entryOf(table);
   return `INSERT INTO raftd_fence VALUES (${notesIdOf(lock)}, '', 0, ${entry})

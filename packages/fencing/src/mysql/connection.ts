@@ -12,6 +12,7 @@ import { guardMark } from './records.js';
 export type EitherApi<T> = T | { promise(): T };
 
 const STATUS_IN_TRANSACTION = 1;
+const SERVER_IS_READ_ONLY = ['1290', '1836'];
 export const NO_SUCH_TABLE = '1146';
 export const NO_SUCH_SAVEPOINT = '1305';
 
@@ -39,7 +40,15 @@ export async function withConnection<T>(
 ): Promise<T> {
   if (isPool(db)) {
     const connection = await db.getConnection();
-    return await use(connection).finally(() => connection.release());
+    try {
+      return await use(connection);
+    } catch (error) {
+      // After a failover, only a new connection reaches the new primary.
+      if (hasCode(error, ...SERVER_IS_READ_ONLY)) connection.destroy();
+      throw error;
+    } finally {
+      connection.release();
+    }
   }
   if (WorkScope.occupies(coreOf(db))) throw usageError('nested');
   return await enqueue(coreOf(db), async () => {
@@ -65,6 +74,7 @@ interface Steps<T> {
   readonly idleTimeoutMs: number;
   check(): Promise<void>;
   work(): Promise<T>;
+  beforeCommit(): void;
 }
 
 /**
@@ -95,6 +105,7 @@ export async function transact<T>(connection: Connection, steps: Steps<T>): Prom
     await connection.query('RELEASE SAVEPOINT raftd_fence').catch((error: unknown) => {
       throw hasCode(error, NO_SUCH_SAVEPOINT) ? endedEarly(grant) : error;
     });
+    steps.beforeCommit();
     await connection.query('COMMIT').catch((error: unknown) => {
       throw outcomeUnknown(grant, error);
     });

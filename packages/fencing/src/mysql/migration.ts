@@ -6,7 +6,8 @@
 // comments.
 
 import { FenceError } from '../fence-error.js';
-import { parseTables, parseUsers, type Protection } from '../sql/protection.js';
+import { FAMILIES, familyOf } from '../sql/families.js';
+import { parseLocks, parseTables, parseUsers, type Protection } from '../sql/protection.js';
 import { BUSY_FACTOR, parseTakeoverAfterMs } from '../takeover.js';
 import {
   changeLock,
@@ -18,6 +19,7 @@ import {
   RESTORE_WAITS,
   SQL_MODE,
 } from './changes.js';
+import { IS_FIT_COLUMN, storedNameOf, unfitColumn } from './families.js';
 import { hex, hexDigits, notesIdOf, quoteName, SCHEMA_SQL } from './records.js';
 import { CHECK, definitionOf, overrideRoutine, type Routine } from './routines.js';
 import {
@@ -32,6 +34,7 @@ import {
   ruleOf,
   type Server,
   tableTriggerBody,
+  timingOf,
   triggerNames,
   triggerPrefix,
 } from './triggers.js';
@@ -47,8 +50,8 @@ interface Plan {
 const WAIT_SECONDS = (BUSY_FACTOR * parseTakeoverAfterMs({})) / 1000;
 const TRIGGERS = 'information_schema.triggers WHERE trigger_schema = DATABASE()';
 /** A trigger of another user is replaced too, because that user may no longer exist. */
-const IS_WANTED = `action_timing = 'BEFORE' AND HEX(definer) = HEX(CURRENT_USER())
-      AND ${isBody('action_statement')}`;
+const isWanted = (timing: string, body: string): string => `action_timing = '${timing}'
+      AND HEX(definer) = HEX(CURRENT_USER()) AND ${isBody('action_statement', body)}`;
 const BUSY = 'FENCE_BUSY: another session is changing the same triggers';
 
 /**
@@ -74,6 +77,7 @@ export function migrationStatements(protection?: Protection): string[] {
         `${table} must be a table that uses InnoDB`,
       ),
     ),
+    ...assertColumns(plan),
     // Without the privilege to see other users, the list has only the caller.
     ...(plan.users ?? []).map((user) =>
       assert(
@@ -92,8 +96,9 @@ export function migrationStatements(protection?: Protection): string[] {
 
 function planOf(protection: Protection | undefined): Plan {
   if (protection === undefined) return { tables: [], locks: [], rule: ruleOf([], undefined) };
-  const { tables, locks, ...options } = protection;
-  const [targets, users] = [parseTables(tables), parseUsers(locks, options)];
+  const { tables, locks: given, ...options } = protection;
+  const [targets, users] = [parseTables(tables), parseUsers(options)];
+  const locks = parseLocks(given).map(storedNameOf);
   const rule = ruleOf(locks, users);
   if ('schema' in targets) {
     throw new TypeError('a MySQL script cannot list a schema: name the tables, or call protect()');
@@ -105,15 +110,38 @@ function planOf(protection: Protection | undefined): Plan {
   throw new FenceError('INVALID_OPERATION', message);
 }
 
-function dynamicSteps({ tables, locks, rule }: Plan): string {
+function assertColumns({ tables, locks }: Plan): string[] {
+  const [column] = locks.flatMap((name) => familyOf(name)?.column ?? []);
+  if (column === undefined) return [];
+  return tables.map((table) =>
+    assert(
+      `EXISTS (SELECT 1 FROM information_schema.columns WHERE table_schema = DATABASE()
+    AND ${isNamed('table_name', table)}
+    AND HEX(LOWER(column_name)) = '${hexDigits(column)}' AND ${IS_FIT_COLUMN})`,
+      unfitColumn(table, column),
+    ),
+  );
+}
+
+/** What to record for a table: each entry with the name of its list. */
+function recordsOf(table: string, locks: readonly string[]): (readonly [string, string])[] {
+  const families = locks.filter(familyOf).map((name) => [name, FAMILIES] as const);
+  return [...locks.map((lock) => [table, lock] as const), ...families];
+}
+
+function dynamicSteps(plan: Plan): string {
+  const { tables, rule } = plan;
+  const bodies = EVENTS.map(
+    (event) => `SET on_${event} = ${literal(tableTriggerBody('mariadb', rule, event))};`,
+  );
   const body = fenceTriggerBody('mariadb');
   const replaceTrigger = `SET body = ${literal(body)};
   SELECT COUNT(*) INTO matches FROM ${TRIGGERS}
-    AND trigger_name = '${FENCE_TRIGGER}' AND ${IS_WANTED};
+    AND trigger_name = '${FENCE_TRIGGER}' AND ${isWanted('BEFORE', 'body')};
   IF matches = 0 THEN
     EXECUTE IMMEDIATE CONCAT('CREATE OR REPLACE ${FENCE_TRIGGER_HEAD} ', body);
   END IF;
-  SET body = ${literal(tableTriggerBody('mariadb', rule))};`;
+  ${bodies.join('\n  ')}`;
   // Unlike DROP, OR REPLACE keeps the grants on a procedure.
   const routines = [CHECK, overrideRoutine('mariadb')].map(
     (routine) => `SET body = ${literal(routine.body)};
@@ -124,6 +152,7 @@ function dynamicSteps({ tables, locks, rule }: Plan): string {
   END IF;`,
   );
   return `  DECLARE body, held, prefix TEXT CHARACTER SET utf8mb4;
+  DECLARE on_INSERT, on_UPDATE, on_DELETE MEDIUMTEXT CHARACTER SET utf8mb4;
   DECLARE matches INT;
   DECLARE EXIT HANDLER FOR SQLEXCEPTION BEGIN
     DO RELEASE_LOCK(held);
@@ -133,25 +162,28 @@ function dynamicSteps({ tables, locks, rule }: Plan): string {
   SET ${limitWaits(WAIT_SECONDS)};
   SET @raftd_sql_mode = COALESCE(@raftd_sql_mode, @@sql_mode), sql_mode = ${SQL_MODE};
   ${whileLocked('raftd_fence', [...routines, ...(tables.length > 0 ? [replaceTrigger] : [])])}
-  ${tables.map((table) => whileLocked(table, protectInMariaDb(table, locks))).join('\n  ')}
+  ${tables.map((table) => whileLocked(table, protectInMariaDb(table, plan))).join('\n  ')}
   SET ${RESTORE_WAITS};`;
 }
 
 /** The new triggers get unused names and the old ones go last, so the table stays protected. */
-function protectInMariaDb(table: string, locks: readonly string[]): string[] {
+function protectInMariaDb(table: string, { locks, rule }: Plan): string[] {
+  const timing = timingOf(rule);
+  const body = `CASE event_manipulation
+        ${EVENTS.map((event) => `WHEN '${event}' THEN on_${event}`).join(' ')} END`;
   const creates = EVENTS.map(
     (event) => `EXECUTE IMMEDIATE CONCAT('CREATE TRIGGER ', prefix, '_${event.toLowerCase()} ',
-      'BEFORE ${event} ON ', ${textOf(quoteName(table))}, ' FOR EACH ROW ', body);`,
+      '${timing} ${event} ON ', ${textOf(quoteName(table))}, ' FOR EACH ROW ', on_${event});`,
   );
-  const records = locks.map(
-    (lock) => `SELECT COUNT(*) INTO matches FROM raftd_fence
-    WHERE id = ${notesIdOf(lock)} AND ${listsTable(table)};
+  const records = recordsOf(table, locks).map(
+    ([entry, list]) => `SELECT COUNT(*) INTO matches FROM raftd_fence
+    WHERE id = ${notesIdOf(list)} AND ${listsTable(entry)};
   IF matches = 0 THEN
-    ${recordTable(table, lock)};
+    ${recordTable(entry, list)};
   END IF;`,
   );
   const replace = `SELECT COUNT(*) = 3
-    AND COUNT(DISTINCT IF(${IS_WANTED}, event_manipulation, NULL)) = 3
+    AND COUNT(DISTINCT IF(${isWanted(timing, body)}, event_manipulation, NULL)) = 3
     INTO matches FROM ${triggersOf(table)};
   IF matches = 0 THEN
     SET prefix = '${triggerPrefix(table)}';
@@ -224,10 +256,10 @@ function replaceTriggers(server: Server, { tables, locks, rule }: Plan): string[
     assert(`GET_LOCK(${changeLock(table)}, ${WAIT_SECONDS})`, BUSY),
     `LOCK TABLES ${quoteName(table)} WRITE`,
     ...triggerNames(table).map((name) => `DROP TRIGGER IF EXISTS ${name}`),
-    ...createTriggers(table, triggerNames(table), tableTriggerBody(server, rule)),
+    ...createTriggers(server, table, triggerNames(table), rule),
     'UNLOCK TABLES',
     forgetTable(table, listsElsewhere(table, locks)),
-    ...locks.map((lock) => recordTable(table, lock)),
+    ...recordsOf(table, locks).map((record) => recordTable(...record)),
     'COMMIT',
     `DO RELEASE_LOCK(${changeLock(table)})`,
   ];
@@ -265,8 +297,8 @@ function listsElsewhere(table: string, locks: readonly string[]): string {
   return `${listsTable(table)}\n    AND id NOT IN (${locks.map(notesIdOf).join(', ')})`;
 }
 
-function isBody(column: string): string {
-  return `CAST(${column} AS BINARY) = CAST(body AS BINARY)`;
+function isBody(column: string, body = 'body'): string {
+  return `CAST(${column} AS BINARY) = CAST(${body} AS BINARY)`;
 }
 
 /** The text must have no backslash, whose meaning depends on the SQL mode. */

@@ -1,19 +1,12 @@
-// Adds, removes and inspects the triggers of protected tables.
+// Adds and removes the triggers of protected tables.
 
 import { randomUUID } from 'node:crypto';
 import type { Connection } from 'mysql2/promise';
 import { FenceError } from '../fence-error.js';
-import type { Grant } from '../grant.js';
 import { hasCode, tableDropped } from '../sql/errors.js';
-import type { Session } from '../sql/libraries.js';
-import {
-  type Inspection,
-  isSameCode,
-  noTables,
-  tableBusy,
-  type Targets,
-} from '../sql/protection.js';
-import { warn } from '../sql/warnings.js';
+import { FAMILIES, familyOf, nameOf } from '../sql/families.js';
+import { isSameCode, noTables, tableBusy, type Targets } from '../sql/protection.js';
+import { warn } from '../warnings.js';
 import {
   changeLock,
   forgetTable,
@@ -25,11 +18,14 @@ import {
   SQL_MODE,
 } from './changes.js';
 import { NO_SUCH_TABLE, sessionOf } from './connection.js';
+import { IS_FIT_COLUMN, unfitColumn } from './families.js';
+import { IS_TABLE, readRecorded } from './inspect.js';
 import { hex, hexDigits, notesIdOf, quoteName } from './records.js';
 import { definitionOf, overrideRoutine } from './routines.js';
 import {
   createTriggers,
   EVENTS,
+  familiesIn,
   FENCE_TRIGGER,
   fenceTriggerBody,
   IS_TABLE_TRIGGER,
@@ -39,6 +35,7 @@ import {
   ruleOf,
   type Server,
   tableTriggerBody,
+  timingOf,
   triggerNames,
 } from './triggers.js';
 
@@ -55,8 +52,6 @@ type Plan = (triggers: readonly Trigger[]) => string[];
 const LOCK_WAIT_TIMEOUT = '1205';
 const PROCEDURE_EXISTS = '1304';
 const ACCESS_DENIED = ['1044', '1142', '1356', '1370'];
-/** Matches the rows of `information_schema.tables` that can have triggers. */
-const IS_TABLE = "table_type NOT IN ('VIEW', 'SEQUENCE') AND engine IS NOT NULL";
 
 /** Changes the tables of the connection's database, and waits at most `waitMs` for their users. */
 export class ProtectedTables {
@@ -77,6 +72,8 @@ export class ProtectedTables {
     const other = tables.find(([, engine]) => engine !== 'InnoDB');
     if (other !== undefined) throw invalid(`table ${other[0]} must use InnoDB, not ${other[1]}`);
     const rule = ruleOf([lock], users);
+    const family = familyOf(lock);
+    const columns = await this.#columnsOf(tables, family?.column);
     if (users !== undefined) await this.#assertUsersExist(users);
     const server = /MariaDB/.test(String(await this.#rows('SELECT VERSION()')))
       ? 'mariadb'
@@ -84,7 +81,7 @@ export class ProtectedTables {
     await this.#withSettings(async () => {
       // Look before locking, because another change may hold the lock while it waits for writers.
       const before = await this.#triggers();
-      const recorded = namesIn(await readList(sessionOf(this.#db), lock, ''));
+      const recorded = await readRecorded(sessionOf(this.#db), lock);
       const change = async (table: string, plan: Plan): Promise<boolean> => {
         if (plan(before).length === 0) return false;
         await this.#whileLocked(table, plan);
@@ -92,8 +89,12 @@ export class ProtectedTables {
       };
       let hasChanged = await change('raftd_fence', (now) => fenceChanges(server, now));
       for (const [table = ''] of tables) {
-        if (await change(table, (now) => changesFor(server, table, rule, now))) hasChanged = true;
+        const plan: Plan = (now) => changesFor(server, table, rule, now, columns.get(table));
+        if (await change(table, plan)) hasChanged = true;
         if (!recorded.includes(table)) await this.#run([recordTable(table, lock), 'COMMIT']);
+      }
+      if (family && !(await readRecorded(sessionOf(this.#db), FAMILIES)).includes(lock)) {
+        await this.#run([recordTable(lock, FAMILIES), 'COMMIT']);
       }
       await this.#installOverride(server, hasChanged);
     });
@@ -147,6 +148,25 @@ export class ProtectedTables {
     });
     const unknown = known && users.find((it) => !known.flat().includes(hexDigits(it)));
     if (unknown !== undefined) throw invalid(`the database has no user ${unknown}`);
+  }
+
+  /** If there is a `column`, checks its type in each table, and returns the tables' columns. */
+  async #columnsOf(tables: string[][], column: string | undefined): Promise<Map<string, string[]>> {
+    const columns = new Map<string, string[]>();
+    if (column === undefined) return columns;
+    for (const [table = ''] of tables) {
+      const rows = await this.#rows(`SELECT LOWER(column_name), ${IS_FIT_COLUMN}
+        FROM information_schema.columns
+        WHERE table_schema = DATABASE() AND CAST(table_name AS BINARY) = ${hex(table)}`);
+      if (!rows.some(([name, isFit]) => name === column && isFit === '1')) {
+        throw invalid(unfitColumn(table, column));
+      }
+      columns.set(
+        table,
+        rows.map(([name = '']) => name),
+      );
+    }
+    return columns;
   }
 
   /** Returns the name and engine of each table, as the server spells them. */
@@ -229,12 +249,16 @@ function fenceChanges(server: Server, triggers: readonly Trigger[]): string[] {
   return isSameCode(body, fenceTriggerBody(server)) ? [] : replaceFenceTrigger(server);
 }
 
-/** Returns the statements that add the locks and users of `added` to a table. */
+/**
+ * Returns the statements that add the locks and users of `added` to a table. `columns` are those of
+ * the table, if `added` names one.
+ */
 function changesFor(
   server: Server,
   table: string,
   added: Rule,
   triggers: readonly Trigger[],
+  columns: readonly string[] | undefined,
 ): string[] {
   const own = triggers.filter((it) => it.table === table);
   const rules = own.map(({ body }) => parseRule(body));
@@ -245,74 +269,50 @@ function changesFor(
     throw invalid(`table ${table} is protected for all users: call unprotect before you name some`);
   }
   const union = (key: keyof Rule): string[] => [...rules, added].flatMap((it) => it[key] ?? []);
-  const rule = { locks: union('locks'), users: added.users && union('users') };
-  const body = tableTriggerBody(server, rule);
-  const isIntact = (event: string): boolean =>
-    own.some((it) => it.event === `BEFORE ${event}` && isSameCode(it.body, body));
+  const renamed = columns === undefined ? [] : replacedFamilies(table, rules, added, columns);
+  const dropped = ruleOf(renamed, undefined).locks;
+  const locks = union('locks').filter((it) => !dropped.includes(it));
+  const rule = { locks, users: added.users && union('users') };
+  const isIntact = (event: (typeof EVENTS)[number]): boolean => {
+    const body = tableTriggerBody(server, rule, event);
+    return own.some((it) => it.event === `${timingOf(rule)} ${event}` && isSameCode(it.body, body));
+  };
   if (own.length === EVENTS.length && EVENTS.every(isIntact)) return [];
   const spare = triggerNames(randomUUID());
   const names = triggerNames(table);
   // The old triggers go last, so that the table is protected at every moment.
   const replace = [
-    ...createTriggers(table, spare, body),
+    ...renamed.map((name) => forgetTable(table, `id = ${notesIdOf(name)}`)),
+    ...createTriggers(server, table, spare, rule),
     ...own.map(({ name }) => dropTrigger(name)),
   ];
   // A table that was renamed keeps the names of its triggers.
   if (triggers.some((it) => it.table !== table && names.includes(it.name))) return replace;
   // A migration script for MySQL knows only the usual names.
-  const usual = createTriggers(table, names, body);
+  const usual = createTriggers(server, table, names, rule);
   return own.length === 0 ? usual : [...replace, ...usual, ...spare.map(dropTrigger)];
+}
+
+/** A table has one family with a column. `added` replaces it only if that column was renamed. */
+function replacedFamilies(
+  table: string,
+  rules: readonly Rule[],
+  added: Rule,
+  columns: readonly string[],
+): string[] {
+  const others = rules
+    .flatMap(familiesIn)
+    .filter((it) => it.column !== undefined && !added.locks.includes(hexDigits(nameOf(it))));
+  const kept = others.find(({ column = '' }) => columns.includes(column));
+  if (kept === undefined) return [...new Set(others.map(nameOf))];
+  throw invalid(
+    `the rows of ${table} already need the lock of their column ${kept.column}: call unprotect ` +
+      'before you change the prefix or column',
+  );
 }
 
 function dropTrigger(name: string): string {
   return `DROP TRIGGER ${quoteName(name)}`;
-}
-
-/**
- * Runs in a transaction that has locked the stored token. It reads the list with a lock, so as
- * not to fix the snapshot before the check of a second lock. The INSERT runs the fence table's
- * trigger, and saves the locking read from locking a gap.
- */
-export async function inspectTables(
-  session: Session,
-  lock: string,
-  remembered: readonly string[],
-): Promise<Inspection> {
-  await session("SET @raftd_tables = ''");
-  await session(`INSERT IGNORE INTO raftd_fence VALUES (${notesIdOf(lock)}, '', 0, '')`);
-  const list = await readList(session, lock, 'LOCK IN SHARE MODE');
-  const expected = list === '' ? remembered : namesIn(list);
-  const found = (await session('SELECT CAST(@raftd_tables AS CHAR) AS found')) ?? '';
-  const lost: string[] = [];
-  for (const table of expected.filter((it) => !found.includes(`"${hexDigits(it)}/`))) {
-    const exists = await session(`SELECT 1 AS found FROM information_schema.tables
-      WHERE table_schema = DATABASE() AND ${IS_TABLE}
-        AND CAST(table_name AS BINARY) = ${hex(table)}`);
-    if (exists !== undefined) lost.push(table);
-  }
-  return { expected, lost, coversUser: found.includes('/1"') };
-}
-
-/** Throws in MySQL if an earlier check has fixed the snapshot, which may then miss older writes. */
-export async function assertNoSnapshot(session: Session, grant: Grant): Promise<void> {
-  const fixed = await session(`SELECT 1 AS fixed FROM DUAL
-    WHERE @raftd_listed_in = @raftd_transaction
-    /*!80016 AND @@transaction_isolation = 'REPEATABLE-READ' */`);
-  if (fixed === undefined) return;
-  const message = 'a transaction that checks several locks needs a call of raise() for each first';
-  throw new FenceError('INVALID_OPERATION', message, grant);
-}
-
-async function readList(session: Session, lock: string, locking: string): Promise<string> {
-  const sql = `SELECT CAST(holder AS CHAR) AS list FROM raftd_fence WHERE id = ${notesIdOf(lock)}`;
-  const list = await session(`${sql} ${locking}`).catch((error: unknown) => {
-    throw hasCode(error, NO_SUCH_TABLE) ? tableDropped(error) : error;
-  });
-  return list ?? '';
-}
-
-function namesIn(list: string): string[] {
-  return (list.match(/\w+/g) ?? []).map((digits) => Buffer.from(digits, 'hex').toString());
 }
 
 function invalid(message: string): FenceError {

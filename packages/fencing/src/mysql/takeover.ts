@@ -15,8 +15,10 @@ import { guardMark, hex, idOf, notesIdOf, quoteName, readMaximum, refusalMark } 
 
 /** MariaDB refreshes its list of transactions only if nobody has read it for 100 ms. */
 const POLL_MS = 110;
-/** A lock wait timeout, a deadlock, and the statement timeouts of MariaDB and MySQL. */
-const WAIT_FAILED = ['1205', '1213', '1969', '3024'];
+/** With `innodb_snapshot_isolation`, MariaDB cannot lock a row that is newer than the snapshot. */
+export const RECORD_CHANGED = '1020';
+/** Also a lock wait timeout, a deadlock, and the statement timeouts of MariaDB and MySQL. */
+const WAIT_FAILED = [RECORD_CHANGED, '1205', '1213', '1969', '3024'];
 
 const CONNECTION_OPTIONS = [
   ...['host', 'port', 'socketPath', 'localAddress', 'ssl', 'connectTimeout'],

@@ -8,6 +8,8 @@
 // The bodies have no comments, backslashes or character set introducers, so that the server reports
 // them as they were written.
 
+import { familyOf, type LockFamily } from '../sql/families.js';
+import { familyTest, type TriggerEvent } from './families.js';
 import { digest, hexDigits, quoteName } from './records.js';
 
 export type Server = 'mariadb' | 'mysql';
@@ -107,10 +109,25 @@ export function replaceFenceTrigger(server: Server): string[] {
   ];
 }
 
-export function ruleOf(locks: readonly string[], users: readonly string[] | undefined): Rule {
+/**
+ * A family has two entries: its hash, like a lock, and its name. The `protect` of an earlier
+ * release keeps both, so that the next call of this one restores the family.
+ */
+export function ruleOf(names: readonly string[], users: readonly string[] | undefined): Rule {
   const account = users?.find((name) => /@(.*%.*|localhost|[\d.:]+|['"`].*)$/.test(name));
   if (account !== undefined) throw new TypeError(`name the user ${account} without its host`);
-  return { locks: locks.map((lock) => hexDigits(digest(lock))), users: users?.map(hexDigits) };
+  const entries = [...names.map(digest), ...names.filter(familyOf)];
+  return { locks: entries.map(hexDigits), users: users?.map(hexDigits) };
+}
+
+export function familiesIn({ locks }: Rule): LockFamily[] {
+  const names = [...new Set(locks)].sort().map((it) => Buffer.from(it, 'hex').toString());
+  return names.flatMap((name) => familyOf(name) ?? []);
+}
+
+/** Only an AFTER trigger sees the final values of a row, such as a generated id. */
+export function timingOf(rule: Rule): 'BEFORE' | 'AFTER' {
+  return familiesIn(rule).some(({ column }) => column !== undefined) ? 'AFTER' : 'BEFORE';
 }
 
 export function parseRule(body: string): Rule {
@@ -128,16 +145,24 @@ export function triggerNames(seed: string): string[] {
   return EVENTS.map((event) => `${triggerPrefix(seed)}_${event.toLowerCase()}`);
 }
 
-/** The body of each trigger of a protected table. */
-export function tableTriggerBody(server: Server, { locks, users }: Rule): string {
+/**
+ * The body of a trigger of a protected table. Without families it must stay as it is, like that of
+ * the fence table: the `protect` of an earlier release replaces a trigger that differs.
+ */
+export function tableTriggerBody(server: Server, rule: Rule, event: TriggerEvent): string {
+  const { locks, users } = rule;
   const list = (name: string, items: readonly string[]): string =>
     `CAST('${name}=,${[...new Set(items)].sort()},' AS BINARY)`;
   const isNamed = users && `\n    AND LOCATE(CONCAT(',', ${USER}, ','), ${list('users', users)})`;
+  const isListed = `LOCATE(LEFT(checked, 64), ${list('locks', locks)})`;
+  const stored = `raftd_fence WHERE id = UNHEX(LEFT(checked, 64))
+          AND token = CAST(SUBSTRING(checked, 65, 16) AS SIGNED) LOCK IN SHARE MODE`;
+  const family = familyTest(familiesIn(rule), event, isListed, stored);
   // Reading the transaction's id is slow, so it is done once for the rows of a statement.
   return `BEGIN
   DECLARE transaction_id DOUBLE;
   DECLARE checked BLOB DEFAULT @raftd_checked;
-  DECLARE accepted INT DEFAULT 0;
+  DECLARE accepted INT DEFAULT 0;${family?.declarations ?? ''}
   IF NOT ${IS_REPLAY}${isNamed ?? ''} THEN
     IF NOT @raftd_statement <=> @@timestamp THEN
       ${READ_TRANSACTION_ID[server]}
@@ -146,16 +171,15 @@ export function tableTriggerBody(server: Server, { locks, users }: Rule): string
       END IF;
     END IF;
     WHILE accepted = 0 AND checked <> '' DO
-      IF LOCATE(LEFT(checked, 64), ${list('locks', locks)}) THEN
-        SELECT COUNT(*) INTO accepted FROM raftd_fence WHERE id = UNHEX(LEFT(checked, 64))
-          AND token = CAST(SUBSTRING(checked, 65, 16) AS SIGNED) LOCK IN SHARE MODE;
+      IF ${family === undefined ? isListed : `LOCATE('${OVERRIDE}', checked) <> 1`} THEN
+        ${family?.accept ?? `SELECT COUNT(*) INTO accepted FROM ${stored};`}
       ELSEIF LOCATE('${OVERRIDE}', checked) = 1 THEN
         SET accepted = 1;
       END IF;
       SET checked = SUBSTRING(checked, 81);
     END WHILE;
     IF accepted = 0 THEN
-      SIGNAL SQLSTATE 'RF003' SET MESSAGE_TEXT = '${TOKEN_REQUIRED}';
+      ${family?.refuse ?? `SIGNAL SQLSTATE 'RF003' SET MESSAGE_TEXT = '${TOKEN_REQUIRED}';`}
     END IF;
   END IF;
 END`;
@@ -166,9 +190,14 @@ const TOKEN_REQUIRED =
   'TOKEN_REQUIRED: check a current fencing token in this transaction, or as an administrator ' +
   'CALL raftd_fence_override()';
 
-export function createTriggers(table: string, names: readonly string[], body: string): string[] {
-  return EVENTS.map(
-    (event, at) =>
-      `CREATE TRIGGER ${names[at]} BEFORE ${event} ON ${quoteName(table)} FOR EACH ROW\n${body}`,
-  );
+export function createTriggers(
+  server: Server,
+  table: string,
+  names: readonly string[],
+  rule: Rule,
+): string[] {
+  return EVENTS.map((event, at) => {
+    const head = `${names[at]} ${timingOf(rule)} ${event} ON ${quoteName(table)} FOR EACH ROW`;
+    return `CREATE TRIGGER ${head}\n${tableTriggerBody(server, rule, event)}`;
+  });
 }

@@ -2,9 +2,11 @@ import type { ClientBase, DatabaseError, Pool } from 'pg';
 import { FenceError, outcomeUnknown } from '../fence-error.js';
 import type { Grant } from '../grant.js';
 import { enqueue } from '../queue.js';
-import { usageError } from '../sql/errors.js';
+import { hasCode, usageError } from '../sql/errors.js';
 import { ignoreErrorEvents } from '../sql/seals/seal.js';
 import { WorkScope } from '../sql/work-scope.js';
+
+const READ_ONLY = '25006';
 
 export function isPool(db: Pool | ClientBase): db is Pool {
   return 'totalCount' in db;
@@ -38,6 +40,8 @@ export async function withConnection<T>(
       // own error omits the reason.
       const cause = /^Error: .*not queryable/.test(String(error)) ? failure : undefined;
       await client.query('ROLLBACK').catch(onError);
+      // After a failover, only a new connection reaches the new primary.
+      if (hasCode(error, READ_ONLY)) onError(error as Error);
       throw cause ?? error;
     } finally {
       client.off('error', onError);

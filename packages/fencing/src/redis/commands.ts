@@ -35,8 +35,17 @@ const KEY_POSITIONS = new Map(
 
 export const RECORD_PREFIX = 'raftd-fence:';
 
-/** Validates a command and appends its length, name and arguments to `target`. */
-export function appendCommand(target: Bytes[], command: RedisCommand, keyPrefix: Bytes): void {
+export interface ScriptInput {
+  readonly keys: Bytes[];
+  readonly args: Bytes[];
+}
+
+/** Validates a command, and appends its length, name and arguments, and its keys. */
+export function appendCommand(
+  { keys, args }: ScriptInput,
+  command: RedisCommand,
+  keyPrefix: Bytes,
+): void {
   if (!Array.isArray(command)) throw invalid("expected an array of arrays: [['SET', key, value]]");
   const name = String(command[0]).toUpperCase();
   const isKey = KEY_POSITIONS.get(name);
@@ -45,14 +54,16 @@ export function appendCommand(target: Bytes[], command: RedisCommand, keyPrefix:
   }
   if (command.length - 1 > MAX_ARGUMENTS)
     throw invalid(`${name} has over ${MAX_ARGUMENTS} arguments`);
-  target.push(String(command.length), name);
+  args.push(String(command.length), name);
   for (let position = 1; position < command.length; position += 1) {
     const given: unknown = command[position];
     const value = typeof given === 'number' || typeof given === 'bigint' ? String(given) : given;
     if (typeof value !== 'string' && !Buffer.isBuffer(value)) {
       throw invalid(`argument ${position} of ${name} must be a string, number, bigint or Buffer`);
     }
-    target.push(isKey(position) ? prefixed(keyPrefix, value) : value);
+    const key = isKey(position) ? prefixed(keyPrefix, value) : undefined;
+    if (key !== undefined) keys.push(key);
+    args.push(key ?? value);
   }
 }
 

@@ -1,10 +1,21 @@
 import { isUtf8 } from 'node:buffer';
-import { BaseFence, checkDriver, checkOptionNames, type FenceOptions } from '../base-fence.js';
+import {
+  BaseFence,
+  checkDriver,
+  checkOptionNames,
+  type FenceOptions,
+  type ParsedSource,
+} from '../base-fence.js';
 import { FenceError, outcomeUnknown } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
-import type { Grant } from '../grant.js';
 import { type Maximum, parseMaximum } from '../rule.js';
-import { appendCommand, RECORD_PREFIX, type RedisCommand, withPrefix } from './commands.js';
+import {
+  appendCommand,
+  RECORD_PREFIX,
+  type RedisCommand,
+  type ScriptInput,
+  withPrefix,
+} from './commands.js';
 import type { Bytes, Connection } from './connection.js';
 import { ioredisConnection } from './ioredis.js';
 import { nodeRedisConnection } from './node-redis.js';
@@ -23,6 +34,8 @@ export function createFence(redis: RedisClient, options: FenceOptions = {}): Fen
 export class Fence extends BaseFence {
   readonly #redis: RedisClient;
   readonly #connection: Connection;
+  /** False if an ACL refuses that: a declared key needs full access, which its command may not. */
+  #declaresAllKeys = true;
 
   constructor(redis: RedisClient, options: FenceOptions = {}) {
     super(options);
@@ -53,17 +66,20 @@ export class Fence extends BaseFence {
       throw new FenceError('INVALID_OPERATION', "commands must be an array, like [['SET', k, v]]");
     }
     const parsed = this.parse(source);
-    const { grant, lock = '' } = parsed;
+    const { grant, grants, changes } = parsed;
     const { keyPrefix } = this.#connection;
-    const record = grant === undefined ? '' : `${grant.token} ${grant.holder}`;
+    const keyOf = (name: string): Bytes => withPrefix(keyPrefix, RECORD_PREFIX + name);
     const [series, bit] = nextWriteId();
-    const key = withPrefix(keyPrefix, RECORD_PREFIX + lock);
-    const seriesKey = withPrefix(keyPrefix, RECORD_PREFIX + series);
-    const args = [SCRIPT_SHA, '1', key, record, seriesKey, bit];
-    for (const command of commands) appendCommand(args, command, keyPrefix);
-    // The script cannot know that a leadership was lost, and must not store a new token.
-    if (grant !== undefined && this.isLost(grant)) this.admit(grant, await this.maximum(lock));
-    const reply = await this.#run(args, grant);
+    const records = grants.map(({ token, holder }) => `${token} ${holder}`);
+    const input = {
+      keys: [...grants.map(({ lock }) => keyOf(lock)), keyOf(series)],
+      args: [keyOf(series), bit, String(grants.length), ...records],
+    };
+    for (const command of commands) appendCommand(input, command, keyPrefix);
+    if (changes.length > 0) await this.countChanges.apply(changes);
+    // The script cannot know that a leadership was lost.
+    if (this.firstLost(grants) !== undefined) this.admit(grants, await this.maxima(grants));
+    const reply = await this.#run(input, parsed);
     const replies: unknown[] = Array.isArray(reply) ? reply : ['held', reply];
     const status = String(replies.shift());
     if (status === 'held' || status === 'raised') {
@@ -75,9 +91,10 @@ export class Fence extends BaseFence {
       const message = 'Redis may evict the token: set maxmemory-policy to noeviction or volatile-*';
       throw new FenceError('UNSAFE_STORE', message, grant);
     }
-    // The script refused the token. Repeat the check with `admit`, so that it throws FENCED or
+    // The script refused the token. Repeat the check with `compare`, so that it throws FENCED or
     // TOKEN_CONFLICT with the same message as for other databases.
-    if (status === 'refused' && grant) this.admit(grant, decode(lock, String(replies[0])));
+    const refused = status === 'refused' ? grants[Number(replies[1])] : undefined;
+    if (refused !== undefined) this.compare(refused, decode(refused.lock, String(replies[0])));
     const applied = Number(replies[1]);
     const message = `command ${applied + 1} failed, ${applied} applied: ${replies[0]}`;
     throw new FenceError(applied === 0 ? 'INVALID_OPERATION' : 'PARTIAL_WRITE', message, grant);
@@ -88,11 +105,17 @@ export class Fence extends BaseFence {
     return record === null ? undefined : decode(lock, String(record));
   }
 
-  #run(args: Bytes[], grant: Grant | undefined, name = 'evalsha'): Promise<unknown> {
+  #run(input: ScriptInput, parsed: ParsedSource, script = SCRIPT_SHA): Promise<unknown> {
+    const declaresAll = this.#declaresAllKeys;
+    const keys = declaresAll ? input.keys : input.keys.slice(0, parsed.grants.length);
+    const args = [script, String(keys.length), ...keys, ...input.args];
+    const name = script === SCRIPT ? 'eval' : 'evalsha';
     return this.#connection.sendOnce(name, args).catch((error: Error) => {
-      if (!this.#connection.isDefinite(error)) throw outcomeUnknown(grant, error);
-      if (!error.message.startsWith('NOSCRIPT')) throw error;
-      return this.#run(args.with(0, SCRIPT), grant, 'eval');
+      if (!this.#connection.isDefinite(error)) throw outcomeUnknown(parsed.grant, error);
+      if (error.message.startsWith('NOSCRIPT')) return this.#run(input, parsed, SCRIPT);
+      if (!declaresAll || !error.message.startsWith('NOPERM')) throw error;
+      this.#declaresAllKeys = false;
+      return this.#run(input, parsed, script);
     });
   }
 }

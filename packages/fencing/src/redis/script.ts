@@ -12,41 +12,45 @@ export function nextWriteId(): [name: string, bit: string] {
 }
 
 /**
- * A Lua script that checks the fencing token and then runs the Redis commands. KEYS[1] stores the
- * lock's highest token. ARGV[1] is "TOKEN HOLDER", or empty for a write without a token. Bit
- * ARGV[3] of the key ARGV[2] is set once this write has run, because a proxy may repeat it. The
+ * A Lua script that checks the fencing tokens and then runs the Redis commands. Bit ARGV[2] of the
+ * key ARGV[1] is set once this write has run, because a proxy may repeat it. ARGV[3] is the number
+ * of tokens, which follow as "TOKEN HOLDER". The first KEYS store their locks' highest tokens. The
  * remaining ARGV items are the commands, each preceded by its number of items. The reply is an
  * array that starts with a status. For speed, a single command's scalar reply is returned without
- * the array if the stored token did not change.
+ * the array if no stored token changed.
  */
 export const SCRIPT: string = `
-local grant, status = ARGV[1], 'held'
-local stored = grant ~= '' and redis.call('GET', KEYS[1])
-if grant ~= '' and stored ~= grant then
-  if stored then
-    local maximum = tonumber(string.match(stored, '^(%d+) .') or '')
-    if not maximum or maximum >= tonumber(string.match(grant, '^%d+')) then
-      if redis.pcall('GETBIT', ARGV[2], ARGV[3]) == 1 then return {'repeated'} end
-      return {'refused', stored}
+local locks, status = tonumber(ARGV[3]), 'held'
+for lock = 1, locks do
+  local grant, stored = ARGV[3 + lock], redis.call('GET', KEYS[lock])
+  if stored ~= grant then
+    if stored then
+      local maximum = tonumber(string.match(stored, '^(%d+) .') or '')
+      if not maximum or maximum >= tonumber(string.match(grant, '^%d+')) then
+        if redis.pcall('GETBIT', ARGV[1], ARGV[2]) == 1 then return {'repeated'} end
+        return {'refused', stored, lock - 1}
+      end
+    else
+      -- An evicted record would look like a new lock.
+      local memory = redis.call('INFO', 'memory')
+      if memory:find('maxmemory_policy:allkeys') and not memory:find('maxmemory:0') then
+        return {'evicting'}
+      end
     end
-  else
-    -- An evicted record would look like a new lock.
-    local memory = redis.call('INFO', 'memory')
-    if memory:find('maxmemory_policy:allkeys') and not memory:find('maxmemory:0') then
-      return {'evicting'}
-    end
+    status = 'raised'
   end
-  -- Scripts do not roll back, so the token is stored before the commands run.
-  redis.call('SET', KEYS[1], grant)
-  status = 'raised'
 end
+-- Scripts do not roll back, so the tokens are stored after all checks and before the commands.
+if status == 'raised' then
+  for lock = 1, locks do redis.call('SET', KEYS[lock], ARGV[3 + lock]) end
+end
+local at, done, replies, published = 4 + locks, 0, nil, false
 -- An ACL may forbid these commands or this key. The write then runs without this check.
-if ARGV[4] then
-  local before = redis.pcall('SETBIT', ARGV[2], ARGV[3], 1)
+if ARGV[at] then
+  local before = redis.pcall('SETBIT', ARGV[1], ARGV[2], 1)
   if before == 1 then return {'repeated'} end
-  if before == 0 then redis.pcall('EXPIRE', ARGV[2], ${REMEMBER_SECONDS}) end
+  if before == 0 then redis.pcall('EXPIRE', ARGV[1], ${REMEMBER_SECONDS}) end
 end
-local at, done, replies, published = 4, 0, nil, false
 while ARGV[at] do
   local last = at + ARGV[at]
   local reply = redis.pcall(unpack(ARGV, at + 1, last))

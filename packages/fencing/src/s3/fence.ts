@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { S3Client } from '@aws-sdk/client-s3';
 import { BaseFence, checkDriver, checkOptionNames, type FenceOptions } from '../base-fence.js';
 import { FenceError, outcomeUnknown } from '../fence-error.js';
-import type { GrantSource } from '../grant-source.js';
+import { type GrantSource, onlyPart } from '../grant-source.js';
 import type { Grant } from '../grant.js';
 import type { Maximum } from '../rule.js';
 import { Turns } from '../turns.js';
@@ -70,9 +70,10 @@ export class Fence extends BaseFence {
       throw new FenceError('INVALID_OPERATION', 'a write without a token needs the option lock');
     }
     const changes = changesOf(operations, grant?.token ?? 0n);
+    if (parsed.changes.length > 0) await this.countChanges.apply(parsed.changes);
     const raised = await this.#turns
       .take(parsed, () => this.#write(lock, grant, changes))
-      .catch((error: unknown) => this.rethrow(source, error));
+      .catch((error: unknown) => this.rethrow(parsed.grants, error));
     this.countAccepted(parsed, raised);
   }
 
@@ -102,12 +103,18 @@ export class Fence extends BaseFence {
     return (await readManifest(this.#bucket, lock)).maximum;
   }
 
+  protected override partsToCheck(source: GrantSource): readonly GrantSource[] {
+    const limit =
+      'S3 changes the keys of one lock at a time. Use one lock for keys that belong together';
+    return [onlyPart(source, limit)];
+  }
+
   /** Returns whether the write raised the stored token. */
   async #write(lock: string, grant: Grant | undefined, changes: Changes): Promise<boolean> {
     const bucket = this.#bucket;
     await bucket.verify();
     const uploads = [...changes.values()].filter((upload) => upload !== undefined);
-    if (uploads.length > 0 && grant !== undefined) this.admit(grant, await this.maximum(lock));
+    if (uploads.length > 0 && grant !== undefined) this.admit([grant], [await this.maximum(lock)]);
     const progress = { mayBeNamed: false };
     try {
       const puts = uploads.map(({ name, value }) => bucket.put(pathOf(lock, name), value));
@@ -131,7 +138,7 @@ export class Fence extends BaseFence {
     for (let attempt = 1; ; attempt += 1) {
       const stored = await readManifest(this.#bucket, lock);
       const { maximum, objects, unchanged } = stored;
-      const raised = grant !== undefined && this.admit(grant, maximum);
+      const raised = grant !== undefined && this.admit([grant], [maximum]).length > 0;
       if (!raised && changes.size === 0) return false;
       if (attempt > 1 && performance.now() >= giveUpAt) throw busy(lock, grant, maximum);
       const next = {

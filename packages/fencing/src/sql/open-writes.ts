@@ -7,15 +7,15 @@ import type { Grant } from '../grant.js';
 import { BUSY_FACTOR, fenceBusy, within } from '../takeover.js';
 import type { WorkScope } from './work-scope.js';
 
-/** Runs a write's callback. `isExclusive` says that its transaction blocks all other writes. */
+/** Runs a write's callback. Its transaction blocks all other writes of the `exclusive` grants. */
 export type RunWork = <T>(
   scope: WorkScope,
-  isExclusive: boolean,
+  exclusive: readonly Grant[],
   work: () => T | Promise<T>,
 ) => Promise<T>;
 
 interface OpenWrite {
-  readonly grant: Grant;
+  readonly grants: readonly Grant[];
   /** Fails the write. Undefined while the guard's own statements run. */
   end: ((error: unknown) => void) | undefined;
 }
@@ -56,28 +56,35 @@ export class OpenWrites {
     this.#checked.set(lock, token);
   }
 
+  wasChecked({ lock, token }: Grant): boolean {
+    return this.#checked.get(lock) === token;
+  }
+
   /** Runs `transact` on the connection that `connect` provides. */
   async run<C, T>(
-    grant: Grant | undefined,
+    grants: readonly Grant[],
     connect: (use: (connection: C) => Promise<T>) => Promise<T>,
     transact: (connection: C, runWork: RunWork) => Promise<T>,
   ): Promise<T> {
-    if (grant === undefined) {
+    if (grants.length === 0) {
       return await connect((it) => transact(it, (scope, _, work) => scope.run(work)));
     }
-    const outer = exclusives.getStore()?.find((it) => this.#blocks(it, grant));
+    const outer = exclusives.getStore()?.find((it) => grants.some((own) => this.#blocks(it, own)));
     if (outer !== undefined) await this.#waitFor(outer);
-    const write: OpenWrite = { grant, end: undefined };
+    const write: OpenWrite = { grants, end: undefined };
     this.#writes.add(write);
     let rounds = 0;
-    const timer = setInterval(() => this.#takeOver(write, (rounds += 1)), this.#takeoverAfterMs);
+    const timer = setInterval(() => {
+      rounds += 1;
+      for (const grant of grants) this.#takeOver(write, grant, rounds);
+    }, this.#takeoverAfterMs);
     const ended: Promise<T> = new Promise<T>((resolve, reject) => {
       write.end = reject;
-      const runWork: RunWork = (scope, isExclusive, work) => {
+      const runWork: RunWork = (scope, exclusive, work) => {
         const run = () => runEndable(write, scope, work);
-        if (!isExclusive) return run();
-        const own = { db: this.#db, grant, ended };
-        return exclusives.run([...(exclusives.getStore() ?? []), own], run);
+        if (exclusive.length === 0) return run();
+        const own = exclusive.map((grant) => ({ db: this.#db, grant, ended }));
+        return exclusives.run([...(exclusives.getStore() ?? []), ...own], run);
       };
       connect(async (connection) => {
         clearInterval(timer);
@@ -106,8 +113,7 @@ export class OpenWrites {
   }
 
   /** Called each `takeoverAfterMs` while `waiting` has no connection. */
-  #takeOver(waiting: OpenWrite, rounds: number): void {
-    const { grant } = waiting;
+  #takeOver(waiting: OpenWrite, grant: Grant, rounds: number): void {
     const checked = this.#checked.get(grant.lock);
     // A token that is not new only waits for its turn in a busy pool.
     if (checked === undefined || checked >= grant.token) return;
@@ -115,8 +121,9 @@ export class OpenWrites {
       return waiting.end?.(fenceBusy(grant, "other users of all of the guard's connections"));
     }
     for (const other of this.#writes) {
-      if (other.grant.lock !== grant.lock || other.grant.token >= grant.token) continue;
-      other.end?.(this.#refusal(other.grant, grant));
+      const older = other.grants.find((it) => it.lock === grant.lock && it.token < grant.token);
+      if (older === undefined) continue;
+      other.end?.(this.#refusal(older, grant));
       other.end = undefined;
     }
   }

@@ -1,10 +1,12 @@
 import { isAsyncFunction } from 'node:util/types';
 import { BaseFence, checkDriver, checkOptionNames, type FenceOptions } from '../base-fence.js';
+import { grantsOf, isBelow } from '../count-change.js';
 import { FenceError } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
 import type { Grant } from '../grant.js';
 import { type Maximum, parseMaximum } from '../rule.js';
 import { hasCode } from '../sql/errors.js';
+import type { CountChange } from '../standing.js';
 import { fenceBusy } from '../takeover.js';
 import { createHandle, type SqliteLike } from './handle.js';
 
@@ -48,17 +50,22 @@ export class Fence<Db extends SqliteLike = SqliteLike> extends BaseFence {
    */
   write<T>(source: GrantSource, work: (db: Db) => T): T {
     const parsed = this.parse(source);
-    const { grant } = parsed;
+    const { grants, changes } = parsed;
     // Reject async functions up front: statements after an await would run outside the transaction.
     if (isAsyncFunction(work)) throw notSynchronous();
     let raised = false;
     const transaction = this.#db.transaction(() => {
-      if (grant !== undefined && this.admit(grant, this.maximum(grant.lock))) {
-        this.#db.prepare(REPLACE).run(grant.lock, grant.token, grant.holder);
+      const maxima = grants.map(({ lock }) => this.maximum(lock));
+      for (const grant of this.admit(grants, maxima)) {
+        this.#store(grant);
         raised = true;
       }
+      for (const change of changes) this.#apply(change);
       const value = work(this.#handle);
-      if (!(value instanceof Promise)) return value;
+      if (!(value instanceof Promise)) {
+        this.refuseLost(grants);
+        return value;
+      }
       // Its statements will be refused, and this error already says why.
       value.catch(() => undefined);
       throw notSynchronous();
@@ -69,9 +76,10 @@ export class Fence<Db extends SqliteLike = SqliteLike> extends BaseFence {
       this.countAccepted(parsed, raised);
       return result;
     } catch (error) {
-      throw grant !== undefined && hasCode(error, 'SQLITE_BUSY')
-        ? this.#blocked(grant, error)
-        : error;
+      if (!hasCode(error, 'SQLITE_BUSY')) throw error;
+      const busy = grants.map((grant) => this.#blocked(grant, error)).find(Boolean);
+      this.refuseLost(grants);
+      throw busy ?? error;
     } finally {
       this.#openWrites -= 1;
     }
@@ -82,18 +90,28 @@ export class Fence<Db extends SqliteLike = SqliteLike> extends BaseFence {
     return row && parseMaximum(lock, row['token'], row['holder']);
   }
 
+  #store({ lock, token, holder }: Grant): void {
+    this.#db.prepare(REPLACE).run(lock, token, holder);
+  }
+
+  /** Looks in every write, because the transaction that applied it may have been rolled back. */
+  #apply(change: CountChange): void {
+    if (!isBelow(this.maximum(change.lock), change)) return;
+    for (const it of grantsOf(change)) if (isBelow(this.maximum(it.lock), it)) this.#store(it);
+  }
+
   /**
    * Returns FENCE_BUSY if a new leader is locked out, because SQLite cannot end another process's
    * transaction. For an established leader, the driver's error stays.
    */
-  #blocked(grant: Grant, error: unknown): unknown {
+  #blocked(grant: Grant, error: unknown): FenceError | undefined {
     let stored: Maximum | undefined;
     try {
       stored = this.maximum(grant.lock);
     } catch {
       // Without a write-ahead log, a writer can lock out readers too.
     }
-    if (!this.admit(grant, stored)) return error;
+    if (!this.compare(grant, stored)) return undefined;
     const suspect = stored && `, probably that of token ${stored.token} (holder ${stored.holder})`;
     const blocker = `another connection${suspect ?? ''}: database is locked`;
     return fenceBusy(grant, `${blocker}. Resume or end its process`, error);

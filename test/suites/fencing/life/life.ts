@@ -10,6 +10,14 @@ import { outcome } from '../store-contract.js';
 import { type Database, MYSQLD, type Servers } from './servers.js';
 
 export const LOCKS = ['billing', "shard?'1:a", 'shard $1 \\ ä'];
+const [SHARDS, CUSTOMERS] = [{ prefix: 'shard' }, { prefix: 'customer/', column: 'customer' }];
+export const FAMILIES = [SHARDS, CUSTOMERS];
+/** The model writes only rows of the first customer. */
+const CUSTOMER_LOCKS = ['customer/1', 'customer/10'];
+const admits = (rule: Rule, lock: string) =>
+  rule === lock ||
+  (rule === SHARDS && lock.startsWith('shard')) ||
+  (rule === CUSTOMERS && lock === 'customer/1');
 export const LEVELS = ['READ COMMITTED', 'REPEATABLE READ', 'SERIALIZABLE'];
 const FORMATS = ['STATEMENT', 'MIXED', 'ROW'];
 
@@ -17,17 +25,19 @@ const FORMATS = ['STATEMENT', 'MIXED', 'ROW'];
 export const migratorsOf = (dialect: string) =>
   librariesOf(dialect).filter((name) => !(MYSQLD && dialect === 'mysql' && name === 'Prisma'));
 
+type Rule = string | (typeof FAMILIES)[number];
+
 interface Table {
   name: string;
   /** Only the worker needs a token, and the rows belong to customers. */
   readonly isShared: boolean;
-  locks: readonly string[];
+  locks: readonly Rule[];
 }
 
 /** Each step uses only some of these. */
 export interface Choices {
   readonly table?: number;
-  readonly locks?: readonly string[];
+  readonly locks?: readonly Rule[];
   readonly library?: string;
   readonly level?: string;
   /** Uses the generated statements instead of `protect`. */
@@ -45,7 +55,7 @@ export function livesOf(dialect: string, length: number) {
   const kinds = dialect === 'postgres' ? [...KINDS, 'subscribe'] : KINDS;
   const choices = fc.record({
     table: fc.nat(5),
-    locks: fc.shuffledSubarray(LOCKS, { minLength: 1 }),
+    locks: fc.shuffledSubarray([...LOCKS, ...FAMILIES], { minLength: 1, maxLength: 3 }),
     library: fc.constantFrom(...migratorsOf(dialect)),
     level: fc.constantFrom(...LEVELS),
     byScript: fc.boolean(),
@@ -67,7 +77,7 @@ export class Life {
     { name: 'invoices', isShared: true, locks: [] },
   ];
   readonly #databases: Database[] = [];
-  readonly #tokens = new Map(LOCKS.map((lock) => [lock, 10n]));
+  readonly #tokens = new Map([...LOCKS, ...CUSTOMER_LOCKS].map((lock) => [lock, 10n]));
   #format = 'ROW';
   #serial = 1;
 
@@ -143,9 +153,13 @@ export class Life {
     }
     for (const { name, locks, isShared } of this.tables) {
       const ok = (may: boolean) => (may || locks.length === 0 ? 'ok' : 'refused');
-      for (const lock of LOCKS) {
+      for (const lock of this.#tokens.keys()) {
         const write = fence.write(this.grant(lock), this.insert(name));
-        await note(`leader of ${lock} in ${name}`, attempt(write), ok(locks.includes(lock)));
+        await note(
+          `leader of ${lock} in ${name}`,
+          attempt(write),
+          ok(locks.some((rule) => admits(rule, lock))),
+        );
       }
       await note(`worker in ${name}`, attempt(this.insert(name)(worker)), ok(false));
       await note(`web in ${name}`, attempt(this.insert(name)(web)), ok(isShared));
@@ -157,7 +171,8 @@ export class Life {
 
   async takeOver({ locks = [LOCKS[0]] }: Choices) {
     const fence = this.guards.createFence(await this.db.as('worker'));
-    for (const lock of locks) {
+    for (const lock of this.#tokens.keys()) {
+      if (!locks.some((rule) => admits(rule, lock))) continue;
       this.#tokens.set(lock, this.#tokens.get(lock) + 1n);
       await fence.raise(this.grant(lock));
     }
@@ -285,7 +300,7 @@ export class Life {
     return this.tables[at % this.tables.length];
   }
 
-  async #protect(table: Table, locks: readonly string[], { byScript }: Choices, given?) {
+  async #protect(table: Table, locks: readonly Rule[], { byScript }: Choices, given?) {
     const db = given ?? (await this.db.as());
     const users = table.isShared ? ['worker'] : undefined;
     const protect = async (connection) => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { BUILD_MS } from '../../../src/releases.js';
+import { BUILD_MS, FOURTH_RELEASE } from '../../../src/releases.js';
 import { recordWarnings } from '../sql-adapter.js';
 import { attempt } from '../sql-protection.js';
 import { outcome } from '../store-contract.js';
@@ -48,11 +48,12 @@ export function testPostgres(begin: (format?: string, guards?) => Promise<Life>,
 
   test('protect repairs functions that a library has altered', {
     timeout: BUILD_MS,
+    tags: ['releases'],
   }, async (context) => {
     const life = await begin();
     const fence = life.guards.createFence(await life.db.as());
     await fence.install();
-    const released = (await loadRelease(context)).SCHEMA_SQL;
+    const released = (await loadRelease(context, FOURTH_RELEASE)).SCHEMA_SQL;
     const throughKnex = released.replace('?', () => '$1');
     recordWarnings();
     await life.db.run(throughKnex);
@@ -98,6 +99,18 @@ export function testPostgres(begin: (format?: string, guards?) => Promise<Life>,
     const write = fenceIn('New name').write(stale, life.insert('last.charges'));
     expect(await attempt(write)).toBe('refused');
     await fenceIn('last').write(life.grant(), life.insert('last.charges'));
+  });
+
+  test("the manual's data-only restore needs no superuser", async () => {
+    const [from, to] = [await begin(), await begin()];
+    await from.step('takeOver');
+    await to.db.run(
+      "DELETE FROM raftd_fence WHERE lock <> ''",
+      'DELETE FROM customers',
+      'GRANT TRIGGER ON raftd_fence TO web',
+    );
+    await to.shell('Restore a dump', String, { OLD: from.db.name, NEW: to.db.name }, 'web');
+    await expect(from.verify(to.db)).resolves.toBeUndefined();
   });
 
   test("the manual's privileges are enough, and are needed", async () => {

@@ -82,6 +82,8 @@ abstract class Base {
   /** Shell functions that point the client programs at a database. */
   protected abstract clients(db: Database, user?: string): string;
 
+  protected abstract drop(name: string): Promise<unknown>;
+
   async create() {
     const db = this.open(this.server, `life_${(this.#count += 1)}`);
     await this.admin.run(`CREATE DATABASE ${db.name}`);
@@ -101,8 +103,10 @@ abstract class Base {
     });
   }
 
-  async closeDatabases() {
-    await Promise.all(this.#databases.splice(0).map((it) => it.close()));
+  async dropDatabases() {
+    const databases = this.#databases.splice(0);
+    await Promise.all(databases.map((it) => it.close()));
+    for (const name of new Set(databases.map((it) => it.name))) await this.drop(name);
   }
 
   async stop() {
@@ -125,6 +129,10 @@ class Postgres extends Base {
   protected clients(db: Database, user = 'postgres') {
     return `export PGHOST=127.0.0.1 PGPORT=${db.server.port} PGUSER=${user} PGDATABASE=${db.name}
       psql() { command psql -X "$@"; }`;
+  }
+
+  protected drop(name: string) {
+    return this.admin.run(`DROP DATABASE ${name} WITH (FORCE)`);
   }
 
   override async create() {
@@ -204,6 +212,11 @@ class MySql extends Base {
     return `mysql() { ${path('mysql')} ${login} -D${db.name} "$@"; }
       mysqldump() { ${path('mysqldump')} ${login} "$@"; }
       mysqlbinlog() { ${path('mysqlbinlog')} --no-defaults "$@"; }`;
+  }
+
+  protected async drop(name: string) {
+    await this.replica.run(`STOP ${SLAVE}`);
+    for (const db of [this.admin, this.replica]) await db.run(`DROP DATABASE IF EXISTS ${name}`);
   }
 
   /** Replicates everything from now on. Only new connections use the format. */

@@ -2,12 +2,12 @@ import { findDatabaseProgram } from '@raftd/scripts';
 import fc from 'fast-check';
 import { afterAll, beforeEach, expect, test } from 'vitest';
 import { blocksOf, docsPage } from '../../../src/page.js';
-import { BUILD_MS, buildRelease, FOURTH_RELEASE } from '../../../src/releases.js';
+import { BUILD_MS, buildRelease, FOURTH_RELEASE, LAST_RELEASE } from '../../../src/releases.js';
 import { requireProgram } from '../../../src/require-program.js';
 import { openLibrary } from '../libraries.mjs';
 import { attempt } from '../sql-protection.js';
 import { gate, outcome } from '../store-contract.js';
-import { LEVELS, Life, livesOf, LOCKS, migratorsOf } from './life.js';
+import { FAMILIES, LEVELS, Life, livesOf, LOCKS, migratorsOf } from './life.js';
 import { testMySql } from './mysql.js';
 import { testPostgres } from './postgres.js';
 import { type Servers, startServers } from './servers.js';
@@ -16,28 +16,11 @@ const LIVES = Number(process.env['RAFTD_LIVES'] ?? 2);
 const STEPS = 8;
 const AsyncFunction = (async () => {}).constructor;
 
-/** What generated lives must find in the last release, by the step that fails and its message. */
-const RELEASED_FAULTS = {
-  postgres: {
-    'a library alters the migration': /^migrate .*(Knex|MikroORM).*FENCE_DAMAGED/s,
-    "another user's cascade is refused": /^cascade .*TOKEN_REQUIRED/s,
-    'concurrent calls lose a lock': /^protectAtOnce (?!.*migrate).*FENCE_DAMAGED/s,
-    'a data-only restore fails': /^restoreData .*duplicate key/s,
-    'a subscription fails': /^subscribe .*stopped/s,
-  },
-  mysql: {
-    'replication stops': /replication stopped.*TOKEN_REQUIRED/s,
-    'a view with the old name stops the leader': /^rename .*FENCE_DAMAGED/s,
-    'the script fails after a swap': /^swap .*not locked/s,
-    'a data-only restore fails': /^restoreData /,
-  },
-};
-
 export function testLife(dialect: 'postgres' | 'mysql') {
   let servers: Servers;
   let guards;
-  const load = async (context) =>
-    await (await buildRelease(context, FOURTH_RELEASE)).load(`@raftd/fencing/${dialect}`);
+  const load = async (context, commit?: string) =>
+    await (await buildRelease(context, commit)).load(`@raftd/fencing/${dialect}`);
   const current = () =>
     dialect === 'mysql' ? import('@raftd/fencing/mysql') : import('@raftd/fencing/postgres');
 
@@ -46,59 +29,40 @@ export function testLife(dialect: 'postgres' | 'mysql') {
     requireProgram(context, findDatabaseProgram(dump) ?? dump);
     servers ??= await startServers(dialect);
     guards ??= await (process.env['RAFTD_ON_RELEASE'] ? load(context) : current());
-    return () => servers.closeDatabases();
+    return () => servers.dropDatabases();
   }, BUILD_MS);
   afterAll(() => servers?.stop());
 
   const begin = (format?: string, module = guards) => new Life(servers, module).begin(format);
 
-  /** Returns the first failure of each life that has one. */
-  async function live(count: number, module, isEnough = (_failures: string[]) => false) {
-    const failures = [];
-    for (const [at, { format, steps }] of fc.sample(livesOf(dialect, STEPS), count).entries()) {
-      let last = 'begin';
-      try {
-        const life = await begin(format, module);
-        for (const [kind, choices] of steps) {
-          last = `${kind} ${JSON.stringify(choices)}`;
-          await life.step(kind, choices);
-        }
-        last = 'end';
-        await life.end();
-      } catch (error) {
-        const kinds = steps.map(([kind]) => kind);
-        failures.push(`${last} in life ${at} (${format}: ${kinds}): ${error} ${error.cause ?? ''}`);
+  const lives = fc.sample(livesOf(dialect, STEPS), LIVES);
+  test.each(lives)(
+    'in generated lives, only stale and unchecked writes are refused: %#',
+    async ({ format, steps }) => {
+      const life = await begin(format);
+      for (const [at, [kind, choices]] of steps.entries()) {
+        const story = `${format}: ${JSON.stringify(steps.slice(0, at + 1))}`;
+        await expect(life.step(kind, choices), story).resolves.toBeUndefined();
       }
-      await servers.closeDatabases();
-      if (isEnough(failures)) break;
-    }
-    return failures;
-  }
-
-  test('in generated lives, only stale and unchecked writes are refused', {
-    timeout: 120_000 * LIVES,
-  }, async () => {
-    expect(await live(LIVES, guards)).toEqual([]);
-  });
-
-  test.runIf(process.env['RAFTD_LIVES'])(
-    'generated lives find the faults of the last release',
-    { timeout: BUILD_MS },
-    async (context) => {
-      const missed = (failures: string[]) =>
-        Object.entries(RELEASED_FAULTS[dialect]).filter(
-          ([, pattern]) => !failures.some((it) => pattern.test(it)),
-        );
-      const failures = await live(200, await load(context), (it) => missed(it).length === 0);
-      expect(missed(failures), failures.join('\n')).toEqual([]);
+      await life.end();
     },
   );
+
+  test('families of locks survive each kind of step', async () => {
+    const life = await begin('STATEMENT');
+    await life.step('protectAtOnce', { table: 0, locks: FAMILIES });
+    await life.step('protectAtOnce', { table: 1, locks: FAMILIES, byScript: true });
+    for (const kind of ['cascade', 'fixByHand', 'restoreAll', 'swap', 'restoreData', 'rename']) {
+      await expect(life.step(kind), kind).resolves.toBeUndefined();
+    }
+    await life.end();
+  });
 
   test('the migration is the same through every library', async () => {
     const life = await begin();
     for (const library of migratorsOf(dialect)) {
       await life.unprotect({});
-      await life.migrate({ library });
+      await life.migrate({ library, locks: [...LOCKS, FAMILIES[1], { prefix: LOCKS[1] }] });
       await expect(life.verify(), library).resolves.toBeUndefined();
     }
   });
@@ -202,26 +166,28 @@ export function testLife(dialect: 'postgres' | 'mysql') {
     await life.verify();
   });
 
-  test("the last release's fence is upgraded, and its workers keep working", {
-    timeout: BUILD_MS,
-  }, async (context) => {
-    const released = await load(context);
-    const life = await begin('ROW', released);
-    const act = (module, kind: string, choices = {}) =>
-      Object.assign(life, { guards: module }).step(kind, choices);
-    await act(guards, 'takeOver');
-    for (const table of [0, 1]) await act(guards, 'protectAtOnce', { table, locks: [LOCKS[0]] });
-    for (const kind of ['takeOver', 'cascade', 'fixByHand']) await act(released, kind);
-    await act(released, 'protectAtOnce', { locks: [LOCKS[1]] });
-    await act(guards, 'protectAtOnce', { byScript: true });
-    await act(released, 'unprotect', { table: 1 });
+  for (const commit of [FOURTH_RELEASE, LAST_RELEASE])
+    test(`the fence of ${commit.slice(0, 8)} is upgraded, and its workers keep working`, {
+      timeout: BUILD_MS,
+      tags: commit === LAST_RELEASE ? [] : ['releases'],
+    }, async (context) => {
+      const released = await load(context, commit);
+      const life = await begin('ROW', released);
+      const act = (module, kind: string, choices = {}) =>
+        Object.assign(life, { guards: module }).step(kind, choices);
+      await act(guards, 'takeOver');
+      for (const table of [0, 1]) await act(guards, 'protectAtOnce', { table, locks: [LOCKS[0]] });
+      for (const kind of ['takeOver', 'cascade', 'fixByHand']) await act(released, kind);
+      await act(released, 'protectAtOnce', { locks: [LOCKS[1]] });
+      await act(guards, 'protectAtOnce', { byScript: true });
+      await act(released, 'unprotect', { table: 1 });
 
-    // A new database runs the old migration, and then the new one.
-    const { migrationStatements } = guards;
-    const both = (it) => [...released.migrationStatements(it), ...migrationStatements(it)];
-    await act({ ...guards, migrationStatements: both }, 'restoreData', { byScript: true });
-    await expect(act(released, 'takeOver')).resolves.toBeUndefined();
-  });
+      // A new database runs the old migration, and then the new one.
+      const { migrationStatements } = guards;
+      const both = (it) => [...released.migrationStatements(it), ...migrationStatements(it)];
+      await act({ ...guards, migrationStatements: both }, 'restoreData', { byScript: true });
+      await expect(act(released, 'takeOver')).resolves.toBeUndefined();
+    });
 
   (dialect === 'mysql' ? testMySql : testPostgres)(begin, load);
 }

@@ -34,6 +34,15 @@ export function addFenceCommand(program: Command, globals: () => GlobalOptions):
       ).conflicts('protect'),
     )
     .option('--lock <LOCK>', 'the lock whose holder may write (repeatable)', append)
+    .option(
+      '--prefix <PREFIX>',
+      'any lock whose name starts with this may write (repeatable)',
+      append,
+    )
+    .option(
+      '--column <COLUMN>',
+      'each row needs the lock named PREFIX and its value in this column',
+    )
     .option('--db-user <USERS>', 'only these database users need a token (repeatable)', appendNames)
     .action((database: string, options: SqlOptions) => printSql(database, options, globals()));
 }
@@ -42,6 +51,8 @@ interface SqlOptions {
   readonly protect?: readonly string[];
   readonly protectSchema?: string;
   readonly lock?: readonly string[];
+  readonly prefix?: readonly string[];
+  readonly column?: string;
   readonly dbUser?: readonly string[];
 }
 
@@ -60,12 +71,17 @@ async function printSql(
   options: SqlOptions,
   globals: GlobalOptions,
 ): Promise<void> {
-  const { protect, protectSchema: schema, lock: locks, dbUser: users } = options;
+  const { protect, protectSchema: schema, lock, prefix: prefixes, column, dbUser: users } = options;
+  if (column !== undefined && prefixes?.length !== 1) {
+    throw new ExitError(EXIT.usage, '--column needs exactly one --prefix');
+  }
+  const families = prefixes?.map((prefix) => ({ prefix, column }));
+  const locks = (lock ?? families) && [...(lock ?? []), ...(families ?? [])];
   const tables = schema === undefined ? protect : { schema };
   if ((tables ?? locks ?? users) !== undefined && (tables === undefined || locks === undefined)) {
     throw new ExitError(
       EXIT.usage,
-      'to protect tables, give both --protect TABLES and --lock LOCK',
+      'to protect tables, give both --protect TABLES and --lock LOCK or --prefix PREFIX',
     );
   }
   const isPostgres = database === 'postgres';

@@ -1,0 +1,88 @@
+// After a change of the shard count, a row may belong to another lock than before. So a new holder
+// first stores a token for every earlier shard. That refuses the old holders and none of the new.
+
+import { isRefusal } from './fence-error.js';
+import type { Grant } from './grant.js';
+import type { Maximum } from './rule.js';
+import type { CountChange } from './standing.js';
+import { warnOnce } from './warnings.js';
+
+interface Store {
+  maximum(lock: string): Promise<Maximum | undefined> | Maximum | undefined;
+  raise(grant: Grant): Promise<void> | void;
+}
+
+/** A token that a guard stores by itself. Options, counters and `onRefused` do not apply to it. */
+export class OwnGrant implements Grant {
+  readonly lock: string;
+  readonly token: bigint;
+  readonly holder: string;
+
+  constructor(lock: string, { token, holder }: Maximum) {
+    this.lock = lock;
+    this.token = token;
+    this.holder = holder;
+  }
+}
+
+/** The tokens to store, in order. The change's own is last, and so shows that all are stored. */
+export function grantsOf(change: CountChange): Grant[] {
+  return [...change.shards, change.lock].map((lock) => new OwnGrant(lock, change));
+}
+
+export function isBelow(stored: Maximum | undefined, { token }: Maximum): boolean {
+  return stored === undefined || stored.token < token;
+}
+
+/** Applies each change to one store once. */
+export class CountChanges {
+  readonly #store: Store;
+  /** The value is undefined once the change is applied. */
+  readonly #applying = new WeakMap<CountChange, Promise<void> | undefined>();
+
+  constructor(store: Store) {
+    this.#store = store;
+  }
+
+  isPending(change: CountChange): boolean {
+    return !this.#applying.has(change) || this.#applying.get(change) !== undefined;
+  }
+
+  async apply(changes: readonly CountChange[]): Promise<void> {
+    for (const change of changes) {
+      if (!this.#applying.has(change)) {
+        const applying = this.#raiseAll(change);
+        this.#applying.set(change, applying);
+        applying.then(
+          () => this.#applying.set(change, undefined),
+          () => this.#applying.delete(change),
+        );
+      }
+      await this.#applying.get(change);
+    }
+  }
+
+  async #raiseAll(change: CountChange): Promise<void> {
+    const store = this.#store;
+    if (!isBelow(await store.maximum(change.lock), change)) return;
+    for (const grant of grantsOf(change)) {
+      try {
+        if (isBelow(await store.maximum(grant.lock), grant)) await store.raise(grant);
+      } catch (error) {
+        // The shard's new holder was faster.
+        if (!isRefusal(error) || error.code !== 'FENCED') throw error;
+      }
+    }
+  }
+}
+
+/** For a `caller` that cannot apply the change. */
+export function warnOfCountChange({ lock, shards }: CountChange, caller: string): void {
+  warnOnce(
+    'RAFTD_SHARD_COUNT_CHANGED',
+    lock,
+    `the shard count has changed, and ${caller} cannot fence the earlier holders of ${shards[0]} ` +
+      `to ${shards.at(-1)}. Call raise(leadership) on a guard of the store first, or make sure ` +
+      'that every process with an earlier count has exited',
+  );
+}

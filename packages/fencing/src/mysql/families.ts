@@ -1,0 +1,89 @@
+// What a table's triggers need for families of locks.
+
+import { type LockFamily, nameOf } from '../sql/families.js';
+import { hexDigits, quoteName } from './records.js';
+
+export type TriggerEvent = 'INSERT' | 'UPDATE' | 'DELETE';
+
+/** Parts of a trigger's body. */
+interface FamilyTest {
+  readonly declarations: string;
+  /** Runs for each checked lock, until it sets `accepted`. */
+  readonly accept: string;
+  readonly refuse: string;
+}
+
+/** Matches the rows of `information_schema.columns` whose values have the same text everywhere. */
+export const IS_FIT_COLUMN = `data_type IN ('tinyint', 'smallint', 'mediumint', 'int', 'bigint',
+    'char', 'varchar', 'tinytext', 'text', 'mediumtext', 'longtext', 'uuid')
+    AND NOT LOCATE('zerofill', column_type)`;
+
+export function unfitColumn(table: string, column: string): string {
+  return `table ${table} needs a column ${column} of an integer or text or UUID type`;
+}
+
+/** The name of a lock or family. The server ignores the case of a column's name. */
+export function storedNameOf(lock: string | LockFamily): string {
+  if (typeof lock === 'string' || lock.column === undefined) return nameOf(lock);
+  const column = lock.column.replace(/^`(.+)`$/, '$1').toLowerCase();
+  // The name becomes part of a trigger's body, which a script has inside a comment.
+  if (/^[\p{L}\p{N}_ -]{1,64}$/u.test(column)) return nameOf({ ...lock, column });
+  throw new TypeError('column must have 1 to 64 letters, digits, spaces, hyphens or underscores');
+}
+
+/** `isListed` matches the table's single locks. `stored` finds a checked token if it is current. */
+export function familyTest(
+  families: readonly LockFamily[],
+  event: TriggerEvent,
+  isListed: string,
+  stored: string,
+): FamilyTest | undefined {
+  const first = families.find(({ column }) => column !== undefined) ?? families[0];
+  if (first === undefined) return undefined;
+  const declarations = `
+  DECLARE checked_name BLOB;
+  DECLARE has_old, has_new INT DEFAULT 0;
+  DECLARE refusal TEXT CHARACTER SET utf8mb4;`;
+  const read = `SELECT MAX(lock_name) INTO checked_name FROM ${stored};`;
+  const matches = [isListed, ...families.map(hasPrefix)].join(' OR ');
+  const acceptAll = `SET accepted = checked_name IS NOT NULL AND (${matches});`;
+  const { prefix, column } = first;
+  if (column === undefined) {
+    return {
+      declarations,
+      accept: `${read}\n        ${acceptAll}`,
+      refuse: refuse(bytes(`${prefix}*`)),
+    };
+  }
+  const lockOf = (row: string): string =>
+    `CONCAT(${bytes(prefix)}, CAST(CONVERT(${row}.${quoteName(column)} USING utf8mb4) AS BINARY))`;
+  const before = lockOf(event === 'INSERT' ? 'NEW' : 'OLD');
+  const after = lockOf(event === 'DELETE' ? 'OLD' : 'NEW');
+  // A lock with this prefix opens only its own rows, even if another entry matches it.
+  const accept = `${read}
+        IF ${hasPrefix(first)} THEN
+          SET has_old = has_old OR checked_name <=> ${before};
+          SET has_new = has_new OR checked_name <=> ${after};
+          SET accepted = has_old AND has_new;
+        ELSE
+          ${acceptAll}
+        END IF;`;
+  const ofNull = bytes(`${prefix}<${column}>, but that column is NULL`);
+  const missing = `COALESCE(IF(has_old, ${after},\n        ${before}), ${ofNull})`;
+  return { declarations, accept, refuse: refuse(missing) };
+}
+
+function hasPrefix({ prefix }: LockFamily): string {
+  return `LEFT(checked_name, ${Buffer.byteLength(prefix)}) = ${bytes(prefix)}`;
+}
+
+/** MySQL allows 128 characters. */
+function refuse(lock: string): string {
+  return `SET refusal = LEFT(CONCAT('TOKEN_REQUIRED: this row needs lock ',
+        CONVERT(${lock} USING utf8mb4), ', or CALL raftd_fence_override()'), 128);
+      SIGNAL SQLSTATE 'RF003' SET MESSAGE_TEXT = refusal;`;
+}
+
+function bytes(text: string): string {
+  return `UNHEX('${hexDigits(text)}')`;
+}

@@ -1,0 +1,64 @@
+// Reads which tables are protected, and whether they still have their triggers.
+
+import { FenceError } from '../fence-error.js';
+import type { Grant } from '../grant.js';
+import { hasCode, tableDropped } from '../sql/errors.js';
+import type { Session } from '../sql/libraries.js';
+import type { Inspection } from '../sql/protection-watch.js';
+import { NO_SUCH_TABLE } from './connection.js';
+import { hex, hexDigits, notesIdOf } from './records.js';
+
+/** Matches the rows of `information_schema.tables` that can have triggers. */
+export const IS_TABLE = "table_type NOT IN ('VIEW', 'SEQUENCE') AND engine IS NOT NULL";
+
+/**
+ * Runs in a transaction that has locked the stored token. It reads the list with a lock, so as
+ * not to fix the snapshot before the check of a second lock. The INSERT runs the fence table's
+ * trigger, and saves the locking read from locking a gap.
+ */
+export async function inspectTables(
+  session: Session,
+  lock: string,
+  remembered: readonly string[],
+): Promise<Inspection> {
+  await session("SET @raftd_tables = ''");
+  await session(`INSERT IGNORE INTO raftd_fence VALUES (${notesIdOf(lock)}, '', 0, '')`);
+  const list = await readList(session, lock, 'LOCK IN SHARE MODE');
+  const expected = list === '' ? remembered : namesIn(list);
+  const found = (await session('SELECT CAST(@raftd_tables AS CHAR) AS found')) ?? '';
+  const lost: string[] = [];
+  for (const table of expected.filter((it) => !found.includes(`"${hexDigits(it)}/`))) {
+    const exists = await session(`SELECT 1 AS found FROM information_schema.tables
+      WHERE table_schema = DATABASE() AND ${IS_TABLE}
+        AND CAST(table_name AS BINARY) = ${hex(table)}`);
+    if (exists !== undefined) lost.push(table);
+  }
+  return { expected, lost, coversUser: found.includes('/1"') };
+}
+
+/** Throws in MySQL if an earlier check has fixed the snapshot, which may then miss older writes. */
+export async function assertNoSnapshot(session: Session, grant: Grant): Promise<void> {
+  const fixed = await session(`SELECT 1 AS fixed FROM DUAL
+    WHERE @raftd_listed_in = @raftd_transaction
+    /*!80016 AND @@transaction_isolation = 'REPEATABLE-READ' */`);
+  if (fixed === undefined) return;
+  const message = 'pass all locks to one check(), or call raise() for each before the transaction';
+  throw new FenceError('INVALID_OPERATION', message, grant);
+}
+
+/** Reads a list without a lock. In a transaction, that fixes the snapshot. */
+export async function readRecorded(session: Session, name: string): Promise<string[]> {
+  return namesIn(await readList(session, name, ''));
+}
+
+async function readList(session: Session, lock: string, locking: string): Promise<string> {
+  const sql = `SELECT CAST(holder AS CHAR) AS list FROM raftd_fence WHERE id = ${notesIdOf(lock)}`;
+  const list = await session(`${sql} ${locking}`).catch((error: unknown) => {
+    throw hasCode(error, NO_SUCH_TABLE) ? tableDropped(error) : error;
+  });
+  return list ?? '';
+}
+
+function namesIn(list: string): string[] {
+  return (list.match(/\w+/g) ?? []).map((digits) => Buffer.from(digits, 'hex').toString());
+}

@@ -1,0 +1,95 @@
+import { FAMILIES } from '../sql/families.js';
+
+/**
+ * The start of a lock's entry in `raftd.checked_locks`, which ends with a parenthesis. It includes
+ * the fence table, so that a check against another one does not count.
+ */
+export const entryOf = (name: string, fence = 'fence'): string =>
+  `concat('(', ${fence}, ' ', encode(convert_to(${name}, 'UTF8'), 'hex'))`;
+
+const fieldOf = (
+  name: string,
+  at: number,
+): string => `(CASE WHEN starts_with(${name}, '${FAMILIES}')
+      THEN substr(${name}, ${FAMILIES.length + 1})::jsonb ->> ${at} END)`;
+
+/** The prefix of a trigger's argument, or NULL if that names one lock. */
+const prefixOf = (name: string): string => fieldOf(name, 0);
+export const columnOf = (name: string): string => fieldOf(name, 1);
+
+/** The part of the schema that refuses writes that did not pass a check. */
+export const TRIGGER_SQL: string = `-- The arguments are the locks and families that may write.
+CREATE OR REPLACE FUNCTION raftd_fence_trigger()
+RETURNS trigger LANGUAGE plpgsql SET search_path FROM CURRENT AS $$
+DECLARE
+  checked text := current_setting('raftd.checked_locks', true);
+  fence bigint := 'raftd_fence'::regclass::oid::bigint;
+  lock_name text;
+  row_prefix text;
+  row_column text;
+  row_values text[];
+  needed text;
+BEGIN
+  FOREACH lock_name IN ARRAY TG_ARGV LOOP
+    CONTINUE WHEN NOT starts_with(lock_name, '${FAMILIES}');
+    CONTINUE WHEN ${columnOf('lock_name')} IS NULL;
+    row_prefix := ${prefixOf('lock_name')};
+    row_column := ${columnOf('lock_name')};
+  END LOOP;
+  -- A lock with the row prefix opens only its own rows, even if another argument matches it.
+  FOREACH lock_name IN ARRAY TG_ARGV LOOP
+    IF starts_with(lock_name, '${FAMILIES}') THEN
+      IF strpos(CASE WHEN row_prefix IS NULL THEN checked
+          ELSE replace(checked, ${entryOf('row_prefix')}, '') END,
+          ${entryOf(prefixOf('lock_name'))}) > 0 THEN
+        RETURN NULL;
+      END IF;
+    ELSIF strpos(checked, concat('(', hashtextextended(lock_name, fence), ')')) > 0
+        AND starts_with(lock_name, row_prefix) IS NOT TRUE THEN
+      RETURN NULL;
+    END IF;
+  END LOOP;
+  IF strpos(checked, concat('(override ', fence, ')')) > 0 THEN RETURN NULL; END IF;
+  IF row_column IS NULL THEN
+    -- A transaction that passed version 1 of the check has only the advisory lock.
+    IF checked <> '' AND EXISTS (SELECT FROM pg_locks, unnest(TG_ARGV) AS name
+        WHERE locktype = 'advisory' AND pid = pg_backend_pid() AND objsubid = 1
+          AND (classid::bigint << 32 | objid::bigint) = hashtextextended(name, fence)) THEN
+      RETURN NULL;
+    END IF;
+  ELSIF TG_LEVEL = 'ROW' THEN
+    -- A query builder would take a dollar sign with a digit for its own placeholder.
+    EXECUTE format('SELECT ARRAY[(%s1).%I::text, (%s2).%I::text]',
+      chr(36), row_column, chr(36), row_column)
+      INTO row_values USING coalesce(OLD, NEW), coalesce(NEW, OLD);
+    FOREACH lock_name IN ARRAY row_values LOOP
+      IF lock_name IS NULL THEN
+        needed := format('%s<%s>, but that column is NULL', row_prefix, row_column);
+      ELSIF strpos(coalesce(checked, ''), ${entryOf('row_prefix || lock_name')} || ')') = 0 THEN
+        needed := row_prefix || lock_name;
+      END IF;
+    END LOOP;
+    IF needed IS NULL THEN RETURN NULL; END IF;
+  ELSIF checked <> '' AND TG_OP <> 'TRUNCATE' THEN
+    RETURN NULL; -- The row trigger decides.
+  END IF;
+  RAISE 'TOKEN_REQUIRED: writes to % need a fencing token for lock %, checked in schema %',
+    TG_TABLE_NAME, coalesce(needed, (SELECT string_agg(coalesce(${prefixOf('name')}
+      || coalesce('<' || ${columnOf('name')} || '>', '*'), name), ' or ')
+      FROM unnest(TG_ARGV) AS name)), quote_ident(current_schema())
+    USING ERRCODE = 'RF003', HINT = format('A leader calls raftd_fence_check first, in the same '
+      'transaction. An administrator or a data migration runs SELECT %I.raftd_fence_override() '
+      'instead, and must not make up a token.', current_schema());
+END $$;
+
+-- Lets the rest of this transaction write to protected tables. It reads and locks no token.
+CREATE OR REPLACE FUNCTION raftd_fence_override()
+RETURNS void LANGUAGE plpgsql SET search_path FROM CURRENT AS $$
+BEGIN
+  IF NOT has_table_privilege('raftd_fence', 'TRIGGER') THEN
+    RAISE 'raftd_fence_override needs the TRIGGER privilege on table raftd_fence'
+      USING ERRCODE = 'insufficient_privilege';
+  END IF;
+  PERFORM set_config('raftd.checked_locks', concat(current_setting('raftd.checked_locks', true),
+    '(override ', 'raftd_fence'::regclass::oid, ')'), true);
+END $$;`;

@@ -1,0 +1,53 @@
+// Triggers and records name a family of locks as they name one lock, with a reserved name.
+
+import { isName, MAX_NAME_LENGTH } from '../grant.js';
+
+/** All locks whose names start with a prefix, such as the shards of a set or a lock per account. */
+export interface LockFamily {
+  /** The start of the names, such as `account/`. It is not a pattern. */
+  readonly prefix: string;
+  /**
+   * An integer, text or UUID column. Each row then needs its own lock, whose name is the prefix and
+   * this value. Default: any lock of the family may write to any row.
+   */
+  readonly column?: string | undefined;
+}
+
+/**
+ * A family's name is this, followed by `[PREFIX, COLUMN]` in JSON. The record of this name alone
+ * lists the families, as the record of a lock lists its tables.
+ */
+export const FAMILIES = 'raftd family ';
+
+export function nameOf(lock: string | LockFamily): string {
+  return typeof lock === 'string' ? lock : FAMILIES + JSON.stringify([lock.prefix, lock.column]);
+}
+
+/** Returns undefined for the name of a lock. */
+export function familyOf(name: string): LockFamily | undefined {
+  if (!name.startsWith(FAMILIES)) return undefined;
+  try {
+    const [prefix, column] = JSON.parse(name.slice(FAMILIES.length)) as [string, string | null];
+    return { prefix, column: column ?? undefined };
+  } catch {
+    return undefined;
+  }
+}
+
+export function parseFamily(given: LockFamily): LockFamily {
+  const { prefix, column, ...others } = given;
+  const [unknown] = Object.keys(others);
+  if (unknown !== undefined) {
+    throw new TypeError(`unknown field ${unknown}; a family of locks is { prefix, column }`);
+  }
+  if ((prefix !== '' && !isName(prefix)) || prefix.includes('\0')) {
+    throw new TypeError(`prefix must be a string of at most ${MAX_NAME_LENGTH} characters`);
+  }
+  if (/[*%]$/.test(prefix)) {
+    throw new TypeError(`prefix is not a pattern: use ${JSON.stringify(prefix.slice(0, -1))}`);
+  }
+  if (column !== undefined && !isName(column)) {
+    throw new TypeError('column must be the name of one column');
+  }
+  return { prefix, column };
+}
