@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 
 import type { Random } from '../random.js';
 import type { Host } from './hosts.js';
-import type { BillingSystem } from './system.js';
+import type { BillingSystem, FreezePoint } from './system.js';
 
 const RAFTCTL = fileURLToPath(new URL('../../../packages/cli/bin/raftctl.js', import.meta.url));
 
@@ -16,13 +16,7 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
   partition: (system, leader, random) => partition(system, leader, random, 'both'),
   'one-way partition': (system, leader, random) =>
     partition(system, leader, random, random.pick(['in', 'out'] as const)),
-  async kill(system, leader, random) {
-    const nodes = await leaderAndOthers(system, random, random.pick([0, 1, 4]));
-    await Promise.all([...nodes, leader].map((host) => system.kill(host)));
-    await lastAWhile(random);
-    await Promise.all(nodes.map((host) => system.start(host)));
-    await system.start(leader);
-  },
+  kill,
   async freeze(system, leader, random) {
     const hosts = [leader, ...(await leaderAndOthers(system, random, random.below(3)))];
     for (const host of hosts) system.processes.get(host)?.kill('SIGSTOP');
@@ -31,9 +25,9 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
   },
   async 'freeze before a write'(system) {
     // Any worker may lead by now, so all are asked.
-    for (const host of system.workers) system.processes.get(host)?.freezeBeforeWrite?.(true);
+    for (const host of system.workers) system.processes.get(host)?.freezeAt?.('before');
     const frozen = await system.next(({ type }) => type === 'frozen');
-    for (const host of system.workers) system.processes.get(host)?.freezeBeforeWrite?.(false);
+    for (const host of system.workers) system.processes.get(host)?.freezeAt?.('never');
     await system.billingLeader();
     system.processes.get(frozen)?.kill('SIGCONT');
   },
@@ -47,6 +41,36 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
     for (const host of hosts) host.stepClock(0);
   },
 };
+
+/** The faults of the bank, whose workers are all equal. */
+export const BANK_FAULTS: Readonly<Record<string, Fault>> = {
+  'freeze before a write': (system, worker) => freezeTransfer(system, worker, 'before'),
+  'freeze inside a write': (system, worker) => freezeTransfer(system, worker, 'inside'),
+  kill,
+};
+
+/** The worker resumes once another has changed the account that it is paying into. */
+async function freezeTransfer(
+  system: BillingSystem,
+  worker: Host,
+  point: FreezePoint,
+): Promise<void> {
+  let account = -1;
+  system.processes.get(worker)?.freezeAt?.(point);
+  await system.next((event) => {
+    if (event.type === 'frozen') account = event.account ?? -1;
+    return event.type === 'transferred' && event.accounts.includes(account);
+  });
+  system.processes.get(worker)?.kill('SIGCONT');
+}
+
+async function kill(system: BillingSystem, worker: Host, random: Random): Promise<void> {
+  const nodes = await leaderAndOthers(system, random, random.pick([0, 1, 4]));
+  await Promise.all([...nodes, worker].map((host) => system.kill(host)));
+  await lastAWhile(random);
+  await Promise.all(nodes.map((host) => system.start(host)));
+  await system.start(worker);
+}
 
 /** Faults are both shorter and longer than the workers' TTL of 3 s. */
 function lastAWhile(random: Random): Promise<void> {

@@ -7,11 +7,16 @@ import { type DatabaseServer, NodeProcess } from '@raftd/scripts';
 
 import type { Host } from './hosts.js';
 
-const WORKER = fileURLToPath(new URL('../../dist/billing/worker-main.js', import.meta.url));
-const NODE_COUNT = 5;
+const WORKER_COUNT = 3;
+
+/** Where a worker freezes itself next: before a write, inside one, or not at all. */
+export type FreezePoint = 'before' | 'inside' | 'never';
 
 export type WorkerEvent =
-  | { readonly type: 'refused' | 'frozen' }
+  | { readonly type: 'refused' }
+  | { readonly type: 'frozen'; readonly account?: number }
+  | { readonly type: 'transferred'; readonly id: string; readonly accounts: readonly number[] }
+  | { readonly type: 'failed'; readonly error: string }
   | { readonly type: 'billed'; readonly tickMs: number; readonly wallMs: number }
   /** A line of the history file. It replaces the earlier line with the same id. */
   | { readonly type: 'operation'; readonly id: string; readonly line: object | undefined };
@@ -19,10 +24,10 @@ export type WorkerEvent =
 interface HostProcess {
   readonly exited: Promise<unknown>;
   kill(signal: NodeJS.Signals): unknown;
-  freezeBeforeWrite?(enabled: boolean): unknown;
+  freezeAt?(point: FreezePoint): unknown;
 }
 
-/** Five nodes on the first hosts, and a billing worker on each of the others. */
+/** Three workers on the last hosts, and a node on each of the others. */
 export class BillingSystem {
   readonly nodes: readonly Host[];
   readonly workers: readonly Host[];
@@ -30,15 +35,26 @@ export class BillingSystem {
   /** Processes that exited although the test did not kill them. */
   readonly crashes: string[] = [];
   readonly processes: Map<Host, HostProcess> = new Map();
+  /** The ids of the acknowledged transfers, and the errors of the others. */
+  readonly transfers: string[] = [];
+  readonly failures: string[] = [];
   refusedWrites = 0;
+  readonly #worker: readonly string[];
   readonly #events: EventEmitter = new EventEmitter();
   readonly #database: DatabaseServer;
   readonly #directory: string;
   #starts = 0;
 
-  constructor(hosts: readonly Host[], database: DatabaseServer, directory: string) {
-    this.nodes = hosts.slice(0, NODE_COUNT);
-    this.workers = hosts.slice(NODE_COUNT);
+  /** `worker` is a program of this directory, and its own arguments. */
+  constructor(
+    hosts: readonly Host[],
+    database: DatabaseServer,
+    directory: string,
+    worker: readonly string[] = ['worker-main.js'],
+  ) {
+    this.#worker = worker;
+    this.nodes = hosts.slice(0, -WORKER_COUNT);
+    this.workers = hosts.slice(-WORKER_COUNT);
     this.#database = database;
     this.#directory = directory;
   }
@@ -97,19 +113,23 @@ export class BillingSystem {
     // The database is reached through its Unix socket, so a partitioned worker can still write.
     const { directory, port } = this.#database;
     const args = [`w${this.#starts}`, this.endpoints, directory, port, this.#starts].map(String);
-    const child = spawn(command, [...prefix, process.execPath, WORKER, ...args], {
+    const [program, ...own] = this.#worker;
+    const path = fileURLToPath(new URL(`../../dist/billing/${program}`, import.meta.url));
+    const child = spawn(command, [...prefix, process.execPath, path, ...args, ...own], {
       stdio: ['pipe', 'pipe', 'inherit'],
     });
     createInterface(child.stdout).on('line', (text) => {
       const event = JSON.parse(text) as WorkerEvent;
       if (event.type === 'operation') this.history.set(event.id, event.line);
       if (event.type === 'refused') this.refusedWrites += 1;
+      if (event.type === 'transferred') this.transfers.push(event.id);
+      if (event.type === 'failed') this.failures.push(event.error);
       this.#events.emit('event', event, host);
     });
     return {
       exited: once(child, 'close'),
       kill: (signal) => child.kill(signal),
-      freezeBeforeWrite: (enabled) => child.stdin.write(enabled ? '1' : '0'),
+      freezeAt: (point) => child.stdin.write(`${point}\n`),
     };
   }
 }

@@ -13,7 +13,7 @@ const monotonicMs = (): number => Number(process.hrtime.bigint()) / 1e6;
 
 let freezeBeforeWrite = false;
 process.stdin.on('data', (data) => {
-  freezeBeforeWrite = String(data).endsWith('1');
+  freezeBeforeWrite = String(data).endsWith('before\n');
 });
 process.stdin.on('end', () => process.exit());
 
