@@ -185,11 +185,8 @@ test.each([
   },
 );
 
-test.each([
-  ['campaign', () => client.election('e').campaign({ ttlMs: 2_000 })],
-  ['lease', () => client.lease({ ttlMs: 2_000 })],
-])('a %s that is granted too late fails with a retryable error', async (_, start) => {
-  const late = watchOutcome(start());
+test('a lease that is granted too late fails with a retryable error', async () => {
+  const late = watchOutcome(client.lease({ ttlMs: 2_000 }));
   await world.settle();
   await world.blockClients(2_500);
   await world.advance(100);

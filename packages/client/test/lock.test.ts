@@ -90,8 +90,8 @@ describe('a lock', () => {
   it('K-054: is released, not returned, if acquiring took longer than its usable time', async () => {
     cluster.node(1).answerDelayMs = 2_000;
     const acquiring = acquire({ ttlMs: 1_000 });
-    await world.advance(10_000);
-    expect(errorOf(acquiring)).toMatchObject({ code: 'LEASE_LOST', class: 'rejected' });
+    await world.advance(20_000);
+    expect(errorOf(acquiring)).toMatchObject({ code: 'UNAVAILABLE', class: 'rejected' });
     expect(holder()).toBeUndefined();
     expect(cluster.state.leases.size).toBe(0);
   });

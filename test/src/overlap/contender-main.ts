@@ -77,13 +77,13 @@ async function stand({ election, ttlMs, graceMs }: Stand): Promise<void> {
   writers.push(write(leadership));
 }
 
-/** Campaigns again if a short lease expires before the grant arrives. */
+/** Campaigns again if short leases keep expiring before the grant arrives. */
 async function win(election: string, options: CampaignOptions): Promise<Leadership> {
   for (;;) {
     try {
       return await client.election(election).campaign(options);
     } catch (error) {
-      if (!(error instanceof RaftdError) || error.code !== 'LEASE_LOST') throw error;
+      if (!(error instanceof RaftdError) || error.code !== 'UNAVAILABLE') throw error;
     }
   }
 }

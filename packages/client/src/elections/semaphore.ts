@@ -19,6 +19,7 @@ import {
   toCampaign,
   withBodyState,
 } from './lock.js';
+import { asUnavailable } from './wait-errors.js';
 import { optionsAndBody, type RunArguments } from './work.js';
 
 export interface SemaphoreOptions {
@@ -101,6 +102,7 @@ export class Semaphore {
     try {
       await this.#store(permits, stop.signal);
     } catch (error) {
+      if (!stop.signal.aborted) throw asUnavailable(error, this.name);
       if (error !== stop.late) throw error;
       // The timeout hit before a permit was requested, so the call is known to have had no effect.
       const details = { election: this.name, reason: 'unavailable' };
