@@ -68,7 +68,10 @@ describe('a snapshot file', () => {
     expect(await read()).toEqual(PARTS);
   });
 
-  it('follows a symbolic link, and never replaces a device, a pipe or a directory', async () => {
+  it('follows a symbolic link, and never replaces a device, a pipe or a directory', async ({
+    skip,
+  }) => {
+    skip(process.platform === 'win32', 'needs /dev/null and symbolic links');
     const link = join(scratch, 'link');
     writeFileSync(file, 'old');
     symlinkSync(file, link);

@@ -13,8 +13,9 @@ const UNWRITABLE_CODES: ReadonlySet<string> = new Set([
 const UNWRITABLE_TEXT =
   /permission denied|read-only file system|not a directory|not permitted|access (is )?denied/i;
 /** LevelDB's messages for missing or truncated files. */
-const LOSS_TEXT =
-  /does not exist|no such file|cannot find the file|file not found|missing files|\.ldb: invalid argument/i;
+const LOSS_TEXT = /does not exist|no such file|missing files|\.ldb: invalid argument/i;
+/** The same on Windows, where a damaged `CURRENT` may also hold a name that no file can have. */
+const WINDOWS_LOSS_TEXT = /: (The system cannot find|File not found|The filename, |Invalid name)/;
 const FULL_TEXT = /no space left|not enough space on|quota exceeded|file too large/i;
 
 /**
@@ -33,7 +34,8 @@ export function diskError(cause: unknown, doing: string): StorageError {
       { cause },
     );
   }
-  if (code === 'LEVEL_CORRUPTION' || LOSS_TEXT.test(text)) return damaged(problem, cause);
+  if (code === 'LEVEL_CORRUPTION' || LOSS_TEXT.test(text) || WINDOWS_LOSS_TEXT.test(text))
+    return damaged(problem, cause);
   if (code === 'ENOSPC' || code === 'EDQUOT' || FULL_TEXT.test(text)) {
     return new StorageError('DISK_FULL', `${problem}. Free disk space, then try again`, {
       cause,

@@ -90,7 +90,10 @@ async function moments(): Promise<readonly Moment[]> {
   for await (const name of story(store)) {
     // Copy immediately, before any background work starts.
     const directory = join(root, `${told.length}`);
-    cpSync(join(root, 'data'), directory, { recursive: true });
+    // Windows lets nobody read the lock file of an open database.
+    const filter = (path: string) => !path.endsWith('LOCK');
+    cpSync(join(root, 'data'), directory, { recursive: true, filter });
+    writeFileSync(join(directory, 'log', 'LOCK'), '');
     await twinStory.next();
     told.push({
       name,

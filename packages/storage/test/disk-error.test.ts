@@ -19,6 +19,8 @@ describe('diskError', () => {
     [coded('LEVEL_LOCKED', 'IO error: lock /d/LOCK: already held by process'), 'DATA_LOCKED'],
     [coded('LEVEL_CORRUPTION', 'Corruption: checksum mismatch'), 'DATA_DAMAGED'],
     [coded('LEVEL_IO_ERROR', 'IO error: /d/000005.ldb: Invalid argument'), 'DATA_DAMAGED'],
+    [coded('LEVEL_IO_ERROR', 'IO error: d/MANIFE?T-000004: Invalid name.'), 'DATA_DAMAGED'],
+    [coded('LEVEL_IO_ERROR', 'IO error: d/000003.log: Access is denied.'), 'DATA_UNWRITABLE'],
   ];
 
   it.each(cases)('%s: %s', (cause, code) => {

@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { withSlashes } from '../platform.js';
 
 /** A vitest project. */
 export interface TestProject {
@@ -113,7 +114,7 @@ const PURE = ['queues', 'raft', 'coordinator', 'protocol', 'server', 'client', '
   .flatMap((name) => {
     const directory = `packages/${name}/test/`;
     const files = readdirSync(new URL(directory, ROOT), { recursive: true, encoding: 'utf8' });
-    return files.map((file) => directory + file);
+    return files.map((file) => directory + withSlashes(file));
   })
   .filter((path) => path.endsWith('.test.ts') && !SLOW.includes(path))
   .filter((path) => !NEEDS_OWN_PROCESS.test(readFileSync(new URL(path, ROOT), 'utf8')));

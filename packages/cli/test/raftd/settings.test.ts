@@ -54,7 +54,8 @@ test.each([
   expect(settingsOf([], { ...saved, [name]: 'n1=a:1', RAFTD_PEERS: THREE })).toEqual(clean);
 });
 
-test('a directory that a misread variable has created stays in use, with a warning', () => {
+test('a directory that a misread variable has created stays in use, with a warning', ({ skip }) => {
+  skip(process.platform === 'win32', 'needs Unix file names');
   const RAFTD_DATA_DIR = join(scratch, 'saved\r');
   mkdirSync(join(RAFTD_DATA_DIR, 'db'), { recursive: true });
   expect(loadSettings(parseFlags([], '0.0.0'), { RAFTD_DATA_DIR })).toMatchObject({
@@ -100,14 +101,18 @@ test.each([
   expect(settingsOf(['--data-dir', `./${value}`]).dataDirectory).toBe(resolve(value));
 });
 
-test.each(['"/srv/raftd"', 'false', 'data '])('an existing directory %j stays in use', (name) => {
-  const before = process.cwd();
-  onTestFinished(() => process.chdir(before));
-  process.chdir(mkdtempSync(join(scratch, 'cwd-')));
-  mkdirSync(join(name, 'log'), { recursive: true });
-  expect(settingsOf([], { RAFTD_DATA_DIR: name }).dataDirectory).toBe(resolve(name));
-  expect(settingsOf([], { RAFTD_BACKUP_DIR: name }).backups.directory).toBe(resolve(name));
-});
+test.for(['"/srv/raftd"', 'false', 'data '])(
+  'an existing directory %j stays in use',
+  (name, { skip }) => {
+    skip(process.platform === 'win32', 'needs Unix file names');
+    const before = process.cwd();
+    onTestFinished(() => process.chdir(before));
+    process.chdir(mkdtempSync(join(scratch, 'cwd-')));
+    mkdirSync(join(name, 'log'), { recursive: true });
+    expect(settingsOf([], { RAFTD_DATA_DIR: name }).dataDirectory).toBe(resolve(name));
+    expect(settingsOf([], { RAFTD_BACKUP_DIR: name }).backups.directory).toBe(resolve(name));
+  },
+);
 
 describe('defaults', () => {
   test("the image's RAFTD_DEFAULT_LISTEN applies only if no address is given", () => {
@@ -137,14 +142,14 @@ describe('defaults', () => {
       electionTimeoutMs: 300,
       logLevel: 'info',
     });
-    expect(settings.dataDirectory).toMatch(/\/n1\.raftd$/);
+    expect(settings.dataDirectory).toBe(resolve('n1.raftd'));
   });
 
   test('a node listens on and advertises its own entry in --peers', () => {
     const settings = settingsOf(['--id', 'n2', '--peers', THREE]);
     expect(settings.listen).toEqual({ host: '10.0.0.2', port: 7400 });
     expect(settings.advertise).toBe('10.0.0.2:7400');
-    expect(settings.dataDirectory).toMatch(/\/n2\.raftd$/);
+    expect(settings.dataDirectory).toBe(resolve('n2.raftd'));
   });
 
   test('--listen and --advertise may differ from it', () => {
@@ -365,6 +370,7 @@ test.each([
   ['state-quota', '64Mi', { stateQuotaBytes: 67_108_864 }],
   ['log-level', 'WARN', { logLevel: 'warn' }],
   ['cluster', '007', { clusterName: '007' }],
+  ['data-dir', join('~', 'a'), { dataDirectory: join(homedir(), 'a') }],
   ['data-dir', '~/raftd', { dataDirectory: join(homedir(), 'raftd') }],
 ])('%s %j means the same in every source', (key, value, expected) => {
   const variable = `RAFTD_${key.toUpperCase().replaceAll('-', '_')}`;
@@ -461,7 +467,7 @@ test('existing data under a directory named ~ is still found', () => {
 describe('backups and directories', () => {
   test('backups need only a directory', () => {
     expect(settingsOf([]).backups).toBeUndefined();
-    const backups = { directory: '/b', intervalMs: 3_600_000, keep: 24 };
+    const backups = { directory: resolve('/b'), intervalMs: 3_600_000, keep: 24 };
     expect(settingsOf(['--backup-dir', '/b']).backups).toEqual(backups);
     const path = configFile({ 'backup-dir': '/b', 'backup-interval': '7d', 'backup-keep': 3 });
     expect(settingsOf(['--config', path]).backups).toMatchObject({
@@ -498,7 +504,8 @@ describe('backups and directories', () => {
     expect(errorOf(['--config', configFile(text, 'raftd.yaml')]).message).toContain(advice);
   });
 
-  test('--check-config finds data that this user cannot open', () => {
+  test('--check-config finds data that this user cannot open', ({ skip }) => {
+    skip(process.platform === 'win32', 'needs Unix file modes');
     const directory = mkdtempSync(join(tmpdir(), 'raftd-owner-'));
     onTestFinished(() => rmSync(directory, { recursive: true }));
     chmodSync(directory, 0o777);

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import type { SourcedValue } from './settings-sources.js';
 import { UsageError } from './usage-error.js';
 
@@ -22,7 +22,7 @@ function unquoted(path: string): string {
 }
 
 function expandHome(path: string): string {
-  return /^~(\/|$)/.test(path) ? join(homedir(), path.slice(1)) : path;
+  return ['~', '~/', `~${sep}`].includes(path.slice(0, 2)) ? join(homedir(), path.slice(1)) : path;
 }
 
 /**
