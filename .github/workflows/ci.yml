@@ -36,7 +36,11 @@ jobs:
       fail-fast: false
       matrix:
         node: [20, 22, 24, 26]
-    runs-on: ubuntu-latest
+        os: [ubuntu-latest]
+        include:
+          - { node: 24, os: macos-latest }
+          - { node: 24, os: windows-latest }
+    runs-on: ${{ matrix.os }}
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v4
@@ -75,6 +79,8 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       - run: git config --global --add safe.directory '*'
       - run: bash .ci/install
+      - if: matrix.name == 'windows'
+        run: bash .ci/install-wine
       - if: matrix.name == 'kubernetes'
         run: >-
           micromamba install --yes --prefix "$HOME/.cache/raftd/kubernetes" --channel conda-forge

@@ -265,7 +265,7 @@ describe('the names of the last release', () => {
       expect(now.split('\n')[0]?.split(/[ |]/)).toEqual(expect.arrayContaining(command));
       expect(flagsIn(now), command.join(' ')).toEqual(expect.arrayContaining(flagsIn(before)));
       checked.push(...flagsIn(before).map((flag) => [...command, flag].join(' ')));
-      const list = before.split('Commands:\n')[1]?.split('\n\n')[0] ?? '';
+      const list = before.match(/commands:\n(.+\n)+/gi)?.join('') ?? '';
       const names = (list.match(/(?<=^ {2})[a-z|-]+/gm) ?? []).flatMap((it) => it.split('|'));
       commands.push(...names.filter((name) => name !== 'help').map((name) => [...command, name]));
     }

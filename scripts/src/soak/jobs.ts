@@ -138,6 +138,11 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: [TEST, 'test/processes/packagers.test.ts'],
     environment: { RAFTD_PACKAGERS: '1' },
   },
+  windows: {
+    about: 'the packed package on the Windows build of Node.js, under Wine; see .ci/install-wine',
+    args: [TEST, 'test/processes/windows.test.ts'],
+    environment: { RAFTD_WINE: '1' },
+  },
   guides: {
     about: 'the application how-tos, including NestJS; RAFTD_RUNTIMES lists other runtimes to try',
     args: [TEST, 'test/processes/guides.test.ts'],
