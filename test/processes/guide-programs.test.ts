@@ -28,6 +28,7 @@ import { execute } from '../src/execute.js';
 import { filesOf, followGuide, PROGRAM_GUIDES, projectWith } from '../src/guide.js';
 import { PATIENT, requireProgram } from '../src/index.js';
 import { blocksOf, docsPage, stepsOf } from '../src/page.js';
+import { packRaftd } from '../src/pack-raftd.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const README = readFileSync(join(ROOT, 'README.md'), 'utf8');
@@ -126,7 +127,7 @@ describe('from the packed package', { concurrent: true }, () => {
   let modules = '';
   beforeAll(async () => {
     scratch = mkdtempSync(join(tmpdir(), 'raftd-programs-'));
-    await execute(ROOT, 'npm', 'pack', '--pack-destination', scratch);
+    await packRaftd(scratch);
     const installed = projectWith(join(scratch, TARBALL));
     await execute(installed, 'npm', 'install', '--ignore-scripts', TARBALL, ...PACKAGES);
     modules = join(installed, 'node_modules');

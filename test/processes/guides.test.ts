@@ -22,6 +22,7 @@ import { PATIENT, requireProgram } from '../src/index.js';
 import { freezeAndWake, LineWorker } from '../src/line-worker.js';
 import { packClient } from '../src/pack-client.js';
 import { blocksOf, docsPage } from '../src/page.js';
+import { packRaftd } from '../src/pack-raftd.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const INSTALLED = join(ROOT, 'test/processes/installed');
@@ -146,7 +147,7 @@ describe('the client package', () => {
 });
 
 describe('the raftd package', { tags: ['programs'] }, () => {
-  beforeAll(() => execute(ROOT, 'npm', 'pack', '--pack-destination', scratch).then(() => {}));
+  beforeAll(() => packRaftd(scratch));
 
   test('the Jest how-to works as written, and both packages work in Jest', async () => {
     const project = emptyProject(FULL);

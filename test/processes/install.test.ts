@@ -15,6 +15,7 @@ import { httpGet } from '../src/http-get.js';
 import { isRunning, leaderOf, logged, PATIENT, requireProgram } from '../src/index.js';
 import { freezeAndWake, LineWorker } from '../src/line-worker.js';
 import { isStopped } from '../src/process-state.js';
+import { packRaftd } from '../src/pack-raftd.js';
 import { createAccounts, generatePrismaClient } from '../suites/fencing/library-setup.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -95,7 +96,7 @@ describe('installed from npm pack', () => {
   const evaluate = (program: string) => node('--input-type=module', '--eval', program);
 
   beforeAll(async () => {
-    await execute(ROOT, 'npm', 'pack', '--pack-destination', scratch);
+    await packRaftd(scratch);
     project = await install(join(scratch, `raftd-${MANIFEST.version}.tgz`));
   }, INSTALL_MS);
 

@@ -5,7 +5,6 @@ import { once } from 'node:events';
 import { cpSync, mkdtempSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 
 import { connect } from '@raftd/client';
 import { allocatePorts } from '@raftd/scripts';
@@ -15,9 +14,9 @@ import { execute } from '../src/execute.js';
 import { httpGet } from '../src/http-get.js';
 import { packClient } from '../src/pack-client.js';
 import { blocksOf, docsPage } from '../src/page.js';
+import { packRaftd } from '../src/pack-raftd.js';
 import { snapshotFiles } from '../src/snapshot-files.js';
 
-const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const SOAK = { timeout: 1_200_000, skip: process.env['RAFTD_PACKAGERS'] !== '1' };
 const NEXT = ['next@16', 'react@19', 'react-dom@19'];
 const NPM = ['npm', 'install', '--no-audit', '--prefer-offline'];
@@ -103,7 +102,7 @@ describe('three services with embedded nodes elect a leader and fence it', SOAK,
   beforeAll(async () => {
     scratch = mkdtempSync(join(tmpdir(), 'raftd-packagers-'));
     await packClient(scratch);
-    await execute(ROOT, 'npm', 'pack', '--pack-destination', scratch);
+    await packRaftd(scratch);
     for (const file of readdirSync(scratch).filter((it) => it.endsWith('.tgz'))) {
       tarballs.push(`${file.includes('client') ? '@raftd/client' : 'raftd'}@file:../${file}`);
     }
