@@ -19,7 +19,7 @@ export class SharedCluster {
       const client = await connect(this.#cluster.endpoints);
       this.#client = client;
       // A lease with a grace period succeeds only once the leader has raised the feature level.
-      const lease = await onceAllKnowIt(() => client.lease({ graceMs: 1_000 }));
+      const lease = await onceAllKnowIt(() => client.lease({ ttlMs: 60_000, graceMs: 30_000 }));
       await lease.revoke();
     });
     afterAll(async () => {
