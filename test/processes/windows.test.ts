@@ -39,7 +39,7 @@ describe.runIf(process.env['RAFTD_WINE'] === '1')('under Wine', { timeout: 600_0
     await execute(ROOT, 'sh', '-c', `wine --version && test -f '${NODE}'`).catch((cause) => {
       throw new Error('Wine or node.exe is missing: run .ci/install-wine', { cause });
     });
-    console.log('packing and installing raftd');
+    console.info('packing and installing raftd');
     const packed = await execute(ROOT, 'npm', 'pack', '--silent', '--pack-destination', scratch);
     const tarball = packed.trim();
     // A Windows user's directory often has a space, or a letter outside ASCII.
@@ -70,7 +70,7 @@ describe.runIf(process.env['RAFTD_WINE'] === '1')('under Wine', { timeout: 600_0
     ['an embedded node restarts, locks its directory, and hands over at a save', 'embedded'],
     ['three nodes lose nothing through snapshots, kills, a backup and a restore', 'cluster'],
   ])('%s', async ([title, name], context) => {
-    console.log(title);
+    console.info(title);
     const file = join(project, `${name}.out`);
     writeFileSync(file, '');
     const progress = spawn('tail', ['-f', file], { stdio: 'inherit' });
