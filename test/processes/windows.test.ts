@@ -15,6 +15,7 @@ import { filesOf, projectWith } from '../src/guide.js';
 import { blocksOf, docsPage } from '../src/page.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
+const INSTALLED = join(ROOT, 'test/processes/installed');
 const NODE = join(homedir(), '.cache/raftd/windows/node.exe');
 
 describe.runIf(process.env['RAFTD_WINE'] === '1')('under Wine', { timeout: 600_000 }, () => {
@@ -47,8 +48,8 @@ describe.runIf(process.env['RAFTD_WINE'] === '1')('under Wine', { timeout: 600_0
     renameSync(projectWith(join(scratch, tarball)), project);
     await execute(project, 'npm', 'install', '--ignore-scripts', '--os=win32', tarball);
     cpSync(NODE, join(project, 'node.exe'));
-    cpSync(new URL('installed/windows', import.meta.url), project, { recursive: true });
-    cpSync(new URL('installed/blocked.mjs', import.meta.url), join(project, 'blocked.mjs'));
+    cpSync(join(INSTALLED, 'windows'), project, { recursive: true });
+    cpSync(join(INSTALLED, 'blocked.mjs'), join(project, 'blocked.mjs'));
     const [service, evict] = blocksOf(docsPage('develop-locally'), 'js');
     const files = [
       ...filesOf(readFileSync(join(ROOT, 'README.md'), 'utf8') + docsPage('testing-your-app')),
