@@ -51,25 +51,25 @@ export class GuardedWrites implements StormChecker {
 
   /** An ended grant never becomes current again, so FENCED is wrong if it is still current. */
   onReturned(asked: ClientCall, outcome: Outcome): void {
-    const guarded = guardOf(asked.call);
-    if (guarded === undefined || asked.call.type === 'fence-advance') return;
-    if (outcome.type !== 'failed' || outcome.code !== 'FENCED' || !this.#isInForce(guarded)) return;
+    const guards = guardsOf(asked.call);
+    if (guards.length === 0 || asked.call.type === 'fence-advance') return;
+    if (outcome.type !== 'failed' || outcome.code !== 'FENCED') return;
+    if (!guards.every((guard) => this.#isInForce(guard))) return;
     const told = `the write ${by(asked)} was FENCED (${at(this.#context.probe.trueMs)})`;
-    this.#broken(`${told} although ${this.#standing(guarded)}`);
+    this.#broken(`${told} although ${guards.map((guard) => this.#standing(guard)).join(', ')}`);
   }
 
   #checkCarried(entry: CanonicalEntry, command: Command, guards: readonly Guard[]): void {
     const asked = this.#writerOf(command);
     if (asked === undefined) return;
-    const guarded = guardOf(asked.call);
+    const wanted = guardsOf(asked.call);
     const isCarried =
-      guarded === undefined
-        ? guards.length === 0
-        : guards.length === 1 && guards.every((guard) => isSameGuard(guard, guarded));
+      guards.length === wanted.length &&
+      wanted.every((it) => guards.some((guard) => isSameGuard(guard, it)));
     if (isCarried) return;
     const inLog = guards.map(describeGuard).join(' and ');
     const what = `${nameEntry(entry)}, the write ${by(asked)},`;
-    const given = guarded === undefined ? 'none' : describeGuard(guarded);
+    const given = wanted.map(describeGuard).join(' and ') || 'none';
     this.#broken(
       `${what} is guarded by ${inLog === '' ? 'nothing' : inLog}; the client sent ${given}`,
     );
@@ -136,8 +136,9 @@ export class GuardedWrites implements StormChecker {
   }
 }
 
-function guardOf(call: Call): GuardSeen | undefined {
-  return 'guarded' in call ? call.guarded : undefined;
+function guardsOf(call: Call): readonly GuardSeen[] {
+  const guarded = 'guarded' in call ? call.guarded : undefined;
+  return guarded === undefined ? [] : (guarded.set ?? [guarded]);
 }
 
 function writesOf(call: Call): readonly { readonly key: string; readonly value: string }[] {

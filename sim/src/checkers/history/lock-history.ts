@@ -141,8 +141,11 @@ export class LockHistory {
       // A refused fence does not prove that the grant has ended: it may belong to another election.
       const isRefused =
         call.type !== 'fence-advance' && outcome.type === 'failed' && outcome.code === 'FENCED';
-      if (outcome.type === 'answered') this.#addWrite(client, times, call.guarded, true);
-      else if (isRefused) this.#addWrite(client, times, call.guarded, false);
+      // The refusal of several locks does not show which has ended. C3 checks that one has.
+      const { set = [call.guarded] } = call.guarded;
+      if (outcome.type === 'answered')
+        for (const it of set) this.#addWrite(client, times, it, true);
+      else if (isRefused && set.length === 1) this.#addWrite(client, times, call.guarded, false);
     } else if (call.type === 'look' && !call.stale && outcome.type === 'answered') {
       if (outcome.answer.type !== 'elections') return;
       for (const shown of outcome.answer.elections) this.#addLook(client, times, shown);

@@ -196,6 +196,8 @@ export type StateQuery =
 export interface GuardSeen {
   readonly election: string;
   readonly token: bigint;
+  /** For one of several locks, all of them. The write needs each. */
+  readonly set?: readonly GuardSeen[] | undefined;
 }
 
 /** A checkpoint. It is identified by its operation id, and refers to the previous checkpoint. */

@@ -6,7 +6,7 @@ import {
   RaftdError,
 } from '@raftd/client';
 import type { RandomStream } from '../../kernel/random.js';
-import type { Answer, Call, SeenRecord, StormEvent, WatchSeen } from '../storm/events.js';
+import type { Answer, Call, GuardSeen, SeenRecord, StormEvent, WatchSeen } from '../storm/events.js';
 import type { SubscriptionType } from '../storm/plan.js';
 import type { Protection } from '../storm/sometimes/sometimes.js';
 
@@ -15,6 +15,8 @@ import type { Protection } from '../storm/sometimes/sometimes.js';
  * outside the cluster, which checks fencing tokens.
  */
 export interface Holding {
+  /** For one of several locks, all of them. */
+  set?: readonly GuardSeen[];
   readonly leadership: Leadership;
   /** Whether the external resource has refused the token, which stops even a careless worker. */
   readonly isFenced: boolean;

@@ -132,6 +132,7 @@ export async function acquireAll(worker: Worker, operation: AcquireAll): Promise
     Promise.all(
       elections.map((election) => {
         const holding = worker.hold(held.get(electionName(election)), 1);
+        holding.set = [...held].map((lock) => ({ election: lock.election, token: lock.token }));
         return work(worker, holding, { election, holdMs, workEveryMs: 1_000 });
       }),
     );
@@ -223,7 +224,8 @@ class GuardedWrites {
   async #write(): Promise<void> {
     const { leadership } = this.#holding;
     const { election, token } = leadership;
-    const terms = { key: this.#key, guarded: { election, token } };
+    const set = this.#careless ? undefined : this.#holding.set;
+    const terms = { key: this.#key, guarded: { election, token, set } };
     await recordPut(this.#worker, terms, (value) => {
       if (!this.#careless) return leadership.guard.put(this.#key, value);
       // Bypass the handle's local check, so that the cluster must reject the write.
@@ -279,9 +281,10 @@ class Checkpoints {
 
   async #checkpoint(progress: Step): Promise<string | undefined> {
     const { election, token } = this.#holding.leadership;
+    const guarded = { election, token, set: this.#holding.set };
     const after = progress.last?.step ?? 0;
     const written = await this.#worker.callLog.record(
-      (step) => ({ type: 'checkpoint', value: { step, after }, guarded: { election, token } }),
+      (step) => ({ type: 'checkpoint', value: { step, after }, guarded }),
       (step) => progress.checkpoint({ step, after }, callOptions(this.#worker)),
       () => NOTHING,
     );

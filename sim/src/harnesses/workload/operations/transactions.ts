@@ -115,11 +115,11 @@ async function oddTransaction(worker: Worker): Promise<void> {
   const { rng, client, callLog } = worker;
   const key = drawComparedKey(rng);
   const read = await getNamed(worker, key, true);
-  const leadership = worker.holdings.at(-1)?.leadership;
+  const { leadership, set } = worker.holdings.at(-1) ?? {};
   const record = read.ok ? read.value : undefined;
   const drawn = drawOddTxn(rng, { key, record, lease: leadership?.lease });
   const isGuarded = leadership !== undefined && rng.percent(GUARDED_PERCENT);
-  const guarded = isGuarded ? grantOf(leadership) : undefined;
+  const guarded = isGuarded ? { ...grantOf(leadership), set } : undefined;
   await callLog.record(
     (operation) => ({ type: 'odd-transaction', ...named(drawn, String(operation)), guarded }),
     (operation) => {
