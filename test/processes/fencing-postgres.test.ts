@@ -348,7 +348,6 @@ test('a new guard repairs a dropped table and says so', async () => {
 
 test('released triggers survive an upgrade by their owner', {
   timeout: BUILD_MS,
-  tags: ['releases'],
 }, async (context) => {
   const release = await buildRelease(context, SECOND_RELEASE);
   const released = (await release.load('@raftd/fencing/postgres')).createFence(pool);

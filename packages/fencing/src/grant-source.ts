@@ -15,7 +15,9 @@ export type GrantSource =
   | { readonly election: string; readonly token: bigint | string; readonly holder: string }
   | { get(name: string): string | null | undefined }
   | { readonly leadership: GrantSource }
-  | (Iterable<GrantSource> & object)
+  | (Iterable<GrantSource> & { readonly held: boolean })
+  | readonly GrantSource[]
+  | ReadonlySet<GrantSource>
   | Readonly<Record<string, unknown>>;
 
 export type GrantHeaders = Record<'fencing-lock' | 'fencing-token' | 'fencing-holder', string>;
@@ -28,7 +30,8 @@ export function partsOf(source: GrantSource): readonly GrantSource[] {
   const { leadership } = source as { leadership?: GrantSource };
   if (leadership !== undefined && standingOf(leadership) !== undefined) return [leadership];
   // Headers are iterable too.
-  if (!(Array.isArray(source) || (Symbol.iterator in source && 'held' in source))) return [source];
+  const isLocks = Symbol.iterator in source && 'held' in source;
+  if (!(isLocks || Array.isArray(source) || source instanceof Set)) return [source];
   const items = [...(source as Iterable<GrantSource>)];
   const isList = items.some((it) => typeof it === 'object' && !Array.isArray(it));
   return isList ? items.flatMap(partsOf) : [source];

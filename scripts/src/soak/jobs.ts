@@ -108,6 +108,11 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: [TEST, 'test/processes/billing.test.ts'],
     environment: { RAFTD_BILLING_MINUTES: '6' },
   },
+  bank: {
+    about: 'faults during transfers under two locks, for each SQL database; needs root',
+    args: [TEST, 'test/processes/bank.test.ts'],
+    environment: { RAFTD_BANK_MINUTES: '2' },
+  },
   'job-outcomes': {
     about: "sequences of operators' requests, outages and deployments of a scheduled job",
     args: [TEST, 'test/processes/job-outcomes.test.ts', 'test/processes/job-dates.test.ts'],

@@ -133,7 +133,7 @@ export function testGrantKinds(adapter) {
 
   test('writes with the same locks in any order do not block each other', async () => {
     const grants = ['a', 'b', 'c'].map((lock) => ({ lock, token: 5n, holder: 'A' }));
-    const orders = [grants, grants.toReversed(), grants.slice(1), [...grants, ...grants]];
+    const orders = [grants, grants.toReversed(), new Set(grants.slice(1)), [...grants, ...grants]];
     await Promise.all(orders.map((order) => adapter.guard().write(order, put('written'))));
     const guard = adapter.guard({ lock: 'c' });
     await guard.raise(grants);

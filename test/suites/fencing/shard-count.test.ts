@@ -110,3 +110,16 @@ test('a shard that is moving can write until its lease expires', () =>
     });
     expect(outcomes).toEqual(['ok', 'FENCED']);
   }));
+
+test.each(['aborted', 'released'])('a lock that was %s cannot write after its TTL', (end) =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    const [stop, fence] = [new AbortController(), createFence(new Map())];
+    const lock = await (await cluster.connect())
+      .lock('a')
+      .acquire({ ttlMs: TTL_MS, signal: stop.signal });
+    await (end === 'aborted' ? stop.abort() : lock.release());
+    await fence.raise(lock);
+    await cluster.advance(TTL_MS);
+    expect(await outcome(fence.raise(lock))).toBe('FENCED');
+  }),
+);

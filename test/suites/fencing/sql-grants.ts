@@ -1,9 +1,9 @@
 import { connect } from '@raftd/client';
 import { startCluster } from '@raftd/scripts';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { replaced, tokensOf } from './grant-kinds.js';
 import { insert, LOG, pausedWrite, recordWarnings, type SqlAdapter } from './sql-adapter.js';
-import { outcome } from './store-contract.js';
+import { gate, outcome } from './store-contract.js';
 
 export function testGrants(sql: SqlAdapter) {
   const checked = async (fence, grant, db) => {
@@ -49,6 +49,27 @@ export function testGrants(sql: SqlAdapter) {
     expect(warnings()).toMatch(/^RAFTD_SHARD_COUNT_CHANGED/);
     await fence.raise(current);
     expect(await outcome(fence.raise(tokensOf(old)))).toBe('FENCED');
+  });
+
+  test('a check that holds the last connection during a change of the count can be repeated', async () => {
+    const { current } = await replaced('shard of a smaller count');
+    const pool = sql.pool(1);
+    const fence = sql.fence({ takeoverAfterMs: 50 }, pool);
+    await fence.install();
+    const check = () => outcome(sql.drizzle(pool).transaction((tx) => fence.check(current, tx)));
+    expect(await check()).toBe('FENCE_BUSY');
+    await fence.raise(current);
+    expect(await check()).toBe('ok');
+  });
+
+  test('a worker that freezes while it applies a change of the count blocks no other for good', async () => {
+    const { current } = await replaced('shard of a smaller count');
+    const [fence, frozen, resumed] = [sql.fence({ idleTimeoutMs: 0 }), gate(), gate()];
+    vi.spyOn(fence, 'afterCheck').mockImplementationOnce(() => (frozen.open(), resumed.opened));
+    const first = outcome(fence.raise(current));
+    await frozen.opened;
+    await sql.fence().write(current, insert('other')).finally(resumed.open);
+    expect(await first).not.toBe('ok');
   });
 
   test('a write for one of several locks can enclose a check or write for another', async () => {

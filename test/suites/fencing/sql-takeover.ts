@@ -161,7 +161,6 @@ export function testTakeover(sql: SqlAdapter) {
 
   test('a released fence is upgraded in place, and serves both', {
     timeout: BUILD_MS,
-    tags: ['releases'],
   }, async (context) => {
     const release = await buildRelease(context, SECOND_RELEASE);
     const { createFence } = await release.load(`@raftd/fencing/${sql.dialect}`);

@@ -149,6 +149,9 @@ export class Grant {
   get endReasons(): readonly LossReason[] {
     if (this.#check()) return [];
     if (this.#isRenewing && !this.lease.check()) this.lose(this.lease.lost ?? 'expired');
+    const { acknowledgedAtMs, ttlMs } = this.lease;
+    const hasExpired = this.#core.ports.clock.monotonicMs() >= acknowledgedAtMs + ttlMs;
+    if (hasExpired) this.#laterReason = 'expired';
     return [this.#lossReason, this.#laterReason].filter((reason) => reason !== undefined);
   }
 

@@ -48,7 +48,6 @@ export function testPostgres(begin: (format?: string, guards?) => Promise<Life>,
 
   test('protect repairs functions that a library has altered', {
     timeout: BUILD_MS,
-    tags: ['releases'],
   }, async (context) => {
     const life = await begin();
     const fence = life.guards.createFence(await life.db.as());

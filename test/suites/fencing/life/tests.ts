@@ -169,7 +169,6 @@ export function testLife(dialect: 'postgres' | 'mysql') {
   for (const commit of [FOURTH_RELEASE, LAST_RELEASE])
     test(`the fence of ${commit.slice(0, 8)} is upgraded, and its workers keep working`, {
       timeout: BUILD_MS,
-      tags: commit === LAST_RELEASE ? [] : ['releases'],
     }, async (context) => {
       const released = await load(context, commit);
       const life = await begin('ROW', released);
