@@ -185,7 +185,11 @@ class ShardWorker {
     });
     const agreed = (leaving?.json<WorkerInfo>() ?? members[0])?.count ?? count;
     if (agreed !== count) {
-      throw invalidArgument('count', `is ${count}, but the running workers use ${agreed}`);
+      const remedy = 'stop them all, and wait one TTL for any that crashed or froze';
+      throw invalidArgument(
+        'count',
+        `is ${count}, but the running workers use ${agreed}; ${remedy}`,
+      );
     }
     const ranked = members
       .filter((member) => member.count === count)

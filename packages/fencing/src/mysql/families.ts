@@ -80,7 +80,7 @@ function hasPrefix({ prefix }: LockFamily): string {
 /** MySQL allows 128 characters. */
 function refuse(lock: string): string {
   return `SET refusal = LEFT(CONCAT('TOKEN_REQUIRED: this row needs lock ',
-        CONVERT(${lock} USING utf8mb4), ', or CALL raftd_fence_override()'), 128);
+        CONVERT(${lock} USING utf8mb4), ', checked in this transaction'), 128);
       SIGNAL SQLSTATE 'RF003' SET MESSAGE_TEXT = refusal;`;
 }
 

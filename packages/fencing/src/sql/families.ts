@@ -40,6 +40,7 @@ export function parseFamily(given: LockFamily): LockFamily {
   if (unknown !== undefined) {
     throw new TypeError(`unknown field ${unknown}; a family of locks is { prefix, column }`);
   }
+  if (prefix === undefined) throw new TypeError("prefix must be given, such as 'account/'");
   if ((prefix !== '' && !isName(prefix)) || prefix.includes('\0')) {
     throw new TypeError(`prefix must be a string of at most ${MAX_NAME_LENGTH} characters`);
   }
