@@ -4,6 +4,12 @@
 import { type Day, DAY_MS, dayIn, dayOf } from './dates.js';
 import type { Timeline } from './timeline.js';
 
+export interface LostPeriod {
+  /** The date that is reported as missing. */
+  readonly day: Day;
+  has(day: Day): boolean;
+}
+
 /** Numbers the calendar periods of a schedule with this interval. Weeks start on Monday. */
 function periodOf(day: Day, intervalMs: number): number {
   const days = Math.round(intervalMs / DAY_MS);
@@ -17,9 +23,9 @@ function periodOf(day: Day, intervalMs: number): number {
  * One date for each period between two consecutive ticks in which the old schedule's tick was yet
  * to come and the new one's had passed. It is the date of the latter, so it can be run at once.
  */
-export function lostPeriods(timeline: Timeline, previousMs: number, nextMs: number): Day[] {
+export function lostPeriods(timeline: Timeline, previousMs: number, nextMs: number): LostPeriod[] {
   const { periods, schedules } = timeline;
-  const lost: Day[] = [];
+  const lost: LostPeriod[] = [];
   for (const [at, { calendar, afterMs }] of periods.entries()) {
     const old = periods[at - 1]?.calendar;
     if (old === undefined || afterMs < previousMs || afterMs >= nextMs) continue;
@@ -32,8 +38,10 @@ export function lostPeriods(timeline: Timeline, previousMs: number, nextMs: numb
     const day = dayIn(calendar.timezone, passedMs);
     const isInPeriod = (one: Day): boolean =>
       periodOf(one, intervalMs) === periodOf(day, intervalMs);
-    const covered = [dayOf(schedules, previousMs), dayOf(schedules, nextMs), ...lost];
-    if (isInPeriod(dayIn(old.timezone, droppedMs)) && !covered.some(isInPeriod)) lost.push(day);
+    const covered = [previousMs, nextMs].map((ms) => dayOf(schedules, ms));
+    covered.push(...lost.map((it) => it.day));
+    if (isInPeriod(dayIn(old.timezone, droppedMs)) && !covered.some(isInPeriod))
+      lost.push({ day, has: isInPeriod });
   }
   return lost;
 }

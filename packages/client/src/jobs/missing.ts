@@ -3,7 +3,7 @@
 // that moves a tick past midnight. A week or month without a tick counts as one such date.
 
 import { dateTickOf, type Day, DAY_MS, dayIn, dayOf, dayOfDateTick, startIn } from './dates.js';
-import { lostPeriods } from './lost-periods.js';
+import { type LostPeriod, lostPeriods } from './lost-periods.js';
 import type { Period, Timeline } from './timeline.js';
 
 interface Reign {
@@ -60,11 +60,22 @@ export function missingBetween(
     for (; day <= Math.min(last, reign.last); day = calendar.firstDayFrom(day + 1)) named.add(day);
   }
   const days = [...named].filter((day) => isMissing(timeline, day));
-  const missing = [...new Set([...days, ...lostPeriods(timeline, previousMs, nextMs)])];
+  const lost = lostPeriods(timeline, previousMs, nextMs).map(({ day }) => day);
+  const missing = [...new Set([...days, ...lost])];
   return missing.sort((one, other) => one - other).map((day) => dateTickOf(schedules, day));
 }
 
 /** The same for the last tick up to this time and the first one after it. */
 export function missingAround(timeline: Timeline, timeMs: number): readonly number[] {
   return missingBetween(timeline, timeline.latest(timeMs), timeline.after(timeMs));
+}
+
+/** The day, week or longer period without a scheduled tick that this time lies in, if any. */
+export function missingPeriodAt(timeline: Timeline, timeMs: number): LostPeriod | undefined {
+  const day = dayOf(timeline.schedules, timeMs);
+  const [previousMs, nextMs] = [timeline.latest(timeMs), timeline.after(timeMs)];
+  const isBetween = previousMs !== undefined && nextMs !== undefined;
+  const lost = isBetween ? lostPeriods(timeline, previousMs, nextMs) : [];
+  if (isMissing(timeline, day)) lost.push({ day, has: (other) => other === day });
+  return lost.find((it) => it.has(day));
 }

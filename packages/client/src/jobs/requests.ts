@@ -6,6 +6,7 @@ import { dateText, dateTickOf, dayOf, dayOfDateTick } from './dates.js';
 import { missingBetween } from './missing.js';
 import { failedTicks, rangeOf, unrepairedOf } from './outcomes.js';
 import { keepsOutcomes, openTicks, recordKey } from './records.js';
+import { doubtAboutDate, isMissingBeforeTrigger, whyRepeated } from './repairs.js';
 import type { JobView } from './ticks.js';
 import { toSpan, type When } from './time-input.js';
 import { Timeline } from './timeline.js';
@@ -169,11 +170,11 @@ export function retryTick(view: JobView, given: When | undefined, force: boolean
   const refuse = (reason: string): Error =>
     invalidArgument('tick', `${view.timeline.text(tickMs)} ${reason}`);
   if (view.isPending(tickMs)) throw refuse('is already running or waiting to run');
-  const isExtra = isUnscheduledDate(view, tickMs);
-  if (isExtra || view.outcomeOf(tickMs) === 'missing') {
+  const repeated = force ? undefined : whyRepeated(view, tickMs);
+  if (repeated !== undefined) throw invalidArgument('tick', repeated);
+  if (isUnscheduledDate(view, tickMs) || view.outcomeOf(tickMs) === 'missing') {
     if (tickMs > view.nowMs + 1_000) throw refuse('has not begun yet');
-    const doubt = `the schedule has no tick on ${view.timeline.text(tickMs)}, so this adds a run`;
-    return { ticksMs: [tickMs], doubt: isExtra && doubt };
+    return { ticksMs: [tickMs], doubt: doubtAboutDate(view, tickMs) };
   }
   if (!hasEnded(view, tickMs)) {
     if (!view.timeline.has(tickMs)) throw refuse('is not a tick of the job');
@@ -250,20 +251,25 @@ export function backfillTicks(view: JobView, backfill: Backfill): Choice {
     if (nextMs === undefined || nextMs > lastMs) break;
     previousMs = nextMs;
   }
-  const past = [...found].sort((one, other) => one - other);
+  const repeats = new Map([...found].map((ms) => [ms, force ? undefined : whyRepeated(view, ms)]));
+  const repeated = [...repeats.values()].filter((why) => why !== undefined);
+  const past = [...found].filter((ms) => !repeats.get(ms)).sort((one, other) => one - other);
   const wanted = past.filter(
     (ms) => !view.isPending(ms) && (force || view.endingOf(ms) !== 'succeeded'),
   );
   // An older worker would run such a tick twice: for the request, and for the schedule.
   const ticksMs = wanted.filter((ms) => keepsOutcomes(view.record) || !view.isAhead(ms));
   if (ticksMs.length === 0 && !dryRun) {
+    if (repeated.length > 0) throw invalidArgument('tick', repeated.join('; '));
     const why = past.length === 0 ? 'has no past tick' : 'has only succeeded or waiting ticks';
     throw invalidArgument(
       'from',
       `${view.timeline.text(fromMs)} to ${view.timeline.text(toMs)} ${why}`,
     );
   }
-  const unknownMs = ticksMs.filter((ms) => view.outcomeOf(ms) === 'unknown');
+  const unknownMs = ticksMs.filter(
+    (ms) => view.outcomeOf(ms) === 'unknown' || isMissingBeforeTrigger(view, ms),
+  );
   const owed = wanted.length - ticksMs.length;
   return {
     ticksMs,
@@ -271,6 +277,7 @@ export function backfillTicks(view: JobView, backfill: Backfill): Choice {
     unknownMs,
     leftOut: past.filter((ms) => !ticksMs.includes(ms)).map((ms) => leftOut(view, ms)),
     warnings: [
+      ...repeated,
       unknownMs.length > 0 &&
         `no outcome is known for ${unknownMs.length} of these ticks, so they may have run before`,
       owed > 0 &&

@@ -158,7 +158,8 @@ export function missingText(name: string, dates: readonly string[]): string {
   const date = dates.length === 1 ? dates[0] : 'DATE';
   return (
     `the schedule has no tick on ${dates.join(', ')}, because it or the clocks changed; run ` +
-    `"raftctl job retry ${name} ${date}", or "raftctl job skip ${name} ${date}" to give it up`
+    `"raftctl job retry ${name} ${date}", or "raftctl job skip ${name} ${date}" if it is not ` +
+    'needed or another run has done its work'
   );
 }
 

@@ -156,6 +156,67 @@ test('a month is missing once however often deployments flap, and not after a ro
     expect((await listed(job)).at(-1)).toBe('2026-03-01 skipped');
   }));
 
+const MARCH = [at3('15 * *'), '2026-03-10T12:00Z', at3('1 * *'), 10] as const;
+const TODAY = [LATE, '2026-01-02T16:00Z', EARLY, 0] as const;
+
+test.each([
+  ['a trigger in its month', MARCH, '2026-03-01', (job) => job.trigger()],
+  ['another date of its month', MARCH, '2026-03-01', (job) => job.retry({ tick: '2026-03-15' })],
+  ['a trigger on that date', TODAY, '2026-01-02', (job) => job.trigger()],
+])('a missing date that %s may have repaired runs only with force', (_, changes, tick, repair) =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    const { job, dates } = await change(cluster, ...changes);
+    const expectRefusals = async () => {
+      await expect(job.retry({ tick })).rejects.toThrow('may repeat the tick');
+      await expect(job.backfill({ from: tick })).rejects.toThrow('may repeat the tick');
+      const plan = await job.backfill({ from: tick, dryRun: true });
+      expect(plan).toMatchObject({ ticksMs: [], warning: expect.stringContaining(tick) });
+    };
+    await cluster.advance(1_000);
+    await job.pause();
+    await repair(job);
+    await expectRefusals();
+    dates.length = 0;
+    await job.resume();
+    await cluster.until(() => dates.length > 0);
+    await cluster.advance(1_000);
+    await expectRefusals();
+    expect((await job.show()).missingDates).toEqual([tick]);
+    await job.skip({ tick });
+    await cluster.advance(1_000);
+    expect((await job.show()).missingDates).toEqual([]);
+    await expectRefusals();
+    await job.retry({ tick, force: true });
+    await cluster.advance(1_000);
+    expect(dates.slice(1)).toEqual([tick]);
+  }),
+);
+
+test('another date of a repaired month runs only with force', () =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    const { job, dates } = await change(cluster, ...MARCH);
+    const tick = '2026-03-15';
+    const { warning } = await job.retry({ tick, dryRun: true });
+    await job.retry({ tick: '2026-02-28' });
+    await job.retry({ tick: '2026-03-01' });
+    await cluster.advance(1_000);
+    await expect(job.retry({ tick })).rejects.toThrow('may repeat the tick 2026-03-01');
+    expect(warning).toContain('2026-03-01 stays missing');
+    await job.retry({ tick, force: true });
+    await cluster.advance(1_000);
+    expect(dates.slice(2)).toEqual(['2026-02-28', '2026-03-01', tick]);
+  }));
+
+test('a month that a trigger in a later month may have repaired gets a warning', () =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    const { job } = await change(cluster, ...MARCH);
+    await cluster.jump(20 * DAY);
+    await job.trigger();
+    await cluster.advance(1_000);
+    expect((await job.backfill({ from: '2026-03-01', dryRun: true })).unknownMs).toHaveLength(1);
+    expect(await job.retry({ tick: '2026-03-01' })).toMatchObject({ ambiguous: true });
+  }));
+
 test('any past date runs once, unless a trigger has run it', () =>
   withTestCluster({ nodes: 1 }, async (cluster) => {
     const monthly = { ...at3('15 * *'), timezone: 'Asia/Tokyo' };
