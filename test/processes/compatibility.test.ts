@@ -1,6 +1,6 @@
 // Compares this checkout with each release, which is built from the git history.
 
-import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -220,6 +220,57 @@ describe.each(RELEASES)('%s', (commit) => {
     await held.resign();
     expect((await waiting).token).toBeGreaterThan(held.token);
     for (const client of [worker, rival]) await client.lock('job').run({}, () => undefined);
+  });
+});
+
+test('the proven records and missing dates of the last release open whole', {
+  timeout: BUILD_MS,
+}, async (context) => {
+  let version = await buildRelease(context, LAST_RELEASE);
+  await using cluster = await startCluster({ nodes: 1, bin: () => version.bin('raftd') });
+  const path = join(cluster.dataDirectory('n1'), 'known.json');
+  const known = () => JSON.parse(readFileSync(path, 'utf8').split('\n')[0]);
+  const dates: string[] = [];
+  const work = async (during: (job: ClientModule.JobHandle) => Promise<void>) => {
+    await using client = await connect(version, cluster);
+    const stop = new AbortController();
+    const options = { cron: '30 0 2 1 *', missed: 'all', signal: stop.signal, onNotice: vi.fn() };
+    const done = client.schedule('billing', options, ({ date }) => dates.push(date));
+    await during(client.job('billing')).finally(() => stop.abort());
+    await done;
+  };
+  const missing = async (job: ClientModule.JobHandle) => (await job.show())?.missingDates;
+  const tick = '2024-01-02T16:00:00.000Z';
+  const schedules = [
+    { cron: '30 23 2 1 *', timezone: 'UTC' },
+    { cron: '30 0 2 1 *', timezone: 'UTC', sinceMs: Date.parse(tick) },
+  ];
+  await raftctl(version, cluster, 'put', 'schedule/billing', JSON.stringify({ tick, schedules }));
+  await work(async (job) => {
+    await expect.poll(() => dates, EVENTUALLY).toContain('2026-01-02');
+    expect(await missing(job)).toEqual(['2024-01-02']);
+  });
+  // A recovery leaves a record of the former cluster in known.json.
+  await cluster.killAll();
+  await cluster.startNode('n1', ['--force-new-cluster']);
+  await raftctl(version, cluster, 'put', 'recovered', 'yes');
+  await cluster.kill('n1', 'SIGTERM');
+  const before = known();
+  expect(before.clusters).toMatchObject([{ isProven: true }, { isProven: true }]);
+
+  version = current;
+  await cluster.start();
+  await work(async (job) => {
+    expect(await missing(job)).toEqual(['2024-01-02']);
+    await job.retry({ tick: '2024-01-02' });
+    await expect.poll(() => dates, EVENTUALLY).toContain('2024-01-02');
+    expect(await missing(job)).toEqual([]);
+  });
+  expect(dates.filter((date) => date === '2024-01-02')).toHaveLength(1);
+  await expect.poll(() => known().starts, EVENTUALLY).not.toEqual(before.starts);
+  expect(known()).toMatchObject({
+    peers: before.peers,
+    clusters: [{ cluster: before.clusters[0].cluster, isProven: true }, before.clusters[1]],
   });
 });
 
