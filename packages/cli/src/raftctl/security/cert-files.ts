@@ -1,5 +1,12 @@
-import { randomUUID, X509Certificate } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { createPrivateKey, randomUUID, X509Certificate } from 'node:crypto';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  writeFileSync,
+} from 'node:fs';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { domainToASCII } from 'node:url';
@@ -39,7 +46,25 @@ export async function init(options: InitOptions): Promise<string[]> {
   for (const subject of [...nodes, { name: 'admin' }]) {
     pairs.set(subject.name, await authority.issue(subject, days));
   }
-  return save(pairs, options, 'choose another directory');
+  const force = isUnfinished(intendedPath(options.out));
+  return save(pairs, { ...options, force }, 'choose another directory');
+}
+
+/** Whether `init` was killed here, so that the certificate of `ca.key` has a temporary name. */
+function isUnfinished(directory: string): boolean {
+  const read = (file: string): Buffer => readFileSync(join(directory, file));
+  const has = (file: string): boolean => existsSync(join(directory, file));
+  const matchesKey = (file: string): boolean => {
+    try {
+      return new X509Certificate(read(file)).checkPrivateKey(createPrivateKey(read('ca.key')));
+    } catch {
+      return false;
+    }
+  };
+  if (has('ca.crt') || !has('ca.key')) return false;
+  return readdirSync(directory).some(
+    (it) => /^ca\.crt\.[\da-f-]{36}\.tmp$/.test(it) && matchesKey(it),
+  );
 }
 
 export function issueNode(
@@ -120,7 +145,10 @@ function save(
     for (const { path, text, mode } of files)
       writeFileSync(path + suffix, text, { mode, flag: 'wx', flush: true });
     // Write and rename, so that a running node never reads a partial file.
-    for (const { path } of files) renameSync(path + suffix, path);
+    // `ca.crt` comes last, because it marks `init` as complete.
+    const rank = ({ path }: { path: string }): number => Number(path === join(directory, 'ca.crt'));
+    for (const { path } of files.toSorted((one, other) => rank(one) - rank(other)))
+      renameSync(path + suffix, path);
   } catch (error) {
     throw usage(`--out: cannot write to ${directory}: ${(error as Error).message}`);
   }
