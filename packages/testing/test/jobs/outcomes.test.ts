@@ -41,7 +41,7 @@ test("the manual's example charges once a day through a trigger, a rename and a 
           schedule: (_, options, job) =>
             client.schedule(name, { ...options, signal: end.signal, onNotice: () => 0 }, job),
         }),
-        process: { once: () => undefined },
+        process: { on: () => undefined },
         console: { log: () => undefined },
         pg: { Pool },
         createFence: () => ({ protect() {}, raise() {}, write: (_, write) => write(transaction) }),
