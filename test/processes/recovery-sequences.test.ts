@@ -243,7 +243,7 @@ async function followOperator(seed: number, context) {
   }
 }
 
-async function followNeighbor(seed: number, context) {
+async function followNeighbor(seed: number) {
   const { isGrown, neighbor, steps } = planOutside(seed, EVENTS_EACH);
   await using production = await Production.start(isGrown);
   const done = [JSON.stringify({ isGrown, ...neighbor })];

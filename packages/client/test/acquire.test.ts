@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { FakeCluster } from './harness/cluster.js';
-import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';
+import { valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
 
 async function start(featureLevel?: number) {

@@ -184,7 +184,8 @@ describe('a call', () => {
   });
 
   it('that releases a lock is dropped if the writes before it find no leader', async () => {
-    const client = await cluster.connect({ to: [1], releaseTimeoutMs: 200, callTimeoutMs: 3_000 });
+    // The client first gives the large writes time to reach the frozen leader.
+    const client = await cluster.connect({ to: [1], releaseTimeoutMs: 200, callTimeoutMs: 6_000 });
     const acquired = watchOutcome(client.lock('l').acquire({ ttlMs: 30_000 }));
     watchOutcome(client.put('first', 'v'));
     await world.advance(20);
@@ -194,7 +195,7 @@ describe('a call', () => {
     for (let n = 0; n < 8; n += 1) watchOutcome(client.put(`k${n}`, value));
     watchOutcome(valueOf(acquired).release());
     for (const id of [1, 2, 3]) cluster.node(id).freeze();
-    await world.advance(6_000);
+    await world.advance(12_000);
     const before = sentCommands().length;
     for (const id of [1, 2, 3]) cluster.node(id).thaw();
     await world.advance(3_000);

@@ -183,7 +183,7 @@ scenario('only a busy lock has the reason busy', async ({ cluster, one, other })
   await cluster.advance(500);
   cluster.stop('n1');
   expect(await queued).toBe('TIMEOUT unavailable');
-  expect(await reasonOf(lock.acquire({ waitMs: 100 }))).toBe('UNAVAILABLE undefined');
+  expect(await reasonOf(lock.acquire({ waitMs: 100 }))).toBe('UNAVAILABLE unavailable');
   const permit = one.semaphore('s', { permits: 1 }).acquire({ waitMs: 100 });
   expect(await reasonOf(permit)).toBe('TIMEOUT unavailable');
 });

@@ -264,7 +264,10 @@ tests:
       - { series: 'raftd_ready{job="raftd",instance="b"}', values: 0x40 }
       - { series: 'raftd_job_failing{job="raftd",instance="a",name="billing"}', values: 0x20 1x20 }
       - { series: 'raftd_job_failing{job="raftd",instance="b",name="billing"}', values: 1x40 }
-      - { series: 'raftd_job_missing_dates{job="raftd",instance="a",name="rent"}', values: 0x20 2x20 }
+      - {
+          series: 'raftd_job_missing_dates{job="raftd",instance="a",name="rent"}',
+          values: 0x20 2x20,
+        }
       - { series: 'raftd_job_missing_dates{job="raftd",instance="b",name="rent"}', values: 1x40 }
       - {
           series: 'raftd_job_overdue_seconds{job="raftd",instance="a",name="billing"}',

@@ -6,7 +6,14 @@ import {
   RaftdError,
 } from '@raftd/client';
 import type { RandomStream } from '../../kernel/random.js';
-import type { Answer, Call, GuardSeen, SeenRecord, StormEvent, WatchSeen } from '../storm/events.js';
+import type {
+  Answer,
+  Call,
+  GuardSeen,
+  SeenRecord,
+  StormEvent,
+  WatchSeen,
+} from '../storm/events.js';
 import type { SubscriptionType } from '../storm/plan.js';
 import type { Protection } from '../storm/sometimes/sometimes.js';
 
