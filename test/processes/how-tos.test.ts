@@ -34,6 +34,7 @@ const FOLLOWED = [
   ...['backups', 'recovery', 'operations', 'upgrading', 'security', 'certificates'],
   ...['express', 'nestjs', 'test-runners'], // guides.test.ts
   ...PROGRAM_GUIDES,
+  'develop-locally', // guide-programs.test.ts
   'fencing-sql', // fencing-postgres.test.ts
   'monitoring', // deploy.test.ts
 ];

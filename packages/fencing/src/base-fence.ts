@@ -112,7 +112,7 @@ export abstract class BaseFence {
    */
   async precheck(source: GrantSource): Promise<void> {
     const { grants } = this.parse(source);
-    this.admit(grants, await this.maxima(grants));
+    this.admitAll(grants, await this.maxima(grants));
   }
 
   protected async maxima(grants: readonly Grant[]): Promise<(Maximum | undefined)[]> {
@@ -183,14 +183,18 @@ export abstract class BaseFence {
    * Compares each token with its maximum, and returns those to store. A lost grant is refused last,
    * because the store's own refusal also names the successor.
    */
-  protected admit(grants: readonly Grant[], maxima: readonly (Maximum | undefined)[]): Grant[] {
+  protected admitAll(grants: readonly Grant[], maxima: readonly (Maximum | undefined)[]): Grant[] {
     const raised = grants.filter((grant, at) => this.compare(grant, maxima[at]));
     this.refuseLost(grants);
     return raised;
   }
 
+  protected isLost(grant: Grant): boolean {
+    return standingOf(this.#sources.get(grant))?.isLost() === true;
+  }
+
   protected firstLost(grants: readonly Grant[]): Grant | undefined {
-    return grants.find((grant) => standingOf(this.#sources.get(grant))?.isLost());
+    return grants.find((grant) => this.isLost(grant));
   }
 
   /** A store whose record was dropped, restored or not replicated may accept a lost grant. */
@@ -199,7 +203,7 @@ export abstract class BaseFence {
     if (lost !== undefined) throw this.#report(lostToken(lost));
   }
 
-  /** Call this before a commit, and pass the error to `rethrow` after the rollback. */
+  /** Call this before a commit, and pass the error to `failWrite` after the rollback. */
   protected abortIfLost(grants: readonly Grant[]): void {
     if (this.firstLost(grants) !== undefined) throw new LostDuringWork();
   }
@@ -208,7 +212,7 @@ export abstract class BaseFence {
    * Throws if a grant is lost, or if one of the `raised` tokens, which are about to be stored, is
    * no longer the cluster's current one.
    */
-  protected async confirm(grants: readonly Grant[], raised: readonly Grant[]): Promise<void> {
+  protected async confirmAll(grants: readonly Grant[], raised: readonly Grant[]): Promise<void> {
     this.refuseLost(grants);
     if (raised.length === 0) return;
     const ask = async (grant: Grant): Promise<Maximum | undefined> => {
@@ -240,11 +244,26 @@ export abstract class BaseFence {
    * connection error, because the server or the successor ends its transaction. Reporting FENCED in
    * that case makes `election.run()` campaign again.
    */
-  protected async rethrow(grants: readonly Grant[], error: unknown): Promise<never> {
+  protected async failWrite(grants: readonly Grant[], error: unknown): Promise<never> {
     const hasEnded = grants.some((grant) => isHeld(this.#sources.get(grant)) === false);
     if (hasEnded && !(error instanceof FenceError)) await this.refuseReplaced(grants);
     if (error instanceof LostDuringWork) this.refuseLost(grants);
     throw error;
+  }
+
+  /** @deprecated Use `admitAll`. */
+  protected admit(grant: Grant, maximum: Maximum | undefined): boolean {
+    return this.admitAll([grant], [maximum]).length > 0;
+  }
+
+  /** @deprecated Use `confirmAll`. */
+  protected confirm(grant: Grant): Promise<void> {
+    return this.confirmAll([grant], [grant]);
+  }
+
+  /** @deprecated Use `failWrite`. */
+  protected async rethrow(source: GrantSource, error: unknown): Promise<never> {
+    return await this.failWrite(isHeld(source) === false ? this.parse(source).grants : [], error);
   }
 
   protected countAccepted({ lock, grant, grants }: ParsedSource, raised: boolean): void {

@@ -65,7 +65,7 @@ export function testGrants(sql: SqlAdapter) {
   test('a worker that freezes while it applies a change of the count blocks no other for good', async () => {
     const { current } = await replaced('shard of a smaller count');
     const [fence, frozen, resumed] = [sql.fence({ idleTimeoutMs: 0 }), gate(), gate()];
-    vi.spyOn(fence, 'afterCheck').mockImplementationOnce(() => (frozen.open(), resumed.opened));
+    vi.spyOn(fence, 'afterChecks').mockImplementationOnce(() => (frozen.open(), resumed.opened));
     const first = outcome(fence.raise(current));
     await frozen.opened;
     await sql.fence().write(current, insert('other')).finally(resumed.open);

@@ -43,7 +43,7 @@ export class Fence extends BaseFence {
     if (changes.length > 0) await this.countChanges.apply(changes);
     await enqueue(this.#root, async () => {
       assertWritable(this.#root, lock);
-      const raised = this.admit(grants, await this.maxima(grants));
+      const raised = this.admitAll(grants, await this.maxima(grants));
       batch.unshift(...raised.map(putMaximum));
       if (batch.length > 0) await writeBatch(this.#db, this.#root, batch);
       this.countAccepted(parsed, raised.length > 0);

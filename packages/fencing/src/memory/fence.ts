@@ -57,7 +57,7 @@ export class Fence<Key = string, Value = unknown> extends BaseFence {
     if (parsed.changes.length > 0) await this.countChanges.apply(parsed.changes);
     const { maxima, turns } = this.#state;
     const check = (): Grant[] =>
-      this.admit(
+      this.admitAll(
         grants,
         grants.map(({ lock }) => maxima.get(lock)),
       );

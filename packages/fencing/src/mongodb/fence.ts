@@ -89,7 +89,7 @@ export class Fence extends BaseFence {
       }
     };
     return await this.#turns.take(turn, transact).catch(async (error: unknown) => {
-      if (grant === undefined || !wasEnded(error)) return await this.rethrow(grants, error);
+      if (grant === undefined || !wasEnded(error)) return await this.failWrite(grants, error);
       // Check repeatedly, because a successor stores its token only after the abort.
       for (const pauseMs of [0, 50, 200, 750]) {
         await sleep(pauseMs);

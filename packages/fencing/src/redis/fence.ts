@@ -78,7 +78,7 @@ export class Fence extends BaseFence {
     for (const command of commands) appendCommand(input, command, keyPrefix);
     if (changes.length > 0) await this.countChanges.apply(changes);
     // The script cannot know that a leadership was lost.
-    if (this.firstLost(grants) !== undefined) this.admit(grants, await this.maxima(grants));
+    if (this.firstLost(grants) !== undefined) this.admitAll(grants, await this.maxima(grants));
     const reply = await this.#run(input, parsed);
     const replies: unknown[] = Array.isArray(reply) ? reply : ['held', reply];
     const status = String(replies.shift());

@@ -73,7 +73,7 @@ export class Fence extends BaseFence {
     if (parsed.changes.length > 0) await this.countChanges.apply(parsed.changes);
     const raised = await this.#turns
       .take(parsed, () => this.#write(lock, grant, changes))
-      .catch((error: unknown) => this.rethrow(parsed.grants, error));
+      .catch((error: unknown) => this.failWrite(parsed.grants, error));
     this.countAccepted(parsed, raised);
   }
 
@@ -114,7 +114,8 @@ export class Fence extends BaseFence {
     const bucket = this.#bucket;
     await bucket.verify();
     const uploads = [...changes.values()].filter((upload) => upload !== undefined);
-    if (uploads.length > 0 && grant !== undefined) this.admit([grant], [await this.maximum(lock)]);
+    if (uploads.length > 0 && grant !== undefined)
+      this.admitAll([grant], [await this.maximum(lock)]);
     const progress = { mayBeNamed: false };
     try {
       const puts = uploads.map(({ name, value }) => bucket.put(pathOf(lock, name), value));
@@ -138,7 +139,7 @@ export class Fence extends BaseFence {
     for (let attempt = 1; ; attempt += 1) {
       const stored = await readManifest(this.#bucket, lock);
       const { maximum, objects, unchanged } = stored;
-      const raised = grant !== undefined && this.admit([grant], [maximum]).length > 0;
+      const raised = grant !== undefined && this.admitAll([grant], [maximum]).length > 0;
       if (!raised && changes.size === 0) return false;
       if (attempt > 1 && performance.now() >= giveUpAt) throw busy(lock, grant, maximum);
       const next = {

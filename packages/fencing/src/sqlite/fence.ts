@@ -56,7 +56,7 @@ export class Fence<Db extends SqliteLike = SqliteLike> extends BaseFence {
     let raised = false;
     const transaction = this.#db.transaction(() => {
       const maxima = grants.map(({ lock }) => this.maximum(lock));
-      for (const grant of this.admit(grants, maxima)) {
+      for (const grant of this.admitAll(grants, maxima)) {
         this.#store(grant);
         raised = true;
       }
