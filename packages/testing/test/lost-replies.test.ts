@@ -13,7 +13,6 @@ const LOSSES = 1_000;
 describe('with 1,000 lost replies and node faults', () => {
   it.for(SEEDS)(
     'K-024, K-027, K-050, K-051, K-053: commands apply once and no campaign is orphaned, seed %i',
-    { timeout: 120_000 },
     async (seed) => {
       const { lost, faults } = await storm({ seed, losses: LOSSES });
       expect(lost).toBeGreaterThanOrEqual(LOSSES);
