@@ -61,7 +61,7 @@ const STEPS: readonly Step[] = [
   {
     name: 'api',
     commands: [['scripts/dist/build/api-reference.js', '--check']],
-    hint: 'npm run api-reference updates docs/api*.md',
+    hint: 'npm run api-reference updates docs/api/',
   },
 ];
 

@@ -34,7 +34,7 @@ async function hosts(heading: string) {
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   const env = { ...process.env, PATH: `${BIN}:${process.env['PATH']}` };
   const shell = (script: string) => execute('bash', ['-euc', script], { cwd, env });
-  const [init] = all(docsPage('deployment', heading), /^(raftctl cert init .*)/gm);
+  const [init] = all(docsPage('operations/deployment', heading), /^(raftctl cert init .*)/gm);
   await shell(init);
   const documented = all(init, /=([^,]+)/g);
   const addresses = (await allocatePorts(3)).map((port) => `127.0.0.1:${port}`);
@@ -70,8 +70,8 @@ async function hosts(heading: string) {
     },
     async secure() {
       await this.probe('/readyz');
-      const [enable] = blocksOf(docsPage('security', '3. Turn on authentication'), 'sh');
-      const [check] = blocksOf(docsPage('deployment', 'Finish the set-up'), 'sh');
+      const [enable] = blocksOf(docsPage('operations/security', '3. Turn on authentication'), 'sh');
+      const [check] = blocksOf(docsPage('operations/deployment', 'Finish the set-up'), 'sh');
       const script = enable.replace('10.0.0.1:7400', addresses[0]) + check;
       const doctor = async () => all((await shell(script)).stdout, /(certificate +ok)/g);
       await expect.poll(doctor, PATIENT).toHaveLength(4);
@@ -104,7 +104,7 @@ test('the systemd units are valid, and run a secure cluster and a worker', async
   await site.shell(`${await site.secure()}
     raftctl role add worker --campaign billing
     raftctl user add billing --role worker
-    ${all(read(ROOT, 'docs/monitoring.md'), /^(raftctl .*)/gm).join('\n')}`);
+    ${all(read(ROOT, 'docs/operations/monitoring.md'), /^(raftctl .*)/gm).join('\n')}`);
   mkdirSync(site.local(0, '/opt/billing'), { recursive: true });
   writeFileSync(site.local(0, '/opt/billing/worker'), '#!/bin/sh\nexit 42\n', { mode: 0o755 });
   const environment = variables(all(worker, /^Environment=(.*)/gm));

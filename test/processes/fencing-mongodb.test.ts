@@ -90,7 +90,7 @@ test('a strict client says that it cannot end a running operation', async () => 
 });
 
 test('the example in the manual refuses a frozen leader', async () => {
-  await freezeLeader(exampleOf('fencing-stores.md', 'MongoDB'), { url: used.server.url });
+  await freezeLeader(exampleOf('guides/fencing-stores.md', 'MongoDB'), { url: used.server.url });
   expect(await log('charges', 'customer')).toEqual(CHARGED);
 });
 

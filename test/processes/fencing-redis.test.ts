@@ -148,7 +148,7 @@ test('node-redis clients that cannot be guarded, or are not connected, say so', 
 });
 
 test.each([0, 1])('example %i in the manual refuses a frozen leader', async (index) => {
-  const example = exampleOf('fencing-stores.md', 'Redis', index);
+  const example = exampleOf('guides/fencing-stores.md', 'Redis', index);
   await freezeLeader(example, { url: used.server.url });
   const charges = await redis.xrange('charges', '-', '+');
   expect(charges.map(([, fields]) => fields[1])).toEqual(CHARGED);
@@ -253,7 +253,7 @@ test.each(['', 'x', '5'])('the damaged record %j accepts no grant', async (recor
 
 test('the consumer in the manual acknowledges a stale message, but not an unstamped one', async () => {
   const [send, receive] = [0, 1].map((index) =>
-    exampleOf('fencing-services.md', 'Messages', index),
+    exampleOf('guides/fencing-services.md', 'Messages', index),
   );
   await redis.xgroup('CREATE', 'jobs', 'workers', '0', 'MKSTREAM');
   for (const [index, leadership] of [A, B, A].entries()) {

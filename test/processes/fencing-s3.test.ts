@@ -102,7 +102,7 @@ test.each([
 test('the example in the manual refuses a frozen leader', async () => {
   await s3.createBucket({ Bucket: 'ledger' });
   const settings = s3Settings(used.server.url);
-  await freezeLeader(exampleOf('fencing-stores.md', 'S3'), { settings });
+  await freezeLeader(exampleOf('guides/fencing-stores.md', 'S3'), { settings });
   const keys = await createFence(s3, { bucket: 'ledger' }).keys('billing');
   expect(keys).toEqual(CHARGED.map((customer) => `charges/${customer}`));
 });

@@ -2,7 +2,6 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import {
   mkdtempSync,
-  readdirSync,
   readFileSync,
   realpathSync,
   rmSync,
@@ -27,7 +26,7 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { execute } from '../src/execute.js';
 import { filesOf, followGuide, PROGRAM_GUIDES, projectWith } from '../src/guide.js';
 import { PATIENT, requireProgram } from '../src/index.js';
-import { blocksOf, docsPage, stepsOf } from '../src/page.js';
+import { blocksOf, docsPage, pagesIn, stepsOf } from '../src/page.js';
 import { packRaftd } from '../src/pack-raftd.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -55,11 +54,11 @@ const FOLLOWED = {
 const codeOf = (page) => blocksOf(page, '(?:js|mjs|javascript|ts|typescript)');
 
 /** The programs that no `console` block runs. Each has its own test below. */
-const [TUTORIAL] = codeOf(docsPage('tutorial'));
-const [EMBEDDED] = codeOf(docsPage('embedding'));
-const [SERVICE, EVICT, HOT_RELOAD] = codeOf(docsPage('develop-locally'));
-const [VITEST] = codeOf(docsPage('test-runners', 'With Vitest'));
-const [MEMORY] = codeOf(docsPage('fencing-stores', 'Memory'));
+const [TUTORIAL] = codeOf(docsPage('guides/tutorial'));
+const [EMBEDDED] = codeOf(docsPage('operations/embedding'));
+const [SERVICE, EVICT, HOT_RELOAD] = codeOf(docsPage('guides/develop-locally'));
+const [VITEST] = codeOf(docsPage('guides/test-runners', 'With Vitest'));
+const [MEMORY] = codeOf(docsPage('guides/fencing-stores', 'Memory'));
 
 /** Whether a block imports and awaits something, and uses no name that it does not define. */
 function isComplete(code) {
@@ -98,15 +97,13 @@ test('every complete program in the manual is run by a test', () => {
     ...Object.values(FOLLOWED).flatMap(usedFiles),
     ...[TUTORIAL, EMBEDDED, VITEST, MEMORY, SERVICE],
     // guides.test.ts runs these.
-    ...['express', 'nestjs', 'test-runners'].flatMap((name) => [
+    ...['guides/express', 'guides/nestjs', 'guides/test-runners'].flatMap((name) => [
       ...filesOf(docsPage(name)).values(),
     ]),
     HOT_RELOAD,
-    codeOf(docsPage('serverless'))[0],
+    codeOf(docsPage('guides/serverless'))[0],
   ];
-  const pages = readdirSync(join(ROOT, 'docs'))
-    .filter((file) => file.endsWith('.md') && !file.startsWith('api-'))
-    .map((file) => docsPage(file.slice(0, -3)));
+  const pages = pagesIn('.', 'guides', 'operations', 'reference').map((name) => docsPage(name));
   const saved = Object.values(FOLLOWED).flatMap((page) => [...filesOf(page).values()]);
   const programs = [README, ...pages].flatMap(codeOf).filter(isComplete);
   expect(programs).toEqual(expect.arrayContaining([TUTORIAL, EMBEDDED, VITEST, MEMORY]));
@@ -114,8 +111,8 @@ test('every complete program in the manual is run by a test', () => {
 });
 
 test('every signal handler in the manual takes SIGINT and SIGTERM, also a second time', () => {
-  const pages = readdirSync(join(ROOT, 'docs')).filter((file) => file.endsWith('.md'));
-  const code = [README, ...pages.map((file) => docsPage(file.slice(0, -3)))].flatMap(codeOf);
+  const pages = pagesIn('.', 'guides', 'operations', 'reference', 'api');
+  const code = [README, ...pages.map((name) => docsPage(name))].flatMap(codeOf);
   const handlers = code.join('').match(/^.*'SIG(INT|TERM)'.*$/gm);
   expect(handlers.filter((it) => !it.includes("['SIGINT', 'SIGTERM']) process.on("))).toEqual([]);
 });
@@ -196,7 +193,7 @@ describe('from the packed package', { concurrent: true }, () => {
   });
 
   test('the frozen worker of the tutorial is refused, campaigns again and exits', async (context) => {
-    const page = docsPage('tutorial');
+    const page = docsPage('guides/tutorial');
     await using database = await postgres(context);
     await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
     const psql = (sql) => execute(ROOT, 'psql', '-XAtc', sql, database.url);
@@ -254,9 +251,9 @@ describe('from the packed package', { concurrent: true }, () => {
 
   test.for([
     ['README', 'job.mjs', 'report for'],
-    ['client', 'service.mjs', 'working'],
-    ['elections', 'worker.mjs', 'leads'],
-    ['shards', 'shards.mjs', 'took shard'],
+    ['guides/client', 'service.mjs', 'working'],
+    ['guides/elections', 'worker.mjs', 'leads'],
+    ['guides/shards', 'shards.mjs', 'took shard'],
   ])('%s: %s releases its grants on SIGINT and SIGTERM', async ([page, file, text], context) => {
     await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
     await using client = await connect(cluster.endpoints);
@@ -277,7 +274,7 @@ describe('from the packed package', { concurrent: true }, () => {
     return SERVICE.replace('dataDir', listen).replace('10_000', '600_000');
   }
 
-  test.for(blocksOf(docsPage('develop-locally'), 'sh')[0].trim().split('\n'))(
+  test.for(blocksOf(docsPage('guides/develop-locally'), 'sh')[0].trim().split('\n'))(
     '%s starts once for each save, and hands over at each save and at Ctrl-C',
     async (command, context) => {
       const code = `console.log('loaded');\n${await localService()}`;

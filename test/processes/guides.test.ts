@@ -120,7 +120,7 @@ describe('the client package', () => {
 
   test('the hot reload pattern replaces the job, and a reload without it warns', async () => {
     await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
-    const page = docsPage('develop-locally', 'Hot reload');
+    const page = docsPage('guides/develop-locally', 'Hot reload');
     const lines = (await runPattern(page, 'reload.mjs', cluster.endpoints)).split('\n');
     expect(lines).toEqual([
       'v1',
@@ -134,15 +134,15 @@ describe('the client package', () => {
 
   test('the serverless pattern leaves nothing open or held between invocations', async () => {
     await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
-    const output = await runPattern(docsPage('serverless'), 'invoke.mjs', cluster.endpoints);
+    const output = await runPattern(docsPage('guides/serverless'), 'invoke.mjs', cluster.endpoints);
     expect(JSON.parse(output)).toEqual({ versions: [1, 2, 3], refused: 'TIMEOUT', leases: [] });
   });
 
   // Installing and compiling NestJS is slow, so only `npm run soak -- guides` does it.
   const frameworks = process.env['RAFTD_ALL_GUIDES'] === '1' ? ['express', 'nestjs'] : ['express'];
-  test.for(frameworks)('docs/%s.md works as written', async (name, context) => {
+  test.for(frameworks)('docs/guides/%s.md works as written', async (name, context) => {
     requireProgram(context, 'curl');
-    await expectGuide(`docs/${name}.md`, emptyProject(CLIENT));
+    await expectGuide(`docs/guides/${name}.md`, emptyProject(CLIENT));
   });
 });
 
@@ -152,9 +152,9 @@ describe('the raftd package', { tags: ['programs'] }, () => {
   test('the Jest how-to works as written, and both packages work in Jest', async () => {
     const project = emptyProject(FULL);
     // The first run must work without a configuration.
-    await expectGuide('docs/test-runners.md', project, 'mv jest.config.json mapped.json');
+    await expectGuide('docs/guides/test-runners.md', project, 'mv jest.config.json mapped.json');
     await execute(project, 'npm', 'install', join(scratch, CLIENT));
-    const paths = JSON.parse(blocksOf(docsPage('test-runners'), 'json').at(-1));
+    const paths = JSON.parse(blocksOf(docsPage('guides/test-runners'), 'json').at(-1));
     const [client, guard] = Object.values(paths).map(([path]) => path.replace('*', 'memory'));
     expect(read(project, client)).toContain('connect');
     expect(read(project, guard)).toContain('createFence');

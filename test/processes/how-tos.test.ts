@@ -19,34 +19,34 @@ const FLAGS = ['--heartbeat', '100ms', '--election-timeout', '2s'];
 
 const SECOND_SITE = ['Run a restore drill', 'Make a staging copy', 'Switch to a standby site'];
 const RUN = {
-  backups: [
+  'operations/backups': [
     'Schedule backups',
     'Verify a backup',
     'Save a backup now',
     'Restore a backup',
     ...SECOND_SITE,
   ],
-  recovery: ['Recover from the loss of a majority', 'Repair one node', 'Replace a dead node'],
+  'operations/recovery': ['Recover from the loss of a majority', 'Repair one node', 'Replace a dead node'],
 };
 
 /** The pages of which a test runs every command, here or in the named file. */
 const FOLLOWED = [
-  ...['backups', 'recovery', 'operations', 'upgrading', 'security', 'certificates'],
-  ...['express', 'nestjs', 'test-runners'], // guides.test.ts
+  ...['operations/backups', 'operations/recovery', 'operations/operations', 'operations/upgrading', 'operations/security', 'operations/certificates'],
+  ...['guides/express', 'guides/nestjs', 'guides/test-runners'], // guides.test.ts
   ...PROGRAM_GUIDES,
-  'develop-locally', // guide-programs.test.ts
-  'fencing-sql', // fencing-postgres.test.ts
-  'monitoring', // deploy.test.ts
+  'guides/develop-locally', // guide-programs.test.ts
+  'guides/fencing-sql', // fencing-postgres.test.ts
+  'operations/monitoring', // deploy.test.ts
 ];
 
 /** The pages with commands that no test runs as written. */
-const NOT_FOLLOWED = ['install', 'tutorial', 'kubernetes', 'deployment', 'runbook'];
+const NOT_FOLLOWED = ['guides/install', 'guides/tutorial', 'operations/kubernetes', 'operations/deployment', 'runbook'];
 
 test('every command of a how-to is run by a test, or its page is listed as an exception', () => {
   const index = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
   const rows = index.match(/^\| \*\*(Learn|Write|Integrate|Switch|Fence|Deploy|Operate)\b.*/gm);
   expect(rows).toHaveLength(7);
-  const others = [...rows.join().matchAll(/\(docs\/([\w-]+)\.md\)/g)]
+  const others = [...rows.join().matchAll(/\(docs\/([\w/-]+)\.md\)/g)]
     .map(([, name]) => name)
     .filter((name) => !FOLLOWED.includes(name))
     .filter((name) => blocksOf(docsPage(name), '(?:sh|bash|console)').length > 0);
@@ -56,7 +56,7 @@ test('every command of a how-to is run by a test, or its page is listed as an ex
     expect(followed).toHaveLength(stepsOf(docsPage(name)).length);
   }
   // The runner of these pages follows only `console` blocks.
-  for (const name of ['backups', 'recovery', 'operations', 'upgrading']) {
+  for (const name of ['operations/backups', 'operations/recovery', 'operations/operations', 'operations/upgrading']) {
     expect(blocksOf(docsPage(name), '(?:sh|bash)'), name).toEqual([]);
   }
 });
@@ -75,16 +75,16 @@ async function inspect(cluster) {
 test('a cluster survives the loss of all its data under load, and then of a majority', async () => {
   await using cluster = await startCluster({ nodes: 3, flags: FLAGS });
   const howTo = new HowTo(cluster);
-  const [settings] = blocksOf(docsPage('backups'), 'yaml');
+  const [settings] = blocksOf(docsPage('operations/backups'), 'yaml');
   howTo.settings = settings.replace('1h', '3s').replace('24', '3');
-  await howTo.follow('backups', 'Schedule backups');
+  await howTo.follow('operations/backups', 'Schedule backups');
   const keys = Array.from({ length: 300 }, (_, at) => [`kept/${at}`, `${at}`.padEnd(2_000, '.')]);
   {
     await using client = await connect(cluster.endpoints, SLOW);
     await Promise.all(keys.map(([key, value]) => client.put(key, value)));
   }
-  await howTo.follow('backups', 'Verify a backup');
-  await howTo.follow('backups', 'Save a backup now');
+  await howTo.follow('operations/backups', 'Verify a backup');
+  await howTo.follow('operations/backups', 'Save a backup now');
 
   using load = await Load.start(cluster, 4);
   await load.progress(50);
@@ -105,7 +105,7 @@ test('a cluster survives the loss of all its data under load, and then of a majo
   for (const id of cluster.ids) rmSync(cluster.dataDirectory(id), { recursive: true });
 
   howTo.settings = settings;
-  await howTo.follow('backups', 'Restore a backup');
+  await howTo.follow('operations/backups', 'Restore a backup');
   const restored = await inspect(cluster);
   expect(restored.token).toBeGreaterThan(late.token);
   expect([...restored.records.keys()]).toEqual([...late.records.keys()]);
@@ -115,13 +115,13 @@ test('a cluster survives the loss of all its data under load, and then of a majo
 
   await Promise.all(['n2', 'n3'].map((id) => cluster.kill(id)));
   for (const id of ['n2', 'n3']) rmSync(cluster.dataDirectory(id), { recursive: true });
-  await howTo.follow('recovery', 'Recover from the loss of a majority');
+  await howTo.follow('operations/recovery', 'Recover from the loss of a majority');
   await cluster.kill('n3');
   rmSync(cluster.dataDirectory('n3'), { recursive: true });
-  await howTo.follow('recovery', 'Repair one node');
+  await howTo.follow('operations/recovery', 'Repair one node');
   await cluster.kill('n3');
   await leaderOf(cluster, ['n3']);
-  await howTo.follow('recovery', 'Replace a dead node');
+  await howTo.follow('operations/recovery', 'Replace a dead node');
   const recovered = await inspect(cluster);
   expect(recovered.records).toEqual(restored.records);
   expect(recovered.token).toBeGreaterThan(restored.token);
@@ -144,14 +144,14 @@ test('a drill and a staging copy leave production alone, and a standby replaces 
   const save = ['--endpoints', cluster.endpoints, '--timeout', '1m', 'snapshot', 'save'];
   await run('raftctl', [...save, howTo.local('/mnt/backups/1.backup')]);
   const [drill, staging, standby] = SECOND_SITE;
-  await howTo.follow('backups', drill);
-  await howTo.follow('backups', staging);
+  await howTo.follow('operations/backups', drill);
+  await howTo.follow('operations/backups', staging);
   const [copy, original] = [await inspect(second), await inspect(cluster)];
   expect(copy.records).toEqual(original.records);
   expect(cluster.ids.filter((id) => cluster.node(id).running)).toEqual(cluster.ids);
 
   await empty();
-  await howTo.follow('backups', standby);
+  await howTo.follow('operations/backups', standby);
   const switched = await inspect(second);
   expect(switched.records).toEqual(original.records);
   expect(switched.token).toBeGreaterThan(original.token);
@@ -179,9 +179,9 @@ test('the commands of Operations, Upgrading and the Runbook work', async (contex
   const stopWorkers = new AbortController();
   const workers = await startWorkers(client, stopWorkers.signal);
   howTo.firstToken = workers.token;
-  await howTo.follow('operations');
+  await howTo.follow('operations/operations');
   expect((await cluster.node('n4').exited).code).toBe(13);
-  await howTo.follow('upgrading');
+  await howTo.follow('operations/upgrading');
   // The grant from the end of the pause has lasted through all changes to the nodes.
   expect((await client.election('billing').show()).holders).toMatchObject([
     { candidate: 'web-b', token: workers.token + 4n },
@@ -207,13 +207,13 @@ test('the commands of Security and Certificates work', async (context) => {
   const ports = await allocatePorts(3);
   const local = (text) =>
     text.replace(/10\.0\.0\.(\d):7400/g, (_, n) => `127.0.0.1:${ports[n - 1]}`);
-  const [init, node, enable, users, newAdmin, ...rest] = blocksOf(docsPage('security'), 'sh');
-  const [issue, ownCa, ...more] = blocksOf(docsPage('certificates'), 'sh');
+  const [init, node, enable, users, newAdmin, ...rest] = blocksOf(docsPage('operations/security'), 'sh');
+  const [issue, ownCa, ...more] = blocksOf(docsPage('operations/certificates'), 'sh');
   expect([...rest, ...more]).toEqual([]);
   const starts = ['n1', 'n2', 'n3'].map(
     (id) => `${node.trim().replaceAll('n1', id)} ${FLAGS.join(' ')} &> ${id}.log &`,
   );
-  const revocations = docsPage('security', 'Revoke access')
+  const revocations = docsPage('operations/security', 'Revoke access')
     .match(/(?<=\| `)raftctl [^`]+/g)
     .map((line) => `${line.replace(' ID', ' $ID')} <<< 'a new password'; worker`);
   // Only what goes to descriptor 3 is compared.

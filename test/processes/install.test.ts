@@ -141,7 +141,7 @@ describe('installed from npm pack', () => {
     'the keep-alive thread runs in a bundle: %s',
     async (format) => {
       await using cluster = await startNodes(project, 1);
-      const page = readFileSync(join(ROOT, 'docs/install.md'), 'utf8');
+      const page = readFileSync(join(ROOT, 'docs/guides/install.md'), 'utf8');
       const [, banner = ''] = /--banner:js="(.*)"/.exec(page) ?? [];
       // Outside the project, so that it cannot fall back on node_modules.
       const outfile = join(scratch, format === 'esm' ? 'bundle.mjs' : 'bundle.cjs');

@@ -96,8 +96,8 @@ async function expectFrozenLeaderFenced(cwd: string, command: string[]) {
 }
 
 describe('three services with embedded nodes elect a leader and fence it', SOAK, () => {
-  const [nextConfig] = blocksOf(docsPage('install', 'Next.js'), 'js');
-  const [pnpmSettings] = blocksOf(docsPage('install', 'Yarn and pnpm'), 'yaml');
+  const [nextConfig] = blocksOf(docsPage('guides/install', 'Next.js'), 'js');
+  const [pnpmSettings] = blocksOf(docsPage('guides/install', 'Yarn and pnpm'), 'yaml');
 
   beforeAll(async () => {
     scratch = mkdtempSync(join(tmpdir(), 'raftd-packagers-'));

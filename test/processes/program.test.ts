@@ -10,7 +10,7 @@ import { leaderOf } from '../src/index.js';
 import { blocksOf, docsPage } from '../src/page.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
-const PAGE = readFileSync(new URL('../../docs/client.md', import.meta.url), 'utf8');
+const PAGE = readFileSync(new URL('../../docs/guides/client.md', import.meta.url), 'utf8');
 
 let cluster: LocalCluster;
 
@@ -142,7 +142,7 @@ test.each(['row-1', 'export'])(
 
 test('the `await using` example of the lock guide compiles and releases its lock', async () => {
   vi.stubEnv('RAFTD_ENDPOINTS', cluster.endpoints);
-  const [example] = blocksOf(docsPage('locks'), 'ts');
+  const [example] = blocksOf(docsPage('guides/locks'), 'ts');
   const here = readFileSync(new URL(import.meta.url), 'utf8');
   expect(here.replaceAll(/^ +/gm, '')).toContain(example);
   {

@@ -24,7 +24,7 @@ const PATIENT = { timeout: 90_000, interval: 250 };
 
 function checkMetrics(promtool: string, text: string): void {
   execFileSync(promtool, ['check', 'metrics'], { input: text });
-  const manual = read(ROOT, 'docs/monitoring.md');
+  const manual = read(ROOT, 'docs/operations/monitoring.md');
   const names = [...text.matchAll(/^# TYPE raftd_(\w+)/gm)].map(([, name]) => name);
   expect(names.length).toBeGreaterThan(10);
   expect(names.filter((name) => !new RegExp(`\`${name}[\`{]`).test(manual))).toEqual([]);

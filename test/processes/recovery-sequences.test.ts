@@ -180,7 +180,7 @@ async function untilStartsAreKnown(site: Site, workers: Workers, sinceMs: number
   await site.untilStartsAreKnown(site.ids.filter(isServing));
 }
 
-/** Follows docs/backups.md, and repeats it with the `--fence-above` that a message names. */
+/** Follows docs/operations/backups.md, and again with the `--fence-above` that a message names. */
 async function restoreAsDocumented(site: Site) {
   let above = 0;
   const needsMore = (texts: string[]) => {

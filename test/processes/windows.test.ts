@@ -50,9 +50,9 @@ describe.runIf(process.env['RAFTD_WINE'] === '1')('under Wine', { timeout: 600_0
     cpSync(NODE, join(project, 'node.exe'));
     cpSync(join(INSTALLED, 'windows'), project, { recursive: true });
     cpSync(join(INSTALLED, 'blocked.mjs'), join(project, 'blocked.mjs'));
-    const [service, evict] = blocksOf(docsPage('develop-locally'), 'js');
+    const [service, evict] = blocksOf(docsPage('guides/develop-locally'), 'js');
     const files = [
-      ...filesOf(readFileSync(join(ROOT, 'README.md'), 'utf8') + docsPage('testing-your-app')),
+      ...filesOf(readFileSync(join(ROOT, 'README.md'), 'utf8') + docsPage('guides/testing')),
       ['service.mjs', service.replace('async function', `${evict}$&`)],
       ['empty', ''],
     ];

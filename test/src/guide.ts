@@ -70,15 +70,15 @@ export async function followGuide(
 /** The pages in docs/ whose commands guide-programs.test.ts runs. */
 export const PROGRAM_GUIDES: readonly string[] = [
   ...[
-    'keep-alive-thread',
-    'locks',
-    'accounts',
-    'jobs',
-    'client',
-    'elections',
-    'semaphores',
-    'barriers',
+    'guides/keep-alive-thread',
+    'guides/locks',
+    'guides/accounts',
+    'guides/jobs',
+    'guides/client',
+    'guides/elections',
+    'guides/semaphores',
+    'guides/barriers',
   ],
-  ...['groups', 'shards', 'checkpoints', 'client-keys', 'tracing', 'fencing', 'testing-your-app'],
-  ...['from-redlock', 'from-advisory-locks'],
+  ...['guides/groups', 'guides/shards', 'guides/checkpoints', 'guides/keys', 'guides/tracing', 'guides/fencing', 'guides/testing'],
+  ...['guides/from-redlock', 'guides/from-advisory-locks'],
 ];

@@ -19,8 +19,8 @@ const REPEATABLE = new RegExp(
 const FIRST_TOKEN = 257509731106816n;
 
 /**
- * Runs the `console` blocks of a page against a local cluster, as docs/operations.md describes.
- * Documented addresses and paths are replaced by local ones.
+ * Runs the `console` blocks of a page against a local cluster. The addresses and paths of
+ * docs/operations/operations.md#conventions are replaced by local ones.
  */
 export class HowTo {
   readonly #cluster: LocalCluster;

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 
 /** A command in a `console` block, and the output that the page shows for it. */
 export interface Step {
@@ -6,6 +6,15 @@ export interface Step {
   readonly host: string | undefined;
   readonly command: string;
   readonly output: readonly string[];
+}
+
+/** The names of the pages in some folders of docs/, as `docsPage` takes them. */
+export function pagesIn(...folders: readonly string[]): readonly string[] {
+  return folders.flatMap((folder) =>
+    readdirSync(new URL(`../../docs/${folder}`, import.meta.url))
+      .filter((file) => file.endsWith('.md'))
+      .map((file) => `${folder}/${file.slice(0, -'.md'.length)}`),
+  );
 }
 
 /** The text of docs/NAME.md, or the part from one of its headings to the next heading. */

@@ -19,9 +19,9 @@ function section(command) {
   return `\n## \`${usage}\`\n\n${summary}.\n${table}`;
 }
 
-test('docs/flags.md matches the commands', async () => {
+test('docs/reference/flags.md matches the commands', async () => {
   const raftctl = allCommands(makeProgram(new StandardOutput(), () => ''));
   const commands = raftctl.filter((it) => it.commands.length === 0 || it.parent === null);
   const page = HEADER + [makeCommand('0'), ...commands].map(section).join('');
-  await expect(page).toMatchFileSnapshot('../../../docs/flags.md');
+  await expect(page).toMatchFileSnapshot('../../../docs/reference/flags.md');
 });

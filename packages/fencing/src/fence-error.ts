@@ -1,4 +1,4 @@
-/** See "Errors" in docs/fencing-reference.md. */
+/** See "Errors" in docs/reference/fencing.md. */
 export type FenceErrorCode =
   | RefusalCode
   | 'INVALID_OPERATION'

@@ -15,7 +15,7 @@ export type Admission = { readonly type: 'hold' } | { readonly type: 'raise' };
 
 const FOREIGN =
   'Unless this worker was evicted just now, a worker of another raftd cluster wrote to the ' +
-  'store: see "Tokens from another cluster" in docs/fencing-reference.md';
+  'store: see "Tokens from another cluster" in docs/reference/fencing.md';
 
 export const SHARED: string =
   'The holders of a semaphore or read lock have different tokens, and a guard accepts only the ' +

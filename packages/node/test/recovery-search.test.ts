@@ -36,7 +36,10 @@ const ROLLBACKS: typeof OPERATIONS = [
   ]),
 ];
 
-/** Follows docs/backups.md, or docs/recovery.md for a survivor, and the advice of each refusal. */
+/**
+ * Follows docs/operations/backups.md, or docs/operations/recovery.md for a survivor, and the advice
+ * of each refusal.
+ */
 function assertRecovers(using: typeof rules, state: State, survivor?: number): void {
   const model = new Model(using, state);
   // Each directory can cause one refusal.

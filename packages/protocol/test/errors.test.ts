@@ -26,20 +26,20 @@ Match on an error's code, because messages may change. Its class describes the o
 - **invalid**: the request cannot succeed unless it is changed.
 
 The table gives each code's usual class. An error's own \`class\` can differ, so read that. The most
-common \`TIMEOUT\` is a [busy lock](locks.md#take-two-locks-and-tell-busy-from-down), which is
-\`rejected\`. Guards have [their own codes](fencing-reference.md#errors).
+common \`TIMEOUT\` is a [busy lock](../guides/locks.md#take-two-locks-and-tell-busy-from-down),
+which is \`rejected\`. Guards have [their own codes](fencing.md#errors).
 
 | Code | Class | Retryable | Meaning |
 | --- | --- | --- | --- |
 `;
 
-test('docs/errors.md matches the error table', async () => {
+test('docs/reference/errors.md matches the error table', async () => {
   const lines = Object.entries(ERRORS).map(
     ([code, row]) =>
       `| \`${code}\` | ${row.class} | ${row.retryable ? 'yes' : 'no'} | ${row.says} |\n`,
   );
   await expect(ERRORS_HEADER + lines.sort().join('')).toMatchFileSnapshot(
-    '../../../docs/errors.md',
+    '../../../docs/reference/errors.md',
   );
 });
 

@@ -6,7 +6,7 @@ import { withTestCluster } from '../src/index.js';
 
 test('every example in the migration guide is run here', () => {
   const lines = (text: string): string => text.replaceAll(/^\s+/gm, '');
-  const page = readFileSync(new URL('../../../docs/migrating.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../docs/guides/migrating.md', import.meta.url), 'utf8');
   const examples = [...page.matchAll(/^```ts\n(.*?)^```$/gms)].map(([, code = '']) => lines(code));
   expect(examples).not.toEqual([]);
   const run = lines(readFileSync(new URL(import.meta.url), 'utf8'));

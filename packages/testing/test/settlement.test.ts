@@ -38,6 +38,6 @@ describe('a settlement whose leaders are killed, frozen and cut off', () => {
   it('is the example in the manual', () => {
     const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
     const example = read('settlement/settle.ts').replace('@raftd/client', 'raftd');
-    expect(read('../../../docs/checkpoints.md')).toContain(`\`\`\`ts\n${example}\`\`\``);
+    expect(read('../../../docs/guides/checkpoints.md')).toContain(`\`\`\`ts\n${example}\`\`\``);
   });
 });

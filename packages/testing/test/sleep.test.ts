@@ -3,7 +3,7 @@ import { setTimeout as realSleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { withTestCluster } from '../src/index.js';
 
-const GUIDE = readFileSync(new URL('../../../docs/elections.md', import.meta.url), 'utf8');
+const GUIDE = readFileSync(new URL('../../../docs/guides/elections.md', import.meta.url), 'utf8');
 const [WORKER] = /(?<=^await )client\.election\('cleanup'\)\.run.*?^\}\);/ms.exec(GUIDE);
 
 /** Runs the worker of the election guide as it is written. */

@@ -7,32 +7,32 @@ interface Page {
   readonly own: RegExp;
 }
 
-const CLIENT = 'api-client.md';
+const CLIENT = 'client.md';
 
 /** In the order in which the index lists them. */
 const PAGES: readonly Page[] = [
   { file: CLIENT, title: 'Client', own: /^(connect|Client|(Connect|Call|Shard)Options|Logger)$/ },
-  { file: 'api-lock.md', title: 'Lock', own: /^(Lock|HeldLock|Semaphore)/ },
+  { file: 'lock.md', title: 'Lock', own: /^(Lock|HeldLock|Semaphore)/ },
   {
-    file: 'api-election.md',
+    file: 'election.md',
     title: 'Election',
     own: /^(Election|(Run|Campaign|Evict|History|Observe)Options|Interven|(Stuck|Suspect)Policy)/,
   },
-  { file: 'api-leadership.md', title: 'Leadership', own: /^(Leadership(?!Lost)|current|Fencing)/ },
-  { file: 'api-jobs.md', title: 'Jobs', own: /^(Job|Schedule|Tick)/ },
-  { file: 'api-errors.md', title: 'Errors', own: /Error/ },
+  { file: 'leadership.md', title: 'Leadership', own: /^(Leadership(?!Lost)|current|Fencing)/ },
+  { file: 'jobs.md', title: 'Jobs', own: /^(Job|Schedule|Tick)/ },
+  { file: 'errors.md', title: 'Errors', own: /Error/ },
   {
-    file: 'api-keys.md',
+    file: 'keys.md',
     title: 'Keys, leases and watches',
     own: /^(Key|Lease|Subscription|Txn|Watch|Range|Put|Delete|Revision)|Lease$/,
   },
   {
-    file: 'api-groups.md',
+    file: 'groups.md',
     title: 'Groups and barriers',
     own: /^(Group|Membership|Barrier|Entered)/,
   },
-  { file: 'api-cluster.md', title: 'Members and users', own: /^(Members|Auth|Cluster|Node)/ },
-  { file: 'api-ports.md', title: 'Custom transports and clocks', own: /^connectWith$/ },
+  { file: 'cluster.md', title: 'Members and users', own: /^(Members|Auth|Cluster|Node)/ },
+  { file: 'ports.md', title: 'Custom transports and clocks', own: /^connectWith$/ },
 ];
 
 /** The start of a declaration: an optional anchor, then its heading. */
@@ -58,16 +58,16 @@ export function splitClientPage(pages: ReadonlyMap<string, string>): Map<string,
     const text = names.map((name) => sections.get(name)).join('\n\n');
     for (const [, anchor = ''] of text.matchAll(/<a id="([^"]+)"/g)) fileOf.set(anchor, file);
     const linked = text.replaceAll('](#', `](${CLIENT}#`);
-    result.set(file, `# ${title}\n\nPart of the [API reference](api.md).\n\n${linked}\n`);
+    result.set(file, `# ${title}\n\nPart of the [API reference](README.md).\n\n${linked}\n`);
   }
   for (const [file, text] of result) {
     const relink = (_: string, anchor: string): string =>
       `](${fileOf.get(anchor) === file ? '' : fileOf.get(anchor)}#${anchor})`;
-    result.set(file, text.replace(/\]\(api-client\.md#([^)]+)\)/g, relink));
+    result.set(file, text.replace(/\]\(client\.md#([^)]+)\)/g, relink));
   }
   const list = PAGES.map(({ file, title }) => `  - [${title}](${file})`).join('\n');
-  const index = result.get('api.md') ?? '';
-  return result.set('api.md', index.replace(`[raftd](${CLIENT})`, `raftd\n${list}`));
+  const index = result.get('README.md') ?? '';
+  return result.set('README.md', index.replace(`[raftd](${CLIENT})`, `raftd\n${list}`));
 }
 
 function assign(sections: ReadonlyMap<string, string>): ReadonlyMap<Page, readonly string[]> {

@@ -1,4 +1,4 @@
-// Generates docs/api*.md from the declarations in dist/. With --check, only reports stale pages.
+// Generates docs/api/ from the declarations in dist/. With --check, only reports stale pages.
 
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -16,7 +16,6 @@ import {
 import { splitClientPage } from './api-pages.js';
 import { publicEntries, readPackages } from './manifests.js';
 
-const PAGE = /^api(-.*)?\.md$/;
 const DEPRECATED = /@deprecated .*\*\/\s*(?:type )?(?:\w+ as )?(\w+)/g;
 const CALLED = ReflectionKind.Function | ReflectionKind.Method | ReflectionKind.Accessor;
 /** A section that only repeats the signature's return type. It is useful if it has a link. */
@@ -26,7 +25,7 @@ const NOTICE =
 
 const MARKDOWN = {
   router: 'module',
-  entryFileName: 'api',
+  entryFileName: 'README',
   flattenOutputFiles: true,
   hidePageHeader: true,
   hideBreadcrumbs: true,
@@ -46,14 +45,14 @@ const MARKDOWN = {
 };
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
-const docs = join(root, 'docs');
+const docs = join(root, 'docs/api');
 const scratch = mkdtempSync(join(tmpdir(), 'raftd-api-'));
 try {
   const [wanted, found] = [await generate(), pagesIn(docs)];
   const names = new Set([...wanted.keys(), ...found.keys()]);
   const stale = [...names].filter((name) => wanted.get(name) !== found.get(name));
   if (process.argv.includes('--check') && stale.length > 0) {
-    process.stderr.write(`out of date in docs/: ${stale.join(', ')}; run npm run api-reference\n`);
+    process.stderr.write(`stale in docs/api/: ${stale.join(', ')}; run npm run api-reference\n`);
     process.exitCode = 1;
   } else {
     for (const name of stale) {
@@ -67,7 +66,7 @@ try {
 }
 
 function pagesIn(directory: string): ReadonlyMap<string, string> {
-  const names = readdirSync(directory).filter((name) => PAGE.test(name));
+  const names = readdirSync(directory).filter((name) => name.endsWith('.md'));
   return new Map(names.map((name) => [name, readFileSync(join(directory, name), 'utf8')]));
 }
 
@@ -158,8 +157,8 @@ function removeInheritanceNotes(project: ProjectReflection): void {
   }
 }
 
-/** `raftd.fencing.s3.md` becomes `api-fencing-s3.md`. */
+/** `raftd.fencing.s3.md` becomes `fencing-s3.md`. */
 function pageName(name: string): string {
-  if (name === 'raftd.md') return 'api-client.md';
-  return name.replace(/^raftd/, 'api').replace(/\.(?!md$)/g, '-');
+  if (name === 'raftd.md') return 'client.md';
+  return name.replace(/^raftd\./, '').replace(/\.(?!md$)/g, '-');
 }

@@ -65,7 +65,7 @@ test('kube-apiserver accepts the chart and the manifest', SOAK, async (context) 
     ['Scale from three to five', 5],
     ['Scale from five to three', 3],
   ]) {
-    for (const { command } of stepsOf(docsPage('kubernetes', heading))) {
+    for (const { command } of stepsOf(docsPage('operations/kubernetes', heading))) {
       if (/^(helm|raftctl cert|kubectl.* create) /.test(command)) await shell(command);
     }
     expect((await get('statefulset')).spec.replicas).toBe(replicas);

@@ -20,7 +20,7 @@ test('the chart has the version of the package', () => {
 
 test('the plain manifest is the chart with its defaults', async (context) => {
   const header =
-    '# Generated from the Helm chart. See docs/kubernetes.md.\n' +
+    '# Generated from the Helm chart. See docs/operations/kubernetes.md.\n' +
     '# To regenerate: npx vitest run test/processes/kubernetes/chart.test.ts -u\n';
   // Versions of Helm differ in their blank lines.
   const manifest = (await makeSite(context).template()).replace(/^(# Source: .*)?\n/gm, '');

@@ -16,7 +16,7 @@ const THREE = ['raftd-0', 'raftd-1', 'raftd-2'];
 /** Lines in any order, with any column widths. */
 const linesOf = (lines: string[]) => lines.map((line) => line.replace(/ +/g, ' ').trim());
 
-test('real nodes follow docs/kubernetes.md', {
+test('real nodes follow docs/operations/kubernetes.md', {
   tags: ['programs'],
   timeout: 900_000,
 }, async (context) => {
@@ -41,7 +41,7 @@ test('real nodes follow docs/kubernetes.md', {
   };
   const followed = [];
   const follow = async (heading: string) => {
-    for (const { command, output } of stepsOf(docsPage('kubernetes', heading))) {
+    for (const { command, output } of stepsOf(docsPage('operations/kubernetes', heading))) {
       followed.push(command);
       const printed = async () => {
         const text = (await execute(command)).replace(/127\.0\.0\.1:\d+/g, (address) => {
@@ -137,5 +137,5 @@ test('real nodes follow docs/kubernetes.md', {
   // A restore ignores the settings that need TLS.
   const secure = { RAFTD_AUTH_ADMIN: 'admin', RAFTD_CLIENT_CERT_AUTH: 'true' };
   await site.run(['raftctl', 'snapshot', 'restore', 'raftd.backup'], secure);
-  expect(followed).toHaveLength(stepsOf(docsPage('kubernetes')).length);
+  expect(followed).toHaveLength(stepsOf(docsPage('operations/kubernetes')).length);
 });

@@ -29,7 +29,7 @@ export function makeSite(context: TestContext) {
   const cwd = mkdtempSync(join(tmpdir(), 'raftd-kubernetes-'));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   cpSync(join(ROOT, 'dist/cli/deploy/helm'), cwd, { recursive: true });
-  writeFileSync(join(cwd, 'values.yaml'), blocksOf(docsPage('kubernetes'), 'yaml')[0]);
+  writeFileSync(join(cwd, 'values.yaml'), blocksOf(docsPage('operations/kubernetes'), 'yaml')[0]);
   const env = {
     // A node warns about the test runner's RAFTD_ variables.
     ...Object.fromEntries(Object.entries(process.env).filter(([it]) => !it.startsWith('RAFTD_'))),

@@ -8,7 +8,7 @@ const LEASES = ['1', '2', '-3', '9223372036854775807'];
 
 /**
  * Generates valid and invalid etcd requests. Comments that start with "Difference" mark the cases
- * that it avoids. docs/etcd.md lists each of them.
+ * that it avoids. docs/reference/etcd.md lists each of them.
  */
 export class RandomCalls extends Random {
   /** The store's current revision. Generated revisions are near it. */

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 
-const PAGE = readFileSync(new URL('../../../docs/fencing-orms.md', import.meta.url), 'utf8');
+const PAGE = readFileSync(new URL('../../../docs/guides/fencing-orms.md', import.meta.url), 'utf8');
 const AsyncFunction = (async () => {}).constructor;
 
 export const prismaDirectory = (dialect) =>

@@ -77,11 +77,11 @@ test.each([false, true])(
 );
 
 test('the examples of the embedded stores in the manual work', async () => {
-  await runExample(exampleOf('fencing-stores.md', 'Memory'), {});
+  await runExample(exampleOf('guides/fencing-stores.md', 'Memory'), {});
   const directory = mkdtempSync(join(tmpdir(), 'raftd-fencing-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const charge = (leadership: object) =>
-    runExample(exampleOf('fencing-stores.md', 'LevelDB'), {
+    runExample(exampleOf('guides/fencing-stores.md', 'LevelDB'), {
       directory,
       leadership,
       customer: 'ada',

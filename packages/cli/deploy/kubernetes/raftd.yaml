@@ -1,4 +1,4 @@
-# Generated from the Helm chart. See docs/kubernetes.md.
+# Generated from the Helm chart. See docs/operations/kubernetes.md.
 # To regenerate: npx vitest run test/processes/kubernetes/chart.test.ts -u
 ---
 apiVersion: policy/v1

@@ -133,7 +133,7 @@ function describeStop(stop: Stop, cluster: string | undefined, place: Place): st
         `${stop.other}. To return to it, start ${id} with --rejoin ${stop.other} --join ` +
         `${stop.peer.address} and its --advertise address, without --peers. For a separate ` +
         `cluster, run raftctl member remove ${id} there, or use another --cluster name. ` +
-        'If most nodes have lost their data, see docs/recovery.md'
+        'If most nodes have lost their data, see docs/operations/recovery.md'
       );
     case 'copied':
       return (

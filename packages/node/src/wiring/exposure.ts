@@ -20,7 +20,7 @@ export function warnIfUnsecured({ host, tls, server, gateway }: Exposed, log: Lo
       { event: 'unsecured', host },
       `listening on ${host} ${problem}: anyone who can connect has full access; ${remedy}`,
     );
-  if (tls === undefined) return warn('without TLS', 'see docs/security.md');
+  if (tls === undefined) return warn('without TLS', 'see docs/operations/security.md');
   if (tls.optional) return warn('with optional TLS', 'remove --tls-mode once everything uses TLS');
   if (tls.requiresCertificate) return;
   // Whether authentication is on is known only once the log has been applied.

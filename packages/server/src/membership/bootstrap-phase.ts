@@ -14,7 +14,8 @@ import { type HelloRules, refuseHello, refuseUnlisted } from './peer-hellos.js';
 
 const EMPTY_ADVICE =
   'If the other nodes were restored from a backup, run raftctl snapshot restore on this node ' +
-  'too. --rejoin needs a leader: if most nodes have lost their data, see docs/recovery.md';
+  'too. --rejoin needs a leader: if most nodes have lost their data, ' +
+  'see docs/operations/recovery.md';
 
 /** The membership from the log, which takes precedence over `--peers`. */
 export interface KnownMembers {

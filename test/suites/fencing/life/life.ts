@@ -277,7 +277,7 @@ export class Life {
   /** Runs the commands under a heading of the manual. */
   shell(heading: string, edit: (script: string) => string = String, variables = {}, user?: string) {
     const program = this.servers.dialect === 'mysql' ? 'mysql' : 'psql';
-    const blocks = blocksOf(docsPage('fencing-sql', heading), 'sh');
+    const blocks = blocksOf(docsPage('guides/fencing-sql', heading), 'sh');
     const script = edit(blocks.find((it) => it.includes(program)));
     return this.servers.shell(this.db, script, variables, user);
   }

@@ -159,7 +159,7 @@ export function testLife(dialect: 'postgres' | 'mysql') {
     const life = await begin();
     await life.verify();
     const { main, close } = await openLibrary('Knex', dialect, life.db.url());
-    const [example] = blocksOf(docsPage('fencing-sql', 'Migrate data'), 'js');
+    const [example] = blocksOf(docsPage('guides/fencing-sql', 'Migrate data'), 'js');
     const code = dialect === 'mysql' ? example.replace('SELECT', 'CALL') : example;
     await new AsyncFunction('knex', code)(main).finally(close);
     expect(await life.db.run('SELECT DISTINCT cents FROM charges')).toEqual([{ cents: 4900 }]);

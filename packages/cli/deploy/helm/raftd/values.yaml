@@ -1,4 +1,4 @@
-# docs/kubernetes.md has the procedures. A parent chart may also set `enabled`, for its `condition`.
+# docs/operations/kubernetes.md has the procedures. A parent chart may also set `enabled`, for its `condition`.
 
 # NAME below, with which the names of all resources start. Default: the name of the release, or
 # RELEASE-raftd (RELEASE-ALIAS) in a dependency. Do not change it later: the volumes have it too.
