@@ -26,12 +26,23 @@ const RUN = {
     'Restore a backup',
     ...SECOND_SITE,
   ],
-  'operations/recovery': ['Recover from the loss of a majority', 'Repair one node', 'Replace a dead node'],
+  'operations/recovery': [
+    'Recover from the loss of a majority',
+    'Repair one node',
+    'Replace a dead node',
+  ],
 };
 
 /** The pages of which a test runs every command, here or in the named file. */
 const FOLLOWED = [
-  ...['operations/backups', 'operations/recovery', 'operations/operations', 'operations/upgrading', 'operations/security', 'operations/certificates'],
+  ...[
+    'operations/backups',
+    'operations/recovery',
+    'operations/operations',
+    'operations/upgrading',
+    'operations/security',
+    'operations/certificates',
+  ],
   ...['guides/express', 'guides/nestjs', 'guides/test-runners'], // guides.test.ts
   ...PROGRAM_GUIDES,
   'guides/develop-locally', // guide-programs.test.ts
@@ -40,7 +51,13 @@ const FOLLOWED = [
 ];
 
 /** The pages with commands that no test runs as written. */
-const NOT_FOLLOWED = ['guides/install', 'guides/tutorial', 'operations/kubernetes', 'operations/deployment', 'runbook'];
+const NOT_FOLLOWED = [
+  'guides/install',
+  'guides/tutorial',
+  'operations/kubernetes',
+  'operations/deployment',
+  'runbook',
+];
 
 test('every command of a how-to is run by a test, or its page is listed as an exception', () => {
   const index = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
@@ -56,7 +73,12 @@ test('every command of a how-to is run by a test, or its page is listed as an ex
     expect(followed).toHaveLength(stepsOf(docsPage(name)).length);
   }
   // The runner of these pages follows only `console` blocks.
-  for (const name of ['operations/backups', 'operations/recovery', 'operations/operations', 'operations/upgrading']) {
+  for (const name of [
+    'operations/backups',
+    'operations/recovery',
+    'operations/operations',
+    'operations/upgrading',
+  ]) {
     expect(blocksOf(docsPage(name), '(?:sh|bash)'), name).toEqual([]);
   }
 });
@@ -207,7 +229,10 @@ test('the commands of Security and Certificates work', async (context) => {
   const ports = await allocatePorts(3);
   const local = (text) =>
     text.replace(/10\.0\.0\.(\d):7400/g, (_, n) => `127.0.0.1:${ports[n - 1]}`);
-  const [init, node, enable, users, newAdmin, ...rest] = blocksOf(docsPage('operations/security'), 'sh');
+  const [init, node, enable, users, newAdmin, ...rest] = blocksOf(
+    docsPage('operations/security'),
+    'sh',
+  );
   const [issue, ownCa, ...more] = blocksOf(docsPage('operations/certificates'), 'sh');
   expect([...rest, ...more]).toEqual([]);
   const starts = ['n1', 'n2', 'n3'].map(

@@ -79,6 +79,14 @@ export const PROGRAM_GUIDES: readonly string[] = [
     'guides/semaphores',
     'guides/barriers',
   ],
-  ...['guides/groups', 'guides/shards', 'guides/checkpoints', 'guides/keys', 'guides/tracing', 'guides/fencing', 'guides/testing'],
+  ...[
+    'guides/groups',
+    'guides/shards',
+    'guides/checkpoints',
+    'guides/keys',
+    'guides/tracing',
+    'guides/fencing',
+    'guides/testing',
+  ],
   ...['guides/from-redlock', 'guides/from-advisory-locks'],
 ];

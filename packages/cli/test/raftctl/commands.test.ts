@@ -80,7 +80,10 @@ async function raftctl(line: string, error: Error = new RaftdError('FENCED', 'pl
   }
 }
 
-const PAGE = readFileSync(new URL('../../../../docs/reference/raftctl.md', import.meta.url), 'utf8');
+const PAGE = readFileSync(
+  new URL('../../../../docs/reference/raftctl.md', import.meta.url),
+  'utf8',
+);
 const ROWS = [...PAGE.matchAll(/^\| (\d+) \|[^|]+\|(.*)\|$/gm)];
 
 function documentedExit(line: string, code: string) {

@@ -24,7 +24,10 @@ const outcomesOf = async (job, options?) =>
 
 test("the manual's example charges once a day through a trigger, a rename and a rollback", () =>
   withTestCluster(ONE_NODE, async (cluster) => {
-    const manual = readFileSync(new URL('../../../../docs/guides/jobs.md', import.meta.url), 'utf8');
+    const manual = readFileSync(
+      new URL('../../../../docs/guides/jobs.md', import.meta.url),
+      'utf8',
+    );
     const code = /```js\n(.*?)```/s.exec(manual)[1].replace(/^import .*/gm, '');
     const charges: string[] = [];
     const transaction = { query: (_, [, day]) => charges.push(day) };
