@@ -1,6 +1,8 @@
 package main
 
 import (
+	"time"
+
 	"go.etcd.io/etcd/clientv3"
 	"go.etcd.io/etcd/clientv3/concurrency"
 	pb "go.etcd.io/etcd/etcdserver/etcdserverpb"
@@ -50,4 +52,20 @@ func (e etcd) watch(key string, onChange func()) {
 			}
 		}
 	}()
+}
+
+func (e etcd) createAll(keys []string, value []byte) {
+	var puts []clientv3.Op
+	for _, key := range keys {
+		puts = append(puts, clientv3.OpPut(key, string(value)))
+	}
+	must(e.Txn(e.Ctx()).Then(puts...).Commit())
+}
+
+func etcdCandidate(address, name string, ttl time.Duration) (campaign, resign func() error) {
+	e := connectEtcd(address).(etcd)
+	session := must(concurrency.NewSession(e.Client, concurrency.WithTTL(int(ttl.Seconds()))))
+	election := concurrency.NewElection(session, name)
+	return func() error { return election.Campaign(e.Ctx(), "worker") },
+		func() error { return election.Resign(e.Ctx()) }
 }

@@ -1,5 +1,5 @@
 // The Go load generator for etcd and ZooKeeper. It speaks the line protocol of ../src/load/job.ts
-// and runs the same workloads as ../src/load/workloads.ts.
+// and runs the same workloads as ../src/load/workloads.ts. With an argument, it runs worker.go.
 package main
 
 import (
@@ -16,12 +16,14 @@ type job struct {
 	Protocol, Operation                     string
 	Addresses                               []string
 	Connections, InFlight, Keys, ValueBytes int
+	Overwrites                              int
 	WarmupMs, MeasureMs                     float64
 }
 
 // One connection. Any error ends the process, so a failure is never counted as an operation.
 type driver interface {
 	create(key string, value []byte)
+	createAll(keys []string, value []byte)
 	put(key string, value []byte)
 	get(key string)
 	// Reads from the memory of one node, which may be stale.
@@ -136,7 +138,12 @@ func run(j job) {
 	connect := map[string]func(string) driver{"etcd": connectEtcd, "zookeeper": connectZooKeeper}
 	drivers := make([]driver, j.Connections)
 	parallel(len(drivers), 32, func(index int) { drivers[index] = connect[j.Protocol](j.Addresses[0]) })
-	steps := prepare(j, drivers)
+	var steps []func(int) time.Time
+	if j.Overwrites > 0 {
+		fill(j, drivers)
+	} else {
+		steps = prepare(j, drivers)
+	}
 	start := time.Now().Add(time.Duration(j.WarmupMs * 1e6))
 	end := start.Add(time.Duration(j.MeasureMs * 1e6))
 	marked := make(chan bool)
@@ -171,6 +178,10 @@ func run(j job) {
 }
 
 func main() {
+	if len(os.Args) > 1 {
+		work(os.Args[1])
+		return
+	}
 	for input := json.NewDecoder(os.Stdin); input.More(); {
 		var j job
 		check(input.Decode(&j))

@@ -14,9 +14,11 @@ func (silent) Printf(string, ...interface{}) {}
 
 var everyone = zk.WorldACL(zk.PermAll)
 
-func connectZooKeeper(address string) driver {
+func connectZooKeeper(address string) driver { return openSession(address, 30*time.Second) }
+
+func openSession(address string, timeout time.Duration) zooKeeper {
 	// The default buffers take 3 MB per connection.
-	conn, events, err := zk.Connect([]string{address}, 30*time.Second,
+	conn, events, err := zk.Connect([]string{address}, timeout,
 		zk.WithLogger(silent{}), zk.WithMaxConnBufferSize(16384), zk.WithMaxBufferSize(16384))
 	check(err)
 	for (<-events).State != zk.StateHasSession {
@@ -60,4 +62,19 @@ func (z zooKeeper) watch(key string, onChange func()) {
 			onChange()
 		}
 	}()
+}
+
+func (z zooKeeper) createAll(keys []string, value []byte) {
+	var creates []interface{}
+	for _, key := range keys {
+		creates = append(creates, &zk.CreateRequest{Path: key, Data: value, Acl: everyone})
+	}
+	must(z.Multi(creates...))
+}
+
+// The library's lock is the election recipe: an ephemeral sequential node, and a watch on the one
+// before it.
+func zooKeeperCandidate(address, name string, ttl time.Duration) (campaign, resign func() error) {
+	lock := zk.NewLock(openSession(address, ttl).Conn, name, everyone)
+	return lock.Lock, lock.Unlock
 }

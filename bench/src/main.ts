@@ -3,6 +3,8 @@ import { availableParallelism, cpus } from 'node:os';
 import { resolve } from 'node:path';
 import { inspect, parseArgs } from 'node:util';
 
+import { findDatabaseProgram } from '@raftd/scripts';
+
 import type { Context } from './context.js';
 import { measureDelay } from './delay.js';
 import { measureElections } from './elections.js';
@@ -23,8 +25,9 @@ import { measureMonitoringCost, measureMonitoringScale } from './monitoring.js';
 import { tablesOf, writeDocument } from './report/document.js';
 import { type Figure, Figures } from './report/figures.js';
 import { Published } from './report/published.js';
-import { CPU_REFERENCE } from './report/targets.js';
+import { REFERENCE } from './report/targets.js';
 import { measureIdle, measureLargeState, measureLoaded } from './resources.js';
+import { measureRestart } from './restart.js';
 import { measureSecurity } from './security.js';
 import { measureSimulator } from './simulator.js';
 import { measureStartup } from './startup.js';
@@ -34,12 +37,15 @@ import { arePeersInstalled, INSTALL_PEERS, PEERS } from './systems/peers.js';
 import { BASELINE, startRaftd } from './systems/raftd.js';
 import type { Start, System } from './systems/system.js';
 import { measureThroughput, WORKLOADS } from './throughput.js';
+import { measureTransfers } from './transfers.js';
+import { measureWorkerFailover } from './worker-failover/worker-failover.js';
 
-const DEFAULT_PARTS = 'idle,throughput,delay,failover,large-state,elections';
+const DEFAULT_PARTS =
+  'idle,throughput,delay,failover,worker-failover,transfers,large-state,restart,elections';
 
 /** The options that `--targets` stands for. */
 const TARGETS = {
-  only: 'idle,throughput,delay,cpu',
+  only: 'idle,throughput,delay,worker-failover,cpu',
   workloads: 'memory,put-1000,connections-256,put-1,get-1,lock,handover,lock-new-names',
 };
 
@@ -52,6 +58,13 @@ const PARTS: Readonly<Record<string, () => Promise<unknown>>> = {
   throughput,
   delay: () => eachSystem(measureDelay),
   failover,
+  'worker-failover': () =>
+    measureWorkerFailover(context, [startRaftd, ...peerStarts], positive('failover')),
+  transfers: async () => {
+    if (findDatabaseProgram('postgres') === undefined) say('skipped transfers: no PostgreSQL');
+    else await measureTransfers(context);
+  },
+  restart,
   'large-state': async () => {
     for (const start of ownStarts) await measureLargeState(context, start, positive('keys'));
   },
@@ -81,7 +94,7 @@ const PARTS: Readonly<Record<string, () => Promise<unknown>>> = {
 const HELP = `npm run bench -- [options]
   --only LIST       ${Object.keys(PARTS).join(', ')}
                     (default: ${DEFAULT_PARTS})
-  --targets         only the rows that have a target
+  --targets         only the rows that have a target, except the restart
   --workloads LIST  only these rows of throughput, flat and cpu:
                     ${Object.keys(LOADS).join(', ')}
   --faults LIST     only these rows of failover: ${Object.keys(FAULTS).join(', ')}
@@ -91,17 +104,18 @@ const HELP = `npm run bench -- [options]
                     ${Object.keys(CONDITIONS).join(', ')}
   --peers LIST      ${Object.keys(PEERS).join(', ')} or none (default: all, if installed)
   --baseline REF    also measure a commit, or the bin/raftd.js of a checkout, with its own client;
-                    cpu compares with it in lock step (default: ${CPU_REFERENCE})
+                    cpu compares with it in lock step (default: ${REFERENCE})
   --seconds N       measured time of one round; warm-ups scale with it (default 1)
   --rounds N        rounds of each workload (default 3)
-  --failover N      times that each leader is killed (default 5)
+  --failover N      failover, worker-failover: samples of each fault (default 5)
   --elections N     elections held through a failover (default 100000)
   --ttl N           elections: their TTL in ms (default 10000)
   --puts N          growth: writes to one cluster (default 5000000)
-  --keys N          large-state, growth: keys of 256 bytes (default 1000000)
+  --keys N          large-state, restart, growth: keys of 256 bytes (default 1000000)
   --waiting LIST    queue: candidates that wait while a leader resigns (default 1,10000)
   --raftctl FILE    startup: an installed raftctl to measure (default: this checkout's)
-  --write           update docs/benchmarks.md and README.md with the default parts of this run
+  --write           update docs/benchmarks.md and README.md with the default parts of this run,
+                    and keep the published samples of the other parts
   --json            print all samples as one JSON document instead of the tables
 
 One row for raftd alone: --peers none --rounds 1 --workloads lock
@@ -187,11 +201,11 @@ async function baselineBin(reference: string): Promise<string> {
   return (await buildRelease({ skip: usageError }, reference)).bin('raftd');
 }
 
-async function withSystems(
-  chosen: readonly (() => Promise<System>)[],
-  measure: (systems: readonly System[]) => Promise<void>,
+async function withSystems<Kind extends System>(
+  chosen: readonly (() => Promise<Kind>)[],
+  measure: (systems: readonly Kind[]) => Promise<void>,
 ): Promise<void> {
-  const systems: System[] = [];
+  const systems: Kind[] = [];
   try {
     for (const start of chosen) systems.push(await start());
     await measure(systems);
@@ -218,11 +232,21 @@ function throughput(): Promise<void> {
   });
 }
 
+/** Figures under the reference's name are judged by its targets. */
+function comparedName(): string {
+  return (flags.baseline ?? REFERENCE).startsWith(REFERENCE) ? REFERENCE : BASELINE;
+}
+
+async function restart(): Promise<void> {
+  const own: Start[] = [startRaftd];
+  if (baseline !== undefined) own.push(() => startRaftd({ name: comparedName(), bin: baseline }));
+  for (const group of [own, ...peerStarts.map((start) => [start])])
+    await withSystems(group, (clusters) => measureRestart(context, clusters, positive('keys')));
+}
+
 async function cpu(): Promise<void> {
-  const isReference = baseline === undefined || flags.baseline?.startsWith(CPU_REFERENCE) === true;
-  const bin = baseline ?? (await baselineBin(CPU_REFERENCE));
-  const name = isReference ? CPU_REFERENCE : BASELINE;
-  await measureLockStep(context, { name, bin }, workloadNames.split(','));
+  const bin = baseline ?? (await baselineBin(REFERENCE));
+  await measureLockStep(context, { name: comparedName(), bin }, workloadNames.split(','));
 }
 
 async function failover(): Promise<void> {
@@ -303,7 +327,7 @@ function publisher(): (part: string, measured: readonly Figure[]) => void {
     if (!names.includes(part)) return;
     published.replace(
       part,
-      measured.filter(({ system }) => system !== BASELINE),
+      measured.filter(({ system }) => system !== BASELINE && system !== REFERENCE),
     );
     if (published.missing.length === 0) writeDocument(published.figures, machine);
     else say(`saved ${part}; the page still needs ${published.missing.join()}`);
@@ -329,7 +353,8 @@ const ownStarts: Start[] = [startRaftd];
 const baseline = flags.baseline === undefined ? undefined : await baselineBin(flags.baseline);
 if (baseline !== undefined)
   ownStarts.push((options) => startRaftd({ ...options, name: BASELINE, bin: baseline }));
-const starts = [...ownStarts, ...peers.flatMap((peer) => peer.start ?? [])];
+const peerStarts = peers.flatMap((peer) => peer.start ?? []);
+const starts = [...ownStarts, ...peerStarts];
 const results: Record<string, unknown> = { figures: figures.all };
 const publish = flags.write ? publisher() : undefined;
 for (const part of choose('only', partNames(), PARTS)) {

@@ -1,13 +1,9 @@
-import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-
-import { connect } from '@raftd/client';
 
 import type { Context } from './context.js';
 import { cpuMs, largestMB } from './growth/usage.js';
 import { LoadGenerator } from './load/generator.js';
-import { parallel } from './parallel.js';
-import type { Cluster, Start, System } from './systems/system.js';
+import type { Start, System } from './systems/system.js';
 import { PUT_MANY } from './throughput.js';
 
 export const RESOURCES = {
@@ -18,10 +14,6 @@ export const RESOURCES = {
   largeCost: 'Server CPU per put at 1,000,000 keys, µs',
   restart: 'Restart of all nodes with 1,000,000 keys, s',
 } as const;
-
-const RESTART_MAX_MS = 300_000;
-/** Fewer than make a node with a large state take its next snapshot. */
-const REPLAYED_PUTS_MAX = 500_000;
 
 /** Measures newly started systems side by side. */
 export async function measureIdle(context: Context, systems: readonly System[]): Promise<void> {
@@ -69,47 +61,4 @@ export async function measureLargeState(
   const timing = { warmupMs: 0, measureMs: 20 * measureMs };
   add(RESOURCES.largeCost, (await load.run({ ...PUT_MANY, keys }, timing)).cpuMicros);
   add(RESOURCES.largeMemory, largestMB(cluster.pids(), 'VmHWM'));
-  await writePastSnapshot(cluster, keys, Math.min(keys / 2, REPLAYED_PUTS_MAX));
-  add(RESOURCES.restart, await restartSeconds(cluster));
-}
-
-/**
- * Overwrites keys until the oldest of the nodes' snapshots holds all keys and is `entries` entries
- * old, so that every run restarts with the same amount of log to replay.
- */
-async function writePastSnapshot(cluster: Cluster, keys: number, entries: number): Promise<void> {
-  await using client = await connect((await cluster.target()).addresses);
-  const value = new Uint8Array(256);
-  const position = async (): Promise<{ snapshot: number; behind: number }> => {
-    const nodes = (await client.status()).nodes.filter((node) => node.reachable);
-    const snapshot = Math.min(...nodes.map((node) => node.snapshotIndex ?? 0));
-    return { snapshot, behind: Math.max(...nodes.map((node) => node.commitIndex)) - snapshot };
-  };
-  const first = await position();
-  const snapshotMin = Math.max(keys, first.behind > entries ? first.snapshot + 1 : 0);
-  for (let at = first, turn = 0; ; at = await position()) {
-    const left = at.snapshot < snapshotMin ? Infinity : Math.ceil(entries - at.behind);
-    if (left <= 0) return;
-    await parallel(Math.min(left, 20_000), 1_000, async () => {
-      await client.put(`/put-${turn++ % keys}`, value);
-    });
-  }
-}
-
-/** Kills all nodes, and returns the time from their start to the first acknowledged write. */
-async function restartSeconds(cluster: Cluster): Promise<number> {
-  const pids = cluster.pids();
-  for (const pid of pids) process.kill(pid, 'SIGKILL');
-  while (pids.some((pid) => existsSync(`/proc/${pid}`))) await sleep(10);
-  const started = performance.now();
-  await Promise.all(pids.map((_, node) => cluster.restart(node)));
-  for (let attempt = 0; ; attempt += 1) {
-    try {
-      await cluster.probe(attempt % pids.length, '/restarted');
-      return (performance.now() - started) / 1000;
-    } catch (error) {
-      if (performance.now() - started > RESTART_MAX_MS) throw error;
-      await sleep(50);
-    }
-  }
 }

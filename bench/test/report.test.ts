@@ -2,9 +2,11 @@ import { expect, it } from 'vitest';
 
 import { TUNED_ETCD } from '../src/failover.js';
 import { Figures, type Table } from '../src/report/figures.js';
-import { otherLossRows, workloadLossRows } from '../src/report/summaries.js';
-import { baselineRows, CPU_REFERENCE, targetRows } from '../src/report/targets.js';
+import { headlineRows, otherLossRows, workloadLossRows } from '../src/report/summaries.js';
+import { baselineRows, REFERENCE, targetRows } from '../src/report/targets.js';
+import { RESOURCES } from '../src/resources.js';
 import { LOCK } from '../src/throughput.js';
+import { WITH_TLS, WORKER_FAULTS } from '../src/worker-failover/worker-failover.js';
 
 function figuresOf(...rows: [Table, string, Record<string, number>][]) {
   const figures = new Figures();
@@ -44,10 +46,33 @@ it('judges a target against the better peer, and a baseline within a tenth', () 
 it('judges server CPU by the median in lock step, not by the turns', () => {
   const figures = figuresOf(
     ['cpu', LOCK.title, { raftd: 20, baseline: 10 }],
-    ['lockstep', LOCK.title, { baseline: 1.07, [CPU_REFERENCE]: 1.2 }],
-    ['lockstep', LOCK.title, { [CPU_REFERENCE]: 0.9 }],
-    ['lockstep', LOCK.title, { [CPU_REFERENCE]: 0.94 }],
+    ['lockstep', LOCK.title, { baseline: 1.07, [REFERENCE]: 1.2 }],
+    ['lockstep', LOCK.title, { [REFERENCE]: 0.9 }],
+    ['lockstep', LOCK.title, { [REFERENCE]: 0.94 }],
   );
-  expect(targetRows(figures).map((row) => row.slice(1))).toEqual([['0.94', '≤ 0.95', 'yes']]);
+  expect(targetRows(figures).map((row) => row.slice(1))).toEqual([['0.94', '≤ 1.05', 'yes']]);
   expect(baselineRows(figures).map((row) => row.slice(1))).toEqual([['1.07', '≤ 1.05', '**no**']]);
+});
+
+it('judges an uncaught error by the TTL, and the restart by the reference', () => {
+  const figures = figuresOf(
+    ['workers', WORKER_FAULTS.throw, { raftd: 100, [WITH_TLS]: 300 }],
+    ['resources', RESOURCES.restart, { raftd: 12, [REFERENCE]: 16 }],
+  );
+  expect(targetRows(figures).map((row) => row.slice(1))).toEqual([
+    ['0.01', '≤ 0.02', 'yes'],
+    ['0.03', '≤ 0.02', '**no**'],
+    ['0.75', '≤ 0.7', '**no**'],
+  ]);
+});
+
+it("starts the README's table with the worker, and gives etcd with equal timeouts", () => {
+  const figures = figuresOf(
+    ['failover', 'SIGSTOP', { raftd: 4, etcd: 5, ZooKeeper: 6, [TUNED_ETCD]: 7 }],
+    ['workers', WORKER_FAULTS.throw, { raftd: 1, etcd: 2, ZooKeeper: 3 }],
+  );
+  expect(headlineRows(figures).map((row) => row.slice(1))).toEqual([
+    ['1', '2', '3'],
+    ['4', "5 (7 with raftd's timeouts)", '6'],
+  ]);
 });

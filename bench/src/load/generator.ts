@@ -97,7 +97,7 @@ export class LoadGenerator {
 }
 
 /** Builds against Debian's Go libraries, so it needs no network. */
-function buildGo(): string {
+export function buildGo(): string {
   if (isGoBuilt) return GO_PROGRAM;
   const env = { ...process.env, GO111MODULE: 'off', GOPATH: '/usr/share/gocode' };
   execFileSync('go', ['build', '-o', GO_PROGRAM], { cwd: pathOf('../../go'), env });

@@ -26,6 +26,8 @@ export interface Workload {
   readonly inFlight: number;
   /** Keys that are written before the warm-up. */
   readonly keys: number;
+  /** Only for the Go generator: creates the keys, does this many puts, and measures nothing. */
+  readonly overwrites?: number;
 }
 
 export interface Timing {

@@ -25,6 +25,8 @@ const TITLES: Readonly<Record<OwnTable, string>> = {
   flat: 'CPU per operation, last tenth ÷ first warm tenth',
   lockstep: 'Server CPU in lock step, raftd ÷',
   failover: 'Write outage, ms',
+  workers: 'Time until the successor leads, ms',
+  transfers: 'Transfers per second',
   resources: 'Resource',
   turns: 'Longest turn, ms of CPU',
   harmless: 'Time to get a free lock, ms',

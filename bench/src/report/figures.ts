@@ -18,6 +18,8 @@ export type Table =
   | 'flat'
   | 'lockstep'
   | 'failover'
+  | 'workers'
+  | 'transfers'
   | 'resources'
   | 'turns'
   | 'harmless'

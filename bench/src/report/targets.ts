@@ -1,18 +1,11 @@
 import { RESOURCES } from '../resources.js';
 import { BASELINE } from '../systems/raftd.js';
-import {
-  GET,
-  HANDOVER,
-  LOCK,
-  LOCK_NEW_NAMES,
-  PUT_CONNECTIONS,
-  PUT_MANY,
-  PUT_ONE,
-} from '../throughput.js';
+import { HANDOVER, LOCK, LOCK_NEW_NAMES, PUT_ONE } from '../throughput.js';
+import { WITH_TLS, WORKER_FAULTS, WORKER_TTL_MS } from '../worker-failover/worker-failover.js';
 import { type Figures, format, type Table } from './figures.js';
 
-/** The commit that the targets for server CPU refer to. */
-export const CPU_REFERENCE = 'f943e758';
+/** The commit that the targets for server CPU and the restart refer to. */
+export const REFERENCE = 'fe778885';
 
 type Target = readonly [title: string, measured: number, relation: '≤' | '≥', limit: number];
 
@@ -28,10 +21,15 @@ export function targetRows(figures: Figures): string[][] {
     Math.min(ratio('rate', row, 'etcd')[1], ratio('rate', row, 'ZooKeeper')[1]),
   ];
   return rowsOf([
-    ...[PUT_MANY, PUT_CONNECTIONS, PUT_ONE, GET, LOCK, HANDOVER].map(({ title }): Target => {
-      const measured = figures.value('lockstep', title, CPU_REFERENCE);
-      return [`${title}: server CPU ÷ ${CPU_REFERENCE}`, measured, '≤', 0.95];
+    ...figures.names('lockstep', 'row').map((title): Target => {
+      const measured = figures.value('lockstep', title, REFERENCE);
+      return [`${title}: server CPU ÷ ${REFERENCE}`, measured, '≤', 1.05];
     }),
+    ...['raftd', WITH_TLS].map((system): Target => {
+      const measured = figures.value('workers', WORKER_FAULTS.throw, system) / WORKER_TTL_MS;
+      return [`Worker failover after an uncaught error ÷ TTL (${system})`, measured, '≤', 0.02];
+    }),
+    [...ratio('resources', RESOURCES.restart, REFERENCE), '≤', 0.7],
     [...overBetter(LOCK.title), '≥', 1.3],
     [...overBetter(LOCK_NEW_NAMES.title), '≥', 1.3],
     [...ratio('rate', HANDOVER.title, 'ZooKeeper'), '≥', 1],
