@@ -58,6 +58,7 @@ test.for<readonly [who: string, fault: FaultName]>([
   ['K-062: a worker whose event loop is blocked', 'blocked'],
   ['K-060, K-080: a worker that is cut off', 'cut off'],
   ['a worker whose wall clock jumps', 'clock stepped'],
+  ['a worker that has an uncaught error', 'crashed'],
 ])(
   '%s never overlaps its successor, and its stale writes are refused',
   { timeout: (2 + OVERLAPS / BATCH) * BATCH_MS_MAX },

@@ -48,14 +48,17 @@ export async function strikeLeader(
   await using first = await Contender.start({ name: 'first', endpoints, routes, isBlind });
   await using second = await Contender.start({ name: 'second', endpoints });
 
-  for (const election of elections) first.stand(election, random.pick(TTLS_MS), graceMs);
+  const hasBody = fault === 'crashed';
+  for (const election of elections) first.stand(election, random.pick(TTLS_MS), graceMs, hasBody);
   await until(() => elections.every((election) => witness.leadersOf(election) > 0));
   for (const election of elections) second.stand(election, random.pick(TTLS_MS), graceMs);
   await inLine(client, 'second', elections);
   const strikes: Strike[] = [];
-  while (!elections.every((election) => witness.leadersOf(election) > 1)) {
+  const isReplaced = (): boolean => elections.every((election) => witness.leadersOf(election) > 1);
+  while (!isReplaced()) {
     const lastsMs = STRIKE_MS.min + random.below(STRIKE_MS.max - STRIKE_MS.min);
     strikes.push(await FAULTS[fault]({ contender: first, uplink, random, lastsMs }));
+    if (strikes.at(-1)?.isFatal === true) await until(isReplaced);
     await pause(random.below(AWAKE_MS_MAX));
   }
   const reports = [await first.report(REFUSED_WITHIN_MS), await second.report(0)];

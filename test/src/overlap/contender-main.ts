@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { type CampaignOptions, connect, type Leadership, RaftdError } from '@raftd/client';
@@ -25,10 +26,13 @@ const holds: Hold[] = [];
 const refusals: Refusal[] = [];
 const writers: Promise<void>[] = [];
 let isStopping = false;
+let isExiting = false;
 
 function believes(leadership: Leadership): boolean {
   // A planted bug that the test must detect: the worker ignores the loss of leadership.
   if (faith === 'blind') return true;
+  // An `exit` listener that does not check must be safe too.
+  if (isExiting) return true;
   try {
     leadership.assertHeld();
     return true;
@@ -67,11 +71,18 @@ async function write({ election, token }: Leadership): Promise<void> {
   }
 }
 
-async function stand({ election, ttlMs, graceMs }: Stand): Promise<void> {
+async function stand({ election, ttlMs, graceMs, hasBody }: Stand): Promise<void> {
   // With this policy, `assertHeld()` passes until the deadline even if renewals fail.
   const onSuspect = 'continue-fenced';
   const options = { candidate: worker, ttlMs, graceMs, onSuspect } as const;
-  const leadership = await win(election, options);
+  if (!hasBody) return lead(await win(election, options));
+  await client.election(election).run(options, async (leadership) => {
+    lead(leadership);
+    await once(leadership.signal, 'abort');
+  });
+}
+
+function lead(leadership: Leadership): void {
   led.push({ leadership, hold: undefined });
   look();
   writers.push(write(leadership));
@@ -108,11 +119,24 @@ async function report(patienceMs: number): Promise<Answer> {
 
 const answer = (news: Answer): void => void process.send?.(news);
 
+function crash(ms: number): void {
+  process.on('exit', () => {
+    isExiting = led.every(({ leadership }) => leadership.loss?.reason !== 'expired');
+    block(ms);
+    answer({ type: 'report', holds, refusals });
+  });
+  setImmediate(() => {
+    throw new Error('the crash that the test ordered');
+  });
+}
+
 process.on('message', (order: Order) => {
   if (order.type === 'stand') {
     void stand(order);
   } else if (order.type === 'block') {
     answer(block(order.ms));
+  } else if (order.type === 'crash') {
+    crash(order.ms);
   } else if (order.type === 'report') {
     void report(order.patienceMs).then(answer);
   }

@@ -23,6 +23,7 @@ type AnswerOf<T extends Answer['type']> = Extract<Answer, { readonly type: T }>;
 /** A worker process that campaigns in elections and records when it holds them. */
 export class Contender {
   readonly #process: ChildProcess;
+  #lastReport: AnswerOf<'report'> | undefined;
 
   private constructor({ name, endpoints, routes = {}, isBlind = false }: ContenderOptions) {
     this.#process = fork(MAIN, [endpoints, name, isBlind ? 'blind' : 'sound'], {
@@ -38,8 +39,8 @@ export class Contender {
     return contender;
   }
 
-  stand(election: string, ttlMs: number, graceMs?: number): void {
-    this.#tell({ type: 'stand', election, ttlMs, graceMs });
+  stand(election: string, ttlMs: number, graceMs?: number, hasBody = false): void {
+    this.#tell({ type: 'stand', election, ttlMs, graceMs, hasBody });
   }
 
   signal(signal: NodeJS.Signals): void {
@@ -52,6 +53,12 @@ export class Contender {
     return (await this.#next('unblocked')).atNs;
   }
 
+  /** Ends the worker with an uncaught error. Its `exit` listener works for `ms`. */
+  async crash(ms: number): Promise<void> {
+    this.#tell({ type: 'crash', ms });
+    this.#lastReport = await this.#next('report');
+  }
+
   /** Resolves once the clock step is scheduled. It happens even if the process is frozen. */
   async stepClock(atNs: bigint, byMs: number): Promise<void> {
     this.#tell({ type: 'step-clock', atNs, byMs });
@@ -60,6 +67,7 @@ export class Contender {
 
   /** Reports once all the worker's writes are refused, or after `patienceMs`. */
   async report(patienceMs: number): Promise<AnswerOf<'report'>> {
+    if (this.#lastReport !== undefined) return this.#lastReport;
     this.#tell({ type: 'report', patienceMs });
     return this.#next('report');
   }
@@ -79,10 +87,10 @@ export class Contender {
         reject(new Error(`the worker exited with ${code}`));
       const onMessage = (answer: Answer): void => {
         if (answer.type !== type) return;
-        this.#process.off('message', onMessage).off('exit', onExit);
+        this.#process.off('message', onMessage).off('close', onExit);
         resolve(answer as AnswerOf<T>);
       };
-      this.#process.on('message', onMessage).on('exit', onExit);
+      this.#process.on('message', onMessage).on('close', onExit);
     });
   }
 }

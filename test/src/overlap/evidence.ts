@@ -27,6 +27,8 @@ export interface Committed {
 export interface Strike {
   readonly startNs: bigint;
   readonly endNs: bigint;
+  /** Whether it ended the worker's process. */
+  readonly isFatal?: boolean;
 }
 
 export interface Evidence {
@@ -46,7 +48,7 @@ export interface HandOver {
   readonly staleRefused: number;
   /** From the fault to the successor's first successful check, or 0 if no fault preceded it. */
   readonly tookMs: number;
-  /** Whether the old leader wrote after the fault and was refused. Only such trials count. */
+  /** Whether the old leader ended, or was refused after the fault. Only such trials count. */
   readonly counts: boolean;
 }
 
@@ -96,6 +98,8 @@ export function handOverOf(election: string, evidence: Evidence): HandOver | und
     staleAccepted: staleWrites(evidence.committed.filter(isHere)).length,
     staleRefused: refusals.length,
     tookMs: strike === undefined ? 0 : Number(successor.firstNs - strike.startNs) / 1e6,
-    counts: refusals.some(({ startedNs }) => strike !== undefined && startedNs > strike.endNs),
+    counts:
+      strike?.isFatal === true ||
+      refusals.some(({ startedNs }) => strike !== undefined && startedNs > strike.endNs),
   };
 }

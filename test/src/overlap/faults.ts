@@ -13,9 +13,10 @@ export interface Victim {
   readonly lastsMs: number;
 }
 
-export type FaultName = 'frozen' | 'blocked' | 'cut off' | 'dropped' | 'clock stepped';
+export type FaultName = 'frozen' | 'blocked' | 'cut off' | 'dropped' | 'clock stepped' | 'crashed';
 
 const HOUR_MS = 3_600_000;
+const EXIT_LISTENER_MS = 200;
 
 const nowNs = (): bigint => process.hrtime.bigint();
 
@@ -34,6 +35,12 @@ export const FAULTS: Readonly<Record<FaultName, (victim: Victim) => Promise<Stri
     const startNs = nowNs();
     const endNs = await contender.block(lastsMs);
     return { startNs, endNs };
+  },
+
+  crashed: async ({ contender }: Victim): Promise<Strike> => {
+    const startNs = nowNs();
+    await contender.crash(EXIT_LISTENER_MS);
+    return { startNs, endNs: nowNs(), isFatal: true };
   },
 
   'cut off': async ({ uplink, random, lastsMs }: Victim): Promise<Strike> => {

@@ -7,9 +7,13 @@ export type Order =
       readonly election: string;
       readonly ttlMs: number;
       readonly graceMs: number | undefined;
+      /** Leads in the body of `run()`, instead of through `campaign()`. */
+      readonly hasBody: boolean;
     }
   /** Blocks the event loop for `ms`. */
   | { readonly type: 'block'; readonly ms: number }
+  /** Throws outside the body, works for `ms` in an `exit` listener, and reports from there. */
+  | { readonly type: 'crash'; readonly ms: number }
   /** Steps the wall clock by `byMs` when the host's monotonic clock reaches `atNs`. */
   | { readonly type: 'step-clock'; readonly atNs: bigint; readonly byMs: number }
   /** Requests the report. The writers first continue until refused, for at most `patienceMs`. */

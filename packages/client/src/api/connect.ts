@@ -3,7 +3,7 @@ import { checkOptions, warnIgnored } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import { checkObject, checkWait } from '../arguments/values.js';
 import { Endpoints, parseEndpoints } from '../calls/endpoints.js';
-import { Client } from './client.js';
+import { Client, coreOf } from './client.js';
 import { type CoreOptions, DEFAULT_CORE_OPTIONS } from '../core/core-options.js';
 import { ClientCore } from '../core/core.js';
 import { invalidArgument } from '../base/errors.js';
@@ -91,7 +91,9 @@ export async function connect(
   const listed = [named.endpoints].flat().filter((text) => typeof text === 'string');
   const security = { ...checkSecurity(listed.join(), { tls, auth }), secretFile };
   const ports = realPorts(options.logger ?? SILENT, security);
-  return connectWith(ports, endpoints, { ...options, label, tls, auth });
+  const client = await connectWith(ports, endpoints, { ...options, label, tls, auth });
+  coreOf(client).setHandOverAtExit(true);
+  return client;
 }
 
 /** Like `connect`, but with injected clocks, timers and sockets, for simulators and tests. */

@@ -1,4 +1,4 @@
-/** The only module of the client that uses `process`. */
+/** In the client, only this module and `process-exit.ts` use `process`. */
 
 import { cleanEnvironment, type Environment } from './clean-environment.js';
 

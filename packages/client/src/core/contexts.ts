@@ -5,6 +5,7 @@ import type { Requests } from '../calls/requests.js';
 import type { Router } from '../calls/router.js';
 import type { CoreOptions } from './core-options.js';
 import type { RaftdError } from '../base/errors.js';
+import type { Holdings } from '../base/holdings.js';
 import type { Renewals } from '../leases/keep-alive.js';
 import type { LoopWatch } from '../leases/loop-watch.js';
 import type { Metrics } from '../telemetry/metrics.js';
@@ -49,6 +50,7 @@ export interface LeaseContext extends WatchContext {
   readonly worker: { readonly canKill: boolean } | undefined;
   readonly loop: LoopWatch;
   readonly shutdown: Shutdown;
+  readonly holdings: Holdings;
   readonly origin: Origin;
   readonly metrics: Metrics;
   /** When the `acquire` command may be tried again, on the monotonic clock. */

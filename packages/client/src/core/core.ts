@@ -8,6 +8,8 @@ import { Router } from '../calls/router.js';
 import type { Closable, LeaseContext, OperatorContext } from './contexts.js';
 import type { CoreOptions } from './core-options.js';
 import { clientClosed, fromBody, RaftdError } from '../base/errors.js';
+import { Holdings } from '../base/holdings.js';
+import { handOverAtExit } from '../base/process-exit.js';
 import { RemoteKeepAlive } from '../keep-alive-thread/remote-keep-alive.js';
 import { KeepAlive, type Renewals } from '../leases/keep-alive.js';
 import { LeaseLoad } from '../leases/lease-load.js';
@@ -37,6 +39,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
   readonly metrics: Metrics;
   readonly idle = { ref: true };
   readonly shutdown: Shutdown = new Shutdown();
+  readonly holdings: Holdings = new Holdings();
   readonly origin: Origin;
   readonly resumes: ResumeQueue;
   readonly renewalsById: RenewalsById;
@@ -49,6 +52,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
   readonly #connectionErrorListeners = new Set<() => void>();
   /** The most recent TLS error, and every address that has failed since the first TLS error. */
   #tlsFailure: { readonly error: ErrorBody; readonly addresses: Set<string> } | undefined;
+  #cancelHandOver: Cancel | undefined;
   #lastRequestId = 0;
   #lastWatchId = 0;
   /** The WRONG_CLUSTER error, once another cluster has replaced the client's cluster. */
@@ -244,11 +248,33 @@ export class ClientCore implements LeaseContext, OperatorContext {
     this.router.unref();
   }
 
+  /** Sets whether the `holdings` end when the process exits. Otherwise they wait for their TTL. */
+  setHandOverAtExit(isOn: boolean): void {
+    this.#cancelHandOver?.();
+    if (!isOn) return;
+    const { holdings } = this;
+    this.#cancelHandOver = handOverAtExit({
+      isWorking: () => !this.shutdown.isIdle,
+      stop: () => {
+        if (holdings.isEmpty) return;
+        holdings.stop();
+        // Also cancels the campaigns that have no answer yet.
+        this.#closing.abort(clientClosed(false));
+      },
+      release: () => {
+        if (holdings.isEmpty) return;
+        holdings.release();
+        this.router.leader()?.flush();
+      },
+    });
+  }
+
   /** Closes campaigns and watches first, then sessions, then connections. */
   async close(): Promise<void> {
     this.#closing.abort(clientClosed(false));
     for (const closable of [...this.#tracked]) closable.close();
     await this.#settleBackground(this.options.releaseTimeoutMs);
+    this.setHandOverAtExit(false);
     await this.requests.closeSessions(Math.min(1_000, this.options.releaseTimeoutMs));
     this.requests.close();
     this.keepAlive.close();
@@ -275,6 +301,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
    */
   #onReplaced(error: ErrorBody): void {
     this.#replaced = error;
+    this.setHandOverAtExit(false);
     this.ports.log.error({ event: 'cluster_replaced', ...error.details }, error.message);
     const cause = this.ended(false);
     this.requests.close();

@@ -2,6 +2,7 @@ import type { CampaignId, ChangeEvent, FencingToken, LiveGrant } from '@raftd/pr
 import type { CallOptions } from '../calls/call.js';
 import type { LeaseContext } from '../core/contexts.js';
 import { LeadershipLostError, type LossReason, RaftdError } from '../base/errors.js';
+import { EXITING } from '../base/holdings.js';
 import type { HeldLease } from '../leases/held-lease.js';
 import { afterReading, callListener, type Cancel, timerDelayMs } from '../base/ports.js';
 import { traced, type TracedOperation } from '../telemetry/tracing.js';
@@ -278,6 +279,19 @@ export class Grant {
     return () => {
       this.#isBound = false;
     };
+  }
+
+  /**
+   * Releases the grant if the process exits before the returned function is called. A grant that is
+   * no longer renewed is still left to expire.
+   */
+  endAtExit(): Cancel {
+    return this.#core.holdings.add({
+      stop: () => this.stop('resigned', { renew: true, cause: EXITING }),
+      release: () => {
+        if (this.lease.check()) this.releaseInBackground();
+      },
+    });
   }
 
   /** Releases the grant and waits for the cluster to confirm. Safe to retry on failure (K-069). */

@@ -175,7 +175,7 @@ export class Locks {
           const holders = grants.map((grant) => new HeldLock(core, grant));
           const grant = await withinAll(core, holders, () => take(core, name, one));
           grants.push(grant);
-          unlinks.push(stopWith(grant.signal));
+          unlinks.push(stopWith(grant.signal), grant.endAtExit());
           for (const held of grants) held.assertAlive();
         }
         if (maxHoldMs !== undefined) for (const grant of grants) grant.limitHold(maxHoldMs);

@@ -113,9 +113,9 @@ export function isEndedBy(loss: LeadershipLostError | undefined, error: unknown)
 }
 
 /**
- * Tells the holder's work to stop, by aborting `grant.signal`, when `signal` aborts or the client
- * shuts down or closes. The lease is still renewed while the work stops. Returns a function that
- * removes the listeners.
+ * Tells the holder's work to stop, by aborting `grant.signal`, when `signal` aborts, the client
+ * shuts down or closes, or the process exits. The lease is still renewed while the work stops.
+ * Returns a function that removes the listeners.
  */
 function stopWith(core: LeaseContext, grant: Grant, signal: AbortSignal | undefined): () => void {
   const onAbort = (): void => grant.stop('aborted', { renew: true, cause: signal?.reason });
@@ -128,7 +128,9 @@ function stopWith(core: LeaseContext, grant: Grant, signal: AbortSignal | undefi
   const unlisten = whenAborted(signal, onAbort);
   const unlistenShutdown = whenAborted(shutdown, onShutdown);
   core.closing.addEventListener('abort', onClosing, { once: true });
+  const unlistenExit = grant.endAtExit();
   return () => {
+    unlistenExit();
     unlisten();
     unlistenShutdown();
     core.closing.removeEventListener('abort', onClosing);

@@ -1,5 +1,6 @@
 import type { Leadership } from '../elections/leadership.js';
 import { hasCode } from '../base/errors.js';
+import { EXITING } from '../base/holdings.js';
 import { whenAborted } from '../time/waiting.js';
 import { ClusterClock } from './cluster-clock.js';
 import { type RecipeHost, retryDelayMs, retryTransient } from '../recipes/host.js';
@@ -79,6 +80,7 @@ class JobLeader {
   async lead(): Promise<void> {
     const leadership = this.#leadership;
     const successor = { host: this.#host, plan: this.#plan, leadership, store: this.#store };
+    whenAborted(leadership.signal, () => this.#noteExit());
     // Without the watch, requests are still read before each tick and once a minute.
     this.#watchRequests().catch(() => undefined);
     while (leadership.held) {
@@ -90,6 +92,15 @@ class JobLeader {
         if (!(error instanceof RecordChanged)) throw error;
       }
     }
+  }
+
+  /** An exiting process resigns, which the next leader would not count as a crash. */
+  #noteExit(): void {
+    const { loss, token } = this.#leadership;
+    const { running } = this.#store.record;
+    if (loss?.cause !== EXITING || running?.token !== String(token)) return;
+    const record = { running: { ...running, stopping: 'crashed' } } as const;
+    this.#store.save({ record }).catch(() => undefined);
   }
 
   async #watchRequests(): Promise<void> {

@@ -122,8 +122,11 @@ export interface JobRecord extends ScheduleState {
   readonly unrepaired?: Unrepaired | undefined;
   /** The ticks of the latest missing dates that nobody has run or skipped. */
   readonly missingMs?: readonly number[] | undefined;
-  /** The attempt in progress. `stopping` means that its worker is shutting down. */
-  readonly running?: (RunStart & { readonly stopping?: boolean }) | undefined;
+  /**
+   * The attempt in progress. `stopping` is true if its worker is shutting down, and `crashed` if
+   * the process exited without a shutdown.
+   */
+  readonly running?: (RunStart & { readonly stopping?: boolean | 'crashed' }) | undefined;
   /** The last run that ended, with a shortened error. */
   readonly last?: JobRun | undefined;
   readonly succeededAtMs?: number | undefined;

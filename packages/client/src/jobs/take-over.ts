@@ -71,7 +71,8 @@ async function endOpenRun(successor: Successor, update: Update): Promise<void> {
   const end = (await handOvers(successor)).find(({ from }) => String(from?.token) === start.token);
   const isOwn = start.token === String(successor.leadership.token);
   const cause = end?.cause ?? 'lease-expired';
-  const isCrash = cause === 'lease-expired' && stopping !== true && !isOwn;
+  const hasDied = cause === 'lease-expired' || stopping === 'crashed';
+  const isCrash = hasDied && stopping !== true && !isOwn;
   let error = `the worker lost its leadership: ${cause}`;
   if (stopping === true) error = 'the worker was stopped';
   if (isOwn) error = 'the record was edited during the run';

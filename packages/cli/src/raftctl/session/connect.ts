@@ -1,4 +1,5 @@
 import { type Client, type ConnectOptions, connect, RaftdError } from '@raftd/client';
+import { coreOf } from '@raftd/client/internal';
 
 import { printable } from '../output/printable.js';
 
@@ -35,7 +36,10 @@ export async function connectTo(
     if (globals.explainsWait ?? process.stderr.isTTY) void explainWait(endpoints, settled.signal);
   }, PROBE_MS);
   try {
-    return await connect(endpoints, { timeoutMs, callTimeoutMs: timeoutMs, ...options });
+    const client = await connect(endpoints, { timeoutMs, callTimeoutMs: timeoutMs, ...options });
+    // A wrapped command outlives raftctl, until the watchdog has stopped it.
+    coreOf(client).setHandOverAtExit(false);
+    return client;
   } catch (error) {
     if (error instanceof RaftdError && error.code === 'UNAVAILABLE') {
       throw unreachable(error, globals);

@@ -1,0 +1,83 @@
+// Hands over in the process's `exit` event, but only if the work cannot continue afterwards.
+
+import type { ChildProcess } from 'node:child_process';
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import { EXITING } from './holdings.js';
+import type { Cancel } from './ports.js';
+
+export interface ExitingClient {
+  /** Whether a body is running. */
+  isWorking(): boolean;
+  /** Aborts the signals of the bodies. */
+  stop(): void;
+  /** Writes the releases to the socket. */
+  release(): void;
+}
+
+/** Members of `process` that Node.js does not document. Without them, the TTL applies. */
+interface Internals {
+  readonly _exiting?: boolean;
+  reallyExit?: (() => void) | undefined;
+}
+
+/** Marks the listener, so that two copies of this package do not compete for the last place. */
+const OWN = Symbol.for('raftd.exit');
+const listener = Object.assign(onExit, { [OWN]: true });
+
+const clients = new Set<ExitingClient>();
+/** Those that started while a body ran. They outlive this process, and may be doing its work. */
+const children = new Set<ChildProcess>();
+
+export function handOverAtExit(client: ExitingClient): Cancel {
+  if (clients.size === 0) {
+    process.on('exit', listener).on('newListener', stayLast);
+    subscribe('child_process', onChild);
+  }
+  clients.add(client);
+  return () => {
+    if (!clients.delete(client) || clients.size > 0) return;
+    process.off('exit', listener).off('newListener', stayLast);
+    unsubscribe('child_process', onChild);
+  };
+}
+
+/** The program's own listeners may still work under its grants. */
+function stayLast(event: string | symbol, added: object): void {
+  if (event !== 'exit' || OWN in added) return;
+  void Promise.resolve().then(() => {
+    if (clients.size > 0) process.off('exit', listener).on('exit', listener);
+  });
+}
+
+function onChild(message: unknown): void {
+  if (![...clients].some((client) => client.isWorking())) return;
+  const child = (message as { process: ChildProcess }).process;
+  children.add(child);
+  child.once('close', () => children.delete(child));
+}
+
+function onExit(): void {
+  const internals = process as Internals;
+  const listeners = process.listeners('exit');
+  const isLast = listeners.slice(listeners.indexOf(listener)).every((it) => OWN in it);
+  // A program that emits the event itself keeps running.
+  if (!isLast || internals._exiting !== true) return;
+  const [{ exitCode }, { reallyExit }] = [process, internals];
+  // An abort listener that calls `process.exit()` must not change the exit code.
+  internals.reallyExit = () => {
+    throw EXITING;
+  };
+  try {
+    for (const client of clients) client.stop();
+    if (![...children].some(isRunning)) for (const client of clients) client.release();
+  } catch {
+    // An error would change the exit code too. The grants end with their TTL.
+  } finally {
+    internals.reallyExit = reallyExit;
+    process.exitCode = exitCode;
+  }
+}
+
+function isRunning({ pid, exitCode, signalCode }: ChildProcess): boolean {
+  return pid !== undefined && exitCode === null && signalCode === null;
+}

@@ -1,0 +1,199 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+
+import { connect } from '@raftd/client';
+import { startCluster } from '@raftd/scripts';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+
+import { SharedCluster } from '../src/index.js';
+
+const shared = new SharedCluster();
+const PATIENCE = { timeout: 30_000, interval: 20 };
+const CLIENT = new URL('../../packages/client/dist/index.js', import.meta.url);
+
+let names = 0;
+const newName = () => `exit-${(names += 1)}`;
+
+/** Runs a program to its end. Its TTL is longer than a test, so no lease expires. */
+async function runWorker(source, { name = newName(), cluster = shared.cluster, ...options } = {}) {
+  const program = `
+    import { spawn } from 'node:child_process';
+    import { once } from 'node:events';
+    import { exit } from 'node:process';
+    import { connect } from '${CLIENT}';
+    const client = await connect(...${JSON.stringify([cluster.endpoints, options])});
+    const [name, ttlMs, forever] = ['${name}', 600000, new Promise(() => {})];
+    const later = (end) => (setTimeout(end, 1), forever);
+    const crash = () => later(() => { throw new Error('crash'); });
+    const onAbort = ({ signal }, listener) => signal.addEventListener('abort', listener);
+    const lead = (body) => client.election(name).run({ ttlMs }, body);
+    const startChild = () => spawn(process.execPath, ['-e', 'process.stdin.resume()']);
+    ${source}`;
+  const child = spawn(process.execPath, ['--input-type=module', '-e', program]);
+  onTestFinished(() => void child.kill('SIGKILL'));
+  let [stdout, stderr] = ['', ''];
+  child.stdout.on('data', (text) => (stdout += text));
+  child.stderr.on('data', (text) => (stderr += text));
+  const [code, signal] = await once(child, 'close');
+  if (code === 1) expect(stderr).toContain('Error: crash');
+  return { name, code: code ?? signal, stdout };
+}
+
+async function holdersOf(name, client = shared.client) {
+  // A write that starts after the worker's end is applied after what the worker sent.
+  await client.put('barrier', '');
+  const { holders = [], queue = [] } = (await client.election(name).show()) ?? {};
+  return holders.length + queue.length;
+}
+
+const expectFree = (name, client?) =>
+  vi.waitFor(async () => expect(await holdersOf(name, client)).toBe(0), PATIENCE);
+
+describe('a process that exits ends the grants of its bodies', () => {
+  test.for([
+    ['an uncaught error', 'crash()', 1],
+    ['an unhandled rejection', "later(() => Promise.reject(new Error('crash')))", 1],
+    ['process.exit(0)', 'later(() => process.exit(0))', 0],
+    ['process.exit(7) in the body', 'process.exit(7)', 7],
+  ])('after %s, with the same exit code', async ([, end, expected]) => {
+    const { name, code, stdout } = await runWorker(`await lead((it) => {
+      onAbort(it, () => console.log(it.held, it.signal.reason.reason));
+      onAbort(it, () => { throw new Error('from a listener'); });
+      onAbort(it, () => exit(99));
+      once(it.signal, 'abort').then(() => console.log('the body went on'));
+      return ${end};
+    });`);
+    expect([code, stdout]).toEqual([expected, 'false resigned\n']);
+    await expectFree(name);
+  });
+
+  test.for([
+    ['a lock', 'client.lock(name).run({ ttlMs }, crash)'],
+    ['several locks', "client.locks([name, 'a' + name]).run({ ttlMs }, crash)"],
+    ['a permit', 'client.semaphore(name, { permits: 2 }).run({ ttlMs }, crash)'],
+    ["onStuck: 'exit'", "client.lock(name).run({ ttlMs, onStuck: 'exit' }, crash)"],
+    ['a shutdown that is not awaited', 'lead(() => (client.shutdown(), crash()))'],
+    ['a child that has ended', "lead(() => once(spawn('true'), 'exit').then(crash))"],
+    ['a child that is older than the body', '(startChild(), lead(crash))'],
+    [
+      'a lock that another of its calls waits for',
+      'Promise.all([1, 2].map(() => client.lock(name).run({ ttlMs, onQueued: crash }, () => forever)))',
+    ],
+    [
+      'a lock that it has only just requested',
+      "client.lock('a' + name).run(() => (client.lock(name).run({ ttlMs }, crash), exit()))",
+    ],
+    [
+      'the first of several locks, while it waits for the second',
+      `client.lock('z' + name).acquire().then(() =>
+        client.locks([name, 'z' + name]).run({ ttlMs, onQueued: crash }, crash))`,
+    ],
+  ])('with %s', async ([, call]) => {
+    await expectFree((await runWorker(`await ${call};`)).name);
+  });
+
+  test('with the keep-alive thread', async () => {
+    await expectFree((await runWorker('await lead(crash);', { keepAlive: 'worker' })).name);
+  });
+
+  test('with TLS', async () => {
+    await using cluster = await startCluster({ nodes: 1, secure: true });
+    await using client = await connect(cluster.endpoints, cluster.admin);
+    const { name } = await runWorker('await lead(crash);', { cluster, ...cluster.admin });
+    await expectFree(name, client);
+  });
+
+  test('with shards, which another worker takes over', async () => {
+    const { name } = await runWorker('await client.shards(name, { count: 4, ttlMs }, crash);');
+    const [owned, done] = [new Set(), new AbortController()];
+    await shared.client.shards(name, { count: 4, signal: done.signal }, (shard) => {
+      if (owned.add(shard).size === 4) done.abort();
+    });
+    expect(owned.size).toBe(4);
+  });
+
+  test('after its earlier writes and its own exit listeners', async () => {
+    const { name, stdout } = await runWorker(`await lead((it) => {
+      process.on('exit', () => console.log(it.held));
+      return later(() => {
+        for (let count = 1; count <= 50; count += 1) client.put(name, String(count));
+        exit();
+      });
+    });`);
+    const record = await shared.client.lock(name).run(() => shared.client.get(name));
+    expect([stdout, record.valueText]).toEqual(['true\n', '50']);
+  });
+});
+
+describe('a process that exits leaves to the TTL', () => {
+  const beside = "await client.lock('a' + name).run({ ttlMs }, crash);";
+
+  test.for([
+    ['a lock from acquire()', `await client.lock(name).acquire({ ttlMs }); ${beside}`],
+    ['locks from acquire()', `await client.locks([name]).acquire({ ttlMs }); ${beside}`],
+    ['a leadership from campaign()', `await client.election(name).campaign({ ttlMs }); ${beside}`],
+    ['a body whose child process still runs', 'await lead(() => (startChild(), crash()));'],
+    ['a body whose exit listener comes last', "await lead(() => process.on('exit', Date).exit());"],
+    [
+      'a lock that has passed maxHoldMs',
+      `await client.lock(name).run({ ttlMs, maxHoldMs: 200 }, (it) =>
+        once(it.signal, 'abort').then(crash));`,
+    ],
+  ])('%s', async ([, source]) => {
+    expect(await holdersOf((await runWorker(source)).name)).toBe(1);
+  });
+
+  test('an explicit lease and its keys, but not the body that runs on it', async () => {
+    const { name } = await runWorker(`const lease = await client.lease({ ttlMs });
+      await client.put(name, 'kept', { lease });
+      await client.lock(name).run({ onLease: lease }, crash);`);
+    await expectFree(name);
+    expect((await shared.client.get(name)).valueText).toBe('kept');
+  });
+
+  test('a signal without a handler, and an exit event that the program only emits', async () => {
+    const { name, code, stdout } = await runWorker(`await lead((it) => {
+      process.emit('exit', 0);
+      console.log(it.held);
+      return later(() => process.kill(process.pid, 'SIGTERM'));
+    });`);
+    expect([code, stdout, await holdersOf(name)]).toEqual(['SIGTERM', 'true\n', 1]);
+  });
+});
+
+test('a closed client leaves no listener on the process', async () => {
+  const { stdout } = await runWorker(`
+    const count = () => process.listenerCount('exit') + process.listenerCount('newListener');
+    const before = count();
+    await client.close();
+    console.log(before - count());`);
+  expect(stdout).toBe('2\n');
+});
+
+describe('a job whose process exits during each attempt', () => {
+  async function resultsAfter(job, options = '') {
+    const [name, done] = [newName(), new AbortController()];
+    const plan = { cron: '@every 1s', missed: 'all', maxCrashes: 2 };
+    const source = `await client.schedule(name,
+      { ...${JSON.stringify(plan)}, ttlMs, ${options} }, ${job});`;
+    await runWorker(source, { name });
+    await runWorker(source, { name });
+    const own = { ...plan, signal: done.signal, onNotice: () => undefined };
+    await shared.client.schedule(name, own, () => done.abort());
+    const history = await shared.client.job(name).runs();
+    return history.toSorted((one, other) => one.id - other.id).map(({ result }) => result);
+  }
+
+  test.for([
+    ['an uncaught error', 'crash'],
+    ['process.exit() in the job', '() => exit(3)'],
+    ['process.exit() in onError', "() => { throw new Error('no'); }", 'onError: () => exit(3)'],
+  ])('fails after maxCrashes, with %s', async ([, job, options]) => {
+    expect((await resultsAfter(job, options)).slice(0, 2)).toEqual(['interrupted', 'failed']);
+  });
+
+  test('counts no crash during a shutdown', async () => {
+    const results = await resultsAfter('() => (client.shutdown(), exit())');
+    expect(results.slice(0, 2)).toEqual(['interrupted', 'interrupted']);
+  });
+});
