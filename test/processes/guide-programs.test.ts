@@ -26,7 +26,7 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { execute } from '../src/execute.js';
 import { filesOf, followGuide, PROGRAM_GUIDES, projectWith } from '../src/guide.js';
 import { PATIENT, requireProgram } from '../src/index.js';
-import { blocksOf, docsPage, pagesIn, stepsOf } from '../src/page.js';
+import { blocksOf, docsChapter, docsPage, pagesIn, stepsOf } from '../src/page.js';
 import { packRaftd } from '../src/pack-raftd.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -46,8 +46,11 @@ const PACKAGES = [
   'redlock@5.0.0-beta.2',
 ];
 
+const [NODE_TEST, OTHER_RUNNERS] = docsPage('guides/testing').split('## With Jest\n');
+
 const FOLLOWED = {
   ...Object.fromEntries(PROGRAM_GUIDES.map((name) => [name, docsPage(name)])),
+  'guides/testing': NODE_TEST,
   README: README.split(/^## /m).find((section) => section.startsWith('Examples\n')),
 };
 
@@ -57,7 +60,7 @@ const codeOf = (page) => blocksOf(page, '(?:js|mjs|javascript|ts|typescript)');
 const [TUTORIAL] = codeOf(docsPage('guides/tutorial'));
 const [EMBEDDED] = codeOf(docsPage('operations/embedding'));
 const [SERVICE, EVICT, HOT_RELOAD] = codeOf(docsPage('guides/develop-locally'));
-const [VITEST] = codeOf(docsPage('guides/test-runners', 'With Vitest'));
+const [VITEST] = codeOf(docsPage('guides/testing', 'With Vitest'));
 const [MEMORY] = codeOf(docsPage('guides/fencing-stores', 'Memory'));
 
 /** Whether a block imports and awaits something, and uses no name that it does not define. */
@@ -97,11 +100,11 @@ test('every complete program in the manual is run by a test', () => {
     ...Object.values(FOLLOWED).flatMap(usedFiles),
     ...[TUTORIAL, EMBEDDED, VITEST, MEMORY, SERVICE],
     // guides.test.ts runs these.
-    ...['guides/express', 'guides/nestjs', 'guides/test-runners'].flatMap((name) => [
-      ...filesOf(docsPage(name)).values(),
-    ]),
+    ...filesOf(docsChapter('guides/frameworks', 'Express')).values(),
+    ...filesOf(docsChapter('guides/frameworks', 'NestJS')).values(),
+    ...filesOf(OTHER_RUNNERS).values(),
     HOT_RELOAD,
-    codeOf(docsPage('guides/serverless'))[0],
+    codeOf(docsPage('guides/frameworks', 'Serverless functions'))[0],
   ];
   const pages = pagesIn('.', 'guides', 'operations', 'reference').map((name) => docsPage(name));
   const saved = Object.values(FOLLOWED).flatMap((page) => [...filesOf(page).values()]);
@@ -115,6 +118,31 @@ test('every signal handler in the manual takes SIGINT and SIGTERM, also a second
   const code = [README, ...pages.map((name) => docsPage(name))].flatMap(codeOf);
   const handlers = code.join('').match(/^.*'SIG(INT|TERM)'.*$/gm);
   expect(handlers.filter((it) => !it.includes("['SIGINT', 'SIGTERM']) process.on("))).toEqual([]);
+});
+
+test('no transcript waits in a loop or hides output', () => {
+  const pages = pagesIn('.', 'guides', 'operations', 'reference').map((name) => docsPage(name));
+  const billing = readFileSync(join(ROOT, 'examples/billing/README.md'), 'utf8');
+  const commands = stepsOf([README, billing, ...pages].join('')).map(({ command }) => command);
+  const scaffolding = /^until |\bsleep \d|\bwait [$%]|[2&]>|> ?\/dev\/null|curl -f?sf? /;
+  expect(commands.filter((command) => scaffolding.test(command))).toEqual([]);
+});
+
+test.for([
+  ['other output', '$ echo a\nb', 'echo a printed'],
+  ['another order', '$ echo a; echo b\nb\na', 'echo b printed'],
+  ['stderr that it leaves out', '$ echo a; echo warning >&2\na', 'printed:\na\nwarning'],
+  ['a failure', '$ false', 'exited with 1'],
+  ['an error that is none', '$ echo Error: a\nError: a', 'exited with 0'],
+  [
+    'late stderr of a background command',
+    `$ node -e "process.on('SIGTERM', () => { console.error('late'); process.exit(); }); \
+      setInterval(() => {}, 1000); console.log('up')" &\nup`,
+    'exit printed:\nlate',
+  ],
+])('a transcript fails for %s', async ([, transcript, message]) => {
+  const page = ['```console', transcript, '```'].join('\n');
+  await expect(followGuide(page, tmpdir(), 'unset FORCE_COLOR')).rejects.toThrow(message);
 });
 
 describe('from the packed package', { concurrent: true }, () => {
@@ -172,7 +200,7 @@ describe('from the packed package', { concurrent: true }, () => {
     const text = FOLLOWED[name];
     await using database = text.includes('$ psql') ? await postgres(context) : undefined;
     await using store = text.includes('REDIS_URL') ? await redis(context) : undefined;
-    const needsNode = !/\$ raftd |raftd\/testing/.test(text);
+    const needsNode = !/raftd --listen |raftd\/testing/.test(text);
     await using cluster = needsNode ? await startCluster({ nodes: 1, flags: PATIENT }) : undefined;
     const [own, unused, receiver] = await allocatePorts(3);
     const ports = { 7400: own, 7499: unused, 4318: receiver };
@@ -187,9 +215,19 @@ describe('from the packed package', { concurrent: true }, () => {
         local installed=" ./${TARBALL} ${PACKAGES.join(' ')}"
         shift; for name; do [[ $installed == *" $name"* ]] || return; done
       }`;
-    for (const { command, output, expected } of await followGuide(page, project(), prelude)) {
-      context.expect.soft(output, command).toMatch(expected);
-    }
+    await context.expect(followGuide(page, project(), prelude)).resolves.toBeUndefined();
+  });
+
+  test("the README's three commands form a cluster", async (context) => {
+    const ports = await allocatePorts(3);
+    const directory = project();
+    const nodes = README.match(/(?<=^npx )raftd .*/gm)
+      .map((command) => command.replace(/740(\d)/g, (_, n) => ports[n - 1]))
+      .map((command) => start(context, directory, `node_modules/.bin/${command}`, {}));
+    for (const node of nodes) await untilPrinted(node, ' ready on ');
+    await using client = await connect(`127.0.0.1:${ports[0]}`, { callTimeoutMs: 60_000 });
+    await client.put('greeting', 'hello');
+    expect((await client.status()).nodes).toHaveLength(3);
   });
 
   test('the frozen worker of the tutorial is refused, campaigns again and exits', async (context) => {
@@ -253,8 +291,10 @@ describe('from the packed package', { concurrent: true }, () => {
     ['README', 'job.mjs', 'report for'],
     ['guides/client', 'service.mjs', 'working'],
     ['guides/elections', 'worker.mjs', 'leads'],
+    ['guides/elections', 'follow.mjs', 'nobody leads'],
+    ['guides/keys', 'observe.mjs', 'limits'],
     ['guides/shards', 'shards.mjs', 'took shard'],
-  ])('%s: %s releases its grants on SIGINT and SIGTERM', async ([page, file, text], context) => {
+  ])('%s: %s stops cleanly on SIGINT and SIGTERM', async ([page, file, text], context) => {
     await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
     await using client = await connect(cluster.endpoints);
     const directory = project(Object.fromEntries(filesOf(FOLLOWED[page])));

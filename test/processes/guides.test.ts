@@ -21,7 +21,7 @@ import { followGuide, projectWith } from '../src/guide.js';
 import { PATIENT, requireProgram } from '../src/index.js';
 import { freezeAndWake, LineWorker } from '../src/line-worker.js';
 import { packClient } from '../src/pack-client.js';
-import { blocksOf, docsPage } from '../src/page.js';
+import { blocksOf, docsChapter, docsPage } from '../src/page.js';
 import { packRaftd } from '../src/pack-raftd.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -58,12 +58,11 @@ beforeAll(async () => {
 const emptyProject = (tarball: string) => projectWith(join(scratch, tarball));
 
 /** Runs a page with free ports in place of its own, and compares each command's output. */
-async function expectGuide(path: string, project: string, prelude = '') {
+async function expectGuide(text: string, project: string, prelude = '') {
   const [raftd, http] = await allocatePorts(2);
-  const page = read(ROOT, path).replaceAll('7400', raftd).replaceAll('8080', http);
-  const steps = await followGuide(page, project, `PATH="${scratch}/bin:$PATH"; ${prelude}`);
-  expect(steps.length).toBeGreaterThan(1);
-  for (const { command, output, expected } of steps) expect(output, command).toMatch(expected);
+  const page = text.replaceAll('7400', raftd).replaceAll('8080', http);
+  const setUp = `PATH="${scratch}/bin:$PATH"; ${prelude}`;
+  await expect(followGuide(page, project, setUp)).resolves.toBeUndefined();
 }
 
 describe('the client package', () => {
@@ -134,15 +133,16 @@ describe('the client package', () => {
 
   test('the serverless pattern leaves nothing open or held between invocations', async () => {
     await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
-    const output = await runPattern(docsPage('guides/serverless'), 'invoke.mjs', cluster.endpoints);
+    const page = docsPage('guides/frameworks', 'Serverless functions');
+    const output = await runPattern(page, 'invoke.mjs', cluster.endpoints);
     expect(JSON.parse(output)).toEqual({ versions: [1, 2, 3], refused: 'TIMEOUT', leases: [] });
   });
 
   // Installing and compiling NestJS is slow, so only `npm run soak -- guides` does it.
-  const frameworks = process.env['RAFTD_ALL_GUIDES'] === '1' ? ['express', 'nestjs'] : ['express'];
-  test.for(frameworks)('docs/guides/%s.md works as written', async (name, context) => {
+  const frameworks = process.env['RAFTD_ALL_GUIDES'] === '1' ? ['Express', 'NestJS'] : ['Express'];
+  test.for(frameworks)('the %s guide works as written', async (name, context) => {
     requireProgram(context, 'curl');
-    await expectGuide(`docs/guides/${name}.md`, emptyProject(CLIENT));
+    await expectGuide(docsChapter('guides/frameworks', name), emptyProject(CLIENT));
   });
 });
 
@@ -151,10 +151,11 @@ describe('the raftd package', { tags: ['programs'] }, () => {
 
   test('the Jest how-to works as written, and both packages work in Jest', async () => {
     const project = emptyProject(FULL);
+    const [, page] = docsPage('guides/testing').split('## With Jest\n');
     // The first run must work without a configuration.
-    await expectGuide('docs/guides/test-runners.md', project, 'mv jest.config.json mapped.json');
+    await expectGuide(page, project, 'mv jest.config.json mapped.json');
     await execute(project, 'npm', 'install', join(scratch, CLIENT));
-    const paths = JSON.parse(blocksOf(docsPage('guides/test-runners'), 'json').at(-1));
+    const paths = JSON.parse(blocksOf(page, 'json').at(-1));
     const [client, guard] = Object.values(paths).map(([path]) => path.replace('*', 'memory'));
     expect(read(project, client)).toContain('connect');
     expect(read(project, guard)).toContain('createFence');
@@ -209,6 +210,6 @@ describe('the raftd package', { tags: ['programs'] }, () => {
     const project = emptyProject(FULL);
     cpSync(join(ROOT, 'examples/billing'), project, { recursive: true });
     const variables = `PGHOST=${database.directory} PGPORT=${database.port} PGUSER=postgres`;
-    await expectGuide('examples/billing/README.md', project, `export ${variables}`);
+    await expectGuide(read(project, 'README.md'), project, `export ${variables}`);
   });
 });

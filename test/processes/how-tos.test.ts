@@ -1,7 +1,7 @@
 // Runs the commands of the operators' pages.
 
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect } from '@raftd/client';
@@ -11,7 +11,7 @@ import { execute } from '../src/execute.js';
 import { PROGRAM_GUIDES } from '../src/guide.js';
 import { BIN, HowTo } from '../src/how-to.js';
 import { leaderOf, Load, PATIENT, requireProgram, run } from '../src/index.js';
-import { blocksOf, docsPage, stepsOf } from '../src/page.js';
+import { blocksOf, docsPage, pagesIn, stepsOf } from '../src/page.js';
 
 const SLOW = { timeoutMs: 60_000, callTimeoutMs: 60_000 };
 const EVENTUALLY = { timeout: 90_000, interval: 250 };
@@ -43,7 +43,7 @@ const FOLLOWED = [
     'operations/security',
     'operations/certificates',
   ],
-  ...['guides/express', 'guides/nestjs', 'guides/test-runners'], // guides.test.ts
+  'guides/frameworks', // guides.test.ts
   ...PROGRAM_GUIDES,
   'guides/develop-locally', // guide-programs.test.ts
   'guides/fencing-sql', // fencing-postgres.test.ts
@@ -59,15 +59,17 @@ const NOT_FOLLOWED = [
   'runbook',
 ];
 
+test('every page is in the index', () => {
+  const index = docsPage('README');
+  const pages = pagesIn('guides', 'operations', 'reference');
+  expect(pages.filter((name) => !index.includes(`](${name}.md)`))).toEqual([]);
+});
+
 test('every command of a how-to is run by a test, or its page is listed as an exception', () => {
-  const index = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
-  const rows = index.match(/^\| \*\*(Learn|Write|Integrate|Switch|Fence|Deploy|Operate)\b.*/gm);
-  expect(rows).toHaveLength(7);
-  const others = [...rows.join().matchAll(/\(docs\/([\w/-]+)\.md\)/g)]
-    .map(([, name]) => name)
+  const others = [...pagesIn('guides', 'operations'), 'runbook']
     .filter((name) => !FOLLOWED.includes(name))
     .filter((name) => blocksOf(docsPage(name), '(?:sh|bash|console)').length > 0);
-  expect(others).toEqual(NOT_FOLLOWED);
+  expect(new Set(others)).toEqual(new Set(NOT_FOLLOWED));
   for (const [name, headings] of Object.entries(RUN)) {
     const followed = headings.flatMap((heading) => stepsOf(docsPage(name, heading)));
     expect(followed).toHaveLength(stepsOf(docsPage(name)).length);

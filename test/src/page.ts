@@ -17,13 +17,21 @@ export function pagesIn(...folders: readonly string[]): readonly string[] {
   );
 }
 
-/** The text of docs/NAME.md, or the part from one of its headings to the next heading. */
+/** The text of a page such as `guides/locks`, or the part from one heading to the next. */
 export function docsPage(name: string, heading?: string): string {
   const page = readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), 'utf8');
   if (heading === undefined) return page;
   const section = page.split(/^##+ /m).find((text) => text.startsWith(`${heading}\n`));
   if (section === undefined) throw new Error(`${name}.md has no heading ${heading}`);
   return section;
+}
+
+/** The part of a page under a `##` heading, with its subsections. */
+export function docsChapter(name: string, heading: string): string {
+  const chapters = docsPage(name).split(/^## /m);
+  const chapter = chapters.find((text) => text.startsWith(`${heading}\n`));
+  if (chapter === undefined) throw new Error(`${name}.md has no heading ${heading}`);
+  return chapter;
 }
 
 /** The contents of the code blocks in a language, also of those inside a list. */

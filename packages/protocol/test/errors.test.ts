@@ -26,7 +26,7 @@ Match on an error's code, because messages may change. Its class describes the o
 - **invalid**: the request cannot succeed unless it is changed.
 
 The table gives each code's usual class. An error's own \`class\` can differ, so read that. The most
-common \`TIMEOUT\` is a [busy lock](../guides/locks.md#take-two-locks-and-tell-busy-from-down),
+common \`TIMEOUT\` is a [busy lock](../guides/locks.md#tell-busy-from-down),
 which is \`rejected\`. Guards have [their own codes](fencing.md#errors).
 
 | Code | Class | Retryable | Meaning |

@@ -129,5 +129,5 @@ test('the example in the manual is the one that is run', () => {
   const example = read('example.test.ts')
     .replace('@raftd/client', 'raftd')
     .replace('@raftd', 'raftd');
-  expect(read('../../../docs/guides/test-runners.md')).toContain(example);
+  expect(read('../../../docs/guides/testing.md')).toContain(example);
 });
