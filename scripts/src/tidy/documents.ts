@@ -45,20 +45,63 @@ export function checkErrorCodes(tree: Tree): readonly Finding[] {
 }
 
 const LINK = /\]\((?![a-z]+:)([^\s)#]*)(?:#([^\s)]+))?\)/g;
+/** A path into the manual, with a fragment or after `"Heading" in`, unless it is part of a URL. */
+const MENTION = /(?:"([^"]+)" in )?(?<![\w/.-])(?:\.*\/)*(docs\/[\w/-]+\.[a-z]+)(?:#([\w-]+))?/g;
+/** A call with which a test reads a page, or the part under a heading. */
+const READ =
+  /\b(?:docsPage|docsChapter|exampleOf|howTo\.follow)\('([\w/-]+)(?:\.md)?'(?:, '([^']+)')?/g;
+/** These tests make up pages. */
+const OWN_TESTS = 'scripts/test/tidy/';
 
-/** Every relative link points to a tracked file or folder, and its fragment to a heading or id. */
+interface Link {
+  /** From the root of the checkout. */
+  readonly target: string;
+  readonly fragment: string | undefined;
+  readonly text: string;
+}
+
+/**
+ * Every relative link of a page, and every path into the manual in any file, points to a tracked
+ * file or folder, and its fragment to a heading or id.
+ */
 export function checkLinks(tree: Tree): readonly Finding[] {
-  const pages = tree.files.filter(({ path }) => path.endsWith('.md'));
-  return pages.flatMap((page) =>
-    proseOf(page).flatMap((line, index) =>
-      [...line.replace(/`[^`]*`/g, '').matchAll(LINK)].flatMap(([link, target, fragment]) => {
-        const wanted = target ? posix.join(page.path, '..', target, '/') : `${page.path}/`;
-        const file = tree.files.find(({ path }) => `${path}/`.startsWith(wanted));
-        if (file && (fragment === undefined || anchorsOf(file).includes(fragment))) return [];
-        return [{ path: page.path, line: index + 1, message: `broken link ${link.slice(1)}` }];
-      }),
-    ),
-  );
+  const isBroken = ({ target, fragment }: Link): boolean => {
+    const wanted = posix.join(target, '/');
+    const file = tree.files.find(({ path }) => `${path}/`.startsWith(wanted));
+    return !file || (fragment !== undefined && !anchorsOf(file).includes(fragment));
+  };
+  const files = tree.files.filter(({ path }) => !path.startsWith(OWN_TESTS));
+  return files.flatMap((file) => {
+    const prose = file.path.endsWith('.md') ? proseOf(file) : [];
+    return file.lines.flatMap((line, index) => {
+      const links = prose[index]
+        ? [...linksIn(line, file.path), ...mentionsIn(line.replace(LINK, ']'))]
+        : mentionsIn(line);
+      return links
+        .filter(isBroken)
+        .map(({ text }) => ({ path: file.path, line: index + 1, message: `broken link ${text}` }));
+    });
+  });
+}
+
+function linksIn(line: string, page: string): readonly Link[] {
+  return [...line.replace(/`[^`]*`/g, '').matchAll(LINK)].map(([link, target, fragment]) => ({
+    target: target ? posix.join(page, '..', target) : page,
+    fragment,
+    text: link.slice(1),
+  }));
+}
+
+function mentionsIn(line: string): readonly Link[] {
+  const link = (target: string, heading: string | undefined): Link => {
+    const fragment = heading && anchorOf(heading);
+    return { target, fragment, text: `(${target}${fragment ? `#${fragment}` : ''})` };
+  };
+  const paths = line.includes('docs/') ? [...line.matchAll(MENTION)] : [];
+  return [
+    ...paths.map(([, heading, path = '', fragment]) => link(path, fragment ?? heading)),
+    ...[...line.matchAll(READ)].map(([, name = '', heading]) => link(`docs/${name}.md`, heading)),
+  ];
 }
 
 const OPTION_PAGES = ['README.md', 'packages/cli/README.md'];
@@ -102,13 +145,15 @@ function anchorsOf(file: TidyFile): readonly string[] {
   const ids = file.text.match(/(?<=<a id=")[^"]+/g) ?? [];
   return proseOf(file)
     .filter((line) => line.startsWith('#'))
-    .map((line) =>
-      line
-        .toLowerCase()
-        .replace(/^#+ |[^\w -]/g, '')
-        .replaceAll(' ', '-'),
-    )
+    .map(anchorOf)
     .concat(ids);
+}
+
+function anchorOf(heading: string): string {
+  return heading
+    .toLowerCase()
+    .replace(/^#+ |[^\w -]/g, '')
+    .replaceAll(' ', '-');
 }
 
 function isErrorSource(file: SourceFile): boolean {

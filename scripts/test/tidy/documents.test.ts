@@ -81,6 +81,23 @@ test('the test file of a known fault must exist and cite it', () => {
   ]);
 });
 
+test.each([
+  ['a.ts', "throw new Error('see docs/guides/PAGE.md#set-up.');"],
+  ['a.ts', '/** See "Set up" in docs/guides/PAGE.md. */'],
+  ['a.test.ts', "docsPage('guides/PAGE', 'Set up');"],
+  ['alerts.yaml', 'runbook_url: docs/guides/PAGE.md#set-up'],
+  ['examples/a.mjs', '// ../docs/guides/PAGE.md#set-up, unlike https://example.com/docs/b.md'],
+  ['a.md', 'Read `docs/guides/PAGE.md#set-up`.'],
+  ['a.md', '[a](docs/guides/PAGE.md#set-up)'],
+])('a path into the manual must resolve in %s: %s', (path, text) => {
+  const manual = { 'docs/guides/good.md': '## Set up', 'docs/guides/renamed.md': '## Start' };
+  const check = (page: string) =>
+    messages(checkLinks, { ...manual, [path]: text.replace('PAGE', page) });
+  expect(check('good')).toEqual([]);
+  for (const page of ['gone', 'renamed'])
+    expect(check(page)).toEqual([`${path}:1 broken link (docs/guides/${page}.md#set-up)`]);
+});
+
 test('relative links must resolve', () => {
   const files = {
     'a.md': '## Use `x`\n[a](docs/) [a](#use-x) [a](https://example.com) `a[0](x)`',
