@@ -61,7 +61,8 @@ const emptyProject = (tarball: string) => projectWith(join(scratch, tarball));
 async function expectGuide(text: string, project: string, prelude = '') {
   const [raftd, http] = await allocatePorts(2);
   const page = text.replaceAll('7400', raftd).replaceAll('8080', http);
-  const setUp = `PATH="${scratch}/bin:$PATH"; ${prelude}`;
+  // npm's own warnings depend on the .npmrc of whoever runs the test.
+  const setUp = `export PATH="${scratch}/bin:$PATH" npm_config_loglevel=error; ${prelude}`;
   await expect(followGuide(page, project, setUp)).resolves.toBeUndefined();
 }
 
