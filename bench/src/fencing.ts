@@ -1,7 +1,8 @@
+import { connect, type HeldLock } from '@raftd/client';
 import { createFence as createMySqlFence } from '@raftd/fencing/mysql';
 import { createFence as createPostgresFence } from '@raftd/fencing/postgres';
 import { createFence as createRedisFence } from '@raftd/fencing/redis';
-import { startMariaDb, startPostgres, startRedis } from '@raftd/scripts';
+import { startCluster, startMariaDb, startPostgres, startRedis } from '@raftd/scripts';
 import { Redis } from 'ioredis';
 import { createPool } from 'mysql2/promise';
 import pg from 'pg';
@@ -30,8 +31,8 @@ interface SqlStore {
   readonly series: string;
   connect(): Promise<SqlConnection & { release(): void }>;
   readonly fence: {
-    protect(table: string, lock: string): Promise<void>;
-    write(grant: typeof GRANT, work: (db: SqlConnection) => unknown): Promise<unknown>;
+    protect(table: string, lock: string | { prefix: string }): Promise<void>;
+    write(grant: typeof GRANT | HeldLock, work: (db: SqlConnection) => unknown): Promise<unknown>;
   };
 }
 
@@ -128,10 +129,31 @@ async function measureSql(compare: Compare, store: SqlStore): Promise<void> {
       () => transact(`INSERT INTO plain (value) ${source}`, [VALUE]),
       () => fence.write(GRANT, (db) => db.query(`INSERT INTO charges (value) ${source}`, [VALUE])),
     );
-  for (const table of ['plain', 'charges']) {
+  const compareLocked = async (): Promise<void> => {
+    await using cluster = await startCluster({ nodes: 3, shippedTiming: true });
+    await using client = await connect(cluster.endpoints);
+    await fence.protect('accounts', { prefix: 'account/' });
+    let count = 0;
+    for (const [row, table, lockName] of [
+      ['one name', 'charges', () => 'invoice'],
+      ['new names', 'charges', () => `invoice/${(count += 1)}`],
+      ['new names, protected', 'accounts', () => `account/${(count += 1)}`],
+    ] as const) {
+      const insert = (into: string): string => `INSERT INTO ${into} (value) VALUES (${value})`;
+      const guarded = (lock: HeldLock): Promise<unknown> =>
+        fence.write(lock, (db) => db.query(insert(table), [VALUE]));
+      await compare(
+        `${name}, with a lock, ${row}`,
+        () => client.lock(lockName()).run(() => transact(insert('plain'), [VALUE])),
+        () => client.lock(lockName()).run(guarded),
+      );
+    }
+  };
+  for (const table of ['plain', 'charges', 'accounts']) {
     await transact(`CREATE TABLE ${table} (id serial PRIMARY KEY, value text)`);
   }
   await compareOn(name, `VALUES (${value})`);
+  if (name === 'postgres') await compareLocked();
   await fence.protect('charges', GRANT.lock);
   await compareOn(`${name}, protected`, `VALUES (${value})`);
   await compareOn(`${name}, protected, 10,000 rows`, `SELECT ${value} FROM ${series}`);

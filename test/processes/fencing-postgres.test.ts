@@ -2,13 +2,14 @@ import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { pipeline } from 'node:stream/promises';
 import { fileURLToPath } from 'node:url';
+import { connect as connectRaftd } from '@raftd/client';
 import { createFence } from '@raftd/fencing/postgres';
-import { findDatabaseProgram, startPgBouncer, startPostgres } from '@raftd/scripts';
+import { findDatabaseProgram, startCluster, startPgBouncer, startPostgres } from '@raftd/scripts';
 import { drizzle } from 'drizzle-orm/node-postgres';
 import pg from 'pg';
 import { from as copyFrom } from 'pg-copy-streams';
 import Cursor from 'pg-cursor';
-import { beforeEach, expect, onTestFinished, test } from 'vitest';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { BUILD_MS, buildRelease, SECOND_RELEASE } from '../src/releases.js';
 import { requireProgram } from '../src/require-program.js';
 import { A, B } from '../suites/fencing/guard.js';
@@ -83,6 +84,33 @@ const adapter: SqlAdapter = {
   lockWaits: 'SELECT 1 FROM pg_locks WHERE NOT granted',
 };
 testSqlContract(adapter);
+
+test('a new token of a new lock takes as many round trips as a plain transaction', async () => {
+  // The list of families is read once a second.
+  const now = vi.spyOn(performance, 'now').mockReturnValue(1);
+  const query = vi.spyOn(pg.Client.prototype, 'query');
+  onTestFinished(() => [now, query].forEach((spy) => spy.mockRestore()));
+  const fence = createFence(pool);
+  await fence.raise(A);
+  query.mockClear();
+  await fence.write({ ...B, lock: 'new' }, insert('first'));
+  expect(query).toHaveBeenCalledTimes(3);
+});
+
+test('a grant that is replaced while its check waits is refused by an empty fence', async () => {
+  await using cluster = await startCluster({ nodes: 1 });
+  await using client = await connectRaftd(cluster.endpoints);
+  const [fence, db] = [createFence(pool), await connect()];
+  await fence.install();
+  await db.query('BEGIN; LOCK TABLE raftd_fence');
+  const old = await client.lock('a').acquire({ ttlMs: 120_000 });
+  const writing = outcome(fence.write(old, insert('stale')));
+  await expect.poll(() => values(adapter.lockWaits)).toHaveLength(1);
+  await old.release();
+  await client.lock('a').acquire();
+  await db.query('COMMIT');
+  expect([await writing, await values(LOG)]).toEqual(['FENCED', []]);
+});
 
 test('behind PgBouncer, a successor writes in every state', async (context) => {
   requireProgram(context, 'pgbouncer');

@@ -46,6 +46,9 @@ export interface ParsedSource {
   readonly changes: readonly CountChange[];
 }
 
+/** For each grant, the holder that has replaced it according to the cluster. */
+type Successors = ReadonlyMap<Grant, Promise<Maximum | undefined>>;
+
 class LostDuringWork extends Error {}
 
 const refusals = channel('raftd:refusal');
@@ -208,18 +211,33 @@ export abstract class BaseFence {
     if (this.firstLost(grants) !== undefined) throw new LostDuringWork();
   }
 
+  /** Asks the cluster about the grants, so that it answers while the store checks them. */
+  protected askCluster(grants: readonly Grant[]): Successors {
+    return new Map(grants.map((grant) => [grant, this.#successorOf(grant)]));
+  }
+
+  async #successorOf(grant: Grant): Promise<Maximum | undefined> {
+    const asking = standingOf(this.#sources.get(grant))?.successor();
+    return asking && (await within(ASK_CLUSTER_MS, asking).catch(() => undefined));
+  }
+
   /**
    * Throws if a grant is lost, or if one of the `raised` tokens, which are about to be stored, is
    * no longer the cluster's current one.
    */
-  protected async confirmAll(grants: readonly Grant[], raised: readonly Grant[]): Promise<void> {
+  protected async confirmAll(
+    grants: readonly Grant[],
+    raised: readonly Grant[],
+    asked?: Successors,
+  ): Promise<void> {
     this.refuseLost(grants);
     if (raised.length === 0) return;
-    const ask = async (grant: Grant): Promise<Maximum | undefined> => {
-      const asking = standingOf(this.#sources.get(grant))?.successor();
-      return asking && (await within(ASK_CLUSTER_MS, asking).catch(() => undefined));
+    const answer = (grant: Grant): Promise<Maximum | undefined> => {
+      // A grant that has been released since it was asked about may have a successor by now.
+      const earlier = isHeld(this.#sources.get(grant)) === true ? asked?.get(grant) : undefined;
+      return earlier ?? this.#successorOf(grant);
     };
-    const successors = await Promise.all(raised.map(ask));
+    const successors = await Promise.all(raised.map(answer));
     for (const [at, grant] of raised.entries()) {
       const successor = successors[at];
       if (successor !== undefined) throw this.refusal(grant, successor);

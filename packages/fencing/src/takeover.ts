@@ -1,4 +1,4 @@
-import { setTimeout as sleep } from 'node:timers/promises';
+import { clearTimeout, setTimeout } from 'node:timers';
 import { FenceError } from './fence-error.js';
 import type { Grant } from './grant.js';
 
@@ -34,7 +34,7 @@ export function fenceBusy(grant: Grant, blocker: string, cause?: unknown): Fence
 
 /** Returns the result of `promise`, or undefined if it takes longer than `ms`. */
 export async function within<T>(ms: number, promise: Promise<T>): Promise<T | undefined> {
-  const timer = new AbortController();
-  const limit = sleep(ms, undefined, { signal: timer.signal });
-  return await Promise.race([promise, limit]).finally(() => timer.abort());
+  let timer: NodeJS.Timeout | undefined;
+  const limit = new Promise<undefined>((resolve) => (timer = setTimeout(resolve, ms, undefined)));
+  return await Promise.race([promise, limit]).finally(() => clearTimeout(timer));
 }

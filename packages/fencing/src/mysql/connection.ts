@@ -68,10 +68,17 @@ export function readAside<T>(db: Pool | Connection, read: () => Promise<T>): Pro
   return isPool(db) || WorkScope.occupies(coreOf(db)) ? read() : enqueue(coreOf(db), read);
 }
 
+/** The variable that makes transactions read-only. It has another name before MariaDB 11.1. */
+export async function readOnlyVariable(session: Session): Promise<string> {
+  return (await session("SHOW VARIABLES LIKE 'transaction_read_only'")) ?? 'tx_read_only';
+}
+
 interface Steps<T> {
   readonly grant: Grant | undefined;
   readonly isolation: string | undefined;
   readonly idleTimeoutMs: number;
+  /** The result of `readOnlyVariable`. */
+  readonly readOnly: string;
   check(): Promise<void>;
   work(): Promise<T>;
   beforeCommit(): void;
@@ -83,21 +90,21 @@ interface Steps<T> {
  * any later transaction of the session read-only, and detects an early end with a savepoint.
  */
 export async function transact<T>(connection: Connection, steps: Steps<T>): Promise<T> {
-  const { grant, isolation, idleTimeoutMs } = steps;
-  await connection.query(
-    `SET @raftd_autocommit = @@autocommit, @raftd_wait_timeout = @@wait_timeout,
-      autocommit = 0, wait_timeout = ${Math.ceil(idleTimeoutMs / 1000) || '@@wait_timeout'}`,
-  );
-  const restore = [
-    `SET autocommit = @raftd_autocommit, wait_timeout = @raftd_wait_timeout,
-      @raftd_checked = IF(RELEASE_LOCK(${guardMark()}), '', '')`,
-  ];
+  const { grant, isolation, idleTimeoutMs, readOnly } = steps;
+  let restore: string | undefined;
   try {
     if (isolation !== undefined) await connection.query(`SET TRANSACTION ${isolation}`);
     await connection.query('START TRANSACTION');
+    // The open transaction keeps its access mode.
+    await connection.query(
+      `SET @raftd_autocommit = @@autocommit, @raftd_wait_timeout = @@wait_timeout,
+        @raftd_read_only = @@${readOnly}, @@session.${readOnly} = 1,
+        autocommit = 0, wait_timeout = ${Math.ceil(idleTimeoutMs / 1000) || '@@wait_timeout'}`,
+    );
+    restore = `SET autocommit = @raftd_autocommit, wait_timeout = @raftd_wait_timeout,
+      @@session.${readOnly} = @raftd_read_only,
+      @raftd_checked = IF(RELEASE_LOCK(${guardMark()}), '', '')`;
     await steps.check();
-    restore.push('SET SESSION TRANSACTION READ WRITE');
-    await connection.query('SET SESSION TRANSACTION READ ONLY');
     await connection.query('SAVEPOINT raftd_fence');
     const result = await steps.work().catch((error: unknown) => {
       throw hasCode(error, '1792') ? endedEarly(grant) : error;
@@ -114,7 +121,7 @@ export async function transact<T>(connection: Connection, steps: Steps<T>): Prom
     await connection.query('ROLLBACK').catch(() => connection.destroy());
     throw error;
   } finally {
-    for (const sql of restore) await connection.query(sql).catch(() => connection.destroy());
+    if (restore !== undefined) await connection.query(restore).catch(() => connection.destroy());
   }
 }
 

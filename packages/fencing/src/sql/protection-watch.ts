@@ -59,6 +59,16 @@ export class ProtectionWatch {
     }
   }
 
+  /** Whether the lock has never been inspected, and shares no family's inspection. */
+  isNew(lock: string): boolean {
+    return !this.#watched.has(lock) && this.#familiesOf(lock).length === 0;
+  }
+
+  /** Counts as an inspection for `write`, because a lock without tables has no triggers to lose. */
+  noteNoTables(lock: string): void {
+    this.#entryOf(lock).dueAtMs.write = performance.now() + INSPECT_EVERY_MS;
+  }
+
   /** Learns of the families that other processes have added. Most calls read nothing. */
   async listFamilies(read: () => Promise<readonly string[]>): Promise<void> {
     if (performance.now() < this.#listDueAtMs) return;
