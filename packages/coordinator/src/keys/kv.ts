@@ -82,7 +82,7 @@ export function putKey(state: State, entry: Entry, operation: PutOperation): Key
   const { key, lease } = operation;
   const previous = state.keys.get(key);
   const record = nextRecord(previous, operation, entry.revision);
-  state.keys.set(key, record);
+  state.keys.set(record.key, record);
   state.keyBytes += recordBytes(record) - (previous === undefined ? 0 : recordBytes(previous));
   if (previous?.lease !== lease) {
     detach(state, key, previous?.lease);
