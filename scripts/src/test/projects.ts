@@ -53,6 +53,7 @@ const SLOW = [
   'packages/testing/test/jobs/limits.test.ts',
   'packages/testing/test/jobs/model.test.ts',
   'packages/testing/test/jobs/outcomes.test.ts',
+  'packages/testing/test/jobs/sharing.test.ts',
   'packages/testing/test/leases.test.ts',
   'packages/testing/test/lost-replies.test.ts',
   'packages/testing/test/reclaim.test.ts',

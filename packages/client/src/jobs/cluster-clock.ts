@@ -1,26 +1,8 @@
-import type { CallOptions } from '../calls/call.js';
-import { RaftdError } from '../base/errors.js';
-import type { Clock } from '../base/ports.js';
 import { pause } from '../time/waiting.js';
 import { type RecipeHost, retryTransient } from '../recipes/host.js';
+import { type Reading, TimeReadings } from './time-readings.js';
 
 const SAMPLE_EVERY_MS = 60_000;
-
-/** For each client's clock, a controller that aborts when the nodes' clocks next jump. */
-const jumps = new WeakMap<Clock, AbortController>();
-
-function nextJump(clock: Clock): AbortSignal {
-  const controller = jumps.get(clock) ?? new AbortController();
-  jumps.set(clock, controller);
-  return controller.signal;
-}
-
-/** Makes the client with this clock read the nodes' time again. For clusters in virtual time. */
-export function onNodeClocksJumped(clock: Clock): void {
-  const controller = jumps.get(clock);
-  jumps.delete(clock);
-  controller?.abort();
-}
 
 /**
  * The median of the nodes' wall clocks, advanced by the local monotonic clock. The median is used
@@ -30,7 +12,7 @@ export function onNodeClocksJumped(clock: Clock): void {
 export class ClusterClock {
   readonly #host: RecipeHost;
   readonly #signal: AbortSignal;
-  #sample: { wallMs: number; atMs: number; outdated: AbortSignal } | undefined;
+  #sample: Reading | undefined;
 
   constructor(host: RecipeHost, signal: AbortSignal) {
     this.#host = host;
@@ -39,17 +21,17 @@ export class ClusterClock {
 
   async now(): Promise<number> {
     const host = this.#host;
-    const { clock } = host.ports;
-    for (;;) {
-      const { wallMs = 0, atMs = 0, outdated } = this.#sample ?? {};
-      const ageMs = clock.monotonicMs() - atMs;
-      if (outdated?.aborted === false && ageMs < SAMPLE_EVERY_MS) return wallMs + ageMs;
-      const jump = nextJump(clock);
-      const readMs = await retryTransient(host, () =>
-        readClusterTime(host, { signal: this.#signal }),
-      );
-      this.#sample = { wallMs: readMs, atMs: clock.monotonicMs(), outdated: jump };
-    }
+    const readings = TimeReadings.of(host);
+    // A new leader always asks the nodes. Later, a reading made for another job is enough.
+    if (this.#sample !== undefined && !this.#isCurrent(this.#sample))
+      this.#sample = readings.latest;
+    while (this.#sample === undefined || !this.#isCurrent(this.#sample))
+      this.#sample = await retryTransient(host, () => readings.read(this.#signal));
+    return this.#sample.wallMs + (host.ports.clock.monotonicMs() - this.#sample.atMs);
+  }
+
+  #isCurrent({ atMs, outdated }: Reading): boolean {
+    return !outdated.aborted && this.#host.ports.clock.monotonicMs() - atMs < SAMPLE_EVERY_MS;
   }
 
   /** Waits until this clock reaches `timeMs` or `wake` aborts, but for at most a minute. */
@@ -58,21 +40,4 @@ export class ClusterClock {
     const signals = [this.#signal, wake, this.#sample?.outdated];
     if (delayMs > 0) await pause(this.#host.ports.timers, delayMs, signals);
   }
-}
-
-/** Reads the median of the nodes' wall clocks. */
-export async function readClusterTime(host: RecipeHost, options: CallOptions): Promise<number> {
-  const { client, ports } = host;
-  const { members } = await client.members.list(options);
-  const { nodes } = await client.status(options);
-  const reached = nodes.filter((node) => node.reachable);
-  const times = reached.flatMap(({ wallMs }) => wallMs ?? []);
-  // Nodes before protocol version 3 do not report their time, so add this machine's time instead.
-  if (times.length < reached.length) times.push(ports.clock.wallMs());
-  const median = times.sort((one, other) => one - other)[Math.floor((times.length - 1) / 2)];
-  const voters = members.filter(({ role }) => role === 'voter');
-  if (median === undefined || reached.length <= voters.length / 2) {
-    throw new RaftdError('UNAVAILABLE', 'fewer than a majority of nodes reported their time');
-  }
-  return median;
 }

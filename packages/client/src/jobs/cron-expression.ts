@@ -1,6 +1,7 @@
 import { Cron } from 'croner';
 import cronstrue from 'cronstrue';
 import { invalidArgument } from '../base/errors.js';
+import { zoneFormat } from './dates.js';
 
 /** A schedule as the user wrote it, with the time zone taken out of the expression. */
 export interface Expression {
@@ -40,7 +41,7 @@ export function readExpression(text: string, zone: string | undefined): Expressi
     throw invalidArgument('timezone', `is ${zone}, but the expression names ${inline}`);
   const { timezone = inline ?? 'UTC' } = { timezone: zone };
   try {
-    new Intl.DateTimeFormat('en', { timeZone: timezone });
+    zoneFormat(timezone);
   } catch {
     throw invalidArgument('timezone', `must be an IANA name like Europe/Berlin, not ${timezone}`);
   }
@@ -181,7 +182,7 @@ function zoneWarnings(timezone: string): readonly string[] {
   if (offset !== null)
     return [`uses ${timezone}, which is UTC${offset[1] === '+' ? '-' : '+'}${offset[2]}`];
   if (!ABBREVIATION.test(timezone) || /^(GMT|UCT)$/i.test(timezone)) return [];
-  const { timeZone } = new Intl.DateTimeFormat('en', { timeZone: timezone }).resolvedOptions();
+  const { timeZone } = zoneFormat(timezone).resolvedOptions();
   const meaning = timeZone.includes('/') ? `which is read as ${timeZone}` : 'an abbreviation';
   return [`uses ${timezone}, ${meaning}; name a place, such as America/New_York`];
 }

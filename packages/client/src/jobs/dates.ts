@@ -11,14 +11,20 @@ export const DAY_MS = 86_400_000;
 
 const formats = new Map<string, Intl.DateTimeFormat>();
 
+/** Formatters are large and slow to build, so each zone has one. Throws for an unknown zone. */
+export function zoneFormat(timeZone: string): Intl.DateTimeFormat {
+  const format =
+    formats.get(timeZone) ??
+    new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' });
+  formats.set(timeZone, format);
+  return format;
+}
+
 /** The zone's offset from UTC at that time. 0 if a record names an unknown zone. */
 function offsetMs(timeZone: string, timeMs: number): number {
   if (timeZone === 'UTC') return 0;
   try {
-    const format =
-      formats.get(timeZone) ??
-      new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' });
-    formats.set(timeZone, format);
+    const format = zoneFormat(timeZone);
     const offset = /GMT([+-])(\d+):(\d+)(?::(\d+))?/.exec(format.format(timeMs)) ?? [];
     const [, sign, hours = 0, minutes = 0, seconds = 0] = offset;
     return (sign === '-' ? -1_000 : 1_000) * (+hours * 3_600 + +minutes * 60 + +seconds);

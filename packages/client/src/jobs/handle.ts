@@ -5,7 +5,7 @@ import type { CallOptions } from '../calls/call.js';
 import type { Intervened, InterventionOptions } from '../elections/election.js';
 import { invalidArgument, limitExceeded, RaftdError } from '../base/errors.js';
 import type { TxnOperation } from '../keys/txn.js';
-import { readClusterTime } from './cluster-clock.js';
+import { readClusterTime } from './time-readings.js';
 import type { RecipeHost } from '../recipes/host.js';
 import { readElection, readHistory, readKeys, readRecord, readRequests } from './read.js';
 import {

@@ -8,6 +8,7 @@ import { type AttemptEnd, Attempts, isStopping } from './attempt.js';
 import { errorFields } from './error-text.js';
 import { dayOfDateTick } from './dates.js';
 import { endingOf, isTriggered } from './outcomes.js';
+import { type EndTurn, takeTurn } from './pacing.js';
 import { type Job, makePlan, type Plan, type ScheduleOptions } from './plan.js';
 import { type Change, finished, kept, withOpenTicks } from './progress.js';
 import { readHistory, readRequests, requestsIn } from './read.js';
@@ -60,6 +61,8 @@ class JobLeader {
   /** Aborts when the requests change. */
   #wake = new AbortController();
   #running: Unfinished | undefined;
+  /** Called before this leader sleeps or runs the job. */
+  #endTurn: EndTurn | undefined;
   /** Scheduled and requested ticks take turns, so that neither kind can block the other. */
   #isRequestsTurn = false;
   /** The request whose tick has just failed. Later requests go first once. */
@@ -83,13 +86,15 @@ class JobLeader {
     whenAborted(leadership.signal, () => this.#noteExit());
     // Without the watch, requests are still read before each tick and once a minute.
     this.#watchRequests().catch(() => undefined);
-    while (leadership.held) {
+    while (await this.#leadsInTurn()) {
       try {
         this.#retries.clear();
         await takeOver(successor, Math.floor(await this.#clock.now()));
-        while (leadership.held) if (!(await this.#step())) return;
+        while (await this.#leadsInTurn()) if (!(await this.#step())) return;
       } catch (error) {
         if (!(error instanceof RecordChanged)) throw error;
+      } finally {
+        this.#endTurn?.();
       }
     }
   }
@@ -101,6 +106,18 @@ class JobLeader {
     if (loss?.cause !== EXITING || running?.token !== String(token)) return;
     const record = { running: { ...running, stopping: 'crashed' } } as const;
     this.#store.save({ record }).catch(() => undefined);
+  }
+
+  /** Waits for this job's next turn. Returns false if the leadership has ended. */
+  async #leadsInTurn(): Promise<boolean> {
+    this.#endTurn?.();
+    if (!this.#leadership.held) return false;
+    // A node that does not answer makes reading the time slow, so do that before the turn.
+    await this.#clock.now();
+    this.#endTurn = await takeTurn(this.#host, this.#leadership.signal);
+    if (this.#leadership.held) return true;
+    this.#endTurn();
+    return false;
   }
 
   async #watchRequests(): Promise<void> {
@@ -165,6 +182,7 @@ class JobLeader {
     const { record } = this.#store;
     const times = openTicks(record).map((tick) => nowMs + this.#waitMs(tick));
     if (record.attempt === 0 && typeof record.nextMs === 'number') times.push(record.nextMs);
+    this.#endTurn?.();
     if (times.length > 0) await this.#clock.sleep(Math.min(...times), wake);
     else {
       const text = `the schedule '${this.#plan.calendar.cron}' has no future run, so it has ended`;
@@ -326,6 +344,7 @@ class JobLeader {
     const duplicateAttempts = store.record.duplicateAttempts + Number(attempt > 1);
     await store.save({ record: { ...kept(store.record, tick), duplicateAttempts, running } });
     if (attempt > 1) this.#host.metrics.duplicateJobAttempts += 1;
+    this.#endTurn?.();
     const end = await this.#run(tick, running);
     if (end.type === 'stopped' && end.abandoned !== undefined) {
       await this.#abandon(end.tick.idempotencyKey, end.abandoned);

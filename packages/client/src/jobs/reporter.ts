@@ -1,13 +1,14 @@
 import { type LeadershipLostError, RaftdError } from '../base/errors.js';
 import { pause } from '../time/waiting.js';
-import { readClusterTime } from './cluster-clock.js';
 import { ambiguities, describe } from './cron-expression.js';
 import type { RecipeHost } from '../recipes/host.js';
 import { tickText } from './dates.js';
+import { takeTurn } from './pacing.js';
 import type { Plan } from './plan.js';
 import { readElection, readRecord } from './read.js';
 import { iso, type JobRecord, NO_COUNTS, recordKey } from './records.js';
 import { jobStatus, type JobStatus, nameTakenText, OVERDUE_AFTER_MS } from './status.js';
+import { TimeReadings } from './time-readings.js';
 
 const TIMEOUT_MS = 3_000;
 /** The delay after the start or an outage, in which a leader can start the ticks that are due. */
@@ -78,7 +79,7 @@ export class JobReporter {
   async #check(): Promise<number> {
     const { name, calendar } = this.#plan;
     const options = { signal: this.#end.signal, timeoutMs: TIMEOUT_MS };
-    const nowMs = await readClusterTime(this.#host, options);
+    const { wallMs: nowMs } = await TimeReadings.of(this.#host).read(options.signal, TIMEOUT_MS);
     if (this.#startedAtMs === undefined) {
       this.#startedAtMs = nowMs;
       const nextMs = calendar.after(nowMs);
@@ -87,7 +88,8 @@ export class JobReporter {
       this.#plan.notify('info', 'job_scheduled', `${describe(calendar)}; ${next}`);
       return SETTLE_MS;
     }
-    const stored = await readRecord(this.#host, name, options);
+    const endTurn = await takeTurn(this.#host, options.signal);
+    const stored = await readRecord(this.#host, name, options).finally(endTurn);
     const election = await readElection(this.#host, name, options);
     if (this.#reported?.problem === 'unreachable') {
       this.#reported = undefined;
