@@ -15,6 +15,7 @@ import { measureFlatness } from './flat.js';
 import { measureGrowth } from './growth/growth.js';
 import { measureHandOvers } from './handover/handover.js';
 import { type Condition, CONDITIONS, measureHarmless } from './harmless/harmless.js';
+import { measureJobs } from './jobs/jobs.js';
 import { OPEN } from './limits/apis.js';
 import { CASES } from './limits/cases.js';
 import { measureLimits } from './limits/limits.js';
@@ -77,6 +78,7 @@ const PARTS: Readonly<Record<string, () => Promise<unknown>>> = {
   cpu,
   limits,
   harmless,
+  jobs: () => measureJobs(context),
   'lock-soak': () => soakLocks(context, lockMinutes()),
   'etcd-api': () => measureEtcdApi(context),
   syncs: () => eachSystem(countSyncs),
