@@ -19,6 +19,8 @@ async function runWorker(source, { name = newName(), cluster = shared.cluster, .
   const program = `
     import { spawn } from 'node:child_process';
     import { once } from 'node:events';
+    import { readFile, writeFile } from 'node:fs/promises';
+    import { Worker } from 'node:worker_threads';
     import { exit } from 'node:process';
     import { connect } from '${CLIENT}';
     const client = await connect(...${JSON.stringify([cluster.endpoints, options])});
@@ -74,6 +76,8 @@ describe('a process that exits ends the grants of its bodies', () => {
     ["onStuck: 'exit'", "client.lock(name).run({ ttlMs, onStuck: 'exit' }, crash)"],
     ['a shutdown that is not awaited', 'lead(() => (client.shutdown(), crash()))'],
     ['a child that has ended', "lead(() => once(spawn('true'), 'exit').then(crash))"],
+    ['a child that could not start', "lead(() => once(spawn('/missing'), 'exit').catch(crash))"],
+    ['a file that it has read', "lead(() => readFile('/dev/null').then(crash))"],
     ['a child that is older than the body', '(startChild(), lead(crash))'],
     [
       'a lock that another of its calls waits for',
@@ -133,6 +137,11 @@ describe('a process that exits leaves to the TTL', () => {
     ['locks from acquire()', `await client.locks([name]).acquire({ ttlMs }); ${beside}`],
     ['a leadership from campaign()', `await client.election(name).campaign({ ttlMs }); ${beside}`],
     ['a body whose child process still runs', 'await lead(() => (startChild(), crash()));'],
+    [
+      'a body whose thread still runs',
+      "await lead(() => (new Worker('', { eval: true }), exit()));",
+    ],
+    ['a body that is writing a file', "await lead(() => (writeFile('/dev/null', 'x'), exit()));"],
     ['a body whose exit listener comes last', "await lead(() => process.on('exit', Date).exit());"],
     [
       'a lock that has passed maxHoldMs',
@@ -187,13 +196,17 @@ describe('a job whose process exits during each attempt', () => {
   test.for([
     ['an uncaught error', 'crash'],
     ['process.exit() in the job', '() => exit(3)'],
+    ['close() in an exit listener', "() => (process.on('exit', () => client.close()), crash())"],
+    ['a shutdown that is not awaited', '() => (client.shutdown(), exit(3))'],
     ['process.exit() in onError', "() => { throw new Error('no'); }", 'onError: () => exit(3)'],
   ])('fails after maxCrashes, with %s', async ([, job, options]) => {
     expect((await resultsAfter(job, options)).slice(0, 2)).toEqual(['interrupted', 'failed']);
   });
 
   test('counts no crash during a shutdown', async () => {
-    const results = await resultsAfter('() => (client.shutdown(), exit())');
+    const results = await resultsAfter(
+      "() => (client.shutdown(), client.put(name, '').then(crash))",
+    );
     expect(results.slice(0, 2)).toEqual(['interrupted', 'interrupted']);
   });
 });

@@ -248,8 +248,8 @@ export class Client {
   }
 
   #recipeHost(): RecipeHost {
-    const { requests, ports, metrics } = this.#core;
-    return { client: this, requests, ports, metrics };
+    const { requests, holdings, ports, metrics } = this.#core;
+    return { client: this, requests, holdings, ports, metrics };
   }
 
   /** Creates a lease that is renewed until it is revoked or lost, or the client closes. */

@@ -3,7 +3,10 @@ import type { Cancel } from './ports.js';
 /** The `cause` of a grant that ends because its process exits. */
 export const EXITING: Error = new Error('the process is exiting');
 
-/** A grant, membership or wait that ends with the process. No promise settles after these calls. */
+/**
+ * A grant, membership or wait that ends with the process. Its lease keeps the event loop alive, so
+ * the exit is a forced one, after which no promise settles.
+ */
 interface Holding {
   /** Tells the work to stop, or leaves a queue. */
   stop?(): void;
@@ -24,8 +27,9 @@ export class Holdings {
     return () => this.#all.delete(holding);
   }
 
+  /** Starts with the latest, which may need the grant of the body that added it. */
   stop(): void {
-    for (const holding of this.#all) holding.stop?.();
+    for (const holding of [...this.#all].reverse()) holding.stop?.();
   }
 
   release(): void {

@@ -2,6 +2,7 @@
 
 import type { ChildProcess } from 'node:child_process';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import type { Worker } from 'node:worker_threads';
 import { EXITING } from './holdings.js';
 import type { Cancel } from './ports.js';
 
@@ -25,19 +26,20 @@ const OWN = Symbol.for('raftd.exit');
 const listener = Object.assign(onExit, { [OWN]: true });
 
 const clients = new Set<ExitingClient>();
-/** Those that started while a body ran. They outlive this process, and may be doing its work. */
-const children = new Set<ChildProcess>();
+/** The processes and threads that started while a body ran. They may be doing its work. */
+const children = new Set<ChildProcess | Worker>();
+const CHILD_CHANNELS = ['child_process', 'worker_threads'];
 
 export function handOverAtExit(client: ExitingClient): Cancel {
   if (clients.size === 0) {
     process.on('exit', listener).on('newListener', stayLast);
-    subscribe('child_process', onChild);
+    for (const name of CHILD_CHANNELS) subscribe(name, onChild);
   }
   clients.add(client);
   return () => {
     if (!clients.delete(client) || clients.size > 0) return;
     process.off('exit', listener).off('newListener', stayLast);
-    unsubscribe('child_process', onChild);
+    for (const name of CHILD_CHANNELS) unsubscribe(name, onChild);
   };
 }
 
@@ -51,9 +53,11 @@ function stayLast(event: string | symbol, added: object): void {
 
 function onChild(message: unknown): void {
   if (![...clients].some((client) => client.isWorking())) return;
-  const child = (message as { process: ChildProcess }).process;
+  const started = message as { process: ChildProcess } | { worker: Worker };
+  const child = 'process' in started ? started.process : started.worker;
   children.add(child);
-  child.once('close', () => children.delete(child));
+  // A process that could not start emits only `close`.
+  for (const end of ['exit', 'close']) child.once(end, () => children.delete(child));
 }
 
 function onExit(): void {
@@ -69,7 +73,7 @@ function onExit(): void {
   };
   try {
     for (const client of clients) client.stop();
-    if (![...children].some(isRunning)) for (const client of clients) client.release();
+    if (!mayStillWork()) for (const client of clients) client.release();
   } catch {
     // An error would change the exit code too. The grants end with their TTL.
   } finally {
@@ -78,6 +82,8 @@ function onExit(): void {
   }
 }
 
-function isRunning({ pid, exitCode, signalCode }: ChildProcess): boolean {
-  return pid !== undefined && exitCode === null && signalCode === null;
+/** The thread pool also finishes its file operations after the `exit` event. */
+function mayStillWork(): boolean {
+  const hasChild = [...children].some((child) => 'threadId' in child || child.pid !== undefined);
+  return hasChild || process.getActiveResourcesInfo().some((type) => type.startsWith('FSReq'));
 }

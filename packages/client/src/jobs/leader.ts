@@ -1,6 +1,5 @@
 import type { Leadership } from '../elections/leadership.js';
 import { hasCode } from '../base/errors.js';
-import { EXITING } from '../base/holdings.js';
 import { whenAborted } from '../time/waiting.js';
 import { ClusterClock } from './cluster-clock.js';
 import { type RecipeHost, retryDelayMs, retryTransient } from '../recipes/host.js';
@@ -83,7 +82,6 @@ class JobLeader {
   async lead(): Promise<void> {
     const leadership = this.#leadership;
     const successor = { host: this.#host, plan: this.#plan, leadership, store: this.#store };
-    whenAborted(leadership.signal, () => this.#noteExit());
     // Without the watch, requests are still read before each tick and once a minute.
     this.#watchRequests().catch(() => undefined);
     while (await this.#leadsInTurn()) {
@@ -100,10 +98,9 @@ class JobLeader {
   }
 
   /** An exiting process resigns, which the next leader would not count as a crash. */
-  #noteExit(): void {
-    const { loss, token } = this.#leadership;
+  noteExit(): void {
     const { running } = this.#store.record;
-    if (loss?.cause !== EXITING || running?.token !== String(token)) return;
+    if (running?.token !== String(this.#leadership.token) || running.stopping === true) return;
     const record = { running: { ...running, stopping: 'crashed' } } as const;
     this.#store.save({ record }).catch(() => undefined);
   }
@@ -378,7 +375,10 @@ class JobLeader {
     const unlisten = whenAborted(leadership.signal, () => {
       if (!isStopping(leadership)) return;
       const stopping = { running: { ...running, stopping: true } };
-      marking = this.#store.save({ record: stopping }).catch(() => undefined);
+      // A program that closes its client while it exits has still crashed.
+      marking = new Promise<void>((resolve) => this.#host.ports.timers.defer(resolve))
+        .then(() => this.#store.save({ record: stopping }))
+        .catch(() => undefined);
     });
     this.#running = tick;
     const ending = this.#attempts.run(running, this.#store.timeline.dateOf(tick.scheduledAtMs));
@@ -443,6 +443,8 @@ export async function schedule(
   await host.client.election(name).run(plan.run, (leadership) => {
     reporter.onElected();
     leadership.on('lost', (loss) => reporter.onLost(loss));
-    return new JobLeader(host, plan, leadership).lead();
+    const leader = new JobLeader(host, plan, leadership);
+    const unlistenExit = host.holdings.add({ stop: () => leader.noteExit() });
+    return leader.lead().finally(unlistenExit);
   });
 }

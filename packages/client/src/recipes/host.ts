@@ -3,6 +3,7 @@ import type { Caller } from '../calls/caller.js';
 import type { Election } from '../elections/election.js';
 import type { Lock } from '../elections/lock.js';
 import { isTransient } from '../base/errors.js';
+import type { Holdings } from '../base/holdings.js';
 import type { Group } from '../groups/group.js';
 import type { KeyValue } from '../keys/key-value.js';
 import type { KeyRange } from '../keys/keys.js';
@@ -35,6 +36,7 @@ export interface RecipeHost {
     status(options: CallOptions): Promise<ClusterStatus>;
   };
   readonly requests: Caller;
+  readonly holdings: Holdings;
   readonly ports: Pick<ClientPorts, 'clock' | 'timers' | 'log' | 'randomId'>;
   readonly metrics: { duplicateJobAttempts: number };
 }
