@@ -82,6 +82,12 @@ function fieldsOf(cron: string): readonly string[] {
   return fields.length === 5 ? ['0', ...fields] : fields;
 }
 
+/** An expression for the start of each month that `cron` names. Undefined for `@…`. */
+export function monthStartsOf(cron: string): string | undefined {
+  const [, , , , months] = fieldsOf(cron);
+  return months && `0 0 1 ${months} *`;
+}
+
 /** The schedule in words. */
 export function describe({ cron, timezone }: Expression): string {
   if (intervalOf(cron) !== undefined)

@@ -1,6 +1,8 @@
 // Weeks and months that a change of the schedule leaves without a tick. A longer gap alone loses
 // nothing: after a move from the 1st to the 9th on the 10th, each month still has one tick.
 
+import { Calendar } from './calendar.js';
+import { monthStartsOf } from './cron-expression.js';
 import { type Day, DAY_MS, dayIn, dayOf } from './dates.js';
 import type { Timeline } from './timeline.js';
 
@@ -8,6 +10,18 @@ export interface LostPeriod {
   /** The date that is reported as missing. */
   readonly day: Day;
   has(day: Day): boolean;
+}
+
+/**
+ * The interval around `timeMs`, but at most that of the months which the expression names. The 31st
+ * and the first Monday are monthly, although their ticks can be more than a month apart.
+ */
+function intervalAt(calendar: Calendar, timeMs: number): number {
+  const [fromMs, toMs] = [calendar.latest(timeMs), calendar.after(timeMs)];
+  if (fromMs === undefined || toMs === undefined) return 0;
+  const months = new Calendar(monthStartsOf(calendar.cron) ?? calendar.cron, calendar.timezone);
+  const monthsMs = (months.after(fromMs) ?? toMs) - (months.latest(fromMs) ?? fromMs);
+  return Math.min(toMs - fromMs, monthsMs);
 }
 
 /** Numbers the calendar periods of a schedule with this interval. Weeks start on Monday. */
@@ -31,10 +45,7 @@ export function lostPeriods(timeline: Timeline, previousMs: number, nextMs: numb
     if (old === undefined || afterMs < previousMs || afterMs >= nextMs) continue;
     const [droppedMs, passedMs] = [old.after(afterMs), calendar.latest(afterMs)];
     if (droppedMs === undefined || passedMs === undefined) continue;
-    const intervalMs = Math.max(
-      droppedMs - (old.latest(afterMs) ?? droppedMs),
-      (calendar.after(afterMs) ?? passedMs) - passedMs,
-    );
+    const intervalMs = Math.max(intervalAt(old, afterMs), intervalAt(calendar, afterMs));
     const day = dayIn(calendar.timezone, passedMs);
     const isInPeriod = (one: Day): boolean =>
       periodOf(one, intervalMs) === periodOf(day, intervalMs);

@@ -261,11 +261,13 @@ export function backfillTicks(view: JobView, backfill: Backfill): Choice {
   const ticksMs = wanted.filter((ms) => keepsOutcomes(view.record) || !view.isAhead(ms));
   if (ticksMs.length === 0 && !dryRun) {
     if (repeated.length > 0) throw invalidArgument('tick', repeated.join('; '));
-    const why = past.length === 0 ? 'has no past tick' : 'has only succeeded or waiting ticks';
-    throw invalidArgument(
-      'from',
-      `${view.timeline.text(fromMs)} to ${view.timeline.text(toMs)} ${why}`,
-    );
+    const why =
+      past.length === 0
+        ? 'has no past tick; to run a date that the schedule does not have, retry that date'
+        : 'has only succeeded or waiting ticks';
+    const text = (when: When): string =>
+      typeof when === 'object' ? dateText(when.day) : view.timeline.text(when);
+    throw invalidArgument('from', `${text(backfill.from)} to ${text(backfill.to ?? toMs)} ${why}`);
   }
   const unknownMs = ticksMs.filter(
     (ms) => view.outcomeOf(ms) === 'unknown' || isMissingBeforeTrigger(view, ms),

@@ -117,6 +117,9 @@ test.each([
   ['* * FRI', '* * MON', ['2026-03-09']],
   ['L 3,6,9,12 *', '1 2,5,8,11 *', ['2026-02-01']],
   ['1 12 *', '1 3 *', ['2026-03-01']],
+  // These are monthly, although their ticks can be more than 31 days apart.
+  ['31 * *', '1 * *', ['2026-03-01']],
+  ['15 * *', '* * MON#1', ['2026-03-02']],
   // The gap is longer than either schedule has, but each month or week has had its tick.
   ['1 * *', '9 * *', []],
   ['* * MON', '* * TUE', []],
@@ -139,6 +142,17 @@ test.each([
     expect([dates, (await job.show()).missingDates]).toEqual([missingDates, []]);
   }),
 );
+
+test('the month before a repaired one is another period, also after the 31st', () =>
+  withTestCluster({ nodes: 1, startTime: '2026-10-30T12:00:00Z' }, async (cluster) => {
+    const { job, dates } = await change(cluster, at3('31 * *'), '2026-12-30T12:00Z', at3('1 * *'));
+    await expect(job.backfill({ from: '2026-11-01', to: '2026-11-30' })).rejects.toThrow(
+      '2026-11-01 to 2026-11-30 has no past tick; to run a date',
+    );
+    for (const tick of ['2026-12-01', '2026-11-30']) await job.retry({ tick });
+    await cluster.advance(1_000);
+    expect(dates.slice(-2)).toEqual(['2026-12-01', '2026-11-30']);
+  }));
 
 test('a month is missing once however often deployments flap, and not after a rollback', () =>
   withTestCluster({ nodes: 1 }, async (cluster) => {
