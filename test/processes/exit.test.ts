@@ -81,7 +81,8 @@ describe('a process that exits ends the grants of its bodies', () => {
     ['a child that is older than the body', '(startChild(), lead(crash))'],
     [
       'a lock that another of its calls waits for',
-      'Promise.all([1, 2].map(() => client.lock(name).run({ ttlMs, onQueued: crash }, () => forever)))',
+      `Promise.all([1, 2].map(() =>
+        client.lock(name).run({ ttlMs, onQueued: crash }, () => forever)))`,
     ],
     [
       'a lock that it has only just requested',

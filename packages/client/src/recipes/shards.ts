@@ -185,7 +185,8 @@ class ShardWorker {
     });
     const agreed = (leaving?.json<WorkerInfo>() ?? members[0])?.count ?? count;
     if (agreed !== count) {
-      const remedy = 'stop them all, and wait one TTL for any that crashed or froze';
+      const remedy =
+        'use their count, or stop them all and wait one TTL for any that froze or died';
       throw invalidArgument(
         'count',
         `is ${count}, but the running workers use ${agreed}; ${remedy}`,
