@@ -143,6 +143,40 @@ describe('stored history', () => {
     expect(node.files.size).toBe(8);
   });
 
+  test.for(['reads', 'stops reading', 'closes'])(
+    'on a busy node, watches in many blocks all catch up while another %s',
+    (other) => {
+      const node = new Node();
+      // Each step uses up its turn, so several blocks are read before a watch has its next one.
+      let nowMs = 0;
+      const watches = new Watches(
+        LIMITS,
+        { monotonicMs: () => (nowMs += 5) },
+        node.history.changes,
+      );
+      for (const changes of span(1, 85)) watches.publish(changes);
+      time.advance(50);
+      const [first, ...rest] = [1, 11, 21, 31, 41, 51, 61, 71].map((fromRevision) => {
+        const owner = {
+          watches: new Map(),
+          bufferedBytes: () => 0,
+          sendEvents: (_id, all) => (owner.last = all.at(-1).revision),
+        };
+        const target = { type: 'range', start: '', end: undefined };
+        watches.subscribe(owner, { watchId: 1, target, fromRevision });
+        return owner;
+      });
+      watches.flush();
+      if (other === 'stops reading') first.bufferedBytes = () => LIMITS.watchBufferedBytesMax;
+      if (other === 'closes') watches.unsubscribe(first.watches.get(1));
+      for (let turn = 0; turn < 2_000; turn += 1) {
+        time.advance(1);
+        watches.flush();
+      }
+      expect(rest.map(({ last }) => last)).toEqual(rest.map(() => 85));
+    },
+  );
+
   test('serves the same changes after a restart, but none before they are applied again', () => {
     const node = new Node().apply(1, 25).snapshot().apply(26, 58).restart(25);
     expect(node.watch(1)).toEqual(span(1, 25));

@@ -11,6 +11,10 @@ const RECENT_BYTES = 8 * 1024 * 1024;
 /** How many decoded blocks are kept while watches catch up, so that they share the reads. */
 const CACHED_SPANS = 4;
 
+interface CachedSpan extends Span {
+  readonly isAwaited: () => boolean;
+}
+
 /** The changes that a node can replay: recent ones from memory, and older ones from disk. */
 export class History implements ChangeHistory {
   /** The number of events that the history keeps. */
@@ -19,10 +23,10 @@ export class History implements ChangeHistory {
   readonly #stored: StoredHistory | undefined;
   readonly #onRead: () => void;
   /** Oldest read first. */
-  #cached: Span[] = [];
+  #cached: CachedSpan[] = [];
   #isReading = false;
 
-  /** `onRead` is called when changes that `from` could not return have been read. */
+  /** `onRead` asks for a later turn, in which `from` may return changes that it could not. */
   constructor(limits: ServerLimits, stored?: StoredHistory, onRead: () => void = () => undefined) {
     const { windowEventsMax, windowBytesMax } = limits;
     this.eventsMax = stored?.eventsMax ?? windowEventsMax;
@@ -65,19 +69,25 @@ export class History implements ChangeHistory {
   /**
    * Returns the next changes from `revision` on, which must be applied and at least
    * `lowestRevision`. They may end before or after the applied revision. Returns undefined if they
-   * must be read from disk first.
+   * must be read from disk first. They are then kept for as long as `isAwaited` returns true, or
+   * many readers could each evict another's block before its turn, and none would ever advance.
    */
-  from(revision: number): Iterable<Changes> | undefined {
+  from(revision: number, isAwaited: () => boolean = () => false): Iterable<Changes> | undefined {
     const recent = this.#window.changesAfter(revision - 1);
     if (recent !== undefined || this.#stored === undefined) return recent;
     const span =
       this.#stored.openSpan(revision) ?? this.#cached.find((one) => holds(one, revision));
     if (span !== undefined) return span.changes.filter((one) => one.revision >= revision);
     if (this.#isReading) return undefined;
+    if (this.#cached.at(-CACHED_SPANS)?.isAwaited() === true) {
+      this.#onRead();
+      return undefined;
+    }
     this.#isReading = true;
     this.#stored.read(revision, (read) => {
       this.#isReading = false;
-      if (read !== undefined) this.#cached = [...this.#cached.slice(1 - CACHED_SPANS), read];
+      if (read !== undefined)
+        this.#cached = [...this.#cached.slice(1 - CACHED_SPANS), { ...read, isAwaited }];
       this.#onRead();
     });
     return undefined;

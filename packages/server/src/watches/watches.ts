@@ -406,9 +406,9 @@ export class Watches {
       if (!this.#hasRoomForReplay(watch.owner)) return this.#stall(watch);
       // If the next events are no longer kept, report the gap instead of skipping it (K-036).
       if (watch.position < this.#history.lowestRevision) return this.#end(watch, this.#compacted());
-      const next = this.#history.from(watch.position);
-      if (next === undefined) return this.#stall(watch);
       const { position } = watch;
+      const next = this.#history.from(position, () => this.#canReplay(watch, position));
+      if (next === undefined) return this.#stall(watch);
       const { batch, bytes, cost } = this.#nextBatch(watch, next);
       if (bytes > LARGE_BYTES && !isLarge) {
         watch.position = position;
@@ -420,6 +420,12 @@ export class Watches {
       for (const frame of rest) if (this.#all.has(watch)) yield this.#send(watch, frame);
       if (isLarge) return this.#replays.add(this.#replay(watch));
     }
+  }
+
+  /** Whether the watch waits only for its turn to replay from `position`. */
+  #canReplay(watch: Watch, position: number): boolean {
+    const isThere = this.#all.has(watch) && watch.position === position;
+    return isThere && this.#hasRoomForReplay(watch.owner);
   }
 
   #hasRoomForReplay(owner: WatchOwner): boolean {
