@@ -12,8 +12,8 @@ const PATIENCE_MS = 90_000;
 
 /** Commands that are safe to repeat until the cluster has settled. */
 const REPEATABLE = new RegExp(
-  '^(curl|metrics|raftctl (status|member list|doctor|snapshot verify|leader transfer|' +
-    'election (ls|show|history)))',
+  '^(curl|metrics|raftctl (--endpoints \\S+ )?(status|member list|doctor|snapshot verify|' +
+    'leader transfer|election (ls|show|history)))',
 );
 /** The lowest fencing token in the examples. Later grants count up from it. */
 const FIRST_TOKEN = 257509731106816n;
