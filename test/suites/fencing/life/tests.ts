@@ -28,7 +28,7 @@ export function testLife(dialect: 'postgres' | 'mysql') {
     const dump = dialect === 'mysql' ? 'mysqldump' : 'pg_dump';
     requireProgram(context, findDatabaseProgram(dump) ?? dump);
     servers ??= await startServers(dialect);
-    guards ??= await (process.env['RAFTD_ON_RELEASE'] ? load(context) : current());
+    guards ??= await current();
     return () => servers.dropDatabases();
   }, BUILD_MS);
   afterAll(() => servers?.stop());
