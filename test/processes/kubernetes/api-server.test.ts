@@ -112,7 +112,7 @@ async function startSite(context) {
     Object.fromEntries(
       (await list('configmaps')).map(({ metadata, data }) => [metadata.name, data.RAFTD_BOOTSTRAP]),
     );
-  /** An equal result means that nothing was replaced, and that no pod has to restart. */
+  /** An equal result means that nothing was replaced or changed. */
   const installed = async () =>
     (await list('statefulsets,services,poddisruptionbudgets,networkpolicies')).map(
       ({ metadata: { name, uid }, spec }) => ({ name, uid, spec }),
@@ -148,6 +148,9 @@ test('a released installation upgrades in place, also as a dependency', SOAK, as
     helm install wrapped ./billing --set raftd.image.tag=0.2.0`);
   const before = await installed();
   expect(before).toHaveLength(9);
+  // The only change, for which the pods restart one at a time.
+  for (const { spec } of before.filter((it) => it.spec.template))
+    spec.template.spec.containers[0].readinessProbe.initialDelaySeconds = 35;
   await dependOn({});
   for (const flag of ['--reuse-values', '--reset-then-reuse-values']) {
     await shell(`helm upgrade alone ./raftd ${flag}; helm upgrade wrapped ./billing ${flag}`);
