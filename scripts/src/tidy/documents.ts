@@ -46,7 +46,8 @@ export function checkErrorCodes(tree: Tree): readonly Finding[] {
 
 const LINK = /\]\((?![a-z]+:)([^\s)#]*)(?:#([^\s)]+))?\)/g;
 /** A path into the manual, with a fragment or after `"Heading" in`, unless it is part of a URL. */
-const MENTION = /(?:"([^"]+)" in )?(?<![\w/.-])(?:\.*\/)*(docs\/[\w/-]+\.[a-z]+)(?:#([\w-]+))?/g;
+const MENTION =
+  /(?:"([^"]+)" in )?(?<![\w/.-])(?:\.*\/)*(docs\/[\w/-]+(?:\.[a-z]+)?)(?:#([\w-]+))?/g;
 /** A call with which a test reads a page, or the part under a heading. */
 const READ =
   /\b(?:docsPage|docsChapter|exampleOf|howTo\.follow)\('([\w/-]+)(?:\.md)?'(?:, '([^']+)')?/g;

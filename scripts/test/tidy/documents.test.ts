@@ -98,6 +98,11 @@ test.each([
     expect(check(page)).toEqual([`${path}:1 broken link (docs/guides/${page}.md#set-up)`]);
 });
 
+test('a folder of the manual must exist', () => {
+  const files = { 'docs/guides/a.md': '', 'a.json': '["docs/guides/", "!docs/guide"]' };
+  expect(messages(checkLinks, files)).toEqual(['a.json:1 broken link (docs/guide)']);
+});
+
 test('relative links must resolve', () => {
   const files = {
     'a.md': '## Use `x`\n[a](docs/) [a](#use-x) [a](https://example.com) `a[0](x)`',
