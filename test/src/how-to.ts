@@ -1,14 +1,15 @@
 import { execFile } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { chownSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { LocalCluster } from '@raftd/scripts';
 import { leaderOf } from './leader.js';
-import { docsPage, type Step, stepsOf } from './page.js';
+import { docsPage, patternOf, type Step, stepsOf } from './page.js';
 
 export const BIN: string = fileURLToPath(new URL('../node_modules/.bin', import.meta.url));
 const PATIENCE_MS = 90_000;
+const NOBODY = 65_534;
 
 /** Commands that are safe to repeat until the cluster has settled. */
 const REPEATABLE = new RegExp(
@@ -37,6 +38,8 @@ export class HowTo {
   constructor(cluster: LocalCluster) {
     this.#cluster = cluster;
     this.#backups = join(cluster.directory, 'backups');
+    // As on a host, the data does not belong to root.
+    if (process.getuid?.() === 0) chownSync(cluster.directory, NOBODY, NOBODY);
     this.#definitions.push(`export RAFTD_ENDPOINTS=${cluster.endpoints}`);
   }
 
@@ -95,14 +98,14 @@ export class HowTo {
   }
 
   async #run({ host, command, output }: Step): Promise<void> {
-    const script = this.local([...this.#definitions, command].join('\n'), host);
-    const expected = output.filter((line) => line !== '…').map((line) => this.local(line, host));
-    const shouldFail = expected.some((line) => line.startsWith('raftctl: '));
+    const script = this.local(['exec 2>&1', ...this.#definitions, command].join('\n'), host);
+    const expected = output.map((line) => this.local(line, host));
+    const shouldFail = expected.some((line) => /^raftctl: (?!warning: )/.test(line));
     const deadlineMs = performance.now() + (REPEATABLE.test(command) ? PATIENCE_MS : 0);
     for (;;) {
       const { hasFailed, text } = await shell(script, this.#cluster.directory);
       const isSilent = command.startsWith('metrics') && text === '';
-      if (hasFailed === shouldFail && !isSilent && hasLines(text, expected)) return;
+      if (hasFailed === shouldFail && !isSilent && isShown(text, expected)) return;
       if (performance.now() > deadlineMs)
         throw new Error(`${command} ${hasFailed ? 'failed with' : 'printed'}:\n${text}`);
       await sleep(500);
@@ -113,23 +116,24 @@ export class HowTo {
 function shell(script: string, cwd: string): Promise<{ hasFailed: boolean; text: string }> {
   const env = { ...process.env, PATH: `${BIN}:${process.env['PATH']}`, RAFTD_CONFIG: '' };
   return new Promise((resolve) => {
-    execFile('bash', ['-c', script], { cwd, env, timeout: PATIENCE_MS }, (error, stdout, stderr) =>
-      resolve({ hasFailed: error !== null, text: stdout + stderr }),
+    execFile('bash', ['-c', script], { cwd, env, timeout: PATIENCE_MS }, (error, text) =>
+      resolve({ hasFailed: error !== null, text }),
     );
   });
 }
 
-/** Whether the lines start lines of `text`, in order, apart from what differs between runs. */
-function hasLines(text: string, lines: readonly string[]): boolean {
+/**
+ * Whether `lines` start the lines of `text`, apart from what differs between runs. `...` stands
+ * for any lines but raftctl's errors and warnings.
+ */
+function isShown(text: string, lines: readonly string[]): boolean {
   const general = (line: string): string =>
     line
       .replace(/\b([0-9a-f]{8}|[0-9a-f]{32})\b|\d+(\.\d+)?( (KiB|MiB|B)\b)?/g, '0')
       .replace(/\b(leader|follower|pre-candidate|candidate)\b/g, 'role')
       .replace(/\s+/g, ' ');
-  const actual = text.split('\n').map(general);
-  let next = 0;
-  return lines.map(general).every((line) => {
-    next = actual.findIndex((one, at) => at >= next && one.startsWith(line)) + 1;
-    return next > 0;
-  });
+  const patterns = lines.map((line) =>
+    line === '...' ? '(?:(?!raftctl: ).*\\n)*' : `${patternOf(general(line))}.*\\n`,
+  );
+  return new RegExp(`^${patterns.join('')}$`).test(text.split('\n').map(general).join('\n'));
 }

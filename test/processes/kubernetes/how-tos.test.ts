@@ -49,10 +49,10 @@ test('real nodes follow docs/operations/kubernetes.md', {
         });
         return linesOf(text.split('\n')).filter(Boolean).sort();
       };
-      const lines = linesOf(output.filter((line) => line !== '…'))
+      const lines = linesOf(output.filter((line) => line !== '...'))
         .sort()
         .map((line) => expect.stringMatching(`^${patternOf(line)}$`));
-      const shown = output.includes('…') ? expect.arrayContaining(lines) : lines;
+      const shown = output.includes('...') ? expect.arrayContaining(lines) : lines;
       // These are repeated until the cluster has settled.
       if (/raftctl (member|status)/.test(command)) {
         await expect.poll(printed, { ...SOON, message: command }).toEqual(shown);
