@@ -16,6 +16,8 @@ const REPEATABLE = new RegExp(
   '^(curl|metrics|raftctl (--endpoints \\S+ )?(status|member list|doctor|snapshot verify|' +
     'leader transfer|election (ls|show|history)))',
 );
+/** raftctl prints this only if the machine is slow. */
+const SLOW_NOTICE = /^raftctl: still trying to connect.*\n/gm;
 /** The lowest fencing token in the examples. Later grants count up from it. */
 const FIRST_TOKEN = 257509731106816n;
 
@@ -117,7 +119,7 @@ function shell(script: string, cwd: string): Promise<{ hasFailed: boolean; text:
   const env = { ...process.env, PATH: `${BIN}:${process.env['PATH']}`, RAFTD_CONFIG: '' };
   return new Promise((resolve) => {
     execFile('bash', ['-c', script], { cwd, env, timeout: PATIENCE_MS }, (error, text) =>
-      resolve({ hasFailed: error !== null, text }),
+      resolve({ hasFailed: error !== null, text: text.replace(SLOW_NOTICE, '') }),
     );
   });
 }
