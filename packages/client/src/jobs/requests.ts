@@ -259,15 +259,16 @@ export function backfillTicks(view: JobView, backfill: Backfill): Choice {
   );
   // An older worker would run such a tick twice: for the request, and for the schedule.
   const ticksMs = wanted.filter((ms) => keepsOutcomes(view.record) || !view.isAhead(ms));
+  const text = (when: When): string =>
+    typeof when === 'object' ? dateText(when.day) : view.timeline.text(when);
+  const whyEmpty = (): string =>
+    `${text(backfill.from)} to ${text(backfill.to ?? toMs)} ` +
+    (past.length === 0
+      ? 'has no past tick; to run a date that the schedule does not have, retry that date'
+      : 'has only succeeded or waiting ticks');
   if (ticksMs.length === 0 && !dryRun) {
     if (repeated.length > 0) throw invalidArgument('tick', repeated.join('; '));
-    const why =
-      past.length === 0
-        ? 'has no past tick; to run a date that the schedule does not have, retry that date'
-        : 'has only succeeded or waiting ticks';
-    const text = (when: When): string =>
-      typeof when === 'object' ? dateText(when.day) : view.timeline.text(when);
-    throw invalidArgument('from', `${text(backfill.from)} to ${text(backfill.to ?? toMs)} ${why}`);
+    throw invalidArgument('from', whyEmpty());
   }
   const unknownMs = ticksMs.filter(
     (ms) => view.outcomeOf(ms) === 'unknown' || isMissingBeforeTrigger(view, ms),
@@ -280,6 +281,7 @@ export function backfillTicks(view: JobView, backfill: Backfill): Choice {
     leftOut: past.filter((ms) => !ticksMs.includes(ms)).map((ms) => leftOut(view, ms)),
     warnings: [
       ...repeated,
+      found.size === 0 && whyEmpty(),
       unknownMs.length > 0 &&
         `no outcome is known for ${unknownMs.length} of these ticks, so they may have run before`,
       owed > 0 &&

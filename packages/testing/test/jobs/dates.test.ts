@@ -149,6 +149,9 @@ test('the month before a repaired one is another period, also after the 31st', (
     await expect(job.backfill({ from: '2026-11-01', to: '2026-11-30' })).rejects.toThrow(
       '2026-11-01 to 2026-11-30 has no past tick; to run a date',
     );
+    const preview = (from) => job.backfill({ from, to: '2026-11-30', dryRun: true });
+    expect((await preview('2026-11-01')).warning).toContain('has no past tick; to run a date');
+    expect((await preview('2026-10-31')).warning).toBeUndefined();
     for (const tick of ['2026-12-01', '2026-11-30']) await job.retry({ tick });
     await cluster.advance(1_000);
     expect(dates.slice(-2)).toEqual(['2026-12-01', '2026-11-30']);
