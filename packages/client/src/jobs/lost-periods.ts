@@ -12,25 +12,38 @@ export interface LostPeriod {
   has(day: Day): boolean;
 }
 
-/**
- * The interval around `timeMs`, but at most that of the months which the expression names. The 31st
- * and the first Monday are monthly, although their ticks can be more than a month apart.
- */
-function intervalAt(calendar: Calendar, timeMs: number): number {
-  const [fromMs, toMs] = [calendar.latest(timeMs), calendar.after(timeMs)];
-  if (fromMs === undefined || toMs === undefined) return 0;
-  const months = new Calendar(monthStartsOf(calendar.cron) ?? calendar.cron, calendar.timezone);
-  const monthsMs = (months.after(fromMs) ?? toMs) - (months.latest(fromMs) ?? fromMs);
-  return Math.min(toMs - fromMs, monthsMs);
+const WEEK = 0;
+/** The lengths of calendar periods, in months. */
+const LENGTHS = [WEEK, 1, 2, 3, 4, 6, 12];
+
+/** Numbers the periods of one length. Weeks start on Monday. */
+function periodOf(day: Day, length: number): number {
+  if (length === WEEK) return Math.floor((day + 3) / 7);
+  const date = new Date(day * DAY_MS);
+  return Math.floor(((date.getUTCFullYear() - 1970) * 12 + date.getUTCMonth()) / length);
 }
 
-/** Numbers the calendar periods of a schedule with this interval. Weeks start on Monday. */
-function periodOf(day: Day, intervalMs: number): number {
-  const days = Math.round(intervalMs / DAY_MS);
-  if (days <= 7) return Math.floor((day + 3) / 7);
-  const months = [1, 2, 3, 4, 6].find((count) => days <= 31 * count) ?? 12;
-  const date = new Date(day * DAY_MS);
-  return Math.floor((date.getUTCFullYear() * 12 + date.getUTCMonth()) / months);
+/**
+ * How often an expression repeats: weekly if it has a tick in every seven days of a month, or else
+ * as often as the two closest months that it names. The gap between two ticks does not tell: the
+ * 31st is monthly, and so is a job that leaves out the summer.
+ */
+function lengthOf({ cron }: Calendar): number {
+  const ticks = new Calendar(cron, 'UTC');
+  const months = new Calendar(monthStartsOf(cron) ?? cron, 'UTC');
+  const firstFrom = (calendar: Calendar, month: number, date = 1): number =>
+    calendar.after(Date.UTC(1970, month, date) - 1) ?? Number.NaN;
+  const monthOf = (timeMs: number): number => periodOf(timeMs / DAY_MS, 1);
+  const first = monthOf(firstFrom(ticks, 1));
+  const hasTick = (date: number): boolean =>
+    firstFrom(ticks, first, date) < Date.UTC(1970, first, date + 7);
+  if ([1, 8, 15, 22].every(hasTick)) return WEEK;
+  let gap = 12;
+  for (let month = first; month < first + 12 && gap > 1; ) {
+    const next = monthOf(firstFrom(months, month + 1));
+    [gap, month] = [Math.min(gap, next - month), next];
+  }
+  return LENGTHS.findLast((length) => length <= gap) ?? 12;
 }
 
 /**
@@ -45,14 +58,16 @@ export function lostPeriods(timeline: Timeline, previousMs: number, nextMs: numb
     if (old === undefined || afterMs < previousMs || afterMs >= nextMs) continue;
     const [droppedMs, passedMs] = [old.after(afterMs), calendar.latest(afterMs)];
     if (droppedMs === undefined || passedMs === undefined) continue;
-    const intervalMs = Math.max(intervalAt(old, afterMs), intervalAt(calendar, afterMs));
-    const day = dayIn(calendar.timezone, passedMs);
-    const isInPeriod = (one: Day): boolean =>
-      periodOf(one, intervalMs) === periodOf(day, intervalMs);
+    const [day, dropped] = [dayIn(calendar.timezone, passedMs), dayIn(old.timezone, droppedMs)];
+    const least = Math.max(lengthOf(old), lengthOf(calendar));
+    // A job that runs in only some months can also lose a longer period, such as the year.
+    const lengths = LENGTHS.filter((it) => it >= least && it % (least || 1) === 0);
+    const length = lengths.find((it) => periodOf(day, it) === periodOf(dropped, it));
+    if (length === undefined) continue;
+    const isInPeriod = (one: Day): boolean => periodOf(one, length) === periodOf(day, length);
     const covered = [previousMs, nextMs].map((ms) => dayOf(schedules, ms));
     covered.push(...lost.map((it) => it.day));
-    if (isInPeriod(dayIn(old.timezone, droppedMs)) && !covered.some(isInPeriod))
-      lost.push({ day, has: isInPeriod });
+    if (!covered.some(isInPeriod)) lost.push({ day, has: isInPeriod });
   }
   return lost;
 }
