@@ -101,6 +101,11 @@ describe('a process that exits ends the grants of its bodies', () => {
     await expectFree((await runWorker('await lead(crash);', { keepAlive: 'worker' })).name);
   });
 
+  test('with the keep-alive thread of a client that the body connects', async () => {
+    const second = `connect('${shared.cluster.endpoints}', { keepAlive: 'worker' })`;
+    await expectFree((await runWorker(`await lead(() => ${second}.then(crash));`)).name);
+  });
+
   test('with TLS', async () => {
     await using cluster = await startCluster({ nodes: 1, secure: true });
     await using client = await connect(cluster.endpoints, cluster.admin);

@@ -43,6 +43,11 @@ export function handOverAtExit(client: ExitingClient): Cancel {
   };
 }
 
+/** For the client's own thread, which does no work for a body. */
+export function ignoreAtExit(thread: Worker): void {
+  children.delete(thread);
+}
+
 /** The program's own listeners may still work under its grants. */
 function stayLast(event: string | symbol, added: object): void {
   if (event !== 'exit' || OWN in added) return;

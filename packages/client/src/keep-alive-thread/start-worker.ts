@@ -1,6 +1,7 @@
 import { performance } from 'node:perf_hooks';
 import { Worker } from 'node:worker_threads';
 import type { StartKeeper } from '../base/ports.js';
+import { ignoreAtExit } from '../base/process-exit.js';
 import type { FromThread, ThreadStart, ToThread, WorkerCommand, WorkerTask } from './messages.js';
 
 /** Starts the keep-alive thread. */
@@ -20,6 +21,7 @@ export const startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
     const { WORKER_SOURCE } = await import('./worker-source.js');
     if (ended) return;
     worker = createWorker(WORKER_SOURCE, task);
+    ignoreAtExit(worker);
     worker.on('message', (message: FromThread) =>
       message === 'read-clock' ? post() : onReport(message),
     );
