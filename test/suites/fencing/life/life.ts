@@ -78,6 +78,7 @@ export class Life {
   ];
   readonly #databases: Database[] = [];
   readonly #tokens = new Map([...LOCKS, ...CUSTOMER_LOCKS].map((lock) => [lock, 10n]));
+  readonly #views = new Map<Table, string[]>();
   #format = 'ROW';
   #serial = 1;
 
@@ -216,7 +217,11 @@ export class Life {
     const old = table.name;
     table.name = `renamed_${(this.#serial += 1)}`;
     await this.db.run(`ALTER TABLE ${old} RENAME TO ${table.name}`);
-    if (leavesView) await this.db.run(`CREATE VIEW ${old} AS SELECT * FROM ${table.name}`);
+    // A view in MySQL does not follow a rename, and mysqldump stops at a broken one.
+    const views = [...(this.#views.get(table) ?? []), ...(leavesView ? [old] : [])];
+    this.#views.set(table, views);
+    for (const view of views)
+      await this.db.run(`CREATE OR REPLACE VIEW ${view} AS SELECT * FROM ${table.name}`);
   }
 
   /** An online schema change puts a copy in the table's place, and keeps the original. */
