@@ -254,6 +254,9 @@ test('the proven records and missing dates of the last release open whole', {
   await cluster.killAll();
   await cluster.startNode('n1', ['--force-new-cluster']);
   await raftctl(version, cluster, 'put', 'recovered', 'yes');
+  // The node saves its membership in the background, some time after it begins to serve.
+  const isSaved = ({ peers, clusters }) => peers[0].memberOf === clusters[0].cluster;
+  await expect.poll(() => isSaved(known()), EVENTUALLY).toBe(true);
   await cluster.kill('n1', 'SIGTERM');
   const before = known();
   expect(before.clusters).toMatchObject([{ isProven: true }, { isProven: true }]);
