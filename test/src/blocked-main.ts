@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { readSync } from 'node:fs';
 import { connect } from '@raftd/client';
 import type { BlockedTask } from './blocked.js';
@@ -30,6 +31,8 @@ async function main(): Promise<void> {
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, task.blockMs);
     const { held, state } = leadership;
     await say({ held, state });
+    // An exit would release the grant before the test has looked at it.
+    await once(process, 'disconnect');
     process.exit(0);
   });
 }
