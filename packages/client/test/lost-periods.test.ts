@@ -61,3 +61,9 @@ test.each([
 ])('a change from %s to %s on 30 June misses %j', (from, to, dates) => {
   expect(missing(from, to, noon(6, 30))).toEqual(dates);
 });
+
+test('a job whose two months are five apart loses a half-year', () => {
+  const [late, early] = ['15 5,12 *', '15 2,7 *'];
+  expect(missing(late, early, noon(3, 1))).toEqual(['2026-02-15']);
+  expect(missing(early, late, noon(3, 1))).toEqual([]);
+});

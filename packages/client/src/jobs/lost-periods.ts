@@ -25,8 +25,8 @@ function periodOf(day: Day, length: number): number {
 
 /**
  * How often an expression repeats: weekly if it has a tick in every seven days of a month, or else
- * as often as the two closest months that it names. The gap between two ticks does not tell: the
- * 31st is monthly, and so is a job that leaves out the summer.
+ * in the longest period that divides the distance of the two closest months that it names. The gap
+ * between two ticks does not tell: the 31st is monthly, and so is a job that leaves out the summer.
  */
 function lengthOf({ cron }: Calendar): number {
   const ticks = new Calendar(cron, 'UTC');
@@ -43,7 +43,7 @@ function lengthOf({ cron }: Calendar): number {
     const next = monthOf(firstFrom(months, month + 1));
     [gap, month] = [Math.min(gap, next - month), next];
   }
-  return LENGTHS.findLast((length) => length <= gap) ?? 12;
+  return LENGTHS.findLast((length) => gap % length === 0) ?? 12;
 }
 
 /**
