@@ -68,11 +68,13 @@ it('judges an uncaught error by the TTL, and the restart by the reference', () =
 
 it("starts the README's table with the worker, and gives etcd with equal timeouts", () => {
   const figures = figuresOf(
+    ['failover', 'kill -9', { raftd: 8, etcd: 9, ZooKeeper: 10, [TUNED_ETCD]: 11 }],
     ['failover', 'SIGSTOP', { raftd: 4, etcd: 5, ZooKeeper: 6, [TUNED_ETCD]: 7 }],
     ['workers', WORKER_FAULTS.throw, { raftd: 1, etcd: 2, ZooKeeper: 3 }],
   );
   expect(headlineRows(figures).map((row) => row.slice(1))).toEqual([
     ['1', '2', '3'],
+    ['8', "9 (11 with raftd's timeouts)", '10'],
     ['4', "5 (7 with raftd's timeouts)", '6'],
   ]);
 });

@@ -32,7 +32,7 @@ export function headlineRows(figures: Figures): string[][] {
     row('Worker failover after an uncaught error, ms', 'workers', WORKER_FAULTS.throw),
     row('Worker failover after `kill -9`, ms', 'workers', WORKER_FAULTS.SIGKILL, GRACE),
     row('Worker failover after a freeze, ms', 'workers', WORKER_FAULTS.SIGSTOP),
-    row('Write outage after `kill -9` of the Raft leader, ms', 'failover', KILL.title),
+    row('Write outage after `kill -9` of the Raft leader, ms', 'failover', KILL.title, EQUAL),
     row('Write outage after the Raft leader freezes, ms', 'failover', STOP.title, EQUAL),
     row('Uncontended locks per second, 64 workers', 'rate', LOCK.title),
     row('Handovers of one lock per second', 'rate', HANDOVER.title),
