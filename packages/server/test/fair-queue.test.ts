@@ -65,6 +65,29 @@ test('renewals go first, then what frees something, but only renewals pass their
   ]);
 });
 
+test('a client whose last commands are displaced keeps its turn and its share', () => {
+  const orderWith = (displacedPerTurn: number) => {
+    const held = new HeldCommands(new UserBacklog(), 2 ** 26);
+    const [busy, other] = [{}, {}];
+    const put = (connection, key: string, bytes = 6_000) => ({
+      connection,
+      request: putRequest(key, stamp(1), new Uint8Array(bytes)),
+    });
+    for (let count = 0; count < 20; count += 1) held.add(put(busy, 'busy'));
+    for (let count = 0; count < 20; count += 1) held.add(put(other, 'other'));
+    const arriving = put(other, 'other', 1);
+    return Array.from({ length: 16 }, () => {
+      for (let count = 0; count < displacedPerTurn; count += 1) {
+        held.add(put(busy, 'refused', 100_000));
+        expect(held.displace(arriving)[0].request.logged.command.key).toBe('refused');
+      }
+      return held.take(true)[0].request.logged.command.key;
+    });
+  };
+  expect(new Set(orderWith(0))).toEqual(new Set(['busy', 'other']));
+  expect(orderWith(2)).toEqual(orderWith(0));
+});
+
 test('a stream of new clients does not starve one with large values', () => {
   const held = new HeldCommands(new UserBacklog(), 2 ** 26);
   const add = (value: Uint8Array) =>

@@ -95,20 +95,28 @@ export class HeldCommands {
   /** Removes the next command, and returns its attempts. Without `hasRoom`, only a renewal. */
   take(hasRoom: boolean): readonly HeldCommand[] {
     const line = this.#lines.get(undefined) ?? (hasRoom ? this.#nextClient() : undefined);
-    return line === undefined ? [] : this.#remove(line, line.commands.shift());
+    const held = line?.commands.shift();
+    if (line === undefined || held === undefined) return [];
+    line.credit = Math.max(0, line.credit - entryBytes(held.request.payload));
+    this.#bytesSinceCredit += entryBytes(held.request.payload);
+    this.#requeue(line);
+    return this.#forget(line, held);
   }
 
   /**
    * Makes room for `held` by removing the last command of a client that has queued more than its
-   * own would. If `user` is given, only that user's commands qualify.
+   * own would. If `user` is given, only that user's commands qualify. That client keeps its credit
+   * and its place, or repeated refusals would hold back its first command forever.
    */
   displace(held: HeldCommand, user: string | undefined): readonly HeldCommand[] {
     const bytes = (this.#lines.get(clientOf(held))?.bytes ?? 0) + entryBytes(held.request.payload);
     for (const line of this.#long) {
       if (line.bytes <= bytes || line.client === undefined) continue;
-      if (user === undefined || line.commands.at(-1)?.user === user) {
-        return this.#remove(line, line.commands.pop());
-      }
+      const last = line.commands.at(-1);
+      if (last === undefined || (user !== undefined && last.user !== user)) continue;
+      line.commands.pop();
+      if (line.commands.length === 0) this.#requeue(line);
+      return this.#forget(line, last);
     }
     return [];
   }
@@ -136,14 +144,11 @@ export class HeldCommands {
     (line.credit < entryBytes(payload) ? this.#withoutCredit : queue).set(line, line);
   }
 
-  #remove(line: Line, held: HeldCommand | undefined): readonly HeldCommand[] {
-    if (held === undefined) return [];
+  /** Returns the attempts of a command that has left its line. */
+  #forget(line: Line, held: HeldCommand): readonly HeldCommand[] {
     const { request, user, retries = [] } = held;
-    line.credit = Math.max(0, line.credit - entryBytes(request.payload));
-    this.#bytesSinceCredit += entryBytes(request.payload);
     this.#byKey.delete(keyOf(request, user));
     this.#count(line, held, -1);
-    this.#requeue(line);
     const others = retries.map(({ connection, requestId }) => ({
       ...held,
       connection,
