@@ -79,7 +79,7 @@ interface IncarnationDependencies extends PeerNetworkOptions {
   readonly isCalm: () => boolean;
 }
 
-/** The production value, used unless the profile sets one. */
+/** The production value. A profile's smaller window slows downloads, and ends with the faults. */
 const WINDOW_BYTES = 1024 * 1024;
 
 interface Peer {
@@ -159,7 +159,7 @@ export class IncarnationDials implements Omit<PeerTransport, 'dialClient'> {
           fetch.onEnd(result);
         },
       },
-      windowBytes: snapshots?.windowBytes ?? WINDOW_BYTES,
+      windowBytes: () => (isCalm() ? undefined : snapshots?.windowBytes) ?? WINDOW_BYTES,
       draws: this.#parts,
       breakPercent: isCalm() ? 0 : lossPercent,
       alterPercent: isAltering ? ALTERED_PERCENT : 0,

@@ -12,7 +12,7 @@ interface SnapshotConnectionOptions
   readonly eventQueue: EventQueue;
   readonly fetch: SnapshotFetchOptions;
   /** The maximum number of unacknowledged bytes that the sender may have in flight. */
-  readonly windowBytes: number;
+  readonly windowBytes: () => number;
   readonly draws: RandomStream;
   /** The chance, per part, that the connection breaks instead of delivering the part. */
   readonly breakPercent: number;
@@ -198,7 +198,7 @@ interface PartsWay {
 class SnapshotOwner implements SnapshotStream {
   readonly #process: SimProcess;
   readonly #life: number;
-  readonly #windowBytes: number;
+  readonly #windowBytes: () => number;
   readonly #way: PartsWay;
   /** The sizes of the unacknowledged parts, oldest first. */
   readonly #underWay: number[] = [];
@@ -206,7 +206,7 @@ class SnapshotOwner implements SnapshotStream {
   #isClosed = false;
   #onClosed: (() => void) | undefined;
 
-  constructor(process: SimProcess, windowBytes: number, way: PartsWay) {
+  constructor(process: SimProcess, windowBytes: () => number, way: PartsWay) {
     this.#process = process;
     this.#life = process.life;
     this.#windowBytes = windowBytes;
@@ -255,7 +255,7 @@ class SnapshotOwner implements SnapshotStream {
   #askForNext(): void {
     const next = this.#next;
     const bytes = this.#underWay.reduce((sum, size) => sum + size, 0);
-    if (next === undefined || bytes >= this.#windowBytes) return;
+    if (next === undefined || bytes >= this.#windowBytes()) return;
     this.#next = undefined;
     this.#process.defer(() => {
       if (!this.#isClosed) next();
