@@ -17,7 +17,7 @@ const TEST = 'scripts/dist/test.js';
 export const JOBS: Readonly<Record<string, SoakJob>> = {
   storm: {
     about: 'simulated clusters, in which every expected situation must occur',
-    args: [...SIM, 'storm', '--seeds', '$RAFTD_STORMS'],
+    args: [...SIM, 'storm', '--seeds', '$RAFTD_STORMS', '--keep-going'],
     environment: { RAFTD_STORMS: '2000' },
   },
   explore: {
