@@ -16,6 +16,7 @@ import { PATIENT, snapshotFiles, untilVoters } from '../src/index.js';
 import {
   BUILD_MS,
   buildRelease,
+  FIFTH_RELEASE,
   LAST_RELEASE,
   LOG_ONLY_RELEASE,
   RELEASES,
@@ -223,59 +224,63 @@ describe.each(RELEASES)('%s', (commit) => {
   });
 });
 
-test('the proven records and missing dates of the last release open whole', {
-  timeout: BUILD_MS,
-}, async (context) => {
-  let version = await buildRelease(context, LAST_RELEASE);
-  await using cluster = await startCluster({ nodes: 1, bin: () => version.bin('raftd') });
-  const path = join(cluster.dataDirectory('n1'), 'known.json');
-  const known = () => JSON.parse(readFileSync(path, 'utf8').split('\n')[0]);
-  const dates: string[] = [];
-  const work = async (during: (job: ClientModule.JobHandle) => Promise<void>) => {
-    await using client = await connect(version, cluster);
-    const stop = new AbortController();
-    const options = { cron: '30 0 2 1 *', missed: 'all', signal: stop.signal, onNotice: vi.fn() };
-    const done = client.schedule('billing', options, ({ date }) => dates.push(date));
-    await during(client.job('billing')).finally(() => stop.abort());
-    await done;
-  };
-  const missing = async (job: ClientModule.JobHandle) => (await job.show())?.missingDates;
-  const tick = '2024-01-02T16:00:00.000Z';
-  const schedules = [
-    { cron: '30 23 2 1 *', timezone: 'UTC' },
-    { cron: '30 0 2 1 *', timezone: 'UTC', sinceMs: Date.parse(tick) },
-  ];
-  await raftctl(version, cluster, 'put', 'schedule/billing', JSON.stringify({ tick, schedules }));
-  await work(async (job) => {
-    await expect.poll(() => dates, EVENTUALLY).toContain('2026-01-02');
-    expect(await missing(job)).toEqual(['2024-01-02']);
-  });
-  // A recovery leaves a record of the former cluster in known.json.
-  await cluster.killAll();
-  await cluster.startNode('n1', ['--force-new-cluster']);
-  await raftctl(version, cluster, 'put', 'recovered', 'yes');
-  // The node saves its membership in the background, some time after it begins to serve.
-  const isSaved = ({ peers, clusters }) => peers[0].memberOf === clusters[0].cluster;
-  await expect.poll(() => isSaved(known()), EVENTUALLY).toBe(true);
-  await cluster.kill('n1', 'SIGTERM');
-  const before = known();
-  expect(before.clusters).toMatchObject([{ isProven: true }, { isProven: true }]);
+test.for([FIFTH_RELEASE, LAST_RELEASE])(
+  'the proven records and missing dates of %s open whole',
+  {
+    timeout: BUILD_MS,
+  },
+  async (commit, context) => {
+    let version = await buildRelease(context, commit);
+    await using cluster = await startCluster({ nodes: 1, bin: () => version.bin('raftd') });
+    const path = join(cluster.dataDirectory('n1'), 'known.json');
+    const known = () => JSON.parse(readFileSync(path, 'utf8').split('\n')[0]);
+    const dates: string[] = [];
+    const work = async (during: (job: ClientModule.JobHandle) => Promise<void>) => {
+      await using client = await connect(version, cluster);
+      const stop = new AbortController();
+      const options = { cron: '30 0 2 1 *', missed: 'all', signal: stop.signal, onNotice: vi.fn() };
+      const done = client.schedule('billing', options, ({ date }) => dates.push(date));
+      await during(client.job('billing')).finally(() => stop.abort());
+      await done;
+    };
+    const missing = async (job: ClientModule.JobHandle) => (await job.show())?.missingDates;
+    const tick = '2024-01-02T16:00:00.000Z';
+    const schedules = [
+      { cron: '30 23 2 1 *', timezone: 'UTC' },
+      { cron: '30 0 2 1 *', timezone: 'UTC', sinceMs: Date.parse(tick) },
+    ];
+    await raftctl(version, cluster, 'put', 'schedule/billing', JSON.stringify({ tick, schedules }));
+    await work(async (job) => {
+      await expect.poll(() => dates, EVENTUALLY).toContain('2026-01-02');
+      expect(await missing(job)).toEqual(['2024-01-02']);
+    });
+    // A recovery leaves a record of the former cluster in known.json.
+    await cluster.killAll();
+    await cluster.startNode('n1', ['--force-new-cluster']);
+    await raftctl(version, cluster, 'put', 'recovered', 'yes');
+    // The node saves its membership in the background, some time after it begins to serve.
+    const isSaved = ({ peers, clusters }) => peers[0].memberOf === clusters[0].cluster;
+    await expect.poll(() => isSaved(known()), EVENTUALLY).toBe(true);
+    await cluster.kill('n1', 'SIGTERM');
+    const before = known();
+    expect(before.clusters).toMatchObject([{ isProven: true }, { isProven: true }]);
 
-  version = current;
-  await cluster.start();
-  await work(async (job) => {
-    expect(await missing(job)).toEqual(['2024-01-02']);
-    await job.retry({ tick: '2024-01-02' });
-    await expect.poll(() => dates, EVENTUALLY).toContain('2024-01-02');
-    expect(await missing(job)).toEqual([]);
-  });
-  expect(dates.filter((date) => date === '2024-01-02')).toHaveLength(1);
-  await expect.poll(() => known().starts, EVENTUALLY).not.toEqual(before.starts);
-  expect(known()).toMatchObject({
-    peers: before.peers,
-    clusters: [{ cluster: before.clusters[0].cluster, isProven: true }, before.clusters[1]],
-  });
-});
+    version = current;
+    await cluster.start();
+    await work(async (job) => {
+      expect(await missing(job)).toEqual(['2024-01-02']);
+      await job.retry({ tick: '2024-01-02' });
+      await expect.poll(() => dates, EVENTUALLY).toContain('2024-01-02');
+      expect(await missing(job)).toEqual([]);
+    });
+    expect(dates.filter((date) => date === '2024-01-02')).toHaveLength(1);
+    await expect.poll(() => known().starts, EVENTUALLY).not.toEqual(before.starts);
+    expect(known()).toMatchObject({
+      peers: before.peers,
+      clusters: [{ cluster: before.clusters[0].cluster, isProven: true }, before.clusters[1]],
+    });
+  },
+);
 
 // The last release has every name of the earlier ones, because it passed these tests.
 describe('the names of the last release', () => {

@@ -12,13 +12,15 @@ export const FIRST_RELEASE = '5080b92fccb4be5b7e4477ea701c144062d2e375';
 export const SECOND_RELEASE = '079fe8ab4804e160ed388ad74e09b7c88dcb1e45';
 export const THIRD_RELEASE = '57b43d8961005b939b78c99dd2e099d79894d76e';
 export const FOURTH_RELEASE = 'f943e7583d40d2d22e3bcfbf352acc6e37dfe9b2';
-export const LAST_RELEASE = 'fe7788852f5df3a3e1c3d7991a0fcf4e1922c993';
+export const FIFTH_RELEASE = 'fe7788852f5df3a3e1c3d7991a0fcf4e1922c993';
+export const LAST_RELEASE = '67990f0c17eab39550874a417035eb98266c3428';
 export const RELEASES: readonly string[] = [
   LOG_ONLY_RELEASE,
   FIRST_RELEASE,
   SECOND_RELEASE,
   THIRD_RELEASE,
   FOURTH_RELEASE,
+  FIFTH_RELEASE,
   LAST_RELEASE,
 ];
 /** A time limit for a hook or test that may have to build a release. */

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { BUILD_MS, buildRelease } from '../../src/releases.js';
+import { BUILD_MS, buildRelease, FIFTH_RELEASE } from '../../src/releases.js';
 import { run as runCommand } from '../../src/run.js';
 import { insert, recordWarnings, type SqlAdapter } from './sql-adapter.js';
 import { attempt } from './sql-protection.js';
@@ -183,10 +183,11 @@ export function testFamilies(sql: SqlAdapter) {
     expect(warnings()).toMatch(/^RAFTD_UNPROTECTED/);
   });
 
-  test('workers of the last release write beside families', {
+  test('workers of 0.4.0 write beside families', {
     timeout: BUILD_MS,
   }, async (context) => {
-    const released = await (await buildRelease(context)).load(`@raftd/fencing/${sql.dialect}`);
+    const release = await buildRelease(context, FIFTH_RELEASE);
+    const released = await release.load(`@raftd/fencing/${sql.dialect}`);
     const old = released.createFence(sql.pool(2));
     await createAccounts();
     await old.protect('log', 'ledger/0');

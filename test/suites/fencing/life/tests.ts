@@ -2,7 +2,13 @@ import { findDatabaseProgram } from '@raftd/scripts';
 import fc from 'fast-check';
 import { afterAll, beforeEach, expect, test } from 'vitest';
 import { blocksOf, docsPage } from '../../../src/page.js';
-import { BUILD_MS, buildRelease, FOURTH_RELEASE, LAST_RELEASE } from '../../../src/releases.js';
+import {
+  BUILD_MS,
+  buildRelease,
+  FIFTH_RELEASE,
+  FOURTH_RELEASE,
+  LAST_RELEASE,
+} from '../../../src/releases.js';
 import { requireProgram } from '../../../src/require-program.js';
 import { openLibrary } from '../libraries.mjs';
 import { attempt } from '../sql-protection.js';
@@ -166,7 +172,7 @@ export function testLife(dialect: 'postgres' | 'mysql') {
     await life.verify();
   });
 
-  for (const commit of [FOURTH_RELEASE, LAST_RELEASE])
+  for (const commit of [FOURTH_RELEASE, FIFTH_RELEASE, LAST_RELEASE])
     test(`the fence of ${commit.slice(0, 8)} is upgraded, and its workers keep working`, {
       timeout: BUILD_MS,
     }, async (context) => {
