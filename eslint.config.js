@@ -103,6 +103,7 @@ export default tseslint.config(
       'packages/{cli,node}/**',
       'packages/client/src/base/{own-process,process-exit}.ts',
       'packages/fencing/src/{sql/unhandled,warnings}.ts',
+      'packages/transport/src/tls/certificate-fields.ts',
     ],
     rules: {
       'no-restricted-globals': globals(['process']),

@@ -1,15 +1,26 @@
-// Node.js 24.16.0 crashes when it converts a certificate with a key on some curves to an object.
+// Reading certificates, which differs between versions of Node.js. Some crash when they convert a
+// certificate with a key on certain curves to an object.
 
 import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { connect, createServer } from 'node:tls';
+import { connect, createSecureContext, createServer, TLSSocket } from 'node:tls';
 import { startCluster } from '@raftd/scripts';
-import { certificateFields, peerCertificate, remoteOf } from '@raftd/transport';
-import { afterAll, expect, onTestFinished, test } from 'vitest';
+import {
+  certificateFields,
+  peerCertificate,
+  readCertificateSafely,
+  remoteOf,
+  TlsDialer,
+  verifiedCertificate,
+} from '@raftd/transport';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 
+import { mayCrashOnCurves } from '../../packages/transport/src/tls/certificate-fields.js';
+import { certificateRefusal } from '../../packages/transport/src/tls/identity.js';
+import { tlsError } from '../../packages/transport/src/tls/problems.js';
 import { CA, OpenSsl } from '../src/certificate-layouts.js';
 import { httpGet } from '../src/http-get.js';
 import { run } from '../src/index.js';
@@ -112,7 +123,81 @@ test.each([
   for (const socket of [client, accepted]) {
     onTestFinished(() => void socket.destroy());
     expect(peerCertificate(socket)).toEqual(socket.getPeerCertificate());
-    // Only a certificate that was found in the session is kept.
     expect(peerCertificate(socket)).toBe(peerCertificate(socket));
   }
+});
+
+/** Returns a function that makes a verified handshake with a host, and gives both sockets. */
+async function serve(hosts: string[], maxVersion: string) {
+  const by = ssl.issue('root', { extensions: CA });
+  const extensions = [`subjectAltName=${hosts.map((host) => `DNS:${host}`)}`];
+  const own = { ...ssl.issue('server', { by, extensions }), ca: by.cert, maxVersion };
+  const server = createServer({ ...own, requestCert: true }).listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const user = ssl.issue('client', { by });
+  const context = createSecureContext({ ...user, ca: by.cert });
+  return async (servername: string) => {
+    const options = new TlsDialer({ context: () => context, servername }).optionsFor('', undefined);
+    const client = connect(server.address().port, '127.0.0.1', options);
+    readCertificateSafely(client);
+    const ends = [once(server, 'secureConnection'), once(client, 'secureConnect')];
+    const [[accepted]] = await Promise.all(ends);
+    const sockets = [client, accepted];
+    const names = () => sockets.map((socket) => verifiedCertificate(socket)?.subject.CN);
+    return { accepted, names, [Symbol.dispose]: () => sockets.forEach((it) => it.destroy()) };
+  };
+}
+
+const hostOf = (length: number) => 'a'.repeat(length).replace(/a{63}(?=a)/g, `${'a'.repeat(62)}.`);
+
+test.each(['TLSv1.2', 'TLSv1.3'])('%s works with host names of every length', async (version) => {
+  for (let first = 1; first <= 253; first += 23) {
+    const hosts = Array.from({ length: 23 }, (_, at) => hostOf(first + at));
+    const handshake = await serve(hosts, version);
+    for (const host of hosts) {
+      using pair = await handshake(host);
+      expect(pair.names(), `${host.length} characters`).toEqual(['server', 'client']);
+    }
+  }
+});
+
+test('1,000 handshakes succeed with TLS 1.2, whose sessions have random bytes', async () => {
+  const handshake = await serve(['localhost'], 'TLSv1.2');
+  for (let count = 0; count < 1_000; count += 1) {
+    using pair = await handshake('localhost');
+    expect(pair.names()).toEqual(['server', 'client']);
+  }
+});
+
+test.each([
+  [true, '22.8.0 23.11.1 24.0.0 24.16.0 24.22.2 25.9.0 26.0.0 26.10.0 26.12.0'],
+  [false, '20.20.2 22.22.3 22.24.0 24.22.3 24.100.0 26.12.1 26.15.1 28.0.0'],
+])('the workaround is %s on Node.js %s', (expected, versions) => {
+  for (const node of versions.split(' ')) expect(mayCrashOnCurves({ node }), node).toBe(expected);
+  expect(mayCrashOnCurves({ node: '24.16.0', bun: '1.5.0' })).toBe(false);
+});
+
+test.each([
+  ['has another header', (it) => Buffer.concat([Buffer.from('\0nodejs:tls:session:2\0'), it])],
+  ['is cut short', (it) => it.subarray(0, -1)],
+  ['has a damaged certificate', () => Buffer.from('3004a3023000', 'hex')],
+])('a session that %s fails one connection, where sessions are read', async (_, change) => {
+  const handshake = await serve(['localhost'], 'TLSv1.3');
+  using before = await handshake('localhost');
+  const session = change(before.accepted.getSession());
+  const spy = vi.spyOn(TLSSocket.prototype, 'getSession').mockReturnValue(session);
+  onTestFinished(() => spy.mockRestore());
+  const inbound = certificateRefusal(before.accepted);
+  const outbound = await handshake('localhost').then(
+    (pair) => pair[Symbol.dispose](),
+    (error) => tlsError(error, 'localhost'),
+  );
+  const refusal = { code: 'TLS_FAILED', message: expect.stringContaining('cannot be read') };
+  const isRead = mayCrashOnCurves(process.versions);
+  expect([inbound, outbound]).toMatchObject(isRead ? [refusal, refusal] : [undefined, undefined]);
+  expect(before.names()[1]).toBe(isRead ? undefined : 'client');
+  spy.mockRestore();
+  using after = await handshake('localhost');
+  expect(after.names()).toEqual(['server', 'client']);
 });

@@ -117,6 +117,16 @@ describe('installed from npm pack', () => {
     await expectFrozenWorkerFenced(project);
   });
 
+  test('with TLS and authentication, the frozen worker is replaced and fenced', async () => {
+    const bin = () => join(project, 'node_modules/.bin/raftd');
+    await using cluster = await startCluster({ nodes: 3, secure: true, flags: PATIENT, bin });
+    const start = (name: string) =>
+      startWorker(project, 'worker.mjs', cluster.endpoints, name, JSON.stringify(cluster.admin));
+    const first = start('first');
+    const answers = await freezeAndWake(first, BigInt(await first.next()), start('second'));
+    expect(answers).toEqual([true, 'written', 'written', 'FENCED']);
+  });
+
   test('no optional peer is installed, and only database guards and tracing need one', async () => {
     const installed = readdirSync(join(project, 'node_modules'));
     expect(installed.filter((name) => name in MANIFEST.peerDependencies)).toEqual([]);

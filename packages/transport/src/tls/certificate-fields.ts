@@ -1,18 +1,45 @@
-// Node.js 24.16.0 ends with a segmentation fault when it converts a certificate to an object, if
-// the key is on a curve without a NIST name. Read certificates only through this module.
+// Some versions of Node.js end with a segmentation fault when they convert a certificate to an
+// object, if the key is on a curve without a NIST name. Read certificates only through this module.
 
 import { X509Certificate } from 'node:crypto';
 import type { Socket } from 'node:net';
 import { type Certificate, type PeerCertificate, TLSSocket } from 'node:tls';
+import { UNREADABLE } from './problems.js';
 import { sessionCertificate } from './session-certificate.js';
 
 /** The key types and curves that every version converts. */
 const CONVERTIBLE: ReadonlySet<unknown> = new Set(['rsa', 'prime256v1', 'secp384r1', 'secp521r1']);
 
-const lastRead = new WeakMap<TLSSocket, PeerCertificate>();
+/** By major version that may have the fault, the first minor and patch known to be without it. */
+const FIXED_IN: Readonly<Record<number, readonly [minor: number, patch: number]>> = {
+  22: [22, 3],
+  23: [Infinity, 0],
+  24: [22, 3],
+  25: [Infinity, 0],
+  26: [12, 1],
+};
 
-/** Like `toLegacyObject()`. For other keys than those above, it omits the key and `infoAccess`. */
+export function mayCrashOnCurves({ node = '', bun, deno }: NodeJS.Dict<string>): boolean {
+  if (bun !== undefined || deno !== undefined) return false;
+  const [major = 0, minor = 0, patch = 0] = node.split('.').map((it) => Number.parseInt(it, 10));
+  const [fixedMinor, fixedPatch] = FIXED_IN[major] ?? [0, 0];
+  return minor === fixedMinor ? patch < fixedPatch : minor < fixedMinor;
+}
+
+const MAY_CRASH = mayCrashOnCurves(process.versions);
+
+/** What the other side presented. Both fields are undefined if it sent no certificate. */
+interface Reading {
+  readonly certificate?: PeerCertificate | undefined;
+  /** Why the certificate cannot be read. */
+  readonly problem?: string;
+}
+
+const readings = new WeakMap<TLSSocket, Reading>();
+
+/** Like `toLegacyObject()`. Where that could crash, it omits the key and `infoAccess`. */
 export function certificateFields(certificate: X509Certificate): PeerCertificate {
+  if (!MAY_CRASH) return certificate.toLegacyObject();
   const key = certificate.publicKey;
   if (CONVERTIBLE.has(key.asymmetricKeyDetails?.namedCurve ?? key.asymmetricKeyType))
     return certificate.toLegacyObject();
@@ -39,7 +66,7 @@ export function certificateFields(certificate: X509Certificate): PeerCertificate
  */
 function parseName(printed: string | undefined): Certificate {
   const name = Object.create(null) as Record<string, string | string[]>;
-  for (const attribute of printed?.split(/\n| \+ /) ?? []) {
+  for (const attribute of printed ? printed.split(/\n| \+ /) : []) {
     const type = attribute.slice(0, attribute.indexOf('='));
     const value = attribute
       .slice(type.length + 1)
@@ -53,21 +80,31 @@ function parseName(printed: string | undefined): Certificate {
   return name;
 }
 
-/**
- * The certificate that the other side presented, whether it is valid or not. It is taken from the
- * session, because `getPeerX509Certificate()` leaks the memory of the chain that a caller sends.
- */
+/** The certificate that the other side presented, valid or not, unless it cannot be read. */
 export function peerCertificate(socket: TLSSocket): PeerCertificate | undefined {
-  const raw = sessionCertificate(socket.getSession());
-  if (raw === undefined) {
-    // There is no certificate, or this runtime does not have OpenSSL's sessions.
-    const fields = TLSSocket.prototype.getPeerCertificate.call(socket) as PeerCertificate | null;
-    return fields?.raw === undefined ? undefined : fields;
+  return readingOf(socket).certificate;
+}
+
+/** Reads each socket once, after its handshake. A node's port does not allow a second handshake. */
+export function readingOf(socket: TLSSocket): Reading {
+  const reading = readings.get(socket) ?? read(socket);
+  readings.set(socket, reading);
+  return reading;
+}
+
+function read(socket: TLSSocket): Reading {
+  try {
+    if (!MAY_CRASH) {
+      const fields = socket.getPeerCertificate() as PeerCertificate | null;
+      return fields?.raw === undefined ? {} : { certificate: fields };
+    }
+    // `getPeerX509Certificate()` does not crash, but it leaks the memory of the chain.
+    const session = socket.getSession();
+    const raw = session ? sessionCertificate(session) : undefined;
+    return { certificate: raw && certificateFields(new X509Certificate(raw)) };
+  } catch (error) {
+    return { problem: `it cannot be read: ${(error as Error).message}` };
   }
-  // A renegotiation can change the certificate.
-  if (!lastRead.get(socket)?.raw.equals(raw))
-    lastRead.set(socket, certificateFields(new X509Certificate(raw)));
-  return lastRead.get(socket);
 }
 
 /**
@@ -75,6 +112,12 @@ export function peerCertificate(socket: TLSSocket): PeerCertificate | undefined 
  * whole chain for `checkServerIdentity`, with the method that this replaces.
  */
 export function readCertificateSafely(socket: Socket): void {
-  if (socket instanceof TLSSocket)
-    Object.assign(socket, { getPeerCertificate: () => peerCertificate(socket) ?? {} });
+  if (!MAY_CRASH || !(socket instanceof TLSSocket)) return;
+  const getPeerCertificate = (): Partial<PeerCertificate> => {
+    // An empty certificate fails every check of a name.
+    const { certificate = {}, problem } = read(socket);
+    if (problem) socket.destroy(Object.assign(new Error(problem), { code: UNREADABLE }));
+    return certificate;
+  };
+  Object.assign(socket, { getPeerCertificate });
 }

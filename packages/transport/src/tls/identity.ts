@@ -1,8 +1,8 @@
 import type { Socket } from 'node:net';
 import type { PeerCertificate, TLSSocket } from 'node:tls';
 import { errorBody, type ErrorBody, type Remote } from '@raftd/protocol';
-import { peerCertificate } from './certificate-fields.js';
-import { certificateProblem } from './problems.js';
+import { peerCertificate, readingOf } from './certificate-fields.js';
+import { certificateProblem, UNREADABLE } from './problems.js';
 
 /** The organizational unit that marks a node certificate. */
 export const NODE_UNIT = 'raftd-node';
@@ -46,11 +46,15 @@ export function verifiedCertificate(socket: Socket): PeerCertificate | undefined
   return isEncrypted(socket) && socket.authorized ? peerCertificate(socket) : undefined;
 }
 
-/** The error for a certificate that was presented but is not valid. */
+/** The error for a certificate that was presented but is not valid, or cannot be read. */
 export function certificateRefusal(socket: Socket): ErrorBody | undefined {
-  if (!isEncrypted(socket) || socket.authorized) return undefined;
-  const certificate = peerCertificate(socket);
-  if (certificate === undefined) return undefined;
+  if (!isEncrypted(socket)) return undefined;
+  const { certificate, problem } = readingOf(socket);
+  if (problem !== undefined) {
+    const details = { reason: UNREADABLE, name: '' };
+    return errorBody('TLS_FAILED', `the node rejected the certificate: ${problem}`, details);
+  }
+  if (socket.authorized || certificate === undefined) return undefined;
   const reason = String(socket.authorizationError);
   const name = (commonName(certificate) ?? '').slice(0, 64);
   const message = `the node rejected the certificate of "${name}": ${certificateProblem(reason)}`;
