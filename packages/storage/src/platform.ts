@@ -58,11 +58,23 @@ export function hasLevelReport(directory: string): boolean {
  */
 export function openLockFile(path: string): number | undefined {
   if (!isWindows()) return undefined;
+  const lock = openUnshared(path);
+  if (lock === undefined)
+    throw Object.assign(new Error(`${path} is held by another process`), { code: 'LEVEL_LOCKED' });
+  // Node.js does not document the flag, so check that it keeps others out.
+  const second = openUnshared(path);
+  if (second === undefined) return lock;
+  for (const descriptor of [lock, second]) closeSync(descriptor);
+  throw new Error(`this version of Node.js cannot lock ${path}`);
+}
+
+/** Returns undefined if the file is open already. */
+function openUnshared(path: string): number | undefined {
   try {
     return openSync(path, constants.O_RDWR | constants.O_CREAT | O_UNSHARED);
   } catch (error) {
-    if (!isHeldOpen(error)) throw error;
-    throw Object.assign(error as Error, { code: 'LEVEL_LOCKED' });
+    if (isHeldOpen(error)) return undefined;
+    throw error;
   }
 }
 

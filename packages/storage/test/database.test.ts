@@ -13,7 +13,7 @@ afterEach(() => {
 });
 
 it('asks LevelDB to sync writes that must survive a power failure (R-070)', async () => {
-  const batch = vi.spyOn(Level.prototype, '_batch' as 'batch');
+  const batch = vi.spyOn(Level.prototype, 'batch');
   const path = join(temporaryDirectory(), 'log');
   const database = await LevelDatabase.open({ path, create: true, writeBufferBytes: 1 << 20 });
   const operations = [{ type: 'put', key: Uint8Array.of(1), value: Uint8Array.of(2) } as const];
@@ -21,7 +21,7 @@ it('asks LevelDB to sync writes that must survive a power failure (R-070)', asyn
   await database.write(operations);
   await database.close();
   const options = batch.mock.calls.map((call: readonly unknown[]) => call[1]);
-  expect(options).toEqual([{ sync: true }, expect.not.objectContaining({ sync: true })]);
+  expect(options).toEqual([{ sync: true }, undefined]);
 });
 
 it("on macOS a synced write succeeds only once the drive's cache is flushed", async ({ skip }) => {

@@ -3,7 +3,7 @@ import { platform } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { Checkpoint } from '../src/leveldb/checkpoint.js';
-import { syncDirectory, syncDirectoryInBackground } from '../src/platform.js';
+import { openLockFile, syncDirectory, syncDirectoryInBackground } from '../src/platform.js';
 import { temporaryDirectory } from './temporary-directory.js';
 
 vi.mock('node:os', { spy: true });
@@ -28,6 +28,12 @@ describe.skipIf(process.platform === 'win32')('only on Windows', () => {
     vi.mocked(platform).mockReturnValue('win32');
     syncDirectory(missing);
     await syncDirectoryInBackground(missing);
+  });
+
+  it('a lock file that does not keep others out is an error', () => {
+    // This system ignores the flag, as a Node.js without it would.
+    vi.mocked(platform).mockReturnValue('win32');
+    expect(() => openLockFile(join(temporaryDirectory(), 'LOCK'))).toThrow('cannot lock');
   });
 
   it('a checkpoint is a copy', () => {

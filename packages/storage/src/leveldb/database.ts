@@ -42,8 +42,6 @@ const SYNCED = { sync: true } as const;
 
 /** Methods of the LevelDB binding that the types of `level` omit. */
 interface Binding {
-  /** abstract-level's internal batch method, which skips validation. The database must be open. */
-  _batch(operations: Operation[], options: typeof SYNCED): Promise<void>;
   compactRange(from: Uint8Array, to: Uint8Array): Promise<void>;
 }
 
@@ -87,10 +85,7 @@ export class LevelDatabase implements Database {
   }
 
   async writeSynced(operations: Operation[]): Promise<void> {
-    // Prefer `_batch`: the public `batch` copies and inspects every operation, which doubles the
-    // CPU time of a write.
-    if (this.#level.status === 'open') await this.#level._batch(operations, SYNCED);
-    else await this.#level.batch(operations, SYNCED);
+    await this.#level.batch(operations, SYNCED);
     if (needsDriveFlush()) await syncDirectoryInBackground(this.#level.location);
   }
 
