@@ -148,6 +148,15 @@ describe('a process that exits leaves to the TTL', () => {
       "await lead(() => (new Worker('', { eval: true }), exit()));",
     ],
     ['a body that is writing a file', "await lead(() => (writeFile('/dev/null', 'x'), exit()));"],
+    [
+      'a body on a runtime that does not list its file operations',
+      'process.getActiveResourcesInfo = () => []; await lead(crash);',
+    ],
+    ...['bun', 'deno', 'node'].map((runtime) => [
+      `a body on version 99 of ${runtime}, which may not report its children`,
+      `Object.defineProperty(process.versions, '${runtime}', { value: '99.0.0' });
+      await lead(crash);`,
+    ]),
     ['a body whose exit listener comes last', "await lead(() => process.on('exit', Date).exit());"],
     [
       'a lock that has passed maxHoldMs',

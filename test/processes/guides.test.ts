@@ -13,6 +13,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+import { connect } from '@raftd/client';
 import { allocatePorts, findDatabaseProgram, startCluster, startPostgres } from '@raftd/scripts';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 
@@ -71,7 +72,8 @@ describe('the client package', () => {
   beforeAll(async () => {
     project = emptyProject(CLIENT);
     await execute(project, 'npm', 'install', CLIENT);
-    cpSync(join(INSTALLED, 'frozen.mjs'), join(project, 'frozen.mjs'));
+    for (const name of ['frozen.mjs', 'exiting.mjs'])
+      cpSync(join(INSTALLED, name), join(project, name));
   });
 
   test('packing leaves the workspace as it was', () => {
@@ -107,6 +109,18 @@ describe('the client package', () => {
       expect(answers).toEqual([true, 'written', 'written', 'FENCED']);
       second.child.stdin.end();
       expect(await once(second.child, 'exit')).toEqual([0, null]);
+    },
+  );
+
+  test.each(RUNTIMES)(
+    'an exiting worker keeps its lock while its child works: %s',
+    async (runtime) => {
+      await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
+      await execute(project, ...runtime.split(' '), 'exiting.mjs', cluster.endpoints, 'report');
+      await using client = await connect(cluster.endpoints);
+      await expect(client.lock('report').acquire({ waitMs: 0 })).rejects.toMatchObject({
+        details: { reason: 'busy' },
+      });
     },
   );
 

@@ -2,6 +2,7 @@
 
 import type { ChildProcess } from 'node:child_process';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import { access } from 'node:fs';
 import type { Worker } from 'node:worker_threads';
 import { EXITING } from './holdings.js';
 import type { Cancel } from './ports.js';
@@ -29,6 +30,8 @@ const clients = new Set<ExitingClient>();
 /** The processes and threads that started while a body ran. They may be doing its work. */
 const children = new Set<ChildProcess | Worker>();
 const CHILD_CHANNELS = ['child_process', 'worker_threads'];
+/** The channels are experimental. Bun and Deno start children without publishing on them. */
+const NODE_MAJOR_MAX = 26;
 
 export function handOverAtExit(client: ExitingClient): Cancel {
   if (clients.size === 0) {
@@ -87,8 +90,18 @@ function onExit(): void {
   }
 }
 
-/** The thread pool also finishes its file operations after the `exit` event. */
+/** True unless the runtime is known to show all work that can outlast the `exit` event. */
 function mayStillWork(): boolean {
+  const { node, bun, deno } = process.versions;
+  if (bun || deno || Number.parseInt(node, 10) > NODE_MAJOR_MAX) return true;
   const hasChild = [...children].some((child) => 'threadId' in child || child.pid !== undefined);
-  return hasChild || process.getActiveResourcesInfo().some((type) => type.startsWith('FSReq'));
+  if (hasChild || hasFileOperation()) return true;
+  // Node.js does not document the names of resources, so check that an operation would be seen.
+  access('', () => undefined);
+  return !hasFileOperation();
+}
+
+/** The thread pool finishes its file operations after the `exit` event. */
+function hasFileOperation(): boolean {
+  return process.getActiveResourcesInfo().some((type) => type.startsWith('FSReq'));
 }
