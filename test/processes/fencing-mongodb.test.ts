@@ -2,8 +2,9 @@ import { setImmediate } from 'node:timers/promises';
 import { createFence, type GuardedDb } from '@raftd/fencing/mongodb';
 import { startMongoDb } from '@raftd/scripts';
 import fc from 'fast-check';
-import { type Db, MongoClient, type MongoClientOptions } from 'mongodb';
-import { beforeEach, expect, onTestFinished, test } from 'vitest';
+import { Collection, type Db, MongoClient, type MongoClientOptions } from 'mongodb';
+import { version } from 'mongodb/package.json';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { exampleOf } from '../suites/fencing/examples.js';
 import { CHARGED, freezeLeader, startProgram } from '../suites/fencing/frozen-leader.js';
 import { A, B } from '../suites/fencing/guard.js';
@@ -70,8 +71,10 @@ testProxyFaults({
 test('a standalone server is refused with the remedy', async () => {
   await using standalone = await startMongoDb({ standalone: true });
   for (const retryWrites of [true, false]) {
-    await using client = new MongoClient(standalone.url, { retryWrites });
-    const raise = createFence(client.db()).raise(A);
+    const client = new MongoClient(standalone.url, { retryWrites });
+    const raise = createFence(client.db())
+      .raise(A)
+      .finally(() => client.close());
     await expect(raise).rejects.toThrow(/^UNSAFE_STORE.*must be a replica set/);
   }
 });
@@ -253,17 +256,34 @@ test('a transaction of the same token is named, not aborted, and waits do not ad
   await fence.raise(A);
 });
 
+/** Drivers before 6.5 report an expired session themselves. */
+const EXPIRED = /^(5|6\.[0-4])\./.test(version) ? 'Unable to acquire server session' : 'has ended';
+
+test('a driver that would send late operations is refused', async () => {
+  const started = vi.spyOn(db.client, 'startSession');
+  const { updateOne } = Collection.prototype;
+  const spy = vi.spyOn(Collection.prototype, 'updateOne');
+  onTestFinished(() => spy.mockRestore());
+  // This driver reaches the server session without the session that it was given.
+  spy.mockImplementation(function (filter, update, options) {
+    const session = options.session && started.mock.results[0].value;
+    return updateOne.call(this, filter, update, { ...options, session });
+  });
+  expect(await outcome(createFence(db).write(A, (tx) => append(tx, 'x')))).toBe('UNSAFE_STORE');
+  expect(await log()).toEqual([]);
+});
+
 test('a kept database, cursor or session reaches nothing', async () => {
   const kept = await createFence(db).write(A, (tx) => ({
     tx,
     cursor: tx.collection('log').find(),
   }));
   expect(await outcome(append(kept.tx, 'late'))).toBe('INVALID_OPERATION');
-  await expect(kept.cursor.toArray()).rejects.toThrow('has ended');
+  await expect(kept.cursor.toArray()).rejects.toThrow(EXPIRED);
   // Mongoose copies a session with valueOf, and saves without one that has ended.
   const session = kept.tx.session.valueOf();
   expect(session.hasEnded).toBe(false);
-  await expect(db.collection('log').insertOne({}, { session })).rejects.toThrow('has ended');
+  await expect(db.collection('log').insertOne({}, { session })).rejects.toThrow(EXPIRED);
   expect(await log()).toEqual([]);
 });
 
@@ -298,8 +318,9 @@ const STEPS: Record<string, (tx: GuardedDb, value: string, nest: () => unknown) 
   nestsTransaction: (tx, value) => tx.session.withTransaction(() => append(tx, value)),
   nestsWrite: (_tx, _value, nest) => nest(),
   async otherSession(tx, value) {
-    await using session = db.client.startSession();
-    await tx.collection('log').insertOne({ value }, { session });
+    await db.client.withSession((session) =>
+      tx.collection('log').insertOne({ value }, { session }),
+    );
   },
   losesConnection(tx, value) {
     used.proxy.dropReplyTo(/lose this/);

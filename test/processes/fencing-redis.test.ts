@@ -43,7 +43,7 @@ function connectLater() {
   const socket = { reconnectStrategy: 10 };
   const client = createClient({ url: used.proxy.url, socket }).on('error', () => undefined);
   const connected = client.connect();
-  onTestFinished(() => connected.then(() => client.destroy()));
+  onTestFinished(() => connected.then(() => client.disconnect()));
   return client;
 }
 
@@ -173,6 +173,16 @@ test('ioredis repeats a naive script whose reply was lost, but not ours', async 
   used.proxy.dropReplyTo(/INCR/);
   expect(await outcome(fence.write(A, [['INCR', 'ours']]))).toBe('OUTCOME_UNKNOWN');
   expect(await redis.mget('naive', 'ours')).toEqual(['2', '1']);
+});
+
+test('an ioredis that could send a write twice is refused once that shows', async () => {
+  const client = connect();
+  const send = client.sendCommand.bind(client);
+  client.sendCommand = (command) => (delete command.toWritable, send(command));
+  const fence = createFence(client);
+  await fence.raise(A);
+  expect(await outcome(fence.write(A, [['INCR', 'n']]))).toBe('UNSAFE_STORE');
+  expect(await redis.get('n')).toBe(null);
 });
 
 test('an evicted record is not taken for a new lock', async () => {

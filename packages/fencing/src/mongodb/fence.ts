@@ -7,7 +7,7 @@ import type { Grant } from '../grant.js';
 import type { Maximum } from '../rule.js';
 import { BUSY_FACTOR, parseTakeoverAfterMs, type TakeoverOptions } from '../takeover.js';
 import { refuseNested, runWork, Turns } from '../turns.js';
-import { guardedDb, type GuardedDb, Operations } from './handle.js';
+import { guardedDb, type GuardedDb, Operations, withDriverCheck } from './handle.js';
 import { maximumOf, Records, type TransactionId } from './records.js';
 import { abandon, begin, commit, endTransactions, isAborted } from './transactions.js';
 
@@ -134,7 +134,7 @@ export class Fence extends BaseFence {
           takeoverAt = performance.now() + this.#takeoverAfterMs;
           giveUpAt = undefined;
           let holds = true;
-          for (const it of grants) holds &&= await this.#records.hold(it, id, session);
+          for (const it of grants) holds &&= await this.#hold(it, id, session);
           if (holds) return { session, raised };
         }
       } catch (error) {
@@ -155,6 +155,10 @@ export class Fence extends BaseFence {
       }
       await sleep(Math.random() * BACKOFF_MS);
     }
+  }
+
+  #hold(grant: Grant, id: TransactionId, session: ClientSession): Promise<boolean> {
+    return withDriverCheck(this.#db, session, (lent) => this.#records.hold(grant, id, lent));
   }
 
   async #claim(grant: Grant, id: TransactionId, waitMs: number): Promise<Claim> {

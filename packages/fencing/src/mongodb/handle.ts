@@ -77,7 +77,7 @@ export function guardedDb(
   operations: Operations,
   isOpen: () => boolean,
 ): GuardedDb {
-  const session = lend(owned, isOpen);
+  const session = lend(db, owned, isOpen);
   const guard = (collection: Collection, name: string, at: number) => {
     const method = Reflect.get(collection, name) as (...args: unknown[]) => unknown;
     return (...args: unknown[]): unknown => {
@@ -114,10 +114,14 @@ function otherSession(given: unknown, session: ClientSession): FenceError | unde
  * operation that was waiting for a connection during the rollback would run outside the
  * transaction.
  */
-function lend(session: ClientSession, isOpen: () => boolean): ClientSession {
+function lend(db: Db, session: ClientSession, isOpen: () => boolean): ClientSession {
   return new Proxy(session, {
     get(target, key, view) {
-      if (key === 'serverSession' && !isOpen()) throw handleExpired();
+      if (key === 'serverSession' && !isOpen()) {
+        // Without a server session, the driver fails the operation with an error of its own.
+        if (sendsFromCallbacks(db)) return undefined;
+        throw handleExpired();
+      }
       // Mongoose would drop an ended session, and save its documents without the guard.
       if (key === 'hasEnded') return false;
       if (TRANSACTION_CONTROL.has(key)) return refuseControl;
@@ -130,6 +134,30 @@ function lend(session: ClientSession, isOpen: () => boolean): ClientSession {
       };
     },
   });
+}
+
+/** Before version 6.5, an error that is thrown while the driver sends a command is uncaught. */
+function sendsFromCallbacks({ client }: Db): boolean {
+  const { metadata } = client.options as { metadata?: { driver?: { version?: string } } };
+  return /^([0-5]|6\.[0-4])\./.test(metadata?.driver?.version ?? '');
+}
+
+/**
+ * Runs one of the guard's own operations, and throws if the driver sent it without asking the
+ * session. The driver does not document that it asks, and `lend` is safe only if it does.
+ */
+export async function withDriverCheck<T>(
+  db: Db,
+  session: ClientSession,
+  operation: (session: ClientSession) => Promise<T>,
+): Promise<T> {
+  let wasAsked = false;
+  const result = await operation(lend(db, session, () => (wasAsked = true)));
+  if (wasAsked) return result;
+  const message =
+    'with this version of the mongodb package, the guard cannot stop an operation that outlives ' +
+    'its write: install a version that the manual lists';
+  throw new FenceError('UNSAFE_STORE', message);
 }
 
 function refuseControl(): never {

@@ -2,7 +2,8 @@ export type Bytes = string | Buffer;
 
 /** What the guard needs from a Redis driver. */
 export interface Connection {
-  readonly keyPrefix: Bytes;
+  /** What the driver puts before every key. `key` is one that the user's ACL allows. */
+  keyPrefix(key: string): Bytes | Promise<Bytes>;
   /**
    * Sends a command at most once, and never after the returned promise has been rejected. Does not
    * apply `keyPrefix`. Bulk strings in the reply are Buffers.

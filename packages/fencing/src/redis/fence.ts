@@ -67,7 +67,9 @@ export class Fence extends BaseFence {
     }
     const parsed = this.parse(source);
     const { grant, grants, changes } = parsed;
-    const { keyPrefix } = this.#connection;
+    const asked = this.#connection.keyPrefix(RECORD_PREFIX + (grant ?? parsed).lock);
+    // Without a wait, the write keeps its place among the client's other commands.
+    const keyPrefix = asked instanceof Promise ? await asked : asked;
     const keyOf = (name: string): Bytes => withPrefix(keyPrefix, RECORD_PREFIX + name);
     const [series, bit] = nextWriteId();
     const records = grants.map(({ token, holder }) => `${token} ${holder}`);

@@ -1,17 +1,24 @@
 import type { Command, Redis } from 'ioredis';
+import { FenceError } from '../fence-error.js';
 import type { Bytes, Connection } from './connection.js';
 
 /** The commands of each client that were sent and have no reply yet. */
 const unanswered = new WeakMap<Redis, Set<Command>>();
+/** The clients that have sent a command without `toWritable`, which ioredis does not document. */
+const mayResend = new WeakSet<Redis>();
 
 export function ioredisConnection(client: object): Connection {
   const redis = client as Redis;
   const CommandClass = commandClassOf(redis);
   return {
-    get keyPrefix() {
-      return redis.options.keyPrefix ?? '';
+    keyPrefix: () => redis.options.keyPrefix ?? '',
+    sendOnce(name, args) {
+      if (!mayResend.has(redis)) return sendOnce(redis, CommandClass, name, args);
+      const message =
+        'with this version of ioredis, the guard cannot keep a write from being sent twice: ' +
+        'install a version that the manual lists';
+      throw new FenceError('UNSAFE_STORE', message);
     },
-    sendOnce: (name, args) => sendOnce(redis, CommandClass, name, args),
     isDefinite: (error) => error.name === 'ReplyError',
   };
 }
@@ -53,7 +60,9 @@ async function sendOnce(
     return CommandClass.prototype.toWritable.call(command, socket);
   };
   try {
-    return await redis.sendCommand(command);
+    const reply = await redis.sendCommand(command);
+    if (maySend) mayResend.add(redis);
+    return reply;
   } finally {
     maySend = false;
     pending.delete(command);

@@ -1,9 +1,10 @@
+import { isUtf8 } from 'node:buffer';
 import type { Bytes, Connection } from './connection.js';
 
 interface Client {
-  /** Both a client and a pool have the configured prefix here. Only a client has `options`. */
-  readonly _keyPrefix?: Bytes;
+  /** A pool does not have this. */
   readonly options?: { readonly keyPrefix?: Bytes; readonly legacyMode?: boolean };
+  eval(script: string, options: { readonly keys: string[] }): Promise<unknown>;
   sendCommand(args: Bytes[], options: object): Promise<unknown>;
 }
 
@@ -20,9 +21,24 @@ export function nodeRedisConnection(redis: object): Connection {
   if (client.options?.legacyMode === true) {
     throw new TypeError('the Redis guard does not support legacyMode: pass client.v4');
   }
+  let asked: Promise<Bytes> | undefined;
   return {
-    keyPrefix: client.options?.keyPrefix ?? client._keyPrefix ?? '',
+    keyPrefix(key) {
+      if (client.options !== undefined) return client.options.keyPrefix ?? '';
+      asked ??= askForPrefix(client, key).catch((error: unknown) => {
+        asked = undefined;
+        throw error;
+      });
+      return asked;
+    },
     sendOnce: async (name, args) => await client.sendCommand([name, ...args], AS_BUFFERS),
     isDefinite: (error) => DEFINITE.test(error.message),
   };
+}
+
+/** A pool does not show its prefix, so the server is asked how a key arrives there. */
+async function askForPrefix(pool: Client, key: string): Promise<Bytes> {
+  const bytes = await pool.eval('return {string.byte(KEYS[1], 1, -1)}', { keys: [key] });
+  const prefix = Buffer.from(bytes as number[]).subarray(0, -Buffer.byteLength(key));
+  return isUtf8(prefix) ? prefix.toString() : prefix;
 }
