@@ -1,0 +1,41 @@
+// Makes a copy of the built checkout with other versions of the drivers and ORMs.
+
+import { execFileSync } from 'node:child_process';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+
+/** The packages that must have the same version as one in the manual's table. */
+const COMPANIONS: Readonly<Record<string, readonly string[]>> = {
+  '@prisma/client': ['prisma', '@prisma/adapter-pg', '@prisma/adapter-mariadb'],
+  '@mikro-orm/core': ['@mikro-orm/mysql', '@mikro-orm/postgresql'],
+};
+
+interface Manifest {
+  readonly packageManager?: string;
+  readonly dependencies?: Record<string, string>;
+  readonly devDependencies?: Record<string, string>;
+}
+
+const readManifest = (path: string): Manifest => JSON.parse(readFileSync(path, 'utf8')) as Manifest;
+
+export function copyWith(root: string, copy: string, versions: ReadonlyMap<string, string>): void {
+  const filter = (path: string): boolean => basename(path) !== 'node_modules';
+  cpSync(root, copy, { recursive: true, filter });
+  for (const workspace of ['test', 'packages/fencing']) {
+    const path = join(copy, workspace, 'package.json');
+    const manifest = readManifest(path);
+    for (const listed of [manifest.dependencies ?? {}, manifest.devDependencies ?? {}])
+      for (const [main, version] of versions)
+        for (const name of [main, ...(COMPANIONS[main] ?? [])])
+          if (name in listed) listed[name] = version;
+    writeFileSync(path, JSON.stringify(manifest));
+  }
+  const { packageManager = 'pnpm' } = readManifest(join(root, 'package.json'));
+  const flags = [
+    '--no-frozen-lockfile',
+    '--ignore-scripts',
+    '--prefer-offline',
+    '--loglevel=error',
+  ];
+  execFileSync('npx', ['-y', packageManager, 'install', ...flags], { cwd: copy, stdio: 'inherit' });
+}
