@@ -173,14 +173,44 @@ test.each([
   expect(await values(LOG)).toEqual([]);
 });
 
-test('a COMMIT that bypasses the client of a write is noticed', async () => {
-  const client = await connect();
-  const write = createFence(client).write(A, async (db) => {
-    await client.query('COMMIT');
-    await outcome(insert('unguarded')(db));
-  });
-  expect(await outcome(write)).toBe('OUTCOME_UNKNOWN');
-  expect(await values(LOG)).toEqual([]);
+const hasStatus = 'getTransactionStatus' in pg.Client.prototype;
+
+test.each(hasStatus ? ['at once', 'at the end'] : ['at the end'])(
+  'a COMMIT that bypasses the client of a write is noticed %s',
+  async (when) => {
+    const { prototype } = pg.Client;
+    if (hasStatus && when === 'at the end') {
+      const { getTransactionStatus } = prototype;
+      delete prototype.getTransactionStatus;
+      onTestFinished(() => void Object.assign(prototype, { getTransactionStatus }));
+    }
+    const client = await connect();
+    const fence = createFence(client);
+    if (when === 'at the end') await fence.protect('log', A.lock);
+    const write = fence.write(A, async (db) => {
+      await client.query('COMMIT');
+      await outcome(insert('unguarded')(db));
+    });
+    expect(await outcome(write)).toBe('OUTCOME_UNKNOWN');
+    const failed = fence.write(A, (db) => outcome(db.query('SELECT 1 / 0')));
+    expect(await outcome(failed)).toBe('ROLLED_BACK');
+    await fence.write(A, insert('guarded'));
+    expect(await values(LOG)).toEqual(['guarded']);
+  },
+);
+
+test('dropped functions are FENCE_DAMAGED until protect restores them', async () => {
+  const [fence, db] = [createFence(pool), await connect()];
+  await fence.protect('log', A.lock);
+  await pool.query('DROP FUNCTION raftd_fence_check, raftd_fence_trigger CASCADE');
+  await expect(fence.raise(A)).rejects.toThrow(/^FENCE_DAMAGED.*protect\(\)/);
+  await db.query('BEGIN');
+  expect(await outcome(fence.check(A, db))).toBe('FENCE_DAMAGED');
+  await db.query('ROLLBACK');
+  expect(await outcome(createFence(pool).raise(A))).toBe('FENCE_DAMAGED');
+  await fence.protect('log', A.lock);
+  await fence.write(A, insert('x'));
+  expect(await outcome(insert('x')(pool))).toBe('RF003');
 });
 
 test('a first check above READ COMMITTED that has no spare connection is refused', async () => {

@@ -13,6 +13,31 @@ import { outcome } from './store-contract.js';
 
 const WORKER = fileURLToPath(new URL('./library-worker.mjs', import.meta.url));
 
+/** Imitations of later versions, which lack a patched member or no longer send through it. */
+const CHANGED = {
+  Drizzle: [{}, { client: { query() {} } }].map((session) => (execute) => ({
+    session,
+    dialect: {},
+    rollback() {},
+    execute,
+  })),
+  Kysely: [
+    (send) => ({
+      isTransaction: true,
+      getExecutor: () => ({}),
+      executeQuery: (it) => send(it.sql),
+    }),
+  ],
+  Knex: [undefined, { query() {} }].map((client) => (raw) => ({
+    isTransaction: true,
+    queryBuilder() {},
+    client,
+    raw,
+  })),
+  TypeORM: [(query) => ({ getRepository() {}, queryRunner: { isTransactionActive: true }, query })],
+  'postgres.js': [(send) => ({ typed() {}, savepoint() {}, unsafe: (it) => it && send(it) })],
+};
+
 /** Runs each library's example from the manual, with `check` on the library's own transaction. */
 export function testLibraries(sql: SqlAdapter) {
   let starting: Promise<LocalCluster> | undefined;
@@ -30,6 +55,28 @@ export function testLibraries(sql: SqlAdapter) {
     expect(await sql.values(CHARGES)).toEqual([]);
     expect(await check).toBe('FENCED');
   });
+
+  test.each(Object.keys(CHANGED))(
+    '%s with other internals needs a protected table',
+    async (name) => {
+      const db = await sql.connect();
+      const check = async (imitate) => {
+        await db.query('BEGIN');
+        await sql
+          .fence()
+          .check(
+            A,
+            imitate((text) => db.query(text)),
+          )
+          .finally(() => db.query('COMMIT'));
+      };
+      await sql.fence().install();
+      for (const it of CHANGED[name]) await expect(check(it)).rejects.toThrow(`driver of ${name}`);
+      expect(await sql.fence().maximum(A.lock)).toBeUndefined();
+      await sql.fence().protect('log', { prefix: A.lock });
+      for (const it of CHANGED[name]) await check(it);
+    },
+  );
 
   describe.each(librariesOf(sql.dialect))('%s', (name: string) => {
     test('a stale token is FENCED, and commits nothing even if that is ignored', async () => {

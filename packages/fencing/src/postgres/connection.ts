@@ -7,6 +7,8 @@ import { ignoreErrorEvents } from '../sql/seals/seal.js';
 import { WorkScope } from '../sql/work-scope.js';
 
 const READ_ONLY = '25006';
+const NO_TRANSACTION = '25P01';
+const IN_FAILED_TRANSACTION = '25P02';
 
 export function isPool(db: Pool | ClientBase): db is Pool {
   return 'totalCount' in db;
@@ -70,8 +72,16 @@ export async function withConnection<T>(
   });
 }
 
+export function endedEarly(grant: Grant | undefined): FenceError {
+  return outcomeUnknown(grant, 'the callback ended the guarded transaction');
+}
+
 export async function commit(client: ClientBase, grant: Grant | undefined): Promise<void> {
-  const { command } = await client.query('COMMIT').catch((error: DatabaseError) => {
+  // Older versions of pg do not say whether the transaction is still open. SAVEPOINT fails if not.
+  const sql = 'getTransactionStatus' in client ? 'COMMIT' : 'SAVEPOINT raftd_fence; COMMIT';
+  const { command } = await client.query(sql).catch((error: DatabaseError) => {
+    if (error.code === NO_TRANSACTION) throw endedEarly(grant);
+    if (error.code === IN_FAILED_TRANSACTION) return { command: 'ROLLBACK' };
     // Distinguish a rejected commit, such as a deferred constraint violation, from an unknown
     // outcome. Check common error codes as well as `severity`, because the server may report
     // `severity` in another language.

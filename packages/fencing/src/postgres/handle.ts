@@ -1,8 +1,8 @@
 import type { ClientBase, Submittable } from 'pg';
-import { outcomeUnknown } from '../fence-error.js';
 import type { Grant } from '../grant.js';
 import { restrict, textOf } from '../sql/handle.js';
 import type { WorkScope } from '../sql/work-scope.js';
+import { endedEarly } from './connection.js';
 
 type Callback = (error: unknown, result?: unknown) => void;
 
@@ -44,10 +44,10 @@ export function createHandle(client: ClientBase, scope: WorkScope, grant?: Grant
   return restrict(client, scope.assertOpen, { query, release: () => undefined });
 }
 
-/** Detects a transaction that was ended without the handle. Older `pg` versions cannot tell. */
+/** Detects a transaction that was ended without the handle. With older `pg`, `commit` does. */
 export function assertInTransaction(client: ClientBase, scope: WorkScope, grant?: Grant): void {
   if ((client as { getTransactionStatus?(): string }).getTransactionStatus?.() !== 'I') return;
-  const error = outcomeUnknown(grant, 'the callback ended the guarded transaction');
+  const error = endedEarly(grant);
   scope.fail(error);
   throw error;
 }

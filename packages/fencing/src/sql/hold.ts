@@ -3,7 +3,7 @@
 
 import { types } from 'node:util';
 import { textOf } from './handle.js';
-import type { Method } from './seals/seal.js';
+import type { Method, Patch } from './seals/seal.js';
 
 /** The object whose `query` and `execute` send a transaction's statements. */
 export interface Sender {
@@ -17,7 +17,8 @@ export interface Sender {
 const holds = new WeakMap<object, Hold>();
 
 /** Delays the caller's statements until all checks on one transaction have settled. */
-export class Hold {
+export class Hold implements Patch {
+  wasUsed = false;
   /** The statements of the checks, which do not wait. */
   readonly own: Set<string> = new Set();
   readonly #onEnd: (() => void)[] = [];
@@ -25,10 +26,11 @@ export class Hold {
 
   /** Each call needs a call of `release`. */
   static on(sender: Sender | undefined): Hold | undefined {
-    const object = sender?.object;
+    if (sender === undefined) return undefined;
+    const object = Object(sender.object) as object;
     // A proxy, such as the client inside `write`, would pass the changes on to another object.
-    if (typeof object !== 'object' || object === null || types.isProxy(object)) return undefined;
-    const hold = holds.get(object) ?? new Hold(object, sender as Sender);
+    if (types.isProxy(object)) return undefined;
+    const hold = holds.get(object) ?? new Hold(object, sender);
     hold.#checks += 1;
     return hold;
   }
@@ -46,6 +48,7 @@ export class Hold {
       Reflect.set(object, name, (...args: unknown[]): unknown => {
         const text = textOf(args[index]);
         const isOwn = [...this.own].some((sql) => text.includes(sql));
+        this.wasUsed ||= isOwn;
         if (this.#checks === 0 || isOwn || except?.test(text) === true || !args.every(isData)) {
           return send.apply(object, args);
         }

@@ -6,7 +6,7 @@ import { Hold, type Sender } from './hold.js';
 import { drizzleClient, sealDrizzle } from './seals/drizzle.js';
 import { sealKysely } from './seals/kysely.js';
 import { sealPostgresJs } from './seals/postgres-js.js';
-import { ignoreErrorEvents } from './seals/seal.js';
+import { ignoreErrorEvents, type Patch } from './seals/seal.js';
 
 /** Runs a statement, and returns the first value of its first row as text. */
 export type Session = (sql: string) => Promise<string | undefined>;
@@ -39,7 +39,7 @@ interface Library {
   isTransaction(it: Members): boolean;
   run(it: Members, sql: string): PromiseLike<unknown>;
   /** Makes up for what the library does not do when a transaction ends: see `seals/seal.ts`. */
-  seal?(it: Members): unknown;
+  seal?(it: Members): Promise<Patch | undefined> | void;
   /** Where the caller's statements can wait for a `check` that it did not await. */
   sender?(it: Members): Sender | undefined;
 }
@@ -129,6 +129,8 @@ function driverSender(object: unknown): Sender | undefined {
 export interface CallerTransaction {
   readonly session: Session;
   readonly library: string;
+  /** Whether the statements of `session` have passed through all of the library's patches. */
+  readonly isPatched: () => boolean;
   /** Lets the caller's statements continue. Call it once, when the check has settled. */
   readonly release: () => void;
 }
@@ -147,8 +149,9 @@ export async function adapt(transaction: object): Promise<CallerTransaction> {
   if (!library.isTransaction(it)) throw usageError('noTransaction');
   const hold = Hold.on(library.sender?.(it));
   const release = (): void => hold?.release();
+  let seal: Patch | undefined;
   try {
-    await library.seal?.(it);
+    seal = (await library.seal?.(it)) ?? undefined;
   } catch (error) {
     release();
     throw error;
@@ -159,6 +162,7 @@ export async function adapt(transaction: object): Promise<CallerTransaction> {
       return firstValue(await library.run(it, sql));
     },
     library: name,
+    isPatched: () => [hold, seal].every((patch) => patch?.wasUsed !== false),
     release,
   };
 }

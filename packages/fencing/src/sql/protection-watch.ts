@@ -1,6 +1,5 @@
 import { FenceError } from '../fence-error.js';
 import type { Grant } from '../grant.js';
-import { within } from '../takeover.js';
 import { warn } from '../warnings.js';
 import { familyOf } from './families.js';
 
@@ -15,7 +14,13 @@ export interface Inspection {
 }
 
 /** `remembered` is the last `expected`. It outlives a fence table that was dropped. */
-export type Inspect = (name: string, remembered: readonly string[]) => Promise<Inspection>;
+type Inspect = (name: string, remembered: readonly string[]) => Promise<Inspection>;
+
+/** Reads the database for one transaction. */
+export interface Inspector {
+  readonly inspect: Inspect;
+  readonly readFamilies: () => Promise<readonly string[]>;
+}
 
 type Caller = 'write' | 'check';
 
@@ -39,7 +44,6 @@ export class ProtectionWatch {
   readonly #warned = new Set<string>();
   readonly #allowUnprotected: boolean;
   #listDueAtMs = 0;
-  #listing: Promise<void> | undefined;
 
   constructor(allowUnprotected: boolean) {
     this.#allowUnprotected = allowUnprotected;
@@ -73,25 +77,50 @@ export class ProtectionWatch {
   async listFamilies(read: () => Promise<readonly string[]>): Promise<void> {
     if (performance.now() < this.#listDueAtMs) return;
     this.#listDueAtMs = performance.now() + INSPECT_EVERY_MS;
-    this.#listing = read().then((names) => this.noteFamilies(names));
-    await this.#listing.finally(() => (this.#listing = undefined));
+    this.noteFamilies(await read());
   }
 
   /**
    * Throws FENCE_DAMAGED if a trigger is lost. Most calls return without an inspection: all locks
    * of a family share one per second.
    */
-  async verify(grant: Grant, caller: Caller, inspect: Inspect): Promise<void> {
-    const { lock } = grant;
+  async verify(grants: readonly Grant[], caller: Caller, inspector: Inspector): Promise<void> {
+    const uncovered: string[] = [];
+    for (const grant of grants) {
+      if (!this.#isDue(grant.lock, caller)) continue;
+      if (!(await this.#inspect(grant, caller, inspector))) uncovered.push(grant.lock);
+    }
+    if (caller === 'write' || !uncovered.some((lock) => this.#mayWarn(lock))) return;
+    // A job that also holds the locks of its rows needs no table of its own.
+    if (await this.coversAny(grants, inspector)) return;
+    for (const lock of uncovered) if (this.#mayWarn(lock)) this.#warn(lock);
+  }
+
+  /** Whether one of the locks protects a table for the user of a `check`. */
+  async coversAny(grants: readonly Grant[], inspector: Inspector): Promise<boolean> {
+    this.noteFamilies(await inspector.readFamilies());
+    for (const grant of grants) if (await this.#inspect(grant, 'check', inspector)) return true;
+    return false;
+  }
+
+  #isDue(lock: string, caller: Caller): boolean {
+    return this.#dueTimesOf(lock).some((dueAtMs) => performance.now() >= dueAtMs[caller]);
+  }
+
+  #dueTimesOf(lock: string): Watched['dueAtMs'][] {
     const families = this.#familiesOf(lock);
     const hasOwnTables = (this.#watched.get(lock)?.expected.length ?? 0) > 0;
     const deciding = families.length > 0 && !hasOwnTables ? families : [...families, lock];
-    const times = deciding.map((name) => this.#entryOf(name).dueAtMs);
-    if (times.every((dueAtMs) => performance.now() < dueAtMs[caller])) return;
+    return deciding.map((name) => this.#entryOf(name).dueAtMs);
+  }
+
+  /** Returns whether the lock, or one of its families, protects a table for this user. */
+  async #inspect(grant: Grant, caller: Caller, { inspect }: Inspector): Promise<boolean> {
+    const times = this.#dueTimesOf(grant.lock);
     for (const dueAtMs of times) dueAtMs[caller] = performance.now() + INSPECT_EVERY_MS;
     let isCovered = false;
     try {
-      for (const name of [...families, lock]) {
+      for (const name of [...this.#familiesOf(grant.lock), grant.lock]) {
         const watched = this.#entryOf(name);
         const { expected, lost, coversUser } = await inspect(name, watched.expected);
         watched.expected = expected;
@@ -102,11 +131,7 @@ export class ProtectionWatch {
       for (const dueAtMs of times) dueAtMs.write = dueAtMs.check = 0;
       throw error;
     }
-    if (caller === 'write' || isCovered || !this.#mayWarn(lock)) return;
-    // The wait is limited, because the read may need the caller's connection.
-    if (this.#listing) await within(INSPECT_EVERY_MS, this.#listing).catch(() => undefined);
-    if (this.#familiesOf(lock).length > families.length) await this.verify(grant, caller, inspect);
-    else if (this.#mayWarn(lock)) this.#warn(lock);
+    return isCovered;
   }
 
   #familiesOf(lock: string): string[] {

@@ -1,4 +1,4 @@
-import { type Method, Seal, sealed } from './seal.js';
+import { hasMethods, type Method, NOT_PATCHED, type Patch, patches, Seal } from './seal.js';
 
 interface KyselyConnection {
   executeQuery: (query: object, ...rest: unknown[]) => Promise<unknown>;
@@ -8,9 +8,13 @@ interface KyselyExecutor {
   provideConnection(use: (it: KyselyConnection) => unknown, ...rest: unknown[]): Promise<unknown>;
 }
 
-export async function sealKysely(transaction: object): Promise<void> {
+/** The methods that return another executor for the same transaction. */
+const DERIVING = ['withPlugin', 'withPluginAtFront', 'withoutPlugins'];
+
+export async function sealKysely(transaction: object): Promise<Patch | undefined> {
   const executor = (transaction as { getExecutor(): KyselyExecutor }).getExecutor();
-  if (sealed.has(executor)) return;
+  if (patches.has(executor)) return patches.get(executor);
+  if (!hasMethods(executor, 'provideConnection', ...DERIVING)) return NOT_PATCHED;
   const seal = new Seal();
   await executor.provideConnection(async (connection) => {
     // The connection outlives the transaction, and Kysely sends COMMIT directly to it.
@@ -21,18 +25,27 @@ export async function sealKysely(transaction: object): Promise<void> {
       return executeQuery.call(connection, query, ...rest);
     };
   });
-  sealExecutor(executor, seal);
-}
-
-function sealExecutor(executor: KyselyExecutor, seal: Seal): KyselyExecutor {
-  const methods = executor as unknown as Record<string, Method>;
-  const provide = executor.provideConnection.bind(executor);
-  executor.provideConnection = (use, ...rest) =>
-    provide((connection) => (seal.pass(''), use(connection)), ...rest);
-  for (const name of ['withPlugin', 'withPluginAtFront', 'withoutPlugins']) {
-    const derive = methods[name];
-    methods[name] = (...args) => sealExecutor(derive?.apply(executor, args) as never, seal);
-  }
-  sealed.add(executor);
-  return executor;
+  const patch = { wasUsed: false };
+  const sealExecutor = (it: KyselyExecutor): KyselyExecutor => {
+    const methods = it as unknown as Record<string, Method>;
+    const provide = it.provideConnection.bind(it);
+    it.provideConnection = (use, ...rest) =>
+      provide(
+        async (connection) => {
+          seal.pass('');
+          const result = await use(connection);
+          patch.wasUsed = seal.wasUsed;
+          return result;
+        },
+        ...rest,
+      );
+    for (const name of DERIVING) {
+      const derive = methods[name];
+      methods[name] = (...args) => sealExecutor(derive?.apply(it, args) as never);
+    }
+    patches.set(it, patch);
+    return it;
+  };
+  sealExecutor(executor);
+  return patch;
 }

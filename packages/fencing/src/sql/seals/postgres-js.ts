@@ -1,4 +1,4 @@
-import { isFirstTime, Seal, sealed } from './seal.js';
+import { hasMethods, NOT_PATCHED, type Patch, patches, Seal } from './seal.js';
 
 interface PostgresJsQuery extends PromiseLike<unknown> {
   readonly strings: readonly string[];
@@ -13,14 +13,19 @@ interface PostgresJs {
   savepoint(...args: unknown[]): unknown;
 }
 
+const patchedPrototypes = new WeakSet<object>();
 const sealedHandlers = new WeakMap<object, PostgresJsQuery['handler']>();
 
 /**
  * Seals a transaction of postgres.js 3, which also throws an uncaught error if it is used after its
  * connection has closed. Version 4, which has `rollback`, needs no help.
  */
-export async function sealPostgresJs(transaction: object): Promise<void> {
-  if ('rollback' in transaction || sealed.has(transaction)) return;
+export async function sealPostgresJs(transaction: object): Promise<Patch | undefined> {
+  if ('rollback' in transaction) return undefined;
+  if (patches.has(transaction)) return patches.get(transaction);
+  const unsent = (transaction as PostgresJs).unsafe('');
+  if (!hasMethods(unsent, 'handler', 'handle', 'reject') || !('strings' in unsent))
+    return NOT_PATCHED;
   const seal = new Seal();
   const sql = sealScope(transaction as PostgresJs, seal);
   const onexecute = (connection: { onclose?: (error: unknown) => void }): boolean => {
@@ -29,10 +34,11 @@ export async function sealPostgresJs(transaction: object): Promise<void> {
     return true;
   };
   await sql.unsafe('', [], { onexecute });
+  return seal;
 }
 
 function sealScope(sql: PostgresJs, seal: Seal): PostgresJs {
-  sealed.add(sql);
+  patches.set(sql, seal);
   const unsent = sql.unsafe('');
   const { handler } = unsent;
   sealedHandlers.set(handler, (query) => {
@@ -46,7 +52,8 @@ function sealScope(sql: PostgresJs, seal: Seal): PostgresJs {
   // A tagged template cannot be wrapped, so the query class must look up the sealed handler.
   const prototype = Object.getPrototypeOf(unsent) as PostgresJsQuery;
   const { handle } = prototype;
-  if (isFirstTime(prototype)) {
+  if (!patchedPrototypes.has(prototype)) {
+    patchedPrototypes.add(prototype);
     prototype.handle = function (this: PostgresJsQuery) {
       this.handler = sealedHandlers.get(this.handler) ?? this.handler;
       return handle.call(this);

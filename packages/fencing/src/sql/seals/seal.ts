@@ -12,11 +12,24 @@ export type Method = (this: unknown, ...args: unknown[]) => unknown;
 export const OWN = '/* raftd */ ';
 
 const END = /^\s*(commit|rollback)\s*;?\s*$/i;
-export const sealed: WeakSet<object> = new WeakSet();
+
+/**
+ * A change to a library's undocumented members. Another version may not use them, so the patch
+ * counts only once a statement of the check has passed through it.
+ */
+export interface Patch {
+  readonly wasUsed: boolean;
+}
+
+/** The result of patching a library that lacks the expected members. */
+export const NOT_PATCHED: Patch = { wasUsed: false };
+
+export const patches: WeakMap<object, Patch> = new WeakMap();
 const ignore = (): void => undefined;
 
 /** Follows the statements of one transaction, and refuses those that come after its end. */
-export class Seal {
+export class Seal implements Patch {
+  wasUsed = false;
   #end: string | undefined;
 
   get hasEnded(): boolean {
@@ -29,6 +42,7 @@ export class Seal {
   }
 
   pass(query: unknown): void {
+    this.wasUsed ||= textOf(query) !== '';
     const end = END.exec(textOf(query))?.[1]?.toLowerCase();
     // Libraries roll back after a commit that failed.
     if (this.hasEnded && !(this.#end === 'commit' && end === 'rollback')) throw usageError('ended');
@@ -51,8 +65,8 @@ export class Seal {
   }
 }
 
-export function isFirstTime(object: object): boolean {
-  return !sealed.has(object) && Boolean(sealed.add(object));
+export function hasMethods(object: unknown, ...names: string[]): boolean {
+  return names.every((name) => typeof Reflect.get(Object(object) as object, name) === 'function');
 }
 
 /** The library still learns of a lost connection, because its next statement fails. */
