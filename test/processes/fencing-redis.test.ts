@@ -3,8 +3,9 @@ import { createServer } from 'node:http';
 import { fenceHandler, fenceHeaders } from '@raftd/fencing/http';
 import { createFence, type RedisCommand } from '@raftd/fencing/redis';
 import { startRedis } from '@raftd/scripts';
-import { Redis, type RedisOptions } from 'ioredis';
+import Redis, { type RedisOptions } from 'ioredis';
 import { createClient, createClientPool, createCluster, createSentinel } from 'redis';
+import { version } from 'redis/package.json';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { exampleOf, runExample } from '../suites/fencing/examples.js';
 import { type FaultyProxy, startFaultyProxy } from '../suites/fencing/faulty-proxy.js';
@@ -14,6 +15,8 @@ import { testProxyFaults } from '../suites/fencing/proxy-faults.js';
 import { outcome, testStoreContract, useServer } from '../suites/fencing/store-contract.js';
 
 const used = useServer('redis-server', startRedis);
+/** Pools and Sentinel came with node-redis 5, and `keyPrefix` with 6. */
+const isOldNodeRedis = Number.parseInt(version) < 6;
 const WRITES = expect.stringMatching(/^app:raftd-fence:writes:/);
 let redis: Redis;
 
@@ -122,7 +125,7 @@ test.each([1, 2] as const)(
   },
 );
 
-test.each([
+test.skipIf(isOldNodeRedis).each([
   ['client', createClient, { RESP: 2 }],
   ['pool', createClientPool, { RESP: 3 }],
 ])('keyPrefix applies with a node-redis %s', async (_kind, create, options) => {
@@ -140,8 +143,8 @@ test.each([
 test('node-redis clients that cannot be guarded, or are not connected, say so', async () => {
   const { url, port } = used.server;
   expect(() => createFence(createCluster({ rootNodes: [{ url }] }))).toThrow('Redis Cluster');
-  const sentinel = createSentinel({ name: 'm', sentinelRootNodes: [{ host: '127.0.0.1', port }] });
-  expect(() => createFence(sentinel)).toThrow('Sentinel');
+  const sentinel = { name: 'm', sentinelRootNodes: [{ host: '127.0.0.1', port }] };
+  if (!isOldNodeRedis) expect(() => createFence(createSentinel(sentinel))).toThrow('Sentinel');
   await expect(createFence(createClient({ url })).raise(A)).rejects.toThrow(
     /^The client is closed/,
   );
