@@ -1,0 +1,136 @@
+// A writer stages its content, then looks for a higher token, and then renames the content into
+// place. A successor stores its token, then deletes what older holders have staged.
+//
+// So suppose that A (token 5) freezes, and B (token 6) calls `raise`. If A had not staged yet, it
+// will see B's record. If it had, B has deleted the staged file, and A's rename fails.
+
+import { lstat, rename } from 'node:fs/promises';
+import { dirname, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { BaseFence, checkOptionNames, type FenceOptions } from '../base-fence.js';
+import { FenceError, outcomeUnknown } from '../fence-error.js';
+import { type GrantSource, onlyPart } from '../grant-source.js';
+import type { Grant } from '../grant.js';
+import type { Maximum } from '../rule.js';
+import { adopt, checkContent, type FileContent } from './content.js';
+import { except, syncDirectory } from './disk.js';
+import { highestOf, LockFolder } from './lock-folder.js';
+import { targetOf } from './target.js';
+
+/** Guards the files in an existing directory and below it. */
+export function createFence(directory: string | URL, options: FenceOptions = {}): Fence {
+  return new Fence(directory, options);
+}
+
+export class Fence extends BaseFence {
+  readonly #directory: string;
+
+  constructor(directory: string | URL, options: FenceOptions = {}) {
+    super(options);
+    checkOptionNames(options);
+    const path = directory instanceof URL ? fileURLToPath(directory) : directory;
+    if (typeof path !== 'string' || path === '')
+      throw new TypeError('createFence needs the path of a directory');
+    this.#directory = resolve(path);
+  }
+
+  /** Stores the token, so that older tokens are refused. A new leader calls this before reading. */
+  async raise(source: GrantSource): Promise<void> {
+    const parsed = this.parse(source);
+    const { grant, changes } = parsed;
+    if (grant === undefined) return this.countAccepted(parsed, false);
+    await this.countChanges.apply(changes);
+    const folder = new LockFolder(this.#directory, grant.lock);
+    const own = await folder.read(grant.token);
+    await this.#prepare(folder, grant, own);
+    this.countAccepted(parsed, await this.#raise(folder, grant, own));
+  }
+
+  /**
+   * Checks the token, and creates or replaces one file, atomically and durably. `path` is relative
+   * to the guard's directory. A replaced file keeps its mode. A Node.js stream is always closed.
+   */
+  async write(source: GrantSource, path: string, content: FileContent): Promise<void> {
+    const close = adopt(content);
+    try {
+      // Ignoring `{ flag: 'a' }` would lose the old content.
+      if (arguments[3] !== undefined) {
+        const message = 'write() takes no options: it replaces the whole file, with text in UTF-8';
+        throw new FenceError('INVALID_OPERATION', message);
+      }
+      await this.#write(source, path, content);
+    } finally {
+      close();
+    }
+  }
+
+  maximum(lock: string): Promise<Maximum | undefined> {
+    return new LockFolder(this.#directory, lock).maximum();
+  }
+
+  protected override partsToCheck(source: GrantSource): readonly GrantSource[] {
+    return [onlyPart(source, 'a file is guarded by one lock. Use the same one for all its writes')];
+  }
+
+  async #write(source: GrantSource, path: string, content: FileContent): Promise<void> {
+    const parsed = this.parse(source);
+    const { grant, grants, changes } = parsed;
+    checkContent(content);
+    await this.countChanges.apply(changes);
+    // Writes without a token have a folder of their own, where no holder deletes them.
+    const folder = new LockFolder(this.#directory, grant?.lock ?? '');
+    const [target, own] = await Promise.all([
+      targetOf(this.#directory, path),
+      grant && folder.read(grant.token),
+    ]);
+    await this.#prepare(folder, grant, own);
+    const publish = async (staged: string): Promise<boolean> => {
+      const raised = grant !== undefined && (await this.#raise(folder, grant, own));
+      this.refuseLost(grants);
+      await rename(staged, target.path).catch(async (error: unknown) => {
+        const isGone = !(await except(lstat(staged), 'ENOENT'));
+        if (isGone && grant !== undefined) await this.#refuse(folder, grant);
+        throw error;
+      });
+      return raised;
+    };
+    const raised = await folder.withStaged(grant?.token ?? 0n, content, target.stats, publish);
+    await syncDirectory(dirname(target.path)).catch((error: unknown) => {
+      throw outcomeUnknown(grant, error);
+    });
+    this.countAccepted(parsed, raised);
+  }
+
+  /** For a token without a record (`own`): refuses it early if it can, and makes room for it. */
+  async #prepare(folder: LockFolder, grant: Grant | undefined, own?: Maximum): Promise<void> {
+    if (own !== undefined) return;
+    const maximum = await folder.maximum();
+    if (grant !== undefined) this.admitAll([grant], [maximum]);
+    if (maximum === undefined) await folder.create();
+    // What a killed holder staged may have filled the disk.
+    await folder.discardStaged(grant?.token ?? 0n);
+  }
+
+  /** `known` is the token's record, if it was found before. Returns whether this call added it. */
+  async #raise(folder: LockFolder, grant: Grant, known: Maximum | undefined): Promise<boolean> {
+    const isAdded = known === undefined && !this.isLost(grant) && (await folder.addRecord(grant));
+    const own = known ?? (await folder.read(grant.token));
+    const entries = await folder.list();
+    if (own === undefined || highestOf(entries) !== grant.token) {
+      return await this.#refuse(folder, grant);
+    }
+    this.admitAll([grant], [own]);
+    const older = entries.filter(({ token }) => token < grant.token);
+    if (known === undefined || older.length > 0) await folder.supersede(older);
+    return isAdded;
+  }
+
+  /** Throws FENCED. The newer holder that deleted this one's files may have no record yet. */
+  async #refuse(folder: LockFolder, grant: Grant): Promise<never> {
+    this.admitAll([grant], [await folder.maximum()]);
+    const message = `the files that token ${grant.token} of lock ${grant.lock} staged were deleted`;
+    return this.reportRefusal(() => {
+      throw new FenceError('FENCED', `${message}, as a newer holder does`, grant);
+    });
+  }
+}

@@ -1,0 +1,41 @@
+// Finds the file that a path names, and refuses one that the guard must not replace.
+
+import type { Stats } from 'node:fs';
+import { lstat, realpath } from 'node:fs/promises';
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { FenceError } from '../fence-error.js';
+import { except } from './disk.js';
+import { HIDDEN } from './lock-folder.js';
+
+export interface Target {
+  /** Absolute, and without links. */
+  readonly path: string;
+  /** Undefined for a new file. */
+  readonly stats: Stats | undefined;
+}
+
+export async function targetOf(directory: string, given: unknown): Promise<Target> {
+  if (typeof given !== 'string' || !/^[^\0]*[^\0/]$/.test(given))
+    throw new FenceError('INVALID_OPERATION', "path must name a file, such as 'report.csv'");
+  const refusal = (problem: string): FenceError =>
+    new FenceError('INVALID_OPERATION', `path ${JSON.stringify(given)} ${problem}`);
+  const named = resolve(directory, given);
+  const finding = realpath(directory);
+  const [root, parent, found] = await Promise.all([
+    finding,
+    dirname(named) === directory ? finding : except(realpath(dirname(named)), 'ENOENT'),
+    except(lstat(named), 'ENOENT'),
+  ]);
+  if (parent === undefined) throw refusal(`is in ${dirname(named)}, which does not exist`);
+  const isLink = found?.isSymbolicLink() === true;
+  const path = isLink ? await except(realpath(named), 'ENOENT') : join(parent, basename(named));
+  if (path === undefined) throw refusal('is a link to a file that does not exist');
+  const inside = relative(root, path);
+  // Some file systems ignore case.
+  const names = inside.toLowerCase().split(sep);
+  if (names[0] === '..' || isAbsolute(inside)) throw refusal(`leaves the directory ${directory}`);
+  if (names.includes(HIDDEN)) throw refusal(`enters ${HIDDEN}, which belongs to the guard`);
+  const stats = isLink ? await lstat(path) : found;
+  if (stats?.isFile() === false) throw refusal('is not an ordinary file');
+  return { path, stats };
+}

@@ -1,0 +1,242 @@
+import * as fs from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import { createFence } from '@raftd/fencing/files';
+import fc from 'fast-check';
+import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { LockFolder } from '../../../packages/fencing/src/files/lock-folder.js';
+import { A, B } from './guard.js';
+import { gate, outcome, testStoreContract } from './store-contract.js';
+
+/** `around` runs each of the guard's file operations, and `renamed` has every published content. */
+const disk = vi.hoisted(() => ({ around: undefined, renamed: [] }));
+
+vi.mock('node:fs/promises', async (load) => {
+  const { readFileSync, renameSync } = await import('node:fs');
+  const rename = async (from, to) => {
+    renameSync(from, to);
+    disk.renamed.push(readFileSync(to, 'utf8'));
+  };
+  const operations = Object.entries({ ...(await load()), rename }).map(([name, it]) => [
+    name,
+    typeof it === 'function' ? (...args) => disk.around(() => it(...args), name, args) : it,
+  ]);
+  return Object.fromEntries(operations);
+});
+
+let directory = '';
+const at = (...names: string[]) => join(directory, ...names);
+const read = (name = 'report') => fs.readFileSync(at(name), 'utf8');
+const hidden = () =>
+  fs.readdirSync(at('.raftd-fence')).flatMap((it) => fs.readdirSync(at('.raftd-fence', it)));
+
+beforeEach(() => {
+  directory = fs.mkdtempSync(join(tmpdir(), 'raftd-files-'));
+  Object.assign(disk, { around: (run) => run(), renamed: [] });
+  return () => void (vi.restoreAllMocks(), fs.rmSync(directory, { recursive: true }));
+});
+
+testStoreContract({
+  takesOneLock: true,
+  concurrentWrites: 100,
+  guard(options) {
+    const fence = createFence(directory, options);
+    return {
+      raise: (grant) => fence.raise(grant),
+      counts: (lock) => fence.counts(lock),
+      write: (grant, [operation]) => fence.write(grant, 'report', String(operation.value ?? '')),
+    };
+  },
+  log: async () => disk.renamed.slice(disk.renamed.lastIndexOf('') + 1),
+  restart: async () => undefined,
+});
+
+describe('three writers, interleaved at every file operation', () => {
+  /**
+   * Each raises, and then twice adds its token to the file. `turns` says which writer makes how
+   * many operations next. Returns whether the file has every acknowledged update, in token order.
+   */
+  async function isRight(turns: [writer: number, operations: number][]) {
+    fs.rmSync(at('.raftd-fence'), { recursive: true, force: true });
+    fs.writeFileSync(at('report'), '');
+    const acknowledged = [];
+    const waiting = [[], [], []];
+    let [current, paused] = [0, gate()];
+    const isDone = [false, false, false];
+    // Only one writer runs at a time, so an operation belongs to the current one.
+    disk.around = (run, name) =>
+      new Promise((resolve) => {
+        // Syncs would only slow the test.
+        const quick = (file) =>
+          name === 'open' ? Object.assign(file, { sync: async () => {} }) : file;
+        waiting[current].push(() => {
+          const running = run().then(quick);
+          resolve(running);
+          return running.catch(() => undefined);
+        });
+        paused.open();
+      });
+    const work = async (writer: number) => {
+      const [fence, grant] = [createFence(directory), { ...A, token: BigInt(writer + 1) }];
+      await fence.raise(grant);
+      for (let count = 0; count < 2; count += 1) {
+        await fence.write(grant, 'report', read() + grant.token);
+        acknowledged.push(grant.token);
+      }
+    };
+    const outcomes = [];
+    for (const [writer, operations] of [...turns, ...[0, 1, 2].map((it) => [it, Infinity])]) {
+      for (let count = 0; count < operations && !isDone[writer]; count += 1) {
+        [current, paused] = [writer, gate()];
+        outcomes[writer] ??= outcome(work(writer)).finally(() => {
+          isDone[writer] = true;
+          paused.open();
+        });
+        await waiting[writer].shift()?.();
+        if (waiting[writer].length === 0) await paused.opened;
+        await new Promise(setImmediate);
+      }
+    }
+    expect((await Promise.all(outcomes)).join()).toMatch(/^((ok|FENCED),){2}ok$/);
+    return read() === acknowledged.sort((one, other) => Number(one - other)).join('');
+  }
+
+  const turn = fc.tuple(fc.nat(2), fc.integer({ min: 1, max: 20 }));
+  const plans = fc.noBias(fc.array(turn, { minLength: 8, maxLength: 12 }));
+
+  test('lose no update', async () => {
+    for (const plan of fc.sample(plans, 300)) expect(await isRight(plan), `${plan}`).toBe(true);
+  });
+
+  const { list, withStaged } = LockFolder.prototype;
+  test.each([
+    [
+      'raise deletes no staged files',
+      () =>
+        vi.spyOn(LockFolder.prototype, 'list').mockImplementation(async function () {
+          return (await list.call(this)).filter(({ isRecord }) => isRecord);
+        }),
+    ],
+    [
+      'write lists the folder before it stages',
+      () =>
+        vi.spyOn(LockFolder.prototype, 'withStaged').mockImplementation(async function (...args) {
+          const early = await list.call(this);
+          if (args[2] !== undefined) this.list = async () => (delete this.list, early);
+          return withStaged.apply(this, args);
+        }),
+    ],
+  ])('lose an update if %s', async (_, weaken) => {
+    weaken();
+    let isLost = false;
+    for (const plan of fc.sample(plans, { seed: 1, numRuns: 300 }))
+      isLost ||= !(await isRight(plan));
+    expect(isLost).toBe(true);
+  });
+});
+
+test('content is text, bytes or any stream, and is read only once', async () => {
+  const fence = createFence(directory);
+  const streams = [Readable.from(['ä', Buffer.from('b')]), new Response('äb').body];
+  for (const content of ['äb', Buffer.from('äb'), ...streams])
+    await fence.write(A, 'report', content);
+  for (const content of [...streams, undefined, 5, {}, ['a'], Promise.resolve('a')])
+    expect(await outcome(fence.write(A, 'report', content))).toBe('INVALID_OPERATION');
+  await expect(fence.write(A, 'report', 'more', { flag: 'a' })).rejects.toThrow('no options');
+  expect(disk.renamed).toEqual(Array(4).fill('äb'));
+});
+
+test('a failed or refused stream is closed, and leaves the old file and nothing staged', async () => {
+  const fence = createFence(directory);
+  await fence.write(B, 'report', 'old');
+  async function* broken() {
+    yield 'half';
+    throw new Error('broken');
+  }
+  expect(await outcome(fence.write(B, 'report', broken()))).toBe('broken');
+  expect(await outcome(fence.write(B, 'report', fs.createReadStream(at('none'))))).toBe('ENOENT');
+  const stream = new Readable({ read() {} });
+  expect(await outcome(fence.write(A, 'report', stream))).toBe('FENCED');
+  expect([stream.destroyed, read(), hidden()]).toEqual([true, 'old', ['6.token']]);
+});
+
+test('the content is synced before the rename, and its directory afterwards', async ({ skip }) => {
+  skip(process.platform === 'win32', 'needs the sync of a directory');
+  const fence = createFence(directory);
+  await fence.raise(A);
+  const steps = [];
+  disk.around = async (run, name, [path, flags]) => {
+    const result = await run();
+    if (
+      name === 'rename' ||
+      name === 'link' ||
+      (String(path).endsWith('5.token') && name === 'unlink')
+    )
+      steps.push(name);
+    if (name === 'open') result.sync = async () => steps.push(flags === 'r' ? 'directory' : 'file');
+    return result;
+  };
+  await fence.write(B, 'report', 'new');
+  expect(steps.join(' ')).toBe('file file link directory unlink rename directory');
+});
+
+test.each(['', '{}', 'null'])('the damaged record %j accepts no grant', async (text) => {
+  await createFence(directory).raise(A);
+  fs.writeFileSync(at('.raftd-fence', ...fs.readdirSync(at('.raftd-fence')), '5.token'), text);
+  for (const grant of [A, B])
+    expect(await outcome(createFence(directory).raise(grant))).toBe('FENCE_DAMAGED');
+});
+
+test('a missing directory is not created', async () => {
+  const fence = createFence(at('unmounted'));
+  expect(await outcome(fence.raise(A))).toBe('ENOENT');
+  expect(await outcome(fence.write(A, 'report', ''))).toBe('ENOENT');
+  expect(fs.readdirSync(directory)).toEqual([]);
+});
+
+describe.skipIf(process.platform === 'win32')('with Unix links and modes', () => {
+  let fence;
+  beforeEach(async () => {
+    fs.mkdirSync(at('real/sub'), { recursive: true });
+    for (const name of ['outside', 'real/sub/file']) fs.writeFileSync(at(name), 'old');
+    const links = {
+      up: '..',
+      out: '../outside',
+      gone: '../none',
+      own: '.raftd-fence',
+      latest: 'sub/file',
+    };
+    for (const [name, target] of Object.entries(links)) fs.symlinkSync(target, at('real', name));
+    fs.symlinkSync('real', at('root'));
+    fence = createFence(at('root'));
+    await fence.raise(A);
+  });
+
+  test.each([
+    ['leaves', ['../outside', 'up/new', 'out', '/outside', '../real2']],
+    ['enters', ['.raftd-fence/x', 'own/x', 'sub/../.RAFTD-fence']],
+    ['does not exist', ['gone', 'none/file']],
+    ['not an ordinary file', ['sub']],
+    ['must name a file', ['', 'a\0b', 'sub/', undefined]],
+  ])('a path is refused with "%s"', async (text, paths) => {
+    for (const path of paths) await expect(fence.write(A, path, 'new'), path).rejects.toThrow(text);
+    expect(disk.renamed).toEqual([]);
+  });
+
+  test.each([0o600, 0o666, 0o444])(
+    'a file keeps the mode %i, by any of its paths',
+    async (mode) => {
+      fs.chmodSync(at('real/sub/file'), mode);
+      for (const path of ['sub/file', './sub//file', 'latest', at('root/sub/file')]) {
+        await fence.write(A, path, path);
+        expect([read('real/sub/file'), fs.statSync(at('real/latest')).mode & 0o777]).toEqual([
+          path,
+          mode,
+        ]);
+      }
+      await fence.write(A, '..März 2026.csv', 'new');
+      expect(read('real/..März 2026.csv')).toBe('new');
+    },
+  );
+});
