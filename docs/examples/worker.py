@@ -48,7 +48,10 @@ class Cluster:
         self.timeout = timeout
         self.current = 0
         self.untrusted = set()
-        self.tls = ssl.create_default_context(cafile=os.environ.get("RAFTD_TLS_CA"))
+        tls = ssl.create_default_context(cafile=os.environ.get("RAFTD_TLS_CA"))
+        # Connect directly, as the Node.js client does, even if http_proxy is set.
+        direct = urllib.request.ProxyHandler({})
+        self.opener = urllib.request.build_opener(direct, urllib.request.HTTPSHandler(context=tls))
         self.api_token = os.environ.get("RAFTD_API_TOKEN")
         if os.environ.get("RAFTD_API_TOKEN_FILE"):
             with open(os.environ["RAFTD_API_TOKEN_FILE"]) as file:
@@ -64,7 +67,7 @@ class Cluster:
             request.add_header("Authorization", f"Bearer {self.api_token}")
         timeout = self.timeout + body.get("waitMs", 0) / 1000
         try:
-            with urllib.request.urlopen(request, timeout=timeout, context=self.tls) as response:
+            with self.opener.open(request, timeout=timeout) as response:
                 self.untrusted.clear()
                 return json.load(response)
         except (OSError, http.client.HTTPException, ValueError) as error:
@@ -73,7 +76,7 @@ class Cluster:
             if code in LOST_CODES:
                 raise Lost from error
             if status < 500 and status != 429:
-                raise Refused(f"{code}: {message}") from error
+                raise Refused(f"{url}: {code}: {message}") from error
             if isinstance(getattr(error, "reason", None), ssl.SSLCertVerificationError):
                 self.untrusted.add(index)
                 if len(self.untrusted) == len(self.urls):
@@ -155,7 +158,7 @@ def work(cluster, election, campaign):
         time.sleep(0.2)
 
 
-def main(urls, election, name, ttl_ms=10_000):
+def main(urls, election, name, ttl_ms=10_000, work=work):
     signal.signal(signal.SIGTERM, lambda *_: sys.exit())
     cluster = Cluster(urls.split(","), timeout=int(ttl_ms) / 5000)
     while True:

@@ -1,8 +1,12 @@
 import { join } from 'node:path';
+import { allocatePorts, findDatabaseProgram, startPostgres } from '@raftd/scripts';
 import { expect, test } from 'vitest';
 import { JsonClient } from '../src/etcd/clients.js';
 import { EVENTUALLY, Program } from '../src/etcd/program.js';
+import { execute } from '../src/execute.js';
 import { requireProgram, SharedCluster } from '../src/index.js';
+import { blocksOf, docsPage } from '../src/page.js';
+import { isStopped } from '../src/process-state.js';
 
 const shared = new SharedCluster();
 const DOCS = join(import.meta.dirname, '../../docs');
@@ -89,6 +93,56 @@ test('the Python worker exits with a refusal that a new campaign would not fix',
   await using worker = new Program(requireProgram(context, 'python3'), [...args, 'bound', 'a']);
   await expect(worker.finish()).rejects.toThrow('GUARD_REQUIRED');
 });
+
+/** Runs billing.py, which freezes once: before or after the check of its first charge. */
+const FREEZING = `
+import os, runpy, signal, sys, psycopg
+execute, left = psycopg.Connection.execute, {'before': 1, 'inside': 2}[sys.argv.pop()]
+has_read = False
+def freezing(db, sql, *values):
+    global left, has_read
+    left -= has_read
+    has_read = has_read or 'customers' in sql
+    if left == 0: os.kill(os.getpid(), signal.SIGSTOP)
+    return execute(db, sql, *values)
+psycopg.Connection.execute = freezing
+sys.path.append('${DOCS}/examples')
+runpy.run_module('billing', run_name='__main__')`;
+
+test.for(['before', 'inside'])(
+  'Python workers that freeze %s a write charge once',
+  async (where, context) => {
+    const python = requireProgram(context, '/usr/bin/python3', ['-c', 'import psycopg']);
+    requireProgram(context, findDatabaseProgram('postgres') ?? 'postgres');
+    await using database = await startPostgres();
+    const env = [`PGHOST=${database.directory}`, `PGPORT=${database.port}`, 'PGUSER=postgres'];
+    const shell = (script) => execute(DOCS, 'env', ...env, 'sh', '-ec', script);
+    const [setUp] = blocksOf(docsPage('guides/python'), 'sh');
+    const raftctl = `${process.execPath} ../packages/cli/bin/raftctl.js`;
+    await shell(setUp.replace('raftctl', raftctl).replace('billing', where));
+    const urls = shared.cluster.ids.map((id) => `http://${shared.cluster.address(id)}`).join();
+    // Nothing listens at this proxy.
+    env.push(`http_proxy=http://127.0.0.1:${await allocatePorts(1)}`, 'no_proxy=', 'NO_PROXY=');
+    const start = (name, freezes) =>
+      new Program('env', [...env, python, '-Bc', FREEZING, urls, where, name, '4000', freezes]);
+    await using a = start('a', where);
+    await expect.poll(() => isStopped(a.child.pid)).toBe(true);
+    // The old leader wakes up when its successor has read what is due, but has not written.
+    await using b = start('b', 'before');
+    await expect.poll(() => isStopped(b.child.pid)).toBe(true);
+    a.child.kill('SIGCONT');
+    await a.prints('lost');
+    b.child.kill('SIGCONT');
+    await expect.poll(() => a.output + b.output).toContain('charged bob');
+    b.child.kill('SIGTERM');
+    await b.finish();
+    await shell(`psql -c "INSERT INTO customers VALUES ('eve', 100)"`);
+    await a.prints('charged eve');
+    expect(await shell('psql -Atc "SELECT customer FROM charges ORDER BY 1"')).toBe(
+      'ada\nbob\neve\n',
+    );
+  },
+);
 
 test('the Python worker stops after it was frozen, and when no node answers', async (context) => {
   const { cluster } = shared;
