@@ -1,11 +1,13 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 import { connect } from '@raftd/client';
 import { startCluster } from '@raftd/scripts';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 
 import { SharedCluster } from '../src/index.js';
+import { blocksOf, docsPage } from '../src/page.js';
 
 const shared = new SharedCluster();
 const PATIENCE = { timeout: 30_000, interval: 20 };
@@ -14,8 +16,8 @@ const CLIENT = new URL('../../packages/client/dist/index.js', import.meta.url);
 let names = 0;
 const newName = () => `exit-${(names += 1)}`;
 
-/** Runs a program to its end. Its TTL is longer than a test, so no lease expires. */
-async function runWorker(source, { name = newName(), cluster = shared.cluster, ...options } = {}) {
+/** Starts a program. Its `ttlMs` is longer than a test, so no such lease expires. */
+function startWorker(source, { name = newName(), cluster = shared.cluster, ...options } = {}) {
   const program = `
     import { spawn } from 'node:child_process';
     import { once } from 'node:events';
@@ -33,6 +35,12 @@ async function runWorker(source, { name = newName(), cluster = shared.cluster, .
     ${source}`;
   const child = spawn(process.execPath, ['--input-type=module', '-e', program]);
   onTestFinished(() => void child.kill('SIGKILL'));
+  return { name, child };
+}
+
+/** Runs a program to its end. */
+async function runWorker(source, options?) {
+  const { name, child } = startWorker(source, options);
   let [stdout, stderr] = ['', ''];
   child.stdout.on('data', (text) => (stdout += text));
   child.stderr.on('data', (text) => (stderr += text));
@@ -97,6 +105,14 @@ describe('a process that exits ends the grants of its bodies', () => {
     await expectFree((await runWorker(`await ${call};`)).name);
   });
 
+  test("with the manual's logger, which has just written", async () => {
+    const [logger] = blocksOf(docsPage('reference/client'), 'js');
+    const { name, stdout } = await runWorker(`${logger}
+      await lead(() => later(() => (logger.error('failed'), exit())));`);
+    expect(stdout).toContain('failed');
+    await expectFree(name);
+  });
+
   test('with the keep-alive thread', async () => {
     await expectFree((await runWorker('await lead(crash);', { keepAlive: 'worker' })).name);
   });
@@ -157,6 +173,10 @@ describe('a process that exits leaves to the TTL', () => {
       `Object.defineProperty(process.versions, '${runtime}', { value: '99.0.0' });
       await lead(crash);`,
     ]),
+    [
+      'a body that has just logged with the default pino',
+      "import pino from 'pino'; const log = pino(); await lead(() => (log.error('no'), exit()));",
+    ],
     ['a body whose exit listener comes last', "await lead(() => process.on('exit', Date).exit());"],
     [
       'a lock that has passed maxHoldMs',
@@ -202,6 +222,9 @@ describe('a job whose process exits during each attempt', () => {
       { ...${JSON.stringify(plan)}, ttlMs, ${options} }, ${job});`;
     await runWorker(source, { name });
     await runWorker(source, { name });
+    // The second crash has left its grant to expire.
+    const election = shared.client.election(name);
+    await election.evict({ expectToken: (await election.show()).leader.token, now: true });
     const own = { ...plan, signal: done.signal, onNotice: () => undefined };
     await shared.client.schedule(name, own, () => done.abort());
     const history = await shared.client.job(name).runs();
@@ -223,5 +246,113 @@ describe('a job whose process exits during each attempt', () => {
       "() => (client.shutdown(), client.put(name, '').then(crash))",
     );
     expect(results.slice(0, 2)).toEqual(['interrupted', 'interrupted']);
+  });
+});
+
+describe('crashes in a row', () => {
+  test.for([
+    ['an election', 'await lead(crash);', ''],
+    ['an unhandled run()', "void lead(() => { throw new Error('crash'); });", ''],
+    ['a job', "await client.schedule(name, { cron: '@every 1s', ttlMs }, crash);", ''],
+    ['a shard', 'await client.shards(name, { count: 1, ttlMs }, crash);', '/0'],
+  ])('of %s: the first hands over, and the second waits', async ([, source, suffix]) => {
+    const { name, code } = await runWorker(source);
+    expect(code).toBe(1);
+    await expectFree(name + suffix);
+    await runWorker(source, { name });
+    expect(await holdersOf(name + suffix)).toBe(1);
+  });
+
+  test.for([
+    ['a shutdown', 'await lead(() => void client.shutdown());'],
+    ['a handled error', 'await lead(() => Promise.reject()).catch(() => client.close());'],
+  ])('%s after a crash hands over, and so does the next crash', async ([, source]) => {
+    const name = newName();
+    for (const next of ['await lead(crash);', source, 'await lead(crash);']) {
+      await runWorker(next, { name });
+      await expectFree(name);
+    }
+  });
+
+  test.for([
+    ['resigned', 0],
+    ['crashed', 1],
+  ])('a standby that crashes after its leader has %s leaves %i holders', async ([how, holders]) => {
+    const [name, onLease] = [newName(), await shared.client.lease()];
+    const leader = await shared.client.election(name).campaign({ onLease });
+    const standby = runWorker('await lead(() => client.get(name).then(crash));', { name });
+    await expect.poll(() => holdersOf(name)).toBe(2);
+    await (how === 'resigned' ? leader.resign() : onLease.revoke());
+    await standby;
+    await expect.poll(() => holdersOf(name)).toBe(holders);
+  });
+
+  test('a leader that has lasted for a TTL hands over again', async () => {
+    const { name } = await runWorker('await lead(crash);');
+    const body = '() => (setTimeout(crash, 5100), forever)';
+    await runWorker(`await client.election(name).run({ ttlMs: 5000 }, ${body});`, { name });
+    await expectFree(name);
+    const { handOvers } = await shared.client.election(name).history();
+    expect(handOvers.at(-1).cause).toBe('lease-revoked');
+  });
+});
+
+describe('four supervised replicas of a job, with the default TTL', () => {
+  /** The job does `work` until the key `name` exists. Restarts take 1 s. */
+  async function supervise(work, options = '') {
+    const name = newName();
+    const source = `process.on('SIGTERM', () => exit(0));
+      await client.schedule(name, { cron: '0 0 29 2 *', ${options} }, async ({ leadership }) => {
+        while (!(await client.get(name))) await ${work};
+        await leadership.guard.put(name + '/done', '');
+      });`;
+    const state = { name, up: [], fewest: 4, deaths: 0, isOver: false };
+    onTestFinished(() => void (state.isOver = true));
+    const start = () => {
+      if (state.isOver) return;
+      const { child } = startWorker(source, { name });
+      state.up.push(child);
+      child.on('exit', () => {
+        state.up = state.up.filter((it) => it !== child);
+        state.deaths += 1;
+        state.fewest = Math.min(state.fewest, state.up.length);
+        setTimeout(start, 1_000);
+      });
+    };
+    for (const count of [1, 2, 3, 4]) {
+      start();
+      await expect.poll(() => holdersOf(name)).toBe(count);
+    }
+    await shared.client.job(name).trigger();
+    await expect.poll(() => shared.client.job(name).runs()).not.toEqual([]);
+    return state;
+  }
+
+  async function expectOneSuccess({ name }) {
+    await shared.client.put(name, 'ready');
+    const ended = async () =>
+      (await shared.client.job(name).runs())
+        .map(({ result }) => result)
+        .filter((result) => result === 'succeeded' || result === 'failed');
+    await expect.poll(ended).toEqual(['succeeded']);
+    expect((await shared.client.get(`${name}/done`)).version).toBe(1);
+  }
+
+  test('at least two stay up while a dependency is down for 20 s', async () => {
+    const replicas = await supervise("(Promise.reject(new Error('down')), forever)");
+    await sleep(20_000);
+    console.info(`${replicas.deaths} deaths; at least ${replicas.fewest} replicas were up`);
+    expect(replicas.fewest).toBeGreaterThanOrEqual(2);
+    await expectOneSuccess(replicas);
+  });
+
+  test('a deployment that ends them with exit(0), oldest first, fails no tick', async () => {
+    const work = 'new Promise((resolve) => setTimeout(resolve, 100))';
+    const replicas = await supervise(work, 'maxCrashes: 4');
+    for (const child of [...replicas.up]) {
+      child.kill('SIGTERM');
+      await sleep(1_500);
+    }
+    await expectOneSuccess(replicas);
   });
 });

@@ -1,5 +1,10 @@
 import type { ElectionRecord, FencingToken, LeaseRecord } from '@raftd/protocol';
-import { checkFields, checkNoOptions, checkOptions } from '../arguments/options.js';
+import {
+  checkArgumentCount,
+  checkFields,
+  checkNoOptions,
+  checkOptions,
+} from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import {
   checkLeaseId,
@@ -118,17 +123,20 @@ export class Client {
 
   /** Writes a key. The write is applied at most once, even if the client retries it. */
   put(key: Bytes, value: Bytes, options: kv.PutOptions = {}): Promise<kv.PutResult> {
+    checkArgumentCount(this.#core, 'put(key, value, options)', arguments, 3);
     return kv.put(this.#core, key, value, options);
   }
 
   /** Reads a key. Resolves with undefined if it does not exist. */
   async get(key: Bytes, options: kv.GetOptions = {}): Promise<KeyValue | undefined> {
+    checkArgumentCount(this.#core, 'get(key, options)', arguments, 2);
     checkOptions(this.#core, shapes.GET, options);
     return kv.get(this.#core.requests, key, options);
   }
 
   /** Deletes a key. A missing key is not an error. */
   delete(key: Bytes, options: kv.WriteOptions = {}): Promise<kv.DeleteResult> {
+    checkArgumentCount(this.#core, 'delete(key, options)', arguments, 2);
     return kv.deleteKey(this.#core, key, options);
   }
 
@@ -137,6 +145,7 @@ export class Client {
    * `{ prefix: '' }` and `{ start: '' }` match every key in the cluster.
    */
   deleteRange(keys: KeyRange, options: kv.WriteOptions = {}): Promise<kv.DeleteRangeResult> {
+    checkArgumentCount(this.#core, 'deleteRange(keys, options)', arguments, 2);
     return kv.deleteRange(this.#core, keys, options);
   }
 
@@ -156,6 +165,7 @@ export class Client {
 
   /** Atomically runs `then` if all comparisons hold, and `else` otherwise. */
   txn(asked: Txn, options: kv.WriteOptions = {}): Promise<TxnResult> {
+    checkArgumentCount(this.#core, 'txn(txn, options)', arguments, 2);
     return txn(this.#core, asked, options);
   }
 
@@ -166,6 +176,7 @@ export class Client {
     scope: WatchScope,
     options: WatchOptions = {},
   ): Subscription<WatchEvent | WatchProgress> | Subscription<WatchEvent> {
+    checkArgumentCount(this.#core, 'watch(scope, options)', arguments, 2);
     checkOptions(this.#core, shapes.WATCH, options);
     checkFields(this.#core, shapes.SCOPE, scope);
     checkFields(this.#core, shapes.BOUNDS, (scope as { range?: unknown } | undefined)?.range);
@@ -186,6 +197,7 @@ export class Client {
     scope: Bytes | { readonly key: Bytes } | KeyRange,
     options: ObserveOptions = {},
   ): Subscription<KeyValue | undefined> | Subscription<readonly KeyValue[]> {
+    checkArgumentCount(this.#core, 'observe(scope, options)', arguments, 2);
     const core = this.#core;
     checkOptions(core, shapes.SIGNAL, options);
     if (typeof scope === 'string' || scope instanceof Uint8Array)
@@ -203,6 +215,7 @@ export class Client {
    * `signal` aborts.
    */
   async schedule(name: string, options: ScheduleOptions, job: Job): Promise<void> {
+    checkArgumentCount(this.#core, 'schedule(name, options, job)', arguments, 3);
     checkOptions(this.#core, shapes.SCHEDULE, options);
     checkName('election', name);
     const leave = enterLoop(this.#core, { method: 'schedule', name, signal: options.signal });
@@ -232,6 +245,7 @@ export class Client {
    * `body` for each shard that this process owns. Resolves when `signal` aborts.
    */
   async shards(name: string, options: ShardOptions, body: ShardBody): Promise<void> {
+    checkArgumentCount(this.#core, 'shards(name, options, body)', arguments, 3);
     checkOptions(this.#core, shapes.SHARDS, options);
     const shutdown = this.#core.shutdown.signal;
     shutdown.throwIfAborted();
@@ -254,6 +268,7 @@ export class Client {
 
   /** Creates a lease that is renewed until it is revoked or lost, or the client closes. */
   async lease(options: LeaseOptions = {}): Promise<Lease> {
+    checkArgumentCount(this.#core, 'lease(options)', arguments, 1);
     checkOptions(this.#core, shapes.LEASE, options);
     this.#core.assertOpen();
     return lease(this.#core, options);
@@ -282,6 +297,7 @@ export class Client {
 
   /** Returns a handle for a lock that up to `permits` holders can share. */
   semaphore(name: string, options: SemaphoreOptions = {}): Semaphore {
+    checkArgumentCount(this.#core, 'semaphore(name, options)', arguments, 2);
     checkOptions(this.#core, shapes.SEMAPHORE, options);
     return new Semaphore(this.#core, name, options);
   }
@@ -295,6 +311,7 @@ export class Client {
 
   /** Returns a handle for a double barrier, which `parties` processes enter and leave together. */
   barrier(name: string, options: { readonly parties: number }): Barrier {
+    checkArgumentCount(this.#core, 'barrier(name, options)', arguments, 2);
     checkOptions(this.#core, shapes.BARRIER, options);
     return new Barrier(this.#core, name, options.parties);
   }
@@ -312,6 +329,7 @@ export class Client {
 
   /** Yields the leaders of all elections with a name prefix, and then every change. */
   observeElections(options: ObserveManyOptions = {}): Subscription<ElectionView> {
+    checkArgumentCount(this.#core, 'observeElections(options)', arguments, 1);
     checkOptions(this.#core, shapes.OBSERVE_MANY, options);
     return observeMany(this.#core, options);
   }
@@ -393,6 +411,7 @@ export class Client {
 
   /** Yields the connection state and each change, for monitoring. Reconnecting is automatic. */
   states(options: StatesOptions = {}): Subscription<ConnectionState> {
+    checkArgumentCount(this.#core, 'states(options)', arguments, 1);
     checkOptions(this.#core, shapes.SIGNAL, options);
     return connectionStates(this.#core, options);
   }

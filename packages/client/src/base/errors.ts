@@ -183,9 +183,14 @@ const DEPTH_MAX = 16;
  * because the fencing guards have their own error class.
  */
 export function hasCode(error: unknown, code: string): boolean {
+  return someCause(error, (link) => 'code' in link && link.code === code);
+}
+
+/** Whether the error or one of its causes passes the test. */
+export function someCause(error: unknown, test: (link: object) => boolean): boolean {
   let link = error;
   for (let depth = 0; depth < DEPTH_MAX && typeof link === 'object' && link !== null; depth += 1) {
-    if ('code' in link && link.code === code) return true;
+    if (test(link)) return true;
     link = 'cause' in link ? link.cause : undefined;
   }
   return false;

@@ -16,6 +16,8 @@ interface Holding {
 
 /** What one client gives up when its process exits. */
 export class Holdings {
+  /** False if everything is left to its TTL. */
+  endsAtExit = false;
   readonly #all = new Set<Holding>();
 
   get isEmpty(): boolean {

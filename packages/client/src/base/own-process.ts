@@ -26,6 +26,6 @@ export function isInitProcess(): boolean {
 }
 
 /** Emits a process warning. Node.js prints it to stderr, so it is visible without a logger. */
-export function warnProcess(code: string, message: string): void {
-  process.emitWarning(message, { type: 'RaftdWarning', code });
+export function warnProcess(code: string, message: string, detail?: string): void {
+  process.emitWarning(message, { type: 'RaftdWarning', code, ...(detail && { detail }) });
 }

@@ -14,6 +14,8 @@ const ENDPOINT = /^(?:[\w.-]+=)?(?:([a-z]+):\/\/)?([^/?#]+)(\/[^\s?#]*)?$/i;
  */
 export function parseEndpoints(endpoints: string | readonly string[]): readonly string[] {
   const texts: unknown = typeof endpoints === 'string' ? [endpoints] : endpoints;
+  if (typeof Object(texts).then === 'function')
+    throw invalidArgument('endpoints', 'is a promise; await it first');
   if (!isTexts(texts)) {
     throw invalidArgument('endpoints', 'must be a string, an array of strings or { endpoints }');
   }

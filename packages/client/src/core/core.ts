@@ -170,7 +170,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
     return () => this.#tracked.delete(closable);
   }
 
-  /** Makes `close()` wait for the given promise, and returns that promise. */
+  /** Makes `close()` wait for the given promise, and returns it. That marks it as handled. */
   untilClosed<T>(asking: Promise<T>): Promise<T> {
     this.background(asking.catch(() => undefined));
     return asking;
@@ -251,8 +251,9 @@ export class ClientCore implements LeaseContext, OperatorContext {
   /** Sets whether the `holdings` end when the process exits. Otherwise they wait for their TTL. */
   setHandOverAtExit(isOn: boolean): void {
     this.#cancelHandOver?.();
-    if (!isOn) return;
     const { holdings } = this;
+    holdings.endsAtExit = isOn;
+    if (!isOn) return;
     this.#cancelHandOver = handOverAtExit({
       isWorking: () => !this.shutdown.isIdle,
       stop: () => {

@@ -16,6 +16,7 @@ import { rereading, withCredentials } from '../security/credentials.js';
 import type { Security } from '../security/options.js';
 import { tlsDialer } from '../security/real-tls.js';
 import { SharedTimers } from '../time/shared-timers.js';
+import { guardedLogger } from '../warnings/unhandled-errors.js';
 import {
   DEFAULT_TRANSPORT_SETTINGS,
   dialClient,
@@ -26,15 +27,17 @@ import {
 import { invalidArgument } from '../base/errors.js';
 
 /** The real clocks, timers, randomness and sockets. */
-export function realPorts(log: Logger, security: Security = {}): ClientPorts {
+export function realPorts(logger: Logger, security: Security = {}): ClientPorts {
   if (isMaskingBroken()) {
     const advice = "in Next.js, add 'raftd' or '@raftd/client' to serverExternalPackages";
     throw invalidArgument('ws', `was bundled with an empty bufferutil and cannot send; ${advice}`);
   }
+  const clock = { monotonicMs: () => performance.now(), wallMs: () => Date.now() };
+  const log = guardedLogger(clock, logger);
   const { tls, auth, secretFile } = security;
   const dial = dialWith(tls && tlsDialer(tls, log));
   return {
-    clock: { monotonicMs: () => performance.now(), wallMs: () => Date.now() },
+    clock,
     timers: { ...TIMERS, shared: new SharedTimers() },
     random: Math.random,
     randomId,

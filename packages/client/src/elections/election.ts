@@ -5,7 +5,7 @@ import {
   type ElectionRecord,
   type FencingToken,
 } from '@raftd/protocol';
-import { checkOptions } from '../arguments/options.js';
+import { checkArgumentCount, checkOptions } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import {
   checkInteger,
@@ -27,7 +27,7 @@ import { type CampaignOptions, checkCampaign, win } from './campaign.js';
 import { Leadership } from './leadership.js';
 import { type ElectionView, observe, type ObserveOptions } from './observe.js';
 import { run, type RunBody, type RunOptions } from './run.js';
-import { optionsAndBody, type RunArguments } from './work.js';
+import { type RunArguments, startRun } from './run-call.js';
 
 export interface ElectionOptions extends CallOptions {
   /**
@@ -100,6 +100,7 @@ export class Election {
    * campaign. The caller must resign the leadership, for example with `await using`.
    */
   async campaign(options: CampaignOptions = {}): Promise<Leadership> {
+    checkArgumentCount(this.#core, 'campaign(options)', arguments, 1);
     checkOptions(this.#core, shapes.CAMPAIGN, options);
     checkCampaign(this.#core, this.name, options);
     return new Leadership(this.#core, await win(this.#core, this.name, options));
@@ -108,17 +109,19 @@ export class Election {
   /**
    * Runs the callback while leading, and campaigns again if leadership is lost. Resolves when
    * `signal` aborts or the callback returns while still leading. Rejects if the callback throws an
-   * error that the loss of leadership did not cause.
+   * error that the loss of leadership did not cause. If nothing handles that, it ends the process.
    */
   run(body: RunBody): Promise<void>;
   run(options: RunOptions, body: RunBody): Promise<void>;
   run(...args: RunArguments<RunOptions, RunBody>): Promise<void> {
-    // Make `close()` wait until the callback has finished and the leadership is released.
-    return this.#core.untilClosed(run(this.#core, this.name, ...optionsAndBody(args)));
+    return startRun(this.#core, this.name, args, (...given) =>
+      run(this.#core, this.name, ...given),
+    );
   }
 
   /** Yields the current leader or vacancy, and then every change. */
   observe(options: ObserveOptions = {}): Subscription<ElectionView> {
+    checkArgumentCount(this.#core, 'observe(options)', arguments, 1);
     checkOptions(this.#core, shapes.SIGNAL, options);
     return observe(this.#core, this.name, options);
   }

@@ -4,8 +4,9 @@ import type { LeaseContext } from '../core/contexts.js';
 import { LeadershipLostError, type LossReason, RaftdError } from '../base/errors.js';
 import { EXITING } from '../base/holdings.js';
 import type { HeldLease } from '../leases/held-lease.js';
-import { afterReading, callListener, type Cancel, timerDelayMs } from '../base/ports.js';
+import { afterReading, type Cancel, timerDelayMs } from '../base/ports.js';
 import { traced, type TracedOperation } from '../telemetry/tracing.js';
+import { callListener } from '../warnings/unhandled-errors.js';
 import { OnceWarning } from '../warnings/warn-once.js';
 import type { Claim } from './claim.js';
 import type { LeadershipState } from './leadership-state.js';
@@ -427,6 +428,7 @@ export class Grant {
   }
 
   #notify(): void {
-    for (const listener of this.#listeners) callListener(this.#core.ports.log, listener);
+    for (const listener of this.#listeners)
+      callListener(this.#core.ports, `a listener of "${this.facts.election}"`, listener);
   }
 }

@@ -1,5 +1,5 @@
 import type { CampaignId, FencingToken, LeaseId } from '@raftd/protocol';
-import { checkOptions } from '../arguments/options.js';
+import { checkOptions, warnIgnored } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import { checkFunction, checkWait } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
@@ -160,13 +160,15 @@ export class Leadership {
 
   /**
    * Adds a listener for future events, and returns a function that removes it. Errors from the
-   * listener are logged.
+   * listener become process warnings.
    */
   on<T extends keyof LeadershipEvents>(
     event: T,
     listener: (value: LeadershipEvents[T]) => void,
   ): () => void {
     checkFunction('listener', listener);
+    if (event !== 'state' && event !== 'lost')
+      warnIgnored(this.#core.ports.log, `on('${String(event)}')`, 'the events are state and lost');
     let last = this.#grant.state;
     return this.#grant.onChange(() => {
       const { state, loss } = this.#grant;

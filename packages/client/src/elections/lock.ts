@@ -1,4 +1,4 @@
-import { checkOptions } from '../arguments/options.js';
+import { checkArgumentCount, checkOptions } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import { checkFunction, checkName } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
@@ -14,14 +14,8 @@ import {
 } from './campaign.js';
 import { checkKillSwitch } from './kill-switch.js';
 import { Leadership } from './leadership.js';
-import {
-  isEndedBy,
-  optionsAndBody,
-  type RunArguments,
-  work,
-  type WorkEnd,
-  type WorkOptions,
-} from './work.js';
+import { type RunArguments, startRun } from './run-call.js';
+import { isEndedBy, work, type WorkEnd, type WorkOptions } from './work.js';
 
 export interface LockOptions extends Omit<CampaignOptions, 'candidate' | 'timeoutMs'> {
   /** Takes a read lock. It queues behind any writer that is already waiting. Default: false. */
@@ -68,6 +62,7 @@ export class Lock {
 
   /** Waits for the lock. `await using` releases it at the end of the block. */
   async acquire(options: LockOptions = {}): Promise<HeldLock> {
+    checkArgumentCount(this.#core, 'acquire(options)', arguments, 1);
     checkOptions(this.#core, shapes.ACQUIRE, options);
     const core = this.#core;
     return new HeldLock(core, await win(core, this.name, toCampaign(core, this.name, options)));
@@ -83,8 +78,7 @@ export class Lock {
   run<T>(body: LockBody<T>): Promise<T>;
   run<T>(options: LockRunOptions, body: LockBody<T>): Promise<T>;
   run<T>(...args: RunArguments<LockRunOptions, LockBody<T>>): Promise<T> {
-    // Make `close()` wait until the callback has finished and the lock is released.
-    return this.#core.untilClosed(this.#run(...optionsAndBody(args)));
+    return startRun(this.#core, this.name, args, (options, body) => this.#run(options, body));
   }
 
   async #run<T>(options: LockRunOptions, body: (lock: HeldLock) => Promise<T> | T): Promise<T> {
@@ -147,6 +141,8 @@ export function withBodyState(error: unknown, body: BodyState): unknown {
 
 /** Validates a lock's name and options, and returns the options of its campaign. */
 export function toCampaign(core: LeaseContext, name: string, options: LockOptions): GrantOptions {
+  if (Array.isArray(name))
+    throw invalidArgument('lock', 'must be one name; for several, use client.locks(names)');
   const { waitMs, candidate, ...rest } = options;
   if (rest.maxHoldMs !== undefined && rest.onLease !== undefined) {
     throw invalidArgument('maxHoldMs', 'cannot be combined with onLease, which keeps the lock');

@@ -1,4 +1,4 @@
-import { checkOptions } from '../arguments/options.js';
+import { checkArgumentCount, checkOptions } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import { checkFunction, checkName } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
@@ -19,7 +19,8 @@ import {
   withBodyState,
 } from './lock.js';
 import { isInvoluntary, standingIn } from './standing.js';
-import { optionsAndBody, type RunArguments, work, type WorkEnd } from './work.js';
+import { type RunArguments, startRun } from './run-call.js';
+import { work, type WorkEnd } from './work.js';
 
 export type LocksBody<T> = (locks: HeldLocks) => Promise<T> | T;
 
@@ -101,6 +102,7 @@ export class Locks {
 
   /** Waits for all of the locks. `await using` releases them at the end of the block. */
   async acquire(options: LockOptions = {}): Promise<HeldLocks> {
+    checkArgumentCount(this.#core, 'acquire(options)', arguments, 1);
     checkOptions(this.#core, shapes.ACQUIRE, options);
     const grants = await this.#core.untilClosed(this.#takeAll(options, win));
     return new HeldLocks(this.#core, grants, endTogether(grants, false));
@@ -110,7 +112,7 @@ export class Locks {
   run<T>(body: LocksBody<T>): Promise<T>;
   run<T>(options: LockRunOptions, body: LocksBody<T>): Promise<T>;
   run<T>(...args: RunArguments<LockRunOptions, LocksBody<T>>): Promise<T> {
-    return this.#core.untilClosed(this.#run(...optionsAndBody(args)));
+    return startRun(this.#core, this.names, args, (options, body) => this.#run(options, body));
   }
 
   async #run<T>(options: LockRunOptions, body: LocksBody<T>): Promise<T> {

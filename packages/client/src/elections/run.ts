@@ -3,22 +3,33 @@ import * as shapes from '../arguments/shapes.js';
 import { checkFunction } from '../arguments/values.js';
 import { backOffMs, type BackOffOptions } from '../calls/back-off.js';
 import type { LeaseContext } from '../core/contexts.js';
-import { hasCode, isTransient, type LeadershipLostError, RaftdError } from '../base/errors.js';
+import {
+  hasCode,
+  isStuck,
+  isTransient,
+  type LeadershipLostError,
+  RaftdError,
+  someCause,
+} from '../base/errors.js';
 import { runLastingBody } from '../warnings/returned-at-once.js';
 import { enterLoop, within } from '../warnings/self-wait.js';
+import { isCausedByAbort, warnOfError } from '../warnings/unhandled-errors.js';
 import { eitherSignal, pause } from '../time/waiting.js';
 import {
   campaign,
   type CampaignOptions,
   checkCampaign,
+  type GrantOptions,
   isLeaseUnusable,
   pauseAfter,
 } from './campaign.js';
+import { CrashHandOver } from './crash-loop.js';
 import type { Grant } from './grant.js';
 import { checkKillSwitch } from './kill-switch.js';
 import { Leadership } from './leadership.js';
+import type { RunCall } from './run-call.js';
 import { isInvoluntary, standingOf } from './standing.js';
-import { isEndedBy, type ReclaimOptions, work, type WorkOptions } from './work.js';
+import { isEndedBy, type ReclaimOptions, type Settled, work, type WorkOptions } from './work.js';
 
 export interface RunOptions
   extends Omit<CampaignOptions, 'timeoutMs'>,
@@ -35,15 +46,16 @@ export type RunBody = (leadership: Leadership) => Promise<void> | void;
 
 /**
  * Runs `body` while leading, and campaigns again if leadership is lost. Resolves when `signal`
- * aborts or `body` returns while still leading. Rejects if `body` throws an error that the loss of
- * leadership did not cause, other than a guard's FENCE_BUSY.
+ * aborts or `body` returns while still leading. See `stepAfter` for the errors of `body`.
  */
 export async function run(
   core: LeaseContext,
   election: string,
   options: RunOptions,
   body: RunBody,
+  call: RunCall,
 ): Promise<void> {
+  call.isFatal = true;
   checkOptions(core, shapes.RUN, options);
   checkCampaign(core, election, options);
   checkFunction('body', body);
@@ -60,33 +72,25 @@ export async function run(
   /** The number of consecutive leaderships that were shorter than one TTL. */
   let shortLived = 0;
   try {
-    for (let failures = 0; !signal.aborted; ) {
-      core.assertOpen();
-      let grant: Grant;
-      try {
-        grant = await campaign(core, election, { ...options, signal, reclaims });
-      } catch (error) {
-        if (signal.aborted) return;
-        if (!isRetryable(error) || isLeaseUnusable(options, error)) throw error;
-        core.ports.log.warn(
-          { event: 'campaign_retry', err: error, election },
-          'campaign failed; retrying',
-        );
-        await pauseAfter(core, error, failures, signal);
-        failures += 1;
-        continue;
-      }
-      failures = 0;
+    while (!signal.aborted) {
+      const won = await untilElected(core, election, { ...options, signal, reclaims });
+      if (won === undefined) return;
+      const { grant, crash } = won;
       const wonAtMs = core.ports.clock.monotonicMs();
-      const end = await work(core, grant, options, () => lead(core, grant, body));
+      const release = (end: Settled<void>): Promise<void> => {
+        const isUnhandled = end.type === 'threw' && !call.isHandled;
+        const isCrash =
+          isUnhandled && stepAfter(core, end.error, grant, grant.loss, call) === 'reject';
+        return crash && isCrash ? crash.endBeforeCrash(grant) : grant.resign();
+      };
+      const unlistenExit = crash && (await crash.onWon(grant));
+      const leading = work(core, grant, options, () => lead(core, grant, body), false, release);
+      const end = await leading.finally(unlistenExit);
       reclaims = end.reclaimable;
-      if (end.type === 'threw' && isCausedByShutdown(core, end.error)) return;
-      if (end.type === 'threw' && !isCausedByLoss(end.error, end.loss)) {
-        if (!isCausedByGuard(end.error, grant, end.loss)) throw end.error;
-        core.ports.log.warn(
-          { event: 'guarded_work_retry', err: end.error, election },
-          'guarded work was blocked or outlasted its leadership; campaigning again',
-        );
+      if (end.type === 'threw') {
+        const step = stepAfter(core, end.error, grant, end.loss, call);
+        if (step === 'reject') throw end.error;
+        if (step === 'report') reportRetry(core, end.error, grant, end.loss);
       }
       // The body returned while leading, so the work is complete.
       if (end.type === 'returned' && end.loss === undefined) return;
@@ -97,6 +101,11 @@ export async function run(
       const delayMs = backOffMs(shortLived - 2, core.ports.random, SHORT_LEADERSHIP_BACK_OFF);
       await pause(core.ports.timers, delayMs, [signal, core.closing]);
     }
+  } catch (error) {
+    // Neither a program that is stopping nor a lease that an outage took must end the process.
+    const isLost = isStuck(error) || options.onLease?.held === false;
+    if (signal.aborted || core.closing.aborted || isLost) call.isFatal = false;
+    throw error;
   } finally {
     leave();
     unlink();
@@ -104,6 +113,64 @@ export async function run(
     // campaign could regain it. Releasing it twice is harmless.
     reclaims?.releaseInBackground();
   }
+}
+
+/** Campaigns through temporary errors. Resolves with undefined if the signal aborts. */
+async function untilElected(
+  core: LeaseContext,
+  election: string,
+  options: GrantOptions & { readonly signal: AbortSignal },
+): Promise<{ readonly grant: Grant; readonly crash: CrashHandOver | undefined } | undefined> {
+  const { signal } = options;
+  for (let failures = 0; !signal.aborted; failures += 1) {
+    core.assertOpen();
+    const crash = core.holdings.endsAtExit ? new CrashHandOver(core, election) : undefined;
+    const onQueued = (position: number): void => {
+      crash?.onQueued();
+      return options.onQueued?.(position);
+    };
+    try {
+      return { grant: await campaign(core, election, { ...options, onQueued }), crash };
+    } catch (error) {
+      if (signal.aborted) break;
+      if (!isRetryable(error) || isLeaseUnusable(options, error)) throw error;
+      core.ports.log.warn(
+        { event: 'campaign_retry', err: error, election },
+        'campaign failed; retrying',
+      );
+      await pauseAfter(core, error, failures, signal);
+    }
+  }
+  return undefined;
+}
+
+/** What `run` does after its body has thrown. Unless it rejects, it goes on until it is stopped. */
+function stepAfter(
+  core: LeaseContext,
+  error: unknown,
+  grant: Grant,
+  loss: LeadershipLostError | undefined,
+  { isHandled }: RunCall,
+): 'ignore' | 'report' | 'reject' {
+  if (isCausedByShutdown(core, error) || isCausedByLoss(error, loss)) return 'ignore';
+  if (isCausedByGuard(error, grant, loss)) return 'report';
+  // A rejection would end the process, although an outage may be the only cause.
+  const mayBeOutage = isInvoluntary(loss) || someCause(error, isTransient);
+  return mayBeOutage && !isHandled ? 'report' : 'reject';
+}
+
+function reportRetry(
+  { ports }: LeaseContext,
+  error: unknown,
+  grant: Grant,
+  loss: LeadershipLostError | undefined,
+): void {
+  const { election } = grant.facts;
+  const what = `the body of "${election}" was blocked or interrupted; campaigning again`;
+  const event = isCausedByGuard(error, grant, loss) ? 'guarded_work_retry' : 'unhandled_error';
+  ports.log.warn({ event, err: error, election }, what);
+  if (loss === undefined || !isCausedByAbort(error, grant.signal))
+    warnOfError(ports.clock, what, error);
 }
 
 /**

@@ -1,4 +1,4 @@
-import { checkOptions } from '../arguments/options.js';
+import { checkArgumentCount, checkOptions } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import { checkFunction, checkInteger } from '../arguments/values.js';
 import { command, controlCommand } from '../calls/caller.js';
@@ -20,7 +20,7 @@ import {
   withBodyState,
 } from './lock.js';
 import { asUnavailable } from './wait-errors.js';
-import { optionsAndBody, type RunArguments } from './work.js';
+import { type RunArguments, startRun } from './run-call.js';
 
 export interface SemaphoreOptions {
   /**
@@ -59,6 +59,7 @@ export class Semaphore {
 
   /** Waits for a permit. `await using` releases it at the end of the block. */
   async acquire(options: SemaphoreAcquireOptions = {}): Promise<HeldLock> {
+    checkArgumentCount(this.#core, 'acquire(options)', arguments, 1);
     checkOptions(this.#core, shapes.ACQUIRE, options);
     const [core, { name }] = [this.#core, this];
     const waitMs = await this.#configure(options);
@@ -70,7 +71,7 @@ export class Semaphore {
   run<T>(body: LockBody<T>): Promise<T>;
   run<T>(options: SemaphoreRunOptions, body: LockBody<T>): Promise<T>;
   run<T>(...args: RunArguments<SemaphoreRunOptions, LockBody<T>>): Promise<T> {
-    return this.#core.untilClosed(this.#run(...optionsAndBody(args)));
+    return startRun(this.#core, this.name, args, (options, body) => this.#run(options, body));
   }
 
   async #run<T>(

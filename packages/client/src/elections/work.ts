@@ -1,6 +1,7 @@
 import type { LeaseContext } from '../core/contexts.js';
 import { afterBody, LeadershipLostError } from '../base/errors.js';
 import { whenAborted } from '../time/waiting.js';
+import { reportLateError } from '../warnings/unhandled-errors.js';
 import type { Grant } from './grant.js';
 import { traceHold } from './hold-trace.js';
 import { armKillSwitch, type KillSwitchOptions } from './kill-switch.js';
@@ -31,7 +32,7 @@ export interface ReclaimOptions {
 
 const STUCK_AFTER_MS = 30_000;
 
-type Settled<T> =
+export type Settled<T> =
   | { readonly type: 'returned'; readonly value: T }
   | { readonly type: 'threw'; readonly error: unknown };
 
@@ -49,13 +50,6 @@ export type WorkEnd<T> = Settled<T> & {
   readonly reclaimable: Grant | undefined;
 };
 
-/** The arguments of a `run` method, whose options may be left out. */
-export type RunArguments<Options, Body> = [body: Body] | [options: Options, body: Body];
-
-export function optionsAndBody<Options, Body>(args: RunArguments<Options, Body>): [Options, Body] {
-  return (args.length === 1 ? [{}, ...args] : args) as [Options, Body];
-}
-
 /**
  * Runs the user's callback while holding a leadership or lock (`grant`), and releases that only
  * after the callback has finished.
@@ -66,6 +60,7 @@ export async function work<T>(
   options: WorkOptions & ReclaimOptions,
   body: () => Promise<T> | T,
   isLock = false,
+  release: (end: Settled<T>) => Promise<void> = () => grant.resign(),
 ): Promise<WorkEnd<T>> {
   const unlink = stopWith(core, grant, options.signal);
   const { election, token } = grant.facts;
@@ -82,7 +77,7 @@ export async function work<T>(
   }
   const { loss } = grant;
   if (options.reclaim === true && isLocalLoss(loss)) return { ...end, loss, reclaimable: grant };
-  await grant.resign().catch((error: unknown) => {
+  await release(end).catch((error: unknown) => {
     core.ports.log.warn(
       { event: 'resign_failed', err: error, election },
       'could not resign; the leadership or lock will expire with its lease',
@@ -150,8 +145,13 @@ function settled<T>(
   const endHold = core.shutdown.hold(grant.facts.election);
   return new Promise((resolve) => {
     let cancel: (() => void) | undefined;
+    let isStuck = false;
+    const giveUp = (): void => {
+      isStuck = true;
+      resolve('stuck');
+    };
     const onAbort = (): void => {
-      cancel = core.ports.timers.after(stuckAfterMs, () => resolve('stuck'), { ref: true });
+      cancel = core.ports.timers.after(stuckAfterMs, giveUp, { ref: true });
     };
     const finish = (end: Settled<T>): void => {
       disarm();
@@ -159,6 +159,8 @@ function settled<T>(
       grant.signal.removeEventListener('abort', onAbort);
       cancel?.();
       resolve(end);
+      if (isStuck && end.type === 'threw')
+        reportLateError(core.ports, 'a stuck body of run()', end.error, grant.signal);
     };
     if (grant.signal.aborted) onAbort();
     else grant.signal.addEventListener('abort', onAbort, { once: true });

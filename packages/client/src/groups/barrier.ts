@@ -1,4 +1,4 @@
-import { checkOptions } from '../arguments/options.js';
+import { checkArgumentCount, checkOptions } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import { checkInteger, checkWait } from '../arguments/values.js';
 import { waitLimit, type WaitLimit } from '../calls/wait-limit.js';
@@ -43,6 +43,7 @@ export class Barrier {
    * opened during a disconnection.
    */
   async enter(options: EnterOptions = {}): Promise<Entered> {
+    checkArgumentCount(this.#core, 'enter(options)', arguments, 1);
     checkOptions(this.#core, shapes.JOIN, options);
     const core = this.#core;
     const { timeoutMs, ...join } = options;

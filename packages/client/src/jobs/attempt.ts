@@ -3,6 +3,7 @@ import { hasCode, RaftdError } from '../base/errors.js';
 import type { Cancel } from '../base/ports.js';
 import { type TracedOperation, tracedOutcome } from '../telemetry/tracing.js';
 import { whenAborted } from '../time/waiting.js';
+import { reportLateError } from '../warnings/unhandled-errors.js';
 import type { RecipeHost } from '../recipes/host.js';
 import type { Plan, Tick } from './plan.js';
 import { iso, type RunStart } from './records.js';
@@ -126,6 +127,8 @@ export class Attempts {
       return { type: 'succeeded', tick };
     } catch (error) {
       const { signal } = this.#leadership;
+      if (tick.signal.aborted)
+        reportLateError(this.#host.ports, `job '${this.#plan.name}'`, error, tick.signal);
       if (signal.aborted) return { type: 'stopped', error: signal.reason, tick };
       // The job's `assertHeld()` calls throw LEADERSHIP_SUSPECT while lease renewals are
       // unacknowledged, as during a Raft failover.

@@ -4,8 +4,9 @@ import { whenAborted } from '../time/waiting.js';
 import { ClusterClock } from './cluster-clock.js';
 import { type RecipeHost, retryDelayMs, retryTransient } from '../recipes/host.js';
 import { type AttemptEnd, Attempts, isStopping } from './attempt.js';
-import { errorFields } from './error-text.js';
+import { errorFields } from '../base/error-text.js';
 import { dayOfDateTick } from './dates.js';
+import { OutageWatch } from './outage.js';
 import { endingOf, isTriggered } from './outcomes.js';
 import { type EndTurn, takeTurn } from './pacing.js';
 import { type Job, makePlan, type Plan, type ScheduleOptions } from './plan.js';
@@ -26,7 +27,7 @@ import {
 import { JobReporter } from './reporter.js';
 import { isDateSkipped, skipOf, skipState } from './skips.js';
 import { JobStore, type NewEntry, RecordChanged } from './store.js';
-import { takeOver } from './take-over.js';
+import { crashedText, takeOver } from './take-over.js';
 
 type Origin = Pick<JobRequest, 'user' | 'reason'>;
 
@@ -97,7 +98,7 @@ class JobLeader {
     }
   }
 
-  /** An exiting process resigns, which the next leader would not count as a crash. */
+  /** Tells the next leader of a crash. Release 0.5.0 counts it only with this note. */
   noteExit(): void {
     const { running } = this.#store.record;
     if (running?.token !== String(this.#leadership.token) || running.stopping === true) return;
@@ -337,6 +338,7 @@ class JobLeader {
     const running = this.#start(tick, request, Math.floor(await this.#clock.now()));
     const startMs = clock.monotonicMs();
     this.#leadership.signal.throwIfAborted();
+    using outage = new OutageWatch(this.#host, this.#leadership);
     this.#isRequestsTurn = request === undefined;
     const duplicateAttempts = store.record.duplicateAttempts + Number(attempt > 1);
     await store.save({ record: { ...kept(store.record, tick), duplicateAttempts, running } });
@@ -353,13 +355,10 @@ class JobLeader {
     // the write of the result is refused, and the error is no failure of the job.
     const mayBeDeposed = hasCode(end.error, 'FENCED');
     if (isReported && !mayBeDeposed) this.#plan.onError(end.error, end.tick);
+    const result = RESULTS[end.type];
+    const isCrash = result === 'interrupted' && !isStopping(this.#leadership) && !outage.isCutOff;
     try {
-      await this.#record(tick, end, {
-        type: 'run',
-        ...running,
-        result: RESULTS[end.type],
-        endedAtMs,
-      });
+      await this.#record(tick, end, { type: 'run', ...running, result, endedAtMs }, isCrash);
     } finally {
       if (end.abandoned !== undefined) await this.#abandon(end.tick.idempotencyKey, end.abandoned);
     }
@@ -390,10 +389,16 @@ class JobLeader {
     return end;
   }
 
-  async #record(tick: Unfinished, end: AttemptEnd, run: Omit<JobRun, 'id'>): Promise<void> {
+  async #record(
+    tick: Unfinished,
+    end: AttemptEnd,
+    run: Omit<JobRun, 'id'>,
+    isCrash: boolean,
+  ): Promise<void> {
     const { record } = this.#store;
     const isFailure = end.type === 'failed' || end.type === 'timed-out';
-    const open = isFailure ? { ...tick, failures: tick.failures + 1, crashes: 0 } : tick;
+    const crashes = isFailure ? 0 : tick.crashes + Number(isCrash);
+    const open = { ...tick, failures: tick.failures + Number(isFailure), crashes };
     const count = (this.#retries.get(tick.scheduledAtMs)?.count ?? 0) + 1;
     let change: Change | undefined;
     let details: Partial<JobRun> = errorFields(end.error);
@@ -409,10 +414,15 @@ class JobLeader {
       change = this.#finished(tick, 'failed');
     } else if (isFailure) {
       details = { ...details, willRetry: true };
+    } else if (isCrash && crashes >= this.#plan.maxCrashes) {
+      change = this.#finished(tick, 'failed');
+      details = { result: 'failed', error: crashedText(details.error, crashes) };
     } else if (end.type === 'stopped' && isStopping(this.#leadership)) {
       details = { error: 'the worker was stopped' };
     }
     await this.#store.save(change ?? { record: kept(record, open) }, [{ ...run, ...details }]);
+    if (details.result === 'failed')
+      this.#plan.notify('warn', 'job_crashed', `${end.tick.idempotencyKey}: ${details.error}`);
     const atMs = this.#host.ports.clock.monotonicMs() + retryDelayMs(count - 1);
     this.#retries.set(tick.scheduledAtMs, { count, atMs });
     if (tick.request !== undefined) this.#yielding = change === undefined ? tick.request : 0;

@@ -2,10 +2,10 @@ import { checkFunction, checkName } from '../arguments/values.js';
 import type { Leadership } from '../elections/leadership.js';
 import type { RunOptions } from '../elections/run.js';
 import { warnProcess } from '../base/own-process.js';
-import { callListener } from '../base/ports.js';
+import { callListener } from '../warnings/unhandled-errors.js';
 import { Calendar } from './calendar.js';
 import type { RecipeHost } from '../recipes/host.js';
-import { errorFields } from './error-text.js';
+import { errorFields } from '../base/error-text.js';
 import type { RunCause } from './records.js';
 
 export type MissedPolicy = 'skip' | 'latest' | 'all';
@@ -39,7 +39,8 @@ export interface ScheduleOptions extends RunOptions {
    */
   readonly runTimeoutMs?: number | undefined;
   /**
-   * A tick fails once its worker has died or lost its lease in this many attempts in a row.
+   * A tick fails once this many attempts in a row were interrupted, as by a crash or a lost lease.
+   * A shutdown, an outage of the cluster, a transfer, an eviction and a pause do not count.
    * Default: 10, or Infinity if `retries` is Infinity.
    */
   readonly maxCrashes?: number | undefined;
@@ -132,12 +133,25 @@ export function makePlan(host: RecipeHost, name: string, options: ScheduleOption
       const { idempotencyKey, date, attempt } = tick;
       const details = { event: 'job_attempt_failed', job: name, idempotencyKey, date, attempt };
       log.warn({ ...details, err: error }, 'a run of the job failed');
-      callListener(log, () => onError(error, tick));
+      callListener(
+        host.ports,
+        `onError of job '${name}'`,
+        () => onError(error, tick),
+        (own) => {
+          if (own !== error) warnOfError(error, tick);
+        },
+      );
     },
     notify: (level, event, text) => {
       const message = `job '${name}': ${text}`;
       log[level]({ event, job: name }, message);
-      callListener(log, () => onNotice({ level, event, job: name, message }));
+      const notice = { level, event, job: name, message };
+      callListener(
+        host.ports,
+        `onNotice of job '${name}'`,
+        () => onNotice(notice),
+        () => warnOfNotice(notice),
+      );
     },
   };
 }

@@ -11,6 +11,8 @@ export const requestPrefix = (name: string): string => `${recordKey(name)}#reque
 /** Under the history's prefix, so that a binding or removal of the history covers it. */
 export const outcomesKey = (name: string): string => `${historyPrefix(name)}outcomes`;
 export const schedulesKey = (name: string): string => `${historyPrefix(name)}schedules`;
+/** Holds the token of the last leader whose attempt an outage of the cluster interrupted. */
+export const outageKey = (name: string): string => `${historyPrefix(name)}outage`;
 /** Under the requests' prefix, so that whoever may make a request may write it. */
 export const triggersKey = (name: string): string => `${requestPrefix(name)}triggers`;
 
@@ -95,7 +97,7 @@ export interface Unfinished {
   readonly scheduledAtMs: number;
   readonly attempt: number;
   readonly failures: number;
-  /** Consecutive attempts during which the worker died. */
+  /** Consecutive interrupted attempts that count toward `maxCrashes`. */
   readonly crashes: number;
   /** The id of the request that the tick belongs to. Undefined for a scheduled tick. */
   readonly request?: number | undefined;

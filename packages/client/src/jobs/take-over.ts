@@ -2,6 +2,7 @@ import type { HandOver } from '@raftd/protocol';
 import type { Leadership } from '../elections/leadership.js';
 import { describe } from './cron-expression.js';
 import { type RecipeHost, retryTransient } from '../recipes/host.js';
+import { hadOutage } from './outage.js';
 import type { Plan } from './plan.js';
 import { type Change, finished, kept } from './progress.js';
 import { readRequests } from './read.js';
@@ -64,19 +65,40 @@ async function handOvers({ host, plan, leadership }: Successor): Promise<readonl
   return read?.handOvers ?? [];
 }
 
+const BY_OPERATOR: readonly HandOver['cause'][] = ['evicted', 'transferred', 'paused', 'resumed'];
+
+/** Why an attempt has no result, and whether that counts toward `maxCrashes`. */
+async function interruptionOf(
+  { host, leadership }: Successor,
+  token: string,
+  stopping: boolean | 'crashed' | undefined,
+  cause: HandOver['cause'],
+): Promise<{ readonly error: string; readonly isCrash: boolean }> {
+  const died = { error: 'the worker died, froze or lost the cluster', isCrash: true };
+  if (token === String(leadership.token))
+    return { error: 'the record was edited during the run', isCrash: true };
+  if (stopping === true) return { error: 'the worker was stopped', isCrash: false };
+  if (stopping === 'crashed') return died;
+  if (await hadOutage(host, leadership, token))
+    return { error: 'the cluster was unavailable', isCrash: false };
+  if (cause === 'lease-expired') return died;
+  const hint =
+    cause === 'resigned' ? ' (as after a blocked event loop or a failed health check)' : '';
+  const error = `the worker lost its leadership: ${cause}${hint}`;
+  return { error, isCrash: !BY_OPERATOR.includes(cause) };
+}
+
+export function crashedText(error: string | undefined, crashes: number): string {
+  return `${error} in ${crashes} attempts in a row, so the tick has failed`;
+}
+
 async function endOpenRun(successor: Successor, update: Update): Promise<void> {
   const { record, nowMs } = update;
   if (record.running === undefined) return;
   const { stopping, ...start } = record.running;
   const end = (await handOvers(successor)).find(({ from }) => String(from?.token) === start.token);
-  const isOwn = start.token === String(successor.leadership.token);
   const cause = end?.cause ?? 'lease-expired';
-  const hasDied = cause === 'lease-expired' || stopping === 'crashed';
-  const isCrash = hasDied && stopping !== true && !isOwn;
-  let error = `the worker lost its leadership: ${cause}`;
-  if (stopping === true) error = 'the worker was stopped';
-  if (isOwn) error = 'the record was edited during the run';
-  if (isCrash) error = 'the worker died, froze or lost the cluster';
+  const { error, isCrash } = await interruptionOf(successor, start.token, stopping, cause);
   const endedAtMs = Math.max(start.startedAtMs, Math.min(end?.atWallMs ?? nowMs, nowMs));
   const run = { type: 'run', ...start, endedAtMs } as const;
   const open = openTicks(record).find((it) => it.scheduledAtMs === start.scheduledAtMs);
@@ -96,8 +118,7 @@ async function endOpenRun(successor: Successor, update: Update): Promise<void> {
     // Keep the two totals in step, or this failure would look like that of an older worker.
     if (written)
       update.record = { ...update.record, written: { ...written, failed: written.failed + 1 } };
-    error = `${error} in ${crashes} attempts in a row, so the tick has failed`;
-    update.entries.push({ ...run, result: 'failed', error });
+    update.entries.push({ ...run, result: 'failed', error: crashedText(error, crashes) });
     return;
   }
   update.record = {

@@ -3,6 +3,7 @@ import type { CallContext } from '../core/contexts.js';
 import { RaftdError } from '../base/errors.js';
 import { afterReading, timerDelayMs } from '../base/ports.js';
 import { pause } from '../time/waiting.js';
+import { reportLateError, warnOfError } from '../warnings/unhandled-errors.js';
 
 /** The check fails if it returns false, throws or times out. `signal` aborts on a timeout. */
 export type HealthCheck = (options: {
@@ -94,6 +95,10 @@ function runHealthCheck(
       ended.removeEventListener('abort', onEnded);
       resolve(failure);
     };
+    const fail = (error: unknown): void => {
+      warnOfError(core.ports.clock, 'the health check failed', error);
+      finish(error);
+    };
     const onEnded = (): void => {
       controller.abort(ended.reason);
       finish(undefined);
@@ -101,14 +106,18 @@ function runHealthCheck(
     const onTimeout = (): void => {
       const late = new RaftdError('TIMEOUT', `the health check timed out after ${timeoutMs} ms`);
       controller.abort(late);
-      finish(late);
+      fail(late);
     };
     const cancel = afterReading(core.ports.timers, timeoutMs, onTimeout, { ref: true });
     ended.addEventListener('abort', onEnded, { once: true });
     const checking = async (): Promise<boolean | void> => check({ signal: controller.signal });
     checking().then(
       (healthy) => finish(healthy === false ? new Error('health check returned false') : undefined),
-      (error: unknown) => finish(error ?? new Error('the health check failed')),
+      (error: unknown) => {
+        const { signal } = controller;
+        if (signal.aborted) reportLateError(core.ports, 'the health check', error, signal);
+        else fail(error ?? new Error('the health check failed'));
+      },
     );
   });
 }

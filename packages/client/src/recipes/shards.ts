@@ -4,10 +4,11 @@ import { isLeaseUnusable } from '../elections/campaign.js';
 import type { Leadership } from '../elections/leadership.js';
 import { standingIn } from '../elections/standing.js';
 import type { WorkOptions } from '../elections/work.js';
+import { errorFields } from '../base/error-text.js';
 import { invalidArgument, isStuck, RaftdError } from '../base/errors.js';
 import { isMember, type JoinOptions, type Membership } from '../groups/group.js';
 import type { KeyValue } from '../keys/key-value.js';
-import { callListener } from '../base/ports.js';
+import { callListener, reportError, reportLateError } from '../warnings/unhandled-errors.js';
 import { pause, whenAborted, withEitherSignal } from '../time/waiting.js';
 import { type RecipeHost, retryDelayMs, retryTransient } from './host.js';
 import { rebalance } from './rebalance.js';
@@ -124,7 +125,13 @@ class ShardWorker {
     ).catch((error: unknown) => this.#errors.push(error));
     this.#assign([]);
     await Promise.all([...this.#running, this.#leave()]);
-    if (this.#errors.length > 0) throw this.#errors.find(isStuck) ?? this.#errors[0];
+    if (this.#errors.length === 0) return;
+    const thrown = this.#errors.find(isStuck) ?? this.#errors[0];
+    // The caller gets one error. Shards that fail together often fail in the same way.
+    for (const other of this.#errors)
+      if (!isStuck(other) && errorFields(other).error !== errorFields(thrown).error)
+        reportError(this.#host.ports, `another shard of "${this.#task.name}" failed too`, other);
+    throw thrown;
   }
 
   /**
@@ -272,8 +279,10 @@ class ShardWorker {
    */
   async #work(shard: number, leadership: Leadership): Promise<void> {
     const { body, onError } = this.#task;
-    const { clock, log, timers } = this.#host.ports;
+    const { ports } = this.#host;
+    const { clock, timers } = ports;
     const { signal } = leadership;
+    const who = `the body of "${leadership.election}"`;
     standingIn(leadership).countChange = this.#count.change;
     for (let failures = 0; leadership.held; failures += 1) {
       const startMs = clock.monotonicMs();
@@ -281,10 +290,17 @@ class ShardWorker {
         await body(shard, leadership);
         break;
       } catch (error) {
-        if (!leadership.held) break;
+        if (!leadership.held) return reportLateError(ports, who, error, signal);
         const isInDoubt = error instanceof RaftdError && error.code === 'LEADERSHIP_SUSPECT';
         if (onError === undefined || isInDoubt) throw error;
-        callListener(log, () => onError(error, shard));
+        callListener(
+          ports,
+          'onError of shards()',
+          () => onError(error, shard),
+          (own) => {
+            if (own !== error) reportError(ports, `${who} failed`, error);
+          },
+        );
       }
       if (clock.monotonicMs() - startMs >= RECOVERED_MS) failures = 0;
       await pause(timers, retryDelayMs(failures), [signal]);

@@ -10,7 +10,7 @@ import {
   toRange,
   toSingleRange,
 } from '../keys/keys.js';
-import { callListener } from '../base/ports.js';
+import { callListener } from '../warnings/unhandled-errors.js';
 import { Subscription } from './subscription.js';
 import { type WatchHandlers, WatchStream } from './watch-stream.js';
 
@@ -90,7 +90,7 @@ export function watch(
       onOpened: (from) => {
         if (isOpened) return;
         isOpened = true;
-        callListener(core.ports.log, () => options.onOpened?.(from));
+        callListener(core.ports, 'onOpened', () => options.onOpened?.(from));
       },
       onChanges: (changes) => {
         for (const event of toEvents(changes)) sink.push(event);

@@ -201,3 +201,93 @@ test("missed: 'skip' repeats an interrupted run days later, and records the tick
     ]);
     expect(logged('job_skipped')[0]).toMatch(/01-02T02:00.* to .*01-04T02:00/);
   }));
+
+const DEFAULT_TTL = { ...DAILY, ttlMs: 10_000 };
+
+test.each([
+  ['blocks until it gives up its lease', ({ block }) => block(9_300)],
+  ['blocks until its lease expires', ({ block }) => block(15_000)],
+  ['blocks and then doubts its lease', (it) => it.block(6_000, () => it.leadership.assertHeld())],
+  ['is cut off alone', (it) => it.cutOff(15_000)],
+  ['fails the health check', (it) => it.sicken()],
+  ['resigns', ({ leadership }) => leadership.resign()],
+  ['has its lease revoked', (it) => it.operator.revokeLease(it.leadership.lease)],
+  ['finds its store blocked', () => Promise.reject({ code: 'FENCE_BUSY' })],
+])('a job that %s runs maxCrashes times', (_, act) =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    const operator = await cluster.connect();
+    let isHealthy = true;
+    const faults = {
+      async block(ms, after?) {
+        cluster.freeze(client);
+        await cluster.advance(ms);
+        cluster.thaw(client);
+        after?.();
+      },
+      async cutOff(ms) {
+        cluster.partition([client]);
+        await cluster.advance(ms);
+        cluster.heal();
+      },
+      async sicken() {
+        isHealthy = false;
+        await cluster.advance(3_000);
+        isHealthy = true;
+      },
+    };
+    const job = async ({ leadership }) => {
+      // After a renewal, the lease has its whole TTL left.
+      await cluster.until(() => leadership.remainingMs > 8_500);
+      await act({ ...faults, operator, leadership });
+    };
+    const options = { ...DEFAULT_TTL, maxCrashes: 2, health: () => isHealthy };
+    const { client, logged } = await worker(cluster, job, options);
+    await cluster.jump(3 * HOUR);
+    await cluster.advance(70_000);
+    expect(await historyOf(operator)).toEqual([
+      '01-01T02:00 1 interrupted',
+      '01-01T02:00 2 failed',
+    ]);
+    expect(logged('job_crashed')).toHaveLength(1);
+  }),
+);
+
+test.each([
+  ['stop', 9_500, {}],
+  ['stop', 60_000, {}],
+  ['stop', 20_000, { graceMs: 2_000 }],
+  ['stop', 3_000, { onSuspect: 'abort' }],
+  ['freeze', 20_000, {}],
+  ['freeze', 20_000, { reclaim: true }],
+])('an outage is no crash: %s the nodes for %i ms, with %j', (fault, ms, options) =>
+  withTestCluster({ limitMs: 300_000 }, async (cluster) => {
+    const jobs = [
+      untilAborted,
+      // This one finishes, but cannot record that.
+      ({ signal }) => once(signal, 'abort'),
+      async ({ leadership }) => {
+        for (;;) await cluster.advance(100).then(() => leadership.assertHeld());
+      },
+    ];
+    const ticks = [];
+    const job = (tick) => jobs[ticks.push(tick) - 1]?.(tick);
+    const start = () => worker(cluster, job, { ...DEFAULT_TTL, maxCrashes: 1, ...options });
+    const workers = [await start(), await start()];
+    const hasFailed = () => workers.some(({ logged }) => logged('job_crashed').length > 0);
+    await cluster.advance(1_000);
+    await workers[0].client.job('job').trigger();
+    for (const attempt of [1, 2, 3]) {
+      await cluster.until(() => ticks.length === attempt || hasFailed());
+      const nodes = ['n1', 'n2', 'n3'];
+      for (const node of nodes) cluster[fault](node);
+      await cluster.advance(ms);
+      for (const node of nodes) cluster[fault === 'stop' ? 'start' : 'thaw'](node);
+    }
+    await cluster.advance(30_000);
+    const runs = await workers[0].client.job('job').runs();
+    expect(runs.map(({ result }) => result)).toEqual([
+      'succeeded',
+      ...Array(3).fill('interrupted'),
+    ]);
+  }),
+);

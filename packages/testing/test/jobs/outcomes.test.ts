@@ -248,10 +248,10 @@ test.each([
   [Object.assign(new Error('duplicate key'), { code: '23505' }), 'duplicate key (23505)'],
   [new Error('fetch failed', { cause: { code: 'EPIPE', headers } }), 'fetch failed: EPIPE'],
   [{ message: 'Forbidden', code: 403, headers }, 'Forbidden (403)'],
-  [{ headers }, 'the job threw an object without a message'],
+  [{ headers }, 'an object without a message was thrown'],
   [
     new Proxy({}, { get: (_, name) => (name === 'message' ? unreadable() : undefined) }),
-    'the job threw an object without a message',
+    'an object without a message was thrown',
   ],
 ])('the history says what an error is about, and no more (%#)', (thrown, error) =>
   withTestCluster(ONE_NODE, async (cluster) => {

@@ -15,9 +15,15 @@ export function errorFields(error: unknown): { error: string; exitCode: number |
   }
   const exitCode = field(error, 'exitCode');
   return {
-    error: texts.join(': ') || 'the job threw an object without a message',
+    error: texts.join(': ') || 'an object without a message was thrown',
     exitCode: Number.isSafeInteger(exitCode) ? (exitCode as number) : undefined,
   };
+}
+
+/** The lines of an error's stack that say where it was created. */
+export function framesOf(error: unknown): string | undefined {
+  const stack = field(error, 'stack');
+  return typeof stack === 'string' ? stack.match(/^ +at .*/gm)?.join('\n') : undefined;
 }
 
 /** Does not use `instanceof`, because errors of another realm, as in Jest, would fail it. */

@@ -1,0 +1,90 @@
+// What the `run` methods of elections, locks and semaphores share: their arguments, and what
+// happens to a failure that the caller does not handle.
+
+import { checkArgumentCount } from '../arguments/options.js';
+import { LeadershipLostError, RaftdError } from '../base/errors.js';
+import type { LeaseContext } from '../core/contexts.js';
+import { reportError } from '../warnings/unhandled-errors.js';
+
+/** The arguments of a `run` method, whose options may be left out. */
+export type RunArguments<Options, Body> = [body: Body] | [options: Options, body: Body];
+
+export interface RunCall {
+  /** Whether the caller has awaited the promise, or called `then`, `catch` or `finally` on it. */
+  isHandled: boolean;
+  /** If set, a failure that nobody handles is an unhandled rejection instead of a warning. */
+  isFatal: boolean;
+}
+
+interface Signals {
+  readonly signal?: AbortSignal | undefined;
+  readonly waitSignal?: AbortSignal | undefined;
+}
+
+/** A promise that notices its handlers. `await` calls the `then` of a subclass too. */
+class RunPromise<T> extends Promise<T> {
+  static override readonly [Symbol.species]: PromiseConstructor = Promise;
+  readonly #call: RunCall = { isHandled: false, isFatal: false };
+
+  get call(): RunCall {
+    return this.#call;
+  }
+
+  override then<Value = T, Recovered = never>(
+    onValue?: ((value: T) => Value | PromiseLike<Value>) | null,
+    onError?: ((error: unknown) => Recovered | PromiseLike<Recovered>) | null,
+  ): Promise<Value | Recovered> {
+    this.#call.isHandled = true;
+    return super.then(onValue, onError);
+  }
+
+  /** Keeps Node.js from reporting a rejection. */
+  mute(): void {
+    void super.then(undefined, () => undefined);
+  }
+}
+
+/** Starts a `run` method. `close()` waits until its body has ended and its grant is released. */
+export function startRun<Options extends Signals, Body, T>(
+  core: LeaseContext,
+  name: string | readonly string[],
+  args: RunArguments<Options, Body>,
+  run: (options: Options, body: Body, call: RunCall) => Promise<T>,
+): Promise<T> {
+  checkArgumentCount(core, 'run(options, body)', args, 2);
+  const [options, body] = (args.length === 1 ? [{}, ...args] : args) as [Options, Body];
+  let resolve!: (value: T) => void;
+  let reject!: (error: unknown) => void;
+  const result = new RunPromise<T>((...settlers) => void ([resolve, reject] = settlers));
+  const { call } = result;
+  const onError = (error: unknown): void => {
+    reject(error);
+    if (call.isHandled) return;
+    const isQuiet = isRequestedStop(core, options, error);
+    if (call.isFatal && !isQuiet) return;
+    result.mute();
+    if (isQuiet) return;
+    const what = `run() of "${String(name)}" has ended with an error that nothing handles`;
+    // Like Node.js, this accepts a handler that is added in the same turn of the event loop.
+    core.ports.timers.defer(() => call.isHandled || reportError(core.ports, what, error));
+  };
+  core.background(run(options, body, call).then(resolve, onError));
+  return result;
+}
+
+/** Whether the error says only that the program closed the client or aborted the call. */
+function isRequestedStop(
+  core: LeaseContext,
+  options: Signals | undefined,
+  error: unknown,
+): boolean {
+  const isClosed =
+    error instanceof LeadershipLostError
+      ? error.reason === 'closed'
+      : error instanceof RaftdError && error.code === 'CLIENT_CLOSED';
+  if (isClosed) return core.closing.aborted || core.shutdown.signal.aborted;
+  const causes = [error, (error as Error | undefined)?.cause];
+  return [options?.signal, options?.waitSignal].some(
+    (it) => it?.aborted && causes.includes(it.reason),
+  );
+}

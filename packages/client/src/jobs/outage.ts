@@ -1,0 +1,85 @@
+// An attempt that an outage of the cluster interrupts must not count toward `maxCrashes`. The
+// worker can tell that it ran while its renewals failed, but not whether it alone was cut off. So
+// it sends a note under its token. Leases do not expire during an outage, so the cluster accepts
+// the note when it is back. If the cluster kept running, the token has ended and it is refused.
+
+import type { Cancel } from '../base/ports.js';
+import type { Leadership } from '../elections/leadership.js';
+import { type RecipeHost, retryTransient } from '../recipes/host.js';
+import { whenAborted } from '../time/waiting.js';
+import { isStopping } from './attempt.js';
+import { outageKey } from './records.js';
+
+/** While the note waits, it stays ahead of the resignation in the client's order of writes. */
+const NOTE_TIMEOUT_MS = 3_600_000;
+
+/** Watches one attempt, and sends the note if an outage may have ended its leadership. */
+export class OutageWatch {
+  readonly #host: RecipeHost;
+  readonly #leadership: Leadership;
+  readonly #unlisten: readonly Cancel[];
+  /** A stall that can cost the lease makes a timer of this length late by over its length. */
+  readonly #periodMs: number;
+  #cancelTimer: Cancel | undefined;
+  #dueAtMs = Number.POSITIVE_INFINITY;
+  #stalledAtMs = Number.NEGATIVE_INFINITY;
+  #isSuspect: boolean;
+
+  constructor(host: RecipeHost, leadership: Leadership) {
+    this.#host = host;
+    this.#leadership = leadership;
+    this.#periodMs = leadership.stopBudgetMs;
+    this.#isSuspect = leadership.state === 'suspect';
+    this.#unlisten = [
+      leadership.on('state', (state) => (this.#isSuspect = state === 'suspect')),
+      whenAborted(leadership.signal, () => this.#onEnd()),
+    ];
+    this.#tick();
+  }
+
+  /** Whether renewals fail, although this process has been able to send them. */
+  get isCutOff(): boolean {
+    this.#checkForStall();
+    const { state, loss, ttlMs } = this.#leadership;
+    const isLost = loss?.reason === 'expired' || loss?.reason === 'suspect';
+    const ranMs = this.#host.ports.clock.monotonicMs() - this.#stalledAtMs;
+    return (isLost || this.#isSuspect || state === 'suspect') && ranMs > ttlMs;
+  }
+
+  [Symbol.dispose](): void {
+    this.#cancelTimer?.();
+    for (const unlisten of this.#unlisten) unlisten();
+  }
+
+  #tick(): void {
+    const { clock, timers } = this.#host.ports;
+    this.#checkForStall();
+    this.#dueAtMs = clock.monotonicMs() + this.#periodMs;
+    this.#cancelTimer = timers.after(this.#periodMs, () => this.#tick(), { ref: false });
+  }
+
+  #checkForStall(): void {
+    const nowMs = this.#host.ports.clock.monotonicMs();
+    if (nowMs - this.#dueAtMs > this.#periodMs) this.#stalledAtMs = nowMs;
+  }
+
+  #onEnd(): void {
+    if (isStopping(this.#leadership) || !this.isCutOff) return;
+    const { election, token } = this.#leadership;
+    const put = { type: 'put', key: outageKey(election), value: String(token) } as const;
+    // The leadership's own guard would refuse this without asking the cluster.
+    const note = { then: [put], guard: { election, token } };
+    const options = { timeoutMs: NOTE_TIMEOUT_MS };
+    retryTransient(this.#host, () => this.#host.client.txn(note, options)).catch(() => undefined);
+  }
+}
+
+/** Whether the leader with this token has left the note. */
+export async function hadOutage(
+  host: RecipeHost,
+  { election, signal }: Leadership,
+  token: string,
+): Promise<boolean> {
+  const note = await retryTransient(host, () => host.client.get(outageKey(election), { signal }));
+  return note?.valueText === token;
+}

@@ -1,0 +1,110 @@
+// Errors of the user's code that reach no caller become process warnings.
+
+import { isPromise } from 'node:util/types';
+import { errorFields, framesOf } from '../base/error-text.js';
+import { isTransient, someCause } from '../base/errors.js';
+import { warnProcess } from '../base/own-process.js';
+import type { ClientPorts, Clock, Logger } from '../base/ports.js';
+
+type Ports = Pick<ClientPorts, 'clock' | 'log'>;
+
+const CODE = 'RAFTD_UNHANDLED_ERROR';
+const PERIOD_MS = 60_000;
+const WARNINGS_PER_PERIOD = 20;
+
+/** The warnings of the current period. Each client has a clock of its own. */
+const periods = new WeakMap<Clock, { readonly endMs: number; readonly messages: Set<string> }>();
+
+/** Logs an error and warns of it. `what` is a clause, such as "the health check failed". */
+export function reportError({ clock, log }: Ports, what: string, error: unknown): void {
+  log.error({ event: 'unhandled_error', err: error }, what);
+  warnOfError(clock, what, error);
+}
+
+/** Emits the warning alone, for an error that has a log event of its own. */
+export function warnOfError(clock: Clock, what: string, error: unknown): void {
+  const nowMs = clock.monotonicMs();
+  let period = periods.get(clock);
+  if (period === undefined || nowMs >= period.endMs) {
+    period = { endMs: nowMs + PERIOD_MS, messages: new Set() };
+    periods.set(clock, period);
+  }
+  const { messages } = period;
+  const message = `${what}: ${errorFields(error).error}`;
+  if (messages.has(message) || messages.size > WARNINGS_PER_PERIOD) return;
+  messages.add(message);
+  if (messages.size <= WARNINGS_PER_PERIOD) warnProcess(CODE, message, framesOf(error));
+  else warnProcess(CODE, "too many errors; for up to a minute, only the client's logger gets them");
+}
+
+/** The codes and names with which work fails because it was told to stop, or lost its grant. */
+const STOPPED: readonly unknown[] = [
+  ...['AbortError', 'ERR_CANCELED', 'CLIENT_CLOSED', 'FENCED'],
+  ...['LEADERSHIP_LOST', 'LEADERSHIP_SUSPECT', 'LEASE_LOST', 'LEASE_NOT_FOUND'],
+];
+
+/** Whether work threw this because its signal aborted, or because of the outage behind that. */
+export function isCausedByAbort(error: unknown, { aborted, reason }: AbortSignal): boolean {
+  const isReason = (it: unknown): boolean =>
+    it === reason || (it !== undefined && it === (reason as Error | undefined)?.cause);
+  const isStop = (it: { code?: unknown; name?: unknown }): boolean =>
+    isReason(it) || isTransient(it) || STOPPED.includes(it.code) || STOPPED.includes(it.name);
+  return aborted && (isReason(error) || someCause(error, isStop));
+}
+
+/** Reports the error of work whose result no longer counts, unless its signal caused it. */
+export function reportLateError(
+  ports: Ports,
+  who: string,
+  error: unknown,
+  signal: AbortSignal,
+): void {
+  if (!isCausedByAbort(error, signal))
+    reportError(ports, `${who} failed after its signal had aborted`, error);
+}
+
+/**
+ * Calls a user's listener and reports its errors, so that it cannot disrupt the client. `onFailure`
+ * can then report what the listener was told.
+ */
+export function callListener(
+  { clock, log }: Ports,
+  who: string,
+  listener: () => unknown,
+  onFailure?: (error: unknown) => void,
+): void {
+  catchErrors(listener, (error) => {
+    log.error({ event: 'listener_failed', err: error }, 'a listener failed');
+    warnOfError(clock, `${who} failed`, error);
+    onFailure?.(error);
+  });
+}
+
+const guardedLoggers = new WeakMap<Logger, Logger>();
+
+/** Wraps a user's logger, whose errors would otherwise interrupt the code that logs. */
+export function guardedLogger(clock: Clock, logger: Logger): Logger {
+  const warn = (error: unknown): void => warnOfError(clock, 'the logger failed', error);
+  const at =
+    (level: keyof Logger): Logger[keyof Logger] =>
+    (details, message) =>
+      catchErrors(() => logger[level](details, message), warn);
+  // Some warnings are logged once for each logger, so clients share the wrapper too.
+  const guarded = guardedLoggers.get(logger) ?? {
+    debug: at('debug'),
+    info: at('info'),
+    warn: at('warn'),
+    error: at('error'),
+  };
+  if (Object(logger) === logger) guardedLoggers.set(logger, guarded);
+  return guarded;
+}
+
+function catchErrors(call: () => unknown, onError: (error: unknown) => void): void {
+  try {
+    const returned = call();
+    if (isPromise(returned)) returned.catch(onError);
+  } catch (error) {
+    onError(error);
+  }
+}
