@@ -13,7 +13,9 @@ const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const MANUAL = readFileSync(join(ROOT, 'docs/guides/install.md'), 'utf8');
 const inProcesses = (...names: string[]): string[] => names.map((it) => `test/processes/${it}`);
 /** These tests depend on the database, or on an earlier release, instead of the libraries. */
-const OTHER_TESTS = 'generated lives|is upgraded';
+const OTHER_TESTS = 'the life of a database|released fence|workers of 0';
+/** The manual's examples use the calls of current drivers. */
+const LEFT_OUT = { newest: OTHER_TESTS, oldest: `${OTHER_TESTS}|example.* in the manual` };
 
 const results: { readonly text: string; readonly hasPassed: boolean }[] = [];
 const PARTS: Readonly<Record<string, () => void>> = {
@@ -82,7 +84,7 @@ function testLibraries(which: 'oldest' | 'newest'): void {
     copyWith(ROOT, copy, versions);
     const text = `${which}: ${[...versions].map((it) => it.join(' ')).join(', ')}`;
     const files = [...inProcesses('fencing-'), 'level-fence'];
-    test(text, process.execPath, [...files, '-t', `^(?!.*(${OTHER_TESTS}))`], copy);
+    test(text, process.execPath, [...files, '-t', `^(?!.*(${LEFT_OUT[which]}))`], copy);
   } finally {
     rmSync(copy, { recursive: true, force: true });
   }

@@ -10,7 +10,7 @@ export const prismaDirectory = (dialect) =>
 
 export async function openPool(dialect, url) {
   if (dialect === 'mysql') return (await import('mysql2')).createPool(url);
-  return new (await import('pg')).Pool({ connectionString: url }).on('error', () => {});
+  return new (await import('pg')).default.Pool({ connectionString: url }).on('error', () => {});
 }
 
 const endPool = (pool) => new Promise((resolve) => pool.end(resolve));
