@@ -218,10 +218,20 @@ describe('from the packed package', { concurrent: true }, () => {
     await context.expect(followGuide(page, project(), prelude)).resolves.toBeUndefined();
   });
 
-  test("the README's three commands form a cluster", async (context) => {
-    const ports = await allocatePorts(3);
+  test("the README's commands start a node and then a cluster, in one directory", async (context) => {
+    const [own, ...ports] = await allocatePorts(4);
     const directory = project();
-    const nodes = README.match(/(?<=^npx )raftd .*/gm)
+    const [single, ...members] = README.match(/(?<=^npx )raftd\b.*/gm);
+    const first = start(
+      context,
+      directory,
+      `node_modules/.bin/${single} --listen 127.0.0.1:${own}`,
+      {},
+    );
+    await untilPrinted(first, ' ready on ');
+    first.child.kill('SIGINT');
+    await first.exit;
+    const nodes = members
       .map((command) => command.replace(/740(\d)/g, (_, n) => ports[n - 1]))
       .map((command) => start(context, directory, `node_modules/.bin/${command}`, {}));
     for (const node of nodes) await untilPrinted(node, ' ready on ');
