@@ -1,5 +1,12 @@
 // Weeks and months that a change of the schedule leaves without a tick. A longer gap alone loses
 // nothing: after a move from the 1st to the 9th on the 10th, each month still has one tick.
+//
+// For example, on 10 March a monthly job moves from the 15th to the 1st:
+//
+// 1. The old schedule's next tick, 15 March, is dropped. The new one's latest, 1 March, has passed.
+// 2. Both schedules repeat monthly, and both dates are in one month. So March is at risk.
+// 3. The ticks that really run are 15 February and 1 April. Neither is in March, so March is lost,
+//    and 1 March is reported as missing.
 
 import { Calendar } from './calendar.js';
 import { monthStartsOf } from './cron-expression.js';
@@ -23,51 +30,70 @@ function periodOf(day: Day, length: number): number {
   return Math.floor(((date.getUTCFullYear() - 1970) * 12 + date.getUTCMonth()) / length);
 }
 
-/**
- * How often an expression repeats: weekly if it has a tick in every seven days of a month, or else
- * in the longest period that divides the distance of the two closest months that it names. The gap
- * between two ticks does not tell: the 31st is monthly, and so is a job that leaves out the summer.
- */
-function lengthOf({ cron }: Calendar): number {
-  const ticks = new Calendar(cron, 'UTC');
+/** The first tick on or after a date. `month` counts from January 1970. */
+function firstFrom(calendar: Calendar, month: number, date = 1): number {
+  return calendar.after(Date.UTC(1970, month, date) - 1) ?? Number.NaN;
+}
+
+const monthOf = (timeMs: number): number => periodOf(timeMs / DAY_MS, 1);
+
+function hasTickEveryWeek(ticks: Calendar, month: number): boolean {
+  const hasTickInWeek = (date: number): boolean =>
+    firstFrom(ticks, month, date) < Date.UTC(1970, month, date + 7);
+  return [1, 8, 15, 22].every(hasTickInWeek);
+}
+
+/** The distance of the two closest months that an expression names, in the year from `first`. */
+function smallestGapInMonths(cron: string, first: number): number {
   const months = new Calendar(monthStartsOf(cron) ?? cron, 'UTC');
-  const firstFrom = (calendar: Calendar, month: number, date = 1): number =>
-    calendar.after(Date.UTC(1970, month, date) - 1) ?? Number.NaN;
-  const monthOf = (timeMs: number): number => periodOf(timeMs / DAY_MS, 1);
-  const first = monthOf(firstFrom(ticks, 1));
-  const hasTick = (date: number): boolean =>
-    firstFrom(ticks, first, date) < Date.UTC(1970, first, date + 7);
-  if ([1, 8, 15, 22].every(hasTick)) return WEEK;
   let gap = 12;
   for (let month = first; month < first + 12 && gap > 1; ) {
     const next = monthOf(firstFrom(months, month + 1));
-    [gap, month] = [Math.min(gap, next - month), next];
+    gap = Math.min(gap, next - month);
+    month = next;
   }
-  return LENGTHS.findLast((length) => gap % length === 0) ?? 12;
+  return gap;
 }
 
 /**
- * One date for each period between two consecutive ticks in which the old schedule's tick was yet
- * to come and the new one's had passed. It is the date of the latter, so it can be run at once.
+ * How often an expression repeats. The gap between two ticks does not tell: the 31st is monthly,
+ * and so is a job that leaves out the summer.
  */
+function lengthOf({ cron }: Calendar): number {
+  const ticks = new Calendar(cron, 'UTC');
+  const first = monthOf(firstFrom(ticks, 1));
+  if (hasTickEveryWeek(ticks, first)) return WEEK;
+  const gap = smallestGapInMonths(cron, first);
+  return LENGTHS.findLast((length) => gap % length === 0) ?? 12;
+}
+
+/** Steps 1 and 2: the period that has both the dropped tick and the passed one, if there is one. */
+function periodAtRisk(old: Calendar, current: Calendar, changeMs: number): LostPeriod | undefined {
+  const [droppedMs, passedMs] = [old.after(changeMs), current.latest(changeMs)];
+  if (droppedMs === undefined || passedMs === undefined) return undefined;
+  const [dropped, passed] = [dayIn(old.timezone, droppedMs), dayIn(current.timezone, passedMs)];
+  const least = Math.max(lengthOf(old), lengthOf(current));
+  // A job that runs in only some months can also lose a longer period, such as the year.
+  const lengths = LENGTHS.filter((it) => it >= least && it % (least || 1) === 0);
+  const length = lengths.find((it) => periodOf(passed, it) === periodOf(dropped, it));
+  if (length === undefined) return undefined;
+  // The passed date is the one to report, because it can be run at once.
+  return { day: passed, has: (day) => periodOf(day, length) === periodOf(passed, length) };
+}
+
+/** The periods that are lost by the changes between two consecutive ticks. */
 export function lostPeriods(timeline: Timeline, previousMs: number, nextMs: number): LostPeriod[] {
   const { periods, schedules } = timeline;
   const lost: LostPeriod[] = [];
   for (const [at, { calendar, afterMs }] of periods.entries()) {
     const old = periods[at - 1]?.calendar;
     if (old === undefined || afterMs < previousMs || afterMs >= nextMs) continue;
-    const [droppedMs, passedMs] = [old.after(afterMs), calendar.latest(afterMs)];
-    if (droppedMs === undefined || passedMs === undefined) continue;
-    const [day, dropped] = [dayIn(calendar.timezone, passedMs), dayIn(old.timezone, droppedMs)];
-    const least = Math.max(lengthOf(old), lengthOf(calendar));
-    // A job that runs in only some months can also lose a longer period, such as the year.
-    const lengths = LENGTHS.filter((it) => it >= least && it % (least || 1) === 0);
-    const length = lengths.find((it) => periodOf(day, it) === periodOf(dropped, it));
-    if (length === undefined) continue;
-    const isInPeriod = (one: Day): boolean => periodOf(one, length) === periodOf(day, length);
+    const period = periodAtRisk(old, calendar, afterMs);
+    if (period === undefined) continue;
+    // Step 3. A period that several changes lose is reported once.
     const covered = [previousMs, nextMs].map((ms) => dayOf(schedules, ms));
     covered.push(...lost.map((it) => it.day));
-    if (!covered.some(isInPeriod)) lost.push({ day, has: isInPeriod });
+    if (!covered.some((day) => period.has(day))) lost.push(period);
   }
   return lost;
 }
