@@ -67,6 +67,23 @@ test('one survivor of three forms a new cluster once, and the others rejoin it',
   expect((await client.get('key', ASKING))?.valueText).toBe('more');
 });
 
+test('a recovery that is killed while it moves the log into place can be repeated', async (context) => {
+  const strace = requireProgram(context, 'strace', ['-o', '/dev/null', 'true']);
+  let wrapper: string[] = [];
+  await using cluster = await startCluster({ nodes: 1, wrapper: () => wrapper });
+  const first = await tokenAfterPut(cluster, 'kept');
+  await cluster.kill('n1');
+  const seeded = join(cluster.dataDirectory('n1'), 'seeded', 'log');
+  wrapper = [strace, '-o', '/dev/null', '-P', seeded, '-e', 'inject=/^rename:signal=KILL'];
+  await expect(cluster.startNode('n1', ['--force-new-cluster'])).rejects.toThrow();
+  expect([seeded, join(seeded, '../../log')].map(existsSync)).toEqual([true, false]);
+  wrapper = [];
+  await cluster.startNode('n1', ['--force-new-cluster']);
+  await using client = await connect(cluster.endpoints, ASKING);
+  expect((await client.get('key', ASKING))?.valueText).toBe('kept');
+  expect(await tokenAfterPut(cluster, 'more')).toBeGreaterThan(first);
+});
+
 test('a request that root leaves under a strict umask is carried out by the node', async (context) => {
   requireProgram(context, 'setpriv', ['--reuid=65534', 'true']);
   let wrapper: string[] = [];

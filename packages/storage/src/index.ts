@@ -1,4 +1,4 @@
-export { retireDirectory } from './directory/content.js';
+export { hasContent, retireDirectory } from './directory/content.js';
 export { copyContent } from './directory/copy.js';
 export { makeDirectory } from './directory/directory.js';
 export { MemoryStore } from './memory-store.js';

@@ -1,9 +1,9 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BackupHeader } from '@raftd/client/internal';
 import type { Coordinator } from '@raftd/coordinator';
-import { copyContent, openLevelStorage, type OpenStorage } from '@raftd/storage';
+import { copyContent, hasContent, openLevelStorage, type OpenStorage } from '@raftd/storage';
 import { lastConfiguration, lastTerm, stateOf } from '../cluster/stored-state.js';
 import { closeStorage } from '../host/storage.js';
 import { drawIncarnation } from '../host/system.js';
@@ -20,7 +20,7 @@ export interface StoredState {
  */
 export async function readStoppedNode(directory: string): Promise<StoredState> {
   const empty = new UsageError('NO_DATA', `${directory} holds no data; check --data-dir`);
-  if (!['log', 'mark'].some((name) => existsSync(join(directory, name)))) throw empty;
+  if (!hasContent(directory)) throw empty;
   const copy = mkdtempSync(join(tmpdir(), 'raftd-copy-'));
   try {
     await copyContent(directory, copy);

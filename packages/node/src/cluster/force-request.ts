@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { StorageError } from '@raftd/storage';
+import { hasContent, StorageError } from '@raftd/storage';
 import { forceNewCluster } from './force-new-cluster.js';
 import { type Markers, readMarker, removeMarker, writeMarker } from './markers.js';
 import type { Entrance } from './peer-watch.js';
@@ -21,7 +21,7 @@ const CLOCK_STEP_MS = 60_000;
  * Returns the time at which the request expires, in Unix ms.
  */
 export function requestNewCluster(directory: string, fenceAbove: bigint | undefined): number {
-  if (!existsSync(join(directory, 'mark'))) {
+  if (!hasContent(directory)) {
     throw new UsageError('NO_DATA', `${directory} holds no data; check --data-dir`);
   }
   const untilMs = Date.now() + VALID_FOR_MS;

@@ -19,6 +19,11 @@ export const CONTENT: readonly string[] = ['mark', 'snapshots', 'log'];
 const SEEDING = 'seeding';
 export const SEEDED = 'seeded';
 
+/** Whether the directory has data, even if a replacement of it was interrupted. */
+export function hasContent(directory: string): boolean {
+  return ['mark', join('log', 'CURRENT'), SEEDED].some((name) => existsSync(join(directory, name)));
+}
+
 /**
  * Moves the data to the archive `retired-N`, so that the node is empty at its next start. Returns
  * the archive path, or undefined if there was no data. Archives are never deleted. If the move is
