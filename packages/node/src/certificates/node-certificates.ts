@@ -10,6 +10,8 @@ import {
 import { parseHostPort } from '../settings/addresses.js';
 import { UsageError } from '../settings/usage-error.js';
 import { areCompatible, namesHost, proveCertificates } from './certificate-checks.js';
+import { certificateValidity } from './certificate-expiry.js';
+import { ExpiryLog } from './expiry-log.js';
 import type { RaftdSettings } from '../settings/settings.js';
 import type { TlsSettings } from '../settings/tls-settings.js';
 
@@ -30,6 +32,7 @@ export class NodeCertificates {
   /** The host that this node advertises to clients. */
   readonly #host: string;
   readonly #files: TlsSettings;
+  readonly #expiry = new ExpiryLog();
   #current: LoadedCertificates;
   #lastProblem: string | undefined;
   /** Reloads run one at a time, so that older files cannot replace newer ones. */
@@ -68,8 +71,9 @@ export class NodeCertificates {
     return [`the certificate does not name ${this.#host}, which this node advertises to clients`];
   }
 
-  /** Reloads whenever the files change, for the life of the process. */
+  /** Reloads whenever the files change, and logs their expiry, for the life of the process. */
   watch(log: Logger): void {
+    this.#expiry.observe(certificateValidity(this.#current), Date.now(), log);
     setTimeout(() => void this.reload(log, false).then(() => this.watch(log)), POLL_MS).unref();
   }
 
