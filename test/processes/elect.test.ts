@@ -10,6 +10,7 @@ import {
   run,
   SharedCluster,
   type Stubborn,
+  startRaftctl,
   startStubborn,
 } from '../src/index.js';
 
@@ -247,4 +248,17 @@ test('elect exits with code 2 and resigns at once if its command cannot be start
   expect(stderr).toContain('/no/such/command');
   expect(code).toBe(2);
   expect((await shared.client.election('missing').show())?.leader).toBeUndefined();
+});
+
+test('with a full stderr, raftctl still restarts its command and obeys SIGTERM', async (context) => {
+  const script = 'timeout 1 cat /dev/zero >&2; echo full; sleep 600';
+  const args = ['elect', 'unread', '--restart', 'always', '--', 'sh', '-c', script];
+  const raftctl = startRaftctl(shared.cluster.endpoints, args);
+  context.onTestFinished(() => void raftctl.process.kill('SIGKILL'));
+  raftctl.process.stderr?.unpipe().pause();
+  expect(await raftctl.next()).toBe('full');
+  await revoke('unread');
+  expect(await raftctl.next()).toBe('full');
+  raftctl.process.kill('SIGTERM');
+  await raftctl.exit;
 });

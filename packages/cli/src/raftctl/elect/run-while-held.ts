@@ -1,5 +1,6 @@
 import type { Leadership } from '@raftd/client';
 
+import { print } from './error-output.js';
 import type { ChildEnd, Watchdog } from './watchdog.js';
 import { type ChildDeadline, monotonicMs } from './watchdog-protocol.js';
 import { EXIT } from '../../exit-codes.js';
@@ -111,10 +112,7 @@ export async function runWhileHeld(
 function forwardSignals(watchdog: Watchdog): () => void {
   return onSignals([...USER_SIGNALS, 'SIGWINCH', 'SIGTSTP'], (signal) => {
     if (signal !== 'SIGTSTP') watchdog.forward(signal);
-    else
-      process.stderr.write(
-        'raftctl: SIGTSTP ignored: a suspended raftctl cannot renew its lease\n',
-      );
+    else print('SIGTSTP ignored: a suspended raftctl cannot renew its lease');
   });
 }
 

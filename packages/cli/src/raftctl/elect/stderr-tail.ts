@@ -7,6 +7,7 @@ import { setImmediate } from 'node:timers/promises';
 
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
+import { stderrDrained, writeStderr } from './error-output.js';
 
 /** Leaves room for the message and for escapes in the 1,000 bytes of a history entry's error. */
 const TAIL_BYTES = 700;
@@ -17,6 +18,7 @@ export class StderrTail {
   readonly fd: number;
   readonly #reader: Socket;
   #tail: Buffer = Buffer.alloc(0);
+  #isTaking = false;
 
   constructor() {
     const [readFd, writeFd] = openPipe();
@@ -24,15 +26,20 @@ export class StderrTail {
     this.#reader = new Socket({ fd: readFd, readable: true, writable: false });
     this.#reader.on('data', (chunk: Buffer) => {
       this.#tail = Buffer.concat([this.#tail, chunk]).subarray(-TAIL_BYTES);
-      process.stderr.write(chunk);
+      if (writeStderr(chunk) || this.#isTaking) return;
+      this.#reader.pause();
+      void stderrDrained().then(() => this.#reader.resume());
     });
   }
 
   /** Returns the end of what a command wrote since the last call. Call it once that has exited. */
   async take(): Promise<string> {
+    this.#isTaking = true;
+    this.#reader.resume();
     // The event loop reads the pipe between two immediates.
     await setImmediate();
     await setImmediate();
+    this.#isTaking = false;
     const text = this.#tail.toString().replace(/^\ufffd+/, '');
     this.#tail = Buffer.alloc(0);
     return text.trim();

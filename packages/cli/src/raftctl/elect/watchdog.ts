@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
+import { print } from './error-output.js';
 import { isSessionAlive, killSession, sessionStartedWith } from './session.js';
 import type { ChildCommand, ChildDeadline, FromWatchdog, ToWatchdog } from './watchdog-protocol.js';
 
@@ -168,8 +169,8 @@ export class Watchdog {
 }
 
 function reportDenied(processGroup: number): void {
-  process.stderr.write(
-    `raftctl: not permitted to end process group ${processGroup}: ` +
-      'stop it manually; until then, only fencing token checks can block its writes\n',
+  print(
+    `not permitted to end process group ${processGroup}: ` +
+      'stop it manually; until then, only fencing token checks can block its writes',
   );
 }
