@@ -1,19 +1,19 @@
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { connect } from '@raftd/client';
 import { registerMetrics } from '@raftd/client/metrics';
 import { createFence } from '@raftd/fencing/level';
-import { allocatePorts, startCluster } from '@raftd/scripts';
+import { startCluster } from '@raftd/scripts';
 import { readPems } from '@raftd/transport';
 import { Registry } from 'prom-client';
 import { expect, onTestFinished, test } from 'vitest';
-import { parse, stringify } from 'yaml';
+import { parse } from 'yaml';
 import { httpGet } from '../src/http-get.js';
 import { requireProgram } from '../src/index.js';
+import { startPrometheus } from '../src/prometheus.js';
 import { MemoryLevel } from '../suites/fencing/memory-level.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -56,26 +56,8 @@ test('Prometheus scrapes a secure cluster, fills every panel and fires the job a
   await cluster.certificates.create('client', 'prometheus');
   cpSync(cluster.certificates.directory, join(cluster.directory, 'tls'), { recursive: true });
   const tls = readPems(cluster.certificates.of('admin'));
-  const config = parse(read(DEPLOY, 'prometheus/prometheus.yaml'));
-  config.global = { scrape_interval: '1s', evaluation_interval: '1s' };
-  config.scrape_configs[0].static_configs[0].targets = cluster.ids.map((id) => cluster.address(id));
-  cpSync(join(DEPLOY, 'prometheus/alerts.yaml'), join(cluster.directory, 'alerts.yaml'));
-  writeFileSync(join(cluster.directory, 'prometheus.yml'), stringify(config));
-  const address = `127.0.0.1:${(await allocatePorts(1))[0]}`;
-  const flags = [
-    '--config.file=prometheus.yml',
-    '--storage.tsdb.path=tsdb',
-    `--web.listen-address=${address}`,
-  ];
-  const child = spawn(program, flags, { cwd: cluster.directory, stdio: 'ignore' });
-  const exited = once(child, 'exit');
-  await using _prometheus = { [Symbol.asyncDispose]: async () => child.kill('SIGKILL') && exited };
-  const values = async (query: string): Promise<number[]> => {
-    const { body } = await httpGet(
-      `http://${address}/api/v1/query?${new URLSearchParams({ query })}`,
-    );
-    return JSON.parse(body).data.result.map(({ value }) => Number(value[1]));
-  };
+  await using prometheus = await startPrometheus(program, cluster);
+  const { values } = prometheus;
   const until = (query: string) => expect.poll(() => values(query), { ...PATIENT, message: query });
   await until('raftd_ready').toEqual([1, 1, 1]);
 

@@ -15,6 +15,8 @@ export interface GatewayOptions extends Gateway {
   /** The memory limit for all open calls, requests and unsent responses. */
   readonly memoryBytesMax: number;
   status(): NodeStatus;
+  /** The members whose lack of disk space this node reports as an alarm. */
+  shortOfSpace(): readonly string[];
   /** Counts the socket as a connection of `user`, or returns an error if a limit is reached. */
   admit(socket: Socket, user: string | undefined): ErrorBody | undefined;
 }

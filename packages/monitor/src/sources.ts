@@ -22,7 +22,7 @@ export interface BackupStatus {
 export interface NodeSources {
   readonly server: Pick<
     Server,
-    'status' | 'notReady' | 'hasState' | 'renewalLoadRatio' | 'queuedCommands'
+    'status' | 'notReady' | 'health' | 'hasState' | 'renewalLoadRatio' | 'queuedCommands'
   >;
   readonly clusterName: string;
   readonly process: Pick<NodeJS.Process, 'cpuUsage' | 'memoryUsage'>;

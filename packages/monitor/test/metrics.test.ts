@@ -65,6 +65,7 @@ test('a scrape is bounded with the longest names, and prefixes choose the electi
     status: () => ({ id: 'n1', version: '1' }),
     notReady: () => undefined,
     hasState: () => true,
+    health: () => ({ problems: [], impaired: [], pendingWriteMs: 0, uncommittedMs: 0 }),
     renewalLoadRatio: () => 0,
     queuedCommands: () => 0,
   };

@@ -112,6 +112,11 @@ export const peerFrame = as<PeerFrame>(
       freeBytes: natural,
       checked: option(check),
     }),
+    variant('peer-report', {
+      freeBytes: natural,
+      checked: option(check),
+      health: fc.record({ writingMs: natural, receivingFrom: few(name), healthy: few(name) }),
+    }),
     variant('snapshot-request', {
       position: fc.record({ index: natural, term: natural }),
       fromPart: natural,

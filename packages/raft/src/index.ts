@@ -7,6 +7,7 @@ export { describeEntry, describeMessage, describeSpan } from './describe.js';
 export { decodeConfiguration, encodeConfiguration } from './configuration-codec.js';
 export { checkInvariants } from './invariants.js';
 export { LEASE_SLACK_MS, leaseMs } from './lease.js';
+export { isLogFull } from './limits.js';
 export type { Membership } from './membership-state.js';
 export { configurationOf, isQuorum, isVoter, placeOf } from './membership.js';
 export { entryBytes, isLater, lastIndex, LOG_ORIGIN } from './log.js';

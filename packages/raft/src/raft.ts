@@ -188,13 +188,16 @@ export class Raft {
     excuseApply(this.#state, spentMs, nowMs);
   }
 
-  /** Steps down even if no successor is ready, for example because the disk has stalled. */
-  stepDown(nowMs: number): void {
+  /**
+   * Steps down even if no successor is ready, for example because the disk has stalled. This node's
+   * election timer starts after `waitMs`, so that a node with a shorter log can win.
+   */
+  stepDown(nowMs: number, waitMs: number = 0): void {
     const state = this.#state;
     advanceTime(state, nowMs);
     if (state.role.type !== 'leader') return;
     resign(state, state.role);
-    becomeFollower(state);
+    becomeFollower(state, waitMs);
   }
 
   /** Metadata for a snapshot of the applied state, or undefined if nothing is applied. */

@@ -43,11 +43,11 @@ export function enterTerm(state: RaftState, term: Term): void {
  * Becomes a follower with no known leader, keeping the term and vote (R-001). An existing follower
  * keeps its timer, because a new term does not imply a live leader.
  */
-export function becomeFollower(state: RaftState): void {
+export function becomeFollower(state: RaftState, waitMs: number = 0): void {
   const { role } = state;
   if (role.type === 'leader') abortReads(state, role);
   const electionDeadlineMs =
-    role.type === 'follower' ? role.electionDeadlineMs : drawElectionDeadline(state);
+    role.type === 'follower' ? role.electionDeadlineMs : drawElectionDeadline(state) + waitMs;
   state.role = { type: 'follower', electionDeadlineMs, leader: undefined };
 }
 

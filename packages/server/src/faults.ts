@@ -25,3 +25,7 @@ export class NodeFault extends Error {
     this.code = code;
   }
 }
+
+export function isDiskFull({ cause }: NodeFault): boolean {
+  return cause instanceof Error && 'code' in cause && cause.code === 'DISK_FULL';
+}

@@ -32,3 +32,5 @@ export type { FrozenState } from './snapshots/frozen-state.js';
 export type { DialClient, Upstream, UpstreamHandlers } from './ports.js';
 export type { Login } from './auth/logins.js';
 export type { HistoryBlock, HistoryStore } from './history/history-ports.js';
+export type { Health } from './health/node-health.js';
+export type { Problem } from './health/problems.js';

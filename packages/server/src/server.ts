@@ -3,6 +3,7 @@ import { QueueSet } from '@raftd/queues';
 import { type ClusterIdentity, NO_TERM, type NodeId } from '@raftd/raft';
 import { type Login, Logins } from './auth/logins.js';
 import { ClusterNode } from './cluster-node.js';
+import type { Health } from './health/node-health.js';
 import { BootstrapPhase } from './membership/bootstrap-phase.js';
 import { PeerAnnouncements } from './membership/peer-announcements.js';
 import type { ServerOptions } from './options.js';
@@ -30,7 +31,11 @@ export class Server {
     this.#options = options;
     this.#ports = ports;
     this.logins = new Logins(ports, () => this.#node?.clusterTimeMs() !== undefined);
-    this.#connections = new Connections(options.limits, () => this.#node?.wake());
+    this.#connections = new Connections(
+      options.limits,
+      () => this.#node?.wake(),
+      (error) => this.noteRefusal(error),
+    );
     const members = options.members.map((member) => member.id);
     this.#announcements = new PeerAnnouncements(members, options.id, {
       featureLevel: options.featureLevel,
@@ -54,6 +59,7 @@ export class Server {
       },
       onMessages: (_from, messages) => this.#node?.onMessages(messages),
       onDown: (peer) => this.#node?.onPeerDown(peer),
+      onReceiving: (from) => this.#node?.health.reports.onReceiving(from),
       onReport: (from, report) => this.#node?.onReport(from, report),
       onSnapshotRequest: (_from, request, stream) => {
         if (this.#node !== undefined) this.#node.onSnapshotRequest(request, stream);
@@ -109,6 +115,8 @@ export class Server {
   notReady(): string | undefined {
     if (this.#stopping) return SHUTTING_DOWN.message;
     if (this.#node === undefined) return this.#notFormed().message;
+    const stalled = this.#node.health.notReady();
+    if (stalled !== undefined) return stalled;
     if (this.#node.leaderHint() === undefined) return 'the node knows no leader';
     return this.#node.clusterTimeMs() === undefined ? 'the node is catching up' : undefined;
   }
@@ -119,6 +127,22 @@ export class Server {
    */
   hasState(): boolean {
     return this.#node?.hasState() === true;
+  }
+
+  health(): Health {
+    const unformed = {
+      problems: [],
+      impaired: [],
+      spaceAlarms: [],
+      pendingWriteMs: 0,
+      uncommittedMs: 0,
+    };
+    return this.#node?.health.summary() ?? unformed;
+  }
+
+  /** Records that a client was refused. If a shared limit is the reason, `health` shows it. */
+  noteRefusal(error: ErrorBody): void {
+    this.#node?.health.onRefusal(error);
   }
 
   /** The load from lease renewals. Above 1, the leader refuses new leases. */

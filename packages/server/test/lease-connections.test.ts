@@ -8,7 +8,11 @@ const id = (name: string): LeaseId => name as LeaseId;
 
 function connect(): Connection {
   const client = { send: () => undefined, bufferedBytes: () => 0, close: () => undefined };
-  const listener = { onReply: () => undefined, onUnread: () => undefined };
+  const listener = {
+    onReply: () => undefined,
+    onRefusal: () => undefined,
+    onUnread: () => undefined,
+  };
   return new Connection(client, DEFAULT_SERVER_LIMITS, listener);
 }
 

@@ -42,8 +42,14 @@ function refusalOf(command: ClientCommand): string | undefined {
   return client.errorTo(request ?? 0)?.code;
 }
 
-test("writes that need space are rejected while any voter's disk is nearly full", () => {
-  const [full] = cluster.others(leader) as [TestNode];
+test('writes that need space are rejected only while no quorum has room', () => {
+  const [full, other] = cluster.others(leader) as [TestNode, TestNode];
+  other.disk.free = 100 * MIB;
+  time.advance(5_000);
+  expect(leader.server.health()).toMatchObject({
+    impaired: [other.id],
+    problems: [{ cause: 'disk_low', member: other.id }],
+  });
   expect(refusalOf(put)).toBeUndefined();
   full.disk.free = 100 * MIB;
   time.advance(1_100);
@@ -69,22 +75,60 @@ test("writes that need space are rejected while any voter's disk is nearly full"
   expect(refusalOf(put)).toBeUndefined();
 });
 
-test('the leader’s own disk counts as well', () => {
+test('a leader that is short of space keeps writing, and hands over once', () => {
   leader.disk.free = 100 * MIB;
   time.advance(1_100);
-  expect(refusalOf(put)).toBe('QUOTA_EXCEEDED');
-  expect(leader.server.status().freeBytes).toBe(100 * MIB);
+  expect(refusalOf(put)).toBeUndefined();
+  time.advance(30_000);
+  expect(leader.server.status()).toMatchObject({ role: 'follower', term: 2, freeBytes: 100 * MIB });
 });
 
-test('a dead member, or one with unknown free space, does not block writes', () => {
-  const [full, silent] = cluster.others(leader) as [TestNode, TestNode];
-  full.disk.free = 100 * MIB;
-  silent.disk.free = undefined;
-  time.advance(1_100);
+test('a leader stays if the others run short within the same second', () => {
+  for (const { disk } of [leader, ...cluster.others(leader)]) {
+    disk.free = 100 * MIB;
+    time.advance(200);
+  }
+  time.advance(30_000);
   expect(refusalOf(put)).toBe('QUOTA_EXCEEDED');
-  cluster.kill(full.id);
-  time.advance(6_000);
+  expect(leader.server.status().term).toBe(1);
+});
+
+test('a dead member has no room, and one with unknown free space has', () => {
+  const [full, other] = cluster.others(leader) as [TestNode, TestNode];
+  full.disk.free = 100 * MIB;
+  other.disk.free = undefined;
+  time.advance(1_100);
   expect(refusalOf(put)).toBeUndefined();
+  cluster.kill(other.id);
+  time.advance(4_000);
+  expect(refusalOf(put)).toBe('QUOTA_EXCEEDED');
+});
+
+test('a node that is short of space and cut off does not claim that writes are refused', () => {
+  const [full] = cluster.others(leader) as [TestNode];
+  full.disk.free = 100 * MIB;
+  cluster.isolate(full.id);
+  time.advance(10_000);
+  expect(full.server.health().problems.map(({ cause }) => cause)).toEqual([
+    'disk_low',
+    'no_leader',
+  ]);
+});
+
+test('the others know why a node with a full disk has exited, until it is back', () => {
+  const [full] = cluster.others(leader) as [TestNode];
+  full.disk.failing = true;
+  expect(refusalOf(put)).toBeUndefined();
+  time.advance(60_000);
+  expect(refusalOf(put)).toBeUndefined();
+  expect(leader.server.health().problems).toMatchObject([
+    { member: full.id, message: expect.stringContaining('was full') },
+  ]);
+  full.disk.failing = false;
+  const back = cluster.restart(full.id);
+  time.advance(3_000);
+  expect(back.server.status().revision).toBe(2);
+  expect(leader.server.health().problems).toEqual([]);
 });
 
 test('a disk that does not respond is queried once, not every second', () => {

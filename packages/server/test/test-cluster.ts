@@ -31,6 +31,8 @@ export interface TestNode {
   readonly peers: VirtualPeers;
   /** Set `frozenAtMs` to stop the monotonic clock while timers still fire, or `aheadMs` to skip. */
   readonly clock: { frozenAtMs?: number; aheadMs?: number };
+  /** The fields of each log line of level info or warn. */
+  readonly logged: Record<string, unknown>[];
   /** Fatal errors. The first one stops the node. */
   readonly faults: Error[];
 }
@@ -106,6 +108,8 @@ export class TestCluster {
     const clock: TestNode['clock'] = {};
     const machine = new TestMachine();
     const faults: Error[] = [];
+    const logged: TestNode['logged'] = [];
+    const keep = (fields: object): void => void logged.push({ ...fields });
     const { raftLimits } = options;
     const ports: Ports = {
       clock: {
@@ -119,7 +123,7 @@ export class TestCluster {
       machine,
       storedAuth: machine,
       hashes: NO_SECRETS,
-      log: { debug: ignore, info: ignore, warn: ignore, error: ignore },
+      log: { debug: ignore, info: keep, warn: keep, error: ignore },
       checksum: crc32,
       fatal: (error) => {
         faults.push(error);
@@ -131,7 +135,7 @@ export class TestCluster {
       },
     };
     const server = createServer(options, ports);
-    const node: TestNode = { id, server, machine, disk, peers, clock, faults };
+    const node: TestNode = { id, server, machine, disk, peers, clock, logged, faults };
     this.nodes.set(id, node);
     peers.setPeers(options.members);
     server.start();

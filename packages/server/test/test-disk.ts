@@ -4,6 +4,8 @@ import type { Scheduler } from '@raftd/testing/internal';
 import type { Storage } from '../src/index.js';
 import { type Later, TestSnapshots } from './test-snapshots.js';
 
+const DISK_FULL = Object.assign(new Error('no space left'), { code: 'DISK_FULL' });
+
 /** An in-memory disk that completes operations after `delayMs` and survives restarts. */
 export class TestDisk implements Omit<Storage, 'history'> {
   delayMs = 2;
@@ -42,7 +44,7 @@ export class TestDisk implements Omit<Storage, 'history'> {
 
   append(write: LogWrite, done: (error: Error | undefined) => void): void {
     this.#later(
-      (error) => done(this.failing ? new Error('no space left') : error),
+      (error) => done(this.failing ? DISK_FULL : error),
       () => {
         if (!this.failing) this.#write(write);
       },

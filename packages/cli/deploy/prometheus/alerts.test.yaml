@@ -318,3 +318,42 @@ tests:
             exp_annotations:
               summary: billing has no worker.
               runbook_url: docs/runbook.md#raftdjobwithoutworker
+  - interval: 1m
+    input_series:
+      - series: 'raftd_problem{job="raftd",instance="a",cause="no_progress",member="n1"}'
+        values: 0x19 1 0 1x20
+    alert_rule_test:
+      - { alertname: RaftdWritesFailing, eval_time: 20m, exp_alerts: [] }
+      - alertname: RaftdWritesFailing
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: raftd, cause: no_progress }
+            exp_annotations:
+              summary: "raftd cannot write: no_progress."
+              runbook_url: docs/runbook.md#raftdwritesfailing
+  - interval: 1m
+    input_series:
+      - series: 'raftd_problem{job="raftd",instance="a",cause="disk_stalled",member="n1"}'
+        values: 0x19 1 0 1x20
+    alert_rule_test:
+      - { alertname: RaftdNodeImpaired, eval_time: 20m, exp_alerts: [] }
+      - alertname: RaftdNodeImpaired
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: raftd, cause: disk_stalled, member: n1 }
+            exp_annotations:
+              summary: "n1 cannot be relied on: disk_stalled."
+              runbook_url: docs/runbook.md#raftdnodeimpaired
+  - interval: 1m
+    input_series:
+      - series: 'raftd_problem{job="raftd",instance="a",cause="overloaded",member="n1"}'
+        values: 0x19 1 0 1x20
+    alert_rule_test:
+      - { alertname: RaftdRequestsRefused, eval_time: 20m, exp_alerts: [] }
+      - alertname: RaftdRequestsRefused
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: raftd, cause: overloaded }
+            exp_annotations:
+              summary: "raftd refuses requests: overloaded."
+              runbook_url: docs/runbook.md#raftdrequestsrefused

@@ -9,6 +9,27 @@ groups:
         annotations:
           summary: "No node of {{ $labels.job }} has a Raft leader."
           runbook_url: docs/runbook.md#raftdquorumlost
+      - alert: RaftdWritesFailing
+        expr: max by (job, cause) (raftd_problem{cause=~"no_space|no_progress"}) == 1
+        for: 15s
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.job }} cannot write: {{ $labels.cause }}."
+          runbook_url: docs/runbook.md#raftdwritesfailing
+      - alert: RaftdNodeImpaired
+        expr: max by (job, cause, member) (raftd_problem{cause=~"disk_low|disk_stalled|link_stalled|log_full"}) == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.member }} cannot be relied on: {{ $labels.cause }}."
+          runbook_url: docs/runbook.md#raftdnodeimpaired
+      - alert: RaftdRequestsRefused
+        expr: max by (job, cause) (raftd_problem{cause=~"quota_full|overloaded|limit_reached"}) == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.job }} refuses requests: {{ $labels.cause }}."
+          runbook_url: docs/runbook.md#raftdrequestsrefused
       - alert: RaftdNodeDown
         expr: up{job=~"raftd.*"} == 0
         for: 2m

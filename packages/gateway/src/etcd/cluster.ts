@@ -8,6 +8,12 @@ import { storeStatus } from './store.js';
 
 const LEARNERS_TIMEOUT_MS = 500;
 
+const ALARM_GET = 0;
+const ALARM_NOSPACE = 1;
+
+/** The state rarely reaches its quota exactly, because the write that would pass it is refused. */
+const QUOTA_FULL_SHARE = 0.99;
+
 export async function memberList(
   call: Call,
   { linearizable }: { readonly linearizable: boolean },
@@ -73,7 +79,7 @@ export async function defragment({ backend }: Call): Promise<object> {
 }
 
 /**
- * Handles etcd's Alarm call. raftd has no alarms to list or disarm, because writes resume
+ * Handles etcd's Alarm call. It lists NOSPACE, but disarms nothing, because writes resume
  * automatically as soon as there is space. As in etcd, activating no alarm type does nothing.
  */
 export async function alarm(
@@ -84,11 +90,18 @@ export async function alarm(
   if (isActivation) {
     throw new EtcdError(
       'Unimplemented',
-      'raftd has no alarms: writes stop and resume by themselves at the state quota. ' +
+      'raftd has no alarms to activate: writes stop and resume by themselves at the state quota. ' +
         'To stop writes by hand, revoke the write permissions.',
     );
   }
-  return { header: header(backend.node) };
+  const { node } = backend;
+  if (request.action !== ALARM_GET || request.alarm > ALARM_NOSPACE)
+    return { header: header(node) };
+  const { id, quotaUsedBytes = 0, quotaBytes = Number.POSITIVE_INFINITY } = node.status();
+  const ids = new Set(node.options.shortOfSpace());
+  if (quotaUsedBytes >= QUOTA_FULL_SHARE * quotaBytes) ids.add(id);
+  const alarms = [...ids].map((one) => ({ memberID: numericId(one), alarm: ALARM_NOSPACE }));
+  return { header: header(node), alarms };
 }
 
 export async function authenticate(

@@ -107,7 +107,7 @@ export const METHODS: readonly Method[] = [
   unary('Lock/Unlock lock/unlock UnlockRequest HeaderOnly', elections.unlock),
   info('Cluster/MemberList cluster/member/list', cluster.memberList),
   info('Maintenance/Status maintenance/status Empty StatusResponse', cluster.status),
-  info('Maintenance/Alarm maintenance/alarm AlarmRequest HeaderOnly', cluster.alarm),
+  info('Maintenance/Alarm maintenance/alarm AlarmRequest AlarmResponse', cluster.alarm),
   info('Maintenance/Defragment maintenance/defragment Empty HeaderOnly', cluster.defragment),
   unary('Maintenance/Hash maintenance/hash HashKVRequest HashKVResponse', maintenance.hashKeys),
   unary('Maintenance/HashKV maintenance/hashkv', maintenance.hashKeys),

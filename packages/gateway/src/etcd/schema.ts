@@ -129,6 +129,8 @@ const MESSAGES: Readonly<Record<string, readonly string[]>> = {
     'bool isLearner',
   ],
   AlarmRequest: ['AlarmAction action', 'uint64 memberID', 'AlarmType alarm'],
+  AlarmMember: ['uint64 memberID', 'AlarmType alarm'],
+  AlarmResponse: [HEADER, 'AlarmMember[] alarms'],
   AuthenticateRequest: ['string name', 'string password'],
   AuthenticateResponse: [HEADER, 'string token'],
   AuthStatusResponse: [HEADER, 'bool enabled'],

@@ -47,8 +47,11 @@ export class ClusterViews {
       const lag = Math.max(0, commitIndex - status.appliedIndex);
       return { id, address, role, term: status.term, lag, version: status.version };
     });
-    // A node that answers but does not follow the leader is not part of the quorum.
-    const live = statuses.filter((it) => it && (!own.leader || it.leader?.id === own.leader.id));
+    // A node that answers but is impaired or does not follow the leader is not part of the quorum.
+    const { impaired } = server.health();
+    const live = statuses.filter(
+      (it) => it && !impaired.includes(it.id) && (!own.leader || it.leader?.id === own.leader.id),
+    );
     const tolerance = raft && failureTolerance(raft, (id) => live.some((it) => it?.id === id));
     return {
       name: clusterName,
@@ -68,6 +71,7 @@ export class ClusterViews {
     const { server } = this.#sources;
     if (tolerance === undefined) return 'forming';
     if (server.status().leader === undefined) return tolerance < 0 ? 'no-quorum' : 'electing';
+    if (tolerance < 0 && server.health().impaired.length > 0) return 'no-quorum';
     if (server.notReady() !== undefined) return 'catching-up';
     return areAllLive ? 'healthy' : 'degraded';
   }

@@ -41,13 +41,24 @@ export interface PeerMessagesFrame {
   readonly messages: readonly Message[];
 }
 
-/** A node's free disk space and state checksum, which it sends to its peers periodically. */
+/** What a node tells its peers periodically. */
 export interface PeerReport {
   readonly type: 'peer-report';
   /** Free space on the data directory's disk. */
   readonly freeBytes: number;
   /** The sender's latest state checksum. */
   readonly checked: StateCheck | undefined;
+  /** Absent before protocol version 7. */
+  readonly health?: PeerHealth;
+}
+
+export interface PeerHealth {
+  /** The age of the sender's pending disk write, or 0. */
+  readonly writingMs: number;
+  /** The peers from which a part of a large frame or snapshot arrived since the last report. */
+  readonly receivingFrom: readonly NodeId[];
+  /** The nodes that can store entries promptly, among the sender and those that it hears. */
+  readonly healthy: readonly NodeId[];
 }
 
 export interface SnapshotRequest {

@@ -13,16 +13,23 @@ export type Liveness = 'alive' | 'silent' | 'unheard';
 /** The leader's view of member health, used to validate membership changes. */
 export interface MemberHealth {
   livenessOf(id: NodeId): Liveness;
+  /** Whether the member stores no entries, although it may be alive. */
+  isStalled(id: NodeId): boolean;
   /** Whether the member is replicating and close to the commit index (§4.2.1). */
   isCaughtUp(id: NodeId): boolean;
 }
 
 /** Derives member health from Raft state. On a non-leader, all other members are `silent`. */
-export function memberHealth(state: Readonly<RaftState>, nowMs: number): MemberHealth {
+export function memberHealth(
+  state: Readonly<RaftState>,
+  nowMs: number,
+  isStalled: MemberHealth['isStalled'],
+): MemberHealth {
   const { role, options, commitIndex } = state;
   const progressOf = (id: NodeId) =>
     role.type === 'leader' ? role.progress.find((progress) => progress.id === id) : undefined;
   return {
+    isStalled,
     livenessOf: (id) => {
       if (id === options.id) return 'alive';
       const progress = progressOf(id);
@@ -35,7 +42,7 @@ export function memberHealth(state: Readonly<RaftState>, nowMs: number): MemberH
     },
     isCaughtUp: (id) => {
       const progress = progressOf(id);
-      if (progress?.flow.type !== 'replicate') return false;
+      if (progress?.flow.type !== 'replicate' || isStalled(id)) return false;
       return progress.match >= commitIndex - CAUGHT_UP_ENTRIES;
     },
   };

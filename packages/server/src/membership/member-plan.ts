@@ -159,7 +159,9 @@ const MEMBERS_UNHEARD = 'the new leader has not heard from all members yet; try 
  */
 function keepQuorum(configuration: Configuration, health: MemberHealth): MemberPlan {
   const voters = configuration.members.filter(({ role }) => role === 'voter');
-  const livenesses = voters.map(({ id }) => health.livenessOf(id));
+  const livenesses = voters.map(({ id }) =>
+    health.isStalled(id) ? 'silent' : health.livenessOf(id),
+  );
   const alive = livenesses.filter((liveness) => liveness === 'alive').length;
   if (alive * 2 > voters.length) return planned(configuration);
   if (livenesses.includes('unheard')) {

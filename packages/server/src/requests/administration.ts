@@ -1,5 +1,5 @@
 import { type ClientRequest, errorBody, type ErrorBody, type LeaderHint } from '@raftd/protocol';
-import type { ClusterIdentity } from '@raftd/raft';
+import type { ClusterIdentity, NodeId } from '@raftd/raft';
 import { memberHealth } from '../membership/member-health.js';
 import { MemberRequests } from '../membership/member-requests.js';
 import type { ServerOptions } from '../options.js';
@@ -25,6 +25,7 @@ export interface AdministrationParts {
   readonly identity: ClusterIdentity;
   readonly replica: Replica;
   readonly checks: StateChecks;
+  readonly isStalled: (id: NodeId) => boolean;
   /** Whether this node is the leader and accepts commands. */
   readonly isServing: () => boolean;
   /** Whether this node has caught up since it started and is not restoring a snapshot. */
@@ -65,7 +66,7 @@ export class Administration {
       self: id,
       identity,
       replica,
-      health: () => memberHealth(replica.state, ports.clock.monotonicMs()),
+      health: () => memberHealth(replica.state, ports.clock.monotonicMs(), parts.isStalled),
       featureLevel: () => ports.machine.featureLevel,
       handOver: (done) => this.#transfers.handOver((successor) => done(successor !== undefined)),
       notLeader: () => notLeader(parts.otherLeader()),

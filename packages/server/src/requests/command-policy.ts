@@ -6,7 +6,7 @@ interface Policy {
    * commands still work under load.
    */
   readonly urgent: boolean;
-  /** Whether the command is rejected while a voter's disk is nearly full. */
+  /** Whether the command is rejected while no quorum has disk space. */
   readonly needsSpace: boolean;
 }
 

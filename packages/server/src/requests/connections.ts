@@ -2,6 +2,7 @@ import {
   type ErrorBody,
   oversizeReply,
   type Principal,
+  refusalBody,
   type RefusedRequest,
   type Remote,
   type Reply,
@@ -21,6 +22,16 @@ interface ConnectionListener {
   onReply(connection: Connection): void;
   /** Called when a connection's unsent data grows by `bytes`. */
   onUnread(bytes: number): void;
+  /** Called when a request or the connection is refused. */
+  onRefusal(error: ErrorBody): void;
+}
+
+/** The server's error in a reply, or the state machine's if the cluster is at a limit. */
+function refusalIn(body: ReplyBody): ErrorBody | undefined {
+  if (body.type === 'error') return body.error;
+  if (body.type !== 'command' || body.result.type !== 'refused') return undefined;
+  const { refusal } = body.result;
+  return refusal.code === 'CAPACITY_REACHED' ? refusalBody(refusal) : undefined;
 }
 
 /** A client connection, with its pending requests, watches and queued replies. */
@@ -121,6 +132,8 @@ export class Connection implements WatchOwner {
   reply(requestId: number, body: ReplyBody): void {
     this.pending -= 1;
     if (!this.#open) return;
+    const refusal = refusalIn(body);
+    if (refusal !== undefined) this.#listener.onRefusal(refusal);
     const { replyBytesMax, frameBytesTarget } = this.#limits;
     const bytes = replyBytes(body);
     if (this.#replies.length > 0 && this.#replyBytes + bytes > frameBytesTarget) this.flush();
@@ -179,6 +192,8 @@ export class Connection implements WatchOwner {
   close(error: ErrorBody): void {
     if (!this.#open) return;
     this.#open = false;
+    // A client works without its second connection.
+    if (!this.isForRenewals) this.#listener.onRefusal(error);
     this.#client.close(error);
   }
 
@@ -197,6 +212,7 @@ const TARGET_FRACTION = 0.75;
 
 /** Tracks the node's client connections, and which of them have replies to send. */
 export class Connections implements ConnectionListener {
+  readonly onRefusal: (error: ErrorBody) => void;
   readonly #all = new Set<Connection>();
   readonly #limits: ServerLimits;
   #dirty: Connection[] = [];
@@ -208,7 +224,8 @@ export class Connections implements ConnectionListener {
   /** Schedules a flush when the first reply is queued. */
   readonly #wake: () => void;
 
-  constructor(limits: ServerLimits, wake: () => void) {
+  constructor(limits: ServerLimits, wake: () => void, onRefusal: (error: ErrorBody) => void) {
+    this.onRefusal = onRefusal;
     this.#limits = limits;
     this.#wake = wake;
   }

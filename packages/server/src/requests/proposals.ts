@@ -123,10 +123,10 @@ export class Proposals {
     for (const pending of this.#byIndex.values()) this.#settle(pending, body);
   }
 
-  sweep(nowMs: number): void {
+  sweep(nowMs: number, explain: (error: ErrorBody) => ErrorBody): void {
     for (const pending of this.#byIndex.values()) {
       if (pending.deadlineMs > nowMs) return;
-      this.#settle(pending, { type: 'error', error: TIMED_OUT });
+      this.#settle(pending, { type: 'error', error: explain(TIMED_OUT) });
     }
   }
 

@@ -6,6 +6,8 @@ import type { SnapshotWriter } from './snapshot-ports.js';
 interface Fetching {
   readonly fetch: SnapshotFetch;
   cancel: () => void;
+  /** Identifies the disk operation that the download waits for. */
+  writing: object | undefined;
 }
 
 /**
@@ -34,6 +36,7 @@ export class SnapshotFetcher {
   readonly #log: Logger;
   readonly #addressOf: (id: MemberAddress['id']) => string | undefined;
   readonly #onFetched: (snapshot: Snapshot) => void;
+  readonly #onPart: (from: MemberAddress['id']) => void;
   #fetching: Fetching | undefined;
   #retryAtMs = 0;
 
@@ -41,6 +44,7 @@ export class SnapshotFetcher {
     ports: Pick<Ports, 'storage' | 'peers' | 'clock' | 'log'>,
     addressOf: (id: MemberAddress['id']) => string | undefined,
     onFetched: (snapshot: Snapshot) => void,
+    onPart: (from: MemberAddress['id']) => void,
   ) {
     this.#storage = ports.storage;
     this.#peers = ports.peers;
@@ -48,6 +52,11 @@ export class SnapshotFetcher {
     this.#log = ports.log;
     this.#addressOf = addressOf;
     this.#onFetched = onFetched;
+    this.#onPart = onPart;
+  }
+
+  get pendingWrite(): object | undefined {
+    return this.#fetching?.writing;
   }
 
   /**
@@ -60,7 +69,7 @@ export class SnapshotFetcher {
     const address = this.#addressOf(fetch.from);
     if (address === undefined || this.#clock.monotonicMs() < this.#retryAtMs) return;
     this.stop();
-    const fetching: Fetching = { fetch, cancel: () => undefined };
+    const fetching: Fetching = { fetch, cancel: () => undefined, writing: {} };
     this.#fetching = fetching;
     this.#storage.snapshots.resume(fetch.snapshot, (error, writer) => {
       if (this.#fetching !== fetching) return;
@@ -83,9 +92,11 @@ export class SnapshotFetcher {
       { event: 'snapshot_fetch_started', index, from: from.id, part: writer.parts },
       'fetching a snapshot',
     );
+    fetching.writing = undefined;
     const arrived: Arrived[] = [];
     const writeNext = (): void => {
       const [next] = arrived;
+      fetching.writing = next;
       if (next === undefined) return;
       writer.write(next.bytes, (error) => {
         if (this.#fetching !== fetching) return;
@@ -103,6 +114,7 @@ export class SnapshotFetcher {
       position: snapshot,
       fromPart: writer.parts,
       onPart: (_part, bytes, taken) => {
+        this.#onPart(from.id);
         arrived.push({ bytes, taken });
         if (arrived.length === 1) writeNext();
       },
@@ -122,6 +134,7 @@ export class SnapshotFetcher {
       this.#fail('peer', 'the downloaded snapshot has the wrong checksum or number of parts');
       return;
     }
+    fetching.writing = {};
     writer.finish((error) => {
       if (this.#fetching !== fetching) return;
       if (error !== undefined) {

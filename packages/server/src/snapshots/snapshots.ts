@@ -14,6 +14,8 @@ export interface SnapshotsHandlers {
   readonly addressOf: (id: MemberAddress['id']) => string | undefined;
   /** The state machine is now at the snapshot's index. */
   readonly onRestored: (snapshot: Snapshot) => void;
+  /** A part of a snapshot has arrived. */
+  readonly onReceiving: (from: MemberAddress['id']) => void;
   readonly onFault: (fault: NodeFault) => void;
   readonly history: NodeHistory;
 }
@@ -31,9 +33,13 @@ export class Snapshots {
     this.#maker = new SnapshotMaker(ports, limits, replica, handlers.history);
     this.#history = handlers.history;
     this.#restorer = new SnapshotRestorer(ports, handlers);
-    this.#fetcher = new SnapshotFetcher(ports, handlers.addressOf, (snapshot) => {
-      replica.installSnapshot(snapshot);
-    });
+    const install = (snapshot: Snapshot): void => replica.installSnapshot(snapshot);
+    this.#fetcher = new SnapshotFetcher(ports, handlers.addressOf, install, handlers.onReceiving);
+  }
+
+  /** Identifies the disk operation that a download waits for. */
+  get pendingWrite(): object | undefined {
+    return this.#fetcher.pendingWrite;
   }
 
   /** The log size at which the leader rejects commands. */

@@ -10,6 +10,7 @@ import { diagnose } from './checks.js';
 import { jobFindings } from './jobs.js';
 import { leaseLoadFindings } from './lease-load.js';
 import { probePeers } from './peer-probe.js';
+import { withProblems } from './problems.js';
 
 const PROBE_TIMEOUT_MS = 5_000;
 
@@ -36,18 +37,15 @@ function doctor(globals: GlobalOptions): Promise<void> {
     const examined = await Promise.all(
       probed.map(async ({ node, probe }) => {
         const isDirect = node.reachable && probe.type !== 'failed';
-        return {
-          node,
-          probe,
-          peerFailures: isDirect ? await probePeers(client, node, nodes) : undefined,
-        };
+        return { node, probe, ...(isDirect && (await probePeers(client, node, nodes))) };
       }),
     );
     if (examined.some((it) => it.probe.type === 'denied')) {
       throw new ExitError(EXIT.notPermitted, 'doctor needs the monitor permission');
     }
+    const found = diagnose(examined, Date.now(), loaded && certificateValidity(loaded));
     const checks = [
-      ...diagnose(examined, Date.now(), loaded && certificateValidity(loaded)),
+      ...withProblems(found, examined),
       ...leaseLoadFindings(examined),
       ...(leader === undefined ? [] : await jobFindings(client)),
     ];

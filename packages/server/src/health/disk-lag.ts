@@ -1,4 +1,5 @@
 import { lastIndex, type RaftState } from '@raftd/raft';
+import { RunningClock } from './running-clock.js';
 
 /**
  * How many times as long as its followers a leader must take to store an entry. Between equal
@@ -21,21 +22,17 @@ interface Batch {
  */
 export class DiskLag {
   #batches: Batch[] = [];
-  /** A clock that leaves out pauses of the process, in which a finished write goes unnoticed. */
-  #runningMs = 0;
-  #seenAtMs = 0;
+  readonly #clock = new RunningClock();
 
   /** Returns the time since the followers committed what the disk lacks, if it is much slower. */
   observe(state: Readonly<RaftState>, nowMs: number): number {
     const { role, log, commitIndex, persistence, options } = state;
-    this.#runningMs += Math.min(nowMs - this.#seenAtMs, 2 * options.heartbeatMs);
-    this.#seenAtMs = nowMs;
+    const atMs = this.#clock.advance(nowMs, 2 * options.heartbeatMs);
     const storedIndex =
       role.type === 'leader' ? persistence.durableIndex : Number.POSITIVE_INFINITY;
     const batches = this.#batches;
     while (batches[0] !== undefined && batches[0].lastIndex <= storedIndex) batches.shift();
     const firstIndex = (batches.at(-1)?.lastIndex ?? storedIndex) + 1;
-    const atMs = this.#runningMs;
     if (firstIndex <= lastIndex(log)) {
       batches.push({
         firstIndex,

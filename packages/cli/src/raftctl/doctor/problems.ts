@@ -1,0 +1,62 @@
+import type { StatusDocument } from '@raftd/monitor';
+
+import type { Finding, ProbedNode } from './checks.js';
+
+type Cause = NonNullable<StatusDocument['problems']>[number]['cause'];
+
+const LIMIT = [
+  'limits',
+  'Reduce the load, or free or raise the limit. See docs/runbook.md.',
+] as const;
+
+/** The check that each problem fails. `ready` covers those without one. */
+const CHECKS: Readonly<Record<Cause, readonly [check: string, remedy: string] | undefined>> = {
+  disk_low: ['disk', 'Free up disk space, and start the node if it has exited.'],
+  disk_stalled: ['fsync', 'Read the kernel log. Repair the disk, or replace the node.'],
+  link_stalled: ['replication', 'Check the MTU, firewalls and proxies between the nodes.'],
+  log_full: ['snapshot', "Look for snapshot_save_failed in the node's log, or reduce the writes."],
+  no_space: [
+    'quorum',
+    'Free up disk space on a majority of the nodes, and start those that are down.',
+  ],
+  no_progress: ['quorum', 'Repair the nodes whose checks fail, until a majority is healthy.'],
+  no_leader: undefined,
+  catching_up: undefined,
+  quota_full: LIMIT,
+  overloaded: LIMIT,
+  limit_reached: LIMIT,
+};
+
+const UNCONFIRMED = 'Upgrade the leader, or make its /status reachable.';
+
+/** Adds the problems that the nodes report. Each replaces a better result of the same check. */
+export function withProblems(
+  findings: readonly Finding[],
+  examined: readonly ProbedNode[],
+): readonly Finding[] {
+  const statuses = examined.flatMap(({ probe }) => (probe.type === 'status' ? [probe.status] : []));
+  const problems = statuses.flatMap((status) => status.problems ?? []);
+  const failures = new Map<string, Finding>();
+  for (const { cause, member, message: detail } of problems) {
+    const [check, remedy = null] = CHECKS[cause] ?? [];
+    const node = check === 'quorum' ? null : member;
+    if (check !== undefined)
+      failures.set(`${cause} ${node}`, { check, node, result: 'failed', detail, remedy });
+  }
+  // A leader alone does not show that entries commit.
+  const isConfirmed = statuses.some((one) => one.role === 'leader' && one.problems !== undefined);
+  const all = findings.map((one): Finding => {
+    if (isConfirmed || one.check !== 'quorum' || one.result !== 'ok') return one;
+    const detail = `${one.detail}, but does not report whether it commits`;
+    return { ...one, result: 'warning', detail, remedy: UNCONFIRMED };
+  });
+  for (const failure of failures.values()) {
+    const at = all.findIndex(
+      ({ node, check, result }) =>
+        node === failure.node && check === failure.check && result !== 'failed',
+    );
+    if (at !== -1) all[at] = failure;
+    else all.splice(all.findLastIndex(({ node }) => node === failure.node) + 1, 0, failure);
+  }
+  return all;
+}

@@ -1,0 +1,17 @@
+import type { ErrorBody } from '@raftd/protocol';
+import type { Problem } from './problems.js';
+
+/** The limits of one user, connection, lease or election are named like `watchesPerConnection`. */
+const OF_ONE = /Per[A-Z]/;
+
+/** The problem that an error shows, if it is about a limit that all callers share. */
+export function limitCause({ code, details }: ErrorBody): Problem['cause'] | undefined {
+  const limit = details['field'] ?? details['what'];
+  if (typeof limit === 'string' && OF_ONE.test(limit)) return undefined;
+  if (code === 'OVERLOADED') return 'overloaded';
+  // With an `id`, it is about disk space, which is measured.
+  if (code === 'QUOTA_EXCEEDED') return 'id' in details ? undefined : 'quota_full';
+  const isCount =
+    code === 'CAPACITY_REACHED' || code === 'TOO_MANY_WATCHES' || code === 'TOO_MANY_CONNECTIONS';
+  return isCount && limit !== undefined ? 'limit_reached' : undefined;
+}

@@ -1,0 +1,125 @@
+import type { PeerReport, StateCheck } from '@raftd/protocol';
+import type { NodeId } from '@raftd/raft';
+import type { Ports } from '../ports.js';
+
+const REPORT_EVERY_MS = 1_000;
+
+/** A peer that has been silent for this long is unreachable. */
+export const REACHABLE_MS: number = 3 * REPORT_EVERY_MS;
+
+/** While a large frame is arriving, reports are sent at this interval. */
+const RECEIVING_EVERY_MS = 250;
+
+/** Unknown free disk space counts as unlimited, so that it does not block writes. */
+const UNLIMITED_BYTES = Number.MAX_SAFE_INTEGER;
+
+interface OwnHealth {
+  readonly writingMs: number;
+  /** Whether the node can store entries promptly. */
+  readonly isHealthy: boolean;
+}
+
+/** Exchanges free disk space, health and state checksums with peers. */
+export class PeerReports {
+  readonly #self: NodeId;
+  readonly #ports: Pick<Ports, 'storage' | 'peers'>;
+  /** Each member's last report. It is kept, because it may explain why the member has exited. */
+  readonly #heard = new Map<NodeId, { readonly report: PeerReport; readonly atMs: number }>();
+  readonly #receivingFrom = new Set<NodeId>();
+  #own: OwnHealth = { writingMs: 0, isHealthy: true };
+  #freeBytes: number | undefined;
+  #checked: StateCheck | undefined;
+  #nowMs = 0;
+  #dueMs = 0;
+  #sentAtMs = 0;
+  #isQuerying = false;
+  #stopped = false;
+
+  constructor(self: NodeId, ports: Pick<Ports, 'storage' | 'peers'>) {
+    this.#self = self;
+    this.#ports = ports;
+  }
+
+  /** Free space on the local disk, if known. */
+  get freeBytes(): number | undefined {
+    return this.#freeBytes;
+  }
+
+  /** The member's last known free space. */
+  freeBytesOf(id: NodeId): number {
+    const known = id === this.#self ? this.#freeBytes : this.#heard.get(id)?.report.freeBytes;
+    return known ?? UNLIMITED_BYTES;
+  }
+
+  /** The peer's last report, if that is recent. */
+  recent(id: NodeId): PeerReport | undefined {
+    const heard = this.#heard.get(id);
+    return heard && this.#nowMs - heard.atMs <= REACHABLE_MS ? heard.report : undefined;
+  }
+
+  /** Whether the peer says that it can store entries promptly. Undefined if it says nothing. */
+  isHealthy(id: NodeId): boolean | undefined {
+    return this.recent(id)?.health?.healthy.includes(id);
+  }
+
+  /** Reports once a second, and sooner if the leader could otherwise take a delay for a stall. */
+  observe(nowMs: number, members: readonly NodeId[], own: OwnHealth): void {
+    for (const id of this.#heard.keys()) if (!members.includes(id)) this.#heard.delete(id);
+    const hasChanged = own.isHealthy !== this.#own.isHealthy;
+    this.#nowMs = nowMs;
+    this.#own = own;
+    const isReceiving =
+      this.#receivingFrom.size > 0 && nowMs - this.#sentAtMs >= RECEIVING_EVERY_MS;
+    if (hasChanged || isReceiving) this.#send();
+    if (nowMs < this.#dueMs) return;
+    this.#dueMs = nowMs + REPORT_EVERY_MS;
+    // Queries to a hung disk must neither pile up nor stop the reports.
+    if (this.#isQuerying) return this.#send();
+    this.#isQuerying = true;
+    this.#ports.storage.freeBytes((bytes) => {
+      this.#isQuerying = false;
+      this.#freeBytes = bytes;
+      this.#send();
+    });
+  }
+
+  /** Sends a new state checksum immediately and repeats it in later reports. */
+  checked(check: StateCheck): void {
+    this.#checked = check;
+    this.#send();
+  }
+
+  /** Tells the peers why this node is about to exit. */
+  diskFilled(): void {
+    this.#freeBytes = 0;
+    this.#own = { writingMs: 0, isHealthy: false };
+    this.#send();
+  }
+
+  onReceiving(from: NodeId): void {
+    this.#receivingFrom.add(from);
+  }
+
+  onReport(from: NodeId, report: PeerReport): void {
+    this.#heard.set(from, { report, atMs: this.#nowMs });
+  }
+
+  stop(): void {
+    this.#stopped = true;
+  }
+
+  #send(): void {
+    if (this.#stopped) return;
+    const healthy = [...this.#heard.keys()].filter((id) => this.isHealthy(id));
+    if (this.#own.isHealthy) healthy.push(this.#self);
+    const receivingFrom = [...this.#receivingFrom];
+    this.#receivingFrom.clear();
+    this.#sentAtMs = this.#nowMs;
+    this.#ports.peers.report({
+      type: 'peer-report',
+      freeBytes: this.freeBytesOf(this.#self),
+      checked: this.#checked,
+      health: { writingMs: Math.round(this.#own.writingMs), receivingFrom, healthy },
+    });
+  }
+}

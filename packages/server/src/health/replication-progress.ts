@@ -1,0 +1,62 @@
+import { lastIndex, type NodeId, type RaftState } from '@raftd/raft';
+
+interface Track {
+  match: number;
+  /** The lowest index that was probed. The search for a peer's last matching entry is progress. */
+  probed: number;
+  /** When the member last had every entry, or came closer to that. */
+  movedAtMs: number;
+}
+
+/** Measures how long a leader's entries have waited. On other nodes, all times are 0. */
+export class ReplicationProgress {
+  /** Keyed by Raft's record of the member, which a new term or a rejoin replaces. */
+  readonly #tracks = new WeakMap<object, Track>();
+  readonly #byId = new Map<NodeId, Track>();
+  #uncommitted: { readonly lastIndex: number; readonly atMs: number }[] = [];
+  #nowMs = 0;
+
+  /** The age of the oldest uncommitted entry. */
+  get uncommittedMs(): number {
+    return this.#nowMs - (this.#uncommitted[0]?.atMs ?? this.#nowMs);
+  }
+
+  /** How long the member has lacked entries without coming closer to storing them. */
+  waitingMs(id: NodeId): number {
+    return this.#nowMs - (this.#byId.get(id)?.movedAtMs ?? this.#nowMs);
+  }
+
+  /** The member has received more of a large frame or a snapshot. */
+  moved(id: NodeId): void {
+    const track = this.#byId.get(id);
+    if (track !== undefined) track.movedAtMs = this.#nowMs;
+  }
+
+  observe(state: Readonly<RaftState>, nowMs: number): void {
+    const { role, log, commitIndex, options, persistence } = state;
+    this.#nowMs = nowMs;
+    this.#byId.clear();
+    if (!this.#tracks.has(role)) this.#uncommitted = [];
+    if (role.type !== 'leader') return;
+    const last = lastIndex(log);
+    const uncommitted = this.#uncommitted;
+    while (uncommitted[0] && uncommitted[0].lastIndex <= commitIndex) uncommitted.shift();
+    if (last > (uncommitted.at(-1)?.lastIndex ?? commitIndex))
+      uncommitted.push({ lastIndex: last, atMs: nowMs });
+    this.#follow(role, { id: options.id, match: persistence.durableIndex, next: last }, last);
+    for (const progress of role.progress) this.#follow(progress, progress, last);
+  }
+
+  #follow(
+    key: object,
+    { id, match, next }: { readonly id: NodeId; readonly match: number; readonly next: number },
+    last: number,
+  ): void {
+    const track = this.#tracks.get(key) ?? { match, probed: next, movedAtMs: this.#nowMs };
+    if (match === last || match > track.match || next < track.probed) track.movedAtMs = this.#nowMs;
+    track.match = match;
+    track.probed = Math.min(track.probed, next);
+    this.#tracks.set(key, track);
+    this.#byId.set(id, track);
+  }
+}

@@ -1,0 +1,193 @@
+import { errorBody } from '@raftd/protocol';
+import { Scheduler } from '@raftd/testing/internal';
+import { beforeEach, expect, test } from 'vitest';
+import { putRequest, stamp, type TestClient } from './test-client.js';
+import { TestCluster, type TestNode } from './test-cluster.js';
+
+let time: Scheduler;
+let cluster: TestCluster;
+let leader: TestNode;
+let others: readonly [TestNode, TestNode];
+let client: TestClient;
+
+beforeEach(() => {
+  time = new Scheduler(1_000);
+  cluster = new TestCluster(time, 3, { featureLevel: 2 });
+  leader = cluster.start();
+  others = cluster.others(leader) as [TestNode, TestNode];
+  time.advance(4_000);
+  client = cluster.client(leader);
+});
+
+/** Drops the leader's entries on their way to these nodes, but not its heartbeats. */
+function blockEntries(to: readonly TestNode[]): void {
+  const send = leader.peers.send.bind(leader.peers);
+  leader.peers.send = (message) => {
+    if (message.type !== 'append-request' || !to.some(({ id }) => id === message.to)) send(message);
+  };
+}
+
+function problemsOf({ server }: TestNode): string[] {
+  return server.health().problems.map(({ cause, member }) => `${cause} ${member}`);
+}
+
+function expectSameLeader(): void {
+  expect(leader.server.status()).toMatchObject({ role: 'leader', term: 1 });
+}
+
+function expectNewLeader(): void {
+  const next = cluster.client(cluster.awaitLeader(leader.id));
+  const request = next.put('b', stamp(2));
+  time.advance(50);
+  expect(next.replyTo(request)?.type).toBe('command');
+}
+
+test('a leader whose entries reach nobody steps down, and does not campaign first', () => {
+  blockEntries(others);
+  client.put('a', stamp(1));
+  time.until('it steps down', () => leader.server.status().role !== 'leader');
+  cluster.isolate(leader.id);
+  time.advance(1_000);
+  expect(leader.server.status().role).toBe('follower');
+  expect(problemsOf(leader)).toEqual([`link_stalled ${leader.id}`]);
+  expectNewLeader();
+});
+
+test('a leader with a hung disk steps down although it hears only one of two healthy nodes', () => {
+  cluster.network.cut(others[0].id, leader.id);
+  leader.disk.frozen = true;
+  client.put('a', stamp(1));
+  expectNewLeader();
+});
+
+test('a leader with a slow disk stays if the others are no quorum', () => {
+  cluster.kill(others[0].id);
+  time.advance(5_000);
+  leader.disk.delayMs = 4_000;
+  const request = client.put('a', stamp(1));
+  time.advance(4_100);
+  expect(client.replyTo(request)?.type).toBe('command');
+  expectSameLeader();
+});
+
+test('a leader stays for as long as a large entry keeps arriving', () => {
+  blockEntries(others);
+  client.put('a', stamp(1));
+  for (let second = 0; second < 20; second += 1) {
+    time.advance(1_000);
+    for (const { server } of others) server.peerHandlers.onReceiving?.(leader.id);
+  }
+  expect(leader.server.health()).toMatchObject({ problems: [], impaired: [] });
+  expect(leader.server.health().uncommittedMs).toBeGreaterThan(19_000);
+  expectSameLeader();
+  expectNewLeader();
+});
+
+test('a leader stays if its followers are too old to say that they are only slow', () => {
+  for (const { peers } of others) {
+    const report = peers.report.bind(peers);
+    peers.report = ({ type, freeBytes, checked }) => report({ type, freeBytes, checked });
+  }
+  time.advance(2_000);
+  blockEntries(others);
+  client.put('a', stamp(1));
+  time.advance(20_000);
+  expectSameLeader();
+  expect(problemsOf(leader)).toEqual([`no_progress ${leader.id}`]);
+});
+
+test.each([250, 1_500, 1_700, 3_000, 7_000])(
+  'disks that all take %i ms keep their leader',
+  (ms) => {
+    for (const { disk } of cluster.nodes.values()) disk.delayMs = ms;
+    const first = client.put('a', stamp(1));
+    for (let sequence = 2; sequence < 60; sequence += 1) {
+      time.advance(sequence % 10 === 0 ? 3 * ms : 330);
+      client.put('a', stamp(sequence));
+    }
+    expectSameLeader();
+    expect(client.replyTo(first)?.type).toBe('command');
+    expect(leader.logged.some(({ event }) => event === 'problem_started')).toBe(ms > 1_600);
+    expect(leader.logged.filter(({ cause }) => cause === 'link_stalled')).toEqual([]);
+  },
+);
+
+test('a pause of the process is no stalled write', () => {
+  const [paused] = others;
+  paused.disk.delayMs = 200;
+  client.put('a', stamp(1));
+  time.advance(100);
+  paused.clock.aheadMs = 60_000;
+  time.advance(1_000);
+  expect(paused.logged.filter(({ event }) => event === 'problem_started')).toEqual([]);
+});
+
+test.each(['disk_stalled', 'link_stalled'])('a follower with %s is not relied on', (cause) => {
+  const [sick, healthy] = others;
+  if (cause === 'disk_stalled') sick.disk.frozen = true;
+  else blockEntries([sick]);
+  client.put('a', stamp(1));
+  time.advance(3_000);
+  expectSameLeader();
+  expect(problemsOf(leader)).toEqual([`${cause} ${sick.id}`]);
+  expect(leader.server.health().impaired).toEqual([sick.id]);
+  expect([leader, sick].map(({ server }) => server.notReady() === undefined)).toEqual([
+    true,
+    false,
+  ]);
+  const change = { type: 'remove', id: healthy.id, force: false } as const;
+  const [removal = 0] = client.send({ type: 'member-change', change });
+  time.advance(50);
+  expect(client.errorTo(removal)?.code).toBe('QUORUM_AT_RISK');
+});
+
+test('with two hung disks, errors, readiness and the log name them until they work again', () => {
+  for (const { disk } of others) disk.frozen = true;
+  const first = client.put('a', stamp(1));
+  time.advance(6_000);
+  const second = client.put('a', stamp(2));
+  time.advance(5_000);
+  const message = expect.stringMatching(`disk write on ${others[0].id}.*on ${others[1].id}`);
+  expect(client.errorTo(first)).toMatchObject({ code: 'OUTCOME_UNKNOWN', message });
+  expect(client.errorTo(second)).toMatchObject({ code: 'UNAVAILABLE', message });
+  expect(leader.server.notReady()).toEqual(message);
+  for (const { disk } of others) disk.frozen = false;
+  time.advance(2_000);
+  expectSameLeader();
+  expect(leader.server.health()).toMatchObject({ problems: [], uncommittedMs: 0 });
+  expect(leader.logged.filter(({ cause }) => cause === 'no_progress')).toMatchObject([
+    { event: 'problem_started' },
+    { event: 'problem_ended' },
+  ]);
+});
+
+test('a node that stays without a leader has a problem, and an election is none', () => {
+  cluster.isolate(leader.id);
+  time.advance(10_000);
+  expect(problemsOf(leader)).toEqual([`no_leader ${leader.id}`]);
+  expect(others.flatMap(({ logged }) => logged.filter(({ cause }) => cause))).toEqual([]);
+});
+
+test.each([
+  ['OVERLOADED', {}, ['overloaded']],
+  ['OVERLOADED', { field: 'pendingBytesPerUser' }, []],
+  ['QUOTA_EXCEEDED', { node: 'n1' }, ['quota_full']],
+  ['CAPACITY_REACHED', { what: 'leasesMax' }, ['limit_reached']],
+  ['CAPACITY_REACHED', { what: 'keysPerLeaseMax' }, []],
+  ['TOO_MANY_CONNECTIONS', { field: 'connections' }, ['limit_reached']],
+  ['LIMIT_EXCEEDED', { field: 'value' }, []],
+] as const)('%s %j shows as %j for 15 s', (code, details, causes) => {
+  leader.server.noteRefusal(errorBody(code, 'a limit', details));
+  time.advance(14_000);
+  expect(leader.server.health().problems.map(({ cause }) => cause)).toEqual(causes);
+  time.advance(2_000);
+  expect(problemsOf(leader)).toEqual([]);
+});
+
+test('a refusal that a client receives is recorded', () => {
+  cluster = new TestCluster(time, 1, { raftLimits: { uncommittedBytesMax: 1_000 } });
+  leader = cluster.start();
+  time.advance(100);
+  cluster.client(leader).send(putRequest('a', stamp(1), new Uint8Array(2_000)));
+  expect(problemsOf(leader)).toEqual(['overloaded n1']);
+});
