@@ -1,7 +1,7 @@
 import { Raft } from '@raftd/raft';
 import { describe, expect, it } from 'vitest';
 import type { StormEvent } from '../../src/harnesses/storm/events.js';
-import type { StormPlan } from '../../src/harnesses/storm/plan.js';
+import { SICKNESSES, type StormPlan } from '../../src/harnesses/storm/plan.js';
 import { runStorm, type StormOptions } from '../../src/harnesses/storm/run.js';
 import { Collector, handMadePlan } from './hand-made-plan.js';
 
@@ -20,7 +20,8 @@ describe('a storm of real servers', () => {
     const { result, events } = await watch(handMadePlan([]), ['operation-returned']);
     expect(result.failure).toBeUndefined();
     expect(result.leaderChanges).toBe(0);
-    expect(events).toHaveLength(95);
+    // The liveness phase adds a write, a lock and its release.
+    expect(events).toHaveLength(95 + 3);
     for (const event of events) {
       expect(event).toMatchObject({ outcome: { type: 'answered' } });
     }
@@ -143,6 +144,14 @@ describe('a storm of real servers', () => {
       const plan = handMadePlan([], {}, { core: [0, 2], broken: [{ node: 1, how }] });
       const { result } = await watch(plan, []);
       expect(result.failure, how).toBeUndefined();
+    }
+  });
+
+  it.each(SICKNESSES)('makes progress with %s on the leader or a follower', async (how) => {
+    for (const node of [0, 1, 2]) {
+      const core = [0, 1, 2].filter((other) => other !== node);
+      const { result } = await watch(handMadePlan([], {}, { core, broken: [{ node, how }] }), []);
+      expect(result.failure, `node ${node}`).toBeUndefined();
     }
   });
 

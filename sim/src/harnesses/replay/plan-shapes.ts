@@ -4,6 +4,7 @@ import { z } from 'zod';
 import {
   type ClientOperation,
   FAULT_KINDS,
+  SICKNESSES,
   type LivenessPlan,
   machineCountOf,
   type StormCommand,
@@ -241,7 +242,7 @@ const liveness = record({
   broken: listOf(
     record({
       node: whole(0, POSITION_MAX),
-      how: word('down', 'frozen', 'isolated', 'mute', 'deaf'),
+      how: word('down', 'frozen', 'isolated', 'mute', 'deaf', ...SICKNESSES),
     }),
     MACHINES_MAX,
   ),

@@ -2,17 +2,23 @@ import type { Configuration, NodeId } from '@raftd/raft';
 import type { CoreView } from '../../kernel/core-view.js';
 import { isJoint, isQuorumOf, isVoterOf } from '../../kernel/quorums.js';
 import type { ClientPool } from '../workload/client-pool.js';
+import { newLock, type NewWork, newWrite } from '../workload/operations/new-work.js';
 import { possibleConfigurations, type StormCluster } from './cluster.js';
 import { addressOf, isMember } from './node/identity.js';
 import type { StormNode } from './node/storm-node.js';
 import { aroundOf, cutLinks } from './perform.js';
-import type { LastingBreakage, LivenessPlan, StormProfile } from './plan.js';
+import { type LastingBreakage, type LivenessPlan, SICKNESSES, type StormProfile } from './plan.js';
 
 /**
  * The simulator ends all faults on a quorum of nodes (the "core"). These nodes must then elect a
  * leader within this many times `electionTimeoutMs`.
  */
 const ELECTIONS_MAX = 10;
+/** New work must succeed within this time, which lets the leases of dead clients expire. */
+const NEW_WORK_MS = 60_000;
+const NEW_WORK_RETRY_MS = 500;
+/** A leader that is short of space has this long to notice it, and to find a successor. */
+const HAND_OVER_MS = 10_000;
 /** All calls must return within this time after the repair. */
 const SETTLE_MS = 180_000;
 /** Once writes stop, the healthy nodes must converge within this time. */
@@ -52,7 +58,10 @@ export async function demandLiveness(run: LivenessRun): Promise<void> {
     return;
   }
   healCore(run, core);
-  const healedMs = faultsEndMs(cluster, core);
+  const sick = sicknessesOf(run, core);
+  // A sick node may lead until a write shows its fault.
+  if (sick.length > 0 && !(await demandWork(run, newWrite, 'a write'))) return;
+  const healedMs = faultsEndMs(cluster, core) + (sick.includes('low-disk') ? HAND_OVER_MS : 0);
   const electionMs = profile.electionTimeoutMs;
   const members = (): readonly CoreMember[] => votersOf(cluster, core).map(coreMember);
   const before = progressOf(members());
@@ -64,6 +73,8 @@ export async function demandLiveness(run: LivenessRun): Promise<void> {
   run.elected(Math.max(0, cluster.trueMs - healedMs) / electionMs);
   const open = (): string => `calls are still pending: ${run.clientPool.pending().join(', ')}`;
   if (!(await waitForCalls(run, core, open))) return;
+  if (!(await demandWork(run, newWrite, 'a write'))) return;
+  if (!(await demandWork(run, newLock, 'a new lock'))) return;
   const isSettled = (): boolean => hasSettled(cluster, core);
   const unsettled = (): string =>
     `the membership has not settled: ${describe(cluster.configuration)}`;
@@ -79,6 +90,31 @@ export async function demandLiveness(run: LivenessRun): Promise<void> {
   if (!(await run.advance(cluster.trueMs + 2 * ELECTIONS_MAX * electionMs))) return;
   if (run.leaderChanges() === changes) return;
   run.fail('liveness', 'the healthy nodes changed their leader without a fault');
+}
+
+function sicknessesOf({ plan }: LivenessRun, core: readonly StormNode[]): LastingBreakage[] {
+  const left = plan.broken.filter(({ node }) => !core.some(({ position }) => position === node));
+  return SICKNESSES.filter((sickness) => left.some(({ how }) => how === sickness));
+}
+
+/** Repeats a call until it succeeds, or the state machine applies it and finds a limit reached. */
+async function demandWork(run: LivenessRun, work: NewWork, name: string): Promise<boolean> {
+  const endMs = run.cluster.trueMs + NEW_WORK_MS;
+  for (;;) {
+    const attempt: { result?: string } = {};
+    run.clientPool.attempt(async (worker) => {
+      const outcome = await work(worker);
+      attempt.result = outcome.ok ? 'ok' : outcome.code;
+    });
+    const hasEnded = (): boolean => attempt.result !== undefined;
+    if (!(await waitFor(run, NEW_WORK_MS, hasEnded, `${name} does not return`))) return false;
+    if (attempt.result === 'ok' || attempt.result === 'CAPACITY_REACHED') return true;
+    if (run.cluster.trueMs >= endMs) {
+      run.fail('liveness', `${name} fails with ${attempt.result} although a quorum is healthy`);
+      return false;
+    }
+    if (!(await run.advance(run.cluster.trueMs + NEW_WORK_RETRY_MS))) return false;
+  }
 }
 
 function waitForCalls(
@@ -134,8 +170,6 @@ async function endAdministration(run: LivenessRun): Promise<boolean> {
 function healCore({ cluster, clientPool, plan }: LivenessRun, core: readonly StormNode[]): void {
   cluster.observe({ type: 'phase', phase: 'liveness', core: core.map(({ id }) => id) });
   for (const node of cluster.nodes) {
-    // A member with a full disk would block all writes.
-    node.disk.free();
     if (core.includes(node)) continue;
     const broken = plan.broken.find(({ node: position }) => position === node.position);
     const isDamaged = node.disk.isDamaged || node.disk.hasDamagedSnapshot;
@@ -185,6 +219,14 @@ function breakForGood(cluster: StormCluster, node: StormNode, how: LastingBreaka
     case 'deaf':
       cutLinks(cluster, aroundOf(cluster, node, 'in'));
       return;
+    case 'low-disk':
+      return node.disk.crowd();
+    case 'full-disk':
+      return node.disk.fill();
+    case 'hung-disk':
+      return node.disk.hang();
+    case 'small-messages':
+      cluster.network.links.narrowed.add(node.position);
   }
 }
 

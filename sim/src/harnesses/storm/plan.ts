@@ -7,7 +7,11 @@ import { DEFAULT_SERVER_LIMITS, type ServerLimits } from '@raftd/server';
  * nodes make progress. A `mute` node cannot send to its peers, and a `deaf` node cannot receive
  * from them.
  */
-export type LastingBreakage = 'down' | 'frozen' | 'isolated' | 'mute' | 'deaf';
+export type LastingBreakage = 'down' | 'frozen' | 'isolated' | 'mute' | 'deaf' | Sickness;
+
+/** Lasting faults of a node that still answers. `small-messages` is a wrong MTU on its links. */
+export const SICKNESSES = ['low-disk', 'full-disk', 'hung-disk', 'small-messages'] as const;
+type Sickness = (typeof SICKNESSES)[number];
 
 /** The liveness phase repairs the nodes in `core` and leaves the others faulty. */
 export interface LivenessPlan {
@@ -226,7 +230,7 @@ export type StormCommand =
   | { readonly type: 'stall-disk'; readonly node: NodeTarget; readonly extraMs: number }
   /** Every write fails with ENOSPC until `free-disk`. */
   | { readonly type: 'fill-disk'; readonly node: NodeTarget }
-  /** Makes the disk nearly full until `free-disk`. The cluster rejects writes that need space. */
+  /** Makes the disk nearly full until `free-disk`. */
   | { readonly type: 'crowd-disk'; readonly node: NodeTarget }
   | { readonly type: 'free-disk'; readonly node: NodeTarget }
   /**

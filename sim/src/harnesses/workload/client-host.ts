@@ -9,7 +9,7 @@ import type { Listeners } from '../storm/net/connection-ends.js';
 import { Duplex, PINGS_MISSED_MS } from '../storm/net/duplex.js';
 import { Latency, type Reader } from '../storm/net/stream.js';
 import type { ClientOperation, NodeTarget, StormCommand, StormPlan } from '../storm/plan.js';
-import type { Numbering } from './worker.js';
+import type { Numbering, Worker } from './worker.js';
 import { ClientIncarnation } from './client-incarnation.js';
 import type { Resources } from './resource.js';
 
@@ -177,6 +177,11 @@ export class ClientHost {
   operate(operation: ClientOperation): void {
     const life = this.#life;
     if (life !== undefined) this.#deliver(() => life.perform(operation));
+  }
+
+  attempt(work: (worker: Worker) => Promise<void>): void {
+    if (!this.process.isUp) this.start();
+    this.#deliver(() => this.#life?.attempt(work));
   }
 
   windDown(): void {

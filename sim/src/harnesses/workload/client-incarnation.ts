@@ -120,6 +120,11 @@ export class ClientIncarnation implements Worker {
       );
   }
 
+  /** Runs work that is not in the plan. */
+  attempt(work: (worker: Worker) => Promise<void>): void {
+    this.#connected.then(() => work(this)).catch((error: unknown) => this.#host.crash(error));
+  }
+
   windDown(): void {
     this.#isWindingDown = true;
     for (const wake of [...this.#resting]) wake();

@@ -1,7 +1,7 @@
 import { assertNever } from '../../assert-never.js';
 import { type ClientCommand, ClientHost, type PoolDependencies } from './client-host.js';
 import type { ClientTarget, FaultKind, NodeTarget, StormCommand } from '../storm/plan.js';
-import { Numbering } from './worker.js';
+import { Numbering, type Worker } from './worker.js';
 import { Resources } from './resource.js';
 
 /**
@@ -102,6 +102,11 @@ export class ClientPool {
         for (const election of paused) host?.operate({ type: 'resume-election', election });
       });
     }
+  }
+
+  /** Runs `work` in the first client, which is started if it was killed. */
+  attempt(work: (worker: Worker) => Promise<void>): void {
+    this.#hosts[0]?.attempt(work);
   }
 
   /** Ends all watches and observers, once no more events can occur. */

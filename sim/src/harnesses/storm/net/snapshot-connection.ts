@@ -306,7 +306,7 @@ class Pipe {
   #arriveAt(atMs: number): void {
     this.#eventQueue.at(atMs, () => {
       if (this.#isBroken) return;
-      if (this.#wire.isCut) this.#waitForMending();
+      if (this.#wire.isCut || this.#wire.isNarrow) this.#waitForMending();
       else this.#arrive();
     });
   }

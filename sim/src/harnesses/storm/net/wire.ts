@@ -101,6 +101,11 @@ interface Frame {
   readonly onReset: (inbound: InboundHandler) => void;
 }
 
+/** A narrow link passes at most this many bytes of entries in one frame. */
+const NARROW_BYTES = 1_000;
+/** A larger frame blocks its connection until the transport replaces that. */
+const BLOCKED_MS = 10_000;
+
 type Copy = 'original' | 'duplicate';
 
 /** One direction between two nodes. It outlives the processes at both ends. */
@@ -116,6 +121,7 @@ export class Wire {
   readonly #frames: [Frame | undefined, Frame | undefined] = [undefined, undefined];
   readonly #latestMs: [number, number] = [0, 0];
   #emptyAtMs = 0;
+  #blockedUntilMs = 0;
 
   constructor(from: PeerEnd, to: PeerEnd, around: WireDependencies) {
     this.#from = from;
@@ -138,6 +144,12 @@ export class Wire {
 
   get isCut(): boolean {
     return this.#around.links.isCut(this.#from.position, this.to.position);
+  }
+
+  /** Whether only small messages pass. */
+  get isNarrow(): boolean {
+    const { narrowed } = this.#around.links;
+    return narrowed.has(this.#from.position) || narrowed.has(this.to.position);
   }
 
   /** The time by which all packets that were sent so far have arrived. */
@@ -226,7 +238,7 @@ export class Wire {
 
   #arrive(frame: Frame, copy: Copy): void {
     const { process, peerSide } = this.to;
-    if (this.isCut) {
+    if (this.isCut || this.#blocks(frame)) {
       this.#loseAll(frame, 'cut');
       return;
     }
@@ -244,6 +256,16 @@ export class Wire {
     });
   }
 
+  #blocks({ messages }: Frame): boolean {
+    if (!this.isNarrow || messages[0]?.type !== 'append-request') return false;
+    const { nowMs } = this.#around.eventQueue;
+    if (nowMs < this.#blockedUntilMs) return true;
+    const entries = messages.flatMap((one) => (one.type === 'append-request' ? one.entries : []));
+    if (entries.reduce((sum, { payload }) => sum + payload.length, 0) <= NARROW_BYTES) return false;
+    this.#blockedUntilMs = nowMs + BLOCKED_MS;
+    return true;
+  }
+
   #loseAll(frame: Frame, reason: Lost['reason']): void {
     for (const message of frame.messages) this.lose(message, reason);
   }
@@ -258,6 +280,8 @@ export class Wire {
 /** Records which directed links between nodes are cut. Nodes are identified by their index. */
 export class Links {
   onChange: (() => void) | undefined;
+  /** The nodes whose links pass only small messages. */
+  readonly narrowed: Set<number> = new Set();
   readonly #count: number;
   readonly #cuts: Uint8Array;
 

@@ -44,6 +44,8 @@ const CACHED_MS: readonly [low: number, high: number] = [0.02, 0.3];
 const EMPTY_BYTES = 1e12;
 const CROWDED_BYTES = 1e6;
 
+const HUNG_MS = 1e9;
+
 /** The effect of a crash on the write in flight. */
 interface DiskLoss {
   readonly lostWrites: number;
@@ -264,6 +266,11 @@ export class StormDisk implements DiskProbe {
     const untilMs = this.#options.eventQueue.nowMs + this.#extraMs;
     this.#stalledUntilMs = Math.max(this.#stalledUntilMs, untilMs);
     return this.#extraMs;
+  }
+
+  /** Synced writes and log reads that start from now on outlast the run. */
+  hang(): void {
+    this.stall(HUNG_MS);
   }
 
   fill(): void {

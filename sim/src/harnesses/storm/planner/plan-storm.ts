@@ -4,6 +4,7 @@ import {
   type LastingBreakage,
   type LivenessPlan,
   machineCountOf,
+  SICKNESSES,
   type StormPlan,
   type StormProfile,
   type TimedCommand,
@@ -101,6 +102,7 @@ function drawFaults(
 }
 
 const BREAKAGES: readonly LastingBreakage[] = ['down', 'frozen', 'isolated', 'mute', 'deaf'];
+const SICK_PERCENT = 60;
 
 /**
  * Chooses a majority of the nodes to repair before the liveness check, excluding permanently
@@ -118,9 +120,14 @@ function drawLiveness(
   const healthy = rng.shuffled(machineCount).filter((node) => !victims.includes(node));
   const size = rng.percent(35) ? healthy.length : rng.whole(quorum, healthy.length);
   const core = healthy.slice(0, size).toSorted((one, other) => one - other);
+  const sick = new Rng(seed, 'sickness');
+  const draw = (): LastingBreakage => {
+    const breakage = rng.pick(BREAKAGES);
+    return sick.percent(SICK_PERCENT) ? sick.pick(SICKNESSES) : breakage;
+  };
   const broken = Array.from({ length: machineCount }, (_, node) => node)
     .filter((node) => !core.includes(node))
-    .map((node) => ({ node, how: victims.includes(node) ? 'down' : rng.pick(BREAKAGES) }) as const);
+    .map((node) => ({ node, how: victims.includes(node) ? 'down' : draw() }) as const);
   return { core, broken };
 }
 
