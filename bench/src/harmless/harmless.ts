@@ -7,6 +7,7 @@ import type { Context } from '../context.js';
 import { parallel } from '../parallel.js';
 import type { Cluster, Start } from '../systems/system.js';
 import { Link } from './link.js';
+import { NodeWatch } from './node-watch.js';
 import type { WorkerResult, WorkerTask } from './worker-main.js';
 
 export const CONDITIONS = {
@@ -41,7 +42,8 @@ const OUTAGE_MS = 2_000;
 
 /**
  * Runs a worker under each condition and each pair of them, on a new cluster each time. Returns the
- * cases in which a free lock with the default TTL was refused, or a lock was lost.
+ * cases in which a free lock with the default TTL was refused, a lock was lost, or a node reported
+ * a problem.
  */
 export async function measureHarmless(
   { figures, say }: Context,
@@ -54,11 +56,15 @@ export async function measureHarmless(
     const row = conditions.map((one) => CONDITIONS[one]).join(' and ');
     const has = (condition: Condition): boolean => conditions.includes(condition);
     await using cluster = await start(has('fsync') ? { wrapper: () => SLOW_DISK } : {});
-    const { grantMs, failure } = await runCase(cluster, has).catch((error: unknown) => ({
+    using watch = new NodeWatch((await cluster.target()).addresses);
+    const result = await runCase(cluster, has).catch((error: unknown) => ({
       grantMs: Number.NaN,
       failure: String(error),
     }));
-    say(`${cluster.name}, ${row}: ${failure ?? `granted in ${grantMs.toFixed(0)} ms`}`);
+    const problems = [...watch.problems].join(', ') || undefined;
+    const { grantMs, failure = problems } = result;
+    const outcome = failure ?? `granted in ${grantMs.toFixed(0)} ms`;
+    say(`${cluster.name}, ${row}: ${outcome}; Raft elections: ${watch.elections}`);
     if (failure === undefined) figures.add('harmless', row, cluster.name, grantMs);
     else failures.push(`${row}: ${failure}`);
   }
