@@ -64,3 +64,35 @@ describe.each([
     });
   });
 });
+
+test('several locks are requested again if a stall ends the waiting lease first', async () => {
+  world = new World();
+  cluster = new FakeCluster(world, 1);
+  client = await cluster.connect();
+  const busy = watchOutcome(client.lock('b').acquire());
+  const outcome = watchOutcome(client.locks(['a', 'b']).acquire());
+  await world.advance(500);
+  const [, ...leases] = cluster.state.leases.keys();
+  for (const lease of leases.reverse()) cluster.state.endLease(lease, 'lease-expired');
+  cluster.publish();
+  await world.advance(500);
+  watchOutcome(valueOf(busy).release());
+  await world.advance(500);
+  expect(valueOf(outcome).held).toBe(true);
+});
+
+test.each([1, 2, 20, 100])(
+  '%i free locks take one round trip, and one more to release',
+  async (count) => {
+    world = new World();
+    cluster = new FakeCluster(world, 1);
+    client = await cluster.connect();
+    watchOutcome(client.lock('opens the session').run(() => {}));
+    await world.advance(1_000);
+    cluster.node(1).answerDelayMs = 100;
+    const names = Array.from({ length: count }, (_, at) => `account/${at}`);
+    const outcome = watchOutcome(client.locks(names).run((locks) => [...locks].length));
+    await world.advance(250);
+    expect(valueOf(outcome)).toBe(count);
+  },
+);

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { withTestCluster } from '../src/index.js';
 
 const scenario = (name: string, body) =>
@@ -64,6 +64,99 @@ scenario('a call that gives up holds none of the locks', async ({ cluster, one, 
   await one.shutdown();
   expect(await waiting).toMatchObject({ code: 'CLIENT_CLOSED', details: { body: 'not-started' } });
   expect(await holders(other, 'a')).toEqual([0]);
+});
+
+scenario(
+  'a call waits for one lock at a time, and holds no later one',
+  async ({ cluster, one, other }) => {
+    const busy = [await other.lock('b').acquire(), await other.lock('d').acquire()];
+    const positions: number[] = [];
+    const running = one
+      .locks([...'abcde'])
+      .run({ onQueued: (it) => positions.push(it) }, () => 'ran');
+    await cluster.advance(500);
+    expect(await holders(other, ...'ace')).toEqual([1, 0, 0]);
+    const later = other.lock('d').acquire();
+    await busy[0].release();
+    await cluster.advance(500);
+    expect([await holders(other, ...'abce'), positions]).toEqual([
+      [1, 1, 1, 0],
+      [1, 2],
+    ]);
+    await busy[1].release();
+    await (await later).release();
+    expect(await running).toBe('ran');
+  },
+);
+
+scenario('waiters keep their order', async ({ cluster, one, other }) => {
+  const busy = await other.lock('m').acquire();
+  const [sets, served] = [['am', 'm', 'mz', 'bmy', 'mz'], []];
+  const calls = sets.map((names) => one.locks([...names]).run(() => served.push(names)));
+  await cluster.advance(500);
+  await Promise.all([busy.release(), ...calls]);
+  expect(served).toEqual(sets);
+});
+
+scenario(
+  'calls do not deadlock with workers that take one lock after another',
+  async ({ cluster, one, other }) => {
+    const nested = ([name, ...rest]) => name && other.lock(name).run(() => nested(rest));
+    const [third, onLease] = [await cluster.connect(), await one.lease({ ttlMs: 10_000 })];
+    const workers = ['abc', 'bd', 'ad', 'cd', 'abcd'].flatMap((names) => [
+      () => nested(names),
+      () => third.locks([...names]).run(() => third.get('k')),
+      () => one.locks([...names]).run({ onLease }, () => one.get('k')),
+    ]);
+    await Promise.all(workers.map((work) => work().then(work).then(work)));
+    expect(await holders(one, ...'abcd')).toEqual([0, 0, 0, 0]);
+  },
+);
+
+describe.each([
+  ['one lock', (client) => client.lock('m')],
+  ['the first lock', (client) => client.locks([...'myz'])],
+  ['a lock in the middle', (client) => client.locks([...'amz'])],
+  ['the last lock', (client) => client.locks([...'abm'])],
+])('a wait for %s', (_, handleOf) => {
+  const FAULTS = {
+    'a stall of the worker': (cluster, one) => (cluster.freeze(one), () => cluster.thaw(one)),
+    'a stall of the cluster': (cluster) => (cluster.freeze('n1'), () => cluster.thaw('n1')),
+    'an outage': (cluster) => (cluster.stop('n1'), () => cluster.start('n1')),
+  };
+  for (const [fault, begin] of Object.entries(FAULTS)) {
+    scenario(`survives ${fault}`, async ({ cluster, one, other }) => {
+      for (const [round, faultMs] of [500, 2_100, 2_500, 3_000, 5_000, 30_000, 30_000].entries()) {
+        const busy = await other.lock('m').acquire({ ttlMs: 600_000 });
+        const options = { ttlMs: 2_000, waitMs: round % 2 === 0 ? undefined : 300_000 };
+        const running = handleOf(one)
+          .run(options, ({ held }) => held)
+          .catch(String);
+        await cluster.advance(300 + 130 * round);
+        const end = begin(cluster, one);
+        await cluster.advance(faultMs);
+        await end();
+        await cluster.advance(5_000);
+        await busy.release();
+        expect(await running, `${faultMs} ms`).toBe(true);
+      }
+    });
+  }
+
+  for (const waitMs of [1_000, 2_000, 20_000]) {
+    scenario(`ends in an outage after ${waitMs} ms`, async ({ cluster, one, other }) => {
+      await other.lock('m').acquire();
+      const startMs = +cluster.date;
+      const waiting = handleOf(one)
+        .acquire({ ttlMs: 2_000, waitMs })
+        .catch((error) => error);
+      await cluster.advance(300);
+      cluster.stop('n1');
+      expect((await waiting).details.reason).toBe('unavailable');
+      expect(cluster.date - startMs).toBeGreaterThanOrEqual(waitMs);
+      expect(cluster.date - startMs).toBeLessThan(waitMs + 6_000);
+    });
+  }
 });
 
 scenario('waitMs limits the whole wait', async ({ cluster, one, other }) => {

@@ -6,7 +6,7 @@ import type { LeaseContext } from '../core/contexts.js';
 import { type BodyState, invalidArgument, limitExceeded } from '../base/errors.js';
 import { within } from '../warnings/self-wait.js';
 import { whenAborted } from '../time/waiting.js';
-import { campaign, type GrantOptions, win } from './campaign.js';
+import { campaign, win } from './campaign.js';
 import type { Grant } from './grant.js';
 import { checkKillSwitch } from './kill-switch.js';
 import type { LeadershipGuard } from './leadership-guard.js';
@@ -18,7 +18,8 @@ import {
   valueOf,
   withBodyState,
 } from './lock.js';
-import { isInvoluntary, standingIn } from './standing.js';
+import { LocksWait } from './locks-wait.js';
+import { standingIn } from './standing.js';
 import { type RunArguments, startRun } from './run-call.js';
 import { work, type WorkEnd } from './work.js';
 
@@ -150,47 +151,9 @@ export class Locks {
     }
   }
 
-  /** Starts again if a lock is lost during the wait for a later one. */
-  async #takeAll(options: LockOptions, take: typeof campaign): Promise<readonly Grant[]> {
-    const core = this.#core;
-    const { clock } = core.ports;
-    const asked: GrantOptions = toCampaign(core, this.names[0] ?? '', options);
-    const { waitSignal, timeoutMs, maxHoldMs } = asked;
-    const endMs = clock.monotonicMs() + (timeoutMs ?? 0);
-    for (;;) {
-      waitSignal?.throwIfAborted();
-      const grants: Grant[] = [];
-      const wait = new AbortController();
-      const stopWith = (signal: AbortSignal | undefined): (() => void) =>
-        whenAborted(signal, () => wait.abort(signal?.reason));
-      const unlinks = [stopWith(waitSignal)];
-      try {
-        for (const name of this.names) {
-          // With no time left, a free lock is still taken.
-          const leftMs = timeoutMs && Math.max(0, Math.ceil(endMs - clock.monotonicMs()));
-          const one = {
-            ...asked,
-            timeoutMs: leftMs,
-            waitSignal: wait.signal,
-            maxHoldMs: undefined,
-          };
-          const holders = grants.map((grant) => new HeldLock(core, grant));
-          const grant = await withinAll(core, holders, () => take(core, name, one));
-          grants.push(grant);
-          unlinks.push(stopWith(grant.signal), grant.endAtExit());
-          for (const held of grants) held.assertAlive();
-        }
-        if (maxHoldMs !== undefined) for (const grant of grants) grant.limitHold(maxHoldMs);
-        return grants;
-      } catch (error) {
-        const { loss } = grants.find((grant) => grant.loss === error) ?? {};
-        await Promise.allSettled(grants.map((grant) => grant.resign()));
-        if (loss?.reason === 'aborted') throw loss.cause;
-        if (!isInvoluntary(loss)) throw error;
-      } finally {
-        for (const unlink of unlinks) unlink();
-      }
-    }
+  #takeAll(options: LockOptions, take: typeof campaign): Promise<readonly Grant[]> {
+    const asked = toCampaign(this.#core, this.names[0] ?? '', options);
+    return new LocksWait(this.#core, this.names, asked, take).untilGranted();
   }
 }
 
