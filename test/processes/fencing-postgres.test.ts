@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { pipeline } from 'node:stream/promises';
 import { fileURLToPath } from 'node:url';
 import { connect as connectRaftd } from '@raftd/client';
-import { createFence } from '@raftd/fencing/postgres';
+import { createFence, SCHEMA_SQL } from '@raftd/fencing/postgres';
 import { findDatabaseProgram, startCluster, startPgBouncer, startPostgres } from '@raftd/scripts';
 import { drizzle } from 'drizzle-orm/node-postgres';
 import pg from 'pg';
@@ -85,17 +85,23 @@ const adapter: SqlAdapter = {
 };
 testSqlContract(adapter);
 
-test('a new token of a new lock takes as many round trips as a plain transaction', async () => {
-  // The list of families is read once a second.
-  const now = vi.spyOn(performance, 'now').mockReturnValue(1);
-  const query = vi.spyOn(pg.Client.prototype, 'query');
-  onTestFinished(() => [now, query].forEach((spy) => spy.mockRestore()));
-  const fence = createFence(pool);
-  await fence.raise(A);
-  query.mockClear();
-  await fence.write({ ...B, lock: 'new' }, insert('first'));
-  expect(query).toHaveBeenCalledTimes(3);
-});
+test.each([1, 2, 100])(
+  'a write with %i new locks takes the round trips of a plain transaction',
+  async (count) => {
+    // The list of families is read once a second.
+    const now = vi.spyOn(performance, 'now').mockReturnValue(1);
+    const query = vi.spyOn(pg.Client.prototype, 'query');
+    onTestFinished(() => [now, query].forEach((spy) => spy.mockRestore()));
+    const fence = createFence(pool);
+    await fence.raise(A);
+    query.mockClear();
+    await fence.write(
+      Array.from({ length: count }, (_, at) => ({ ...B, lock: `new/${at}` })),
+      insert('first'),
+    );
+    expect(query).toHaveBeenCalledTimes(3);
+  },
+);
 
 test('a grant that is replaced while its check waits is refused by an empty fence', async () => {
   await using cluster = await startCluster({ nodes: 1 });
@@ -213,16 +219,85 @@ test('dropped functions are FENCE_DAMAGED until protect restores them', async ()
   expect(await outcome(insert('x')(pool))).toBe('RF003');
 });
 
-test('a first check above READ COMMITTED that has no spare connection is refused', async () => {
-  const single = new pg.Pool({ connectionString: used.server.url, max: 1 });
-  onTestFinished(() => single.end());
-  const fence = createFence(single, { takeoverAfterMs: 50 });
-  await fence.raise(A);
-  const transaction = () =>
-    drizzle(single).transaction((tx) => fence.check(B, tx), { isolationLevel: 'serializable' });
-  expect(await outcome(transaction())).toBe('FENCE_BUSY');
-  await transaction();
+const checkSerializable = (fence, db, grant) =>
+  drizzle(db).transaction((tx) => fence.check(grant, tx), { isolationLevel: 'serializable' });
 
+test('behind a full PgBouncer, a check fails with a remedy that works', async (context) => {
+  requireProgram(context, 'pgbouncer');
+  await using bouncer = await startPgBouncer(used.server);
+  const admin = new pg.Client(bouncer.url.replace(/postgres$/, 'pgbouncer'));
+  await admin.connect();
+  await admin.query('SET default_pool_size = 1').finally(() => admin.end());
+  const pooled = new pg.Pool({ connectionString: bouncer.url }).on('error', () => undefined);
+  const fence = createFence(pooled, { allowUnprotected: true });
+  await fence.install();
+  await expect(checkSerializable(fence, pooled, A)).rejects.toThrow(/^FENCE_BUSY.*pooler.*raise/);
+  // The abandoned attempt of the check may store the first of these tokens.
+  const grants = [A, ...[...'abc'].map((lock) => ({ ...A, lock }))];
+  await Promise.all(
+    grants.map((it) => fence.raise(it).then(() => checkSerializable(fence, pooled, it))),
+  );
+  await pooled.end();
+});
+
+test("the guard's own connection is set up like the pool's, waits for a takeover, and closes", async () => {
+  await pool.query('CREATE SCHEMA a');
+  const two = adapter
+    .pool(2)
+    .on('connect', (it) => void it.query("SET search_path = a; SET application_name = 'two'"));
+  const fence = createFence(two, { allowUnprotected: true });
+  await fence.install();
+  const [old, current] = [A, B].map((grant) => ['x', 'y'].map((lock) => ({ ...grant, lock })));
+  const frozen = createFence(pool, { schema: 'a', idleTimeoutMs: 0 });
+  const resumes = await Promise.all(old.map((it) => pausedWrite(frozen, it, 'stale')));
+  await Promise.all(current.map((it) => checkSerializable(fence, two, it)));
+  for (const resume of resumes) expect(await resume()).not.toBe('ok');
+  const sessions = "SELECT FROM pg_stat_activity WHERE application_name = 'two'";
+  await expect.poll(async () => (await values(sessions)).length - two.totalCount).toBe(0);
+});
+
+test('a check that may open no further connection says why', async () => {
+  await createFence(pool).install();
+  await connectUnprivileged();
+  await pool.query('ALTER ROLE worker CONNECTION LIMIT 2');
+  const single = new pg.Pool({
+    connectionString: used.server.url.replace('postgres@', 'worker@'),
+    max: 1,
+  });
+  onTestFinished(() => single.end());
+  await expect(checkSerializable(createFence(single), single, A)).rejects.toThrow(
+    /^FENCE_BUSY.*too many connections.*raise/,
+  );
+});
+
+test('a write that its own guard ends during a statement is FENCED', async () => {
+  const [fence, db] = [createFence(adapter.pool(1), { takeoverAfterMs: 1_000 }), await connect()];
+  await db.query('SELECT pg_advisory_lock(1)');
+  const old = outcome(fence.write(A, (it) => it.query('SELECT pg_advisory_lock(1)')));
+  await expect.poll(() => values(adapter.lockWaits)).toHaveLength(1);
+  await fence.raise(B);
+  expect(await old).toBe('FENCED');
+});
+
+test('a full lock table is reported with its setting', async () => {
+  const [fence, db] = [createFence(adapter.pool(1)), await connect()];
+  await fence.raise(A);
+  await outcome(db.query('SELECT count(pg_advisory_lock(n)) FROM generate_series(1, 1000000) n'));
+  const grants = Array.from({ length: 100 }, (_, at) => ({ ...A, lock: `${at}` }));
+  const error = await fence.raise(grants).catch((it) => it);
+  await db.query('SELECT pg_advisory_unlock_all()');
+  expect(`${error.code} ${error.message}`).toMatch(/^53200 .*max_locks_per_transaction/);
+});
+
+test('the script leaves the functions of a later release', async () => {
+  await pool.query(SCHEMA_SQL.replace(/-- version \d+/, '-- version 99'));
+  await pool.query(SCHEMA_SQL);
+  const [body] = await values("SELECT pg_get_functiondef('raftd_fence_check'::regproc) AS value");
+  expect(body).toContain('-- version 99');
+});
+
+test('a first check above READ COMMITTED is refused without a pool', async () => {
+  await createFence(pool).install();
   const client = await connect();
   await client.query('BEGIN ISOLATION LEVEL REPEATABLE READ');
   const check = createFence(client).check({ ...B, token: 7n }, client);

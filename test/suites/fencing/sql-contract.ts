@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { A, B } from './guard.js';
 import { insert, LOG, pausedWrite, type SqlAdapter, waiting } from './sql-adapter.js';
 import { testLife } from './life/tests.js';
+import { testAccounts } from './sql-accounts.js';
 import { testCarelessUse } from './sql-careless.js';
 import { testCarelessLibraries } from './sql-careless-libraries.js';
 import { testFamilies } from './sql-families.js';
@@ -46,6 +47,8 @@ export function testSqlContract(sql: SqlAdapter) {
     },
   });
 
+  // First, because it expects warnings that a process gives only once.
+  describe('accounts', () => testAccounts(sql));
   testCarelessUse(sql);
   testTakeover(sql);
   describe('protection', () => testProtection(sql));

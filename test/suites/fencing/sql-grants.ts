@@ -51,17 +51,6 @@ export function testGrants(sql: SqlAdapter) {
     expect(await outcome(fence.raise(tokensOf(old)))).toBe('FENCED');
   });
 
-  test('a check that holds the last connection during a change of the count can be repeated', async () => {
-    const { current } = await replaced('shard of a smaller count');
-    const pool = sql.pool(1);
-    const fence = sql.fence({ takeoverAfterMs: 50 }, pool);
-    await fence.install();
-    const check = () => outcome(sql.drizzle(pool).transaction((tx) => fence.check(current, tx)));
-    expect(await check()).toBe('FENCE_BUSY');
-    await fence.raise(current);
-    expect(await check()).toBe('ok');
-  });
-
   test('a worker that freezes while it applies a change of the count blocks no other for good', async () => {
     const { current } = await replaced('shard of a smaller count');
     const [fence, frozen, resumed] = [sql.fence({ idleTimeoutMs: 0 }), gate(), gate()];

@@ -1,5 +1,5 @@
 import type { EventEmitter } from 'node:events';
-import type { Connection, Pool, ResultSetHeader } from 'mysql2/promise';
+import type { Connection, ConnectionOptions, Pool, ResultSetHeader } from 'mysql2/promise';
 import { outcomeUnknown } from '../fence-error.js';
 import type { Grant } from '../grant.js';
 import { enqueue } from '../queue.js';
@@ -16,6 +16,11 @@ const SERVER_IS_READ_ONLY = ['1290', '1836'];
 export const NO_SUCH_TABLE = '1146';
 export const NO_SUCH_SAVEPOINT = '1305';
 
+const CONNECTION_OPTIONS = [
+  ...['host', 'port', 'socketPath', 'localAddress', 'ssl', 'connectTimeout', 'database'],
+  ...['user', 'password', 'password2', 'password3', 'authPlugins', 'enableCleartextPlugin'],
+];
+
 export function promiseApi<T extends Connection>(db: EitherApi<T>): T {
   return 'promise' in db ? db.promise() : db;
 }
@@ -31,6 +36,24 @@ export function isPool(db: Pool | Connection): db is Pool {
 
 export function sessionOf(db: Pool | Connection): Session {
   return async (sql) => firstValue(await db.query(sql));
+}
+
+/** The settings with which the guard opens a connection of its own. */
+export function settingsOf(db: Pool | Connection): ConnectionOptions {
+  const pooled = isPool(db) && (db.pool.config as { connectionConfig?: object }).connectionConfig;
+  const config = (pooled || db.config) as Record<string, unknown>;
+  const names = [
+    ...CONNECTION_OPTIONS,
+    ...(typeof config['stream'] === 'function' ? ['stream'] : []),
+  ];
+  return Object.fromEntries(names.filter((name) => config[name]).map((it) => [it, config[it]]));
+}
+
+/** Creates a pool of one connection, with the settings and `connection` listeners of `pool`. */
+export async function openLike(pool: Pool): Promise<Pool> {
+  const { createPool } = await import('mysql2/promise');
+  const own = createPool({ ...settingsOf(pool), connectionLimit: 1 });
+  return own.on('connection', (connection) => pool.pool.emit('connection', connection));
 }
 
 /** Gives `use` exclusive use of a connection that is not in a transaction. */
@@ -81,7 +104,8 @@ interface Steps<T> {
   readonly readOnly: string;
   check(): Promise<void>;
   work(): Promise<T>;
-  beforeCommit(): void;
+  /** Must call `commit`, or throw. */
+  finish(commit: () => Promise<void>): Promise<void>;
 }
 
 /**
@@ -112,9 +136,10 @@ export async function transact<T>(connection: Connection, steps: Steps<T>): Prom
     await connection.query('RELEASE SAVEPOINT raftd_fence').catch((error: unknown) => {
       throw hasCode(error, NO_SUCH_SAVEPOINT) ? endedEarly(grant) : error;
     });
-    steps.beforeCommit();
-    await connection.query('COMMIT').catch((error: unknown) => {
-      throw outcomeUnknown(grant, error);
+    await steps.finish(async () => {
+      await connection.query('COMMIT').catch((error: unknown) => {
+        throw outcomeUnknown(grant, error);
+      });
     });
     return result;
   } catch (error) {

@@ -18,6 +18,10 @@ export const IS_FIT_COLUMN = `data_type IN ('tinyint', 'smallint', 'mediumint', 
     'char', 'varchar', 'tinytext', 'text', 'mediumtext', 'longtext', 'uuid')
     AND NOT LOCATE('zerofill', column_type)`;
 
+/** Matches the columns that ignore case, accents or trailing spaces. CHAR stores no such spaces. */
+export const IS_INEXACT_COLUMN = `data_type <> 'uuid' AND collation_name
+    NOT REGEXP IF(data_type = 'char', '_bin$', '(nopad|0900)_bin$')`;
+
 export function unfitColumn(table: string, column: string): string {
   return `table ${table} needs a column ${column} of an integer or text or UUID type`;
 }

@@ -1,7 +1,5 @@
 // Reads which tables are protected, and whether they still have their triggers.
 
-import { FenceError } from '../fence-error.js';
-import type { Grant } from '../grant.js';
 import { hasCode, tableDropped } from '../sql/errors.js';
 import type { Session } from '../sql/libraries.js';
 import type { Inspection } from '../sql/protection-watch.js';
@@ -34,16 +32,6 @@ export async function inspectTables(
     if (exists !== undefined) lost.push(table);
   }
   return { expected, lost, coversUser: found.includes('/1"') };
-}
-
-/** Throws in MySQL if an earlier check has fixed the snapshot, which may then miss older writes. */
-export async function assertNoSnapshot(session: Session, grant: Grant): Promise<void> {
-  const fixed = await session(`SELECT 1 AS fixed FROM DUAL
-    WHERE @raftd_listed_in = @raftd_transaction
-    /*!80016 AND @@transaction_isolation = 'REPEATABLE-READ' */`);
-  if (fixed === undefined) return;
-  const message = 'pass all locks to one check(), or call raise() for each before the transaction';
-  throw new FenceError('INVALID_OPERATION', message, grant);
 }
 
 /** Reads a list without a lock. In a transaction, that fixes the snapshot. */

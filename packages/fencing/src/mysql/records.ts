@@ -32,8 +32,25 @@ export async function readMaximum(
   locking: '' | 'LOCK IN SHARE MODE' = '',
   table = 'raftd_fence',
 ): Promise<Maximum | undefined> {
-  const columns = "CONCAT(token, ' ', HEX(holder)) AS maximum";
-  const row = await session(`SELECT ${columns} FROM ${table} WHERE id = ${idOf(lock)} ${locking}`);
+  return parseRow(lock, await session(`${maximumQuery(lock, table)} ${locking}`));
+}
+
+/** Reads the stored tokens with one statement, and without locks. */
+export async function readMaxima(
+  session: Session,
+  locks: readonly string[],
+): Promise<(Maximum | undefined)[]> {
+  if (locks.length === 0) return [];
+  const values = locks.map((lock) => `COALESCE((${maximumQuery(lock, 'raftd_fence')}), '')`);
+  const rows = (await session(`SELECT CONCAT_WS(',', ${values}) AS maxima`))?.split(',');
+  return locks.map((lock, at) => parseRow(lock, rows?.[at] || undefined));
+}
+
+function maximumQuery(lock: string, table: string): string {
+  return `SELECT CONCAT(token, ' ', HEX(holder)) AS maximum FROM ${table} WHERE id = ${idOf(lock)}`;
+}
+
+function parseRow(lock: string, row: string | undefined): Maximum | undefined {
   const [token, holder = ''] = row?.split(' ') ?? [];
   if (token === undefined) return undefined;
   return parseMaximum(lock, token, Buffer.from(holder, 'hex').toString());
@@ -86,13 +103,21 @@ export function notesIdOf(lock: string): string {
   return `X'${digest(lock).reverse().toString('hex')}'`;
 }
 
-export async function storeHolder(session: Session, grant: Grant): Promise<void> {
-  const { lock, token, holder } = grant;
-  await session(`UPDATE raftd_fence SET holder = ${hex(holder)} WHERE id = ${idOf(lock)}`);
-  // Without a variable of the guard, the table's trigger would take this for a row of a dump.
-  await session("SET @raftd_tables = '[]'");
-  await session(`INSERT INTO raftd_fence VALUES (${notesIdOf(lock)}, '', -${token}, '')
-    ON DUPLICATE KEY UPDATE token = -${token}`);
+/** Without a variable of the guard, the table's trigger takes notes and counters for a dump's. */
+export const MARK_OWN_ROWS = "SET @raftd_tables = '[]'";
+
+/** Completes the records of new tokens. The session must have a variable of the guard. */
+export async function storeHolders(session: Session, grants: readonly Grant[]): Promise<void> {
+  if (grants.length === 0) return;
+  const holders = grants.map(({ lock, holder }) => `WHEN ${idOf(lock)} THEN ${hex(holder)}`);
+  // A scan of a small table would lock the tokens of other locks.
+  await session(`UPDATE raftd_fence FORCE INDEX (PRIMARY)
+    SET holder = CASE id ${holders.join(' ')} END
+    WHERE id IN (${grants.map(({ lock }) => idOf(lock))})`);
+  const notes = grants.map(({ lock, token }) => `(${notesIdOf(lock)}, '', -${token}, '')`);
+  const tokens = grants.map(({ lock, token }) => `WHEN ${notesIdOf(lock)} THEN -${token}`);
+  await session(`INSERT INTO raftd_fence VALUES ${notes}
+    ON DUPLICATE KEY UPDATE token = CASE id ${tokens.join(' ')} END`);
 }
 
 function newRow({ id, lock, token }: Claim): string {

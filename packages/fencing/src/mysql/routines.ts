@@ -1,7 +1,8 @@
 // The stored procedures that other languages and administrators call.
 
 import { MAX_NAME_LENGTH, MAX_TOKEN } from '../grant.js';
-import { lockExclusive, refusalMark } from './records.js';
+import { counterIdFrom, countTransaction } from './counters.js';
+import { lockExclusive, MARK_OWN_ROWS, refusalMark } from './records.js';
 import { FENCE_TRIGGER, OVERRIDE, READ_TRANSACTION_ID, type Server } from './triggers.js';
 
 export interface Routine {
@@ -47,6 +48,8 @@ export const CHECK: Routine = {
   ELSEIF stored_holder <> CAST(given_holder AS BINARY) THEN
     SIGNAL SQLSTATE 'RF002' SET MESSAGE_TEXT = 'TOKEN_CONFLICT: the token has another holder';
   END IF;
+  ${MARK_OWN_ROWS};
+  ${countTransaction([counterIdFrom('lock_id')])};
 END`,
 };
 

@@ -4,8 +4,15 @@ import { randomUUID } from 'node:crypto';
 import type { Connection } from 'mysql2/promise';
 import { FenceError } from '../fence-error.js';
 import { hasCode, tableDropped } from '../sql/errors.js';
-import { FAMILIES, familyOf, nameOf } from '../sql/families.js';
-import { isSameCode, noTables, tableBusy, type Targets } from '../sql/protection.js';
+import { FAMILIES, familyOf, nameOf, opensAllRows } from '../sql/families.js';
+import {
+  isSameCode,
+  noTables,
+  tableBusy,
+  type Targets,
+  warnOfMixedLocks,
+  warnOfSpellings,
+} from '../sql/protection.js';
 import { warn } from '../warnings.js';
 import {
   changeLock,
@@ -18,7 +25,7 @@ import {
   SQL_MODE,
 } from './changes.js';
 import { NO_SUCH_TABLE, sessionOf } from './connection.js';
-import { IS_FIT_COLUMN, unfitColumn } from './families.js';
+import { IS_FIT_COLUMN, IS_INEXACT_COLUMN, unfitColumn } from './families.js';
 import { IS_TABLE, readRecorded } from './inspect.js';
 import { hex, hexDigits, notesIdOf, quoteName } from './records.js';
 import { definitionOf, overrideRoutine } from './routines.js';
@@ -97,7 +104,33 @@ export class ProtectedTables {
         await this.#run([recordTable(lock, FAMILIES), 'COMMIT']);
       }
       await this.#installOverride(server, hasChanged);
+      const after = hasChanged ? await this.#triggers() : before;
+      for (const [table = ''] of tables) {
+        const body = after.find((it) => it.table === table)?.body ?? '';
+        await this.#warnOfRowLocks(server, table, parseRule(body), lock);
+      }
     });
+  }
+
+  /** Warns if the locks of a table's rows do not keep its writers apart. */
+  async #warnOfRowLocks(server: Server, table: string, rule: Rule, added: string): Promise<void> {
+    const families = familiesIn(rule);
+    const family = families.find(({ column }) => column !== undefined);
+    if (family?.column === undefined) return;
+    // A trigger has only the hash of a single lock. Its name is stored with its first token.
+    const stored = await this.#rows(`SELECT lock_name FROM raftd_fence
+      WHERE id IN (${rule.locks.map((id) => `X'${id}'`)})`);
+    const names = [added, ...families.map(nameOf), ...stored.flat()];
+    const narrow = ruleOf(
+      names.filter((name) => !opensAllRows(name, family.prefix)),
+      undefined,
+    );
+    if (rule.locks.some((it) => !narrow.locks.includes(it))) warnOfMixedLocks(table, family);
+    const inexact = await this.#rows(`SELECT 1 FROM information_schema.columns
+      WHERE table_schema = DATABASE() AND CAST(table_name AS BINARY) = ${hex(table)}
+        AND HEX(LOWER(column_name)) = '${hexDigits(family.column)}' AND ${IS_INEXACT_COLUMN}`);
+    const collation = server === 'mysql' ? 'utf8mb4_0900_bin' : 'utf8mb4_nopad_bin';
+    if (inexact.length > 0) warnOfSpellings(table, family, `the collation ${collation}`);
   }
 
   async unprotect(targets: Targets): Promise<void> {

@@ -3,13 +3,13 @@
 
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Connection, ConnectionOptions, Pool } from 'mysql2/promise';
+import type { Connection, Pool } from 'mysql2/promise';
 import type { Grant } from '../grant.js';
 import type { Maximum } from '../rule.js';
 import { hasCode } from '../sql/errors.js';
 import type { Session } from '../sql/libraries.js';
 import { BUSY_FACTOR, fenceBusy } from '../takeover.js';
-import { isPool, sessionOf } from './connection.js';
+import { sessionOf, settingsOf } from './connection.js';
 import { holdersFor, waiters } from './lock-holders.js';
 import { guardMark, hex, idOf, notesIdOf, quoteName, readMaximum, refusalMark } from './records.js';
 
@@ -20,10 +20,9 @@ export const RECORD_CHANGED = '1020';
 /** Also a lock wait timeout, a deadlock, and the statement timeouts of MariaDB and MySQL. */
 const WAIT_FAILED = [RECORD_CHANGED, '1205', '1213', '1969', '3024'];
 
-const CONNECTION_OPTIONS = [
-  ...['host', 'port', 'socketPath', 'localAddress', 'ssl', 'connectTimeout'],
-  ...['user', 'password', 'password2', 'password3', 'authPlugins', 'enableCleartextPlugin'],
-];
+const PRIVILEGES =
+  'This user needs PROCESS (MariaDB) or SELECT on performance_schema (MySQL), and must be the ' +
+  'same user or have CONNECTION ADMIN';
 
 /** The statements that wait with one grant, which share one second connection. */
 interface Wait {
@@ -73,7 +72,9 @@ export class Takeover {
     wait.timer = setTimeout(() => {
       // If this fails, the statements wait until the server's lock wait timeout.
       this.#intervene(wait, grant).catch((error: unknown) => {
-        wait.blocker ??= `another transaction, which could not be inspected: ${String(error)}`;
+        wait.blocker ??=
+          `another transaction, which could not be inspected: ${String(error)}. ` +
+          'The guard must be able to open one more connection';
         wait.isOver = true;
       });
     }, this.#afterMs);
@@ -104,16 +105,8 @@ export class Takeover {
 
   /** The pool cannot supply this connection, because all of its own may be waiting. */
   async #connect(): Promise<Connection> {
-    const db = this.#db;
-    const pooled = isPool(db) && (db.pool.config as { connectionConfig?: object }).connectionConfig;
-    const config = (pooled || db.config) as Record<string, unknown>;
-    const names = [
-      ...CONNECTION_OPTIONS,
-      ...(typeof config['stream'] === 'function' ? ['stream'] : []),
-    ];
-    const options = names.filter((name) => config[name]).map((name) => [name, config[name]]);
     const { createConnection } = await import('mysql2/promise');
-    const connection = await createConnection(Object.fromEntries(options) as ConnectionOptions);
+    const connection = await createConnection(settingsOf(this.#db));
     return connection.on('error', () => undefined);
   }
 }
@@ -132,7 +125,7 @@ async function endOlder(
   if (waiter === undefined) return undefined;
   let problem = '';
   const note = (error: unknown): number[] => {
-    if (!hasCode(error, '1094')) problem = `: ${(error as Error).message}`;
+    if (!hasCode(error, '1094')) problem = `: ${(error as Error).message}. ${PRIVILEGES}`;
     return [];
   };
   const end = async (ids: readonly number[]): Promise<string> => {

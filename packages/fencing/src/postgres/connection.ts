@@ -1,11 +1,11 @@
 import type { ClientBase, DatabaseError, Pool } from 'pg';
-import { FenceError, outcomeUnknown } from '../fence-error.js';
-import type { Grant } from '../grant.js';
+import { FenceError, type FenceErrorDetails, outcomeUnknown } from '../fence-error.js';
 import { enqueue } from '../queue.js';
 import { hasCode, usageError } from '../sql/errors.js';
 import { ignoreErrorEvents } from '../sql/seals/seal.js';
 import { WorkScope } from '../sql/work-scope.js';
 
+const TARGET_OPTIONS = ['connectionString', 'host', 'port', 'database', 'user', 'options'] as const;
 const READ_ONLY = '25006';
 const NO_TRANSACTION = '25P01';
 const IN_FAILED_TRANSACTION = '25P02';
@@ -20,6 +20,18 @@ export function isPool(db: Pool | ClientBase): db is Pool {
  */
 export function handleClientErrors(pool: Pool): void {
   pool.off('acquire', ignoreErrorEvents).on('acquire', ignoreErrorEvents);
+}
+
+/** Creates a pool of one connection, with the settings and `connect` listeners of `pool`. */
+export async function openLike(pool: Pool): Promise<Pool> {
+  // The password is not enumerable.
+  const { password, ...options } = pool.options;
+  const SamePool = pool.constructor as new (options: object) => Pool;
+  const own = new SamePool({ ...options, password, min: 0, max: 1 });
+  if (TARGET_OPTIONS.some((name) => own.options[name] !== options[name])) {
+    throw new Error("the pool's class does not take the options of pg.Pool");
+  }
+  return own.on('connect', (client) => pool.emit('connect', client)).on('error', () => undefined);
 }
 
 /** Gives `use` exclusive use of a connection, and rolls back if it throws. */
@@ -72,11 +84,14 @@ export async function withConnection<T>(
   });
 }
 
-export function endedEarly(grant: Grant | undefined): FenceError {
+export function endedEarly(grant: FenceErrorDetails | undefined): FenceError {
   return outcomeUnknown(grant, 'the callback ended the guarded transaction');
 }
 
-export async function commit(client: ClientBase, grant: Grant | undefined): Promise<void> {
+export async function commit(
+  client: ClientBase,
+  grant: FenceErrorDetails | undefined,
+): Promise<void> {
   // Older versions of pg do not say whether the transaction is still open. SAVEPOINT fails if not.
   const sql = 'getTransactionStatus' in client ? 'COMMIT' : 'SAVEPOINT raftd_fence; COMMIT';
   const { command } = await client.query(sql).catch((error: DatabaseError) => {

@@ -79,7 +79,10 @@ BEGIN
       FROM unnest(TG_ARGV) AS name)), quote_ident(current_schema())
     USING ERRCODE = 'RF003', HINT = format('A leader calls raftd_fence_check first, in the same '
       'transaction. An administrator or a data migration runs SELECT %I.raftd_fence_override() '
-      'instead, and must not make up a token.', current_schema());
+      'instead, and must not make up a token.', current_schema()),
+    DETAIL = format('This transaction checked %s.', coalesce((
+      SELECT string_agg(DISTINCT convert_from(decode(hex[1], 'hex'), 'UTF8'), ', ')
+      FROM regexp_matches(checked, concat('[(]', fence, ' ([0-9a-f]+)'), 'g') AS hex), 'no lock'));
 END $$;
 
 -- Lets the rest of this transaction write to protected tables. It reads and locks no token.

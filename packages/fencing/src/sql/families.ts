@@ -52,3 +52,8 @@ export function parseFamily(given: LockFamily): LockFamily {
   }
   return { prefix, column };
 }
+
+/** Whether a lock or family, by its name, opens all rows of a table whose rows need `rowPrefix`. */
+export function opensAllRows(name: string, rowPrefix: string): boolean {
+  return !(familyOf(name)?.prefix ?? name).startsWith(rowPrefix);
+}

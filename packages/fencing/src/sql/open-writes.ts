@@ -38,6 +38,9 @@ export class OpenWrites {
   readonly #takeoverAfterMs: number;
   readonly #refusal: (older: Grant, newer: Grant) => FenceError;
   readonly #writes = new Set<OpenWrite>();
+  /** The writes that have a connection. */
+  readonly #running = new Set<OpenWrite>();
+  #checks = 0;
   /** By lock, the last token that passed the check. */
   readonly #checked = new Map<string, bigint>();
 
@@ -54,6 +57,7 @@ export class OpenWrites {
   noteChecked({ lock, token }: Grant): void {
     if (this.#checked.size >= MAX_REMEMBERED_LOCKS) this.#checked.clear();
     this.#checked.set(lock, token);
+    this.#checks += 1;
   }
 
   wasChecked({ lock, token }: Grant): boolean {
@@ -73,9 +77,11 @@ export class OpenWrites {
     if (outer !== undefined) await this.#waitFor(outer);
     const write: OpenWrite = { grants, end: undefined };
     this.#writes.add(write);
-    let rounds = 0;
+    let [rounds, checks] = [0, this.#checks];
     const timer = setInterval(() => {
-      rounds += 1;
+      // A pool that serves other work is only busy.
+      const isServing = checks < this.#checks || this.#runsOtherThan(grants);
+      [rounds, checks] = [isServing ? 0 : rounds + 1, this.#checks];
       for (const grant of grants) this.#takeOver(write, grant, rounds);
     }, this.#takeoverAfterMs);
     const ended: Promise<T> = new Promise<T>((resolve, reject) => {
@@ -90,13 +96,20 @@ export class OpenWrites {
         clearInterval(timer);
         write.end = undefined;
         if (!this.#writes.has(write)) throw new Error('the write failed while it was waiting');
+        this.#running.add(write);
         return await transact(connection, runWork);
       }).then(resolve, reject);
     }).finally(() => {
       clearInterval(timer);
       this.#writes.delete(write);
+      this.#running.delete(write);
     });
     return await ended;
+  }
+
+  /** Whether a write has a connection that none of these grants has replaced. */
+  #runsOtherThan(grants: readonly Grant[]): boolean {
+    return [...this.#running].some((write) => !grants.some((grant) => olderIn(write, grant)));
   }
 
   #blocks(outer: Exclusive, { lock, token }: Grant): boolean {
@@ -112,7 +125,7 @@ export class OpenWrites {
     throw new FenceError('INVALID_OPERATION', message, grant);
   }
 
-  /** Called each `takeoverAfterMs` while `waiting` has no connection. */
+  /** Called each `takeoverAfterMs` while `waiting` has no connection. `rounds` were idle. */
   #takeOver(waiting: OpenWrite, grant: Grant, rounds: number): void {
     const checked = this.#checked.get(grant.lock);
     // A token that is not new only waits for its turn in a busy pool.
@@ -121,7 +134,7 @@ export class OpenWrites {
       return waiting.end?.(fenceBusy(grant, "other users of all of the guard's connections"));
     }
     for (const other of this.#writes) {
-      const older = other.grants.find((it) => it.lock === grant.lock && it.token < grant.token);
+      const older = olderIn(other, grant);
       if (older === undefined) continue;
       other.end?.(this.#refusal(older, grant));
       other.end = undefined;
@@ -129,14 +142,22 @@ export class OpenWrites {
   }
 }
 
+function olderIn({ grants }: OpenWrite, { lock, token }: Grant): Grant | undefined {
+  return grants.find((it) => it.lock === lock && it.token < token);
+}
+
 async function runEndable<T>(
   write: OpenWrite,
   scope: WorkScope,
   work: () => T | Promise<T>,
 ): Promise<T> {
-  write.end = scope.abort;
+  let refusal: unknown;
+  write.end = (error) => scope.abort((refusal = error));
   try {
     return await scope.run(work);
+  } catch (error) {
+    // A statement that was running fails only with the driver's error for a closed connection.
+    throw refusal ?? error;
   } finally {
     write.end = undefined;
   }

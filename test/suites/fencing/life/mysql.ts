@@ -35,6 +35,8 @@ export function testMySql(begin: (format?: string) => Promise<Life>) {
 
   test('a check on a new connection adds no rows to the fence table', async () => {
     const life = await begin();
+    // The first write of a lock adds its counter.
+    await life.guards.createFence(await life.db.as()).write(life.grant(LOCKS[0], -1n), () => {});
     const rows = () => life.db.run('SELECT HEX(id) FROM raftd_fence ORDER BY id');
     const before = await rows();
     const db = await life.db.connect();

@@ -1,0 +1,71 @@
+// Each transaction under a lock changes one of the lock's counters. A snapshot that has the current
+// counters therefore misses none of those transactions.
+//
+// A counter is a row of the fence table with an empty name. Its `token` counts down, because
+// positive tokens are those of locks. Its id sorts directly after that of its lock.
+
+import type { Grant } from '../grant.js';
+import type { Session } from '../sql/libraries.js';
+import { digest } from './records.js';
+
+/** Concurrent writes of one token use different counters, so that they can commit together. */
+const COUNTERS = 16;
+const SHARED_ID_BYTES = 27;
+
+const suffixOf = (counter: number): string => `ffffffff${(255 - counter).toString(16)}`;
+
+/** Counter 0 has the highest id. Most locks have no other. */
+export function counterIdOf(lock: string, counter = 0): string {
+  return `X'${digest(lock).toString('hex', 0, SHARED_ID_BYTES)}${suffixOf(counter)}'`;
+}
+
+/** The id of counter 0, from an expression for the id of its lock. */
+export function counterIdFrom(id: string): string {
+  return `CONCAT(LEFT(${id}, ${SHARED_ID_BYTES}), UNHEX('${suffixOf(0)}'))`;
+}
+
+export function allCounterIdsOf(lock: string): string[] {
+  return Array.from({ length: COUNTERS }, (_, counter) => counterIdOf(lock, counter));
+}
+
+export function countTransaction(ids: readonly string[]): string {
+  return `INSERT INTO raftd_fence VALUES ${ids.map((id) => `(${id}, '', -1, '')`)}
+    ON DUPLICATE KEY UPDATE token = token - 1`;
+}
+
+export class TransactionCounter {
+  /** The locks and counters of the writes that are committing. */
+  readonly #committing = new Set<{ readonly lock: string; readonly counter: number }>();
+  #prefix: string | undefined;
+
+  /**
+   * The start of a statement that locks counters. With `innodb_snapshot_isolation`, MariaDB would
+   * fail it after any concurrent transaction of the same holder.
+   */
+  async prefix(session: Session): Promise<string> {
+    return (this.#prefix ??= (await session("SHOW VARIABLES LIKE 'innodb_snapshot_isolation'"))
+      ? 'SET STATEMENT innodb_snapshot_isolation = OFF FOR '
+      : '');
+  }
+
+  /** Counters stay locked, so a transaction that shares its locks counts last, with `commit`. */
+  async count(
+    session: Session,
+    grants: readonly Grant[],
+    commit?: () => Promise<void>,
+  ): Promise<void> {
+    const lock = grants[0]?.lock;
+    if (lock === undefined) return await commit?.();
+    const taken = [...this.#committing].filter((it) => it.lock === lock).map((it) => it.counter);
+    const own = { lock, counter: 0 };
+    while (taken.includes(own.counter)) own.counter += 1;
+    this.#committing.add(own);
+    try {
+      const ids = grants.map((it) => counterIdOf(it.lock, own.counter % COUNTERS));
+      await session((await this.prefix(session)) + countTransaction(ids));
+      await commit?.();
+    } finally {
+      this.#committing.delete(own);
+    }
+  }
+}

@@ -1,0 +1,114 @@
+// At REPEATABLE READ, a transaction's first plain read fixes what all later ones see. If that read
+// came before `check`, the transaction may miss what the lock's previous holder has written.
+
+import { FenceError } from '../fence-error.js';
+import type { Grant } from '../grant.js';
+import { hasCode, usageError } from '../sql/errors.js';
+import type { CallerTransaction, Session } from '../sql/libraries.js';
+import { warnOnce } from '../warnings.js';
+import { NO_SUCH_SAVEPOINT } from './connection.js';
+import { allCounterIdsOf, counterIdOf } from './counters.js';
+import { notesIdOf } from './records.js';
+
+/** Whether a transaction has used a table before `check`. If not, it has no snapshot. */
+export type TableUse = 'none' | 'some' | 'unknown';
+
+/** Rises at a savepoint only if a storage engine takes part in the transaction. */
+const ENGINE_SAVEPOINTS = `SELECT variable_value AS n
+  FROM /*M! information_schema.session_status */ /*!80016 performance_schema.session_status */
+  WHERE variable_name = 'Handler_savepoint'`;
+
+const REMEDY =
+  'Take the locks before the transaction, and pass them all to check() as its first statement';
+
+/**
+ * Throws outside a transaction. It reads no table, because that would fix the snapshot before the
+ * caller has waited for its own row locks.
+ */
+export async function findTableUse({ session, library }: CallerTransaction): Promise<TableUse> {
+  // Prisma prepares every statement, and only MariaDB 10.6 and later can prepare SAVEPOINT.
+  if (library === 'Prisma' && (await session('SELECT 0 /*M!100602 + 1 */ AS can')) !== '1')
+    return 'unknown';
+  const count = (): Promise<string | undefined> =>
+    session(ENGINE_SAVEPOINTS).catch(() => undefined);
+  const before = await count();
+  await session('SAVEPOINT raftd_fence_check');
+  // Outside a transaction, a savepoint is gone after its statement.
+  await session('RELEASE SAVEPOINT raftd_fence_check').catch((error: unknown) => {
+    throw hasCode(error, NO_SUCH_SAVEPOINT) ? usageError('noTransaction') : error;
+  });
+  if (before === undefined) return 'unknown';
+  return (await count()) === before ? 'none' : 'some';
+}
+
+/**
+ * Throws if the snapshot misses a transaction of an earlier holder. Call it when the tokens are
+ * locked, and before this transaction changes their notes or counters. `prefix` is that of
+ * `TransactionCounter`.
+ */
+export async function assertFreshSnapshot(
+  session: Session,
+  grants: readonly Grant[],
+  use: TableUse,
+  prefix: string,
+): Promise<void> {
+  // With these rows, the locking reads lock no gap that another lock's row could be inserted into.
+  const ids = grants.flatMap(({ lock }) => [notesIdOf(lock), counterIdOf(lock)]);
+  await session(
+    `${prefix}INSERT IGNORE INTO raftd_fence VALUES ${ids.map((id) => `(${id}, '', 0, '')`)}`,
+  );
+  const read: Session = (sql) => session(prefix + sql);
+  let unproven: Grant | undefined;
+  for (const grant of grants) {
+    const seen = await readHistory(read, grant.lock, '');
+    // All earlier holders had finished when this token was stored.
+    if (seen.token === String(grant.token)) continue;
+    const current = await readHistory(read, grant.lock, 'LOCK IN SHARE MODE');
+    const missesHolder = ![seen.token, String(grant.token)].includes(current.token);
+    if (missesHolder || seen.transactions !== current.transactions) {
+      const problem = `this transaction's snapshot misses the last write under ${grant.lock}`;
+      throw new FenceError('FENCE_BUSY', `${problem}. ${REMEDY}`, grant);
+    }
+    unproven ??= grant;
+  }
+  if (unproven !== undefined && use === 'some') await warnOfEarlyRead(session, unproven);
+}
+
+/** Throws in MySQL if an earlier check has fixed the snapshot, which may then miss older writes. */
+export async function assertNoEarlierCheck(session: Session, grant: Grant): Promise<void> {
+  const fixed = await session(`SELECT 1 AS fixed FROM DUAL
+    WHERE @raftd_listed_in = @raftd_transaction
+    /*!80016 AND @@transaction_isolation = 'REPEATABLE-READ' */`);
+  if (fixed === undefined) return;
+  const message = 'pass all locks to one check(), or call raise() for each before the transaction';
+  throw new FenceError('INVALID_OPERATION', message, grant);
+}
+
+/** Reads the last token that a guard has stored, and the sum of the lock's counters. */
+async function readHistory(
+  session: Session,
+  lock: string,
+  locking: string,
+): Promise<Record<'token' | 'transactions', string>> {
+  const notes = notesIdOf(lock);
+  const sum = (operator: string): string =>
+    `COALESCE(SUM(IF(id ${operator} ${notes}, -token, 0)), 0)`;
+  const row = await session(`SELECT CONCAT(${sum('=')}, ' ', ${sum('<>')}) AS history
+    FROM raftd_fence FORCE INDEX (PRIMARY)
+    WHERE id IN (${notes}, ${allCounterIdsOf(lock)}) ${locking}`);
+  const [token = '', transactions = ''] = row?.split(' ') ?? [];
+  return { token, transactions };
+}
+
+/** Workers of 0.5.0 and earlier change no counter, so their last writes may be missing unseen. */
+async function warnOfEarlyRead(session: Session, { lock }: Grant): Promise<void> {
+  const isRepeatable = await session(`SHOW VARIABLES
+    WHERE Variable_name IN ('tx_isolation', 'transaction_isolation')
+      AND Value = 'REPEATABLE-READ'`);
+  if (isRepeatable === undefined) return;
+  const message =
+    `a transaction used a table before it checked lock ${lock}. At REPEATABLE READ, it is ` +
+    'refused if another holder writes in between, or misses that write if it is from an older ' +
+    `raftd. ${REMEDY}`;
+  warnOnce('RAFTD_READ_BEFORE_CHECK', '', message);
+}

@@ -1,0 +1,47 @@
+// The statement that checks all tokens of a transaction, and its results.
+
+import type { Grant } from '../grant.js';
+import { unwrap } from '../sql/errors.js';
+import { quote } from './quote.js';
+
+export interface Checked {
+  readonly isolation: string;
+  /** The value of each condition. */
+  readonly results: readonly boolean[];
+}
+
+/** True if it raises the stored token. Values are quoted, because libraries bind differently. */
+export function checkCall(prefix: string, grant: Grant, idleTimeoutMs: number): string {
+  const values = [quote(grant.lock), grant.token, quote(grant.holder), idleTimeoutMs];
+  return `${prefix}raftd_fence_check(${values})`;
+}
+
+/** Evaluates the conditions in order, in one statement, because some libraries allow only one. */
+export function checkQuery(conditions: readonly string[], takeoverAfterMs: number): string {
+  return `SELECT concat(current_setting('transaction_isolation'), ARRAY[${conditions}]) AS checked
+    WHERE set_config('raftd.takeover_after_ms', '${takeoverAfterMs}', true) IS NOT NULL`;
+}
+
+/** Parses a value such as `read committed{t,f}`. */
+export function parseChecked(value = ''): Checked {
+  const [isolation = '', ...results] = value.split(/[{,]/);
+  return { isolation, results: results.map((it) => it.startsWith('t')) };
+}
+
+/** The grant that an error of the check names, or else the first. A timeout names none. */
+export function failedGrant(grants: readonly Grant[], error: unknown): Grant {
+  const text = unwrap(error)
+    .map((it) => String(it['message']))
+    .join('\n');
+  const withToken = grants.filter(({ token }) => text.includes(`: token ${token} is `));
+  const named = withToken.filter(({ lock }) => text.includes(`for lock ${lock}`));
+  // A name sorts after those that are its start.
+  return (named.at(-1) ?? withToken[0] ?? grants[0]) as Grant;
+}
+
+/** Prisma 6 reports the DETAIL field only as a line of the message. */
+export function detailOf(error: unknown): string | undefined {
+  return unwrap(error)
+    .map((it) => it['detail'] ?? /^DETAIL: (.*?)`?$/m.exec(String(it['message']))?.[1])
+    .find((it) => typeof it === 'string');
+}

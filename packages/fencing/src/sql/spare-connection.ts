@@ -1,0 +1,120 @@
+// A guard sometimes needs a second connection while its caller keeps the first. The callers may
+// hold all connections of the pool, so the guard opens one of its own if the pool has none.
+
+import { clearInterval, clearTimeout, setInterval, setTimeout } from 'node:timers';
+import { FenceError, type FenceErrorDetails } from '../fence-error.js';
+import { BUSY_FACTOR, parseTakeoverAfterMs } from '../takeover.js';
+
+interface Closable {
+  end(): Promise<void>;
+}
+
+export interface PoolDriver<P, C> {
+  /** Creates a pool of one connection, with the settings of `pool`. */
+  openLike(pool: P): Promise<P>;
+  withConnection<T>(pool: P, use: (connection: C) => Promise<T>): Promise<T>;
+}
+
+/** The time that the application's pool gets before the guard opens a connection. */
+const OPEN_AFTER_MS = 20;
+/** A guard has no `close`, so its connection must not outlast the application's pool for long. */
+const CLOSE_AFTER_MS = 200;
+
+const ignore = (): void => undefined;
+
+export class SpareConnection<P extends Closable, C> {
+  readonly #pool: P;
+  readonly #driver: PoolDriver<P, C>;
+  readonly #patienceMs: number;
+  #own: Promise<P> | undefined;
+  #ownUsers = 0;
+  /** Why the guard's own connection could not be opened. */
+  #ownError: unknown;
+  #closeTimer: NodeJS.Timeout | undefined;
+  /** The calls of `run` that the server has answered, and those of them that have ended. */
+  #started = 0;
+  #ended = 0;
+
+  constructor(pool: P, driver: PoolDriver<P, C>, takeoverAfterMs: number) {
+    this.#pool = pool;
+    this.#driver = driver;
+    this.#patienceMs = Math.max(takeoverAfterMs, parseTakeoverAfterMs({}));
+  }
+
+  /** Calls `use` once, with a connection of the pool or the guard's own, whichever comes first. */
+  borrow<T>(use: (connection: C) => Promise<T>): Promise<T> {
+    return new Promise((resolve, reject) => {
+      let winner: P | undefined;
+      const ask = async (pool: P): Promise<void> => {
+        const using = this.#driver.withConnection(pool, async (connection) => {
+          clearTimeout(timer);
+          return (winner ??= pool) === pool ? await use(connection) : undefined;
+        });
+        const [result] = await Promise.allSettled([using]);
+        if (winner === pool) resolve(using as Promise<T>);
+        else if (winner === undefined && result.status === 'rejected') throw result.reason;
+      };
+      const timer = setTimeout(() => void this.#withOwn(ask), this.#own ? 0 : OPEN_AFTER_MS);
+      ask(this.#pool).catch((error: unknown) => {
+        clearTimeout(timer);
+        reject(error);
+      });
+    });
+  }
+
+  /**
+   * Like `borrow`, with a time limit, after which the work goes on in the background. A full pooler
+   * accepts connections but runs no statement, so a connection counts once `begin` is answered.
+   */
+  async run<T>(
+    grant: FenceErrorDetails | undefined,
+    begin: (connection: C) => Promise<unknown>,
+    work: (connection: C) => Promise<T>,
+  ): Promise<T> {
+    let timer: NodeJS.Timeout | undefined;
+    let isWaiting = true;
+    return await new Promise<T>((resolve, reject) => {
+      let [ended, rounds] = [this.#ended, 0];
+      timer = setInterval(() => {
+        rounds = isWaiting && ended < this.#ended ? 0 : rounds + 1;
+        // While other calls work, this one only waits for its turn.
+        if (ended === this.#started) reject(noConnection(grant, this.#ownError));
+        if (rounds > BUSY_FACTOR) reject(busy('was blocked on its second connection', grant));
+        ended = this.#ended;
+      }, this.#patienceMs);
+      this.borrow(async (connection) => {
+        timer?.refresh();
+        await begin(connection);
+        [isWaiting, rounds] = [false, 0];
+        this.#started += 1;
+        return await work(connection).finally(() => (this.#ended += 1));
+      }).then(resolve, reject);
+    }).finally(() => {
+      clearInterval(timer);
+      timer = undefined;
+    });
+  }
+
+  async #withOwn(use: (pool: P) => Promise<void>): Promise<void> {
+    clearTimeout(this.#closeTimer);
+    this.#ownUsers += 1;
+    const own = (this.#own ??= this.#driver.openLike(this.#pool));
+    this.#ownError = await own.then(use).catch((error: unknown) => error);
+    this.#ownUsers -= 1;
+    if (this.#ownUsers > 0) return;
+    this.#closeTimer = setTimeout(() => {
+      this.#own = undefined;
+      own.then((pool) => pool.end()).catch(ignore);
+    }, CLOSE_AFTER_MS);
+  }
+}
+
+function noConnection(grant: FenceErrorDetails | undefined, cause: unknown): FenceError {
+  const reason = cause instanceof Error ? cause.message : 'a pooler may be full';
+  return busy(`got no second connection to the database (${reason})`, { ...grant, cause });
+}
+
+function busy(problem: string, details: FenceErrorDetails | undefined): FenceError {
+  const message = `check() ${problem}: call raise() before you begin the transaction`;
+  return new FenceError('FENCE_BUSY', message, details);
+}
