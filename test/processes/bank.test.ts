@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createFence as createMySqlFence } from '@raftd/fencing/mysql';
 import { createFence as createPostgresFence } from '@raftd/fencing/postgres';
-import { findDatabaseProgram, startMariaDb, startPostgres } from '@raftd/scripts';
+import { findDatabaseProgram, startMariaDb, startMySql, startPostgres } from '@raftd/scripts';
 import { describe, expect, test } from 'vitest';
 
 import { BANK_FAULTS } from '../src/billing/faults.js';
@@ -15,7 +15,10 @@ import { Database } from '../suites/fencing/life/servers.js';
 /** By default, each kind of fault occurs once. */
 const DURATION_MS = Number(process.env['RAFTD_BANK_MINUTES'] ?? 0) * 60_000;
 const SEED = Number(process.env['RAFTD_SEED'] ?? 1);
+const MYSQLD = process.env['RAFTD_MYSQLD'];
 const TOTAL = 20_000;
+const TOTAL_WITHOUT_INTEREST = `SELECT SUM(balance)
+  - (SELECT COALESCE(SUM(amount), 0) FROM transfers WHERE payer IS NULL) AS total FROM accounts`;
 
 /** The accounts whose balance is not the result of the recorded transfers. */
 const WRONG = `SELECT id FROM accounts WHERE balance <> 1000
@@ -25,6 +28,7 @@ const WRONG = `SELECT id FROM accounts WHERE balance <> 1000
 describe.each([
   ['postgres', 'postgres', startPostgres, 'postgres', createPostgresFence],
   ['mariadb', 'mariadbd', startMariaDb, 'test', createMySqlFence],
+  ...(MYSQLD ? [['mysql', MYSQLD, () => startMySql(MYSQLD), 'test', createMySqlFence]] : []),
 ])('a bank on %s', (dialect, program, start, name, createFence) => {
   async function open(context, checks: 'all' | 'one') {
     requireProgram(context, findDatabaseProgram(program) ?? program);
@@ -35,8 +39,8 @@ describe.each([
     const db = new Database(await start(), name);
     context.onTestFinished(() => db.close().then(() => db.server.stop()));
     await db.run(
-      'CREATE TABLE accounts (id int PRIMARY KEY, balance int)',
-      `INSERT INTO accounts VALUES ${Array.from({ length: 20 }, (_, id) => `(${id}, 1000)`)}`,
+      'CREATE TABLE accounts (id int PRIMARY KEY, balance int, interest_at double precision)',
+      `INSERT INTO accounts VALUES ${Array.from({ length: 20 }, (_, id) => `(${id}, 1000, 0)`)}`,
       'CREATE TABLE transfers (name text, payer int, payee int, amount int)',
     );
     const fence = createFence(await db.as());
@@ -54,7 +58,10 @@ describe.each([
     context.onTestFinished(() => system[Symbol.asyncDispose]());
     await Promise.all(system.nodes.map((host) => system.start(host)));
     await Promise.all(system.workers.map((host) => system.start(host)));
-    await system.next(() => system.transfers.length + system.failures.length >= 200);
+    while (system.transfers.length + system.failures.length < 100) await system.next(() => true);
+    // The job and each of the workers' nine loops are still finishing their work.
+    const finished = new Set();
+    await system.next(({ type, id }) => finished.add(id?.replace(/\d+$/, '') ?? type).size >= 10);
     expect([system.failures, system.refusedWrites], 'without faults').toEqual([[], 0]);
     const random = new Random(SEED);
     const totalAfter = async (fault: string) => {
@@ -62,7 +69,7 @@ describe.each([
       await BANK_FAULTS[fault](system, worker, random);
       await system.next(({ type }, host) => type === 'transferred' && host === worker);
       expect(system.crashes, fault).toEqual([]);
-      return Number((await db.run('SELECT SUM(balance) AS total FROM accounts'))[0].total);
+      return Number((await db.run(TOTAL_WITHOUT_INTEREST))[0].total);
     };
     return { db, system, totalAfter };
   }

@@ -1,4 +1,4 @@
-/** A worker that transfers money between accounts. It reports to the test on stdout. */
+/** A worker that transfers money and pays interest. It reports to the test on stdout. */
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -15,7 +15,19 @@ interface Queries {
   query(sql: string): Promise<unknown>;
 }
 
+interface Account {
+  readonly balance: number;
+  readonly interest_at: number;
+}
+
+type Work = (db: Queries) => Promise<void>;
+
 const ACCOUNTS = 20;
+const INTEREST_BATCH = 5;
+/** Fewer than the concurrent transfers. */
+const CONNECTIONS = 2;
+const LANES = [0, 1, 2];
+const LEVELS = ['read committed', 'repeatable read', 'serializable'] as const;
 const [name = '', endpoints = '', host = '', port = '', seed = '', dialect, checks] =
   process.argv.slice(2);
 const report = (event: WorkerEvent): boolean => process.stdout.write(`${JSON.stringify(event)}\n`);
@@ -28,17 +40,49 @@ createInterface(process.stdin)
 
 const pool =
   dialect === 'postgres'
-    ? new pg.Pool({ host, port: Number(port), user: 'postgres' }).on('error', () => undefined)
-    : createPool({ socketPath: join(host, 'socket'), user: 'root', database: 'test' });
+    ? new pg.Pool({ host, port: Number(port), user: 'postgres', max: CONNECTIONS }).on(
+        'error',
+        () => undefined,
+      )
+    : createPool({
+        socketPath: join(host, 'socket'),
+        user: 'root',
+        database: 'test',
+        connectionLimit: CONNECTIONS,
+      });
 const options = { takeoverAfterMs: 1000, onRefused: () => report({ type: 'refused' }) };
 const fence =
   pool instanceof pg.Pool ? createPostgresFence(pool, options) : createMySqlFence(pool, options);
+const orm =
+  pool instanceof pg.Pool
+    ? (await import('drizzle-orm/node-postgres')).drizzle(pool)
+    : (await import('drizzle-orm/mysql2')).drizzle(pool);
 const client = await connect(endpoints, { callTimeoutMs: 30_000 });
 
-async function balanceOf(account: number): Promise<number> {
-  const sql = `SELECT balance FROM accounts WHERE id = ${account}`;
-  const rows = pool instanceof pg.Pool ? (await pool.query(sql)).rows : (await pool.query(sql))[0];
-  return (rows as [{ balance: number }])[0].balance;
+async function read(db: Queries, account: number): Promise<Account> {
+  const result = await db.query(`SELECT * FROM accounts WHERE id = ${account}`);
+  return (Array.isArray(result) ? result[0] : (result as pg.QueryResult).rows)[0];
+}
+
+/** Runs a transaction at any isolation level, and repeats it after a serialization failure. */
+async function transact(by: 'write' | 'check', source: GrantSource, work: Work): Promise<void> {
+  const isolation = random.pick(LEVELS);
+  const checked = async (tx: { execute(sql: string): Promise<unknown> }): Promise<void> => {
+    await fence.check(source, tx);
+    await work({ query: (sql) => tx.execute(sql) });
+  };
+  try {
+    if (by === 'write') await fence.write(source, work, { isolation });
+    else await orm.transaction(checked, { isolationLevel: isolation });
+  } catch (error) {
+    const { code, cause } = error as { code?: string; cause?: { code?: string } };
+    if (isolation !== 'serializable' || (code ?? cause?.code) !== '40001') throw error;
+    await transact(by, source, work);
+  }
+}
+
+function reportFailure(error: Error): void {
+  report({ type: 'failed', error: `${error} ${error.cause ?? ''}` });
 }
 
 function mayFreeze(point: FreezePoint, account: number): void {
@@ -55,14 +99,19 @@ function sourceOf(locks: HeldLocks, from: number): GrantSource {
   return random.pick([locks, locks.get(`account/${from}`), tokens, tokens]);
 }
 
-/** Reads outside the transaction and checks no signal: only the fence prevents a lost update. */
+/** Locks no row and checks no signal: only the fence prevents a lost update. */
 async function transfer(id: string, from: number, to: number, locks: HeldLocks): Promise<void> {
   const source = sourceOf(locks, from);
   const amount = 1 + random.below(100);
-  await fence.raise(source);
-  const [debited, credited] = [(await balanceOf(from)) - amount, (await balanceOf(to)) + amount];
+  const balances = async (db: Queries): Promise<number[]> => [
+    (await read(db, from)).balance - amount,
+    (await read(db, to)).balance + amount,
+  ];
+  const readsFirst = checks === 'one' || random.below(2) === 0;
+  const early = readsFirst ? await fence.raise(source).then(() => balances(pool)) : undefined;
   mayFreeze('before', to);
-  await fence.write(source, async (db: Queries) => {
+  await transact(random.pick(['write', 'check'] as const), source, async (db) => {
+    const [debited, credited] = early ?? (await balances(db));
     await db.query(`UPDATE accounts SET balance = ${debited} WHERE id = ${from}`);
     mayFreeze('inside', to);
     await db.query(`UPDATE accounts SET balance = ${credited} WHERE id = ${to}`);
@@ -80,9 +129,35 @@ async function keepTransferring(lane: number): Promise<never> {
     await client
       .locks([`account/${from}`, `account/${to}`])
       .run({ ttlMs }, (locks) => transfer(`${name}/${lane}/${count}`, from, to, locks))
-      .catch((error: unknown) => report({ type: 'failed', error: String(error) }));
+      .catch(reportFailure);
     await pause(random.below(100));
   }
 }
 
-await Promise.all([0, 1].map(keepTransferring));
+/** The nightly job. Interest is a transfer without a payer. */
+async function payInterest(job: GrantSource, night: number): Promise<void> {
+  for (let first = 0; first < ACCOUNTS; first += INTEREST_BATCH) {
+    const ids = Array.from({ length: INTEREST_BATCH }, (_, at) => first + at);
+    const work: Work = async (db) => {
+      for (const id of ids) {
+        const { balance, interest_at } = await read(db, id);
+        if (interest_at >= night) continue;
+        await db.query(
+          `UPDATE accounts SET balance = ${balance + 1}, interest_at = ${night} WHERE id = ${id}`,
+        );
+        await db.query(`INSERT INTO transfers VALUES ('interest/${night}/${id}', NULL, ${id}, 1)`);
+      }
+    };
+    await client
+      .locks(ids.map((id) => `account/${id}`))
+      .run((locks) => transact('write', [job, locks], work));
+  }
+  report({ type: 'paid interest' });
+}
+
+await Promise.all([
+  ...LANES.map(keepTransferring),
+  client.schedule('interest', { cron: '@every 3s' }, (tick) =>
+    payInterest(tick, tick.scheduledAt.getTime() / 1000).catch(reportFailure),
+  ),
+]);

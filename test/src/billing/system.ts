@@ -16,6 +16,7 @@ export type WorkerEvent =
   | { readonly type: 'refused' }
   | { readonly type: 'frozen'; readonly account?: number }
   | { readonly type: 'transferred'; readonly id: string; readonly accounts: readonly number[] }
+  | { readonly type: 'paid interest' }
   | { readonly type: 'failed'; readonly error: string }
   | { readonly type: 'billed'; readonly tickMs: number; readonly wallMs: number }
   /** A line of the history file. It replaces the earlier line with the same id. */
