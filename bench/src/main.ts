@@ -63,7 +63,7 @@ const PARTS: Readonly<Record<string, () => Promise<unknown>>> = {
     measureWorkerFailover(context, [startRaftd, ...peerStarts], positive('failover')),
   transfers: async () => {
     if (findDatabaseProgram('postgres') === undefined) say('skipped transfers: no PostgreSQL');
-    else await measureTransfers(context);
+    else await measureTransfers(context, baseline);
   },
   restart,
   'large-state': async () => {

@@ -1,6 +1,7 @@
 import { randomInt, randomUUID } from 'node:crypto';
+import { pathToFileURL } from 'node:url';
 
-import { connect } from '@raftd/client';
+import { type Client, connect, type Locks } from '@raftd/client';
 import { createFence } from '@raftd/fencing/postgres';
 import { startPostgres } from '@raftd/scripts';
 import pg from 'pg';
@@ -8,110 +9,170 @@ import pg from 'pg';
 import type { Context } from './context.js';
 import { parallel } from './parallel.js';
 import { format } from './report/figures.js';
-import { startRaftd } from './systems/raftd.js';
+import { BASELINE, startRaftd } from './systems/raftd.js';
 
 const ACCOUNTS = 1_000;
 const BALANCE = 1_000_000;
 const WORKERS = 16;
-const ROWS = { [`${WORKERS} at a time`]: WORKERS, 'One at a time': 1 };
-const ADVISORY_LOCKS = 'SELECT pg_advisory_xact_lock($1), pg_advisory_xact_lock($2)';
+const MANY_LOCKS = 100;
+const ADVISORY_LOCKS = 'SELECT pg_advisory_xact_lock(id) FROM unnest($1::int[]) AS id';
 
-type Transfer = (payer: number, payee: number) => Promise<unknown>;
-/** The prefix of one side's tables. */
-type Side = 'guarded' | 'plain';
+/** Runs `work` in a transaction, with the locks of these accounts. */
+type Locked = (
+  worker: number,
+  accounts: number[],
+  work: (db: Connection) => Promise<unknown>,
+) => Promise<unknown>;
+
+interface Row {
+  readonly workers: number;
+  run(locked: Locked, worker: number): Promise<unknown>;
+}
+
+const ROWS: Readonly<Record<string, Row>> = {
+  [`${WORKERS} at a time`]: { workers: WORKERS, run: (locked) => transfer(locked, 0, ACCOUNTS) },
+  'One at a time': { workers: 1, run: (locked) => transfer(locked, 0, ACCOUNTS) },
+  [`${WORKERS} clients, 20 accounts`]: {
+    workers: WORKERS,
+    run: (locked, worker) => transfer(locked, worker, 20),
+  },
+  'Update of one account': { workers: 1, run: (locked) => update(locked, 1) },
+  [`Update of ${MANY_LOCKS} accounts`]: { workers: 1, run: (locked) => update(locked, MANY_LOCKS) },
+};
+
+interface Library {
+  readonly connect: typeof connect;
+  readonly createFence: typeof createFence;
+}
 
 interface Connection {
   query(sql: string, values: unknown[]): Promise<{ rows: unknown[] }>;
 }
 
-/** Compares two raftd locks and a guarded write with two advisory locks and a plain transaction. */
-export async function measureTransfers(context: Context): Promise<void> {
+/**
+ * Compares raftd's locks and a guarded write with advisory locks and a plain transaction. The
+ * client and guard of `baseline`, which is a checkout's `bin/raftd.js`, use the same servers.
+ */
+export async function measureTransfers(context: Context, baseline?: string): Promise<void> {
   await using cluster = await startRaftd();
-  await using client = await connect((await cluster.target()).addresses);
   await using server = await startPostgres();
-  const pool = new pg.Pool({ connectionString: server.url, max: WORKERS, idleTimeoutMillis: 0 });
-  // end() resolves before the connections have closed, so they may see the server stop.
-  pool.on('error', () => undefined);
+  const { addresses } = await cluster.target();
+  const pools: pg.Pool[] = [];
+  const clients: Client[] = [];
+  const openBank = async (): Promise<pg.Pool> => {
+    const pool = await createBank(server.url, `bank${pools.length}`);
+    pools.push(pool);
+    return pool;
+  };
+  const guarded = async (library: Library): Promise<Locked> => {
+    const fence = library.createFence(await openBank(), { schema: `bank${pools.length - 1}` });
+    await fence.protect('accounts', { prefix: 'account/', column: 'id' });
+    await fence.protect('transfers', { prefix: 'account/' });
+    const first = clients.length;
+    while (clients.length < first + WORKERS) clients.push(await library.connect(addresses));
+    return (worker, accounts, work) => {
+      const client = clients[first + worker] as Client;
+      const names = accounts.map((id) => `account/${id}`);
+      const locks = names.length === 1 ? client.lock(names[0] as string) : client.locks(names);
+      return (locks as Locks).run((held) => fence.write(held, work));
+    };
+  };
   try {
-    const sides: readonly Side[] = ['guarded', 'plain'];
-    for (const side of sides) await createTables(pool, side);
-    const fence = createFence(pool);
-    await fence.protect('guarded_accounts', { prefix: 'account/', column: 'id' });
-    await fence.protect('guarded_transfers', { prefix: 'account/' });
     await compare(context, {
-      'raftd locks and guard': (payer, payee) =>
-        client
-          .locks([`account/${payer}`, `account/${payee}`])
-          .run((locks) => fence.write(locks, (db) => pay(db, 'guarded', payer, payee))),
-      'PostgreSQL advisory locks': (payer, payee) => payUnderAdvisoryLocks(pool, payer, payee),
+      'raftd locks and guard': await guarded({ connect, createFence }),
+      ...(baseline !== undefined && { [BASELINE]: await guarded(await libraryOf(baseline)) }),
+      'PostgreSQL advisory locks': withAdvisoryLocks(await openBank()),
     });
-    for (const side of sides) {
-      const sum = await pool.query<{ sum: string }>(`SELECT sum(balance) FROM ${side}_accounts`);
+    for (const pool of pools) {
+      const sum = await pool.query<{ sum: string }>('SELECT sum(balance) FROM accounts');
       const change = Number(sum.rows[0]?.sum) - ACCOUNTS * BALANCE;
-      if (change !== 0) throw new Error(`the total of the ${side} accounts changed by ${change}`);
+      if (change !== 0) throw new Error(`the total of the accounts changed by ${change}`);
     }
   } finally {
-    await pool.end();
+    await Promise.all([...clients.map((it) => it.close()), ...pools.map((it) => it.end())]);
   }
 }
 
-async function createTables(pool: pg.Pool, side: Side): Promise<void> {
-  await pool.query(`
-    CREATE TABLE ${side}_accounts (id int PRIMARY KEY, balance int NOT NULL);
-    CREATE TABLE ${side}_transfers (id text PRIMARY KEY, payer int, payee int, cents int);
-    INSERT INTO ${side}_accounts SELECT generate_series(0, ${ACCOUNTS - 1}), ${BALANCE}`);
+async function libraryOf(bin: string): Promise<Library> {
+  const load = (path: string): Promise<Library> => import(new URL(path, pathToFileURL(bin)).href);
+  return {
+    ...(await load('../../client/dist/index.js')),
+    ...(await load('../../fencing/dist/postgres.js')),
+  };
 }
 
-async function payUnderAdvisoryLocks(pool: pg.Pool, payer: number, payee: number): Promise<void> {
-  const db = await pool.connect();
-  try {
-    await db.query('BEGIN');
-    await db.query(ADVISORY_LOCKS, [Math.min(payer, payee), Math.max(payer, payee)]);
-    await pay(db, 'plain', payer, payee);
-    await db.query('COMMIT');
-  } finally {
-    db.release();
-  }
+async function createBank(connectionString: string, schema: string): Promise<pg.Pool> {
+  const options = `-c search_path=${schema}`;
+  const pool = new pg.Pool({ connectionString, options, max: WORKERS, idleTimeoutMillis: 0 });
+  await pool.query(`CREATE SCHEMA ${schema};
+    CREATE TABLE accounts (id int PRIMARY KEY, balance int NOT NULL);
+    CREATE TABLE transfers (id text PRIMARY KEY, payer int, payee int, cents int);
+    INSERT INTO accounts SELECT generate_series(0, ${ACCOUNTS - 1}), ${BALANCE}`);
+  // end() resolves before the connections have closed, so they may see the server stop.
+  return pool.on('error', () => undefined);
+}
+
+function withAdvisoryLocks(pool: pg.Pool): Locked {
+  return async (_, accounts, work) => {
+    const db = await pool.connect();
+    try {
+      await db.query('BEGIN');
+      await db.query(ADVISORY_LOCKS, [accounts.toSorted((a, b) => a - b)]);
+      await work(db);
+      await db.query('COMMIT');
+    } finally {
+      db.release();
+    }
+  };
 }
 
 /** Computes the new balances in the client, so that overlapping transfers change the total. */
-async function pay(db: Connection, side: Side, payer: number, payee: number): Promise<void> {
-  const [id, cents] = [randomUUID(), randomInt(1, 100)];
-  const [accounts, transfers] = [`${side}_accounts`, `${side}_transfers`];
-  await db.query(`SELECT FROM ${transfers} WHERE id = $1`, [id]);
-  const { rows } = await db.query(`SELECT * FROM ${accounts} WHERE id IN ($1, $2)`, [payer, payee]);
-  for (const account of rows as { id: number; balance: number }[]) {
-    const balance = account.balance + (account.id === payer ? -cents : cents);
-    await db.query(`UPDATE ${accounts} SET balance = $2 WHERE id = $1`, [account.id, balance]);
-  }
-  await db.query(`INSERT INTO ${transfers} VALUES ($1, $2, $3, $4)`, [id, payer, payee, cents]);
+function transfer(locked: Locked, worker: number, accounts: number): Promise<unknown> {
+  const [id, cents, payer] = [randomUUID(), randomInt(1, 100), randomInt(accounts)];
+  const payee = (payer + randomInt(1, accounts)) % accounts;
+  return locked(worker, [payer, payee], async (db) => {
+    await db.query('SELECT FROM transfers WHERE id = $1', [id]);
+    const { rows } = await db.query('SELECT * FROM accounts WHERE id IN ($1, $2)', [payer, payee]);
+    for (const account of rows as { id: number; balance: number }[]) {
+      const balance = account.balance + (account.id === payer ? -cents : cents);
+      await db.query('UPDATE accounts SET balance = $2 WHERE id = $1', [account.id, balance]);
+    }
+    await db.query('INSERT INTO transfers VALUES ($1, $2, $3, $4)', [id, payer, payee, cents]);
+  });
 }
 
-/** The sides take turns in every round, so that machine noise affects both. */
+function update(locked: Locked, count: number): Promise<unknown> {
+  const first = randomInt(ACCOUNTS - count);
+  const ids = Array.from({ length: count }, (_, at) => first + at);
+  return locked(0, ids, (db) =>
+    db.query('UPDATE accounts SET balance = balance WHERE id = ANY ($1)', [ids]),
+  );
+}
+
+/** The sides take turns in every round, so that machine noise affects all. */
 async function compare(
   { figures, rounds, measureMs, say }: Context,
-  sides: Readonly<Record<string, Transfer>>,
+  sides: Readonly<Record<string, Locked>>,
 ): Promise<void> {
-  for (const transfer of Object.values(sides)) await perSecond(transfer, WORKERS, 10 * measureMs);
-  for (const [row, workers] of Object.entries(ROWS)) {
+  for (const row of Object.values(ROWS)) {
+    for (const locked of Object.values(sides)) await perSecond(locked, row, 2 * measureMs);
+  }
+  for (const [name, row] of Object.entries(ROWS)) {
     for (let round = 0; round < rounds; round += 1) {
-      for (const [system, transfer] of Object.entries(sides)) {
-        const rate = await perSecond(transfer, workers, measureMs);
-        figures.add('transfers', row, system, rate);
-        say(`${row}: ${system}: ${format(rate)} transfers/s`);
+      for (const [system, locked] of Object.entries(sides)) {
+        const rate = await perSecond(locked, row, measureMs);
+        figures.add('transfers', name, system, rate);
+        say(`${name}: ${system}: ${format(rate)} per second`);
       }
     }
   }
 }
 
-async function perSecond(transfer: Transfer, workers: number, ms: number): Promise<number> {
+async function perSecond(locked: Locked, { workers, run }: Row, ms: number): Promise<number> {
   const start = performance.now();
   let count = 0;
-  await parallel(workers, workers, async () => {
-    for (; performance.now() < start + ms; count += 1) {
-      const payer = randomInt(ACCOUNTS);
-      await transfer(payer, (payer + randomInt(1, ACCOUNTS)) % ACCOUNTS);
-    }
+  await parallel(workers, workers, async (worker) => {
+    for (; performance.now() < start + ms; count += 1) await run(locked, worker);
   });
   return (count * 1000) / (performance.now() - start);
 }
