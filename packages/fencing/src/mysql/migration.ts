@@ -4,6 +4,16 @@
 // installed and changes only what differs. MySQL and MariaDB 10.5 cannot, and replace the triggers
 // that have the usual names. Each server skips the others' statements, which are in executable
 // comments.
+//
+// For example, table `charges` is protected for lock `old`, and the script names lock `billing`:
+//
+// 1. It stops unless the server, the table and any column and users are fit. Nothing has changed.
+// 2. It creates table raftd_fence, the two procedures and the trigger of raftd_fence.
+// 3. It takes the change lock of `charges`, so that other copies of the script wait.
+// 4. MariaDB 10.6 creates three triggers for `billing`, and then drops those for `old`. The other
+//    servers lock the table, drop and then create. Either way, no write finds it unprotected.
+// 5. It moves `charges` from the list of `old` to that of `billing`. Guards compare these lists
+//    with the triggers that exist.
 
 import { FenceError } from '../fence-error.js';
 import { FAMILIES, familyOf } from '../sql/families.js';
@@ -53,6 +63,10 @@ const TRIGGERS = 'information_schema.triggers WHERE trigger_schema = DATABASE()'
 const isWanted = (timing: string, body: string): string => `action_timing = '${timing}'
       AND HEX(definer) = HEX(CURRENT_USER()) AND ${isBody('action_statement', body)}`;
 const BUSY = 'FENCE_BUSY: another session is changing the same triggers';
+/** MariaDB cannot parse the later statements in these modes. */
+const SET_READABLE_MODE = `SET @raftd_sql_mode = @@sql_mode, sql_mode = IF(/*!80016 TRUE OR */
+  @@sql_mode REGEXP 'ORACLE|EMPTY_STRING_IS_NULL', ${SQL_MODE}, @@sql_mode)`;
+const RESTORE_MODE = 'SET sql_mode = COALESCE(@raftd_sql_mode, @@sql_mode), @raftd_sql_mode = NULL';
 
 /**
  * Returns the statements that install the fence, and protect the given tables. Run them in order,
@@ -61,36 +75,17 @@ const BUSY = 'FENCE_BUSY: another session is changing the same triggers';
  */
 export function migrationStatements(protection?: Protection): string[] {
   const plan = planOf(protection);
-  const { tables } = plan;
   return [
-    assert(
-      'FALSE /*M!100500 OR TRUE */ /*!80016 OR TRUE */',
-      'the client must send comments (option --comments) to MariaDB 10.5 or MySQL 8.0.16 or later',
-    ),
-    // MariaDB cannot parse the later statements in these modes.
-    `SET @raftd_sql_mode = @@sql_mode, sql_mode = IF(/*!80016 TRUE OR */
-  @@sql_mode REGEXP 'ORACLE|EMPTY_STRING_IS_NULL', ${SQL_MODE}, @@sql_mode)`,
-    ...tables.map((table) =>
-      assert(
-        `EXISTS (SELECT 1 FROM information_schema.tables WHERE table_schema = DATABASE()
-    AND ${isNamed('table_name', table)} AND engine = 'InnoDB')`,
-        `${table} must be a table that uses InnoDB`,
-      ),
-    ),
+    assertServer(),
+    SET_READABLE_MODE,
+    ...assertTables(plan),
     ...assertColumns(plan),
-    // Without the privilege to see other users, the list has only the caller.
-    ...(plan.users ?? []).map((user) =>
-      assert(
-        `(SELECT COUNT(DISTINCT grantee) = 1 OR MAX(HEX(grantee) LIKE '${hexDigits(`'${user}'@`)}%')
-    FROM information_schema.user_privileges)`,
-        `the user ${user} does not exist`,
-      ),
-    ),
+    ...assertUsers(plan),
     SCHEMA_SQL.replace(/;$/, ''),
-    `${NEWER_MARIADB} BEGIN NOT ATOMIC\n${dynamicSteps(plan)} */ DO 0 ${NEWER_MARIADB} ; END */`,
+    forNewerMariaDb(plan),
     ...forOlderMariaDb(plan),
     ...forMySql(plan),
-    'SET sql_mode = COALESCE(@raftd_sql_mode, @@sql_mode), @raftd_sql_mode = NULL',
+    RESTORE_MODE,
   ];
 }
 
@@ -108,6 +103,34 @@ function planOf(protection: Protection | undefined): Plan {
   if (unfit === undefined) return { tables: names, locks, users, rule };
   const message = `a MySQL script cannot name the table ${unfit}: call protect()`;
   throw new FenceError('INVALID_OPERATION', message);
+}
+
+function assertServer(): string {
+  return assert(
+    'FALSE /*M!100500 OR TRUE */ /*!80016 OR TRUE */',
+    'the client must send comments (option --comments) to MariaDB 10.5 or MySQL 8.0.16 or later',
+  );
+}
+
+function assertTables({ tables }: Plan): string[] {
+  return tables.map((table) =>
+    assert(
+      `EXISTS (SELECT 1 FROM information_schema.tables WHERE table_schema = DATABASE()
+    AND ${isNamed('table_name', table)} AND engine = 'InnoDB')`,
+      `${table} must be a table that uses InnoDB`,
+    ),
+  );
+}
+
+/** Without the privilege to see other users, the list has only the caller. */
+function assertUsers(plan: Plan): string[] {
+  return (plan.users ?? []).map((user) =>
+    assert(
+      `(SELECT COUNT(DISTINCT grantee) = 1 OR MAX(HEX(grantee) LIKE '${hexDigits(`'${user}'@`)}%')
+    FROM information_schema.user_privileges)`,
+      `the user ${user} does not exist`,
+    ),
+  );
 }
 
 function assertColumns({ tables, locks }: Plan): string[] {
@@ -129,28 +152,20 @@ function recordsOf(table: string, locks: readonly string[]): (readonly [string, 
   return [...locks.map((lock) => [table, lock] as const), ...families];
 }
 
-function dynamicSteps(plan: Plan): string {
-  const { tables, rule } = plan;
-  const bodies = EVENTS.map(
-    (event) => `SET on_${event} = ${literal(tableTriggerBody('mariadb', rule, event))};`,
-  );
-  const body = fenceTriggerBody('mariadb');
-  const replaceTrigger = `SET body = ${literal(body)};
-  SELECT COUNT(*) INTO matches FROM ${TRIGGERS}
-    AND trigger_name = '${FENCE_TRIGGER}' AND ${isWanted('BEFORE', 'body')};
-  IF matches = 0 THEN
-    EXECUTE IMMEDIATE CONCAT('CREATE OR REPLACE ${FENCE_TRIGGER_HEAD} ', body);
-  END IF;
-  ${bodies.join('\n  ')}`;
-  // Unlike DROP, OR REPLACE keeps the grants on a procedure.
-  const routines = [CHECK, overrideRoutine('mariadb')].map(
-    (routine) => `SET body = ${literal(routine.body)};
-  SELECT COUNT(*) INTO matches FROM ${routineOf(routine)}
-    AND ${isBody('routine_definition')};
-  IF matches = 0 THEN
-    EXECUTE IMMEDIATE CONCAT('CREATE OR REPLACE PROCEDURE ${routine.name}${routine.head} ', body);
-  END IF;`,
-  );
+function forNewerMariaDb(plan: Plan): string {
+  const steps = dynamicSteps(plan);
+  return `${NEWER_MARIADB} BEGIN NOT ATOMIC\n${steps} */ DO 0 ${NEWER_MARIADB} ; END */`;
+}
+
+/** The body of the one statement for MariaDB 10.6. Its steps share the variables declared here. */
+function dynamicSteps({ tables, locks, rule }: Plan): string {
+  const forTables = tables.length > 0 ? [updateFenceTrigger(), ...setTriggerBodies(rule)] : [];
+  const protect = (table: string): string =>
+    whileLocked(table, [
+      updateTableTriggers(table, rule),
+      forgetOtherLocks(table, locks),
+      ...recordLocks(table, locks),
+    ]);
   return `  DECLARE body, held, prefix TEXT CHARACTER SET utf8mb4;
   DECLARE on_INSERT, on_UPDATE, on_DELETE MEDIUMTEXT CHARACTER SET utf8mb4;
   DECLARE matches INT;
@@ -161,13 +176,41 @@ function dynamicSteps(plan: Plan): string {
   END;
   SET ${limitWaits(WAIT_SECONDS)};
   SET @raftd_sql_mode = COALESCE(@raftd_sql_mode, @@sql_mode), sql_mode = ${SQL_MODE};
-  ${whileLocked('raftd_fence', [...routines, ...(tables.length > 0 ? [replaceTrigger] : [])])}
-  ${tables.map((table) => whileLocked(table, protectInMariaDb(table, plan))).join('\n  ')}
+  ${whileLocked('raftd_fence', [...updateRoutines(), ...forTables])}
+  ${tables.map(protect).join('\n  ')}
   SET ${RESTORE_WAITS};`;
 }
 
+/** Unlike DROP, OR REPLACE keeps the grants on a procedure. */
+function updateRoutines(): string[] {
+  return [CHECK, overrideRoutine('mariadb')].map(
+    (routine) => `SET body = ${literal(routine.body)};
+  SELECT COUNT(*) INTO matches FROM ${routineOf(routine)}
+    AND ${isBody('routine_definition')};
+  IF matches = 0 THEN
+    EXECUTE IMMEDIATE CONCAT('CREATE OR REPLACE PROCEDURE ${routine.name}${routine.head} ', body);
+  END IF;`,
+  );
+}
+
+function setTriggerBodies(rule: Rule): string[] {
+  return EVENTS.map(
+    (event) => `SET on_${event} = ${literal(tableTriggerBody('mariadb', rule, event))};`,
+  );
+}
+
+function updateFenceTrigger(): string {
+  const body = fenceTriggerBody('mariadb');
+  return `SET body = ${literal(body)};
+  SELECT COUNT(*) INTO matches FROM ${TRIGGERS}
+    AND trigger_name = '${FENCE_TRIGGER}' AND ${isWanted('BEFORE', 'body')};
+  IF matches = 0 THEN
+    EXECUTE IMMEDIATE CONCAT('CREATE OR REPLACE ${FENCE_TRIGGER_HEAD} ', body);
+  END IF;`;
+}
+
 /** The new triggers get unused names and the old ones go last, so the table stays protected. */
-function protectInMariaDb(table: string, { locks, rule }: Plan): string[] {
+function updateTableTriggers(table: string, rule: Rule): string {
   const timing = timingOf(rule);
   const body = `CASE event_manipulation
         ${EVENTS.map((event) => `WHEN '${event}' THEN on_${event}`).join(' ')} END`;
@@ -175,14 +218,7 @@ function protectInMariaDb(table: string, { locks, rule }: Plan): string[] {
     (event) => `EXECUTE IMMEDIATE CONCAT('CREATE TRIGGER ', prefix, '_${event.toLowerCase()} ',
       '${timing} ${event} ON ', ${textOf(quoteName(table))}, ' FOR EACH ROW ', on_${event});`,
   );
-  const records = recordsOf(table, locks).map(
-    ([entry, list]) => `SELECT COUNT(*) INTO matches FROM raftd_fence
-    WHERE id = ${notesIdOf(list)} AND ${listsTable(entry)};
-  IF matches = 0 THEN
-    ${recordTable(entry, list)};
-  END IF;`,
-  );
-  const replace = `SELECT COUNT(*) = 3
+  return `SELECT COUNT(*) = 3
     AND COUNT(DISTINCT IF(${isWanted(timing, body)}, event_manipulation, NULL)) = 3
     INTO matches FROM ${triggersOf(table)};
   IF matches = 0 THEN
@@ -196,11 +232,23 @@ function protectInMariaDb(table: string, { locks, rule }: Plan): string[] {
       EXECUTE IMMEDIATE CONCAT('DROP TRIGGER ', other.trigger_name);
     END FOR;
   END IF;`;
-  // One UPDATE without the ids would lock every token.
-  const forget = `FOR other IN (SELECT id FROM raftd_fence WHERE ${listsElsewhere(table, locks)}) DO
+}
+
+/** One UPDATE without the ids would lock every token. */
+function forgetOtherLocks(table: string, locks: readonly string[]): string {
+  return `FOR other IN (SELECT id FROM raftd_fence WHERE ${listsElsewhere(table, locks)}) DO
     ${forgetTable(table, 'id = other.id')};
   END FOR;`;
-  return [replace, forget, ...records];
+}
+
+function recordLocks(table: string, locks: readonly string[]): string[] {
+  return recordsOf(table, locks).map(
+    ([entry, list]) => `SELECT COUNT(*) INTO matches FROM raftd_fence
+    WHERE id = ${notesIdOf(list)} AND ${listsTable(entry)};
+  IF matches = 0 THEN
+    ${recordTable(entry, list)};
+  END IF;`,
+  );
 }
 
 function whileLocked(table: string, statements: readonly string[]): string {
