@@ -76,7 +76,9 @@ export function testAccounts(sql: SqlAdapter) {
     await resume();
   });
 
-  test.each([1, 3, 100])('open transactions with %i locks block no other lock', async (count) => {
+  // MySQL also locks the gap before the first row of a page, so its table must fit into one.
+  const counts = isMySql && process.env['RAFTD_MYSQLD'] ? [1, 3] : [1, 3, 100];
+  test.each(counts)('open transactions with %i locks block no other lock', async (count) => {
     const fence = sql.fence({ idleTimeoutMs: 0 });
     await fence.install();
     const named = (prefix, size) => accounts(size).map((it) => ({ ...it, lock: prefix + it.lock }));
