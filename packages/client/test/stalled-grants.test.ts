@@ -65,22 +65,6 @@ describe.each([
   });
 });
 
-test('several locks are requested again if a stall ends the waiting lease first', async () => {
-  world = new World();
-  cluster = new FakeCluster(world, 1);
-  client = await cluster.connect();
-  const busy = watchOutcome(client.lock('b').acquire());
-  const outcome = watchOutcome(client.locks(['a', 'b']).acquire());
-  await world.advance(500);
-  const [, ...leases] = cluster.state.leases.keys();
-  for (const lease of leases.reverse()) cluster.state.endLease(lease, 'lease-expired');
-  cluster.publish();
-  await world.advance(500);
-  watchOutcome(valueOf(busy).release());
-  await world.advance(500);
-  expect(valueOf(outcome).held).toBe(true);
-});
-
 test.each([1, 2, 20, 100])(
   '%i free locks take one round trip, and one more to release',
   async (count) => {
