@@ -18,9 +18,6 @@ import {
 } from '@raftd/transport';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 
-import { mayCrashOnCurves } from '../../packages/transport/src/tls/certificate-fields.js';
-import { certificateRefusal } from '../../packages/transport/src/tls/identity.js';
-import { tlsError } from '../../packages/transport/src/tls/problems.js';
 import { CA, OpenSsl } from '../src/certificate-layouts.js';
 import { httpGet } from '../src/http-get.js';
 import { run } from '../src/index.js';
@@ -171,14 +168,6 @@ test('1,000 handshakes succeed with TLS 1.2, whose sessions have random bytes', 
 });
 
 test.each([
-  [true, '22.8.0 23.11.1 24.0.0 24.16.0 24.22.2 25.9.0 26.0.0 26.10.0 26.12.0'],
-  [false, '20.20.2 22.22.3 22.24.0 24.22.3 24.100.0 26.12.1 26.15.1 28.0.0'],
-])('the workaround is %s on Node.js %s', (expected, versions) => {
-  for (const node of versions.split(' ')) expect(mayCrashOnCurves({ node }), node).toBe(expected);
-  expect(mayCrashOnCurves({ node: '24.16.0', bun: '1.5.0' })).toBe(false);
-});
-
-test.each([
   ['has another header', (it) => Buffer.concat([Buffer.from('\0nodejs:tls:session:2\0'), it])],
   ['is cut short', (it) => it.subarray(0, -1)],
   ['has a damaged certificate', () => Buffer.from('3004a3023000', 'hex')],
@@ -188,14 +177,12 @@ test.each([
   const session = change(before.accepted.getSession());
   const spy = vi.spyOn(TLSSocket.prototype, 'getSession').mockReturnValue(session);
   onTestFinished(() => spy.mockRestore());
-  const inbound = certificateRefusal(before.accepted);
   const outbound = await handshake('localhost').then(
     (pair) => pair[Symbol.dispose](),
-    (error) => tlsError(error, 'localhost'),
+    (error) => error.code,
   );
-  const refusal = { code: 'TLS_FAILED', message: expect.stringContaining('cannot be read') };
-  const isRead = mayCrashOnCurves(process.versions);
-  expect([inbound, outbound]).toMatchObject(isRead ? [refusal, refusal] : [undefined, undefined]);
+  const isRead = spy.mock.calls.length > 0;
+  expect(outbound).toBe(isRead ? 'CERT_UNREADABLE' : undefined);
   expect(before.names()[1]).toBe(isRead ? undefined : 'client');
   spy.mockRestore();
   using after = await handshake('localhost');

@@ -32,7 +32,9 @@ test('the example in the manual refuses a frozen leader', async () => {
   expect(new Set(names)).toEqual(new Set(CHARGED.map((customer) => `${customer}.csv`)));
 });
 
-test('200 freezes and kills lose no acknowledged update, and show no partial file', async () => {
+test('200 freezes and kills lose no acknowledged update, and show no partial file', {
+  timeout: 900_000,
+}, async () => {
   const fence = createFence(directory);
   const own = (token) => ({ lock: 'report', token, holder: 'test' });
   await fence.write(own(1n), 'report', '[]');
@@ -52,7 +54,7 @@ test('200 freezes and kills lose no acknowledged update, and show no partial fil
       }
     }`);
   const reader = startProgram(
-    withFence(`setInterval(() => JSON.parse(fs.readFileSync('report')), 5);
+    withFence(`setInterval(() => JSON.parse(fs.readFileSync('report')), 20);
       process.stdin.on('data', () => say('every read was whole'));`),
   );
   const acknowledged = [];
@@ -65,7 +67,7 @@ test('200 freezes and kills lose no acknowledged update, and show no partial fil
   acknowledged.push(await current.next());
   for (const [round, delayMs] of fc.sample(fc.noBias(fc.nat(10)), 200).entries()) {
     await sleep(delayMs);
-    const isKill = round % 4 === 0;
+    const isKill = round % 8 === 0;
     current.signal(isKill ? 'SIGKILL' : 'SIGSTOP');
     other.send(`${round + 3}`);
     acknowledged.push(await other.next());

@@ -11,8 +11,9 @@ test('locks() waits through a stall in which all of its leases end at once', asy
   const busy = await client.lock('z').acquire({ ttlMs: 120_000 });
   const calls: Promise<unknown>[] = [];
   while (calls.length < 24) {
-    await new Promise((onQueued) => {
+    await new Promise((onQueued, reject) => {
       const taking = client.locks([`a${calls.length}`, 'z']).acquire({ ttlMs, onQueued });
+      taking.catch(reject);
       calls.push(taking.then((locks) => void locks.release().catch(String), String));
     });
   }
