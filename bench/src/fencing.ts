@@ -1,4 +1,9 @@
+import { mkdtemp, open, rename, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
 import { connect, type HeldLock } from '@raftd/client';
+import { createFence as createFileFence } from '@raftd/fencing/files';
 import { createFence as createMySqlFence } from '@raftd/fencing/mysql';
 import { createFence as createPostgresFence } from '@raftd/fencing/postgres';
 import { createFence as createRedisFence } from '@raftd/fencing/redis';
@@ -52,6 +57,7 @@ export async function measureFencing(
     rows.push({ store, plainMs: rounded(plainMs), guardedMs: rounded(guardedMs), ratio });
     print(`${store}: ${rounded(plainMs)} ms, guarded ${rounded(guardedMs)} ms, ratio ${ratio}`);
   };
+  await measureFiles(compare);
   await measurePostgres(compare);
   await measureMariaDb(compare);
   await measureRedis(compare);
@@ -171,5 +177,29 @@ async function measureRedis(compare: Compare): Promise<void> {
     await compare('redis, appendonly no', plain, guarded);
   } finally {
     redis.disconnect();
+  }
+}
+
+/** The plain write is as durable as the guarded one: it syncs the file and its directory. */
+async function measureFiles(compare: Compare): Promise<void> {
+  const directory = await mkdtemp(join(tmpdir(), 'raftd-files-'));
+  const fence = createFileFence(directory);
+  const megabyte = Buffer.alloc(1e6, VALUE);
+  async function* stream(): AsyncGenerator<Buffer> {
+    for (let count = 0; count < 100; count += 1) yield megabyte;
+  }
+  const contents = { '256 bytes': () => VALUE, '1 MB': () => megabyte, '100 MB stream': stream };
+  try {
+    for (const [size, content] of Object.entries(contents)) {
+      const plain: Write = async () => {
+        await writeFile(join(directory, 'staged'), content(), { flush: true });
+        await rename(join(directory, 'staged'), join(directory, 'plain'));
+        const handle = await open(directory);
+        await handle.sync().finally(() => handle.close());
+      };
+      await compare(`file, ${size}`, plain, () => fence.write(GRANT, 'guarded', content()));
+    }
+  } finally {
+    await rm(directory, { recursive: true });
   }
 }

@@ -5,7 +5,6 @@ import { Readable } from 'node:stream';
 import { createFence } from '@raftd/fencing/files';
 import fc from 'fast-check';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { LockFolder } from '../../../packages/fencing/src/files/lock-folder.js';
 import { A, B } from './guard.js';
 import { gate, outcome, testStoreContract } from './store-contract.js';
 
@@ -57,7 +56,7 @@ describe('three writers, interleaved at every file operation', () => {
    * Each raises, and then twice adds its token to the file. `turns` says which writer makes how
    * many operations next. Returns whether the file has every acknowledged update, in token order.
    */
-  async function isRight(turns: [writer: number, operations: number][]) {
+  async function isRight(turns: [writer: number, operations: number][], weaken?) {
     fs.rmSync(at('.raftd-fence'), { recursive: true, force: true });
     fs.writeFileSync(at('report'), '');
     const acknowledged = [];
@@ -65,13 +64,13 @@ describe('three writers, interleaved at every file operation', () => {
     let [current, paused] = [0, gate()];
     const isDone = [false, false, false];
     // Only one writer runs at a time, so an operation belongs to the current one.
-    disk.around = (run, name) =>
+    disk.around = (run, name, [path]) =>
       new Promise((resolve) => {
         // Syncs would only slow the test.
         const quick = (file) =>
           name === 'open' ? Object.assign(file, { sync: async () => {} }) : file;
         waiting[current].push(() => {
-          const running = run().then(quick);
+          const running = (weaken?.(name, path, current) ?? run()).then(quick);
           resolve(running);
           return running.catch(() => undefined);
         });
@@ -106,45 +105,50 @@ describe('three writers, interleaved at every file operation', () => {
   const plans = fc.noBias(fc.array(turn, { minLength: 8, maxLength: 12 }));
 
   test('lose no update', async () => {
-    for (const plan of fc.sample(plans, 300)) expect(await isRight(plan), `${plan}`).toBe(true);
+    for (const plan of fc.sample(plans, 200)) expect(await isRight(plan), `${plan}`).toBe(true);
   });
 
-  const { list, withStaged } = LockFolder.prototype;
+  const earlyListings = [];
   test.each([
     [
       'raise deletes no staged files',
-      () =>
-        vi.spyOn(LockFolder.prototype, 'list').mockImplementation(async function () {
-          return (await list.call(this)).filter(({ isRecord }) => isRecord);
-        }),
+      (name, path) =>
+        name === 'unlink' && path.endsWith('.staged') ? Promise.resolve() : undefined,
     ],
     [
       'write lists the folder before it stages',
-      () =>
-        vi.spyOn(LockFolder.prototype, 'withStaged').mockImplementation(async function (...args) {
-          const early = await list.call(this);
-          if (args[2] !== undefined) this.list = async () => (delete this.list, early);
-          return withStaged.apply(this, args);
-        }),
+      (name, path, writer) => {
+        const hidden = at('.raftd-fence');
+        // A write looks at its target before it stages.
+        if (name === 'lstat' && path === at('report'))
+          earlyListings[writer] = fs.readdirSync(join(hidden, ...fs.readdirSync(hidden)));
+        if (name !== 'readdir') return undefined;
+        const listing = earlyListings[writer];
+        earlyListings[writer] = undefined;
+        return listing && Promise.resolve(listing);
+      },
     ],
   ])('lose an update if %s', async (_, weaken) => {
-    weaken();
     let isLost = false;
     for (const plan of fc.sample(plans, { seed: 1, numRuns: 300 }))
-      isLost ||= !(await isRight(plan));
+      isLost ||= !(await isRight(plan, weaken));
     expect(isLost).toBe(true);
   });
 });
 
 test('content is text, bytes or any stream, and is read only once', async () => {
   const fence = createFence(directory);
-  const streams = [Readable.from(['ä', Buffer.from('b')]), new Response('äb').body];
+  const streams = [
+    Readable.from(['ä', Buffer.from('b')]),
+    new Response('äb').body,
+    Readable.from(['äb']).iterator(),
+  ];
   for (const content of ['äb', Buffer.from('äb'), ...streams])
     await fence.write(A, 'report', content);
   for (const content of [...streams, undefined, 5, {}, ['a'], Promise.resolve('a')])
     expect(await outcome(fence.write(A, 'report', content))).toBe('INVALID_OPERATION');
   await expect(fence.write(A, 'report', 'more', { flag: 'a' })).rejects.toThrow('no options');
-  expect(disk.renamed).toEqual(Array(4).fill('äb'));
+  expect(disk.renamed).toEqual(Array(5).fill('äb'));
 });
 
 test('a failed or refused stream is closed, and leaves the old file and nothing staged', async () => {

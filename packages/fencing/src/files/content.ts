@@ -4,7 +4,10 @@ import { FenceError } from '../fence-error.js';
 /** Text, which is written as UTF-8, bytes, or a stream or async generator of these. */
 export type FileContent = string | Uint8Array | AsyncIterable<string | Uint8Array>;
 
-export function isStream(content: unknown): boolean {
+/** A generator does not show whether it has ended. */
+const usedGenerators = new WeakSet<object>();
+
+function isStream(content: unknown): boolean {
   return Symbol.asyncIterator in Object(content);
 }
 
@@ -14,8 +17,9 @@ export function checkContent(content: unknown): void {
     throw new FenceError('INVALID_OPERATION', 'content must be a string, bytes or a stream');
   // A second write of one stream would replace the file with an empty one.
   const stream = content as Readable;
-  if (stream.readableEnded ?? Readable.isDisturbed(stream))
+  if (usedGenerators.has(stream) || (stream.readableEnded ?? Readable.isDisturbed(stream)))
     throw new FenceError('INVALID_OPERATION', 'content is a stream that was read: open a new one');
+  if ('next' in stream) usedGenerators.add(stream);
 }
 
 /**
