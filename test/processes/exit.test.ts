@@ -287,10 +287,18 @@ describe('crashes in a row', () => {
     await expect.poll(() => holdersOf(name)).toBe(holders);
   });
 
+  test('a crash after an hour without a leader hands over', async () => {
+    const { name } = await runWorker('await lead(crash);');
+    const later = 'const { now } = Date; Date.now = () => now() + 3600000;';
+    await expectFree(name);
+    await runWorker(`${later} await lead(crash);`, { name });
+    await expectFree(name);
+  });
+
   test('a leader that has lasted for a TTL hands over again', async () => {
     const { name } = await runWorker('await lead(crash);');
-    const body = '() => (setTimeout(crash, 5100), forever)';
-    await runWorker(`await client.election(name).run({ ttlMs: 5000 }, ${body});`, { name });
+    const body = '() => (setTimeout(crash, 10100), forever)';
+    await runWorker(`await client.election(name).run({ ttlMs: 10000 }, ${body});`, { name });
     await expectFree(name);
     const { handOvers } = await shared.client.election(name).history();
     expect(handOvers.at(-1).cause).toBe('lease-revoked');

@@ -18,6 +18,8 @@ import type { Grant } from './grant.js';
 const HISTORY_LINES = 4;
 /** A body waits no longer than this for the history, counted from the start of its campaign. */
 const EARLY_TIMEOUT_MS = 1_000;
+/** A crash before a longer vacancy is forgotten. This allows for clocks that differ. */
+const VACANT_MAX_MS = 300_000;
 
 /** Decides how one leadership of `election.run()` ends if its process crashes. */
 export class CrashHandOver {
@@ -87,8 +89,9 @@ export class CrashHandOver {
       const { history } = await query(this.#core.requests, 'election-history', asked, {
         timeoutMs,
       });
-      const cause = history?.handOvers.findLast(({ from }) => from !== undefined)?.cause;
-      this.#followsCrash = cause === 'lease-expired' || cause === 'lease-revoked';
+      const { cause, atWallMs = 0 } = history?.handOvers.findLast(({ from }) => from) ?? {};
+      const isRecent = this.#core.ports.clock.wallMs() - atWallMs < VACANT_MAX_MS;
+      this.#followsCrash = isRecent && (cause === 'lease-expired' || cause === 'lease-revoked');
     } catch {
       // Without an answer, an early crash waits for the TTL.
     }

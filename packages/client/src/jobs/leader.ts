@@ -356,7 +356,8 @@ class JobLeader {
     const mayBeDeposed = hasCode(end.error, 'FENCED');
     if (isReported && !mayBeDeposed) this.#plan.onError(end.error, end.tick);
     const result = RESULTS[end.type];
-    const isCrash = result === 'interrupted' && !isStopping(this.#leadership) && !outage.isCutOff;
+    const isCrash =
+      result === 'interrupted' && !isStopping(this.#leadership) && !outage.explains(end.error);
     try {
       await this.#record(tick, end, { type: 'run', ...running, result, endedAtMs }, isCrash);
     } finally {

@@ -3,6 +3,7 @@
 // it sends a note under its token. Leases do not expire during an outage, so the cluster accepts
 // the note when it is back. If the cluster kept running, the token has ended and it is refused.
 
+import { hasCode } from '../base/errors.js';
 import type { Cancel } from '../base/ports.js';
 import type { Leadership } from '../elections/leadership.js';
 import { type RecipeHost, retryTransient } from '../recipes/host.js';
@@ -12,6 +13,8 @@ import { outageKey } from './records.js';
 
 /** While the note waits, it stays ahead of the resignation in the client's order of writes. */
 const NOTE_TIMEOUT_MS = 3_600_000;
+/** A period is a tenth of the TTL or grace period. An older stall has not cost the lease. */
+const PERIODS_PER_LEASE = 10;
 
 /** Watches one attempt, and sends the note if an outage may have ended its leadership. */
 export class OutageWatch {
@@ -24,6 +27,8 @@ export class OutageWatch {
   #dueAtMs = Number.POSITIVE_INFINITY;
   #stalledAtMs = Number.NEGATIVE_INFINITY;
   #isSuspect: boolean;
+  /** Whether the worker was cut off when the leadership last became suspect. */
+  #wasCutOff = false;
 
   constructor(host: RecipeHost, leadership: Leadership) {
     this.#host = host;
@@ -31,19 +36,31 @@ export class OutageWatch {
     this.#periodMs = leadership.stopBudgetMs;
     this.#isSuspect = leadership.state === 'suspect';
     this.#unlisten = [
-      leadership.on('state', (state) => (this.#isSuspect = state === 'suspect')),
+      leadership.on('state', (state) => {
+        this.#isSuspect = state === 'suspect';
+        if (this.#isSuspect) this.#wasCutOff = this.#isCutOff();
+      }),
       whenAborted(leadership.signal, () => this.#onEnd()),
     ];
     this.#tick();
   }
 
+  /** Whether an outage explains the job's error. It may have ended while the job cleaned up. */
+  explains(error: unknown): boolean {
+    const isOver = this.#wasCutOff && hasCode(error, 'LEADERSHIP_SUSPECT');
+    return isOver || this.#isCutOff();
+  }
+
   /** Whether renewals fail, although this process has been able to send them. */
-  get isCutOff(): boolean {
+  #isCutOff(): boolean {
     this.#checkForStall();
-    const { state, loss, ttlMs } = this.#leadership;
+    const { state, loss } = this.#leadership;
     const isLost = loss?.reason === 'expired' || loss?.reason === 'suspect';
     const ranMs = this.#host.ports.clock.monotonicMs() - this.#stalledAtMs;
-    return (isLost || this.#isSuspect || state === 'suspect') && ranMs > ttlMs;
+    return (
+      (isLost || this.#isSuspect || state === 'suspect') &&
+      ranMs > PERIODS_PER_LEASE * this.#periodMs
+    );
   }
 
   [Symbol.dispose](): void {
@@ -64,7 +81,7 @@ export class OutageWatch {
   }
 
   #onEnd(): void {
-    if (isStopping(this.#leadership) || !this.isCutOff) return;
+    if (isStopping(this.#leadership) || !this.#isCutOff()) return;
     const { election, token } = this.#leadership;
     const put = { type: 'put', key: outageKey(election), value: String(token) } as const;
     // The leadership's own guard would refuse this without asking the cluster.

@@ -291,3 +291,23 @@ test.each([
     ]);
   }),
 );
+
+test('a short outage is no crash, even if it ends while the job cleans up', () =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    const job = async ({ attempt, leadership }) => {
+      if (attempt > 1) return;
+      cluster.stop('n1');
+      try {
+        await cluster.until(() => leadership.assertHeld());
+      } finally {
+        cluster.start('n1');
+        await leadership.untilHeld();
+      }
+    };
+    const { client } = await worker(cluster, job, { ...DEFAULT_TTL, maxCrashes: 1 });
+    await cluster.advance(1_000);
+    await client.job('job').trigger();
+    await cluster.advance(15_000);
+    const runs = await client.job('job').runs();
+    expect(runs.map(({ result }) => result)).toEqual(['succeeded', 'interrupted']);
+  }));
