@@ -25,7 +25,10 @@ const REMEDY =
  * Throws outside a transaction. It reads no table, because that would fix the snapshot before the
  * caller has waited for its own row locks.
  */
-export async function findTableUse({ session, library }: CallerTransaction): Promise<TableUse> {
+export async function findTableUse({
+  session,
+  library,
+}: Pick<CallerTransaction, 'session'> & Partial<CallerTransaction>): Promise<TableUse> {
   // Prisma prepares every statement, and only MariaDB 10.6 and later can prepare SAVEPOINT.
   if (library === 'Prisma' && (await session('SELECT 0 /*M!100602 + 1 */ AS can')) !== '1')
     return 'unknown';
@@ -107,8 +110,8 @@ async function warnOfEarlyRead(session: Session, { lock }: Grant): Promise<void>
       AND Value = 'REPEATABLE-READ'`);
   if (isRepeatable === undefined) return;
   const message =
-    `a transaction used a table before it checked lock ${lock}. At REPEATABLE READ, it is ` +
-    'refused if another holder writes in between, or misses that write if it is from an older ' +
-    `raftd. ${REMEDY}`;
+    `a transaction used a table before it checked lock ${lock}, if only in another check(). ` +
+    'At REPEATABLE READ, it is refused if another holder writes in between, or misses that ' +
+    `write if it is from an older raftd. ${REMEDY}`;
   warnOnce('RAFTD_READ_BEFORE_CHECK', '', message);
 }

@@ -77,8 +77,8 @@ export class SpareConnection<P extends Closable, C> {
       let [ended, rounds] = [this.#ended, 0];
       timer = setInterval(() => {
         rounds = isWaiting && ended < this.#ended ? 0 : rounds + 1;
-        // While other calls work, this one only waits for its turn.
-        if (ended === this.#started) reject(noConnection(grant, this.#ownError));
+        // While other calls work, this one only waits for its turn. One idle round may be a stall.
+        if (ended === this.#started && rounds > 1) reject(noConnection(grant, this.#ownError));
         if (rounds > BUSY_FACTOR) reject(busy('was blocked on its second connection', grant));
         ended = this.#ended;
       }, this.#patienceMs);
