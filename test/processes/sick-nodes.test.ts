@@ -144,6 +144,8 @@ test.for(TWO_NODES)(
     await expect.poll(() => prometheus.values(query), PATIENT).toEqual([1]);
     const quorum = fault === 'small messages' ? [] : ['quorum +failed'];
     await fails(...followers.map((id) => `${id} +${FAULTS[fault]}`), ...quorum);
+    const put = () => client.put('k', 'v', { timeoutMs: 1_000 }).catch(String);
+    if (fault === 'hung disk') await expect.poll(put, PATIENT).toMatch(/a disk write on n\d/);
     inject('none', []);
   },
 );

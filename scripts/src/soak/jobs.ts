@@ -73,6 +73,11 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: [TEST, 'test/processes/kills.test.ts'],
     environment: { RAFTD_KILLS: '60' },
   },
+  'sick-nodes': {
+    about: 'low, full and hung disks and faulty links, on one and two nodes with default settings',
+    args: [TEST, 'test/processes/sick-nodes.test.ts'],
+    environment: { RAFTD_SICK: 'all' },
+  },
   'lost-volumes': {
     about: 'two, three and all of five nodes lose their data, with a partition; a restore in pods',
     args: [TEST, 'test/processes/auto-rejoin.test.ts', 'test/processes/kubernetes/how-tos.test.ts'],

@@ -85,13 +85,15 @@ export function timeoutError(
   const waitedMs = Math.round(call.deadlineMs - call.startedAtMs);
   const attempts = call.attempts.length > 0 ? call.attempts : connectionErrors;
   const details = { timeoutMs: waitedMs, attempts: attempts.length };
+  const last = call.attempts.at(-1);
+  // A leader that cannot commit says why.
+  const why = hasLeader && last?.code === 'UNAVAILABLE' ? `; last attempt: ${last.message}` : '';
   if (call.changes && call.uncertainAttempts > 0) {
-    const message = `no answer within ${waitedMs} ms: the command may have been applied`;
+    const message = `no answer within ${waitedMs} ms: the command may have been applied${why}`;
     return new RaftdError('OUTCOME_UNKNOWN', message, { details, attempts });
   }
   if (call.delayedFor !== undefined)
     return new RaftdError('OVERLOADED', call.delayedFor, { details, attempts });
-  const last = call.attempts.at(-1);
   if (last !== undefined && isCongestion(last.code)) {
     return new RaftdError(last.code, last.message, { details, attempts });
   }
@@ -99,7 +101,7 @@ export function timeoutError(
     hasLeader && call.request === undefined
       ? `not sent within ${waitedMs} ms: the leader has not answered this client's earlier calls`
       : `no leader answered within ${waitedMs} ms`;
-  return new RaftdError('UNAVAILABLE', message, { details, attempts });
+  return new RaftdError('UNAVAILABLE', message + why, { details, attempts });
 }
 
 /** The error for a command that no node accepts. A node may close the connection that sends it. */
