@@ -35,11 +35,13 @@ class Lost(Exception):
 
 
 def describe(error):
-    """Returns raftd's error code and message, or Python's if the response has none."""
+    """Returns raftd's error code and message, or Python's with the text of the response."""
+    text = ""
     with contextlib.suppress(Exception):
-        body = json.load(error)["error"]
+        text = error.read().decode()
+        body = json.loads(text)["error"]
         return body["code"], body["message"]
-    return type(error).__name__, str(error)
+    return type(error).__name__, f"{error} {text[:200]}".strip()
 
 
 class Cluster:

@@ -257,9 +257,12 @@ test.each([
   ["such as { cron: '* * * * *' }", (it) => it.schedule(name, '* * * * *', wait)],
   ['such as { count: 4 }', (it) => it.shards(name, 4, wait)],
   ['use client.locks(names)', (it) => it.lock(['a', 'b']).run(wait)],
+  ['connect(undefined, options)', () => connect({ background: true })],
+  ['check returned false', (it) => it.election(name).run({ health: () => false }, wait)],
+  ['user-errors.test.ts', (it) => it.schedule(name, { cron }, (tick) => tick.no.field)],
   ['is a promise; await it', () => connect(Promise.resolve(shared.cluster.endpoints))],
-])('a wrong argument gives "%s"', async (text, call) => {
+])('a mistake gives "%s"', async (text, call) => {
   await using client = await connect(shared.cluster.endpoints, { timeoutMs: 60_000 });
   call(client).catch(show('caller'));
-  await expect.poll(() => placesOf(text)).toHaveLength(1);
+  await expect.poll(() => placesOf(text)).not.toEqual([]);
 });

@@ -17,7 +17,9 @@ export function parseEndpoints(endpoints: string | readonly string[]): readonly 
   if (typeof Object(texts).then === 'function')
     throw invalidArgument('endpoints', 'is a promise; await it first');
   if (!isTexts(texts)) {
-    throw invalidArgument('endpoints', 'must be a string, an array of strings or { endpoints }');
+    const forms = 'a string, an array of strings or { endpoints }';
+    const advice = 'for RAFTD_ENDPOINTS, use connect(undefined, options)';
+    throw invalidArgument('endpoints', `must be ${forms}; ${advice}`);
   }
   const parts = texts
     .flatMap((text) => text.split(','))

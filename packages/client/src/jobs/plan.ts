@@ -5,7 +5,7 @@ import { warnProcess } from '../base/own-process.js';
 import { callListener } from '../warnings/unhandled-errors.js';
 import { Calendar } from './calendar.js';
 import type { RecipeHost } from '../recipes/host.js';
-import { errorFields } from '../base/error-text.js';
+import { errorFields, framesOf } from '../base/error-text.js';
 import type { RunCause } from './records.js';
 
 export type MissedPolicy = 'skip' | 'latest' | 'all';
@@ -160,6 +160,8 @@ function warnOfError(error: unknown, { idempotencyKey, date, attempt }: Tick): v
   warnProcess(
     'RAFTD_JOB_FAILED',
     `${idempotencyKey} (${date}), attempt ${attempt}: ${errorFields(error).error}`,
+    // Such an error is a bug in the job, and its message does not say where.
+    error instanceof TypeError || error instanceof ReferenceError ? framesOf(error) : undefined,
   );
 }
 

@@ -112,7 +112,10 @@ function runHealthCheck(
     ended.addEventListener('abort', onEnded, { once: true });
     const checking = async (): Promise<boolean | void> => check({ signal: controller.signal });
     checking().then(
-      (healthy) => finish(healthy === false ? new Error('health check returned false') : undefined),
+      (healthy) => {
+        if (healthy !== false || controller.signal.aborted) finish(undefined);
+        else fail(new Error('health check returned false'));
+      },
       (error: unknown) => {
         const { signal } = controller;
         if (signal.aborted) reportLateError(core.ports, 'the health check', error, signal);

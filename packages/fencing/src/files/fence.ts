@@ -54,8 +54,8 @@ export class Fence extends BaseFence {
     const close = adopt(content);
     try {
       // Ignoring `{ flag: 'a' }` would lose the old content.
-      if (arguments[3] !== undefined) {
-        const message = 'write() takes no options: it replaces the whole file, with text in UTF-8';
+      if (arguments[3] !== undefined || typeof source === 'string') {
+        const message = 'use write(leadership, path, content): it has no options and cannot append';
         throw new FenceError('INVALID_OPERATION', message);
       }
       await this.#write(source, path, content);

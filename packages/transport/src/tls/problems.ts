@@ -45,6 +45,6 @@ export function tlsError(failure: NodeJS.ErrnoException, address: string): Error
 }
 
 export function tlsRequired(address: string): ErrorBody {
-  const message = `${address} requires TLS; use wss:// and --tls-ca`;
+  const message = `${address} requires TLS; use wss:// and --tls-ca, or set RAFTD_TLS_CA`;
   return errorBody('TLS_FAILED', message, { address, reason: 'TLS_REQUIRED' });
 }
