@@ -40,9 +40,11 @@ export default defineConfig({
         testTimeout: timeoutMs,
         hookTimeout: timeoutMs,
         isolate: !sharesProcess,
-        setupFiles: ['processes', 'smoke'].includes(name) ? ['test/suites/node-crashes.ts'] : [],
+        setupFiles: ['processes', 'long', 'smoke'].includes(name)
+          ? ['test/suites/node-crashes.ts']
+          : [],
         // Each file starts a cluster, so by default two run at once, after the other projects.
-        ...(name === 'processes' && { maxWorkers: 2, sequence: { groupOrder: 1 } }),
+        ...(['processes', 'long'].includes(name) && { maxWorkers: 2, sequence: { groupOrder: 1 } }),
       },
     })),
     coverage: {

@@ -1,6 +1,6 @@
-// npm test, and with --full npm run test:full: runs the projects of test/projects.ts and checks
-// their branch coverage. Other arguments go to vitest: -u rewrites golden traces, and a path
-// selects files from any project. --sim-coverage checks the coverage of the simulator's tests.
+// npm test, and with --full --long npm run test:full: runs the projects of test/projects.ts and
+// checks their branch coverage. Other arguments go to vitest: -u rewrites golden traces, and a
+// path selects files from any project. --sim-coverage checks the coverage of the simulator's tests.
 // The last line is always `N passed, N failed`.
 
 import { spawn } from 'node:child_process';
@@ -27,15 +27,15 @@ const times: string[] = [];
 /** Printed at the end, so that it does not mix with the output of other runs. */
 const backgroundOutput: string[] = [];
 
-const suite = process.argv.includes('--full') ? 'full' : 'quick';
-const args = process.argv.slice(2).filter((arg) => arg !== '--full');
+const suites = (['full', 'long'] as const).filter((name) => process.argv.includes(`--${name}`));
+const args = process.argv.slice(2).filter((arg) => arg !== '--full' && arg !== '--long');
 const everything = args.every((arg) => arg === '-u' || arg === '--update');
 if (args.includes('--sim-coverage')) {
   // The required percentages apply to the tests' own seeds.
   delete process.env['RAFTD_SEED'];
   await runTests('sim', ['sim/test/', '--project=!checkers'], { branches: SIM_BRANCHES });
 } else if (everything) {
-  const runs = SUITES[suite];
+  const runs = suites.length === 0 ? SUITES.quick : suites.flatMap((name) => SUITES[name]);
   const background = runs.filter(isBackground).map(runProjects);
   for (const run of runs) if (!isBackground(run)) await runProjects(run);
   await Promise.all(background);

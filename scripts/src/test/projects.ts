@@ -65,6 +65,16 @@ const SLOW = [
 /** Real three-node clusters. These must need no program other than Node.js. */
 const SMOKE_PROCESSES = ['test/processes/leader-kill.test.ts', 'test/processes/range.test.ts'];
 
+/**
+ * The longest tests of real processes: recovery, and small runs of the soak's jobs. `.ci/run` has
+ * them last, so that a slow machine still finishes everything else.
+ */
+const LONG = [
+  ...['recovery', 'recovery-neighbors', 'recovery-sequences', 'auto-rejoin', 'how-tos'],
+  ...['kills', 'damaged-files', 'port', 'overload', 'overlap', 'billing', 'bank', 'sick-nodes'],
+  ...['job-outcomes', 'job-dates', 'file-guard', 'etcd/differential', 'etcd/restarts'],
+].map((name) => `test/processes/${name}.test.ts`);
+
 /** At most one leader per term, among other invariants. */
 const SAFETY = 'sim/test/safety.property.test.ts';
 
@@ -140,11 +150,17 @@ export const PROJECTS: readonly TestProject[] = [
   },
   { name: 'soak', include: SOAK, timeoutMs: 900_000 },
   { name: 'checkers', include: CHECKERS, timeoutMs: 900_000 },
-  { name: 'processes', include: [PROCESSES], exclude: SMOKE_PROCESSES, timeoutMs: 300_000 },
+  {
+    name: 'processes',
+    include: [PROCESSES],
+    exclude: [...SMOKE_PROCESSES, ...LONG],
+    timeoutMs: 300_000,
+  },
+  { name: 'long', include: LONG, timeoutMs: 300_000 },
 ];
 
-/** `quick` is `npm test`; `full` is `npm run test:full`. */
-export const SUITES: Readonly<Record<'quick' | 'full', readonly TestRun[]>> = {
+/** `quick` is `npm test`; `full` and `long` are `npm run test:full`. */
+export const SUITES: Readonly<Record<'quick' | 'full' | 'long', readonly TestRun[]>> = {
   quick: [
     { projects: ['unit', 'pure'], branches: { raft: 95, coordinator: 95 } },
     { projects: ['smoke'], workers: 1, backgroundNice: 0 },
@@ -155,4 +171,5 @@ export const SUITES: Readonly<Record<'quick' | 'full', readonly TestRun[]>> = {
     { projects: ['slow'], workers: 1, backgroundNice: 5 },
     { projects: ['sim'], workers: 1, backgroundNice: 5 },
   ],
+  long: [{ projects: ['long'], workers: 3 }],
 };

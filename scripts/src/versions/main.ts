@@ -54,7 +54,7 @@ function testNodeVersions(): void {
   for (const major of majors) {
     const { path, version } = installRuntime('node', major);
     test(`Node.js ${version}, smoke`, path, ['--project=smoke']);
-    test(`Node.js ${version}, TLS and exits`, path, inProcesses('tls', 'certificate-', 'exit.'));
+    test(`Node.js ${version}, TLS and exits`, path, inProcesses('tls.', 'certificate-k', 'exit.'));
     test(`Node.js ${version}, packed`, path, [...inProcesses('install.'), '-t', 'with TLS']);
   }
 }
