@@ -78,7 +78,7 @@ class Cluster:
             if code in LOST_CODES:
                 raise Lost from error
             if status < 500 and status != 429:
-                raise Refused(f"{url}: {code}: {message}") from error
+                raise Refused(f"{code}: {message}") from error
             if isinstance(getattr(error, "reason", None), ssl.SSLCertVerificationError):
                 self.untrusted.add(index)
                 if len(self.untrusted) == len(self.urls):
