@@ -4,10 +4,11 @@
 // npm packs the package.json that it finds, and the workspace's own refers to other workspace
 // packages. So `stage` replaces that file, and `restore` puts it back.
 
-import { cpSync, existsSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import ts from 'typescript';
 import { bundleCommonJs } from './bundle-commonjs.js';
 import { BUNDLE_OPTIONS, OPTIONAL_ADDONS } from './bundle-options.js';
 import { licensesOf } from './licenses.js';
@@ -22,8 +23,6 @@ import {
 
 const STAGE = 'standalone';
 const SAVED = join(STAGE, 'workspace-package.json');
-/** The packages whose declarations the client's and the guards' refer to. */
-const TYPES = ['client', 'fencing', 'protocol', 'transport', 'raft', 'coordinator', 'queues'];
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 restore();
@@ -40,15 +39,22 @@ async function stage(): Promise<void> {
   const manifest = manifestOf(packages, entries);
   const { dependencies, peerDependencies } = manifest;
   await bundle(entries, [...Object.keys({ ...dependencies, ...peerDependencies })]);
-  for (const name of TYPES) {
-    const directory = join('dist', name, 'dist');
-    for (const file of readdirSync(join(root, directory), { recursive: true, encoding: 'utf8' })) {
-      if (file.endsWith('.d.ts')) cpSync(join(root, directory, file), join(STAGE, directory, file));
-    }
-  }
+  for (const file of declarationsOf(entries)) cpSync(join(root, file), join(STAGE, file));
   cpSync(join(root, 'LICENSE'), join(STAGE, 'LICENSE'));
   cpSync('package.json', SAVED);
   writeFileSync('package.json', `${JSON.stringify(manifest, undefined, 2)}\n`);
+}
+
+/** The declaration files of the entries, and all that they import. */
+function declarationsOf(entries: readonly Entry[]): ReadonlySet<string> {
+  const typesOf = (...path: string[]): string => join(...path).replace(/\.js$/, '.d.ts');
+  const files = new Set(entries.map(({ module }) => typesOf(module)));
+  for (const file of files) {
+    const { importedFiles } = ts.preProcessFile(readFileSync(join(root, file), 'utf8'));
+    for (const { fileName } of importedFiles)
+      if (fileName.startsWith('.')) files.add(typesOf(dirname(file), fileName));
+  }
+  return files;
 }
 
 /** Bundles the other dependencies: their packages are large, and one has a native addon. */
