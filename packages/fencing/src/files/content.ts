@@ -18,7 +18,7 @@ export function checkContent(content: unknown): void {
   // A second write of one stream would replace the file with an empty one.
   const stream = content as Readable;
   if (usedGenerators.has(stream) || (stream.readableEnded ?? Readable.isDisturbed(stream)))
-    throw new FenceError('INVALID_OPERATION', 'content is a stream that was read: open a new one');
+    throw new FenceError('INVALID_OPERATION', 'content is a stream that was used: open a new one');
   if ('next' in stream) usedGenerators.add(stream);
 }
 
