@@ -1,9 +1,9 @@
 import type { SessionId } from '@raftd/protocol';
 import { describe, expect, it } from 'vitest';
-import { Session } from '../src/calls/session.js';
+import { LaneSession } from '../src/calls/session.js';
 
 const at = (ms: number, asleepMs = 0) => ({ monotonicMs: ms, asleepMs, aheadMs: 0 });
-const open = () => new Session('s' as SessionId, 7, at(0));
+const open = () => new LaneSession('s' as SessionId, 7, at(0));
 
 describe('a session', () => {
   it('is not trusted after nine minutes without an applied command, on either clock', () => {

@@ -11,7 +11,7 @@ export interface CountChange extends Maximum {
 }
 
 /** Clients of earlier releases lack the optional members. */
-export interface Standing {
+export interface ReportedStanding {
   /** True if the leadership expired or was taken away, rather than given up. */
   isLost(): boolean;
   /** Asks the cluster, which also updates `isLost`. Returns a holder that has replaced this one. */
@@ -26,8 +26,8 @@ export interface Standing {
 const STANDING = Symbol.for('raftd.standing');
 const GUARDED = Symbol.for('raftd.guarded');
 
-export function standingOf(source: unknown): Standing | undefined {
-  return Reflect.get(Object(source) as object, STANDING) as Standing | undefined;
+export function standingOf(source: unknown): ReportedStanding | undefined {
+  return Reflect.get(Object(source) as object, STANDING) as ReportedStanding | undefined;
 }
 
 /** Whether a `Leadership` is held. Undefined for other sources, which cannot know. */

@@ -5,7 +5,7 @@ import { maxIndex } from './log.js';
 import { isSingleVoter } from './membership.js';
 import type { Heartbeat, HeartbeatResponse } from './messages.js';
 import { sendDurably, sendNow } from './persistence.js';
-import { isIdle, type Progress, resume } from './progress.js';
+import { isIdle, type PeerProgress, resume } from './progress.js';
 import { confirmReads, openRound } from './read-index.js';
 import type { FollowedLeader, LeaderState, RaftState } from './state.js';
 import { noteGoal } from './up-to-date.js';
@@ -35,7 +35,7 @@ export function sendCommitNotices(state: RaftState, role: LeaderState): void {
 
 function sendHeartbeat(
   state: RaftState,
-  progress: Progress,
+  progress: PeerProgress,
   round: number,
   promiseMs: number,
 ): void {
@@ -89,7 +89,7 @@ export function onHeartbeat(state: RaftState, leader: FollowedLeader, message: H
 export function onHeartbeatResponse(
   state: RaftState,
   role: LeaderState,
-  progress: Progress,
+  progress: PeerProgress,
   message: HeartbeatResponse,
 ): void {
   if (message.round > role.reads.startedRound) return;

@@ -1,7 +1,7 @@
 import { assert, assertNever } from './assert.js';
 import { inflightCount } from './inflight.js';
 import { lastIndex, lastTerm, lastUnloaded, termAt } from './log.js';
-import type { Progress } from './progress.js';
+import type { PeerProgress } from './progress.js';
 import type { CandidateState, LeaderState, RaftState } from './state.js';
 import { NO_INDEX } from './types.js';
 
@@ -157,7 +157,11 @@ function checkLeader(state: Readonly<RaftState>, role: LeaderState): void {
   }
 }
 
-function checkProgress(state: Readonly<RaftState>, role: LeaderState, progress: Progress): void {
+function checkProgress(
+  state: Readonly<RaftState>,
+  role: LeaderState,
+  progress: PeerProgress,
+): void {
   const { match, next, flow } = progress;
   assert(match >= 0, 'match index is negative');
   assert(match < next, 'nextIndex must exceed matchIndex');

@@ -2,7 +2,7 @@ import { hasOwnTermCommit } from './commit.js';
 import type { RaftOptions } from './config.js';
 import { agreedValue, isSingleVoter } from './membership.js';
 import { recordPromise } from './persistence.js';
-import type { Progress } from './progress.js';
+import type { PeerProgress } from './progress.js';
 import { sentMsOf } from './read-index.js';
 import type { LeaderState, RaftState } from './state.js';
 import type { NodeId } from './types.js';
@@ -70,7 +70,7 @@ export function isBoundByPromise(state: RaftState, candidate: NodeId): boolean {
 export function extendLease(
   state: RaftState,
   role: LeaderState,
-  progress: Progress,
+  progress: PeerProgress,
   answer: { readonly round: number; readonly promiseMs: number },
 ): void {
   const { options } = state;

@@ -3,7 +3,7 @@ import type { RaftOptions } from './config.js';
 import { decodeConfiguration } from './configuration-codec.js';
 import { lastIndex, termAt } from './log.js';
 import { makeMembership, type Membership } from './membership-state.js';
-import { makeProgress, type Progress } from './progress.js';
+import { makeProgress, type PeerProgress } from './progress.js';
 import { quorumSize, quorumValue } from './quorum.js';
 import type { LeaderState, RaftState } from './state.js';
 import {
@@ -71,7 +71,7 @@ export function agreedValue(
   state: RaftState,
   role: LeaderState,
   own: number,
-  valueOf: (progress: Progress) => number,
+  valueOf: (progress: PeerProgress) => number,
 ): number {
   let agreed = Number.POSITIVE_INFINITY;
   for (const half of state.membership.halves) {

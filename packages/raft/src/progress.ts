@@ -22,7 +22,7 @@ export type Flow =
   | { readonly type: 'snapshot'; readonly index: LogIndex };
 
 /** The leader's replication state for a peer. `0 ≤ match < next`, and `match` never decreases. */
-export interface Progress {
+export interface PeerProgress {
   readonly id: NodeId;
   /** The highest index known to match and be durable on the peer. */
   match: LogIndex;
@@ -51,7 +51,7 @@ export interface Progress {
   promisedFromMs: number | undefined;
 }
 
-export function makeProgress(id: NodeId, next: LogIndex, nowMs: number): Progress {
+export function makeProgress(id: NodeId, next: LogIndex, nowMs: number): PeerProgress {
   return {
     id,
     match: NO_INDEX,
@@ -66,28 +66,28 @@ export function makeProgress(id: NodeId, next: LogIndex, nowMs: number): Progres
   };
 }
 
-export function forkProgress(progress: Progress): Progress {
+export function forkProgress(progress: PeerProgress): PeerProgress {
   const { flow } = progress;
   if (flow.type !== 'replicate') return { ...progress, flow: { ...flow } };
   return { ...progress, flow: { ...flow, inflight: forkInflight(flow.inflight) } };
 }
 
-export function becomeProbe(progress: Progress, next: LogIndex): void {
+export function becomeProbe(progress: PeerProgress, next: LogIndex): void {
   progress.next = next;
   progress.flow = { type: 'probe', sent: false };
 }
 
-export function becomeReplicate(progress: Progress): void {
+export function becomeReplicate(progress: PeerProgress): void {
   progress.next = nextIndex(progress.match);
   progress.flow = { type: 'replicate', inflight: makeInflight() };
 }
 
-export function becomeSnapshot(progress: Progress, index: LogIndex): void {
+export function becomeSnapshot(progress: PeerProgress, index: LogIndex): void {
   progress.flow = { type: 'snapshot', index };
 }
 
 /** Whether the peer has acknowledged every append sent to it. */
-export function isIdle({ flow, match, next }: Progress): boolean {
+export function isIdle({ flow, match, next }: PeerProgress): boolean {
   return flow.type === 'replicate' && inflightCount(flow.inflight) === 0 && match === next - 1;
 }
 
@@ -101,22 +101,22 @@ export function hasRoom(flow: Flow, limits: RaftLimits): boolean {
 }
 
 /** Schedules a retry if the peer responds to heartbeats but has not answered an earlier append. */
-export function resume(progress: Progress): void {
+export function resume(progress: PeerProgress): void {
   if (progress.beatSinceSent && isUnanswered(progress)) progress.nudge = true;
 }
 
-function isUnanswered({ flow, match, next }: Progress): boolean {
+function isUnanswered({ flow, match, next }: PeerProgress): boolean {
   if (flow.type === 'snapshot') return true;
   return flow.type === 'probe' ? flow.sent : match < next - 1;
 }
 
 /** Resets the retry state after sending an append or a snapshot offer. */
-export function resetRetry(progress: Progress): void {
+export function resetRetry(progress: PeerProgress): void {
   progress.nudge = false;
   progress.beatSinceSent = false;
 }
 
-export function noteSent(progress: Progress, lastSent: LogIndex, bytes: number): void {
+export function noteSent(progress: PeerProgress, lastSent: LogIndex, bytes: number): void {
   const { flow } = progress;
   resetRetry(progress);
   if (flow.type === 'probe') {

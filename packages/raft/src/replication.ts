@@ -18,7 +18,7 @@ import {
 } from './log.js';
 import type { AppendAccepted, AppendRejected, AppendRequest } from './messages.js';
 import { appendToLog, sendDurably, sendNow, truncateLog } from './persistence.js';
-import { becomeProbe, becomeReplicate, hasRoom, noteSent, type Progress } from './progress.js';
+import { becomeProbe, becomeReplicate, hasRoom, noteSent, type PeerProgress } from './progress.js';
 import { offerSnapshot } from './snapshot.js';
 import type { FollowedLeader, LeaderState, RaftState } from './state.js';
 import { continueTransfer } from './transfer.js';
@@ -41,7 +41,7 @@ export function sendAppends(state: RaftState, role: LeaderState): void {
   for (const progress of role.progress) sendAppendsTo(state, progress, batch);
 }
 
-function sendAppendsTo(state: RaftState, progress: Progress, batch: Batch): void {
+function sendAppendsTo(state: RaftState, progress: PeerProgress, batch: Batch): void {
   const { log, options } = state;
   if (progress.next <= log.base.index) {
     offerSnapshot(state, progress);
@@ -66,7 +66,7 @@ function sendAppendsTo(state: RaftState, progress: Progress, batch: Batch): void
 }
 
 /** Sends entries that are only on disk, once the driver has read them. */
-function sendUnloaded(state: RaftState, progress: Progress): void {
+function sendUnloaded(state: RaftState, progress: PeerProgress): void {
   const { log } = state;
   const { limits } = state.options;
   const { flow } = progress;
@@ -87,7 +87,7 @@ function sendUnloaded(state: RaftState, progress: Progress): void {
   }
 }
 
-function sendAppend(state: RaftState, progress: Progress, batch: Readonly<Batch>): void {
+function sendAppend(state: RaftState, progress: PeerProgress, batch: Readonly<Batch>): void {
   const prevTerm = termAt(state.log, batch.after);
   assert(prevTerm !== undefined, 'entry before the append is missing');
   sendNow(state, {
@@ -184,7 +184,7 @@ function countKnown(state: RaftState, entries: readonly Entry[]): number {
 export function onAppendAccepted(
   state: RaftState,
   role: LeaderState,
-  progress: Progress,
+  progress: PeerProgress,
   message: AppendAccepted,
 ): void {
   const { matchIndex } = message;
@@ -209,7 +209,7 @@ export function onAppendAccepted(
  */
 export function onAppendRejected(
   state: RaftState,
-  progress: Progress,
+  progress: PeerProgress,
   message: AppendRejected,
 ): void {
   const { prevIndex } = message;
@@ -220,7 +220,7 @@ export function onAppendRejected(
   becomeProbe(progress, maxIndex(next, nextIndex(progress.match)));
 }
 
-function isStaleRejection({ flow, match, next }: Progress, prevIndex: LogIndex): boolean {
+function isStaleRejection({ flow, match, next }: PeerProgress, prevIndex: LogIndex): boolean {
   if (prevIndex <= match || flow.type === 'snapshot') return true;
   return flow.type === 'probe' ? prevIndex !== next - 1 : prevIndex >= next;
 }

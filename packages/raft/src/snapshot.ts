@@ -5,7 +5,7 @@ import { makeMembership } from './membership-state.js';
 import { forgetConfigurations, membershipAt } from './membership.js';
 import type { SnapshotOffer } from './messages.js';
 import { replaceLog, sendNow } from './persistence.js';
-import { becomeSnapshot, resetRetry, type Progress } from './progress.js';
+import { becomeSnapshot, resetRetry, type PeerProgress } from './progress.js';
 import type { FollowedLeader, RaftState } from './state.js';
 import type { LogIndex, Snapshot } from './types.js';
 
@@ -60,13 +60,16 @@ function newBase(state: RaftState, end: LogIndex): LogIndex {
 }
 
 /** Index of the snapshot that the peer is fetching, if the peer is still responding. */
-function snapshotFetchedBy(state: RaftState, { flow, contactMs }: Progress): LogIndex | undefined {
+function snapshotFetchedBy(
+  state: RaftState,
+  { flow, contactMs }: PeerProgress,
+): LogIndex | undefined {
   const isHeard = state.nowMs - contactMs < state.options.electionTimeoutMs;
   return flow.type === 'snapshot' && isHeard ? flow.index : undefined;
 }
 
 /** Offers the snapshot to a peer whose next entries are compacted (§5.3). */
-export function offerSnapshot(state: RaftState, progress: Progress): void {
+export function offerSnapshot(state: RaftState, progress: PeerProgress): void {
   const { start } = state;
   assert(start !== undefined, 'compacted log has no snapshot');
   if (progress.flow.type !== 'snapshot') becomeSnapshot(progress, start.snapshot.index);

@@ -4,7 +4,7 @@ import { forkLog, lastIndex, LOG_ORIGIN, makeLog, type RaftLog } from './log.js'
 import { makeMembership, type Membership } from './membership-state.js';
 import type { Message } from './messages.js';
 import { forkPersistence, makePersistence, type Persistence } from './persistence-state.js';
-import { forkProgress, type Progress } from './progress.js';
+import { forkProgress, type PeerProgress } from './progress.js';
 import { forkReads, type Reads } from './reads-state.js';
 import type { ConfirmedRead, LogLoad, SnapshotFetch } from './ready.js';
 import type { Snapshot } from './types.js';
@@ -138,7 +138,7 @@ export interface LeaderState {
   readonly type: 'leader';
   heartbeatDeadlineMs: number;
   /** The replication state of each other member. */
-  readonly progress: Progress[];
+  readonly progress: PeerProgress[];
   readonly reads: Reads;
   /**
    * When the leader lease for reads expires, on the local clock, or undefined if there is no such

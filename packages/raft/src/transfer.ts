@@ -3,7 +3,7 @@ import { lastIndex, lastTerm } from './log.js';
 import { isSelfVoter, isVoter } from './membership.js';
 import type { TimeoutNow } from './messages.js';
 import { sendNow } from './persistence.js';
-import type { Progress } from './progress.js';
+import type { PeerProgress } from './progress.js';
 import { abortReads } from './read-index.js';
 import type { LeaderState, RaftState } from './state.js';
 import type { NodeId } from './types.js';
@@ -55,18 +55,18 @@ function successorOf(
   state: RaftState,
   role: LeaderState,
   wanted: NodeId | undefined,
-): Progress | undefined {
+): PeerProgress | undefined {
   const voters = role.progress.filter(({ id }) => isVoter(state.membership, id));
   if (wanted !== undefined) return voters.find(({ id }) => id === wanted);
   const [first, ...others] = voters;
   return others.reduce((best, one) => (one && best && isBetter(one, best) ? one : best), first);
 }
 
-function isBetter(one: Progress, than: Progress): boolean {
+function isBetter(one: PeerProgress, than: PeerProgress): boolean {
   return one.match === than.match ? one.contactMs > than.contactMs : one.match > than.match;
 }
 
-function sendTimeoutNow(state: RaftState, role: LeaderState, target: Progress): void {
+function sendTimeoutNow(state: RaftState, role: LeaderState, target: PeerProgress): void {
   const last = lastIndex(state.log);
   if (target.match !== last) return;
   role.handedOverIndex = last;

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 import { LedgerClient, type LedgerSummary } from './ledger-api.js';
-import { DemoProcess, type Progress } from './processes.js';
+import { DemoProcess, type BillingEvent } from './processes.js';
 import { EventQueue } from './events.js';
 
 export const CUSTOMERS = 40;
@@ -63,7 +63,7 @@ async function freezeLeader(run: Run, print: (line: string) => void): Promise<Ru
   );
   const first = await events.next('a worker leads', ({ type }) => type === 'leading');
   print(`${first.worker} is elected with token ${first.token} and charges the customers.`);
-  const isOfFirst = ({ worker }: Progress): boolean => worker === first.worker;
+  const isOfFirst = ({ worker }: BillingEvent): boolean => worker === first.worker;
   let charged = 0;
   await events.next('the leader makes its first charges', (progress) => {
     if (isOfFirst(progress) && progress.type === 'charged') charged += 1;
@@ -72,7 +72,7 @@ async function freezeLeader(run: Run, print: (line: string) => void): Promise<Ru
   const frozenAt = performance.now();
   workers.get(first.worker ?? '')?.signal('SIGSTOP');
   print(`In the middle of a batch ${first.worker} freezes (a real SIGSTOP). Its lease expires.`);
-  const isOther = (progress: Progress): boolean => !isOfFirst(progress);
+  const isOther = (progress: BillingEvent): boolean => !isOfFirst(progress);
   const second = await events.next('a successor leads', (progress) => {
     return isOther(progress) && progress.type === 'leading';
   });

@@ -1,33 +1,33 @@
-import type { Progress } from './processes.js';
+import type { BillingEvent } from './processes.js';
 
 interface Waiter {
-  readonly matches: (progress: Progress) => boolean;
-  readonly resolve: (progress: Progress) => void;
+  readonly matches: (progress: BillingEvent) => boolean;
+  readonly resolve: (progress: BillingEvent) => void;
 }
 
 /** The events that the demo processes print, in order. */
 export class EventQueue {
   readonly #timeoutMs: number;
-  #pending: Progress[] = [];
+  #pending: BillingEvent[] = [];
   #waiter: Waiter | undefined;
 
   constructor(timeoutMs: number) {
     this.#timeoutMs = timeoutMs;
   }
 
-  push(progress: Progress): void {
+  push(progress: BillingEvent): void {
     this.#pending.push(progress);
     this.#drain();
   }
 
   /** Waits for the next matching event and discards the ones before it. */
-  async next(what: string, matches: (progress: Progress) => boolean): Promise<Progress> {
+  async next(what: string, matches: (progress: BillingEvent) => boolean): Promise<BillingEvent> {
     let timer: NodeJS.Timeout | undefined;
     const timeout = new Promise<never>((_, reject) => {
       const fail = (): void => reject(new Error(`timed out after ${this.#timeoutMs} ms: ${what}`));
       timer = setTimeout(fail, this.#timeoutMs);
     });
-    const found = new Promise<Progress>((resolve) => {
+    const found = new Promise<BillingEvent>((resolve) => {
       this.#waiter = { matches, resolve };
       this.#drain();
     });

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 
-export interface Progress {
+export interface BillingEvent {
   readonly type: string;
   readonly worker?: string;
   readonly token?: string;
@@ -33,10 +33,12 @@ export class DemoProcess {
     this.#exited = once(this.#child, 'exit');
   }
 
-  onProgress(listener: (progress: Progress) => void): void {
+  onProgress(listener: (progress: BillingEvent) => void): void {
     const { stdout } = this.#child;
     if (stdout === null) throw new Error(`${this.name}: stdout is not piped`);
-    createInterface({ input: stdout }).on('line', (line) => listener(JSON.parse(line) as Progress));
+    createInterface({ input: stdout }).on('line', (line) =>
+      listener(JSON.parse(line) as BillingEvent),
+    );
   }
 
   signal(signal: NodeJS.Signals): void {

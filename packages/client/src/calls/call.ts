@@ -14,7 +14,7 @@ import {
 import type { Attempt } from '../base/errors.js';
 import type { Instant } from '../time/instant.js';
 import type { Connection, ReplySink } from './connection.js';
-import type { Session } from './session.js';
+import type { LaneSession } from './session.js';
 
 /**
  * The two client sessions that a command can use: `data` for key writes, and `control` for lease
@@ -58,7 +58,7 @@ export interface SubmitOptions extends CallOptions {
    */
   readonly via?: Connection;
   /** If set, the command must use this session, even if the client has replaced it. */
-  readonly inSession?: Session | undefined;
+  readonly inSession?: LaneSession | undefined;
   /** Exempts the call from queue limits. Set for lease renewals, releases and session upkeep. */
   readonly urgent?: boolean;
   /** If true, the call gets one attempt only, and the caller decides whether to retry. */
@@ -100,7 +100,7 @@ export class Call implements ReplySink {
   // See `SubmitOptions`.
   readonly single: boolean;
   readonly via: Connection | undefined;
-  readonly inSession: Session | undefined;
+  readonly inSession: LaneSession | undefined;
   readonly urgent: boolean;
   readonly keepsAlive: boolean;
   readonly resolve: (answer: Answer) => void;
@@ -109,7 +109,7 @@ export class Call implements ReplySink {
 
   /** Built for the first attempt, and reused while an attempt may have been applied. */
   request: ClientRequest | undefined;
-  session: Session | undefined;
+  session: LaneSession | undefined;
   /** A command's number in its session, or 0 until it has one. */
   sequence = 0;
   /** The time just before the first attempt was sent that the cluster has not rejected. */

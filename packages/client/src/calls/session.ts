@@ -12,7 +12,7 @@ export const SESSION_TOUCH_MS: number = 3 * 60_000;
 const SESSION_STALE_MS = 9 * 60_000;
 
 /** The scope in which the cluster deduplicates retries (dissertation §6.3, K-027). */
-export class Session {
+export class LaneSession {
   readonly id: SessionId;
   /** When the session was opened, in cluster time (the replicated clock in log entries). */
   readonly openedAtMs: number;

@@ -3,7 +3,7 @@ import type { Cancel } from '../base/ports.js';
 import type { CorePorts } from '../time/timekeeper.js';
 import type { Lane } from './call.js';
 import type { ClusterTime } from './cluster-time.js';
-import { Session, SESSION_TOUCH_MS } from './session.js';
+import { LaneSession, SESSION_TOUCH_MS } from './session.js';
 
 /** Sends a command in one of the two sessions. */
 type Send = (lane: Lane, command: ClientCommand, timeoutMs?: number) => Promise<unknown>;
@@ -14,7 +14,7 @@ export class Sessions {
   readonly ids: Record<Lane, SessionId>;
   readonly #ports: CorePorts;
   readonly #clusterTime: ClusterTime;
-  readonly #present = new Map<Lane, Session>();
+  readonly #present = new Map<Lane, LaneSession>();
   readonly #send: Send;
   #cancelTouch: Cancel | undefined;
   #ended = false;
@@ -31,7 +31,7 @@ export class Sessions {
    * undefined if it cannot create one yet, because a new session needs a recent reading of the
    * cluster's clock.
    */
-  acquire(lane: Lane): Session | undefined {
+  acquire(lane: Lane): LaneSession | undefined {
     const now = this.#ports.time.now();
     const present = this.#present.get(lane);
     // Check the session's age on every call: it may have expired while the machine was suspended.
@@ -39,13 +39,13 @@ export class Sessions {
     const reported = this.#clusterTime.read(now);
     if (reported === undefined) return undefined;
     if (present !== undefined) this.ids[lane] = this.#newId();
-    const session = new Session(this.ids[lane], reported.timeMs, reported.at);
+    const session = new LaneSession(this.ids[lane], reported.timeMs, reported.at);
     this.#present.set(lane, session);
     return session;
   }
 
   /** Discards an expired session, and ensures that the next session gets a later start time. */
-  expired(session: Session): void {
+  expired(session: LaneSession): void {
     this.#clusterTime.markExpired(session.openedAtMs);
     for (const [lane, present] of this.#present) {
       if (present !== session) continue;
@@ -78,7 +78,7 @@ export class Sessions {
     return this.#ports.randomId() as SessionId;
   }
 
-  get #opened(): readonly (readonly [Lane, Session])[] {
+  get #opened(): readonly (readonly [Lane, LaneSession])[] {
     return [...this.#present].filter(([, session]) => session.opened);
   }
 

@@ -1,7 +1,7 @@
 import type { ClientCommand } from '@raftd/protocol';
 import type { Answer, SubmitOptions } from '../calls/call.js';
 import { command as sendCommand, controlCommand } from '../calls/caller.js';
-import type { Session } from '../calls/session.js';
+import type { LaneSession } from '../calls/session.js';
 import type { LeaseContext } from '../core/contexts.js';
 import { mayHaveHappened, mismatch, RaftdError } from '../base/errors.js';
 import { grantedTooLate, holdLease } from '../leases/grant-lease.js';
@@ -22,7 +22,7 @@ interface AcquireOptions {
 class AcquiredClaim extends Claim {
   status: CampaignStatus | undefined;
   /** The `acquire` command, if it may still be on its way. Only its own session can cancel it. */
-  unanswered: { readonly session: Session; readonly sequence: number } | undefined;
+  unanswered: { readonly session: LaneSession; readonly sequence: number } | undefined;
 
   start(): Promise<CampaignStatus | undefined> {
     const { status } = this;

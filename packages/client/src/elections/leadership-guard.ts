@@ -17,7 +17,7 @@ import {
 import { guardPlaces, txn, type Txn, type TxnResult } from '../keys/txn.js';
 import { traceRefusal } from '../telemetry/tracing.js';
 import type { Grant } from './grant.js';
-import type { Standing } from './standing.js';
+import type { GrantStanding } from './standing.js';
 
 /**
  * Write methods that commit only while this leadership is current, and fail with FENCED otherwise.
@@ -35,7 +35,11 @@ export interface LeadershipGuard {
   txn(asked: Txn, options?: WriteOptions): Promise<TxnResult>;
 }
 
-export function guardOf(core: LeaseContext, grant: Grant, standing: Standing): LeadershipGuard {
+export function guardOf(
+  core: LeaseContext,
+  grant: Grant,
+  standing: GrantStanding,
+): LeadershipGuard {
   /** `places` returns the write's other arguments, which may name further tokens to check. */
   async function guarded<T>(
     options: PutOptions,

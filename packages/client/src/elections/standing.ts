@@ -18,7 +18,7 @@ export interface CountChange extends Successor {
 }
 
 /** What a guard must know of a grant besides its token. */
-export interface Standing {
+export interface GrantStanding {
   readonly isShared: boolean;
   /** For one of several locks, all of them. */
   set?: readonly WriteGuard[];
@@ -36,11 +36,11 @@ export function isInvoluntary(loss: LeadershipLostError | undefined): boolean {
 }
 
 /** The standing that guards read from a `Leadership`. */
-export function standingIn(leadership: WriteGuard): Standing {
-  return Reflect.get(leadership, STANDING) as Standing;
+export function standingIn(leadership: WriteGuard): GrantStanding {
+  return Reflect.get(leadership, STANDING) as GrantStanding;
 }
 
-export function standingOf(core: LeaseContext, grant: Grant): Standing {
+export function standingOf(core: LeaseContext, grant: Grant): GrantStanding {
   return {
     isShared: grant.facts.shared,
     isLost: () => grant.endReasons.some((reason) => !GIVEN_UP.includes(reason)),

@@ -26,7 +26,7 @@ export type GuardSource =
   | { readonly leadership: GuardInput }
   | (Iterable<GuardSource> & object);
 
-/** The member of a `Leadership` that has its `Standing`. `@raftd/fencing` uses it too. */
+/** The member of a `Leadership` that has its `GrantStanding`. `@raftd/fencing` uses it too. */
 export const STANDING: symbol = Symbol.for('raftd.standing');
 
 export interface Guarded {

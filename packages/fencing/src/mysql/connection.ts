@@ -4,7 +4,7 @@ import { outcomeUnknown } from '../fence-error.js';
 import type { Grant } from '../grant.js';
 import { enqueue } from '../queue.js';
 import { hasCode, usageError } from '../sql/errors.js';
-import { firstValue, type Session } from '../sql/libraries.js';
+import { firstValue, type SqlSession } from '../sql/libraries.js';
 import { WorkScope } from '../sql/work-scope.js';
 import { guardMark } from './records.js';
 
@@ -34,7 +34,7 @@ export function isPool(db: Pool | Connection): db is Pool {
   return 'getConnection' in db;
 }
 
-export function sessionOf(db: Pool | Connection): Session {
+export function sessionOf(db: Pool | Connection): SqlSession {
   return async (sql) => firstValue(await db.query(sql));
 }
 
@@ -92,7 +92,7 @@ export function readAside<T>(db: Pool | Connection, read: () => Promise<T>): Pro
 }
 
 /** The variable that makes transactions read-only. It has another name before MariaDB 11.1. */
-export async function readOnlyVariable(session: Session): Promise<string> {
+export async function readOnlyVariable(session: SqlSession): Promise<string> {
   return (await session("SHOW VARIABLES LIKE 'transaction_read_only'")) ?? 'tx_read_only';
 }
 

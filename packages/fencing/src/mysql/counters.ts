@@ -5,7 +5,7 @@
 // positive tokens are those of locks. Its id sorts directly after that of its lock.
 
 import type { Grant } from '../grant.js';
-import type { Session } from '../sql/libraries.js';
+import type { SqlSession } from '../sql/libraries.js';
 import { digest } from './records.js';
 
 /** Concurrent writes of one token use different counters, so that they can commit together. */
@@ -42,7 +42,7 @@ export class TransactionCounter {
    * The start of a statement that locks counters. With `innodb_snapshot_isolation`, MariaDB would
    * fail it after any concurrent transaction of the same holder.
    */
-  async prefix(session: Session): Promise<string> {
+  async prefix(session: SqlSession): Promise<string> {
     return (this.#prefix ??= (await session("SHOW VARIABLES LIKE 'innodb_snapshot_isolation'"))
       ? 'SET STATEMENT innodb_snapshot_isolation = OFF FOR '
       : '');
@@ -50,7 +50,7 @@ export class TransactionCounter {
 
   /** Counters stay locked, so a transaction that shares its locks counts last, with `commit`. */
   async count(
-    session: Session,
+    session: SqlSession,
     grants: readonly Grant[],
     commit?: () => Promise<void>,
   ): Promise<void> {

@@ -1,7 +1,7 @@
 // Reads which tables are protected, and whether they still have their triggers.
 
 import { hasCode, tableDropped } from '../sql/errors.js';
-import type { Session } from '../sql/libraries.js';
+import type { SqlSession } from '../sql/libraries.js';
 import type { Inspection } from '../sql/protection-watch.js';
 import { NO_SUCH_TABLE } from './connection.js';
 import { hex, hexDigits, notesIdOf } from './records.js';
@@ -15,7 +15,7 @@ export const IS_TABLE = "table_type NOT IN ('VIEW', 'SEQUENCE') AND engine IS NO
  * trigger, and saves the locking read from locking a gap.
  */
 export async function inspectTables(
-  session: Session,
+  session: SqlSession,
   lock: string,
   remembered: readonly string[],
 ): Promise<Inspection> {
@@ -35,11 +35,11 @@ export async function inspectTables(
 }
 
 /** Reads a list without a lock. In a transaction, that fixes the snapshot. */
-export async function readRecorded(session: Session, name: string): Promise<string[]> {
+export async function readRecorded(session: SqlSession, name: string): Promise<string[]> {
   return namesIn(await readList(session, name, ''));
 }
 
-async function readList(session: Session, lock: string, locking: string): Promise<string> {
+async function readList(session: SqlSession, lock: string, locking: string): Promise<string> {
   const sql = `SELECT CAST(holder AS CHAR) AS list FROM raftd_fence WHERE id = ${notesIdOf(lock)}`;
   const list = await session(`${sql} ${locking}`).catch((error: unknown) => {
     throw hasCode(error, NO_SUCH_TABLE) ? tableDropped(error) : error;

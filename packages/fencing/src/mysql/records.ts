@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Grant } from '../grant.js';
 import { type Maximum, parseMaximum } from '../rule.js';
-import type { Session } from '../sql/libraries.js';
+import type { SqlSession } from '../sql/libraries.js';
 
 /**
  * Creates the table of fencing tokens. Lock and holder names are stored as binary, because text
@@ -27,7 +27,7 @@ export function claimOf({ lock, token }: Grant): Claim {
 }
 
 export async function readMaximum(
-  session: Session,
+  session: SqlSession,
   lock: string,
   locking: '' | 'LOCK IN SHARE MODE' = '',
   table = 'raftd_fence',
@@ -37,7 +37,7 @@ export async function readMaximum(
 
 /** Reads the stored tokens with one statement, and without locks. */
 export async function readMaxima(
-  session: Session,
+  session: SqlSession,
   locks: readonly string[],
 ): Promise<(Maximum | undefined)[]> {
   if (locks.length === 0) return [];
@@ -107,7 +107,7 @@ export function notesIdOf(lock: string): string {
 export const MARK_OWN_ROWS = "SET @raftd_tables = '[]'";
 
 /** Completes the records of new tokens. The session must have a variable of the guard. */
-export async function storeHolders(session: Session, grants: readonly Grant[]): Promise<void> {
+export async function storeHolders(session: SqlSession, grants: readonly Grant[]): Promise<void> {
   if (grants.length === 0) return;
   const holders = grants.map(({ lock, holder }) => `WHEN ${idOf(lock)} THEN ${hex(holder)}`);
   // A scan of a small table would lock the tokens of other locks.

@@ -4,7 +4,7 @@
 import { FenceError } from '../fence-error.js';
 import type { Grant } from '../grant.js';
 import { hasCode, usageError } from '../sql/errors.js';
-import type { CallerTransaction, Session } from '../sql/libraries.js';
+import type { CallerTransaction, SqlSession } from '../sql/libraries.js';
 import { warnOnce } from '../warnings.js';
 import { NO_SUCH_SAVEPOINT } from './connection.js';
 import { allCounterIdsOf, counterIdOf } from './counters.js';
@@ -50,7 +50,7 @@ export async function findTableUse({
  * `TransactionCounter`.
  */
 export async function assertFreshSnapshot(
-  session: Session,
+  session: SqlSession,
   grants: readonly Grant[],
   use: TableUse,
   prefix: string,
@@ -60,7 +60,7 @@ export async function assertFreshSnapshot(
   await session(
     `${prefix}INSERT IGNORE INTO raftd_fence VALUES ${ids.map((id) => `(${id}, '', 0, '')`)}`,
   );
-  const read: Session = (sql) => session(prefix + sql);
+  const read: SqlSession = (sql) => session(prefix + sql);
   let unproven: Grant | undefined;
   for (const grant of grants) {
     const seen = await readHistory(read, grant.lock, '');
@@ -78,7 +78,7 @@ export async function assertFreshSnapshot(
 }
 
 /** Throws in MySQL if an earlier check has fixed the snapshot, which may then miss older writes. */
-export async function assertNoEarlierCheck(session: Session, grant: Grant): Promise<void> {
+export async function assertNoEarlierCheck(session: SqlSession, grant: Grant): Promise<void> {
   const fixed = await session(`SELECT 1 AS fixed FROM DUAL
     WHERE @raftd_listed_in = @raftd_transaction
     /*!80016 AND @@transaction_isolation = 'REPEATABLE-READ' */`);
@@ -89,7 +89,7 @@ export async function assertNoEarlierCheck(session: Session, grant: Grant): Prom
 
 /** Reads the last token that a guard has stored, and the sum of the lock's counters. */
 async function readHistory(
-  session: Session,
+  session: SqlSession,
   lock: string,
   locking: string,
 ): Promise<Record<'token' | 'transactions', string>> {
@@ -104,7 +104,7 @@ async function readHistory(
 }
 
 /** Workers of 0.5.0 and earlier change no counter, so their last writes may be missing unseen. */
-async function warnOfEarlyRead(session: Session, { lock }: Grant): Promise<void> {
+async function warnOfEarlyRead(session: SqlSession, { lock }: Grant): Promise<void> {
   const isRepeatable = await session(`SHOW VARIABLES
     WHERE Variable_name IN ('tx_isolation', 'transaction_isolation')
       AND Value = 'REPEATABLE-READ'`);

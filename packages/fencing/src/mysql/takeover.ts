@@ -7,7 +7,7 @@ import type { Connection, Pool } from 'mysql2/promise';
 import type { Grant } from '../grant.js';
 import type { Maximum } from '../rule.js';
 import { hasCode } from '../sql/errors.js';
-import type { Session } from '../sql/libraries.js';
+import type { SqlSession } from '../sql/libraries.js';
 import { BUSY_FACTOR, fenceBusy } from '../takeover.js';
 import { sessionOf, settingsOf } from './connection.js';
 import { holdersFor, waiters } from './lock-holders.js';
@@ -46,7 +46,7 @@ export class Takeover {
   }
 
   /** Runs a statement that locks the stored token. Throws FENCE_BUSY if it stays blocked. */
-  async lock(session: Session, grant: Grant, sql: string): Promise<void> {
+  async lock(session: SqlSession, grant: Grant, sql: string): Promise<void> {
     const key = `${grant.token} ${grant.lock}`;
     const known = this.#waits.get(key);
     const wait = known?.isOver === false ? known : this.#start(key, grant);
@@ -165,7 +165,7 @@ async function endOlder(
 
 /** Leaves out connections without the `guardMark`, unless an earlier release stored the token. */
 async function guardsAmong(
-  session: Session,
+  session: SqlSession,
   holders: readonly number[],
   notes: string,
   stored: Maximum,

@@ -29,7 +29,7 @@ const GIVE_UP_AFTER_MS = 10_000;
 const BACKOFF_MS = 50;
 
 /** Whether the manifest names a write's uploads, or a put that is under way could make it do so. */
-interface Progress {
+interface UploadState {
   mayBeNamed: boolean;
 }
 
@@ -133,7 +133,7 @@ export class Fence extends BaseFence {
     lock: string,
     grant: Grant | undefined,
     changes: Changes,
-    progress: Progress,
+    progress: UploadState,
   ): Promise<boolean> {
     const giveUpAt = performance.now() + GIVE_UP_AFTER_MS;
     for (let attempt = 1; ; attempt += 1) {

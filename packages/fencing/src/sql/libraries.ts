@@ -9,7 +9,7 @@ import { sealPostgresJs } from './seals/postgres-js.js';
 import { ignoreErrorEvents, type Patch } from './seals/seal.js';
 
 /** Runs a statement, and returns the first value of its first row as text. */
-export type Session = (sql: string) => Promise<string | undefined>;
+export type SqlSession = (sql: string) => Promise<string | undefined>;
 
 type Run = (sql: string, options?: object) => PromiseLike<unknown>;
 
@@ -127,7 +127,7 @@ function driverSender(object: unknown): Sender | undefined {
 }
 
 export interface CallerTransaction {
-  readonly session: Session;
+  readonly session: SqlSession;
   readonly library: string;
   /** Whether the statements of `session` have passed through all of the library's patches. */
   readonly isPatched: () => boolean;

@@ -22,7 +22,7 @@ const OVERTAKEN: ErrorBody = errorBody(
 const CLOSED: ErrorBody = errorBody('SESSION_EXPIRED', 'the client has closed its sessions');
 
 /** The highest sequence number of a client in the log, and the last of its unapplied entries. */
-interface Progress {
+interface LoggedWrites {
   sequence: number;
   index: number;
 }
@@ -35,7 +35,7 @@ interface Progress {
 export class WriteOrder {
   readonly #machine: Pick<StateMachine, 'state'>;
   /** The clients that have unapplied entries, under the ids of both their sessions. */
-  readonly #unapplied = new QueueMap<SessionId, Progress>();
+  readonly #unapplied = new QueueMap<SessionId, LoggedWrites>();
 
   constructor(machine: Pick<StateMachine, 'state'>) {
     this.#machine = machine;
@@ -71,7 +71,7 @@ export class WriteOrder {
     }
   }
 
-  #progress(stamp: Stamp, place: WritePlace): Progress {
+  #progress(stamp: Stamp, place: WritePlace): LoggedWrites {
     const known = this.#unapplied.get(stamp.session) ?? this.#unapplied.get(place.otherSession);
     return known ?? { sequence: this.#lastApplied(stamp, place), index: 0 };
   }

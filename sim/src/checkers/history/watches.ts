@@ -202,7 +202,7 @@ function isInScope({ start, end }: KeyWatch, event: ChangeEvent): boolean {
 }
 
 /** The leader of an election after `revision`, which is a revision that changed the election. */
-interface Standing {
+interface LeaderAtRevision {
   readonly revision: number;
   /** Undefined if the election is vacant. */
   readonly token: bigint | undefined;
@@ -236,7 +236,7 @@ export class ObserversGapless implements StormChecker {
     'phase',
   ] as const;
   readonly #context: HistoryContext;
-  readonly #standings = new Map<string, Standing[]>();
+  readonly #standings = new Map<string, LeaderAtRevision[]>();
   readonly #observations = new Map<number, Observation>();
   /** For each election, the position that every open observer must reach. */
   #due: ReadonlyMap<string, number> | undefined;
@@ -355,7 +355,7 @@ export class ObserversGapless implements StormChecker {
 
   #nextPlaces(
     { openedAt, places, anewUpTo }: Observation,
-    standings: readonly Standing[],
+    standings: readonly LeaderAtRevision[],
     token: bigint | undefined,
   ): readonly number[] {
     if (places === undefined) return placesFrom(standings, openedAt, token);
@@ -371,7 +371,7 @@ export class ObserversGapless implements StormChecker {
     return [...next];
   }
 
-  #standingsOf(election: string): Standing[] {
+  #standingsOf(election: string): LeaderAtRevision[] {
     let standings = this.#standings.get(election);
     if (standings === undefined) {
       standings = [{ revision: 0, token: undefined, isEnding: false }];
@@ -383,7 +383,7 @@ export class ObserversGapless implements StormChecker {
 
 /** The positions from `first` on that have this token. */
 function placesFrom(
-  standings: readonly Standing[],
+  standings: readonly LeaderAtRevision[],
   first: number,
   token: bigint | undefined,
 ): readonly number[] {
@@ -395,14 +395,17 @@ function placesFrom(
 }
 
 /** An observer that restarts and finds the same state emits nothing. */
-function standsAgain(standings: readonly Standing[], place: number, due: number): boolean {
+function standsAgain(standings: readonly LeaderAtRevision[], place: number, due: number): boolean {
   const standing = standings[place];
   return placesFrom(standings, due, standing?.token).some(
     (later) => standings[later]?.isEnding === standing?.isEnding,
   );
 }
 
-function whatWasDue({ openedAt, places }: Observation, standings: readonly Standing[]): string {
+function whatWasDue(
+  { openedAt, places }: Observation,
+  standings: readonly LeaderAtRevision[],
+): string {
   if (places === undefined) {
     const since = standings[openedAt]?.revision ?? 0;
     return `no such state existed since it was opened, at revision ${since}`;
@@ -411,7 +414,7 @@ function whatWasDue({ openedAt, places }: Observation, standings: readonly Stand
   return `expected ${due.join(' or ')}`;
 }
 
-function describeStanding(standing: Standing | undefined): string {
+function describeStanding(standing: LeaderAtRevision | undefined): string {
   if (standing === undefined) return 'nothing yet';
   const { token, isEnding, revision } = standing;
   const who = token === undefined ? 'vacant' : `token ${token}${isEnding ? ', ending' : ''}`;

@@ -7,7 +7,7 @@ import { EXIT } from '../../exit-codes.js';
 import { jsonBytes, formatBytes } from '../output/bytes.js';
 import { ExitError } from '../exit.js';
 import { printable } from '../output/printable.js';
-import { Progress } from '../output/progress.js';
+import { ProgressBar } from '../output/progress.js';
 import { type GlobalOptions, withSession } from '../session/session.js';
 
 interface ImportFlags {
@@ -46,9 +46,9 @@ function importEtcd(globals: GlobalOptions, flags: ImportFlags): Promise<void> {
   const source = sourceOf(flags, globals.timeoutMs);
   return withSession(globals, async ({ client, output }) => {
     const { importFromEtcd } = await import('@raftd/gateway/import');
-    let shown: { readonly phase: ImportPhase; readonly progress: Progress } | undefined;
+    let shown: { readonly phase: ImportPhase; readonly progress: ProgressBar } | undefined;
     const onProgress = (phase: ImportPhase, bytes: number, total: number | undefined): void => {
-      if (shown?.phase !== phase) shown = { phase, progress: new Progress(phase, total) };
+      if (shown?.phase !== phase) shown = { phase, progress: new ProgressBar(phase, total) };
       shown.progress.at(bytes);
     };
     const { prefix = '', overwrite = false, dryRun = false, users = false } = flags;

@@ -6,7 +6,7 @@ const EVERY_MS = 100;
 const REST_OF_LINE = '\x1b[K';
 
 /** A progress line on stderr. It is shown only on a terminal. */
-export class Progress {
+export class ProgressBar {
   readonly #doing: string;
   readonly #totalBytes: number | undefined;
   #drawnAtMs = 0;

@@ -13,12 +13,12 @@ export interface GlobalOptions extends ConnectionOptions {
   readonly stdout: StandardOutput;
 }
 
-export interface Session {
+export interface CommandSession {
   readonly client: Client;
   readonly output: Output;
 }
 
-export interface StreamSession extends Session {
+export interface StreamSession extends CommandSession {
   /** Aborts on a stop signal, and when the reader closes stdout. */
   readonly signal: AbortSignal;
 }

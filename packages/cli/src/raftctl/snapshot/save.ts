@@ -1,6 +1,6 @@
 import { type Client, RaftdError, type SnapshotPart } from '@raftd/client';
 import { backupHeader } from '@raftd/client/internal';
-import { Progress } from '../output/progress.js';
+import { ProgressBar } from '../output/progress.js';
 import { type GlobalOptions, type StreamSession, withSession } from '../session/session.js';
 import { Destination, type Saved } from './destination.js';
 
@@ -51,7 +51,7 @@ async function saveOnce(
   const first = await parts.next();
   if (first.done === true) throw new Error('the snapshot has no parts');
   const { source } = first.value;
-  const progress = new Progress('saving', source.sizeBytes);
+  const progress = new ProgressBar('saving', source.sizeBytes);
   const header = backupHeader(source, new Date());
   try {
     const mode = isStale || (await hasUsers(client)) ? 0o600 : 0o666;

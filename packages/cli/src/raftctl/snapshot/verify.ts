@@ -6,7 +6,7 @@ import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
 import { formatChecksum } from '../output/bytes.js';
 import type { Output } from '../output/output.js';
-import { Progress } from '../output/progress.js';
+import { ProgressBar } from '../output/progress.js';
 import { assertNamed } from './file-name.js';
 
 /** Loads a backup as a restore would, and describes it. */
@@ -33,7 +33,7 @@ export async function verify(file: string, output: Output): Promise<void> {
 export async function readState(reader: BackupReader, file: string): Promise<Coordinator> {
   const machine = new Coordinator({ codec: commandCodec, snapshotCodec });
   const state = machine.beginRestore();
-  const progress = new Progress('reading', reader.bytes);
+  const progress = new ProgressBar('reading', reader.bytes);
   try {
     for await (const part of reader.parts()) {
       state.add(part);

@@ -23,7 +23,7 @@ export interface Held {
   readonly attempt: number;
 }
 
-type Standing =
+type ClientPhase =
   | { readonly type: 'none' }
   /** The client has requested a lease, or holds one but has no grant. */
   | { readonly type: 'waiting' }
@@ -41,7 +41,7 @@ export interface ClientFacts {
   readonly asleep: boolean;
   /** The number of steps for which the client has been suspended so far. */
   readonly slept: number;
-  readonly standing: Standing;
+  readonly standing: ClientPhase;
   readonly held: Held | undefined;
   readonly grant: Sent | undefined;
   readonly campaign: Sent | undefined;
