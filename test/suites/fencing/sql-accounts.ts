@@ -61,6 +61,16 @@ export function testAccounts(sql: SqlAdapter) {
     expect(await Promise.all(writes)).toEqual(Array(4).fill('ok'));
   });
 
+  test('a callback that never settles does not make a blocked pool count as busy', async () => {
+    const pool = sql.pool(1);
+    const fence = sql.fence({ takeoverAfterMs: 200, idleTimeoutMs: 2_000 }, pool);
+    const resume = await pausedWrite(fence, { ...A, lock: 'other' }, 'stuck');
+    // This gets a connection once the server has closed that of the callback.
+    await fence.raise(A);
+    expect(await sql.drizzle(pool).transaction(() => outcome(fence.raise(B)))).toBe('FENCE_BUSY');
+    await resume();
+  });
+
   test('an error names the one lock of many that is stale or blocked', async () => {
     const fence = sql.fence({ idleTimeoutMs: 0 });
     for (const lock of ['account/10', 'account/1']) {
@@ -183,6 +193,17 @@ export function testAccounts(sql: SqlAdapter) {
       await fence.check(B, db);
       await insert('later')(await sql.connect());
       expect(await sql.values(LOG, db)).toEqual(['missed', 'later']);
+    });
+
+    test.skipIf(process.env['RAFTD_MYSQLD'])('is not made by checks of other locks', async () => {
+      const [fence, db] = [sql.fence(), await sql.connect()];
+      await db.query('BEGIN');
+      for (const grant of accounts(3, B)) {
+        await fence.write({ ...A, lock: grant.lock }, insert('earlier'));
+        await fence.check(grant, db);
+        await insert('own')(db);
+      }
+      expect(await sql.values(LOG, db)).toHaveLength(6);
     });
 
     test.skipIf(process.env['RAFTD_MYSQLD'])(

@@ -9,9 +9,13 @@ import { warnOnce } from '../warnings.js';
 import { NO_SUCH_SAVEPOINT } from './connection.js';
 import { allCounterIdsOf, counterIdOf } from './counters.js';
 import { notesIdOf } from './records.js';
+import { RECORD_CHANGED } from './takeover.js';
 
 /** Whether a transaction has used a table before `check`. If not, it has no snapshot. */
 export type TableUse = 'none' | 'some' | 'unknown';
+
+/** Whether a snapshot has the checked token, at least its lock's current counters, or neither. */
+type Freshness = 'has-token' | 'has-counters' | 'stale';
 
 /** Rises at a savepoint only if a storage engine takes part in the transaction. */
 const ENGINE_SAVEPOINTS = `SELECT variable_value AS n
@@ -46,12 +50,12 @@ export async function findTableUse({
 
 /**
  * Throws if the snapshot misses a transaction of an earlier holder. Call it when the tokens are
- * locked, and before this transaction changes their notes or counters. `prefix` is that of
- * `TransactionCounter`.
+ * locked, and before this transaction changes their notes or counters. `raised` are the new tokens
+ * among them. `prefix` is that of `TransactionCounter`.
  */
 export async function assertFreshSnapshot(
   session: SqlSession,
-  grants: readonly Grant[],
+  { grants, raised }: Record<'grants' | 'raised', readonly Grant[]>,
   use: TableUse,
   prefix: string,
 ): Promise<void> {
@@ -60,21 +64,42 @@ export async function assertFreshSnapshot(
   await session(
     `${prefix}INSERT IGNORE INTO raftd_fence VALUES ${ids.map((id) => `(${id}, '', 0, '')`)}`,
   );
-  const read: SqlSession = (sql) => session(prefix + sql);
   let unproven: Grant | undefined;
   for (const grant of grants) {
-    const seen = await readHistory(read, grant.lock, '');
-    // All earlier holders had finished when this token was stored.
-    if (seen.token === String(grant.token)) continue;
-    const current = await readHistory(read, grant.lock, 'LOCK IN SHARE MODE');
-    const missesHolder = ![seen.token, String(grant.token)].includes(current.token);
-    if (missesHolder || seen.transactions !== current.transactions) {
+    const snapshot =
+      prefix !== '' && raised.includes(grant)
+        ? await compareOnServer(session, grant)
+        : await compareReads((sql) => session(prefix + sql), grant);
+    if (snapshot === 'stale') {
       const problem = `this transaction's snapshot misses the last write under ${grant.lock}`;
       throw new FenceError('FENCE_BUSY', `${problem}. ${REMEDY}`, grant);
     }
-    unproven ??= grant;
+    if (snapshot === 'has-counters') unproven ??= grant;
   }
   if (unproven !== undefined && use === 'some') await warnOfEarlyRead(session, unproven);
+}
+
+/** Its plain read fixes the snapshot, if the transaction has none yet. */
+async function compareReads(session: SqlSession, grant: Grant): Promise<Freshness> {
+  const seen = await readHistory(session, grant.lock, '');
+  // All earlier holders had finished when this token was stored.
+  if (seen.token === String(grant.token)) return 'has-token';
+  const current = await readHistory(session, grant.lock, 'LOCK IN SHARE MODE');
+  const missesHolder = ![seen.token, String(grant.token)].includes(current.token);
+  return missesHolder || seen.transactions !== current.transactions ? 'stale' : 'has-counters';
+}
+
+/**
+ * MariaDB can refuse to lock a row that has changed since the snapshot, which takes no snapshot.
+ * That is right only for a new token, because the change might otherwise be the holder's own.
+ */
+function compareOnServer(session: SqlSession, { lock }: Grant): Promise<Freshness> {
+  const strict: SqlSession = (sql) =>
+    session(`SET STATEMENT innodb_snapshot_isolation = ON FOR ${sql}`);
+  return readHistory(strict, lock, 'LOCK IN SHARE MODE').then(
+    () => 'has-counters',
+    (error: unknown) => (hasCode(error, RECORD_CHANGED) ? 'stale' : Promise.reject(error)),
+  );
 }
 
 /** Throws in MySQL if an earlier check has fixed the snapshot, which may then miss older writes. */

@@ -18,6 +18,8 @@ interface OpenWrite {
   readonly grants: readonly Grant[];
   /** Fails the write. Undefined while the guard's own statements run. */
   end: ((error: unknown) => void) | undefined;
+  /** Set once the callback has started. */
+  scope?: WorkScope;
 }
 
 interface Exclusive {
@@ -107,9 +109,11 @@ export class OpenWrites {
     return await ended;
   }
 
-  /** Whether a write has a connection that none of these grants has replaced. */
+  /** Whether a write has a connection, has not failed, and is not replaced by these grants. */
   #runsOtherThan(grants: readonly Grant[]): boolean {
-    return [...this.#running].some((write) => !grants.some((grant) => olderIn(write, grant)));
+    return [...this.#running].some(
+      (write) => !write.scope?.hasFailed && !grants.some((grant) => olderIn(write, grant)),
+    );
   }
 
   #blocks(outer: Exclusive, { lock, token }: Grant): boolean {
@@ -152,6 +156,7 @@ async function runEndable<T>(
   work: () => T | Promise<T>,
 ): Promise<T> {
   let refusal: unknown;
+  write.scope = scope;
   write.end = (error) => scope.abort((refusal = error));
   try {
     return await scope.run(work);

@@ -56,6 +56,10 @@ export class WorkScope {
     return scope !== undefined && scope.#options.connection === connection && !scope.#isSettled;
   }
 
+  get hasFailed(): boolean {
+    return this.#failure !== undefined;
+  }
+
   /** Runs the callback. Resolves only if all of its statements have run and may be committed. */
   async run<T>(work: () => T | Promise<T>): Promise<T> {
     const { connection, pooled, grant } = this.#options;
