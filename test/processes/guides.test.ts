@@ -96,6 +96,14 @@ describe('the client package', () => {
     expect(new Set(sources)).toEqual(new Set(own));
   });
 
+  test('its types compile without skipLibCheck', async () => {
+    writeFileSync(join(project, 'app.mts'), "export * from '@raftd/client';");
+    const tsc = join(ROOT, 'node_modules/typescript/lib/tsc.js');
+    const flags = '--noEmit --strict --module nodenext --lib es2022 --types node --typeRoots';
+    const types = join(ROOT, 'node_modules/@types');
+    expect(await execute(project, 'node', tsc, 'app.mts', ...flags.split(' '), types)).toBe('');
+  });
+
   test.each(RUNTIMES)(
     'a blocked worker keeps its lease, and a frozen one is fenced: %s',
     async (runtime) => {

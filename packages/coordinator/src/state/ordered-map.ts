@@ -11,8 +11,32 @@ const loaded: unknown = sortedBtree;
 const BTree: DefaultOf<typeof sortedBtree> =
   typeof loaded === 'function' ? (loaded as typeof sortedBtree.default) : sortedBtree.default;
 
-/** A map sorted by key, in code-unit order (byte order for byte strings). `clone()` is O(1). */
-export type OrderedMap<K extends string, V> = InstanceType<typeof BTree<K, V>>;
+/** What a visitor may return to end a walk with a value, or to delete the visited key. */
+type Visit<K, V, R> = (key: K, value: V, at: number) => { break?: R; delete?: boolean } | undefined;
+
+/**
+ * A map sorted by key, in code-unit order (byte order for byte strings). It does not name the type
+ * of sorted-btree, because the client package has these declarations but not that dependency.
+ */
+export interface OrderedMap<K extends string, V> {
+  readonly size: number;
+  get(key: K): V | undefined;
+  has(key: K): boolean;
+  set(key: K, value: V): boolean;
+  delete(key: K): boolean;
+  /** Takes constant time. */
+  clone(): OrderedMap<K, V>;
+  maxKey(): K | undefined;
+  nextHigherKey(key: K): K | undefined;
+  getPairOrNextLower(key: K): [K, V] | undefined;
+  keys(first?: K): IterableIterator<K>;
+  values(first?: K): IterableIterator<V>;
+  entries(first?: K): IterableIterator<[K, V]>;
+  entriesReversed(last?: K): IterableIterator<[K, V]>;
+  forRange<R>(low: K, high: K, includesHigh: boolean, visit: Visit<K, V, R>): R | number;
+  editRange<R>(low: K, high: K, includesHigh: boolean, visit: Visit<K, V, R>): R | number;
+  deleteRange(low: K, high: K, includesHigh: boolean): number;
+}
 
 /** Compares strings. Faster than sorted-btree's comparator, which checks types on every call. */
 export function byCodeUnits(a: string, b: string): number {
