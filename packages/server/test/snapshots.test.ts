@@ -204,9 +204,21 @@ describe('a log at its size limit', () => {
     const campaign = { election: 'e', lease, campaignId: 'c' as never };
     expect(refusalOf({ type: 'withdraw', ...campaign })).toBeUndefined();
     expect(refusalOf(writing)).toBe('OVERLOADED');
+    expect(leader.server.health().problems[0]?.message).toContain('the log is full');
     leader.disk.snapshots.failing = false;
     time.until('it takes writes again', () => refusalOf(writing) === undefined, 15_000);
     expect(leader.server.status().logBytes).toBeLessThan(MIN);
+  });
+
+  test('is reported by a follower until it has written a snapshot', () => {
+    const [follower] = cluster.others(leader);
+    const isReported = () =>
+      follower.server.health().problems.some(({ cause }) => cause === 'log_full');
+    follower.disk.snapshots.failing = true;
+    write(50);
+    time.until('it reports the full log', isReported);
+    follower.disk.snapshots.failing = false;
+    time.until('the report ends', () => !isReported(), 30_000);
   });
 });
 

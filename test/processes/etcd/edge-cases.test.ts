@@ -523,7 +523,11 @@ test('the state quota refuses puts until keys are deleted', async () => {
       code: 8,
       message: 'etcdserver: mvcc: database space exceeded',
     });
+  await client.call('Put', { key: base64('q/rest'), value: Buffer.alloc(170_000) });
+  const alarms = () => new JsonClient(cluster.address('n1')).call('/v3/maintenance/alarm', {});
+  expect(await alarms()).toMatchObject({ alarms: [{ alarm: 'NOSPACE' }] });
   await client.call('DeleteRange', under('q'));
+  expect(await alarms()).not.toHaveProperty('alarms');
   expect(await put(5, true)).toHaveProperty('header');
 });
 
