@@ -84,10 +84,10 @@ export interface LogPosition {
 export interface Snapshot extends LogPosition {
   /** Cluster time of the entry at `index`. */
   readonly clusterTimeMs: number;
-  /** The committed configuration at `index` (R-027). */
-  readonly configuration: Configuration;
-  /** Index of the configuration entry, or 0 for the initial configuration (R-031). */
-  readonly configurationIndex: LogIndex;
+  /** The committed configuration at `index`. */
+  readonly configuration: Configuration; // R-027
+  /** Index of the configuration entry, or 0 for the initial configuration. */
+  readonly configurationIndex: LogIndex; // R-031
 }
 
 /** The start of a compacted log. `base.index ≤ snapshot.index`. */

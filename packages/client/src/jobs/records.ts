@@ -41,7 +41,7 @@ export interface StoredSchedule {
   readonly timezone: string;
   /** Undefined for a job's first schedule. */
   readonly sinceMs?: number | undefined;
-  /** Set if it ended before the next began, because an older worker followed an unknown one. */
+  /** Set if it ended before the next began, because the job followed an unknown one. */
   readonly untilMs?: number | undefined;
 }
 
@@ -78,10 +78,7 @@ export interface JobRun extends RunStart {
   readonly skippedFromMs?: number | undefined;
 }
 
-/**
- * A change of the schedule, a skip that had no effect, or ticks that a worker of an older version
- * ran without a history.
- */
+/** A change of the schedule, a skip that had no effect, or ticks that ran without a history. */
 export interface JobNote {
   readonly type: 'schedule-changed' | 'skip-void' | 'unrecorded-runs';
   readonly id: number;

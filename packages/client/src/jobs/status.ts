@@ -27,7 +27,7 @@ export type JobState =
   | 'finished'
   | 'idle';
 
-/** Fields whose value is unknown are undefined, as for a job that only older workers have run. */
+/** Fields whose value is unknown are undefined. */
 export interface JobStatus {
   readonly name: string;
   readonly state: JobState;

@@ -21,7 +21,7 @@ import { readableTimeline, type Timeline } from './timeline.js';
 
 /**
  * `owed`: the tick is due or requested, or waits for its next attempt. `unknown`: it is older than
- * the stored outcomes, or an older worker ran it without recording how it ended. `missing`: a
+ * the stored outcomes, or its worker did not record how it ended. `missing`: a
  * change of the schedule or the clocks left this date without a tick.
  */
 export type TickOutcome =
