@@ -42,7 +42,7 @@ import { measureTransfers } from './transfers.js';
 import { measureWorkerFailover } from './worker-failover/worker-failover.js';
 
 const DEFAULT_PARTS =
-  'idle,throughput,delay,failover,worker-failover,transfers,large-state,restart,elections';
+  'idle,throughput,delay,failover,worker-failover,large-state,restart,elections';
 
 /** The options that `--targets` stands for. */
 const TARGETS = {
