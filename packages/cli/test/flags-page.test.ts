@@ -10,13 +10,19 @@ const HEADER = `<!-- Generated: npx vitest run packages/cli/test/flags-page.test
 See [raftd](raftd.md) and [raftctl](raftctl.md) for the value syntax, limits and exit codes.
 `;
 
+/** The first command with each long table of flags. */
+const listedAt = new Map();
+
 function section(command) {
   const help = command.createHelp();
   const usage = help.commandUsage(command).replace(/ \[(options|command)\]/gi, '');
   const summary = command.description().replace(/^./, (first) => first.toUpperCase());
   const rows = command.options.map((it) => `| \`${it.flags}\` | ${help.optionDescription(it)} |\n`);
   const table = rows.length === 0 ? '' : `\n| Flag | Meaning |\n| --- | --- |\n${rows.join('')}`;
-  return `\n## \`${usage}\`\n\n${summary}.\n${table}`;
+  const same = listedAt.get(table);
+  if (same === undefined && rows.length > 2) listedAt.set(table, usage);
+  const flags = same === undefined ? `\n${table}` : ` It has the flags of \`${same}\`.\n`;
+  return `\n## \`${usage}\`\n\n${summary}.${flags}`;
 }
 
 test('docs/reference/flags.md matches the commands', async () => {
