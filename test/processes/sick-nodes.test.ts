@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@raftd/client';
 import { allocatePorts, startCluster } from '@raftd/scripts';
-import { expect, test, type TestContext } from 'vitest';
+import { expect, test, type TestContext, vi } from 'vitest';
 import { httpGet } from '../src/http-get.js';
 import { leaderOf, logged, requireProgram, run } from '../src/index.js';
 import { startPrometheus } from '../src/prometheus.js';
@@ -116,6 +116,8 @@ test.for(ONE_NODE)(
     await expect.poll(() => writer.writes).toBeGreaterThan(more);
     const { pauseMs } = writer;
     await fails(`${sick} +${FAULTS[fault]}`, 'quorum +ok');
+    if (fault === 'full disk')
+      await fails('start the node if it has exited', '\npeers +Correct the cause shown');
     await client.lock('new').acquire();
     expect([lock.held, writer.errors]).toEqual([true, []]);
     if (IS_SOAK) process.stdout.write(`${fault} on the ${role}: ${pauseMs.toFixed(0)} ms\n`);
@@ -149,6 +151,27 @@ test.for(TWO_NODES)(
     inject('none', []);
   },
 );
+
+test('without disk space, workers say why a job waits, and can still shut down', async (context) => {
+  const { cluster, client, followers, inject } = await start(context);
+  await using old = await connect(cluster.endpoints, { timeoutMs: 60_000 });
+  const emit = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
+  context.onTestFinished(() => emit.mockRestore());
+  const warnings = () => emit.mock.calls.map(([text, { code }]) => `${code} ${text}`).join('\n');
+  const options = { cron: '0 0 29 2 *', ttlMs: 60_000, retries: Number.POSITIVE_INFINITY };
+  const failing = old.schedule('job', options, () => Promise.reject(new Error('a bug')));
+  await expect.poll(() => client.get('schedule/job')).toBeDefined();
+  await client.job('job').trigger();
+  inject('low disk', followers);
+  await expect.poll(warnings, PATIENT).toMatch(/QUOTA_REACHED.*no run starts.*the disk of n/);
+  await old.shutdown();
+  await failing;
+  const fixed = client.schedule('job', options, () => undefined);
+  await expect.poll(warnings, PATIENT).toMatch(/RAFTD_NO_SPACE.*the disk of n/);
+  inject('none', []);
+  await expect.poll(() => client.job('job').show()).toMatchObject({ lastResult: 'succeeded' });
+  await Promise.all([client.shutdown(), fixed]);
+});
 
 test('etcdctl lists a low disk at that node, and at all nodes if writes are refused', async (context) => {
   const etcdctl = requireProgram(context, 'etcdctl', ['version']);

@@ -56,7 +56,7 @@ test('metrics and views show a job that is overdue without a worker', async () =
     ['日本#later', 1],
   ]);
   expect(rows[0].problem).toMatch(
-    /60 min overdue: no worker is connected, and attempt 1 .* on a failed/,
+    /60 min overdue: no worker is connected and able to campaign, and attempt 1 .* on a failed/,
   );
   expect((await jobDetail(query, '日本')).history).toHaveLength(100);
 });

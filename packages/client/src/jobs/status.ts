@@ -171,7 +171,8 @@ function diagnose(job: Facts, situation: Situation): readonly [JobState, why?: s
   const isOverdue = job.overdueMs >= OVERDUE_AFTER_MS;
   const also = job.failing ? `, and ${whyFailing(job, situation)}` : '';
   if (job.paused) return ['paused', `the job is paused${also}`];
-  if (job.workers === 0 && !job.finished) return ['no-worker', `no worker is connected${also}`];
+  if (job.workers === 0 && !job.finished)
+    return ['no-worker', `no worker is connected and able to campaign${also}`];
   if (situation.isTaken) return ['no-worker', nameTakenText(job.worker ?? '')];
   const runMs = situation.nowMs - (running?.startedAtMs ?? situation.nowMs);
   if (isOverdue && running !== undefined && runMs >= OVERDUE_AFTER_MS) {
@@ -194,6 +195,7 @@ function whyFailing(job: Facts, situation: Situation): string {
     unrepaired === 1
       ? `the failed tick ${situation.text(unrepairedAtMs)} needs a retry or a skip`
       : `${unrepaired} failed ticks up to ${situation.text(unrepairedAtMs)} need a retry or a skip`;
+  if (lastRun?.result === 'interrupted') return `${last}; ${ticks}`;
   if (!isFailure(lastResult)) return ticks;
   return unrepaired === 1 && lastRun?.scheduledAtMs === unrepairedAtMs ? last : `${last}; ${ticks}`;
 }

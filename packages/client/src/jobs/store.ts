@@ -72,7 +72,8 @@ export class JobStore {
   #timeline: Timeline | undefined;
   /** Whether the stored record has only the fields of `ScheduleState`. */
   #isOldFormat = false;
-  #hasReportedQuota = false;
+  /** The reported effect of a lack of space, until a history entry fits again. */
+  #reportedEffect: string | undefined;
 
   constructor(host: RecipeHost, plan: Plan, leadership: Leadership) {
     this.#host = host;
@@ -165,6 +166,7 @@ export class JobStore {
     if (schedules !== this.#storedSchedules) lasting.push(put(schedulesKey(name), schedules));
     const short = withRecentSchedules(record, outcomes, timeline);
     const written = await this.#writeWhatFits(short, change, history, lasting);
+    if (history.some((operation) => written.includes(operation))) this.#reportedEffect = undefined;
     this.#hasNewOutcomes = !lasting.every((operation) => written.includes(operation));
     if (!this.#hasNewOutcomes) this.#storedSchedules = schedules;
     const known = this.#record.missingMs ?? [];
@@ -221,6 +223,9 @@ export class JobStore {
         const json = JSON.stringify(smaller);
         if (await this.#write(json, bytes, [...puts, ...deletes], change.request)) return puts;
       }
+      // Only a success is worth delaying a shutdown, because its tick would otherwise run again.
+      if (record.succeededAtMs === this.#record.succeededAtMs)
+        this.#leadership.signal.throwIfAborted();
       await pause(this.#host.ports.timers, QUOTA_RETRY_MS, []);
     }
   }
@@ -262,9 +267,13 @@ export class JobStore {
 
   #onRefusal(error: unknown): undefined {
     if (!(error instanceof RaftdError) || error.code !== 'QUOTA_EXCEEDED') throw error;
-    if (this.#hasReportedQuota) return;
-    this.#hasReportedQuota = true;
-    const effect = 'runs are left out of the history, and a new job waits for space';
+    // The error names a node if disks are short of space.
+    const effect =
+      'id' in error.details
+        ? 'no run starts'
+        : 'runs are left out of the history, and a new job waits for space';
+    if (this.#reportedEffect === effect) return;
+    this.#reportedEffect = effect;
     this.#plan.notify('warn', 'job_quota_reached', `${effect}: ${error.message}`);
   }
 }

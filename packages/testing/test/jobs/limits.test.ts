@@ -24,6 +24,21 @@ async function interrupt(cluster, times: number, end: (worker) => unknown, optio
   return last;
 }
 
+test('an earlier failed tick does not hide that a run was interrupted', () =>
+  withTestCluster({}, async (cluster) => {
+    let runs = 0;
+    const job = () => (++runs === 1 ? Promise.reject(new Error('a bug')) : never());
+    const { client } = await worker(cluster, job, DAILY);
+    await cluster.jump(3 * HOUR);
+    await cluster.until(() => runs === 1);
+    await client.job('job').trigger();
+    await cluster.until(() => runs === 2);
+    cluster.stop(client);
+    await cluster.advance(3_000);
+    const { problem } = await (await cluster.connect()).job('job').show();
+    expect(problem).toMatch(/interrupted.*needs a retry or a skip/);
+  }));
+
 test('a tick that kills its worker 10 times fails, and the next tick runs', () =>
   withTestCluster({}, async (cluster) => {
     const { client, logged } = await interrupt(cluster, 10, (it) => cluster.stop(it.client));

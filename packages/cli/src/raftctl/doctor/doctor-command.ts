@@ -55,9 +55,10 @@ function doctor(globals: GlobalOptions): Promise<void> {
       headings: ['NODE', 'CHECK', 'RESULT', 'DETAIL'],
       rows: checks.map(({ node, check, result, detail }) => [node ?? 'all', check, result, detail]),
     };
+    const distinct = new Map(problems.map((it) => [`${it.check} ${it.remedy}`, it]));
     const remedies = {
       headings: ['CHECK', 'REMEDY'],
-      rows: [...new Map(problems.map(({ check, remedy }) => [check, remedy ?? '']))],
+      rows: [...distinct.values()].map(({ check, remedy }) => [check, remedy ?? '']),
     };
     await output.tables(
       { ok: failed === 0, checks },
