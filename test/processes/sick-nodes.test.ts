@@ -154,23 +154,35 @@ test.for(TWO_NODES)(
 
 test('without disk space, workers say why a job waits, and can still shut down', async (context) => {
   const { cluster, client, followers, inject } = await start(context);
-  await using old = await connect(cluster.endpoints, { timeoutMs: 60_000 });
   const emit = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
   context.onTestFinished(() => emit.mockRestore());
   const warnings = () => emit.mock.calls.map(([text, { code }]) => `${code} ${text}`).join('\n');
-  const options = { cron: '0 0 29 2 *', ttlMs: 60_000, retries: Number.POSITIVE_INFINITY };
-  const failing = old.schedule('job', options, () => Promise.reject(new Error('a bug')));
-  await expect.poll(() => client.get('schedule/job')).toBeDefined();
-  await client.job('job').trigger();
+  const startWorker = async (name: string, job = (_tick): unknown => undefined) => {
+    const own = await connect(cluster.endpoints, { timeoutMs: 60_000 });
+    context.onTestFinished(() => own.close());
+    const running = own.schedule(name, { cron: '0 0 29 2 *', ttlMs: 60_000, maxCrashes: 1 }, job);
+    await expect.poll(() => client.get(`schedule/${name}`)).toBeDefined();
+    return () => Promise.all([own.shutdown({ timeoutMs: 60_000 }), running]);
+  };
+  const [stopLeader, stopStandby] = [await startWorker('idle'), await startWorker('idle')];
+  const stopBusy = await startWorker('busy', ({ signal }) => sleep(600_000, 0, { signal }));
+  await client.job('busy').trigger();
+  await expect.poll(() => client.job('busy').show()).toMatchObject({ running: { attempt: 1 } });
+  await expect.poll(() => client.job('idle').show()).toMatchObject({ workers: 2 });
   inject('low disk', followers);
-  await expect.poll(warnings, PATIENT).toMatch(/QUOTA_REACHED.*no run starts.*the disk of n/);
-  await old.shutdown();
-  await failing;
-  const fixed = client.schedule('job', options, () => undefined);
-  await expect.poll(warnings, PATIENT).toMatch(/RAFTD_NO_SPACE.*the disk of n/);
+  await expect.poll(() => client.put('k', 'v').then(String, String)).toContain('disk space');
+
+  // This shutdown waits for space, so that its interruption does not count as a crash.
+  const stopping = stopBusy();
+  await stopLeader();
+  await expect.poll(warnings).toMatch(/QUOTA_REACHED job 'idle': no run starts.*the disk of n/);
+  await stopStandby();
+  const stopSuccessor = await startWorker('busy');
+  await expect.poll(warnings).toMatch(/RAFTD_NO_SPACE.*the disk of n/);
   inject('none', []);
-  await expect.poll(() => client.job('job').show()).toMatchObject({ lastResult: 'succeeded' });
-  await Promise.all([client.shutdown(), fixed]);
+  await stopping;
+  await expect.poll(() => client.job('busy').show()).toMatchObject({ lastResult: 'succeeded' });
+  await stopSuccessor();
 });
 
 test('etcdctl lists a low disk at that node, and at all nodes if writes are refused', async (context) => {

@@ -223,9 +223,9 @@ export class JobStore {
         const json = JSON.stringify(smaller);
         if (await this.#write(json, bytes, [...puts, ...deletes], change.request)) return puts;
       }
-      // Only a success is worth delaying a shutdown, because its tick would otherwise run again.
-      if (record.succeededAtMs === this.#record.succeededAtMs)
-        this.#leadership.signal.throwIfAborted();
+      // A shutdown waits only for the end of an attempt, which would otherwise count as a crash.
+      const { token, signal } = this.#leadership;
+      if (this.#record.running?.token !== String(token)) signal.throwIfAborted();
       await pause(this.#host.ports.timers, QUOTA_RETRY_MS, []);
     }
   }
