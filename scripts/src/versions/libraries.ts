@@ -18,6 +18,13 @@ interface Manifest {
 
 const readManifest = (path: string): Manifest => JSON.parse(readFileSync(path, 'utf8')) as Manifest;
 
+function dependenciesFor(main: string, version: string): (readonly [string, string])[] {
+  // Version 3 has its own name in the tests, because it hangs in those that bypass its patch.
+  if (main === 'postgres' && version.startsWith('3.'))
+    return [['postgres-3', `npm:postgres@${version}`]];
+  return [main, ...(COMPANIONS[main] ?? [])].map((name) => [name, version]);
+}
+
 export function copyWith(root: string, copy: string, versions: ReadonlyMap<string, string>): void {
   const filter = (path: string): boolean => basename(path) !== 'node_modules';
   cpSync(root, copy, { recursive: true, filter });
@@ -26,8 +33,8 @@ export function copyWith(root: string, copy: string, versions: ReadonlyMap<strin
     const manifest = readManifest(path);
     for (const listed of [manifest.dependencies ?? {}, manifest.devDependencies ?? {}])
       for (const [main, version] of versions)
-        for (const name of [main, ...(COMPANIONS[main] ?? [])])
-          if (name in listed) listed[name] = version;
+        for (const [name, specifier] of dependenciesFor(main, version))
+          if (name in listed) listed[name] = specifier;
     writeFileSync(path, JSON.stringify(manifest));
   }
   const { packageManager = 'pnpm' } = readManifest(join(root, 'package.json'));
