@@ -179,6 +179,8 @@ function diagnose(job: Facts, situation: Situation): readonly [JobState, why?: s
     const stuck = `${attemptText(running, situation)} has been running for ${span(runMs)}${also}`;
     return [job.failing ? 'failing' : 'stuck', stuck];
   }
+  if (job.failing && job.lastRun?.result === 'interrupted')
+    return ['failing', runText(job.lastRun, situation) + also];
   if (job.failing && (!isOverdue || isFailure(job.lastResult)))
     return ['failing', whyFailing(job, situation)];
   if (isOverdue) return [job.failing ? 'failing' : 'overdue', whyOverdue(job, situation) + also];
@@ -195,7 +197,6 @@ function whyFailing(job: Facts, situation: Situation): string {
     unrepaired === 1
       ? `the failed tick ${situation.text(unrepairedAtMs)} needs a retry or a skip`
       : `${unrepaired} failed ticks up to ${situation.text(unrepairedAtMs)} need a retry or a skip`;
-  if (lastRun?.result === 'interrupted') return `${last}; ${ticks}`;
   if (!isFailure(lastResult)) return ticks;
   return unrepaired === 1 && lastRun?.scheduledAtMs === unrepairedAtMs ? last : `${last}; ${ticks}`;
 }

@@ -34,8 +34,9 @@ test('an earlier failed tick does not hide that a run was interrupted', () =>
     await client.job('job').trigger();
     await cluster.until(() => runs === 2);
     cluster.stop(client);
-    await cluster.advance(3_000);
-    const { problem } = await (await cluster.connect()).job('job').show();
+    const successor = await worker(cluster, job, DAILY);
+    await cluster.until(() => runs === 3);
+    const { problem } = await successor.client.job('job').show();
     expect(problem).toMatch(/interrupted.*needs a retry or a skip/);
   }));
 
