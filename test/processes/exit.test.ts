@@ -12,6 +12,8 @@ import { blocksOf, docsPage } from '../src/page.js';
 const shared = new SharedCluster();
 const PATIENCE = { timeout: 30_000, interval: 20 };
 const CLIENT = new URL('../../packages/client/dist/index.js', import.meta.url);
+/** Later versions hide pending file writes, so an exit releases nothing. */
+const HANDS_OVER = Number.parseInt(process.versions.node, 10) < 26;
 
 let names = 0;
 const newName = () => `exit-${(names += 1)}`;
@@ -59,7 +61,7 @@ async function holdersOf(name, client = shared.client) {
 const expectFree = (name, client?) =>
   vi.waitFor(async () => expect(await holdersOf(name, client)).toBe(0), PATIENCE);
 
-describe('a process that exits ends the grants of its bodies', () => {
+describe.runIf(HANDS_OVER)('a process that exits ends the grants of its bodies', () => {
   test.for([
     ['an uncaught error', 'crash()', 1],
     ['an unhandled rejection', "later(() => Promise.reject(new Error('crash')))", 1],
@@ -165,6 +167,11 @@ describe('a process that exits leaves to the TTL', () => {
     ],
     ['a body that is writing a file', "await lead(() => (writeFile('/dev/null', 'x'), exit()));"],
     [
+      'a body that is writing a file, if this version is taken for Node.js 24',
+      `Object.defineProperty(process.versions, 'node', { value: '24.0.0' });
+      await lead(() => (writeFile('/dev/null', 'x'), exit()));`,
+    ],
+    [
       'a body on a runtime that does not list its file operations',
       'process.getActiveResourcesInfo = () => []; await lead(crash);',
     ],
@@ -191,7 +198,7 @@ describe('a process that exits leaves to the TTL', () => {
     const { name } = await runWorker(`const lease = await client.lease({ ttlMs });
       await client.put(name, 'kept', { lease });
       await client.lock(name).run({ onLease: lease }, crash);`);
-    await expectFree(name);
+    await expect.poll(() => holdersOf(name)).toBe(HANDS_OVER ? 0 : 1);
     expect((await shared.client.get(name)).valueText).toBe('kept');
   });
 
@@ -214,7 +221,7 @@ test('a closed client leaves no listener on the process', async () => {
   expect(stdout).toBe('2\n');
 });
 
-describe('a job whose process exits during each attempt', () => {
+describe.runIf(HANDS_OVER)('a job whose process exits during each attempt', () => {
   async function resultsAfter(job, options = '') {
     const [name, done] = [newName(), new AbortController()];
     const plan = { cron: '@every 1s', missed: 'all', maxCrashes: 2 };
@@ -249,7 +256,7 @@ describe('a job whose process exits during each attempt', () => {
   });
 });
 
-describe('crashes in a row', () => {
+describe.runIf(HANDS_OVER)('crashes in a row', () => {
   test.for([
     ['an election', 'await lead(crash);', ''],
     ['an unhandled run()', "void lead(() => { throw new Error('crash'); });", ''],

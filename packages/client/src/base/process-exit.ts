@@ -2,7 +2,7 @@
 
 import type { ChildProcess } from 'node:child_process';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
-import { access } from 'node:fs';
+import { writeFile } from 'node:fs';
 import type { Worker } from 'node:worker_threads';
 import { EXITING } from './holdings.js';
 import type { Cancel } from './ports.js';
@@ -30,8 +30,11 @@ const clients = new Set<ExitingClient>();
 /** The processes and threads that started while a body ran. They may be doing its work. */
 const children = new Set<ChildProcess | Worker>();
 const CHILD_CHANNELS = ['child_process', 'worker_threads'];
-/** The channels are experimental. Bun and Deno start children without publishing on them. */
-const NODE_MAJOR_MAX = 26;
+/**
+ * Node.js 26 does not list a pending `writeFile`, `appendFile` or `cp`. Bun and Deno start children
+ * without publishing on the channels, which are experimental.
+ */
+const NODE_MAJOR_MAX = 25;
 
 export function handOverAtExit(client: ExitingClient): Cancel {
   if (clients.size === 0) {
@@ -96,8 +99,9 @@ function mayStillWork(): boolean {
   if (bun || deno || Number.parseInt(node, 10) > NODE_MAJOR_MAX) return true;
   const hasChild = [...children].some((child) => 'threadId' in child || child.pid !== undefined);
   if (hasChild || hasFileOperation()) return true;
-  // Node.js does not document the names of resources, so check that an operation would be seen.
-  access('', () => undefined);
+  // Node.js does not document the names of resources, so check that a write would be seen.
+  // No file has this name.
+  writeFile('', '', () => undefined);
   return !hasFileOperation();
 }
 
