@@ -61,7 +61,7 @@ async function holdersOf(name, client = shared.client) {
 const expectFree = (name, client?) =>
   vi.waitFor(async () => expect(await holdersOf(name, client)).toBe(0), PATIENCE);
 
-describe.runIf(HANDS_OVER)('a process that exits ends the grants of its bodies', () => {
+describe('a process that exits aborts its bodies', () => {
   test.for([
     ['an uncaught error', 'crash()', 1],
     ['an unhandled rejection', "later(() => Promise.reject(new Error('crash')))", 1],
@@ -76,9 +76,11 @@ describe.runIf(HANDS_OVER)('a process that exits ends the grants of its bodies',
       return ${end};
     });`);
     expect([code, stdout]).toEqual([expected, 'false resigned\n']);
-    await expectFree(name);
+    await expect.poll(() => holdersOf(name)).toBe(HANDS_OVER ? 0 : 1);
   });
+});
 
+describe.runIf(HANDS_OVER)('a process that exits ends the grants of its bodies', () => {
   test.for([
     ['a lock', 'client.lock(name).run({ ttlMs }, crash)'],
     ['several locks', "client.locks([name, 'a' + name]).run({ ttlMs }, crash)"],

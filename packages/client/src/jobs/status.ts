@@ -179,9 +179,7 @@ function diagnose(job: Facts, situation: Situation): readonly [JobState, why?: s
     const stuck = `${attemptText(running, situation)} has been running for ${span(runMs)}${also}`;
     return [job.failing ? 'failing' : 'stuck', stuck];
   }
-  if (job.failing && job.lastRun?.result === 'interrupted')
-    return ['failing', runText(job.lastRun, situation) + also];
-  if (job.failing && (!isOverdue || isFailure(job.lastResult)))
+  if (job.failing && (!isOverdue || isFailure(job.lastResult) || job.lastResult === 'interrupted'))
     return ['failing', whyFailing(job, situation)];
   if (isOverdue) return [job.failing ? 'failing' : 'overdue', whyOverdue(job, situation) + also];
   return [situation.isBusy ? 'running' : job.finished ? 'finished' : 'idle'];
@@ -191,13 +189,14 @@ function whyFailing(job: Facts, situation: Situation): string {
   const { lastRun, lastResult, unrepaired, unrepairedAtMs = 0 } = job;
   const last =
     lastRun === undefined ? 'a run of an older worker failed' : runText(lastRun, situation);
+  const interruption = lastResult === 'interrupted' ? `${last}; ` : '';
   if (unrepaired === 0)
-    return isFailure(lastResult) ? last : 'a tick is being retried after a failure';
+    return isFailure(lastResult) ? last : `${interruption}a tick is being retried after a failure`;
   const ticks =
     unrepaired === 1
       ? `the failed tick ${situation.text(unrepairedAtMs)} needs a retry or a skip`
       : `${unrepaired} failed ticks up to ${situation.text(unrepairedAtMs)} need a retry or a skip`;
-  if (!isFailure(lastResult)) return ticks;
+  if (!isFailure(lastResult)) return interruption + ticks;
   return unrepaired === 1 && lastRun?.scheduledAtMs === unrepairedAtMs ? last : `${last}; ${ticks}`;
 }
 

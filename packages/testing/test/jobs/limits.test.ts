@@ -34,10 +34,14 @@ test('an earlier failed tick does not hide that a run was interrupted', () =>
     await client.job('job').trigger();
     await cluster.until(() => runs === 2);
     cluster.stop(client);
-    const successor = await worker(cluster, job, DAILY);
+    const observed = (await cluster.connect()).job('job');
+    const named = async () => (await observed.show()).problem.match(/interrupted|needs a retry/g);
+    await cluster.advance(3_000);
+    expect(await named()).toEqual(['interrupted', 'needs a retry']);
+    await cluster.jump(DAY);
+    await worker(cluster, job, DAILY);
     await cluster.until(() => runs === 3);
-    const { problem } = await successor.client.job('job').show();
-    expect(problem).toMatch(/interrupted.*needs a retry or a skip/);
+    expect(await named()).toEqual(['interrupted', 'needs a retry']);
   }));
 
 test('a tick that kills its worker 10 times fails, and the next tick runs', () =>
