@@ -53,6 +53,7 @@ const FOLLOWED = [
 /** The pages with commands that no test runs as written. */
 const NOT_FOLLOWED = [
   'guides/install',
+  'guides/python', // http-elections.test.ts runs its setup, and its workers through a wrapper.
   'guides/tutorial',
   'operations/kubernetes',
   'operations/deployment',
