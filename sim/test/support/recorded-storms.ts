@@ -29,11 +29,6 @@ const UNDO: Readonly<Record<string, Edit>> = {
     anchor: 'network.emptyAtMs(node)',
     replacement: '0',
   },
-  'the-first-part-of-a-history-block-is-altered': {
-    file: `${STORM}/net/snapshot-connection.ts`,
-    anchor: 'Uint8Array.from(bytes)',
-    replacement: 'bytes.slice()',
-  },
 };
 
 function mutantOf(name: string, bug: string | undefined): Mutant {

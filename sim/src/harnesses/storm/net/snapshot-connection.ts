@@ -4,6 +4,7 @@ import type { EventQueue } from '../../../kernel/event-queue.js';
 import type { SimProcess } from '../../../kernel/process.js';
 import type { RandomStream } from '../../../kernel/random.js';
 import type { FaultKind } from '../plan.js';
+import { altered } from './altered.js';
 import { PeerConnection, type PeerConnectionOptions } from './peer-connection.js';
 import type { InboundHandler, PeerSide, Wire } from './wire.js';
 
@@ -178,13 +179,6 @@ export class SnapshotConnection implements PartsWay {
       if (!this.#isOver) input();
     });
   }
-}
-
-function altered(bytes: Uint8Array, at: number): Uint8Array {
-  // The `slice` of a Buffer is no copy, and the sender would compute its checksum from the change.
-  const copy = Uint8Array.from(bytes);
-  copy[at] = (copy[at] ?? 0) ^ 1;
-  return copy;
 }
 
 /** The channel from a snapshot's sender to its receiver. */
