@@ -45,10 +45,6 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     about: SOAK_TAGS.programs,
     args: [TEST, ...filesTagged('programs'), '--tags-filter=programs'],
   },
-  long: {
-    about: 'the longest tests of npm run test:full, which CI leaves out on a slow machine',
-    args: [TEST, '--long'],
-  },
   versions: {
     about: 'the newest Node.js, Bun and Deno, and the oldest and newest drivers; needs Node.js 24',
     args: ['scripts/dist/versions/main.js'],

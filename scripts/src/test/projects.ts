@@ -65,10 +65,7 @@ const SLOW = [
 /** Real three-node clusters. These must need no program other than Node.js. */
 const SMOKE_PROCESSES = ['test/processes/leader-kill.test.ts', 'test/processes/range.test.ts'];
 
-/**
- * The longest tests of real processes: recovery, and small runs of the soak's jobs. `.ci/run` has
- * them last, so that a slow machine still finishes everything else.
- */
+/** The longest tests of real processes: recovery, and small runs of the soak's jobs. */
 const LONG = [
   ...['recovery', 'recovery-neighbors', 'recovery-sequences', 'auto-rejoin', 'how-tos'],
   ...['kills', 'damaged-files', 'port', 'overload', 'overlap', 'billing', 'bank', 'sick-nodes'],
