@@ -37,7 +37,8 @@ export function addCronCommand(program: Command, globals: () => GlobalOptions): 
     )
     .option(
       '--max-crashes <N>',
-      'fail a run after N worker deaths in a row (default: 10, unlimited with --retries Infinity)',
+      'fail a run after N interrupted attempts in a row ' +
+        '(default: 10, unlimited with --retries Infinity)',
       countOrInfinity,
     )
     .option('--keep-stderr', "store the end of a failed CMD's stderr in the job's history")

@@ -10,9 +10,7 @@ export function addFenceCommand(program: Command, globals: () => GlobalOptions):
   const fence = program.command('fence').description('protect a resource with fencing tokens');
   fence
     .command('advance <RESOURCE> <ELECTION> <TOKEN>')
-    .description(
-      'make RESOURCE refuse tokens lower than TOKEN; exit code 4 if TOKEN is not current',
-    )
+    .description('record TOKEN for RESOURCE in raftd; exit code 4 if TOKEN is not current')
     .action((resource: string, election: string, token: string) => {
       return advance(resource, election, tokenArgument(token), globals());
     });
