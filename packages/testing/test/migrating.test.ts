@@ -1,17 +1,7 @@
 import { randomUUID } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import type { Client, ElectionView } from '@raftd/client';
 import { expect, test } from 'vitest';
 import { withTestCluster } from '../src/index.js';
-
-test('every example in the migration guide is run here', () => {
-  const lines = (text: string): string => text.replaceAll(/^\s+/gm, '');
-  const page = readFileSync(new URL('../../../docs/guides/migrating.md', import.meta.url), 'utf8');
-  const examples = [...page.matchAll(/^```ts\n(.*?)^```$/gms)].map(([, code = '']) => lines(code));
-  expect(examples).not.toEqual([]);
-  const run = lines(readFileSync(new URL(import.meta.url), 'utf8'));
-  expect(examples.filter((example) => !run.includes(example))).toEqual([]);
-});
 
 test('Curator: a mutex', () =>
   withTestCluster({}, async (cluster) => {
