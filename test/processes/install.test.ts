@@ -6,7 +6,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 
 import { connect } from '@raftd/client';
 import { allocatePorts, findDatabaseProgram, startCluster, startPostgres } from '@raftd/scripts';
-import { build } from 'esbuild';
+import { build, transform } from 'esbuild';
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 
@@ -168,6 +168,23 @@ describe('installed from npm pack', () => {
       );
     },
   );
+
+  test('the client works if a compiler turns class fields into assignments', async () => {
+    await using cluster = await startNodes(project, 1);
+    const paths = WITHOUT_DRIVERS.filter((path) => !/(node|level|testing)$/.test(path));
+    const contents = `${paths.map((path) => `require('${path}');`).join('')}
+      require('raftd').connect(process.argv[2], { timeoutMs: 60_000 }).then(async (client) => {
+        process.stdout.write(await client.lock('job').run(() => 'ran'));
+        await client.close();
+      });`;
+    const stdin = { contents, resolveDir: project };
+    const { outputFiles } = await build({ stdin, bundle: true, platform: 'node', write: false });
+    // Next.js does this with webpack. An assignment fails if the base class has only a getter.
+    const tsconfigRaw = { compilerOptions: { useDefineForClassFields: false } };
+    const { code } = await transform(outputFiles[0].text, { loader: 'ts', tsconfigRaw });
+    writeFileSync(join(scratch, 'assigned.cjs'), code);
+    expect(await execute(scratch, process.execPath, 'assigned.cjs', cluster.endpoints)).toBe('ran');
+  });
 
   describe('a service with an embedded node', () => {
     let cluster;

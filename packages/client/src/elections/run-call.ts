@@ -23,7 +23,11 @@ interface Signals {
 
 /** A promise that notices its handlers. `await` calls the `then` of a subclass too. */
 class RunPromise<T> extends Promise<T> {
-  static override readonly [Symbol.species]: PromiseConstructor = Promise;
+  // Some bundlers turn a field into an assignment, which throws because Promise has only a getter.
+  static override get [Symbol.species](): PromiseConstructor {
+    return Promise;
+  }
+
   readonly #call: RunCall = { isHandled: false, isFatal: false };
 
   get call(): RunCall {
