@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { Readable } from 'node:stream';
 import type { BaseFence } from './base-fence.js';
 import { isRefusal } from './fence-error.js';
 
@@ -64,8 +65,7 @@ export function fenceHandler(
   onError: (error: unknown) => void = console.error,
 ): (request: IncomingMessage, response: ServerResponse) => void {
   return (request, response) => {
-    fence
-      .precheck(request.headers)
+    precheckPaused(fence, request)
       .then(() => handler(request, response))
       .catch((error: unknown) => {
         if (sendRefusal(error, response)) return;
@@ -83,7 +83,7 @@ export function fenceHandler(
 export function expressFence(fence: Guard): ExpressFence {
   return {
     precheck: (request, _response, next) => {
-      fence.precheck(request.headers).then(() => next(), next);
+      precheckPaused(fence, request).then(() => next(), next);
     },
     onError: (error, _request, response, next) => {
       if (!sendRefusal(error, response)) next(error);
@@ -98,7 +98,7 @@ export function expressFence(fence: Guard): ExpressFence {
  */
 export function fastifyFence(fence: Guard): FastifyFence {
   return {
-    preHandler: async (request) => await fence.precheck(request.headers),
+    preHandler: (request) => precheckPaused(fence, request),
     errorHandler: (error, _request, reply) => {
       const refusal = refusalResponse(error);
       if (refusal === undefined) throw error;
@@ -107,6 +107,26 @@ export function fastifyFence(fence: Guard): FastifyFence {
       reply.send(refusal.body);
     },
   };
+}
+
+/** If the body has a listener already, it would flow past before the handler adds its own. */
+async function precheckPaused(fence: Guard, request: Request): Promise<void> {
+  const body = 'raw' in request ? request.raw : request;
+  if (!(body instanceof Readable)) return await fence.precheck(request.headers);
+  let wasPaused = false;
+  const pause = (): void => {
+    wasPaused = true;
+    body.pause();
+  };
+  if (body.readableFlowing === true) pause();
+  body.on('resume', pause);
+  try {
+    await fence.precheck(request.headers);
+  } finally {
+    body.off('resume', pause);
+    // The flow starts in a later tick than the handler.
+    if (wasPaused) body.resume();
+  }
 }
 
 function sendRefusal(error: unknown, response: ServerResponse): boolean {

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
-import { createServer, type IncomingHttpHeaders, type Server } from 'node:http';
+import { createServer, type IncomingHttpHeaders, type IncomingMessage, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { setImmediate } from 'node:timers/promises';
 import { A, B, memoryStore, put, read } from '@raftd/test/fencing-contract';
 import express from 'express';
 import fastify from 'fastify';
@@ -8,12 +9,12 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { expressFence, fastifyFence, fenceHandler, fenceHeaders } from '../src/http.js';
 import { createFence, type Fence, type FenceMode } from '../src/level.js';
 
-type Handle = (headers: IncomingHttpHeaders) => Promise<unknown>;
+type Handle = (headers: IncomingHttpHeaders, body: IncomingMessage) => Promise<unknown>;
 
 const SERVERS: Record<string, (fence: Fence, handle: Handle) => Promise<Server>> = {
   'node:http': async (fence, handle) =>
     createServer(
-      fenceHandler(fence, (req, res) => handle(req.headers).then(() => res.end()), vi.fn()),
+      fenceHandler(fence, (req, res) => handle(req.headers, req).then(() => res.end()), vi.fn()),
     ),
   async express(fence, handle) {
     const { precheck, onError } = expressFence(fence);
@@ -21,14 +22,15 @@ const SERVERS: Record<string, (fence: Fence, handle: Handle) => Promise<Server>>
       express().post(
         '/',
         precheck,
-        (req, res) => handle(req.headers).then(() => res.end()),
+        (req, res) => handle(req.headers, req).then(() => res.end()),
         onError,
       ),
     );
   },
   async fastify(fence, handle) {
     const app = fastify();
-    app.post('/', fastifyFence(fence), (req) => handle(req.headers).then(() => ''));
+    app.addContentTypeParser('text/csv', (_request, _body, done) => done(null));
+    app.post('/', fastifyFence(fence), (req) => handle(req.headers, req.raw).then(() => ''));
     await app.ready();
     return app.server;
   },
@@ -43,8 +45,8 @@ describe.each(Object.entries(SERVERS))('%s', (_name, create) => {
     await once(server.listen(0, '127.0.0.1'), 'listening');
     onTestFinished(() => server.close().closeAllConnections());
     const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-    const post = (headers = {}) => fetch(url, { method: 'POST', headers });
-    return { store, fence, handle, post };
+    const post = (headers = {}, body?) => fetch(url, { method: 'POST', headers, body });
+    return { store, fence, server, handle, post };
   }
 
   test('a refused request is answered and counted, and does not reach the handler', async () => {
@@ -72,6 +74,21 @@ describe.each(Object.entries(SERVERS))('%s', (_name, create) => {
       else await fence.write(headers, put('of A'));
     });
     expect([(await post(fenceHeaders(A))).status, await read(store)]).toEqual([status, stored]);
+  });
+
+  test.each(['prependListener', 'on'])('a body with a listener from %s arrives whole', async (add) => {
+    const { fence, server, handle, post } = await start();
+    const sizes = { listener: 0, handler: 0 };
+    server[add]('request', (body) => body.on('data', (it) => (sizes.listener += it.length)));
+    vi.spyOn(fence, 'maximum').mockImplementation(async () => {
+      for (let turn = 0; turn < 5; turn += 1) await setImmediate();
+    });
+    handle.mockImplementation(async (_headers, body) => {
+      body.on('data', (it) => (sizes.handler += it.length));
+      if (!body.readableEnded) await once(body, 'end');
+    });
+    await post({ ...fenceHeaders(B), 'content-type': 'text/csv' }, 'x'.repeat(300_000));
+    expect(sizes).toEqual({ listener: 300_000, handler: 300_000 });
   });
 
   test('observe mode accepts a request without headers', async () => {

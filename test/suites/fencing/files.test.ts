@@ -1,10 +1,12 @@
+import { once } from 'node:events';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Readable } from 'node:stream';
+import { PassThrough, Readable, Writable } from 'node:stream';
 import { createFence } from '@raftd/fencing/files';
 import fc from 'fast-check';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { KINDS, LISTENERS } from './file-contents.js';
 import { A, B } from './guard.js';
 import { gate, outcome, testStoreContract } from './store-contract.js';
 
@@ -151,6 +153,76 @@ test('content is text, bytes or any stream, and is read only once', async () => 
   expect(disk.renamed).toEqual(Array(5).fill('äb'));
 });
 
+describe('on a slow disk', () => {
+  beforeEach(() => {
+    disk.around = (run) => new Promise((resolve) => setTimeout(resolve, 1)).then(run);
+  });
+
+  test.each(Object.keys(LISTENERS))('a stream with %s arrives whole', async (listener) => {
+    for (const text of ['', 'small', 'large'.repeat(100_000)]) {
+      fs.writeFileSync(at('source'), text);
+      const { content, heard } = KINDS['a file stream'](at('source'), LISTENERS[listener]);
+      await createFence(directory).write(A, 'report', content);
+      expect([read().length, (await heard) ?? text.length]).toEqual([text.length, text.length]);
+    }
+  });
+
+  test('a generator starts at once, and may reuse its buffer', async () => {
+    const rows = Readable.from(['a', 'b', 'c']).on('data', () => undefined);
+    async function* csv() {
+      const buffer = Buffer.alloc(2);
+      for await (const row of rows) yield buffer.fill(`${row}\n`);
+    }
+    await createFence(directory).write(A, 'report', csv());
+    expect(read()).toBe('a\nb\nc\n');
+  });
+});
+
+test('a stream that cannot arrive whole leaves the old file', async () => {
+  const fence = createFence(directory);
+  const write = (content) => outcome(fence.write(A, 'report', content));
+  await write('old');
+  const late = new PassThrough().on('data', () => undefined);
+  late.write('first half');
+  await once(late, 'resume');
+  expect(await write(late.end('second half'))).toBe('INVALID_OPERATION');
+  expect(await write(Readable.from([['ada', '4900']]))).toBe('INVALID_OPERATION');
+  expect(await write(Readable.from([{ name: 'ada' }]).iterator())).toBe('INVALID_OPERATION');
+  for (const [cut, code] of [
+    ['destroy', 'ERR_STREAM_PREMATURE_CLOSE'],
+    ['unpipe', 'INVALID_OPERATION'],
+  ]) {
+    const stream = new PassThrough();
+    stream.write('half');
+    const writing = write(stream);
+    stream[cut]();
+    expect(await writing).toBe(code);
+  }
+  expect([read(), hidden()]).toEqual(['old', ['5.token']]);
+});
+
+test('the caller may read a header first, and write one stream to two files', async () => {
+  const fence = createFence(directory);
+  const stream = new PassThrough().end('head,rest');
+  stream.read(5);
+  await Promise.all([fence.write(A, 'report', stream), fence.write(A, 'copy', stream)]);
+  expect([read(), read('copy')]).toEqual(['rest', 'rest']);
+});
+
+test("a stream obeys its other pipe's backpressure", async () => {
+  const buffered = [];
+  const upload = new Writable({
+    write(_chunk, _encoding, done) {
+      buffered.push(this.writableLength);
+      setTimeout(done, 2);
+    },
+  });
+  const stream = Readable.from(Array(50).fill(Buffer.alloc(100_000)));
+  stream.pipe(upload);
+  await createFence(directory).write(A, 'report', stream);
+  expect([read().length, Math.max(...buffered)]).toEqual([5_000_000, 100_000]);
+});
+
 test('a failed or refused stream is closed, and leaves the old file and nothing staged', async () => {
   const fence = createFence(directory);
   await fence.write(B, 'report', 'old');
@@ -162,6 +234,10 @@ test('a failed or refused stream is closed, and leaves the old file and nothing 
   expect(await outcome(fence.write(B, 'report', fs.createReadStream(at('none'))))).toBe('ENOENT');
   const stream = new Readable({ read() {} });
   expect(await outcome(fence.write(A, 'report', stream))).toBe('FENCED');
+  const cancelled = gate();
+  const web = new ReadableStream({ pull: (it) => it.enqueue('more'), cancel: cancelled.open });
+  expect(await outcome(fence.write(A, 'report', web))).toBe('FENCED');
+  await cancelled.opened;
   expect([stream.destroyed, read(), hidden()]).toEqual([true, 'old', ['6.token']]);
 });
 

@@ -1,34 +1,117 @@
-import { Readable } from 'node:stream';
+// Starts to read the content in the call of `write`, as `stream.pipeline` does. The guard stores
+// it only after several file operations, and a stream with other listeners would not wait for them.
+
+import { once } from 'node:events';
+import { finished, Readable, Transform } from 'node:stream';
+import { setImmediate } from 'node:timers/promises';
+import { isAnyArrayBuffer } from 'node:util/types';
 import { FenceError } from '../fence-error.js';
 
 /** Text, which is written as UTF-8, bytes, or a stream or async generator of these. */
 export type FileContent = string | Uint8Array | AsyncIterable<string | Uint8Array>;
 
+export interface Reading {
+  /** The whole content, or an error. */
+  readonly content: FileContent;
+  stop(): void;
+}
+
 /** A generator does not show whether it has ended. */
 const usedGenerators = new WeakSet<object>();
+
+const ignore = (): void => undefined;
+
+export function startReading(content: FileContent): Reading {
+  if (typeof content === 'string' || ArrayBuffer.isView(content)) return { content, stop: ignore };
+  if (!isStream(content)) throw invalid('content must be a string, bytes or a stream');
+  if (usedGenerators.has(content) || hasLostData(content as Readable))
+    throw invalid('content is a stream that was used: open a new one, and pass it at once');
+  if ('next' in content) usedGenerators.add(content);
+  return 'pipe' in content && 'on' in content ? pipeFrom(content as Readable) : pullFrom(content);
+}
+
+/**
+ * Takes charge of a Node.js stream. Its error then fails the write instead of the process. The
+ * returned function closes the stream.
+ */
+export function adopt(content: unknown): () => void {
+  const stream = Object(content) as Partial<Readable>;
+  if (!isStream(content)) return ignore;
+  stream.on?.('error', ignore);
+  return () => void stream.destroy?.();
+}
 
 function isStream(content: unknown): boolean {
   return Symbol.asyncIterator in Object(content);
 }
 
-export function checkContent(content: unknown): void {
-  if (typeof content === 'string' || ArrayBuffer.isView(content)) return;
-  if (!isStream(content))
-    throw new FenceError('INVALID_OPERATION', 'content must be a string, bytes or a stream');
-  // A second write of one stream would replace the file with an empty one.
-  const stream = content as Readable;
-  if (usedGenerators.has(stream) || (stream.readableEnded ?? Readable.isDisturbed(stream)))
-    throw new FenceError('INVALID_OPERATION', 'content is a stream that was used: open a new one');
-  if ('next' in stream) usedGenerators.add(stream);
+/** A caller may `read` a header first, but what has flowed to listeners is missing by accident. */
+function hasLostData(stream: Readable): boolean {
+  // Web streams, and the stream classes of some libraries, lack `readableEnded`.
+  const isUsed = stream.destroyed || stream.readable === false || Readable.isDisturbed(stream);
+  if (stream.readableEnded ?? isUsed) return true;
+  return stream.readableDidRead && (stream.readableFlowing || stream.listenerCount('data') > 0);
 }
 
-/**
- * Takes charge of a Node.js stream. An error before the first read then fails the write instead of
- * the process. The returned function closes the stream.
- */
-export function adopt(content: unknown): () => void {
-  const stream = Object(content) as Partial<Readable>;
-  if (!isStream(content)) return () => undefined;
-  stream.on?.('error', () => undefined);
-  return () => void stream.destroy?.();
+/** A pipe gets every chunk, whoever reads it, and obeys the backpressure of other pipes. */
+function pipeFrom(stream: Readable): Reading {
+  const copy = new Transform({
+    writableObjectMode: true,
+    writableHighWaterMark: 2,
+    transform(chunk: unknown, _encoding, done): void {
+      try {
+        this.push(bytesOf(chunk));
+      } catch (error) {
+        return done(error as Error);
+      }
+      done();
+    },
+  });
+  copy.on('error', ignore).on('unpipe', () => {
+    if (!copy.writableEnded) copy.destroy(invalid('content is a stream that was unpiped'));
+  });
+  finished(stream, { writable: false }, (error) => error && copy.destroy(error));
+  stream.pipe(copy);
+  // `finished` reports the stream's errors.
+  readIfNobodyDoes(stream, copy).catch(ignore);
+  return { content: copy, stop: () => void copy.destroy() };
+}
+
+/** While a stream has a `readable` listener, a pipe gets only what somebody reads. */
+async function readIfNobodyDoes(stream: Readable, copy: Transform): Promise<void> {
+  await setImmediate();
+  if (copy.destroyed || stream.listenerCount('readable') === 0) return;
+  if (stream.readableLength === 0) await once(stream, 'readable');
+  await setImmediate();
+  if (copy.readableDidRead || copy.readableLength > 0) return;
+  for await (const _ of stream) if (copy.writableNeedDrain) await once(copy, 'drain');
+}
+
+/** Asks for only one chunk in advance, because a generator may reuse its buffer. */
+function pullFrom(source: AsyncIterable<unknown>): Reading {
+  const chunks = (async function* (): AsyncGenerator<Uint8Array, void> {
+    for await (const chunk of source) yield bytesOf(chunk);
+  })();
+  const first = chunks.next();
+  first.catch(ignore);
+  const unread = [first];
+  const iterator: AsyncIterableIterator<Uint8Array> = {
+    [Symbol.asyncIterator]: () => iterator,
+    next: () => unread.pop() ?? chunks.next(),
+    return: () => chunks.return(),
+  };
+  // A source that waits for its first chunk ends only when that arrives, so `stop` does not wait.
+  return { content: iterator, stop: () => void chunks.return().catch(ignore) };
+}
+
+function bytesOf(chunk: unknown): Uint8Array {
+  if (typeof chunk === 'string') return Buffer.from(chunk);
+  if (isAnyArrayBuffer(chunk)) return Buffer.from(chunk);
+  if (ArrayBuffer.isView(chunk))
+    return Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength);
+  throw invalid('content is a stream of objects: convert them to strings or bytes');
+}
+
+function invalid(message: string): FenceError {
+  return new FenceError('INVALID_OPERATION', message);
 }

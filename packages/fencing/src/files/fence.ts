@@ -7,12 +7,12 @@
 import { lstat, rename } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { BaseFence, checkOptionNames, type FenceOptions } from '../base-fence.js';
+import { BaseFence, checkOptionNames, type FenceOptions, type ParsedSource } from '../base-fence.js';
 import { FenceError, outcomeUnknown } from '../fence-error.js';
 import { type GrantSource, onlyPart } from '../grant-source.js';
 import type { Grant } from '../grant.js';
 import type { Maximum } from '../rule.js';
-import { adopt, checkContent, type FileContent } from './content.js';
+import { adopt, type FileContent, startReading } from './content.js';
 import { except, syncDirectory } from './disk.js';
 import { highestOf, LockFolder } from './lock-folder.js';
 import { targetOf } from './target.js';
@@ -58,7 +58,9 @@ export class Fence extends BaseFence {
         const message = 'use write(leadership, path, content): it has no options and cannot append';
         throw new FenceError('INVALID_OPERATION', message);
       }
-      await this.#write(source, path, content);
+      const parsed = this.parse(source);
+      const reading = startReading(content);
+      await this.#write(parsed, path, reading.content).finally(reading.stop);
     } finally {
       close();
     }
@@ -72,10 +74,8 @@ export class Fence extends BaseFence {
     return [onlyPart(source, 'a file is guarded by one lock. Use the same one for all its writes')];
   }
 
-  async #write(source: GrantSource, path: string, content: FileContent): Promise<void> {
-    const parsed = this.parse(source);
+  async #write(parsed: ParsedSource, path: string, content: FileContent): Promise<void> {
     const { grant, grants, changes } = parsed;
-    checkContent(content);
     await this.countChanges.apply(changes);
     // Writes without a token have a folder of their own, where no holder deletes them.
     const folder = new LockFolder(this.#directory, grant?.lock ?? '');
