@@ -199,8 +199,8 @@ function lockMinutes(): number {
 async function baselineBin(reference: string): Promise<string> {
   if (existsSync(reference)) return resolve(reference);
   if (!/^[0-9a-f]{7,40}$/.test(reference)) usageError('--baseline must be a commit id or a file');
-  const { buildRelease } = await import('@raftd/test/releases');
-  return (await buildRelease({ skip: usageError }, reference)).bin('raftd');
+  const { buildCommit } = await import('@raftd/test/releases');
+  return (await buildCommit({ skip: usageError }, reference)).bin('raftd');
 }
 
 async function withSystems<Kind extends System>(

@@ -13,14 +13,7 @@ import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest';
 
 import { Checkout } from '../src/checkout.js';
 import { PATIENT, snapshotFiles, untilVoters } from '../src/index.js';
-import {
-  BUILD_MS,
-  buildRelease,
-  FIFTH_RELEASE,
-  LAST_RELEASE,
-  LOG_ONLY_RELEASE,
-  RELEASES,
-} from '../src/releases.js';
+import { BUILD_MS, buildRelease, LAST_RELEASE, RELEASES, releasesSince } from '../src/releases.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const EVENTUALLY = { timeout: 60_000 };
@@ -60,15 +53,15 @@ async function fill(client: ClientModule.Client) {
   return keys;
 }
 
-describe.each(RELEASES)('%s', (commit) => {
+describe.each(RELEASES)('%s', (release) => {
   let released: Checkout;
-  /** CI checks the stored data of every release, but runs only the last beside this checkout. */
-  const mixed = { tags: commit === LAST_RELEASE ? [] : ['releases'] };
+  /** CI checks the stored data of every release, but runs only recent ones beside this checkout. */
+  const mixed = { tags: releasesSince('0.5.0').includes(release) ? [] : ['releases'] };
   beforeEach(async (context) => {
-    released = await buildRelease(context, commit);
+    released = await buildRelease(context, release);
   }, BUILD_MS);
 
-  const hasSnapshots = commit !== LOG_ONLY_RELEASE;
+  const hasSnapshots = release !== 'format 1';
 
   test.each(hasSnapshots ? ['the log', 'a snapshot'] : ['the log'])(
     'released data directories with keys in %s open whole after kill -9',
@@ -103,7 +96,7 @@ describe.each(RELEASES)('%s', (commit) => {
     const open = async (version: Checkout) => {
       const { Level } = await version.load<typeof LevelModule>('level');
       const { createFence } = await version.load<typeof FenceModule>('@raftd/fencing/level');
-      const db = new Level(join(scratch, commit));
+      const db = new Level(join(scratch, release));
       return { db, fence: createFence(db) };
     };
     const grant = { lock: 'billing', token: 2n ** 52n + 1n, holder: 'a' };
@@ -224,13 +217,13 @@ describe.each(RELEASES)('%s', (commit) => {
   });
 });
 
-test.for([FIFTH_RELEASE, LAST_RELEASE])(
+test.for(releasesSince('0.4.0'))(
   'the proven records and missing dates of %s open whole',
   {
     timeout: BUILD_MS,
   },
-  async (commit, context) => {
-    let version = await buildRelease(context, commit);
+  async (release, context) => {
+    let version = await buildRelease(context, release);
     await using cluster = await startCluster({ nodes: 1, bin: () => version.bin('raftd') });
     const path = join(cluster.dataDirectory('n1'), 'known.json');
     const known = () => JSON.parse(readFileSync(path, 'utf8').split('\n')[0]);

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { Checkout } from '../src/checkout.js';
 import { httpGet } from '../src/http-get.js';
 import { logged, PATIENT, untilVoters } from '../src/index.js';
-import { BUILD_MS, buildRelease } from '../src/releases.js';
+import { BUILD_MS, buildRelease, releasesSince } from '../src/releases.js';
 
 const ASKING = { timeoutMs: 60_000, callTimeoutMs: 60_000 };
 const current = new Checkout(fileURLToPath(new URL('../../', import.meta.url)));
@@ -14,10 +14,10 @@ const current = new Checkout(fileURLToPath(new URL('../../', import.meta.url)));
 const statusOf = async (address: string) =>
   JSON.parse((await httpGet(`http://${address}/status`)).body);
 
-test('with the feature level held, three nodes upgrade and go back under a lock', {
+test.for(releasesSince('0.4.0'))('with the feature level held, nodes of %s upgrade and go back under a lock', {
   timeout: BUILD_MS,
-}, async (context) => {
-  const released = await buildRelease(context);
+}, async (release, context) => {
+  const released = await buildRelease(context, release);
   let version = released;
   await using cluster = await startCluster({
     nodes: 3,

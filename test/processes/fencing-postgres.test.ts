@@ -10,7 +10,7 @@ import pg from 'pg';
 import { from as copyFrom } from 'pg-copy-streams';
 import Cursor from 'pg-cursor';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { BUILD_MS, buildRelease, SECOND_RELEASE } from '../src/releases.js';
+import { BUILD_MS, buildRelease } from '../src/releases.js';
 import { requireProgram } from '../src/require-program.js';
 import { A, B } from '../suites/fencing/guard.js';
 import {
@@ -482,7 +482,7 @@ test('a new guard repairs a dropped table and says so', async () => {
 test('released triggers survive an upgrade by their owner', {
   timeout: BUILD_MS,
 }, async (context) => {
-  const release = await buildRelease(context, SECOND_RELEASE);
+  const release = await buildRelease(context, '0.1.0');
   const released = (await release.load('@raftd/fencing/postgres')).createFence(pool);
   await released.protect('log', 'billing');
   const warnings = recordWarnings();

@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 
 import { connectAs, CURRENT, libraryOf } from '../src/jobs/libraries.js';
-import { BUILD_MS, FOURTH_RELEASE } from '../src/releases.js';
+import { BUILD_MS } from '../src/releases.js';
 
 const RUNS = Number(process.env['RAFTD_JOB_RUNS'] ?? 25);
 const HOUR = 3_600_000;
@@ -210,7 +210,7 @@ function tryPlan(plan, older) {
 test('every date is billed once, or is visibly not billed and can be run', {
   timeout: BUILD_MS + RUNS * 60_000,
 }, async (context) => {
-  const older = await libraryOf(context, FOURTH_RELEASE);
+  const older = await libraryOf(context, '0.3.0');
   let missing = 0;
   const property = fc.asyncProperty(plans, async (plan) => {
     const team = await tryPlan(plan, older);

@@ -9,7 +9,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 
 import { connectAs, CURRENT, libraryOf } from '../src/jobs/libraries.js';
-import { BUILD_MS, SECOND_RELEASE, THIRD_RELEASE } from '../src/releases.js';
+import { BUILD_MS } from '../src/releases.js';
 
 const RUNS = Number(process.env['RAFTD_JOB_RUNS'] ?? 4);
 const HOUR = 3_600_000;
@@ -340,8 +340,8 @@ class Operator {
 }
 
 async function librariesOf(context) {
-  const last = await libraryOf(context, THIRD_RELEASE);
-  return { subject: CURRENT, last, second: await libraryOf(context, SECOND_RELEASE) };
+  const last = await libraryOf(context, '0.2.0');
+  return { subject: CURRENT, last, second: await libraryOf(context, '0.1.0') };
 }
 
 function tryPlan(libraries, [seed, first, plan]) {

@@ -5,14 +5,14 @@ import { startCluster } from '@raftd/scripts';
 import { expect, test } from 'vitest';
 
 import * as current from '../src/built-client.js';
-import { BUILD_MS, buildRelease, SECOND_RELEASE } from '../src/releases.js';
+import { BUILD_MS, buildRelease } from '../src/releases.js';
 
 const EVENTUALLY = { timeout: 60_000 };
 
 test('released and current workers alternate without a repeated or lost tick', {
   timeout: BUILD_MS,
 }, async (context) => {
-  const released = await (await buildRelease(context, SECOND_RELEASE)).load<typeof ClientModule>(
+  const released = await (await buildRelease(context, '0.1.0')).load<typeof ClientModule>(
     '@raftd/client',
   );
   await using cluster = await startCluster({ nodes: 1 });

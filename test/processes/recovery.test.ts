@@ -14,7 +14,7 @@ import { expect, test, vi } from 'vitest';
 
 import { logged, PATIENT, run, untilVoters } from '../src/index.js';
 import { type Grant, Site } from '../src/recovery/site.js';
-import { BUILD_MS, buildRelease, THIRD_RELEASE } from '../src/releases.js';
+import { BUILD_MS, buildRelease } from '../src/releases.js';
 
 const ASKING = { timeoutMs: 60_000, callTimeoutMs: 60_000 };
 const HIGH = 2_000_000_000_000_000n;
@@ -209,7 +209,7 @@ test('nodes that served with different copies of a third node do not serve toget
 test('a restore is refused if a directory, also of an earlier release, knew higher tokens', {
   timeout: BUILD_MS,
 }, async (context) => {
-  await using site = await backedUp(await buildRelease(context, THIRD_RELEASE));
+  await using site = await backedUp(await buildRelease(context, '0.2.0'));
   await site.stop();
   await site.start(['n2'], FORCE_HIGH);
   const high = await site.grant('n2');
@@ -234,7 +234,7 @@ test('a restore is refused if a directory, also of an earlier release, knew high
 test('nodes of an earlier release exit when they meet a recovered node', {
   timeout: BUILD_MS,
 }, async (context) => {
-  const released = await buildRelease(context, THIRD_RELEASE);
+  const released = await buildRelease(context, '0.2.0');
   await using site = await backedUp(released);
   await site.stop();
   site.version = undefined;

@@ -6,7 +6,7 @@ function skip(reason: string): never {
   throw new Error(reason);
 }
 
-for (const commit of RELEASES) {
-  process.stdout.write(`building ${commit}\n`);
-  await buildRelease({ skip }, commit);
+for (const release of RELEASES) {
+  process.stdout.write(`building ${release}\n`);
+  await buildRelease({ skip }, release);
 }

@@ -7,7 +7,7 @@ import { allocatePorts } from '@raftd/scripts';
 import { expect, onTestFinished, test } from 'vitest';
 import { requireProgram } from '../../src/index.js';
 import { docsPage, stepsOf } from '../../src/page.js';
-import { THIRD_RELEASE } from '../../src/releases.js';
+import { COMMITS } from '../../src/releases.js';
 import { EVERYTHING, find, makeSite, ROOT } from './site.js';
 
 // `npm run soak -- kubernetes` runs this. No controller or kubelet runs, so no pod starts.
@@ -93,7 +93,7 @@ test('kube-apiserver accepts the chart and the manifest', SOAK, async (context) 
 
   // The manifest applies on top of the first one that was released.
   const manifest = 'packages/cli/deploy/kubernetes/raftd.yaml';
-  await shell(`git -C ${ROOT} show 079fe8ab:${manifest} | ${apply} -f -`);
+  await shell(`git -C ${ROOT} show ${COMMITS['0.1.0']}:${manifest} | ${apply} -f -`);
   expect(await shell(`${apply} -f ${ROOT}/${manifest}`)).toContain(
     'statefulset.apps/raftd configured',
   );
@@ -104,7 +104,7 @@ async function startSite(context) {
   const site = makeSite(context);
   await startApiServer(context, site);
   const shell = (script: string) => site.run(['bash', '-euo', 'pipefail', '-c', script]);
-  await shell(`git -C ${ROOT} archive ${THIRD_RELEASE}:packages/cli/deploy | tar -x helm prometheus
+  await shell(`git -C ${ROOT} archive ${COMMITS['0.2.0']}:packages/cli/deploy | tar -x helm prometheus
     cp -rL helm/raftd released`);
   const list = async (kinds: string) =>
     JSON.parse(await shell(`kubectl get ${kinds} -l app.kubernetes.io/name -o json`)).items;

@@ -3,7 +3,7 @@ import * as current from '@raftd/client';
 import type * as InternalModule from '@raftd/client/internal';
 import * as currentInternal from '@raftd/client/internal';
 
-import { buildRelease } from '../releases.js';
+import { buildRelease, type Release } from '../releases.js';
 
 export type Library = typeof ClientModule & typeof InternalModule;
 
@@ -11,9 +11,9 @@ export const CURRENT: Library = { ...currentInternal, ...current };
 
 export async function libraryOf(
   context: Parameters<typeof buildRelease>[0],
-  commit: string,
+  version: Release,
 ): Promise<Library> {
-  const release = await buildRelease(context, commit);
+  const release = await buildRelease(context, version);
   return {
     ...(await release.load<typeof InternalModule>('@raftd/client/internal')),
     ...(await release.load<typeof ClientModule>('@raftd/client')),

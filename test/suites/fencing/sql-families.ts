@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { BUILD_MS, buildRelease, FIFTH_RELEASE } from '../../src/releases.js';
+import { BUILD_MS, buildRelease } from '../../src/releases.js';
 import { run as runCommand } from '../../src/run.js';
 import { insert, recordWarnings, type SqlAdapter } from './sql-adapter.js';
 import { attempt } from './sql-protection.js';
@@ -186,7 +186,7 @@ export function testFamilies(sql: SqlAdapter) {
   test('workers of 0.4.0 write beside families', {
     timeout: BUILD_MS,
   }, async (context) => {
-    const release = await buildRelease(context, FIFTH_RELEASE);
+    const release = await buildRelease(context, '0.4.0');
     const released = await release.load(`@raftd/fencing/${sql.dialect}`);
     const old = released.createFence(sql.pool(2));
     await createAccounts();

@@ -3,7 +3,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { isStopped } from '../../src/process-state.js';
-import { BUILD_MS, buildRelease, SECOND_RELEASE } from '../../src/releases.js';
+import { BUILD_MS, buildRelease } from '../../src/releases.js';
 import { A, B } from './guard.js';
 import { insert, LOG, pausedWrite, type SqlAdapter, waiting } from './sql-adapter.js';
 import { gate, outcome } from './store-contract.js';
@@ -162,7 +162,7 @@ export function testTakeover(sql: SqlAdapter) {
   test('a released fence is upgraded in place, and serves both', {
     timeout: BUILD_MS,
   }, async (context) => {
-    const release = await buildRelease(context, SECOND_RELEASE);
+    const release = await buildRelease(context, '0.1.0');
     const { createFence } = await release.load(`@raftd/fencing/${sql.dialect}`);
     const released = async () => createFence(await sql.connect(), { idleTimeoutMs: 0 });
     await (await released()).raise(A);

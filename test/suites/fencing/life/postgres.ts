@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { BUILD_MS, FOURTH_RELEASE } from '../../../src/releases.js';
+import { BUILD_MS } from '../../../src/releases.js';
 import { recordWarnings } from '../sql-adapter.js';
 import { attempt } from '../sql-protection.js';
 import { outcome } from '../store-contract.js';
@@ -52,7 +52,7 @@ export function testPostgres(begin: (format?: string, guards?) => Promise<Life>,
     const life = await begin();
     const fence = life.guards.createFence(await life.db.as());
     await fence.install();
-    const released = (await loadRelease(context, FOURTH_RELEASE)).SCHEMA_SQL;
+    const released = (await loadRelease(context, '0.3.0')).SCHEMA_SQL;
     const throughKnex = released.replace('?', () => '$1');
     recordWarnings();
     await life.db.run(throughKnex);

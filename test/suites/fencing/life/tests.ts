@@ -2,13 +2,7 @@ import { findDatabaseProgram } from '@raftd/scripts';
 import fc from 'fast-check';
 import { afterAll, beforeEach, expect, test } from 'vitest';
 import { blocksOf, docsPage } from '../../../src/page.js';
-import {
-  BUILD_MS,
-  buildRelease,
-  FIFTH_RELEASE,
-  FOURTH_RELEASE,
-  LAST_RELEASE,
-} from '../../../src/releases.js';
+import { BUILD_MS, buildRelease, type Release, releasesSince } from '../../../src/releases.js';
 import { requireProgram } from '../../../src/require-program.js';
 import { openLibrary } from '../libraries.mjs';
 import { attempt } from '../sql-protection.js';
@@ -25,8 +19,8 @@ const AsyncFunction = (async () => {}).constructor;
 export function testLife(dialect: 'postgres' | 'mysql') {
   let servers: Servers;
   let guards;
-  const load = async (context, commit?: string) =>
-    await (await buildRelease(context, commit)).load(`@raftd/fencing/${dialect}`);
+  const load = async (context, release: Release) =>
+    await (await buildRelease(context, release)).load(`@raftd/fencing/${dialect}`);
   const current = () =>
     dialect === 'mysql' ? import('@raftd/fencing/mysql') : import('@raftd/fencing/postgres');
 
@@ -172,11 +166,11 @@ export function testLife(dialect: 'postgres' | 'mysql') {
     await life.verify();
   });
 
-  for (const commit of [FOURTH_RELEASE, FIFTH_RELEASE, LAST_RELEASE])
-    test(`the fence of ${commit.slice(0, 8)} is upgraded, and its workers keep working`, {
+  for (const release of releasesSince('0.3.0'))
+    test(`the fence of ${release} is upgraded, and its workers keep working`, {
       timeout: BUILD_MS,
     }, async (context) => {
-      const released = await load(context, commit);
+      const released = await load(context, release);
       const life = await begin('ROW', released);
       const act = (module, kind: string, choices = {}) =>
         Object.assign(life, { guards: module }).step(kind, choices);
