@@ -84,7 +84,8 @@ test('200 freezes and kills lose no acknowledged update, and show no partial fil
   await lastLineOf(current);
   await fence.raise(own(1_000n));
   const hidden = readdirSync(join(directory, '.raftd-fence'), { recursive: true });
-  expect(hidden.slice(1)).toEqual([expect.stringMatching(/1000\.token$/)]);
+  const files = hidden.filter((name) => /\/\d/.test(name));
+  expect(files).toEqual([expect.stringMatching(/1000\.token$/)]);
   reader.send('');
   expect(await reader.next()).toBe('every read was whole');
   reader.signal('SIGKILL');
@@ -115,7 +116,8 @@ test('a full disk leaves the old file, and the next holder frees what was staged
     await fence.write(grant(1n), 'report', Buffer.alloc(2e6)).catch(({ code }) => say(code));
     say(fs.readFileSync('report'));
     // A holder was killed when it had filled the disk.
-    const staged = '.raftd-fence/' + fs.readdirSync('.raftd-fence') + '/1.killed.staged';
+    const folder = fs.readdirSync('.raftd-fence').find((name) => name !== '.keep');
+    const staged = '.raftd-fence/' + folder + '/1.killed.staged';
     await fs.promises.writeFile(staged, Buffer.alloc(2e6)).catch(({ code }) => say(code));
     await fence.write(grant(2n), 'report', 'new');
     say(fs.readFileSync('report'));`);

@@ -17,7 +17,7 @@ vi.mock('node:fs/promises', async (load) => {
   const { readFileSync, renameSync } = await import('node:fs');
   const rename = async (from, to) => {
     renameSync(from, to);
-    disk.renamed.push(readFileSync(to, 'utf8'));
+    if (!to.includes('.raftd-fence')) disk.renamed.push(readFileSync(to, 'utf8'));
   };
   const operations = Object.entries({ ...(await load()), rename }).map(([name, it]) => [
     name,
@@ -29,8 +29,10 @@ vi.mock('node:fs/promises', async (load) => {
 let directory = '';
 const at = (...names: string[]) => join(directory, ...names);
 const read = (name = 'report') => fs.readFileSync(at(name), 'utf8');
+const lockFolder = () =>
+  at('.raftd-fence', ...fs.readdirSync(at('.raftd-fence')).filter((name) => name[0] !== '.'));
 const hidden = () =>
-  fs.readdirSync(at('.raftd-fence')).flatMap((it) => fs.readdirSync(at('.raftd-fence', it)));
+  fs.readdirSync(lockFolder()).filter((name) => name !== '.keep');
 
 beforeEach(() => {
   directory = fs.mkdtempSync(join(tmpdir(), 'raftd-files-'));
@@ -120,10 +122,9 @@ describe('three writers, interleaved at every file operation', () => {
     [
       'write lists the folder before it stages',
       (name, path, writer) => {
-        const hidden = at('.raftd-fence');
         // A write looks at its target before it stages.
         if (name === 'lstat' && path === at('report'))
-          earlyListings[writer] = fs.readdirSync(join(hidden, ...fs.readdirSync(hidden)));
+          earlyListings[writer] = hidden();
         if (name !== 'readdir') return undefined;
         const listing = earlyListings[writer];
         earlyListings[writer] = undefined;
@@ -203,10 +204,11 @@ test('a stream that cannot arrive whole leaves the old file', async () => {
 
 test('the caller may read a header first, and write one stream to two files', async () => {
   const fence = createFence(directory);
-  const stream = new PassThrough().end('head,rest');
-  stream.read(5);
-  await Promise.all([fence.write(A, 'report', stream), fence.write(A, 'copy', stream)]);
-  expect([read(), read('copy')]).toEqual(['rest', 'rest']);
+  const [headed, shared] = ['head,rest', 'both'].map((text) => new PassThrough().end(text));
+  headed.read(5);
+  await fence.write(A, 'report', headed);
+  await Promise.all([fence.write(A, 'one', shared), fence.write(A, 'other', shared)]);
+  expect([read(), read('one'), read('other')]).toEqual(['rest', 'both', 'both']);
 });
 
 test("a stream obeys its other pipe's backpressure", async () => {
@@ -249,7 +251,7 @@ test('the content is synced before the rename, and its directory afterwards', as
   disk.around = async (run, name, [path, flags]) => {
     const result = await run();
     if (
-      name === 'rename' ||
+      (name === 'rename' && path.endsWith('.staged')) ||
       name === 'link' ||
       (String(path).endsWith('5.token') && name === 'unlink')
     )
@@ -263,9 +265,25 @@ test('the content is synced before the rename, and its directory afterwards', as
 
 test.each(['', '{}', 'null'])('the damaged record %j accepts no grant', async (text) => {
   await createFence(directory).raise(A);
-  fs.writeFileSync(at('.raftd-fence', ...fs.readdirSync(at('.raftd-fence')), '5.token'), text);
+  fs.writeFileSync(join(lockFolder(), '5.token'), text);
   for (const grant of [A, B])
     expect(await outcome(createFence(directory).raise(grant))).toBe('FENCE_DAMAGED');
+});
+
+test('the first writers of a directory create its folders together', async () => {
+  const names = Array.from({ length: 20 }, (_, at) => `file-${at}`);
+  await Promise.all(names.map((name) => createFence(directory).write(A, name, name)));
+  expect(new Set(fs.readdirSync(directory))).toEqual(new Set(['.raftd-fence', ...names]));
+  expect(hidden()).toEqual(['5.token']);
+});
+
+test('a mount that denies chmod and chown takes new files', async () => {
+  const deny = () => Promise.reject(Object.assign(new Error('denied'), { code: 'EPERM' }));
+  disk.around = async (run, name) =>
+    name === 'open' ? Object.assign(await run(), { chmod: deny, chown: deny }) : run();
+  fs.chmodSync(directory, 0o777);
+  await createFence(directory).write(A, 'report', 'new');
+  expect(read()).toBe('new');
 });
 
 test('a missing directory is not created', async () => {

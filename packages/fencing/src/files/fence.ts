@@ -94,7 +94,7 @@ export class Fence extends BaseFence {
       });
       return raised;
     };
-    const raised = await folder.withStaged(grant?.token ?? 0n, content, target.stats, publish);
+    const raised = await folder.withStaged(grant?.token ?? 0n, content, target, publish);
     await syncDirectory(dirname(target.path)).catch((error: unknown) => {
       throw outcomeUnknown(grant, error);
     });

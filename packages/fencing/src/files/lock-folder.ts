@@ -2,16 +2,16 @@
 //
 //   TOKEN.token          a record, with the JSON of { lock, holder }
 //   TOKEN.RANDOM.staged  content that has not been renamed into place yet
+//   .keep                empty, and missing from the folders of 0.6.0
 
 import { createHash, randomUUID } from 'node:crypto';
-import type { Stats } from 'node:fs';
-import { link, mkdir, readdir, readFile, unlink } from 'node:fs/promises';
+import { link, open, readdir, readFile, rename, unlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { type Maximum, parseMaximum } from '../rule.js';
 import type { FileContent } from './content.js';
-import { createSynced, except, syncDirectory } from './disk.js';
-
-export const HIDDEN = '.raftd-fence';
+import { except, makeLike, syncDirectory } from './disk.js';
+import { createShared, HIDDEN, temporaryPathIn, withRemedy } from './sharing.js';
+import type { Target } from './target.js';
 
 export interface FolderEntry {
   readonly path: string;
@@ -20,10 +20,12 @@ export interface FolderEntry {
 }
 
 export class LockFolder {
+  readonly #directory: string;
   readonly #lock: string;
   readonly #path: string;
 
   constructor(directory: string, lock: string) {
+    this.#directory = directory;
     this.#lock = lock;
     this.#path = join(directory, HIDDEN, createHash('sha256').update(lock).digest('hex'));
   }
@@ -31,14 +33,14 @@ export class LockFolder {
   /** Does not create the user's directory, which may be a volume that is not mounted. */
   async create(): Promise<void> {
     for (const path of [dirname(this.#path), this.#path]) {
-      await except(mkdir(path), 'EEXIST');
+      await createShared(path).catch(this.#explain);
       await syncDirectory(dirname(path));
     }
   }
 
   /** Ignores the files of other programs, such as `.DS_Store`. */
   async list(): Promise<readonly FolderEntry[]> {
-    const names = (await except(readdir(this.#path), 'ENOENT')) ?? [];
+    const names = (await except(readdir(this.#path), 'ENOENT').catch(this.#explain)) ?? [];
     return names.flatMap((name) => {
       const [, token, kind] = /^(0|[1-9]\d*)\.(token|.+\.staged)$/.exec(name) ?? [];
       if (token === undefined) return [];
@@ -47,7 +49,8 @@ export class LockFolder {
   }
 
   async read(token: bigint): Promise<Maximum | undefined> {
-    const text = await except(readFile(this.#recordPath(token), 'utf8'), 'ENOENT');
+    const reading = readFile(this.#recordPath(token), 'utf8');
+    const text = await except(reading, 'ENOENT').catch(this.#explain);
     return text === undefined ? undefined : parseMaximum(this.#lock, token, holderIn(text));
   }
 
@@ -63,20 +66,30 @@ export class LockFolder {
     }
   }
 
-  /** Stages content for as long as `use` runs. `use` must rename or delete the file, or throw. */
+  /** Stages content for as long as `use` runs. `use` must rename the file, or throw. */
   async withStaged<T>(
     token: bigint,
     content: FileContent,
-    like: Stats | undefined,
+    target: Target,
     use: (path: string) => Promise<T>,
   ): Promise<T> {
-    const path = join(this.#path, `${token}.${randomUUID()}.staged`);
+    // A file gets its group and default ACL from the directory in which it is created.
+    let path = temporaryPathIn(dirname(target.path));
+    const file = await open(path, 'wx', target.stats?.mode);
     try {
-      await createSynced(path, content, like);
+      try {
+        const staged = this.#stagedPath(token);
+        await rename(path, staged).catch(this.#explain);
+        path = staged;
+        await writeFile(file, content);
+        if (target.stats !== undefined) await makeLike(file, target.stats);
+        await file.sync();
+      } finally {
+        await file.close();
+      }
       return await use(path);
     } catch (error) {
-      // If this fails too, the next holder deletes the file.
-      await unlink(path).catch(() => undefined);
+      await discard(path);
       throw error;
     }
   }
@@ -85,14 +98,23 @@ export class LockFolder {
    * Creates a record, whole or not at all. Returns false if the token has one already, or a newer
    * holder has interfered.
    */
-  addRecord({ token, holder }: Maximum): Promise<boolean> {
-    const json = JSON.stringify({ lock: this.#lock, holder });
-    return this.withStaged(token, json, undefined, async (path) => {
+  async addRecord({ token, holder }: Maximum): Promise<boolean> {
+    const path = this.#stagedPath(token);
+    const file = await open(path, 'wx').catch(this.#explain);
+    try {
+      try {
+        await writeFile(file, JSON.stringify({ lock: this.#lock, holder }));
+        // The folder decides who can read it, not this user's umask. Some mounts have no modes.
+        await file.chmod(0o644).catch(() => undefined);
+        await file.sync();
+      } finally {
+        await file.close();
+      }
       const linking = link(path, this.#recordPath(token)).then(() => true);
-      const isAdded = await except(linking, 'EEXIST', 'ENOENT');
-      await except(unlink(path), 'ENOENT');
-      return isAdded === true;
-    });
+      return (await except(linking, 'EEXIST', 'ENOENT')) === true;
+    } finally {
+      await discard(path);
+    }
   }
 
   /**
@@ -102,17 +124,34 @@ export class LockFolder {
   async supersede(entries: readonly FolderEntry[]): Promise<void> {
     await syncDirectory(this.#path);
     const inOrder = entries.toSorted((one, other) => Number(one.isRecord) - Number(other.isRecord));
-    for (const { path } of inOrder) await except(unlink(path), 'ENOENT');
+    for (const { path } of inOrder) await this.#delete(path);
   }
 
   async discardStaged(below: bigint): Promise<void> {
     for (const { path, token, isRecord } of await this.list())
-      if (!isRecord && token < below) await except(unlink(path), 'ENOENT');
+      if (!isRecord && token < below) await this.#delete(path);
   }
+
+  async #delete(path: string): Promise<void> {
+    await except(unlink(path), 'ENOENT').catch(this.#explain);
+  }
+
+  readonly #explain = async (error: unknown): Promise<never> => {
+    throw await withRemedy(error, this.#directory);
+  };
 
   #recordPath(token: bigint): string {
     return join(this.#path, `${token}.token`);
   }
+
+  #stagedPath(token: bigint): string {
+    return join(this.#path, `${token}.${randomUUID()}.staged`);
+  }
+}
+
+/** If this fails, the next holder deletes the staged file. */
+function discard(path: string): Promise<void> {
+  return unlink(path).catch(() => undefined);
 }
 
 /** The highest token that has a record. */

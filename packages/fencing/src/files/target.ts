@@ -5,7 +5,7 @@ import { lstat, realpath } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { FenceError } from '../fence-error.js';
 import { except } from './disk.js';
-import { HIDDEN } from './lock-folder.js';
+import { HIDDEN } from './sharing.js';
 
 export interface Target {
   /** Absolute, and without links. */
