@@ -1,38 +1,47 @@
 import { defineConfig } from 'vitest/config';
+import { BUILT, builtModules } from './scripts/src/test/built-modules.js';
 import { COUNTS_VARIABLE, CountingReporter } from './scripts/src/test/counts.js';
+import { ProgressReporter } from './scripts/src/test/progress.js';
 import {
   BRANCHES_VARIABLE,
+  BUILT_VARIABLE,
+  OUTPUT_VARIABLE,
   PROJECTS,
   SOAK_TAGS,
-  VERBOSE_VARIABLE,
 } from './scripts/src/test/projects.js';
+import { LongestFirst } from './scripts/src/test/sequencer.js';
 
-// Sources, not dist: one truth while developing. Real processes (test/) run dist.
+// `npm test` builds first, and runs the build. Vitest by itself, as in watch mode, runs the sources.
+const isBuilt = process.env[BUILT_VARIABLE] !== undefined;
 const source = { conditions: ['@raftd/source', 'node'] };
 
 // Set by npm test, which ends with the counts.
 const countsFile = process.env[COUNTS_VARIABLE];
-const isVerbose = process.env[VERBOSE_VARIABLE] !== undefined;
+const output = process.env[OUTPUT_VARIABLE];
+const isVerbose = output === 'verbose';
 const branches = Object.entries<number>(JSON.parse(process.env[BRANCHES_VARIABLE] ?? '{}'));
 
 export default defineConfig({
-  ssr: { resolve: source },
-  resolve: source,
   test: {
     pool: 'forks',
     // By itself it leaves a core idle, which on two of them doubles the time.
     maxWorkers: '100%',
     disableConsoleIntercept: isVerbose,
     reporters: [
-      isVerbose ? 'verbose' : 'default',
+      ...(output === 'quiet' ? ['minimal', new ProgressReporter()] : [output ?? 'default']),
       ...(countsFile === undefined ? [] : [new CountingReporter(countsFile)]),
     ],
     // Tests wait for a condition with `expect.poll`. The limit only ends a wait that would hang.
     expect: { poll: { timeout: 60_000, interval: 20 } },
     tags: Object.entries(SOAK_TAGS).map(([name, description]) => ({ name, description })),
     setupFiles: ['test/suites/property-seed.ts'],
-    projects: PROJECTS.map(({ name, include, exclude = [], timeoutMs, sharesProcess = false }) => ({
+    sequence: { sequencer: LongestFirst },
+    server: { deps: { external: [BUILT] } },
+    projects: PROJECTS.map(({ name, include, exclude = [], timeoutMs, sharesProcess, needsSources }) => ({
       extends: true,
+      ...(isBuilt && !needsSources
+        ? { plugins: [builtModules()] }
+        : { ssr: { resolve: source }, resolve: source }),
       test: {
         name,
         include: [...include],
@@ -40,11 +49,11 @@ export default defineConfig({
         testTimeout: timeoutMs,
         hookTimeout: timeoutMs,
         isolate: !sharesProcess,
-        setupFiles: ['processes', 'long', 'smoke'].includes(name)
+        setupFiles: ['processes', 'smoke'].includes(name)
           ? ['test/suites/node-crashes.ts']
           : [],
         // Each file starts a cluster, so by default two run at once, after the other projects.
-        ...(['processes', 'long'].includes(name) && { maxWorkers: 2, sequence: { groupOrder: 1 } }),
+        ...(name === 'processes' && { maxWorkers: 2, sequence: { groupOrder: 1 } }),
       },
     })),
     coverage: {

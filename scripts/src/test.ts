@@ -1,51 +1,62 @@
-// npm test, and with --full --long npm run test:full: runs the projects of test/projects.ts and
-// checks their branch coverage. Other arguments go to vitest: -u rewrites golden traces, and a
-// path selects files from any project. --sim-coverage checks the coverage of the simulator's tests.
+// npm test, and with --full npm run test:full: runs the projects of test/projects.ts. --gated also
+// checks the branch coverage of npm test, and --sim-coverage that of the simulator's tests. Other
+// arguments go to vitest: -u rewrites golden traces, and a path selects files from any project.
 // The last line is always `N passed, N failed`.
 
 import { spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { getPriority, setPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Counts } from './test/counts.js';
-import { COUNTS_VARIABLE, describeCounts, readCounts } from './test/counts.js';
+import { COUNTS_VARIABLE, describeCounts, readResults, type Results } from './test/counts.js';
 import {
   BRANCHES_VARIABLE,
+  BUILT_VARIABLE,
+  OUTPUT_VARIABLE,
   SIM_BRANCHES,
   SOAK_TAGS,
   SUITES,
   type TestRun,
 } from './test/projects.js';
+import { describeTimes, slowestFirst } from './test/times.js';
 
 type Settings = Omit<TestRun, 'projects'>;
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const directory = mkdtempSync(join(tmpdir(), 'raftd-test-'));
-const counts: Counts[] = [];
+const results: Results[] = [];
 const times: string[] = [];
 /** Printed at the end, so that it does not mix with the output of other runs. */
 const backgroundOutput: string[] = [];
 
-const suites = (['full', 'long'] as const).filter((name) => process.argv.includes(`--${name}`));
-const args = process.argv.slice(2).filter((arg) => arg !== '--full' && arg !== '--long');
+const suite = (['full', 'gated'] as const).find((name) => process.argv.includes(`--${name}`));
+const args = process.argv.slice(2).filter((arg) => arg !== `--${suite}`);
 const everything = args.every((arg) => arg === '-u' || arg === '--update');
 if (args.includes('--sim-coverage')) {
   // The required percentages apply to the tests' own seeds.
   delete process.env['RAFTD_SEED'];
   await runTests('sim', ['sim/test/', '--project=!checkers'], { branches: SIM_BRANCHES });
 } else if (everything) {
-  const runs = suites.length === 0 ? SUITES.quick : suites.flatMap((name) => SUITES[name]);
+  const runs = SUITES[suite ?? 'quick'];
   const background = runs.filter(isBackground).map(runProjects);
   for (const run of runs) if (!isBackground(run)) await runProjects(run);
   await Promise.all(background);
+  recordTimes();
 } else {
   await runTests('selected', args, {});
 }
 rmSync(directory, { recursive: true, force: true });
-process.exitCode = counts.some((run) => run.failed > 0) ? 1 : 0;
-process.stdout.write(`${backgroundOutput.join('')}\ntime: ${times.join(', ')}\n`);
-process.stdout.write(`${describeCounts(counts)}\n`);
+process.exitCode = results.some((run) => run.failed > 0) ? 1 : 0;
+process.stdout.write(`${backgroundOutput.join('')}${describeTimes(results)}`);
+process.stdout.write(`time: ${times.join(', ')}\n`);
+process.stdout.write(`${describeCounts(results)}\n`);
+
+function recordTimes(): void {
+  const folder = join(root, 'node_modules', '.raftd');
+  const lines = slowestFirst(results).map(({ file, ms }) => `${ms}\t${file}\n`);
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, `times-${suite ?? 'quick'}.tsv`), lines.join(''));
+}
 
 function isBackground({ backgroundNice }: Settings): boolean {
   return backgroundNice !== undefined;
@@ -59,12 +70,13 @@ function runProjects(run: TestRun): Promise<void> {
 
 async function runTests(name: string, selection: string[], settings: Settings): Promise<void> {
   const started = performance.now();
-  counts.push(await runVitest(name, selection, settings));
+  results.push(await runVitest(name, selection, settings));
   times.push(`${name} ${Math.round((performance.now() - started) / 1_000)} s`);
 }
 
-async function runVitest(name: string, vitestArgs: string[], settings: Settings): Promise<Counts> {
-  const { workers, backgroundNice, branches } = settings;
+async function runVitest(name: string, vitestArgs: string[], settings: Settings): Promise<Results> {
+  const { workers, backgroundNice, branches, isQuiet } = settings;
+  const isCovered = branches !== undefined || vitestArgs.some((it) => it.startsWith('--coverage'));
   const countsFile = join(directory, `${name}.json`);
   const vitest = join(root, 'node_modules', 'vitest', 'vitest.mjs');
   const output = isBackground(settings) ? 'pipe' : 'inherit';
@@ -73,6 +85,9 @@ async function runVitest(name: string, vitestArgs: string[], settings: Settings)
     stdio: ['ignore', output, output],
     env: {
       ...(workers !== undefined && { VITEST_MAX_WORKERS: String(workers) }),
+      ...(isQuiet === true && { [OUTPUT_VARIABLE]: 'quiet' }),
+      // Tests start thousands of Node.js processes, which then compile each module only once.
+      ...(!isCovered && { [BUILT_VARIABLE]: '1', NODE_COMPILE_CACHE: join(directory, 'compiled') }),
       ...process.env,
       // Test files share what they build here.
       RAFTD_TEST_DIRECTORY: directory,
@@ -88,7 +103,7 @@ async function runVitest(name: string, vitestArgs: string[], settings: Settings)
     child.on('error', reject);
     child.on('close', resolve);
   });
-  const run = readCounts(countsFile);
+  const run = readResults(countsFile);
   if (code === 0 || run.failed > 0) return run;
   // The run failed for another reason, such as too little coverage.
   return { ...run, failed: 1, failures: [`${name}: exited with code ${code}; see its output`] };

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { PROJECTS, SUITES } from '../src/test/projects.js';
+import { LONGEST, PROJECTS, SUITES } from '../src/test/projects.js';
 
 const included = PROJECTS.flatMap(({ include }) => include);
 
@@ -10,12 +10,14 @@ test('what one project excludes, another includes', () => {
 });
 
 test('the suites run each project once, except those of the soak', () => {
-  const run = Object.values(SUITES).flatMap((runs) => runs.flatMap(({ projects }) => projects));
-  expect([...run, 'soak', 'checkers'].sort()).toEqual(PROJECTS.map(({ name }) => name).sort());
+  for (const quick of [SUITES.quick, SUITES.gated]) {
+    const run = [...quick, ...SUITES.full].flatMap(({ projects }) => projects);
+    expect([...run, 'soak', 'checkers'].sort()).toEqual(PROJECTS.map(({ name }) => name).sort());
+  }
 });
 
 test('every file that a project names exists', () => {
-  const files = included.filter((pattern) => !pattern.includes('*'));
+  const files = [...included, ...LONGEST].filter((pattern) => !pattern.includes('*'));
   expect(files.filter((file) => !existsSync(new URL(`../../${file}`, import.meta.url)))).toEqual(
     [],
   );

@@ -1,7 +1,8 @@
 import { type ChildProcess, execFile, execFileSync, spawn } from 'node:child_process';
-import { chownSync, mkdtempSync, rmSync } from 'node:fs';
+import { chownSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { rename } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 
 import { allocatePorts } from '../cluster/ports.js';
@@ -9,7 +10,10 @@ import { allocatePorts } from '../cluster/ports.js';
 type CommandLine = readonly [program: string, ...args: string[]];
 
 export interface ServerSpec {
+  /** Creates the folder `data`. */
   readonly initialize?: (directory: string) => CommandLine;
+  /** The servers of one test run that have the same template start from copies of one `data`. */
+  readonly template?: string;
   readonly run: (directory: string, port: number) => CommandLine;
   readonly url: (port: number) => string;
   /** Variables in addition to this process's own. */
@@ -25,6 +29,8 @@ export interface ServerSpec {
 }
 
 const START_TIMEOUT_MS = 90_000;
+
+const execute = promisify(execFile);
 
 /** A database server on a free loopback port, with its data in a temporary directory. */
 export class DatabaseServer {
@@ -93,8 +99,7 @@ export class DatabaseServer {
 
   async #initialize(): Promise<void> {
     if (this.#user !== undefined) chownSync(this.directory, this.#user.uid, this.#user.gid);
-    const [program, ...args] = this.#spec.initialize?.(this.directory) ?? [];
-    if (program !== undefined) await promisify(execFile)(program, args, this.#options);
+    await this.#createData();
     for (let attempt = 1; ; attempt += 1) {
       [this.#port = 0] = await allocatePorts(1);
       try {
@@ -103,6 +108,21 @@ export class DatabaseServer {
         if (attempt === 5 || !/already in use/.test(String(error))) throw error;
       }
     }
+  }
+
+  async #createData(): Promise<void> {
+    const [program, ...args] = this.#spec.initialize?.(this.directory) ?? [];
+    if (program === undefined) return;
+    const [run, { template }] = [process.env['RAFTD_TEST_DIRECTORY'], this.#spec];
+    const saved = run && template && join(run, template);
+    const data = join(this.directory, 'data');
+    if (saved && existsSync(saved)) return void (await execute('cp', ['-a', saved, data]));
+    await execute(program, args, this.#options);
+    if (!saved) return;
+    const copy = `${saved}-${basename(this.directory)}`;
+    await execute('cp', ['-a', data, copy]);
+    // Another server may have been first.
+    await rename(copy, saved).catch(() => undefined);
   }
 
   async #spawn(): Promise<void> {

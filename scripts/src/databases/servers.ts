@@ -40,6 +40,7 @@ export function startPostgres(settings: readonly string[] = []): Promise<Databas
       '--encoding=UTF8',
       '--no-sync',
     ],
+    template: 'postgres',
     run: (directory, port) => [
       program('postgres', 'postgresql'),
       `-D${directory}/data`,
@@ -99,6 +100,7 @@ export function startMariaDb(settings: readonly string[] = []): Promise<Database
       ...options(directory),
       '--auth-root-authentication-method=normal',
     ],
+    template: 'mariadb',
     run: (directory, port) => [
       program('mariadbd', 'mariadb-server'),
       ...options(directory),

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import type { Reporter, TestCase, TestModule } from 'vitest/node';
+import { type Times, timesOf } from './times.js';
 
 export interface Counts {
   readonly passed: number;
@@ -9,6 +10,8 @@ export interface Counts {
   readonly failures: readonly string[];
 }
 
+export type Results = Counts & Times;
+
 /** The prefix of failure lines, which lets scripts find them. */
 const FAILURE_MARK = '✗';
 const FAILURE_CHARS_MAX = 400;
@@ -16,7 +19,7 @@ const FAILURE_CHARS_MAX = 400;
 /** The variable that names the output file for the counts. vitest.config.ts reads it. */
 export const COUNTS_VARIABLE = 'RAFTD_TEST_COUNTS';
 
-/** A vitest reporter that counts results. It runs in addition to the normal reporter. */
+/** A vitest reporter that records results and times. It runs in addition to the normal reporter. */
 export class CountingReporter implements Reporter {
   readonly #file: string;
 
@@ -25,7 +28,8 @@ export class CountingReporter implements Reporter {
   }
 
   onTestRunEnd(modules: readonly TestModule[], unhandledErrors: readonly SerializedError[]): void {
-    writeFileSync(this.#file, JSON.stringify(countTests(modules, unhandledErrors)));
+    const results: Results = { ...countTests(modules, unhandledErrors), ...timesOf(modules) };
+    writeFileSync(this.#file, JSON.stringify(results));
   }
 }
 
@@ -61,16 +65,18 @@ function describeFailure(where: string, error: { readonly message: string } | un
   return `${where}: ${reason}`.slice(0, FAILURE_CHARS_MAX);
 }
 
-const FAILED_WHOLE: Counts = {
+const FAILED_WHOLE: Results = {
   passed: 0,
   failed: 1,
   failures: ['a test run exited before it finished'],
+  files: [],
+  nearLimit: [],
 };
 
-/** Reads a run's counts. A run that wrote none, such as a killed one, counts as one failure. */
-export function readCounts(file: string): Counts {
+/** Reads a run's results. A run that wrote none, such as a killed one, counts as one failure. */
+export function readResults(file: string): Results {
   if (!existsSync(file)) return FAILED_WHOLE;
-  return JSON.parse(readFileSync(file, 'utf8')) as Counts;
+  return JSON.parse(readFileSync(file, 'utf8')) as Results;
 }
 
 /** Formats one line per failure, then the summary line that CI reads. */

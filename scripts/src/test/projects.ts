@@ -9,6 +9,8 @@ export interface TestProject {
   readonly timeoutMs: number;
   /** Runs many files in one process, which saves loading and compiling the sources for each. */
   readonly sharesProcess?: boolean;
+  /** Never runs the build, because `vi.mock` affects only the modules that vitest compiles. */
+  readonly needsSources?: boolean;
 }
 
 /** One run of vitest. */
@@ -17,6 +19,8 @@ export interface TestRun {
   /** The number of files at a time. Default: one per core. */
   readonly workers?: number;
   readonly branches?: Percentages;
+  /** Prints only its progress and its failures. */
+  readonly isQuiet?: boolean;
   /** If set, it runs at the same time as the suite's other runs, with this niceness. */
   readonly backgroundNice?: number;
 }
@@ -27,8 +31,11 @@ export type Percentages = Readonly<Record<string, number>>;
 /** The variable that passes a run's `branches` to vitest.config.ts, as JSON. */
 export const BRANCHES_VARIABLE = 'RAFTD_TEST_BRANCHES';
 
-/** If this variable is set, vitest.config.ts prints each test and its output at once. */
-export const VERBOSE_VARIABLE = 'RAFTD_TEST_VERBOSE';
+/** With `verbose`, vitest.config.ts prints each test and its output at once. Also: `quiet`. */
+export const OUTPUT_VARIABLE = 'RAFTD_TEST_OUTPUT';
+
+/** If this variable is set, the build is current, and tests run it instead of the sources. */
+export const BUILT_VARIABLE = 'RAFTD_TEST_BUILT';
 
 /** Coverage slows the simulator too much for CI, so only `npm run soak` requires this. */
 export const SIM_BRANCHES: Percentages = { raft: 98, coordinator: 95 };
@@ -38,7 +45,6 @@ export const SIM_BRANCHES: Percentages = { raft: 98, coordinator: 95 };
  * coverage.
  */
 const SLOW = [
-  'packages/cli/test/raftctl/commands.test.ts',
   'packages/client/test/crowd.test.ts',
   'packages/client/test/fail-closed.test.ts',
   'packages/gateway/test/parsers.test.ts',
@@ -65,12 +71,11 @@ const SLOW = [
 /** Real three-node clusters. These must need no program other than Node.js. */
 const SMOKE_PROCESSES = ['test/processes/leader-kill.test.ts', 'test/processes/range.test.ts'];
 
-/** The longest tests of real processes: recovery, and small runs of the soak's jobs. */
-const LONG = [
-  ...['recovery', 'recovery-neighbors', 'recovery-sequences', 'auto-rejoin', 'how-tos'],
-  ...['kills', 'damaged-files', 'port', 'overload', 'overlap', 'billing', 'bank', 'sick-nodes'],
-  ...['job-outcomes', 'job-dates', 'file-guard', 'etcd/differential', 'etcd/restarts'],
-].map((name) => `test/processes/${name}.test.ts`);
+/** The files that start first in their runs. Each run prints its slowest files. */
+export const LONGEST: readonly string[] = [
+  'sim/test/safety.property.test.ts',
+  'test/processes/leader-kill.test.ts',
+];
 
 /** At most one leader per term, among other invariants. */
 const SAFETY = 'sim/test/safety.property.test.ts';
@@ -114,28 +119,43 @@ export function filesTagged(tag: keyof typeof SOAK_TAGS): readonly string[] {
     .filter((path) => tagged.test(readFileSync(new URL(path, ROOT), 'utf8')));
 }
 
+/** The test files in these folders, except those that `SLOW` lists, whose text passes `check`. */
+function filesIn(folders: readonly string[], check: (text: string) => boolean): readonly string[] {
+  return folders
+    .flatMap((folder) => {
+      const files = readdirSync(new URL(folder, ROOT), { recursive: true, encoding: 'utf8' });
+      return files.map((file) => `${folder}/${withSlashes(file)}`);
+    })
+    .filter((path) => path.endsWith('.test.ts') && !SLOW.includes(path))
+    .filter((path) => check(readFileSync(new URL(path, ROOT), 'utf8')));
+}
+
 /** Matches a test that changes or measures its whole process: mocks, fake timers, the heap. */
 const NEEDS_OWN_PROCESS = /\bvi\.|\bgc\b|globalThis|\bprocess\.(?!env\['RAFTD_SEED|platform)/;
 
+const testsOf = (...names: string[]): string[] => names.map((name) => `packages/${name}/test`);
+const canShare = (text: string): boolean => !NEEDS_OWN_PROCESS.test(text);
+
 /** The test files of packages without IO that can share a process. */
-const PURE = ['queues', 'raft', 'coordinator', 'protocol', 'server', 'client', 'testing']
-  .flatMap((name) => {
-    const directory = `packages/${name}/test/`;
-    const files = readdirSync(new URL(directory, ROOT), { recursive: true, encoding: 'utf8' });
-    return files.map((file) => directory + withSlashes(file));
-  })
-  .filter((path) => path.endsWith('.test.ts') && !SLOW.includes(path))
-  .filter((path) => !NEEDS_OWN_PROCESS.test(readFileSync(new URL(path, ROOT), 'utf8')));
+const CORE = filesIn(testsOf('raft', 'coordinator'), canShare);
+const PURE = filesIn(testsOf('queues', 'protocol', 'server', 'client', 'testing'), canShare);
+
+const MOCKS = filesIn(
+  [...testsOf('cli', 'client', 'node', 'protocol', 'storage'), 'scripts/test', 'test/suites'],
+  (text) => text.includes('vi.mock('),
+);
 
 /** `unit` takes every test file that no other project takes, so none can be left out. */
 export const PROJECTS: readonly TestProject[] = [
   {
     name: 'unit',
     include: ['{packages,sim,bench,test,scripts}/**/*.test.ts'],
-    exclude: [...PURE, ...SLOW, SIM, PROCESSES],
+    exclude: [...CORE, ...PURE, ...MOCKS, ...SLOW, SIM, PROCESSES],
     timeoutMs: 120_000,
   },
+  { name: 'core', include: CORE, timeoutMs: 120_000, sharesProcess: true },
   { name: 'pure', include: PURE, timeoutMs: 120_000, sharesProcess: true },
+  { name: 'mocks', include: MOCKS, timeoutMs: 120_000, needsSources: true },
   { name: 'smoke', include: [SAFETY, ...SMOKE_PROCESSES], timeoutMs: 300_000 },
   { name: 'slow', include: SLOW, timeoutMs: 900_000 },
   {
@@ -147,26 +167,21 @@ export const PROJECTS: readonly TestProject[] = [
   },
   { name: 'soak', include: SOAK, timeoutMs: 900_000 },
   { name: 'checkers', include: CHECKERS, timeoutMs: 900_000 },
-  {
-    name: 'processes',
-    include: [PROCESSES],
-    exclude: [...SMOKE_PROCESSES, ...LONG],
-    timeoutMs: 300_000,
-  },
-  { name: 'long', include: LONG, timeoutMs: 300_000 },
+  { name: 'processes', include: [PROCESSES], exclude: SMOKE_PROCESSES, timeoutMs: 300_000 },
 ];
 
-/** `quick` is `npm test`; `full` and `long` are `npm run test:full`. */
-export const SUITES: Readonly<Record<'quick' | 'full' | 'long', readonly TestRun[]>> = {
-  quick: [
-    { projects: ['unit', 'pure'], branches: { raft: 95, coordinator: 95 } },
-    { projects: ['smoke'], workers: 1, backgroundNice: 0 },
+const QUICK = ['smoke', 'pure', 'mocks', 'unit'];
+
+/** `quick` is `npm test`, and `full` is `npm run test:full`. `gated` is `quick` with coverage. */
+export const SUITES: Readonly<Record<'quick' | 'gated' | 'full', readonly TestRun[]>> = {
+  quick: [{ projects: [...QUICK, 'core'], isQuiet: true }],
+  gated: [
+    { projects: QUICK, isQuiet: true },
+    { projects: ['core'], workers: 1, branches: { raft: 95, coordinator: 95 }, backgroundNice: 0 },
   ],
   full: [
-    // Tests of real processes mostly wait, and the others use the time that they leave.
-    { projects: ['processes'], workers: 3 },
-    { projects: ['slow'], workers: 1, backgroundNice: 5 },
-    { projects: ['sim'], workers: 1, backgroundNice: 5 },
+    // Tests of real processes often wait, and the others use the time that they leave.
+    { projects: ['processes'], workers: 4 },
+    { projects: ['slow', 'sim'], workers: 1, backgroundNice: 5 },
   ],
-  long: [{ projects: ['long'], workers: 3 }],
 };
