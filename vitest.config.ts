@@ -32,7 +32,7 @@ export default defineConfig({
       ...(countsFile === undefined ? [] : [new CountingReporter(countsFile)]),
     ],
     // Tests wait for a condition with `expect.poll`. The limit only ends a wait that would hang.
-    expect: { poll: { timeout: 60_000, interval: 20 } },
+    expect: { poll: { timeout: 60_000, interval: 50 } },
     tags: Object.entries(SOAK_TAGS).map(([name, description]) => ({ name, description })),
     setupFiles: ['test/suites/property-seed.ts'],
     sequence: { sequencer: LongestFirst },

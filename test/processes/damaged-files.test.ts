@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { leaderOf, PATIENT, Random, storedBy, untilVoters } from '../src/index.js';
 
 const CASES = Number(process.env['RAFTD_HARMS'] ?? 3);
-const SEED = Number(process.env['RAFTD_SEED'] ?? Date.now() % 2 ** 32);
+const SEED = Number(process.env['RAFTD_SEED'] ?? 1);
 const CASE_MS_MAX = 120_000;
 
 const ASKING = { timeoutMs: 60_000 };

@@ -11,6 +11,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { BUILD_MS, buildRelease } from '../src/releases.js';
 import { requireProgram } from '../src/require-program.js';
 import { KINDS, LISTENERS } from '../suites/fencing/file-contents.js';
+import { sampleSize } from '../suites/samples.js';
 
 const STAFF = 61_000;
 const READERS = 61_001;
@@ -133,7 +134,7 @@ test('a guarded write stores what a plain write and rename does', async (context
     const names = fs.readdirSync(directory, { recursive: true });
     expect(names.filter((name) => /\.(tmp|staged)$/.test(name))).toEqual([]);
   };
-  const numRuns = Number(process.env['RAFTD_FILE_RUNS'] ?? 60);
+  const numRuns = sampleSize(60, 1_000);
   await fc.assert(fc.asyncProperty(fc.noBias(sites), compare), { numRuns, endOnFailure: true });
   expect(Math.min(seen.written, seen.denied)).toBeGreaterThan(numRuns);
 });

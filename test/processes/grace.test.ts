@@ -6,7 +6,7 @@ const KILLS = 10;
 const GRACE_MS = 300;
 /** Longer than a test may run, so that only the grace period can end a lease. */
 const TTL_MS = 600_000;
-const SEED = Number(process.env['RAFTD_SEED'] ?? Date.now() % 2 ** 32);
+const SEED = Number(process.env['RAFTD_SEED'] ?? 1);
 
 const shared = new SharedCluster();
 

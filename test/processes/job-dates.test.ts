@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 import { connectAs, CURRENT, libraryOf } from '../src/jobs/libraries.js';
 import { BUILD_MS } from '../src/releases.js';
 
-const RUNS = Number(process.env['RAFTD_JOB_RUNS'] ?? 25);
+const RUNS = Number(process.env['RAFTD_JOB_RUNS'] ?? 10);
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;
 

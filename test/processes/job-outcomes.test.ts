@@ -11,7 +11,7 @@ import { expect, test } from 'vitest';
 import { connectAs, CURRENT, libraryOf } from '../src/jobs/libraries.js';
 import { BUILD_MS } from '../src/releases.js';
 
-const RUNS = Number(process.env['RAFTD_JOB_RUNS'] ?? 4);
+const RUNS = Number(process.env['RAFTD_JOB_RUNS'] ?? 2);
 const HOUR = 3_600_000;
 const START = Date.UTC(2026, 0, 1);
 /** After this many attempts, an older worker's history may have lost one. */

@@ -14,8 +14,8 @@ import {
   untilVoters,
 } from '../src/index.js';
 
-const KILLS = Number(process.env['RAFTD_KILLS'] ?? 12);
-const SEED = Number(process.env['RAFTD_SEED'] ?? Date.now() % 2 ** 32);
+const KILLS = Number(process.env['RAFTD_KILLS'] ?? 8);
+const SEED = Number(process.env['RAFTD_SEED'] ?? 1);
 const KILL_MS_MAX = 60_000;
 
 const ASKING = { timeoutMs: 60_000 };

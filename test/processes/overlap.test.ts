@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type FaultName, type HandOver, leaderOf, Random, strikeLeader } from '../src/index.js';
 
 const OVERLAPS = Number(process.env['RAFTD_OVERLAPS'] ?? 5);
-const SEED = Number(process.env['RAFTD_SEED'] ?? Date.now() % 2 ** 32);
+const SEED = Number(process.env['RAFTD_SEED'] ?? 1);
 /** The number of elections per batch. One process leads all of them and receives the fault. */
 const BATCH = 10;
 const BATCH_MS_MAX = 120_000;

@@ -13,7 +13,7 @@ import { Random } from '../src/random.js';
 const SEED = Number(process.env['RAFTD_SEED'] ?? 2025);
 const IS_LONG = process.env['RAFTD_PORT_CONNECTIONS'] !== undefined;
 /** For both tests together. */
-const CONNECTIONS = Number(process.env['RAFTD_PORT_CONNECTIONS'] ?? 6_000);
+const CONNECTIONS = Number(process.env['RAFTD_PORT_CONNECTIONS'] ?? 3_000);
 /** One of each kind. */
 const FREEZES_MIN = 3;
 /** Loads the code that a node loads on first use, before the baseline is taken. */

@@ -1,3 +1,4 @@
+import { sampleSize } from '@raftd/test/samples';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Leadership } from '../src/elections/leadership.js';
@@ -200,7 +201,7 @@ describe('a client fails closed', () => {
         await trial.pass(2_500);
         seen.superseded += trial.cluster.state.superseded;
       }),
-      { numRuns: 200, endOnFailure: true },
+      { numRuns: sampleSize(60, 200), endOnFailure: true },
     );
     for (const [what, count] of Object.entries(seen)) expect(count, what).toBeGreaterThan(0);
   });

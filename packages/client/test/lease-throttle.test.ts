@@ -206,7 +206,6 @@ test.each([
     await world.advance(1_000);
     expect(countWon(burst)).toBe(1_200);
   },
-  400_000,
 );
 
 test("a burst that gets no answer does not hold up the process's other clients", async () => {

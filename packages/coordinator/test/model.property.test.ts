@@ -1,3 +1,4 @@
+import { sampleSize } from '@raftd/test/samples';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { NaiveModel } from './model/naive-model.js';
@@ -5,11 +6,8 @@ import { steps } from './model/steps.js';
 import { SESSION_TTL_MS, SESSION_WINDOW, World } from './model/world.js';
 import { TOKEN_BASE } from './support.js';
 
-const RUNS = 1000;
+const RUNS = sampleSize(400, 1_000);
 const STEPS_MAX = 200;
-/**
- * The test takes about ten seconds on an idle core. The timeout leaves a margin for busy machines.
- */
 const TIMEOUT_MS = 300_000;
 
 /** Situations that the runs must cover. The test fails if one never occurs. */

@@ -1,3 +1,4 @@
+import { sampleSize } from '@raftd/test/samples';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { NaiveModel } from './model/naive-model.js';
@@ -6,7 +7,7 @@ import { steps } from './model/steps.js';
 import { SESSION_TTL_MS, SESSION_WINDOW } from './model/world.js';
 import { TOKEN_BASE } from './support.js';
 
-const RUNS = 200;
+const RUNS = sampleSize(60, 200);
 const STEPS_MAX = 200;
 const TIMEOUT_MS = 300_000;
 

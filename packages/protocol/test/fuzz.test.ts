@@ -1,3 +1,4 @@
+import { sampleSize } from '@raftd/test/samples';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
@@ -64,7 +65,7 @@ test('random bytes are refused with a typed error, without a throw', () => {
   const counts = { ok: 0, refused: 0 };
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => check(bytes, counts)),
-    { numRuns: 3000 },
+    { numRuns: sampleSize(600, 3000) },
   );
   expect(counts.refused).toBeGreaterThan(0);
 });
@@ -77,7 +78,7 @@ test('valid MessagePack values in the wrong places are refused or decoded withou
     fc.property(fc.array(byte, { maxLength: 60 }), (bytes) =>
       check(Uint8Array.from(bytes), counts),
     ),
-    { numRuns: 5000 },
+    { numRuns: sampleSize(1000, 5000) },
   );
   expect(counts.refused).toBeGreaterThan(0);
 });
@@ -90,7 +91,7 @@ test('mutated frames are refused or decoded without a throw', () => {
       for (const { at, byte } of mutations) bytes[at % bytes.length] = byte;
       check(bytes, counts);
     }),
-    { numRuns: Number(process.env.RAFTD_FUZZED_FRAMES ?? 3000) },
+    { numRuns: Number(process.env.RAFTD_FUZZED_FRAMES ?? sampleSize(600, 3000)) },
   );
   expect(counts.ok).toBeGreaterThan(0);
   expect(counts.refused).toBeGreaterThan(0);

@@ -114,7 +114,8 @@ test('however long a leader is frozen or partitioned, two workers never lead at 
         const backMs = cluster.nowMs + (0.7 + 0.5 * draw()) * TTL_MS;
         await cluster.until(() => {
           const holders = held.filter(({ leadership }) => leadership.held);
-          expect(holders.length).toBeLessThan(2);
+          // An `expect` after each event would take most of the test's time.
+          if (holders.length > 1) throw new Error('two workers lead');
           return cluster.nowMs >= backMs;
         });
         if (isFrozen) cluster.thaw(client);

@@ -1,12 +1,13 @@
 import { readFileSync } from 'node:fs';
+import { sampleSize } from '@raftd/test/samples';
 import { describe, expect, it } from 'vitest';
 import { type Carelessness, settleWith } from './settlement/careless.js';
 import { settle } from './settlement/settle.js';
 import { type Job, type Outcome, strike } from './settlement/strike.js';
 
-/** The first of 40 seeds. Each seed determines when the faults occur in one run. */
+/** Each seed determines when the faults occur in one run. */
 const FIRST_SEED = Number(process.env['RAFTD_SEED'] ?? 1);
-const SEEDS = Array.from({ length: 40 }, (_, at) => FIRST_SEED + at);
+const SEEDS = Array.from({ length: sampleSize(12, 40) }, (_, at) => FIRST_SEED + at);
 
 async function firstFault(job: Job): Promise<string | undefined> {
   for (const seed of SEEDS) {

@@ -128,8 +128,8 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     environment: { RAFTD_JOB_RUNS: '40' },
   },
   guards: {
-    about: 'careless transactions per SQL library, and proxy faults per store',
-    args: [TEST, 'test/processes/fencing-', '-t', 'careless use of libraries|faulty proxy'],
+    about: 'careless SQL transactions, proxy faults per store, and files beside plain writes',
+    args: [TEST, 'test/processes/fencing-', '-t', 'careless|faulty proxy|a plain write'],
     environment: { RAFTD_CARELESS_RUNS: '100' },
   },
   'database-lives': {

@@ -31,21 +31,21 @@ const SPEED_SHARE = 0.8;
 export const GATES: readonly Gate[] = [
   {
     name: 'leader changes',
-    fromSeeds: 200,
+    fromSeeds: 50,
     measure: (totals) => totals.leaderChanges / totals.clusterHours,
     unit: 'per simulated hour',
     atLeast: 60,
   },
   {
     name: 'faults',
-    fromSeeds: 200,
+    fromSeeds: 50,
     measure: (totals) => totals.faults / totals.clusterHours,
     unit: 'per simulated hour',
     atLeast: 200,
   },
   {
     name: 'operations',
-    fromSeeds: 200,
+    fromSeeds: 50,
     measure: (totals) => totals.operations / totals.clusterHours,
     unit: 'per simulated hour',
     atLeast: 50_000,

@@ -1,3 +1,4 @@
+import { sampleSize } from '@raftd/test/samples';
 import { describe, expect, it } from 'vitest';
 import { parsePlanFile, showPlanFile } from '../../src/harnesses/replay/plan-file.js';
 import type { ClientOperation, StormCommand } from '../../src/harnesses/storm/plan.js';
@@ -47,7 +48,7 @@ describe('a plan as a file', () => {
   });
 
   it('holds every plan that a seed makes', () => {
-    for (let seed = 1; seed <= 300; seed += 1) {
+    for (let seed = 1; seed <= sampleSize(40, 300); seed += 1) {
       const planned = planStorm(seed);
       const read = parsePlanFile(showPlanFile({ plan: planned })).plan;
       expect(read).toEqual(planned);

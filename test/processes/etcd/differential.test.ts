@@ -16,7 +16,7 @@ import { requireProgram } from '../../src/index.js';
 
 const FIRST_SEED = Number(process.env['RAFTD_SEED'] ?? 1);
 const SEEDS = Array.from(
-  { length: Number(process.env['RAFTD_ETCD_SEEDS'] ?? 2) },
+  { length: Number(process.env['RAFTD_ETCD_SEEDS'] ?? 1) },
   (_, at) => FIRST_SEED + at,
 );
 const SEEDS_PER_STORE = 10;

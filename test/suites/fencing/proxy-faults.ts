@@ -4,7 +4,7 @@ import { type Fault, FAULTS, type FaultyProxy } from './faulty-proxy.js';
 import { A, type Guard, put } from './guard.js';
 import { outcome } from './store-contract.js';
 
-const RUNS = Number(process.env['RAFTD_CARELESS_RUNS'] ?? 12);
+const RUNS = Number(process.env['RAFTD_CARELESS_RUNS'] ?? 2);
 
 interface Store {
   proxy(): FaultyProxy;

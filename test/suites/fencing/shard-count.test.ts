@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { tokensOf } from './grant-kinds.js';
 import { outcome } from './store-contract.js';
 import { recordWarnings } from './warnings.js';
+import { sampleSize } from '../samples.js';
 
 const TTL_MS = 2000;
 
@@ -48,7 +49,7 @@ test('through any deployments, a holder fences all holders of other counts and n
         }
       }
     });
-  await fc.assert(fc.asyncProperty(STEPS, deploy), { numRuns: 60 });
+  await fc.assert(fc.asyncProperty(STEPS, deploy), { numRuns: sampleSize(20, 60) });
   expect(fenced).toBeGreaterThan(0);
 });
 

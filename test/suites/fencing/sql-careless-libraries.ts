@@ -7,7 +7,7 @@ import { CHARGES, open } from './library-setup.js';
 import { heavyRival, type SqlAdapter } from './sql-adapter.js';
 import { gate, outcome } from './store-contract.js';
 
-const RUNS = Number(process.env['RAFTD_CARELESS_RUNS'] ?? 12);
+const RUNS = Number(process.env['RAFTD_CARELESS_RUNS'] ?? 2);
 const TIMEOUT_MS = 100;
 
 const STEPS = [

@@ -11,6 +11,7 @@ import {
   waiting,
 } from './sql-adapter.js';
 import { outcome } from './store-contract.js';
+import { sampleSize } from '../samples.js';
 
 const ISOLATION_LEVELS = ['read committed', 'repeatable read', 'serializable'] as const;
 
@@ -123,7 +124,7 @@ export function testCarelessUse(sql: SqlAdapter) {
         if (result === 'ok') expect(seen.filter(older), name).toEqual(rows.filter(older));
       }
     });
-    await fc.assert(property, { numRuns: 60, endOnFailure: true });
+    await fc.assert(property, { numRuns: sampleSize(30, 60), endOnFailure: true });
     expect([...results]).toEqual(
       expect.arrayContaining(['ok', 'FENCED', 'thrown', 'ROLLED_BACK', 'INVALID_OPERATION']),
     );

@@ -371,7 +371,9 @@ export class FakeConnection implements Wire {
   }
 
   #pushTo(watch: FakeWatch): void {
-    const unsent = this.node.cluster.state.history.filter(({ revision }) => revision >= watch.next);
+    const { history } = this.node.cluster.state;
+    const sent = history.findLastIndex(({ revision }) => revision < watch.next);
+    const unsent = history.slice(sent + 1);
     watch.next = Math.max(watch.next, this.node.cluster.state.revision + 1);
     const changes = unsent
       .map(({ revision, events }) => ({

@@ -1,3 +1,4 @@
+import { sampleSize } from '@raftd/test/samples';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type TestCluster, withTestCluster } from '../../src/index.js';
@@ -161,7 +162,7 @@ test('each owed tick ends once, no other tick runs, and the history matches what
       }),
   );
   await fc.assert(property, {
-    numRuns: 8,
+    numRuns: sampleSize(3, 8),
     endOnFailure: true,
   });
 }, 300_000);
