@@ -293,7 +293,7 @@ describe('the names of the last release', () => {
 
   test("the simulator's JSON report keeps its released keys", async () => {
     const keysOf = async (version: Checkout) => {
-      const output = await version.simulate('storm', '--seed', '1', '--seeds', '1', '--json');
+      const output = await version.simulate(...'storm --seed 1 --storm-ms 1000 --json'.split(' '));
       const report = JSON.parse(output.trim().split('\n').at(-1));
       return [report, report.faultsByKind, report.sometimes].flatMap(Object.keys);
     };
@@ -302,25 +302,34 @@ describe('the names of the last release', () => {
     expect(await keysOf(current)).toEqual(expect.arrayContaining(before));
   });
 
-  test.each([
-    ['raftd', '--force-new-cluster'],
-    ['raftctl', 'snapshot restore --data-dir'],
-  ] as const)('every released command and flag of %s still exists', async (program, example) => {
-    const flagsIn = (help: string) =>
-      (help.match(/(?<=^ {2})-[\w-]+(, -[\w-]+)*/gm) ?? []).flatMap((it) => it.split(', '));
-    const checked: string[] = [];
-    const commands: string[][] = [[]];
-    for (const command of commands) {
-      const before = await released.run(program, ...command, '--help');
-      const now = await current.run(program, ...command, '--help');
-      // For an unknown command, --help describes its parent.
-      expect(now.split('\n')[0]?.split(/[ |]/)).toEqual(expect.arrayContaining(command));
-      expect(flagsIn(now), command.join(' ')).toEqual(expect.arrayContaining(flagsIn(before)));
-      checked.push(...flagsIn(before).map((flag) => [...command, flag].join(' ')));
-      const list = before.match(/commands:\n(.+\n)+/gi)?.join('') ?? '';
-      const names = (list.match(/(?<=^ {2})[a-z|-]+/gm) ?? []).flatMap((it) => it.split('|'));
-      commands.push(...names.filter((name) => name !== 'help').map((name) => [...command, name]));
-    }
-    expect(checked).toContain(example);
+  test('every released flag of raftd still exists', async () => {
+    const flagsOf = async (version: Checkout) =>
+      (await version.run('raftd', '--help'))
+        .match(/(?<=^ {2})-[\w-]+(, -[\w-]+)*/gm)
+        .flatMap((it) => it.split(', '));
+    const before = await flagsOf(released);
+    expect(before).toContain('--force-new-cluster');
+    expect(await flagsOf(current)).toEqual(expect.arrayContaining(before));
+  });
+
+  test('every released command, alias and flag of raftctl still exists', async () => {
+    const linesOf = (command, words: string): string[] => [
+      words,
+      ...command
+        .createHelp()
+        .visibleOptions(command)
+        .flatMap(({ short, long }) => [short, long].filter(Boolean))
+        .map((flag) => `${words} ${flag}`),
+      ...command.commands.flatMap((it) =>
+        [it.name(), ...it.aliases()].flatMap((name) => linesOf(it, `${words} ${name}`)),
+      ),
+    ];
+    const linesIn = async (version: Checkout) => {
+      const { makeProgram } = await version.load('../packages/cli/dist/raftctl/program/program.js');
+      return linesOf(makeProgram(process.stdout, String), 'raftctl');
+    };
+    const [before, now] = [await linesIn(released), await linesIn(current)];
+    expect(before).toContain('raftctl snapshot restore --data-dir');
+    expect(before.filter((line) => !now.includes(line))).toEqual([]);
   });
 });

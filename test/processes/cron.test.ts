@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 
 import { requireProgram, SharedCluster, startRaftctl } from '../src/index.js';
 
-const shared = new SharedCluster();
+const shared = new SharedCluster(1);
 const RAFTCTL = new URL('../../packages/cli/bin/raftctl.js', import.meta.url).pathname;
 const EVENTUALLY = { timeout: 60_000 };
 

@@ -18,7 +18,7 @@ const EXIT_GRANT_LOST = 120;
 const EXIT_WAIT_PASSED = 121;
 const EXIT_UNREACHABLE = 122;
 
-const shared = new SharedCluster();
+const shared = new SharedCluster(1);
 
 async function elect(name: string, ...options: readonly string[]): Promise<Stubborn> {
   const { client, cluster } = shared;

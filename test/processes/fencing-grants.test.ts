@@ -8,7 +8,7 @@ import { run } from '../src/run.js';
 import { SharedCluster } from '../src/shared-cluster.js';
 import { memoryStore } from '../suites/fencing/memory-level.js';
 
-const shared = new SharedCluster();
+const shared = new SharedCluster(1);
 
 test('the grant in the environment of raftctl elect fences an earlier Leadership', async () => {
   const fence = createFence(memoryStore().db);

@@ -6,7 +6,7 @@ import { leaderOf, Load } from '../src/index.js';
 
 const TIMEOUT_MS = 2_000;
 
-test('three of five nodes keep serving after two successive leaders are killed', async () => {
+test('five nodes serve without two leaders, fail calls in time without three, and lose no data', async () => {
   await using cluster = await startCluster({ nodes: 5 });
   const load = await Load.start(cluster);
   const first = await leaderOf(cluster);
@@ -19,13 +19,7 @@ test('three of five nodes keep serving after two successive leaders are killed',
   await load.progress();
   const outcomes = await load.stop();
   expect(await load.verify(outcomes)).toEqual([]);
-});
 
-test('with a majority killed, calls fail in time, grant nothing and lose no data', async () => {
-  await using cluster = await startCluster({ nodes: 5 });
-  const load = await Load.start(cluster);
-  await load.progress();
-  const outcomes = await load.stop();
   const dead = cluster.ids.slice(0, 3);
   for (const id of dead) await cluster.kill(id);
 

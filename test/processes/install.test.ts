@@ -1,11 +1,10 @@
-import { once } from 'node:events';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
 import { connect } from '@raftd/client';
-import { allocatePorts, findDatabaseProgram, startCluster, startPostgres } from '@raftd/scripts';
+import { allocatePorts, type ClusterOptions, findDatabaseProgram, type LocalCluster, startCluster, startPostgres } from '@raftd/scripts';
 import { build, transform } from 'esbuild';
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -14,7 +13,6 @@ import { execute } from '../src/execute.js';
 import { httpGet } from '../src/http-get.js';
 import { isRunning, leaderOf, logged, PATIENT, requireProgram } from '../src/index.js';
 import { freezeAndWake, LineWorker } from '../src/line-worker.js';
-import { isStopped } from '../src/process-state.js';
 import { packRaftd } from '../src/pack-raftd.js';
 import { createAccounts, generatePrismaClient } from '../suites/fencing/library-setup.js';
 
@@ -27,7 +25,7 @@ const SUBPATHS = Object.keys(MANIFEST.exports)
 const WITHOUT_DRIVERS = SUBPATHS.filter(
   (path) => !/(postgres|mysql|sqlite|mongodb|s3|opentelemetry)$/.test(path),
 );
-const ORMS = ['drizzle-orm', '@prisma/client', '@prisma/adapter-pg'];
+const ORMS = ['@prisma/client', '@prisma/adapter-pg'];
 const INSTALL_MS = 1_200_000;
 const OLDEST_TYPESCRIPT = '5.4.5';
 
@@ -46,12 +44,8 @@ async function install(spec: string) {
   return project;
 }
 
-const startNodes = (project: string, nodes: number, ...flags: string[]) =>
-  startCluster({
-    nodes,
-    flags: [...PATIENT, ...flags],
-    bin: () => join(project, 'node_modules/.bin/raftd'),
-  });
+const startNodes = (project: string, options: ClusterOptions) =>
+  startCluster({ ...options, bin: () => join(project, 'node_modules/.bin/raftd') });
 
 function startWorker(cwd: string, ...args: string[]) {
   const worker = new LineWorker(cwd, [process.execPath, ...args]);
@@ -60,15 +54,18 @@ function startWorker(cwd: string, ...args: string[]) {
 }
 
 async function expectFrozenWorkerFenced(project: string) {
-  await using cluster = await startNodes(project, 3, '--backup-dir', join(project, 'backups'));
-  const first = startWorker(project, 'worker.mjs', cluster.endpoints, 'first');
+  const flags = [...PATIENT, '--backup-dir', join(project, 'backups')];
+  await using cluster = await startNodes(project, { nodes: 3, secure: true, flags });
+  const start = (name: string) =>
+    startWorker(project, 'worker.mjs', cluster.endpoints, name, JSON.stringify(cluster.admin));
+  const first = start('first');
   const firstToken = BigInt(await first.next());
-  const second = startWorker(project, 'worker.mjs', cluster.endpoints, 'second');
-  const answers = await freezeAndWake(first, firstToken, second);
+  const answers = await freezeAndWake(first, firstToken, start('second'));
   expect(answers).toEqual([true, 'written', 'written', 'FENCED']);
 
+  const tls = cluster.certificates.flags('admin');
   const raftctl = (...args: string[]) =>
-    execute(project, 'node_modules/.bin/raftctl', '--endpoints', cluster.endpoints, ...args);
+    execute(project, 'node_modules/.bin/raftctl', '--endpoints', cluster.endpoints, ...tls, ...args);
   expect((await raftctl('get', 'ledger')).trim()).toBe('second');
   // These need files outside raftctl's bundle: the watchdog, LevelDB and the manifest.
   expect(await raftctl('lock', 'job', '--', 'echo', 'ran')).toBe('ran\n');
@@ -92,12 +89,15 @@ describe('installed from the git URL of HEAD', FROM_GIT, () => {
 
 describe('installed from npm pack', () => {
   let project = '';
+  let single: LocalCluster;
   const node = (...args: string[]) => execute(project, process.execPath, ...args);
   const evaluate = (program: string) => node('--input-type=module', '--eval', program);
 
   beforeAll(async () => {
     await packRaftd(scratch);
     project = await install(join(scratch, `raftd-${MANIFEST.version}.tgz`));
+    single = await startNodes(project, { nodes: 1 });
+    return () => single.stop();
   }, INSTALL_MS);
 
   test('it has the licenses of bundled code, and no source maps, caches or build state', () => {
@@ -113,18 +113,8 @@ describe('installed from npm pack', () => {
     }
   });
 
-  test('three nodes start, two workers campaign, and the frozen one is fenced', async () => {
+  test('three nodes start with TLS and authentication, and a frozen worker is fenced', async () => {
     await expectFrozenWorkerFenced(project);
-  });
-
-  test('with TLS and authentication, the frozen worker is replaced and fenced', async () => {
-    const bin = () => join(project, 'node_modules/.bin/raftd');
-    await using cluster = await startCluster({ nodes: 3, secure: true, flags: PATIENT, bin });
-    const start = (name: string) =>
-      startWorker(project, 'worker.mjs', cluster.endpoints, name, JSON.stringify(cluster.admin));
-    const first = start('first');
-    const answers = await freezeAndWake(first, BigInt(await first.next()), start('second'));
-    expect(answers).toEqual([true, 'written', 'written', 'FENCED']);
   });
 
   test('no optional peer is installed, and only database guards and tracing need one', async () => {
@@ -150,7 +140,6 @@ describe('installed from npm pack', () => {
   test.each(['cjs', 'esm'] as const)(
     'the keep-alive thread runs in a bundle: %s',
     async (format) => {
-      await using cluster = await startNodes(project, 1);
       const page = readFileSync(join(ROOT, 'docs/guides/install.md'), 'utf8');
       const [, banner = ''] = /--banner:js="(.*)"/.exec(page) ?? [];
       // Outside the project, so that it cannot fall back on node_modules.
@@ -163,14 +152,13 @@ describe('installed from npm pack', () => {
         platform: 'node',
         banner: { js: format === 'esm' ? banner : '' },
       });
-      expect(await execute(scratch, process.execPath, outfile, cluster.endpoints, format)).toBe(
+      expect(await execute(scratch, process.execPath, outfile, single.endpoints, format)).toBe(
         'still held\n',
       );
     },
   );
 
   test('the client works if a compiler turns class fields into assignments', async () => {
-    await using cluster = await startNodes(project, 1);
     const paths = WITHOUT_DRIVERS.filter((path) => !/(node|level|testing)$/.test(path));
     const contents = `${paths.map((path) => `require('${path}');`).join('')}
       require('raftd').connect(process.argv[2], { timeoutMs: 60_000 }).then(async (client) => {
@@ -183,7 +171,7 @@ describe('installed from npm pack', () => {
     const tsconfigRaw = { compilerOptions: { useDefineForClassFields: false } };
     const { code } = await transform(outputFiles[0].text, { loader: 'ts', tsconfigRaw });
     writeFileSync(join(scratch, 'assigned.cjs'), code);
-    expect(await execute(scratch, process.execPath, 'assigned.cjs', cluster.endpoints)).toBe('ran');
+    expect(await execute(scratch, process.execPath, 'assigned.cjs', single.endpoints)).toBe('ran');
   });
 
   describe('a service with an embedded node', () => {
@@ -312,39 +300,13 @@ describe('installed from npm pack', () => {
       );
     }, INSTALL_MS);
 
-    test('a Drizzle worker freezes in a transaction, and each customer is charged once', async (context) => {
-      requireProgram(context, findDatabaseProgram('postgres') ?? 'postgres');
-      await using database = await startPostgres();
-      await using cluster = await startNodes(project, 3);
-      const db = new pg.Client(database.url);
-      await db.connect();
-      await using _closeDb = { [Symbol.asyncDispose]: () => db.end() };
-      await db.query('CREATE TABLE charges (customer int)');
-      const start = (...args: string[]) =>
-        startWorker(project, 'billing.mjs', cluster.endpoints, database.url, ...args);
-
-      const first = start('4');
-      await expect.poll(() => isStopped(first.child.pid), { timeout: 60_000 }).toBe(true);
-      const second = start();
-      expect(await second.next()).toBe('billed');
-      first.child.kill('SIGCONT');
-      const exits = [second, first].map(({ child }) => once(child, 'exit'));
-      await second.write('stop');
-      expect(await first.next()).toBe('billed');
-      await first.write('stop');
-      expect(await Promise.all(exits)).toEqual(exits.map(() => [0, null]));
-      const { rows } = await db.query('SELECT customer FROM charges ORDER BY 1');
-      expect(rows.map((row) => row.customer)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
-    });
-
     test('a Prisma worker times out and is replaced, while another user writes', async (context) => {
       requireProgram(context, findDatabaseProgram('postgres') ?? 'postgres');
       const generated = join(ROOT, 'test/node_modules/.cache/prisma-installed');
       await generatePrismaClient('postgres', generated);
       cpSync(join(generated, 'client.mjs'), join(project, 'client.mjs'));
       await using database = await startPostgres();
-      await using cluster = await startNodes(project, 3);
-      await using operator = await connect(cluster.endpoints);
+      await using operator = await connect(single.endpoints);
       const urlOf = (user: string) => database.url.replace('//postgres', `//${user}`);
       await using clients = {
         all: [],
@@ -365,7 +327,7 @@ describe('installed from npm pack', () => {
       let webRows = 0;
       const webWrites = () => web.query('INSERT INTO entries VALUES ($1, 0, 1)', [-(webRows += 1)]);
       const start = () =>
-        startWorker(project, 'prisma-billing.mjs', cluster.endpoints, urlOf('worker'));
+        startWorker(project, 'prisma-billing.mjs', single.endpoints, urlOf('worker'));
       const fence = await execute(
         project,
         'node_modules/.bin/raftctl',

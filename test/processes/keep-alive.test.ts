@@ -11,7 +11,7 @@ const TTL_MS = 6_000;
 /** Long enough that a lease last renewed before the block expires well before the block ends. */
 const BLOCK_MS = 3 * TTL_MS;
 
-const shared = new SharedCluster();
+const shared = new SharedCluster(1);
 
 const next = (election: string) =>
   shared.client.election(election).campaign({ candidate: 'next', ttlMs: TTL_MS });

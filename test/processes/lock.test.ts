@@ -8,7 +8,7 @@ import { isRunning, run, SharedCluster, startStubborn } from '../src/index.js';
 const EXIT_WAIT_PASSED = 121;
 const EXIT_UNREACHABLE = 122;
 
-const shared = new SharedCluster();
+const shared = new SharedCluster(1);
 
 /** Appends a line with its token to the given file when it starts and when it ends. */
 const JOB = 'echo "begin $RAFTD_TOKEN" >> "$0"; sleep 0.1; echo "end $RAFTD_TOKEN" >> "$0"';

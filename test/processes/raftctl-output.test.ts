@@ -11,7 +11,7 @@ import { expect, test } from 'vitest';
 
 import { SharedCluster } from '../src/index.js';
 
-const shared = new SharedCluster();
+const shared = new SharedCluster(1);
 const BIN = fileURLToPath(new URL('../bin/raftctl.js', import.meta.resolve('@raftd/cli')));
 
 interface Written {

@@ -10,7 +10,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { childrenOf, isRunning, SharedCluster } from '../src/index.js';
 import { requireProgram } from '../src/require-program.js';
 
-const shared = new SharedCluster();
+const shared = new SharedCluster(1);
 const PATIENCE = { timeout: 30_000, interval: 20 };
 const UNSHARE = ['-Urpf', '--mount-proc', '--kill-child'];
 const HARMLESS = ['SIGUSR1', 'SIGUSR2', 'SIGPIPE', 'SIGWINCH', 'SIGTSTP', 'SIGCONT'];

@@ -8,7 +8,7 @@ import { childrenOf, type RaftctlProcess, SharedCluster, startRaftctl } from '..
 
 const EXIT_INTERNAL = 1;
 
-const shared = new SharedCluster();
+const shared = new SharedCluster(1);
 
 /** Starts a standby, waits until it is queued, then deletes the Node.js executable that runs it. */
 async function startStandby(name: string, script: string): Promise<RaftctlProcess> {

@@ -18,7 +18,7 @@ import { A, B } from '../suites/fencing/guard.js';
 
 /** The process of an embedded node needs the built code. */
 const NODE = new URL('../../packages/node/dist/index.js', import.meta.url).href;
-const shared = new SharedCluster();
+const shared = new SharedCluster(1);
 const cron = '@every 1s';
 const wait = ({ signal }) => (signal.aborted ? undefined : once(signal, 'abort'));
 const decline = () => Promise.reject(new Error('declined'));

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { connect } from '../src/built-client.js';
 import { run, SharedCluster } from '../src/index.js';
 
-const shared = new SharedCluster();
+const shared = new SharedCluster(1);
 
 test.for(['main', 'worker'])(
   'fake timers do not stop a client with keepAlive %s',

@@ -7,14 +7,14 @@ import { onceAllKnowIt } from './new-features.js';
 import { type RaftctlProcess, startRaftctl } from './raftctl-process.js';
 import { type Ran, run } from './run.js';
 
-/** A three-node cluster that all tests of a file share. */
+/** A cluster that all tests of a file share. Tests that are not about nodes need only one. */
 export class SharedCluster {
   #cluster: LocalCluster | undefined;
   #client: Client | undefined;
 
-  constructor() {
+  constructor(nodes: number = 3) {
     beforeAll(async () => {
-      this.#cluster = await startCluster({ nodes: 3 });
+      this.#cluster = await startCluster({ nodes });
       await leaderOf(this.#cluster);
       const client = await connect(this.#cluster.endpoints);
       this.#client = client;
