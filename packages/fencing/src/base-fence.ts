@@ -60,10 +60,15 @@ const ASK_CLUSTER_MS = 1_000;
  * Throws for unknown options, because ignoring a misspelled `lock` would accept any lock's token.
  */
 export function checkOptionNames(options: object, ...extra: string[]): void {
+  const [problem] = unknownOptions(options, ...extra);
+  if (problem !== undefined) throw new TypeError(problem);
+}
+
+/** Returns a message for each unknown option. */
+export function unknownOptions(options: object, ...extra: string[]): string[] {
   const known = ['mode', 'lock', 'onRefused', ...extra];
-  const unknown = Object.keys(options).find((name) => !known.includes(name));
-  if (unknown !== undefined)
-    throw new TypeError(`unknown option ${unknown}; use ${known.join(', ')}`);
+  const unknown = Object.keys(options).filter((name) => !known.includes(name));
+  return unknown.map((name) => `unknown option ${name}; use ${known.join(', ')}`);
 }
 
 /**

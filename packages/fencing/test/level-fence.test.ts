@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Level } from 'level';
-import { afterEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { createFence } from '../src/level.js';
 import {
   A,
@@ -169,4 +169,18 @@ test('after an I/O error every fence of the database refuses writes until it is 
   await db.open();
   await fence.write(B, put('of B'));
   expect(await db.get('charge')).toBe('of B');
+});
+
+test('an unknown option gives a warning, and the guard still works', async () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
+  onTestFinished(() => warn.mockRestore());
+  const db = await openLevel(await makeDirectory());
+  createFence(db, { lock: A.lock, mode: 'enforce', onRefused: () => undefined });
+  expect(warn).not.toHaveBeenCalled();
+  const fence = createFence(db, { lokc: 'other' } as object);
+  expect(warn.mock.calls).toMatchObject([
+    [expect.stringMatching(/option lokc.*lock/), { code: 'RAFTD_IGNORED_OPTION' }],
+  ]);
+  await fence.raise(A);
+  expect(await fence.maximum(A.lock)).toMatchObject({ token: A.token });
 });

@@ -1,8 +1,9 @@
-import { BaseFence, type FenceOptions } from '../base-fence.js';
+import { BaseFence, type FenceOptions, unknownOptions } from '../base-fence.js';
 import { FenceError } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
 import { enqueue } from '../queue.js';
 import type { Maximum } from '../rule.js';
+import { warnOnce } from '../warnings.js';
 import type { FenceOperation, LevelLike } from './database.js';
 import { putMaximum, readMaximum, touchesRecords } from './records.js';
 import { assertWritable, writeBatch } from './write-batch.js';
@@ -18,6 +19,10 @@ export class Fence extends BaseFence {
 
   constructor(db: LevelLike, options: FenceOptions = {}) {
     super(options);
+    // The other guards throw, but released programs may pass unknown options to this one.
+    for (const problem of unknownOptions(options)) {
+      warnOnce('RAFTD_IGNORED_OPTION', problem, `the LevelDB guard ignores the ${problem}`);
+    }
     this.#db = db;
     this.#root = db.db ?? db;
   }
