@@ -86,21 +86,6 @@ export function testAccounts(sql: SqlAdapter) {
     await resume();
   });
 
-  // MySQL also locks the gap before the first row of a page, so its table must fit into one.
-  const counts = isMySql && process.env['RAFTD_MYSQLD'] ? [1, 3] : [1, 3, 100];
-  test.each(counts)('open transactions with %i locks block no other lock', async (count) => {
-    const fence = sql.fence({ idleTimeoutMs: 0 });
-    await fence.install();
-    const named = (prefix, size) => accounts(size).map((it) => ({ ...it, lock: prefix + it.lock }));
-    const resume = await pausedWrite(fence, named('a', count), 'first');
-    const db = await afterRead(isMySql ? 'REPEATABLE READ' : 'READ COMMITTED');
-    // This session's later transactions get no warning, which is given once per process.
-    await db.query(sql.setDefaultIsolation('READ COMMITTED'));
-    await fence.check(named('b', count), db);
-    await fence.write(named('c', 50), insert('second'));
-    expect(await resume()).toBe('ok');
-  });
-
   describe('a read before check', () => {
     const checked = async (fence) => {
       const db = await sql.connect();
@@ -162,17 +147,43 @@ export function testAccounts(sql: SqlAdapter) {
 
     if (!isMySql) return;
 
+    /** Begins a transaction whose level is not that of its session, as Knex does. */
+    const beginAt = async (level: string, sessionLevel: string) => {
+      const db = await sql.connect();
+      await db.query(sql.setDefaultIsolation(sessionLevel));
+      for (const text of [`SET TRANSACTION ISOLATION LEVEL ${level}`, 'BEGIN', LOG]) {
+        await db.query(text);
+      }
+      return db;
+    };
+
+    test('passes without a warning if only its transaction is at READ COMMITTED', async () => {
+      const [fence, warnings] = [sql.fence(), recordWarnings()];
+      await fence.protect('log', { prefix: 'account/' });
+      const db = await beginAt('READ COMMITTED', 'REPEATABLE READ');
+      for (const grant of accounts(2)) await fence.check(grant, db);
+      expect(warnings()).toBe('');
+    });
+
     test('passes with a warning if it misses nothing of its own lock', async () => {
       const [fence, warnings] = [sql.fence(), recordWarnings()];
       await written(fence);
-      for (const grant of [B, { ...B, token: 7n }]) {
-        const db = await afterRead();
-        await fence.write({ ...A, lock: 'other' }, insert('x'));
-        if (grant !== B) await fence.raise(grant);
-        await fence.check(grant, db);
-        await db.query('COMMIT');
-      }
-      expect(warnings()).toMatch(/^RAFTD_READ_BEFORE_CHECK.*first statement\.$/);
+      let token = A.token;
+      // MariaDB does not tell a transaction's level within 100 ms of being asked for another's.
+      const checkTwice = async () => {
+        for (const isRaised of [false, true]) {
+          const grant = { ...B, token: (token += 1n) };
+          const db = await beginAt('REPEATABLE READ', 'READ COMMITTED');
+          await fence.write({ ...A, lock: 'other' }, insert('x'));
+          if (isRaised) await fence.raise(grant);
+          await sql.fence().check(grant, db);
+          await db.query('COMMIT');
+        }
+        return warnings();
+      };
+      await expect
+        .poll(checkTwice, { interval: 200 })
+        .toMatch(/^RAFTD_READ_BEFORE_CHECK.*first statement\.$/);
     });
 
     test.each(librariesOf('mysql'))('is refused through %s', async (name) => {
@@ -226,17 +237,34 @@ export function testAccounts(sql: SqlAdapter) {
     );
   });
 
+  // MySQL also locks the gap before the first row of a page, so its table must fit into one.
+  const counts = isMySql && process.env['RAFTD_MYSQLD'] ? [1, 3] : [1, 3, 100];
+  test.each(counts)('open transactions with %i locks block no other lock', async (count) => {
+    const fence = sql.fence({ idleTimeoutMs: 0 });
+    await fence.install();
+    const named = (prefix, size) => accounts(size).map((it) => ({ ...it, lock: prefix + it.lock }));
+    const resume = await pausedWrite(fence, named('a', count), 'first');
+    const db = await afterRead(isMySql ? 'REPEATABLE READ' : 'READ COMMITTED');
+    await fence.check(named('b', count), db);
+    await fence.write(named('c', 50), insert('second'));
+    expect(await resume()).toBe('ok');
+  });
+
   test.each([
-    ['job_last', [BY_ID, 'nightly'], true],
-    ['job_first', ['nightly', BY_ID], true],
-    ['wider', [BY_ID, { prefix: 'a' }], true],
-    ['narrower', [{ prefix: 'account/' }, BY_ID, 'account/1'], false],
-    ['no_column', [{ prefix: 'account/' }, 'nightly'], false],
-  ])('protect warns of a lock that opens all rows: %s', async (table, locks, warns) => {
+    ['job_last', [BY_ID, 'nightly'], 'lock nightly'],
+    ['job_first', [A.lock, BY_ID], `lock ${A.lock}`],
+    ['job_unused', ['nightly', BY_ID], isMySql ? 'SHA-256 hash 2a3b62b53ddb' : 'lock nightly'],
+    ['wider', [BY_ID, { prefix: 'a' }], 'prefix "a"'],
+    ['narrower', [{ prefix: 'account/' }, BY_ID, 'account/1'], undefined],
+    ['no_column', [{ prefix: 'account/' }, 'nightly'], undefined],
+  ])('protect warns of a lock that opens all rows: %s', async (table, locks, named) => {
     const warnings = recordWarnings();
+    await sql.fence().raise(A);
     await run(`CREATE TABLE ${table} (id int)`);
     for (const lock of locks) await sql.fence().protect(table, lock);
-    expect(warnings()).toMatch(warns ? /^RAFTD_MIXED_LOCKS.*unprotect/ : /^$/);
+    expect(warnings()).toMatch(
+      named ? new RegExp(`^RAFTD_MIXED_LOCKS.*${named}.*unprotect`) : /^$/,
+    );
   });
 
   test("a job that also checks its rows' locks is not told to protect a table", async () => {

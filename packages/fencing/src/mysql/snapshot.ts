@@ -1,6 +1,7 @@
 // At REPEATABLE READ, a transaction's first plain read fixes what all later ones see. If that read
 // came before `check`, the transaction may miss what the lock's previous holder has written.
 
+import { randomUUID } from 'node:crypto';
 import { FenceError } from '../fence-error.js';
 import type { Grant } from '../grant.js';
 import { hasCode, usageError } from '../sql/errors.js';
@@ -21,6 +22,9 @@ type Freshness = 'has-token' | 'has-counters' | 'stale';
 const ENGINE_SAVEPOINTS = `SELECT variable_value AS n
   FROM /*M! information_schema.session_status */ /*!80016 performance_schema.session_status */
   WHERE variable_name = 'Handler_savepoint'`;
+
+/** Frequent reads would keep MariaDB's list of transactions stale, which delays takeovers. */
+const ASK_ISOLATION_EVERY_MS = 60_000;
 
 const REMEDY =
   'Take the locks before the transaction, and pass them all to check() as its first statement';
@@ -51,14 +55,14 @@ export async function findTableUse({
 /**
  * Throws if the snapshot misses a transaction of an earlier holder. Call it when the tokens are
  * locked, and before this transaction changes their notes or counters. `raised` are the new tokens
- * among them. `prefix` is that of `TransactionCounter`.
+ * among them. `prefix` is that of `TransactionCounter`. Returns the first grant whose token the
+ * snapshot lacks.
  */
 export async function assertFreshSnapshot(
   session: SqlSession,
   { grants, raised }: Record<'grants' | 'raised', readonly Grant[]>,
-  use: TableUse,
   prefix: string,
-): Promise<void> {
+): Promise<Grant | undefined> {
   // With these rows, the locking reads lock no gap that another lock's row could be inserted into.
   const ids = grants.flatMap(({ lock }) => [notesIdOf(lock), counterIdOf(lock)]);
   await session(
@@ -76,7 +80,7 @@ export async function assertFreshSnapshot(
     }
     if (snapshot === 'has-counters') unproven ??= grant;
   }
-  if (unproven !== undefined && use === 'some') await warnOfEarlyRead(session, unproven);
+  return unproven;
 }
 
 /** Its plain read fixes the snapshot, if the transaction has none yet. */
@@ -107,7 +111,7 @@ export async function assertNoEarlierCheck(session: SqlSession, grant: Grant): P
   const fixed = await session(`SELECT 1 AS fixed FROM DUAL
     WHERE @raftd_listed_in = @raftd_transaction
     /*!80016 AND @@transaction_isolation = 'REPEATABLE-READ' */`);
-  if (fixed === undefined) return;
+  if (fixed === undefined || !(await isRepeatableRead(session))) return;
   const message = 'pass all locks to one check(), or call raise() for each before the transaction';
   throw new FenceError('INVALID_OPERATION', message, grant);
 }
@@ -128,15 +132,36 @@ async function readHistory(
   return { token, transactions };
 }
 
-/** Workers of 0.5.0 and earlier change no counter, so their last writes may be missing unseen. */
-async function warnOfEarlyRead(session: SqlSession, { lock }: Grant): Promise<void> {
-  const isRepeatable = await session(`SHOW VARIABLES
+/**
+ * A transaction can have another isolation level than its session, and no variable shows that. The
+ * session's level counts only if the server does not tell. A stale list of MariaDB gives false.
+ */
+async function isRepeatableRead(session: SqlSession): Promise<boolean> {
+  // MariaDB's list of transactions is current only if it contains this very statement.
+  const level = await session(`SELECT
+    /*M! COALESCE(MAX(trx_isolation_level), '') AS level FROM information_schema.innodb_trx
+      WHERE trx_mysql_thread_id = CONNECTION_ID() AND INSTR(trx_query, '${randomUUID()}') */
+    /*!80016 isolation_level FROM performance_schema.events_transactions_current
+      WHERE thread_id = PS_CURRENT_THREAD_ID() AND state = 'ACTIVE' */`).catch(() => undefined);
+  if (level !== undefined) return level === 'REPEATABLE READ';
+  const variable = await session(`SHOW VARIABLES
     WHERE Variable_name IN ('tx_isolation', 'transaction_isolation')
       AND Value = 'REPEATABLE-READ'`);
-  if (isRepeatable === undefined) return;
-  const message =
-    `a transaction used a table before it checked lock ${lock}, if only in another check(). ` +
-    'At REPEATABLE READ, it is refused if another holder writes in between, or misses that ' +
-    `write if it is from an older raftd. ${REMEDY}`;
-  warnOnce('RAFTD_READ_BEFORE_CHECK', '', message);
+  return variable !== undefined;
+}
+
+/** Workers of 0.5.0 and earlier change no counter, so their last writes may be missing unseen. */
+export class EarlyReadWarning {
+  #askAtMs = 0;
+
+  async warn(session: SqlSession, { lock }: Grant): Promise<void> {
+    if (performance.now() < this.#askAtMs) return;
+    this.#askAtMs = performance.now() + ASK_ISOLATION_EVERY_MS;
+    if (!(await isRepeatableRead(session))) return;
+    const message =
+      `a transaction used a table before it checked lock ${lock}, if only in another check(). ` +
+      'At REPEATABLE READ, it is refused if another holder writes in between, or misses that ' +
+      `write if it is from an older raftd. ${REMEDY}`;
+    warnOnce('RAFTD_READ_BEFORE_CHECK', '', message);
+  }
 }

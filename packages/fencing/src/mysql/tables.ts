@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import type { Connection } from 'mysql2/promise';
 import { FenceError } from '../fence-error.js';
 import { hasCode, tableDropped } from '../sql/errors.js';
-import { FAMILIES, familyOf, nameOf, opensAllRows } from '../sql/families.js';
+import { describeLock, FAMILIES, familyOf, nameOf, opensAllRows } from '../sql/families.js';
 import {
   isSameCode,
   noTables,
@@ -125,7 +125,12 @@ export class ProtectedTables {
       names.filter((name) => !opensAllRows(name, family.prefix)),
       undefined,
     );
-    if (rule.locks.some((it) => !narrow.locks.includes(it))) warnOfMixedLocks(table, family);
+    const hash = rule.locks.find((it) => !narrow.locks.includes(it));
+    if (hash !== undefined) {
+      const name = names.find((it) => opensAllRows(it, family.prefix));
+      const unused = `an unused lock, whose name has the SHA-256 hash ${hash.toLowerCase()},`;
+      warnOfMixedLocks(table, family, name === undefined ? unused : describeLock(name));
+    }
     const inexact = await this.#rows(`SELECT 1 FROM information_schema.columns
       WHERE table_schema = DATABASE() AND CAST(table_name AS BINARY) = ${hex(table)}
         AND HEX(LOWER(column_name)) = '${hexDigits(family.column)}' AND ${IS_INEXACT_COLUMN}`);

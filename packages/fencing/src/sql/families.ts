@@ -57,3 +57,9 @@ export function parseFamily(given: LockFamily): LockFamily {
 export function opensAllRows(name: string, rowPrefix: string): boolean {
   return !(familyOf(name)?.prefix ?? name).startsWith(rowPrefix);
 }
+
+/** Describes a lock or family, by its name, for a message. */
+export function describeLock(name: string): string {
+  const family = familyOf(name);
+  return family ? `any lock with the prefix ${JSON.stringify(family.prefix)}` : `lock ${name}`;
+}
