@@ -45,14 +45,14 @@ def bill(db, election, campaign):
         for customer, cents in db.execute(DUE, (month,)).fetchall():
             campaign.check()
             charge(db, grant, customer, month, cents)
-        time.sleep(1)
-        campaign.check()
+        campaign.sleep(1)
 
 
 def work(_cluster, election, campaign):
     try:
         # Without autocommit, a read would open a transaction that never commits.
-        with psycopg.connect(autocommit=True, connect_timeout=10) as db:
+        # Behind PgBouncer, a prepared statement would stay on a connection that others use.
+        with psycopg.connect(autocommit=True, prepare_threshold=None, connect_timeout=10) as db:
             bill(db, election, campaign)
     except psycopg.Error as error:
         # A worker that froze in a transaction finds its connection closed. The next leader reads

@@ -21,6 +21,9 @@ import urllib.request
 
 LOST_CODES = {"LEADERSHIP_LOST", "FENCED", "LEASE_NOT_FOUND", "LEASE_ENDING", "CAMPAIGN_WITHDRAWN"}
 
+# A leader gives up if its work does not call check() or sleep() for this many seconds.
+MAX_STEP_S = 30
+
 
 class Unavailable(Exception):
     """The node did not answer. The request may have been applied."""
@@ -77,7 +80,7 @@ class Cluster:
             code, message = describe(error)
             if code in LOST_CODES:
                 raise Lost from error
-            if status < 500 and status != 429:
+            if status < 500 and status not in (408, 429):
                 raise Refused(f"{code}: {message}") from error
             if isinstance(getattr(error, "reason", None), ssl.SSLCertVerificationError):
                 self.untrusted.add(index)
@@ -89,7 +92,7 @@ class Cluster:
 
 
 class Campaign:
-    """Waits for leadership, then renews it in a thread. Once lost, it stays lost."""
+    """Waits for leadership, then renews it while the work advances. Once lost, it stays lost."""
 
     def __init__(self, cluster, election, name, ttl_ms):
         self.cluster = cluster
@@ -98,21 +101,26 @@ class Campaign:
         self.ttl_ms = ttl_ms
         self.token = None
         self.deadlines = (0, 0)
+        self.step_deadline = 0
         self.ended = threading.Event()
 
     def wait(self):
         self._send("campaign", candidate=self.name, ttlMs=self.ttl_ms)
         while self.token is None:
             self._send("renew", waitMs=self.ttl_ms // 4)
+        self.step_deadline = time.monotonic() + MAX_STEP_S
         threading.Thread(target=self._renew, daemon=True).start()
 
     def check(self):
         """Call this before each step of work. It does not depend on the renewal thread."""
-        monotonic, wall = self.deadlines
-        # The monotonic clock may stop during a suspend, and the wall clock may step back.
-        if self.ended.is_set() or time.monotonic() >= monotonic or time.time() >= wall:
-            self.ended.set()
-            raise Lost
+        self._check_deadlines()
+        self.step_deadline = time.monotonic() + MAX_STEP_S
+
+    def sleep(self, seconds):
+        """Call this to wait for more work. Unlike time.sleep, it does not count as a step."""
+        self.step_deadline = time.monotonic() + seconds + MAX_STEP_S
+        self.ended.wait(seconds)
+        self.check()
 
     def resign(self):
         """Call this only after the work has stopped."""
@@ -120,10 +128,17 @@ class Campaign:
         with contextlib.suppress(Unavailable, Refused):
             self.cluster.post("resign", **self.ids)
 
+    def _check_deadlines(self):
+        monotonic, wall = self.deadlines
+        # The monotonic clock may stop during a suspend, and the wall clock may step back.
+        if self.ended.is_set() or time.monotonic() >= monotonic or time.time() >= wall:
+            self.ended.set()
+            raise Lost
+
     def _send(self, route, **fields):
         while True:
             if self.token is not None:
-                self.check()
+                self._check_deadlines()
             # Count from before the request, because the reply may be delayed.
             sent = (time.monotonic(), time.time())
             try:
@@ -132,7 +147,7 @@ class Campaign:
                 time.sleep(0.1)
                 continue
             if self.token is not None:
-                self.check()
+                self._check_deadlines()
             if reply["state"] == "leader":
                 self.deadlines = tuple(at + reply["validForMs"] / 1000 for at in sent)
                 self.token = int(reply["token"])
@@ -142,6 +157,12 @@ class Campaign:
         try:
             with contextlib.suppress(Lost, Refused):
                 while not self.ended.wait(self.ttl_ms / 5000):
+                    self._check_deadlines()
+                    if time.monotonic() >= self.step_deadline:
+                        # Let the lease expire instead of resigning, because the step may go on.
+                        message = f"giving up: the work has not advanced for {MAX_STEP_S} s"
+                        print(message, file=sys.stderr, flush=True)
+                        return
                     self._send("renew")
         finally:
             self.ended.set()
@@ -157,10 +178,14 @@ def work(cluster, election, campaign):
             put = [{"key": key, "value": str(count)}]
             cluster.post("write", election=election, token=campaign.token, put=put)
             print(f"wrote {count}", flush=True)
-        time.sleep(0.2)
+        campaign.sleep(0.2)
 
 
 def main(urls, election, name, ttl_ms=10_000, work=work):
+    if not all(url.startswith(("http://", "https://")) for url in urls.split(",")):
+        sys.exit("each URL must start with http:// or https://")
+    if not str(ttl_ms).isdecimal() or int(ttl_ms) < 500:
+        sys.exit("TTL_MS must be a whole number of milliseconds, at least 500")
     signal.signal(signal.SIGTERM, lambda *_: sys.exit())
     cluster = Cluster(urls.split(","), timeout=int(ttl_ms) / 5000)
     while True:

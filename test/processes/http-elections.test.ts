@@ -1,5 +1,7 @@
+import { once } from 'node:events';
+import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
-import { allocatePorts, findDatabaseProgram, startPostgres } from '@raftd/scripts';
+import { allocatePorts, findDatabaseProgram, startPgBouncer, startPostgres } from '@raftd/scripts';
 import { expect, test } from 'vitest';
 import { JsonClient } from '../src/etcd/clients.js';
 import { EVENTUALLY, Program } from '../src/etcd/program.js';
@@ -94,6 +96,133 @@ test('the Python worker exits with a refusal that a new campaign would not fix',
   await expect(worker.finish()).rejects.toThrow('GUARD_REQUIRED');
 });
 
+const urlsOfNodes = () =>
+  shared.cluster.ids.map((id) => `http://${shared.cluster.address(id)}`).join();
+
+test.for([
+  ['no argument', () => [], 'Usage'],
+  ['an address without a scheme', (url) => [url.slice('http://'.length), 'e', 'a'], 'each URL'],
+  ['an empty election', (url) => [url, '', 'a'], 'election'],
+  ['a TTL with a unit', (url) => [url, 'e', 'a', '10s'], 'TTL_MS'],
+  ['a TTL of 0', (url) => [url, 'e', 'a', '0'], 'TTL_MS'],
+])('the Python worker names the problem of %s', async ([, argumentsOf, field], context) => {
+  const args = argumentsOf(`http://${shared.cluster.address('n1')}`);
+  const script = join(DOCS, 'examples/worker.py');
+  await using worker = new Program(requireProgram(context, 'python3'), [script, ...args]);
+  await worker.prints('\n');
+  expect(worker.output).toContain(field);
+  expect(await worker.exit).toBe(1);
+});
+
+test('the Python worker tries the next node after status 408', async (context) => {
+  const [host, port] = shared.cluster.address('n1').split(':');
+  // Passes on only the first line of a request.
+  const stalling = createServer((client) => {
+    const node = connect(Number(port), host).on('error', () => undefined);
+    client.on('error', () => undefined).on('close', () => node.destroy());
+    client.once('data', (data) => node.write(data.subarray(0, data.indexOf('\n') + 1)));
+    node.pipe(client);
+  });
+  await once(stalling.listen(0, '127.0.0.1'), 'listening');
+  context.onTestFinished(() => void stalling.close());
+  const urls = `http://127.0.0.1:${stalling.address().port},${urlsOfNodes()}`;
+  const args = [join(DOCS, 'examples/worker.py'), urls, 'stalled', 'a', String(ttlMs)];
+  await using worker = new Program(requireProgram(context, 'python3'), args);
+  await printsOrExits(worker, 'wrote');
+  expect(worker.output).toMatch(/408.*wrote/s);
+});
+
+const printsOrExits = (worker: Program, text: string) =>
+  expect
+    .poll(() => worker.output.includes(text) || worker.child.stdout.closed, EVENTUALLY)
+    .toBe(true);
+
+/** The start of a Python program whose worker gives up after a step of 2 s. */
+const IMPATIENT = `
+import runpy, sys, time
+sys.path.append('${DOCS}/examples')
+import worker
+worker.MAX_STEP_S = 2`;
+
+test('a Python leader whose work is slow or idle keeps leading', async (context) => {
+  const start = (election, steps) => {
+    const program = `${IMPATIENT}
+def work(cluster, election, campaign):
+    ${steps}
+    sys.exit('done')
+worker.main(*sys.argv[1:], work=work)`;
+    const args = ['-Bc', program, urlsOfNodes(), election, 'a', '10000'];
+    return new Program(requireProgram(context, 'python3'), args);
+  };
+  // The worker looks at its work every fifth of the TTL.
+  await using slow = start('slow', 'for _ in range(45): time.sleep(0.1); campaign.check()');
+  await using idle = start('idle', 'campaign.sleep(4.5)');
+  for (const worker of [slow, idle]) {
+    await printsOrExits(worker, 'lost');
+    expect(worker.output).toMatch(/^done$/m);
+    expect(worker.output).not.toMatch(/giving up|lost/);
+  }
+});
+
+/** Starts a database with the tables of the guide, for the workers of an election. */
+async function billingDatabase(context, election: string) {
+  const python = requireProgram(context, '/usr/bin/python3', ['-c', 'import psycopg']);
+  requireProgram(context, findDatabaseProgram('postgres') ?? 'postgres');
+  const database = await startPostgres();
+  context.onTestFinished(() => database.stop());
+  const env = [`PGHOST=${database.directory}`, `PGPORT=${database.port}`, 'PGUSER=postgres'];
+  const shell = (script) => execute(DOCS, 'env', ...env, 'sh', '-ec', script);
+  const [setUp] = blocksOf(docsPage('guides/python'), 'sh');
+  const raftctl = `${process.execPath} ../packages/cli/bin/raftctl.js`;
+  await shell(setUp.replace('raftctl', raftctl).replace('billing', election));
+  return { python, database, env, shell };
+}
+
+/** Also starts PgBouncer. Each worker connects to the server that it is given. */
+async function pooledBilling(context, election: string) {
+  requireProgram(context, 'pgbouncer');
+  const { python, database, shell } = await billingDatabase(context, election);
+  const bouncer = await startPgBouncer(database);
+  context.onTestFinished(() => bouncer.stop());
+  const program = `${IMPATIENT}\nrunpy.run_module('billing', run_name='__main__')`;
+  const start = (name, { port }) =>
+    new Program(python, ['-Bc', program, urlsOfNodes(), election, name, '4000'], {
+      env: { PGHOST: '127.0.0.1', PGPORT: String(port), PGUSER: 'postgres' },
+    });
+  return { database, bouncer, shell, start };
+}
+
+test('the Python billing worker starts twice behind PgBouncer', async (context) => {
+  const { bouncer, shell, start } = await pooledBilling(context, 'pooled');
+  for (const name of ['x', 'y']) {
+    // psycopg would prepare a statement after five uses.
+    await shell(`psql -c "INSERT INTO customers SELECT '${name}' || generate_series(1, 9), 1"`);
+    await using worker = start(name, bouncer);
+    await printsOrExits(worker, `charged ${name}9`);
+    worker.child.kill('SIGTERM');
+    expect(await worker.finish()).toContain(`charged ${name}9`);
+  }
+});
+
+test('a Python leader whose connection hangs gives up, and later stands by', async (context) => {
+  const { database, bouncer, shell, start } = await pooledBilling(context, 'hung');
+  const tellBouncer = (command) =>
+    shell(`psql -h 127.0.0.1 -p ${bouncer.port} -c ${command} pgbouncer`);
+  await using a = start('a', bouncer);
+  await a.prints('charged bob');
+  await tellBouncer('PAUSE');
+  await using b = start('b', database);
+  await shell(`psql -c "INSERT INTO customers VALUES ('eve', 100)"`);
+  await b.prints('charged eve');
+  expect(a.output).toContain('giving up: the work has not advanced for 2 s');
+  await tellBouncer('RESUME');
+  b.child.kill('SIGTERM');
+  await a.prints(/lost.*leading/s);
+  expect(await shell('psql -Atc "SELECT customer FROM charges ORDER BY 1"')).toBe(
+    'ada\nbob\neve\n',
+  );
+});
+
 /** Runs billing.py, which freezes once: before or after the check of its first charge. */
 const FREEZING = `
 import os, runpy, signal, sys, psycopg
@@ -112,15 +241,8 @@ runpy.run_module('billing', run_name='__main__')`;
 test.for(['before', 'inside'])(
   'Python workers that freeze %s a write charge once',
   async (where, context) => {
-    const python = requireProgram(context, '/usr/bin/python3', ['-c', 'import psycopg']);
-    requireProgram(context, findDatabaseProgram('postgres') ?? 'postgres');
-    await using database = await startPostgres();
-    const env = [`PGHOST=${database.directory}`, `PGPORT=${database.port}`, 'PGUSER=postgres'];
-    const shell = (script) => execute(DOCS, 'env', ...env, 'sh', '-ec', script);
-    const [setUp] = blocksOf(docsPage('guides/python'), 'sh');
-    const raftctl = `${process.execPath} ../packages/cli/bin/raftctl.js`;
-    await shell(setUp.replace('raftctl', raftctl).replace('billing', where));
-    const urls = shared.cluster.ids.map((id) => `http://${shared.cluster.address(id)}`).join();
+    const { python, env, shell } = await billingDatabase(context, where);
+    const urls = urlsOfNodes();
     // Nothing listens at this proxy.
     env.push(`http_proxy=http://127.0.0.1:${await allocatePorts(1)}`, 'no_proxy=', 'NO_PROXY=');
     const start = (name, freezes) =>
@@ -146,7 +268,7 @@ test.for(['before', 'inside'])(
 
 test('the Python worker stops after it was frozen, and when no node answers', async (context) => {
   const { cluster } = shared;
-  const urls = cluster.ids.map((id) => `http://${cluster.address(id)}`).join();
+  const urls = urlsOfNodes();
   const start = (name) =>
     new Program(requireProgram(context, 'python3'), [
       '-S',
