@@ -8,7 +8,7 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -278,6 +278,30 @@ describe('from the packed package', { concurrent: true }, () => {
     );
   });
 
+  test('the programs of the accounts guide refuse wrong arguments', async (context) => {
+    const page = FOLLOWED['guides/accounts'];
+    await using database = await postgres(context);
+    await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
+    const psql = (sql) => execute(ROOT, 'psql', '-XAtc', sql, database.url);
+    for (const [, , sql] of page.matchAll(/psql -qc (['"])(.*)\1/g)) await psql(sql);
+    const { directory: PGHOST, port: PGPORT } = database;
+    const env = { PGHOST, PGPORT, PGUSER: 'postgres', RAFTD_ENDPOINTS: cluster.endpoints };
+    const directory = project(Object.fromEntries(filesOf(page)));
+    for (const [command, message] of [
+      ['transfer.mjs  ada bob 100', 'usage'],
+      ['transfer.mjs t1 ada bob 1 000', 'usage'],
+      ['transfer.mjs t1 ada bob -5', 'cents'],
+      ['interest.mjs 2205-01-31', 'day'],
+      ['interest.mjs 01/02/2025', 'day'],
+      ['interest.mjs', 'day'],
+    ]) {
+      const program = start(context, directory, command, env);
+      context.expect.soft(await program.exit, command).toEqual([1, null]);
+      context.expect.soft(program.errors, command).toContain(`Error: ${message}`);
+    }
+    expect(await psql('SELECT DISTINCT balance, interest_day FROM accounts')).toBe('1000|\n');
+  });
+
   test('three instances of the embedding example form a cluster, and stop', async (context) => {
     const ports = await allocatePorts(3);
     const program = EMBEDDED.replace(/10\.0\.0\.(\d):7400/g, (_, n) => `127.0.0.1:${ports[n - 1]}`);
@@ -300,7 +324,7 @@ describe('from the packed package', { concurrent: true }, () => {
   test.for([
     ['README', 'job.mjs', 'report for'],
     ['guides/client', 'service.mjs', 'working'],
-    ['guides/elections', 'worker.mjs', 'leads'],
+    ['guides/elections', 'worker.mjs', `${hostname()} leads`],
     ['guides/elections', 'follow.mjs', 'nobody leads'],
     ['guides/keys', 'observe.mjs', 'limits'],
     ['guides/shards', 'shards.mjs', 'took shard'],

@@ -155,6 +155,12 @@ export function testLife(dialect: 'postgres' | 'mysql') {
     }
   });
 
+  test.each(['OLD', 'NEW'])("the manual's restore stops if %s is not set", async (missing) => {
+    const life = await begin();
+    const names = { OLD: life.db.name, NEW: life.db.name, [missing]: undefined };
+    await expect(life.shell('Restore a dump', String, names)).rejects.toThrow(`${missing}: `);
+  });
+
   test("the manual's data migration changes a protected table", async () => {
     const life = await begin();
     await life.verify();
