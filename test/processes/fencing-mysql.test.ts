@@ -2,9 +2,16 @@ import { createFence } from '@raftd/fencing/mysql';
 import { startMariaDb, startMySql } from '@raftd/scripts';
 import { drizzle } from 'drizzle-orm/mysql2';
 import { createPool as createCallbackPool } from 'mysql2';
-import { createConnection, createPool, type Pool, type RowDataPacket } from 'mysql2/promise';
+import {
+  createConnection,
+  createPool,
+  type Pool,
+  type PoolOptions,
+  type RowDataPacket,
+} from 'mysql2/promise';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { startProgram } from '../suites/fencing/frozen-leader.js';
+import { replaced, tokensOf } from '../suites/fencing/grant-kinds.js';
 import { A, B } from '../suites/fencing/guard.js';
 import {
   type Connection,
@@ -39,6 +46,12 @@ async function connect(user = 'root') {
   return connection;
 }
 
+function poolOf(connectionLimit: number, options: PoolOptions = {}) {
+  const own = createPool({ uri: used.server.url, connectionLimit, ...options });
+  onTestFinished(() => own.end());
+  return own;
+}
+
 async function values(sql: string, connection: Connection = pool) {
   const [rows] = await (connection as Pool).query<RowDataPacket[]>(sql);
   return rows.map((row) => row['value']);
@@ -47,11 +60,7 @@ async function values(sql: string, connection: Connection = pool) {
 const adapter: SqlAdapter = {
   dialect: 'mysql',
   url: () => used.server.url,
-  pool(connectionLimit) {
-    const own = createPool({ uri: used.server.url, connectionLimit });
-    onTestFinished(() => own.end());
-    return own;
-  },
+  pool: poolOf,
   schema: 'test',
   async dropTrigger() {
     const [name] = await values(`SELECT trigger_name AS value FROM information_schema.triggers
@@ -421,4 +430,76 @@ test('a callback pool with its own row format works', async () => {
   onTestFinished(() => other.promise().end());
   await createFence(other).raise(B);
   expect(await outcome(createFence(other).raise(A))).toBe('FENCED');
+});
+
+/** Settings that change how statements are sent, and how their results look. */
+const UNUSUAL = {
+  multipleStatements: true,
+  namedPlaceholders: true,
+  nestTables: true,
+  rowsAsArray: true,
+  supportBigNumbers: true,
+  bigNumberStrings: true,
+  typeCast: (_field, next) => ({ tag: 'cast', value: next() }),
+  charset: 'latin1',
+  timezone: '+02:00',
+  flags: ['-FOUND_ROWS'],
+  connectAttributes: { program_name: 'billing' },
+};
+
+test.each([
+  ['a read', (fence) => fence.maximum(A.lock)],
+  ['a takeover', (fence) => fence.raise(B)],
+])("the guard's own connection for %s has the pool's settings and events", async (what, call) => {
+  const single = poolOf(1, UNUSUAL);
+  const events = new Map();
+  const note = (it, event) => events.set(it, [...(events.get(it) ?? []), event]);
+  for (const name of ['connection', 'acquire', 'release']) single.on(name, (it) => note(it, name));
+  const setUp = [];
+  single.on('connection', (it) => {
+    setUp.push(outcome(it.promise().query('SET @a = :a; SET @b = 2', { a: 1 })));
+  });
+  const fence = createFence(single, { takeoverAfterMs: 50 });
+  await fence.install();
+  await createFence(pool).raise(A);
+  const resume = await pausedWrite(createFence(pool, { idleTimeoutMs: 0 }), A, 'of A');
+  const taken = what === 'a read' ? await single.getConnection() : undefined;
+  await call(fence);
+  taken?.release();
+  expect((await resume()) === 'ok').toBe(what === 'a read');
+  expect(await Promise.all(setUp)).toEqual(['ok', 'ok']);
+  const [pooled, own] = events.keys();
+  expect({ ...own.config, pool: undefined }).toEqual({ ...pooled.config, pool: undefined });
+  await expect.poll(() => events.get(own)).toEqual(['connection', 'acquire', 'release']);
+});
+
+test("a takeover sees an uncommitted token, whatever the pool's listener sets", async () => {
+  await createFence(pool).raise(A);
+  const C = { ...B, token: 7n };
+  const resume = await pausedWrite(createFence(pool, { idleTimeoutMs: 0 }), C, 'of C');
+  const single = adapter.pool(1);
+  const fence = createFence(single, { takeoverAfterMs: 50 });
+  await fence.install();
+  let rounds = 0;
+  single.on('connection', (it) => {
+    const query = it.query.bind(it);
+    it.query = (sql, ...rest) => {
+      if (/PROCESSLIST/.test(sql.sql ?? sql)) rounds += 1;
+      return query(sql, ...rest);
+    };
+    it.query('SET autocommit = 0');
+    it.query(LOG, () => it.query(adapter.setDefaultIsolation('READ COMMITTED')));
+  });
+  const write = outcome(fence.raise(B));
+  await Promise.race([write, expect.poll(() => rounds).toBeGreaterThan(1)]);
+  expect([await resume(), await write]).toEqual(['ok', 'FENCED']);
+});
+
+test('a check gets a second connection from a full pool that refuses to wait', async () => {
+  const { old, current } = await replaced('shard of a larger count');
+  const single = poolOf(1, { waitForConnections: false });
+  const fence = adapter.fence({}, single);
+  await fence.install();
+  await drizzle(single).transaction((tx) => fence.check(current, tx));
+  expect(await outcome(createFence(pool).raise(tokensOf(old)))).toBe('FENCED');
 });

@@ -1,10 +1,11 @@
 import type { EventEmitter } from 'node:events';
-import type { Connection, ConnectionOptions, Pool, ResultSetHeader } from 'mysql2/promise';
+import type { Connection, Pool, PoolOptions, QueryOptions, ResultSetHeader } from 'mysql2/promise';
 import { outcomeUnknown } from '../fence-error.js';
 import type { Grant } from '../grant.js';
 import { enqueue } from '../queue.js';
 import { hasCode, usageError } from '../sql/errors.js';
 import { firstValue, type SqlSession } from '../sql/libraries.js';
+import { forwardEvents } from '../sql/spare-connection.js';
 import { WorkScope } from '../sql/work-scope.js';
 import { guardMark } from './records.js';
 
@@ -16,10 +17,26 @@ const SERVER_IS_READ_ONLY = ['1290', '1836'];
 export const NO_SUCH_TABLE = '1146';
 export const NO_SUCH_SAVEPOINT = '1305';
 
-const CONNECTION_OPTIONS = [
-  ...['host', 'port', 'socketPath', 'localAddress', 'ssl', 'connectTimeout', 'database'],
-  ...['user', 'password', 'password2', 'password3', 'authPlugins', 'enableCleartextPlugin'],
-];
+/** Makes the rows of a query independent of the application's settings. */
+export const PLAIN_ROWS: Omit<QueryOptions, 'sql'> = {
+  rowsAsArray: false,
+  nestTables: false,
+  // Only a function overrides the connection's function.
+  typeCast: (_field, next) => next(),
+};
+
+/** All callers of the guard's own pool wait for its one connection. */
+const OWN_POOL: PoolOptions = {
+  connectionLimit: 1,
+  maxIdle: 1,
+  waitForConnections: true,
+  queueLimit: 0,
+};
+
+/** A pool's parsed options. */
+interface PoolConfig {
+  readonly connectionConfig: { stream?: unknown };
+}
 
 export function promiseApi<T extends Connection>(db: EitherApi<T>): T {
   return 'promise' in db ? db.promise() : db;
@@ -35,25 +52,22 @@ export function isPool(db: Pool | Connection): db is Pool {
 }
 
 export function sessionOf(db: Pool | Connection): SqlSession {
-  return async (sql) => firstValue(await db.query(sql));
+  return async (sql) => firstValue(await db.query({ sql, ...PLAIN_ROWS }));
 }
 
-/** The settings with which the guard opens a connection of its own. */
-export function settingsOf(db: Pool | Connection): ConnectionOptions {
-  const pooled = isPool(db) && (db.pool.config as { connectionConfig?: object }).connectionConfig;
-  const config = (pooled || db.config) as Record<string, unknown>;
-  const names = [
-    ...CONNECTION_OPTIONS,
-    ...(typeof config['stream'] === 'function' ? ['stream'] : []),
-  ];
-  return Object.fromEntries(names.filter((name) => config[name]).map((it) => [it, config[it]]));
-}
-
-/** Creates a pool of one connection, with the settings and `connection` listeners of `pool`. */
-export async function openLike(pool: Pool): Promise<Pool> {
+/** Creates a pool of one connection, with the settings of `db` and the listeners of a pool. */
+export async function openLike(db: Pool | Connection): Promise<Pool> {
   const { createPool } = await import('mysql2/promise');
-  const own = createPool({ ...settingsOf(pool), connectionLimit: 1 });
-  return own.on('connection', (connection) => pool.pool.emit('connection', connection));
+  const own = createPool(OWN_POOL);
+  // mysql2 keeps only the parsed options, which `createPool` does not take.
+  const target = own.pool.config as PoolConfig;
+  const source = isPool(db) ? (db.pool.config as PoolConfig) : { connectionConfig: db.config };
+  const connectionConfig = Object.assign(target.connectionConfig, source.connectionConfig);
+  // Unlike a function that opens streams, a stream serves only one connection.
+  if (typeof connectionConfig.stream !== 'function') connectionConfig.stream = undefined;
+  Object.assign(target, source, OWN_POOL, { connectionConfig });
+  if (isPool(db)) forwardEvents(own.pool, db.pool);
+  return own;
 }
 
 /** Gives `use` exclusive use of a connection that is not in a transaction. */

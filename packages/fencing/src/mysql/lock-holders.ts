@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { Connection, RowDataPacket } from 'mysql2/promise';
-import { sessionOf } from './connection.js';
+import { PLAIN_ROWS, sessionOf } from './connection.js';
 
 export interface Waiter {
   readonly id: number;
@@ -56,10 +56,10 @@ async function inMariaDb(db: Connection, waiter: number, table: string): Promise
   ).finally(() => db.query('COMMIT'));
   // Every transaction that has only read has id 0, as that of an earlier release's worker may. They
   // are all holders only if there are as many of them as blocking locks.
-  const unnamed = found.filter((row) => row['unnamed']).length;
-  return found.filter((row) => !row['unnamed'] || row['locks'] === unnamed);
+  const unnamed = found.filter((row) => Number(row['unnamed']) === 1);
+  return found.filter((row) => !unnamed.includes(row) || Number(row['locks']) === unnamed.length);
 }
 
 async function rows(db: Connection, sql: string): Promise<RowDataPacket[]> {
-  return (await db.query<RowDataPacket[]>(sql))[0];
+  return (await db.query<RowDataPacket[]>({ sql, ...PLAIN_ROWS }))[0];
 }

@@ -24,7 +24,7 @@ import {
   RESTORE_WAITS,
   SQL_MODE,
 } from './changes.js';
-import { NO_SUCH_TABLE, sessionOf } from './connection.js';
+import { NO_SUCH_TABLE, PLAIN_ROWS, sessionOf } from './connection.js';
 import { IS_FIT_COLUMN, IS_INEXACT_COLUMN, unfitColumn } from './families.js';
 import { IS_TABLE, readRecorded } from './inspect.js';
 import { hex, hexDigits, notesIdOf, quoteName } from './records.js';
@@ -277,7 +277,7 @@ export class ProtectedTables {
   }
 
   async #rows(sql: string): Promise<string[][]> {
-    const [rows] = await this.#db.query({ sql, rowsAsArray: true, nestTables: false });
+    const [rows] = await this.#db.query({ sql, ...PLAIN_ROWS, rowsAsArray: true });
     return (rows as unknown[][]).map((row) => row.map(String));
   }
 }

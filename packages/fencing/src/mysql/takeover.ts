@@ -3,13 +3,14 @@
 
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Connection, Pool } from 'mysql2/promise';
+import type { Connection, Pool, PoolConnection } from 'mysql2/promise';
 import type { Grant } from '../grant.js';
 import type { Maximum } from '../rule.js';
 import { hasCode } from '../sql/errors.js';
 import type { SqlSession } from '../sql/libraries.js';
+import { ignoreErrorEvents } from '../sql/seals/seal.js';
 import { BUSY_FACTOR, fenceBusy } from '../takeover.js';
-import { sessionOf, settingsOf } from './connection.js';
+import { coreOf, openLike, sessionOf } from './connection.js';
 import { holdersFor, waiters } from './lock-holders.js';
 import { guardMark, hex, idOf, notesIdOf, quoteName, readMaximum, refusalMark } from './records.js';
 
@@ -83,9 +84,12 @@ export class Takeover {
 
   async #intervene(wait: Wait, grant: Grant): Promise<void> {
     const giveUpAtMs = performance.now() + (BUSY_FACTOR - 1) * this.#afterMs;
-    const connection = await this.#connect();
+    // The application's pool cannot supply a connection, because all of them may be waiting.
+    const own = await openLike(this.#db);
+    let connection: PoolConnection | undefined;
     try {
-      await connection.query('SET SESSION TRANSACTION ISOLATION LEVEL READ UNCOMMITTED');
+      connection = await own.getConnection();
+      ignoreErrorEvents(coreOf(connection));
       const ended = new Set<number>();
       for (; !wait.isOver; await sleep(POLL_MS * (1 + Math.random()))) {
         const before = ended.size;
@@ -99,16 +103,22 @@ export class Takeover {
         }
       }
     } finally {
-      await connection.end().catch(() => connection.destroy());
+      connection?.release();
+      await own.end().catch(() => connection?.destroy());
     }
   }
+}
 
-  /** The pool cannot supply this connection, because all of its own may be waiting. */
-  async #connect(): Promise<Connection> {
-    const { createConnection } = await import('mysql2/promise');
-    const connection = await createConnection(settingsOf(this.#db));
-    return connection.on('error', () => undefined);
-  }
+/**
+ * Reads uncommitted rows. The settings are queued together with each read, because the listeners of
+ * the application's pool may still be changing the session.
+ */
+function uncommittedSessionOf(connection: Connection): SqlSession {
+  const settings = [
+    'SET autocommit = 1',
+    'SET SESSION TRANSACTION ISOLATION LEVEL READ UNCOMMITTED',
+  ];
+  return async (sql) => (await Promise.all([...settings, sql].map(sessionOf(connection)))).at(-1);
 }
 
 /**
@@ -135,7 +145,7 @@ async function endOlder(
     const where = ids.length === 0 ? '' : ` on connection ${ids.join(', ')}`;
     return `${where}, which could not be ended${problem}`;
   };
-  const session = sessionOf(connection);
+  const session = uncommittedSessionOf(connection);
   const table = `${quoteName(waiter.database)}.raftd_fence`;
   const refused =
     await session(`SELECT IS_USED_LOCK(${refusalMark('id', 'token', hex(waiter.database))})

@@ -16,7 +16,10 @@ export function checkCall(prefix: string, grant: Grant, idleTimeoutMs: number): 
   return `${prefix}raftd_fence_check(${values})`;
 }
 
-/** Evaluates the conditions in order, in one statement, because some libraries allow only one. */
+/**
+ * Evaluates the conditions in one statement, because some libraries allow only one. PostgreSQL
+ * evaluates an array's elements in order, but does not document that.
+ */
 export function checkQuery(conditions: readonly string[], takeoverAfterMs: number): string {
   return `SELECT concat(current_setting('transaction_isolation'), ARRAY[${conditions}]) AS checked
     WHERE set_config('raftd.takeover_after_ms', '${takeoverAfterMs}', true) IS NOT NULL`;

@@ -3,6 +3,7 @@ import { FenceError, type FenceErrorDetails, outcomeUnknown } from '../fence-err
 import { enqueue } from '../queue.js';
 import { hasCode, usageError } from '../sql/errors.js';
 import { ignoreErrorEvents } from '../sql/seals/seal.js';
+import { forwardEvents } from '../sql/spare-connection.js';
 import { WorkScope } from '../sql/work-scope.js';
 
 const TARGET_OPTIONS = ['connectionString', 'host', 'port', 'database', 'user', 'options'] as const;
@@ -22,7 +23,7 @@ export function handleClientErrors(pool: Pool): void {
   pool.off('acquire', ignoreErrorEvents).on('acquire', ignoreErrorEvents);
 }
 
-/** Creates a pool of one connection, with the settings and `connect` listeners of `pool`. */
+/** Creates a pool of one connection, with the settings and listeners of `pool`. */
 export async function openLike(pool: Pool): Promise<Pool> {
   // The password is not enumerable.
   const { password, ...options } = pool.options;
@@ -31,7 +32,8 @@ export async function openLike(pool: Pool): Promise<Pool> {
   if (TARGET_OPTIONS.some((name) => own.options[name] !== options[name])) {
     throw new Error("the pool's class does not take the options of pg.Pool");
   }
-  return own.on('connect', (client) => pool.emit('connect', client)).on('error', () => undefined);
+  forwardEvents(own, pool);
+  return own;
 }
 
 /** Gives `use` exclusive use of a connection, and rolls back if it throws. */

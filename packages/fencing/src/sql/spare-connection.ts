@@ -1,6 +1,7 @@
 // A guard sometimes needs a second connection while its caller keeps the first. The callers may
 // hold all connections of the pool, so the guard opens one of its own if the pool has none.
 
+import type { EventEmitter } from 'node:events';
 import { clearInterval, clearTimeout, setInterval, setTimeout } from 'node:timers';
 import { FenceError, type FenceErrorDetails } from '../fence-error.js';
 import { BUSY_FACTOR, parseTakeoverAfterMs } from '../takeover.js';
@@ -9,8 +10,12 @@ interface Closable {
   end(): Promise<void>;
 }
 
+interface Queryable {
+  query(sql: string): Promise<unknown>;
+}
+
 export interface PoolDriver<P, C> {
-  /** Creates a pool of one connection, with the settings of `pool`. */
+  /** Creates a pool of one connection, with the settings and listeners of `pool`. */
   openLike(pool: P): Promise<P>;
   withConnection<T>(pool: P, use: (connection: C) => Promise<T>): Promise<T>;
 }
@@ -22,11 +27,18 @@ const CLOSE_AFTER_MS = 200;
 
 const ignore = (): void => undefined;
 
-export class SpareConnection<P extends Closable, C> {
+/** Makes `pool` emit the events of `own`, except an error that would end the process. */
+export function forwardEvents(own: EventEmitter, pool: EventEmitter): void {
+  own.emit = (name: string | symbol, ...args: unknown[]): boolean =>
+    pool.listenerCount(name) > 0 && pool.emit(name, ...args);
+}
+
+export class SpareConnection<P extends Closable, C extends Queryable> {
   readonly #pool: P;
   readonly #driver: PoolDriver<P, C>;
   readonly #patienceMs: number;
   #own: Promise<P> | undefined;
+  #ownConnection: C | undefined;
   #ownUsers = 0;
   /** Why the guard's own connection could not be opened. */
   #ownError: unknown;
@@ -43,20 +55,29 @@ export class SpareConnection<P extends Closable, C> {
 
   /** Calls `use` once, with a connection of the pool or the guard's own, whichever comes first. */
   borrow<T>(use: (connection: C) => Promise<T>): Promise<T> {
+    return this.#borrow(use, false);
+  }
+
+  /** A full pool can be set to refuse callers. With `insists`, the guard then tries its own. */
+  #borrow<T>(use: (connection: C) => Promise<T>, insists: boolean): Promise<T> {
     return new Promise((resolve, reject) => {
       let winner: P | undefined;
+      let askingOwn: Promise<void> | undefined;
+      const askOwn = (): Promise<void> => (askingOwn ??= this.#withOwn(ask));
       const ask = async (pool: P): Promise<void> => {
         const using = this.#driver.withConnection(pool, async (connection) => {
           clearTimeout(timer);
+          if (pool !== this.#pool) this.#ownConnection = connection;
           return (winner ??= pool) === pool ? await use(connection) : undefined;
         });
         const [result] = await Promise.allSettled([using]);
         if (winner === pool) resolve(using as Promise<T>);
         else if (winner === undefined && result.status === 'rejected') throw result.reason;
       };
-      const timer = setTimeout(() => void this.#withOwn(ask), this.#own ? 0 : OPEN_AFTER_MS);
-      ask(this.#pool).catch((error: unknown) => {
+      const timer = setTimeout(() => void askOwn(), this.#own ? 0 : OPEN_AFTER_MS);
+      ask(this.#pool).catch(async (error: unknown) => {
         clearTimeout(timer);
+        if (insists) await askOwn();
         reject(error);
       });
     });
@@ -82,13 +103,13 @@ export class SpareConnection<P extends Closable, C> {
         if (rounds > BUSY_FACTOR) reject(busy('was blocked on its second connection', grant));
         ended = this.#ended;
       }, this.#patienceMs);
-      this.borrow(async (connection) => {
+      this.#borrow(async (connection) => {
         timer?.refresh();
         await begin(connection);
         [isWaiting, rounds] = [false, 0];
         this.#started += 1;
         return await work(connection).finally(() => (this.#ended += 1));
-      }).then(resolve, reject);
+      }, true).then(resolve, reject);
     }).finally(() => {
       clearInterval(timer);
       timer = undefined;
@@ -102,10 +123,15 @@ export class SpareConnection<P extends Closable, C> {
     this.#ownError = await own.then(use).catch((error: unknown) => error);
     this.#ownUsers -= 1;
     if (this.#ownUsers > 0) return;
-    this.#closeTimer = setTimeout(() => {
-      this.#own = undefined;
-      own.then((pool) => pool.end()).catch(ignore);
-    }, CLOSE_AFTER_MS);
+    this.#closeTimer = setTimeout(() => void this.#close(own).catch(ignore), CLOSE_AFTER_MS);
+  }
+
+  async #close(own: Promise<P>): Promise<void> {
+    const connection = this.#ownConnection;
+    [this.#own, this.#ownConnection] = [undefined, undefined];
+    // Wait for the statements of the pool's listeners, because pg would fail them.
+    await connection?.query('SELECT 1').catch(ignore);
+    await (await own).end();
   }
 }
 
