@@ -37,25 +37,25 @@ export default defineConfig({
     setupFiles: ['test/suites/property-seed.ts'],
     sequence: { sequencer: LongestFirst },
     server: { deps: { external: [BUILT] } },
-    projects: PROJECTS.map(({ name, include, exclude = [], timeoutMs, sharesProcess, needsSources }) => ({
-      extends: true,
-      ...(isBuilt && !needsSources
-        ? { plugins: [builtModules()] }
-        : { ssr: { resolve: source }, resolve: source }),
-      test: {
-        name,
-        include: [...include],
-        exclude: ['**/node_modules/**', ...exclude],
-        testTimeout: timeoutMs,
-        hookTimeout: timeoutMs,
-        isolate: !sharesProcess,
-        setupFiles: ['processes', 'smoke'].includes(name)
-          ? ['test/suites/node-crashes.ts']
-          : [],
-        // Each file starts a cluster, so by default two run at once, after the other projects.
-        ...(name === 'processes' && { maxWorkers: 2, sequence: { groupOrder: 1 } }),
-      },
-    })),
+    projects: PROJECTS.map(
+      ({ name, include, exclude = [], timeoutMs, sharesProcess, needsSources }) => ({
+        extends: true,
+        ...(isBuilt && !needsSources
+          ? { plugins: [builtModules()] }
+          : { ssr: { resolve: source }, resolve: source }),
+        test: {
+          name,
+          include: [...include],
+          exclude: ['**/node_modules/**', ...exclude],
+          testTimeout: timeoutMs,
+          hookTimeout: timeoutMs,
+          isolate: !sharesProcess,
+          setupFiles: ['processes', 'smoke'].includes(name) ? ['test/suites/node-crashes.ts'] : [],
+          // Each file starts a cluster, so by default two run at once, after the other projects.
+          ...(name === 'processes' && { maxWorkers: 2, sequence: { groupOrder: 1 } }),
+        },
+      }),
+    ),
     coverage: {
       provider: 'v8',
       enabled: branches.length > 0,

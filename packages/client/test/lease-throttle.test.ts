@@ -196,17 +196,14 @@ test('a lease that is granted too late fails with a retryable error', async () =
 test.each([
   [2_000, 200],
   [10_000, 1_000],
-])(
-  'of a burst with a TTL of %i ms, about %i leases are requested at a time',
-  async (ttl, most) => {
-    cluster.node(1).answerDelayMs = 100;
-    const burst = campaigns(1_200, ttl);
-    await world.advance(50);
-    expect(Math.abs(cluster.commands('acquire').length - most)).toBeLessThanOrEqual(1);
-    await world.advance(1_000);
-    expect(countWon(burst)).toBe(1_200);
-  },
-);
+])('of a burst with a TTL of %i ms, about %i leases are requested at a time', async (ttl, most) => {
+  cluster.node(1).answerDelayMs = 100;
+  const burst = campaigns(1_200, ttl);
+  await world.advance(50);
+  expect(Math.abs(cluster.commands('acquire').length - most)).toBeLessThanOrEqual(1);
+  await world.advance(1_000);
+  expect(countWon(burst)).toBe(1_200);
+});
 
 test("a burst that gets no answer does not hold up the process's other clients", async () => {
   world.process = {};

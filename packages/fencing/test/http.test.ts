@@ -1,5 +1,10 @@
 import { once } from 'node:events';
-import { createServer, type IncomingHttpHeaders, type IncomingMessage, type Server } from 'node:http';
+import {
+  createServer,
+  type IncomingHttpHeaders,
+  type IncomingMessage,
+  type Server,
+} from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setImmediate } from 'node:timers/promises';
 import { A, B, memoryStore, put, read } from '@raftd/test/fencing-contract';
@@ -76,20 +81,23 @@ describe.each(Object.entries(SERVERS))('%s', (_name, create) => {
     expect([(await post(fenceHeaders(A))).status, await read(store)]).toEqual([status, stored]);
   });
 
-  test.each(['prependListener', 'on'])('a body with a listener from %s arrives whole', async (add) => {
-    const { fence, server, handle, post } = await start();
-    const sizes = { listener: 0, handler: 0 };
-    server[add]('request', (body) => body.on('data', (it) => (sizes.listener += it.length)));
-    vi.spyOn(fence, 'maximum').mockImplementation(async () => {
-      for (let turn = 0; turn < 5; turn += 1) await setImmediate();
-    });
-    handle.mockImplementation(async (_headers, body) => {
-      body.on('data', (it) => (sizes.handler += it.length));
-      if (!body.readableEnded) await once(body, 'end');
-    });
-    await post({ ...fenceHeaders(B), 'content-type': 'text/csv' }, 'x'.repeat(300_000));
-    expect(sizes).toEqual({ listener: 300_000, handler: 300_000 });
-  });
+  test.each(['prependListener', 'on'])(
+    'a body with a listener from %s arrives whole',
+    async (add) => {
+      const { fence, server, handle, post } = await start();
+      const sizes = { listener: 0, handler: 0 };
+      server[add]('request', (body) => body.on('data', (it) => (sizes.listener += it.length)));
+      vi.spyOn(fence, 'maximum').mockImplementation(async () => {
+        for (let turn = 0; turn < 5; turn += 1) await setImmediate();
+      });
+      handle.mockImplementation(async (_headers, body) => {
+        body.on('data', (it) => (sizes.handler += it.length));
+        if (!body.readableEnded) await once(body, 'end');
+      });
+      await post({ ...fenceHeaders(B), 'content-type': 'text/csv' }, 'x'.repeat(300_000));
+      expect(sizes).toEqual({ listener: 300_000, handler: 300_000 });
+    },
+  );
 
   test('observe mode accepts a request without headers', async () => {
     const { fence, post } = await start('observe');

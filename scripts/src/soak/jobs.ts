@@ -70,17 +70,21 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
   },
   kills: {
     about: 'kills of real nodes during snapshots and membership changes',
-    args: [TEST, 'test/processes/kills.test.ts'],
+    args: [TEST, 'test/processes/storage/kills.test.ts'],
     environment: { RAFTD_KILLS: '60' },
   },
   'sick-nodes': {
     about: 'low, full and hung disks and faulty links, on one and two nodes with default settings',
-    args: [TEST, 'test/processes/sick-nodes.test.ts'],
+    args: [TEST, 'test/processes/cluster/sick-nodes.test.ts'],
     environment: { RAFTD_SICK: 'all' },
   },
   'lost-volumes': {
     about: 'two, three and all of five nodes lose their data, with a partition; a restore in pods',
-    args: [TEST, 'test/processes/auto-rejoin.test.ts', 'test/processes/kubernetes/how-tos.test.ts'],
+    args: [
+      TEST,
+      'test/processes/recovery/auto-rejoin.test.ts',
+      'test/processes/kubernetes/how-tos.test.ts',
+    ],
     environment: { RAFTD_LOST_VOLUMES: '1' },
   },
   'recovery-search': {
@@ -94,12 +98,12 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
   },
   'recovery-sequences': {
     about: 'sequences of operator steps and of events around a cluster, on real nodes',
-    args: [TEST, 'test/processes/recovery-sequences.test.ts'],
+    args: [TEST, 'test/processes/recovery/sequences.test.ts'],
     environment: { RAFTD_RECOVERIES: '20' },
   },
   'damaged-files': {
     about: 'corrupted or truncated data files',
-    args: [TEST, 'test/processes/damaged-files.test.ts'],
+    args: [TEST, 'test/processes/storage/damaged-files.test.ts'],
     environment: { RAFTD_HARMS: '24' },
   },
   etcd: {
@@ -114,52 +118,52 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
   },
   billing: {
     about: 'faults while a scheduled job bills on PostgreSQL; needs root',
-    args: [TEST, 'test/processes/billing.test.ts'],
+    args: [TEST, 'test/processes/jobs/billing.test.ts'],
     environment: { RAFTD_BILLING_MINUTES: '6' },
   },
   bank: {
     about: 'faults during transfers under two locks, for each SQL database; needs root',
-    args: [TEST, 'test/processes/bank.test.ts'],
+    args: [TEST, 'test/processes/fencing/bank.test.ts'],
     environment: { RAFTD_BANK_MINUTES: '2' },
   },
   'job-outcomes': {
     about: "sequences of operators' requests, outages and deployments of a scheduled job",
-    args: [TEST, 'test/processes/job-outcomes.test.ts', 'test/processes/job-dates.test.ts'],
+    args: [TEST, 'test/processes/jobs/outcomes.test.ts', 'test/processes/jobs/dates.test.ts'],
     environment: { RAFTD_JOB_RUNS: '40' },
   },
   guards: {
     about: 'careless SQL transactions, proxy faults per store, and files beside plain writes',
-    args: [TEST, 'test/processes/fencing-', '-t', 'careless|faulty proxy|a plain write'],
+    args: [TEST, 'test/processes/fencing/', '-t', 'careless|faulty proxy|a plain write'],
     environment: { RAFTD_CARELESS_RUNS: '100' },
   },
   'database-lives': {
     about: 'generated lives of each SQL database',
-    args: [TEST, 'test/processes/fencing-', '-t', 'generated lives'],
+    args: [TEST, 'test/processes/fencing/', '-t', 'generated lives'],
     environment: { RAFTD_LIVES: '25' },
   },
   port: {
     about: 'valid, mutated and interrupted connections to real nodes',
-    args: [TEST, 'test/processes/port.test.ts'],
+    args: [TEST, 'test/processes/network/port.test.ts'],
     environment: { RAFTD_PORT_CONNECTIONS: '25000' },
   },
   install: {
     about: 'an install from the git URL of HEAD, which builds the package',
-    args: [TEST, 'test/processes/install.test.ts', '-t', 'git URL'],
+    args: [TEST, 'test/processes/packaging/install.test.ts', '-t', 'git URL'],
     environment: { RAFTD_INSTALL_FROM_GIT: '1' },
   },
   packagers: {
     about: 'services with embedded nodes from the tarballs, under Yarn, pnpm and Next.js',
-    args: [TEST, 'test/processes/packagers.test.ts'],
+    args: [TEST, 'test/processes/packaging/packagers.test.ts'],
     environment: { RAFTD_PACKAGERS: '1' },
   },
   windows: {
     about: 'the packed package on the Windows build of Node.js, under Wine; see .ci/install-wine',
-    args: [TEST, 'test/processes/windows.test.ts'],
+    args: [TEST, 'test/processes/packaging/windows.test.ts'],
     environment: { RAFTD_WINE: '1' },
   },
   guides: {
     about: 'the application how-tos, including NestJS; RAFTD_RUNTIMES lists other runtimes to try',
-    args: [TEST, 'test/processes/guides.test.ts'],
+    args: [TEST, 'test/processes/manual/guides.test.ts'],
     environment: { RAFTD_ALL_GUIDES: '1' },
   },
   kubernetes: {
@@ -174,7 +178,7 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
   },
   overload: {
     about: 'excess writes, idle connections, stalled watchers and failed logins',
-    args: [TEST, 'test/processes/overload.test.ts'],
+    args: [TEST, 'test/processes/cluster/overload.test.ts'],
     environment: { RAFTD_OVERLOAD_SECONDS: '60' },
   },
   locks: {
@@ -184,7 +188,7 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
   },
   overlap: {
     about: 'failovers of real workers for each kind of fault',
-    args: [TEST, 'test/processes/overlap.test.ts'],
+    args: [TEST, 'test/processes/workers/overlap.test.ts'],
     environment: { RAFTD_OVERLAPS: '50' },
   },
 };

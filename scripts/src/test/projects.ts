@@ -69,12 +69,19 @@ const SLOW = [
 ];
 
 /** Real three-node clusters. These must need no program other than Node.js. */
-const SMOKE_PROCESSES = ['test/processes/leader-kill.test.ts', 'test/processes/range.test.ts'];
+const SMOKE_PROCESSES = [
+  'test/processes/cluster/leader-kill.test.ts',
+  'test/processes/raftctl/range.test.ts',
+];
 
 /** The files that start first in their runs. Each run prints its slowest files. */
 export const LONGEST: readonly string[] = [
   'sim/test/safety.property.test.ts',
-  'test/processes/leader-kill.test.ts',
+  'test/processes/cluster/leader-kill.test.ts',
+  ...[
+    ...['releases/compatibility', 'recovery/recovery', 'fencing/mysql', 'fencing/postgres'],
+    ...['manual/how-tos', 'packaging/install', 'recovery/neighbors', 'recovery/sequences'],
+  ].map((name) => `test/processes/${name}.test.ts`),
 ];
 
 /** At most one leader per term, among other invariants. */
@@ -181,7 +188,7 @@ export const SUITES: Readonly<Record<'quick' | 'gated' | 'full', readonly TestRu
   ],
   full: [
     // Tests of real processes often wait, and the others use the time that they leave.
-    { projects: ['processes'], workers: 4 },
+    { projects: ['processes'], workers: 3 },
     { projects: ['slow', 'sim'], workers: 1, backgroundNice: 5 },
   ],
 };

@@ -12,6 +12,7 @@ import { installRuntime, newestOf } from './programs.js';
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const MANUAL = readFileSync(join(ROOT, 'docs/guides/install.md'), 'utf8');
 const inProcesses = (...names: string[]): string[] => names.map((it) => `test/processes/${it}`);
+const STORES = ['postgres', 'mysql', 'sqlite', 'redis', 'mongodb', 's3', 'grants'];
 /** These tests depend on the database, or on an earlier release, instead of the libraries. */
 const OTHER_TESTS = 'the life of a database|released fence|workers of 0';
 /** The manual's examples use the calls of current drivers. */
@@ -54,14 +55,22 @@ function testNodeVersions(): void {
   for (const major of majors) {
     const { path, version } = installRuntime('node', major);
     test(`Node.js ${version}, smoke`, path, ['--project=smoke']);
-    test(`Node.js ${version}, TLS and exits`, path, inProcesses('tls.', 'certificate-k', 'exit.'));
-    test(`Node.js ${version}, packed`, path, [...inProcesses('install.'), '-t', 'with TLS']);
+    test(
+      `Node.js ${version}, TLS and exits`,
+      path,
+      inProcesses('security/tls.', 'security/certificate-k', 'workers/exit.'),
+    );
+    test(`Node.js ${version}, packed`, path, [
+      ...inProcesses('packaging/install.'),
+      '-t',
+      'with TLS',
+    ]);
   }
 }
 
 function testOtherRuntimes(): void {
   const [bun, deno] = [installRuntime('bun', 'latest'), installRuntime('deno', 'latest')];
-  const args = [...inProcesses('guides.'), '-t', 'worker keeps its'];
+  const args = [...inProcesses('manual/guides.'), '-t', 'worker keeps its'];
   const more = { RAFTD_RUNTIMES: `${bun.path},${deno.path} run -A` };
   test(`Bun ${bun.version}, Deno ${deno.version}`, process.execPath, args, ROOT, more);
   compareWithManual('Bun', bun.version, /Bun (\d+\.\d+)/.exec(MANUAL)?.[1]);
@@ -83,7 +92,7 @@ function testLibraries(which: 'oldest' | 'newest'): void {
   try {
     copyWith(ROOT, copy, versions);
     const text = `${which}: ${[...versions].map((it) => it.join(' ')).join(', ')}`;
-    const files = [...inProcesses('fencing-'), 'level-fence'];
+    const files = [...inProcesses(...STORES.map((it) => `fencing/${it}.`)), 'level-fence'];
     test(text, process.execPath, [...files, '-t', `^(?!.*(${LEFT_OUT[which]}))`], copy);
   } finally {
     rmSync(copy, { recursive: true, force: true });

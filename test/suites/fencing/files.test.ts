@@ -31,8 +31,7 @@ const at = (...names: string[]) => join(directory, ...names);
 const read = (name = 'report') => fs.readFileSync(at(name), 'utf8');
 const lockFolder = () =>
   at('.raftd-fence', ...fs.readdirSync(at('.raftd-fence')).filter((name) => name[0] !== '.'));
-const hidden = () =>
-  fs.readdirSync(lockFolder()).filter((name) => name !== '.keep');
+const hidden = () => fs.readdirSync(lockFolder()).filter((name) => name !== '.keep');
 
 beforeEach(() => {
   directory = fs.mkdtempSync(join(tmpdir(), 'raftd-files-'));
@@ -123,8 +122,7 @@ describe('three writers, interleaved at every file operation', () => {
       'write lists the folder before it stages',
       (name, path, writer) => {
         // A write looks at its target before it stages.
-        if (name === 'lstat' && path === at('report'))
-          earlyListings[writer] = hidden();
+        if (name === 'lstat' && path === at('report')) earlyListings[writer] = hidden();
         if (name !== 'readdir') return undefined;
         const listing = earlyListings[writer];
         earlyListings[writer] = undefined;

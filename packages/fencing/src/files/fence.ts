@@ -7,7 +7,12 @@
 import { lstat, rename } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { BaseFence, checkOptionNames, type FenceOptions, type ParsedSource } from '../base-fence.js';
+import {
+  BaseFence,
+  checkOptionNames,
+  type FenceOptions,
+  type ParsedSource,
+} from '../base-fence.js';
 import { FenceError, outcomeUnknown } from '../fence-error.js';
 import { type GrantSource, onlyPart } from '../grant-source.js';
 import type { Grant } from '../grant.js';

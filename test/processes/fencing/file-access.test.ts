@@ -1,0 +1,219 @@
+// The file guard beside a plain write and rename. These tests change this process's user.
+
+import { execFileSync } from 'node:child_process';
+import * as fs from 'node:fs';
+import { rename, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createFence } from '@raftd/fencing/files';
+import fc from 'fast-check';
+import { beforeEach, expect, test } from 'vitest';
+import { BUILD_MS, buildRelease } from '../../src/releases.js';
+import { requireProgram } from '../../src/require-program.js';
+import { KINDS, LISTENERS } from '../../suites/fencing/file-contents.js';
+import { sampleSize } from '../../suites/samples.js';
+
+const STAFF = 61_000;
+const READERS = 61_001;
+/** The first group is the primary one. */
+const USERS = {
+  root: { uid: 0, groups: [0] },
+  owner: { uid: 61_010, groups: [61_010, STAFF] },
+  member: { uid: 61_011, groups: [61_011, STAFF] },
+  colleague: { uid: 61_012, groups: [STAFF] },
+  stranger: { uid: 61_013, groups: [61_013] },
+};
+
+let scratch = '';
+let token = 0n;
+const nextGrant = (lock = 'report') => ({ lock, token: (token += 1n), holder: 'worker' });
+
+beforeEach((context) => {
+  requireProgram(context, 'setpriv', ['--reuid=61010', 'true']);
+  scratch = fs.mkdtempSync(join(tmpdir(), "raftd-user's files-"));
+  fs.chmodSync(scratch, 0o755);
+  return () => fs.rmSync(scratch, { recursive: true });
+});
+
+/** Resolves with 'ok', or with the error. */
+async function as(user: keyof typeof USERS, umask: number, work: () => Promise<unknown>) {
+  const { uid, groups } = USERS[user];
+  const before = { umask: process.umask(umask), groups: process.getgroups() };
+  process.setgroups(groups);
+  process.setegid(groups[0]);
+  process.seteuid(uid);
+  try {
+    await work();
+    return 'ok';
+  } catch (error) {
+    return error;
+  } finally {
+    process.seteuid(0);
+    process.setegid(0);
+    process.setgroups(before.groups);
+    process.umask(before.umask);
+  }
+}
+
+function makeDirectory(path: string, { mode, uid = USERS.owner.uid, gid = STAFF, acl = '' }) {
+  fs.mkdirSync(path);
+  fs.chownSync(path, uid, gid);
+  fs.chmodSync(path, mode);
+  if (acl !== '') execFileSync('setfacl', ['-m', acl, path]);
+  return path;
+}
+
+const one = (...choices) => fc.constantFrom(...choices);
+const MODES = [0o700, 0o755, 0o733, 0o770, 0o775, 0o777, 0o1777, 0o2750, 0o2770, 0o2775, 0o3775];
+const ACLS = ['', '', 'd:o::---', `d:g:${READERS}:rx,d:o::---`, 'u:61013:rwx,d:u:61013:rwx'];
+const writes = fc.record({
+  user: one(...Object.keys(USERS)),
+  umask: one(0o002, 0o022, 0o027, 0o077),
+  lock: one('report', 'export'),
+  path: one('a', 'b', 'bank/a', 'bank/b'),
+  kind: one(...Object.keys(KINDS)),
+  listener: one(...Object.keys(LISTENERS)),
+  size: one(0, 1, 5_000, 70_000, 1_000_000),
+});
+const sites = fc.record({
+  top: fc.record({ mode: one(...MODES), uid: one(0, USERS.owner.uid), acl: one(...ACLS) }),
+  bank: fc.record({ mode: one(...MODES), gid: one(STAFF, READERS), acl: one(...ACLS) }),
+  steps: fc.array(writes, { minLength: 6, maxLength: 6 }),
+});
+
+/** As the manual promises, a replaced file keeps its mode, and its owner if that is permitted. */
+async function writePlainly(path: string, content: Buffer) {
+  const old = fs.statSync(path, { throwIfNoEntry: false });
+  const temporary = `${path}.new`;
+  try {
+    await writeFile(temporary, content, { mode: old?.mode });
+    if (old !== undefined) {
+      const chown = (uid) => fs.promises.chown(temporary, uid, old.gid);
+      await chown(old.uid).catch(() => chown(-1).catch(() => undefined));
+      fs.chmodSync(temporary, old.mode);
+    }
+    await rename(temporary, path);
+  } finally {
+    fs.rmSync(temporary, { force: true });
+  }
+}
+
+function describeFile(path: string, content: Buffer) {
+  const { uid, gid, mode, size } = fs.statSync(path);
+  const acl = execFileSync('getfacl', ['-cnp', path], { encoding: 'utf8' });
+  const isWhole = fs.readFileSync(path).equals(content);
+  return { size, isWhole, uid, gid, mode: mode.toString(8), acl };
+}
+
+test('a guarded write stores what a plain write and rename does', async (context) => {
+  requireProgram(context, 'setfacl');
+  const seen = { written: 0, denied: 0 };
+  const compare = async ({ top, bank, steps }) => {
+    const directory = makeDirectory(join(scratch, `${token}-${seen.denied}`), top);
+    makeDirectory(join(directory, 'bank'), bank);
+    for (const { user, umask, lock, path, kind, listener, size } of steps) {
+      const [source, bytes] = [join(scratch, 'source'), Buffer.alloc(size, `${token},`)];
+      fs.writeFileSync(source, bytes, { mode: 0o644 });
+      const [plain, guarded] = [`${path}.plain`, path].map((it) => join(directory, it));
+      // The guard is for those who can write in its directory.
+      const isWriter = await as(user, umask, () =>
+        writePlainly(join(directory, `${token}`), bytes),
+      );
+      const isPlainOk =
+        isWriter === 'ok' && (await as(user, umask, () => writePlainly(plain, bytes)));
+      if (isPlainOk !== 'ok') {
+        seen.denied += 1;
+        continue;
+      }
+      const result = await as(user, umask, async () => {
+        const { content, heard } = KINDS[kind](source, LISTENERS[listener]);
+        await createFence(directory).write(nextGrant(lock), path, content);
+        expect((await heard) ?? size).toBe(size);
+      });
+      expect(result).toBe('ok');
+      expect(describeFile(guarded, bytes)).toEqual(describeFile(plain, bytes));
+      seen.written += 1;
+    }
+    const names = fs.readdirSync(directory, { recursive: true });
+    expect(names.filter((name) => /\.(tmp|staged)$/.test(name))).toEqual([]);
+  };
+  const numRuns = sampleSize(60, 1_000);
+  await fc.assert(fc.asyncProperty(fc.noBias(sites), compare), { numRuns, endOnFailure: true });
+  expect(Math.min(seen.written, seen.denied)).toBeGreaterThan(numRuns);
+});
+
+/** Runs the command at the end of the error's message. */
+function followAdvice(error) {
+  expect(error).toMatchObject({ code: 'EACCES', stack: expect.stringContaining('run as root') });
+  execFileSync('sh', ['-c', error.message.split('run as root: ')[1]]);
+}
+
+test('a directory of 0.6.0 keeps its tokens, also beside its workers', {
+  timeout: BUILD_MS,
+}, async (context) => {
+  const released = await (await buildRelease(context, '0.6.0')).load('@raftd/fencing/files');
+  const directory = makeDirectory(join(scratch, 'files'), { mode: 0o2775 });
+  const [older, current] = [released.createFence(directory), createFence(directory)];
+  const write = (user, fence, grant) =>
+    as(user, 0o027, () => fence.write(grant, grant.lock, `${grant.token}`));
+  const takeTurns = async (lock: string, ...workers) => {
+    let previous;
+    for (const [user, fence] of workers) {
+      const grant = nextGrant(lock);
+      expect(await write(user, fence, grant)).toBe('ok');
+      if (previous) expect(await write(...previous)).toMatchObject({ code: 'FENCED' });
+      expect(fs.readFileSync(join(directory, lock), 'utf8')).toBe(`${grant.token}`);
+      previous = [user, fence, grant];
+    }
+  };
+  await takeTurns('report', ['owner', older], ['owner', current], ['owner', older]);
+  followAdvice(await write('member', current, nextGrant()));
+  await takeTurns('report', ['member', current], ['owner', older], ['member', current]);
+  await takeTurns('export', ['member', current], ['owner', older], ['colleague', current]);
+});
+
+test.for([
+  ['an owner outside its group', { uid: USERS.stranger.uid, mode: 0o2775 }],
+  ['an ACL that names a user, but no default ACL', { mode: 0o775, acl: 'u:61013:rwx' }],
+])('the remedy opens a directory with %s', async ([, access], context) => {
+  requireProgram(context, 'setfacl');
+  const directory = makeDirectory(join(scratch, 'files'), access);
+  const write = (user) =>
+    as(user, 0o022, () => createFence(directory).write(nextGrant(), 'report', user));
+  expect(await write('member')).toBe('ok');
+  const error = await write('stranger');
+  if (access.acl === undefined) followAdvice(error);
+  else {
+    expect(error.message).toContain('setfacl');
+    execFileSync('setfacl', ['-Rm', 'u:61013:rwX,d:u:61013:rwX', join(directory, '.raftd-fence')]);
+  }
+  expect([await write('stranger'), await write('member')]).toEqual(['ok', 'ok']);
+});
+
+test('workers that can write only below the directory need its hidden folder', async () => {
+  const directory = makeDirectory(join(scratch, 'files'), { uid: 0, mode: 0o755 });
+  makeDirectory(join(directory, 'bank'), { mode: 0o770 });
+  const write = (user, content = user) =>
+    as(user, 0o077, () => createFence(directory).write(nextGrant(), `bank/${user}`, content));
+  expect(await write('member')).toMatchObject({
+    code: 'EACCES',
+    message: expect.stringContaining('Create it with write access for every worker'),
+  });
+  makeDirectory(join(directory, '.raftd-fence'), { uid: 0, mode: 0o770 });
+  expect([await write('member'), await write('owner')]).toEqual(['ok', 'ok']);
+  // The content's own error is not about the folder.
+  async function* secret() {
+    yield fs.readFileSync(join(directory, 'bank/owner'));
+  }
+  expect((await write('member', secret())).message).toMatch(/^EACCES.*owner'$/);
+});
+
+test('who cannot write in the directory cannot change its tokens', async () => {
+  const directory = makeDirectory(join(scratch, 'files'), { mode: 0o775 });
+  const fence = createFence(directory);
+  expect(await as('member', 0o002, () => fence.raise(nextGrant()))).toBe('ok');
+  for (const lock of ['report', 'export']) {
+    const raising = () => fence.raise(nextGrant(lock));
+    expect(await as('stranger', 0, raising)).toMatchObject({ code: 'EACCES' });
+  }
+});

@@ -1,0 +1,417 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import {
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { hostname, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+import { connect } from '@raftd/client';
+import {
+  allocatePorts,
+  findDatabaseProgram,
+  startCluster,
+  startPostgres,
+  startRedis,
+} from '@raftd/scripts';
+import ts from 'typescript';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+
+import { execute } from '../../src/execute.js';
+import { filesOf, followGuide, PROGRAM_GUIDES } from '../../src/guide.js';
+import { PATIENT, requireProgram } from '../../src/index.js';
+import { blocksOf, docsChapter, docsPage, pagesIn, stepsOf } from '../../src/page.js';
+import { installRaftd, npmInstall } from '../../src/pack-raftd.js';
+
+const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
+const README = readFileSync(join(ROOT, 'README.md'), 'utf8');
+const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
+const TARBALL = `raftd-${version}.tgz`;
+
+/** What the pages install, at releases that run on Node.js 20. */
+const PACKAGES = [
+  '@opentelemetry/api@1.9.1',
+  '@opentelemetry/exporter-trace-otlp-http@0.223.3',
+  '@opentelemetry/resources@2.12.2',
+  '@opentelemetry/sdk-trace-node@2.12.2',
+  'ioredis@5.11.1',
+  'nodemon@3.1.15',
+  'pg@8.23.1',
+  'redlock@5.0.0-beta.2',
+];
+
+const [NODE_TEST, OTHER_RUNNERS] = docsPage('guides/testing').split('## With Jest\n');
+
+const FOLLOWED = {
+  ...Object.fromEntries(PROGRAM_GUIDES.map((name) => [name, docsPage(name)])),
+  'guides/testing': NODE_TEST,
+  README: README.split(/^## /m).find((section) => section.startsWith('Examples\n')),
+};
+
+const codeOf = (page) => blocksOf(page, '(?:js|mjs|javascript|ts|typescript)');
+
+/** The programs that no `console` block runs. Each has its own test below. */
+const [TUTORIAL] = codeOf(docsPage('guides/tutorial'));
+const [EMBEDDED] = codeOf(docsPage('operations/embedding'));
+const [SERVICE, EVICT, HOT_RELOAD] = codeOf(docsPage('guides/develop-locally'));
+const [VITEST] = codeOf(docsPage('guides/testing', 'With Vitest'));
+const [MEMORY] = codeOf(docsPage('guides/fencing-stores', 'Memory'));
+
+/** Whether a block imports and awaits something, and uses no name that it does not define. */
+function isComplete(code) {
+  if (!/^import (?!type)|\brequire\(/m.test(code) || !/\bawait\b|\.then\(/.test(code)) return false;
+  const options = { noLib: true, noResolve: true, types: [] };
+  const file = ts.createSourceFile('block.ts', code, ts.ScriptTarget.Latest);
+  const host = { ...ts.createCompilerHost(options), getSourceFile: () => file };
+  const known = ['require', 'exports', 'test', 'expect', 'Record'];
+  return ts
+    .createProgram(['block.ts'], options, host)
+    .getSemanticDiagnostics(file)
+    .map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, ' '))
+    .flatMap(
+      (message) => /(?:Cannot find name|shorthand property) '(\w+)'/.exec(message)?.[1] ?? [],
+    )
+    .every((name) => name in globalThis || known.includes(name));
+}
+
+/** The saved files of a page that a command names, or that another saved file imports. */
+function usedFiles(page) {
+  const files = filesOf(page);
+  const commands = stepsOf(page).map(({ command }) => command);
+  const uses = [...commands, ...files.values()].join('\n').split(/[\s/']/);
+  return [...files].filter(([name]) => uses.includes(name)).map(([, code]) => code);
+}
+
+test('a block counts as a complete program unless it uses an undefined name', () => {
+  const start = "import { connect } from 'raftd';\nconst client = await connect();\n";
+  expect(isComplete(`${start}console.log(await client.get(process.argv[2]));`)).toBe(true);
+  expect(isComplete(`${start}await client.get(key);`)).toBe(false);
+  expect(isComplete(`${start}await client.lock('a').acquire({ signal });`)).toBe(false);
+});
+
+test('every complete program in the manual is run by a test', () => {
+  const run = [
+    ...Object.values(FOLLOWED).flatMap(usedFiles),
+    ...[TUTORIAL, EMBEDDED, VITEST, MEMORY, SERVICE],
+    // guides.test.ts runs these.
+    ...filesOf(docsChapter('guides/frameworks', 'Express')).values(),
+    ...filesOf(docsChapter('guides/frameworks', 'NestJS')).values(),
+    ...filesOf(OTHER_RUNNERS).values(),
+    HOT_RELOAD,
+    codeOf(docsPage('guides/frameworks', 'Serverless functions'))[0],
+  ];
+  const pages = pagesIn('.', 'guides', 'operations', 'reference').map((name) => docsPage(name));
+  const saved = Object.values(FOLLOWED).flatMap((page) => [...filesOf(page).values()]);
+  const programs = [README, ...pages].flatMap(codeOf).filter(isComplete);
+  expect(programs).toEqual(expect.arrayContaining([TUTORIAL, EMBEDDED, VITEST, MEMORY]));
+  expect([...programs, ...saved].filter((code) => !run.includes(code))).toEqual([]);
+});
+
+test('every signal handler in the manual takes SIGINT and SIGTERM, also a second time', () => {
+  const pages = pagesIn('.', 'guides', 'operations', 'reference', 'api');
+  const code = [README, ...pages.map((name) => docsPage(name))].flatMap(codeOf);
+  const handlers = code.join('').match(/^.*'SIG(INT|TERM)'.*$/gm);
+  expect(handlers.filter((it) => !it.includes("['SIGINT', 'SIGTERM']) process.on("))).toEqual([]);
+});
+
+test('no transcript waits in a loop or hides output', () => {
+  const pages = pagesIn('.', 'guides', 'operations', 'reference').map((name) => docsPage(name));
+  const billing = readFileSync(join(ROOT, 'examples/billing/README.md'), 'utf8');
+  const commands = stepsOf([README, billing, ...pages].join('')).map(({ command }) => command);
+  const scaffolding = /^until |\bsleep \d|\bwait [$%]|[2&]>|> ?\/dev\/null|curl -f?sf? /;
+  expect(commands.filter((command) => scaffolding.test(command))).toEqual([]);
+});
+
+test.for([
+  ['other output', '$ echo a\nb', 'echo a printed'],
+  ['another order', '$ echo a; echo b\nb\na', 'echo b printed'],
+  ['stderr that it leaves out', '$ echo a; echo warning >&2\na', 'printed:\na\nwarning'],
+  ['a failure', '$ false', 'exited with 1'],
+  ['an error that is none', '$ echo Error: a\nError: a', 'exited with 0'],
+  [
+    'late stderr of a background command',
+    `$ node -e "process.on('SIGTERM', () => { console.error('late'); process.exit(); }); \
+      setInterval(() => {}, 1000); console.log('up')" &\nup`,
+    'exit printed:\nlate',
+  ],
+])('a transcript fails for %s', async ([, transcript, message]) => {
+  const page = ['```console', transcript, '```'].join('\n');
+  await expect(followGuide(page, tmpdir(), 'unset FORCE_COLOR')).rejects.toThrow(message);
+});
+
+describe('from the packed package', { concurrent: true }, () => {
+  // Most of these tests wait for a timer or a process.
+  vi.setConfig({ maxConcurrency: 3 });
+  let scratch = '';
+  let modules = '';
+  beforeAll(async () => {
+    scratch = mkdtempSync(join(tmpdir(), 'raftd-programs-'));
+    const installed = mkdtempSync(join(scratch, 'app-'));
+    await installRaftd(installed);
+    await npmInstall(installed, '--ignore-scripts', ...PACKAGES);
+    modules = join(installed, 'node_modules');
+    symlinkSync(realpathSync(join(ROOT, 'node_modules/vitest')), join(modules, 'vitest'));
+  }, 900_000);
+  afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+
+  /** A directory with the given files and the installed packages. */
+  function project(files = {}) {
+    const directory = mkdtempSync(join(scratch, 'page-'));
+    symlinkSync(modules, join(directory, 'node_modules'));
+    for (const [name, code] of Object.entries(files)) writeFileSync(join(directory, name), code);
+    return directory;
+  }
+
+  /** Runs Node.js in a process group of its own, as a shell does. */
+  function start(context, cwd, args, env) {
+    const stdio = ['ignore', 'pipe', 'pipe'];
+    const child = spawn(process.execPath, args.split(' '), { cwd, env, stdio, detached: true });
+    context.onTestFinished(() => {
+      if (child.exitCode === null && !child.signalCode) process.kill(-child.pid, 'SIGKILL');
+    });
+    const worker = { child, output: '', errors: '', exit: once(child, 'close') };
+    child.stdout.on('data', (data) => (worker.output += data));
+    child.stderr.on('data', (data) => (worker.errors += data));
+    return worker;
+  }
+
+  const untilPrinted = (worker, text) =>
+    vi.waitFor(() => expect(worker.output, worker.errors).toContain(text), { timeout: 200_000 });
+
+  function postgres(context) {
+    requireProgram(context, findDatabaseProgram('postgres') ?? 'postgres');
+    requireProgram(context, 'psql');
+    return startPostgres();
+  }
+
+  function redis(context) {
+    requireProgram(context, 'redis-server');
+    requireProgram(context, 'redis-cli');
+    return startRedis();
+  }
+
+  test.for(Object.keys(FOLLOWED))('%s works as written', async (name, context) => {
+    const text = FOLLOWED[name];
+    await using database = text.includes('$ psql') ? await postgres(context) : undefined;
+    await using store = text.includes('REDIS_URL') ? await redis(context) : undefined;
+    const needsNode = !/raftd --listen |raftd\/testing/.test(text);
+    await using cluster = needsNode ? await startCluster({ nodes: 1, flags: PATIENT }) : undefined;
+    const [own, unused, receiver] = await allocatePorts(3);
+    const ports = { 7400: own, 7499: unused, 4318: receiver };
+    const page = text.replace(/\b(7400|7499|4318)\b/g, (port) => ports[port]);
+    const prelude = `
+      export PATH="${modules}/.bin:$PATH" RAFTD_ENDPOINTS=${cluster?.endpoints}
+      export REDIS_URL=${store?.url}
+      export PGHOST=${database?.directory} PGPORT=${database?.port} PGUSER=postgres
+      unset FORCE_COLOR
+      export OTEL_BSP_SCHEDULE_DELAY=600000 # one batch of spans, however slow the run
+      npm() { # Only checks that the packages are installed already.
+        local installed=" ./${TARBALL} ${PACKAGES.join(' ')}"
+        shift; for name; do [[ $installed == *" $name"* ]] || return; done
+      }`;
+    await context.expect(followGuide(page, project(), prelude)).resolves.toBeUndefined();
+  });
+
+  test("the README's commands start a node and then a cluster, in one directory", async (context) => {
+    const [own, ...ports] = await allocatePorts(4);
+    const directory = project();
+    const [single, ...members] = README.match(/(?<=^npx )raftd\b.*/gm);
+    const first = start(
+      context,
+      directory,
+      `node_modules/.bin/${single} --listen 127.0.0.1:${own}`,
+      {},
+    );
+    await untilPrinted(first, ' ready on ');
+    first.child.kill('SIGINT');
+    await first.exit;
+    const nodes = members
+      .map((command) => command.replace(/740(\d)/g, (_, n) => ports[n - 1]))
+      .map((command) => start(context, directory, `node_modules/.bin/${command}`, {}));
+    for (const node of nodes) await untilPrinted(node, ' ready on ');
+    await using client = await connect(`127.0.0.1:${ports[0]}`, { callTimeoutMs: 60_000 });
+    await client.put('greeting', 'hello');
+    expect((await client.status()).nodes).toHaveLength(3);
+  });
+
+  test('the frozen worker of the tutorial is refused, campaigns again and exits', async (context) => {
+    const page = docsPage('guides/tutorial');
+    await using database = await postgres(context);
+    await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
+    const psql = (sql) => execute(ROOT, 'psql', '-XAtc', sql, database.url);
+    await psql(/psql -c '(CREATE.*)'/.exec(page)[1]);
+    const { directory: PGHOST, port: PGPORT } = database;
+    const env = { PGHOST, PGPORT, PGUSER: 'postgres', RAFTD_ENDPOINTS: cluster.endpoints };
+    // The tutorial stays unchanged, so its own output is the signal to freeze it.
+    const freeze = `
+      const print = console.log;
+      console.log = (...words) => {
+        print(...words);
+        if (words[0].startsWith('charging customer 2')) process.kill(process.pid, 'SIGSTOP');
+      };`;
+    const directory = project({ 'bill.mjs': TUTORIAL, 'frozen.mjs': freeze + TUTORIAL });
+
+    const first = start(context, directory, 'frozen.mjs', env);
+    await untilPrinted(first, 'customer 2');
+    const second = start(context, directory, 'bill.mjs', env);
+    expect(await second.exit, second.errors).toEqual([0, null]);
+    first.child.kill('SIGCONT');
+    expect(await first.exit, first.errors).toEqual([0, null]);
+    // On a stalled machine, a worker can lose its leadership and print a line again.
+    const linesOf = (text) => [
+      ...new Set(
+        text.replace(/token \d+/g, 'token').match(/^(charging customer [129]|refused).*/gm),
+      ),
+    ];
+    const [before, after] = blocksOf(page, 'console')[0].split('^Z');
+    const [standby, woken] = after.split('$ fg');
+    expect(new Set(linesOf(first.output))).toEqual(new Set(linesOf(before + woken)));
+    expect(linesOf(second.output)).toEqual(expect.arrayContaining(linesOf(standby)));
+    expect(await psql('SELECT customer FROM charges ORDER BY 1')).toBe(
+      '1\n2\n3\n4\n5\n6\n7\n8\n9\n',
+    );
+  });
+
+  test('the programs of the accounts guide refuse wrong arguments', async (context) => {
+    const page = FOLLOWED['guides/accounts'];
+    await using database = await postgres(context);
+    await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
+    const psql = (sql) => execute(ROOT, 'psql', '-XAtc', sql, database.url);
+    for (const [, , sql] of page.matchAll(/psql -qc (['"])(.*)\1/g)) await psql(sql);
+    const { directory: PGHOST, port: PGPORT } = database;
+    const env = { PGHOST, PGPORT, PGUSER: 'postgres', RAFTD_ENDPOINTS: cluster.endpoints };
+    const directory = project(Object.fromEntries(filesOf(page)));
+    for (const [command, message] of [
+      ['transfer.mjs  ada bob 100', 'usage'],
+      ['transfer.mjs t1 ada bob 1 000', 'usage'],
+      ['transfer.mjs t1 ada bob -5', 'cents'],
+      ['interest.mjs 2205-01-31', 'day'],
+      ['interest.mjs 01/02/2025', 'day'],
+      ['interest.mjs', 'day'],
+    ]) {
+      const program = start(context, directory, command, env);
+      context.expect.soft(await program.exit, command).toEqual([1, null]);
+      context.expect.soft(program.errors, command).toContain(`Error: ${message}`);
+    }
+    expect(await psql('SELECT DISTINCT balance, interest_day FROM accounts')).toBe('1000|\n');
+  });
+
+  test('three instances of the embedding example form a cluster, and stop', async (context) => {
+    const ports = await allocatePorts(3);
+    const program = EMBEDDED.replace(/10\.0\.0\.(\d):7400/g, (_, n) => `127.0.0.1:${ports[n - 1]}`);
+    const work = `await client.election(node.id).run(({ signal }) => {
+      console.log('leads');
+      return new Promise((resolve) => signal.addEventListener('abort', resolve));
+    });`;
+    const file = { 'service.mjs': program.replace('/var/lib/billing/raftd', 'data') + work };
+    const ids = ['n1', 'n2', 'n3'];
+    const instances = ids.map((NODE_ID) =>
+      start(context, project(file), 'service.mjs', { NODE_ID }),
+    );
+    for (const [at, id] of ids.entries())
+      await untilPrinted(instances[at], `${id} is connected\nleads`);
+    for (const [at, { child }] of instances.entries()) child.kill(at ? 'SIGTERM' : 'SIGINT');
+    for (const instance of instances)
+      expect(await instance.exit, instance.errors).toEqual([0, null]);
+  });
+
+  test.for([
+    ['README', 'job.mjs', 'report for'],
+    ['guides/client', 'service.mjs', 'working'],
+    ['guides/elections', 'worker.mjs', `${hostname()} leads`],
+    ['guides/elections', 'follow.mjs', 'nobody leads'],
+    ['guides/keys', 'observe.mjs', 'limits'],
+    ['guides/shards', 'shards.mjs', 'took shard'],
+  ])('%s: %s stops cleanly on SIGINT and SIGTERM', async ([page, file, text], context) => {
+    await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
+    await using client = await connect(cluster.endpoints);
+    const directory = project(Object.fromEntries(filesOf(FOLLOWED[page])));
+    for (const signal of ['SIGINT', 'SIGTERM']) {
+      const worker = start(context, directory, file, { RAFTD_ENDPOINTS: cluster.endpoints });
+      await untilPrinted(worker, text);
+      worker.child.kill(signal);
+      expect(await worker.exit, worker.errors).toEqual([0, null]);
+      expect((await client.listLeases()).leases).toEqual([]);
+    }
+  });
+
+  /** The service of "Develop locally" on a free port, with a TTL that outlasts the test. */
+  async function localService() {
+    const [port] = await allocatePorts(1);
+    const listen = `listen: '127.0.0.1:${port}', dataDir`;
+    return SERVICE.replace('dataDir', listen).replace('10_000', '600_000');
+  }
+
+  test.for(blocksOf(docsPage('guides/develop-locally'), 'sh')[0].trim().split('\n'))(
+    '%s starts once for each save, and hands over at each save and at Ctrl-C',
+    async (command, context) => {
+      const code = `console.log('loaded');\n${await localService()}`;
+      const directory = project({ 'service.mjs': code });
+      const args = command.replace('node ', '').replace('npx ', 'node_modules/.bin/');
+      const watcher = start(context, directory, args, { PATH: process.env['PATH'] });
+      await untilPrinted(watcher, 'v1 leads');
+      for (const version of ['v2', 'v3']) {
+        // Without truncation, so that a save is one change.
+        writeFileSync(join(directory, 'service.mjs'), code.replace('v1', version), { flag: 'r+' });
+        await untilPrinted(watcher, `${version} leads`);
+      }
+      process.kill(-watcher.child.pid, 'SIGINT');
+      await watcher.exit;
+      expect(watcher.output.match(/loaded/g)).toHaveLength(3);
+      expect(watcher.errors).not.toContain('Error');
+      await untilPrinted(start(context, directory, 'service.mjs --dev', {}), 'v3 leads');
+    },
+  );
+
+  test('a local service that evicts the old process leads at once after a kill', async (context) => {
+    const code = (await localService()).replace('async function', `${EVICT}$&`);
+    const directory = project({ 'service.mjs': code });
+    for (let round = 0; round < 2; round += 1) {
+      const service = start(context, directory, 'service.mjs --dev', {});
+      await untilPrinted(service, 'v1 leads');
+      service.child.kill('SIGKILL');
+      expect(await service.exit).toEqual([null, 'SIGKILL']);
+    }
+  });
+
+  test('a local service that a newer cluster has fenced writes after starting afresh', async (context) => {
+    await using database = await postgres(context);
+    const code = `import pg from 'pg';
+      import { createFence } from 'raftd/fencing/postgres';
+      const pool = new pg.Pool({ connectionString: '${database.url}' });
+      ${(await localService()).split('await client.election')[0]}
+      const raised = createFence(pool).raise(await client.election('cleanup').campaign());
+      console.log(await raised.then(() => 'raised', (error) => error.code));
+      await Promise.all([stop(), pool.end()]);`;
+    const [older, newer] = [project({ 'raise.mjs': code }), project({ 'raise.mjs': code })];
+    const raise = (directory) => execute(directory, process.execPath, 'raise.mjs', '--dev');
+    expect([await raise(older), await raise(newer)]).toEqual(['raised\n', 'raised\n']);
+    expect(await raise(older)).toBe('FENCED\n');
+    rmSync(join(older, '.raftd'), { recursive: true });
+    expect(await raise(older)).toBe('raised\n');
+  });
+
+  test('the Vitest example passes', async () => {
+    const directory = project({ 'bill.test.ts': VITEST });
+    const vitest = [
+      'node_modules/vitest/vitest.mjs',
+      'run',
+      '--reporter=json',
+      '--testTimeout=200000',
+    ];
+    const flags = [...vitest, '--outputFile=report.json'];
+    await execute(directory, process.execPath, ...flags);
+    expect(JSON.parse(readFileSync(join(directory, 'report.json'), 'utf8')).numPassedTests).toBe(1);
+  });
+
+  test("the memory guard's example passes its own assertions", async () => {
+    const directory = project({ 'memory.mjs': MEMORY });
+    await expect(execute(directory, process.execPath, 'memory.mjs')).resolves.toBe('');
+  });
+});

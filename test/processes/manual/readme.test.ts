@@ -1,0 +1,78 @@
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+
+import { expect, test } from 'vitest';
+
+import { blocksOf } from '../../src/page.js';
+
+const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
+const README = readFileSync(new URL('../../../README.md', import.meta.url), 'utf8');
+
+/** The lines of the shell blocks under a heading. */
+function commandsUnder(heading: string): readonly string[] {
+  const section = README.split(`## ${heading}\n`)[1]?.split('\n## ')[0] ?? '';
+  return blocksOf(section, 'sh').flatMap((block) => block.trim().split('\n'));
+}
+
+test("the README's two commands are npm start and npm test", () => {
+  expect(commandsUnder('Run and test')).toEqual(['npm start', 'npm test']);
+});
+
+test("npm start runs the README's commands, and a second instance is refused", async () => {
+  const start = spawn('npm', ['start'], {
+    cwd: ROOT,
+    detached: true,
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  const { stdout: output, pid: group = 0 } = start;
+  try {
+    let said = '';
+    while (!said.includes('Ctrl-C')) {
+      const [bytes] = (await Promise.race([
+        once(output, 'data'),
+        once(start, 'exit').then(() => Promise.reject(new Error(`npm start ended:\n${said}`))),
+      ])) as [Buffer];
+      said += bytes.toString();
+    }
+    const commands = commandsUnder('Try it');
+    expect(commands.length).toBeGreaterThan(4);
+    const script = commands.join('\n');
+    const { stdout } = await promisify(execFile)('bash', ['-euc', script], { cwd: ROOT });
+    expect(stdout).toMatch(/leader/);
+    expect(stdout).toMatch(/^hello/m);
+    expect(stdout).toMatch(/I lead with token \d+/);
+    // The first instance is using the ports.
+    const second = await startRefused();
+    expect(second).toMatchObject({ code: 10, stderr: expect.stringMatching(ONE_LINE) as string });
+    expect(second.stderr).toMatch(/127\.0\.0\.1:740\d is in use/);
+    const ended = once(start, 'exit');
+    process.kill(-group, 'SIGINT');
+    await ended;
+  } finally {
+    if (start.exitCode === null && start.signalCode === null) process.kill(-group, 'SIGKILL');
+  }
+});
+
+const ONE_LINE = /^npm start: [^\n]+\n$/;
+
+/** Runs the script of `npm start` in a case in which it must exit with an error. */
+function startRefused(...args: readonly string[]): Promise<{ code: unknown; stderr: string }> {
+  const main = fileURLToPath(new URL('../../../scripts/dist/start/main.js', import.meta.url));
+  return new Promise((resolve) => {
+    execFile(process.execPath, [main, ...args], (error, _, stderr) => {
+      resolve({ code: error?.code, stderr });
+    });
+  });
+}
+
+test.each(['--halp', '--nodes 0', '--nodes', 'five'])(
+  'npm start -- %s exits with code 2 and a one-line error',
+  async (line) => {
+    const { code, stderr } = await startRefused(...line.split(' '));
+    expect(stderr).toMatch(ONE_LINE);
+    expect(code).toBe(2);
+  },
+);
