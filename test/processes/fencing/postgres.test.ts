@@ -273,25 +273,11 @@ test("the guard's own connection emits the pool's events, in pairs", async () =>
     .toEqual(['connect', 'acquire', 'release', 'remove']);
 });
 
-test("the guard's own connection closes only after a listener's statement", async () => {
-  const single = adapter.pool(1);
-  const fence = createFence(single);
-  await fence.install();
-  const taken = await single.connect();
-  let slow: Promise<string> | undefined;
-  single.once(
-    'release',
-    (_, client) => void (slow = outcome(client.query('SELECT pg_sleep(0.5)'))),
-  );
-  await fence.maximum(A.lock).finally(() => taken.release());
-  expect(await slow).toBe('ok');
-});
-
 test.each([1, 0])("an error of the guard's idle connection reaches %i listeners", async (count) => {
   const single = adapter.pool(1).removeAllListeners('error');
-  const errors = [];
+  const [errors, removed] = [[], vi.fn()];
   if (count > 0) single.on('error', (error) => errors.push(error.code));
-  const fence = createFence(single);
+  const fence = createFence(single.on('remove', removed));
   await fence.install();
   const taken = await single.connect();
   // The guard keeps its connection only briefly, so nothing may run until the server has closed it.
@@ -300,20 +286,9 @@ test.each([1, 0])("an error of the guard's idle connection reaches %i listeners"
     const sql = `SELECT pg_terminate_backend(${client.processID}, 60000)`;
     spawnSync(findDatabaseProgram('psql') ?? 'psql', ['-Xc', sql, used.server.url]);
   });
-  const removed = vi.fn();
-  single.on('remove', removed);
   await fence.maximum(A.lock).finally(() => taken.release());
   await expect.poll(() => removed).toHaveBeenCalled();
   expect(errors).toEqual(Array(count).fill('57P01'));
-});
-
-test('the checks of one statement run in the order of their locks', async () => {
-  const fence = createFence(pool);
-  for (const lock of 'cba') {
-    await fence.raise({ ...B, lock });
-    const all = [...'bca'].map((it) => ({ ...A, lock: it }));
-    await expect(fence.raise(all)).rejects.toMatchObject({ code: 'FENCED', lock });
-  }
 });
 
 test('a check that may open no further connection says why', async () => {

@@ -54,6 +54,29 @@ export function testAccounts(sql: SqlAdapter) {
     expect(await fence.write(B, () => outcome(fence.precheck(A)))).toBe('FENCED');
   });
 
+  test("the guard's own connection closes only after a listener's statement", async () => {
+    const pool = sql.pool(1);
+    const fence = sql.fence({}, pool);
+    await fence.install();
+    const taken = await (pool.getConnection ?? pool.connect).call(pool);
+    let slow: Promise<string> | undefined;
+    pool.once('release', (...args) => {
+      const db = isMySql ? args[0].promise() : args[1];
+      slow = outcome(db.query(`SELECT ${isMySql ? 'SLEEP' : 'pg_sleep'}(0.5)`));
+    });
+    await fence.precheck(A).finally(() => taken.release());
+    expect(await slow).toBe('ok');
+  });
+
+  test('the checks of one statement run in the order of their locks', async () => {
+    const fence = sql.fence();
+    for (const lock of 'cba') {
+      await fence.raise({ ...B, lock });
+      const all = [...'bca'].map((it) => ({ ...A, lock: it }));
+      await expect(fence.raise(all)).rejects.toMatchObject({ code: 'FENCED', lock });
+    }
+  });
+
   test('new tokens wait for their turn in a pool that is only busy', async () => {
     const fence = sql.fence({ takeoverAfterMs: 20 }, sql.pool(1));
     await fence.raise(accounts(4));
