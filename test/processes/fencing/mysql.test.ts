@@ -459,6 +459,11 @@ test.each([
   single.on('connection', (it) => {
     setUp.push(outcome(it.promise().query('SET @a = :a; SET @b = 2', { a: 1 })));
   });
+  const cleanUps = new Map();
+  single.on('release', (it) => {
+    const query = () => it.promise().query('DO 0');
+    cleanUps.set(it, outcome(query().then(query)));
+  });
   const fence = createFence(single, { takeoverAfterMs: 50 });
   await fence.install();
   await createFence(pool).raise(A);
@@ -471,6 +476,7 @@ test.each([
   const [pooled, own] = events.keys();
   expect({ ...own.config, pool: undefined }).toEqual({ ...pooled.config, pool: undefined });
   await expect.poll(() => events.get(own)).toEqual(['connection', 'acquire', 'release']);
+  expect(await cleanUps.get(own)).toBe('ok');
 });
 
 test("a takeover sees an uncommitted token, whatever the pool's listener sets", async () => {

@@ -9,6 +9,7 @@ import type { Maximum } from '../rule.js';
 import { hasCode } from '../sql/errors.js';
 import type { SqlSession } from '../sql/libraries.js';
 import { ignoreErrorEvents } from '../sql/seals/seal.js';
+import { CLOSE_AFTER_MS } from '../sql/spare-connection.js';
 import { BUSY_FACTOR, fenceBusy } from '../takeover.js';
 import { coreOf, openLike, sessionOf } from './connection.js';
 import { holdersFor, waiters } from './lock-holders.js';
@@ -104,7 +105,9 @@ export class Takeover {
       }
     } finally {
       connection?.release();
-      await own.end().catch(() => connection?.destroy());
+      sleep(CLOSE_AFTER_MS)
+        .then(() => own.end())
+        .catch(() => connection?.destroy());
     }
   }
 }

@@ -22,8 +22,11 @@ export interface PoolDriver<P, C> {
 
 /** The time that the application's pool gets before the guard opens a connection. */
 const OPEN_AFTER_MS = 20;
-/** A guard has no `close`, so its connection must not outlast the application's pool for long. */
-const CLOSE_AFTER_MS = 200;
+/**
+ * The pool's `release` listeners get this time to use the connection. A guard has no `close`, so
+ * its connection must not outlast the application's pool for long.
+ */
+export const CLOSE_AFTER_MS = 200;
 
 const ignore = (): void => undefined;
 
