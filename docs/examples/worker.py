@@ -182,12 +182,13 @@ def work(cluster, election, campaign):
 
 
 def main(urls, election, name, ttl_ms=10_000, work=work):
-    if not all(url.startswith(("http://", "https://")) for url in urls.split(",")):
+    urls = [url.strip() for url in urls.split(",")]
+    if not all(url.startswith(("http://", "https://")) for url in urls):
         sys.exit("each URL must start with http:// or https://")
     if not str(ttl_ms).isdecimal() or int(ttl_ms) < 500:
         sys.exit("TTL_MS must be a whole number of milliseconds, at least 500")
     signal.signal(signal.SIGTERM, lambda *_: sys.exit())
-    cluster = Cluster(urls.split(","), timeout=int(ttl_ms) / 5000)
+    cluster = Cluster(urls, timeout=int(ttl_ms) / 5000)
     while True:
         campaign = Campaign(cluster, election, name, int(ttl_ms))
         try:

@@ -97,7 +97,7 @@ test('the Python worker exits with a refusal that a new campaign would not fix',
 });
 
 const urlsOfNodes = () =>
-  shared.cluster.ids.map((id) => `http://${shared.cluster.address(id)}`).join();
+  shared.cluster.ids.map((id) => `http://${shared.cluster.address(id)}`).join(', ');
 
 test.for([
   ['no argument', () => [], 'Usage'],
