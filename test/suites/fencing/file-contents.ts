@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { createReadStream, readFileSync } from 'node:fs';
-import { Readable, Writable } from 'node:stream';
+import { PassThrough, Readable, Writable } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import { createGunzip, createGzip } from 'node:zlib';
 
@@ -39,6 +39,13 @@ export const LISTENERS = {
     for await (const chunk of stream) bytes += (await setImmediate(chunk)).length;
     return bytes;
   },
+  'a pipe that nobody reads': (stream) => void stream.pipe(new PassThrough()),
+  'a listener that pauses it': (stream) => void stream.once('data', () => stream.pause()),
+  'a look at the first bytes': (stream) =>
+    void stream.once('readable', () => {
+      const head = stream.read(4);
+      if (head !== null) stream.unshift(head);
+    }),
   'a wait for the first data': (stream) => void stream.once('readable', () => undefined),
   'a readable listener that does not read': (stream) => void stream.on('readable', () => undefined),
 };

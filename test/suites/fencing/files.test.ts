@@ -1,9 +1,11 @@
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { PassThrough, Readable, Writable } from 'node:stream';
+import { PassThrough, Readable } from 'node:stream';
 import { createFence } from '@raftd/fencing/files';
+import { withTestCluster } from '@raftd/testing';
 import fc from 'fast-check';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { KINDS, LISTENERS } from './file-contents.js';
@@ -187,16 +189,23 @@ test('a stream that cannot arrive whole leaves the old file', async () => {
   expect(await write(late.end('second half'))).toBe('INVALID_OPERATION');
   expect(await write(Readable.from([['ada', '4900']]))).toBe('INVALID_OPERATION');
   expect(await write(Readable.from([{ name: 'ada' }]).iterator())).toBe('INVALID_OPERATION');
-  for (const [cut, code] of [
-    ['destroy', 'ERR_STREAM_PREMATURE_CLOSE'],
-    ['unpipe', 'INVALID_OPERATION'],
-  ]) {
-    const stream = new PassThrough();
-    stream.write('half');
-    const writing = write(stream);
-    stream[cut]();
-    expect(await writing).toBe(code);
+  const cut = new PassThrough();
+  cut.write('half');
+  const writing = write(cut);
+  cut.destroy();
+  expect(await writing).toBe('ERR_STREAM_PREMATURE_CLOSE');
+  const destroy = (_error, done) => setTimeout(done, 20, new Error('exit code 1'));
+  expect(await write(new PassThrough({ destroy }).end('half'))).toBe('exit code 1');
+  const thrower = () => JSON.parse('{');
+  expect(await write(Readable.from(['half']).on('data', thrower))).toContain('JSON');
+  // The manual advises this for a program that can fail.
+  async function* output() {
+    const child = spawn(process.execPath, ['-e', 'console.log("half"); process.exitCode = 3']);
+    const closed = once(child, 'close');
+    yield* child.stdout;
+    if ((await closed)[0] !== 0) throw new Error('failed');
   }
+  expect(await write(output())).toBe('failed');
   expect([read(), hidden()]).toEqual(['old', ['5.token']]);
 });
 
@@ -209,18 +218,26 @@ test('the caller may read a header first, and write one stream to two files', as
   expect([read(), read('one'), read('other')]).toEqual(['rest', 'both', 'both']);
 });
 
-test("a stream obeys its other pipe's backpressure", async () => {
-  const buffered = [];
-  const upload = new Writable({
-    write(_chunk, _encoding, done) {
-      buffered.push(this.writableLength);
-      setTimeout(done, 2);
-    },
+test('a refused write takes little from a stream, and nothing if its grant is known to be lost', async () => {
+  const fence = createFence(directory);
+  let taken = 0;
+  async function* jobs() {
+    for (;;) yield `job ${(taken += 1)}`;
+  }
+  await withTestCluster({ nodes: 1 }, async (cluster) => {
+    const leadership = await (await cluster.connect()).election('billing').campaign();
+    await fence.raise(leadership);
+    const operator = await cluster.connect();
+    await operator.election('billing').evict({ expectToken: leadership.token, now: true });
+    await cluster.until(() => leadership.signal.aborted);
+    expect([await outcome(fence.write(leadership, 'report', jobs())), taken]).toEqual([
+      'FENCED',
+      0,
+    ]);
   });
-  const stream = Readable.from(Array(50).fill(Buffer.alloc(100_000)));
-  stream.pipe(upload);
-  await createFence(directory).write(A, 'report', stream);
-  expect([read().length, Math.max(...buffered)]).toEqual([5_000_000, 100_000]);
+  for (const content of [jobs, () => Readable.from(jobs())])
+    expect(await outcome(fence.write(A, 'report', content()))).toBe('FENCED');
+  expect(taken).toBeLessThanOrEqual(2);
 });
 
 test('a failed or refused stream is closed, and leaves the old file and nothing staged', async () => {

@@ -1,11 +1,10 @@
-// Starts to read the content in the call of `write`, as `stream.pipeline` does. The guard stores
+// Starts to read the content in the call of `write`, as a plain write does. The guard stores
 // it only after several file operations, and a stream with other listeners would not wait for them.
 
-import { once } from 'node:events';
-import { finished, Readable, Transform } from 'node:stream';
-import { setImmediate } from 'node:timers/promises';
+import { Readable } from 'node:stream';
 import { isAnyArrayBuffer } from 'node:util/types';
 import { FenceError } from '../fence-error.js';
+import { copyOf } from './node-stream.js';
 
 /** Text, which is written as UTF-8, bytes, or a stream or async generator of these. */
 export type FileContent = string | Uint8Array | AsyncIterable<string | Uint8Array>;
@@ -27,7 +26,9 @@ export function startReading(content: FileContent): Reading {
   if (usedGenerators.has(content) || hasLostData(content as Readable))
     throw invalid('content is a stream that was used: open a new one, and pass it at once');
   if ('next' in content) usedGenerators.add(content);
-  return 'pipe' in content && 'on' in content ? pipeFrom(content as Readable) : pullFrom(content);
+  if (!('pipe' in content && 'read' in content)) return pullFrom(content);
+  const copy = copyOf(content as Readable, bytesOf);
+  return { content: copy, stop: () => void copy.destroy() };
 }
 
 /**
@@ -51,40 +52,6 @@ function hasLostData(stream: Readable): boolean {
   const isUsed = stream.destroyed || stream.readable === false || Readable.isDisturbed(stream);
   if (stream.readableEnded ?? isUsed) return true;
   return stream.readableDidRead && (stream.readableFlowing || stream.listenerCount('data') > 0);
-}
-
-/** A pipe gets every chunk, whoever reads it, and obeys the backpressure of other pipes. */
-function pipeFrom(stream: Readable): Reading {
-  const copy = new Transform({
-    writableObjectMode: true,
-    writableHighWaterMark: 2,
-    transform(chunk: unknown, _encoding, done): void {
-      try {
-        this.push(bytesOf(chunk));
-      } catch (error) {
-        return done(error as Error);
-      }
-      done();
-    },
-  });
-  copy.on('error', ignore).on('unpipe', () => {
-    if (!copy.writableEnded) copy.destroy(invalid('content is a stream that was unpiped'));
-  });
-  finished(stream, { writable: false }, (error) => error && copy.destroy(error));
-  stream.pipe(copy);
-  // `finished` reports the stream's errors.
-  readIfNobodyDoes(stream, copy).catch(ignore);
-  return { content: copy, stop: () => void copy.destroy() };
-}
-
-/** While a stream has a `readable` listener, a pipe gets only what somebody reads. */
-async function readIfNobodyDoes(stream: Readable, copy: Transform): Promise<void> {
-  await setImmediate();
-  if (copy.destroyed || stream.listenerCount('readable') === 0) return;
-  if (stream.readableLength === 0) await once(stream, 'readable');
-  await setImmediate();
-  if (copy.readableDidRead || copy.readableLength > 0) return;
-  for await (const _ of stream) if (copy.writableNeedDrain) await once(copy, 'drain');
 }
 
 /** Asks for only one chunk in advance, because a generator may reuse its buffer. */

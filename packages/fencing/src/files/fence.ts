@@ -64,6 +64,9 @@ export class Fence extends BaseFence {
         throw new FenceError('INVALID_OPERATION', message);
       }
       const parsed = this.parse(source);
+      const { grants } = parsed;
+      // Refuse a lost grant before a generator starts its work.
+      if (this.firstLost(grants) !== undefined) this.admitAll(grants, await this.maxima(grants));
       const reading = startReading(content);
       await this.#write(parsed, path, reading.content).finally(reading.stop);
     } finally {

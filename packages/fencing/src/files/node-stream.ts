@@ -1,0 +1,63 @@
+// Reads a Node.js stream that others may listen to, pipe, pause or read.
+
+import { finished, Readable } from 'node:stream';
+import { setImmediate } from 'node:timers';
+
+/**
+ * Returns a stream of all of the source's data. That comes from `data` events, which carry every
+ * chunk whoever has read it. A `readable` listener keeps the source from flowing, so that it
+ * advances only as the copy is read, or as another `readable` listener reads it.
+ */
+export function copyOf(source: Readable, bytesOf: (chunk: unknown) => Uint8Array): Readable {
+  let [isWanted, isReading] = [false, false];
+  /** The bytes that others have read and kept, and those that they have put back. */
+  let [taken, putBack] = [0, 0];
+
+  const hasOtherReader = (): boolean => source.listenerCount('readable') > 1;
+  const read = (): void => {
+    if (isReading || (taken > 0 && hasOtherReader())) return;
+    isReading = true;
+    try {
+      while (isWanted && !copy.destroyed && source.read() !== null);
+    } catch (error) {
+      copy.destroy(error as Error);
+    }
+    isReading = false;
+  };
+  // Another reader would miss what the guard reads, so it goes first.
+  const readInTurn = (): void => (hasOtherReader() ? void setImmediate(read) : read());
+  const copy = new Readable({
+    read(): void {
+      if (isWanted) return;
+      isWanted = true;
+      // The stream classes of some libraries flow despite a `readable` listener.
+      source.resume();
+      readInTurn();
+    },
+  }).on('error', () => undefined);
+
+  const onData = (chunk: unknown): void => {
+    try {
+      const bytes = bytesOf(chunk);
+      const repeated = Math.min(putBack, bytes.length);
+      putBack -= repeated;
+      if (!isReading) taken += bytes.length;
+      if (repeated === bytes.length || copy.push(bytes.subarray(repeated))) return;
+      isWanted = false;
+      source.pause();
+    } catch (error) {
+      copy.destroy(error as Error);
+    }
+  };
+  // A listener that looks at the first bytes puts them back, and no event tells of that.
+  const { unshift } = source;
+  source.unshift = (chunk: unknown, encoding?: BufferEncoding): void => {
+    const length = taken > 0 && chunk !== null ? Math.min(taken, bytesOf(chunk).length) : 0;
+    [taken, putBack] = [taken - length, putBack + length];
+    unshift.call(source, chunk, encoding);
+  };
+  finished(source, { writable: false }, (error) => (error ? copy.destroy(error) : copy.push(null)));
+  source.on('readable', readInTurn).on('removeListener', () => setImmediate(read));
+  source.on('data', onData);
+  return copy;
+}
