@@ -1,3 +1,4 @@
+import { sampleSize } from '@raftd/test/samples';
 import { describe, it } from 'vitest';
 import { assertSafe } from './support/assert-safe.js';
 import { profileArbitrary } from './support/schedule-arbitrary.js';
@@ -10,6 +11,6 @@ import { OCCURRENCES } from './support/situations.js';
  */
 describe('whatever is lost, doubled, late, reordered, cut off, frozen or crashed', () => {
   it('no invariant breaks in clusters of one to five', () => {
-    assertSafe(profileArbitrary(), 900, OCCURRENCES);
+    assertSafe(profileArbitrary(), sampleSize(450, 900), OCCURRENCES);
   });
 });

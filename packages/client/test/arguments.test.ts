@@ -1,3 +1,4 @@
+import { captureWarnings } from '@raftd/test/expected-warnings';
 import { beforeEach, expect, it } from 'vitest';
 import type { Client } from '../src/api/client.js';
 import { connect } from '../src/api/connect.js';
@@ -7,6 +8,8 @@ import type { TxnCompare } from '../src/keys/txn.js';
 import { FakeCluster } from './harness/cluster.js';
 import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
+
+captureWarnings('RAFTD_HELD_TOO_LONG');
 
 let world: World;
 let cluster: FakeCluster;

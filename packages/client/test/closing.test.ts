@@ -1,8 +1,11 @@
+import { captureWarnings } from '@raftd/test/expected-warnings';
 import { expect, it } from 'vitest';
 import type { Client } from '../src/api/client.js';
 import { FakeCluster } from './harness/cluster.js';
 import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
+
+captureWarnings('RAFTD_UNLIMITED_SEMAPHORE');
 
 interface Held {
   readonly held: boolean;

@@ -1,9 +1,12 @@
+import { captureWarnings } from '@raftd/test/expected-warnings';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Client } from '../src/api/client.js';
 import { FakeCluster } from './harness/cluster.js';
 import { lead, TTL } from './harness/lead.js';
 import { valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
+
+captureWarnings('RAFTD_UNHANDLED_ERROR');
 
 let world: World;
 let cluster: FakeCluster;

@@ -1,3 +1,4 @@
+import { captureWarnings } from '@raftd/test/expected-warnings';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Client } from '../src/api/client.js';
 import type { HealthCheck } from '../src/leases/health.js';
@@ -5,6 +6,8 @@ import { FakeCluster } from './harness/cluster.js';
 import { lead, TTL } from './harness/lead.js';
 import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
+
+captureWarnings('RAFTD_UNHANDLED_ERROR', 'RAFTD_UNLIMITED_SEMAPHORE');
 
 let world: World;
 let cluster: FakeCluster;

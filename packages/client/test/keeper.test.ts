@@ -1,3 +1,4 @@
+import { captureWarnings } from '@raftd/test/expected-warnings';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { connectWith } from '../src/api/connect.js';
 import { MainClock } from '../src/keep-alive-thread/main-clock.js';
@@ -8,6 +9,8 @@ import { lead, TTL } from './harness/lead.js';
 import { MainThread } from './harness/main-thread.js';
 import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
+
+captureWarnings('RAFTD_CONNECT_DELAYED', 'RAFTD_KEEP_ALIVE_ENDED');
 
 const STOP = holdMs(TTL) - stopBudgetMs(TTL);
 

@@ -1,4 +1,5 @@
 import { getEventListeners, once } from 'node:events';
+import { captureWarnings } from '@raftd/test/expected-warnings';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Client } from '../src/api/client.js';
 import type { LockOptions } from '../src/elections/lock.js';
@@ -6,6 +7,8 @@ import { FakeCluster } from './harness/cluster.js';
 import { TTL } from './harness/lead.js';
 import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
+
+captureWarnings('RAFTD_HELD_TOO_LONG', 'RAFTD_IGNORED_OPTION');
 
 let world: World;
 let cluster: FakeCluster;

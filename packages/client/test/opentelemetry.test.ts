@@ -1,9 +1,12 @@
 import { once } from 'node:events';
 import { context, SpanStatusCode, trace } from '@opentelemetry/api';
 import { NodeTracerProvider, type ReadableSpan } from '@opentelemetry/sdk-trace-node';
+import { captureWarnings } from '@raftd/test/expected-warnings';
 import { withTestCluster } from '@raftd/testing';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { registerTracing } from '../src/opentelemetry.js';
+
+captureWarnings('RAFTD_HELD_TOO_LONG');
 
 const processor = { onStart: vi.fn(), onEnd: vi.fn(), forceFlush: vi.fn(), shutdown: vi.fn() };
 new NodeTracerProvider({ spanProcessors: [processor] }).register();

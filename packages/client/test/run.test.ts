@@ -1,3 +1,4 @@
+import { captureWarnings } from '@raftd/test/expected-warnings';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Client } from '../src/api/client.js';
 import type { Leadership } from '../src/elections/leadership.js';
@@ -6,6 +7,8 @@ import { FakeCluster } from './harness/cluster.js';
 import { TTL } from './harness/lead.js';
 import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
+
+captureWarnings('RAFTD_RETURNED_AT_ONCE');
 
 let world: World;
 let cluster: FakeCluster;

@@ -1,9 +1,18 @@
 import { once } from 'node:events';
+import { captureWarnings } from '@raftd/test/expected-warnings';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Client } from '../src/api/client.js';
 import { FakeCluster } from './harness/cluster.js';
 import { valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
+
+captureWarnings(
+  'RAFTD_IGNORED_OPTION',
+  'RAFTD_JOB_CLUSTER_UNREACHABLE',
+  'RAFTD_LOCK_ORDER',
+  'RAFTD_RETURNED_AT_ONCE',
+  'RAFTD_WAITS_FOR_ITSELF',
+);
 
 let world: World;
 let cluster: FakeCluster;

@@ -1,4 +1,5 @@
 import type { ByteString, ChangeEvent, Revision } from '@raftd/protocol';
+import { captureWarnings } from '@raftd/test/expected-warnings';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Client } from '../src/api/client.js';
 import { RESUMING_MAX } from '../src/watches/resume-queue.js';
@@ -7,6 +8,8 @@ import type { WatchEvent } from '../src/watches/watch.js';
 import { FakeCluster } from './harness/cluster.js';
 import { errorOf, valueOf, watchOutcome } from './harness/outcome.js';
 import { World } from './harness/world.js';
+
+captureWarnings('RAFTD_UNHANDLED_ERROR');
 
 let world: World;
 let cluster: FakeCluster;

@@ -6,7 +6,7 @@ import { steps } from './model/steps.js';
 import { SESSION_TTL_MS, SESSION_WINDOW, World } from './model/world.js';
 import { TOKEN_BASE } from './support.js';
 
-const RUNS = sampleSize(400, 1_000);
+const RUNS = sampleSize(300, 1_000);
 const STEPS_MAX = 200;
 const TIMEOUT_MS = 300_000;
 

@@ -1,7 +1,10 @@
 import { getEventListeners } from 'node:events';
 import type { Client, GuardInput, Leadership } from '@raftd/client';
+import { captureWarnings } from '@raftd/test/expected-warnings';
 import { expect, test, vi } from 'vitest';
 import { withTestCluster } from '../src/index.js';
+
+captureWarnings('RAFTD_IGNORED_OPTION');
 
 const put = { type: 'put', key: 'k', value: 'new' } as const;
 type Call = (client: Client, extra: object, own: Leadership) => Promise<unknown>;

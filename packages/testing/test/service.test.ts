@@ -1,7 +1,10 @@
 import { once } from 'node:events';
 import type { Client } from '@raftd/client';
+import { captureWarnings } from '@raftd/test/expected-warnings';
 import { describe, expect, test } from 'vitest';
 import { withTestCluster } from '../src/index.js';
+
+captureWarnings('RAFTD_CONNECT_DELAYED', 'RAFTD_IGNORED_OPTION');
 
 type Work = (signal: AbortSignal) => Promise<void>;
 

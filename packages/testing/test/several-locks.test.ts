@@ -1,6 +1,9 @@
 import { once } from 'node:events';
+import { captureWarnings } from '@raftd/test/expected-warnings';
 import { describe, expect, test } from 'vitest';
 import { withTestCluster } from '../src/index.js';
+
+captureWarnings('RAFTD_HELD_TOO_LONG', 'RAFTD_UNHANDLED_ERROR');
 
 const scenario = (name: string, body) =>
   test(name, () =>

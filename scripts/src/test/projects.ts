@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { withSlashes } from '../platform.js';
 
 /** A vitest project. */
@@ -47,6 +47,8 @@ export const SIM_BRANCHES: Percentages = { raft: 98, coordinator: 95 };
 const SLOW = [
   'packages/client/test/crowd.test.ts',
   'packages/client/test/fail-closed.test.ts',
+  'packages/client/test/lease-throttle.test.ts',
+  'packages/client/test/write-queue.test.ts',
   'packages/gateway/test/parsers.test.ts',
   'packages/node/test/neighbor-search.test.ts',
   'packages/node/test/recovery-search.test.ts',
@@ -56,6 +58,7 @@ const SLOW = [
   'packages/storage/test/random-damage.test.ts',
   'packages/testing/test/grace-faults.test.ts',
   'packages/testing/test/jobs/control.test.ts',
+  'packages/testing/test/jobs/dates.test.ts',
   'packages/testing/test/jobs/limits.test.ts',
   'packages/testing/test/jobs/model.test.ts',
   'packages/testing/test/jobs/outcomes.test.ts',
@@ -64,8 +67,14 @@ const SLOW = [
   'packages/testing/test/lost-replies.test.ts',
   'packages/testing/test/reclaim.test.ts',
   'packages/testing/test/settlement.test.ts',
+  'packages/testing/test/several-locks.test.ts',
   'packages/testing/test/shards.test.ts',
   'packages/testing/test/stale-knowledge.test.ts',
+];
+
+const SLOW_MOCKS = [
+  'packages/cli/test/raftctl/commands.test.ts',
+  'test/suites/fencing/files.test.ts',
 ];
 
 /** Real three-node clusters. These must need no program other than Node.js. */
@@ -80,7 +89,10 @@ export const LONGEST: readonly string[] = [
   'test/processes/cluster/leader-kill.test.ts',
   ...[
     ...['releases/compatibility', 'recovery/recovery', 'fencing/mysql', 'fencing/postgres'],
-    ...['manual/how-tos', 'packaging/install', 'recovery/neighbors', 'recovery/sequences'],
+    ...['manual/how-tos', 'packaging/install', 'workers/exit', 'storage/kills'],
+    ...['manual/guide-programs', 'monitoring/dashboard', 'recovery/backup', 'cluster/membership'],
+    ...['recovery/rejoin', 'recovery/neighbors', 'network/port', 'cluster/sick-nodes'],
+    ...['manual/demo', 'monitoring/prometheus', 'security/tls-migration', 'fencing/bank'],
   ].map((name) => `test/processes/${name}.test.ts`),
 ];
 
@@ -138,33 +150,39 @@ function filesIn(folders: readonly string[], check: (text: string) => boolean): 
 }
 
 /** Matches a test that changes or measures its whole process: mocks, fake timers, the heap. */
-const NEEDS_OWN_PROCESS = /\bvi\.|\bgc\b|globalThis|\bprocess\.(?!env\['RAFTD_SEED|platform)/;
+const NEEDS_OWN_PROCESS =
+  /\bvi\.(?!fn|wait)|\bgc\b|globalThis|\bprocess\.(?!env\['RAFTD_SEED|platform|execPath)/;
 
-const testsOf = (...names: string[]): string[] => names.map((name) => `packages/${name}/test`);
-const canShare = (text: string): boolean => !NEEDS_OWN_PROCESS.test(text);
+/** These alone must reach the required coverage. */
+const CORE = [
+  ...filesIn(['packages/raft/test', 'packages/coordinator/test'], () => true),
+  'test/suites/raft-traces.test.ts',
+];
 
-/** The test files of packages without IO that can share a process. */
-const CORE = filesIn(testsOf('raft', 'coordinator'), canShare);
-const PURE = filesIn(testsOf('queues', 'protocol', 'server', 'client', 'testing'), canShare);
-
-const MOCKS = filesIn(
-  [...testsOf('cli', 'client', 'node', 'protocol', 'storage'), 'scripts/test', 'test/suites'],
-  (text) => text.includes('vi.mock('),
-);
+const PACKAGE_TESTS = readdirSync(new URL('packages', ROOT))
+  .map((name) => `packages/${name}/test`)
+  .filter((folder) => existsSync(new URL(folder, ROOT)));
+const otherFiles = (check: (text: string) => boolean): readonly string[] =>
+  filesIn([...PACKAGE_TESTS, 'scripts/test', 'test/suites'], check).filter(
+    (path) => ![...CORE, ...SLOW_MOCKS].includes(path),
+  );
+const SHARED = otherFiles((text) => !NEEDS_OWN_PROCESS.test(text));
+const MOCKS = otherFiles((text) => text.includes('vi.mock('));
 
 /** `unit` takes every test file that no other project takes, so none can be left out. */
 export const PROJECTS: readonly TestProject[] = [
   {
     name: 'unit',
     include: ['{packages,sim,bench,test,scripts}/**/*.test.ts'],
-    exclude: [...CORE, ...PURE, ...MOCKS, ...SLOW, SIM, PROCESSES],
+    exclude: [...CORE, ...SHARED, ...MOCKS, ...SLOW, ...SLOW_MOCKS, SIM, PROCESSES],
     timeoutMs: 120_000,
   },
   { name: 'core', include: CORE, timeoutMs: 120_000, sharesProcess: true },
-  { name: 'pure', include: PURE, timeoutMs: 120_000, sharesProcess: true },
+  { name: 'shared', include: SHARED, timeoutMs: 120_000, sharesProcess: true },
   { name: 'mocks', include: MOCKS, timeoutMs: 120_000, needsSources: true },
   { name: 'smoke', include: [SAFETY, ...SMOKE_PROCESSES], timeoutMs: 300_000 },
   { name: 'slow', include: SLOW, timeoutMs: 900_000 },
+  { name: 'slow-mocks', include: SLOW_MOCKS, timeoutMs: 900_000, needsSources: true },
   {
     name: 'sim',
     include: [SIM],
@@ -177,7 +195,7 @@ export const PROJECTS: readonly TestProject[] = [
   { name: 'processes', include: [PROCESSES], exclude: SMOKE_PROCESSES, timeoutMs: 300_000 },
 ];
 
-const QUICK = ['smoke', 'pure', 'mocks', 'unit'];
+const QUICK = ['smoke', 'shared', 'mocks', 'unit'];
 
 /** `quick` is `npm test`, and `full` is `npm run test:full`. `gated` is `quick` with coverage. */
 export const SUITES: Readonly<Record<'quick' | 'gated' | 'full', readonly TestRun[]>> = {
@@ -189,6 +207,6 @@ export const SUITES: Readonly<Record<'quick' | 'gated' | 'full', readonly TestRu
   full: [
     // Tests of real processes often wait, and the others use the time that they leave.
     { projects: ['processes'], workers: 3 },
-    { projects: ['slow', 'sim'], workers: 1, backgroundNice: 5 },
+    { projects: ['slow', 'slow-mocks', 'sim'], workers: 1, backgroundNice: 5 },
   ],
 };

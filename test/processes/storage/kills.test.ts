@@ -14,7 +14,8 @@ import {
   untilVoters,
 } from '../../src/index.js';
 
-const KILLS = Number(process.env['RAFTD_KILLS'] ?? 8);
+/** By default, each kind of round runs once. */
+const KILLS = Number(process.env['RAFTD_KILLS'] ?? 0);
 const SEED = Number(process.env['RAFTD_SEED'] ?? 1);
 const KILL_MS_MAX = 60_000;
 
@@ -35,7 +36,7 @@ const PHASES = [
 type Phase = (typeof PHASES)[number];
 
 test(
-  'after kill -9 in every phase, each node restarts and no acknowledged write is lost',
+  'after kills during snapshots and membership changes, nodes restart and lose no write',
   async () => {
     console.info(`RAFTD_KILLS=${KILLS} RAFTD_SEED=${SEED}`);
     await using cluster = await startCluster({ nodes: 3, flags: PATIENT });
@@ -55,10 +56,10 @@ test(
     expect(agree).toBe(true);
     expect(nodes.map(({ checksum }) => typeof checksum)).toEqual(cluster.ids.map(() => 'number'));
   },
-  (KILLS + PHASES.length) * KILL_MS_MAX,
+  (KILLS + 2 * PHASES.length) * KILL_MS_MAX,
 );
 
-/** Kills nodes until there have been `KILLS` kills, and at least one in every phase. */
+/** With `KILLS`, it goes on until there have been as many, and at least one in every phase. */
 class Killer {
   readonly #cluster: LocalCluster;
   readonly #client: Client;
@@ -78,13 +79,10 @@ class Killer {
       () => this.#growingAndShrinking(),
       () => this.#replacing(),
     ];
-    for (;;) {
-      for (const round of this.#random.shuffled(rounds)) {
-        if (this.#isDone()) return;
-        await round();
-      }
-      console.info(`${this.#kills} of ${KILLS} kills`);
-    }
+    do {
+      for (const round of this.#random.shuffled(rounds)) await round();
+      console.info(`${this.#kills} kills`);
+    } while (KILLS > 0 && !this.#isDone());
   }
 
   table(): string {

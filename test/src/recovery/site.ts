@@ -19,6 +19,7 @@ import { type Ran, run } from '../run.js';
 import type { Network } from './network-hook.js';
 
 const HOOK = new URL('../../dist/recovery/network-hook.js', import.meta.url).href;
+const INHERITED = process.env['NODE_OPTIONS'] ?? '';
 const PORT_TRIES = 5;
 
 export interface Grant {
@@ -60,7 +61,7 @@ export class Site {
       wrapper: (id: string) => [
         'env',
         `SITE_NETWORK=${join(directory, 'network.json')}`,
-        `NODE_OPTIONS=--import=${HOOK} ${this.clockOf(id)['NODE_OPTIONS'] ?? ''}`,
+        `NODE_OPTIONS=--import=${HOOK} ${this.clockOf(id)['NODE_OPTIONS'] ?? INHERITED}`,
       ],
     };
     this.cluster = new LocalCluster(options, ports, { directory, temporary: true });

@@ -195,7 +195,8 @@ test('a stream that cannot arrive whole leaves the old file', async () => {
   cut.destroy();
   expect(await writing).toBe('ERR_STREAM_PREMATURE_CLOSE');
   const destroy = (_error, done) => setTimeout(done, 20, new Error('exit code 1'));
-  expect(await write(new PassThrough({ destroy }).end('half'))).toBe('exit code 1');
+  const closing = new Readable({ destroy, read: () => closing.push('half') && closing.push(null) });
+  expect(await write(closing)).toBe('exit code 1');
   const thrower = () => JSON.parse('{');
   expect(await write(Readable.from(['half']).on('data', thrower))).toContain('JSON');
   // The manual advises this for a program that can fail.
