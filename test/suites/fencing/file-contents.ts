@@ -5,7 +5,6 @@ import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { createReadStream, readFileSync } from 'node:fs';
 import { PassThrough, Readable, Writable } from 'node:stream';
-import { setImmediate } from 'node:timers/promises';
 import { createGunzip, createGzip } from 'node:zlib';
 
 async function bytesUntil(emitter, event: string, listen) {
@@ -34,11 +33,17 @@ export const LISTENERS = {
         for (let chunk = stream.read(); chunk !== null; chunk = stream.read()) add(chunk);
       }),
     ),
-  async 'a slow loop that reads'(stream) {
+  async 'a loop that reads'(stream) {
     let bytes = 0;
-    for await (const chunk of stream) bytes += (await setImmediate(chunk)).length;
+    for await (const chunk of stream) bytes += chunk.length;
     return bytes;
   },
+  'a readable listener that reads only a header'(stream) {
+    let header;
+    stream.on('readable', () => (header ??= stream.read(4)));
+  },
+  'a listener that removes all others': (stream) =>
+    void stream.on('data', () => stream.removeAllListeners('data')),
   'a pipe that nobody reads': (stream) => void stream.pipe(new PassThrough()),
   'a listener that pauses it': (stream) => void stream.once('data', () => stream.pause()),
   'a look at the first bytes': (stream) =>

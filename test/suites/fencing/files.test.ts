@@ -168,13 +168,16 @@ describe('on a slow disk', () => {
     }
   });
 
-  test('a generator starts at once, and may reuse its buffer', async () => {
+  test.each([
+    ['generator', (rows) => rows],
+    ['stream', (rows) => Readable.from(rows, { highWaterMark: 0 })],
+  ])('a %s starts at once, and may reuse its buffer', async (_, contentOf) => {
     const rows = Readable.from(['a', 'b', 'c']).on('data', () => undefined);
     async function* csv() {
       const buffer = Buffer.alloc(2);
       for await (const row of rows) yield buffer.fill(`${row}\n`);
     }
-    await createFence(directory).write(A, 'report', csv());
+    await createFence(directory).write(A, 'report', contentOf(csv()));
     expect(read()).toBe('a\nb\nc\n');
   });
 });

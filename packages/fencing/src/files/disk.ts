@@ -28,5 +28,5 @@ export async function makeLike(file: FileHandle, like: Stats): Promise<void> {
 export async function syncDirectory(path: string): Promise<void> {
   if (platform() === 'win32') return;
   const directory = await except(open(path, 'r'), 'EACCES');
-  await directory?.sync().finally(() => directory.close());
+  if (directory !== undefined) await directory.sync().finally(() => directory.close());
 }

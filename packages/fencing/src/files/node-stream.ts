@@ -6,26 +6,30 @@ import { setImmediate } from 'node:timers';
 /**
  * Returns a stream of all of the source's data. That comes from `data` events, which carry every
  * chunk whoever has read it. A `readable` listener keeps the source from flowing, so that it
- * advances only as the copy is read, or as another `readable` listener reads it.
+ * advances only as the copy is read, or as somebody else reads it.
  */
 export function copyOf(source: Readable, bytesOf: (chunk: unknown) => Uint8Array): Readable {
   let [isWanted, isReading] = [false, false];
   /** The bytes that others have read and kept, and those that they have put back. */
   let [taken, putBack] = [0, 0];
 
-  const hasOtherReader = (): boolean => source.listenerCount('readable') > 1;
   const read = (): void => {
-    if (isReading || (taken > 0 && hasOtherReader())) return;
+    if (isReading) return;
     isReading = true;
     try {
-      while (isWanted && !copy.destroyed && source.read() !== null);
+      while (isWanted && !copy.destroyed) {
+        // A listener may have called `removeAllListeners`.
+        if (!source.listeners('data').includes(onData)) source.on('data', onData);
+        if (source.read() === null) break;
+      }
     } catch (error) {
       copy.destroy(error as Error);
     }
     isReading = false;
   };
   // Another reader would miss what the guard reads, so it goes first.
-  const readInTurn = (): void => (hasOtherReader() ? void setImmediate(read) : read());
+  const readInTurn = (): void =>
+    source.listenerCount('readable') > 1 ? void setImmediate(read) : read();
   const copy = new Readable({
     read(): void {
       if (isWanted) return;
@@ -42,7 +46,8 @@ export function copyOf(source: Readable, bytesOf: (chunk: unknown) => Uint8Array
       const repeated = Math.min(putBack, bytes.length);
       putBack -= repeated;
       if (!isReading) taken += bytes.length;
-      if (repeated === bytes.length || copy.push(bytes.subarray(repeated))) return;
+      // The bytes are copied, because the source may reuse its buffer.
+      if (repeated === bytes.length || copy.push(Buffer.from(bytes.subarray(repeated)))) return;
       isWanted = false;
       source.pause();
     } catch (error) {
@@ -57,7 +62,8 @@ export function copyOf(source: Readable, bytesOf: (chunk: unknown) => Uint8Array
     unshift.call(source, chunk, encoding);
   };
   finished(source, { writable: false }, (error) => (error ? copy.destroy(error) : copy.push(null)));
-  source.on('readable', readInTurn).on('removeListener', () => setImmediate(read));
-  source.on('data', onData);
+  source.on('readable', readInTurn).on('data', onData);
+  // This starts the source without taking data. It may itself read from a stream that flows.
+  source.read(0);
   return copy;
 }
