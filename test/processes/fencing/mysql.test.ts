@@ -479,6 +479,12 @@ test.each([
   expect(await cleanUps.get(own)).toBe('ok');
 });
 
+test("a procedure that starts a transaction is refused, whatever the pool's typeCast", async () => {
+  await pool.query('CREATE PROCEDURE restart_it() START TRANSACTION');
+  const write = createFence(poolOf(1, UNUSUAL)).write(A, (db) => db.query('CALL restart_it()'));
+  await expect(write).rejects.toThrow('starts a transaction');
+});
+
 test("a takeover sees an uncommitted token, whatever the pool's listener sets", async () => {
   await createFence(pool).raise(A);
   const C = { ...B, token: 7n };

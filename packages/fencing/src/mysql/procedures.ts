@@ -1,5 +1,6 @@
 import type { Connection, RowDataPacket } from 'mysql2/promise';
 import { FenceError } from '../fence-error.js';
+import { PLAIN_ROWS } from './connection.js';
 
 const CALLS = /\bCALL\s+(?:(?:`[^`]+`|[^\s.(]+)\s*\.\s*)?(?:`([^`]+)`|([^\s(;]+))/gi;
 
@@ -23,8 +24,8 @@ export async function assertNoTransactionIn(db: Connection, sql: string): Promis
       {
         sql: `SELECT routine_definition FROM information_schema.routines
           WHERE routine_type = 'PROCEDURE' AND routine_name = ?`,
+        ...PLAIN_ROWS,
         rowsAsArray: true,
-        nestTables: false,
       },
       [name],
     );
