@@ -11,7 +11,7 @@ import {
 } from './scripts/src/test/projects.js';
 import { LongestFirst } from './scripts/src/test/sequencer.js';
 
-// `npm test` builds first, and runs the build. Vitest by itself, as in watch mode, runs the sources.
+// `npm test` builds first, and runs the build. Vitest by itself runs the sources.
 const isBuilt = process.env[BUILT_VARIABLE] !== undefined;
 const source = { conditions: ['@raftd/source', 'node'] };
 

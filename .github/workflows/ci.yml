@@ -48,6 +48,10 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
       - run: npm test
+      # These are too slow for npm test, but should run on every version and system too.
+      - run: >-
+          npm test -- fencing/files.test client/test/lease-throttle client/test/write-queue
+          testing/test/several-locks testing/test/jobs/dates
 
   list-soak-jobs:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'

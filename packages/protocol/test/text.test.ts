@@ -47,6 +47,7 @@ function utf8(value: string): number[] {
 }
 
 it('compares two different decoders', ({ skip }) => {
+  expect(withoutAddon.unpack).not.toBe(withAddon.unpack);
   expect(plain.isNativeAccelerationEnabled).toBe(false);
   skip(!isNativeAccelerationEnabled && !process.env['CI'], 'the optional addon is not installed');
   expect(isNativeAccelerationEnabled).toBe(true);

@@ -56,7 +56,7 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
   },
   properties: {
     about: 'the property and fault tests',
-    args: [TEST, 'packages/', '.property.'],
+    args: [TEST, 'packages/', '.property.', 'shard-count'],
   },
   samples: {
     about: 'lost replies, grace periods and damaged storage files',

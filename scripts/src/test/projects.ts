@@ -9,7 +9,7 @@ export interface TestProject {
   readonly timeoutMs: number;
   /** Runs many files in one process, which saves loading and compiling the sources for each. */
   readonly sharesProcess?: boolean;
-  /** Never runs the build, because `vi.mock` affects only the modules that vitest compiles. */
+  /** Never runs the build, because vitest mocks and reloads only the modules that it compiles. */
   readonly needsSources?: boolean;
 }
 
@@ -167,7 +167,7 @@ const otherFiles = (check: (text: string) => boolean): readonly string[] =>
     (path) => ![...CORE, ...SLOW_MOCKS].includes(path),
   );
 const SHARED = otherFiles((text) => !NEEDS_OWN_PROCESS.test(text));
-const MOCKS = otherFiles((text) => text.includes('vi.mock('));
+const MOCKS = otherFiles((text) => /\bvi\.(mock|doMock|resetModules)\(/.test(text));
 
 /** `unit` takes every test file that no other project takes, so none can be left out. */
 export const PROJECTS: readonly TestProject[] = [

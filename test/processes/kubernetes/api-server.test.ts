@@ -104,7 +104,8 @@ async function startSite(context) {
   const site = makeSite(context);
   await startApiServer(context, site);
   const shell = (script: string) => site.run(['bash', '-euo', 'pipefail', '-c', script]);
-  await shell(`git -C ${ROOT} archive ${COMMITS['0.2.0']}:packages/cli/deploy | tar -x helm prometheus
+  const deploy = `${COMMITS['0.2.0']}:packages/cli/deploy`;
+  await shell(`git -C ${ROOT} archive ${deploy} | tar -x helm prometheus
     cp -rL helm/raftd released`);
   const list = async (kinds: string) =>
     JSON.parse(await shell(`kubectl get ${kinds} -l app.kubernetes.io/name -o json`)).items;

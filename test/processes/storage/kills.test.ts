@@ -14,8 +14,7 @@ import {
   untilVoters,
 } from '../../src/index.js';
 
-/** By default, each kind of round runs once. */
-const KILLS = Number(process.env['RAFTD_KILLS'] ?? 0);
+const KILLS = Number(process.env['RAFTD_KILLS'] ?? 8);
 const SEED = Number(process.env['RAFTD_SEED'] ?? 1);
 const KILL_MS_MAX = 60_000;
 
@@ -36,7 +35,7 @@ const PHASES = [
 type Phase = (typeof PHASES)[number];
 
 test(
-  'after kills during snapshots and membership changes, nodes restart and lose no write',
+  'after kill -9 in every phase, each node restarts and no acknowledged write is lost',
   async () => {
     console.info(`RAFTD_KILLS=${KILLS} RAFTD_SEED=${SEED}`);
     await using cluster = await startCluster({ nodes: 3, flags: PATIENT });
@@ -56,10 +55,10 @@ test(
     expect(agree).toBe(true);
     expect(nodes.map(({ checksum }) => typeof checksum)).toEqual(cluster.ids.map(() => 'number'));
   },
-  (KILLS + 2 * PHASES.length) * KILL_MS_MAX,
+  (KILLS + PHASES.length) * KILL_MS_MAX,
 );
 
-/** With `KILLS`, it goes on until there have been as many, and at least one in every phase. */
+/** Kills nodes until there have been `KILLS` kills, and at least one in every phase. */
 class Killer {
   readonly #cluster: LocalCluster;
   readonly #client: Client;
@@ -79,10 +78,13 @@ class Killer {
       () => this.#growingAndShrinking(),
       () => this.#replacing(),
     ];
-    do {
-      for (const round of this.#random.shuffled(rounds)) await round();
-      console.info(`${this.#kills} kills`);
-    } while (KILLS > 0 && !this.#isDone());
+    for (;;) {
+      for (const round of this.#random.shuffled(rounds)) {
+        if (this.#isDone()) return;
+        await round();
+      }
+      console.info(`${this.#kills} of ${KILLS} kills`);
+    }
   }
 
   table(): string {
