@@ -65,7 +65,9 @@ function makeDirectory(path: string, { mode, uid = USERS.owner.uid, gid = STAFF,
 
 const one = (...choices) => fc.constantFrom(...choices);
 const MODES = [0o700, 0o755, 0o733, 0o770, 0o775, 0o777, 0o1777, 0o2750, 0o2770, 0o2775, 0o3775];
-const ACLS = ['', '', 'd:o::---', `d:g:${READERS}:rx,d:o::---`, 'u:61013:rwx,d:u:61013:rwx'];
+/** Node.js cannot change an ACL. A default one that limits writers needs the remedy: see below. */
+const NAMED = [`d:g:${READERS}:rx,d:o::---`, 'u:61013:rwx,d:u:61013:rwx'];
+const ACLS = ['', '', 'd:o::---', ...NAMED.map((it) => `${it},d:g::rwx`)];
 const writes = fc.record({
   user: one(...Object.keys(USERS)),
   umask: one(0o002, 0o022, 0o027, 0o077),
@@ -173,21 +175,23 @@ test('a directory of 0.6.0 keeps its tokens, also beside its workers', {
 });
 
 test.for([
-  ['an owner outside its group', { uid: USERS.stranger.uid, mode: 0o2775 }],
-  ['an ACL that names a user, but no default ACL', { mode: 0o775, acl: 'u:61013:rwx' }],
-])('the remedy opens a directory with %s', async ([, access], context) => {
+  ['an owner outside its group', 'stranger', { uid: USERS.stranger.uid, mode: 0o2775 }],
+  ['an ACL that names a user, but no default ACL', 'stranger', { mode: 0o775, acl: 'u:61013:rwx' }],
+  ['a default ACL that limits its group', 'colleague', { mode: 0o775, acl: 'd:g::rx,d:m::rwx' }],
+])('the remedy opens a directory with %s', async ([, second, access], context) => {
   requireProgram(context, 'setfacl');
   const directory = makeDirectory(join(scratch, 'files'), access);
   const write = (user) =>
     as(user, 0o022, () => createFence(directory).write(nextGrant(), 'report', user));
   expect(await write('member')).toBe('ok');
-  const error = await write('stranger');
+  const error = await write(second);
   if (access.acl === undefined) followAdvice(error);
   else {
     expect(error.message).toContain('setfacl');
-    execFileSync('setfacl', ['-Rm', 'u:61013:rwX,d:u:61013:rwX', join(directory, '.raftd-fence')]);
+    const entry = `u:${USERS[second].uid}:rwX`;
+    execFileSync('setfacl', ['-Rm', `${entry},d:${entry}`, join(directory, '.raftd-fence')]);
   }
-  expect([await write('stranger'), await write('member')]).toEqual(['ok', 'ok']);
+  expect([await write(second), await write('member')]).toEqual(['ok', 'ok']);
 });
 
 test('workers that can write only below the directory need its hidden folder', async () => {

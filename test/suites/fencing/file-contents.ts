@@ -33,7 +33,8 @@ export const LISTENERS = {
         for (let chunk = stream.read(); chunk !== null; chunk = stream.read()) add(chunk);
       }),
     ),
-  async 'a loop that reads'(stream) {
+  async 'a loop that starts after the call'(stream) {
+    await Promise.resolve();
     let bytes = 0;
     for await (const chunk of stream) bytes += chunk.length;
     return bytes;

@@ -190,6 +190,9 @@ test('a stream that cannot arrive whole leaves the old file', async () => {
   late.write('first half');
   await once(late, 'resume');
   expect(await write(late.end('second half'))).toBe('INVALID_OPERATION');
+  const looped = Readable.from(['first half', 'second half']);
+  await looped.iterator().next();
+  expect(await write(looped)).toBe('INVALID_OPERATION');
   expect(await write(Readable.from([['ada', '4900']]))).toBe('INVALID_OPERATION');
   expect(await write(Readable.from([{ name: 'ada' }]).iterator())).toBe('INVALID_OPERATION');
   const cut = new PassThrough();

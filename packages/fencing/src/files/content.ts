@@ -46,12 +46,13 @@ function isStream(content: unknown): boolean {
   return Symbol.asyncIterator in Object(content);
 }
 
-/** A caller may `read` a header first, but what has flowed to listeners is missing by accident. */
+/** A caller may `read` a header first, but what a listener has taken is missing by accident. */
 function hasLostData(stream: Readable): boolean {
   // Web streams, and the stream classes of some libraries, lack `readableEnded`.
   const isUsed = stream.destroyed || stream.readable === false || Readable.isDisturbed(stream);
   if (stream.readableEnded ?? isUsed) return true;
-  return stream.readableDidRead && (stream.readableFlowing || stream.listenerCount('data') > 0);
+  if (!stream.readableDidRead) return false;
+  return stream.readableFlowing || ['data', 'readable'].some((it) => stream.listenerCount(it) > 0);
 }
 
 /** Asks for only one chunk in advance, because a generator may reuse its buffer. */

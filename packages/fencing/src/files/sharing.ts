@@ -69,7 +69,7 @@ export async function withRemedy(error: unknown, directory: string): Promise<unk
     ([like, found]) =>
       found === undefined
         ? 'Create it with write access for every worker, or guard a directory that they can write'
-        : `If ${directory} has an ACL, add its entries there with setfacl. To copy the ` +
+        : `If ${directory} has an ACL, give each worker access with setfacl -R. To copy the ` +
           `directory's owner and mode, run as root: ${repair(hidden, like)}`,
     () => undefined,
   );
