@@ -11,7 +11,6 @@ import { Network } from '../../src/billing/hosts.js';
 import { BillingSystem } from '../../src/billing/system.js';
 import { Random, requireProgram } from '../../src/index.js';
 import { Database } from '../../suites/fencing/life/servers.js';
-import { sampleSize } from '../../suites/samples.js';
 
 /** By default, each kind of fault occurs once. */
 const DURATION_MS = Number(process.env['RAFTD_BANK_MINUTES'] ?? 0) * 60_000;
@@ -27,8 +26,7 @@ const WRONG = `SELECT id FROM accounts WHERE balance <> 1000
   - (SELECT COALESCE(SUM(amount), 0) FROM transfers WHERE payer = accounts.id)`;
 
 describe.each([
-  // In the suites, jobs/billing.test.ts has PostgreSQL under these faults.
-  ...sampleSize([], [['postgres', 'postgres', startPostgres, 'postgres', createPostgresFence]]),
+  ['postgres', 'postgres', startPostgres, 'postgres', createPostgresFence],
   ['mariadb', 'mariadbd', startMariaDb, 'test', createMySqlFence],
   ...(MYSQLD ? [['mysql', MYSQLD, () => startMySql(MYSQLD), 'test', createMySqlFence]] : []),
 ])('a bank on %s', (dialect, program, start, name, createFence) => {
