@@ -106,7 +106,8 @@ export interface ClientHandlers {
   onRequests(requests: readonly ClientRequest[]): void;
   /** Receives a frame's invalid requests. Reply to each with its error. */
   onRefused(refused: readonly RefusedRequest[]): void;
-  onClose(): void;
+  /** `isByClient` is true if the other side closed the socket, and not this node. */
+  onClose(isByClient?: boolean): void;
 }
 
 export interface SnapshotFetchOptions {

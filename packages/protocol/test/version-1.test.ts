@@ -228,9 +228,9 @@ test('version 1 gets a known error code of the same class', () => {
 });
 
 test('two sides use the newest version that both support', () => {
-  expect(chooseSubprotocol(SUBPROTOCOLS)).toBe('raftd.v7');
+  expect(chooseSubprotocol(SUBPROTOCOLS)).toBe('raftd.v8');
   expect(chooseSubprotocol(['raftd.v1'])).toBe('raftd.v1');
   expect(chooseSubprotocol(['raftd.v99', 'raftd.v1', 'raftd.v2'])).toBe('raftd.v2');
   expect(chooseSubprotocol(['raftd.v99', 'chat'])).toBeUndefined();
-  expect(SUBPROTOCOLS.map(versionOf)).toEqual([7, 6, 5, 4, 3, 2, 1]);
+  expect(SUBPROTOCOLS.map(versionOf)).toEqual([8, 7, 6, 5, 4, 3, 2, 1]);
 });

@@ -1,4 +1,10 @@
-import { type ClientHello, errorBody, type ErrorBody, type NodeStatus } from '@raftd/protocol';
+import {
+  type ClientHello,
+  type ClientRequest,
+  errorBody,
+  type ErrorBody,
+  type NodeStatus,
+} from '@raftd/protocol';
 import { QueueSet } from '@raftd/queues';
 import { type ClusterIdentity, NO_TERM, type NodeId } from '@raftd/raft';
 import { type Login, Logins } from './auth/logins.js';
@@ -95,15 +101,15 @@ export class Server {
     return {
       onHello: (hello) => this.#onClientHello(connection, hello),
       onRequests: (requests) => {
-        if (!takesRequests(connection)) return;
-        const relay = this.#relays.get(connection);
-        if (relay !== undefined) relay.forward(requests);
-        else this.#node?.onRequests(connection, requests);
+        if (takesRequests(connection)) this.#route(connection, connection.keepAtClose(requests));
       },
       onRefused: (refused) => {
         if (takesRequests(connection)) connection.refuse(refused);
       },
-      onClose: () => {
+      onClose: (isByClient) => {
+        // If this node has closed the connection, the client's process may still be running.
+        if (isByClient && connection.open)
+          for (const requests of connection.atClose) this.#route(connection, requests);
         this.#connections.remove(connection);
         this.#endRelay(connection);
         this.#node?.forget(connection);
@@ -180,6 +186,12 @@ export class Server {
       stateBytes: undefined,
       freeBytes: undefined,
     };
+  }
+
+  #route(connection: Connection, requests: readonly ClientRequest[]): void {
+    const relay = this.#relays.get(connection);
+    if (relay !== undefined) relay.forward(requests);
+    else this.#node?.onRequests(connection, requests);
   }
 
   #join(identity: ClusterIdentity): void {

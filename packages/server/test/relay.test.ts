@@ -87,3 +87,18 @@ test('a connection for renewals takes no other requests', () => {
   const [status, put] = client.send.mock.lastCall[0].replies.map(({ body }) => body);
   expect([status.type, put.error.code]).toEqual(['status', 'UNKNOWN_REQUEST']);
 });
+
+test.each([
+  ['runs once the client has closed', true, 1, 1],
+  ['is dropped if the node has closed', false, 1, 0],
+  ['is dropped if a client sends too many', true, 100_000, 0],
+])('a command that waits for the close %s', (_, isByClient, count, expected) => {
+  const { fromClient, upstream, fromLeader, welcome } = startRelay();
+  fromLeader.onWelcome(welcome);
+  const request = { type: 'command', requestId: 1, payload: new Uint8Array(1), atClose: true };
+  fromClient.onRequests(Array(count).fill(request));
+  expect(upstream.send.mock.calls.flat(2)).toEqual([]);
+  fromClient.onClose(isByClient);
+  const relayed = Array(expected).fill({ ...request, atClose: false });
+  expect(upstream.send.mock.calls.flat(2)).toEqual(relayed);
+});

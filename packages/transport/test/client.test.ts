@@ -246,6 +246,27 @@ test('a client that answers no pings is dropped', async () => {
   expect(await node.client.closes.next()).toBe(connection);
 });
 
+test.each([
+  ['pause', 10, false],
+  ['terminate', 600_000, true],
+])(
+  'the server learns who closed after a client calls %s()',
+  async (how, clientPingMs, isByClient) => {
+    const node = await startNode(n1, {
+      settings: { ...settings, clientPingMs, pingMissesMax: 50 },
+      client: (connection) => ({
+        ...node.client.accept(connection),
+        onClose: node.client.closes.push,
+      }),
+    });
+    const raw = await rawSocket(node.address, '/client');
+    raw.socket.send(encodeClientFrame(clientHello));
+    await node.client.connections.next();
+    raw.socket[how]();
+    expect(await node.client.closes.next()).toBe(isByClient);
+  },
+);
+
 test('few of the large frames of many clients are completed in one loop iteration', async () => {
   const perIteration = [];
   let count = 0;

@@ -56,7 +56,7 @@ async function olderNode(greeting: Uint8Array): Promise<{
 
 test('two current nodes use the newest version', async () => {
   const node = await startNode(n1);
-  expect((await rawSocket(node.address, '/client')).socket.protocol).toBe('raftd.v7');
+  expect((await rawSocket(node.address, '/client')).socket.protocol).toBe('raftd.v8');
 });
 
 test('a version 1 peer is answered in its version, and its messages are delivered', async () => {

@@ -3,12 +3,13 @@
  * offers one subprotocol per version and the other picks the newest that it supports. Fields that
  * the negotiated version lacks are not sent.
  */
-export type ProtocolVersion = 1 | 2 | 3 | 4 | 5 | 6 | 7;
+export type ProtocolVersion = 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8;
 
-export const PROTOCOL_VERSION: ProtocolVersion = 7;
+export const PROTOCOL_VERSION: ProtocolVersion = 8;
 
 /** The WebSocket subprotocol of each supported version, newest first. */
 export const SUBPROTOCOLS: readonly string[] = [
+  'raftd.v8',
   'raftd.v7',
   'raftd.v6',
   'raftd.v5',
@@ -29,5 +30,6 @@ export function versionOf(subprotocol: string): ProtocolVersion {
   if (subprotocol === 'raftd.v3') return 3;
   if (subprotocol === 'raftd.v4') return 4;
   if (subprotocol === 'raftd.v5') return 5;
-  return subprotocol === 'raftd.v6' ? 6 : PROTOCOL_VERSION;
+  if (subprotocol === 'raftd.v6') return 6;
+  return subprotocol === 'raftd.v7' ? 7 : PROTOCOL_VERSION;
 }

@@ -1,5 +1,7 @@
 import {
+  type ClientRequest,
   type ErrorBody,
+  isAtClose,
   oversizeReply,
   type Principal,
   refusalBody,
@@ -34,6 +36,9 @@ function refusalIn(body: ReplyBody): ErrorBody | undefined {
   return refusal.code === 'CAPACITY_REACHED' ? refusalBody(refusal) : undefined;
 }
 
+/** The memory that a decoded command takes besides its payload. */
+const COMMAND_BYTES = 1_024;
+
 /** A client connection, with its pending requests, watches and queued replies. */
 export class Connection implements WatchOwner {
   readonly watches: Map<number, Watch> = new Map();
@@ -53,12 +58,14 @@ export class Connection implements WatchOwner {
   client: unknown;
   /** The number of requests that have no reply yet. */
   pending = 0;
+  /** The commands to run once the client has closed the connection, by frame. */
+  readonly atClose: (readonly ClientRequest[])[] = [];
   #open = true;
   #replies: Reply[] = [];
   #replyBytes = 0;
   /** The send buffer size at the last check. */
   #unreadBytes = 0;
-  /** The size of command results that are deferred until the client reads. */
+  /** The size of `atClose`, and of command results that are deferred until the client reads. */
   #heldBytes = 0;
   readonly #client: ClientConnection;
   readonly #limits: ServerLimits;
@@ -123,6 +130,16 @@ export class Connection implements WatchOwner {
   closeIfOverLimit(): void {
     const bytes = this.undeliveredBytes;
     if (bytes > this.#limits.connectionBufferedBytesMax) this.close(slowConsumer(bytes));
+  }
+
+  /** Keeps the commands that wait for the close, and returns the other requests. */
+  keepAtClose(requests: readonly ClientRequest[]): readonly ClientRequest[] {
+    if (!requests.some(isAtClose)) return requests;
+    const kept = requests.filter((request) => request.type === 'command').filter(isAtClose);
+    this.atClose.push(kept.map((request) => ({ ...request, atClose: false })));
+    for (const { payload } of kept) this.hold(COMMAND_BYTES + payload.length);
+    this.closeIfOverLimit();
+    return requests.filter((request) => !isAtClose(request));
   }
 
   /**

@@ -5,7 +5,7 @@ import { LARGE_FRAME_BYTES, type LargeReads } from './large-reads.js';
 import type { Timers } from '../ports.js';
 import type { TransportSettings } from '../settings.js';
 import type { UnfinishedFrames } from './unfinished-frames.js';
-import { FrameSocket, type Goodbye } from './frame-socket.js';
+import { FrameSocket, type Goodbye, type SocketEnd } from './frame-socket.js';
 import type { NamedCloseSocket } from './web-socket.js';
 
 interface InboundSocketOptions {
@@ -23,7 +23,7 @@ interface InboundSocketOptions {
   /** Called once, when the hello is accepted or the connection closes. */
   readonly onHandshakeDone: () => void;
   /** Called once, after all other callbacks. */
-  readonly onClosed: () => void;
+  readonly onClosed: (end: SocketEnd) => void;
 }
 
 type PauseReason = 'inbox' | 'relay' | 'large';
@@ -65,7 +65,7 @@ export class InboundSocket {
         this.#lastRead ??= 'beat';
         this.#keepAlive.heard();
       },
-      onClosed: () => this.#onClosed(),
+      onClosed: (end) => this.#onClosed(end),
     });
     // The `ws` library registered its `data` listener first, so it has already parsed these bytes
     // when `#onRead` runs. `#onRead` can therefore tell whether they completed a frame.
@@ -177,10 +177,10 @@ export class InboundSocket {
     this.refuse(errorBody('FRAME_TOO_LARGE', message, { limit }));
   }
 
-  #onClosed(): void {
+  #onClosed(end: SocketEnd): void {
     this.handshakeDone();
     this.#options.unfinished.update(this, 0);
     this.#keepAlive.stop();
-    this.#options.onClosed();
+    this.#options.onClosed(end);
   }
 }
