@@ -11,7 +11,8 @@ export interface Ledger {
 export function billNightly(client: Client, ledger: Ledger): Promise<void> {
   // After an outage, run every missed night. Repeat a night until it succeeds.
   const options = { cron: '0 3 * * *', missed: 'all', retries: Infinity } as const;
-  return client.schedule('billing', options, (tick) => bill(ledger, tick));
+  const onError = (error: unknown, { date }: Tick): void => console.error(`${date} failed:`, error);
+  return client.schedule('billing', { ...options, onError }, (tick) => bill(ledger, tick));
 }
 
 /**

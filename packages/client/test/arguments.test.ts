@@ -150,7 +150,7 @@ it('missing required options are reported', async () => {
   const nothing = untyped<never>(undefined);
   const election = client.election('e');
   await expectRefused(
-    election.run(nothing, () => undefined),
+    election.run(untyped(null), () => undefined),
     'options',
   );
   await expectRefused(election.configure(nothing), 'options');

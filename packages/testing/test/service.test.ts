@@ -159,3 +159,100 @@ describe('shutdown()', () => {
       expect((await other.election('e').show())?.leader).toBeDefined();
     }));
 });
+
+describe('a shutdown that may take two minutes', () => {
+  const LOCK = ['a lock', 'e', (c, work) => c.lock('e').run({ ttlMs }, (it) => work(it.signal))];
+
+  test.each([...LOOPS.slice(0, 3), LOCK])('keeps %s for a body of 50 s', (_, name, start) =>
+    withTestCluster({ nodes: 1, limitMs: 200_000 }, async (cluster) => {
+      const [client, other] = [await cluster.connect(), await cluster.connect()];
+      let finish;
+      const running = start(client, () => new Promise((resolve) => (finish = resolve)));
+      const ended = running.catch(({ details }) => details.body);
+      await cluster.until(() => finish !== undefined);
+      const stopping = client.shutdown({ timeoutMs: 120_000 });
+      await cluster.advance(50_000);
+      expect((await other.election(name).show()).holders).toHaveLength(1);
+      finish();
+      await stopping;
+      expect(await ended).toBe(start === LOCK[2] ? 'returned' : undefined);
+      expect((await other.election(name).show()).holders).toEqual([]);
+    }),
+  );
+
+  test.each([
+    ['its own limit', {}, false, 120],
+    ['stuckAfterMs', { stuckAfterMs: 30_000 }, false, 30],
+    ['a lost grant', {}, true, 40],
+  ])('gives up on a body after %s', (_, options, isCutOff, seconds) =>
+    withTestCluster({ nodes: 1, limitMs: 200_000 }, async (cluster) => {
+      const client = await cluster.connect();
+      let reason;
+      const running = client.election('e').run({ ttlMs, ...options }, () => new Promise(Date));
+      running.catch((error) => (reason = error.reason));
+      await cluster.advance(1_000);
+      const stopping = client.shutdown({ timeoutMs: 120_000 }).catch(({ code }) => code);
+      await cluster.advance((seconds - 1) * 1_000);
+      expect(reason).toBeUndefined();
+      if (isCutOff) cluster.partition([client]);
+      await cluster.advance(6_000);
+      expect([reason, await stopping]).toEqual(['stuck', 'TIMEOUT']);
+    }),
+  );
+});
+
+describe('election.run({ onError })', () => {
+  test('four replicas outlast an outage of 3 s, and one leads within 5 s of its end', () =>
+    withTestCluster({ nodes: 1 }, async (cluster) => {
+      const [failed, working] = [new Set(), []];
+      let isDown = true;
+      for (const candidate of ['a', 'b', 'c', 'd']) {
+        const options = { candidate, onError: () => failed.add(candidate) };
+        void (await cluster.connect()).election('e').run(options, async ({ signal }) => {
+          if (isDown) throw new Error('the database is down');
+          working.push(candidate);
+          await once(signal, 'abort');
+        });
+      }
+      await cluster.advance(3_000);
+      isDown = false;
+      await cluster.advance(5_000);
+      const { queue } = await (await cluster.connect()).election('e').show();
+      expect([failed.size, working.length, queue.length]).toEqual([4, 1, 3]);
+    }));
+
+  test('the delay doubles, starts again after a minute of work, and ends at a shutdown', () =>
+    withTestCluster({ nodes: 1, limitMs: 200_000 }, async (cluster) => {
+      const client = await cluster.connect();
+      let starts = 0;
+      const running = client.election('e').run({ onError: Date }, async () => {
+        if ((starts += 1) === 4) await cluster.advance(60_000);
+        throw new Error('no');
+      });
+      const seen = [];
+      for (const ms of [500, 2_000, 4_000, 1_000, 61_000])
+        seen.push(await cluster.advance(ms).then(() => starts));
+      await Promise.all([client.shutdown(), running]);
+      expect([...seen, starts]).toEqual([1, 2, 3, 4, 5, 5]);
+    }));
+});
+
+test('election.run({ timeoutMs }) keeps its place in the queue', () =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    const election = (await cluster.connect()).election('e');
+    await election.campaign();
+    const positions = [];
+    void election.run({ timeoutMs: 1_000, onQueued: (at) => positions.push(at) }, Date);
+    await cluster.advance(5_000);
+    expect(positions).toEqual([1]);
+  }));
+
+test('run() takes undefined options, and shutdown() the arguments of a signal listener', () =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    const client = await cluster.connect();
+    for (const handle of [client.election('e'), client.lock('e'), client.group('g')])
+      await handle.run(undefined, () => client.put('runs', ''));
+    expect((await client.get('runs')).version).toBe(3);
+    await client.shutdown('SIGTERM', 15);
+    await client.closed;
+  }));

@@ -89,7 +89,7 @@ export const LONGEST: readonly string[] = [
   'test/processes/cluster/leader-kill.test.ts',
   ...[
     ...['releases/compatibility', 'recovery/recovery', 'fencing/mysql', 'fencing/postgres'],
-    ...['manual/how-tos', 'packaging/install', 'workers/exit', 'storage/kills'],
+    ...['manual/how-tos', 'packaging/install', 'workers/exit', 'workers/endings', 'storage/kills'],
     ...['manual/guide-programs', 'monitoring/dashboard', 'recovery/backup', 'cluster/membership'],
     ...['recovery/rejoin', 'recovery/neighbors', 'network/port', 'cluster/sick-nodes'],
     ...['manual/demo', 'monitoring/prometheus', 'security/tls-migration', 'fencing/bank'],

@@ -1,65 +1,38 @@
-import { spawn } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
+import { readFileSync, rmSync, statSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { connect } from '@raftd/client';
-import { startCluster } from '@raftd/scripts';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { allocatePorts, startCluster } from '@raftd/scripts';
+import { describe, expect, onTestFinished, test } from 'vitest';
 
-import { SharedCluster } from '../../src/index.js';
-import { blocksOf, docsPage } from '../../src/page.js';
+import { leaderOf } from '../../src/index.js';
+import { startProxy } from '../../src/proxies.js';
+import { requireProgram } from '../../src/require-program.js';
+import { sampleSize } from '../../suites/samples.js';
+import {
+  CLIENT,
+  expectFree,
+  holdersOf,
+  newName,
+  runWorker,
+  shared,
+  startWorker,
+} from './exiting-worker.js';
 
-const shared = new SharedCluster();
-const PATIENCE = { timeout: 30_000, interval: 20 };
-const CLIENT = new URL('../../../packages/client/dist/index.js', import.meta.url);
-/** Later versions hide pending file writes, so an exit releases nothing. */
-const HANDS_OVER = Number.parseInt(process.versions.node, 10) < 26;
-
-let names = 0;
-const newName = () => `exit-${(names += 1)}`;
-
-/** Starts a program. Its `ttlMs` is longer than a test, so no such lease expires. */
-function startWorker(source, { name = newName(), cluster = shared.cluster, ...options } = {}) {
-  const program = `
-    import { spawn } from 'node:child_process';
-    import { once } from 'node:events';
-    import { readFile, writeFile } from 'node:fs/promises';
-    import { Worker } from 'node:worker_threads';
-    import { exit } from 'node:process';
-    import { connect } from '${CLIENT}';
-    const client = await connect(...${JSON.stringify([cluster.endpoints, options])});
-    const [name, ttlMs, forever] = ['${name}', 600000, new Promise(() => {})];
-    const later = (end) => (setTimeout(end, 1), forever);
-    const crash = () => later(() => { throw new Error('crash'); });
-    const onAbort = ({ signal }, listener) => signal.addEventListener('abort', listener);
-    const lead = (body) => client.election(name).run({ ttlMs }, body);
-    const startChild = () => spawn(process.execPath, ['-e', 'process.stdin.resume()']);
-    ${source}`;
-  const child = spawn(process.execPath, ['--input-type=module', '-e', program]);
-  onTestFinished(() => void child.kill('SIGKILL'));
-  return { name, child };
-}
-
-/** Runs a program to its end. */
-async function runWorker(source, options?) {
-  const { name, child } = startWorker(source, options);
-  let [stdout, stderr] = ['', ''];
-  child.stdout.on('data', (text) => (stdout += text));
-  child.stderr.on('data', (text) => (stderr += text));
-  const [code, signal] = await once(child, 'close');
-  if (code === 1) expect(stderr).toContain('Error: crash');
-  return { name, code: code ?? signal, stdout };
-}
-
-async function holdersOf(name, client = shared.client) {
-  // A write that starts after the worker's end is applied after what the worker sent.
-  await client.put('barrier', '');
-  const { holders = [], queue = [] } = (await client.election(name).show()) ?? {};
-  return holders.length + queue.length;
-}
-
-const expectFree = (name, client?) =>
-  vi.waitFor(async () => expect(await holdersOf(name, client)).toBe(0), PATIENCE);
+const NODE = new URL('../../../packages/node/dist/index.js', import.meta.url);
+const pretend = (runtime) =>
+  `Object.defineProperty(process.versions, '${runtime}', { value: '9' });`;
+/** A program whose worker thread runs `source` with a client of its own. */
+const inThread = (
+  source,
+) => `await once(new Worker(\`import('${CLIENT}').then(async ({ connect }) => {
+    const election = (await connect('${shared.cluster.endpoints}')).election('\${name}');
+    ${source}
+  })\`, { eval: true }), 'exit');
+  exit();`;
 
 describe('a process that exits aborts its bodies', () => {
   test.for([
@@ -76,11 +49,11 @@ describe('a process that exits aborts its bodies', () => {
       return ${end};
     });`);
     expect([code, stdout]).toEqual([expected, 'false resigned\n']);
-    await expect.poll(() => holdersOf(name)).toBe(HANDS_OVER ? 0 : 1);
+    await expectFree(name);
   });
 });
 
-describe.runIf(HANDS_OVER)('a process that exits ends the grants of its bodies', () => {
+describe('a process that exits ends the grants of its bodies', () => {
   test.for([
     ['a lock', 'client.lock(name).run({ ttlMs }, crash)'],
     ['several locks', "client.locks([name, 'a' + name]).run({ ttlMs }, crash)"],
@@ -109,9 +82,9 @@ describe.runIf(HANDS_OVER)('a process that exits ends the grants of its bodies',
     await expectFree((await runWorker(`await ${call};`)).name);
   });
 
-  test("with the manual's logger, which has just written", async () => {
-    const [logger] = blocksOf(docsPage('reference/client'), 'js');
-    const { name, stdout } = await runWorker(`${logger}
+  test('with the default pino, which has just written', async () => {
+    const { name, stdout } = await runWorker(`import pino from 'pino';
+      const logger = pino();
       await lead(() => later(() => (logger.error('failed'), exit())));`);
     expect(stdout).toContain('failed');
     await expectFree(name);
@@ -130,6 +103,25 @@ describe.runIf(HANDS_OVER)('a process that exits ends the grants of its bodies',
     await using cluster = await startCluster({ nodes: 1, secure: true });
     await using client = await connect(cluster.endpoints, cluster.admin);
     const { name } = await runWorker('await lead(crash);', { cluster, ...cluster.admin });
+    await expectFree(name, client);
+  });
+
+  test('with an embedded node that leads the cluster and exits too', async () => {
+    const ports = await allocatePorts(3);
+    const peers = Object.fromEntries(ports.map((port, at) => [`n${at}`, `127.0.0.1:${port}`]));
+    const settings = (id) => {
+      const dataDir = join(shared.cluster.directory, newName());
+      return { id, peers, dataDir, electionTimeout: '1s', logLevel: 'silent' };
+    };
+    const { startNode } = await import(NODE.href);
+    await using one = await startNode(settings('n1'));
+    await using _other = await startNode(settings('n2'));
+    const { name } = await runWorker(`import { startNode } from '${NODE}';
+      const node = await startNode(${JSON.stringify(settings('n0'))});
+      const own = await connect(node.endpoints, { timeoutMs: ttlMs, callTimeoutMs: ttlMs });
+      while (!(await own.transferLeadership({ to: 'n0' }).catch(() => false)));
+      await own.lock(name).run({ ttlMs }, crash);`);
+    await using client = await connect(one.endpoints);
     await expectFree(name, client);
   });
 
@@ -155,6 +147,95 @@ describe.runIf(HANDS_OVER)('a process that exits ends the grants of its bodies',
   });
 });
 
+describe('the successor starts only after', () => {
+  const direct = () => shared.cluster.endpoints;
+  const follower = async () => {
+    const leader = await leaderOf(shared.cluster);
+    return shared.cluster.address(shared.cluster.ids.find((id) => id !== leader));
+  };
+  const behind = (kind) => async (context) => {
+    const proxy = await startProxy(kind, requireProgram(context, kind), shared.cluster);
+    onTestFinished(() => proxy[Symbol.asyncDispose]());
+    return proxy.endpoint;
+  };
+
+  test.for([
+    ['a file write', direct],
+    ['a file write, although a listener releases the lock', direct, '() => it.release()'],
+    ['a file write, with the keep-alive thread', direct, 'Date', 'worker'],
+    ['a file write, through a follower', follower],
+    ['a file write, through HAProxy', behind('haproxy')],
+    ['a file write, through nginx', behind('nginx')],
+  ])('%s', async ([, route, listener = 'Date', keepAlive = 'main'], context) => {
+    // Opening a pipe blocks the thread pool until the pipe has a reader.
+    const pipe = join(shared.cluster.directory, newName());
+    execFileSync('mkfifo', [pipe]);
+    const { name, child } = startWorker(`import net from 'node:net';
+      await client.close();
+      // No other address can be reached.
+      const endpoints = '${await route(context)}';
+      net.connect = ({ port, host }) =>
+        net.createConnection(endpoints.includes(':' + port) ? { port, host } : '${pipe}');
+      const own = await connect(endpoints, { keepAlive: '${keepAlive}' });
+      await own.lock(name).run({ ttlMs }, async (it) => {
+        onAbort(it, () => own.put(name, 'exiting'));
+        onAbort(it, ${listener});
+        writeFile('${pipe}', '');
+        await readFile('/dev/null').then(crash);
+      });`);
+    await expect.poll(() => shared.client.get(name)).toBeDefined();
+    expect([await holdersOf(name), child.exitCode]).toEqual([1, null]);
+    readFileSync(pipe);
+    await expectFree(name);
+  });
+
+  const hasBackup = process.getBuiltinModule('node:sqlite')?.backup !== undefined;
+  test.runIf(hasBackup)('a backup of node:sqlite', { repeats: sampleSize(0, 19) }, async () => {
+    const copy = join(shared.cluster.directory, newName());
+    const { name, child } = startWorker(`import { statSync } from 'node:fs';
+      import { backup, DatabaseSync } from 'node:sqlite';
+      const db = new DatabaseSync(':memory:');
+      db.exec('CREATE TABLE t AS SELECT zeroblob(200000000)');
+      await client.lock(name).run({ ttlMs }, async () => {
+        await once(process.stdin, 'data');
+        backup(db, '${copy}', { rate: 1e6 });
+        while (!statSync('${copy}', { throwIfNoEntry: false })?.size);
+        await crash();
+      });`);
+    const closed = once(child, 'close');
+    await expect.poll(() => holdersOf(name)).toBe(1);
+    const onQueued = () => child.stdin.write('go');
+    const seen = await shared.client.lock(name).run({ onQueued }, () => statSync(copy));
+    await closed;
+    expect(statSync(copy)).toMatchObject({ size: seen.size, mtimeMs: seen.mtimeMs });
+    rmSync(copy);
+  });
+});
+
+describe('a standby that exits leaves its queue', () => {
+  const wait = (onQueued) => `client.election(name).run({ ttlMs, onQueued: ${onQueued} }, Date)`;
+
+  test.for([
+    ['on another runtime', () => `${pretend('bun')} await ${wait('crash')};`],
+    [
+      'before a later exit listener',
+      () => `await ${wait("() => process.on('exit', Date).exit()")};`,
+    ],
+    [
+      "beside another body's child process",
+      () => `await client.lock('a' + name).run(() => (startChild(), ${wait('crash')}));`,
+    ],
+    [
+      'in a worker thread',
+      () => inThread('election.run({ ttlMs: 600000, onQueued: process.exit }, Date);'),
+    ],
+  ])('%s', async ([, source]) => {
+    const name = newName();
+    await shared.client.lock(name).run(() => runWorker(source(), { name }));
+    await expectFree(name);
+  });
+});
+
 describe('a process that exits leaves to the TTL', () => {
   const beside = "await client.lock('a' + name).run({ ttlMs }, crash);";
 
@@ -167,24 +248,13 @@ describe('a process that exits leaves to the TTL', () => {
       'a body whose thread still runs',
       "await lead(() => (new Worker('', { eval: true }), exit()));",
     ],
-    ['a body that is writing a file', "await lead(() => (writeFile('/dev/null', 'x'), exit()));"],
-    [
-      'a body that is writing a file, if this version is taken for Node.js 24',
-      `Object.defineProperty(process.versions, 'node', { value: '24.0.0' });
-      await lead(() => (writeFile('/dev/null', 'x'), exit()));`,
-    ],
-    [
-      'a body on a runtime that does not list its file operations',
-      'process.getActiveResourcesInfo = () => []; await lead(crash);',
-    ],
-    ...['bun', 'deno', 'node'].map((runtime) => [
-      `a body on version 99 of ${runtime}, which may not report its children`,
-      `Object.defineProperty(process.versions, '${runtime}', { value: '99.0.0' });
-      await lead(crash);`,
+    ...['bun', 'deno'].map((runtime) => [
+      `a body on ${runtime}, which does not report its children`,
+      `${pretend(runtime)} await lead(crash);`,
     ]),
     [
-      'a body that has just logged with the default pino',
-      "import pino from 'pino'; const log = pino(); await lead(() => (log.error('no'), exit()));",
+      'a body with a child process, although its listener resigns',
+      'await lead((it) => (onAbort(it, () => it.resign()), startChild(), crash()));',
     ],
     ['a body whose exit listener comes last', "await lead(() => process.on('exit', Date).exit());"],
     [
@@ -196,11 +266,16 @@ describe('a process that exits leaves to the TTL', () => {
     expect(await holdersOf((await runWorker(source)).name)).toBe(1);
   });
 
+  test('a body in a worker thread', async () => {
+    const source = inThread('election.run({ ttlMs: 600000 }, () => process.exit());');
+    expect(await holdersOf((await runWorker(source)).name)).toBe(1);
+  });
+
   test('an explicit lease and its keys, but not the body that runs on it', async () => {
     const { name } = await runWorker(`const lease = await client.lease({ ttlMs });
       await client.put(name, 'kept', { lease });
       await client.lock(name).run({ onLease: lease }, crash);`);
-    await expect.poll(() => holdersOf(name)).toBe(HANDS_OVER ? 0 : 1);
+    await expectFree(name);
     expect((await shared.client.get(name)).valueText).toBe('kept');
   });
 
@@ -223,7 +298,7 @@ test('a closed client leaves no listener on the process', async () => {
   expect(stdout).toBe('2\n');
 });
 
-describe.runIf(HANDS_OVER)('a job whose process exits during each attempt', () => {
+describe('a job whose process exits during each attempt', () => {
   async function resultsAfter(job, options = '') {
     const [name, done] = [newName(), new AbortController()];
     const plan = { cron: '@every 1s', missed: 'all', maxCrashes: 2 };
@@ -258,7 +333,7 @@ describe.runIf(HANDS_OVER)('a job whose process exits during each attempt', () =
   });
 });
 
-describe.runIf(HANDS_OVER)('crashes in a row', () => {
+describe('crashes in a row', () => {
   test.for([
     ['an election', 'await lead(crash);', ''],
     ['an unhandled run()', "void lead(() => { throw new Error('crash'); });", ''],
@@ -274,6 +349,13 @@ describe.runIf(HANDS_OVER)('crashes in a row', () => {
 
   test.for([
     ['a shutdown', 'await lead(() => void client.shutdown());'],
+    ...[0, 130, 143].map((code) => [`exit(${code})`, `await lead(() => exit(${code}));`]),
+    [
+      'exit(0) between the attempts of a job',
+      `client.schedule(name, { cron: '0 0 29 2 *', ttlMs }, Date);
+      while (!(await client.get('schedule/' + name)));
+      exit(0);`,
+    ],
     ['a handled error', 'await lead(() => Promise.reject()).catch(() => client.close());'],
   ])('%s after a crash hands over, and so does the next crash', async ([, source]) => {
     const name = newName();

@@ -94,6 +94,9 @@ const FUNCTIONS: Record<string, (client, fail) => unknown> = {
       await createFence(new Map()).raise(it);
       await evict(it).then(fail);
     }),
+  'the body of an election with onError': (client, fail) =>
+    void client.election(name).run({ onError: show('onError') }, fail),
+  'onError of an election': (client, onError) => client.election(name).run({ onError }, decline),
   'the body of a group': (client, fail) => client.group(name).run({}, fail),
   'the body of a shard': (client, fail) => client.shards(name, { count: 1 }, fail),
   'the body of a shard with onError': (client, fail) =>
@@ -186,7 +189,8 @@ describe.each([
     const endsProcess = row.endsWith('election') && when === 'while running';
     if (row.includes('unhandled')) expect(places).toEqual([endsProcess ? 'rejection' : 'warning']);
     // The error that `onError` was given is not lost either.
-    if (/^onError of (shards|a job)/.test(row)) expect(placesOf('declined')).toContain('warning');
+    if (/^onError of (shards|a job|an election)/.test(row))
+      expect(placesOf('declined')).toContain('warning');
   });
 });
 
@@ -231,6 +235,12 @@ test.each([
   }),
 );
 
+test('with onError, a stuck body is an unhandled rejection', async () => {
+  const options = { onError: show('onError'), stuckAfterMs: 1 };
+  void shared.client.election(name).run(options, (it) => evict(it).then(() => new Promise(Date)));
+  await expect.poll(() => placesOf('stuck')).toEqual(['rejection']);
+});
+
 test('warnings are limited for a minute, and then start again', () =>
   withTestCluster({ nodes: 1 }, async (cluster) => {
     const client = await cluster.connect();
@@ -258,7 +268,12 @@ test.each([
   ['such as { count: 4 }', (it) => it.shards(name, 4, wait)],
   ['use client.locks(names)', (it) => it.lock(['a', 'b']).run(wait)],
   ['connect(undefined, options)', () => connect({ background: true })],
-  ['check returned false', (it) => it.election(name).run({ health: () => false }, wait)],
+  ['waits until its signal aborts', (it) => it.election(name).run({ timeoutMs: 1 }, wait)],
+  // The last word stands for the missing stack.
+  [
+    'returned false, so this worker takes no work undefined',
+    (it) => it.election(name).run({ health: () => false }, wait),
+  ],
   ['user-errors.test.ts', (it) => it.schedule(name, { cron }, (tick) => tick.no.field)],
   ['is a promise; await it', () => connect(Promise.resolve(shared.cluster.endpoints))],
 ])('a mistake gives "%s"', async (text, call) => {

@@ -262,8 +262,9 @@ export class Client {
   }
 
   #recipeHost(): RecipeHost {
-    const { requests, holdings, ports, metrics } = this.#core;
-    return { client: this, requests, holdings, ports, metrics };
+    const { requests, holdings, ports, metrics, router } = this.#core;
+    const hasLeader = (): boolean => router.leader() !== undefined;
+    return { client: this, requests, holdings, ports, metrics, hasLeader };
   }
 
   /** Creates a lease that is renewed until it is revoked or lost, or the client closes. */
@@ -456,6 +457,8 @@ export class Client {
    * in time, closes the client and rejects with TIMEOUT.
    */
   async shutdown(options: ShutdownOptions = {}): Promise<void> {
+    // As the listener of a process signal, this method receives the signal's name.
+    if (typeof options === 'string' && /^SIG/.test(options)) return this.shutdown();
     checkOptions(this.#core, shapes.TIMEOUT, options);
     checkWait('timeoutMs', options.timeoutMs);
     this.#shuttingDown ??= this.#shutDown(options.timeoutMs ?? SHUTDOWN_TIMEOUT_MS);

@@ -93,13 +93,6 @@ export class LeadershipLostError extends RaftdError {
   }
 }
 
-/**
- * Whether the error reports a `run()` callback that is still running after its leadership ended.
- */
-export function isStuck(error: unknown): boolean {
-  return error instanceof RaftdError && error.details['reason'] === 'stuck';
-}
-
 /** How far the callback of a `run()` got. */
 export type BodyState = 'not-started' | 'running' | 'threw' | 'returned';
 
@@ -153,21 +146,6 @@ export function clientClosed(inDoubt: boolean): RaftdError {
   return new RaftdError('CLIENT_CLOSED', 'the client is closed', {
     class: inDoubt ? 'indeterminate' : 'rejected',
   });
-}
-
-/**
- * Whether a command that failed with this error may have been applied. Also true for any error that
- * is not a `RaftdError`, such as an abort.
- */
-export function mayHaveHappened(error: unknown): boolean {
-  return !(error instanceof RaftdError) || error.class === 'indeterminate';
-}
-
-/** Whether the call failed because of an outage, so that a later one may succeed. */
-export function isTransient(error: unknown): boolean {
-  if (!(error instanceof RaftdError)) return false;
-  if (error.code === 'CLIENT_CLOSED' || error.code === 'WRONG_CLUSTER') return false;
-  return error.retryable || error.class === 'indeterminate';
 }
 
 /** The error for a reply whose type does not match the request. */

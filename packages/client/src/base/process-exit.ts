@@ -1,19 +1,21 @@
-// Hands over in the process's `exit` event, but only if the work cannot continue afterwards.
+// Hands over in the process's `exit` event. File writes can outlast that event, but the operating
+// system closes the client's socket only after them. So the releases take effect at that close.
 
 import type { ChildProcess } from 'node:child_process';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
-import { writeFile } from 'node:fs';
-import type { Worker } from 'node:worker_threads';
+import { isMainThread, type Worker } from 'node:worker_threads';
 import { EXITING } from './holdings.js';
 import type { Cancel } from './ports.js';
 
 export interface ExitingClient {
   /** Whether a body is running. */
   isWorking(): boolean;
+  /** Leaves the queues. */
+  leave(): void;
   /** Aborts the signals of the bodies. */
-  stop(): void;
-  /** Writes the releases to the socket. */
-  release(): void;
+  stop(exitCode: number): void;
+  /** Writes to the socket. `endsAtClose` says whether all work has ended once that closes. */
+  send(endsAtClose: boolean): void;
 }
 
 /** Members of `process` that Node.js does not document. Without them, the TTL applies. */
@@ -27,14 +29,12 @@ const OWN = Symbol.for('raftd.exit');
 const listener = Object.assign(onExit, { [OWN]: true });
 
 const clients = new Set<ExitingClient>();
-/** The processes and threads that started while a body ran. They may be doing its work. */
+/**
+ * The processes that started while a body ran, and may be doing its work. Threads count too,
+ * because the processes that they start are not published here.
+ */
 const children = new Set<ChildProcess | Worker>();
 const CHILD_CHANNELS = ['child_process', 'worker_threads'];
-/**
- * Node.js 26 does not list a pending `writeFile`, `appendFile` or `cp`. Bun and Deno start children
- * without publishing on the channels, which are experimental.
- */
-const NODE_MAJOR_MAX = 25;
 
 export function handOverAtExit(client: ExitingClient): Cancel {
   if (clients.size === 0) {
@@ -76,15 +76,17 @@ function onExit(): void {
   const listeners = process.listeners('exit');
   const isLast = listeners.slice(listeners.indexOf(listener)).every((it) => OWN in it);
   // A program that emits the event itself keeps running.
-  if (!isLast || internals._exiting !== true) return;
+  if (internals._exiting !== true) return;
   const [{ exitCode }, { reallyExit }] = [process, internals];
   // An abort listener that calls `process.exit()` must not change the exit code.
   internals.reallyExit = () => {
     throw EXITING;
   };
   try {
-    for (const client of clients) client.stop();
-    if (!mayStillWork()) for (const client of clients) client.release();
+    for (const client of clients) client.leave();
+    if (isLast) for (const client of clients) client.stop(Number(exitCode ?? 0));
+    const endsAtClose = isLast && !mayOutlastSocket();
+    for (const client of clients) client.send(endsAtClose);
   } catch {
     // An error would change the exit code too. The grants end with their TTL.
   } finally {
@@ -93,19 +95,11 @@ function onExit(): void {
   }
 }
 
-/** True unless the runtime is known to show all work that can outlast the `exit` event. */
-function mayStillWork(): boolean {
-  const { node, bun, deno } = process.versions;
-  if (bun || deno || Number.parseInt(node, 10) > NODE_MAJOR_MAX) return true;
-  const hasChild = [...children].some((child) => 'threadId' in child || child.pid !== undefined);
-  if (hasChild || hasFileOperation()) return true;
-  // Node.js does not document the names of resources, so check that a write would be seen.
-  // No file has this name.
-  writeFile('', '', () => undefined);
-  return !hasFileOperation();
-}
-
-/** The thread pool finishes its file operations after the `exit` event. */
-function hasFileOperation(): boolean {
-  return process.getActiveResourcesInfo().some((type) => type.startsWith('FSReq'));
+/** Whether the work of a body may go on after the client's socket has closed. */
+function mayOutlastSocket(): boolean {
+  // The sockets of a thread close before its file writes end. Bun and Deno start children without
+  // publishing on the channels.
+  const { bun, deno } = process.versions;
+  if (!isMainThread || bun || deno) return true;
+  return [...children].some((child) => 'threadId' in child || child.pid !== undefined);
 }

@@ -17,3 +17,11 @@ export function backOffMs(
   const ceilingMs = Math.min(capMs, baseMs * 2 ** Math.min(failures, 20));
   return floorMs + random() * Math.max(0, ceilingMs - floorMs);
 }
+
+/** How long to wait before user code that has failed `earlier` + 1 times in a row runs again. */
+export function retryDelayMs(earlier: number): number {
+  return Math.min(1_000 * 2 ** earlier, 60_000);
+}
+
+/** After a callback has worked this long, its next failure is retried after the shortest delay. */
+export const RECOVERED_MS = 60_000;

@@ -1,39 +1,13 @@
 import {
   DEFAULT_WIRE_LIMITS,
   type ErrorBody,
-  type ErrorCode,
   isRefusalCode,
   type LeaderHint,
 } from '@raftd/protocol';
+import { isCongestion } from '../base/error-classes.js';
 import { type Attempt, fromBody, RaftdError } from '../base/errors.js';
 import type { Call } from './call.js';
 import type { NodeId, Term } from './endpoints.js';
-
-const CONGESTION: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
-  'OVERLOADED',
-  'TOO_MANY_REQUESTS',
-  'SESSION_WINDOW_FULL',
-  'CHANGE_PENDING',
-]);
-
-/** Errors after which the request is retried until its deadline. */
-const RETRIED_CODES: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
-  ...CONGESTION,
-  'NOT_LEADER',
-  'UNAVAILABLE',
-  'OUTCOME_UNKNOWN',
-  'TIMEOUT',
-  'SHUTTING_DOWN',
-]);
-
-export function isRetried(code: ErrorCode): boolean {
-  return RETRIED_CODES.has(code);
-}
-
-/** Whether the leader is busy, so that the retry should go to the same node after a delay. */
-export function isCongestion(code: ErrorCode): boolean {
-  return CONGESTION.has(code);
-}
 
 /** The leader hint in a NOT_LEADER error, if any. */
 export function leaderHintOf({ details }: ErrorBody): LeaderHint | undefined {

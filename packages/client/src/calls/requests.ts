@@ -7,6 +7,7 @@ import {
 } from '@raftd/protocol';
 import { QueueSet } from '@raftd/queues';
 import type { CoreOptions } from '../core/core-options.js';
+import { isCongestion, isRetried } from '../base/error-classes.js';
 import { type Attempt, invalidArgument, RaftdError } from '../base/errors.js';
 import type { LeaseLoad } from '../leases/lease-load.js';
 import { TIMER_MAX_MS } from '../base/ports.js';
@@ -29,15 +30,7 @@ import type { ClusterTime } from './cluster-time.js';
 import type { Connection } from './connection.js';
 import { DeadlineSweep } from './deadline-sweep.js';
 import { LeaseThrottle } from './lease-throttle.js';
-import {
-  attemptError,
-  finalError,
-  isCongestion,
-  isRetried,
-  leaderHintOf,
-  sizeError,
-  timeoutError,
-} from './outcome.js';
+import { attemptError, finalError, leaderHintOf, sizeError, timeoutError } from './outcome.js';
 import type { Router } from './router.js';
 import { Sessions } from './sessions.js';
 import { WriteQueue } from './write-queue.js';

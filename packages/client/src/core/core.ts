@@ -256,16 +256,17 @@ export class ClientCore implements LeaseContext, OperatorContext {
     if (!isOn) return;
     this.#cancelHandOver = handOverAtExit({
       isWorking: () => !this.shutdown.isIdle,
-      stop: () => {
+      leave: () => holdings.leave(),
+      stop: (exitCode) => {
         if (holdings.isEmpty) return;
-        holdings.stop();
+        holdings.stop(exitCode);
         // Also cancels the campaigns that have no answer yet.
         this.#closing.abort(clientClosed(false));
       },
-      release: () => {
+      send: (endsAtClose) => {
         if (holdings.isEmpty) return;
-        holdings.release();
-        this.router.leader()?.flush();
+        if (endsAtClose) holdings.release();
+        this.router.leader()?.flush((unsent) => holdings.lastRequests(unsent, endsAtClose));
       },
     });
   }

@@ -3,10 +3,11 @@ import type { Answer, SubmitOptions } from '../calls/call.js';
 import { command as sendCommand, controlCommand } from '../calls/caller.js';
 import type { LaneSession } from '../calls/session.js';
 import type { LeaseContext } from '../core/contexts.js';
-import { mayHaveHappened, mismatch, RaftdError } from '../base/errors.js';
+import { isGone, isUnsupported, mayHaveHappened } from '../base/error-classes.js';
+import { mismatch, RaftdError } from '../base/errors.js';
 import { grantedTooLate, holdLease } from '../leases/grant-lease.js';
 import { warnIfShort } from '../leases/held-lease.js';
-import { isGone, isUnsupported, revoke } from '../leases/lease-commands.js';
+import { revoke } from '../leases/lease-commands.js';
 import { serverOf, traced, type TracedOperation } from '../telemetry/tracing.js';
 import { type CampaignStatus, Claim, type Claimed } from './claim.js';
 

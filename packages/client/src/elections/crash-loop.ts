@@ -47,18 +47,20 @@ export class CrashHandOver {
    * wait in the queue, the history is read again while the body starts.
    */
   async onWon(grant: Grant): Promise<Cancel> {
-    await this.#reading;
+    const { holdings } = this.#core;
+    await this.#reading.finally(holdings.add({ leave: () => grant.releaseInBackground() }));
     this.#wonAtMs = this.#core.ports.clock.monotonicMs();
     if (this.#wasQueued) this.#followsCrash = undefined;
     if (this.#followsCrash === undefined) this.#reading = this.#read(undefined);
     const { lease } = grant;
-    return this.#core.holdings.add({
+    const isCrash = (): boolean => holdings.isCrash(this.#election);
+    return holdings.add({
       // Nothing on a lost lease is released. For shards, that includes the worker's membership.
       stop: () => {
-        if (this.#isRepeat(grant)) lease.whole.lose('resigned');
+        if (isCrash() && this.#isRepeat(grant)) lease.whole.lose('resigned');
       },
       release: () => {
-        if (lease.whole !== lease || !lease.check()) return;
+        if (!isCrash() || lease.whole !== lease || !lease.check()) return;
         lease.lose('resigned');
         this.#core.background(revoke(this.#core, lease));
       },

@@ -110,9 +110,10 @@ export class Election {
    * Runs the callback while leading, and campaigns again if leadership is lost. Resolves when
    * `signal` aborts or the callback returns while still leading. Rejects if the callback throws an
    * error that the loss of leadership did not cause. If nothing handles that, it ends the process.
+   * With `onError`, it campaigns again instead.
    */
   run(body: RunBody): Promise<void>;
-  run(options: RunOptions, body: RunBody): Promise<void>;
+  run(options: RunOptions | undefined, body: RunBody): Promise<void>;
   run(...args: RunArguments<RunOptions, RunBody>): Promise<void> {
     return startRun(this.#core, this.name, args, (...given) =>
       run(this.#core, this.name, ...given),

@@ -3,7 +3,9 @@ import * as shapes from '../arguments/shapes.js';
 import { checkFunction, checkName } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
 import type { LeaseContext } from '../core/contexts.js';
-import { afterBody, type BodyState, invalidArgument, isStuck, RaftdError } from '../base/errors.js';
+import { isCausedByAbort } from '../base/abort-errors.js';
+import { isStuck } from '../base/error-classes.js';
+import { afterBody, type BodyState, invalidArgument, RaftdError } from '../base/errors.js';
 import { within } from '../warnings/self-wait.js';
 import {
   campaign,
@@ -15,7 +17,7 @@ import {
 import { checkKillSwitch } from './kill-switch.js';
 import { Leadership } from './leadership.js';
 import { type RunArguments, startRun } from './run-call.js';
-import { isEndedBy, work, type WorkEnd, type WorkOptions } from './work.js';
+import { work, type WorkEnd, type WorkOptions } from './work.js';
 
 export interface LockOptions extends Omit<CampaignOptions, 'candidate' | 'timeoutMs'> {
   /** Takes a read lock. It queues behind any writer that is already waiting. Default: false. */
@@ -76,7 +78,7 @@ export class Lock {
    * `returned`, `threw` or `running`.
    */
   run<T>(body: LockBody<T>): Promise<T>;
-  run<T>(options: LockRunOptions, body: LockBody<T>): Promise<T>;
+  run<T>(options: LockRunOptions | undefined, body: LockBody<T>): Promise<T>;
   run<T>(...args: RunArguments<LockRunOptions, LockBody<T>>): Promise<T> {
     return startRun(this.#core, this.name, args, (options, body) => this.#run(options, body));
   }
@@ -114,7 +116,7 @@ export async function runLocked<T>(
 /** Returns the callback's value, or throws what `run()` rejects with. */
 export function valueOf<T>(end: WorkEnd<T>): T {
   const { loss } = end;
-  if (end.type === 'threw' && !isEndedBy(loss, end.error)) throw end.error;
+  if (end.type === 'threw' && !isCausedByAbort(end.error, loss)) throw end.error;
   if (loss !== undefined) throw loss.reason === 'aborted' ? loss.cause : loss;
   return (end as { readonly value: T }).value;
 }

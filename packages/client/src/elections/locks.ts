@@ -111,7 +111,7 @@ export class Locks {
 
   /** Like `Lock.run`: runs the callback once while holding all of the locks. */
   run<T>(body: LocksBody<T>): Promise<T>;
-  run<T>(options: LockRunOptions, body: LocksBody<T>): Promise<T>;
+  run<T>(options: LockRunOptions | undefined, body: LocksBody<T>): Promise<T>;
   run<T>(...args: RunArguments<LockRunOptions, LocksBody<T>>): Promise<T> {
     return startRun(this.#core, this.names, args, (options, body) => this.#run(options, body));
   }

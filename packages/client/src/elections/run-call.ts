@@ -7,7 +7,7 @@ import type { LeaseContext } from '../core/contexts.js';
 import { reportError } from '../warnings/unhandled-errors.js';
 
 /** The arguments of a `run` method, whose options may be left out. */
-export type RunArguments<Options, Body> = [body: Body] | [options: Options, body: Body];
+export type RunArguments<Options, Body> = [body: Body] | [options: Options | undefined, body: Body];
 
 export interface RunCall {
   /** Whether the caller has awaited the promise, or called `then`, `catch` or `finally` on it. */
@@ -56,7 +56,7 @@ export function startRun<Options extends Signals, Body, T>(
   run: (options: Options, body: Body, call: RunCall) => Promise<T>,
 ): Promise<T> {
   checkArgumentCount(core, 'run(options, body)', args, 2);
-  const [options, body] = (args.length === 1 ? [{}, ...args] : args) as [Options, Body];
+  const [options = {} as Options, body] = args.length === 1 ? [undefined, ...args] : args;
   let resolve!: (value: T) => void;
   let reject!: (error: unknown) => void;
   const result = new RunPromise<T>((...settlers) => void ([resolve, reject] = settlers));

@@ -1,19 +1,14 @@
 import { checkOptions } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import { checkFunction } from '../arguments/values.js';
-import { backOffMs, type BackOffOptions } from '../calls/back-off.js';
+import { backOffMs, type BackOffOptions, RECOVERED_MS, retryDelayMs } from '../calls/back-off.js';
 import type { LeaseContext } from '../core/contexts.js';
-import {
-  hasCode,
-  isStuck,
-  isTransient,
-  type LeadershipLostError,
-  RaftdError,
-  someCause,
-} from '../base/errors.js';
+import { isCausedByAbort } from '../base/abort-errors.js';
+import { isStuck, isTransient, mayCampaignLater } from '../base/error-classes.js';
+import { hasCode, type LeadershipLostError, RaftdError, someCause } from '../base/errors.js';
 import { runLastingBody } from '../warnings/returned-at-once.js';
 import { enterLoop, within } from '../warnings/self-wait.js';
-import { isCausedByAbort, warnOfError } from '../warnings/unhandled-errors.js';
+import { callOnError, warnOfError } from '../warnings/unhandled-errors.js';
 import { eitherSignal, pause } from '../time/waiting.js';
 import {
   campaign,
@@ -29,12 +24,18 @@ import { checkKillSwitch } from './kill-switch.js';
 import { Leadership } from './leadership.js';
 import type { RunCall } from './run-call.js';
 import { isInvoluntary, standingOf } from './standing.js';
-import { isEndedBy, type ReclaimOptions, type Settled, work, type WorkOptions } from './work.js';
+import { type ReclaimOptions, type Settled, work, type WorkEnd, type WorkOptions } from './work.js';
 
 export interface RunOptions
   extends Omit<CampaignOptions, 'timeoutMs'>,
     WorkOptions,
-    ReclaimOptions {}
+    ReclaimOptions {
+  /**
+   * Called when the callback throws an error of its own. The worker has resigned by then, and
+   * campaigns again after 1 s to 60 s. Default: the error ends `run()`.
+   */
+  readonly onError?: ((error: unknown) => void) | undefined;
+}
 
 /**
  * The backoff after repeatedly losing leadership soon after winning it. Without it, the client
@@ -71,30 +72,33 @@ export async function run(
   let reclaims: Grant | undefined;
   /** The number of consecutive leaderships that were shorter than one TTL. */
   let shortLived = 0;
+  /** The number of errors in a row that went to `onError`. */
+  let failures = 0;
+  const { onError } = options;
   try {
     while (!signal.aborted) {
       const won = await untilElected(core, election, { ...options, signal, reclaims });
       if (won === undefined) return;
-      const { grant, crash } = won;
+      const { grant } = won;
       const wonAtMs = core.ports.clock.monotonicMs();
-      const release = (end: Settled<void>): Promise<void> => {
-        const isUnhandled = end.type === 'threw' && !call.isHandled;
-        const isCrash =
-          isUnhandled && stepAfter(core, end.error, grant, grant.loss, call) === 'reject';
-        return crash && isCrash ? crash.endBeforeCrash(grant) : grant.resign();
-      };
-      const unlistenExit = crash && (await crash.onWon(grant));
-      const leading = work(core, grant, options, () => lead(core, grant, body), false, release);
-      const end = await leading.finally(unlistenExit);
+      const end = await leadOnce(core, won, options, body, call);
       reclaims = end.reclaimable;
+      const lastedMs = core.ports.clock.monotonicMs() - wonAtMs;
+      if (lastedMs >= RECOVERED_MS) failures = 0;
       if (end.type === 'threw') {
-        const step = stepAfter(core, end.error, grant, end.loss, call);
+        const step = stepAfter(end.error, grant, end.loss, call);
+        if (step !== 'ignore' && onError !== undefined) {
+          reclaims?.releaseInBackground();
+          reclaims = undefined;
+          callOnError(core.ports, election, end.error, onError);
+          await pause(core.ports.timers, retryDelayMs(failures++), [signal, core.closing]);
+          continue;
+        }
         if (step === 'reject') throw end.error;
         if (step === 'report') reportRetry(core, end.error, grant, end.loss);
       }
       // The body returned while leading, so the work is complete.
       if (end.type === 'returned' && end.loss === undefined) return;
-      const lastedMs = core.ports.clock.monotonicMs() - wonAtMs;
       shortLived = lastedMs < grant.lease.ttlMs ? shortLived + 1 : 0;
       // Back off only after two or more leaderships in a row that each lasted less than the TTL.
       if (shortLived < 2) continue;
@@ -102,8 +106,9 @@ export async function run(
       await pause(core.ports.timers, delayMs, [signal, core.closing]);
     }
   } catch (error) {
-    // Neither a program that is stopping nor a lease that an outage took must end the process.
-    const isLost = isStuck(error) || options.onLease?.held === false;
+    // Neither a program that is stopping nor a lease that an outage took must end the process. But
+    // a service with `onError` must not stay up without campaigning.
+    const isLost = onError === undefined && (isStuck(error) || options.onLease?.held === false);
     if (signal.aborted || core.closing.aborted || isLost) call.isFatal = false;
     throw error;
   } finally {
@@ -115,12 +120,35 @@ export async function run(
   }
 }
 
+interface Won {
+  readonly grant: Grant;
+  readonly crash: CrashHandOver | undefined;
+}
+
+/** Runs the body during one leadership, and then ends that. */
+async function leadOnce(
+  core: LeaseContext,
+  { grant, crash }: Won,
+  options: RunOptions,
+  body: RunBody,
+  call: RunCall,
+): Promise<WorkEnd<void>> {
+  const release = (end: Settled<void>): Promise<void> => {
+    const isUnhandled = end.type === 'threw' && !call.isHandled && options.onError === undefined;
+    const isCrash = isUnhandled && stepAfter(end.error, grant, grant.loss, call) === 'reject';
+    return crash && isCrash ? crash.endBeforeCrash(grant) : grant.resign();
+  };
+  const unlistenExit = crash && (await crash.onWon(grant));
+  const leading = work(core, grant, options, () => lead(core, grant, body), false, release);
+  return leading.finally(unlistenExit);
+}
+
 /** Campaigns through temporary errors. Resolves with undefined if the signal aborts. */
 async function untilElected(
   core: LeaseContext,
   election: string,
   options: GrantOptions & { readonly signal: AbortSignal },
-): Promise<{ readonly grant: Grant; readonly crash: CrashHandOver | undefined } | undefined> {
+): Promise<Won | undefined> {
   const { signal } = options;
   for (let failures = 0; !signal.aborted; failures += 1) {
     core.assertOpen();
@@ -130,10 +158,13 @@ async function untilElected(
       return options.onQueued?.(position);
     };
     try {
-      return { grant: await campaign(core, election, { ...options, onQueued }), crash };
+      return {
+        grant: await campaign(core, election, { ...options, onQueued, timeoutMs: undefined }),
+        crash,
+      };
     } catch (error) {
       if (signal.aborted) break;
-      if (!isRetryable(error) || isLeaseUnusable(options, error)) throw error;
+      if (!mayCampaignLater(error) || isLeaseUnusable(options, error)) throw error;
       core.ports.log.warn(
         { event: 'campaign_retry', err: error, election },
         'campaign failed; retrying',
@@ -144,15 +175,15 @@ async function untilElected(
   return undefined;
 }
 
-/** What `run` does after its body has thrown. Unless it rejects, it goes on until it is stopped. */
+/** What `run` does with an error of its body. `onError` takes all but those to ignore. */
 function stepAfter(
-  core: LeaseContext,
   error: unknown,
   grant: Grant,
   loss: LeadershipLostError | undefined,
   { isHandled }: RunCall,
 ): 'ignore' | 'report' | 'reject' {
-  if (isCausedByShutdown(core, error) || isCausedByLoss(error, loss)) return 'ignore';
+  const isInDoubt = error instanceof RaftdError && error.code === 'LEADERSHIP_SUSPECT';
+  if (isInDoubt || isCausedByAbort(error, loss)) return 'ignore';
   if (isCausedByGuard(error, grant, loss)) return 'report';
   // A rejection would end the process, although an outage may be the only cause.
   const mayBeOutage = isInvoluntary(loss) || someCause(error, isTransient);
@@ -169,8 +200,7 @@ function reportRetry(
   const what = `the body of "${election}" was blocked or interrupted; campaigning again`;
   const event = isCausedByGuard(error, grant, loss) ? 'guarded_work_retry' : 'unhandled_error';
   ports.log.warn({ event, err: error, election }, what);
-  if (loss === undefined || !isCausedByAbort(error, grant.signal))
-    warnOfError(ports.clock, what, error);
+  warnOfError(ports.clock, what, error);
 }
 
 /**
@@ -196,23 +226,4 @@ async function lead(core: LeaseContext, grant: Grant, body: RunBody): Promise<vo
  */
 function isCausedByGuard(error: unknown, grant: Grant, loss?: LeadershipLostError): boolean {
   return hasCode(error, 'FENCE_BUSY') || (grant.isGuarded && isInvoluntary(loss));
-}
-
-/** Whether the callback failed because leadership was lost or renewals went unacknowledged. */
-function isCausedByLoss(error: unknown, loss: LeadershipLostError | undefined): boolean {
-  const inDoubt = error instanceof RaftdError && error.code === 'LEADERSHIP_SUSPECT';
-  // If the lease was lost in an outage, a temporary error from the callback is probably caused by
-  // the same outage, so it does not count as a failure.
-  const isOutage = (loss?.reason === 'expired' || loss?.reason === 'suspect') && isTransient(error);
-  return inDoubt || isOutage || isEndedBy(loss, error);
-}
-
-/** During a shutdown, the locks and campaigns inside a callback reject with CLIENT_CLOSED. */
-function isCausedByShutdown(core: LeaseContext, error: unknown): boolean {
-  const errors = [error, (error as Error | undefined)?.cause];
-  return core.shutdown.signal.aborted && errors.some((one) => hasCode(one, 'CLIENT_CLOSED'));
-}
-
-function isRetryable(error: unknown): boolean {
-  return error instanceof RaftdError && error.class !== 'invalid' && error.code !== 'CLIENT_CLOSED';
 }

@@ -3,8 +3,8 @@ import * as shapes from '../arguments/shapes.js';
 import { checkFunction, checkInteger } from '../arguments/values.js';
 import { command, controlCommand } from '../calls/caller.js';
 import type { LeaseContext } from '../core/contexts.js';
+import { isUnsupported } from '../base/error-classes.js';
 import { RaftdError } from '../base/errors.js';
-import { isUnsupported } from '../leases/lease-commands.js';
 import { OnceWarning } from '../warnings/warn-once.js';
 import { campaignLimit } from './campaign-limit.js';
 import { win } from './campaign.js';
@@ -69,7 +69,7 @@ export class Semaphore {
 
   /** Like `Lock.run`: runs the callback once while holding a permit. */
   run<T>(body: LockBody<T>): Promise<T>;
-  run<T>(options: SemaphoreRunOptions, body: LockBody<T>): Promise<T>;
+  run<T>(options: SemaphoreRunOptions | undefined, body: LockBody<T>): Promise<T>;
   run<T>(...args: RunArguments<SemaphoreRunOptions, LockBody<T>>): Promise<T> {
     return startRun(this.#core, this.name, args, (options, body) => this.#run(options, body));
   }

@@ -1,12 +1,5 @@
+import { isCongestion, isRetried } from '../base/error-classes.js';
 import { RaftdError } from '../base/errors.js';
-import { isCongestion, isRetried } from '../calls/outcome.js';
-
-/** Whether a campaign's own lease ran out before the cluster's answer came. */
-export function isLateAnswer(error: unknown): boolean {
-  if (!(error instanceof RaftdError)) return false;
-  const { code, details } = error;
-  return code === 'LEASE_NOT_FOUND' || (code === 'LEASE_LOST' && details['reason'] === 'expired');
-}
 
 /**
  * Gives every request for a grant that the cluster did not serve in time the reason `unavailable`.

@@ -1,6 +1,7 @@
 import type { LeaseContext } from '../core/contexts.js';
+import { isCausedByAbort } from '../base/abort-errors.js';
 import { afterBody, LeadershipLostError } from '../base/errors.js';
-import { whenAborted } from '../time/waiting.js';
+import { eitherSignal, whenAborted } from '../time/waiting.js';
 import { reportLateError } from '../warnings/unhandled-errors.js';
 import type { Grant } from './grant.js';
 import { traceHold } from './hold-trace.js';
@@ -16,7 +17,7 @@ export interface WorkOptions extends KillSwitchOptions {
   /**
    * How long the callback may take to stop after its signal aborts. If it takes longer, the call
    * rejects with LEADERSHIP_LOST (reason `stuck`) and its lease is left to expire. This also
-   * applies after `maxHoldMs`. Default: 30,000.
+   * applies after `maxHoldMs`. Default: 30,000, or as long as `shutdown()` waits.
    */
   readonly stuckAfterMs?: number | undefined;
 }
@@ -67,7 +68,9 @@ export async function work<T>(
   const check = (result: Settled<T> | 'stuck'): void => {
     if (result === 'stuck') throw new LeadershipLostError(election, token, 'stuck', grant.loss);
     // A body that obeys its signal throws an AbortError, which would hide the loss.
-    if (result.type === 'threw') throw isInvoluntary(grant.loss) ? grant.loss : result.error;
+    if (result.type !== 'threw') return;
+    const { loss } = grant;
+    throw isInvoluntary(loss) || isCausedByAbort(result.error, loss) ? loss : result.error;
   };
   const end = await traceHold(grant, isLock, () => settled(core, grant, options, body), check);
   unlink();
@@ -92,19 +95,6 @@ export async function work<T>(
  */
 function isLocalLoss(loss: LeadershipLostError | undefined): boolean {
   return loss?.reason === 'expired' || loss?.reason === 'suspect';
-}
-
-/**
- * Whether `error`, thrown by the user's callback, was caused by the loss of its leadership or lock.
- */
-export function isEndedBy(loss: LeadershipLostError | undefined, error: unknown): boolean {
-  // In Jest, the errors of Node's own modules, such as AbortError, are not `instanceof Error`.
-  if (loss === undefined || typeof error !== 'object' || error === null) return false;
-  if (error === loss || ('cause' in error && error.cause === loss)) return true;
-  // Compare the code, not the class, because the database guards of `@raftd/fencing` throw FENCED
-  // with their own error class.
-  const code = 'code' in error ? error.code : undefined;
-  return code === 'LEADERSHIP_LOST' || code === 'FENCED';
 }
 
 /**
@@ -150,8 +140,19 @@ function settled<T>(
       isStuck = true;
       resolve('stuck');
     };
+    const onOverdue = (): void => {
+      if (options.stuckAfterMs !== undefined || !core.shutdown.signal.aborted) return giveUp();
+      // A shutdown has a time limit of its own, after which it closes the client.
+      const { signal, unlink } = eitherSignal(core.closing, grant.writing);
+      cancel = unlink;
+      if (signal.aborted) return giveUp();
+      whenAborted(signal, () => {
+        unlink();
+        cancel = core.ports.timers.after(core.options.releaseTimeoutMs, giveUp, { ref: true });
+      });
+    };
     const onAbort = (): void => {
-      cancel = core.ports.timers.after(stuckAfterMs, giveUp, { ref: true });
+      cancel = core.ports.timers.after(stuckAfterMs, onOverdue, { ref: true });
     };
     const finish = (end: Settled<T>): void => {
       disarm();

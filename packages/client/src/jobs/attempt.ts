@@ -1,5 +1,6 @@
 import type { Leadership } from '../elections/leadership.js';
-import { hasCode, RaftdError } from '../base/errors.js';
+import { isUnanswered } from '../base/error-classes.js';
+import { hasCode, RaftdError, someCause } from '../base/errors.js';
 import type { Cancel } from '../base/ports.js';
 import { type TracedOperation, tracedOutcome } from '../telemetry/tracing.js';
 import { whenAborted } from '../time/waiting.js';
@@ -15,7 +16,7 @@ const ABANDON_EARLIER_MS = 50;
 export interface AttemptEnd {
   /**
    * `stopped`: the leadership is ending or in doubt. `busy`: a fencing guard is blocked by an older
-   * leader. Neither is a failure of the job.
+   * leader, or a call has failed during an outage. Neither is a failure of the job.
    */
   readonly type: 'succeeded' | 'failed' | 'timed-out' | 'skipped' | 'stopped' | 'busy';
   readonly error?: unknown;
@@ -134,7 +135,9 @@ export class Attempts {
       // unacknowledged, as during a Raft failover.
       if (error instanceof RaftdError && error.code === 'LEADERSHIP_SUSPECT')
         return { type: 'stopped', error, tick };
-      return { type: hasCode(error, 'FENCE_BUSY') ? 'busy' : 'failed', error, tick };
+      // With a long TTL, calls time out before an outage ends the leadership.
+      const isOutage = !this.#host.hasLeader() && someCause(error, isUnanswered);
+      return { type: isOutage || hasCode(error, 'FENCE_BUSY') ? 'busy' : 'failed', error, tick };
     }
   }
 }

@@ -147,7 +147,9 @@ function shortMonths([, , , days = '*', months]: readonly string[]): readonly st
   );
   if (day > 31 || /L/i.test(days)) return [];
   const ends = new Cron(`0 0 L ${months} *`, { timezone: 'UTC', sloppyRanges: true });
-  if (ends.nextRuns(12, new Date(0)).every((end) => end.getUTCDate() >= day)) return [];
+  const lengths = ends.nextRuns(12, new Date(0)).map((end) => end.getUTCDate());
+  const isLeapDay = day === 29 && Math.max(...lengths) === 29;
+  if (isLeapDay || Math.min(...lengths) >= day) return [];
   return [`leaves out day ${day} in shorter months; for the last day of each month, write L`];
 }
 

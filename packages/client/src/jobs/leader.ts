@@ -1,11 +1,13 @@
 import type { Leadership } from '../elections/leadership.js';
+import { retryDelayMs } from '../calls/back-off.js';
 import { hasCode } from '../base/errors.js';
-import { whenAborted } from '../time/waiting.js';
+import { whenAborted, withEitherSignal } from '../time/waiting.js';
 import { ClusterClock } from './cluster-clock.js';
-import { type RecipeHost, retryDelayMs, retryTransient } from '../recipes/host.js';
+import { type RecipeHost, retryTransient } from '../recipes/host.js';
 import { type AttemptEnd, Attempts, isStopping } from './attempt.js';
 import { errorFields } from '../base/error-text.js';
 import { dayOfDateTick } from './dates.js';
+import { Isolation } from './isolation.js';
 import { OutageWatch } from './outage.js';
 import { endingOf, isTriggered } from './outcomes.js';
 import { type EndTurn, takeTurn } from './pacing.js';
@@ -98,10 +100,11 @@ class JobLeader {
     }
   }
 
-  /** Tells the next leader of a crash. Release 0.5.0 counts it only with this note. */
+  /** Any exit during an attempt is a crash. Release 0.5.0 counts it only with this note. */
   noteExit(): void {
     const { running } = this.#store.record;
     if (running?.token !== String(this.#leadership.token) || running.stopping === true) return;
+    this.#host.holdings.interrupted.add(this.#plan.name);
     const record = { running: { ...running, stopping: 'crashed' } } as const;
     this.#store.save({ record }).catch(() => undefined);
   }
@@ -147,7 +150,7 @@ class JobLeader {
     const skip = this.#skipOf(tick) ?? (isGivenUp ? { reason: 'its date was skipped' } : undefined);
     if (this.#isSettled(tick, request)) await this.#store.save(this.#finished(tick));
     else if (skip !== undefined) await this.#skip(tick, this.#start(tick, request, nowMs), skip);
-    else await this.#attempt({ ...tick, attempt: tick.attempt + 1 }, request);
+    else await this.#attemptWhenFree({ ...tick, attempt: tick.attempt + 1 }, request);
     return true;
   }
 
@@ -328,6 +331,24 @@ class JobLeader {
   #onSkipped({ scheduledAtMs }: Pick<Unfinished, 'scheduledAtMs'>): void {
     const tick = this.#store.timeline.text(scheduledAtMs);
     this.#plan.notify('info', 'job_skipped', `an operator skipped ${tick}`);
+  }
+
+  /** After a crash, an attempt may wait for other jobs. A change of the requests ends that wait. */
+  async #attemptWhenFree(tick: Unfinished, request: JobRequest | undefined): Promise<void> {
+    const followsCrash = tick.crashes > 0 && !this.#retries.has(tick.scheduledAtMs);
+    if (!followsCrash) return this.#attempt(tick, request);
+    const isolation = Isolation.of(this.#host);
+    const attempt = { job: this.#plan.name, runsAlone: tick.crashes >= this.#plan.maxCrashes / 2 };
+    const blocker = isolation.blockerOf(attempt);
+    if (blocker !== undefined) {
+      this.#endTurn?.();
+      const text = `waits for job '${blocker}', because one of them may be crashing the worker`;
+      this.#plan.notify('warn', 'job_isolated', text);
+    }
+    using entered = await withEitherSignal(this.#wake.signal, this.#leadership.signal, (signal) =>
+      isolation.enter(attempt, signal),
+    );
+    if (entered !== undefined) await this.#attempt(tick, request);
   }
 
   /** Records the attempt before it starts, so that the next leader can detect an interruption. */

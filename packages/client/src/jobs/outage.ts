@@ -51,8 +51,9 @@ export class OutageWatch {
     return isOver || this.#isCutOff();
   }
 
-  /** Whether renewals fail, although this process has been able to send them. */
+  /** Whether no Raft leader is reachable, or renewals fail although they could be sent. */
   #isCutOff(): boolean {
+    if (!this.#host.hasLeader()) return true;
     this.#checkForStall();
     const { state, loss } = this.#leadership;
     const isLost = loss?.reason === 'expired' || loss?.reason === 'suspect';

@@ -10,7 +10,7 @@ import type { RunCause } from './records.js';
 
 export type MissedPolicy = 'skip' | 'latest' | 'all';
 
-export interface ScheduleOptions extends RunOptions {
+export interface ScheduleOptions extends Omit<RunOptions, 'onError'> {
   /**
    * A cron expression with five fields, or with six if the first is seconds. Names such as
    * `@daily`, `@every 90s` and the prefix `CRON_TZ=ZONE` also work. If it differs from the stored

@@ -3,7 +3,7 @@ import type { CallContext } from '../core/contexts.js';
 import { RaftdError } from '../base/errors.js';
 import { afterReading, timerDelayMs } from '../base/ports.js';
 import { pause } from '../time/waiting.js';
-import { reportLateError, warnOfError } from '../warnings/unhandled-errors.js';
+import { reportLateError, warnLimited, warnOfError } from '../warnings/unhandled-errors.js';
 
 /** The check fails if it returns false, throws or times out. `signal` aborts on a timeout. */
 export type HealthCheck = (options: {
@@ -113,8 +113,10 @@ function runHealthCheck(
     const checking = async (): Promise<boolean | void> => check({ signal: controller.signal });
     checking().then(
       (healthy) => {
-        if (healthy !== false || controller.signal.aborted) finish(undefined);
-        else fail(new Error('health check returned false'));
+        if (healthy !== false || controller.signal.aborted) return finish(undefined);
+        const message = 'the health check returned false, so this worker takes no work';
+        warnLimited(core.ports.clock, 'RAFTD_UNHEALTHY', message);
+        finish(new Error('health check returned false'));
       },
       (error: unknown) => {
         const { signal } = controller;

@@ -1,9 +1,9 @@
 import type { CampaignId, LeaseId } from '@raftd/protocol';
+import { isGone } from '../base/error-classes.js';
 import { checkInteger, checkLeaseId } from '../arguments/values.js';
 import type { CallOptions, SubmitOptions } from '../calls/call.js';
 import { command, controlCommand, dataCommand } from '../calls/caller.js';
 import type { CallContext } from '../core/contexts.js';
-import { RaftdError } from '../base/errors.js';
 import { forLeases } from './instances.js';
 
 export interface GrantOptions extends CallOptions {
@@ -66,13 +66,6 @@ export interface RevokedLease {
   readonly waitMs: number;
 }
 
-/** Whether the error means that nothing is left to release. */
-export function isGone(error: unknown): boolean {
-  if (!(error instanceof RaftdError)) return false;
-  const { code } = error;
-  return code === 'LEASE_NOT_FOUND' || code === 'REPLY_DROPPED' || code === 'CAMPAIGN_WITHDRAWN';
-}
-
 /**
  * Returns the options for a call that releases a lease or campaign. No limit of the client refuses
  * it, and its default timeout is `releaseTimeoutMs`.
@@ -99,12 +92,6 @@ export async function withdraw(
     if (!isGone(error)) throw error;
     return { outcome: 'not-found', waitMs: 0 };
   }
-}
-
-/** Whether the command was refused because a member of the cluster runs an older release. */
-export function isUnsupported(error: unknown): boolean {
-  if (!(error instanceof RaftdError)) return false;
-  return error.code === 'UNKNOWN_REQUEST' || error.code === 'FEATURE_UNAVAILABLE';
 }
 
 /** Rejects with LEASE_NOT_FOUND if the lease does not exist. */

@@ -1,8 +1,8 @@
+import { isTransient } from '../base/error-classes.js';
 import type { CallOptions } from '../calls/call.js';
 import type { Caller } from '../calls/caller.js';
 import type { Election } from '../elections/election.js';
 import type { Lock } from '../elections/lock.js';
-import { isTransient } from '../base/errors.js';
 import type { Holdings } from '../base/holdings.js';
 import type { Group } from '../groups/group.js';
 import type { KeyValue } from '../keys/key-value.js';
@@ -38,16 +38,14 @@ export interface RecipeHost {
   };
   readonly requests: Caller;
   readonly holdings: Holdings;
-  readonly ports: Pick<ClientPorts, 'clock' | 'timers' | 'log' | 'randomId'>;
+  readonly ports: Pick<ClientPorts, 'clock' | 'timers' | 'log' | 'random' | 'randomId' | 'process'>;
+  /** Whether the client is connected to a Raft leader. */
+  hasLeader(): boolean;
   readonly metrics: { duplicateJobAttempts: number };
 }
 
+/** The mean delay. It varies, so that the jobs of a worker do not all retry together. */
 const RETRY_MS = 250;
-
-/** How long to wait before user code that has failed `earlier` + 1 times in a row runs again. */
-export function retryDelayMs(earlier: number): number {
-  return Math.min(1_000 * 2 ** earlier, 60_000);
-}
 
 /**
  * Retries a call after temporary errors, without a limit. So that the retries stop, `call` must
@@ -62,6 +60,6 @@ export async function retryTransient<T>({ ports }: RecipeHost, call: () => Promi
       warnIfNoSpace(ports.clock, error);
       ports.log.warn({ event: 'request_retry', err: error }, 'a request failed; retrying');
     }
-    await pause(ports.timers, RETRY_MS, []);
+    await pause(ports.timers, RETRY_MS * (0.5 + ports.random()), []);
   }
 }

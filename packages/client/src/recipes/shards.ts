@@ -1,16 +1,18 @@
 import { createHash } from 'node:crypto';
 import { checkFunction, checkInteger, checkName } from '../arguments/values.js';
+import { RECOVERED_MS, retryDelayMs } from '../calls/back-off.js';
 import { isLeaseUnusable } from '../elections/campaign.js';
 import type { Leadership } from '../elections/leadership.js';
 import { standingIn } from '../elections/standing.js';
 import type { WorkOptions } from '../elections/work.js';
 import { errorFields } from '../base/error-text.js';
-import { invalidArgument, isStuck, RaftdError } from '../base/errors.js';
+import { isStuck } from '../base/error-classes.js';
+import { invalidArgument, RaftdError } from '../base/errors.js';
 import { isMember, type JoinOptions, type Membership } from '../groups/group.js';
 import type { KeyValue } from '../keys/key-value.js';
-import { callListener, reportError, reportLateError } from '../warnings/unhandled-errors.js';
+import { callOnError, reportError, reportLateError } from '../warnings/unhandled-errors.js';
 import { pause, whenAborted, withEitherSignal } from '../time/waiting.js';
-import { type RecipeHost, retryDelayMs, retryTransient } from './host.js';
+import { type RecipeHost, retryTransient } from './host.js';
 import { rebalance } from './rebalance.js';
 import { COUNT_MAX, ShardCount } from './shard-count.js';
 
@@ -67,8 +69,6 @@ const LEAVING = '/leaving';
  * would take that key for a member's if it had a lease. Neither key can collide with a member's.
  */
 const LEASED_PLAN = '/plan/';
-/** After a callback has worked this long, its next failure is retried after the shortest delay. */
-const RECOVERED_MS = 60_000;
 
 /**
  * Workers join the group `shards/NAME`, and each shard is the election `NAME/INDEX`. The elections
@@ -293,14 +293,7 @@ class ShardWorker {
         if (!leadership.held) return reportLateError(ports, who, error, signal);
         const isInDoubt = error instanceof RaftdError && error.code === 'LEADERSHIP_SUSPECT';
         if (onError === undefined || isInDoubt) throw error;
-        callListener(
-          ports,
-          'onError of shards()',
-          () => onError(error, shard),
-          (own) => {
-            if (own !== error) reportError(ports, `${who} failed`, error);
-          },
-        );
+        callOnError(ports, leadership.election, error, () => onError(error, shard));
       }
       if (clock.monotonicMs() - startMs >= RECOVERED_MS) failures = 0;
       await pause(timers, retryDelayMs(failures), [signal]);

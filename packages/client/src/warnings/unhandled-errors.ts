@@ -2,7 +2,7 @@
 
 import { isPromise } from 'node:util/types';
 import { errorFields, framesOf } from '../base/error-text.js';
-import { isTransient, someCause } from '../base/errors.js';
+import { isCausedByAbort } from '../base/abort-errors.js';
 import { warnProcess } from '../base/own-process.js';
 import type { ClientPorts, Clock, Logger } from '../base/ports.js';
 
@@ -23,6 +23,11 @@ export function reportError({ clock, log }: Ports, what: string, error: unknown)
 
 /** Emits the warning alone, for an error that has a log event of its own. */
 export function warnOfError(clock: Clock, what: string, error: unknown): void {
+  warnLimited(clock, CODE, `${what}: ${errorFields(error).error}`, framesOf(error));
+}
+
+/** Emits a process warning, unless the client has just emitted the same one or too many others. */
+export function warnLimited(clock: Clock, code: string, message: string, detail?: string): void {
   const nowMs = clock.monotonicMs();
   let period = periods.get(clock);
   if (period === undefined || nowMs >= period.endMs) {
@@ -30,26 +35,10 @@ export function warnOfError(clock: Clock, what: string, error: unknown): void {
     periods.set(clock, period);
   }
   const { messages } = period;
-  const message = `${what}: ${errorFields(error).error}`;
   if (messages.has(message) || messages.size > WARNINGS_PER_PERIOD) return;
   messages.add(message);
-  if (messages.size <= WARNINGS_PER_PERIOD) warnProcess(CODE, message, framesOf(error));
+  if (messages.size <= WARNINGS_PER_PERIOD) warnProcess(code, message, detail);
   else warnProcess(CODE, "too many errors; for up to a minute, only the client's logger gets them");
-}
-
-/** The codes and names with which work fails because it was told to stop, or lost its grant. */
-const STOPPED: readonly unknown[] = [
-  ...['AbortError', 'ERR_CANCELED', 'CLIENT_CLOSED', 'FENCED'],
-  ...['LEADERSHIP_LOST', 'LEADERSHIP_SUSPECT', 'LEASE_LOST', 'LEASE_NOT_FOUND'],
-];
-
-/** Whether work threw this because its signal aborted, or because of the outage behind that. */
-export function isCausedByAbort(error: unknown, { aborted, reason }: AbortSignal): boolean {
-  const isReason = (it: unknown): boolean =>
-    it === reason || (it !== undefined && it === (reason as Error | undefined)?.cause);
-  const isStop = (it: { code?: unknown; name?: unknown }): boolean =>
-    isReason(it) || isTransient(it) || STOPPED.includes(it.code) || STOPPED.includes(it.name);
-  return aborted && (isReason(error) || someCause(error, isStop));
 }
 
 /** Reports the error of work whose result no longer counts, unless its signal caused it. */
@@ -59,7 +48,7 @@ export function reportLateError(
   error: unknown,
   signal: AbortSignal,
 ): void {
-  if (!isCausedByAbort(error, signal))
+  if (!isCausedByAbort(error, signal.reason))
     reportError(ports, `${who} failed after its signal had aborted`, error);
 }
 
@@ -78,6 +67,23 @@ export function callListener(
     warnOfError(clock, `${who} failed`, error);
     onFailure?.(error);
   });
+}
+
+/** Gives the error of a body to `onError`. If that throws another, both are reported. */
+export function callOnError(
+  ports: Ports,
+  name: string,
+  error: unknown,
+  onError: (error: unknown) => unknown,
+): void {
+  callListener(
+    ports,
+    `onError of "${name}"`,
+    () => onError(error),
+    (own) => {
+      if (own !== error) reportError(ports, `the body of "${name}" failed`, error);
+    },
+  );
 }
 
 const guardedLoggers = new WeakMap<Logger, Logger>();

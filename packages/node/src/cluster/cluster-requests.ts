@@ -33,7 +33,7 @@ export async function requestOrExplain<T>(
   } catch (error) {
     if (!(error instanceof RaftdError)) throw error;
     if (error.code === 'UNAUTHENTICATED' && cluster.tls === undefined) throw withAdvice(error);
-    if (!isTransient(error)) throw error;
+    if (!mayAskLater(error)) throw error;
     return { code: error.code, reason: error.message };
   }
 }
@@ -52,7 +52,7 @@ export async function requestOnce<T>(
     await using client = await connectNode(cluster, { timeoutMs: 5_000, callTimeoutMs: 5_000 });
     return await ask(client);
   } catch (error) {
-    if (error instanceof RaftdError && isTransient(error)) return undefined;
+    if (error instanceof RaftdError && mayAskLater(error)) return undefined;
     throw error;
   }
 }
@@ -62,7 +62,7 @@ export async function requestOnce<T>(
  * be running (`details.alive`), because that member may have just stopped. During a recovery, an
  * endpoint can change its cluster.
  */
-function isTransient({ retryable, code, details }: RaftdError): boolean {
+function mayAskLater({ retryable, code, details }: RaftdError): boolean {
   return (
     retryable || ['QUORUM_AT_RISK', 'WRONG_CLUSTER'].includes(code) || details['alive'] === true
   );

@@ -8,9 +8,21 @@ import { bundledMessage, type Report } from './messages.js';
 const SIGNALS = ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2'] as const;
 for (const signal of SIGNALS) process.on(signal, () => undefined);
 
+const LAST_STEPS = 10;
+const STEP_MS = 10;
+
+/**
+ * The application's client has disconnected too, and the node needs several event loop iterations
+ * to pass on its releases. On a busy host, one long timer could fire before those.
+ */
+function exitAfter(steps: number): void {
+  if (steps === 0) process.exit(0);
+  setTimeout(exitAfter, STEP_MS, steps - 1);
+}
+
 // Exit without a transfer of leadership, so that a restarted application finds the port and the
 // data directory free. The other nodes see the closed connections and elect a leader at once.
-process.on('disconnect', () => process.exit(0));
+process.on('disconnect', () => exitAfter(LAST_STEPS));
 if (!process.connected) process.exit(0);
 
 void withHeapTuning(() => import('./run.js')).then(

@@ -331,3 +331,111 @@ test('a short outage is no crash, even if it ends while the job cleans up', () =
     const runs = await client.job('job').runs();
     expect(runs.map(({ result }) => result)).toEqual(['succeeded', 'interrupted']);
   }));
+
+const resultsOf = async (client, name = 'job') =>
+  (await client.job(name).runs()).map(({ result }) => result);
+
+test.each([
+  ['stop', 2_200],
+  ['stop', 4_000],
+  ['freeze', 2_200],
+])('an outage (%s) is no crash of a job that blocks for %i ms at a time', (fault, ms) =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    const job = async ({ attempt, signal }) => {
+      if (attempt > 1) return;
+      cluster[fault]('n1');
+      for (; ; signal.throwIfAborted()) {
+        cluster.freeze(client);
+        await cluster.advance(ms);
+        cluster.thaw(client);
+        await cluster.advance(5);
+      }
+    };
+    const { client } = await worker(cluster, job, { ...DEFAULT_TTL, maxCrashes: 1 });
+    await cluster.advance(1_000);
+    await client.job('job').trigger();
+    await cluster.advance(20_000);
+    cluster[fault === 'stop' ? 'start' : 'thaw']('n1');
+    await cluster.advance(20_000);
+    expect(await resultsOf(client)).toEqual(['succeeded', 'interrupted']);
+  }),
+);
+
+test.each([
+  ['in an outage is repeated', ['n1', 'n2'], ['succeeded', 'interrupted']],
+  ['on a healthy cluster has failed', [], ['failed']],
+])('with a long TTL, a job whose call times out %s', (_, stopped, results) =>
+  withTestCluster({}, async (cluster) => {
+    const job = async ({ attempt }) => {
+      if (attempt > 1) return;
+      for (const node of stopped) cluster.stop(node);
+      await client.get('key');
+      await client.lock('taken').acquire({ waitMs: 1_000 });
+    };
+    await (await cluster.connect()).lock('taken').acquire();
+    const { client } = await worker(cluster, job, { ...DAILY, ttlMs: 30_000, maxCrashes: 1 });
+    await cluster.advance(1_000);
+    await client.job('job').trigger();
+    await cluster.advance(15_000);
+    for (const node of stopped) cluster.start(node);
+    await cluster.advance(10_000);
+    expect(await resultsOf(client)).toEqual(results);
+  }),
+);
+
+test.each([
+  [['billing', 'report'], 6],
+  [['report', 'billing'], 6],
+  [['report', 'billing'], 14],
+])('of %j, only the job that crashes the worker fails, after %i crashes', (names, crashes) =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    for (let start = 0; start <= crashes; start += 1) {
+      const client = await cluster.connect();
+      const jobs = {
+        billing: () => cluster.advance(500),
+        report: () => cluster.advance(200).then(() => cluster.stop(client)),
+      };
+      for (const name of names) {
+        const options = { ...DAILY, maxCrashes: name === 'report' ? crashes : 6, onNotice: Date };
+        client.schedule(name, options, jobs[name]).catch(() => undefined);
+      }
+      if (start === 0) await cluster.jump(3 * HOUR);
+      await cluster.advance(3_000);
+    }
+    const client = await cluster.connect();
+    const after = (count, result) => [result, ...Array(count).fill('interrupted')];
+    // Until half of the limit, nothing has kept them apart.
+    expect(await resultsOf(client, 'billing')).toEqual(after(3, 'succeeded'));
+    expect(await resultsOf(client, 'report')).toEqual(after(crashes - 1, 'failed'));
+  }),
+);
+
+test('a tick that waits for another job says so, and can be skipped', () =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    const waiting = [];
+    const onNotice = ({ event, job }) => event === 'job_isolated' && waiting.push(job);
+    const start = async () => {
+      const client = await cluster.connect();
+      for (const name of ['a', 'b'])
+        client.schedule(name, { ...DAILY, maxCrashes: 2, onNotice }, untilAborted).catch(Date);
+      return client;
+    };
+    const first = await start();
+    await cluster.jump(3 * HOUR);
+    await cluster.advance(1_000);
+    cluster.stop(first);
+    const client = await start();
+    await cluster.until(() => waiting.length > 0);
+    await client.job(waiting[0]).skip();
+    await cluster.advance(1_000);
+    expect(await resultsOf(client, waiting[0])).toEqual(['skipped', 'interrupted']);
+  }));
+
+test.each([
+  ['0 3 29 2 *', 0],
+  ['0 3 29 1,2 *', 1],
+])('the schedule %s gets %i warnings about shorter months', (cron, count) =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    expect((await worker(cluster, never, { cron })).logged('job_ambiguous')).toHaveLength(count);
+  }),
+);

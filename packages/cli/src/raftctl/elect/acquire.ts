@@ -61,13 +61,13 @@ export async function acquireAgain(
     try {
       return await acquire(client, name, { ...options, wait: leftMs }, stop);
     } catch (error) {
-      if (!isTransient(error) || performance.now() >= untilMs) throw error;
+      if (!mayAcquireLater(error) || performance.now() >= untilMs) throw error;
     }
     await sleep(RETRY_MS, undefined, { signal: stop });
   }
 }
 
-function isTransient(error: unknown): boolean {
+function mayAcquireLater(error: unknown): boolean {
   return error instanceof RaftdError && error.class !== 'invalid';
 }
 
