@@ -38,6 +38,15 @@ export function testProxyFaults(store: Store) {
         flushes: at === 4,
       })),
     ]);
+    // A write that follows a newer one is refused, however long each takes. Then each fault meets
+    // such a write.
+    const stale = [[], ...FAULTS.map((fault) => [fault])];
+    examples.unshift([
+      [
+        { tokenSteps: [0], faults: [], flushes: false },
+        ...stale.map((faults) => ({ tokenSteps: [-1], faults, flushes: false })),
+      ],
+    ]);
     const results = new Map<string, string>();
     const codes = new Set<string>();
     const used = new Set<Fault | undefined>();

@@ -38,12 +38,18 @@ const plans = fc.record({
   ),
 });
 
-/** Each step follows a branch that continues after the successor has read. */
-const EXAMPLES = STEPS.map((step) => [
+/** The successor waits for a transaction of only these steps, so its outcome is certain. */
+const PLAIN_STEPS = ['insert', 'throw'];
+
+const EXAMPLES = [
+  ...PLAIN_STEPS.map((step) => [step]),
+  // Each step follows a branch that continues after the successor has read.
+  ...STEPS.map((step) => ['late insert', step]),
+].map((steps) => [
   {
     awaitsCheck: true,
     isRaised: true,
-    steps: ['late insert', step].map((it) => ({ step: it, until: 'read', catches: false })),
+    steps: steps.map((step) => ({ step, until: 'read', catches: false })),
   },
 ]);
 
@@ -130,7 +136,9 @@ async function runCarelessly(sql: SqlAdapter, name: string, isProtected: boolean
     const transaction = library.transaction(body, timesOut ? TIMEOUT_MS : undefined);
     // Some libraries keep the transaction open until its branches have ended.
     const ended = outcome(transaction).finally(end.open);
-    await Promise.race([ended, sql.values(sleep).then(() => sql.values(sleep))]);
+    const mayStayOpen = !steps.every(({ step }) => PLAIN_STEPS.includes(step));
+    if (mayStayOpen) await Promise.race([ended, sql.values(sleep).then(() => sql.values(sleep))]);
+    else await ended;
     const before = await takeOver();
     end.open();
     results.add(await ended);

@@ -124,7 +124,14 @@ export function testCarelessUse(sql: SqlAdapter) {
         if (result === 'ok') expect(seen.filter(older), name).toEqual(rows.filter(older));
       }
     });
-    await fc.assert(property, { numRuns: sampleSize(30, 60), endOnFailure: true });
+    // These writes run one at a time, so each result occurs whatever the timing.
+    const inTurn = [
+      { tokenStep: 0, steps: ['insert'] },
+      ...STEPS.map((step) => ({ tokenStep: 0, steps: ['insert', step] })),
+      { tokenStep: -1, steps: ['insert'] },
+    ].map((write) => ({ ...write, isConcurrent: false, isolation: 'read committed' }));
+    const numRuns = 1 + sampleSize(30, 60);
+    await fc.assert(property, { numRuns, examples: [[inTurn]], endOnFailure: true });
     expect([...results]).toEqual(
       expect.arrayContaining(['ok', 'FENCED', 'thrown', 'ROLLED_BACK', 'INVALID_OPERATION']),
     );
