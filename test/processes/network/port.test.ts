@@ -100,7 +100,7 @@ test.concurrent.for([
   ['mutual TLS', true, 0.3],
 ])(
   'valid, mutated and interrupted requests of every protocol leave a cluster running: %s',
-  { timeout: 300_000 + CONNECTIONS * 30 },
+  { timeout: 300_000 + WAIT.timeout + CONNECTIONS * 30 },
   async ([name, secure, share], { expect }) => {
     await using cluster = await startCluster({
       nodes: 3,
@@ -139,11 +139,11 @@ test.concurrent.for([
         : undefined,
     });
     const exited = () => targets.filter(({ running }) => !running);
-    const run = async (isDone) => {
-      await traffic.run(() => isDone() || exited().length > 0);
+    const expectNoExit = async () => {
       const exits = exited().map(async (node) => [await node.exited, node.stderr.slice(-3_000)]);
       expect(await Promise.all(exits), `seed ${SEED}, connection ${traffic.opened}`).toEqual([]);
     };
+    const run = (isDone) => traffic.run(() => isDone() || exited().length > 0).then(expectNoExit);
     await run(() => traffic.opened >= WARM_UP_CONNECTIONS);
     await sleep(1_000);
     const memoryBefore = await memory();
@@ -156,6 +156,8 @@ test.concurrent.for([
       return done.signal.aborted;
     }).finally(() => done.abort());
     await freezing;
+    await traffic.burst();
+    await expectNoExit();
 
     expect(await terms()).toEqual(termsBefore);
     expect(grant.signal.aborted).toBe(false);
@@ -183,7 +185,7 @@ test.concurrent.for([
     expect(Math.max(...growth) - growth.at(-1)).toBeLessThan(GROWTH_BYTES_MAX);
     // A freeze or the limit on handshakes may end a valid connection.
     expect(Object.keys(answers).sort()).toEqual(['grpc', 'json', 'page', 'webSocketClient']);
-    for (const { expected, received } of Object.values(answers))
-      expect(received / expected).toBeGreaterThan(0.8);
+    for (const [protocol, { expected, received }] of Object.entries(answers))
+      expect(received / expected, `${protocol}: ${received} of ${expected}`).toBeGreaterThan(0.8);
   },
 );

@@ -58,7 +58,7 @@ const JSON_CALLS: readonly Call[] = [
   ['/v3/auth/authenticate', { name: 'nobody', password: 'wrong' }],
   ['/v1/read', { key: FIXED.key }, FIXED.value],
   ['/v1/observe', { election }, 'revision'],
-  ['/v1/campaign', { election, candidate: 'c', ttlMs: 500 }, 'validForMs'],
+  ['/v1/campaign', { election, candidate: 'c', ttlMs: 5_000 }, 'validForMs'],
 ];
 
 const PAGES = ['/livez', '/readyz?verbose', '/health', '/version', '/status', '/metrics', '/'];

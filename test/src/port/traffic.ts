@@ -21,10 +21,14 @@ const STALLED_MAX = 300;
 const ANSWER_WAIT_MS = 15_000;
 
 /**
- * After this many connections, a sender waits until each node has answered a new one. Most do not
- * wait for an answer, and would otherwise overflow the kernel's queue without reaching the node.
+ * After this many connections, all senders wait until each node has answered a new one. Most do not
+ * wait for an answer, and would otherwise pile up in the kernel's queue. A follower's connection to
+ * the leader then times out in that queue, and so do the valid requests that need it.
  */
-const CONNECTIONS_PER_PAUSE = 10;
+const CONNECTIONS_PER_PAUSE = 16;
+
+/** These fit into the kernel's queue, so all of them reach a node. */
+const BURST_CONNECTIONS = 480;
 
 const ENDINGS = ['wait', 'wait', 'wait', 'close', 'reset', 'half-close', 'stall'] as const;
 
@@ -48,11 +52,30 @@ export class Traffic {
 
   /** Runs until `isDone`, and then closes the stalled connections. */
   async run(isDone: () => boolean): Promise<void> {
+    await this.#send(isDone, false);
+  }
+
+  /** Opens connections without a pause. That may overload a node, so `answers` omits them. */
+  async burst(): Promise<void> {
+    const last = this.opened + BURST_CONNECTIONS;
+    await this.#send(() => this.opened >= last, true);
+    await this.#untilAccepted();
+  }
+
+  async #untilAccepted(): Promise<void> {
+    await Promise.all(this.#options.ports.map(ping));
+  }
+
+  async #send(isDone: () => boolean, isBurst: boolean): Promise<void> {
+    let pause = Promise.resolve();
     const work = async (): Promise<void> => {
-      for (let sent = 1; !isDone(); sent += 1) {
-        if (sent % CONNECTIONS_PER_PAUSE === 0) await Promise.all(this.#options.ports.map(ping));
+      while (!isDone()) {
         this.opened += 1;
-        await this.#connection(new Random(this.#options.seed + Math.imul(this.opened, 0x9e3779b1)));
+        const random = new Random(this.#options.seed + Math.imul(this.opened, 0x9e3779b1));
+        if (!isBurst && this.opened % CONNECTIONS_PER_PAUSE === 0)
+          pause = pause.then(() => this.#untilAccepted());
+        await pause;
+        await this.#connection(random, isBurst ? {} : this.answers);
       }
     };
     await Promise.all(Array.from({ length: CONCURRENT }, work));
@@ -60,7 +83,7 @@ export class Traffic {
     this.#stalled.clear();
   }
 
-  async #connection(random: Random): Promise<void> {
+  async #connection(random: Random, answers: Traffic['answers']): Promise<void> {
     const { ports, tls, token } = this.#options;
     const login = random.pick(['none', 'token', 'token', tls ? 'certificate' : 'token']);
     const mutation = random.pick(['none', 'none', 'inner', 'outer']);
@@ -88,7 +111,7 @@ export class Traffic {
     const isValid = mutation === 'none' && login !== 'none' && isPlain === (tls === undefined);
     if (ending === 'wait' && isValid && conversation.answer !== undefined) {
       const isAnswered = await link.waitFor(conversation.answer, ANSWER_WAIT_MS);
-      const counts = (this.answers[protocol] ??= { expected: 0, received: 0 });
+      const counts = (answers[protocol] ??= { expected: 0, received: 0 });
       counts.expected += 1;
       counts.received += Number(isAnswered);
     } else if (ending === 'stall') return this.#stall(link.stream);
