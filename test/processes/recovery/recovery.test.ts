@@ -22,11 +22,25 @@ const FORCE_HIGH = ['--force-new-cluster', '--fence-above', String(HIGH)];
 
 async function backedUp(version?: Site['version']): Promise<Site> {
   const site = await Site.start(version);
-  await site.grant('n1');
+  const grant = await site.grant('n1');
+  if (version === undefined) await untilRecorded(site, site.ids, grant);
   expect(await site.raftctl(['--timeout', '1m', 'snapshot', 'save', site.backup])).toMatchObject({
     code: 0,
   });
   return site;
+}
+
+/**
+ * Waits until these nodes have saved the cluster of `grant`. They do that in the background, and
+ * directories that have saved no common cluster count as unrelated.
+ */
+async function untilRecorded(site: Site, ids: readonly string[], { cluster }: Grant) {
+  for (const id of ids) {
+    const path = join(site.cluster.dataDirectory(id), 'known.json');
+    await expect
+      .poll(() => JSON.parse(readFileSync(path, 'utf8').split('\n')[0]).clusters)
+      .toContainEqual(expect.objectContaining({ cluster }));
+  }
 }
 
 async function single(flags: string[] = []) {
@@ -43,7 +57,7 @@ async function single(flags: string[] = []) {
 
 async function expectExit(site: Site, id: string, reason: RegExp, code = 13) {
   const node = site.cluster.node(id);
-  await expect.poll(() => node.running).toBe(false);
+  await expect.poll(() => node.running, { message: `${id} still runs` }).toBe(false);
   expect([(await node.exited).code, node.stderr]).toEqual([code, expect.stringMatching(reason)]);
 }
 
@@ -331,8 +345,7 @@ test('the restored directory of an unrelated cluster stops only the node that it
 test('the directory of an unrelated cluster stops only the node that it is given to', async () => {
   await using site = await backedUp(undefined);
   await using other = await Site.start(undefined);
-  await other.grant('n3');
-  await expect.poll(() => readdirSync(other.cluster.dataDirectory('n3'))).toContain('known.json');
+  await untilRecorded(other, ['n3'], await other.grant('n3'));
   await Promise.all([other.stop(), site.wipe(['n3'])]);
   renameSync(other.cluster.dataDirectory('n3'), site.cluster.dataDirectory('n3'));
   await site.start();
@@ -347,12 +360,15 @@ test('the directory of an unrelated cluster stops only the node that it is given
 
 test('an emptied node that joined one recovery does not follow another with lower tokens', async () => {
   await using site = await Site.start(undefined);
-  await site.grant('n1');
+  const original = await site.grant('n1');
+  await untilRecorded(site, site.ids, original);
   await site.stop();
   await site.start(['n3'], FORCE_HIGH);
   await site.wipe(['n2']);
   await site.start(['n2'], ['--rejoin']);
-  expect((await site.grant('n2')).token).toBeGreaterThan(HIGH);
+  const high = await site.grant('n2');
+  expect(high.token).toBeGreaterThan(HIGH);
+  for (const grant of [original, high]) await untilRecorded(site, ['n2'], grant);
   await site.stop();
 
   await site.start(['n1'], ['--force-new-cluster']);
