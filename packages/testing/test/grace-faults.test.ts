@@ -77,7 +77,6 @@ async function strike(
 
 test.for(Array.from({ length: SEEDS }, (_, at) => FIRST_SEED + at))(
   'leaderships with a grace period never overlap under random faults: seed %i',
-  { timeout: 120_000 },
   (seed) =>
     withTestCluster({ seed, limitMs: 1_000_000 }, async (cluster) => {
       const draw = drawing(seed);

@@ -45,17 +45,23 @@ async function open(context: TestContext, options: object) {
 async function review(page: Page, name: string): Promise<void> {
   const path = `${SCREENSHOTS}/${name}-${page.viewportSize()?.width}.png`;
   if (SCREENSHOTS) await page.screenshot({ path, fullPage: true });
-  const { violations } = await page.evaluate<axe.AxeResults>('axe.run({ preload: false })');
+  // This saves describing and returning the elements that pass.
+  const violations = await page.evaluate<axe.Result[]>(
+    "axe.run({ preload: false, resultTypes: ['violations'] }).then((it) => it.violations)",
+  );
   expect(violations.map(({ id, nodes }) => `${name} ${id} ${nodes[0]?.html}`)).toEqual([]);
   const tooWide = `[...document.querySelectorAll('html, .card')]
     .filter((it) => it.scrollWidth > it.clientWidth).map((it) => it.innerText)`;
   expect(await page.evaluate(tooWide)).toEqual([]);
 }
 
-test('the playground on a desktop', { tags: ['programs'] }, (context) =>
+/** A tour checks the accessibility of every page, which takes minutes on a busy machine. */
+const TOUR = { timeout: 600_000 };
+
+test('the playground on a desktop', { ...TOUR, tags: ['programs'] }, (context) =>
   tour(context, 1_440, 'light'),
 );
-test('the playground on a phone', (context) => tour(context, 375, 'dark'));
+test('the playground on a phone', TOUR, (context) => tour(context, 375, 'dark'));
 
 async function tour(context, width: number, colorScheme: 'light' | 'dark') {
   const viewport = { width, height: 860 };

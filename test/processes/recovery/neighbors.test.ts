@@ -4,13 +4,16 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { connect } from '@raftd/client';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 
 import { httpGet } from '../../src/http-get.js';
 import { logged, untilVoters } from '../../src/index.js';
 import { Production } from '../../src/recovery/neighbors.js';
 import { EVENTS } from '../../src/recovery/outside.js';
 import { Site } from '../../src/recovery/site.js';
+
+// Each test runs up to six nodes, so more at a time would only slow each other and other files.
+vi.setConfig({ maxConcurrency: 2 });
 
 const ASKING = { timeoutMs: 60_000, callTimeoutMs: 60_000 };
 
