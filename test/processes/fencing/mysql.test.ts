@@ -485,6 +485,21 @@ test("a procedure that starts a transaction is refused, whatever the pool's type
   await expect(write).rejects.toThrow('starts a transaction');
 });
 
+test('a wrapper of query that takes only strings can write, read and take over', async () => {
+  const wrap = (db) => {
+    const query = db.query.bind(db);
+    return Object.assign(db, { query: (sql, ...rest) => query(sql.trim(), ...rest) });
+  };
+  await createFence(pool).install();
+  const wrapped = wrap(poolOf(1).on('connection', wrap));
+  const fence = createFence(wrapped, { takeoverAfterMs: 50 });
+  await fence.write(A, (db) => db.query('DO 0'));
+  const resume = await pausedWrite(createFence(pool, { idleTimeoutMs: 0 }), A, 'of A');
+  await fence.raise(B);
+  expect(await resume()).not.toBe('ok');
+  expect(await fence.maximum(A.lock)).toMatchObject({ token: B.token });
+});
+
 test("a takeover sees an uncommitted token, whatever the pool's listener sets", async () => {
   await createFence(pool).raise(A);
   const C = { ...B, token: 7n };

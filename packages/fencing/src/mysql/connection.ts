@@ -1,5 +1,12 @@
 import type { EventEmitter } from 'node:events';
-import type { Connection, Pool, PoolOptions, QueryOptions, ResultSetHeader } from 'mysql2/promise';
+import type {
+  Connection,
+  Pool,
+  PoolOptions,
+  QueryOptions,
+  ResultSetHeader,
+  RowDataPacket,
+} from 'mysql2/promise';
 import { outcomeUnknown } from '../fence-error.js';
 import type { Grant } from '../grant.js';
 import { enqueue } from '../queue.js';
@@ -16,6 +23,8 @@ const STATUS_IN_TRANSACTION = 1;
 const SERVER_IS_READ_ONLY = ['1290', '1836'];
 export const NO_SUCH_TABLE = '1146';
 export const NO_SUCH_SAVEPOINT = '1305';
+
+const ROW_DEFAULTS = { rowsAsArray: false, nestTables: false, typeCast: true } as const;
 
 /** Makes the rows of a query independent of the application's settings. */
 export const PLAIN_ROWS: Omit<QueryOptions, 'sql'> = {
@@ -35,7 +44,7 @@ const OWN_POOL: PoolOptions = {
 
 /** A pool's parsed options. */
 interface PoolConfig {
-  readonly connectionConfig: { stream?: unknown };
+  readonly connectionConfig: PoolOptions;
 }
 
 export function promiseApi<T extends Connection>(db: EitherApi<T>): T {
@@ -52,7 +61,25 @@ export function isPool(db: Pool | Connection): db is Pool {
 }
 
 export function sessionOf(db: Pool | Connection): SqlSession {
-  return async (sql) => firstValue(await db.query({ sql, ...PLAIN_ROWS }));
+  // `firstValue` reads rows of any shape.
+  return async (sql) => firstValue(await queryWithout(['typeCast'], db, sql));
+}
+
+/**
+ * Runs a query whose rows do not depend on these settings. It passes a string if they have their
+ * defaults, because the application may have wrapped `query` in a function that takes nothing else.
+ */
+export function queryWithout(
+  settings: readonly (keyof typeof ROW_DEFAULTS)[],
+  db: Pool | Connection,
+  sql: string,
+): Promise<[RowDataPacket[], unknown]> {
+  // An object that wraps a pool or a connection may lack these members.
+  const { pool, config } = db as { pool?: { config?: PoolConfig }; config?: PoolOptions };
+  const actual = pool?.config?.connectionConfig ?? config ?? {};
+  return settings.every((name) => actual[name] === undefined || actual[name] === ROW_DEFAULTS[name])
+    ? db.query<RowDataPacket[]>(sql)
+    : db.query<RowDataPacket[]>({ sql, ...PLAIN_ROWS });
 }
 
 /** Creates a pool of one connection, with the settings of `db` and the listeners of a pool. */

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { Connection, RowDataPacket } from 'mysql2/promise';
-import { PLAIN_ROWS, sessionOf } from './connection.js';
+import { queryWithout, sessionOf } from './connection.js';
 
 export interface Waiter {
   readonly id: number;
@@ -61,5 +61,5 @@ async function inMariaDb(db: Connection, waiter: number, table: string): Promise
 }
 
 async function rows(db: Connection, sql: string): Promise<RowDataPacket[]> {
-  return (await db.query<RowDataPacket[]>({ sql, ...PLAIN_ROWS }))[0];
+  return (await queryWithout(['rowsAsArray', 'nestTables', 'typeCast'], db, sql))[0];
 }
