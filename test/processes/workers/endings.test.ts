@@ -177,9 +177,9 @@ describe.each(Object.entries(LIBRARIES))('the abort error of %s', (_, send) => {
 });
 
 test.each(['fetch', 'node:http', 'axios', 'S3'])(
-  'a last request of %s that times out is an error',
+  'a last request of %s that fails by a signal of its own is an error',
   async (library) => {
-    const running = stoppedDuring(() => LIBRARIES[library](AbortSignal.timeout(1)));
-    await expect(running).rejects.toThrow(/abort|cancel/i);
+    for (const limit of [AbortSignal.timeout(1), AbortSignal.abort()])
+      await expect(stoppedDuring(() => LIBRARIES[library](limit))).rejects.toThrow(/abort|cancel/i);
   },
 );

@@ -256,6 +256,12 @@ describe('a process that exits leaves to the TTL', () => {
       'a body with a child process, although its listener resigns',
       'await lead((it) => (onAbort(it, () => it.resign()), startChild(), crash()));',
     ],
+    [
+      'a lock that an exit listener releases while a child process runs',
+      `const lock = await client.lock(name).acquire({ ttlMs });
+      process.on('exit', () => lock.release());
+      await client.lock('a' + name).run(() => (startChild(), crash()));`,
+    ],
     ['a body whose exit listener comes last', "await lead(() => process.on('exit', Date).exit());"],
     [
       'a lock that has passed maxHoldMs',

@@ -5,16 +5,27 @@ import { RaftdError, someCause } from './errors.js';
 interface Described {
   readonly name?: unknown;
   readonly code?: unknown;
+  readonly cause?: unknown;
   /** The request of axios, which does not give the signal's reason as a cause. */
   readonly config?: { readonly signal?: Partial<AbortSignal> };
 }
 
-/** The codes, names and class names with which work ends once it is told to stop. */
-const STOPPED: readonly unknown[] = [
-  ...['AbortError', 'ABORT_ERR', 'ERR_CANCELED', 'APIUserAbortError'],
-  ...['CLIENT_CLOSED', 'FENCED', 'LEADERSHIP_LOST', 'LEADERSHIP_SUSPECT', 'LEASE_LOST'],
+/** The codes, names and class names with which libraries report an aborted signal. */
+const ABORTED: readonly unknown[] = [
+  'AbortError',
+  'ABORT_ERR',
+  'ERR_CANCELED',
+  'APIUserAbortError',
 ];
-const LEASE_ENDED: readonly unknown[] = ['expired', 'suspect', 'revoked'];
+/** The codes with which the client and the guards refuse work that must stop. */
+const REFUSED: readonly unknown[] = [
+  'CLIENT_CLOSED',
+  'FENCED',
+  'LEADERSHIP_LOST',
+  'LEADERSHIP_SUSPECT',
+  'LEASE_LOST',
+];
+const LOSSES: readonly unknown[] = ['expired', 'suspect', 'revoked', 'fenced', 'unhealthy'];
 
 /**
  * Whether work threw this because its signal aborted. `reason` is the signal's, and so is undefined
@@ -23,18 +34,26 @@ const LEASE_ENDED: readonly unknown[] = ['expired', 'suspect', 'revoked'];
 export function isCausedByAbort(error: unknown, reason: unknown): boolean {
   if (reason === undefined) return false;
   const { cause = reason } = Object(reason) as Error;
-  const isReason = (it: unknown): boolean => it === reason || it === cause;
-  if (isReason(error) || someCause(error, isReason)) return true;
-  // A request that passed a time limit of its own has failed, whatever else has aborted.
-  const timedOut = (it: Described): boolean =>
-    [it, it.config?.signal?.reason].some((one) => one?.name === 'TimeoutError' && !isReason(one));
-  if (someCause(error, timedOut)) return false;
-  const isStop = (it: Described): boolean =>
-    [it.code, it.name, it.constructor?.name].some((word) => STOPPED.includes(word));
-  // An outage that ends a lease or a time limit also fails the calls under it. A shutdown does not.
-  const mayBeOutage =
+  const isOwn = (it: unknown): boolean =>
+    it === reason || it === cause || REFUSED.includes((Object(it) as Described).code);
+  // A loss or a time limit may come from an outage, which also fails the work's calls. After a
+  // requested stop, the work may still make a last write, and its failure must show.
+  const isLoss =
     reason instanceof RaftdError &&
-    (reason.code === 'TIMEOUT' || LEASE_ENDED.includes(reason.details['reason']));
-  const isFailedCall = (it: Described): boolean => isTransient(it) || it.code === 'LEASE_NOT_FOUND';
-  return someCause(error, isStop) || (mayBeOutage && someCause(error, isFailedCall));
+    (reason.code === 'TIMEOUT' || LOSSES.includes(reason.details['reason']));
+  const isEffect = (it: Described): boolean =>
+    isLoss
+      ? isAbort(it) || isTransient(it) || it.code === 'LEASE_NOT_FOUND'
+      : isAbort(it) && isOwn(reasonIn(it) ?? reason);
+  return isOwn(error) || someCause(error, (it) => isOwn(it) || isEffect(it));
+}
+
+function isAbort(error: Described): boolean {
+  return [error.code, error.name, error.constructor?.name].some((it) => ABORTED.includes(it));
+}
+
+/** The reason of the signal behind an abort error, if the library reveals it. */
+function reasonIn(error: Described): unknown {
+  // A DOMException is itself the default reason of a signal.
+  return typeof error.code === 'number' ? error : (error.config?.signal?.reason ?? error.cause);
 }

@@ -12,9 +12,9 @@ const ORDERLY_CODES: readonly number[] = [0, 130, 143];
  * the exit is a forced one, after which no promise settles.
  */
 interface Holding {
-  /** The campaign and the lease under which a body works. */
-  readonly ids?: readonly string[];
-  /** Gives up what no body uses, such as a place in a queue. */
+  /** The campaign that `leave` ends. */
+  readonly campaignId?: string;
+  /** Gives up what no work uses, such as a place in a queue. */
   leave?(): void;
   /** Tells the work to stop. */
   stop?(): void;
@@ -60,19 +60,20 @@ export class Holdings {
   }
 
   /**
-   * Returns what an exiting process may send of its unsent requests. A command that ends the grant
-   * of a body waits for the close, also if the program's own listener has issued it. So do all
-   * commands behind it, because writes keep their order.
+   * Returns what an exiting process may send of its unsent requests. A command that ends a grant
+   * waits for the close, also if the program's own listener has issued it. So do all commands
+   * behind it, because writes keep their order.
    */
   lastRequests(unsent: readonly ClientRequest[], endsAtClose: boolean): ClientRequest[] {
-    const used = new Set([...this.#all].flatMap(({ ids = [] }) => ids));
+    const left = new Set(Array.from(this.#all, ({ campaignId }) => campaignId));
     let waits = false;
     return unsent.flatMap((request): ClientRequest[] => {
       if (request.type !== 'command') return [];
       const { command } = request.logged;
-      if (command.type === 'lease-revoke') waits ||= used.has(command.lease);
-      if (command.type === 'release' || command.type === 'withdraw')
-        waits ||= used.has(command.campaignId);
+      if (command.type === 'lease-revoke') waits = true;
+      // With `cancels`, the client has had no answer to its campaign.
+      if ((command.type === 'release' && !command.cancels) || command.type === 'withdraw')
+        waits ||= !left.has(command.campaignId);
       if (!waits) return [request];
       return endsAtClose ? [{ ...request, atClose: true }] : [];
     });

@@ -48,7 +48,8 @@ export class CrashHandOver {
    */
   async onWon(grant: Grant): Promise<Cancel> {
     const { holdings } = this.#core;
-    await this.#reading.finally(holdings.add({ leave: () => grant.releaseInBackground() }));
+    const leave = (): void => grant.releaseInBackground();
+    await this.#reading.finally(holdings.add({ campaignId: grant.facts.campaignId, leave }));
     this.#wonAtMs = this.#core.ports.clock.monotonicMs();
     if (this.#wasQueued) this.#followsCrash = undefined;
     if (this.#followsCrash === undefined) this.#reading = this.#read(undefined);

@@ -288,7 +288,6 @@ export class Grant {
    */
   endAtExit(): Cancel {
     return this.#core.holdings.add({
-      ids: [this.facts.campaignId, this.lease.id],
       stop: () => this.stop('resigned', { renew: true, cause: EXITING }),
       release: () => {
         if (this.lease.check()) this.releaseInBackground();

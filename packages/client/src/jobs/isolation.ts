@@ -1,6 +1,6 @@
 // A job that crashes its process interrupts the other jobs there, and they all start again together
 // on the next worker. So once a tick has used half of `maxCrashes`, its attempt does not overlap
-// with that of another interrupted tick. Only the job that crashes then reaches its limit.
+// with that of another tick that keeps being interrupted.
 
 import { QueueSet } from '@raftd/queues';
 import type { RecipeHost } from '../recipes/host.js';

@@ -1,7 +1,7 @@
 import type { Leadership } from '../elections/leadership.js';
 import { retryDelayMs } from '../calls/back-off.js';
 import { hasCode } from '../base/errors.js';
-import { whenAborted, withEitherSignal } from '../time/waiting.js';
+import { pause, whenAborted, withEitherSignal } from '../time/waiting.js';
 import { ClusterClock } from './cluster-clock.js';
 import { type RecipeHost, retryTransient } from '../recipes/host.js';
 import { type AttemptEnd, Attempts, isStopping } from './attempt.js';
@@ -35,6 +35,9 @@ type Origin = Pick<JobRequest, 'user' | 'reason'>;
 
 /** The most history entries or deletions in one write. */
 const BATCH_MAX = 50;
+
+/** Varies the order of interrupted ticks, so that a job that crashes does not always go first. */
+const ORDER_JITTER_MS = 100;
 
 const RESULTS: Readonly<Record<AttemptEnd['type'], RunResult>> = {
   succeeded: 'succeeded',
@@ -335,13 +338,16 @@ class JobLeader {
 
   /** After a crash, an attempt may wait for other jobs. A change of the requests ends that wait. */
   async #attemptWhenFree(tick: Unfinished, request: JobRequest | undefined): Promise<void> {
-    const followsCrash = tick.crashes > 0 && !this.#retries.has(tick.scheduledAtMs);
-    if (!followsCrash) return this.#attempt(tick, request);
-    const isolation = Isolation.of(this.#host);
     const attempt = { job: this.#plan.name, runsAlone: tick.crashes >= this.#plan.maxCrashes / 2 };
+    const mayCrash =
+      (attempt.runsAlone || tick.crashes > 1) && !this.#retries.has(tick.scheduledAtMs);
+    if (!mayCrash) return this.#attempt(tick, request);
+    this.#endTurn?.();
+    const { timers, random } = this.#host.ports;
+    await pause(timers, random() * ORDER_JITTER_MS, [this.#leadership.signal]);
+    const isolation = Isolation.of(this.#host);
     const blocker = isolation.blockerOf(attempt);
     if (blocker !== undefined) {
-      this.#endTurn?.();
       const text = `waits for job '${blocker}', because one of them may be crashing the worker`;
       this.#plan.notify('warn', 'job_isolated', text);
     }

@@ -123,7 +123,7 @@ class ShardWorker {
     await withEitherSignal(stop, this.#end.signal, (signal) =>
       retryTransient(this.#host, () => this.#follow(signal)),
     ).catch((error: unknown) => this.#errors.push(error));
-    this.#assign([]);
+    this.#assign([], stop.reason);
     await Promise.all([...this.#running, this.#leave()]);
     if (this.#errors.length === 0) return;
     const thrown = this.#errors.find(isStuck) ?? this.#errors[0];
@@ -241,12 +241,12 @@ class ShardWorker {
     return owners;
   }
 
-  #assign(owners: readonly number[]): void {
+  #assign(owners: readonly number[], reason?: unknown): void {
     const { joinedAt } = this.#membership;
     for (const [shard, controller] of this.#assigned) {
       if (owners[shard] === joinedAt) continue;
       this.#assigned.delete(shard);
-      controller.abort();
+      controller.abort(reason);
     }
     for (const [shard, owner] of owners.entries()) {
       if (owner !== joinedAt || this.#assigned.has(shard)) continue;

@@ -439,3 +439,33 @@ test.each([
     expect((await worker(cluster, never, { cron })).logged('job_ambiguous')).toHaveLength(count);
   }),
 );
+
+test('a tick that was interrupted once does not wait for a long one that was interrupted often', () =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    const started = [];
+    for (const names of [['long'], ['long', 'short'], ['long', 'short']]) {
+      const client = await cluster.connect();
+      for (const name of names) {
+        const options = { cron: '@every 1s', ttlMs: 1_000, maxCrashes: 4, onNotice: Date };
+        client.schedule(name, options, () => (started.push(name), never())).catch(Date);
+        await cluster.advance(3_000);
+      }
+      cluster.stop(client);
+    }
+    expect(started).toEqual(['long', 'long', 'short', 'long', 'short']);
+  }));
+
+test('a frequent job that always crashes fails no tick of a healthy one', () =>
+  withTestCluster({ nodes: 1, limitMs: 600_000 }, async (cluster) => {
+    const options = { cron: '@every 1s', ttlMs: 1_000, onNotice: Date };
+    for (let start = 0; start < 45; start += 1) {
+      const client = await cluster.connect();
+      const crash = () => cluster.advance(200).then(() => cluster.stop(client));
+      client.schedule('report', options, crash).catch(Date);
+      client.schedule('job', options, () => cluster.advance(500)).catch(Date);
+      await cluster.advance(4_000);
+    }
+    const results = await resultsOf(await cluster.connect());
+    expect(results).toContain('succeeded');
+    expect(results).not.toContain('failed');
+  }));
