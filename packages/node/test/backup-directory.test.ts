@@ -80,6 +80,13 @@ test.for([
   ]);
 });
 
+test('free space counts in fragments, which are smaller than the blocks of virtiofs', async () => {
+  vi.mocked(statfs).mockResolvedValue({ type: 1, bavail: 4096, bsize: 2 ** 20, frsize: 4096 });
+  const store = (reserveBytes) => storeBackup(series(), backup(1, { reserveBytes }), chunks);
+  await expect(store(2 ** 30)).rejects.toThrow('disk of the data directory');
+  await store(2 ** 20);
+});
+
 test('a backup process that does not finish is ended at its time limit', async () => {
   const child = new BackupProcess({ series: series(), backup: backup(1) }, 50);
   await expect(child.result).rejects.toThrow(`${directory} did not respond`);

@@ -1,7 +1,7 @@
 // How files and LevelDB differ between Linux, macOS and Windows. It loads no other module of this
 // package, so that a program that only writes a backup does not load LevelDB.
 
-import { closeSync, constants, fsyncSync, openSync } from 'node:fs';
+import { closeSync, constants, fsyncSync, openSync, type StatsFs } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { platform } from 'node:os';
 
@@ -81,4 +81,9 @@ function openUnshared(path: string): number | undefined {
 /** Whether Windows refused to open a file because a process has it open without sharing it. */
 export function isHeldOpen(error: unknown): boolean {
   return isWindows() && (error as NodeJS.ErrnoException).code === 'EBUSY';
+}
+
+/** The free disk space. Blocks have the size `frsize`, but older Node.js reports only `bsize`. */
+export function freeBytesOf(stats: StatsFs & { readonly frsize?: number }): number {
+  return stats.bavail * (stats.frsize || stats.bsize);
 }

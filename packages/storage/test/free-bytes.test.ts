@@ -1,6 +1,6 @@
 import { statfsSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { freeBytesOf } from '../src/directory/free-bytes.js';
+import { freeBytesOf } from '../src/platform.js';
 
 it.each([
   [4_096, 40_960],

@@ -1,5 +1,6 @@
 import { mkdir, readdir, rm, stat, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
+import { freeBytesOf } from '@raftd/storage/internal/platform';
 import { formatSize } from '../settings/size.js';
 import { writeBackupFile } from './file-writer.js';
 
@@ -94,14 +95,15 @@ async function remove(files: readonly Listed[]): Promise<void> {
 
 /** Keeps backups from filling the data disk, which would stop the cluster's writes. */
 async function assertRoom(directory: string, backup: NewBackup, bytes: number): Promise<void> {
-  const { bavail, bsize, type } = await statfs(directory);
+  const stats = await statfs(directory);
+  const { type } = stats;
   const mayShareSpace = POOLED.includes(type)
     ? type === (await statfs(backup.dataDirectory)).type
     : (await stat(directory)).dev === (await stat(backup.dataDirectory)).dev;
   if (!mayShareSpace) return;
-  if (bavail * bsize - bytes >= backup.reserveBytes) return;
+  if (freeBytesOf(stats) - bytes >= backup.reserveBytes) return;
   throw new Error(
     `${directory} may be on the disk of the data directory, where backups leave ` +
-      `${formatSize(backup.reserveBytes)} free; it has ${formatSize(bavail * bsize)}`,
+      `${formatSize(backup.reserveBytes)} free; it has ${formatSize(freeBytesOf(stats))}`,
   );
 }

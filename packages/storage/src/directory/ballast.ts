@@ -4,7 +4,7 @@ import { appendFile, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { StorageError } from '../storage-error.js';
-import { freeBytesOf } from './free-bytes.js';
+import { freeBytesOf } from '../platform.js';
 
 const STEP_BYTES = 1024 * 1024;
 const random = promisify<Buffer, Buffer>(randomFill);

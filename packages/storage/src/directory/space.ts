@@ -1,6 +1,6 @@
 import { statfs } from 'node:fs';
 import type { Ballast } from './ballast.js';
-import { freeBytesOf } from './free-bytes.js';
+import { freeBytesOf } from '../platform.js';
 
 /** Free disk space below this amount counts as low. */
 const LOW_SPACE_BYTES = 1024 * 1024 * 1024;
