@@ -124,3 +124,14 @@ test.each([
   const finding = diagnose(nodes, 0).find(({ check }) => check === 'downgrade');
   expect(finding).toMatchObject({ result, detail });
 });
+
+test.each([
+  ['ready', '--peers', { problems: [{ cause: 'disk_stalled', member: 'n2' }] }],
+  ['ready', 'its disk', { problems: [{ cause: 'disk_stalled', member: 'n1' }] }],
+  ['quorum', 'recovery.md', {}],
+  ['quorum', '--election-timeout', { fsync: { samples: 9, p50Ms: 1, p99Ms: 1_000 } }],
+  ['fsync', '--election-timeout', { fsync: { samples: 9, p50Ms: 1_000, p99Ms: 1_000 } }],
+])('the remedy for %s names %s, given %j', (name, advice, status) => {
+  const node = examined('n1', { node: { role: 'candidate' }, status: { ready: false, ...status } });
+  expect(diagnose([node], 0).find(({ check }) => check === name)?.remedy).toContain(advice);
+});

@@ -12,7 +12,11 @@ const LIMIT = [
 /** The check that each problem fails. `ready` covers those without one. */
 const CHECKS: Readonly<Record<Cause, readonly [check: string, remedy: string] | undefined>> = {
   disk_low: ['disk', 'Free up disk space, and start the node if it has exited.'],
-  disk_stalled: ['fsync', 'Read the kernel log. Repair the disk, or replace the node.'],
+  disk_stalled: [
+    'fsync',
+    'Read the kernel log. Repair the disk, or replace the node. If all disks are this slow, ' +
+      'raise --election-timeout.',
+  ],
   link_stalled: ['replication', 'Check the MTU, firewalls and proxies between the nodes.'],
   log_full: ['snapshot', "Look for snapshot_save_failed in the node's log, or reduce the writes."],
   no_space: [
