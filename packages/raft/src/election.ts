@@ -150,9 +150,7 @@ export function onVoteResponse(state: RaftState, message: VoteResponse): void {
 /** Counts the candidate's own vote and starts its election timer. */
 export function onOwnVoteDurable(state: RaftState, role: CandidateState): void {
   addVoter(role.granted, state.options.id);
-  // The voters' disks are probably as slow, and a rival's quick refusal would hide that.
-  if (state.nowMs - role.votedMs > state.options.electionTimeoutMs) state.failedCandidacies += 1;
-  role.electionDeadlineMs = drawCandidacyDeadline(state);
+  role.electionDeadlineMs = drawCandidacyDeadline(state, state.nowMs - role.votedMs);
   settleElection(state, role);
 }
 

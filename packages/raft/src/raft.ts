@@ -174,13 +174,13 @@ export class Raft {
 
   /**
    * Transfers leadership to `to`, or to the most up-to-date voter (§3.10). Proposals and reads are
-   * rejected until the transfer succeeds or an election timeout passes.
+   * rejected until the transfer succeeds or `timeoutMs` passes, by default an election timeout.
    */
-  transferLeadership(to: NodeId | undefined, nowMs: number): TransferRequested {
+  transferLeadership(to: NodeId | undefined, nowMs: number, timeoutMs?: number): TransferRequested {
     const state = this.#state;
     advanceTime(state, nowMs);
     if (state.role.type !== 'leader') return { type: 'rejected', code: 'NOT_LEADER' };
-    return startTransfer(state, state.role, to);
+    return startTransfer(state, state.role, to, timeoutMs ?? state.options.electionTimeoutMs);
   }
 
   /** Reports how long applying entries has just taken, so that the stall causes no election. */
@@ -190,13 +190,14 @@ export class Raft {
 
   /**
    * Steps down even if no successor is ready, for example because the disk has stalled. This node's
-   * election timer starts after `waitMs`, so that a node with a shorter log can win.
+   * election timer starts after `waitMs`, so that a node with a shorter log can win. `to` is the
+   * preferred successor.
    */
-  stepDown(nowMs: number, waitMs: number = 0): void {
+  stepDown(nowMs: number, waitMs: number = 0, to?: NodeId): void {
     const state = this.#state;
     advanceTime(state, nowMs);
     if (state.role.type !== 'leader') return;
-    resign(state, state.role);
+    resign(state, state.role, to);
     becomeFollower(state, waitMs);
   }
 

@@ -20,11 +20,13 @@ export function drawElectionDeadline(state: RaftState): number {
 }
 
 /**
- * Doubles the timeout for each consecutive unanswered election, so that voters with slow disks have
- * time to respond.
+ * Gives voters with slow disks time to respond. The timeout doubles with each consecutive
+ * unanswered election. It is also at least twice `writeMs`, the time that the candidate's own vote
+ * took, because a voter may first have to finish another write.
  */
-export function drawCandidacyDeadline(state: RaftState): number {
-  const factor = Math.min(2 ** state.failedCandidacies, BACKOFF_MAX);
+export function drawCandidacyDeadline(state: RaftState, writeMs: number): number {
+  const forDisks = (2 * writeMs) / state.options.electionTimeoutMs;
+  const factor = Math.min(Math.max(2 ** state.failedCandidacies, forDisks), BACKOFF_MAX);
   return state.nowMs + factor * drawTimeoutMs(state);
 }
 

@@ -60,8 +60,8 @@ export interface RaftState {
    */
   promise: VoterPromise | undefined;
   /**
-   * The number of consecutive elections in which no quorum answered this candidate, or its own vote
-   * took longer than an election timeout to write. Each doubles its timeout, up to a limit.
+   * The number of consecutive elections in which no quorum answered this candidate. Each doubles
+   * its timeout, up to a limit.
    */
   failedCandidacies: number;
   /**

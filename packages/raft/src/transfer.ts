@@ -25,11 +25,12 @@ export function startTransfer(
   state: RaftState,
   role: LeaderState,
   to: NodeId | undefined,
+  timeoutMs: number,
 ): TransferRequested {
   if (role.transfer !== undefined) return { type: 'rejected', code: 'TRANSFERRING' };
   const target = successorOf(state, role, to);
   if (target === undefined) return { type: 'rejected', code: 'NO_SUCH_VOTER' };
-  role.transfer = { to: target.id, deadlineMs: state.nowMs + state.options.electionTimeoutMs };
+  role.transfer = { to: target.id, deadlineMs: state.nowMs + timeoutMs };
   abortReads(state, role);
   continueTransfer(state, role);
   return { type: 'accepted', to: target.id };
@@ -45,9 +46,9 @@ export function continueTransfer(state: RaftState, role: LeaderState): void {
   else sendTimeoutNow(state, role, target);
 }
 
-/** Sends TimeoutNow to a fully caught-up voter, if any, without waiting for the result. */
-export function resign(state: RaftState, role: LeaderState): void {
-  const successor = successorOf(state, role, undefined);
+/** Sends TimeoutNow to `to` or the most up-to-date voter, if it has caught up. Does not wait. */
+export function resign(state: RaftState, role: LeaderState, to?: NodeId): void {
+  const successor = successorOf(state, role, to);
   if (successor !== undefined) sendTimeoutNow(state, role, successor);
 }
 

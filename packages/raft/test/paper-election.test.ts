@@ -166,13 +166,14 @@ test('the timer of a candidate runs from the moment its vote is durable', () => 
   node.raft.electionTimeout(5000);
   expect(node.term).toBe(1);
   node.persist(5000);
-  expect(node.raft.nextDeadlineMs()).toBe(5000 + 2 * 300);
+  expect(node.raft.nextDeadlineMs()).toBe(5000 + 8 * 300);
 });
 
 test.each([
-  [300, 300],
-  [301, 600],
-  [60_000, 600],
+  [150, 300],
+  [300, 600],
+  [900, 1_800],
+  [60_000, 2_400],
 ])('a candidate whose vote took %i ms to write waits %i ms for the others', (writeMs, waitMs) => {
   const node = new TestNode('a', THREE);
   node.raft.electionTimeout(400);
@@ -196,7 +197,7 @@ test.each([
   [THREE, 250, 3_000],
   [THREE, 500, 4_000],
   [FIVE, 500, 6_000],
-  [THREE, 1_000, 12_000],
+  [THREE, 1_000, 6_000],
 ])('%j, whose writes take %i ms, elect a leader within %i ms', (voters, writeMs, limitMs) => {
   for (let seed = 1; seed <= 50; seed += 1) {
     const [draws] = fc.sample(fc.infiniteStream(fc.noBias(fc.nat(999))), { seed, numRuns: 1 });
