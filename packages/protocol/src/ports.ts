@@ -47,8 +47,8 @@ export interface PeerHandlers {
   onMessages(from: NodeId, messages: readonly Message[]): void;
   /** Called, possibly repeatedly, when a peer's connection closed and its port refuses new ones. */
   onDown?(peer: NodeId): void;
-  /** Called when more of a frame has arrived, which shows that a slow link is moving. */
-  onReceiving?(from: NodeId): void;
+  /** Called when more of an unfinished frame has arrived, with the bytes so far. */
+  onReceiving?(from: NodeId, bytes: number): void;
   onReport(from: NodeId, report: PeerReport): void;
   /** A peer requests a snapshot. Send the parts from `fromPart` on, or fail the stream. */
   onSnapshotRequest(from: NodeId, request: SnapshotRequest, stream: SnapshotStream): void;

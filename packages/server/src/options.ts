@@ -132,7 +132,7 @@ export interface ServerLimits {
    * size.
    */
   readonly earlySnapshotLogBytes?: number | undefined;
-  /** How long a proposal may take to be applied. After that, it fails with OUTCOME_UNKNOWN. */
+  /** While the leader cannot commit, proposals of this age fail with OUTCOME_UNKNOWN. */
   readonly proposalTimeoutMs: number;
   /** The interval at which members automatically compare checksums of their state. */
   readonly stateCheckEveryMs: number;

@@ -59,7 +59,7 @@ export class Server {
       },
       onMessages: (_from, messages) => this.#node?.onMessages(messages),
       onDown: (peer) => this.#node?.onPeerDown(peer),
-      onReceiving: (from) => this.#node?.health.reports.onReceiving(from),
+      onReceiving: (from, bytes) => this.#node?.health.onReceiving(from, bytes),
       onReport: (from, report) => this.#node?.onReport(from, report),
       onSnapshotRequest: (_from, request, stream) => {
         if (this.#node !== undefined) this.#node.onSnapshotRequest(request, stream);
@@ -118,7 +118,8 @@ export class Server {
     const stalled = this.#node.health.notReady();
     if (stalled !== undefined) return stalled;
     if (this.#node.leaderHint() === undefined) return 'the node knows no leader';
-    return this.#node.clusterTimeMs() === undefined ? 'the node is catching up' : undefined;
+    const keepsUp = this.#node.health.keepsUp(this.#ports.clock.monotonicMs());
+    return keepsUp ? undefined : 'the node is catching up';
   }
 
   /**

@@ -9,7 +9,10 @@ function isCaughtUp(commitIndex: number, match: number): boolean {
   const progress = [{ id: LEARNER, match, flow: { type: 'replicate' } }];
   const role = { type: 'leader', progress };
   const state = { role, commitIndex, options: { ...DEFAULT_OPTIONS, id: 'n1' } };
-  return memberHealth(state as unknown as RaftState, 0, () => false).isCaughtUp(LEARNER);
+  return memberHealth(state as unknown as RaftState, 0, {
+    isStalled: () => false,
+    hasLessRoom: () => false,
+  }).isCaughtUp(LEARNER);
 }
 
 test('R-050: the allowed lag of a learner is a number of entries, not a share of the log', () => {

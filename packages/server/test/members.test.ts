@@ -141,6 +141,15 @@ describe('a node that joins', () => {
     expect(newcomer.faults).toEqual([]);
   });
 
+  test('stays a learner while it is short of disk space', () => {
+    const { disk } = join('n4');
+    disk.free = 1_000;
+    time.advance(5_000);
+    expect(members()).toBe('n1 n2 n3 n4?');
+    disk.free = undefined;
+    untilMembers('n1 n2 n3 n4');
+  });
+
   test('is rejected while a member is too old for membership changes', () => {
     cluster = new TestCluster(time, 3, { featureLevel: 1 });
     leader = cluster.start();

@@ -31,6 +31,21 @@ function problemsOf({ server }: TestNode): string[] {
   return server.health().problems.map(({ cause, member }) => `${cause} ${member}`);
 }
 
+function unready(): string[] {
+  return [leader, ...others].filter(({ server }) => server.notReady()).map(({ id }) => id);
+}
+
+let sequence = 100;
+
+/** Writes ten times a second, and calls `check` each time. */
+function writeFor(ms: number, check = (): void => undefined): void {
+  for (let passedMs = 0; passedMs < ms; passedMs += 100) {
+    client.put('a', stamp((sequence += 1)));
+    time.advance(100);
+    check();
+  }
+}
+
 function expectSameLeader(): void {
   expect(leader.server.status()).toMatchObject({ role: 'leader', term: 1 });
 }
@@ -72,15 +87,78 @@ test('a leader with a slow disk stays if the others are no quorum', () => {
 
 test('a leader stays for as long as a large entry keeps arriving', () => {
   blockEntries(others);
-  client.put('a', stamp(1));
+  const request = client.put('a', stamp(1));
   for (let second = 0; second < 20; second += 1) {
     time.advance(1_000);
-    for (const { server } of others) server.peerHandlers.onReceiving?.(leader.id);
+    for (const { server } of others)
+      server.peerHandlers.onReceiving?.(leader.id, 1_000 * (second + 1));
   }
   expect(leader.server.health()).toMatchObject({ problems: [], impaired: [] });
+  // An error would make the client send the entry again.
+  expect(client.replyTo(request)).toBeUndefined();
   expect(leader.server.health().uncommittedMs).toBeGreaterThan(19_000);
   expectSameLeader();
   expectNewLeader();
+});
+
+test('a frame that starts again and again is no progress', () => {
+  blockEntries(others);
+  client.put('a', stamp(1));
+  for (let read = 0; read < 20; read += 1) {
+    time.advance(250);
+    for (const { server } of others) server.peerHandlers.onReceiving?.(leader.id, 1 + (read % 4));
+  }
+  expect(problemsOf(leader)).toEqual([`link_stalled ${leader.id}`]);
+});
+
+test('a node that stepped down for its links has that problem until a probe arrives', () => {
+  const probe = leader.peers.probe.bind(leader.peers);
+  leader.peers.probe = () => undefined;
+  blockEntries(others);
+  client.put('a', stamp(1));
+  time.advance(30_000);
+  expect(problemsOf(leader)).toEqual([`link_stalled ${leader.id}`]);
+  leader.peers.probe = probe;
+  time.advance(1_000);
+  expect(problemsOf(leader)).toEqual([]);
+});
+
+test.each([3_000, 120_000])('a leader that stays hung after a pause of %i ms steps down', (ms) => {
+  for (const { disk } of [leader, ...others]) disk.frozen = true;
+  client.put('a', stamp(1));
+  time.advance(ms);
+  for (const { disk } of others) disk.frozen = false;
+  time.advance(1_000);
+  expectSameLeader();
+  time.advance(1_000);
+  expect(unready()).toEqual([leader.id]);
+  expect(leader.server.status().role).toBe('follower');
+});
+
+test.each([0, 1_000])('on disks of %i ms, only a node that hangs alone is unready', (ms) => {
+  for (const [at, { disk }] of [leader, ...others].entries()) disk.delayMs = ms * (1 + at / 20);
+  const allAreReady = (): void => expect(unready()).toEqual([]);
+  writeFor(30_000, allAreReady);
+  time.advance(3 * ms);
+  for (const { disk } of [leader, ...others]) disk.frozen = true;
+  writeFor(10_000, allAreReady);
+  expect(problemsOf(leader)).toContain(`no_progress ${leader.id}`);
+  for (const { disk } of [leader, others[0]]) disk.frozen = false;
+  writeFor(3_000);
+  writeFor(5_000, () => expect(unready()).toEqual([others[1].id]));
+});
+
+test.each([
+  ['all disks', 2_000, false],
+  ['the followers', 2_000, false],
+  ['all disks', 7_000, true],
+])('when %s have long taken %i ms, that is a stall: %s', (which, ms, isStall) => {
+  for (const { disk } of which === 'all disks' ? [leader, ...others] : others) disk.delayMs = ms;
+  writeFor(4 * ms);
+  let hasProblem = false;
+  writeFor(20_000, () => (hasProblem ||= [leader, ...others].flatMap(problemsOf).length > 0));
+  expect(hasProblem).toBe(isStall);
+  expectSameLeader();
 });
 
 test('a leader stays if its followers are too old to say that they are only slow', () => {
@@ -141,7 +219,7 @@ test.each(['disk_stalled', 'link_stalled'])('a follower with %s is not relied on
   expect(client.errorTo(removal)?.code).toBe('QUORUM_AT_RISK');
 });
 
-test('with two hung disks, errors, readiness and the log name them until they work again', () => {
+test('with two hung disks, errors and the log name them until they work again', () => {
   for (const { disk } of others) disk.frozen = true;
   const first = client.put('a', stamp(1));
   time.advance(6_000);
@@ -150,7 +228,7 @@ test('with two hung disks, errors, readiness and the log name them until they wo
   const message = expect.stringMatching(`disk write on ${others[0].id}.*on ${others[1].id}`);
   expect(client.errorTo(first)).toMatchObject({ code: 'OUTCOME_UNKNOWN', message });
   expect(client.errorTo(second)).toMatchObject({ code: 'UNAVAILABLE', message });
-  expect(leader.server.notReady()).toEqual(message);
+  expect(unready()).toEqual([]);
   for (const { disk } of others) disk.frozen = false;
   time.advance(2_000);
   expectSameLeader();

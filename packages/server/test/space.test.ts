@@ -83,6 +83,86 @@ test('a leader that is short of space keeps writing, and hands over once', () =>
   expect(leader.server.status()).toMatchObject({ role: 'follower', term: 2, freeBytes: 100 * MIB });
 });
 
+function transfers(): readonly object[] {
+  return leader.logged.filter(({ event }) => event === 'leader_transfer_started');
+}
+
+function writeFor(ms: number): void {
+  for (let passedMs = 0; passedMs < ms; passedMs += 100) {
+    refusalOf(put);
+    time.advance(90);
+  }
+}
+
+test.each([100, 250, 1_000, 2_000])('a handover on disks of %i ms takes one term', (ms) => {
+  for (const { disk } of cluster.nodes.values()) disk.delayMs = ms;
+  writeFor(3 * ms);
+  leader.disk.free = 100 * MIB;
+  writeFor(30_000);
+  expect(leader.server.status()).toMatchObject({ role: 'follower', term: 2 });
+  expect(transfers()).toMatchObject([{ reason: 'disk_low' }]);
+});
+
+test('a handover that fails is repeated ever more rarely, until it succeeds', () => {
+  const send = leader.peers.send.bind(leader.peers);
+  leader.peers.send = (message) => (message.type === 'timeout-now' ? undefined : send(message));
+  leader.disk.free = 100 * MIB;
+  time.advance(60_000);
+  expect(transfers()).toHaveLength(6);
+  leader.peers.send = send;
+  time.advance(30_000);
+  expect(leader.server.status()).toMatchObject({ role: 'follower', term: 2 });
+});
+
+test('a leader does not hand over to a release that would refuse all writes', () => {
+  for (const { peers } of cluster.others(leader)) {
+    const report = peers.report.bind(peers);
+    peers.report = ({ type, freeBytes, checked }) => report({ type, freeBytes, checked });
+  }
+  leader.disk.free = 100 * MIB;
+  time.advance(30_000);
+  expect([transfers(), refusalOf(put)]).toEqual([[], undefined]);
+});
+
+test.each([
+  ['stops', () => leader.server.stop(() => undefined)],
+  ['is asked to', () => client.send({ type: 'transfer', to: undefined })],
+  ['hangs', () => (leader.disk.frozen = true) && refusalOf(put)],
+])('a leader that %s passes over a voter that is short of space', (_, leave) => {
+  const [short, other] = cluster.others(leader) as [TestNode, TestNode];
+  short.disk.free = 100 * MIB;
+  time.advance(2_000);
+  leave();
+  time.advance(1_000);
+  expect(other.server.status()).toMatchObject({ role: 'leader', term: 2 });
+});
+
+test('a transfer to a voter that is short of space is refused, unless the leader is too', () => {
+  const [short, other] = cluster.others(leader) as [TestNode, TestNode];
+  const transfer = () => {
+    time.advance(2_000);
+    const [request = 0] = client.send({ type: 'transfer', to: short.id });
+    time.advance(100);
+    return client.replyTo(request);
+  };
+  short.disk.free = other.disk.free = 100 * MIB;
+  expect(transfer()).toMatchObject({ error: { message: `${short.id} is short of disk space` } });
+  expect(leader.server.health().problems.at(-1)).toMatchObject({
+    cause: 'no_space',
+    member: short.id,
+  });
+  leader.disk.free = 100 * MIB;
+  expect(transfer()).toMatchObject({ leader: short.id });
+});
+
+test('a transfer on slow disks reports its success', () => {
+  for (const { disk } of cluster.nodes.values()) disk.delayMs = 1_000;
+  writeFor(3_000);
+  const [request = 0] = client.send({ type: 'transfer', to: undefined });
+  writeFor(6_000);
+  expect(client.replyTo(request)).toMatchObject({ type: 'transferred', term: 2 });
+});
+
 test('a leader stays if the others run short within the same second', () => {
   for (const { disk } of [leader, ...cluster.others(leader)]) {
     disk.free = 100 * MIB;

@@ -34,12 +34,15 @@ export interface TransportSettings {
   /** Ping interval for clients. `pingMissesMax` consecutive misses close the connection. */
   readonly clientPingMs: number;
   readonly pingMissesMax: number;
+  /** While parts of a client's frame arrive, the node tells it so at this interval. */
+  readonly clientReceiptMs: number;
   /**
    * The ping intervals of outbound peer connections, and the number of unanswered intervals after
    * which each is closed. With the defaults, the control connection (heartbeats and votes) detects
    * an unresponsive peer in 2 to 3 s, and both connections are then reopened. The bulk connection
    * (appends) waits longer, because its pings queue behind appends. The accepting side closes a
-   * connection after `peerSilenceMissesMax` silent intervals of `bulkPingMs`.
+   * connection after `peerSilenceMissesMax` silent intervals of `bulkPingMs`, and sends a receipt
+   * for each such interval in which data arrived.
    */
   readonly peerPingMs: number;
   readonly controlMissesMax: number;
@@ -88,6 +91,7 @@ export const DEFAULT_TRANSPORT_SETTINGS: TransportSettings = {
   handshakeWindowMs: 50,
   clientPingMs: 10_000,
   pingMissesMax: 2,
+  clientReceiptMs: 250,
   peerPingMs: 1_000,
   controlMissesMax: 2,
   bulkPingMs: 2_500,

@@ -1,4 +1,4 @@
-import { createServer, type Server, type Socket } from 'node:net';
+import { connect, createServer, type Server, type Socket } from 'node:net';
 import {
   type ClientHello,
   DEFAULT_WIRE_LIMITS,
@@ -353,6 +353,27 @@ export async function silentServer(): Promise<{
   const address = server.address();
   if (address === null || typeof address === 'string') throw new Error('no port');
   return { server, port: address.port, sockets };
+}
+
+/** A proxy to `port` that passes `packetBytes` every 10 ms in each direction. */
+export async function slowLink(port: number, packetBytes: number): Promise<string> {
+  const proxy = await silentServer();
+  const drip = (from: Socket, to: Socket): void => {
+    const timer = setInterval(() => {
+      const packet = from.read(Math.min(packetBytes, from.readableLength));
+      if (packet !== null) to.write(packet);
+    }, 10);
+    from.on('error', ignore).on('close', () => {
+      clearInterval(timer);
+      to.destroy();
+    });
+  };
+  proxy.server.on('connection', (near) => {
+    const far = connect(port, '127.0.0.1');
+    drip(near.setNoDelay(), far.setNoDelay());
+    drip(far, near);
+  });
+  return `127.0.0.1:${proxy.port}`;
 }
 
 /** Waits until both peer connections (control and bulk) are open on both sides. */

@@ -75,7 +75,7 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
   },
   'sick-nodes': {
     about: 'low, full and hung disks and faulty links, on one and two nodes with default settings',
-    args: [TEST, 'test/processes/cluster/sick-nodes.test.ts'],
+    args: [TEST, 'test/processes/cluster/sick-nodes.test.ts', 'sim/test/storm/sick-nodes.test.ts'],
     environment: { RAFTD_SICK: 'all' },
   },
   'lost-volumes': {

@@ -7,8 +7,13 @@ import { type Edit, type Mutant, mutant } from '../../src/mutants/bug.js';
 const FOLDER = join(import.meta.dirname, '../regressions/storms');
 const STORM = 'sim/src/harnesses/storm';
 
-/** For a plan that found a fault of the simulator itself, the edit that undoes the fix. */
+/** For a plan whose fault is not in the catalogue of mutants, the edit that undoes the fix. */
 const UNDO: Readonly<Record<string, Edit>> = {
+  'a-founder-is-lost-before-the-first-election': {
+    file: 'packages/server/src/membership/member-requests.ts',
+    anchor: 'level === undefined || level',
+    replacement: 'level !== undefined && level',
+  },
   'a-leader-runs-on-with-a-damaged-snapshot': {
     file: `${STORM}/liveness.ts`,
     anchor: 'isDamaged && node.view !== undefined',

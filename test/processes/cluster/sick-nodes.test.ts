@@ -1,14 +1,15 @@
 import { execFileSync, spawn } from 'node:child_process';
-import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@raftd/client';
 import { allocatePorts, startCluster } from '@raftd/scripts';
-import { expect, test, type TestContext, vi } from 'vitest';
+import { describe, expect, test, type TestContext, vi } from 'vitest';
 import { httpGet } from '../../src/http-get.js';
 import { leaderOf, logged, requireProgram, run } from '../../src/index.js';
 import { startPrometheus } from '../../src/prometheus.js';
+import { startProxy } from '../../src/proxies.js';
 
 /** Runs every case with default settings, waits for the alerts and prints the pauses. */
 const IS_SOAK = process.env['RAFTD_SICK'] === 'all';
@@ -40,11 +41,12 @@ async function start(context: TestContext) {
     directory,
     wrapper,
     shippedTiming: IS_SOAK,
+    flags: ['--log-level', 'info'],
   });
-  const tracers = [];
+  const tracers = new Map();
   const client = await connect(cluster.endpoints, { timeoutMs: 60_000, callTimeoutMs: 60_000 });
   context.onTestFinished(async () => {
-    for (const tracer of tracers) tracer.kill('SIGKILL');
+    for (const tracer of tracers.values()) tracer.kill('SIGKILL');
     await client.close();
     await cluster.killAll();
     rmSync(directory, { recursive: true });
@@ -56,25 +58,43 @@ async function start(context: TestContext) {
   for (const id of cluster.ids) await expect.poll(() => metrics(id)).toContain('\nraftd_ready 1');
   await expect.poll(doctor).toMatchObject({ code: 0 });
   const leader = await leaderOf(cluster);
-  /** Replaces the faults, except for a full disk, which lasts until the node exits. */
+  /** Delays every fsync of these nodes. Without `delay`, it ends that. */
+  const delaySyncs = (ids: readonly string[], delay?: string): void => {
+    for (const id of ids) {
+      tracers.get(id)?.kill('SIGKILL');
+      if (delay === undefined) continue;
+      const slow = [
+        '-e',
+        'trace=fsync,fdatasync',
+        '-e',
+        `inject=fsync,fdatasync:delay_enter=${delay}`,
+      ];
+      const args = ['-f', '-p', `${cluster.node(id).pid}`, ...slow];
+      tracers.set(id, spawn(strace, args, { stdio: 'ignore' }));
+    }
+  };
+  const untilTraced = async (ids: readonly string[]): Promise<void> => {
+    for (const { pid } of ids.map((id) => cluster.node(id)))
+      await expect
+        .poll(() => readFileSync(`/proc/${pid}/status`, 'utf8'))
+        .toMatch(/TracerPid:\s[1-9]/);
+  };
+  /** Replaces the faults. Delays last until `none`, and a full disk until the node exits. */
   const inject = (fault: string, ids: readonly string[]): void => {
-    for (const tracer of tracers.splice(0)) tracer.kill('SIGKILL');
     const faults = Object.fromEntries(ids.map((id) => [portOf(id), fault]));
     writeFileSync(`${file}.new`, JSON.stringify(faults));
     renameSync(`${file}.new`, file);
-    for (const { pid } of ids.map((id) => cluster.node(id))) {
-      if (fault === 'full disk') execFileSync(prlimit, [`--pid=${pid}`, '--fsize=1']);
-      if (fault !== 'hung disk') continue;
-      const hang = ['-e', 'trace=fsync,fdatasync', '-e', 'inject=fsync,fdatasync:delay_enter=600s'];
-      tracers.push(spawn(strace, ['-f', '-p', `${pid}`, ...hang], { stdio: 'ignore' }));
-    }
+    if (fault === 'none') delaySyncs(cluster.ids);
+    if (fault === 'hung disk') delaySyncs(ids, '600s');
+    if (fault !== 'full disk') return;
+    for (const id of ids) execFileSync(prlimit, [`--pid=${cluster.node(id).pid}`, '--fsize=1']);
   };
   const fails = async (...patterns: string[]): Promise<void> => {
     const stdout = expect.stringMatching(`^${patterns.map((one) => `(?=[^]*${one})`).join('')}`);
     await expect.poll(doctor, PATIENT).toMatchObject({ code: 5, stdout });
   };
   const followers = cluster.ids.filter((id) => id !== leader);
-  return { cluster, client, leader, followers, inject, metrics, fails };
+  return { cluster, client, leader, followers, inject, delaySyncs, untilTraced, metrics, fails };
 }
 
 /** Repeats `write` until disposed, and records the longest time between two successes. */
@@ -132,7 +152,7 @@ const TWO_NODES = [
   ['low disk', 'RaftdWritesFailing'],
   ['hung disk', 'RaftdWritesFailing'],
   ['full disk', 'RaftdQuorumLost'],
-  ['small messages', 'RaftdWritesFailing|RaftdNodeImpaired'],
+  ['small messages', 'RaftdWritesFailing'],
 ].slice(0, IS_SOAK ? undefined : 2);
 
 test.for(TWO_NODES)(
@@ -144,10 +164,15 @@ test.for(TWO_NODES)(
     inject(fault, followers);
     const query = `group(ALERTS{alertname=~"${alert}"${IS_SOAK ? ',alertstate="firing"' : ''}})`;
     await expect.poll(() => prometheus.values(query), PATIENT).toEqual([1]);
-    const quorum = fault === 'small messages' ? [] : ['quorum +failed'];
-    await fails(...followers.map((id) => `${id} +${FAULTS[fault]}`), ...quorum);
+    await fails(...followers.map((id) => `${id} +${FAULTS[fault]}`), 'quorum +failed');
     const put = () => client.put('k', 'v', { timeoutMs: 1_000 }).catch(String);
     if (fault === 'hung disk') await expect.poll(put, PATIENT).toMatch(/a disk write on n\d/);
+    const putAsNewClient = async () => {
+      await using other = await connect(cluster.endpoints, { timeoutMs: 60_000 });
+      return await other.put('k', 'v', { timeoutMs: 1_000 }).catch((error) => error.code);
+    };
+    const code = fault === 'low disk' ? 'QUOTA_EXCEEDED' : 'UNAVAILABLE';
+    await expect.poll(putAsNewClient, PATIENT).toBe(code);
     inject('none', []);
   },
 );
@@ -202,10 +227,72 @@ test('etcdctl lists a low disk at that node, and at all nodes if writes are refu
 test('a slow link is no stall, and doctor finds one that drops new connections', async (context) => {
   const { cluster, client, inject, fails } = await start(context);
   inject('slow link', cluster.ids);
-  // One frame that takes six seconds.
-  await client.put('k', 'v'.repeat(420_000));
+  // One frame that takes six seconds, or in the soak longer than any timeout.
+  const dials = () => cluster.ids.map((id) => logged(cluster.node(id), 'peer_connected').length);
+  const before = dials();
+  expect(before).not.toContain(0);
+  await client.put('k', 'v'.repeat(IS_SOAK ? 2 ** 20 : 420_000));
+  if (IS_SOAK) expect(dials()).toEqual(before);
   const problems = cluster.ids.flatMap((id) => logged(cluster.node(id), 'problem_started'));
   expect(problems.filter(({ cause }) => cause === 'link_stalled')).toEqual([]);
   inject('no new connections', ['n1']);
   await fails('n1 +peers +failed', 'n2 +peers +ok');
+});
+
+// These count elections, so they need a machine that causes none. CI runs them in virtual time.
+describe.runIf(IS_SOAK)('with default settings', () => {
+  test.for(['250ms', '1s'])('fsyncs of %s and a low disk cost one term', async (delay, context) => {
+    const { cluster, client, leader, inject, delaySyncs, untilTraced, metrics } =
+      await start(context);
+    const term = async () => Number(/\nraftd_term (\d+)/.exec(await metrics(leader))[1]);
+    const before = await term();
+    delaySyncs(cluster.ids, delay);
+    await untilTraced(cluster.ids);
+    const lock = await client.lock('work').acquire(delay === '1s' ? { ttlMs: 20_000 } : {});
+    using writer = keepWriting((signal) => client.put('k', 'v', { signal }));
+    inject('low disk', [leader]);
+    await leaderOf(cluster, [leader]);
+    const more = writer.writes + 10;
+    await expect.poll(() => writer.writes).toBeGreaterThan(more);
+    expect([await term(), lock.held, writer.errors]).toEqual([before + 1, true, []]);
+    expect(logged(cluster.node(leader), 'leader_transfer_started')).toMatchObject([
+      { reason: 'disk_low' },
+    ]);
+    process.stdout.write(`handover with fsyncs of ${delay}: ${writer.pauseMs.toFixed(0)} ms\n`);
+    await client.transferLeadership();
+    expect(await term()).toBe(before + 2);
+  });
+
+  test('a hung leader steps down when a follower is repaired', async (context) => {
+    const { client, leader, followers, inject, delaySyncs, untilTraced, metrics } =
+      await start(context);
+    inject('hung disk', [leader, followers[0]]);
+    await untilTraced([leader, followers[0]]);
+    const written = client.put('k', 'v');
+    await expect.poll(() => metrics(leader)).toMatch(/\nraftd_pending_write_age_seconds 1[2-9]/);
+    const repairedAtMs = performance.now();
+    delaySyncs([followers[0]]);
+    await written;
+    const tookMs = performance.now() - repairedAtMs;
+    process.stdout.write(`first write after the repair: ${tookMs.toFixed(0)} ms\n`);
+    expect(await metrics(leader)).toContain('\nraftd_is_leader 0');
+  });
+
+  test('while all disks pause, HAProxy serves reads and doctor fails', async (context) => {
+    const haproxy = requireProgram(context, 'haproxy');
+    const { cluster, client, leader, inject, untilTraced, metrics, fails } = await start(context);
+    await using proxy = await startProxy('haproxy', haproxy, cluster);
+    inject('hung disk', cluster.ids);
+    await untilTraced(cluster.ids);
+    await expect(client.put('k', 'new', { timeoutMs: 1_000 })).rejects.toMatchObject({
+      code: 'OUTCOME_UNKNOWN',
+    });
+    await expect.poll(() => metrics(leader)).toMatch(/\nraftd_pending_write_age_seconds 1\d/);
+    for (const id of cluster.ids) {
+      expect(await metrics(id)).toContain('\nraftd_ready 1');
+      await using reader = await connect(proxy.endpoint);
+      expect((await reader.get('k'))?.valueText).toBe('v');
+    }
+    await fails('quorum +failed', ...cluster.ids.map((id) => `${id} +${FAULTS['hung disk']}`));
+  });
 });

@@ -24,8 +24,11 @@ export class DiskLag {
   #batches: Batch[] = [];
   readonly #clock = new RunningClock();
 
-  /** Returns the time since the followers committed what the disk lacks, if it is much slower. */
-  observe(state: Readonly<RaftState>, nowMs: number): number {
+  /**
+   * Returns the time since the followers committed what the disk lacks, if it is much slower. The
+   * followers' time may include an outage, so it excuses a lag of at most `excusedMaxMs`.
+   */
+  observe(state: Readonly<RaftState>, nowMs: number, excusedMaxMs: number): number {
     const { role, log, commitIndex, persistence, options } = state;
     const atMs = this.#clock.advance(nowMs, 2 * options.heartbeatMs);
     const storedIndex =
@@ -48,7 +51,8 @@ export class DiskLag {
     const oldest = batches[0];
     if (oldest?.committedAtMs === undefined) return 0;
     const { appendedAtMs, committedAtMs } = oldest;
-    const isSlower = atMs - appendedAtMs >= SLOWER_BY * (committedAtMs - appendedAtMs);
-    return isSlower ? atMs - committedAtMs : 0;
+    const excusedMs = Math.min((SLOWER_BY - 1) * (committedAtMs - appendedAtMs), excusedMaxMs);
+    const lagMs = atMs - committedAtMs;
+    return lagMs >= excusedMs ? lagMs : 0;
   }
 }

@@ -1,21 +1,47 @@
-import { isQuorum, lastIndex, type NodeId } from '@raftd/raft';
+import { lastIndex, type Message, type NodeId } from '@raftd/raft';
 import type { Logger } from '../ports.js';
 import type { Replica } from '../replica/replica.js';
+import type { TransferReason, TransferStart } from '../replica/transfers.js';
 import { DiskLag } from './disk-lag.js';
 import type { NodeHealth } from './node-health.js';
 import { REACHABLE_MS } from './peer-reports.js';
 
-/** A stalled leader has the longest log, so it lets the others campaign for this many timeouts. */
+/**
+ * A stalled leader has the longest log, so it lets the others campaign for this many election
+ * timeouts and writes.
+ */
 const ABSTAIN_ELECTIONS = 4;
 
-/** Gives up leadership if this node holds up work that the other voters could do. */
+/**
+ * A transfer takes four writes on its target: the one in flight, the last entries, and two for the
+ * vote. If the leader gave up before that and appended again, the target would depose it and lose.
+ */
+const TRANSFER_WRITES = 5;
+const TRANSFER_WRITES_MAX_MS = 15_000;
+
+/** A transfer delays writes, so the next waits four times its timeout, and then ever longer. */
+const RETRY_FACTOR = 4;
+const RETRY_MAX_MS = 300_000;
+
+const REASONS: Readonly<Record<TransferReason, string>> = {
+  disk_low: 'this node is short of disk space',
+  no_space: 'this node reaches too few voters with disk space',
+  snapshot_failed: 'this node cannot write snapshots',
+  shutdown: 'this node is shutting down',
+  removal: 'this node is being removed',
+  request: 'an operator has asked for it',
+};
+
+/** Decides when this node leaves leadership to another voter, and to which. */
 export class HandOver {
   readonly #replica: Replica;
   readonly #health: NodeHealth;
   readonly #log: Logger;
   readonly #diskLag = new DiskLag();
-  #transferAtMs: number | undefined;
-  #transfers = 0;
+  #shortSinceMs: number | undefined;
+  #retryAtMs = Number.NEGATIVE_INFINITY;
+  /** The transfers that this node has started by itself since another node last led. */
+  #attempts = 0;
 
   constructor(replica: Replica, health: NodeHealth, log: Logger) {
     this.#replica = replica;
@@ -25,59 +51,129 @@ export class HandOver {
 
   /** Steps down if the others commit long before this node stores, or if nothing commits. */
   ifStalled(nowMs: number): void {
+    const health = this.#health;
     const { state } = this.#replica;
     const { id, electionTimeoutMs } = state.options;
-    const lagMs = this.#diskLag.observe(state, nowMs);
+    const lagMs = this.#diskLag.observe(state, nowMs, health.diskLagMaxMs);
     if (state.role.type !== 'leader') return;
     // Only a follower that has every entry can take over at once, so wait a little longer for one.
     const patience = state.commitIndex === lastIndex(state.log) ? 1 : 1.25;
     const lags = lagMs >= patience * electionTimeoutMs && this.#replica.hearsOtherQuorum(nowMs);
-    if (!lags && !(this.#health.isBlocked && this.#successors().length > 0)) return;
-    if (lags || this.#health.isStalled(id)) {
+    if (!lags && !(health.isBlocked && health.successors().length > 0)) return;
+    if (lags || health.isStalled(id)) {
       const entries = this.#replica.pendingWrite?.entries ?? [];
       const bytes = entries.reduce((sum, { payload }) => sum + payload.length, 0);
-      const behindMs = Math.round(lags ? lagMs : this.#health.progress.waitingMs(id));
+      const behindMs = Math.round(lags ? lagMs : health.progress.waitingMs(id));
       const fields = { event: 'disk_stalled', behindMs, bytes };
       this.#log.warn(fields, 'stepping down, because the other nodes write faster');
-    } else {
-      const message = `${id} stepped down, because its entries did not reach a quorum`;
-      this.#health.problems.happened({ cause: 'link_stalled', member: id, message });
-    }
-    this.#replica.stepDown(ABSTAIN_ELECTIONS * electionTimeoutMs);
+    } else health.onLinksStalled();
+    const waitMs = ABSTAIN_ELECTIONS * (electionTimeoutMs + health.writeMs);
+    this.#replica.stepDown(waitMs, this.#ranked()[0]);
+  }
+
+  /**
+   * Leaves out the pre-votes with which a sick node would disturb an election. A node that cannot
+   * store a vote would let two candidates start, and then decide for neither. One whose entries
+   * reach nobody would win with its longer log.
+   */
+  screen(messages: readonly Message[]): readonly Message[] {
+    const health = this.#health;
+    if (health.isWriteOverdue) return messages.filter(({ type }) => type !== 'pre-vote-request');
+    if (!health.hasStalledLinks || health.successors().length === 0) return messages;
+    return messages.filter(({ type }) => type !== 'pre-vote-response');
   }
 
   /** Transfers leadership if this node is short of space, or reaches too few voters with room. */
   ifShortOfSpace(nowMs: number): void {
     const health = this.#health;
-    const { role, options, membership } = this.#replica.state;
-    const isShort = health.isShort(options.id);
-    if (role.type !== 'leader' || (!isShort && health.spaceRefusal === undefined)) {
-      this.#transferAtMs = undefined;
+    const { role, leader, state } = this.#replica;
+    if (role !== 'leader' && leader !== undefined) {
+      this.#attempts = 0;
+      this.#retryAtMs = nowMs;
+    }
+    const isShort = health.isShort(state.options.id);
+    if (role !== 'leader' || (!isShort && health.spaceRefusal === undefined)) {
+      this.#shortSinceMs = undefined;
       return;
     }
     // Wait for new reports, because the nodes may share a disk.
-    this.#transferAtMs ??= nowMs + REACHABLE_MS / 2;
-    if (nowMs < this.#transferAtMs) return;
-    const canLead = (id: NodeId): boolean =>
-      health.answers(id) && !health.isShort(id) && !health.isStalled(id);
-    const best = this.#successors().filter(canLead);
-    const targets = best.length === 0 && isShort ? membership.voters.filter(canLead) : best;
-    const to = targets[this.#transfers % targets.length];
-    if (to === undefined) return;
-    // A transfer that fails delays writes for an election timeout. The next tries another voter.
-    this.#transfers += 1;
-    this.#transferAtMs = nowMs + ABSTAIN_ELECTIONS * options.electionTimeoutMs;
-    this.#replica.transferLeadership(to);
+    this.#shortSinceMs ??= nowMs;
+    if (nowMs - this.#shortSinceMs < REACHABLE_MS / 2) return;
+    // A release that reports no health refuses all writes while any member is short of space.
+    const able = this.#able().filter(
+      (id) => !health.isShort(id) && health.reports.isHealthy(id) !== undefined,
+    );
+    const best = health.successors().filter((id) => able.includes(id));
+    if (isShort) this.#attempt('disk_low', best.length > 0 ? best : able, nowMs);
+    else this.#attempt('no_space', best, nowMs);
   }
 
-  /** The healthy voters that hear a healthy quorum without this node. */
-  #successors(): readonly NodeId[] {
-    const { membership, options } = this.#replica.state;
-    const { reports } = this.#health;
-    const counts = (id: NodeId): boolean => id !== options.id && reports.isHealthy(id) !== false;
-    return membership.voters.filter((id) => {
-      const healthy = reports.recent(id)?.health?.healthy.filter(counts) ?? [];
-      return healthy.includes(id) && isQuorum(membership, healthy);
-    });
+  onSnapshotsFailing(nowMs: number): void {
+    const targets = this.#able().filter((id) => !this.#health.hasLessRoom(id));
+    this.#attempt('snapshot_failed', targets, nowMs);
+  }
+
+  /** Starts a transfer to `wanted`, or else to the healthiest voter. */
+  transfer(reason: TransferReason, wanted?: NodeId): TransferStart {
+    const health = this.#health;
+    const voters = this.#ranked();
+    const to = wanted ?? voters[0];
+    if (to === undefined) return { refusal: 'there is no other voter' };
+    if (!voters.includes(to)) return { refusal: `${to} is not a voter or is already the leader` };
+    // A leader that is leaving needs a successor, even a sick one.
+    if (reason === 'request' && health.isStalled(to))
+      return { refusal: `${to} is not storing entries` };
+    if (reason === 'request' && health.hasLessRoom(to))
+      return { refusal: `${to} is short of disk space` };
+    const writesMs = health.answers(to) ? TRANSFER_WRITES * health.progress.writeMs(to) : 0;
+    const { electionTimeoutMs } = this.#replica.state.options;
+    const timeoutMs = Math.max(electionTimeoutMs, Math.min(writesMs, TRANSFER_WRITES_MAX_MS));
+    if (this.#replica.transferLeadership(to, timeoutMs).type === 'rejected')
+      return { refusal: 'a leadership transfer is already in progress' };
+    this.#log.info(
+      { event: 'leader_transfer_started', to, reason },
+      `transferring leadership to ${to}, because ${REASONS[reason]}`,
+    );
+    return { timeoutMs };
+  }
+
+  /** Each attempt tries another target. */
+  #attempt(reason: TransferReason, targets: readonly NodeId[], nowMs: number): void {
+    const to = targets[this.#attempts % targets.length];
+    if (to === undefined || nowMs < this.#retryAtMs) return;
+    const started = this.transfer(reason, to);
+    if ('refusal' in started) return;
+    const waitMs = RETRY_FACTOR * started.timeoutMs * 2 ** this.#attempts;
+    this.#retryAtMs = nowMs + Math.min(waitMs, RETRY_MAX_MS);
+    this.#attempts += 1;
+  }
+
+  /** The other voters that answer this leader and store its entries. */
+  #able(): readonly NodeId[] {
+    const health = this.#health;
+    const { voters } = this.#replica.membership;
+    return voters.filter((id) => health.answers(id) && !health.isStalled(id));
+  }
+
+  /** A leader's other voters: the healthiest first, and among equals the most up to date. */
+  #ranked(): readonly NodeId[] {
+    const health = this.#health;
+    const { role, membership } = this.#replica.state;
+    if (role.type !== 'leader') return [];
+    const able = this.#able();
+    const sickness = (id: NodeId): number => {
+      if (!able.includes(id)) return 3;
+      if (health.isShort(id)) return 2;
+      return health.reports.isHealthy(id) === false ? 1 : 0;
+    };
+    return role.progress
+      .filter(({ id }) => membership.voters.includes(id))
+      .sort(
+        (one, other) =>
+          sickness(one.id) - sickness(other.id) ||
+          other.match - one.match ||
+          other.contactMs - one.contactMs,
+      )
+      .map(({ id }) => id);
   }
 }

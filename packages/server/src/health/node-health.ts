@@ -1,9 +1,11 @@
 import { errorBody, type ErrorBody, type PeerReport } from '@raftd/protocol';
-import { isLogFull, isQuorum, type NodeId } from '@raftd/raft';
+import { isLogFull, isQuorum, lastIndex, type NodeId } from '@raftd/raft';
 import type { Ports } from '../ports.js';
 import type { Replica } from '../replica/replica.js';
 import type { Snapshots } from '../snapshots/snapshots.js';
 import { limitCause } from './limit-cause.js';
+import { OwnDisk } from './own-disk.js';
+import { OwnLinks } from './own-links.js';
 import { PeerReports, REACHABLE_MS } from './peer-reports.js';
 import { type Problem, Problems } from './problems.js';
 import { ReplicationProgress } from './replication-progress.js';
@@ -21,6 +23,15 @@ const SLOW_SHARE = 1 / 4;
 /** A wait of this many stall times is no longer explained by an election or by one slow write. */
 const LONG_STALLS = 3;
 
+/** An entry may wait for the write in flight and then for its own. */
+const WRITES_PER_ENTRY = 2;
+
+/** On slow disks, a stall takes this many usual writes. Storing a vote takes as long as two. */
+const STALL_WRITES = 3;
+
+/** A state that falls below this share of its size has shrunk. Sessions vary it a little. */
+const SHRUNK_SHARE = 0.99;
+
 /** A longer time between two ticks is a pause of the process. */
 const TICK_MAX_MS = 300;
 
@@ -31,7 +42,8 @@ export interface Health {
   readonly impaired: readonly NodeId[];
   /**
    * The members that are short of space. While a quorum has room, only this node is listed, because
-   * an alarm makes etcd's tools take a node for unhealthy.
+   * an alarm makes etcd's tools take a node for unhealthy. This node is also listed while it has
+   * the problem `quota_full`, unless the state has shrunk since the last refusal.
    */
   readonly spaceAlarms: readonly NodeId[];
   /** The age of this node's pending disk write, or 0. */
@@ -44,12 +56,18 @@ export interface Health {
 export class NodeHealth {
   readonly reports: PeerReports;
   readonly problems: Problems;
-  readonly progress: ReplicationProgress = new ReplicationProgress();
+  readonly progress: ReplicationProgress;
+  readonly #disk: OwnDisk;
+  readonly #links: OwnLinks;
   readonly #self: NodeId;
   readonly #ports: Ports;
   readonly #replica: Replica;
   readonly #snapshots: Snapshots;
-  readonly #stallMs: number;
+  /** The stall time of a cluster with fast disks. */
+  readonly #stallMinMs: number;
+  #quorumWriteMs = 0;
+  /** While this node's disk is stalled, the commit index when that began. */
+  #commitAtStall: number | undefined;
   readonly #clock = new RunningClock();
   /** When each condition that now holds was first seen. A pending write is its own key. */
   #since = new Map<unknown, number>();
@@ -58,6 +76,8 @@ export class NodeHealth {
   #writingMs = 0;
   #slowAtMs = Number.NEGATIVE_INFINITY;
   #neededBytes = 0;
+  #hasCaughtUp = false;
+  #usedAtRefusalBytes = 0;
   #causes: readonly string[] = [];
   #blockedAt: { readonly term: number; readonly commitIndex: number } | undefined;
   #spaceRefusal: ErrorBody | undefined;
@@ -69,9 +89,43 @@ export class NodeHealth {
     this.#ports = ports;
     this.#replica = replica;
     this.#snapshots = snapshots;
-    this.#stallMs = REDIAL_MS + 2 * electionTimeoutMs;
+    this.#stallMinMs = REDIAL_MS + 2 * electionTimeoutMs;
+    this.progress = new ReplicationProgress(this.#stallMinMs);
+    this.#disk = new OwnDisk(this.#stallMinMs);
+    this.#links = new OwnLinks(id, ports.peers);
     this.reports = new PeerReports(id, ports);
     this.problems = new Problems(ports.log);
+  }
+
+  /** How long a write usually takes on this node or, if that is longer, on a leader's quorum. */
+  get writeMs(): number {
+    return Math.max(this.#disk.usualMs, this.#quorumWriteMs);
+  }
+
+  /** How long this node's disk may be behind an equally fast one. */
+  get diskLagMaxMs(): number {
+    return Math.max(this.#stallMinMs, WRITES_PER_ENTRY * this.#disk.usualMs);
+  }
+
+  /** Whether the pending log write has taken an election timeout, and much longer than usual. */
+  get isWriteOverdue(): boolean {
+    const { pendingWrite, state } = this.#replica;
+    const usualMs = WRITES_PER_ENTRY * this.#disk.usualMs;
+    return this.#disk.ageOf(pendingWrite) >= Math.max(state.options.electionTimeoutMs, usualMs);
+  }
+
+  /** Whether this node stepped down for its links, and large messages still reach no quorum. */
+  get hasStalledLinks(): boolean {
+    return this.#links.areStalled;
+  }
+
+  get #stallMs(): number {
+    const forDisksMs = Math.min(STALL_WRITES * this.writeMs, this.#longStallMs);
+    return Math.max(this.#stallMinMs, forDisksMs);
+  }
+
+  get #longStallMs(): number {
+    return LONG_STALLS * this.#stallMinMs;
   }
 
   /** Whether this node leads, and its entries make no progress toward a quorum. */
@@ -100,15 +154,57 @@ export class NodeHealth {
     return Math.max(this.progress.waitingMs(id), this.#writingMsOf(id)) >= this.#stallMs;
   }
 
+  /** Whether the member is short of space although this node is not. */
+  hasLessRoom(id: NodeId): boolean {
+    return this.isShort(id) && !this.isShort(this.#self);
+  }
+
+  /** The healthy voters that hear a healthy quorum without this node. */
+  successors(): readonly NodeId[] {
+    const { membership } = this.#replica;
+    const { reports } = this;
+    const counts = (id: NodeId): boolean => id !== this.#self && reports.isHealthy(id) !== false;
+    return membership.voters.filter((id) => {
+      const healthy = reports.recent(id)?.health?.healthy.filter(counts) ?? [];
+      return healthy.includes(id) && isQuorum(membership, healthy);
+    });
+  }
+
   /** Whether this node leads, and the peer has answered it within an election timeout. */
   answers(id: NodeId): boolean {
     return this.#silentMs(id) <= this.#replica.state.options.electionTimeoutMs;
   }
 
-  /** Why this node cannot finish writes. */
+  /** Why this node cannot finish writes, if the others can. Otherwise it is needed for reads. */
   notReady(): string | undefined {
-    if (this.#writingMs >= this.#stallMs) return this.#diskStalled(this.#self).message;
-    return this.isBlocked ? this.#withCauses(NO_PROGRESS) : undefined;
+    const isDiskStalled = this.#commitAtStall !== undefined;
+    if (!(isDiskStalled || this.isBlocked) || !this.#othersWork()) return undefined;
+    return isDiskStalled ? this.#diskStalled(this.#self).message : this.#withCauses(NO_PROGRESS);
+  }
+
+  /**
+   * Whether this node is up to date, or is a follower that waits only for its disk while the other
+   * voters do no better.
+   */
+  keepsUp(monotonicMs: number): boolean {
+    const replica = this.#replica;
+    if (replica.isUpToDate(monotonicMs)) return true;
+    const { role, options, persistence } = replica.state;
+    const leader = role.type === 'follower' ? role.leader : undefined;
+    // A node that has not caught up since it started may be far behind.
+    if (leader === undefined || !this.#hasCaughtUp || replica.isRestoring) return false;
+    return (
+      monotonicMs - leader.contactMs < options.electionTimeoutMs &&
+      leader.commitBound <= leader.matchedIndex &&
+      replica.appliedIndex === persistence.durableIndex &&
+      !this.#othersWork()
+    );
+  }
+
+  /** Slow disks never report that they are healthy, but their commits show that they work. */
+  #othersWork(): boolean {
+    const { commitIndex } = this.#replica;
+    return commitIndex > (this.#commitAtStall ?? commitIndex) || this.successors().length > 0;
   }
 
   /** Adds the members' problems to an error that they may have caused. */
@@ -118,10 +214,14 @@ export class NodeHealth {
 
   summary(): Health {
     const alarming = this.#spaceRefusal === undefined ? [this.#self] : this.#members();
+    const problems = this.problems.list();
+    const isAtQuota =
+      problems.some(({ cause }) => cause === 'quota_full') &&
+      this.#ports.machine.memoryUse().total >= SHRUNK_SHARE * this.#usedAtRefusalBytes;
     return {
-      problems: this.problems.list(),
+      problems,
       impaired: this.#members().filter((id) => this.isShort(id) || this.isStalled(id)),
-      spaceAlarms: alarming.filter((id) => this.isShort(id)),
+      spaceAlarms: alarming.filter((id) => this.isShort(id) || (isAtQuota && id === this.#self)),
       pendingWriteMs: Math.round(this.#writingMs),
       uncommittedMs: Math.round(this.progress.uncommittedMs),
     };
@@ -132,10 +232,22 @@ export class NodeHealth {
     if (report.health?.receivingFrom.includes(this.#self)) this.progress.moved(from);
   }
 
+  onReceiving(from: NodeId, bytes: number): void {
+    const { term, state } = this.#replica;
+    this.reports.onReceiving(from, bytes, `${term} ${lastIndex(state.log)}`);
+  }
+
+  /** Called when this leader steps down because its entries do not reach a quorum. */
+  onLinksStalled(): void {
+    this.#links.onStall();
+    this.problems.happened(this.#linksStalled());
+  }
+
   /** Called with each error that a client is sent. */
   onRefusal(error: ErrorBody): void {
     const cause = limitCause(error);
     if (cause === undefined) return;
+    if (cause === 'quota_full') this.#usedAtRefusalBytes = this.#ports.machine.memoryUse().total;
     const message = `a request was refused: ${error.message}`;
     this.problems.happened({ cause, member: this.#self, message });
   }
@@ -147,6 +259,9 @@ export class NodeHealth {
     this.#since = new Map();
     const members = this.#members();
     this.progress.observe(this.#replica.state, this.#nowMs);
+    this.#hasCaughtUp ||= this.#replica.isUpToDate(monotonicMs);
+    this.#measureQuorum();
+    this.#links.observe(this.#replica.membership, this.#nowMs);
     this.#measureDisk(members);
     const ofMembers = members.flatMap((id) => this.#problemsOf(id));
     this.#causes = ofMembers.map(({ message }) => message);
@@ -154,16 +269,33 @@ export class NodeHealth {
     this.problems.observe([...ofMembers, ...ofQuorum.filter((one) => !!one)], this.#nowMs);
   }
 
+  /** Takes the write time of the slowest voter that commits depend on. */
+  #measureQuorum(): void {
+    const { membership, role } = this.#replica;
+    const active = membership.voters.filter((id) => id === this.#self || this.answers(id));
+    const times = active.map((id) => this.progress.writeMs(id)).sort((one, other) => one - other);
+    const needed = Math.floor(membership.voters.length / 2);
+    this.#quorumWriteMs = role === 'leader' ? (times[needed] ?? 0) : 0;
+  }
+
   #measureDisk(members: readonly NodeId[]): void {
-    const writes = [this.#replica.pendingWrite, this.#snapshots.pendingWrite];
-    const writingMs = Math.max(...writes.map((write) => (write ? this.#lastedMs(write) : 0)));
+    const { pendingWrite, state, commitIndex } = this.#replica;
+    const ofSnapshot = this.#snapshots.pendingWrite;
+    this.#disk.observe(pendingWrite, state, this.#nowMs);
+    const writingMs = Math.max(
+      this.#disk.ageOf(pendingWrite),
+      ofSnapshot ? this.#lastedMs(ofSnapshot) : 0,
+    );
     this.#writingMs = writingMs;
+    this.#commitAtStall =
+      writingMs < this.#stallMs ? undefined : (this.#commitAtStall ?? commitIndex);
     // All members have the same state, so they need the same space.
     this.#neededBytes = this.#ports.machine.sizeBytes + this.#snapshots.logCapBytes + SPARE_BYTES;
-    if (writingMs >= SLOW_SHARE * this.#stallMs || isLogFull(this.#replica.state))
+    if (writingMs >= SLOW_SHARE * this.#stallMinMs || isLogFull(state))
       this.#slowAtMs = this.#nowMs;
     // A slow disk must not look healthy between two writes.
-    const isHealthy = this.#nowMs - this.#slowAtMs >= this.#stallMs && !this.isShort(this.#self);
+    const isPrompt = this.#nowMs - this.#slowAtMs >= this.#stallMinMs;
+    const isHealthy = isPrompt && !this.isShort(this.#self) && !this.#links.areStalled;
     this.reports.observe(this.#nowMs, members, { writingMs, isHealthy });
   }
 
@@ -188,7 +320,13 @@ export class NodeHealth {
       const message = `heartbeats from ${this.#self} reach ${member}, but entries do not`;
       problems.push({ cause: 'link_stalled', member, message });
     }
+    if (member === this.#self && this.#links.areStalled) problems.push(this.#linksStalled());
     return problems;
+  }
+
+  #linksStalled(): Problem {
+    const message = `${this.#self} stepped down, because its entries did not reach a quorum`;
+    return { cause: 'link_stalled', member: this.#self, message };
   }
 
   #diskStalled(member: NodeId): Problem {
@@ -208,7 +346,7 @@ export class NodeHealth {
     this.#spaceRefusal = errorBody('QUOTA_EXCEEDED', message, { id });
     // A follower may reach fewer voters than the leader does.
     if (this.#replica.role !== 'leader') return undefined;
-    return { cause: 'no_space', member: this.#self, message };
+    return { cause: 'no_space', member: id, message };
   }
 
   #checkProgress(): Problem | undefined {
@@ -221,15 +359,15 @@ export class NodeHealth {
     this.#blockedAt = isBlockedFor(this.#stallMs) ? { term, commitIndex } : undefined;
     if (this.#blockedAt === undefined) return undefined;
     const message = this.#withCauses(NO_PROGRESS);
-    const isLong = isBlockedFor(LONG_STALLS * this.#stallMs);
+    const isLong = isBlockedFor(this.#longStallMs);
     this.#progressRefusal = isLong ? errorBody('UNAVAILABLE', message) : undefined;
     return { cause: 'no_progress', member: this.#self, message };
   }
 
   #checkLeader(monotonicMs: number): Problem | undefined {
-    if (this.#replica.isUpToDate(monotonicMs)) return undefined;
+    if (this.keepsUp(monotonicMs)) return undefined;
     const cause = this.#replica.leader === undefined ? 'no_leader' : 'catching_up';
-    if (this.#lastedMs(cause) < LONG_STALLS * this.#stallMs) return undefined;
+    if (this.#lastedMs(cause) < this.#longStallMs) return undefined;
     const state = cause === 'no_leader' ? 'knows no leader' : 'is catching up';
     return { cause, member: this.#self, message: `${this.#self} ${state}` };
   }

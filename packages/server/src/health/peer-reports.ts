@@ -26,6 +26,8 @@ export class PeerReports {
   /** Each member's last report. It is kept, because it may explain why the member has exited. */
   readonly #heard = new Map<NodeId, { readonly report: PeerReport; readonly atMs: number }>();
   readonly #receivingFrom = new Set<NodeId>();
+  /** The most that has arrived of a frame from each peer, since the log last changed. */
+  readonly #arrived = new Map<NodeId, { readonly logEnd: string; readonly bytes: number }>();
   #own: OwnHealth = { writingMs: 0, isHealthy: true };
   #freeBytes: number | undefined;
   #checked: StateCheck | undefined;
@@ -96,7 +98,16 @@ export class PeerReports {
     this.#send();
   }
 
-  onReceiving(from: NodeId): void {
+  /** `bytes` of a frame have arrived. Those that are sent again after a redial are no progress. */
+  onReceiving(from: NodeId, bytes: number, logEnd: string): void {
+    const arrived = this.#arrived.get(from);
+    if (arrived?.logEnd === logEnd && bytes <= arrived.bytes) return;
+    this.#arrived.set(from, { logEnd, bytes });
+    this.#receivingFrom.add(from);
+  }
+
+  onSnapshotPart(from: NodeId): void {
+    this.#arrived.delete(from);
     this.#receivingFrom.add(from);
   }
 

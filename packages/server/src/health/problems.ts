@@ -62,6 +62,7 @@ export class Problems {
     const key = `${cause} ${member}`;
     const known = this.#current.get(key);
     if (known === undefined) this.#log.warn({ event: 'problem_started', cause, member }, message);
-    this.#current.set(key, { problem, sinceMs: known?.sinceMs ?? this.#nowMs, untilMs });
+    const sinceMs = known?.sinceMs ?? this.#nowMs;
+    this.#current.set(key, { problem, sinceMs, untilMs: Math.max(untilMs, known?.untilMs ?? 0) });
   }
 }

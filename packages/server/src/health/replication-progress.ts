@@ -1,4 +1,5 @@
 import { lastIndex, type NodeId, type RaftState } from '@raftd/raft';
+import { nextWriteMs } from './write-time.js';
 
 interface Track {
   match: number;
@@ -6,6 +7,7 @@ interface Track {
   probed: number;
   /** When the member last had every entry, or came closer to that. */
   movedAtMs: number;
+  writeMs: number;
 }
 
 /** Measures how long a leader's entries have waited. On other nodes, all times are 0. */
@@ -15,6 +17,11 @@ export class ReplicationProgress {
   readonly #byId = new Map<NodeId, Track>();
   #uncommitted: { readonly lastIndex: number; readonly atMs: number }[] = [];
   #nowMs = 0;
+  readonly #riseMaxMs: number;
+
+  constructor(riseMaxMs: number) {
+    this.#riseMaxMs = riseMaxMs;
+  }
 
   /** The age of the oldest uncommitted entry. */
   get uncommittedMs(): number {
@@ -24,6 +31,11 @@ export class ReplicationProgress {
   /** How long the member has lacked entries without coming closer to storing them. */
   waitingMs(id: NodeId): number {
     return this.#nowMs - (this.#byId.get(id)?.movedAtMs ?? this.#nowMs);
+  }
+
+  /** How long the member usually takes to store more entries. */
+  writeMs(id: NodeId): number {
+    return this.#byId.get(id)?.writeMs ?? 0;
   }
 
   /** The member has received more of a large frame or a snapshot. */
@@ -52,7 +64,14 @@ export class ReplicationProgress {
     { id, match, next }: { readonly id: NodeId; readonly match: number; readonly next: number },
     last: number,
   ): void {
-    const track = this.#tracks.get(key) ?? { match, probed: next, movedAtMs: this.#nowMs };
+    const track = this.#tracks.get(key) ?? {
+      match,
+      probed: next,
+      movedAtMs: this.#nowMs,
+      writeMs: 0,
+    };
+    if (match > track.match)
+      track.writeMs = nextWriteMs(track.writeMs, this.#nowMs - track.movedAtMs, this.#riseMaxMs);
     if (match === last || match > track.match || next < track.probed) track.movedAtMs = this.#nowMs;
     track.match = match;
     track.probed = Math.min(track.probed, next);

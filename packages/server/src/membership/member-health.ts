@@ -10,11 +10,17 @@ const CAUGHT_UP_ENTRIES = 1_000;
  */
 export type Liveness = 'alive' | 'silent' | 'unheard';
 
-/** The leader's view of member health, used to validate membership changes. */
-export interface MemberHealth {
-  livenessOf(id: NodeId): Liveness;
-  /** Whether the member stores no entries, although it may be alive. */
+/** The faults that a member can have although it is alive. */
+export interface MemberSickness {
+  /** Whether the member stores no entries. */
   isStalled(id: NodeId): boolean;
+  /** Whether the member is short of disk space although the leader is not. */
+  hasLessRoom(id: NodeId): boolean;
+}
+
+/** The leader's view of member health, used to validate membership changes. */
+export interface MemberHealth extends MemberSickness {
+  livenessOf(id: NodeId): Liveness;
   /** Whether the member is replicating and close to the commit index (§4.2.1). */
   isCaughtUp(id: NodeId): boolean;
 }
@@ -23,13 +29,14 @@ export interface MemberHealth {
 export function memberHealth(
   state: Readonly<RaftState>,
   nowMs: number,
-  isStalled: MemberHealth['isStalled'],
+  sickness: MemberSickness,
 ): MemberHealth {
   const { role, options, commitIndex } = state;
   const progressOf = (id: NodeId) =>
     role.type === 'leader' ? role.progress.find((progress) => progress.id === id) : undefined;
   return {
-    isStalled,
+    isStalled: (id) => sickness.isStalled(id),
+    hasLessRoom: (id) => sickness.hasLessRoom(id),
     livenessOf: (id) => {
       if (id === options.id) return 'alive';
       const progress = progressOf(id);
@@ -42,7 +49,7 @@ export function memberHealth(
     },
     isCaughtUp: (id) => {
       const progress = progressOf(id);
-      if (progress?.flow.type !== 'replicate' || isStalled(id)) return false;
+      if (progress?.flow.type !== 'replicate' || sickness.isStalled(id)) return false;
       return progress.match >= commitIndex - CAUGHT_UP_ENTRIES;
     },
   };

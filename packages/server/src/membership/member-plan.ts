@@ -52,9 +52,9 @@ export function planPromotion(
   return ready === undefined ? undefined : promoted(configuration, ready);
 }
 
-/** A new voter enlarges the quorum immediately, so it must be alive and caught up (R-040). */
+/** A new voter enlarges the quorum immediately, so it must be healthy and caught up (R-040). */
 function isReady({ id }: ConfigurationMember, health: MemberHealth): boolean {
-  return health.livenessOf(id) === 'alive' && health.isCaughtUp(id);
+  return health.livenessOf(id) === 'alive' && health.isCaughtUp(id) && !health.hasLessRoom(id);
 }
 
 /**
@@ -175,6 +175,7 @@ function keepQuorum(configuration: Configuration, health: MemberHealth): MemberP
 
 function notReady({ id, incarnation }: ConfigurationMember, health: MemberHealth): string {
   if (incarnation === '') return `${id} has not joined yet`;
+  if (health.hasLessRoom(id)) return `${id} is short of disk space`;
   const isAlive = health.livenessOf(id) === 'alive';
   return isAlive ? `${id} has not caught up` : `${id} is not responding`;
 }

@@ -27,6 +27,8 @@ export interface MemberRequestsParts {
   readonly replica: ChangedMembership;
   readonly health: () => MemberHealth;
   readonly featureLevel: () => number;
+  /** The highest level that a member supports, if it has connected since this node started. */
+  readonly announcedLevel: (id: NodeId) => number | undefined;
   /** Transfers leadership and reports whether that succeeded. */
   readonly handOver: (done: (handedOver: boolean) => void) => void;
   /** The error that redirects a client to the new leader. */
@@ -69,8 +71,8 @@ export class MemberRequests {
 
   /** Replies once the requested configuration is committed, even if another request proposed it. */
   change(connection: Connection, requestId: number, change: MemberChange): void {
-    const { featureLevel, replica, health } = this.#parts;
-    if (featureLevel() < CONFIGURATIONS_FROM_LEVEL) {
+    const { replica, health } = this.#parts;
+    if (!this.#isSupported()) {
       connection.replyError(requestId, TOO_OLD);
       return;
     }
@@ -115,6 +117,18 @@ export class MemberRequests {
     for (const { connection, requestId } of waiting) {
       connection.replyError(requestId, OUTCOME_UNKNOWN);
     }
+  }
+
+  /**
+   * The cluster's level rises only once every member has connected. A founder that was lost before
+   * that never will, and it takes a change to replace it. So only the others' levels count.
+   */
+  #isSupported(): boolean {
+    const { featureLevel, announcedLevel, replica } = this.#parts;
+    if (featureLevel() >= CONFIGURATIONS_FROM_LEVEL) return true;
+    return replica.membership.configuration.members
+      .map(({ id }) => announcedLevel(id))
+      .every((level) => level === undefined || level >= CONFIGURATIONS_FROM_LEVEL);
   }
 
   #await(connection: Connection, requestId: number): void {

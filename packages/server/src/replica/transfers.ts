@@ -1,5 +1,5 @@
-import { errorBody, type ErrorBody } from '@raftd/protocol';
-import type { NodeId, Term, TransferRequested } from '@raftd/raft';
+import { errorBody } from '@raftd/protocol';
+import type { NodeId, Term } from '@raftd/raft';
 import type { Timers } from '../ports.js';
 import type { Connection } from '../requests/connections.js';
 
@@ -8,13 +8,29 @@ export interface TransferredLeadership {
   readonly leader: NodeId | undefined;
   /** Whether a transfer is in progress. */
   readonly isTransferring: boolean;
-  transferLeadership(to: NodeId | undefined): TransferRequested;
 }
+
+export type TransferReason =
+  | 'disk_low'
+  | 'no_space'
+  | 'snapshot_failed'
+  | 'shutdown'
+  | 'removal'
+  | 'request';
+
+/** How long the target has to start its election, or why no transfer has started. */
+export type TransferStart = { readonly timeoutMs: number } | { readonly refusal: string };
+
+export type StartTransfer = (reason: TransferReason, to?: NodeId) => TransferStart;
+
+/** The wait for a result, in timeouts of the transfer. It allows for an election if that fails. */
+const RESULT_TIMEOUTS = 3;
+
+/** A shutdown waits less, because process managers often kill a process after ten seconds. */
+const SHUTDOWN_WAIT_MAX_MS = 5_000;
 
 /** The new leader and its term, or undefined if the transfer failed. */
 type Successor = { readonly id: NodeId; readonly term: Term } | undefined;
-
-type Rejected = Extract<TransferRequested, { readonly type: 'rejected' }>;
 
 interface Waiting {
   readonly fromTerm: Term;
@@ -27,23 +43,14 @@ export class Transfers {
   readonly #self: NodeId;
   readonly #replica: TransferredLeadership;
   readonly #timers: Timers;
-  readonly #timeoutMs: number;
+  readonly #start: StartTransfer;
   readonly #waiting = new Set<Waiting>();
 
-  constructor(
-    self: NodeId,
-    replica: TransferredLeadership,
-    timers: Timers,
-    /**
-     * How long to wait for a transfer's result. It is longer than Raft's own transfer timeout, to
-     * allow for an election if the target fails.
-     */
-    timeoutMs: number,
-  ) {
+  constructor(self: NodeId, replica: TransferredLeadership, timers: Timers, start: StartTransfer) {
     this.#self = self;
     this.#replica = replica;
     this.#timers = timers;
-    this.#timeoutMs = timeoutMs;
+    this.#start = start;
   }
 
   /** Whether a transfer is waiting for its result. */
@@ -53,12 +60,12 @@ export class Transfers {
 
   /** Handles an operator's transfer request on the leader. */
   request(connection: Connection, requestId: number, to: NodeId | undefined): void {
-    const requested = this.#replica.transferLeadership(to);
-    if (requested.type === 'rejected') {
-      connection.replyError(requestId, refusal(requested.code, to));
+    const started = this.#start('request', to);
+    if ('refusal' in started) {
+      connection.replyError(requestId, errorBody('TRANSFER_FAILED', started.refusal));
       return;
     }
-    this.#await((successor) => {
+    this.#await(RESULT_TIMEOUTS * started.timeoutMs, (successor) => {
       if (successor === undefined) connection.replyError(requestId, TIMED_OUT);
       else {
         const { term, id } = successor;
@@ -68,13 +75,16 @@ export class Transfers {
   }
 
   /**
-   * Transfers to the most up-to-date voter. Calls `done` immediately if this node is not the leader
+   * Transfers to the healthiest voter. Calls `done` immediately if this node is not the leader
    * or is the only voter.
    */
-  handOver(done: (successor: Successor) => void): void {
-    this.#replica.transferLeadership(undefined);
-    if (this.#replica.isTransferring) this.#await(done);
-    else done(undefined);
+  handOver(reason: 'shutdown' | 'removal', done: (successor: Successor) => void): void {
+    const started = this.#start(reason);
+    if (!this.#replica.isTransferring) return done(undefined);
+    // If none has started, an earlier transfer is in progress.
+    const waitMs =
+      'refusal' in started ? SHUTDOWN_WAIT_MAX_MS : RESULT_TIMEOUTS * started.timeoutMs;
+    this.#await(reason === 'shutdown' ? Math.min(waitMs, SHUTDOWN_WAIT_MAX_MS) : waitMs, done);
   }
 
   /**
@@ -103,9 +113,9 @@ export class Transfers {
    * Waits for the transfer's result. Uses a timer instead of comparing clock readings, so that the
    * wait ends even if the clock does not advance.
    */
-  #await(done: Waiting['done']): void {
+  #await(waitMs: number, done: Waiting['done']): void {
     const giveUp = (): void => this.#settle(waiting, undefined);
-    const cancelTimer = this.#timers.after(this.#timeoutMs, giveUp);
+    const cancelTimer = this.#timers.after(waitMs, giveUp);
     const waiting: Waiting = { fromTerm: this.#replica.term, done, cancelTimer };
     this.#waiting.add(waiting);
   }
@@ -115,15 +125,6 @@ export class Transfers {
     waiting.cancelTimer();
     waiting.done(successor);
   }
-}
-
-function refusal(code: Rejected['code'], to: NodeId | undefined): ErrorBody {
-  if (code === 'TRANSFERRING') {
-    return errorBody('TRANSFER_FAILED', 'a leadership transfer is already in progress');
-  }
-  const message =
-    to === undefined ? 'there is no other voter' : `${to} is not a voter or is already the leader`;
-  return errorBody('TRANSFER_FAILED', message);
 }
 
 const TIMED_OUT = errorBody('TRANSFER_FAILED', 'the leadership transfer timed out');

@@ -1,12 +1,13 @@
 import { type ClientRequest, errorBody, type ErrorBody, type LeaderHint } from '@raftd/protocol';
-import type { ClusterIdentity, NodeId } from '@raftd/raft';
-import { memberHealth } from '../membership/member-health.js';
+import type { ClusterIdentity } from '@raftd/raft';
+import { memberHealth, type MemberSickness } from '../membership/member-health.js';
 import { MemberRequests } from '../membership/member-requests.js';
+import type { PeerAnnouncements } from '../membership/peer-announcements.js';
 import type { ServerOptions } from '../options.js';
 import type { Ports } from '../ports.js';
 import type { Replica } from '../replica/replica.js';
 import type { StateChecks } from '../replica/state-checks.js';
-import { Transfers } from '../replica/transfers.js';
+import { type StartTransfer, Transfers } from '../replica/transfers.js';
 import { Backups } from '../snapshots/backups.js';
 import type { Connection } from './connections.js';
 import { notLeader } from './error-bodies.js';
@@ -25,7 +26,9 @@ export interface AdministrationParts {
   readonly identity: ClusterIdentity;
   readonly replica: Replica;
   readonly checks: StateChecks;
-  readonly isStalled: (id: NodeId) => boolean;
+  readonly health: MemberSickness;
+  readonly announcements: PeerAnnouncements;
+  readonly startTransfer: StartTransfer;
   /** Whether this node is the leader and accepts commands. */
   readonly isServing: () => boolean;
   /** Whether this node has caught up since it started and is not restoring a snapshot. */
@@ -37,18 +40,6 @@ export interface AdministrationParts {
   readonly otherLeader: () => LeaderHint | undefined;
 }
 
-/**
- * How many election timeouts to wait for a leadership transfer. This leaves time for a new election
- * if the target fails.
- */
-const TRANSFER_ELECTIONS = 3;
-
-/**
- * The longest wait for a leadership transfer. It is short because shutdown waits for a transfer,
- * and process managers often kill a process after ten seconds.
- */
-const TRANSFER_MAX_MS = 5_000;
-
 /** Routes membership, leadership transfer, backup and state check requests. */
 export class Administration {
   readonly #parts: AdministrationParts;
@@ -58,17 +49,18 @@ export class Administration {
 
   constructor(parts: AdministrationParts) {
     const { options, ports, identity, replica } = parts;
-    const { id, electionTimeoutMs, limits } = options;
-    const timeoutMs = Math.min(TRANSFER_ELECTIONS * electionTimeoutMs, TRANSFER_MAX_MS);
+    const { id, limits } = options;
     this.#parts = parts;
-    this.#transfers = new Transfers(id, replica, ports.timers, timeoutMs);
+    this.#transfers = new Transfers(id, replica, ports.timers, parts.startTransfer);
     this.#members = new MemberRequests({
       self: id,
       identity,
       replica,
-      health: () => memberHealth(replica.state, ports.clock.monotonicMs(), parts.isStalled),
+      health: () => memberHealth(replica.state, ports.clock.monotonicMs(), parts.health),
       featureLevel: () => ports.machine.featureLevel,
-      handOver: (done) => this.#transfers.handOver((successor) => done(successor !== undefined)),
+      announcedLevel: (member) => parts.announcements.of(member)?.featureLevel,
+      handOver: (done) =>
+        this.#transfers.handOver('removal', (successor) => done(successor !== undefined)),
       notLeader: () => notLeader(parts.otherLeader()),
     });
     this.#backups = new Backups(ports, limits.backupsMax, () => replica.snapshotPoint());
@@ -111,7 +103,7 @@ export class Administration {
    * wait for an election timeout. Calls `done` once.
    */
   handOver(done: () => void): void {
-    this.#transfers.handOver(done);
+    this.#transfers.handOver('shutdown', done);
   }
 
   /**

@@ -17,8 +17,6 @@ export interface CompactedLog {
   snapshotPoint(): Snapshot | undefined;
   compact(snapshot: Snapshot): void;
   limitLog(bytes: number): void;
-  /** Transfers leadership to the most up-to-date voter. Does nothing on a follower. */
-  transferLeadership(to: undefined): unknown;
 }
 
 /** The leader rejects commands once the log reaches this multiple of the snapshot threshold. */
@@ -84,6 +82,7 @@ export class SnapshotMaker {
   readonly #limits: ServerLimits;
   readonly #replica: CompactedLog;
   readonly #history: Pick<NodeHistory, 'flush'>;
+  readonly #onFailing: () => void;
   readonly #budget: TurnBudget;
   #pending: PendingSnapshot | undefined;
   #retryAtMs = 0;
@@ -95,7 +94,9 @@ export class SnapshotMaker {
     limits: ServerLimits,
     replica: CompactedLog,
     history: Pick<NodeHistory, 'flush'>,
+    onFailing: () => void,
   ) {
+    this.#onFailing = onFailing;
     this.#machine = ports.machine;
     this.#storage = ports.storage;
     this.#timers = ports.timers;
@@ -237,7 +238,7 @@ export class SnapshotMaker {
       'failed to save a snapshot',
     );
     const isUrgent = this.#replica.logBytes >= TRANSFER_FACTOR * this.thresholdBytes;
-    if (isUrgent) this.#replica.transferLeadership(undefined);
+    if (isUrgent) this.#onFailing();
   }
 
   #end(): void {

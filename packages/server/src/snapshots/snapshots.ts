@@ -16,6 +16,8 @@ export interface SnapshotsHandlers {
   readonly onRestored: (snapshot: Snapshot) => void;
   /** A part of a snapshot has arrived. */
   readonly onReceiving: (from: MemberAddress['id']) => void;
+  /** Snapshots cannot be written, and the log is near its size limit. */
+  readonly onFailing: () => void;
   readonly onFault: (fault: NodeFault) => void;
   readonly history: NodeHistory;
 }
@@ -30,7 +32,7 @@ export class Snapshots {
 
   constructor(ports: Ports, limits: ServerLimits, replica: Replica, handlers: SnapshotsHandlers) {
     this.#ports = ports;
-    this.#maker = new SnapshotMaker(ports, limits, replica, handlers.history);
+    this.#maker = new SnapshotMaker(ports, limits, replica, handlers.history, handlers.onFailing);
     this.#history = handlers.history;
     this.#restorer = new SnapshotRestorer(ports, handlers);
     const install = (snapshot: Snapshot): void => replica.installSnapshot(snapshot);

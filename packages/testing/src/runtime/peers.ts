@@ -87,6 +87,10 @@ export class VirtualPeers implements PeerTransport {
     }
   }
 
+  probe(to: NodeId, onArrived: () => void): void {
+    this.#deliver(to, () => this.process.run(onArrived));
+  }
+
   /** Fails, so that a partition between a client and a node cannot be bypassed. */
   readonly dialClient: PeerTransport['dialClient'] = ({ id }, _hello, handlers) => {
     const error = errorBody('UNAVAILABLE', `cannot relay to ${id} in a test cluster`, { id });

@@ -13,6 +13,7 @@ import {
   type Welcome,
   type WireLimits,
 } from '@raftd/protocol';
+import { watchFrameProgress } from '../sockets/frame-progress.js';
 import { endError, FrameSocket, type SocketEnd } from '../sockets/frame-socket.js';
 import { KeepAlive } from '../sockets/keep-alive.js';
 import { pendingLookup } from '../peers/resolver.js';
@@ -49,7 +50,7 @@ export interface ClientDial {
   setPaused(isPaused: boolean): void;
   /** Why the connection is not up yet, if the transport knows. */
   waitingFor(): string | undefined;
-  /** Whether more of a frame that is still unfinished has arrived since the last call. */
+  /** Whether more of an unfinished frame has arrived, here or at the node, since the last call. */
   isReceiving(): boolean;
 }
 
@@ -88,9 +89,9 @@ class OutboundClient implements ClientDial {
   /** The error from the server's goodbye frame. */
   #goodbye: ErrorBody | undefined;
   /** The underlying TCP socket, once connected. */
-  #stream: Pick<Socket, 'unref' | 'bytesRead'> | undefined;
-  /** Its `bytesRead` at the last frame, ping, pong or call of `isReceiving`. */
-  #bytesSeen = 0;
+  #stream: Pick<Socket, 'unref'> | undefined;
+  /** Whether a part of a frame or a receipt has arrived since the last frame or `isReceiving`. */
+  #hasProgress = false;
   #isUnref = false;
   /** Reading stops while the caller, or `BYTES_PER_TURN`, has paused it. */
   readonly #pauses = { caller: false, frame: false };
@@ -101,7 +102,7 @@ class OutboundClient implements ClientDial {
     const { address, settings, timers } = options;
     socket.on('upgrade', ({ socket: stream }) => {
       this.#stream = stream;
-      this.#bytesSeen = stream.bytesRead;
+      socket.once('open', () => watchFrameProgress(socket, stream, () => this.#heard(true)));
       if (this.#isUnref) stream.unref();
     });
     socket.on('unexpected-response', (request, response) => this.#onRefused(request, response));
@@ -112,7 +113,7 @@ class OutboundClient implements ClientDial {
       goodbye: undefined,
       onOpen: () => this.#send(options.hello),
       onBytes: (bytes) => this.#onBytes(bytes),
-      onBeat: () => this.#heard(),
+      onBeat: ({ length }) => this.#heard(this.#hasProgress || length > 0),
       onClosed: (end) => this.#onClosed(end),
     });
     this.#cancelHandshake = timers.after(settings.handshakeTimeoutMs, () => {
@@ -154,13 +155,13 @@ class OutboundClient implements ClientDial {
   }
 
   isReceiving(): boolean {
-    const hasMore = (this.#stream?.bytesRead ?? 0) > this.#bytesSeen;
-    if (hasMore) this.#heard();
-    return hasMore;
+    const hasProgress = this.#hasProgress;
+    this.#hasProgress = false;
+    return hasProgress;
   }
 
-  #heard(): void {
-    this.#bytesSeen = this.#stream?.bytesRead ?? 0;
+  #heard(hasProgress: boolean): void {
+    this.#hasProgress = hasProgress;
     this.#keepAlive?.heard();
   }
 
@@ -169,7 +170,7 @@ class OutboundClient implements ClientDial {
   }
 
   #onBytes(bytes: Uint8Array): void {
-    this.#heard();
+    this.#heard(false);
     this.#bytesSincePause += bytes.length;
     if (this.#bytesSincePause >= BYTES_PER_TURN && this.#options.node !== undefined) {
       this.#bytesSincePause = 0;

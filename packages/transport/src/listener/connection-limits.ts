@@ -34,6 +34,10 @@ export class ConnectionLimits {
     this.#log = log;
   }
 
+  get clients(): number {
+    return this.#clients;
+  }
+
   /** Counts a new TCP socket. Returns false if it had to be closed. */
   open(socket: Socket): boolean {
     const slot: Slot = { id: idOf(socket), socket, client: undefined };

@@ -94,6 +94,8 @@ export interface Listener {
    * All callers without a login count as one user.
    */
   admit(socket: Socket, user: string | undefined): ErrorBody | undefined;
+  /** The connections that count as clients, and their limit. */
+  clients(): { readonly count: number; readonly limit: number };
   /** Ends every connection with SHUTTING_DOWN. */
   close(done: () => void): void;
 }
@@ -206,6 +208,10 @@ class NodeListener implements Listener {
 
   admit(socket: Socket, user: string | undefined): ErrorBody | undefined {
     return this.#limits.admitClient(socket, user ?? '', false);
+  }
+
+  clients(): ReturnType<Listener['clients']> {
+    return { count: this.#limits.clients, limit: this.#options.settings.clientConnectionsMax };
   }
 
   close(done: () => void): void {

@@ -2,22 +2,23 @@ import type { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
 
 /**
- * Calls `onProgress` for each read that continues a frame without completing it. A frame's first
- * read does not count, because a link that blocks large messages may pass one after every redial.
- * The socket must be open, so that `ws` parses each read before this sees it.
+ * Calls `onProgress` for each read that completes no frame, with the bytes of such reads since the
+ * last frame. The socket must be open, so that `ws` parses each read before this sees it.
  */
 export function watchFrameProgress(
   socket: WebSocket,
   stream: Duplex,
-  onProgress: () => void,
+  onProgress: (bytes: number) => void,
 ): void {
-  let partialReads = 0;
+  let bytes = 0;
+  let isComplete = false;
   const onComplete = (): void => {
-    partialReads = -1;
+    isComplete = true;
   };
   socket.on('message', onComplete).on('ping', onComplete).on('pong', onComplete);
-  stream.on('data', () => {
-    partialReads += 1;
-    if (partialReads > 1) onProgress();
+  stream.on('data', ({ length }: Buffer) => {
+    bytes = isComplete ? 0 : bytes + length;
+    isComplete = false;
+    if (bytes > 0) onProgress(bytes);
   });
 }

@@ -21,8 +21,8 @@ interface FrameSocketOptions {
   /** Called when an outbound connection is established. */
   readonly onOpen: () => void;
   readonly onBytes: (bytes: Uint8Array) => void;
-  /** Called for each ping or pong. */
-  readonly onBeat: () => void;
+  /** Called for each ping or pong. Only a receipt has a payload. */
+  readonly onBeat: (payload: Uint8Array) => void;
   /** Called once, after all other callbacks. */
   readonly onClosed: (end: SocketEnd) => void;
 }
@@ -40,6 +40,8 @@ export interface SocketEnd {
  * longer than one write. Up to this size, it is cheaper to copy them into one buffer.
  */
 const COPIED_BYTES_MAX = 4_000;
+
+const RECEIPT = Uint8Array.of(1);
 
 /** A WebSocket that carries one protocol frame per message. */
 export class FrameSocket {
@@ -118,6 +120,11 @@ export class FrameSocket {
 
   ping(): void {
     if (this.isOpen) this.#socket.ping(undefined, undefined, ignoreFailure);
+  }
+
+  /** Tells the other side that its data is arriving, with a pong that it has not asked for. */
+  sendReceipt(): void {
+    if (this.isOpen) this.#socket.pong(RECEIPT, undefined, ignoreFailure);
   }
 
   /** Sends the error and closes. Terminates the socket if the close handshake times out. */

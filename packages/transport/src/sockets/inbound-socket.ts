@@ -39,6 +39,7 @@ export class InboundSocket {
   readonly #frames: FrameSocket;
   readonly #keepAlive: KeepAlive;
   #cancelHandshake: (() => void) | undefined;
+  #cancelReceipt: (() => void) | undefined;
   /** What the latest read completed: a message (`frame`), a ping or pong (`beat`), or neither. */
   #lastRead: 'frame' | 'beat' | undefined;
   #unfinishedBytes = 0;
@@ -58,12 +59,10 @@ export class InboundSocket {
       onOpen: () => undefined,
       onBytes: (bytes) => {
         this.#lastRead = 'frame';
-        this.#keepAlive.heard();
         options.onBytes(bytes);
       },
       onBeat: () => {
         this.#lastRead ??= 'beat';
-        this.#keepAlive.heard();
       },
       onClosed: () => this.#onClosed(),
     });
@@ -158,15 +157,29 @@ export class InboundSocket {
    * completed the handshake are exempt, so that client load cannot disconnect them.
    */
   #onRead(bytes: number): void {
+    this.#keepAlive.heard();
     if (this.#helloBytes !== undefined) this.#limitHello(this.#helloBytes + bytes);
     const lastRead = this.#lastRead;
     this.#lastRead = undefined;
     if (lastRead === 'beat' && bytes <= CONTROL_FRAME_BYTES_MAX) return;
     const { who, unfinished, largeReads } = this.#options;
+    // A client's whole frames get replies. A peer's get them on another connection.
+    if (lastRead === undefined || who === 'peer') this.#scheduleReceipt();
     const isCounted = this.isOpen && (who === 'client' || this.#cancelHandshake !== undefined);
     this.#unfinishedBytes = lastRead === 'frame' || !isCounted ? 0 : this.#unfinishedBytes + bytes;
     unfinished.update(this, this.#unfinishedBytes);
     if (this.#unfinishedBytes >= LARGE_FRAME_BYTES) largeReads?.onRead(this);
+  }
+
+  /** The sender's pings wait behind its data, so on a slow link it needs another sign of life. */
+  #scheduleReceipt(): void {
+    if (this.#helloBytes !== undefined || !this.isOpen) return;
+    const { timers, settings, who } = this.#options;
+    const delayMs = who === 'peer' ? settings.bulkPingMs : settings.clientReceiptMs;
+    this.#cancelReceipt ??= timers.after(delayMs, () => {
+      this.#cancelReceipt = undefined;
+      this.#frames.sendReceipt();
+    });
   }
 
   #limitHello(bytes: number): void {
@@ -181,6 +194,7 @@ export class InboundSocket {
     this.handshakeDone();
     this.#options.unfinished.update(this, 0);
     this.#keepAlive.stop();
+    this.#cancelReceipt?.();
     this.#options.onClosed();
   }
 }

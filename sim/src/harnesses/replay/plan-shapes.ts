@@ -137,6 +137,8 @@ const COMMANDS: Readonly<Record<StormCommand['type'], Fields>> = {
   'fill-disk': { node },
   'crowd-disk': { node },
   'free-disk': { node },
+  sicken: { node, how: word(...SICKNESSES) },
+  cure: { node },
   corrupt: { node: position, fraction: number(0, 1) },
   wipe: { node: position },
   'corrupt-snapshot': { node: position, part: position, crash: truth },

@@ -43,6 +43,8 @@ export interface StormProbe extends ClusterProbe {
   machineOf(node: NodeId): Coordinator | undefined;
   /** Whether the node's process is running and not frozen. */
   isAwake(node: NodeId): boolean;
+  /** Whether the node would pass its readiness probe. */
+  isReady(node: NodeId): boolean;
   /** Whether the link from `from` to `to` drops all messages. */
   isCut(from: NodeId, to: NodeId): boolean;
 }
@@ -164,6 +166,10 @@ export class StormCluster implements StormProbe, Listeners {
   isAwake(node: NodeId): boolean {
     const { isUp, process } = this.node(node);
     return isUp && !process.isFrozen;
+  }
+
+  isReady(node: NodeId): boolean {
+    return this.node(node).isReady;
   }
 
   isCut(from: NodeId, to: NodeId): boolean {

@@ -6,7 +6,7 @@ import { newLock, type NewWork, newWrite } from '../workload/operations/new-work
 import { possibleConfigurations, type StormCluster } from './cluster.js';
 import { addressOf, isMember } from './node/identity.js';
 import type { StormNode } from './node/storm-node.js';
-import { aroundOf, cutLinks } from './perform.js';
+import { aroundOf, cure, cutLinks, sicken } from './perform.js';
 import { type LastingBreakage, type LivenessPlan, SICKNESSES, type StormProfile } from './plan.js';
 
 /**
@@ -149,7 +149,7 @@ async function form(run: LivenessRun): Promise<boolean> {
   if (cluster.hasFormed) return true;
   cluster.network.links.heal();
   cluster.observe({ type: 'rewired', cuts: [] });
-  for (const node of cluster.nodes) repair(node);
+  for (const node of cluster.nodes) repair(cluster, node);
   const hasFormed = (): boolean => cluster.hasFormed;
   return waitFor(run, CONVERGE_MS, hasFormed, 'the cluster does not form', {
     since: 'the network was healed',
@@ -183,7 +183,7 @@ function healCore({ cluster, clientPool, plan }: LivenessRun, core: readonly Sto
   cluster.observe({ type: 'rewired', cuts: [] });
   cluster.network.becomeCalm(core.map(({ position }) => position));
   cluster.administrators.becomeCalm();
-  for (const node of core) repair(node);
+  for (const node of core) repair(cluster, node);
   clientPool.heal(core.map(({ id }) => addressOf(id)));
 }
 
@@ -196,8 +196,8 @@ function faultsEndMs({ network, trueMs }: StormCluster, core: readonly StormNode
   return Math.max(trueMs, ...endsMs);
 }
 
-function repair(node: StormNode): void {
-  node.disk.heal();
+function repair(cluster: StormCluster, node: StormNode): void {
+  cure(cluster, node);
   node.thaw({ timersFirst: false });
   node.start();
 }
@@ -219,14 +219,8 @@ function breakForGood(cluster: StormCluster, node: StormNode, how: LastingBreaka
     case 'deaf':
       cutLinks(cluster, aroundOf(cluster, node, 'in'));
       return;
-    case 'low-disk':
-      return node.disk.crowd();
-    case 'full-disk':
-      return node.disk.fill();
-    case 'hung-disk':
-      return node.disk.hang();
-    case 'small-messages':
-      cluster.network.links.narrowed.add(node.position);
+    default:
+      sicken(cluster, node, how);
   }
 }
 

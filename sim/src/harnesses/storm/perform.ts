@@ -6,7 +6,7 @@ import type { ClientCommand } from '../workload/client-host.js';
 import { isExpendable, lostVoters, possibleConfigurations, type StormCluster } from './cluster.js';
 import { addressOf, isMember } from './node/identity.js';
 import type { StormNode } from './node/storm-node.js';
-import type { FaultKind, Landed, StormCommand } from './plan.js';
+import type { FaultKind, Landed, Sickness, StormCommand } from './plan.js';
 
 type NodeCommand = Exclude<StormCommand, ClientCommand | NetworkCommand | MembershipCommand>;
 
@@ -92,6 +92,8 @@ type DiskCommandType =
   | 'fill-disk'
   | 'crowd-disk'
   | 'free-disk'
+  | 'sicken'
+  | 'cure'
   | 'corrupt'
   | 'corrupt-snapshot'
   | 'wipe';
@@ -118,9 +120,34 @@ function performOnDisk(cluster: StormCluster, command: DiskCommand): void {
     case 'free-disk':
       node.disk.free();
       return;
+    case 'sicken':
+      sicken(cluster, node, command.how);
+      return;
+    case 'cure':
+      cure(cluster, node);
+      node.start();
+      return;
     default:
       if (cluster.hasFormed && isExpendable(cluster, node)) loseDisk(cluster, node, command);
   }
+}
+
+export function sicken(cluster: StormCluster, node: StormNode, how: Sickness): void {
+  switch (how) {
+    case 'low-disk':
+      return node.disk.crowd();
+    case 'full-disk':
+      return node.disk.fill();
+    case 'hung-disk':
+      return node.disk.hang();
+    case 'small-messages':
+      cluster.network.links.narrowed.add(node.position);
+  }
+}
+
+export function cure(cluster: StormCluster, node: StormNode): void {
+  node.disk.heal();
+  cluster.network.links.narrowed.delete(node.position);
 }
 
 type LossType = 'corrupt' | 'corrupt-snapshot' | 'wipe';

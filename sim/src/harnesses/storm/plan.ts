@@ -11,7 +11,7 @@ export type LastingBreakage = 'down' | 'frozen' | 'isolated' | 'mute' | 'deaf' |
 
 /** Lasting faults of a node that still answers. `small-messages` is a wrong MTU on its links. */
 export const SICKNESSES = ['low-disk', 'full-disk', 'hung-disk', 'small-messages'] as const;
-type Sickness = (typeof SICKNESSES)[number];
+export type Sickness = (typeof SICKNESSES)[number];
 
 /** The liveness phase repairs the nodes in `core` and leaves the others faulty. */
 export interface LivenessPlan {
@@ -233,6 +233,9 @@ export type StormCommand =
   /** Makes the disk nearly full until `free-disk`. */
   | { readonly type: 'crowd-disk'; readonly node: NodeTarget }
   | { readonly type: 'free-disk'; readonly node: NodeTarget }
+  /** Gives the node a lasting fault. `cure` ends it, and starts the node if it has exited. */
+  | { readonly type: 'sicken'; readonly node: NodeTarget; readonly how: Sickness }
+  | { readonly type: 'cure'; readonly node: NodeTarget }
   /**
    * Crashes the node and corrupts a durable record, so the next start must fail. The planner
    * targets only nodes that it chose for permanent damage.

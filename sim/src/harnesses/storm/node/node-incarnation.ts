@@ -160,6 +160,10 @@ export class NodeIncarnation implements NodeListener {
     return this.#watch?.leaseReadIndex(this.process.clock.monotonicMs()) !== undefined;
   }
 
+  get isReady(): boolean {
+    return this.#server.notReady() === undefined;
+  }
+
   start(): void {
     this.#server.start();
     this.#dials.start();
@@ -216,6 +220,7 @@ export class NodeIncarnation implements NodeListener {
           this.#dials.setPeers(members);
         },
         fetchSnapshot: (options) => this.#dials.fetchSnapshot(options),
+        probe: (to, onArrived) => this.#dials.probe(to, onArrived),
         dialClient: this.#around.network().relays.dialerOf(this.#host),
       },
       machine: this.machine,

@@ -44,8 +44,6 @@ const CACHED_MS: readonly [low: number, high: number] = [0.02, 0.3];
 const EMPTY_BYTES = 1e12;
 const CROWDED_BYTES = 1e6;
 
-const HUNG_MS = 1e9;
-
 /** The effect of a crash on the write in flight. */
 interface DiskLoss {
   readonly lostWrites: number;
@@ -85,6 +83,8 @@ export class StormDisk implements DiskProbe {
   #damagedIndex: number | undefined;
   #pending: PendingWrite | undefined;
   readonly #fileWork = new Set<Booking>();
+  /** While the disk hangs, the functions that start its waiting operations. */
+  #hung: Set<() => void> | undefined;
   #extraMs = 0;
   #stalledUntilMs = 0;
   #isFull = false;
@@ -174,10 +174,10 @@ export class StormDisk implements DiskProbe {
   /** Writes one synced batch. Calls `done` once, asynchronously, unless the node crashes first. */
   write(content: DiskWrite, done: (error: DiskFault | undefined) => void): void {
     if (this.#pending !== undefined) throw new Error('one write in flight at a time');
-    const { eventQueue, draws, writeMs } = this.#options;
+    const { draws, writeMs } = this.#options;
     const tookMs = draws.between(writeMs[0], writeMs[1]) + this.#stallMs();
-    if (this.#extraMs > 0) this.#options.onFault('disk-stall');
-    const booking = eventQueue.at(eventQueue.nowMs + tookMs, () => {
+    if (this.#extraMs > 0 || this.#hung !== undefined) this.#options.onFault('disk-stall');
+    const booking = this.#book(tookMs, true, () => {
       this.#complete();
     });
     this.#pending = { content, done, booking };
@@ -188,10 +188,10 @@ export class StormDisk implements DiskProbe {
    * unless the node crashes first.
    */
   runFile({ synced, land }: FileOperation, done: (error: DiskFault | undefined) => void): void {
-    const { eventQueue, fileDraws, writeMs } = this.#options;
+    const { fileDraws, writeMs } = this.#options;
     const [low, high] = synced ? writeMs : CACHED_MS;
     const tookMs = fileDraws.between(low, high) + (synced ? this.#stallMs() : 0);
-    const booking = eventQueue.at(eventQueue.nowMs + tookMs, () => {
+    const booking = this.#book(tookMs, synced, () => {
       this.#fileWork.delete(booking);
       const fault = this.#isFull ? this.#takeFault() : undefined;
       if (fault === undefined) land();
@@ -205,7 +205,7 @@ export class StormDisk implements DiskProbe {
     { after, through }: LogLoad,
     done: (error: DiskFault | undefined, entries: readonly Entry[]) => void,
   ): void {
-    const { eventQueue, fileDraws } = this.#options;
+    const { fileDraws } = this.#options;
     const entries: Entry[] = [];
     for (let index = after + 1; index <= through; index += 1) {
       const entry = this.#content.entryAt(index as LogIndex);
@@ -213,11 +213,29 @@ export class StormDisk implements DiskProbe {
     }
     const fails = this.isDamaged || (this.#failsNext && fileDraws.percent(FAILED_READ_PERCENT));
     const tookMs = fileDraws.between(CACHED_MS[0], this.#options.writeMs[1]) + this.#stallMs();
-    const booking = eventQueue.at(eventQueue.nowMs + tookMs, () => {
+    const booking = this.#book(tookMs, true, () => {
       this.#fileWork.delete(booking);
       done(fails ? new DiskFault('DISK_FAILED') : undefined, entries);
     });
     this.#fileWork.add(booking);
+  }
+
+  /** Schedules the end of an operation. On a hung disk, its time starts with the repair. */
+  #book(tookMs: number, canHang: boolean, end: () => void): Booking {
+    const { eventQueue } = this.#options;
+    const hung = canHang ? this.#hung : undefined;
+    if (hung === undefined) return eventQueue.at(eventQueue.nowMs + tookMs, end);
+    let booking: Booking | undefined;
+    const start = (): void => {
+      booking = this.#book(tookMs, false, end);
+    };
+    hung.add(start);
+    return {
+      cancel: () => {
+        hung.delete(start);
+        booking?.cancel();
+      },
+    };
   }
 
   // ---- faults ----
@@ -268,9 +286,9 @@ export class StormDisk implements DiskProbe {
     return this.#extraMs;
   }
 
-  /** Synced writes and log reads that start from now on outlast the run. */
+  /** Synced writes and log reads that start from now on wait for `heal`. */
   hang(): void {
-    this.stall(HUNG_MS);
+    this.#hung ??= new Set();
   }
 
   fill(): void {
@@ -289,6 +307,8 @@ export class StormDisk implements DiskProbe {
 
   /** Clears all pending faults. */
   heal(): void {
+    for (const start of this.#hung ?? []) start();
+    this.#hung = undefined;
     this.#extraMs = 0;
     this.free();
     this.#failsNext = false;

@@ -136,6 +136,10 @@ export class StormNode implements NodeProbe, IncarnationHost {
     return this.process.clock.elapsedMs;
   }
 
+  get isReady(): boolean {
+    return this.#life?.isReady === true;
+  }
+
   get isUp(): boolean {
     return this.process.isUp;
   }

@@ -1,0 +1,38 @@
+import type { RaftState } from '@raftd/raft';
+import { nextWriteMs } from './write-time.js';
+
+/** Measures this node's log writes. One that starts and ends between two ticks takes 0 ms. */
+export class OwnDisk {
+  readonly #riseMaxMs: number;
+  #write: object | undefined;
+  #durableIndex = 0;
+  #startedAtMs = 0;
+  #writingMs = 0;
+  #usualMs = 0;
+
+  constructor(riseMaxMs: number) {
+    this.#riseMaxMs = riseMaxMs;
+  }
+
+  /** How long a write usually takes. */
+  get usualMs(): number {
+    return this.#usualMs;
+  }
+
+  /** The age that `write` had on the last tick, or 0. */
+  ageOf(write: object | undefined): number {
+    return write === this.#write ? this.#writingMs : 0;
+  }
+
+  observe(write: object | undefined, { persistence }: Readonly<RaftState>, nowMs: number): void {
+    const hasEnded =
+      this.#write === undefined
+        ? persistence.durableIndex > this.#durableIndex
+        : write !== this.#write;
+    if (hasEnded) this.#usualMs = nextWriteMs(this.#usualMs, this.#writingMs, this.#riseMaxMs);
+    if (write === undefined || write !== this.#write) this.#startedAtMs = nowMs;
+    this.#write = write;
+    this.#durableIndex = persistence.durableIndex;
+    this.#writingMs = nowMs - this.#startedAtMs;
+  }
+}
