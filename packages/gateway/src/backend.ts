@@ -103,6 +103,7 @@ export class Backend {
         if (answer.type !== type) throw new Error(`unexpected reply to ${asked.type}`);
         return this.#seen(answer as Result<CommandResult, T>);
       } catch (error) {
+        if (hasCode(error, 'QUOTA_EXCEEDED')) this.node.options.onQuotaRefusal(error);
         const isEarly = hasCode(error, 'FEATURE_UNAVAILABLE') && error.class === 'rejected';
         if (!isEarly || retries === LEVEL_RETRIES) throw error;
         await sleep(LEVEL_RETRY_MS);

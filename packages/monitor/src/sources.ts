@@ -43,6 +43,8 @@ export interface NodeSources {
   settingWarnings?(): readonly string[];
   /** The processes of other clusters or copies whose traffic the node refuses. */
   conflicts?(): readonly string[];
+  /** The connections that count as clients, and their limit. */
+  clients?(): { readonly count: number; readonly limit: number };
   /** The highest level that this node agrees to, and the highest of the previous release. */
   readonly featureLevels?: { readonly offered: number; readonly previousRelease: number };
 }

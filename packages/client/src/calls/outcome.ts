@@ -24,6 +24,7 @@ const RETRIED_CODES: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'OUTCOME_UNKNOWN',
   'TIMEOUT',
   'SHUTTING_DOWN',
+  'TOO_MANY_CONNECTIONS',
 ]);
 
 export function isRetried(code: ErrorCode): boolean {
@@ -81,6 +82,7 @@ export function timeoutError(
   call: Call,
   connectionErrors: readonly Attempt[],
   hasLeader: boolean,
+  connectionLimit?: string,
 ): RaftdError {
   const waitedMs = Math.round(call.deadlineMs - call.startedAtMs);
   const attempts = call.attempts.length > 0 ? call.attempts : connectionErrors;
@@ -97,6 +99,8 @@ export function timeoutError(
   if (last !== undefined && isCongestion(last.code)) {
     return new RaftdError(last.code, last.message, { details, attempts });
   }
+  if (connectionLimit !== undefined)
+    return new RaftdError('TOO_MANY_CONNECTIONS', connectionLimit, { details, attempts });
   const message =
     hasLeader && call.request === undefined
       ? `not sent within ${waitedMs} ms: the leader has not answered this client's earlier calls`

@@ -52,6 +52,9 @@ export interface RequestsOptions extends CoreOptions {
 
 const CONNECTION_ERRORS_KEPT = 8;
 
+/** A search for the leader tries a node again within this time, so an older refusal has ended. */
+const REFUSAL_LASTS_MS = 5_000;
+
 /** Renewals and session closes, which no session deduplicates, are numbered from this value. */
 const FIRST_UNORDERED_SEQUENCE = 2 ** 52;
 
@@ -76,6 +79,7 @@ export class Requests implements CallOwner, Caller {
   #areWritesPaused = false;
   readonly #throttle: LeaseThrottle;
   #connectionErrors: readonly Attempt[] = [];
+  #refusedAtLimit: { readonly message: string; readonly atMs: number } | undefined;
   #pumpScheduled = false;
   /** Set while the sessions are being closed. New calls are then refused. */
   #ending = false;
@@ -89,7 +93,9 @@ export class Requests implements CallOwner, Caller {
       this.submit({ type: 'command', lane, command }, { timeoutMs, urgent: true }),
     );
     const expire = (call: Call): void =>
-      this.#giveUp(call, () => timeoutError(call, this.#connectionErrors, !!router.leader()));
+      this.#giveUp(call, () =>
+        timeoutError(call, this.#connectionErrors, !!router.leader(), this.connectionLimit),
+      );
     this.#throttle = new LeaseThrottle(ports, (call) => this.#enqueue(call));
     this.#writes = new WriteQueue(options.unansweredBytesMax, {
       prepare: (call, leader) => this.#prepare(call, leader),
@@ -114,6 +120,13 @@ export class Requests implements CallOwner, Caller {
 
   get connectionErrors(): readonly Attempt[] {
     return this.#connectionErrors;
+  }
+
+  /** Names the node and its limit, if a limit on connections keeps this client from the leader. */
+  get connectionLimit(): string | undefined {
+    if (this.#router.leader() !== undefined) return undefined;
+    const { message, atMs = 0 } = this.#refusedAtLimit ?? {};
+    return this.#ports.clock.monotonicMs() - atMs < REFUSAL_LASTS_MS ? message : undefined;
   }
 
   /** Why new leases have had to wait since that time, or undefined if none has. */
@@ -197,6 +210,14 @@ export class Requests implements CallOwner, Caller {
     const { code, message } = error;
     const attempt = { address: connection.address, durationMs, code, message };
     this.#connectionErrors = [...this.#connectionErrors.slice(1 - CONNECTION_ERRORS_KEPT), attempt];
+    // Without a limit, the code stands for HTTP status 503, which a proxy or a starting node sends.
+    if (code === 'TOO_MANY_CONNECTIONS' && 'limit' in error.details) {
+      const atMs = connection.startedAtMs + durationMs;
+      this.#refusedAtLimit = {
+        message: `${attempt.address} refused the connection: ${message}`,
+        atMs,
+      };
+    }
     if (code === 'UNAUTHENTICATED' && this.#router.leader() === undefined) {
       // Every node would refuse these credentials, so waiting for the deadline cannot help.
       for (const call of [...this.#live.values()]) this.#fail(call, attemptError(call, error));

@@ -26,7 +26,7 @@ export interface CallContext {
   readonly options: CoreOptions;
   readonly requests: Pick<
     Requests,
-    'submit' | 'submitTraced' | 'start' | 'connectionErrors' | 'overload'
+    'submit' | 'submitTraced' | 'start' | 'connectionErrors' | 'connectionLimit' | 'overload'
   >;
   readonly closing: AbortSignal;
   assertOpen(): void;

@@ -353,7 +353,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
   }
 
   #unreachable(timeoutMs: number): RaftdError {
-    const { connectionErrors } = this.requests;
+    const { connectionErrors, connectionLimit } = this.requests;
     const addresses = this.endpoints.addresses.join(', ');
     const waitsForThread = this.worker !== undefined && this.router.any() !== undefined;
     const late = waitsForThread
@@ -361,7 +361,8 @@ export class ClientCore implements LeaseContext, OperatorContext {
       : `none of ${addresses} was available`;
     const what = this.options.background ? 'the keep-alive thread did not start' : late;
     const message = `${what} within ${timeoutMs} ms`;
-    return new RaftdError('UNAVAILABLE', message, {
+    const code = connectionLimit === undefined ? 'UNAVAILABLE' : 'TOO_MANY_CONNECTIONS';
+    return new RaftdError(code, connectionLimit ?? message, {
       details: { timeoutMs },
       attempts: connectionErrors,
       cause: connectionErrors.at(-1),

@@ -15,7 +15,8 @@ export function isLateAnswer(error: unknown): boolean {
 export function asUnavailable(error: unknown, election: string, isLate = false): unknown {
   if (!(error instanceof RaftdError) || !(isLate || isRetried(error.code))) return error;
   const why = isLate ? 'the answers took longer than its ttlMs or graceMs' : error.message;
-  const code = isCongestion(error.code) ? error.code : 'UNAVAILABLE';
+  const isOverload = isCongestion(error.code) || error.code === 'TOO_MANY_CONNECTIONS';
+  const code = isOverload ? error.code : 'UNAVAILABLE';
   return new RaftdError(code, `${election} was not acquired: ${why}`, {
     class: error.class,
     attempts: error.attempts,

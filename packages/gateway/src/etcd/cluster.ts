@@ -2,6 +2,7 @@ import { administer } from '@raftd/client/internal';
 import type { BackendPool } from '../backend-pool.js';
 import { hasCode } from '../backend.js';
 import type { Call, Incoming } from '../call.js';
+import type { LocalNode } from '../local-node.js';
 import { EtcdError, etcdError } from './errors.js';
 import { header, numericId } from './responses.js';
 import { storeStatus } from './store.js';
@@ -50,7 +51,10 @@ export async function status(call: Call): Promise<object> {
     raftIndex: commitIndex,
     raftTerm: term,
     raftAppliedIndex: appliedIndex,
-    errors: leader === undefined ? [etcdError('noLeader').message] : [],
+    errors: [
+      ...(leader === undefined ? [etcdError('noLeader').message] : []),
+      ...alarmsOf(node).map(({ memberID }) => `memberID:${decimal(memberID)} alarm:NOSPACE `),
+    ],
     isLearner: learners.includes(id),
   };
 }
@@ -97,11 +101,18 @@ export async function alarm(
   const { node } = backend;
   if (request.action !== ALARM_GET || request.alarm > ALARM_NOSPACE)
     return { header: header(node) };
+  return { header: header(node), alarms: alarmsOf(node) };
+}
+
+function decimal({ high, low }: ReturnType<typeof numericId>): string {
+  return String((BigInt(high >>> 0) << 32n) | BigInt(low >>> 0));
+}
+
+function alarmsOf(node: LocalNode): { memberID: ReturnType<typeof numericId>; alarm: number }[] {
   const { id, quotaUsedBytes = 0, quotaBytes = Number.POSITIVE_INFINITY } = node.status();
   const ids = new Set(node.options.shortOfSpace());
   if (quotaUsedBytes >= QUOTA_FULL_SHARE * quotaBytes) ids.add(id);
-  const alarms = [...ids].map((one) => ({ memberID: numericId(one), alarm: ALARM_NOSPACE }));
-  return { header: header(node), alarms };
+  return [...ids].map((one) => ({ memberID: numericId(one), alarm: ALARM_NOSPACE }));
 }
 
 export async function authenticate(

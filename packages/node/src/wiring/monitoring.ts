@@ -3,7 +3,13 @@ import { hostname } from 'node:os';
 import type { Monitor } from '@raftd/monitor';
 import type { Logger, Server } from '@raftd/server';
 import type { LogStore } from '@raftd/storage';
-import { type Gateway, hostOf, type HttpRoute, verboseReadiness } from '@raftd/transport';
+import {
+  type Gateway,
+  hostOf,
+  type HttpRoute,
+  type Listener,
+  verboseReadiness,
+} from '@raftd/transport';
 import type { ScheduledBackups } from '../backups/scheduled-backups.js';
 import { certificateValidity, warningTimeMs } from '../certificates/certificate-expiry.js';
 import type { NodeCertificates } from '../certificates/node-certificates.js';
@@ -17,6 +23,7 @@ export interface MonitoredNode {
   readonly server: Server;
   readonly gateway: Gateway;
   readonly notReady: () => string | undefined;
+  readonly clients: Listener['clients'];
   readonly log: Logger;
   readonly certificates?: NodeCertificates | undefined;
   readonly backups?: ScheduledBackups | undefined;
@@ -49,6 +56,7 @@ export function startMonitoring(monitor: Monitor | undefined, node: MonitoredNod
     },
     certificateProblem: () => certificates?.problem,
     backups: node.backups,
+    clients: node.clients,
     listen: `${isIPv6(host) ? `[${host}]` : host}:${port}`,
     historyProblem: () => node.store.history?.problem,
     settingWarnings: () => [
