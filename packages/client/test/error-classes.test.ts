@@ -15,6 +15,7 @@ const TEMPORARY = ['isTransient', ...LOOPS];
 
 test.each([
   ['UNAVAILABLE', '', [...TEMPORARY, 'isRetried', 'isUnanswered']],
+  ['TOO_MANY_CONNECTIONS', '', [...TEMPORARY, 'isRetried', 'isUnanswered']],
   ['OUTCOME_UNKNOWN', '', [...TEMPORARY, 'isRetried', 'isUnanswered', 'mayHaveHappened']],
   ['OVERLOADED', '', [...TEMPORARY, 'isRetried', 'isCongestion']],
   ['QUOTA_EXCEEDED', '', TEMPORARY],

@@ -19,6 +19,7 @@ const RETRIED_CODES: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'OUTCOME_UNKNOWN',
   'TIMEOUT',
   'SHUTTING_DOWN',
+  'TOO_MANY_CONNECTIONS',
 ]);
 
 export function isRetried(code: ErrorCode): boolean {
