@@ -269,3 +269,31 @@ test('a refusal that a client receives is recorded', () => {
   cluster.client(leader).send(putRequest('a', stamp(1), new Uint8Array(2_000)));
   expect(problemsOf(leader)).toEqual(['overloaded n1']);
 });
+
+test('one earlier pause of a disk does not prolong a transfer that fails', () => {
+  const [target] = others;
+  target.disk.frozen = true;
+  client.put('a', stamp(1));
+  time.advance(2_000);
+  target.disk.frozen = false;
+  time.advance(5_000);
+  cluster.kill(target.id);
+  client.send({ type: 'transfer', to: target.id });
+  const put = client.put('a', stamp(2));
+  time.advance(500);
+  expect(client.replyTo(put)?.type).toBe('command');
+});
+
+test('a hung follower that lacks a commit is unready until the other disks hang too', () => {
+  const [hung, low] = others;
+  low.disk.free = 3e8;
+  time.advance(8_000);
+  hung.disk.frozen = true;
+  client.put('a', stamp(1));
+  time.advance(3_000);
+  expect(unready()).toEqual([hung.id]);
+  for (const { disk } of [leader, low]) disk.frozen = true;
+  client.put('a', stamp(2));
+  time.advance(4_000);
+  expect(unready()).toEqual([]);
+});

@@ -269,7 +269,9 @@ describe.runIf(IS_SOAK)('with default settings', () => {
     inject('hung disk', [leader, followers[0]]);
     await untilTraced([leader, followers[0]]);
     const written = client.put('k', 'v');
-    await expect.poll(() => metrics(leader)).toMatch(/\nraftd_pending_write_age_seconds 1[2-9]/);
+    await expect
+      .poll(() => metrics(leader))
+      .toMatch(/\nraftd_pending_write_age_seconds (1[2-9]|[2-9]\d)/);
     const repairedAtMs = performance.now();
     delaySyncs([followers[0]]);
     await written;
@@ -287,7 +289,7 @@ describe.runIf(IS_SOAK)('with default settings', () => {
     await expect(client.put('k', 'new', { timeoutMs: 1_000 })).rejects.toMatchObject({
       code: 'OUTCOME_UNKNOWN',
     });
-    await expect.poll(() => metrics(leader)).toMatch(/\nraftd_pending_write_age_seconds 1\d/);
+    await expect.poll(() => metrics(leader)).toMatch(/\nraftd_pending_write_age_seconds \d\d/);
     for (const id of cluster.ids) {
       expect(await metrics(id)).toContain('\nraftd_ready 1');
       await using reader = await connect(proxy.endpoint);

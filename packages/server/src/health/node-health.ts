@@ -10,6 +10,7 @@ import { PeerReports, REACHABLE_MS } from './peer-reports.js';
 import { type Problem, Problems } from './problems.js';
 import { ReplicationProgress } from './replication-progress.js';
 import { RunningClock } from './running-clock.js';
+import { WriteTime } from './write-time.js';
 
 /** Free space that a voter needs in addition to one snapshot and a full log. */
 const SPARE_BYTES = 256 * 1024 * 1024;
@@ -66,7 +67,7 @@ export class NodeHealth {
   /** The stall time of a cluster with fast disks. */
   readonly #stallMinMs: number;
   #quorumWriteMs = 0;
-  /** While this node's disk is stalled, the commit index when that began. */
+  /** While this node's disk is stalled, the last committed entry that it had stored by then. */
   #commitAtStall: number | undefined;
   readonly #clock = new RunningClock();
   /** When each condition that now holds was first seen. A pending write is its own key. */
@@ -90,7 +91,9 @@ export class NodeHealth {
     this.#replica = replica;
     this.#snapshots = snapshots;
     this.#stallMinMs = REDIAL_MS + 2 * electionTimeoutMs;
-    this.progress = new ReplicationProgress(this.#stallMinMs);
+    this.progress = new ReplicationProgress(
+      () => new WriteTime(this.#stallMinMs, this.#disk.usualMs),
+    );
     this.#disk = new OwnDisk(this.#stallMinMs);
     this.#links = new OwnLinks(id, ports.peers);
     this.reports = new PeerReports(id, ports);
@@ -203,8 +206,10 @@ export class NodeHealth {
 
   /** Slow disks never report that they are healthy, but their commits show that they work. */
   #othersWork(): boolean {
-    const { commitIndex } = this.#replica;
-    return commitIndex > (this.#commitAtStall ?? commitIndex) || this.successors().length > 0;
+    const { commitIndex, membership } = this.#replica;
+    const hasMissedCommit = commitIndex > (this.#commitAtStall ?? commitIndex);
+    const writing = membership.voters.filter((id) => !this.isStalled(id));
+    return (hasMissedCommit && isQuorum(membership, writing)) || this.successors().length > 0;
   }
 
   /** Adds the members' problems to an error that they may have caused. */
@@ -287,8 +292,9 @@ export class NodeHealth {
       ofSnapshot ? this.#lastedMs(ofSnapshot) : 0,
     );
     this.#writingMs = writingMs;
+    const storedIndex = Math.min(commitIndex, state.persistence.durableIndex);
     this.#commitAtStall =
-      writingMs < this.#stallMs ? undefined : (this.#commitAtStall ?? commitIndex);
+      writingMs < this.#stallMs ? undefined : (this.#commitAtStall ?? storedIndex);
     // All members have the same state, so they need the same space.
     this.#neededBytes = this.#ports.machine.sizeBytes + this.#snapshots.logCapBytes + SPARE_BYTES;
     if (writingMs >= SLOW_SHARE * this.#stallMinMs || isLogFull(state))

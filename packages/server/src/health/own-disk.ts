@@ -1,22 +1,21 @@
 import type { RaftState } from '@raftd/raft';
-import { nextWriteMs } from './write-time.js';
+import { WriteTime } from './write-time.js';
 
 /** Measures this node's log writes. One that starts and ends between two ticks takes 0 ms. */
 export class OwnDisk {
-  readonly #riseMaxMs: number;
+  readonly #time: WriteTime;
   #write: object | undefined;
   #durableIndex = 0;
   #startedAtMs = 0;
   #writingMs = 0;
-  #usualMs = 0;
 
   constructor(riseMaxMs: number) {
-    this.#riseMaxMs = riseMaxMs;
+    this.#time = new WriteTime(riseMaxMs);
   }
 
   /** How long a write usually takes. */
   get usualMs(): number {
-    return this.#usualMs;
+    return this.#time.usualMs;
   }
 
   /** The age that `write` had on the last tick, or 0. */
@@ -29,7 +28,7 @@ export class OwnDisk {
       this.#write === undefined
         ? persistence.durableIndex > this.#durableIndex
         : write !== this.#write;
-    if (hasEnded) this.#usualMs = nextWriteMs(this.#usualMs, this.#writingMs, this.#riseMaxMs);
+    if (hasEnded) this.#time.add(this.#writingMs);
     if (write === undefined || write !== this.#write) this.#startedAtMs = nowMs;
     this.#write = write;
     this.#durableIndex = persistence.durableIndex;

@@ -1,5 +1,5 @@
 import { lastIndex, type NodeId, type RaftState } from '@raftd/raft';
-import { nextWriteMs } from './write-time.js';
+import type { WriteTime } from './write-time.js';
 
 interface Track {
   match: number;
@@ -7,7 +7,7 @@ interface Track {
   probed: number;
   /** When the member last had every entry, or came closer to that. */
   movedAtMs: number;
-  writeMs: number;
+  readonly writeTime: WriteTime;
 }
 
 /** Measures how long a leader's entries have waited. On other nodes, all times are 0. */
@@ -17,10 +17,10 @@ export class ReplicationProgress {
   readonly #byId = new Map<NodeId, Track>();
   #uncommitted: { readonly lastIndex: number; readonly atMs: number }[] = [];
   #nowMs = 0;
-  readonly #riseMaxMs: number;
+  readonly #newWriteTime: () => WriteTime;
 
-  constructor(riseMaxMs: number) {
-    this.#riseMaxMs = riseMaxMs;
+  constructor(newWriteTime: () => WriteTime) {
+    this.#newWriteTime = newWriteTime;
   }
 
   /** The age of the oldest uncommitted entry. */
@@ -35,7 +35,7 @@ export class ReplicationProgress {
 
   /** How long the member usually takes to store more entries. */
   writeMs(id: NodeId): number {
-    return this.#byId.get(id)?.writeMs ?? 0;
+    return this.#byId.get(id)?.writeTime.usualMs ?? 0;
   }
 
   /** The member has received more of a large frame or a snapshot. */
@@ -68,10 +68,9 @@ export class ReplicationProgress {
       match,
       probed: next,
       movedAtMs: this.#nowMs,
-      writeMs: 0,
+      writeTime: this.#newWriteTime(),
     };
-    if (match > track.match)
-      track.writeMs = nextWriteMs(track.writeMs, this.#nowMs - track.movedAtMs, this.#riseMaxMs);
+    if (match > track.match) track.writeTime.add(this.#nowMs - track.movedAtMs);
     if (match === last || match > track.match || next < track.probed) track.movedAtMs = this.#nowMs;
     track.match = match;
     track.probed = Math.min(track.probed, next);

@@ -1,8 +1,23 @@
 /**
- * Estimates how long a write usually takes, from the previous estimate and the latest write. The
- * estimate at most halves, so that it covers a disk whose speed varies. It rises by at most
- * `riseMaxMs`, so that one outage does not make a disk count as slow for long.
+ * Estimates how long a write usually takes. The estimate rises only after two slow writes in a row,
+ * and by at most `riseMaxMs`, so that an outage does not make a disk count as slow. It at most
+ * halves with each write, so that it covers a disk whose speed varies.
  */
-export function nextWriteMs(usualMs: number, tookMs: number, riseMaxMs: number): number {
-  return Math.min(Math.max(tookMs, usualMs / 2), usualMs + riseMaxMs);
+export class WriteTime {
+  usualMs = 0;
+  readonly #riseMaxMs: number;
+  #lastMs: number;
+
+  /** `expectedMs` stands for the write before the first. */
+  constructor(riseMaxMs: number, expectedMs: number = 0) {
+    this.#riseMaxMs = riseMaxMs;
+    this.#lastMs = expectedMs;
+  }
+
+  add(tookMs: number): void {
+    const { usualMs } = this;
+    const mostMs = Math.min(Math.max(usualMs, this.#lastMs), usualMs + this.#riseMaxMs);
+    this.usualMs = Math.min(Math.max(tookMs, usualMs / 2), mostMs);
+    this.#lastMs = tookMs;
+  }
 }

@@ -22,7 +22,8 @@ export function probeLink(
   const cancelTimer = timers.after(settings.handshakeTimeoutMs, end);
   let hasArrived = false;
   socket.on('unexpected-response', (_request, { statusCode }) => {
-    hasArrived = statusCode === 404;
+    // A proxy in front of the peer may refuse the path or the header's size itself.
+    hasArrived = statusCode !== undefined && statusCode < 500;
     end();
   });
   // The close event follows every error.
