@@ -49,6 +49,8 @@ export async function* runPool<Job, Result>(
     const results = pMapIterable(jobs, run, { concurrency: cores, backpressure: Infinity });
     yield* results as AsyncIterable<Result>;
   } finally {
+    // The pool reports a result that arrives during its destruction as an error.
+    pool.on('error', () => undefined);
     await pool.destroy();
   }
 }
