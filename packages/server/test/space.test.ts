@@ -103,6 +103,16 @@ test.each([100, 250, 1_000, 2_000])('a handover on disks of %i ms takes one term
   expect(transfers()).toMatchObject([{ reason: 'disk_low' }]);
 });
 
+test('a handover takes one term although the disks slow down during it', () => {
+  for (const { disk } of cluster.nodes.values()) disk.delayMs = 250;
+  leader.disk.free = 100 * MIB;
+  for (let step = 0; step < 50 && transfers().length === 0; step += 1) writeFor(100);
+  for (const { disk } of cluster.nodes.values()) disk.delayMs = 750;
+  writeFor(30_000);
+  expect(leader.server.status()).toMatchObject({ role: 'follower', term: 2 });
+  expect(transfers()).toHaveLength(1);
+});
+
 test('a handover that fails is repeated ever more rarely, until it succeeds', () => {
   const send = leader.peers.send.bind(leader.peers);
   leader.peers.send = (message) => (message.type === 'timeout-now' ? undefined : send(message));

@@ -15,8 +15,9 @@ const ABSTAIN_ELECTIONS = 4;
 /**
  * A transfer takes four writes on its target: the one in flight, the last entries, and two for the
  * vote. If the leader gave up before that and appended again, the target would depose it and lose.
+ * So it waits twice as long.
  */
-const TRANSFER_WRITES = 5;
+const TRANSFER_WRITES = 8;
 const TRANSFER_WRITES_MAX_MS = 15_000;
 
 /** A transfer delays writes, so the next waits four times its timeout, and then ever longer. */
