@@ -440,7 +440,7 @@ test.each([
   }),
 );
 
-test('a tick that was interrupted once does not wait for a long one that was interrupted often', () =>
+test('a tick with one interruption does not wait for a long one that has had several', () =>
   withTestCluster({ nodes: 1 }, async (cluster) => {
     const started = [];
     for (const names of [['long'], ['long', 'short'], ['long', 'short']]) {
