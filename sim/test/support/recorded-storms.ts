@@ -34,6 +34,11 @@ const UNDO: Readonly<Record<string, Edit>> = {
     anchor: 'network.emptyAtMs(node)',
     replacement: '0',
   },
+  'several-locks-request-their-leases-together': {
+    file: 'sim/src/harnesses/workload/client-incarnation.ts',
+    anchor: 'operation.elections.length',
+    replacement: '1',
+  },
 };
 
 function mutantOf(name: string, bug: string | undefined): Mutant {

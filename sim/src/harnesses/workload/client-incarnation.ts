@@ -263,7 +263,8 @@ export class ClientIncarnation implements Worker {
   #requestedPerSecond(): number {
     let perSecond = 0;
     for (const { operation } of this.#running) {
-      if ('ttlMs' in operation) perSecond += 4_000 / operation.ttlMs;
+      const leases = operation.type === 'acquire-all' ? operation.elections.length : 1;
+      if ('ttlMs' in operation) perSecond += (leases * 4_000) / operation.ttlMs;
       else if (operation.type === 'fill') perSecond += 4_000 / FILL_TTL_MS;
     }
     return perSecond;
