@@ -224,7 +224,7 @@ test('another protocol version is reported before the rest of a hello is read', 
   const hello = Uint8Array.of(0x94, 1, 9, 0xc0, 0xc0);
   expect(decodeClientFrame(hello, DEFAULT_WIRE_LIMITS)).toMatchObject({
     ok: false,
-    error: { code: 'UNSUPPORTED_VERSION', details: { theirs: 9, ours: 7 } },
+    error: { code: 'UNSUPPORTED_VERSION', details: { theirs: 9, ours: 8 } },
   });
 });
 
