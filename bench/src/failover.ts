@@ -15,7 +15,7 @@ export interface Fault {
 }
 
 export const KILL: Fault = { title: 'kill -9', signal: 'SIGKILL' };
-export const STOP: Fault = { title: 'SIGSTOP', signal: 'SIGSTOP' };
+const STOP: Fault = { title: 'SIGSTOP', signal: 'SIGSTOP' };
 
 /** The name of etcd's results with raftd's heartbeat interval and election timeout. */
 export const TUNED_ETCD = 'etcd, raftd timeouts';

@@ -75,6 +75,5 @@ it("starts the README's table with the worker, and gives etcd with equal timeout
   expect(headlineRows(figures).map((row) => row.slice(1))).toEqual([
     ['1', '2', '3'],
     ['8', "9 (11 with raftd's timeouts)", '10'],
-    ['4', "5 (7 with raftd's timeouts)", '6'],
   ]);
 });

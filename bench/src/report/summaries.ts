@@ -1,7 +1,7 @@
-import { KILL, STOP, TUNED_ETCD } from '../failover.js';
+import { KILL, TUNED_ETCD } from '../failover.js';
 import { RESOURCES } from '../resources.js';
-import { HANDOVER, LOCK, PUT_CONNECTIONS, PUT_MANY, PUT_ONE } from '../throughput.js';
-import { WITH_GRACE, WORKER_FAULTS } from '../worker-failover/worker-failover.js';
+import { LOCK, PUT_CONNECTIONS } from '../throughput.js';
+import { WORKER_FAULTS } from '../worker-failover/worker-failover.js';
 import { type Figures, format, type Table } from './figures.js';
 
 export const COMPARED: readonly string[] = ['etcd', 'ZooKeeper'];
@@ -12,7 +12,6 @@ const LOSS_MIN = 1.1;
 /** A figure with other settings, shown in the cell of the system `beside`. */
 type Variant = Readonly<Record<'beside' | 'system' | 'label', string>>;
 
-const GRACE: Variant = { beside: 'raftd', system: WITH_GRACE, label: 'with `graceMs`' };
 const EQUAL: Variant = { beside: 'etcd', system: TUNED_ETCD, label: "with raftd's timeouts" };
 
 /** The README's table. Each row is measured in the same way for each system. */
@@ -28,17 +27,11 @@ export function headlineRows(figures: Figures): string[][] {
     return [title, ...cells];
   };
   return [
-    row('Worker failover after a resignation, ms', 'workers', WORKER_FAULTS.resign),
     row('Worker failover after an uncaught error, ms', 'workers', WORKER_FAULTS.throw),
-    row('Worker failover after `kill -9`, ms', 'workers', WORKER_FAULTS.SIGKILL, GRACE),
     row('Worker failover after a freeze, ms', 'workers', WORKER_FAULTS.SIGSTOP),
     row('Write outage after `kill -9` of the Raft leader, ms', 'failover', KILL.title, EQUAL),
-    row('Write outage after the Raft leader freezes, ms', 'failover', STOP.title, EQUAL),
     row('Uncontended locks per second, 64 workers', 'rate', LOCK.title),
-    row('Handovers of one lock per second', 'rate', HANDOVER.title),
-    row('Puts per second, 1,000 in flight on one connection', 'rate', PUT_MANY.title),
     row('Puts per second, 256 connections', 'rate', PUT_CONNECTIONS.title),
-    row('Median latency of one put, ms', 'p50', PUT_ONE.title),
     row('Idle memory per node, MB', 'resources', RESOURCES.idleMemory),
   ].filter((cells) => cells.length > 0);
 }

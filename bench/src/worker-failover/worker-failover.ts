@@ -20,7 +20,7 @@ type Fault = keyof typeof WORKER_FAULTS;
 /** raftd's default. */
 export const WORKER_TTL_MS = 10_000;
 export const WITH_TLS = 'raftd, TLS';
-export const WITH_GRACE = 'raftd, `graceMs: 2000`';
+const WITH_GRACE = 'raftd, `graceMs: 2000`';
 
 /** Lets the last successor join its election before the first fault. */
 const SETTLE_MS = 1_000;

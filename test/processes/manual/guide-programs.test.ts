@@ -51,7 +51,8 @@ const [NODE_TEST, OTHER_RUNNERS] = docsPage('guides/testing').split('## With Jes
 const FOLLOWED = {
   ...Object.fromEntries(PROGRAM_GUIDES.map((name) => [name, docsPage(name)])),
   'guides/testing': NODE_TEST,
-  README: README.split(/^## /m).find((section) => section.startsWith('Examples\n')),
+  // readme.test.ts covers the commands in `sh` blocks.
+  README: README.replace(/^```sh\n.*?^```$/gms, ''),
 };
 
 const codeOf = (page) => blocksOf(page, '(?:js|mjs|javascript|ts|typescript)');
@@ -200,7 +201,7 @@ describe('from the packed package', { concurrent: true }, () => {
     const text = FOLLOWED[name];
     await using database = text.includes('$ psql') ? await postgres(context) : undefined;
     await using store = text.includes('REDIS_URL') ? await redis(context) : undefined;
-    const needsNode = !/raftd --listen |raftd\/testing/.test(text);
+    const needsNode = !/raftd --listen |'raftd\/testing'/.test(text);
     await using cluster = needsNode ? await startCluster({ nodes: 1, flags: PATIENT }) : undefined;
     const [own, unused, receiver] = await allocatePorts(3);
     const ports = { 7400: own, 7499: unused, 4318: receiver };
@@ -218,10 +219,10 @@ describe('from the packed package', { concurrent: true }, () => {
     await context.expect(followGuide(page, project(), prelude)).resolves.toBeUndefined();
   });
 
-  test("the README's commands start a node and then a cluster, in one directory", async (context) => {
+  test('the raftd reference starts a node and then a cluster, in one directory', async (context) => {
     const [own, ...ports] = await allocatePorts(4);
     const directory = project();
-    const [single, ...members] = README.match(/(?<=^npx )raftd\b.*/gm);
+    const [single, ...members] = docsPage('reference/raftd').match(/(?<=^npx )raftd\b.*/gm);
     const first = start(
       context,
       directory,
@@ -322,7 +323,7 @@ describe('from the packed package', { concurrent: true }, () => {
   });
 
   test.for([
-    ['README', 'job.mjs', 'report for'],
+    ['guides/examples', 'job.mjs', 'report for'],
     ['guides/client', 'service.mjs', 'working'],
     ['guides/elections', 'worker.mjs', `${hostname()} leads`],
     ['guides/elections', 'follow.mjs', 'nobody leads'],

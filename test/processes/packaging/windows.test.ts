@@ -52,7 +52,8 @@ describe.runIf(process.env['RAFTD_WINE'] === '1')('under Wine', { timeout: 600_0
     cpSync(join(INSTALLED, 'blocked.mjs'), join(project, 'blocked.mjs'));
     const [service, evict] = blocksOf(docsPage('guides/develop-locally'), 'js');
     const files = [
-      ...filesOf(readFileSync(join(ROOT, 'README.md'), 'utf8') + docsPage('guides/testing')),
+      ...filesOf(readFileSync(join(ROOT, 'README.md'), 'utf8')),
+      ...filesOf(docsPage('guides/examples') + docsPage('guides/testing')),
       ['service.mjs', service.replace('async function', `${evict}$&`)],
       ['empty', ''],
     ];
@@ -67,7 +68,7 @@ describe.runIf(process.env['RAFTD_WINE'] === '1')('under Wine', { timeout: 600_0
   });
 
   test.for([
-    ["the README's programs, the keep-alive thread, the guards and raftd/testing", 'programs'],
+    ['the short examples, the keep-alive thread, the guards and raftd/testing', 'programs'],
     ['an embedded node restarts, locks its directory, and hands over at a save', 'embedded'],
     ['three nodes lose nothing through snapshots, kills, a backup and a restore', 'cluster'],
   ])('%s', async ([title, name], context) => {
