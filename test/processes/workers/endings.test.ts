@@ -57,7 +57,10 @@ const EVENTS = {
     option: 'stuckAfterMs: 1',
   },
   'The process exits with code 0, 130 or 143': { body: 'exit(0)' },
-  'The same, soon after the previous holder crashed': { body: 'exit(143)', followsCrash: true },
+  'The process exits with code 0, 130 or 143, soon after the previous holder crashed': {
+    body: 'exit(143)',
+    followsCrash: true,
+  },
   'The process crashes with an uncaught error': { body: 'await crash()' },
   'The process exits with another code, soon after the previous holder crashed': {
     body: 'exit(2)',
