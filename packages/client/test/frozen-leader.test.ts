@@ -137,3 +137,35 @@ describe('a client whose leader is only slow', () => {
     expect(cluster.commands('put')).toHaveLength(stalls);
   });
 });
+
+describe('a leadership whose renewal takes longer than silenceMs', () => {
+  /** Delays the answers to commands, as a disk does. Pings are answered at once. */
+  function delayCommands(delayMs: number) {
+    cluster.node(1).script = (request, usual, connection) => {
+      if (request.type !== 'command') return usual();
+      const reply = () => connection.reply(request.requestId, usual());
+      world.after(delayMs, reply);
+      return undefined;
+    };
+  }
+
+  it.each([0, 1_000])('is not suspect if pings work, after answers in %i ms', async (usualMs) => {
+    const client = await cluster.connect({ to: [1] });
+    const leadership = await lead(world, client, { ttlMs: 2 * TTL, onSuspect: 'abort' });
+    for (const delayMs of [usualMs, 2_000]) {
+      delayCommands(delayMs);
+      await world.advance(2 * TTL);
+    }
+    expect(leadership.state).toBe('leading');
+  });
+
+  it.each([
+    ['answers only pings', TTL / 2, () => delayCommands(TTL)],
+    ['answers nothing', 4_300, () => cluster.node(1).freeze()],
+  ])('is suspect if the node %s for %i ms', async (_, afterMs, fault) => {
+    const leadership = await lead(world, await cluster.connect({ to: [1] }));
+    fault();
+    await world.advance(afterMs);
+    expect(leadership.state).toBe('suspect');
+  });
+});

@@ -150,13 +150,13 @@ export class KeepAlive implements Renewals {
   }
 
   /**
-   * If the last renewal used the failed connection, marks the leases as at risk (`suspect`) and
-   * renews them now.
+   * If the last renewal used the failed connection, renews the leases now. They become `suspect`,
+   * unless the node still answers pings, as one does that waits for a slow disk.
    */
   connectionFailed(connection: Connection): void {
     if (connection !== this.#renewalConnection) return;
     this.#renewalConnection = undefined;
-    for (const lease of [...this.#leases.values()]) lease.shake();
+    if (!connection.isOnlySlow) for (const lease of [...this.#leases.values()]) lease.shake();
     if (this.#leases.size === 0) return;
     const latest = this.#latest;
     // Start a new round of renewals, unless a round is already queued or in flight on another
