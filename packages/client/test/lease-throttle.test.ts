@@ -168,11 +168,17 @@ const LOG_FULL = {
 };
 
 test.each([
-  ['silent', 500, () => (cluster.node(1).script = () => undefined), 'no Raft leader answered'],
-  ['refusing', 1, () => (cluster.node(1).script = () => LOG_FULL), 'the log is full'],
+  [
+    'silent',
+    500,
+    () => (cluster.node(1).script = () => undefined),
+    'UNAVAILABLE',
+    'no Raft leader answered',
+  ],
+  ['refusing', 1, () => (cluster.node(1).script = () => LOG_FULL), 'OVERLOADED', 'the log is full'],
 ])(
   'with a %s leader, %i campaigns that time out name the cause',
-  async (_, count, fault, cause) => {
+  async (_, count, fault, expected, cause) => {
     fault();
     const all = Array.from({ length: count }, (_, at) =>
       watchOutcome(client.election(`e${at}`).campaign({ ttlMs: 60_000, timeoutMs: 7_000 })),
@@ -181,7 +187,7 @@ test.each([
     const errors = all.filter(({ now }) => now.state !== 'resolved').map(errorOf);
     expect(
       new Set(errors.map(({ code, message }) => `${code} ${message.includes(cause)}`)),
-    ).toEqual(new Set(['UNAVAILABLE true']));
+    ).toEqual(new Set([`${expected} true`]));
   },
 );
 
