@@ -11,8 +11,8 @@ import {
 } from './grant-source.js';
 import { type Grant, inLockOrder, parseGrant } from './grant.js';
 import { admit, lostToken, type Maximum, staleToken } from './rule.js';
-import { type CountChange, isHeld, noteGuarded, standingOf } from './standing.js';
-import { within } from './takeover.js';
+import { type CountChange, isHeld, noteGuarded, viewOf } from './grant-view.js';
+import { waitAtMost } from './takeover.js';
 
 /**
  * `enforce` refuses writes without a token. `observe` accepts and counts them, for use while
@@ -153,7 +153,7 @@ export abstract class BaseFence {
         throw new FenceError('INVALID_GRANT', message, { lock });
       }
       const changes = parts
-        .flatMap((part) => standingOf(part)?.countChange ?? [])
+        .flatMap((part) => viewOf(part)?.countChange ?? [])
         .filter((change) => this.countChanges.isPending(change));
       return { lock, grant, grants: inLockOrder(given), changes };
     });
@@ -181,7 +181,7 @@ export abstract class BaseFence {
    */
   protected compare(grant: Grant, maximum: Maximum | undefined): boolean {
     const source = this.#sources.get(grant);
-    const kind = standingOf(source)?.isShared === true ? 'shared' : 'exclusive';
+    const kind = viewOf(source)?.isShared === true ? 'shared' : 'exclusive';
     const raises = (): boolean =>
       admit(grant, maximum, isHeld(source) === true ? kind : undefined).type === 'raise';
     return grant instanceof OwnGrant ? raises() : this.reportRefusal(raises);
@@ -198,7 +198,7 @@ export abstract class BaseFence {
   }
 
   protected isLost(grant: Grant): boolean {
-    return standingOf(this.#sources.get(grant))?.isLost() === true;
+    return viewOf(this.#sources.get(grant))?.isLost() === true;
   }
 
   protected firstLost(grants: readonly Grant[]): Grant | undefined {
@@ -222,8 +222,8 @@ export abstract class BaseFence {
   }
 
   async #successorOf(grant: Grant): Promise<Maximum | undefined> {
-    const asking = standingOf(this.#sources.get(grant))?.successor();
-    return asking && (await within(ASK_CLUSTER_MS, asking).catch(() => undefined));
+    const asking = viewOf(this.#sources.get(grant))?.successor();
+    return asking && (await waitAtMost(ASK_CLUSTER_MS, asking).catch(() => undefined));
   }
 
   /**

@@ -4,7 +4,7 @@
 import { isRefusal } from './fence-error.js';
 import type { Grant } from './grant.js';
 import type { Maximum } from './rule.js';
-import type { CountChange } from './standing.js';
+import type { CountChange } from './grant-view.js';
 import { warnOnce } from './warnings.js';
 
 interface Store {

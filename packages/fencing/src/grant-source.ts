@@ -2,7 +2,7 @@ import { warnOfCountChange } from './count-change.js';
 import { FenceError } from './fence-error.js';
 import { parseGrant, type PresentedGrant } from './grant.js';
 import { lostToken, SHARED } from './rule.js';
-import { standingOf } from './standing.js';
+import { viewOf } from './grant-view.js';
 import { warnOnce } from './warnings.js';
 
 /**
@@ -28,7 +28,7 @@ type Fields = Readonly<Record<string, unknown>>;
 export function partsOf(source: GrantSource): readonly GrantSource[] {
   if (typeof source !== 'object' || source === null) return [source];
   const { leadership } = source as { leadership?: GrantSource };
-  if (leadership !== undefined && standingOf(leadership) !== undefined) return [leadership];
+  if (leadership !== undefined && viewOf(leadership) !== undefined) return [leadership];
   // Headers are iterable too.
   const isLocks = Symbol.iterator in source && 'held' in source;
   if (!(isLocks || Array.isArray(source) || source instanceof Set)) return [source];
@@ -39,7 +39,7 @@ export function partsOf(source: GrantSource): readonly GrantSource[] {
 
 /** Adds the locks that were acquired together with any of the parts. */
 export function withTheirSets(parts: readonly GrantSource[]): readonly GrantSource[] {
-  const sets = new Set(parts.map((part) => standingOf(part)?.set ?? []));
+  const sets = new Set(parts.map((part) => viewOf(part)?.set ?? []));
   return [...new Set([...parts, ...([...sets].flat() as GrantSource[])])];
 }
 
@@ -58,7 +58,7 @@ export function onlyPart(source: GrantSource, limit: string): GrantSource {
 }
 
 export function warnIfShared(part: GrantSource, lock: string): void {
-  if (standingOf(part)?.isShared !== true) return;
+  if (viewOf(part)?.isShared !== true) return;
   warnOnce('RAFTD_SHARED_GRANT', lock, `a guard was given a shared grant of ${lock}. ${SHARED}`);
 }
 
@@ -94,9 +94,9 @@ export function fenceHeaders(source: GrantSource): GrantHeaders {
   const presented = readGrant(part);
   const grant = presented && parseGrant(presented);
   if (grant === undefined) throw new FenceError('TOKEN_REQUIRED', 'a fencing token is required');
-  const standing = standingOf(part);
-  if (standing?.isLost() === true) throw lostToken(grant);
-  if (standing?.countChange) warnOfCountChange(standing.countChange, 'a request or message');
+  const view = viewOf(part);
+  if (view?.isLost() === true) throw lostToken(grant);
+  if (view?.countChange) warnOfCountChange(view.countChange, 'a request or message');
   warnIfShared(part, grant.lock);
   return {
     'fencing-lock': encodeURIComponent(grant.lock),

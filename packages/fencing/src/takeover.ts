@@ -33,7 +33,7 @@ export function fenceBusy(grant: Grant, blocker: string, cause?: unknown): Fence
 }
 
 /** Returns the result of `promise`, or undefined if it takes longer than `ms`. */
-export async function within<T>(ms: number, promise: Promise<T>): Promise<T | undefined> {
+export async function waitAtMost<T>(ms: number, promise: Promise<T>): Promise<T | undefined> {
   let timer: NodeJS.Timeout | undefined;
   const limit = new Promise<undefined>((resolve) => (timer = setTimeout(resolve, ms, undefined)));
   return await Promise.race([promise, limit]).finally(() => clearTimeout(timer));

@@ -217,18 +217,18 @@ export class Router {
   }
 
   /**
-   * Reconnects to a node to learn the cluster time, which only the handshake reports. `turn`
+   * Reconnects to a node to learn the cluster time, which only the handshake reports. `rotation`
    * selects the node in round-robin order. The current node comes first, unless its last handshake
    * did not include the time.
    */
-  repeatHandshake(turn: number): void {
+  repeatHandshake(rotation: number): void {
     if (this.#closed) return;
     const target = this.#target?.ready ? this.#target : undefined;
     const first = target === undefined ? [] : [target.address];
     const others = this.#endpoints.addresses.filter((address) => address !== target?.address);
     const reported = target?.welcome?.clusterTimeMs !== undefined;
     const order = reported ? [...first, ...others] : [...others, ...first];
-    const address = order[turn % order.length];
+    const address = order[rotation % order.length];
     if (address === undefined) return;
     const known = this.#connections.get(address);
     if (known === undefined) this.#open(address);

@@ -1,7 +1,7 @@
 import { isTraced, type TracedOperation, tracedOutcome } from '../telemetry/tracing.js';
 import { whenAborted } from '../time/waiting.js';
 import type { Grant } from './grant.js';
-import { isInvoluntary } from './standing.js';
+import { isInvoluntary } from './grant-view.js';
 
 /**
  * Traces the time for which a leadership or lock is used. That fails if `check` throws, or if the

@@ -17,7 +17,7 @@ import {
 import { guardPlaces, txn, type Txn, type TxnResult } from '../keys/txn.js';
 import { traceRefusal } from '../telemetry/tracing.js';
 import type { Grant } from './grant.js';
-import type { GrantStanding } from './standing.js';
+import type { GrantView } from './grant-view.js';
 
 /**
  * Write methods that commit only while this leadership is current, and fail with FENCED otherwise.
@@ -35,11 +35,7 @@ export interface LeadershipGuard {
   txn(asked: Txn, options?: WriteOptions): Promise<TxnResult>;
 }
 
-export function guardOf(
-  core: LeaseContext,
-  grant: Grant,
-  standing: GrantStanding,
-): LeadershipGuard {
+export function guardOf(core: LeaseContext, grant: Grant, view: GrantView): LeadershipGuard {
   /** `places` returns the write's other arguments, which may name further tokens to check. */
   async function guarded<T>(
     options: PutOptions,
@@ -55,7 +51,7 @@ export function guardOf(
       throw error;
     }
     const given = isHandle(options) ? {} : options;
-    const guard = toGuards({ guard: standing.set ?? { election, token } }, given);
+    const guard = toGuards({ guard: view.set ?? { election, token } }, given);
     try {
       return await write({ ...given, guard });
     } catch (error) {

@@ -5,7 +5,7 @@ import { checkFunction, checkWait } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
 import type { CallContext, LeaseContext } from '../core/contexts.js';
 import { invalidArgument, type LeadershipLostError, RaftdError } from '../base/errors.js';
-import { STANDING } from '../keys/guards.js';
+import { GRANT_VIEW } from '../keys/guards.js';
 import { stopBudgetMs, workMs } from '../leases/deadline.js';
 import { afterReading } from '../base/ports.js';
 import { currentHolder } from '../warnings/self-wait.js';
@@ -14,7 +14,7 @@ import type { Grant } from './grant.js';
 import { guardOf, type LeadershipGuard } from './leadership-guard.js';
 import type { LeadershipState } from './leadership-state.js';
 import { type Progress, resume } from './progress.js';
-import { standingOf } from './standing.js';
+import { viewOf } from './grant-view.js';
 
 export interface LeadershipEvents {
   /** Emitted with the new state on each change. */
@@ -36,9 +36,9 @@ export class Leadership {
     this.#core = core;
     this.#grant = grant;
     Object.defineProperty(this, GUARDED, { value: () => (grant.isGuarded = true) });
-    const standing = standingOf(core, grant);
-    Object.defineProperty(this, STANDING, { value: standing });
-    this.guard = guardOf(core, grant, standing);
+    const view = viewOf(core, grant);
+    Object.defineProperty(this, GRANT_VIEW, { value: view });
+    this.guard = guardOf(core, grant, view);
   }
 
   /** The name of the election or lock. */

@@ -6,7 +6,7 @@ import type { LeaseContext } from '../core/contexts.js';
 import { isCausedByAbort } from '../base/abort-errors.js';
 import { isStuck } from '../base/error-classes.js';
 import { afterBody, type BodyState, invalidArgument, RaftdError } from '../base/errors.js';
-import { within } from '../warnings/self-wait.js';
+import { runAsHolder } from '../warnings/self-wait.js';
 import {
   campaign,
   type CampaignOptions,
@@ -103,7 +103,7 @@ export async function runLocked<T>(
     const grant = await campaign(core, name, toCampaign(core, name, options));
     const start = (): Promise<T> | T => {
       state = 'threw';
-      return within(core, new HeldLock(core, grant), body);
+      return runAsHolder(core, new HeldLock(core, grant), body);
     };
     const end = await work(core, grant, options, start, true);
     if (end.type === 'returned') state = 'returned';

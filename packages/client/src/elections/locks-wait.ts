@@ -6,10 +6,10 @@ import type { LeaseContext } from '../core/contexts.js';
 import { RaftdError } from '../base/errors.js';
 import type { Cancel } from '../base/ports.js';
 import { whenAborted } from '../time/waiting.js';
-import { checkLockOrder, within } from '../warnings/self-wait.js';
+import { checkLockOrder, runAsHolder } from '../warnings/self-wait.js';
 import type { campaign, GrantOptions } from './campaign.js';
 import type { Grant } from './grant.js';
-import { isInvoluntary } from './standing.js';
+import { isInvoluntary } from './grant-view.js';
 
 /** The request for one of the locks. */
 interface LockRequest {
@@ -143,6 +143,6 @@ function noteOrder(core: LeaseContext, names: readonly string[]): void {
   for (const [at, name] of names.entries()) {
     const election = names[at - 1];
     if (election !== undefined)
-      within(core, { election, held: true }, () => checkLockOrder(core, name));
+      runAsHolder(core, { election, held: true }, () => checkLockOrder(core, name));
   }
 }

@@ -4,7 +4,7 @@ import { checkFunction, checkName } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
 import type { LeaseContext } from '../core/contexts.js';
 import { type BodyState, invalidArgument, limitExceeded } from '../base/errors.js';
-import { within } from '../warnings/self-wait.js';
+import { runAsHolder } from '../warnings/self-wait.js';
 import { whenAborted } from '../time/waiting.js';
 import { campaign, win } from './campaign.js';
 import type { Grant } from './grant.js';
@@ -19,7 +19,7 @@ import {
   withBodyState,
 } from './lock.js';
 import { LocksWait } from './locks-wait.js';
-import { standingIn } from './standing.js';
+import { viewIn } from './grant-view.js';
 import { type RunArguments, startRun } from './run-call.js';
 import { work, type WorkEnd } from './work.js';
 
@@ -35,7 +35,7 @@ export class HeldLocks {
   constructor(core: LeaseContext, grants: readonly Grant[], signal: AbortSignal) {
     this.#locks = grants.map((grant) => new HeldLock(core, grant));
     this.#signal = signal;
-    for (const lock of this.#locks) standingIn(lock).set = this.#locks;
+    for (const lock of this.#locks) viewIn(lock).set = this.#locks;
   }
 
   /** Write methods that commit only while all of the locks are current. */
@@ -134,7 +134,7 @@ export class Locks {
         try {
           locks.signal.throwIfAborted();
           state = 'threw';
-          const value = await withinAll(core, [...locks], () => body(locks));
+          const value = await runAsHolderOfAll(core, [...locks], () => body(locks));
           state = 'returned';
           return value;
         } finally {
@@ -157,8 +157,14 @@ export class Locks {
   }
 }
 
-function withinAll<T>(core: LeaseContext, [first, ...rest]: readonly HeldLock[], body: () => T): T {
-  return first === undefined ? body() : within(core, first, () => withinAll(core, rest, body));
+function runAsHolderOfAll<T>(
+  core: LeaseContext,
+  [first, ...rest]: readonly HeldLock[],
+  body: () => T,
+): T {
+  return first === undefined
+    ? body()
+    : runAsHolder(core, first, () => runAsHolderOfAll(core, rest, body));
 }
 
 /**

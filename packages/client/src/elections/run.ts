@@ -7,7 +7,7 @@ import { isCausedByAbort } from '../base/abort-errors.js';
 import { isStuck, isTransient, mayCampaignLater } from '../base/error-classes.js';
 import { hasCode, type LeadershipLostError, RaftdError, someCause } from '../base/errors.js';
 import { runLastingBody } from '../warnings/returned-at-once.js';
-import { enterLoop, within } from '../warnings/self-wait.js';
+import { enterLoop, runAsHolder } from '../warnings/self-wait.js';
 import { callOnError, warnOfError } from '../warnings/unhandled-errors.js';
 import { eitherSignal, pause } from '../time/waiting.js';
 import {
@@ -23,7 +23,7 @@ import type { Grant } from './grant.js';
 import { checkKillSwitch } from './kill-switch.js';
 import { Leadership } from './leadership.js';
 import type { RunCall } from './run-call.js';
-import { isInvoluntary, standingOf } from './standing.js';
+import { isInvoluntary, viewOf } from './grant-view.js';
 import { type ReclaimOptions, type Settled, work, type WorkEnd, type WorkOptions } from './work.js';
 
 export interface RunOptions
@@ -210,10 +210,12 @@ function reportRetry(
 async function lead(core: LeaseContext, grant: Grant, body: RunBody): Promise<void> {
   try {
     const run = { name: grant.facts.election, signal: grant.signal };
-    await runLastingBody(core.ports, run, () => within(core, new Leadership(core, grant), body));
+    await runLastingBody(core.ports, run, () =>
+      runAsHolder(core, new Leadership(core, grant), body),
+    );
   } catch (error) {
     if (!grant.held || !hasCode(error, 'FENCED')) throw error;
-    await standingOf(core, grant)
+    await viewOf(core, grant)
       .successor()
       .catch(() => undefined);
     throw error;

@@ -6,7 +6,7 @@ import { reportLateError } from '../warnings/unhandled-errors.js';
 import type { Grant } from './grant.js';
 import { traceHold } from './hold-trace.js';
 import { armKillSwitch, type KillSwitchOptions } from './kill-switch.js';
-import { isInvoluntary } from './standing.js';
+import { isInvoluntary } from './grant-view.js';
 
 export interface WorkOptions extends KillSwitchOptions {
   /**

@@ -10,7 +10,7 @@ import { dayOfDateTick } from './dates.js';
 import { Isolation } from './isolation.js';
 import { OutageWatch } from './outage.js';
 import { endingOf, isTriggered } from './outcomes.js';
-import { type EndTurn, takeTurn } from './pacing.js';
+import { type FreeSlot, takeSlot } from './pacing.js';
 import { type Job, makePlan, type Plan, type ScheduleOptions } from './plan.js';
 import { type Change, finished, kept, withOpenTicks } from './progress.js';
 import { readHistory, readRequests, requestsIn } from './read.js';
@@ -67,9 +67,9 @@ class JobLeader {
   #wake = new AbortController();
   #running: Unfinished | undefined;
   /** Called before this leader sleeps or runs the job. */
-  #endTurn: EndTurn | undefined;
-  /** Scheduled and requested ticks take turns, so that neither kind can block the other. */
-  #isRequestsTurn = false;
+  #freeSlot: FreeSlot | undefined;
+  /** Scheduled and requested ticks alternate, so that neither kind can block the other. */
+  #prefersRequest = false;
   /** The request whose tick has just failed. Later requests go first once. */
   #yielding = 0;
   /** By unfinished tick, its attempts in this leadership and the monotonic time of its next one. */
@@ -90,15 +90,15 @@ class JobLeader {
     const successor = { host: this.#host, plan: this.#plan, leadership, store: this.#store };
     // Without the watch, requests are still read before each tick and once a minute.
     this.#watchRequests().catch(() => undefined);
-    while (await this.#leadsInTurn()) {
+    while (await this.#leadsWithSlot()) {
       try {
         this.#retries.clear();
         await takeOver(successor, Math.floor(await this.#clock.now()));
-        while (await this.#leadsInTurn()) if (!(await this.#step())) return;
+        while (await this.#leadsWithSlot()) if (!(await this.#step())) return;
       } catch (error) {
         if (!(error instanceof RecordChanged)) throw error;
       } finally {
-        this.#endTurn?.();
+        this.#freeSlot?.();
       }
     }
   }
@@ -112,15 +112,15 @@ class JobLeader {
     this.#store.save({ record }).catch(() => undefined);
   }
 
-  /** Waits for this job's next turn. Returns false if the leadership has ended. */
-  async #leadsInTurn(): Promise<boolean> {
-    this.#endTurn?.();
+  /** Waits for a slot for the next step. Returns false if the leadership has ended. */
+  async #leadsWithSlot(): Promise<boolean> {
+    this.#freeSlot?.();
     if (!this.#leadership.held) return false;
-    // A node that does not answer makes reading the time slow, so do that before the turn.
+    // A node that does not answer makes reading the time slow, so do that without a slot.
     await this.#clock.now();
-    this.#endTurn = await takeTurn(this.#host, this.#leadership.signal);
+    this.#freeSlot = await takeSlot(this.#host, this.#leadership.signal);
     if (this.#leadership.held) return true;
-    this.#endTurn();
+    this.#freeSlot();
     return false;
   }
 
@@ -186,7 +186,7 @@ class JobLeader {
     const { record } = this.#store;
     const times = openTicks(record).map((tick) => nowMs + this.#waitMs(tick));
     if (record.attempt === 0 && typeof record.nextMs === 'number') times.push(record.nextMs);
-    this.#endTurn?.();
+    this.#freeSlot?.();
     if (times.length > 0) await this.#clock.sleep(Math.min(...times), wake);
     else {
       const text = `the schedule '${this.#plan.calendar.cron}' has no future run, so it has ended`;
@@ -259,7 +259,7 @@ class JobLeader {
       const [tickMs = 0] = ticksLeft(record, request);
       // Older workers do not know of ticks that ran ahead of the schedule, so it passes them first.
       const isAhead = !isTriggered(tickMs) && tickMs > Date.parse(record.tick);
-      if (!isDue || (this.#isRequestsTurn && !isAhead))
+      if (!isDue || (this.#prefersRequest && !isAhead))
         return openOf(request.id) ?? this.#requested(request, tickMs);
     }
     return isDue ? (scheduled ?? this.#scheduled(dueMs ?? nowMs, nowMs)) : undefined;
@@ -342,7 +342,7 @@ class JobLeader {
     const mayCrash =
       (attempt.runsAlone || tick.crashes > 1) && !this.#retries.has(tick.scheduledAtMs);
     if (!mayCrash) return this.#attempt(tick, request);
-    this.#endTurn?.();
+    this.#freeSlot?.();
     const { timers, random } = this.#host.ports;
     await pause(timers, random() * ORDER_JITTER_MS, [this.#leadership.signal]);
     const isolation = Isolation.of(this.#host);
@@ -366,11 +366,11 @@ class JobLeader {
     const startMs = clock.monotonicMs();
     this.#leadership.signal.throwIfAborted();
     using outage = new OutageWatch(this.#host, this.#leadership);
-    this.#isRequestsTurn = request === undefined;
+    this.#prefersRequest = request === undefined;
     const duplicateAttempts = store.record.duplicateAttempts + Number(attempt > 1);
     await store.save({ record: { ...kept(store.record, tick), duplicateAttempts, running } });
     if (attempt > 1) this.#host.metrics.duplicateJobAttempts += 1;
-    this.#endTurn?.();
+    this.#freeSlot?.();
     const end = await this.#run(tick, running);
     if (end.type === 'stopped' && end.abandoned !== undefined) {
       await this.#abandon(end.tick.idempotencyKey, end.abandoned);

@@ -2,29 +2,29 @@ import { QueueSet } from '@raftd/queues';
 import { whenAborted } from '../time/waiting.js';
 import type { RecipeHost } from '../recipes/host.js';
 
-const TURNS_MAX = 64;
-/** A turn ends by itself after this long, so that jobs whose requests hang cannot block others. */
-const TURN_MS_MAX = 500;
+const SLOTS_MAX = 64;
+/** A slot is freed after this long, so that jobs whose requests hang cannot block others. */
+const SLOT_MS_MAX = 500;
 
-/** Ends a turn. Further calls do nothing. */
-export type EndTurn = () => void;
+/** Frees a slot. Further calls do nothing. */
+export type FreeSlot = () => void;
 
-interface Turns {
-  readonly active: Set<EndTurn>;
+interface Slots {
+  readonly active: Set<FreeSlot>;
   readonly waiting: QueueSet<() => void>;
 }
 
-const byClient = new WeakMap<RecipeHost['client'], Turns>();
+const byClient = new WeakMap<RecipeHost['client'], Slots>();
 
 /**
  * Limits how many jobs of a client read and write their records at once. Thousands that are due
  * together would otherwise fill the heap and delay the renewal of their leases. Resolves at once
  * when `signal` aborts.
  */
-export function takeTurn({ client, ports }: RecipeHost, signal: AbortSignal): Promise<EndTurn> {
-  const turns: Turns = byClient.get(client) ?? { active: new Set(), waiting: new QueueSet() };
-  byClient.set(client, turns);
-  const { active, waiting } = turns;
+export function takeSlot({ client, ports }: RecipeHost, signal: AbortSignal): Promise<FreeSlot> {
+  const slots: Slots = byClient.get(client) ?? { active: new Set(), waiting: new QueueSet() };
+  byClient.set(client, slots);
+  const { active, waiting } = slots;
   return new Promise((resolve) => {
     const begin = (): void => {
       waiting.delete(begin);
@@ -33,13 +33,13 @@ export function takeTurn({ client, ports }: RecipeHost, signal: AbortSignal): Pr
         if (!active.delete(end)) return;
         cancel();
         const [next] = waiting;
-        if (active.size < TURNS_MAX) next?.();
+        if (active.size < SLOTS_MAX) next?.();
       };
-      const cancel = ports.timers.after(TURN_MS_MAX, end, { ref: true });
+      const cancel = ports.timers.after(SLOT_MS_MAX, end, { ref: true });
       active.add(end);
       resolve(end);
     };
-    const mustWait = active.size >= TURNS_MAX && !signal.aborted;
+    const mustWait = active.size >= SLOTS_MAX && !signal.aborted;
     const unlisten = whenAborted(mustWait ? signal : undefined, begin);
     if (mustWait) waiting.add(begin);
     else begin();

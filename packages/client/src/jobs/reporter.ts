@@ -3,7 +3,7 @@ import { pause } from '../time/waiting.js';
 import { ambiguities, describe } from './cron-expression.js';
 import type { RecipeHost } from '../recipes/host.js';
 import { tickText } from './dates.js';
-import { takeTurn } from './pacing.js';
+import { takeSlot } from './pacing.js';
 import type { Plan } from './plan.js';
 import { readElection, readRecord } from './read.js';
 import { iso, type JobRecord, NO_COUNTS, recordKey } from './records.js';
@@ -88,8 +88,8 @@ export class JobReporter {
       this.#plan.notify('info', 'job_scheduled', `${describe(calendar)}; ${next}`);
       return SETTLE_MS;
     }
-    const endTurn = await takeTurn(this.#host, options.signal);
-    const stored = await readRecord(this.#host, name, options).finally(endTurn);
+    const freeSlot = await takeSlot(this.#host, options.signal);
+    const stored = await readRecord(this.#host, name, options).finally(freeSlot);
     const election = await readElection(this.#host, name, options);
     if (this.#reported?.problem === 'unreachable') {
       this.#reported = undefined;

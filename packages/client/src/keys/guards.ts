@@ -26,8 +26,8 @@ export type GuardSource =
   | { readonly leadership: GuardInput }
   | (Iterable<GuardSource> & object);
 
-/** The member of a `Leadership` that has its `GrantStanding`. `@raftd/fencing` uses it too. */
-export const STANDING: symbol = Symbol.for('raftd.standing');
+/** The member of a `Leadership` that has its `GrantView`. `@raftd/fencing` uses it too. */
+export const GRANT_VIEW: symbol = Symbol.for('raftd.standing');
 
 export interface Guarded {
   /**
@@ -64,7 +64,7 @@ function partsOf(source: unknown): readonly unknown[] {
   const isList = Symbol.iterator in source && !('next' in source);
   if (isList) return [...(source as Iterable<unknown>)].flatMap(partsOf);
   if ('leadership' in source && !('election' in source)) return [source.leadership];
-  return (Reflect.get(source, STANDING) as { set?: unknown[] } | undefined)?.set ?? [source];
+  return (Reflect.get(source, GRANT_VIEW) as { set?: unknown[] } | undefined)?.set ?? [source];
 }
 
 function toGuard(guard: unknown): Guard {

@@ -4,7 +4,7 @@
 
 import type { ElectionRecord } from '@raftd/protocol';
 import { query } from '../calls/caller.js';
-import type { CountChange } from '../elections/standing.js';
+import type { CountChange } from '../elections/grant-view.js';
 import type { Membership } from '../groups/group.js';
 import type { KeyValue } from '../keys/key-value.js';
 import { OnceWarning } from '../warnings/warn-once.js';

@@ -3,7 +3,7 @@ import { checkFunction, checkInteger, checkName } from '../arguments/values.js';
 import { RECOVERED_MS, retryDelayMs } from '../calls/back-off.js';
 import { isLeaseUnusable } from '../elections/campaign.js';
 import type { Leadership } from '../elections/leadership.js';
-import { standingIn } from '../elections/standing.js';
+import { viewIn } from '../elections/grant-view.js';
 import type { WorkOptions } from '../elections/work.js';
 import { errorFields } from '../base/error-text.js';
 import { isStuck } from '../base/error-classes.js';
@@ -283,7 +283,7 @@ class ShardWorker {
     const { clock, timers } = ports;
     const { signal } = leadership;
     const who = `the body of "${leadership.election}"`;
-    standingIn(leadership).countChange = this.#count.change;
+    viewIn(leadership).countChange = this.#count.change;
     for (let failures = 0; leadership.held; failures += 1) {
       const startMs = clock.monotonicMs();
       try {

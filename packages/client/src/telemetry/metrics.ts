@@ -119,8 +119,8 @@ export class Metrics {
 
   /** The elections in which this client is queued. */
   get queues(): ReadonlySet<string> {
-    const standing = [...this.#waiting].filter(({ place }) => place !== undefined);
-    return new Set(standing.map(({ election }) => election));
+    const queued = [...this.#waiting].filter(({ place }) => place !== undefined);
+    return new Set(queued.map(({ election }) => election));
   }
 
   onQueue(election: string, queue: readonly QueuedCandidate[]): void {

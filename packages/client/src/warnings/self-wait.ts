@@ -53,7 +53,7 @@ function shared<T>(owner: object, name: string, create: () => T): T {
 const scopes = shared(globalThis, 'raftd.scopes', () => new AsyncLocalStorage<readonly Scope[]>());
 
 /** Runs `body` with this leadership or lock as its asynchronous context. */
-export function within<H extends Holder, T>(
+export function runAsHolder<H extends Holder, T>(
   { origin }: Host,
   holder: H,
   body: (holder: H) => T,

@@ -3,12 +3,12 @@ import { FenceError } from '../fence-error.js';
 import type { GrantSource } from '../grant-source.js';
 import type { Grant } from '../grant.js';
 import { admit, type Maximum } from '../rule.js';
-import { handleExpired, refuseNested, runWork, Turns } from '../turns.js';
+import { handleExpired, refuseNested, runWork, WriteQueues } from '../write-queues.js';
 import { Transaction } from './transaction.js';
 
 interface State {
   readonly maxima: Map<string, Maximum>;
-  readonly turns: Turns;
+  readonly queues: WriteQueues;
 }
 
 /** Guards of the same `Map` share its tokens, as guards of one database do. */
@@ -31,7 +31,7 @@ export class Fence<Key = string, Value = unknown> extends BaseFence {
     checkOptionNames(options);
     if (!(data instanceof Map)) throw new TypeError('createFence needs a Map');
     this.#data = data;
-    this.#state = states.get(data) ?? { maxima: new Map(), turns: new Turns() };
+    this.#state = states.get(data) ?? { maxima: new Map(), queues: new WriteQueues() };
     states.set(data, this.#state);
   }
 
@@ -55,7 +55,7 @@ export class Fence<Key = string, Value = unknown> extends BaseFence {
     }
     refuseNested(this.#data, parsed);
     if (parsed.changes.length > 0) await this.countChanges.apply(parsed.changes);
-    const { maxima, turns } = this.#state;
+    const { maxima, queues } = this.#state;
     const check = (): Grant[] =>
       this.admitAll(
         grants,
@@ -63,7 +63,7 @@ export class Fence<Key = string, Value = unknown> extends BaseFence {
       );
     const raised = check();
     for (const { lock, token, holder } of raised) maxima.set(lock, { token, holder });
-    return await turns.take(parsed, async () => {
+    return await queues.take(parsed, async () => {
       check();
       const changes = new Map<Key, { value: Value } | undefined>();
       const result = await runWork(this.#data, parsed, (isOpen) =>

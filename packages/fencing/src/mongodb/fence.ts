@@ -6,7 +6,7 @@ import type { GrantSource } from '../grant-source.js';
 import type { Grant } from '../grant.js';
 import type { Maximum } from '../rule.js';
 import { BUSY_FACTOR, parseTakeoverAfterMs, type TakeoverOptions } from '../takeover.js';
-import { refuseNested, runWork, Turns } from '../turns.js';
+import { refuseNested, runWork, WriteQueues } from '../write-queues.js';
 import { guardedDb, type GuardedDb, Operations, withDriverCheck } from './handle.js';
 import { maximumOf, Records, type TransactionId } from './records.js';
 import { abandon, begin, commit, endTransactions, isAborted } from './transactions.js';
@@ -40,7 +40,7 @@ export class Fence extends BaseFence {
   readonly #db: Db;
   readonly #records: Records;
   readonly #takeoverAfterMs: number;
-  readonly #turns = new Turns();
+  readonly #queues = new WriteQueues();
 
   constructor(db: Db, options: MongoFenceOptions = {}) {
     super(options);
@@ -63,19 +63,19 @@ export class Fence extends BaseFence {
   async write<T>(source: GrantSource, work: (db: GuardedDb) => T | Promise<T>): Promise<T> {
     const parsed = this.parse(source);
     const { grants, changes } = parsed;
-    // All members of a set of locks hold the same documents, so they share a turn.
+    // All members of a set of locks hold the same documents, so they share a queue.
     const [grant] = grants;
-    const turn = { ...parsed, lock: grant?.lock ?? parsed.lock, grant };
+    const queued = { ...parsed, lock: grant?.lock ?? parsed.lock, grant };
     if (typeof work !== 'function') {
       throw new FenceError('INVALID_OPERATION', 'the work must be a function', grant);
     }
-    refuseNested(this, turn);
+    refuseNested(this, queued);
     if (changes.length > 0) await this.countChanges.apply(changes);
     const transact = async (): Promise<T> => {
       const { session, raised } = await this.#open(grants);
       try {
         const operations = new Operations();
-        const result = await runWork(this, turn, (isOpen) =>
+        const result = await runWork(this, queued, (isOpen) =>
           work(guardedDb(this.#db, session, operations, isOpen)),
         );
         operations.assertSucceeded();
@@ -88,7 +88,7 @@ export class Fence extends BaseFence {
         await session.endSession();
       }
     };
-    return await this.#turns.take(turn, transact).catch(async (error: unknown) => {
+    return await this.#queues.take(queued, transact).catch(async (error: unknown) => {
       if (grant === undefined || !wasEnded(error)) return await this.failWrite(grants, error);
       // Check repeatedly, because a successor stores its token only after the abort.
       for (const pauseMs of [0, 50, 200, 750]) {

@@ -1,6 +1,6 @@
 import type { ClientSession, Collection, CollectionOptions, Db, Document } from 'mongodb';
 import { FenceError } from '../fence-error.js';
-import { handleExpired } from '../turns.js';
+import { handleExpired } from '../write-queues.js';
 
 /** The collection methods that can run in a transaction, with the position of their options. */
 const OPTIONS_AT = {

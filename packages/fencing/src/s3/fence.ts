@@ -5,7 +5,7 @@ import { FenceError, outcomeUnknown } from '../fence-error.js';
 import { type GrantSource, onlyPart } from '../grant-source.js';
 import type { Grant } from '../grant.js';
 import type { Maximum } from '../rule.js';
-import { Turns } from '../turns.js';
+import { WriteQueues } from '../write-queues.js';
 import { Bucket, type Condition, isConflict, wasRejected } from './bucket.js';
 import {
   encodeManifest,
@@ -40,7 +40,7 @@ export function createFence(client: S3Client, options: S3FenceOptions): Fence {
 
 export class Fence extends BaseFence {
   readonly #bucket: Bucket;
-  readonly #turns = new Turns();
+  readonly #queues = new WriteQueues();
 
   constructor(client: S3Client, options: S3FenceOptions) {
     super(options ?? {});
@@ -71,7 +71,7 @@ export class Fence extends BaseFence {
     }
     const changes = changesOf(operations, grant?.token ?? 0n);
     if (parsed.changes.length > 0) await this.countChanges.apply(parsed.changes);
-    const raised = await this.#turns
+    const raised = await this.#queues
       .take(parsed, () => this.#write(lock, grant, changes))
       .catch((error: unknown) => this.failWrite(parsed.grants, error));
     this.countAccepted(parsed, raised);

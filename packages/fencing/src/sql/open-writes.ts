@@ -4,7 +4,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { FenceError } from '../fence-error.js';
 import type { Grant } from '../grant.js';
-import { BUSY_FACTOR, fenceBusy, within } from '../takeover.js';
+import { BUSY_FACTOR, fenceBusy, waitAtMost } from '../takeover.js';
 import type { WorkScope } from './work-scope.js';
 
 /** Runs a write's callback. Its transaction blocks all other writes of the `exclusive` grants. */
@@ -122,7 +122,7 @@ export class OpenWrites {
 
   async #waitFor({ grant, ended }: Exclusive): Promise<void> {
     const settled = Promise.allSettled([ended]);
-    if (await within(Math.min(NESTED_WAIT_MS, this.#takeoverAfterMs), settled)) return;
+    if (await waitAtMost(Math.min(NESTED_WAIT_MS, this.#takeoverAfterMs), settled)) return;
     const message =
       'a write cannot be nested in the first write of a token: use the connection of the outer ' +
       'write, or call raise() before it';

@@ -6,7 +6,7 @@ import type { GrantSource } from '../grant-source.js';
 import type { Grant } from '../grant.js';
 import { type Maximum, parseMaximum } from '../rule.js';
 import { hasCode } from '../sql/errors.js';
-import type { CountChange } from '../standing.js';
+import type { CountChange } from '../grant-view.js';
 import { fenceBusy } from '../takeover.js';
 import { createHandle, type SqliteLike } from './handle.js';
 

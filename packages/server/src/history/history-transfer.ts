@@ -67,7 +67,7 @@ export class HistoryFetcher {
   /** The number of failed requests since the last success, or undefined if nothing is missing. */
   #failures: number | undefined;
   /** Selects the peer to ask. */
-  #turn = 0;
+  #rotation = 0;
   #cancel: (() => void) | undefined;
 
   /** `peers` returns the other members, or none while this node is catching up. */
@@ -88,7 +88,7 @@ export class HistoryFetcher {
       return;
     }
     const peers = this.#peers();
-    const from = peers[this.#turn % peers.length];
+    const from = peers[this.#rotation % peers.length];
     if (from === undefined) return;
     if (this.#failures >= ROUNDS * peers.length) this.#failures = undefined;
     else if (this.#stored.isBusy) this.#retryLater();
@@ -127,7 +127,7 @@ export class HistoryFetcher {
     this.#cancel = undefined;
     this.#failures = isAdded ? 0 : (this.#failures ?? 0) + 1;
     if (isAdded) return this.observe();
-    this.#turn += 1;
+    this.#rotation += 1;
     this.#retryLater();
   }
 

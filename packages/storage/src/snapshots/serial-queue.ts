@@ -2,8 +2,8 @@
 export class SerialQueue {
   #last: Promise<unknown> = Promise.resolve();
 
-  take<T>(turn: () => Promise<T>): Promise<T> {
-    const taken = this.#last.then(turn);
+  take<T>(task: () => Promise<T>): Promise<T> {
+    const taken = this.#last.then(task);
     this.#last = taken.catch(() => undefined);
     return taken;
   }

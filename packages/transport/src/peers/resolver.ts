@@ -65,8 +65,8 @@ export function pendingLookup(address: string): string | undefined {
  * Moves a different address to the front for each connection attempt. Only addresses with the same
  * IP version as the first one in the DNS answer take turns.
  */
-function rotated(addresses: readonly LookupAddress[], turn: number): LookupAddress[] {
+function rotated(addresses: readonly LookupAddress[], rotation: number): LookupAddress[] {
   const preferred = addresses.filter(({ family }) => family === addresses[0]?.family);
-  const first = preferred[turn % preferred.length];
+  const first = preferred[rotation % preferred.length];
   return first === undefined ? [] : [first, ...addresses.filter((other) => other !== first)];
 }

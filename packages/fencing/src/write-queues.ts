@@ -13,7 +13,7 @@ interface Queue {
  * Runs the writes of one grant one at a time. Each grant has its own queue, so a write that hangs
  * does not delay a successor in the same process.
  */
-export class Turns {
+export class WriteQueues {
   readonly #queues = new Map<string, Queue>();
 
   async take<T>({ lock, grant }: ParsedSource, write: () => Promise<T>): Promise<T> {

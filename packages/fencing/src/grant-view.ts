@@ -11,7 +11,7 @@ export interface CountChange extends Maximum {
 }
 
 /** Clients of earlier releases lack the optional members. */
-export interface ReportedStanding {
+export interface GrantView {
   /** True if the leadership expired or was taken away, rather than given up. */
   isLost(): boolean;
   /** Asks the cluster, which also updates `isLost`. Returns a holder that has replaced this one. */
@@ -23,11 +23,12 @@ export interface ReportedStanding {
   readonly countChange?: CountChange | undefined;
 }
 
-const STANDING = Symbol.for('raftd.standing');
+/** Clients of every release use this key. */
+const GRANT_VIEW = Symbol.for('raftd.standing');
 const GUARDED = Symbol.for('raftd.guarded');
 
-export function standingOf(source: unknown): ReportedStanding | undefined {
-  return Reflect.get(Object(source) as object, STANDING) as ReportedStanding | undefined;
+export function viewOf(source: unknown): GrantView | undefined {
+  return Reflect.get(Object(source) as object, GRANT_VIEW) as GrantView | undefined;
 }
 
 /** Whether a `Leadership` is held. Undefined for other sources, which cannot know. */

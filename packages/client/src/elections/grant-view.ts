@@ -1,7 +1,7 @@
 import { query } from '../calls/caller.js';
 import type { LeaseContext } from '../core/contexts.js';
 import type { LeadershipLostError, LossReason } from '../base/errors.js';
-import { STANDING, type WriteGuard } from '../keys/guards.js';
+import { GRANT_VIEW, type WriteGuard } from '../keys/guards.js';
 import type { Grant } from './grant.js';
 
 interface Successor {
@@ -18,7 +18,7 @@ export interface CountChange extends Successor {
 }
 
 /** What a guard must know of a grant besides its token. */
-export interface GrantStanding {
+export interface GrantView {
   readonly isShared: boolean;
   /** For one of several locks, all of them. */
   set?: readonly WriteGuard[];
@@ -35,12 +35,12 @@ export function isInvoluntary(loss: LeadershipLostError | undefined): boolean {
   return loss !== undefined && !GIVEN_UP.includes(loss.reason);
 }
 
-/** The standing that guards read from a `Leadership`. */
-export function standingIn(leadership: WriteGuard): GrantStanding {
-  return Reflect.get(leadership, STANDING) as GrantStanding;
+/** The view that guards read from a `Leadership`. */
+export function viewIn(leadership: WriteGuard): GrantView {
+  return Reflect.get(leadership, GRANT_VIEW) as GrantView;
 }
 
-export function standingOf(core: LeaseContext, grant: Grant): GrantStanding {
+export function viewOf(core: LeaseContext, grant: Grant): GrantView {
   return {
     isShared: grant.facts.shared,
     isLost: () => grant.endReasons.some((reason) => !GIVEN_UP.includes(reason)),
