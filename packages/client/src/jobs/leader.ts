@@ -5,11 +5,16 @@ import { pause, whenAborted, withEitherSignal } from '../time/waiting.js';
 import { ClusterClock } from './cluster-clock.js';
 import { type RecipeHost, retryTransient } from '../recipes/host.js';
 import { type AttemptEnd, Attempts, isStopping } from './attempt.js';
-import { errorFields } from '../base/error-text.js';
-import { dayOfDateTick } from './dates.js';
 import { Isolation } from './isolation.js';
+import {
+  chooseTick,
+  dueTicks,
+  earlierAttempts,
+  type Fairness,
+  isSettled,
+  newTick,
+} from './next-tick.js';
 import { OutageWatch } from './outage.js';
-import { endingOf, isTriggered } from './outcomes.js';
 import { type FreeSlot, takeSlot } from './pacing.js';
 import { type Job, makePlan, type Plan, type ScheduleOptions } from './plan.js';
 import { type Change, finished, kept, withOpenTicks } from './progress.js';
@@ -29,7 +34,8 @@ import {
 import { JobReporter } from './reporter.js';
 import { isDateSkipped, skipOf, skipState } from './skips.js';
 import { JobStore, type NewEntry, RecordChanged } from './store.js';
-import { crashedText, takeOver } from './take-over.js';
+import { takeOver } from './take-over.js';
+import { type Verdict, verdictOn } from './verdict.js';
 
 type Origin = Pick<JobRequest, 'user' | 'reason'>;
 
@@ -68,10 +74,7 @@ class JobLeader {
   #running: Unfinished | undefined;
   /** Called before this leader sleeps or runs the job. */
   #freeSlot: FreeSlot | undefined;
-  /** Scheduled and requested ticks alternate, so that neither kind can block the other. */
-  #prefersRequest = false;
-  /** The request whose tick has just failed. Later requests go first once. */
-  #yielding = 0;
+  #fairness: Fairness = { prefersRequest: false, yielding: 0 };
   /** By unfinished tick, its attempts in this leadership and the monotonic time of its next one. */
   readonly #retries = new Map<number, { readonly count: number; readonly atMs: number }>();
 
@@ -151,20 +154,11 @@ class JobLeader {
     const request = this.#requests.find(({ id }) => id === tick.request);
     const isGivenUp = request === undefined && isDateSkipped(this.#store, tick.scheduledAtMs);
     const skip = this.#skipOf(tick) ?? (isGivenUp ? { reason: 'its date was skipped' } : undefined);
-    if (this.#isSettled(tick, request)) await this.#store.save(this.#finished(tick));
+    if (isSettled(this.#store, tick.scheduledAtMs, request))
+      await this.#store.save(this.#finished(tick));
     else if (skip !== undefined) await this.#skip(tick, this.#start(tick, request, nowMs), skip);
     else await this.#attemptWhenFree({ ...tick, attempt: tick.attempt + 1 }, request);
     return true;
-  }
-
-  /** The one check that keeps a tick from running twice, whoever asks for it. */
-  #isSettled(tick: Unfinished, request: JobRequest | undefined): boolean {
-    const { record, outcomes } = this.#store;
-    const ending = endingOf(outcomes, tick.scheduledAtMs);
-    const open = openTicks(record).find((it) => it.scheduledAtMs === tick.scheduledAtMs);
-    if (request === undefined) return ending !== undefined;
-    if (open !== undefined && open.request !== request.id) return true;
-    return ending === 'succeeded' && request.force !== true;
   }
 
   #skipOf(tick: Unfinished, requests = this.#requests): StoredRequest | undefined {
@@ -225,10 +219,9 @@ class JobLeader {
     const store = this.#store;
     const { failedMs, isWaiting, whyVoid } = skipState(skip, this.#requests, store);
     if (failedMs.length > 0) {
-      const entries = failedMs.slice(0, BATCH_MAX).map((scheduledAtMs) => {
-        const tick = { scheduledAtMs, attempt: 0, failures: 0, crashes: 0 };
-        return skipped(this.#start(tick, undefined, nowMs), skip);
-      });
+      const entries = failedMs
+        .slice(0, BATCH_MAX)
+        .map((tickMs) => skipped(this.#start(newTick(tickMs), undefined, nowMs), skip));
       await store.save({}, entries);
       for (const entry of entries) this.#onSkipped(entry);
       return true;
@@ -244,25 +237,12 @@ class JobLeader {
   /** Returns the tick to start now, if any. `again` means that the record has changed instead. */
   async #nextTick(nowMs: number): Promise<Unfinished | 'again' | undefined> {
     const { record } = this.#store;
-    const { nextMs } = record;
-    const openOf = (id?: number): Unfinished | undefined =>
-      openTicks(record).find(({ request }) => request === id);
-    const ready = this.#requests.filter(({ action, id }) => {
-      const open = openOf(id);
-      return action !== 'skip' && (open === undefined || this.#waitMs(open) <= 0);
-    });
-    const request = ready.find(({ id }) => id > this.#yielding) ?? ready[0];
-    const scheduled = openOf();
-    const dueMs = typeof nextMs === 'number' && nextMs <= nowMs ? nextMs : undefined;
-    const isDue = scheduled === undefined ? dueMs !== undefined : this.#waitMs(scheduled) <= 0;
-    if (request !== undefined) {
-      const [tickMs = 0] = ticksLeft(record, request);
-      // Older workers do not know of ticks that ran ahead of the schedule, so it passes them first.
-      const isAhead = !isTriggered(tickMs) && tickMs > Date.parse(record.tick);
-      if (!isDue || (this.#prefersRequest && !isAhead))
-        return openOf(request.id) ?? this.#requested(request, tickMs);
-    }
-    return isDue ? (scheduled ?? this.#scheduled(dueMs ?? nowMs, nowMs)) : undefined;
+    const requests = this.#requests;
+    const mayRetry = (tick: Unfinished): boolean => this.#waitMs(tick) <= 0;
+    const choice = chooseTick({ ...this.#fairness, record, requests, nowMs, mayRetry });
+    if (choice.type === 'request') return this.#requested(choice.request, choice.tickMs);
+    if (choice.type === 'schedule') return this.#scheduled(choice.tickMs, nowMs);
+    return choice.type === 'retry' ? choice.tick : undefined;
   }
 
   async #requested(request: StoredRequest, scheduledAtMs: number): Promise<Unfinished> {
@@ -271,34 +251,19 @@ class JobLeader {
     const { history } = await retryTransient(host, () =>
       readHistory(host, this.#plan.name, { signal }),
     );
-    const attempts = history.flatMap((entry) =>
-      entry.type === 'run' && entry.scheduledAtMs === scheduledAtMs ? entry.attempt : [],
-    );
-    // The history may no longer show the attempts that a tick has had.
-    const ending = endingOf(this.#store.outcomes, scheduledAtMs);
-    const isRepeat = ending === 'failed' || ending === 'succeeded';
-    const isDate = dayOfDateTick(this.#store.timeline.schedules, scheduledAtMs) !== undefined;
-    const isNew = ending === undefined && isDate;
-    const isRetry = request.action === 'retry' && attempts.length === 0 && !isNew;
-    const least = isRepeat || isRetry ? 1 : 0;
-    const attempt = Math.max(least, ...attempts);
-    return { scheduledAtMs, attempt, failures: 0, crashes: 0, request: request.id };
+    const attempt = earlierAttempts(this.#store, history, request, scheduledAtMs);
+    return { ...newTick(scheduledAtMs, attempt), request: request.id };
   }
 
-  /** Applies the `missed` policy to the ticks from `nextMs` until now. */
+  /** Records the due ticks that the `missed` policy skips, and returns the one to run. */
   async #scheduled(nextMs: number, nowMs: number): Promise<Unfinished | 'again'> {
-    const { missed, lateMs } = this.#plan;
-    const { timeline, record, outcomes } = this.#store;
-    const latest = (timeMs: number): number => Math.max(nextMs, timeline.latest(timeMs) ?? nextMs);
-    const tickMs = missed === 'all' ? nextMs : latest(nowMs);
-    const isLate = missed === 'skip' && nowMs - tickMs > lateMs;
-    const tick = { scheduledAtMs: tickMs, attempt: 0, failures: 0, crashes: 0 };
-    // A request may have started these ticks, or finished them.
-    const { attempt = 0 } = openTicks(record).find((it) => it.scheduledAtMs === tickMs) ?? {};
-    if (endingOf(outcomes, nextMs) !== undefined) return { ...tick, scheduledAtMs: nextMs };
-    if (tickMs === nextMs && !isLate) return { ...tick, attempt };
-    const lastMs = isLate ? tickMs : latest(tickMs - 1);
-    const start = this.#start({ ...tick, scheduledAtMs: lastMs }, undefined, nowMs);
+    const { lateMs } = this.#plan;
+    const { timeline } = this.#store;
+    const due = dueTicks(this.#store, this.#plan, nextMs, nowMs);
+    const { tick = 'again', skipThroughMs: lastMs } = due;
+    if (lastMs === undefined) return tick;
+    const isLate = tick === 'again';
+    const start = this.#start(newTick(lastMs), undefined, nowMs);
     const reason = isLate ? `more than ${lateMs} ms late` : 'a later tick was due';
     const skippedFromMs = lastMs === nextMs ? undefined : nextMs;
     const run = { type: 'run', ...start, result: 'skipped', endedAtMs: nowMs } as const;
@@ -306,7 +271,7 @@ class JobLeader {
     const ticks = [...new Set([nextMs, lastMs])].map((ms) => timeline.text(ms)).join(' to ');
     this.#plan.notify(isLate ? 'warn' : 'info', 'job_skipped', `skipped ${ticks}: ${reason}`);
     // Keep the chosen tick, because choosing again could skip a fast schedule forever.
-    return isLate ? 'again' : { ...tick, attempt };
+    return tick;
   }
 
   #start(tick: Unfinished, request: JobRequest | undefined, startedAtMs: number): RunStart {
@@ -366,7 +331,7 @@ class JobLeader {
     const startMs = clock.monotonicMs();
     this.#leadership.signal.throwIfAborted();
     using outage = new OutageWatch(this.#host, this.#leadership);
-    this.#prefersRequest = request === undefined;
+    this.#fairness = { ...this.#fairness, prefersRequest: request === undefined };
     const duplicateAttempts = store.record.duplicateAttempts + Number(attempt > 1);
     await store.save({ record: { ...kept(store.record, tick), duplicateAttempts, running } });
     if (attempt > 1) this.#host.metrics.duplicateJobAttempts += 1;
@@ -423,37 +388,27 @@ class JobLeader {
     run: Omit<JobRun, 'id'>,
     isCrash: boolean,
   ): Promise<void> {
-    const { record } = this.#store;
-    const isFailure = end.type === 'failed' || end.type === 'timed-out';
-    const crashes = isFailure ? 0 : tick.crashes + Number(isCrash);
-    const open = { ...tick, failures: tick.failures + Number(isFailure), crashes };
+    const skip = this.#skipOf(tick, this.#watched);
+    const ended = { ...end, isCrash, isStopping: isStopping(this.#leadership), skip };
+    const verdict = verdictOn(tick, ended, this.#plan);
+    const { details } = verdict;
     const count = (this.#retries.get(tick.scheduledAtMs)?.count ?? 0) + 1;
-    let change: Change | undefined;
-    let details: Partial<JobRun> = errorFields(end.error);
-    if (end.type === 'succeeded') {
-      change = this.#finished(tick, 'completed');
-      change = { ...change, record: { ...change.record, succeededAtMs: run.endedAtMs } };
-      details = {};
-    } else if (end.type === 'skipped') {
-      const { user, reason } = this.#skipOf(tick, this.#watched) ?? {};
-      change = this.#finished(tick);
-      details = { user, reason };
-    } else if (isFailure && open.failures > this.#plan.retries) {
-      change = this.#finished(tick, 'failed');
-    } else if (isFailure) {
-      details = { ...details, willRetry: true };
-    } else if (isCrash && crashes >= this.#plan.maxCrashes) {
-      change = this.#finished(tick, 'failed');
-      details = { result: 'failed', error: crashedText(details.error, crashes) };
-    } else if (end.type === 'stopped' && isStopping(this.#leadership)) {
-      details = { error: 'the worker was stopped' };
-    }
-    await this.#store.save(change ?? { record: kept(record, open) }, [{ ...run, ...details }]);
+    const change = this.#changeAfter(tick, verdict, run.endedAtMs);
+    await this.#store.save(change, [{ ...run, ...details }]);
     if (details.result === 'failed')
       this.#plan.notify('warn', 'job_crashed', `${end.tick.idempotencyKey}: ${details.error}`);
     const atMs = this.#host.ports.clock.monotonicMs() + retryDelayMs(count - 1);
     this.#retries.set(tick.scheduledAtMs, { count, atMs });
-    if (tick.request !== undefined) this.#yielding = change === undefined ? tick.request : 0;
+    if (tick.request === undefined) return;
+    this.#fairness = { ...this.#fairness, yielding: verdict.type === 'open' ? tick.request : 0 };
+  }
+
+  #changeAfter(tick: Unfinished, verdict: Verdict, endedAtMs: number | undefined): Change {
+    if (verdict.type === 'open') return { record: kept(this.#store.record, verdict.tick) };
+    if (verdict.type === 'skipped') return this.#finished(tick);
+    const change = this.#finished(tick, verdict.type);
+    if (verdict.type === 'failed') return change;
+    return { ...change, record: { ...change.record, succeededAtMs: endedAtMs } };
   }
 
   /** Gives up the token that a job still uses, so that fenced stores can refuse its writes. */

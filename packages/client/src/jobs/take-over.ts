@@ -10,6 +10,7 @@ import { iso, type JobRecord, openTicks, unrecordedOf } from './records.js';
 import { isSameSchedule, withSchedule } from './schedules.js';
 import { OVERDUE_AFTER_MS } from './status.js';
 import type { JobStore, NewEntry } from './store.js';
+import { crashedText } from './verdict.js';
 
 export interface Successor {
   readonly host: RecipeHost;
@@ -86,10 +87,6 @@ async function interruptionOf(
     cause === 'resigned' ? ' (as after a blocked event loop or a failed health check)' : '';
   const error = `the worker lost its leadership: ${cause}${hint}`;
   return { error, isCrash: !BY_OPERATOR.includes(cause) };
-}
-
-export function crashedText(error: string | undefined, crashes: number): string {
-  return `${error} in ${crashes} attempts in a row, so the tick has failed`;
 }
 
 async function endOpenRun(successor: Successor, update: Update): Promise<void> {

@@ -1,0 +1,50 @@
+// What the end of an attempt means for its tick. No IO.
+
+import { errorFields } from '../base/error-text.js';
+import type { AttemptEnd } from './attempt.js';
+import type { Plan } from './plan.js';
+import type { JobRequest, JobRun, Unfinished } from './records.js';
+
+export interface EndedAttempt extends Pick<AttemptEnd, 'type' | 'error'> {
+  /** Whether the attempt was interrupted, and neither a shutdown nor an outage explains that. */
+  readonly isCrash: boolean;
+  /** Whether the worker is shutting down. */
+  readonly isStopping: boolean;
+  /** The request to skip the tick, if there is one. */
+  readonly skip: JobRequest | undefined;
+}
+
+/** `details` go into the attempt's history entry. An `open` tick gets another attempt. */
+export type Verdict = { readonly details: Partial<JobRun> } & (
+  | { readonly type: 'completed' | 'failed' | 'skipped' }
+  | { readonly type: 'open'; readonly tick: Unfinished }
+);
+
+export function verdictOn(
+  tick: Unfinished,
+  end: EndedAttempt,
+  { retries, maxCrashes }: Pick<Plan, 'retries' | 'maxCrashes'>,
+): Verdict {
+  if (end.type === 'succeeded') return { type: 'completed', details: {} };
+  if (end.type === 'skipped')
+    return { type: 'skipped', details: { user: end.skip?.user, reason: end.skip?.reason } };
+  const details = errorFields(end.error);
+  if (end.type === 'failed' || end.type === 'timed-out') {
+    // The worker has survived this attempt, which ends a series of crashes.
+    const open = { ...tick, failures: tick.failures + 1, crashes: 0 };
+    if (open.failures > retries) return { type: 'failed', details };
+    return { type: 'open', tick: open, details: { ...details, willRetry: true } };
+  }
+  const crashes = tick.crashes + Number(end.isCrash);
+  if (end.isCrash && crashes >= maxCrashes) {
+    const error = crashedText(details.error, crashes);
+    return { type: 'failed', details: { result: 'failed', error } };
+  }
+  const wasStopped = end.type === 'stopped' && end.isStopping;
+  const why = wasStopped ? { error: 'the worker was stopped' } : details;
+  return { type: 'open', tick: { ...tick, crashes }, details: why };
+}
+
+export function crashedText(error: string | undefined, crashes: number): string {
+  return `${error} in ${crashes} attempts in a row, so the tick has failed`;
+}
