@@ -1,5 +1,5 @@
-// The lasting outcome of each tick. Only `withEntry` sets one, from the history entry that ends an
-// attempt: when a leader writes the entry, or later if an older worker wrote it.
+// The lasting outcome of each tick. `withEntry` sets it from the history entry that ends an
+// attempt. For workers that write no history, `upToDate` derives it from the record's totals.
 
 import {
   bounded,
@@ -66,7 +66,9 @@ export function withEntry(outcomes: Outcomes, ticks: Ticks, entry: JobHistoryEnt
     const scheduled = withGapsSkipped(outcomes.scheduled, ticks, skippedFromMs, tickMs);
     return { ...outcomes, scheduled: bounded(scheduled) };
   }
+  // Such a tick gets another attempt.
   if (result === 'interrupted' || result === 'running') return outcomes;
+  // Skipping a forced repeat must not hide the success, or a backfill would run the tick again.
   if (result === 'skipped' && endingOf(outcomes, tickMs) === 'succeeded') return outcomes;
   // A requested tick counts as failed between its attempts, because its request can be canceled.
   if (willRetry === true && cause === 'schedule') return outcomes;
@@ -83,7 +85,10 @@ export function seenIn({ nextId = 0, tick, attempt, completed, failed }: JobReco
   return { nextId, doneMs: Date.parse(tick) - Number(attempt > 0), completed, failed };
 }
 
-/** Adds what older workers have done since the outcomes were stored, as far as it is known. */
+/**
+ * Adds what older workers, which keep no outcomes, have done since the outcomes were stored. A tick
+ * whose result is uncertain gets no outcome, because a guess could repeat it or hide its failure.
+ */
 export function upToDate(
   stored: Outcomes | undefined,
   record: JobRecord,
@@ -93,6 +98,7 @@ export function upToDate(
   const now = seenIn(record);
   const { seen } = stored ?? {};
   const entries = history.filter(({ id }) => id >= (seen?.nextId ?? 0)).toReversed();
+  // The record has a copy of the last run, which counts if the given history lacks it.
   if (
     record.last &&
     record.last.id >= (seen?.nextId ?? 0) &&
@@ -100,9 +106,11 @@ export function upToDate(
   )
     entries.push(record.last);
   let outcomes = stored ?? { sinceMs: now.doneMs, scheduled: [], triggered: [], seen };
+  // Ids are consecutive, so fewer entries than new ids means that some were overwritten.
   if (seen !== undefined && entries.length < now.nextId - seen.nextId)
     outcomes = withoutSkips(outcomes, now.doneMs);
   for (const entry of entries) outcomes = withEntry(outcomes, ticks, entry);
+  // The totals tell something only if every run with a history entry can be subtracted from them.
   if (seen === undefined || entries.length !== now.nextId - seen.nextId) return outcomes;
   // The oldest workers store only totals. These say enough if all of their ticks ended alike.
   const runs = entries.filter((entry) => entry.type === 'run').filter((run) => !run.willRetry);
@@ -114,6 +122,7 @@ export function upToDate(
   if (Math.min(completed, failed) !== 0 || total === 0 || total > DERIVED_TICKS_MAX)
     return outcomes;
   const open = withoutOutcome(outcomes, ticks, { ...now, afterMs: seen.doneMs, limit: total + 1 });
+  // With more ticks than runs, some ticks were skipped, and nothing says which.
   if (open.length !== total) return outcomes;
   for (const tickMs of open)
     outcomes = withEnding(outcomes, ticks, tickMs, failed > 0 ? 'failed' : 'succeeded');
