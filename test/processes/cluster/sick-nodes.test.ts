@@ -10,6 +10,7 @@ import { httpGet } from '../../src/http-get.js';
 import { leaderOf, logged, requireProgram, run } from '../../src/index.js';
 import { startPrometheus } from '../../src/prometheus.js';
 import { startProxy } from '../../src/proxies.js';
+import { RawClient } from '../../src/raw-client.js';
 
 /** Runs every case with default settings, waits for the alerts and prints the pauses. */
 const IS_SOAK = process.env['RAFTD_SICK'] === 'all';
@@ -208,6 +209,20 @@ test('without disk space, workers say why a job waits, and can still shut down',
   await stopping;
   await expect.poll(() => client.job('busy').show()).toMatchObject({ lastResult: 'succeeded' });
   await stopSuccessor();
+});
+
+test('a node that cannot catch up refuses watches', async (context) => {
+  const { cluster, client, followers, inject } = await start(context);
+  const [sick] = followers;
+  inject('small messages', [sick]);
+  using _writer = keepWriting((signal) => client.put('k', LARGE, { signal }));
+  await expect
+    .poll(() => logged(cluster.node(sick), 'problem_started'), PATIENT)
+    .toContainEqual(expect.objectContaining({ cause: 'catching_up' }));
+  using raw = new RawClient(cluster.address(sick), undefined);
+  await raw.refusal;
+  const watch = { type: 'watch', target: { type: 'range', start: 'a', end: 'b' }, watchId: 1 };
+  expect(await raw.send(watch)).toMatchObject([{ error: { code: 'WATCH_INTERRUPTED' } }]);
 });
 
 test('etcdctl lists a low disk at that node, and at all nodes if writes are refused', async (context) => {

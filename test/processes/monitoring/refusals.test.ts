@@ -1,6 +1,9 @@
 // Each refusing state in docs/operations/monitoring.md gives its caller the error that the page
 // names. `cluster/sick-nodes.test.ts` has those that need a sick disk.
 
+import { randomUUID } from 'node:crypto';
+import { rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { connect } from '@raftd/client';
 import { type LocalCluster, startCluster } from '@raftd/scripts';
 import { expect, onTestFinished, test } from 'vitest';
@@ -157,4 +160,55 @@ test('at the limit on fences, a new one fails', async () => {
     await Promise.all(Array.from({ length: 1_000 }, (_, at) => advance(first + at)));
   expect(await codeOf(advance(-1))).toBe('CAPACITY_REACHED');
   await expectProblem(cluster, 'limit_reached');
+});
+
+/** Sends `count` commands in frames of 1,000. */
+async function sendMany(raw: RawClient, count: number, commandOf, stampOf = () => ({})) {
+  for (let first = 0; first < count; first += 1_000) {
+    const commands = Array.from({ length: 1_000 }, (_, at) =>
+      raw.command(commandOf(first + at), { ...raw.stamp(), ...stampOf() }),
+    );
+    await raw.send(...commands);
+  }
+}
+
+const COUNTED = [
+  ['sessionsMax', 100_000, () => ({ type: 'lease-revoke', lease: 'none' })],
+  ['electionsMax', 100_000, (at) => ({ type: 'election-pause', election: `${at}`, reason: 'r' })],
+];
+
+test.for(COUNTED)('at %s, a new worker gets no lock', async ([what, limit, commandOf]) => {
+  await using cluster = await startCluster({ nodes: 1, flags: ['--state-quota', '1GB'] });
+  await leaderOf(cluster);
+  const raw = rawClient(cluster.address('n1'));
+  await raw.refusal;
+  const newSession = () => ({ session: randomUUID(), sequence: 1, mark: 1 });
+  await sendMany(raw, limit, commandOf, what === 'sessionsMax' ? newSession : undefined);
+  await using client = await connect(cluster.endpoints, PATIENT);
+  await expect(client.lock('l').acquire()).rejects.toMatchObject({
+    code: 'CAPACITY_REACHED',
+    details: { what },
+  });
+  await expectProblem(cluster, 'limit_reached');
+});
+
+test("while the leader's log is full, writes and locks fail for overload", async () => {
+  await using cluster = await startCluster({ nodes: 1, flags: ['--snapshot-log', '1MiB'] });
+  await using client = await connect(cluster.endpoints, { ...PATIENT, silenceMs: 60_000 });
+  // A file in the place of this folder makes every snapshot fail.
+  const snapshots = join(cluster.dataDirectory('n1'), 'snapshots');
+  rmSync(snapshots, { recursive: true, force: true });
+  writeFileSync(snapshots, '');
+  for (const bytes of [500_000, 20_000, 500, 1]) {
+    let code = 'ok';
+    while (code === 'ok' || code === 'OUTCOME_UNKNOWN')
+      code = await codeOf(client.put('k', Buffer.alloc(bytes), BRIEF));
+    expect(code).toBe('OVERLOADED');
+  }
+  await expect.poll(() => codeOf(client.lock('l').acquire({ waitMs: 1_000 }))).toBe('OVERLOADED');
+  const args = ['--endpoints', cluster.endpoints, 'lock', 'l', '--wait', '1s', '--', 'true'];
+  await expect
+    .poll(() => run('raftctl', args))
+    .toMatchObject({ code: 122, stderr: expect.stringContaining('because of load') });
+  await expectProblem(cluster, 'overloaded');
 });

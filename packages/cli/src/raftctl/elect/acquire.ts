@@ -36,8 +36,11 @@ export async function acquire(
   try {
     return await campaign(client, name, options, waiting.signal);
   } catch (error) {
-    if (!(error instanceof RaftdError) || error.code !== 'TIMEOUT') throw error;
-    throw new ExitError(EXIT.waitLimitPassed, error.message);
+    if (!(error instanceof RaftdError)) throw error;
+    if (error.code === 'TIMEOUT') throw new ExitError(EXIT.waitLimitPassed, error.message);
+    // Without `timeoutMs`, it was `--wait` that ended before the cluster took the request.
+    const isUnserved = error.code === 'OVERLOADED' && error.details['timeoutMs'] === undefined;
+    throw isUnserved ? new ExitError(EXIT.unreachable, error.message) : error;
   } finally {
     stop.removeEventListener('abort', giveUp);
   }
