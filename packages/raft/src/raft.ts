@@ -55,7 +55,15 @@ import {
   type RaftState,
 } from './state.js';
 import { passTermGate } from './term-gate.js';
-import { advanceTime, excuseApply, checkQuorum, fireTimers, nextDeadlineMs } from './timers.js';
+import {
+  advanceTime,
+  excuseApply,
+  checkQuorum,
+  fireTimers,
+  isWritingVote,
+  nextDeadlineMs,
+  onVoteSent,
+} from './timers.js';
 import { onTimeoutNow, resign, startTransfer, type TransferRequested } from './transfer.js';
 import type {
   Configuration,
@@ -250,7 +258,9 @@ export class Raft {
   persisted(term: Term, index: LogIndex, nowMs: number): void {
     const state = this.#state;
     advanceTime(state, nowMs);
+    const wasVoting = isWritingVote(state);
     if (!completeWrite(state, term, index)) return;
+    if (wasVoting) onVoteSent(state);
     const { role } = state;
     if (role.type === 'leader') advanceCommit(state, role);
     if (role.type === 'candidate' && role.electionDeadlineMs === undefined) {

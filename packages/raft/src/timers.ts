@@ -87,8 +87,18 @@ function isStalled(state: RaftState, deadlineMs: number): boolean {
   return lateMs(state, deadlineMs) >= state.options.electionTimeoutMs;
 }
 
+/**
+ * Gives the candidate a whole election timeout after this node's vote has been sent. A timer that
+ * fired before the winner's first heartbeat arrived could start a second election.
+ */
+export function onVoteSent(state: RaftState): void {
+  const { role, nowMs, options } = state;
+  if (role.type === 'follower' && role.electionDeadlineMs < nowMs + options.electionTimeoutMs)
+    role.electionDeadlineMs = drawElectionDeadline(state);
+}
+
 /** A new term would discard the vote before it is sent, and the candidate may be waiting for it. */
-function isWritingVote({ hardState, persistence }: RaftState): boolean {
+export function isWritingVote({ hardState, persistence }: RaftState): boolean {
   const { term, votedFor } = persistence.durableHardState;
   if (hardState.votedFor === undefined) return false;
   return hardState.term !== term || hardState.votedFor !== votedFor;

@@ -189,7 +189,9 @@ test('a voter starts no election until its vote has been sent', () => {
   expect(node.role).toBe('follower');
   node.persist(600);
   expect(node.take()).toEqual([voteAnswer('b>a', 1, true)]);
-  node.raft.tick(700);
+  node.raft.tick(899);
+  expect(node.role).toBe('follower');
+  node.raft.tick(900);
   expect(node.role).toBe('pre-candidate');
 });
 

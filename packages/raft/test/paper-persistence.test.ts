@@ -15,6 +15,15 @@ test('R-002: a vote is sent only once it is durable, in one record with its term
   expect(only(node.take(), 'vote-response').map(({ granted }) => granted)).toEqual([true]);
 });
 
+test.each([1, 290, 590, 2_000])('a vote that took %i ms gets a whole timeout', (writeMs) => {
+  const node = new TestNode('a', THREE);
+  node.step(vote('b>a', 4, '0/0'), 400);
+  node.persist(400 + writeMs);
+  const waitMs = node.raft.nextDeadlineMs() - (400 + writeMs);
+  expect(waitMs).toBeGreaterThanOrEqual(300);
+  expect(waitMs).toBeLessThanOrEqual(600);
+});
+
 test('R-002: a vote that never reached the disk was never sent', () => {
   const node = new TestNode('a', THREE);
   node.step(vote('b>a', 4, '0/0'), 400);
