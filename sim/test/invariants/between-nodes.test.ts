@@ -183,6 +183,16 @@ describe('S16, elected by a quorum', () => {
     expectBroken(invariant, () => cluster.step(invariant, 'a', leading('a', 2)));
   });
 
+  it.each([true, false])('counts a vote after a crash only if it is on disk: %s', (isOnDisk) => {
+    const [cluster, invariant] = [new HandCluster('a', 'b', 'c'), electionQuorum()];
+    cluster.tell(invariant, written('a', hardState(2, 'a')));
+    const durable = { hardState: isOnDisk ? hardState(2, 'a') : hardState(1), entries: [] };
+    cluster.step(invariant, 'b', { term: 2, votedFor: 'a', durable }, { type: 'boot' });
+    const win = () => cluster.step(invariant, 'a', leading('a', 2));
+    if (isOnDisk) expect(win).not.toThrow();
+    else expectBroken(invariant, win);
+  });
+
   it('accepts votes that later terms have replaced', () => {
     const [cluster, invariant] = [new HandCluster('a', 'b', 'c'), electionQuorum()];
     cluster.tell(invariant, written('a', hardState(2, 'a')));

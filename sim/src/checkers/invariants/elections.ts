@@ -1,4 +1,4 @@
-import type { NodeId, Role, Term } from '@raftd/raft';
+import type { HardState, NodeId, Role, Term } from '@raftd/raft';
 import type { CoreSnapshot } from '../../kernel/core-view.js';
 import { isQuorumOf, isVoterOf } from '../../kernel/quorums.js';
 import {
@@ -121,16 +121,18 @@ export function voteUpToDate(): Invariant {
 export function electionQuorum(): Invariant {
   /** The nodes that ever persisted a vote, by term and candidate. */
   const durableVotes = new Map<string, Set<NodeId>>();
+  function stored(node: NodeId, vote: HardState | undefined): void {
+    if (vote?.votedFor === undefined) return;
+    const key = `${vote.term}/${vote.votedFor}`;
+    const voters = durableVotes.get(key) ?? new Set<NodeId>();
+    durableVotes.set(key, voters.add(node));
+  }
   return {
     id: 'S16',
-    onWriteDone: ({ node, write }) => {
-      const vote = write.hardState;
-      if (vote?.votedFor === undefined) return;
-      const key = `${vote.term}/${vote.votedFor}`;
-      const voters = durableVotes.get(key) ?? new Set<NodeId>();
-      durableVotes.set(key, voters.add(node));
-    },
+    onWriteDone: ({ node, write }) => stored(node, write.hardState),
     onStepped: (event, cluster) => {
+      // A write can reach the disk during a crash, without being reported as done.
+      if (event.before === undefined) stored(event.node, cluster.node(event.node).disk.hardState);
       if (!becameLeader(event)) return;
       const { configuration } = cluster.node(event.node).log.configuration;
       const voters = durableVotes.get(`${event.after.term}/${event.node}`);
