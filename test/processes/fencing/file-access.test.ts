@@ -107,42 +107,62 @@ function describeFile(path: string, content: Buffer) {
   return { size, isWhole, uid, gid, mode: mode.toString(8), acl };
 }
 
-test('a guarded write stores what a plain write and rename does', async (context) => {
-  requireProgram(context, 'setfacl');
-  const seen = { written: 0, denied: 0 };
-  const compare = async ({ top, bank, steps }) => {
-    const directory = makeDirectory(join(scratch, `${token}-${seen.denied}`), top);
-    makeDirectory(join(directory, 'bank'), bank);
-    for (const { user, umask, lock, path, kind, listener, size } of steps) {
-      const [source, bytes] = [join(scratch, 'source'), Buffer.alloc(size, `${token},`)];
-      fs.writeFileSync(source, bytes, { mode: 0o644 });
-      const [plain, guarded] = [`${path}.plain`, path].map((it) => join(directory, it));
-      // The guard is for those who can write in its directory.
-      const isWriter = await as(user, umask, () =>
-        writePlainly(join(directory, `${token}`), bytes),
-      );
-      const isPlainOk =
-        isWriter === 'ok' && (await as(user, umask, () => writePlainly(plain, bytes)));
-      if (isPlainOk !== 'ok') {
-        seen.denied += 1;
-        continue;
+/**
+ * A user who writes only through the ACL may not give a new folder to the directory's owner or
+ * group. The manual therefore asks for their entries in the default ACL, which has none here.
+ */
+function needsAclEntry(directory: string, { acl, mode }, user: string): boolean {
+  const { uid } = USERS.stranger;
+  if (!acl.includes(`u:${uid}`) || mode & 0o002 || user === 'stranger') return false;
+  const folders = [join(directory, '.raftd-fence'), '-type', 'd', '-uid', `${uid}`];
+  return execFileSync('find', folders).length > 0;
+}
+
+test(
+  'a guarded write stores what a plain write and rename does',
+  sampleSize({}, { timeout: 1_800_000 }),
+  async (context) => {
+    requireProgram(context, 'setfacl');
+    const seen = { written: 0, denied: 0 };
+    const compare = async ({ top, bank, steps }) => {
+      const directory = makeDirectory(join(scratch, `${token}-${seen.denied}`), top);
+      makeDirectory(join(directory, 'bank'), bank);
+      for (const { user, umask, lock, path, kind, listener, size } of steps) {
+        const [source, bytes] = [join(scratch, 'source'), Buffer.alloc(size, `${token},`)];
+        fs.writeFileSync(source, bytes, { mode: 0o644 });
+        const [plain, guarded] = [`${path}.plain`, path].map((it) => join(directory, it));
+        // The guard is for those who can write in its directory.
+        const isWriter = await as(user, umask, () =>
+          writePlainly(join(directory, `${token}`), bytes),
+        );
+        const isPlainOk =
+          isWriter === 'ok' && (await as(user, umask, () => writePlainly(plain, bytes)));
+        if (isPlainOk !== 'ok') {
+          seen.denied += 1;
+          continue;
+        }
+        const write = async () => {
+          const { content, heard } = KINDS[kind](source, LISTENERS[listener]);
+          await createFence(directory).write(nextGrant(lock), path, content);
+          expect((await heard) ?? size).toBe(size);
+        };
+        let result = await as(user, umask, write);
+        if (result !== 'ok' && needsAclEntry(directory, top, user)) {
+          followAdvice(result);
+          result = await as(user, umask, write);
+        }
+        expect(result).toBe('ok');
+        expect(describeFile(guarded, bytes)).toEqual(describeFile(plain, bytes));
+        seen.written += 1;
       }
-      const result = await as(user, umask, async () => {
-        const { content, heard } = KINDS[kind](source, LISTENERS[listener]);
-        await createFence(directory).write(nextGrant(lock), path, content);
-        expect((await heard) ?? size).toBe(size);
-      });
-      expect(result).toBe('ok');
-      expect(describeFile(guarded, bytes)).toEqual(describeFile(plain, bytes));
-      seen.written += 1;
-    }
-    const names = fs.readdirSync(directory, { recursive: true });
-    expect(names.filter((name) => /\.(tmp|staged)$/.test(name))).toEqual([]);
-  };
-  const numRuns = sampleSize(60, 1_000);
-  await fc.assert(fc.asyncProperty(fc.noBias(sites), compare), { numRuns, endOnFailure: true });
-  expect(Math.min(seen.written, seen.denied)).toBeGreaterThan(numRuns);
-});
+      const names = fs.readdirSync(directory, { recursive: true });
+      expect(names.filter((name) => /\.(tmp|staged)$/.test(name))).toEqual([]);
+    };
+    const numRuns = sampleSize(60, 1_000);
+    await fc.assert(fc.asyncProperty(fc.noBias(sites), compare), { numRuns, endOnFailure: true });
+    expect(Math.min(seen.written, seen.denied)).toBeGreaterThan(numRuns);
+  },
+);
 
 /** Runs the command at the end of the error's message. */
 function followAdvice(error) {
