@@ -160,6 +160,21 @@ describe('a leadership whose renewal takes longer than silenceMs', () => {
   });
 
   it.each([
+    ['kill', 50],
+    ['freeze', 4_000],
+  ] as const)('is suspect if the slow node then has a %s', async (how, afterMs) => {
+    const client = await cluster.connect({ to: [1] });
+    const leadership = await lead(world, client, { ttlMs: 6 * TTL });
+    delayCommands(TTL);
+    watchOutcome(client.put('k', 'v'));
+    await world.advance(4_000);
+    expect(leadership.state).toBe('leading');
+    cluster.node(1)[how]();
+    await world.advance(afterMs);
+    expect(leadership.state).toBe('suspect');
+  });
+
+  it.each([
     ['answers only pings', TTL / 2, () => delayCommands(TTL)],
     ['answers nothing', 4_300, () => cluster.node(1).freeze()],
   ])('is suspect if the node %s for %i ms', async (_, afterMs, fault) => {

@@ -167,6 +167,11 @@ const LOG_FULL = {
   error: { code: 'OVERLOADED', message: 'the log is full', details: {} },
 };
 
+function refuseAndDie() {
+  cluster.node(1).script = () => LOG_FULL;
+  world.after(700, () => cluster.node(1).kill());
+}
+
 test.each([
   [
     'silent',
@@ -176,6 +181,7 @@ test.each([
     'no Raft leader answered',
   ],
   ['refusing', 1, () => (cluster.node(1).script = () => LOG_FULL), 'OVERLOADED', 'the log is full'],
+  ['refusing and then killed', 1, refuseAndDie, 'UNAVAILABLE', 'no Raft leader answered'],
 ])(
   'with a %s leader, %i campaigns that time out name the cause',
   async (_, count, fault, expected, cause) => {

@@ -23,7 +23,7 @@ export interface GrantView {
   readonly countChange?: CountChange | undefined;
 }
 
-/** Clients of every release use this key. */
+/** Released clients use this key, so it must not change. */
 const GRANT_VIEW = Symbol.for('raftd.standing');
 const GUARDED = Symbol.for('raftd.guarded');
 

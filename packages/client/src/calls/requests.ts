@@ -122,9 +122,9 @@ export class Requests implements CallOwner, Caller {
     return this.#ports.clock.monotonicMs() - atMs < REFUSAL_LASTS_MS ? message : undefined;
   }
 
-  /** Why new leases have had to wait since that time, or undefined if none has. */
+  /** Why new leases have had to wait since that time, if some have and a leader is known. */
   overload(sinceMs: number): string | undefined {
-    return this.#throttle.reasonSince(sinceMs);
+    return this.#router.leader() && this.#throttle.reasonSince(sinceMs);
   }
 
   submit(body: CallBody, options: SubmitOptions): Promise<Answer> {

@@ -74,7 +74,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
     this.loop = new LoopWatch(ports);
     this.metrics = new Metrics(ports.clock);
     const clusterTime = new ClusterTime(ports, {
-      ask: (turn) => this.router.repeatHandshake(turn),
+      ask: (rotation) => this.router.repeatHandshake(rotation),
       wanted: () => this.requests.waiting,
     });
     const nextRequestId = (): number => this.nextRequestId();

@@ -96,6 +96,8 @@ export class KeepAlive implements Renewals {
    */
   #conflicts = 0;
   #renewalConnection: Connection | undefined;
+  /** The connection that was left as only slow, until a renewal is answered or its node fails. */
+  #slowConnection: Connection | undefined;
   #dueAtMs = Number.POSITIVE_INFINITY;
   #cancelTimer: Cancel | undefined;
 
@@ -151,13 +153,15 @@ export class KeepAlive implements Renewals {
 
   /**
    * If the last renewal used the failed connection, renews the leases now. They become `suspect`,
-   * unless the node still answers pings, as one does that waits for a slow disk.
+   * but not while the node answers pings, as one does that waits for a slow disk.
    */
   connectionFailed(connection: Connection): void {
-    if (connection !== this.#renewalConnection) return;
-    this.#renewalConnection = undefined;
+    const wasUsed = connection === this.#renewalConnection;
+    if (!wasUsed && !isSameNode(connection, this.#slowConnection)) return;
+    if (wasUsed) this.#renewalConnection = undefined;
+    this.#slowConnection = connection.isOnlySlow ? connection : undefined;
     if (!connection.isOnlySlow) for (const lease of [...this.#leases.values()]) lease.shake();
-    if (this.#leases.size === 0) return;
+    if (!wasUsed || this.#leases.size === 0) return;
     const latest = this.#latest;
     // Start a new round of renewals, unless a round is already queued or in flight on another
     // connection.
@@ -195,6 +199,7 @@ export class KeepAlive implements Renewals {
     this.#failures = 0;
     this.#conflicts = 0;
     this.#renewalConnection = undefined;
+    this.#slowConnection = undefined;
   }
 
   /** Renews all leases, unless a renewal is already queued or in flight on the right connection. */
@@ -260,6 +265,7 @@ export class KeepAlive implements Renewals {
     this.#failures = 0;
     this.#path.metrics.renewed(this.#nowMs() - firstSentAt.monotonicMs);
     this.#renewalConnection = answeredBy;
+    this.#slowConnection = undefined;
     answeredBy?.answered(firstSentAt);
     // Match the results by position, because an id may belong to a later lease by now.
     for (const [at, result] of answer.renewals.entries()) {
@@ -336,6 +342,10 @@ export class KeepAlive implements Renewals {
   #nowMs(): number {
     return this.#ports.clock.monotonicMs();
   }
+}
+
+function isSameNode({ address, welcome }: Connection, other: Connection | undefined): boolean {
+  return welcome ? welcome.nodeId === other?.welcome?.nodeId : address === other?.address;
 }
 
 /** Finds the shortest TTL of many leases without visiting each of them. */

@@ -3,7 +3,7 @@ import { Cron } from 'croner';
 import { afterEach, expect, test, vi } from 'vitest';
 import { Calendar } from '../../src/jobs/calendar.js';
 import { ClusterClock } from '../../src/jobs/cluster-clock.js';
-import { takeTurn } from '../../src/jobs/pacing.js';
+import { takeSlot } from '../../src/jobs/pacing.js';
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -119,7 +119,7 @@ test('a job waits until one of 64 turns ends or expires, or until it is stopped'
   const stops = Array.from({ length: 70 }, () => new AbortController());
   const ends = new Map<number, () => void>();
   for (const [at, { signal }] of stops.entries())
-    void takeTurn(host, signal).then((end) => ends.set(at, end));
+    void takeSlot(host, signal).then((end) => ends.set(at, end));
   const laterTurns = () => settle().then(() => [...ends.keys()].slice(63));
   expect(await laterTurns()).toEqual([63]);
   ends.get(0)();

@@ -38,8 +38,8 @@ export async function acquire(
   } catch (error) {
     if (!(error instanceof RaftdError)) throw error;
     if (error.code === 'TIMEOUT') throw new ExitError(EXIT.waitLimitPassed, error.message);
-    // Without `timeoutMs`, it was `--wait` that ended before the cluster took the request.
-    const isUnserved = error.code === 'OVERLOADED' && error.details['timeoutMs'] === undefined;
+    // A failed call would be the `cause`. Without one, `--wait` ended before the request was taken.
+    const isUnserved = error.details['reason'] === 'unavailable' && error.cause === undefined;
     throw isUnserved ? new ExitError(EXIT.unreachable, error.message) : error;
   } finally {
     stop.removeEventListener('abort', giveUp);
