@@ -157,6 +157,7 @@ describe('a leadership whose renewal takes longer than silenceMs', () => {
       await world.advance(2 * TTL);
     }
     expect(leadership.state).toBe('leading');
+    expect(world.messages.join()).toContain('raise silenceMs');
   });
 
   it.each([

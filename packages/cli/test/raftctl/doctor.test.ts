@@ -128,6 +128,7 @@ test.each([
 test.each([
   ['ready', '--peers', { problems: [{ cause: 'disk_stalled', member: 'n2' }] }],
   ['ready', 'its disk', { problems: [{ cause: 'disk_stalled', member: 'n1' }] }],
+  ['ready', 'slow fsyncs', { fsync: { samples: 9, p50Ms: 1, p99Ms: 1_000 } }],
   ['quorum', 'recovery.md', {}],
   ['quorum', '--election-timeout', { fsync: { samples: 9, p50Ms: 1, p99Ms: 1_000 } }],
   ['fsync', '--election-timeout', { fsync: { samples: 9, p50Ms: 1_000, p99Ms: 1_000 } }],

@@ -484,9 +484,9 @@ export class Router {
 
   #onSilent(connection: Connection): void {
     // Abandon the connection even if it takes no new requests, because it may still carry watches.
-    if (!connection.abandoned) {
-      this.#abandon(connection, `the node sent no answer for ${this.#options.silenceMs} ms`);
-    }
+    if (connection.abandoned) return;
+    const hint = connection.isOnlySlow ? ', except to pings; on slow disks, raise silenceMs' : '';
+    this.#abandon(connection, `the node sent no answer for ${this.#options.silenceMs} ms${hint}`);
   }
 
   /** Stops sending on a connection, but still accepts late replies. */

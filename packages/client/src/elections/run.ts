@@ -91,7 +91,7 @@ export async function run(
           reclaims?.releaseInBackground();
           reclaims = undefined;
           callOnError(core.ports, election, end.error, onError);
-          await pause(core.ports.timers, retryDelayMs(failures++), [signal, core.closing]);
+          await pauseAfterError(core, election, retryDelayMs(failures++), signal);
           continue;
         }
         if (step === 'reject') throw end.error;
@@ -118,6 +118,19 @@ export async function run(
     // campaign could regain it. Releasing it twice is harmless.
     reclaims?.releaseInBackground();
   }
+}
+
+/** The worker is in no queue during this pause, so only its log can show that it will return. */
+async function pauseAfterError(
+  { ports, closing }: LeaseContext,
+  election: string,
+  delayMs: number,
+  signal: AbortSignal,
+): Promise<void> {
+  if (signal.aborted || closing.aborted) return;
+  const message = `the body of "${election}" failed; campaigning again in ${delayMs / 1_000} s`;
+  ports.log.info({ event: 'campaign_delayed', election, delayMs }, message);
+  await pause(ports.timers, delayMs, [signal, closing]);
 }
 
 interface Won {

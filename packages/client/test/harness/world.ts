@@ -26,6 +26,7 @@ export class World {
   /** The times at which the client exited the process because of `onStuck: 'exit'`. */
   readonly exits: number[] = [];
   readonly logged: { readonly level: string; readonly event: string }[] = [];
+  readonly messages: string[] = [];
   /** Set this to make the clients that connect afterwards parts of one process. */
   process: object | undefined;
   #random = 1;
@@ -121,8 +122,9 @@ export class World {
   #logger(): Logger {
     const at =
       (level: string) =>
-      ({ event }) => {
+      ({ event }, message) => {
         this.logged.push({ level, event });
+        this.messages.push(message);
       };
     return { debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') };
   }

@@ -1,6 +1,10 @@
 import type { Histogram } from 'prom-client';
 
 const SAMPLES = 256;
+/** A slow disk needs minutes for all samples, so only the latest that add up to this are recent. */
+const RECENT_MS = 15_000;
+/** At least this many are recent, so that one outage does not become the median. */
+const RECENT_MIN = 16;
 
 export interface RecentLatency {
   readonly samples: number;
@@ -36,9 +40,19 @@ export class Latency {
   }
 
   recent(): RecentLatency {
-    const sorted = this.#recentMs.slice(0, this.#count).sort();
+    const sorted = Float64Array.from(this.#latestMs()).sort();
     const at = (share: number): number =>
       Number((sorted[Math.ceil(share * sorted.length) - 1] ?? 0).toFixed(2));
     return { samples: sorted.length, p50Ms: at(0.5), p99Ms: at(0.99) };
+  }
+
+  *#latestMs(): Generator<number> {
+    let totalMs = 0;
+    for (let age = 1; age <= Math.min(this.#count, SAMPLES); age += 1) {
+      if (age > RECENT_MIN && totalMs >= RECENT_MS) return;
+      const durationMs = this.#recentMs[(this.#count - age) % SAMPLES] ?? 0;
+      totalMs += durationMs;
+      yield durationMs;
+    }
   }
 }
