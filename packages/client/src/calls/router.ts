@@ -485,7 +485,9 @@ export class Router {
   #onSilent(connection: Connection): void {
     // Abandon the connection even if it takes no new requests, because it may still carry watches.
     if (connection.abandoned) return;
-    const hint = connection.isOnlySlow ? ', except to pings; on slow disks, raise silenceMs' : '';
+    const hint = connection.isOnlySlow
+      ? ', except to pings; on slow disks, raise silenceMs and ttlMs'
+      : '';
     this.#abandon(connection, `the node sent no answer for ${this.#options.silenceMs} ms${hint}`);
   }
 
