@@ -3,7 +3,7 @@ import { closeSync, constants, mkdtempSync, openSync, readSync, rmSync, writeSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { NodeId } from '@raftd/raft';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { LogOutput, makeLogger } from '../src/host/log-output.js';
 
 /** A non-blocking pipe that is read only when the test asks. */
@@ -84,6 +84,9 @@ test('logging does not throw on a full disk or a closed pipe', ({ skip }) => {
   skip(process.platform !== 'linux', 'needs /dev/full');
   const full = openSync('/dev/full', 'w');
   onTestFinished(() => closeSync(full));
+  // A retry after this test would write to whichever file has the descriptor by then.
+  vi.useFakeTimers({ toFake: ['setTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
   const output = new LogOutput(full, 1_000);
   let told = 0;
   output.onLost(() => (told += 1));
