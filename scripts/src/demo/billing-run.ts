@@ -61,14 +61,18 @@ async function freezeLeader(run: Run, print: (line: string) => void): Promise<Ru
       return [name, worker];
     }),
   );
-  const first = await events.next('a worker leads', ({ type }) => type === 'leading');
-  print(`${first.worker} is elected with token ${first.token} and charges the customers.`);
-  const isOfFirst = ({ worker }: BillingEvent): boolean => worker === first.worker;
+  // On a busy machine, a leader can lose its short lease before it has charged anyone.
+  let leader: string | undefined;
   let charged = 0;
-  await events.next('the leader makes its first charges', (progress) => {
-    if (isOfFirst(progress) && progress.type === 'charged') charged += 1;
+  const first = await events.next('a leader makes its first charges', ({ type, worker, token }) => {
+    if (type === 'leading') {
+      print(`${worker} is elected with token ${token} and charges the customers.`);
+      [leader, charged] = [worker, 0];
+    }
+    if (type === 'charged' && worker === leader) charged += 1;
     return charged === FROZEN_AFTER_CHARGES;
   });
+  const isOfFirst = ({ worker }: BillingEvent): boolean => worker === first.worker;
   const frozenAt = performance.now();
   workers.get(first.worker ?? '')?.signal('SIGSTOP');
   print(`In the middle of a batch ${first.worker} freezes (a real SIGSTOP). Its lease expires.`);
