@@ -228,3 +228,28 @@ test("a burst that gets no answer does not hold up the process's other clients",
   await world.advance(100);
   expect(countWon(others)).toBe(50);
 });
+
+test.each([
+  ['gives up its earlier lock', ['a', 'b'], 'rejected'],
+  ['keeps trying if it holds none', ['b', 'c'], 'pending'],
+])('locks() that is refused a new place in a queue %s', async (_, wanted, state) => {
+  const other = await cluster.connect();
+  watchOutcome(other.lock('b').acquire());
+  await world.advance(100);
+  const all = watchOutcome(client.locks(wanted).acquire());
+  await world.advance(100);
+  const { lease } = cluster.state.applied.findLast(({ election }) => election === 'b');
+  cluster.node(1).script = (request, usual) => {
+    const { command } = request.logged ?? {};
+    if (command?.type === 'acquire') return LOG_FULL;
+    if (command?.type !== 'lease-renew') return usual();
+    // The lease of the wait for b expires.
+    command.renewals = command.renewals.filter((it) => it.lease !== lease);
+    return usual();
+  };
+  await world.advance(4 * TTL);
+  expect(all.now.state).toBe(state);
+  if (state === 'pending') return;
+  expect(errorOf(all)).toMatchObject({ code: 'OVERLOADED', details: { reason: 'unavailable' } });
+  expect(cluster.state.election('a')?.holders ?? []).toEqual([]);
+});

@@ -99,6 +99,7 @@ export class LocksWait {
       waitSignal: stop.signal,
       maxHoldMs: undefined,
       continuesWait: this.#wasQueued && timeoutMs !== 0,
+      holdsOthers: next > 1,
       onWaiting: () => {
         if (stop.signal.aborted) return;
         this.#wasQueued = true;
