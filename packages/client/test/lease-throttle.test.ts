@@ -253,3 +253,22 @@ test.each([
   expect(errorOf(all)).toMatchObject({ code: 'OVERLOADED', details: { reason: 'unavailable' } });
   expect(cluster.state.election('a')?.holders ?? []).toEqual([]);
 });
+
+test('locks() keeps waiting through an outage that follows one refusal', async () => {
+  const options = { ttlMs: 6 * TTL };
+  watchOutcome((await cluster.connect()).lock('b').acquire(options));
+  await world.advance(100);
+  const all = watchOutcome(client.locks(['a', 'b']).acquire(options));
+  await world.advance(100);
+  const { lease } = cluster.state.applied.findLast(({ election }) => election === 'b');
+  const node = cluster.node(1);
+  node.script = ({ logged }, usual) => {
+    const command = logged?.command;
+    if (command?.renewals) command.renewals = command.renewals.filter((it) => it.lease !== lease);
+    if (command?.type !== 'acquire') return usual();
+    world.after(5, () => node.kill());
+    return LOG_FULL;
+  };
+  await world.advance(7 * TTL);
+  expect([node.down, all.now.state]).toEqual([true, 'pending']);
+});
