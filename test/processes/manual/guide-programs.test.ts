@@ -306,6 +306,7 @@ describe('from the packed package', { concurrent: true }, () => {
   test('three instances of the embedding example form a cluster, and stop', async (context) => {
     const ports = await allocatePorts(3);
     const program = EMBEDDED.replace(/10\.0\.0\.(\d):7400/g, (_, n) => `127.0.0.1:${ports[n - 1]}`);
+    // The test waits for the line that this prints.
     const work = `await client.election(node.id).run(({ signal }) => {
       console.log('leads');
       return new Promise((resolve) => signal.addEventListener('abort', resolve));
