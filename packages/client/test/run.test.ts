@@ -198,7 +198,7 @@ describe('run', () => {
   it('logs how long it waits after an error that onError took', async () => {
     watchOutcome(client.election('e').run({ onError: Date }, () => Promise.reject(new Error('x'))));
     await world.advance(2_000);
-    expect(world.messages.join()).toMatch(/campaigning again in 1 s.*campaigning again in 2 s/);
+    expect(world.messages.join()).toMatch(/campaigning again in 1\.0 s.*again in (1\.\d|2\.0) s/);
   });
 
   it('campaigns again if the body stopped because the leadership was suspect', async () => {

@@ -222,18 +222,38 @@ describe('election.run({ onError })', () => {
     }));
 
   test('the delay doubles, starts again after a minute of work, and ends at a shutdown', () =>
-    withTestCluster({ nodes: 1, limitMs: 200_000 }, async (cluster) => {
+    withTestCluster({ nodes: 1, limitMs: 300_000 }, async (cluster) => {
       const client = await cluster.connect();
-      let starts = 0;
+      const [delays, limits] = [[], [0, 1, 2, 4, 8, 16, 32, 60, 60, 1]];
+      let failedAtMs = cluster.nowMs;
       const running = client.election('e').run({ onError: Date }, async () => {
-        if ((starts += 1) === 4) await cluster.advance(60_000);
+        if (delays.push((cluster.nowMs - failedAtMs) / 1_000) === 9) await cluster.advance(60_000);
+        failedAtMs = cluster.nowMs;
         throw new Error('no');
       });
-      const seen = [];
-      for (const ms of [500, 2_000, 4_000, 1_000, 61_000])
-        seen.push(await cluster.advance(ms).then(() => starts));
+      while (delays.length < limits.length) await cluster.advance(500);
       await Promise.all([client.shutdown(), running]);
-      expect([...seen, starts]).toEqual([1, 2, 3, 4, 5, 5]);
+      expect(delays).toHaveLength(limits.length);
+      for (const [at, limit] of limits.entries()) {
+        expect(delays[at]).toBeGreaterThanOrEqual(limit > 1 ? limit / 2 : limit);
+        expect(delays[at]).toBeLessThan(limit + 0.2);
+      }
+    }));
+
+  test('replicas that fail together try at different times during a long outage', () =>
+    withTestCluster({ nodes: 1, limitMs: 700_000 }, async (cluster) => {
+      const starts = [];
+      for (const candidate of ['a', 'b', 'c']) {
+        void (await cluster.connect()).election('e').run({ candidate, onError: Date }, () => {
+          starts.push(cluster.nowMs);
+          throw new Error('the database is down');
+        });
+      }
+      await cluster.advance(600_000);
+      // For each second in which the outage could have ended: the wait for the next attempt.
+      const ends = Array.from({ length: 400 }, (_, second) => starts[0] + (120 + second) * 1_000);
+      const waits = ends.map((end) => starts.find((start) => start >= end) - end);
+      expect(waits.reduce((sum, wait) => sum + wait) / waits.length).toBeLessThan(20_000);
     }));
 });
 

@@ -91,7 +91,7 @@ export async function run(
           reclaims?.releaseInBackground();
           reclaims = undefined;
           callOnError(core.ports, election, end.error, onError);
-          await pauseAfterError(core, election, retryDelayMs(failures++), signal);
+          await pauseAfterError(core, election, failures++, signal);
           continue;
         }
         if (step === 'reject') throw end.error;
@@ -124,11 +124,16 @@ export async function run(
 async function pauseAfterError(
   { ports, closing }: LeaseContext,
   election: string,
-  delayMs: number,
+  earlierFailures: number,
   signal: AbortSignal,
 ): Promise<void> {
   if (signal.aborted || closing.aborted) return;
-  const message = `the body of "${election}" failed; campaigning again in ${delayMs / 1_000} s`;
+  // An outage fails all replicas together. With equal delays, they would also retry together, and
+  // leave the election vacant for the whole delay.
+  const randomMs = (retryDelayMs(earlierFailures) * (1 + ports.random())) / 2;
+  const delayMs = Math.max(retryDelayMs(0), Math.round(randomMs));
+  const seconds = (delayMs / 1_000).toFixed(1);
+  const message = `the body of "${election}" failed; campaigning again in ${seconds} s`;
   ports.log.info({ event: 'campaign_delayed', election, delayMs }, message);
   await pause(ports.timers, delayMs, [signal, closing]);
 }
