@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { diagnose } from '../../src/raftctl/doctor/checks.js';
+import { jobFindings } from '../../src/raftctl/doctor/jobs.js';
 
 const DAY_MS = 86_400_000;
 const BACKUP = { intervalMs: DAY_MS, ageMs: 2 * DAY_MS, sizeBytes: 1, error: null };
@@ -135,4 +136,15 @@ test.each([
 ])('the remedy for %s names %s, given %j', (name, advice, status) => {
   const node = examined('n1', { node: { role: 'candidate' }, status: { ready: false, ...status } });
   expect(diagnose([node], 0).find(({ check }) => check === name)?.remedy).toContain(advice);
+});
+
+test.each([
+  ['billing/eu-1', 'billing/eu-1'],
+  ['monthly report', 'NAME'],
+  ['a;b', 'NAME'],
+  ['--all', 'NAME'],
+])('the remedy for the job %j is a command with %s', async (name, word) => {
+  const jobs = [{ name, problem: 'it failed', missingDates: [] }];
+  const [{ remedy }] = await jobFindings({ listJobs: () => Promise.resolve({ jobs }) });
+  expect(remedy).toContain(`raftctl job runs ${word},`);
 });

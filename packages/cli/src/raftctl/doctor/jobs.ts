@@ -3,7 +3,6 @@ import { missingText } from '@raftd/client/internal';
 
 import type { Finding } from './checks.js';
 
-const REMEDY = 'Run raftctl job runs NAME, and see the job alerts in docs/runbook.md.';
 const UNREAD_REMEDY = 'To check jobs, the user needs --read schedule/ and a cluster that answers.';
 
 /** Problems of jobs are warnings, because the exit code of `doctor` is about the cluster. */
@@ -21,11 +20,17 @@ export async function jobFindings(client: Client): Promise<readonly Finding[]> {
     const isSkipped = lastRun?.result === 'skipped';
     const text = problem ?? (isSkipped ? 'the last tick was skipped' : undefined);
     const missing = missingDates.length === 0 ? undefined : missingText(name, missingDates);
-    return [text, zone, missing].flatMap((it) => (it === undefined ? [] : `${name}: ${it}`));
+    const found = [text, zone, missing].filter((it) => it !== undefined);
+    return found.map((it) => ({ detail: `${name}: ${it}`, remedy: remedyFor(name) }));
   });
-  if (problems.length > 0)
-    return problems.map((detail) => ({ check: 'job', ...warning, detail, remedy: REMEDY }));
+  if (problems.length > 0) return problems.map((it) => ({ check: 'job', ...warning, ...it }));
   if (jobs.length === 0) return [];
   const detail = `${jobs.length} checked, none failing or overdue`;
   return [{ check: 'jobs', node: null, result: 'ok', detail, remedy: null }];
+}
+
+/** A name that needs quotes is left to the reader, because shells differ in how they quote. */
+function remedyFor(job: string): string {
+  const name = /^\w[\w./:-]*$/.test(job) ? job : 'NAME';
+  return `Run raftctl job runs ${name}, and see the job alerts in docs/runbook.md.`;
 }
