@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createFence } from '@raftd/fencing/files';
 import fc from 'fast-check';
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
 import { BUILD_MS, buildRelease } from '../../src/releases.js';
 import { requireProgram } from '../../src/require-program.js';
 import { KINDS, LISTENERS } from '../../suites/fencing/file-contents.js';
@@ -65,7 +65,7 @@ function makeDirectory(path: string, { mode, uid = USERS.owner.uid, gid = STAFF,
 
 const one = (...choices) => fc.constantFrom(...choices);
 const MODES = [0o700, 0o755, 0o733, 0o770, 0o775, 0o777, 0o1777, 0o2750, 0o2770, 0o2775, 0o3775];
-/** Node.js cannot change an ACL. A default one that limits writers needs the remedy: see below. */
+/** A default ACL that limits writers needs the remedy: see below. */
 const NAMED = [`d:g:${READERS}:rx,d:o::---`, 'u:61013:rwx,d:u:61013:rwx'];
 const ACLS = ['', '', 'd:o::---', ...NAMED.map((it) => `${it},d:g::rwx`)];
 const writes = fc.record({
@@ -107,17 +107,6 @@ function describeFile(path: string, content: Buffer) {
   return { size, isWhole, uid, gid, mode: mode.toString(8), acl };
 }
 
-/**
- * A user who writes only through the ACL may not give a new folder to the directory's owner or
- * group. The manual therefore asks for their entries in the default ACL, which has none here.
- */
-function needsAclEntry(directory: string, { acl, mode }, user: string): boolean {
-  const { uid } = USERS.stranger;
-  if (!acl.includes(`u:${uid}`) || mode & 0o002 || user === 'stranger') return false;
-  const folders = [join(directory, '.raftd-fence'), '-type', 'd', '-uid', `${uid}`];
-  return execFileSync('find', folders).length > 0;
-}
-
 test(
   'a guarded write stores what a plain write and rename does',
   sampleSize({}, { timeout: 1_800_000 }),
@@ -146,12 +135,7 @@ test(
           await createFence(directory).write(nextGrant(lock), path, content);
           expect((await heard) ?? size).toBe(size);
         };
-        let result = await as(user, umask, write);
-        if (result !== 'ok' && needsAclEntry(directory, top, user)) {
-          followAdvice(result);
-          result = await as(user, umask, write);
-        }
-        expect(result).toBe('ok');
+        expect(await as(user, umask, write)).toBe('ok');
         expect(describeFile(guarded, bytes)).toEqual(describeFile(plain, bytes));
         seen.written += 1;
       }
@@ -240,4 +224,35 @@ test('who cannot write in the directory cannot change its tokens', async () => {
     const raising = () => fence.raise(nextGrant(lock));
     expect(await as('stranger', 0, raising)).toMatchObject({ code: 'EACCES' });
   }
+});
+
+const STRANGER_ACL = 'u:61013:rwx,d:u:61013:rwx';
+const writeAs = (user, directory, lock) =>
+  as(user, 0o077, () => createFence(directory).write(nextGrant(lock), lock, user));
+
+test.for([
+  ['770', ['stranger', 'owner', 'member']],
+  ['775', ['owner', 'stranger', 'colleague']],
+  ['755', ['stranger', 'owner']],
+  ['700', ['owner', 'stranger']],
+])('a user of the ACL shares with the writers of mode %s only', async ([mode, users], context) => {
+  requireProgram(context, 'setfacl');
+  const access = { mode: Number.parseInt(mode, 8), acl: STRANGER_ACL };
+  const directory = makeDirectory(join(scratch, 'files'), access);
+  for (const first of users)
+    for (const user of [first, ...users]) expect(await writeAs(user, directory, first)).toBe('ok');
+  const find = [directory, '-type', 'd'];
+  for (const folder of execFileSync('find', find, { encoding: 'utf8' }).trim().split('\n')) {
+    const result = await as('member', 0, () => writeFile(join(folder, 'plain'), ''));
+    expect(result.code ?? result).toBe(access.mode & 0o020 ? 'ok' : 'EACCES');
+  }
+});
+
+test('without setfacl, a user of the ACL writes, and the owner gets the remedy', async (context) => {
+  requireProgram(context, 'setfacl');
+  const directory = makeDirectory(join(scratch, 'files'), { mode: 0o775, acl: STRANGER_ACL });
+  vi.stubEnv('PATH', scratch);
+  expect(await writeAs('stranger', directory, 'a').finally(vi.unstubAllEnvs)).toBe('ok');
+  followAdvice(await writeAs('owner', directory, 'a'));
+  for (const user of ['owner', 'stranger']) expect(await writeAs(user, directory, 'a')).toBe('ok');
 });

@@ -4,6 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { constants, type Stats } from 'node:fs';
 import { mkdir, open, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { addParentToAcl } from './acl.js';
 import { except } from './disk.js';
 
 export const HIDDEN = '.raftd-fence';
@@ -45,10 +46,13 @@ async function share(path: string, parent: Stats): Promise<void> {
   try {
     await except(folder.chown(parent.uid, -1), 'EPERM', 'EINVAL');
     if (parent.mode & WRITE.group) await except(folder.chown(-1, parent.gid), 'EPERM', 'EINVAL');
-    const { mode, gid } = await folder.stat();
+    const { mode, uid, gid } = await folder.stat();
     const added = gid === parent.gid ? modeFor(parent) : modeFor(parent, WRITE.others);
     // A `chmod` by a user outside the group clears the set-group-ID bit.
     if ((mode | added) !== mode) await folder.chmod((mode | added) & 0o7777);
+    // A user who writes only through an ACL can give the folder neither the owner nor the group.
+    if (uid !== parent.uid && gid !== parent.gid && !(parent.mode & WRITE.others))
+      await addParentToAcl(folder, dirname(path), parent);
   } finally {
     await folder.close();
   }
