@@ -256,3 +256,30 @@ test('without setfacl, a user of the ACL writes, and the owner gets the remedy',
   followAdvice(await writeAs('owner', directory, 'a'));
   for (const user of ['owner', 'stranger']) expect(await writeAs(user, directory, 'a')).toBe('ok');
 });
+
+test('a user of the ACL leaves rights that its mask denies', async (context) => {
+  requireProgram(context, 'setfacl');
+  const acl = 'u:61013:rwx,d:u:61011:rwx,d:m::rx';
+  const directory = makeDirectory(join(scratch, 'files'), { mode: 0o750, acl });
+  expect(await writeAs('stranger', directory, 'a')).toBe('ok');
+  const touch = () => writeFile(join(directory, '.raftd-fence/plain'), '');
+  expect(await as('member', 0, touch)).toMatchObject({ code: 'EACCES' });
+});
+
+test.for([
+  ['stranger', /^(start\nend\n)+$/],
+  ['member', /^$/],
+])('first writes by a %s run getfacl as %s', async ([user, runs], context) => {
+  requireProgram(context, 'setfacl');
+  const directory = makeDirectory(join(scratch, 'files'), { mode: 0o775, acl: STRANGER_ACL });
+  const program = join(scratch, 'getfacl');
+  const script = '#!/bin/sh\n{ echo start; /bin/sleep 0.1; echo end; } >>"$0.log"';
+  fs.writeFileSync(program, script, { mode: 0o755 });
+  fs.writeFileSync(`${program}.log`, '');
+  fs.chmodSync(`${program}.log`, 0o666);
+  vi.stubEnv('PATH', scratch);
+  const write = (lock) => createFence(directory).write(nextGrant(lock), lock, user);
+  const writing = as(user, 0o022, () => Promise.all([...'abcdef'].map(write)));
+  expect(await writing.finally(vi.unstubAllEnvs)).toBe('ok');
+  expect(fs.readFileSync(`${program}.log`, 'utf8')).toMatch(runs);
+});

@@ -31,7 +31,7 @@ export async function createShared(path: string): Promise<void> {
     // A rename would replace an empty folder that another worker is about to use.
     await writeFile(join(temporary, '.keep'), '', { flag: 'wx' });
     // Windows and some mounts have no owners or modes to set.
-    await share(temporary, parent).catch(() => undefined);
+    await share(temporary, path, parent).catch(() => undefined);
     await rename(temporary, path);
   } catch (error) {
     await rm(temporary, { recursive: true, force: true });
@@ -40,9 +40,9 @@ export async function createShared(path: string): Promise<void> {
 }
 
 /** Only adds access. The sticky bit is left out, because a successor deletes others' files. */
-async function share(path: string, parent: Stats): Promise<void> {
+async function share(temporary: string, path: string, parent: Stats): Promise<void> {
   // Another writer of the parent could replace the folder with a link.
-  const folder = await open(path, constants.O_DIRECTORY | constants.O_NOFOLLOW);
+  const folder = await open(temporary, constants.O_DIRECTORY | constants.O_NOFOLLOW);
   try {
     await except(folder.chown(parent.uid, -1), 'EPERM', 'EINVAL');
     if (parent.mode & WRITE.group) await except(folder.chown(-1, parent.gid), 'EPERM', 'EINVAL');
@@ -52,7 +52,7 @@ async function share(path: string, parent: Stats): Promise<void> {
     if ((mode | added) !== mode) await folder.chmod((mode | added) & 0o7777);
     // A user who writes only through an ACL can give the folder neither the owner nor the group.
     if (uid !== parent.uid && gid !== parent.gid && !(parent.mode & WRITE.others))
-      await addParentToAcl(folder, dirname(path), parent);
+      await addParentToAcl(folder, path, parent);
   } finally {
     await folder.close();
   }
