@@ -139,12 +139,13 @@ test.each([
 });
 
 test.each([
-  ['billing/eu-1', 'billing/eu-1'],
-  ['monthly report', 'NAME'],
-  ['a;b', 'NAME'],
-  ['--all', 'NAME'],
-])('the remedy for the job %j is a command with %s', async (name, word) => {
-  const jobs = [{ name, problem: 'it failed', missingDates: [] }];
+  [['billing/eu-1'], 'billing/eu-1'],
+  [['billing', 'report'], 'NAME'],
+  [['monthly report'], 'NAME'],
+  [['a;b'], 'NAME'],
+  [['--all'], 'NAME'],
+])('the remedy for the jobs %j is a command with %s', async (names, word) => {
+  const jobs = names.map((name) => ({ name, problem: 'it failed', missingDates: [] }));
   const [{ remedy }] = await jobFindings({ listJobs: () => Promise.resolve({ jobs }) });
   expect(remedy).toContain(`raftctl job runs ${word},`);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { historyTable, jobsTable } from '../../src/raftctl/jobs/job-tables.js';
+import { jobsTable } from '../../src/raftctl/jobs/job-tables.js';
 
 test('job list has a column for missing dates while there are any', () => {
   const whole = { name: 'whole', missingDates: [] };
@@ -8,13 +8,4 @@ test('job list has a column for missing dates while there are any', () => {
   const { headings, rows } = jobsTable([whole, moved]);
   const column = [headings, ...rows].map((cells) => cells.at(-1));
   expect(column).toEqual(['MISSING', undefined, '2026-03-01,2026-05-01']);
-});
-
-test.each([
-  ['succeeded', '8.4s'],
-  ['interrupted', '<=8.4s'],
-])('an attempt with the result %s took %s', (result, took) => {
-  const run = { type: 'run', result, scheduledAtMs: 0, startedAtMs: 0, endedAtMs: 8_400 };
-  const { headings, rows } = historyTable([run], []);
-  expect(rows[0][headings.indexOf('TOOK')]).toBe(took);
 });

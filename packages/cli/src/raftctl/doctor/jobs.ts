@@ -21,16 +21,18 @@ export async function jobFindings(client: Client): Promise<readonly Finding[]> {
     const text = problem ?? (isSkipped ? 'the last tick was skipped' : undefined);
     const missing = missingDates.length === 0 ? undefined : missingText(name, missingDates);
     const found = [text, zone, missing].filter((it) => it !== undefined);
-    return found.map((it) => ({ detail: `${name}: ${it}`, remedy: remedyFor(name) }));
+    return found.map((it) => ({ name, detail: `${name}: ${it}` }));
   });
-  if (problems.length > 0) return problems.map((it) => ({ check: 'job', ...warning, ...it }));
+  const remedy = remedyFor(problems.map(({ name }) => name));
+  if (problems.length > 0)
+    return problems.map(({ detail }) => ({ check: 'job', ...warning, detail, remedy }));
   if (jobs.length === 0) return [];
   const detail = `${jobs.length} checked, none failing or overdue`;
   return [{ check: 'jobs', node: null, result: 'ok', detail, remedy: null }];
 }
 
-/** A name that needs quotes is left to the reader, because shells differ in how they quote. */
-function remedyFor(job: string): string {
-  const name = /^\w[\w./:-]*$/.test(job) ? job : 'NAME';
+/** All jobs share one remedy. It names a single job, unless a shell would need quotes for that. */
+function remedyFor([job = '', ...others]: readonly string[]): string {
+  const name = others.every((it) => it === job) && /^\w[\w./:-]*$/.test(job) ? job : 'NAME';
   return `Run raftctl job runs ${name}, and see the job alerts in docs/runbook.md.`;
 }

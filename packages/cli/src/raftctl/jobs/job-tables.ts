@@ -132,9 +132,7 @@ export function historyTable(entries: readonly JobHistoryEntry[], zones: Zones):
           entry.text,
         ];
       const { scheduledAtMs, attempt, result, startedAtMs, endedAtMs, token } = entry;
-      // If the worker died, the recorded end is the time when its lease expired.
-      const bound = result === 'interrupted' ? '<=' : '';
-      const took = endedAtMs && `${bound}${((endedAtMs - startedAtMs) / 1_000).toFixed(1)}s`;
+      const took = endedAtMs && `${((endedAtMs - startedAtMs) / 1_000).toFixed(1)}s`;
       const [tick, started] = [tickText(zones, scheduledAtMs), tickText(zones, startedAtMs)];
       return [tick, attempt, result, started, took, worker, token, detailOf(entry, zones)];
     }),
