@@ -51,6 +51,22 @@ describe('a call', () => {
     expect(cluster.state.applied).toHaveLength(1);
   });
 
+  it.each([
+    ['put', (client) => client.put('k', 'v')],
+    ['get', (client) => client.get('k')],
+    ['lock', (client) => client.lock('l').acquire()],
+  ])('of %s says why the leader refused it, whenever its time ends', async (_name, call) => {
+    const client = await cluster.connect({ to: [1] });
+    const error = { code: 'UNAVAILABLE', message: 'a disk hangs', details: {} };
+    cluster.node(1).script = (request, usual) =>
+      request.type === 'status' ? usual() : { type: 'error', error };
+    for (let round = 0; round < 5; round += 1) {
+      const outcome = watchOutcome(call(client));
+      await world.advance(11_000);
+      expect(errorOf(outcome).message).toContain('a disk hangs');
+    }
+  });
+
   it('K-077: follows no redirect to the leader of an older term', async () => {
     cluster.term = 9;
     const client = await cluster.connect({ to: [1] });

@@ -61,8 +61,8 @@ export function timeoutError(
   const attempts = call.attempts.length > 0 ? call.attempts : connectionErrors;
   const details = { timeoutMs: waitedMs, attempts: attempts.length };
   const last = call.attempts.at(-1);
-  // A leader that cannot commit says why.
-  const why = hasLeader && last?.code === 'UNAVAILABLE' ? `; last attempt: ${last.message}` : '';
+  // A leader that cannot commit says why. The client has no leader while it backs off after that.
+  const why = last?.code === 'UNAVAILABLE' ? `; last attempt: ${last.message}` : '';
   if (call.changes && call.uncertainAttempts > 0) {
     const message = `no answer within ${waitedMs} ms: the command may have been applied${why}`;
     return new RaftdError('OUTCOME_UNKNOWN', message, { details, attempts });
