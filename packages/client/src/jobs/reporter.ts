@@ -144,8 +144,8 @@ export class JobReporter {
   #onFailure(error: unknown): number {
     if (this.#end.signal.aborted || !(error instanceof RaftdError)) return SETTLE_MS;
     if (error.code === 'CLIENT_CLOSED') return SETTLE_MS;
-    const reasons = new Set([error, ...error.attempts].map(({ message }) => message));
-    const why = [...reasons].join('; ');
+    const reasons = [...new Set(error.attempts.map(({ message }) => message))];
+    const why = [error.message, ...reasons.filter((it) => !error.message.includes(it))].join('; ');
     const text = `this worker cannot run the job until the cluster answers: ${why}`;
     this.#report('unreachable', 'job_cluster_unreachable', text);
     return SETTLE_MS;

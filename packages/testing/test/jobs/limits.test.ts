@@ -192,6 +192,20 @@ test('the leader and a candidate say that they lost the cluster, and that it is 
     for (const { logged } of workers) expect(logged('job_cluster_reachable')).toHaveLength(1);
   }));
 
+test('a worker gives each reason for an outage once', () =>
+  withTestCluster({}, async (cluster) => {
+    const { logged } = await worker(cluster, () => undefined, DAILY);
+    // The worker's check after 5 s is sent, and then loses its connection.
+    await cluster.advance(4_900);
+    for (const node of cluster.nodes) cluster.freeze(node);
+    await cluster.advance(300);
+    for (const node of cluster.nodes) cluster.stop(node);
+    await cluster.advance(10_000);
+    const reasons = logged('job_cluster_unreachable')[0].split(/; (?:last attempt: )?/);
+    expect(reasons).toEqual([...new Set(reasons)]);
+    expect(reasons.length).toBeGreaterThan(1);
+  }));
+
 test('a worker logs its schedule in words, and says when no run is left', () =>
   withTestCluster({}, async (cluster) => {
     const ended = await worker(cluster, never, { cron: '0 0 0 1 1 * 2020' });
