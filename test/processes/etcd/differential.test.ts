@@ -327,6 +327,10 @@ async function compareAuth(context, etcd, cluster) {
   await same('none', 'AuthEnable');
   await same('none', 'Range', { key: base64('a') });
   await same('none', 'Authenticate', { name: 'u1', password: 'wrong' });
+  const methods = ['Range', 'Put', 'DeleteRange', 'Txn', 'RoleGet', 'RoleRevokePermission'];
+  const wanted = methods.flatMap((method) => [`${method} ok`, `${method} refused`]);
+  // Some seeds need more calls until every wanted outcome has occurred.
+  const calls = () => (wanted.every((outcome) => outcomes.has(outcome)) ? 400 : 10_000);
   const random = new RandomAuthCalls(FIRST_SEED);
   for (let round = 0; round < Math.min(SEEDS.length, AUTH_ROUNDS_MAX); round += 1) {
     if (round > 0) {
@@ -338,7 +342,7 @@ async function compareAuth(context, etcd, cluster) {
     }
     // Difference: etcd's logins end when it restarts.
     for (const name of names) await logIn(name);
-    for (let call = 0; call < 400; call += 1) {
+    for (let call = 0; call < calls(); call += 1) {
       const isChange = random.below(3) === 0;
       const user = random.below(10) < (isChange ? 9 : 1) ? 'root' : random.pick(USERS);
       await same(user, ...(isChange ? random.management() : random.access()));
@@ -360,7 +364,5 @@ async function compareAuth(context, etcd, cluster) {
   await same('root', 'RoleDelete', { role: 'root' });
   await same('root', 'AuthDisable');
   await same('none', 'Range', { key: base64('\0'), range_end: base64('\0') });
-  const methods = ['Range', 'Put', 'DeleteRange', 'Txn', 'RoleGet', 'RoleRevokePermission'];
-  const wanted = methods.flatMap((method) => [`${method} ok`, `${method} refused`]);
   expect([...outcomes]).toEqual(expect.arrayContaining(wanted));
 }
