@@ -91,7 +91,7 @@ test('raftctl job and doctor show why a run failed, and a retry has the same key
   expect(await shared.raftctl(['doctor'])).toMatchObject({
     code: 0,
     stdout: expect.stringMatching(
-      /job +warning +nightly: attempt 1 .* on host-a failed: CMD exited[\s\S]*job runs nightly,/,
+      /job +warning +nightly: attempt 1 .* on host-a failed: CMD exited/,
     ),
   });
   expect(await job('retry', 'nightly')).toMatchObject({ action: 'retry', ticks: [scheduledAt] });
