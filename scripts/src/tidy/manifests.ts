@@ -1,12 +1,14 @@
 import type { Finding, Manifest, Tree, Workspace } from './tree.js';
 
 const EXACT = /^((npm:[\w@/.-]+@)?\d+\.\d+\.\d+(-[\w.]+)?|workspace:\*)$/;
+/** ws parses what arrives from the network, so users must be able to install its fixes. */
+const WS_PATCHES = /^ws ~\d+\.\d+\.\d+$/;
 
-/** Versions are exact. Only peer dependencies may be ranges. */
+/** Versions are exact. Only peer dependencies and the patch version of ws may be ranges. */
 export function checkVersions(tree: Tree): readonly Finding[] {
   return [tree.root, ...tree.workspaces].flatMap(({ directory, manifest }) =>
     dependenciesOf(manifest).flatMap(([name, version]) => {
-      if (EXACT.test(version)) return [];
+      if (EXACT.test(version) || WS_PATCHES.test(`${name} ${version}`)) return [];
       const path = directory === '.' ? 'package.json' : `${directory}/package.json`;
       const message = `${name} ${version}: give one exact version, as 1.2.3, or workspace:*`;
       return [{ path, line: lineOf(tree, path, `"${name}"`), message }];
