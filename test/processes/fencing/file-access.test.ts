@@ -1,10 +1,10 @@
 // The file guard beside a plain write and rename. These tests change this process's user.
 
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { rename, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { createFence } from '@raftd/fencing/files';
 import fc from 'fast-check';
 import { beforeEach, expect, test, vi } from 'vitest';
@@ -67,7 +67,7 @@ const one = (...choices) => fc.constantFrom(...choices);
 const MODES = [0o700, 0o755, 0o733, 0o770, 0o775, 0o777, 0o1777, 0o2750, 0o2770, 0o2775, 0o3775];
 /** A default ACL that limits writers needs the remedy: see below. */
 const NAMED = [`d:g:${READERS}:rx,d:o::---`, 'u:61013:rwx,d:u:61013:rwx'];
-const ACLS = ['', '', 'd:o::---', ...NAMED.map((it) => `${it},d:g::rwx`)];
+const ACLS = ['', '', 'd:o::---', 'u:61013:rwx', ...NAMED.map((it) => `${it},d:g::rwx`)];
 const writes = fc.record({
   user: one(...Object.keys(USERS)),
   umask: one(0o002, 0o022, 0o027, 0o077),
@@ -132,7 +132,9 @@ test(
         }
         const write = async () => {
           const { content, heard } = KINDS[kind](source, LISTENERS[listener]);
-          await createFence(directory).write(nextGrant(lock), path, content);
+          // In a sticky directory, each user needs locks of its own.
+          const grant = nextGrant(top.mode & 0o1000 ? `${lock} of ${user}` : lock);
+          await createFence(directory).write(grant, path, content);
           expect((await heard) ?? size).toBe(size);
         };
         expect(await as(user, umask, write)).toBe('ok');
@@ -154,29 +156,49 @@ function followAdvice(error) {
   execFileSync('sh', ['-c', error.message.split('run as root: ')[1]]);
 }
 
-test('a directory of 0.6.0 keeps its tokens, also beside its workers', {
-  timeout: BUILD_MS,
-}, async (context) => {
-  const released = await (await buildRelease(context, '0.6.0')).load('@raftd/fencing/files');
-  const directory = makeDirectory(join(scratch, 'files'), { mode: 0o2775 });
-  const [older, current] = [released.createFence(directory), createFence(directory)];
-  const write = (user, fence, grant) =>
-    as(user, 0o027, () => fence.write(grant, grant.lock, `${grant.token}`));
-  const takeTurns = async (lock: string, ...workers) => {
-    let previous;
-    for (const [user, fence] of workers) {
-      const grant = nextGrant(lock);
-      expect(await write(user, fence, grant)).toBe('ok');
-      if (previous) expect(await write(...previous)).toMatchObject({ code: 'FENCED' });
-      expect(fs.readFileSync(join(directory, lock), 'utf8')).toBe(`${grant.token}`);
-      previous = [user, fence, grant];
-    }
-  };
-  await takeTurns('report', ['owner', older], ['owner', current], ['owner', older]);
-  followAdvice(await write('member', current, nextGrant()));
-  await takeTurns('report', ['member', current], ['owner', older], ['member', current]);
-  await takeTurns('export', ['member', current], ['owner', older], ['colleague', current]);
-});
+test.for(['0.6.0', '0.7.0'])(
+  'a directory of %s keeps its tokens, also beside its workers',
+  {
+    timeout: BUILD_MS,
+  },
+  async (release, context) => {
+    const released = await (await buildRelease(context, release)).load('@raftd/fencing/files');
+    const directory = makeDirectory(join(scratch, 'files'), { mode: 0o2775 });
+    const [older, current] = [released.createFence(directory), createFence(directory)];
+    const write = (user, fence, grant) =>
+      as(user, 0o027, () => fence.write(grant, grant.lock, `${grant.token}`));
+    const takeTurns = async (lock: string, ...workers) => {
+      let previous;
+      for (const [user, fence] of workers) {
+        const grant = nextGrant(lock);
+        expect(await write(user, fence, grant)).toBe('ok');
+        if (previous) expect(await write(...previous)).toMatchObject({ code: 'FENCED' });
+        expect(fs.readFileSync(join(directory, lock), 'utf8')).toBe(`${grant.token}`);
+        previous = [user, fence, grant];
+      }
+    };
+    await takeTurns('report', ['owner', older], ['owner', current], ['owner', older]);
+    if (release === '0.6.0') followAdvice(await write('member', current, nextGrant()));
+    await takeTurns('report', ['member', current], ['owner', older], ['member', current]);
+    await takeTurns('export', ['member', current], ['owner', older], ['colleague', current]);
+    fs.rmSync(directory, { recursive: true });
+    makeDirectory(directory, { mode: 0o1777 });
+    await takeTurns('report', ['member', current], ['member', older], ['member', current]);
+    await takeTurns('export', ['stranger', older], ['stranger', current], ['stranger', older]);
+  },
+);
+
+/** Runs `work` where the guard finds neither getfacl nor setfacl. */
+function withoutAclPrograms(work: () => Promise<unknown>) {
+  vi.stubEnv('PATH', scratch);
+  return work().finally(vi.unstubAllEnvs);
+}
+
+function addToAcl(error, user: keyof typeof USERS, directory: string) {
+  expect(error).toMatchObject({ code: 'EACCES', message: expect.stringContaining('setfacl -R') });
+  const entry = `u:${USERS[user].uid}:rwX`;
+  execFileSync('setfacl', ['-Rm', `${entry},d:${entry}`, join(directory, '.raftd-fence')]);
+}
 
 test.for([
   ['an owner outside its group', 'stranger', { uid: USERS.stranger.uid, mode: 0o2775 }],
@@ -187,14 +209,10 @@ test.for([
   const directory = makeDirectory(join(scratch, 'files'), access);
   const write = (user) =>
     as(user, 0o022, () => createFence(directory).write(nextGrant(), 'report', user));
-  expect(await write('member')).toBe('ok');
+  expect(await withoutAclPrograms(() => write('member'))).toBe('ok');
   const error = await write(second);
   if (access.acl === undefined) followAdvice(error);
-  else {
-    expect(error.message).toContain('setfacl');
-    const entry = `u:${USERS[second].uid}:rwX`;
-    execFileSync('setfacl', ['-Rm', `${entry},d:${entry}`, join(directory, '.raftd-fence')]);
-  }
+  else addToAcl(error, second, directory);
   expect([await write(second), await write('member')]).toEqual(['ok', 'ok']);
 });
 
@@ -251,9 +269,8 @@ test.for([
 test('without setfacl, a user of the ACL writes, and the owner gets the remedy', async (context) => {
   requireProgram(context, 'setfacl');
   const directory = makeDirectory(join(scratch, 'files'), { mode: 0o775, acl: STRANGER_ACL });
-  vi.stubEnv('PATH', scratch);
-  expect(await writeAs('stranger', directory, 'a').finally(vi.unstubAllEnvs)).toBe('ok');
-  followAdvice(await writeAs('owner', directory, 'a'));
+  expect(await withoutAclPrograms(() => writeAs('stranger', directory, 'a'))).toBe('ok');
+  addToAcl(await writeAs('owner', directory, 'a'), 'owner', directory);
   for (const user of ['owner', 'stranger']) expect(await writeAs(user, directory, 'a')).toBe('ok');
 });
 
@@ -267,19 +284,160 @@ test('a user of the ACL leaves rights that its mask denies', async (context) => 
 });
 
 test.for([
-  ['stranger', /^(start\nend\n)+$/],
-  ['member', /^$/],
-])('first writes by a %s run getfacl as %s', async ([user, runs], context) => {
+  ['775', /^(start\nend\n)+$/],
+  ['755', /^$/],
+])('first writes under mode %s run getfacl as %s', async ([mode, runs], context) => {
   requireProgram(context, 'setfacl');
-  const directory = makeDirectory(join(scratch, 'files'), { mode: 0o775, acl: STRANGER_ACL });
+  const directory = makeDirectory(join(scratch, 'files'), { mode: Number.parseInt(mode, 8) });
   const program = join(scratch, 'getfacl');
   const script = '#!/bin/sh\n{ echo start; /bin/sleep 0.1; echo end; } >>"$0.log"';
   fs.writeFileSync(program, script, { mode: 0o755 });
   fs.writeFileSync(`${program}.log`, '');
   fs.chmodSync(`${program}.log`, 0o666);
   vi.stubEnv('PATH', scratch);
-  const write = (lock) => createFence(directory).write(nextGrant(lock), lock, user);
-  const writing = as(user, 0o022, () => Promise.all([...'abcdef'].map(write)));
+  const write = (lock) => createFence(directory).write(nextGrant(lock), lock, '');
+  const writing = as('owner', 0o022, () => Promise.all([...'abcdef'].map(write)));
   expect(await writing.finally(vi.unstubAllEnvs)).toBe('ok');
   expect(fs.readFileSync(`${program}.log`, 'utf8')).toMatch(runs);
+});
+
+/** Each changes the content that is staged at `$0`, as a program of another user could. */
+const REPLACEMENTS = {
+  file: 'echo other >"$0.new" && mv -f "$0.new" "$0"',
+  folder: 'd=${0%/*}; mv "$d" "$d.old" && cp -r "$d.old" "$d"; echo other >"$0"',
+};
+
+function runOnStaged(user: keyof typeof USERS, script: string, directory: string) {
+  const { uid, groups } = USERS[user];
+  const ids = [`--reuid=${uid}`, `--regid=${groups[0]}`, `--groups=${groups}`];
+  const before = process.geteuid();
+  process.seteuid(0);
+  const names = fs.readdirSync(directory, { recursive: true });
+  const path = join(directory, ...names.filter((name) => name.endsWith('.staged')));
+  spawnSync('setpriv', [...ids, 'sh', '-c', script, path]);
+  process.seteuid(before);
+}
+
+/** Writes `report` as `user`, while `other` tries to replace its staged content. */
+async function writeBeside(other, directory: string, user, umask: number, how = REPLACEMENTS.file) {
+  async function* content() {
+    yield 'own';
+    runOnStaged(other, how, directory);
+  }
+  const write = (it) =>
+    as(user, umask, () => createFence(directory).write(nextGrant(), 'report', it));
+  expect(await write('old')).toBe('ok');
+  fs.chmodSync(join(directory, 'report'), 0o644);
+  const result = await write(content());
+  return [result.code ?? result, fs.readFileSync(join(directory, 'report'), 'utf8')];
+}
+
+test.for([
+  ['stranger', '1777', ''],
+  ['colleague', '3770', ''],
+  ['colleague', '1750', 'u:61012:rwx'],
+  ['colleague', '750', 'u:61013:rwx'],
+  ['colleague', '2750', 'u:61013:rwx,d:g::rwx'],
+  ['colleague', '2755', ''],
+  ['stranger', '775', 'd:u:61013:rwx'],
+  ['stranger', '777', 'u:61013:rx'],
+  ['stranger', '755', ''],
+])(
+  'a %s cannot choose the content under mode %s and ACL %j',
+  async ([other, mode, acl], context) => {
+    requireProgram(context, 'setfacl');
+    const access = { mode: Number.parseInt(mode, 8), acl };
+    for (const user of ['root', 'owner'])
+      for (const umask of [0, 0o077])
+        for (const [name, how] of Object.entries(REPLACEMENTS)) {
+          const directory = makeDirectory(join(scratch, `${user}-${umask}-${name}`), access);
+          const result = await writeBeside(other, directory, user, umask, how);
+          expect(result, directory).toEqual(['ok', 'own']);
+        }
+  },
+);
+
+test('users share a sticky directory, but not a lock', async () => {
+  const directory = makeDirectory(join(scratch, 'files'), { uid: 0, mode: 0o1777 });
+  const observer = createFence(directory, { mode: 'observe', lock: 'old' });
+  for (const user of ['root', 'member', 'stranger']) {
+    expect(await writeAs(user, directory, user)).toBe('ok');
+    expect(await as(user, 0o077, () => observer.write({}, `old of ${user}`, ''))).toBe('ok');
+  }
+  const raise = (user) => as(user, 0o022, () => createFence(directory).raise(nextGrant('member')));
+  const error = await raise('owner');
+  expect(error).toMatchObject({ code: 'EACCES', message: expect.stringContaining('chown that') });
+  fs.chownSync(dirname(error.path), USERS.owner.uid, -1);
+  expect([await raise('owner'), await writeAs('stranger', directory, 'stranger')]).toEqual([
+    'ok',
+    'ok',
+  ]);
+  expect(await raise('member')).toMatchObject({ code: 'EACCES' });
+  expect(await writeBeside('member', directory, 'root', 0o022, REPLACEMENTS.folder)).toEqual([
+    'ok',
+    'own',
+  ]);
+});
+
+test("in a sticky directory, the remedy opens the hidden folder, but no lock's folder", async () => {
+  const directory = makeDirectory(join(scratch, 'files'), { mode: 0o1777 });
+  makeDirectory(join(directory, '.raftd-fence'), { mode: 0o755 });
+  expect(await writeAs('owner', directory, 'report')).toBe('ok');
+  followAdvice(await writeAs('stranger', directory, 'export'));
+  expect(await writeAs('stranger', directory, 'export')).toBe('ok');
+  expect(await writeBeside('stranger', directory, 'owner', 0o022)).toEqual(['ok', 'own']);
+});
+
+test('a write fails if the owner of the hidden folder has replaced its content', async () => {
+  const directory = makeDirectory(join(scratch, 'files'), { mode: 0o1777 });
+  expect(await writeAs('stranger', directory, 'export')).toBe('ok');
+  const result = await writeBeside('stranger', directory, 'root', 0o022, REPLACEMENTS.folder);
+  expect(result).toEqual(['UNSAFE_STORE', 'old']);
+});
+
+test.for([
+  [0, { mode: 0o1777 }],
+  [1, { mode: 0o750, acl: 'u:61013:rwx' }],
+])(
+  "the manual's command %i closes the folders of 0.7.0",
+  { timeout: BUILD_MS },
+  async ([index, access], context) => {
+    requireProgram(context, 'setfacl');
+    const released = await (await buildRelease(context, '0.7.0')).load('@raftd/fencing/files');
+    const directory = makeDirectory(join(scratch, 'files'), access);
+    expect(await as('owner', 0o022, () => released.createFence(directory).raise(nextGrant()))).toBe(
+      'ok',
+    );
+    const write = (how) => writeBeside('colleague', directory, 'owner', 0o022, how);
+    expect(await write(REPLACEMENTS.file)).toEqual(['UNSAFE_STORE', 'old']);
+    const page = fs.readFileSync(
+      new URL('../../../docs/guides/fencing-stores.md', import.meta.url),
+      'utf8',
+    );
+    const commands = page.match(/(?<=\| `).*\.raftd-fence.*(?=` \|)/g);
+    execFileSync('sh', ['-c', commands[index]], { cwd: directory });
+    for (const how of Object.values(REPLACEMENTS)) expect(await write(how)).toEqual(['ok', 'own']);
+  },
+);
+
+test('an append-only directory takes new files, with their usual group and mode', async (context) => {
+  const directory = makeDirectory(join(scratch, 'files'), { mode: 0o2775 });
+  const bank = makeDirectory(join(directory, 'bank'), { mode: 0o2777, gid: 61_011 });
+  requireProgram(context, 'chattr', ['+a', directory, bank]);
+  try {
+    for (const path of ['report', 'bank/report']) {
+      const [guarded, plain] = [path, `${path}.plain`].map((it) => join(directory, it));
+      const write = async () => {
+        await createFence(directory).write(nextGrant(), path, 'new');
+        await writeFile(plain, 'new');
+      };
+      expect(await as('member', 0o027, write)).toBe('ok');
+      const content = Buffer.from('new');
+      expect(describeFile(guarded, content)).toEqual(describeFile(plain, content));
+    }
+    expect(await writeAs('colleague', directory, 'export')).toBe('ok');
+    expect(await writeAs('member', directory, 'report')).toMatchObject({ code: 'EPERM' });
+  } finally {
+    execFileSync('chattr', ['-a', directory, bank]);
+  }
 });

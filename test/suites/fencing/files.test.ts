@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { createFence } from '@raftd/fencing/files';
 import { withTestCluster } from '@raftd/testing';
@@ -224,6 +224,44 @@ test('the caller may read a header first, and write one stream to two files', as
   await Promise.all([fence.write(A, 'one', shared), fence.write(A, 'other', shared)]);
   expect([read(), read('one'), read('other')]).toEqual(['rest', 'both', 'both']);
 });
+
+test('a stream has its own methods again after its writes', async () => {
+  const fence = createFence(directory);
+  await fence.raise(B);
+  const unshift = () => undefined;
+  for (const [grants, own] of [[[B]], [[A]], [[B, B]], [[A, B]], [[B], { unshift }]]) {
+    const stream = Object.assign(new PassThrough().end('text'), own);
+    await Promise.allSettled(grants.map((grant) => fence.write(grant, 'report', stream)));
+    expect(stream.unshift).toBe(own?.unshift ?? Readable.prototype.unshift);
+  }
+});
+
+test.for(['move', 'delete'])(
+  'a collector may %s what appears beside the target',
+  async (how, { skip }) => {
+    skip(process.platform === 'win32', 'needs to move a file that is open');
+    const [outbox, sent] = ['outbox', 'sent'].map((it) => join(fs.realpathSync(directory), it));
+    for (const path of [outbox, sent]) fs.mkdirSync(path);
+    const taken = [];
+    disk.around = async (run, name, [path]) => {
+      const result = await run();
+      if (!['open', 'mkdir'].includes(name) || dirname(path) !== outbox) return result;
+      if (!path.endsWith('.tmp') || taken.includes(path)) return result;
+      taken.push(path);
+      if (how === 'move') fs.renameSync(path, join(sent, basename(path)));
+      else fs.rmSync(path, { recursive: true });
+      return result;
+    };
+    const fence = createFence(outbox);
+    await fence.write(B, 'report', 'new');
+    expect(await outcome(fence.write(A, 'report', 'stale'))).toBe('FENCED');
+    fs.writeFileSync(at('plain'), '');
+    expect(fs.statSync(at('outbox/report')).mode).toBe(fs.statSync(at('plain')).mode);
+    expect([read('outbox/report'), taken.length]).toEqual(['new', 2]);
+    const files = fs.readdirSync(sent, { withFileTypes: true }).filter((it) => it.isFile());
+    expect(files.map(({ name }) => read(`sent/${name}`))).toEqual(how === 'move' ? [''] : []);
+  },
+);
 
 test('a refused write takes little from a stream, and nothing if its grant is known to be lost', async () => {
   const fence = createFence(directory);

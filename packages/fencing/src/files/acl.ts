@@ -3,38 +3,53 @@
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { Stats } from 'node:fs';
-import { type FileHandle, stat } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import type { FileHandle } from 'node:fs/promises';
 import { promisify } from 'node:util';
-import { except } from './disk.js';
 
 const TIMEOUT_MS = 5_000;
 
-/** The programs run one at a time, so that many first writes stay within the process's limits. */
-let queue: Promise<void> = Promise.resolve();
-
-/**
- * Opens `folder`, which will be renamed to `path`, to the owner of its parent, and to the parent's
- * group if that can write there. Does nothing if the programs cannot run.
- */
-export function addParentToAcl(folder: FileHandle, path: string, parent: Stats): Promise<void> {
-  // Deno would stop at a prompt for the permission to run them.
-  if (!('Deno' in globalThis))
-    queue = queue.then(() => addEntries(folder, path, parent)).catch(() => undefined);
-  return queue;
+export interface Parent {
+  readonly path: string;
+  readonly stats: Stats;
 }
 
-async function addEntries(folder: FileHandle, path: string, { uid, gid }: Stats): Promise<void> {
-  if (await except(stat(path), 'ENOENT')) return;
+/** The programs run one at a time, so that many first writes stay within the process's limits. */
+let queue: Promise<unknown> = Promise.resolve();
+
+/**
+ * Gives `folder` an ACL with the same writers as its parent. Returns false if its mode can express
+ * them, if the programs cannot run, or if the folder is no longer needed when its turn comes.
+ */
+export async function copyAcl(
+  folder: FileHandle,
+  parent: Parent,
+  isNeeded: () => Promise<boolean>,
+): Promise<boolean> {
+  // Deno would stop at a prompt for the permission to run them.
+  if ('Deno' in globalThis) return false;
+  const copying = queue
+    .then(async () => (await isNeeded()) && (await copy(folder, parent)))
+    .catch(() => false);
+  queue = copying;
+  return await copying;
+}
+
+async function copy(folder: FileHandle, { path, stats }: Parent): Promise<boolean> {
   const signal = AbortSignal.timeout(TIMEOUT_MS);
-  // With an ACL, the group bits of the mode are its mask, and not the rights of the group.
-  const { stdout } = await promisify(execFile)('getfacl', ['--numeric', dirname(path)], { signal });
-  const writers = /^group::.wx/m.test(stdout) ? [`u:${uid}`, `g:${gid}`] : [`u:${uid}`];
-  const entries = writers.map((writer) => `${writer}:rwx,d:${writer}:rwx`).join(',');
+  const { stdout } = await promisify(execFile)('getfacl', ['--numeric', path], { signal });
+  const hasSameGroup = (await folder.stat()).gid === stats.gid;
+  const others = /^other::(...)/m.exec(stdout)?.[1] ?? '---';
+  if (!/^(mask|default):/m.test(stdout) && (hasSameGroup || others.includes('w'))) return false;
+  const entries = (stdout.match(/^(user|group|other):\d*:.../gm) ?? []).map((entry) =>
+    entry
+      .replace('group::', hasSameGroup ? '$&' : `group::${others},group:${stats.gid}:`)
+      .replaceAll('-wx', 'rwx'),
+  );
+  const acl = [...entries, 'user::rwx', `user:${stats.uid}:rwx`].join(',');
   // The folder is passed as a descriptor, because another user could replace it with a link.
-  const child = spawn('setfacl', ['--no-mask', '--modify', entries, '/proc/self/fd/3'], {
+  const child = spawn('setfacl', ['--set', acl, '/proc/self/fd/3'], {
     signal,
     stdio: ['ignore', 'ignore', 'ignore', folder.fd],
   });
-  await once(child, 'exit');
+  return (await once(child, 'exit'))[0] === 0;
 }

@@ -19,7 +19,7 @@ import type { Grant } from '../grant.js';
 import type { Maximum } from '../rule.js';
 import { adopt, type FileContent, startReading } from './content.js';
 import { except, syncDirectory } from './disk.js';
-import { highestOf, LockFolder } from './lock-folder.js';
+import { highestOf, LockFolder, type Staged } from './lock-folder.js';
 import { targetOf } from './target.js';
 
 /** Guards the files in an existing directory and below it. */
@@ -85,18 +85,18 @@ export class Fence extends BaseFence {
   async #write(parsed: ParsedSource, path: string, content: FileContent): Promise<void> {
     const { grant, grants, changes } = parsed;
     await this.countChanges.apply(changes);
-    // Writes without a token have a folder of their own, where no holder deletes them.
-    const folder = new LockFolder(this.#directory, grant?.lock ?? '');
+    const folder = new LockFolder(this.#directory, grant?.lock);
     const [target, own] = await Promise.all([
       targetOf(this.#directory, path),
       grant && folder.read(grant.token),
     ]);
     await this.#prepare(folder, grant, own);
-    const publish = async (staged: string): Promise<boolean> => {
+    const publish = async (staged: Staged): Promise<boolean> => {
       const raised = grant !== undefined && (await this.#raise(folder, grant, own));
+      await refuseReplaced(staged, grant);
       this.refuseLost(grants);
-      await rename(staged, target.path).catch(async (error: unknown) => {
-        const isGone = !(await except(lstat(staged), 'ENOENT'));
+      await rename(staged.path, target.path).catch(async (error: unknown) => {
+        const isGone = !(await except(lstat(staged.path), 'ENOENT'));
         if (isGone && grant !== undefined) await this.#refuse(folder, grant);
         throw error;
       });
@@ -141,4 +141,12 @@ export class Fence extends BaseFence {
       throw new FenceError('FENCED', `${message}, as a newer holder does`, grant);
     });
   }
+}
+
+/** A folder that an earlier release or another user created may have too many writers. */
+async function refuseReplaced({ path, uid }: Staged, grant: Grant | undefined): Promise<void> {
+  const found = await except(lstat(path), 'ENOENT');
+  if (found === undefined || found.uid === uid) return;
+  const message = `user ${found.uid} replaced ${path}: remove that user's access to its folders`;
+  throw new FenceError('UNSAFE_STORE', message, grant);
 }

@@ -5,12 +5,22 @@
 //   .keep                empty, and missing from the folders of 0.6.0
 
 import { createHash, randomUUID } from 'node:crypto';
-import { link, open, readdir, readFile, rename, unlink, writeFile } from 'node:fs/promises';
+import type { Stats } from 'node:fs';
+import {
+  type FileHandle,
+  link,
+  open,
+  readdir,
+  readFile,
+  rename,
+  unlink,
+  writeFile,
+} from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { type Maximum, parseMaximum } from '../rule.js';
 import type { FileContent } from './content.js';
 import { except, makeLike, syncDirectory } from './disk.js';
-import { createShared, HIDDEN, temporaryPathIn, withRemedy } from './sharing.js';
+import { createFolder, HIDDEN, temporaryPathIn, withRemedy } from './sharing.js';
 import type { Target } from './target.js';
 
 export interface FolderEntry {
@@ -19,21 +29,29 @@ export interface FolderEntry {
   readonly isRecord: boolean;
 }
 
+export interface Staged {
+  readonly path: string;
+  /** The id of the file's owner. */
+  readonly uid: number;
+}
+
 export class LockFolder {
-  readonly #directory: string;
+  readonly #hidden: string;
   readonly #lock: string;
   readonly #path: string;
 
-  constructor(directory: string, lock: string) {
-    this.#directory = directory;
-    this.#lock = lock;
-    this.#path = join(directory, HIDDEN, createHash('sha256').update(lock).digest('hex'));
+  /** Writes without a lock use `.raftd-fence` itself, where no holder deletes them. */
+  constructor(directory: string, lock: string | undefined) {
+    const name = lock === undefined ? '' : createHash('sha256').update(lock).digest('hex');
+    this.#hidden = join(directory, HIDDEN);
+    this.#lock = lock ?? '';
+    this.#path = join(this.#hidden, name);
   }
 
   /** Does not create the user's directory, which may be a volume that is not mounted. */
   async create(): Promise<void> {
-    for (const path of [dirname(this.#path), this.#path]) {
-      await createShared(path).catch(this.#explain);
+    for (const path of new Set([this.#hidden, this.#path])) {
+      await createFolder(path).catch(this.#explain);
       await syncDirectory(dirname(path));
     }
   }
@@ -71,26 +89,39 @@ export class LockFolder {
     token: bigint,
     content: FileContent,
     target: Target,
-    use: (path: string) => Promise<T>,
+    use: (staged: Staged) => Promise<T>,
   ): Promise<T> {
-    // A file gets its group and default ACL from the directory in which it is created.
-    let path = temporaryPathIn(dirname(target.path));
-    const file = await open(path, 'wx', target.stats?.mode);
+    const path = this.#stagedPath(token);
     try {
+      const [file, like] = await this.#createFor(target, path);
+      let uid: number;
       try {
-        const staged = this.#stagedPath(token);
-        await rename(path, staged).catch(this.#explain);
-        path = staged;
         await writeFile(file, content);
-        if (target.stats !== undefined) await makeLike(file, target.stats);
-        await file.sync();
+        if (like !== undefined) await makeLike(file, like);
+        [{ uid }] = await Promise.all([file.stat(), file.sync()]);
       } finally {
         await file.close();
       }
-      return await use(path);
+      return await use({ path, uid });
     } catch (error) {
       await discard(path);
       throw error;
+    }
+  }
+
+  /** Creates an empty file at `path`. Returns it, and the owner and mode that it must still get. */
+  async #createFor(target: Target, path: string): Promise<[FileHandle, Stats | undefined]> {
+    // A file gets its group and default ACL from the directory in which it is created.
+    const temporary = temporaryPathIn(dirname(target.path));
+    const file = await open(temporary, 'wx', target.stats?.mode);
+    try {
+      await rename(temporary, path);
+      return [file, target.stats];
+    } catch {
+      // A collector took the file, or the directory is append-only. A fault of this folder recurs.
+      const stats = await file.stat().finally(() => file.close());
+      await discard(temporary);
+      return [await open(path, 'wx', 0o600).catch(this.#explain), target.stats ?? stats];
     }
   }
 
@@ -137,7 +168,7 @@ export class LockFolder {
   }
 
   readonly #explain = async (error: unknown): Promise<never> => {
-    throw await withRemedy(error, this.#directory);
+    throw await withRemedy(error, this.#hidden);
   };
 
   #recordPath(token: bigint): string {

@@ -38,6 +38,12 @@ export function copyOf(source: Readable, bytesOf: (chunk: unknown) => Uint8Array
       source.resume();
       readInTurn();
     },
+    destroy(error, done): void {
+      // With two writes of one stream, either may end first.
+      if (!hadOwnUnshift) Reflect.deleteProperty(source, 'unshift');
+      else if (source.unshift === noteUnshift) source.unshift = unshift;
+      done(error);
+    },
   }).on('error', () => undefined);
 
   const onData = (chunk: unknown): void => {
@@ -56,11 +62,13 @@ export function copyOf(source: Readable, bytesOf: (chunk: unknown) => Uint8Array
   };
   // A listener that looks at the first bytes puts them back, and no event tells of that.
   const { unshift } = source;
-  source.unshift = (chunk: unknown, encoding?: BufferEncoding): void => {
+  const hadOwnUnshift = Object.hasOwn(source, 'unshift');
+  const noteUnshift = (chunk: unknown, encoding?: BufferEncoding): void => {
     const length = taken > 0 && chunk !== null ? Math.min(taken, bytesOf(chunk).length) : 0;
     [taken, putBack] = [taken - length, putBack + length];
     unshift.call(source, chunk, encoding);
   };
+  source.unshift = noteUnshift;
   finished(source, { writable: false }, (error) => (error ? copy.destroy(error) : copy.push(null)));
   source.on('readable', readInTurn).on('data', onData);
   // This starts the source without taking data. It may itself read from a stream that flows.

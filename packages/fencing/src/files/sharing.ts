@@ -1,17 +1,26 @@
-// Lets every user who can write in the guard's directory use its hidden folders.
+// Gives the hidden folders the same writers as the guard's directory. Whoever can write in a lock's
+// folder can take the lock over, and can also replace the content that is staged there.
 
 import { randomUUID } from 'node:crypto';
 import { constants, type Stats } from 'node:fs';
 import { mkdir, open, rename, rm, stat, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
-import { addParentToAcl } from './acl.js';
+import { basename, dirname, join } from 'node:path';
+import { copyAcl, type Parent } from './acl.js';
 import { except } from './disk.js';
 
 export const HIDDEN = '.raftd-fence';
 
 const SET_GROUP = 0o2000;
+const STICKY = 0o1000;
 const WRITE = { group: 0o020, others: 0o002 };
 const ALL = { owner: 0o700, group: 0o070, others: 0o007 };
+const ONLY_OWNER_WRITES = 0o755;
+
+const ONE_USER_PER_LOCK =
+  "With the sticky bit, only the owner of a lock's folder can use the lock: if that is another " +
+  'user, choose another lock, or chown that folder. ';
+
+const ignore = (): void => undefined;
 
 /** A name for something that the guard moves away at once. */
 export function temporaryPathIn(directory: string): string {
@@ -19,40 +28,54 @@ export function temporaryPathIn(directory: string): string {
 }
 
 /**
- * Creates a folder for the writers of its parent, unless it exists. It appears with its final
- * access, so that a creator that freezes or is killed locks nobody out.
+ * Creates a hidden folder, unless it exists. It appears with its final access, so that a creator
+ * that freezes or is killed locks nobody out.
  */
-export async function createShared(path: string): Promise<void> {
-  if (await except(stat(path), 'ENOENT')) return;
-  const parent = await stat(dirname(path));
-  const temporary = temporaryPathIn(dirname(path));
-  await mkdir(temporary);
-  try {
-    // A rename would replace an empty folder that another worker is about to use.
-    await writeFile(join(temporary, '.keep'), '', { flag: 'wx' });
+export async function createFolder(path: string): Promise<void> {
+  const isMissing = async (): Promise<boolean> => !(await except(stat(path), 'ENOENT'));
+  if (!(await isMissing())) return;
+  const parent = { path: dirname(path), stats: await stat(dirname(path)) };
+  // The sticky bit keeps users from replacing each other's files, so they cannot share a lock.
+  const isShared = basename(path) === HIDDEN || !(parent.stats.mode & STICKY);
+  const mode = ONLY_OWNER_WRITES | (isShared ? parent.stats.mode & (STICKY | 0o777) : 0);
+  const finish = async (made: string, isNeeded: () => Promise<boolean>): Promise<void> => {
     // Windows and some mounts have no owners or modes to set.
-    await share(temporary, path, parent).catch(() => undefined);
+    if (isShared) await share(made, parent, isNeeded).catch(ignore);
+    // A rename would replace an empty folder that another worker is about to use.
+    await except(writeFile(join(made, '.keep'), '', { flag: 'wx' }), 'EEXIST');
+  };
+  const temporary = temporaryPathIn(parent.path);
+  await mkdir(temporary, mode);
+  try {
+    await finish(temporary, isMissing);
     await rename(temporary, path);
-  } catch (error) {
-    await rm(temporary, { recursive: true, force: true });
-    if (!(await except(stat(path), 'ENOENT'))) throw error;
+  } catch {
+    // Another worker was faster, a collector took the folder, or the parent allows no rename.
+    await rm(temporary, { recursive: true, force: true }).catch(ignore);
+    const making = mkdir(path, mode).then(() => true);
+    if (await except(making, 'EEXIST')) await finish(path, async () => true);
   }
 }
 
-/** Only adds access. The sticky bit is left out, because a successor deletes others' files. */
-async function share(temporary: string, path: string, parent: Stats): Promise<void> {
+async function share(
+  path: string,
+  parent: Parent,
+  isNeeded: () => Promise<boolean>,
+): Promise<void> {
+  const like = parent.stats;
   // Another writer of the parent could replace the folder with a link.
-  const folder = await open(temporary, constants.O_DIRECTORY | constants.O_NOFOLLOW);
+  const folder = await open(path, constants.O_DIRECTORY | constants.O_NOFOLLOW);
   try {
-    await except(folder.chown(parent.uid, -1), 'EPERM', 'EINVAL');
-    if (parent.mode & WRITE.group) await except(folder.chown(-1, parent.gid), 'EPERM', 'EINVAL');
-    const { mode, uid, gid } = await folder.stat();
-    const added = gid === parent.gid ? modeFor(parent) : modeFor(parent, WRITE.others);
+    await except(folder.chown(like.uid, -1), 'EPERM', 'EINVAL');
+    if (like.mode & WRITE.group) {
+      await except(folder.chown(-1, like.gid), 'EPERM', 'EINVAL');
+      // With an ACL, the group bits of the mode are its mask, and not the rights of the group.
+      if (await copyAcl(folder, parent, isNeeded)) return;
+    }
+    const { mode, gid } = await folder.stat();
+    const added = gid === like.gid ? modeFor(like) : modeFor(like, WRITE.others);
     // A `chmod` by a user outside the group clears the set-group-ID bit.
     if ((mode | added) !== mode) await folder.chmod((mode | added) & 0o7777);
-    // A user who writes only through an ACL can give the folder neither the owner nor the group.
-    if (uid !== parent.uid && gid !== parent.gid && !(parent.mode & WRITE.others))
-      await addParentToAcl(folder, path, parent);
   } finally {
     await folder.close();
   }
@@ -61,20 +84,19 @@ async function share(temporary: string, path: string, parent: Stats): Promise<vo
 /** Full access for the owner, and for the group and others if they can write in `parent`. */
 function modeFor({ mode }: Stats, groupIf: number = WRITE.group | WRITE.others): number {
   const group = mode & groupIf ? ALL.group : 0;
-  return (mode & SET_GROUP) | ALL.owner | group | (mode & WRITE.others ? ALL.others : 0);
+  const others = mode & WRITE.others ? ALL.others : 0;
+  return (mode & (SET_GROUP | STICKY)) | ALL.owner | group | others;
 }
 
 /** Adds the remedy to an error of access to the hidden folders, and keeps its code. */
-export async function withRemedy(error: unknown, directory: string): Promise<unknown> {
+export async function withRemedy(error: unknown, hidden: string): Promise<unknown> {
   const denied = Object(error) as NodeJS.ErrnoException;
   if (denied.code !== 'EACCES' && denied.code !== 'EPERM') return error;
-  const hidden = join(directory, HIDDEN);
-  const remedy = await Promise.all([stat(directory), except(stat(hidden), 'ENOENT')]).then(
+  const remedy = await Promise.all([stat(dirname(hidden)), except(stat(hidden), 'ENOENT')]).then(
     ([like, found]) =>
       found === undefined
         ? 'Create it with write access for every worker, or guard a directory that they can write'
-        : `If ${directory} has an ACL, give each worker access with setfacl -R. To copy the ` +
-          `directory's owner and mode, run as root: ${repair(hidden, like)}`,
+        : repair(hidden, like),
     () => undefined,
   );
   if (remedy === undefined) return error;
@@ -87,6 +109,12 @@ export async function withRemedy(error: unknown, directory: string): Promise<unk
 function repair(hidden: string, like: Stats): string {
   const quoted = `'${hidden.replaceAll("'", "'\\''")}'`;
   const mode = (modeFor(like) | (like.mode & 0o777)).toString(8);
-  const folders = `-type d -exec chown ${like.uid}:${like.gid} {} + -exec chmod ${mode} {} +`;
-  return `find ${quoted} ${folders} -o -type f -name '*.token' -exec chmod a+r {} +`;
+  const set = `-exec chown ${like.uid}:${like.gid} {} + -exec chmod ${mode} {} +`;
+  const isSticky = (like.mode & STICKY) !== 0;
+  const folders = isSticky ? `-type d -name ${HIDDEN}` : '-type d';
+  return (
+    (isSticky ? ONE_USER_PER_LOCK : '') +
+    `If ${dirname(hidden)} has an ACL, give each worker access with setfacl -R. Otherwise, run ` +
+    `as root: find ${quoted} ${folders} ${set} -o -type f -name '*.token' -exec chmod a+r {} +`
+  );
 }
