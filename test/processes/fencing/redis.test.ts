@@ -18,6 +18,8 @@ const used = useServer('redis-server', startRedis);
 /** Pools and Sentinel came with node-redis 5, and `keyPrefix` with 6. */
 const isOldNodeRedis = Number.parseInt(version) < 6;
 const WRITES = expect.stringMatching(/^app:raftd-fence:writes:/);
+/** The keys are the bytes that start a string, a status and an integer in a reply. */
+const typeMapping = { 36: Buffer, 43: Buffer, 58: String };
 let redis: Redis;
 
 function connect(options: RedisOptions = {}) {
@@ -75,6 +77,30 @@ describe.each([
   };
   testStoreContract(adapter);
   testProxyFaults({ ...adapter, proxy: () => used.proxy, requests: /XADD/ });
+
+  test('writes keep their order when the server has lost its scripts', async () => {
+    const client = open();
+    const fence = createFence(client);
+    await fence.raise(A);
+    await redis.script('FLUSH');
+    const push = (value: string) => fence.write(A, [['RPUSH', 'list', value]]);
+    await Promise.all([
+      push('a'),
+      (client.rpush ?? client.rPush).call(client, 'list', 'b'),
+      client.get('none').then(() => push('d')),
+      push('c'),
+    ]);
+    expect(await redis.lrange('list', 0, -1)).toEqual([...'abcd']);
+  });
+
+  test('replies are not converted as the driver would', async () => {
+    const replies = await createFence(open()).write(A, [
+      ['HSET', 'hash', 'a', 1],
+      ['HGETALL', 'hash'],
+      ['ZINCRBY', 'scores', 1.5, 'a'],
+    ]);
+    expect(replies).toEqual([1, ['a', '1'], '1.5']);
+  });
 
   test('binary replies are intact', async () => {
     const fence = createFence(open());
@@ -138,6 +164,26 @@ test.skipIf(isOldNodeRedis).each([
   expect(replies).toEqual(['OK', null, 2]);
   expect((await redis.keys('*')).sort()).toEqual(['app:a', 'app:raftd-fence:billing', WRITES]);
   expect(await fence.maximum('billing')).toEqual({ token: 5n, holder: 'A' });
+});
+
+test.skipIf(isOldNodeRedis).each([
+  ['stringNumbers', () => connect({ stringNumbers: true })],
+  ['typeMapping', () => connectNodeRedis({ commandOptions: { typeMapping } })],
+  [
+    'typeMapping in a pool',
+    () => connectNodeRedis({ commandOptions: { typeMapping } }, createClientPool),
+  ],
+])('the option %s does not mislead the guard', async (_, open) => {
+  const fence = createFence(await open());
+  await fence.write(B, [['SET', 'k', 'text']]);
+  const stale = [{ ...A, lock: 'another' }, A];
+  await expect(fence.raise(stale)).rejects.toMatchObject({ code: 'FENCED', current: B.token });
+  const failing = fence.write(B, [
+    ['GET', 'k'],
+    ['INCR', 'k'],
+  ]);
+  await expect(failing).rejects.toThrow('command 2 failed, 1 applied');
+  expect(await fence.maximum(B.lock)).toEqual({ token: B.token, holder: B.holder });
 });
 
 test('node-redis clients that cannot be guarded, or are not connected, say so', async () => {
@@ -334,7 +380,7 @@ test('the script declares every key that it uses', async () => {
   await redis.config('SET', 'slowlog-log-slower-than', '0');
   await fence.write(A, [['MSET', 'a', '1', 'b', '2']]);
   const logged = (await redis.slowlog('GET')).map((entry) => entry[3]);
-  const call = logged.find(([name]) => name === 'evalsha');
+  const call = logged.find(([name]) => name === 'eval');
   const keys = ['raftd-fence:billing', expect.stringMatching(/^raftd-fence:writes:/), 'a', 'b'];
   expect(call.slice(3, 3 + Number(call[2]))).toEqual(keys);
 });

@@ -19,7 +19,7 @@ import {
 import type { Bytes, Connection } from './connection.js';
 import { ioredisConnection } from './ioredis.js';
 import { nodeRedisConnection } from './node-redis.js';
-import { nextWriteId, SCRIPT, SCRIPT_SHA } from './script.js';
+import { nextWriteId, SCRIPT } from './script.js';
 
 /** A client of `ioredis`, or a client or pool of node-redis (`redis`). */
 export interface RedisClient {
@@ -53,8 +53,8 @@ export class Fence extends BaseFence {
   }
 
   /**
-   * Checks the fencing token and runs the commands in one script. Returns one reply per command.
-   * A value that is not valid UTF-8 is returned as a Buffer.
+   * Checks the fencing token and runs the commands in one script. Returns one reply per command,
+   * without the driver's conversions. A value that is not valid UTF-8 is returned as a Buffer.
    */
   async write(source: GrantSource, commands: readonly RedisCommand[]): Promise<unknown[]> {
     return (await this.writeBuffer(source, commands)).map(toText);
@@ -107,17 +107,16 @@ export class Fence extends BaseFence {
     return record === null ? undefined : decode(lock, String(record));
   }
 
-  #run(input: ScriptInput, parsed: ParsedSource, script = SCRIPT_SHA): Promise<unknown> {
+  /** Always sends the script's text. After a refused EVALSHA, later commands would run first. */
+  #run(input: ScriptInput, parsed: ParsedSource): Promise<unknown> {
     const declaresAll = this.#declaresAllKeys;
     const keys = declaresAll ? input.keys : input.keys.slice(0, parsed.grants.length);
-    const args = [script, String(keys.length), ...keys, ...input.args];
-    const name = script === SCRIPT ? 'eval' : 'evalsha';
-    return this.#connection.sendOnce(name, args).catch((error: Error) => {
+    const args = [SCRIPT, String(keys.length), ...keys, ...input.args];
+    return this.#connection.sendOnce('eval', args).catch((error: Error) => {
       if (!this.#connection.isDefinite(error)) throw outcomeUnknown(parsed.grant, error);
-      if (error.message.startsWith('NOSCRIPT')) return this.#run(input, parsed, SCRIPT);
       if (!declaresAll || !error.message.startsWith('NOPERM')) throw error;
       this.#declaresAllKeys = false;
-      return this.#run(input, parsed, script);
+      return this.#run(input, parsed);
     });
   }
 }

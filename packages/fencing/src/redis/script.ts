@@ -1,4 +1,4 @@
-import { createHash, randomUUID } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
 
 const REMEMBER_SECONDS = 600;
 const WRITES_PER_KEY = 65_536;
@@ -17,7 +17,8 @@ export function nextWriteId(): [name: string, bit: string] {
  * of tokens, which follow as "TOKEN HOLDER". The first KEYS store their locks' highest tokens. The
  * remaining ARGV items are the commands, each preceded by its number of items. The reply is an
  * array that starts with a status. For speed, a single command's scalar reply is returned without
- * the array if no stored token changed.
+ * the array if no stored token changed. Each write sends the script, so its comments and
+ * indentation are removed.
  */
 export const SCRIPT: string = `
 local locks, status = tonumber(ARGV[3]), 'held'
@@ -69,6 +70,4 @@ while ARGV[at] do
   at, done, replies = last + 1, done + 1, replies or {status}
   replies[done + 1] = reply
 end
-return replies or {status}`;
-
-export const SCRIPT_SHA: string = createHash('sha1').update(SCRIPT).digest('hex');
+return replies or {status}`.replace(/^ *(--.*\n)?/gm, '');
