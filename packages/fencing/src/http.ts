@@ -1,5 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
+import { setImmediate } from 'node:timers';
 import type { BaseFence } from './base-fence.js';
 import { isRefusal } from './fence-error.js';
 
@@ -113,6 +114,7 @@ export function fastifyFence(fence: Guard): FastifyFence {
 async function precheckPaused(fence: Guard, request: Request): Promise<void> {
   const body = 'raw' in request ? request.raw : request;
   if (!(body instanceof Readable)) return await fence.precheck(request.headers);
+  const hadEnded = body.readableEnded;
   let wasPaused = false;
   const pause = (): void => {
     wasPaused = true;
@@ -127,6 +129,19 @@ async function precheckPaused(fence: Guard, request: Request): Promise<void> {
     // The flow starts in a later tick than the handler.
     if (wasPaused) body.resume();
   }
+  // An empty body ends although it is paused.
+  if (!hadEnded && body.readableEnded && !body.readableDidRead) repeatEnd(body);
+}
+
+/** Calls each `end` listener that is added from now on. */
+function repeatEnd(body: Readable): void {
+  body.on('newListener', (event: unknown, listener: () => void) => {
+    if (event !== 'end') return;
+    setImmediate(() => {
+      if (!body.listeners('end').includes(listener)) return;
+      listener.call(body.off('end', listener));
+    });
+  });
 }
 
 function sendRefusal(error: unknown, response: ServerResponse): boolean {

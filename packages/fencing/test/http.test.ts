@@ -6,6 +6,7 @@ import {
   type Server,
 } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { finished } from 'node:stream/promises';
 import { setImmediate } from 'node:timers/promises';
 import { A, B, memoryStore, put, read } from '@raftd/test/fencing-contract';
 import express from 'express';
@@ -81,23 +82,37 @@ describe.each(Object.entries(SERVERS))('%s', (_name, create) => {
     expect([(await post(fenceHeaders(A))).status, await read(store)]).toEqual([status, stored]);
   });
 
-  test.each(['prependListener', 'on'])(
-    'a body with a listener from %s arrives whole',
-    async (add) => {
+  test.each(['prependListener', 'on'].flatMap((add) => [0, 300_000].map((size) => [add, size])))(
+    'with a listener from %s, a body of %i bytes arrives whole, and ends once',
+    async (add, size) => {
       const { fence, server, handle, post } = await start();
-      const sizes = { listener: 0, handler: 0 };
-      server[add]('request', (body) => body.on('data', (it) => (sizes.listener += it.length)));
+      const heard = { listener: 0, handler: 0, ends: 0 };
+      server[add]('request', (body) =>
+        body.on('data', (it) => (heard.listener += it.length)).on('end', () => (heard.ends += 1)),
+      );
       vi.spyOn(fence, 'maximum').mockImplementation(async () => {
         for (let turn = 0; turn < 5; turn += 1) await setImmediate();
       });
       handle.mockImplementation(async (_headers, body) => {
-        body.on('data', (it) => (sizes.handler += it.length));
-        if (!body.readableEnded) await once(body, 'end');
+        body.on('data', (it) => (heard.handler += it.length)).on('end', () => (heard.ends += 1));
+        await Promise.all([once(body, 'end'), finished(body)]);
       });
-      await post({ ...fenceHeaders(B), 'content-type': 'text/csv' }, 'x'.repeat(300_000));
-      expect(sizes).toEqual({ listener: 300_000, handler: 300_000 });
+      const headers = { ...fenceHeaders(B), 'content-type': 'text/csv' };
+      expect((await post(headers, 'x'.repeat(size))).status).toBe(200);
+      expect(heard).toEqual({ listener: size, handler: size, ends: 2 });
     },
   );
+
+  test('a body that another reader took during the check does not look empty', async () => {
+    const { fence, server, handle, post } = await start();
+    const onEnd = vi.fn();
+    let reading: Promise<unknown>;
+    server.prependListener('request', (body) => void (reading = body.toArray()));
+    vi.spyOn(fence, 'maximum').mockImplementation(async () => void (await reading));
+    handle.mockImplementation((_headers, body) => setImmediate(body.on('end', onEnd)));
+    await post({ ...fenceHeaders(B), 'content-type': 'text/csv' }, 'taken');
+    expect([handle.mock.calls.length, onEnd.mock.calls.length]).toEqual([1, 0]);
+  });
 
   test('observe mode accepts a request without headers', async () => {
     const { fence, post } = await start('observe');
