@@ -121,7 +121,8 @@ const SOAK = [
 /** Tests with one of these tags run in the soak job of that name, and not in the suites. */
 export const SOAK_TAGS: Readonly<Record<'releases' | 'programs', string>> = {
   releases: 'clients, nodes and workers of older releases beside the current ones',
-  programs: 'the slowest runs of other programs: etcd, Patroni, Jest, tsc, Helm and Chromium',
+  programs:
+    'the slowest runs of other programs: etcd, Patroni, Jest, tsc, Helm, Prisma 8 and Chromium',
 };
 
 const SIM = 'sim/test/**/*.test.ts';

@@ -171,17 +171,23 @@ test("a successor's first write waits for the old one and sees its work", async 
   expect(await seen).toEqual(['of A']);
 });
 
-test.each([{}, { useBigInt64: true, retryWrites: false }])(
-  'a write that hangs does not block a successor in its own process, with %j',
-  async (options) => {
-    const fence = createFence(connect(options), { takeoverAfterMs: 1 });
-    for (let count = 0; count < 20; count += 1) await fence.raise(A);
-    const finish = await openWrite(fence);
-    await fence.write(B, (tx) => append(tx, 'of B'));
-    expect(await finish()).toBe('FENCED');
-    expect(await log()).toEqual(['of B']);
-  },
-);
+test.each([
+  {},
+  { useBigInt64: true, retryWrites: false },
+  { promoteLongs: false },
+  { promoteValues: false },
+  { promoteBuffers: true },
+  { fieldsAsRaw: { claims: true } },
+  { raw: true },
+])('a write that hangs does not block a successor in its own process, with %j', async (options) => {
+  const fence = createFence(connect(options), { takeoverAfterMs: 1 });
+  for (let count = 0; count < 20; count += 1) await fence.raise(A);
+  const finish = await openWrite(fence);
+  await fence.write(B, (tx) => append(tx, 'of B'));
+  expect(await finish()).toBe('FENCED');
+  expect(await log()).toEqual(['of B']);
+  expect(await fence.maximum(B.lock)).toEqual({ token: B.token, holder: B.holder });
+});
 
 test("a takeover spares a later transaction on the old leader's session", async () => {
   const old = connect();

@@ -8,8 +8,11 @@ const AsyncFunction = (async () => {}).constructor;
 export const prismaDirectory = (dialect) =>
   new URL(`../../node_modules/.cache/prisma-${dialect}/`, import.meta.url);
 
-export async function openPool(dialect, url) {
-  if (dialect === 'mysql') return (await import('mysql2')).createPool(url);
+const typeCastOf = (hooks) => hooks && { typeCast: hooks.typeCast };
+
+export async function openPool(dialect, url, hooks) {
+  if (dialect === 'mysql')
+    return (await import('mysql2')).createPool({ uri: url, ...typeCastOf(hooks) });
   return new (await import('pg')).default.Pool({ connectionString: url }).on('error', () => {});
 }
 
@@ -23,10 +26,16 @@ async function openDrizzle(driver, core, client, close) {
   return { names: { db, charges }, send: (tx, sql) => tx.execute(sql), close };
 }
 
-async function openKysely({ Kysely, MysqlDialect, PostgresDialect, sql }, dialect, url) {
+async function openKysely(kysely, dialect, url, { hooks }) {
+  const { Kysely, MysqlDialect, PostgresDialect, sql } = kysely;
   const Dialect = dialect === 'mysql' ? MysqlDialect : PostgresDialect;
-  const pool = await openPool(dialect, url);
-  const db = new Kysely({ dialect: new Dialect({ pool }) });
+  const pool = await openPool(dialect, url, hooks);
+  const plugins = hooks && [
+    new kysely.ParseJSONResultsPlugin(),
+    new kysely.CamelCasePlugin(),
+    { transformQuery: (it) => it.node, transformResult: (it) => hooks.onResult(it.result) },
+  ];
+  const db = new Kysely({ dialect: new Dialect({ pool }), plugins });
   const send = (tx, text) => sql.raw(text).execute(tx.withoutPlugins());
   return {
     names: { db },
@@ -40,6 +49,14 @@ async function openKysely({ Kysely, MysqlDialect, PostgresDialect, sql }, dialec
     },
     close: () => db.destroy(),
   };
+}
+
+async function connectPostgresJs(name, url, hooks) {
+  const { default: postgres } = await import(name);
+  if (hooks === undefined) return postgres(url);
+  const types = { text: { to: 25, from: [25], serialize: String, parse: hooks.onText } };
+  const transform = { ...postgres.camel, value: hooks.onText, row: hooks.onResult };
+  return postgres(url, { types, transform });
 }
 
 function openPostgresJs(sql) {
@@ -61,10 +78,10 @@ const hook = async ({ customer }) => void (await hookWaits.get(customer)?.());
 /**
  * `names` are the variables of the example, starting with the library's main object. `save` inserts
  * a charge through a model with a hook, and `timeOut` runs a slow statement into the library's own
- * time limit.
+ * time limit. The option `hooks` is installed wherever the library lets users change results.
  */
 const LIBRARIES = {
-  async Prisma(dialect, url) {
+  async Prisma(dialect, url, { hooks }) {
     const { PrismaClient } = await import(new URL('client.mjs', prismaDirectory(dialect)));
     const adapter =
       dialect === 'mysql'
@@ -75,8 +92,9 @@ const LIBRARIES = {
     const create = ({ args, query }) => hook(args.data).then(() => query(args));
     const prisma = new PrismaClient({ adapter, transactionOptions });
     const hooked = prisma.$extends({ query: { charge: { create } } });
+    const $allOperations = ({ args, query }) => query(args).then(hooks.onResult);
     return {
-      names: { prisma },
+      names: { prisma: hooks ? prisma.$extends({ query: { $allOperations } }) : prisma },
       send: (tx, sql) => tx.$executeRawUnsafe(sql),
       transaction: (body, timeout = 60_000) => hooked.$transaction(body, { timeout }),
       nested: (tx, body) => tx.$transaction(body),
@@ -85,23 +103,28 @@ const LIBRARIES = {
       close: () => prisma.$disconnect(),
     };
   },
-  async Drizzle(dialect, url) {
-    const pool = await openPool(dialect, url);
+  async Drizzle(dialect, url, { hooks }) {
+    const pool = await openPool(dialect, url, hooks);
     const paths = dialect === 'mysql' ? ['mysql2', 'mysql-core'] : ['node-postgres', 'pg-core'];
     const [driver, core] = paths.map((path) => `drizzle-orm/${path}`);
     return { ...(await openDrizzle(driver, core, pool, () => endPool(pool))), pool };
   },
-  async 'Drizzle on postgres.js 3'(_, url) {
-    const sql = (await import('postgres-3')).default(url);
+  async 'Drizzle on postgres.js 3'(_, url, { hooks }) {
+    const sql = await connectPostgresJs('postgres-3', url, hooks);
     return await openDrizzle('drizzle-orm/postgres-js', 'drizzle-orm/pg-core', sql, () =>
       sql.end(),
     );
   },
   Kysely: async (...args) => openKysely(await import('kysely'), ...args),
   'Kysely 0.27': async (...args) => openKysely(await import('kysely-0.27'), ...args),
-  async Knex(dialect, url) {
+  async Knex(dialect, url, { hooks }) {
     const client = dialect === 'mysql' ? 'mysql2' : 'pg';
-    const knex = (await import('knex')).default({ client, connection: url, log: { warn() {} } });
+    const knex = (await import('knex')).default({
+      client,
+      connection: hooks && dialect === 'mysql' ? { uri: url, ...typeCastOf(hooks) } : url,
+      postProcessResponse: hooks?.onResult,
+      log: { warn() {} },
+    });
     return {
       names: { knex },
       send: (tx, sql) => tx.raw(sql),
@@ -109,12 +132,13 @@ const LIBRARIES = {
       close: () => knex.destroy(),
     };
   },
-  async TypeORM(type, url) {
+  async TypeORM(type, url, { hooks }) {
     const { DataSource, EntitySchema } = await import('typeorm');
     const columns = { customer: { type: 'int', primary: true }, cents: { type: 'int' } };
     const Charge = new EntitySchema({ name: 'charges', columns });
     const driver = (await import(type === 'mysql' ? 'mysql2' : 'pg')).default;
-    const dataSource = await new DataSource({ type, url, driver, entities: [Charge] }).initialize();
+    const settings = { type, url, driver, entities: [Charge], extra: typeCastOf(hooks) };
+    const dataSource = await new DataSource(settings).initialize();
     dataSource.subscribers.push({ beforeInsert: ({ entity }) => hook(entity) });
     return {
       names: { dataSource, Charge },
@@ -123,9 +147,15 @@ const LIBRARIES = {
       close: () => dataSource.destroy(),
     };
   },
-  async Sequelize(_, url) {
+  async Sequelize(_, url, { hooks }) {
     const { Sequelize, DataTypes } = await import('sequelize');
-    const sequelize = new Sequelize(url, { logging: false });
+    const sequelize = new Sequelize(url, {
+      logging: false,
+      ...(hooks && {
+        dialectOptions: typeCastOf(hooks),
+        query: { nest: true, plain: true, type: 'SELECT' },
+      }),
+    });
     const { INTEGER } = DataTypes;
     const columns = { customer: { type: INTEGER, primaryKey: true }, cents: INTEGER };
     const options = { timestamps: false, hooks: { beforeCreate: hook } };
@@ -139,7 +169,7 @@ const LIBRARIES = {
       close: () => sequelize.close(),
     };
   },
-  async MikroORM(dialect, clientUrl, options) {
+  async MikroORM(dialect, clientUrl, { hooks, ...options }) {
     const driver = dialect === 'mysql' ? '@mikro-orm/mysql' : '@mikro-orm/postgresql';
     const { MikroORM, EntitySchema } = await import(driver);
     const Charge = new EntitySchema({
@@ -152,6 +182,11 @@ const LIBRARIES = {
     });
     const subscribers = [{ beforeCreate: ({ entity }) => hook(entity) }];
     const settings = { clientUrl, entities: [Charge], subscribers, allowGlobalContext: true };
+    if (hooks)
+      settings.driverOptions = {
+        postProcessResponse: hooks.onResult,
+        connection: typeCastOf(hooks),
+      };
     const orm = await MikroORM.init({ ...settings, ...options });
     return {
       names: { orm, Charge },
@@ -167,8 +202,10 @@ const LIBRARIES = {
       close: () => orm.close(),
     };
   },
-  'postgres.js': async (_, url) => openPostgresJs((await import('postgres')).default(url)),
-  'postgres.js 3': async (_, url) => openPostgresJs((await import('postgres-3')).default(url)),
+  'postgres.js': async (_, url, { hooks }) =>
+    openPostgresJs(await connectPostgresJs('postgres', url, hooks)),
+  'postgres.js 3': async (_, url, { hooks }) =>
+    openPostgresJs(await connectPostgresJs('postgres-3', url, hooks)),
 };
 
 export const librariesOf = (dialect) =>
@@ -177,7 +214,7 @@ export const librariesOf = (dialect) =>
 export const insertCharge = ({ customer, cents }) =>
   `INSERT INTO charges VALUES (${customer}, ${cents})`;
 
-export async function openLibrary(name, dialect, url, options) {
+export async function openLibrary(name, dialect, url, options = {}) {
   const opened = await LIBRARIES[name](dialect, url, options);
   const { names, send, save } = opened;
   const section = PAGE.slice(PAGE.indexOf(`## ${name.split(' ')[0]}\n`));

@@ -11,6 +11,7 @@ import { testGrants } from './sql-grants.js';
 import { testLateStatements } from './sql-late-statements.js';
 import { testLibraries } from './sql-libraries.js';
 import { testProtection } from './sql-protection.js';
+import { testResultHooks } from './sql-results.js';
 import { testTakeover } from './sql-takeover.js';
 import { outcome, testStoreContract } from './store-contract.js';
 
@@ -56,6 +57,7 @@ export function testSqlContract(sql: SqlAdapter) {
   describe('grants in transactions', () => testGrants(sql));
   describe('the life of a database', () => testLife(sql.dialect));
   describe('libraries', () => testLibraries(sql));
+  describe('result hooks', () => testResultHooks(sql));
   describe('late statements', () => testLateStatements(sql));
   describe('careless use of libraries', () => testCarelessLibraries(sql));
 

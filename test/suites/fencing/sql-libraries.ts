@@ -25,7 +25,8 @@ const CHANGED = {
     (send) => ({
       isTransaction: true,
       getExecutor: () => ({}),
-      executeQuery: (it) => send(it.sql),
+      withoutPlugins: () => ({ executeQuery: (it) => send(it.sql) }),
+      executeQuery() {},
     }),
   ],
   Knex: [undefined, { query() {} }].map((client) => (raw) => ({
@@ -35,7 +36,9 @@ const CHANGED = {
     raw,
   })),
   TypeORM: [(query) => ({ getRepository() {}, queryRunner: { isTransactionActive: true }, query })],
-  'postgres.js': [(send) => ({ typed() {}, savepoint() {}, unsafe: (it) => it && send(it) })],
+  'postgres.js': [
+    (send) => ({ typed() {}, savepoint() {}, unsafe: (it) => ({ raw: () => send(it) }) }),
+  ],
 };
 
 /** Runs each library's example from the manual, with `check` on the library's own transaction. */

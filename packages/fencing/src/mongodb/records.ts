@@ -1,4 +1,11 @@
-import type { Binary, ClientSession, Collection, Db, MongoError } from 'mongodb';
+import type {
+  Binary,
+  BSONSerializeOptions,
+  ClientSession,
+  Collection,
+  Db,
+  MongoError,
+} from 'mongodb';
 import type { Grant } from '../grant.js';
 import { type Maximum, parseMaximum } from '../rule.js';
 
@@ -24,6 +31,14 @@ export interface FenceRecord {
   readonly writes?: number;
 }
 
+/** The driver's defaults, which override the client's options for reading documents. */
+export const PLAIN_DOCUMENTS: BSONSerializeOptions = {
+  raw: false,
+  fieldsAsRaw: {},
+  promoteValues: true,
+  promoteBuffers: false,
+};
+
 const MAX_CLAIMS = 16;
 const DUPLICATE_KEY = 11_000;
 
@@ -32,6 +47,7 @@ export class Records {
 
   constructor(db: Db) {
     this.#collection = db.collection('raftd_fence', {
+      ...PLAIN_DOCUMENTS,
       readPreference: 'primary',
       readConcern: { level: 'local' },
       // The transaction's majority commit also makes the earlier claim durable.

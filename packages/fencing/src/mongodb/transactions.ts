@@ -1,7 +1,7 @@
 import type { ClientSession, Db, MongoError } from 'mongodb';
 import { FenceError, outcomeUnknown } from '../fence-error.js';
 import type { Grant } from '../grant.js';
-import type { TransactionId } from './records.js';
+import { PLAIN_DOCUMENTS, type TransactionId } from './records.js';
 
 /** How long an abort waits for a session that is running an operation. */
 const END_TIMEOUT_MS = 1_000;
@@ -48,7 +48,7 @@ export async function abandon(session: ClientSession, id: TransactionId): Promis
  * transaction.
  */
 export async function endTransactions(db: Db, ids: readonly TransactionId[]): Promise<void> {
-  const admin = db.client.db('admin', { readPreference: 'primary' });
+  const admin = db.client.db('admin', { ...PLAIN_DOCUMENTS, readPreference: 'primary' });
   const [interrupted] = await Promise.allSettled([interrupt(admin, ids)]);
   // The aborts of finished transactions fail. The next claim shows whether the open one has ended.
   await Promise.allSettled(ids.map((id) => abort(admin, id)));

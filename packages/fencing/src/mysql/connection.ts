@@ -1,17 +1,12 @@
 import type { EventEmitter } from 'node:events';
-import type {
-  Connection,
-  Pool,
-  PoolOptions,
-  QueryOptions,
-  ResultSetHeader,
-  RowDataPacket,
-} from 'mysql2/promise';
+import type { Connection, Pool, PoolOptions, ResultSetHeader } from 'mysql2/promise';
 import { outcomeUnknown } from '../fence-error.js';
 import type { Grant } from '../grant.js';
 import { enqueue } from '../queue.js';
 import { hasCode, usageError } from '../sql/errors.js';
-import { firstValue, type SqlSession } from '../sql/libraries.js';
+import type { SqlSession } from '../sql/libraries.js';
+import { queryWithout } from '../sql/mysql2-rows.js';
+import { firstValue } from '../sql/results.js';
 import { forwardEvents } from '../sql/spare-connection.js';
 import { WorkScope } from '../sql/work-scope.js';
 import { guardMark } from './records.js';
@@ -23,16 +18,6 @@ const STATUS_IN_TRANSACTION = 1;
 const SERVER_IS_READ_ONLY = ['1290', '1836'];
 export const NO_SUCH_TABLE = '1146';
 export const NO_SUCH_SAVEPOINT = '1305';
-
-const ROW_DEFAULTS = { rowsAsArray: false, nestTables: false, typeCast: true } as const;
-
-/** Makes the rows of a query independent of the application's settings. */
-export const PLAIN_ROWS: Omit<QueryOptions, 'sql'> = {
-  rowsAsArray: false,
-  nestTables: false,
-  // Only a function overrides the connection's function.
-  typeCast: (_field, next) => next(),
-};
 
 /** All callers of the guard's own pool wait for its one connection. */
 const OWN_POOL: PoolOptions = {
@@ -63,23 +48,6 @@ export function isPool(db: Pool | Connection): db is Pool {
 export function sessionOf(db: Pool | Connection): SqlSession {
   // `firstValue` reads rows of any shape.
   return async (sql) => firstValue(await queryWithout(['typeCast'], db, sql));
-}
-
-/**
- * Runs a query whose rows do not depend on these settings. It passes a string if they have their
- * defaults, because the application may have wrapped `query` in a function that takes nothing else.
- */
-export function queryWithout(
-  settings: readonly (keyof typeof ROW_DEFAULTS)[],
-  db: Pool | Connection,
-  sql: string,
-): Promise<[RowDataPacket[], unknown]> {
-  // An object that wraps a pool or a connection may lack these members.
-  const { pool, config } = db as { pool?: { config?: PoolConfig }; config?: PoolOptions };
-  const actual = pool?.config?.connectionConfig ?? config ?? {};
-  return settings.every((name) => actual[name] === undefined || actual[name] === ROW_DEFAULTS[name])
-    ? db.query<RowDataPacket[]>(sql)
-    : db.query<RowDataPacket[]>({ sql, ...PLAIN_ROWS });
 }
 
 /** Creates a pool of one connection, with the settings of `db` and the listeners of a pool. */

@@ -3,6 +3,7 @@
 import { hasCode, tableDropped } from '../sql/errors.js';
 import type { SqlSession } from '../sql/libraries.js';
 import type { Inspection } from '../sql/protection-watch.js';
+import { unmark } from '../sql/results.js';
 import { NO_SUCH_TABLE } from './connection.js';
 import { hex, hexDigits, notesIdOf } from './records.js';
 
@@ -23,7 +24,9 @@ export async function inspectTables(
   await session(`INSERT IGNORE INTO raftd_fence VALUES (${notesIdOf(lock)}, '', 0, '')`);
   const list = await readList(session, lock, 'LOCK IN SHARE MODE');
   const expected = list === '' ? remembered : namesIn(list);
-  const found = (await session('SELECT CAST(@raftd_tables AS CHAR) AS found')) ?? '';
+  const found = unmark(
+    await session("SELECT CONCAT_WS('', '#', CAST(@raftd_tables AS CHAR)) AS found"),
+  );
   const lost: string[] = [];
   for (const table of expected.filter((it) => !found.includes(`"${hexDigits(it)}/`))) {
     const exists = await session(`SELECT 1 AS found FROM information_schema.tables
@@ -40,11 +43,12 @@ export async function readRecorded(session: SqlSession, name: string): Promise<s
 }
 
 async function readList(session: SqlSession, lock: string, locking: string): Promise<string> {
-  const sql = `SELECT CAST(holder AS CHAR) AS list FROM raftd_fence WHERE id = ${notesIdOf(lock)}`;
+  const sql = `SELECT CONCAT('#', CAST(holder AS CHAR)) AS list
+    FROM raftd_fence WHERE id = ${notesIdOf(lock)}`;
   const list = await session(`${sql} ${locking}`).catch((error: unknown) => {
     throw hasCode(error, NO_SUCH_TABLE) ? tableDropped(error) : error;
   });
-  return list ?? '';
+  return unmark(list ?? '#');
 }
 
 function namesIn(list: string): string[] {

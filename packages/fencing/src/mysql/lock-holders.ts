@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Connection, RowDataPacket } from 'mysql2/promise';
-import { queryWithout, sessionOf } from './connection.js';
+import { queryWithout } from '../sql/mysql2-rows.js';
+import { sessionOf } from './connection.js';
 
 export interface Waiter {
   readonly id: number;

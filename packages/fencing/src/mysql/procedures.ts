@@ -1,6 +1,6 @@
 import type { Connection, RowDataPacket } from 'mysql2/promise';
 import { FenceError } from '../fence-error.js';
-import { PLAIN_ROWS } from './connection.js';
+import { PLAIN_ROWS } from '../sql/mysql2-rows.js';
 
 const CALLS = /\bCALL\s+(?:(?:`[^`]+`|[^\s.(]+)\s*\.\s*)?(?:`([^`]+)`|([^\s(;]+))/gi;
 

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import type { Grant } from '../grant.js';
 import { type Maximum, parseMaximum } from '../rule.js';
 import type { SqlSession } from '../sql/libraries.js';
+import { resultChanged } from '../sql/results.js';
 
 /**
  * Creates the table of fencing tokens. Lock and holder names are stored as binary, because text
@@ -51,8 +52,9 @@ function maximumQuery(lock: string, table: string): string {
 }
 
 function parseRow(lock: string, row: string | undefined): Maximum | undefined {
-  const [token, holder = ''] = row?.split(' ') ?? [];
-  if (token === undefined) return undefined;
+  if (row === undefined) return undefined;
+  if (!/^-?\d+( [\dA-F]*)?$/i.test(row)) throw resultChanged();
+  const [token, holder = ''] = row.split(' ');
   return parseMaximum(lock, token, Buffer.from(holder, 'hex').toString());
 }
 

@@ -24,7 +24,8 @@ import {
   RESTORE_WAITS,
   SQL_MODE,
 } from './changes.js';
-import { NO_SUCH_TABLE, PLAIN_ROWS, sessionOf } from './connection.js';
+import { PLAIN_ROWS } from '../sql/mysql2-rows.js';
+import { NO_SUCH_TABLE, sessionOf } from './connection.js';
 import { IS_FIT_COLUMN, IS_INEXACT_COLUMN, unfitColumn } from './families.js';
 import { IS_TABLE, readRecorded } from './inspect.js';
 import { hex, hexDigits, notesIdOf, quoteName } from './records.js';

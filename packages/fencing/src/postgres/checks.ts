@@ -2,6 +2,7 @@
 
 import type { Grant } from '../grant.js';
 import { unwrap } from '../sql/errors.js';
+import { resultChanged } from '../sql/results.js';
 import { quote } from './quote.js';
 
 export interface Checked {
@@ -27,6 +28,7 @@ export function checkQuery(conditions: readonly string[], takeoverAfterMs: numbe
 
 /** Parses a value such as `read committed{t,f}`. */
 export function parseChecked(value = ''): Checked {
+  if (!/^[a-z ]+\{[tf](,[tf])*\}$/.test(value)) throw resultChanged();
   const [isolation = '', ...results] = value.split(/[{,]/);
   return { isolation, results: results.map((it) => it.startsWith('t')) };
 }

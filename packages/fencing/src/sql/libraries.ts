@@ -3,6 +3,8 @@
 import { FenceError } from '../fence-error.js';
 import { usageError } from './errors.js';
 import { Hold, type Sender } from './hold.js';
+import { queryWithout } from './mysql2-rows.js';
+import { firstValue } from './results.js';
 import { drizzleClient, sealDrizzle } from './seals/drizzle.js';
 import { sealKysely } from './seals/kysely.js';
 import { sealPostgresJs } from './seals/postgres-js.js';
@@ -18,9 +20,10 @@ export interface Members {
   readonly query: Run;
   readonly execute: Run;
   readonly raw: Run;
-  readonly unsafe: Run;
+  readonly unsafe: (sql: string) => { raw(): PromiseLike<unknown> };
   readonly $queryRawUnsafe: Run;
   readonly executeQuery: (query: object) => PromiseLike<unknown>;
+  readonly withoutPlugins: () => Members;
   readonly promise: () => Members;
   readonly sequelize: Members;
   readonly queryRunner: Members | undefined;
@@ -44,6 +47,9 @@ interface Library {
   sender?(it: Members): Sender | undefined;
 }
 
+/** Overrides the application's defaults for queries. */
+const SEQUELIZE_RAW = { type: 'RAW', raw: true, nest: false, plain: false };
+
 /** In order of precedence. The drivers are last, because most libraries also have `query`. */
 const LIBRARIES: Readonly<Record<string, Library>> = {
   Prisma: {
@@ -62,7 +68,7 @@ const LIBRARIES: Readonly<Record<string, Library>> = {
     has: ['getExecutor', 'executeQuery'],
     isTransaction: (it) => it.isTransaction === true,
     run: (it, sql) =>
-      it.executeQuery({
+      it.withoutPlugins().executeQuery({
         sql,
         parameters: [],
         query: { kind: 'RawNode', sqlFragments: [sql], parameters: [] },
@@ -97,24 +103,24 @@ const LIBRARIES: Readonly<Record<string, Library>> = {
   Sequelize: {
     has: ['sequelize', 'afterCommit'],
     isTransaction: () => true,
-    run: (it, sql) => it.sequelize.query(sql, { transaction: it, raw: true }),
+    run: (it, sql) => it.sequelize.query(sql, { ...SEQUELIZE_RAW, transaction: it }),
   },
   'postgres.js': {
     has: ['unsafe', 'typed'],
     isTransaction: (it) => 'savepoint' in it,
-    run: (it, sql) => it.unsafe(sql),
+    run: (it, sql) => it.unsafe(sql).raw(),
     seal: sealPostgresJs,
   },
   'mysql2 (callbacks)': {
     has: ['promise', 'execute'],
     isTransaction: (it) => !('getConnection' in it),
-    run: (it, sql) => it.promise().query(sql),
+    run: (it, sql) => queryWithout(['typeCast'], it.promise(), sql),
     seal: ignoreErrorEvents,
   },
   'pg, mysql2': {
     has: ['query'],
     isTransaction: (it) => !('getConnection' in it || 'totalCount' in it),
-    run: (it, sql) => it.query(sql),
+    run: (it, sql) => queryWithout(['typeCast'], it, sql),
     seal: (it) => ignoreErrorEvents('execute' in it ? it.connection : it),
     sender: driverSender,
   },
@@ -137,6 +143,7 @@ export interface CallerTransaction {
 
 export async function adapt(transaction: object): Promise<CallerTransaction> {
   const it = Object(transaction) as Members;
+  if (['orm', 'sql', 'query'].every((member) => member in it)) throw usageError('prisma8');
   const [name = '', library] =
     Object.entries(LIBRARIES).find(([, { has }]) =>
       has.every((member) => Reflect.get(it, member) !== undefined),
@@ -165,12 +172,4 @@ export async function adapt(transaction: object): Promise<CallerTransaction> {
     isPatched: () => [hold, seal].every((patch) => patch?.wasUsed !== false),
     release,
   };
-}
-
-/** Accepts `{ rows }`, `[rows, fields]` or the rows alone, with each row an object or an array. */
-export function firstValue(result: unknown): string | undefined {
-  if (result instanceof Uint8Array) return new TextDecoder().decode(result);
-  if (typeof result !== 'object' || result === null) return result?.toString();
-  if (Array.isArray(result)) return firstValue(result[0]);
-  return firstValue('rows' in result ? result.rows : Object.values(result)[0]);
 }

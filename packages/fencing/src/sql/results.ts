@@ -1,0 +1,26 @@
+// Most libraries let the application change results, and have no way to exempt one statement. So
+// the guard reads each result as one text that looks like neither JSON nor a date, and refuses a
+// text that has another form than its statement gives.
+
+import { FenceError } from '../fence-error.js';
+
+/** Accepts `{ rows }`, `[rows, fields]` or the rows alone, with each row an object or an array. */
+export function firstValue(result: unknown): string | undefined {
+  if (result instanceof Uint8Array) return new TextDecoder().decode(result);
+  if (typeof result !== 'object' || result === null) return result?.toString();
+  if (Array.isArray(result)) return firstValue(result[0]);
+  return firstValue('rows' in result ? result.rows : Object.values(result)[0]);
+}
+
+/** Removes the `#` that a statement has put before JSON, to keep others from parsing it. */
+export function unmark(value: string | undefined): string {
+  if (value?.startsWith('#') !== true) throw resultChanged();
+  return value.slice(1);
+}
+
+export function resultChanged(): FenceError {
+  const message =
+    "a hook or type parser of the application has changed the result of the guard's own " +
+    'statement: let it pass plain text and the rows of raw statements unchanged';
+  return new FenceError('UNSAFE_STORE', message);
+}
