@@ -1,6 +1,7 @@
 export { hasContent, retireDirectory } from './directory/content.js';
 export { copyContent } from './directory/copy.js';
 export { makeDirectory } from './directory/directory.js';
+export { diskError } from './disk-error.js';
 export { MemoryStore } from './memory-store.js';
 export type { LevelStorageOptions, OpenStorage } from './open.js';
 export { openLevelStorage } from './open.js';

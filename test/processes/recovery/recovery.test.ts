@@ -365,11 +365,14 @@ test('an emptied node that joined one recovery does not follow another with lowe
   await site.stop();
   await site.start(['n3'], FORCE_HIGH);
   await site.wipe(['n2']);
+  // This makes every save in the background fail, as if the node were killed before it.
+  const unfinished = join(site.cluster.dataDirectory('n2'), 'known.json.new');
+  mkdirSync(unfinished, { recursive: true });
   await site.start(['n2'], ['--rejoin']);
   const high = await site.grant('n2');
   expect(high.token).toBeGreaterThan(HIGH);
-  for (const grant of [original, high]) await untilRecorded(site, ['n2'], grant);
   await site.stop();
+  rmSync(unfinished, { recursive: true });
 
   await site.start(['n1'], ['--force-new-cluster']);
   await site.start(['n2'], ['--rejoin']);
