@@ -186,6 +186,23 @@ describe('a leadership transfer', () => {
     expect(valueOf(transferred)).toEqual({ leader: 'n3' });
   });
 
+  it.each(['member-list', 'transfer'])(
+    'fails with the last refusal if its time ends during a %s request',
+    async (unanswered) => {
+      let transfers = 0;
+      serve = (request, node) => {
+        if (transfers === 2 && request.type === unanswered) return undefined;
+        if (request.type !== 'transfer') return usual(request, node);
+        transfers += 1;
+        return refusal('TRANSFER_FAILED', { transfers });
+      };
+      const transferred = watchOutcome(client.transferLeadership({ to: 'n3', timeoutMs: 1_000 }));
+      await world.advance(3_000);
+      const details = { transfers: 2 };
+      expect(errorOf(transferred)).toMatchObject({ code: 'TRANSFER_FAILED', details });
+    },
+  );
+
   it('succeeds for the current leader and is refused for a non-voter', async () => {
     const already = watchOutcome(client.transferLeadership({ to: 'n1' }));
     const nobody = watchOutcome(client.transferLeadership({ to: 'n9' }));

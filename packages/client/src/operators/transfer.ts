@@ -34,22 +34,24 @@ export async function transferLeadership(
     return { signal, timeoutMs: Math.max(1, leftMs) };
   };
   const first = await findLeader(core, remaining());
-  let now = first;
+  let refusal: RaftdError | undefined;
   for (let failures = 0; ; failures += 1) {
-    if (to === undefined ? now.id !== first.id : now.id === to) return { leader: now.id };
-    assertSuccessor(now, to);
     try {
+      const now = failures === 0 ? first : await findLeader(core, remaining());
+      if (to === undefined ? now.id !== first.id : now.id === to) return { leader: now.id };
+      assertSuccessor(now, to);
       const request = { type: 'transfer', to: to as NodeId | undefined } as const;
       const body = { type: 'administration', request } as const;
       const answer = await core.requests.submit(body, { ...remaining(), single: true });
       if (answer.type !== 'transferred') throw mismatch('transferred', answer.type);
       return { leader: answer.leader };
     } catch (error) {
-      const isOver = core.ports.clock.monotonicMs() >= deadlineMs;
-      if (!(error instanceof RaftdError) || !error.retryable || isOver) throw error;
+      if (!(error instanceof RaftdError) || !error.retryable) throw error;
+      if (error.code === 'TRANSFER_FAILED') refusal = error;
+      // The last attempt has only the rest of the time, so its timeout says less than a refusal.
+      if (core.ports.clock.monotonicMs() >= deadlineMs) throw refusal ?? error;
     }
     await pause(core.ports.timers, backOffMs(failures, core.ports.random), [signal]);
-    now = await findLeader(core, remaining());
   }
 }
 
