@@ -12,10 +12,12 @@ const STAGGER = 0.2;
  * Handles a report that a peer's process is gone. If the peer was the leader, forgets it and
  * shortens the election timer. This is equivalent to an early election timeout, so it is safe even
  * if the leader is still running. If this node promised not to vote for others during the leader's
- * lease, it still waits until that promise expires.
+ * lease, it still waits until that promise expires. A leader abandons a transfer to the peer, as
+ * it would at the transfer's timeout.
  */
 export function onPeerDown(state: RaftState, peer: NodeId): void {
   const { role, options } = state;
+  if (role.type === 'leader' && role.transfer?.to === peer) role.transfer = undefined;
   if (role.type !== 'follower' || role.leader?.id !== peer) return;
   role.leader = undefined;
   const freeAtMs = Math.max(state.nowMs, state.promise?.untilMs ?? state.nowMs);

@@ -148,3 +148,15 @@ test('stepDown takes effect immediately, and another node takes over', () => {
   expect(cluster.leaders()).toHaveLength(1);
   expect(cluster.leaders()).not.toEqual(['a']);
 });
+
+test('R-054: a transfer ends when its target is reported down, but not when another peer is', () => {
+  const cluster = new Cluster(THREE);
+  const { raft } = cluster.elect('a');
+  const propose = () => raft.propose(new Uint8Array(1), 'command', 0, cluster.nowMs);
+  cluster.isolate('c');
+  transfer(cluster, 'c');
+  raft.peerDown('b' as NodeId, cluster.nowMs);
+  expect(propose()).toMatchObject({ code: 'TRANSFERRING' });
+  raft.peerDown('c' as NodeId, cluster.nowMs);
+  expect(propose()).toMatchObject({ type: 'accepted' });
+});

@@ -12,6 +12,7 @@ function isCaughtUp(commitIndex: number, match: number): boolean {
   return memberHealth(state as unknown as RaftState, 0, {
     isStalled: () => false,
     hasLessRoom: () => false,
+    hasReported: () => true,
   }).isCaughtUp(LEARNER);
 }
 

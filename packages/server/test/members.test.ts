@@ -37,11 +37,14 @@ function joining(id: string, options: { rejoin?: boolean; incarnation?: string }
 }
 
 /** Joins as `raftd --join` does: sends the request, stores the identity and starts. */
-function join(id: string, options: { rejoin?: boolean; incarnation?: string } = {}): TestNode {
+function join(
+  id: string,
+  options: { rejoin?: boolean; incarnation?: string } = {},
+  disk = new TestDisk(time),
+): TestNode {
   const change = joining(id, options);
   const reply = ask(leader, change) as Members;
   expect(reply.type).toBe('members');
-  const disk = new TestDisk(time);
   disk.identity = reply.cluster;
   const members = reply.configuration.members.map((member) => {
     return { id: member.id, address: member.address };
@@ -97,6 +100,40 @@ describe('a node that joins', () => {
     time.advance(100);
     expect(newcomer.machine.revision).toBe(1);
     expect(newcomer.server.status().members).toHaveLength(4);
+  });
+
+  test.each([200, 1_500])('stays a learner while it is short of space, measured in %i ms', (ms) => {
+    const disk = new TestDisk(time);
+    disk.free = 1e8;
+    disk.freeBytes = (done) => void time.after(ms, () => done(disk.free));
+    join('n4', {}, disk);
+    time.advance(5_000);
+    expect(members()).toBe('n1 n2 n3 n4?');
+    disk.free = 1e10;
+    untilMembers('n1 n2 n3 n4');
+  });
+
+  test('is not promoted before it has reported, nor for the report of its former disk', () => {
+    const { id } = cluster.others(leader)[0];
+    time.advance(1_000);
+    cluster.kill(id);
+    time.advance(400);
+    const { peers } = join(id, { rejoin: true, incarnation: 'another' });
+    const report = peers.report.bind(peers);
+    peers.report = () => undefined;
+    time.advance(1_000);
+    expect(members()).toContain(`${id}?`);
+    const message = `${id} has not reported its disk space yet`;
+    expect(ask(leader, { type: 'promote', id })).toMatchObject({ error: { message } });
+    // A release before 0.6.0 reports no health.
+    peers.report = ({ type, freeBytes, checked }) => report({ type, freeBytes, checked });
+    untilMembers('n1 n2 n3');
+  });
+
+  test('does not wait a second for its next report', () => {
+    join('n4');
+    time.advance(400);
+    expect(members()).toBe('n1 n2 n3 n4');
   });
 
   test('can be registered in advance', () => {

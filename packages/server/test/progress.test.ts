@@ -111,16 +111,58 @@ test('a frame that starts again and again is no progress', () => {
   expect(problemsOf(leader)).toEqual([`link_stalled ${leader.id}`]);
 });
 
-test('a node that stepped down for its links has that problem until a probe arrives', () => {
-  const probe = leader.peers.probe.bind(leader.peers);
-  leader.peers.probe = () => undefined;
-  blockEntries(others);
-  client.put('a', stamp(1));
-  time.advance(30_000);
-  expect(problemsOf(leader)).toEqual([`link_stalled ${leader.id}`]);
-  leader.peers.probe = probe;
-  time.advance(1_000);
-  expect(problemsOf(leader)).toEqual([]);
+/** Drops every append that has a large entry, on all links. */
+function blockLargeEntries(): void {
+  for (const { peers } of cluster.nodes.values()) {
+    const send = peers.send.bind(peers);
+    peers.send = (message) => {
+      if (!message.entries?.some(({ payload }) => payload.length > 1_500)) send(message);
+    };
+  }
+}
+
+/** Sends a large value to each new leader, and returns when those leaders were elected. */
+function insistFor(ms: number): number[] {
+  const electedAtMs: number[] = [];
+  let served = 0;
+  for (let passedMs = 0; passedMs < ms; passedMs += 100) {
+    for (const node of cluster.nodes.values()) {
+      const { role, term } = node.server.status();
+      if (role !== 'leader' || term === served) continue;
+      served = term;
+      electedAtMs.push(passedMs);
+      cluster.client(node).send(putRequest('a', stamp((sequence += 1)), new Uint8Array(2_000)));
+    }
+    time.advance(100);
+  }
+  return electedAtMs;
+}
+
+function expectSmallWrite(): void {
+  const next = cluster.client(cluster.awaitLeader());
+  const request = next.put('b', stamp((sequence += 1)));
+  time.advance(50);
+  expect(next.replyTo(request)?.type).toBe('command');
+}
+
+test('small writes resume each time that a client gives up a value that no link delivers', () => {
+  blockLargeEntries();
+  for (let value = 0; value < 4; value += 1) {
+    insistFor(10_000);
+    time.advance(5_000);
+    expectSmallWrite();
+    time.advance(45_000);
+  }
+});
+
+test('while a client insists on such a value, elections become rarer but do not end', () => {
+  blockLargeEntries();
+  const electedAtMs = insistFor(300_000);
+  const gapsMs = electedAtMs.slice(1).map((atMs, at) => atMs - electedAtMs[at]);
+  expect(gapsMs[1]).toBeLessThan(7_000);
+  expect(Math.min(...gapsMs.slice(-5))).toBeGreaterThan(20_000);
+  time.advance(25_000);
+  expectSmallWrite();
 });
 
 test.each([3_000, 120_000])('a leader that stays hung after a pause of %i ms steps down', (ms) => {

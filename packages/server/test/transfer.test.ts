@@ -100,6 +100,89 @@ describe('a leadership transfer', () => {
   });
 });
 
+describe('the target of a transfer', () => {
+  let sequence = 0;
+
+  /** Gives the leader and the two followers these write times, and writes until that shows. */
+  function slowDisks(...delaysMs: number[]): void {
+    for (const [at, { disk }] of [leader, ...others].entries()) disk.delayMs = delaysMs[at];
+    for (let passedMs = 0; passedMs < 4.5 * Math.max(...delaysMs); passedMs += 50) {
+      client.put('a', stamp((sequence += 1)));
+      time.advance(50);
+    }
+  }
+
+  function refusalOf(to: string): string | undefined {
+    const request = transfer(to);
+    time.settle();
+    return client.errorTo(request)?.message;
+  }
+
+  test.each([
+    [2, 500],
+    [2, 1_000],
+    [2, 4_000],
+    [1_000, 3_000],
+  ])('is refused if the others take %i ms for a write, and it takes %i ms', (ms, slowMs) => {
+    const [slow] = others;
+    slowDisks(ms, slowMs, ms);
+    expect(refusalOf(slow.id)).toMatch(`${slow.id} stores entries too slowly`);
+    slowDisks(2, 2, 2);
+    for (let write = 0; write < 10; write += 1) {
+      time.advance(1_000);
+      slowDisks(2, 2, 2);
+    }
+    expect(refusalOf(slow.id)).toBeUndefined();
+  });
+
+  test.each([
+    ['it is a little slower', [2, 200, 2]],
+    ['all disks are slow', [1_000, 1_500, 1_000]],
+    ['the quorum needs a disk that is as slow', [2, 1_000, 1_000]],
+  ])('takes over if %s', (_, delaysMs) => {
+    slowDisks(...delaysMs);
+    const request = transfer(others[0].id);
+    time.advance(15_000);
+    expect(client.replyTo(request)).toMatchObject({ term: 2, leader: others[0].id });
+  });
+
+  test('is rather short of space than slow, if the leader has to choose', () => {
+    const [slow, short] = others;
+    short.disk.free = 1e8;
+    slowDisks(2, 1_000, 2);
+    leader.server.stop(() => undefined);
+    time.advance(100);
+    expect([slow, short].map(({ server }) => server.status().role)).toEqual(['follower', 'leader']);
+  });
+
+  test('is not refused for a pause of its disk that is over', () => {
+    const [target] = others;
+    target.disk.delayMs = 1_000;
+    client.put('a', stamp((sequence += 1)));
+    time.advance(3_000);
+    expect(refusalOf(target.id)).toBeUndefined();
+  });
+
+  test('ends the transfer by going down, and is refused until it is back', () => {
+    const [target, other] = others;
+    slowDisks(500, 500, 500);
+    const request = transfer(target.id);
+    time.advance(100);
+    leader.server.peerHandlers.onDown?.(other.id);
+    time.advance(100);
+    expect(client.replyTo(request)).toBeUndefined();
+    cluster.kill(target.id);
+    time.advance(10);
+    leader.server.peerHandlers.onDown?.(target.id);
+    time.settle();
+    expect(client.errorTo(request)?.code).toBe('TRANSFER_FAILED');
+    expect(refusalOf(target.id)).toBe(`${target.id} is not responding`);
+    cluster.restart(target.id);
+    time.advance(2_000);
+    expect(refusalOf(target.id)).toBeUndefined();
+  });
+});
+
 describe('a stopping leader', () => {
   function stop(): { done: boolean } {
     const stopping = { done: false };

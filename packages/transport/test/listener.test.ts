@@ -98,6 +98,12 @@ test('upgrades on other paths, from browsers or without the subprotocol are refu
   expect(await get(node.port, '/client', other)).toMatchObject({ status: 426 });
 });
 
+test('the link probe of a 0.7.0 peer gets the 404 that it waits for', async () => {
+  const node = await startNode(n1);
+  const headers = { ...upgrade, 'raftd-padding': 'x'.repeat(10_000) };
+  expect(await get(node.port, '/peer/probe', headers)).toMatchObject({ status: 404 });
+});
+
 test('a malformed upgrade releases its connection slot', async () => {
   const node = await startNode(n1, { settings: { ...settings, clientConnectionsMax: 1 } });
   const bad = { ...upgrade, 'sec-websocket-key': 'short' };

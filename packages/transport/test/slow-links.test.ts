@@ -80,9 +80,3 @@ test('a client learns that its large frame is arriving, and keeps its connection
   expect(await Promise.race([node.client.requests.next(), closes.next()])).toBeInstanceOf(Array);
   expect(dial.isReceiving()).toBe(true);
 });
-
-test('a probe passes a slow link, and replaces no connection', async () => {
-  const { node, network } = await start();
-  await new Promise((resolve) => network.probe(n2, resolve));
-  expect(node.peer.hellos.all).toHaveLength(2);
-});

@@ -26,7 +26,6 @@ export function partitioned(network: PeerNetwork, { id, peers }: RaftdSettings):
     start: () => network.start(),
     send: (message) => network.send(message),
     report: (report) => network.report(report),
-    probe: (to, onArrived) => network.probe(to, onArrived),
     // A download starts only after a message from the peer, which is blocked in the same way.
     fetchSnapshot: (options) => network.fetchSnapshot(options),
     connected: () => network.connected(),

@@ -54,22 +54,29 @@ function withFixedTimeouts(seed: number): CreateCore {
   };
 }
 
-/** Runs a client that writes large values, and one that holds a lock. */
-async function play(seed: number, speed: Speed, faults: readonly TimedCommand[]) {
+const LARGE_WRITES = { write: operate(0, { type: 'upload', count: 1 }), ttlMs: 10_000 };
+const SMALL_WRITES = { write: operate(0, { type: 'put', key: 0 }), ttlMs: 30_000 };
+
+/** Runs a client that writes, and one that holds a lock. */
+async function play(
+  seed: number,
+  speed: Speed,
+  faults: readonly TimedCommand[],
+  work = LARGE_WRITES,
+) {
   const { workAtMs, faultAtMs } = timesOf(speed);
   const healthyAtMs = faults.at(-1)?.atMs ?? faultAtMs;
   const endMs = healthyAtMs + AFTER_MS;
-  // The default TTL, or the one that the manual gives for slow disks.
-  const ttlMs = Math.max(10_000, 20 * speed.writeMs[0]);
+  // The manual gives a longer TTL for slow disks.
+  const ttlMs = Math.max(work.ttlMs, 20 * speed.writeMs[0]);
   const lock = { election: 0, ttlMs, holdMs: endMs, workEveryMs: endMs };
   const hold = operate(1, { type: 'acquire', ...lock, waitMs: undefined, end: 'release' });
   const commands = [...faults, { atMs: workAtMs, command: hold }];
-  for (let atMs = workAtMs; atMs < endMs; atMs += 200)
-    commands.push({ atMs, command: operate(0, { type: 'upload', count: 1 }) });
+  for (let atMs = workAtMs; atMs < endMs; atMs += 200) commands.push({ atMs, command: work.write });
   commands.sort((one, other) => one.atMs - other.atMs);
 
   const seen = { leader: -1, terms: 0, locksWon: 0, locksLost: 0, unready: new Set(), pauseMs: 0 };
-  const uploads = new Set<number>();
+  const writes = new Set<number>();
   // A pause counts from the time at which a majority is healthy.
   let wroteAtMs = healthyAtMs;
   let termBefore = 0;
@@ -91,10 +98,9 @@ async function play(seed: number, speed: Speed, faults: readonly TimedCommand[])
     if (event.type === 'commanded') look(cluster);
     if (event.type === 'leadership-won' && cluster.trueMs < faultAtMs) seen.locksWon += 1;
     if (event.type === 'leadership-ended') seen.locksLost += 1;
-    if (event.type === 'operation-invoked' && event.call.name === 'upload')
-      uploads.add(event.operation);
+    if (event.type === 'operation-invoked' && isWrite(event.call)) writes.add(event.operation);
     const isAnswer = event.type === 'operation-returned' && event.outcome.type === 'answered';
-    if (isAnswer && uploads.has(event.operation)) wrote(cluster.trueMs);
+    if (isAnswer && writes.has(event.operation)) wrote(cluster.trueMs);
   };
   const profile = calmProfile({ ...speed, stormMs: endMs });
   const { failure } = await runStorm(
@@ -109,6 +115,10 @@ async function play(seed: number, speed: Speed, faults: readonly TimedCommand[])
   return seen;
 }
 
+function isWrite(call): boolean {
+  return call.name === 'upload' || call.type === 'put';
+}
+
 const RUNS = Array.from({ length: SEED_COUNT }, (_, at) => (FIRST_SEED + at) >>> 0).flatMap(
   (seed) => Object.keys(SPEEDS).map((name) => [name, seed] as const),
 );
@@ -119,6 +129,14 @@ describe.each(RUNS)('%s, seed %i', (name, seed) => {
   const noticeMs = 1_600 + 1_000 + 3 * (speed.writeMs[1] + 2 * speed.latencyMs[1]);
   let healthy: ReturnType<typeof play> | undefined;
   const withoutFault = () => (healthy ??= play(seed, speed, []));
+
+  type Seen = Awaited<ReturnType<typeof play>>;
+  const expectNoWorse = (sick: Seen, killed: Seen, how: string): void => {
+    expect.soft(killed.pauseMs, 'pause after the kill').toBeLessThan(10_000);
+    expect.soft(sick.pauseMs, `${how}: pause`).toBeLessThanOrEqual(killed.pauseMs + noticeMs);
+    expect.soft(sick.locksLost, `${how}: lost locks`).toBeLessThanOrEqual(killed.locksLost);
+    expect.soft(sick.terms, `${how}: terms`).toBeLessThanOrEqual(killed.terms + 2);
+  };
 
   test('without a fault, there is no election and every node is ready', async () => {
     const { terms, locksLost, unready } = await withoutFault();
@@ -137,12 +155,46 @@ describe.each(RUNS)('%s, seed %i', (name, seed) => {
           .map((node) => ({ atMs: faultAtMs + OUTAGE_MS, command: { type: 'cure', node } })),
       ]);
     const killed = await playWith((node) => ({ type: 'crash', node, landed: 'nothing' }));
-    expect.soft(killed.pauseMs, 'pause after the kill').toBeLessThan(10_000);
-    for (const how of SICKNESSES) {
-      const sick = await playWith((node) => ({ type: 'sicken', node, how }));
-      expect.soft(sick.pauseMs, `${how}: pause`).toBeLessThanOrEqual(killed.pauseMs + noticeMs);
-      expect.soft(sick.locksLost, `${how}: lost locks`).toBeLessThanOrEqual(killed.locksLost);
-      expect.soft(sick.terms, `${how}: terms`).toBeLessThanOrEqual(killed.terms + 2);
-    }
+    for (const how of SICKNESSES)
+      expectNoWorse(await playWith((node) => ({ type: 'sicken', node, how })), killed, how);
   });
+
+  test('one value that no link delivers costs no more than a kill of all nodes', async () => {
+    const { faultAtMs } = timesOf(speed);
+    const onAll = (atMs: number, command: (node: number) => StormCommand) =>
+      [0, 1, 2].map((node) => ({ atMs, command: command(node) }));
+    // The client has given up on the value by the time of the restart. The links stay as they are.
+    const playWith = (fault: (node: number) => StormCommand) => {
+      const faults = [
+        ...onAll(faultAtMs, fault),
+        { atMs: faultAtMs + 1, command: operate(1, { type: 'upload', count: 1 }) },
+        ...onAll(faultAtMs + OUTAGE_MS, (node) => ({ type: 'restart', node })),
+      ];
+      return play(seed, speed, faults, SMALL_WRITES);
+    };
+    const killed = await playWith((node) => ({ type: 'crash', node, landed: 'nothing' }));
+    const sick = await playWith((node) => ({ type: 'sicken', node, how: 'small-messages' }));
+    expectNoWorse(sick, killed, 'small-messages');
+    expect(sick.locksLost).toBe(0);
+  });
+
+  test.each([1_000, 2_000, 4_000])(
+    'a transfer to a follower whose writes take %i ms longer costs no more than its kill',
+    async (extraMs) => {
+      const node = (await withoutFault()).leader + 1;
+      const { faultAtMs } = timesOf(speed);
+      // After one write, the leader cannot know yet that the disk is slow.
+      for (const writes of [1, 5]) {
+        const atMs = faultAtMs + writes * (speed.writeMs[1] + extraMs);
+        const playWith = (command: StormCommand) =>
+          play(seed, speed, [
+            { atMs: faultAtMs, command },
+            { atMs, command: { type: 'transfer', to: node } },
+          ]);
+        const killed = await playWith({ type: 'crash', node, landed: 'nothing' });
+        const slow = await playWith({ type: 'stall-disk', node, extraMs });
+        expectNoWorse(slow, killed, `after ${writes} writes`);
+      }
+    },
+  );
 });

@@ -178,6 +178,41 @@ test.for(TWO_NODES)(
   },
 );
 
+test('small writes resume after one value that no link delivers', async (context) => {
+  const { cluster, client, inject } = await start(context);
+  const lock = await client.lock('work').acquire({ ttlMs: IS_SOAK ? 30_000 : 300_000 });
+  using writer = keepWriting((signal) => client.put('k', 'v', { signal }));
+  inject('small messages', cluster.ids);
+  await using other = await connect(cluster.endpoints, { timeoutMs: 60_000 });
+  await expect(other.put('large', LARGE, { timeoutMs: 10_000 })).rejects.toThrow();
+  // This outlasts the TTL in the soak.
+  const more = writer.writes + (IS_SOAK ? 500 : 5);
+  await expect.poll(() => writer.writes, PATIENT).toBeGreaterThan(more);
+  expect([lock.held, await client.get('large')]).toEqual([true, undefined]);
+  if (IS_SOAK) process.stdout.write(`one undeliverable value: ${writer.pauseMs.toFixed(0)} ms\n`);
+});
+
+test.for(IS_SOAK ? [1, 2, 4] : [4])(
+  'a transfer to a follower with fsyncs of %i s is refused with the reason',
+  async (seconds, context) => {
+    const { cluster, client, leader, followers, delaySyncs, metrics } = await start(context);
+    const [slow] = followers;
+    const lock = await client.lock('work').acquire(IS_SOAK ? {} : { ttlMs: 60_000 });
+    using writer = keepWriting((signal) => client.put('k', 'v', { signal }));
+    delaySyncs([slow], `${seconds}s`);
+    const writeAge = async () =>
+      Number(/\nraftd_pending_write_age_seconds (\S+)/.exec(await metrics(slow))[1]);
+    await expect.poll(writeAge).toBeGreaterThan(0.6 * seconds);
+    const transfer = ['--endpoints', cluster.endpoints, 'leader', 'transfer', '--to', slow];
+    const stderr = expect.stringContaining(`${slow} stores entries too slowly`);
+    expect(await run('raftctl', transfer)).toMatchObject({ code: 5, stderr });
+    expect([lock.held, writer.errors]).toEqual([true, []]);
+    expect(logged(cluster.node(leader), 'leader_transfer_started')).toEqual([]);
+    if (IS_SOAK)
+      process.stdout.write(`transfer to fsyncs of ${seconds} s: ${writer.pauseMs.toFixed(0)} ms\n`);
+  },
+);
+
 test('without disk space, workers say why a job waits, and can still shut down', async (context) => {
   const { cluster, client, followers, inject } = await start(context);
   const emit = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
@@ -276,6 +311,23 @@ describe.runIf(IS_SOAK)('with default settings', () => {
     process.stdout.write(`handover with fsyncs of ${delay}: ${writer.pauseMs.toFixed(0)} ms\n`);
     await client.transferLeadership();
     expect(await term()).toBe(before + 2);
+  });
+
+  test('a transfer on slow disks ends when its target is killed', async (context) => {
+    const { cluster, client, leader, followers, delaySyncs, untilTraced } = await start(context);
+    const [to] = followers;
+    delaySyncs(cluster.ids, '500ms');
+    await untilTraced(cluster.ids);
+    const lock = await client.lock('work').acquire();
+    using writer = keepWriting((signal) => client.put('k', 'v', { signal }));
+    await expect.poll(() => writer.writes).toBeGreaterThan(3);
+    const refusal = client.transferLeadership({ to }).catch(String);
+    const transfers = () => logged(cluster.node(leader), 'leader_transfer_started');
+    await expect.poll(transfers, { interval: 10 }).toHaveLength(1);
+    await cluster.kill(to);
+    expect(await refusal).toContain(`${to} is not responding`);
+    expect([transfers().length, lock.held, writer.errors]).toEqual([1, true, []]);
+    process.stdout.write(`transfer to a killed node: ${writer.pauseMs.toFixed(0)} ms\n`);
   });
 
   test('a hung leader steps down when a follower is repaired', async (context) => {

@@ -32,7 +32,6 @@ export function peerTransport(
       onPeers();
     },
     fetchSnapshot: (options) => network().fetchSnapshot({ ...options, from: placed(options.from) }),
-    probe: (to, onArrived) => network().probe(to, onArrived),
     dialClient: (to, hello, handlers) => network().dialClient(placed(to), hello, handlers),
   };
 }

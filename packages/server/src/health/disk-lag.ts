@@ -7,6 +7,9 @@ import { RunningClock } from './running-clock.js';
  */
 const SLOWER_BY = 3;
 
+/** A leader runs at every heartbeat, so a gap of this many heartbeats is a pause of the process. */
+const PAUSE_HEARTBEATS = 2;
+
 /** Entries that were appended together, and are not on this node's disk yet. */
 interface Batch {
   readonly firstIndex: number;
@@ -30,7 +33,7 @@ export class DiskLag {
    */
   observe(state: Readonly<RaftState>, nowMs: number, excusedMaxMs: number): number {
     const { role, log, commitIndex, persistence, options } = state;
-    const atMs = this.#clock.advance(nowMs, 2 * options.heartbeatMs);
+    const atMs = this.#clock.advance(nowMs, PAUSE_HEARTBEATS * options.heartbeatMs);
     const storedIndex =
       role.type === 'leader' ? persistence.durableIndex : Number.POSITIVE_INFINITY;
     const batches = this.#batches;

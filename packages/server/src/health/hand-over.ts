@@ -12,16 +12,23 @@ import { REACHABLE_MS } from './peer-reports.js';
  */
 const ABSTAIN_ELECTIONS = 4;
 
+/** Only a follower that has every entry can take over at once, so a leader waits longer for one. */
+const CATCH_UP_PATIENCE = 1.25;
+
+/** A leader that is short of space first waits for new reports, because nodes may share a disk. */
+const SHORT_WAIT_MS = REACHABLE_MS / 2;
+
 /**
  * A transfer takes four writes on its target: the one in flight, the last entries, and two for the
  * vote. If the leader gave up before that and appended again, the target would depose it and lose.
- * So it waits twice as long.
+ * So it waits twice as long, up to a limit, because a target that hangs holds up all writes.
  */
 const TRANSFER_WRITES = 8;
 const TRANSFER_WRITES_MAX_MS = 15_000;
 
-/** A transfer delays writes, so the next waits four times its timeout, and then ever longer. */
+/** A transfer delays writes, so the next waits four times its timeout, and doubles that wait. */
 const RETRY_FACTOR = 4;
+/** The wait stays short enough to find a repaired voter before the disk has filled. */
 const RETRY_MAX_MS = 300_000;
 
 const REASONS: Readonly<Record<TransferReason, string>> = {
@@ -57,8 +64,7 @@ export class HandOver {
     const { id, electionTimeoutMs } = state.options;
     const lagMs = this.#diskLag.observe(state, nowMs, health.diskLagMaxMs);
     if (state.role.type !== 'leader') return;
-    // Only a follower that has every entry can take over at once, so wait a little longer for one.
-    const patience = state.commitIndex === lastIndex(state.log) ? 1 : 1.25;
+    const patience = state.commitIndex === lastIndex(state.log) ? 1 : CATCH_UP_PATIENCE;
     const lags = lagMs >= patience * electionTimeoutMs && this.#replica.hearsOtherQuorum(nowMs);
     if (!lags && !(health.isBlocked && health.successors().length > 0)) return;
     if (lags || health.isStalled(id)) {
@@ -72,16 +78,10 @@ export class HandOver {
     this.#replica.stepDown(waitMs, this.#ranked()[0]);
   }
 
-  /**
-   * Leaves out the pre-votes with which a sick node would disturb an election. A node that cannot
-   * store a vote would let two candidates start, and then decide for neither. One whose entries
-   * reach nobody would win with its longer log.
-   */
+  /** A node that cannot store a vote would let two candidates start, and decide for neither. */
   screen(messages: readonly Message[]): readonly Message[] {
-    const health = this.#health;
-    if (health.isWriteOverdue) return messages.filter(({ type }) => type !== 'pre-vote-request');
-    if (!health.hasStalledLinks || health.successors().length === 0) return messages;
-    return messages.filter(({ type }) => type !== 'pre-vote-response');
+    if (!this.#health.isWriteOverdue) return messages;
+    return messages.filter(({ type }) => type !== 'pre-vote-request');
   }
 
   /** Transfers leadership if this node is short of space, or reaches too few voters with room. */
@@ -97,20 +97,18 @@ export class HandOver {
       this.#shortSinceMs = undefined;
       return;
     }
-    // Wait for new reports, because the nodes may share a disk.
     this.#shortSinceMs ??= nowMs;
-    if (nowMs - this.#shortSinceMs < REACHABLE_MS / 2) return;
+    if (nowMs - this.#shortSinceMs < SHORT_WAIT_MS) return;
     // A release that reports no health refuses all writes while any member is short of space.
-    const able = this.#able().filter(
-      (id) => !health.isShort(id) && health.reports.isHealthy(id) !== undefined,
-    );
+    const isCurrent = (id: NodeId): boolean => health.reports.isHealthy(id) !== undefined;
+    const able = this.#able().filter((id) => !health.isShort(id) && isCurrent(id));
     const best = health.successors().filter((id) => able.includes(id));
     if (isShort) this.#attempt('disk_low', best.length > 0 ? best : able, nowMs);
     else this.#attempt('no_space', best, nowMs);
   }
 
   onSnapshotsFailing(nowMs: number): void {
-    const targets = this.#able().filter((id) => !this.#health.hasLessRoom(id));
+    const targets = this.#replica.membership.voters.filter((id) => !this.#faultOf(id));
     this.#attempt('snapshot_failed', targets, nowMs);
   }
 
@@ -122,10 +120,8 @@ export class HandOver {
     if (to === undefined) return { refusal: 'there is no other voter' };
     if (!voters.includes(to)) return { refusal: `${to} is not a voter or is already the leader` };
     // A leader that is leaving needs a successor, even a sick one.
-    if (reason === 'request' && health.isStalled(to))
-      return { refusal: `${to} is not storing entries` };
-    if (reason === 'request' && health.hasLessRoom(to))
-      return { refusal: `${to} is short of disk space` };
+    const fault = reason === 'request' ? this.#faultOf(to) : undefined;
+    if (fault !== undefined) return { refusal: `${to} ${fault}` };
     const writesMs = health.answers(to) ? TRANSFER_WRITES * health.progress.writeMs(to) : 0;
     const { electionTimeoutMs } = this.#replica.state.options;
     const timeoutMs = Math.max(electionTimeoutMs, Math.min(writesMs, TRANSFER_WRITES_MAX_MS));
@@ -136,6 +132,15 @@ export class HandOver {
       `transferring leadership to ${to}, because ${REASONS[reason]}`,
     );
     return { timeoutMs };
+  }
+
+  /** Why the voter should not take over. */
+  #faultOf(id: NodeId): string | undefined {
+    const health = this.#health;
+    if (!health.answers(id)) return 'is not responding';
+    if (health.isSlow(id)) return 'stores entries too slowly to take over without a long pause';
+    if (health.isStalled(id)) return 'is not storing entries';
+    return health.hasLessRoom(id) ? 'is short of disk space' : undefined;
   }
 
   /** Each attempt tries another target. */
@@ -149,11 +154,11 @@ export class HandOver {
     this.#attempts += 1;
   }
 
-  /** The other voters that answer this leader and store its entries. */
+  /** The other voters that answer this leader and store its entries in time. */
   #able(): readonly NodeId[] {
     const health = this.#health;
     const { voters } = this.#replica.membership;
-    return voters.filter((id) => health.answers(id) && !health.isStalled(id));
+    return voters.filter((id) => health.answers(id) && !health.isStalled(id) && !health.isSlow(id));
   }
 
   /** A leader's other voters: the healthiest first, and among equals the most up to date. */

@@ -5,17 +5,17 @@ import type { Replica } from '../replica/replica.js';
 import type { Snapshots } from '../snapshots/snapshots.js';
 import { limitCause } from './limit-cause.js';
 import { OwnDisk } from './own-disk.js';
-import { OwnLinks } from './own-links.js';
 import { PeerReports, REACHABLE_MS } from './peer-reports.js';
 import { type Problem, Problems } from './problems.js';
 import { ReplicationProgress } from './replication-progress.js';
 import { RunningClock } from './running-clock.js';
 import { WriteTime } from './write-time.js';
 
-/** Free space that a voter needs in addition to one snapshot and a full log. */
+/** Free space beyond a snapshot and a full log. It leaves time to act before the disk fills. */
 const SPARE_BYTES = 256 * 1024 * 1024;
 
-/** Work has stalled after two election timeouts plus this time, which a redial may take. */
+/** Work has stalled after the longest election timer, plus the time that a redial may take. */
+const STALL_ELECTIONS = 2;
 const REDIAL_MS = 1_000;
 
 /** A write is slow after this share of the stall time. The leader must hear of it well in time. */
@@ -30,10 +30,21 @@ const WRITES_PER_ENTRY = 2;
 /** On slow disks, a stall takes this many usual writes. Storing a vote takes as long as two. */
 const STALL_WRITES = 3;
 
+/**
+ * A node whose entries reached no quorum counts as unhealthy for this long, so that the next leader
+ * does not give way to it at once. Two such turns outlast the 10 s for which a client repeats a
+ * value. The time doubles until a term lasts, but only twice, because it also delays the recovery.
+ */
+const SUSPECT_MS = 5_500;
+const SUSPECT_MAX_MS = 4 * SUSPECT_MS;
+
+/** A transfer takes four writes and a failover seven, so the target may be this much slower. */
+const TARGET_SLOWER_BY = 1.5;
+
 /** A state that falls below this share of its size has shrunk. Sessions vary it a little. */
 const SHRUNK_SHARE = 0.99;
 
-/** A longer time between two ticks is a pause of the process. */
+/** A node ticks at least four times a second, so a longer gap is a pause of the process. */
 const TICK_MAX_MS = 300;
 
 /** What a node knows about the work that it and its peers cannot do. */
@@ -59,7 +70,6 @@ export class NodeHealth {
   readonly problems: Problems;
   readonly progress: ReplicationProgress;
   readonly #disk: OwnDisk;
-  readonly #links: OwnLinks;
   readonly #self: NodeId;
   readonly #ports: Ports;
   readonly #replica: Replica;
@@ -73,9 +83,12 @@ export class NodeHealth {
   /** When each condition that now holds was first seen. A pending write is its own key. */
   #since = new Map<unknown, number>();
   #sinceBefore = new Map<unknown, number>();
+  readonly #downAtMs = new Map<NodeId, number>();
   #nowMs = 0;
   #writingMs = 0;
   #slowAtMs = Number.NEGATIVE_INFINITY;
+  #suspectMs = SUSPECT_MS;
+  #suspectUntilMs = 0;
   #neededBytes = 0;
   #hasCaughtUp = false;
   #usedAtRefusalBytes = 0;
@@ -90,36 +103,30 @@ export class NodeHealth {
     this.#ports = ports;
     this.#replica = replica;
     this.#snapshots = snapshots;
-    this.#stallMinMs = REDIAL_MS + 2 * electionTimeoutMs;
+    this.#stallMinMs = REDIAL_MS + STALL_ELECTIONS * electionTimeoutMs;
     this.progress = new ReplicationProgress(
-      () => new WriteTime(this.#stallMinMs, this.#disk.usualMs),
+      () => new WriteTime(this.#stallMinMs, this.#disk.time.usualMs),
     );
     this.#disk = new OwnDisk(this.#stallMinMs);
-    this.#links = new OwnLinks(id, ports.peers);
     this.reports = new PeerReports(id, ports);
     this.problems = new Problems(ports.log);
   }
 
   /** How long a write usually takes on this node or, if that is longer, on a leader's quorum. */
   get writeMs(): number {
-    return Math.max(this.#disk.usualMs, this.#quorumWriteMs);
+    return Math.max(this.#disk.time.usualMs, this.#quorumWriteMs);
   }
 
   /** How long this node's disk may be behind an equally fast one. */
   get diskLagMaxMs(): number {
-    return Math.max(this.#stallMinMs, WRITES_PER_ENTRY * this.#disk.usualMs);
+    return Math.max(this.#stallMinMs, WRITES_PER_ENTRY * this.#disk.time.usualMs);
   }
 
   /** Whether the pending log write has taken an election timeout, and much longer than usual. */
   get isWriteOverdue(): boolean {
     const { pendingWrite, state } = this.#replica;
-    const usualMs = WRITES_PER_ENTRY * this.#disk.usualMs;
+    const usualMs = WRITES_PER_ENTRY * this.#disk.time.usualMs;
     return this.#disk.ageOf(pendingWrite) >= Math.max(state.options.electionTimeoutMs, usualMs);
-  }
-
-  /** Whether this node stepped down for its links, and large messages still reach no quorum. */
-  get hasStalledLinks(): boolean {
-    return this.#links.areStalled;
   }
 
   get #stallMs(): number {
@@ -157,6 +164,19 @@ export class NodeHealth {
     return Math.max(this.progress.waitingMs(id), this.#writingMsOf(id)) >= this.#stallMs;
   }
 
+  /** Whether a transfer to the voter would stop writes for longer than a failover. */
+  isSlow(id: NodeId): boolean {
+    const timeOf = (one: NodeId): number => this.progress.longestMs(one);
+    const { electionTimeoutMs } = this.#replica.state.options;
+    const limitMs = electionTimeoutMs + TARGET_SLOWER_BY * this.#ofQuorum(timeOf);
+    // The times alone may be outdated, or come from an outage or a long link.
+    return timeOf(id) > limitMs && this.reports.isHealthy(id) === false;
+  }
+
+  hasReported(id: NodeId): boolean {
+    return this.reports.recent(id) !== undefined;
+  }
+
   /** Whether the member is short of space although this node is not. */
   hasLessRoom(id: NodeId): boolean {
     return this.isShort(id) && !this.isShort(this.#self);
@@ -173,9 +193,11 @@ export class NodeHealth {
     });
   }
 
-  /** Whether this node leads, and the peer has answered it within an election timeout. */
+  /** Whether this node leads, and the peer has answered recently and has not gone down since. */
   answers(id: NodeId): boolean {
-    return this.#silentMs(id) <= this.#replica.state.options.electionTimeoutMs;
+    const { nowMs, options } = this.#replica.state;
+    const sinceDownMs = nowMs - (this.#downAtMs.get(id) ?? Number.NEGATIVE_INFINITY);
+    return this.#silentMs(id) <= options.electionTimeoutMs && this.#silentMs(id) < sinceDownMs;
   }
 
   /** Why this node cannot finish writes, if the others can. Otherwise it is needed for reads. */
@@ -237,6 +259,10 @@ export class NodeHealth {
     if (report.health?.receivingFrom.includes(this.#self)) this.progress.moved(from);
   }
 
+  onPeerDown(id: NodeId): void {
+    this.#downAtMs.set(id, this.#replica.state.nowMs);
+  }
+
   onReceiving(from: NodeId, bytes: number): void {
     const { term, state } = this.#replica;
     this.reports.onReceiving(from, bytes, `${term} ${lastIndex(state.log)}`);
@@ -244,8 +270,10 @@ export class NodeHealth {
 
   /** Called when this leader steps down because its entries do not reach a quorum. */
   onLinksStalled(): void {
-    this.#links.onStall();
-    this.problems.happened(this.#linksStalled());
+    this.#suspectUntilMs = this.#nowMs + this.#suspectMs;
+    this.#suspectMs = Math.min(2 * this.#suspectMs, SUSPECT_MAX_MS);
+    const message = `${this.#self} stepped down, because its entries did not reach a quorum`;
+    this.problems.happened({ cause: 'link_stalled', member: this.#self, message });
   }
 
   /** Called with each error that a client is sent. */
@@ -262,35 +290,32 @@ export class NodeHealth {
     this.#nowMs = this.#clock.advance(monotonicMs, TICK_MAX_MS);
     this.#sinceBefore = this.#since;
     this.#since = new Map();
-    const members = this.#members();
     this.progress.observe(this.#replica.state, this.#nowMs);
     this.#hasCaughtUp ||= this.#replica.isUpToDate(monotonicMs);
-    this.#measureQuorum();
-    this.#links.observe(this.#replica.membership, this.#nowMs);
-    this.#measureDisk(members);
-    const ofMembers = members.flatMap((id) => this.#problemsOf(id));
+    this.#quorumWriteMs = this.#ofQuorum((id) => this.progress.writeMs(id));
+    const isSettled = this.#lastedMs(this.#replica.term) > SUSPECT_MAX_MS + this.#longStallMs;
+    if (isSettled) this.#suspectMs = SUSPECT_MS;
+    this.#measureDisk();
+    const ofMembers = this.#members().flatMap((id) => this.#problemsOf(id));
     this.#causes = ofMembers.map(({ message }) => message);
     const ofQuorum = [this.#checkSpace(), this.#checkProgress(), this.#checkLeader(monotonicMs)];
     this.problems.observe([...ofMembers, ...ofQuorum.filter((one) => !!one)], this.#nowMs);
   }
 
-  /** Takes the write time of the slowest voter that commits depend on. */
-  #measureQuorum(): void {
-    const { membership, role } = this.#replica;
-    const active = membership.voters.filter((id) => id === this.#self || this.answers(id));
-    const times = active.map((id) => this.progress.writeMs(id)).sort((one, other) => one - other);
-    const needed = Math.floor(membership.voters.length / 2);
-    this.#quorumWriteMs = role === 'leader' ? (times[needed] ?? 0) : 0;
+  /** The time of the slowest voter that this leader's commits depend on. */
+  #ofQuorum(timeOf: (id: NodeId) => number): number {
+    const { voters } = this.#replica.membership;
+    const active = voters.filter((id) => id === this.#self || this.answers(id));
+    const times = active.map(timeOf).sort((one, other) => one - other);
+    return times[Math.floor(voters.length / 2)] ?? 0;
   }
 
-  #measureDisk(members: readonly NodeId[]): void {
-    const { pendingWrite, state, commitIndex } = this.#replica;
+  #measureDisk(): void {
+    const { pendingWrite, state, commitIndex, membership } = this.#replica;
     const ofSnapshot = this.#snapshots.pendingWrite;
     this.#disk.observe(pendingWrite, state, this.#nowMs);
-    const writingMs = Math.max(
-      this.#disk.ageOf(pendingWrite),
-      ofSnapshot ? this.#lastedMs(ofSnapshot) : 0,
-    );
+    const snapshotMs = ofSnapshot ? this.#lastedMs(ofSnapshot) : 0;
+    const writingMs = Math.max(this.#disk.ageOf(pendingWrite), snapshotMs);
     this.#writingMs = writingMs;
     const storedIndex = Math.min(commitIndex, state.persistence.durableIndex);
     this.#commitAtStall =
@@ -301,8 +326,8 @@ export class NodeHealth {
       this.#slowAtMs = this.#nowMs;
     // A slow disk must not look healthy between two writes.
     const isPrompt = this.#nowMs - this.#slowAtMs >= this.#stallMinMs;
-    const isHealthy = isPrompt && !this.isShort(this.#self) && !this.#links.areStalled;
-    this.reports.observe(this.#nowMs, members, { writingMs, isHealthy });
+    const isHealthy = isPrompt && !this.isShort(this.#self) && this.#nowMs >= this.#suspectUntilMs;
+    this.reports.observe(this.#nowMs, membership, { writingMs, isHealthy });
   }
 
   #problemsOf(member: NodeId): Problem[] {
@@ -326,13 +351,7 @@ export class NodeHealth {
       const message = `heartbeats from ${this.#self} reach ${member}, but entries do not`;
       problems.push({ cause: 'link_stalled', member, message });
     }
-    if (member === this.#self && this.#links.areStalled) problems.push(this.#linksStalled());
     return problems;
-  }
-
-  #linksStalled(): Problem {
-    const message = `${this.#self} stepped down, because its entries did not reach a quorum`;
-    return { cause: 'link_stalled', member: this.#self, message };
   }
 
   #diskStalled(member: NodeId): Problem {
@@ -400,7 +419,7 @@ export class NodeHealth {
   #isReachable(id: NodeId): boolean {
     // A node that has just started has yet to hear its peers.
     if (id === this.#self || this.#nowMs <= REACHABLE_MS) return true;
-    if (this.#replica.role !== 'leader') return this.reports.recent(id) !== undefined;
+    if (this.#replica.role !== 'leader') return this.hasReported(id);
     return this.#silentMs(id) <= Math.max(REACHABLE_MS, this.#stallMs);
   }
 

@@ -3,19 +3,14 @@ import { WriteTime } from './write-time.js';
 
 /** Measures this node's log writes. One that starts and ends between two ticks takes 0 ms. */
 export class OwnDisk {
-  readonly #time: WriteTime;
+  readonly time: WriteTime;
   #write: object | undefined;
   #durableIndex = 0;
   #startedAtMs = 0;
   #writingMs = 0;
 
   constructor(riseMaxMs: number) {
-    this.#time = new WriteTime(riseMaxMs);
-  }
-
-  /** How long a write usually takes. */
-  get usualMs(): number {
-    return this.#time.usualMs;
+    this.time = new WriteTime(riseMaxMs);
   }
 
   /** The age that `write` had on the last tick, or 0. */
@@ -28,7 +23,7 @@ export class OwnDisk {
       this.#write === undefined
         ? persistence.durableIndex > this.#durableIndex
         : write !== this.#write;
-    if (hasEnded) this.#time.add(this.#writingMs);
+    if (hasEnded) this.time.add(this.#writingMs);
     if (write === undefined || write !== this.#write) this.#startedAtMs = nowMs;
     this.#write = write;
     this.#durableIndex = persistence.durableIndex;

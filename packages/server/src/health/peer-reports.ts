@@ -1,14 +1,15 @@
 import type { PeerReport, StateCheck } from '@raftd/protocol';
-import type { NodeId } from '@raftd/raft';
+import type { Membership, NodeId } from '@raftd/raft';
 import type { Ports } from '../ports.js';
 
+/** This is shorter than the stall time, so that a leader learns why a member has stalled. */
 const REPORT_EVERY_MS = 1_000;
 
-/** A peer that has been silent for this long is unreachable. */
+/** A peer that has been silent for this long is unreachable. One lost report is not enough. */
 export const REACHABLE_MS: number = 3 * REPORT_EVERY_MS;
 
-/** While a large frame is arriving, reports are sent at this interval. */
-const RECEIVING_EVERY_MS = 250;
+/** The interval while a leader waits for reports: of a large frame's progress, or of a learner. */
+const AWAITED_EVERY_MS = 250;
 
 /** Unknown free disk space counts as unlimited, so that it does not block writes. */
 const UNLIMITED_BYTES = Number.MAX_SAFE_INTEGER;
@@ -28,7 +29,9 @@ export class PeerReports {
   readonly #receivingFrom = new Set<NodeId>();
   /** The most that has arrived of a frame from each peer, since the log last changed. */
   readonly #arrived = new Map<NodeId, { readonly logEnd: string; readonly bytes: number }>();
+  #disks = new Map<NodeId, string>();
   #own: OwnHealth = { writingMs: 0, isHealthy: true };
+  /** Undefined until the disk has answered. */
   #freeBytes: number | undefined;
   #checked: StateCheck | undefined;
   #nowMs = 0;
@@ -44,7 +47,7 @@ export class PeerReports {
 
   /** Free space on the local disk, if known. */
   get freeBytes(): number | undefined {
-    return this.#freeBytes;
+    return this.#freeBytes === UNLIMITED_BYTES ? undefined : this.#freeBytes;
   }
 
   /** The member's last known free space. */
@@ -65,14 +68,17 @@ export class PeerReports {
   }
 
   /** Reports once a second, and sooner if the leader could otherwise take a delay for a stall. */
-  observe(nowMs: number, members: readonly NodeId[], own: OwnHealth): void {
-    for (const id of this.#heard.keys()) if (!members.includes(id)) this.#heard.delete(id);
+  observe(nowMs: number, { configuration, voters }: Membership, own: OwnHealth): void {
+    // A member that has rejoined has another disk.
+    const disks = new Map(configuration.members.map(({ id, incarnation }) => [id, incarnation]));
+    for (const id of this.#heard.keys())
+      if (!disks.has(id) || disks.get(id) !== this.#disks.get(id)) this.#heard.delete(id);
+    this.#disks = disks;
     const hasChanged = own.isHealthy !== this.#own.isHealthy;
     this.#nowMs = nowMs;
     this.#own = own;
-    const isReceiving =
-      this.#receivingFrom.size > 0 && nowMs - this.#sentAtMs >= RECEIVING_EVERY_MS;
-    if (hasChanged || isReceiving) this.#send();
+    const isAwaited = this.#receivingFrom.size > 0 || !voters.includes(this.#self);
+    if (hasChanged || (isAwaited && nowMs - this.#sentAtMs >= AWAITED_EVERY_MS)) this.#send();
     if (nowMs < this.#dueMs) return;
     this.#dueMs = nowMs + REPORT_EVERY_MS;
     // Queries to a hung disk must neither pile up nor stop the reports.
@@ -80,7 +86,7 @@ export class PeerReports {
     this.#isQuerying = true;
     this.#ports.storage.freeBytes((bytes) => {
       this.#isQuerying = false;
-      this.#freeBytes = bytes;
+      this.#freeBytes = bytes ?? UNLIMITED_BYTES;
       this.#send();
     });
   }
@@ -120,7 +126,8 @@ export class PeerReports {
   }
 
   #send(): void {
-    if (this.#stopped) return;
+    // A leader promotes a learner by its report, so that must have the measured space.
+    if (this.#stopped || this.#freeBytes === undefined) return;
     const healthy = [...this.#heard.keys()].filter((id) => this.isHealthy(id));
     if (this.#own.isHealthy) healthy.push(this.#self);
     const receivingFrom = [...this.#receivingFrom];
@@ -128,7 +135,7 @@ export class PeerReports {
     this.#sentAtMs = this.#nowMs;
     this.#ports.peers.report({
       type: 'peer-report',
-      freeBytes: this.freeBytesOf(this.#self),
+      freeBytes: this.#freeBytes,
       checked: this.#checked,
       health: { writingMs: Math.round(this.#own.writingMs), receivingFrom, healthy },
     });

@@ -38,6 +38,12 @@ export class ReplicationProgress {
     return this.#byId.get(id)?.writeTime.usualMs ?? 0;
   }
 
+  /** The longest of the member's usual, last and pending write. */
+  longestMs(id: NodeId): number {
+    const lastMs = this.#byId.get(id)?.writeTime.lastMs ?? 0;
+    return Math.max(this.writeMs(id), lastMs, this.waitingMs(id));
+  }
+
   /** The member has received more of a large frame or a snapshot. */
   moved(id: NodeId): void {
     const track = this.#byId.get(id);

@@ -5,19 +5,19 @@
  */
 export class WriteTime {
   usualMs = 0;
+  lastMs: number;
   readonly #riseMaxMs: number;
-  #lastMs: number;
 
   /** `expectedMs` stands for the write before the first. */
   constructor(riseMaxMs: number, expectedMs: number = 0) {
     this.#riseMaxMs = riseMaxMs;
-    this.#lastMs = expectedMs;
+    this.lastMs = expectedMs;
   }
 
   add(tookMs: number): void {
     const { usualMs } = this;
-    const mostMs = Math.min(Math.max(usualMs, this.#lastMs), usualMs + this.#riseMaxMs);
+    const mostMs = Math.min(Math.max(usualMs, this.lastMs), usualMs + this.#riseMaxMs);
     this.usualMs = Math.min(Math.max(tookMs, usualMs / 2), mostMs);
-    this.#lastMs = tookMs;
+    this.lastMs = tookMs;
   }
 }

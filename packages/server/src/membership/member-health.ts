@@ -16,6 +16,8 @@ export interface MemberSickness {
   isStalled(id: NodeId): boolean;
   /** Whether the member is short of disk space although the leader is not. */
   hasLessRoom(id: NodeId): boolean;
+  /** Whether the member's free space is known from a recent report. Every release sends those. */
+  hasReported(id: NodeId): boolean;
 }
 
 /** The leader's view of member health, used to validate membership changes. */
@@ -37,6 +39,7 @@ export function memberHealth(
   return {
     isStalled: (id) => sickness.isStalled(id),
     hasLessRoom: (id) => sickness.hasLessRoom(id),
+    hasReported: (id) => sickness.hasReported(id),
     livenessOf: (id) => {
       if (id === options.id) return 'alive';
       const progress = progressOf(id);

@@ -54,7 +54,8 @@ export function planPromotion(
 
 /** A new voter enlarges the quorum immediately, so it must be healthy and caught up (R-040). */
 function isReady({ id }: ConfigurationMember, health: MemberHealth): boolean {
-  return health.livenessOf(id) === 'alive' && health.isCaughtUp(id) && !health.hasLessRoom(id);
+  const hasRoom = health.hasReported(id) && !health.hasLessRoom(id);
+  return hasRoom && health.livenessOf(id) === 'alive' && health.isCaughtUp(id);
 }
 
 /**
@@ -176,8 +177,9 @@ function keepQuorum(configuration: Configuration, health: MemberHealth): MemberP
 function notReady({ id, incarnation }: ConfigurationMember, health: MemberHealth): string {
   if (incarnation === '') return `${id} has not joined yet`;
   if (health.hasLessRoom(id)) return `${id} is short of disk space`;
-  const isAlive = health.livenessOf(id) === 'alive';
-  return isAlive ? `${id} has not caught up` : `${id} is not responding`;
+  if (health.livenessOf(id) !== 'alive') return `${id} is not responding`;
+  if (!health.isCaughtUp(id)) return `${id} has not caught up`;
+  return `${id} has not reported its disk space yet`;
 }
 
 function planned(configuration: Configuration): MemberPlan {

@@ -87,6 +87,7 @@ export class VirtualPeers implements PeerTransport {
     }
   }
 
+  /** Calls `onArrived` if the peer is reachable. It is kept only because 0.7.0 exports it. */
   probe(to: NodeId, onArrived: () => void): void {
     this.#deliver(to, () => this.process.run(onArrived));
   }

@@ -9,7 +9,6 @@ import {
 } from '@raftd/protocol';
 import { type ClientDial, dialClient } from '../clients/client-dial.js';
 import { CommitNotices } from './commit-notices.js';
-import { probeLink } from './link-probe.js';
 import type { Message, NodeId, PeerContext } from '../ports.js';
 import { SnapshotFetch } from './snapshot-fetch.js';
 import { PeerLink } from './peer-link.js';
@@ -38,8 +37,6 @@ export interface PeerNetwork {
    * the peer serves only the latest request.
    */
   fetchSnapshot(options: SnapshotFetchOptions): { cancel(): void };
-  /** Sends a large message over a new connection, and calls `onArrived` if the peer answers. */
-  probe(to: NodeId, onArrived: () => void): void;
   /** Opens a client connection to a peer, to forward a client's requests. The caller closes it. */
   dialClient(to: MemberAddress, hello: ClientHello, handlers: ClientDialHandlers): ClientDial;
   /**
@@ -76,8 +73,6 @@ class LanedNetwork implements PeerNetwork {
   readonly #options: PeerNetworkOptions;
   readonly #peers = new Map<NodeId, Peer>();
   readonly #fetches = new Set<SnapshotFetch>();
-  /** The functions that cancel the probes in progress. */
-  readonly #probes = new Set<() => void>();
   #phase: 'new' | 'started' | 'closed' = 'new';
   /** The number of peer links and snapshot downloads still open, including to removed peers. */
   #unclosed = 0;
@@ -133,16 +128,6 @@ class LanedNetwork implements PeerNetwork {
     return { cancel: () => fetch.cancel() };
   }
 
-  probe(id: NodeId, onArrived: () => void): void {
-    const control = this.#peers.get(id)?.control;
-    if (control?.isOpen !== true) return;
-    const cancel = probeLink({ id, address: control.address }, this.#options, (hasArrived) => {
-      this.#probes.delete(cancel);
-      if (hasArrived) onArrived();
-    });
-    this.#probes.add(cancel);
-  }
-
   dialClient(to: MemberAddress, hello: ClientHello, handlers: ClientDialHandlers): ClientDial {
     const { limits, settings, timers, tls } = this.#options;
     const address = this.#currentAddress(to);
@@ -173,7 +158,6 @@ class LanedNetwork implements PeerNetwork {
     this.#phase = 'closed';
     this.#onAllClosed = done;
     for (const fetch of this.#fetches) fetch.cancel();
-    for (const cancel of this.#probes) cancel();
     for (const [id, peer] of this.#peers) {
       this.#disconnect(id, peer, 'SHUTTING_DOWN', 'this node is shutting down');
     }

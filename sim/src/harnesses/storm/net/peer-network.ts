@@ -132,18 +132,6 @@ export class IncarnationDials implements Omit<PeerTransport, 'dialClient'> {
     for (const { dial } of this.#peers.values()) dial.report(report);
   }
 
-  probe(to: NodeId, onArrived: () => void): void {
-    const wires = this.#around.wiresTo(addressOf(to));
-    if (wires === undefined || wires.there.isNarrow) return;
-    const { there, back } = wires;
-    const { process } = this.#from;
-    const { life } = process;
-    const answer = (): void => {
-      if (process.life === life) process.deliver(onArrived);
-    };
-    there.carry(() => there.to.process.deliver(() => back.carry(answer)));
-  }
-
   fetchSnapshot(fetch: SnapshotFetchOptions): { cancel(): void } {
     const { eventQueue, plan, isCalm, onFault } = this.#around;
     const wires = this.#around.wiresTo(fetch.from.address);

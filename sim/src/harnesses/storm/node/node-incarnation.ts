@@ -220,7 +220,6 @@ export class NodeIncarnation implements NodeListener {
           this.#dials.setPeers(members);
         },
         fetchSnapshot: (options) => this.#dials.fetchSnapshot(options),
-        probe: (to, onArrived) => this.#dials.probe(to, onArrived),
         dialClient: this.#around.network().relays.dialerOf(this.#host),
       },
       machine: this.machine,
