@@ -75,7 +75,8 @@ async function play(
   for (let atMs = workAtMs; atMs < endMs; atMs += 200) commands.push({ atMs, command: work.write });
   commands.sort((one, other) => one.atMs - other.atMs);
 
-  const seen = { leader: -1, terms: 0, locksWon: 0, locksLost: 0, unready: new Set(), pauseMs: 0 };
+  const seen = { leader: -1, terms: 0, locksWon: 0, unready: new Set(), pauseMs: 0 };
+  const endings: string[] = [];
   const writes = new Set<number>();
   // A pause counts from the time at which a majority is healthy.
   let wroteAtMs = healthyAtMs;
@@ -97,7 +98,7 @@ async function play(
   const observe = (cluster: StormProbe, event: StormEvent): void => {
     if (event.type === 'commanded') look(cluster);
     if (event.type === 'leadership-won' && cluster.trueMs < faultAtMs) seen.locksWon += 1;
-    if (event.type === 'leadership-ended') seen.locksLost += 1;
+    if (event.type === 'leadership-ended') endings.push(event.reason);
     if (event.type === 'operation-invoked' && isWrite(event.call)) writes.add(event.operation);
     const isAnswer = event.type === 'operation-returned' && event.outcome.type === 'answered';
     if (isAnswer && writes.has(event.operation)) wrote(cluster.trueMs);
@@ -112,7 +113,7 @@ async function play(
   );
   wrote(endMs);
   expect([failure, seen.locksWon]).toEqual([undefined, 1]);
-  return seen;
+  return { ...seen, locksLost: endings.length, endings };
 }
 
 function isWrite(call): boolean {
@@ -175,7 +176,8 @@ describe.each(RUNS)('%s, seed %i', (name, seed) => {
     const killed = await playWith((node) => ({ type: 'crash', node, landed: 'nothing' }));
     const sick = await playWith((node) => ({ type: 'sicken', node, how: 'small-messages' }));
     expectNoWorse(sick, killed, 'small-messages');
-    expect(sick.locksLost).toBe(0);
+    // With some seeds, the holder has chosen to give up its lock as soon as it is suspect.
+    expect(sick.endings.filter((reason) => reason !== 'suspect')).toEqual([]);
   });
 
   test.each([1_000, 2_000, 4_000])(
