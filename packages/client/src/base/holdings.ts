@@ -1,11 +1,9 @@
 import type { ClientRequest } from '@raftd/protocol';
+import { exitOf, type Facts } from './endings.js';
 import type { Cancel } from './ports.js';
 
 /** The `cause` of a grant that ends because its process exits. */
 export const EXITING: Error = new Error('the process is exiting');
-
-/** The exit codes for success, SIGINT and SIGTERM. */
-const ORDERLY_CODES: readonly number[] = [0, 130, 143];
 
 /**
  * A grant, membership or wait that ends with the process. Its lease keeps the event loop alive, so
@@ -28,8 +26,9 @@ export class Holdings {
   endsAtExit = false;
   /** The jobs that were running an attempt when the process exited. */
   readonly interrupted: Set<string> = new Set();
+  /** How the process ends, once it does. */
+  exit: Facts['exit'];
   readonly #all = new Set<Holding>();
-  #exitCode = 0;
 
   get isEmpty(): boolean {
     return this.#all.size === 0;
@@ -46,17 +45,12 @@ export class Holdings {
 
   /** Starts with the latest, which may need the grant of the body that added it. */
   stop(exitCode: number): void {
-    this.#exitCode = exitCode;
+    this.exit = exitOf(exitCode);
     for (const holding of [...this.#all].reverse()) holding.stop?.();
   }
 
   release(): void {
     for (const holding of this.#all) holding.release?.();
-  }
-
-  /** Whether the exit is a crash of this election's leader. */
-  isCrash(election: string): boolean {
-    return !ORDERLY_CODES.includes(this.#exitCode) || this.interrupted.has(election);
   }
 
   /**

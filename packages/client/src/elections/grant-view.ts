@@ -1,6 +1,6 @@
 import { query } from '../calls/caller.js';
 import type { LeaseContext } from '../core/contexts.js';
-import type { LeadershipLostError, LossReason } from '../base/errors.js';
+import { isInvoluntary } from '../base/endings.js';
 import { GRANT_VIEW, type WriteGuard } from '../keys/guards.js';
 import type { Grant } from './grant.js';
 
@@ -28,13 +28,6 @@ export interface GrantView {
   successor(): Promise<Successor | undefined>;
 }
 
-const GIVEN_UP: readonly LossReason[] = ['aborted', 'closed', 'resigned'];
-
-/** Whether a leadership expired or was taken away, rather than given up. */
-export function isInvoluntary(loss: LeadershipLostError | undefined): boolean {
-  return loss !== undefined && !GIVEN_UP.includes(loss.reason);
-}
-
 /** The view that guards read from a `Leadership`. */
 export function viewIn(leadership: WriteGuard): GrantView {
   return Reflect.get(leadership, GRANT_VIEW) as GrantView;
@@ -43,7 +36,7 @@ export function viewIn(leadership: WriteGuard): GrantView {
 export function viewOf(core: LeaseContext, grant: Grant): GrantView {
   return {
     isShared: grant.facts.shared,
-    isLost: () => grant.endReasons.some((reason) => !GIVEN_UP.includes(reason)),
+    isLost: () => grant.endReasons.some(isInvoluntary),
     async successor() {
       const { election, token } = grant.facts;
       const asked = { type: 'election-show', election } as const;

@@ -1,9 +1,11 @@
 import type { CampaignId, ChangeEvent, FencingToken, LiveGrant } from '@raftd/protocol';
 import type { CallOptions } from '../calls/call.js';
 import type { LeaseContext } from '../core/contexts.js';
+import type { Ending } from '../base/endings.js';
 import { LeadershipLostError, type LossReason, RaftdError } from '../base/errors.js';
 import { EXITING } from '../base/holdings.js';
 import type { HeldLease } from '../leases/held-lease.js';
+import { revoke } from '../leases/lease-commands.js';
 import { afterReading, type Cancel, timerDelayMs } from '../base/ports.js';
 import { traced, type TracedOperation } from '../telemetry/tracing.js';
 import { callListener } from '../warnings/unhandled-errors.js';
@@ -283,14 +285,21 @@ export class Grant {
   }
 
   /**
-   * Releases the grant if the process exits before the returned function is called. A grant that is
-   * no longer renewed is still left to expire.
+   * Ends the grant if the process exits before the returned function is called. A grant that is no
+   * longer renewed is always left to expire.
    */
-  endAtExit(): Cancel {
+  endAtExit(how: () => Ending['grant'] = () => 'release'): Cancel {
+    const { lease } = this;
     return this.#core.holdings.add({
-      stop: () => this.stop('resigned', { renew: true, cause: EXITING }),
+      stop: () => {
+        this.stop('resigned', { renew: true, cause: EXITING });
+        // Nothing on a lost lease is released. For shards, that includes the worker's membership.
+        if (how() === 'expire') lease.whole.lose('resigned');
+      },
       release: () => {
-        if (this.lease.check()) this.releaseInBackground();
+        if (!lease.check()) return;
+        if (how() !== 'revoke' || lease.whole !== lease) return this.releaseInBackground();
+        this.#core.background(revoke(this.#core, lease));
       },
     });
   }

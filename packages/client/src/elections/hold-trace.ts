@@ -1,7 +1,7 @@
 import { isTraced, type TracedOperation, tracedOutcome } from '../telemetry/tracing.js';
 import { whenAborted } from '../time/waiting.js';
 import type { Grant } from './grant.js';
-import { isInvoluntary } from './grant-view.js';
+import { isInvoluntary } from '../base/endings.js';
 
 /**
  * Traces the time for which a leadership or lock is used. That fails if `check` throws, or if the
@@ -18,7 +18,7 @@ export function traceHold<T>(
   return tracedOutcome('hold', describe, use, (result) => {
     check?.(result);
     const { loss } = grant;
-    if (loss !== undefined && isInvoluntary(loss)) throw loss;
+    if (loss !== undefined && isInvoluntary(loss.reason)) throw loss;
   });
 }
 

@@ -3,7 +3,7 @@ import * as shapes from '../arguments/shapes.js';
 import { checkFunction, checkName } from '../arguments/values.js';
 import type { CallOptions } from '../calls/call.js';
 import type { LeaseContext } from '../core/contexts.js';
-import { isCausedByAbort } from '../base/abort-errors.js';
+import { howWorkEnds, thrown } from '../base/endings.js';
 import { isStuck } from '../base/error-classes.js';
 import { afterBody, type BodyState, invalidArgument, RaftdError } from '../base/errors.js';
 import { runAsHolder } from '../warnings/self-wait.js';
@@ -105,7 +105,7 @@ export async function runLocked<T>(
       state = 'threw';
       return runAsHolder(core, new HeldLock(core, grant), body);
     };
-    const end = await work(core, grant, options, start, true);
+    const end = await work(core, grant, options, start);
     if (end.type === 'returned') state = 'returned';
     return valueOf(end);
   } catch (error) {
@@ -116,9 +116,11 @@ export async function runLocked<T>(
 /** Returns the callback's value, or throws what `run()` rejects with. */
 export function valueOf<T>(end: WorkEnd<T>): T {
   const { loss } = end;
-  if (end.type === 'threw' && !isCausedByAbort(end.error, loss)) throw end.error;
-  if (loss !== undefined) throw loss.reason === 'aborted' ? loss.cause : loss;
-  return (end as { readonly value: T }).value;
+  const body = end.type === 'threw' ? thrown(end.error, loss) : end.type;
+  const { next } = howWorkEnds({ kind: 'lock', body, stop: loss?.reason });
+  if (next === 'resolve') return (end as { readonly value: T }).value;
+  if (end.type === 'threw' && body !== 'aborted') throw end.error;
+  throw loss?.reason === 'aborted' ? loss.cause : loss;
 }
 
 /**

@@ -9,7 +9,7 @@ import { whenAborted } from '../time/waiting.js';
 import { checkLockOrder, runAsHolder } from '../warnings/self-wait.js';
 import type { campaign, GrantOptions } from './campaign.js';
 import type { Grant } from './grant.js';
-import { isInvoluntary } from './grant-view.js';
+import { isInvoluntary } from '../base/endings.js';
 
 /** The request for one of the locks. */
 interface LockRequest {
@@ -61,7 +61,7 @@ export class LocksWait {
       } catch (error) {
         const loss = this.#requests.map(({ grant }) => grant?.loss).find((it) => it === error);
         const releasing = this.#giveUpFrom(0);
-        if (isInvoluntary(loss)) continue;
+        if (isInvoluntary(loss?.reason)) continue;
         await releasing;
         throw loss?.reason === 'aborted' ? loss.cause : error;
       } finally {

@@ -142,7 +142,7 @@ export class Locks {
           loss = locks.signal.reason;
         }
       };
-      const works = grants.map((it) => work(core, it, options, () => (running ??= start()), true));
+      const works = grants.map((it) => work(core, it, options, () => (running ??= start())));
       await Promise.allSettled(works);
       const [end] = (await Promise.all(works)) as [WorkEnd<T>];
       return valueOf({ ...end, loss: running === undefined ? signal.reason : loss });

@@ -3,9 +3,8 @@ import * as shapes from '../arguments/shapes.js';
 import { checkFunction } from '../arguments/values.js';
 import { backOffMs, type BackOffOptions, RECOVERED_MS, retryDelayMs } from '../calls/back-off.js';
 import type { LeaseContext } from '../core/contexts.js';
-import { isCausedByAbort } from '../base/abort-errors.js';
-import { isStuck, isTransient, mayCampaignLater } from '../base/error-classes.js';
-import { hasCode, type LeadershipLostError, RaftdError, someCause } from '../base/errors.js';
+import { isStuck, mayCampaignLater } from '../base/error-classes.js';
+import { hasCode } from '../base/errors.js';
 import { runLastingBody } from '../warnings/returned-at-once.js';
 import { enterLoop, runAsHolder } from '../warnings/self-wait.js';
 import { callOnError, warnOfError } from '../warnings/unhandled-errors.js';
@@ -18,13 +17,13 @@ import {
   isLeaseUnusable,
   pauseAfter,
 } from './campaign.js';
-import { CrashHandOver } from './crash-loop.js';
 import type { Grant } from './grant.js';
 import { checkKillSwitch } from './kill-switch.js';
 import { Leadership } from './leadership.js';
+import { Predecessor } from './predecessor.js';
 import type { RunCall } from './run-call.js';
-import { isInvoluntary, viewOf } from './grant-view.js';
-import { type ReclaimOptions, type Settled, work, type WorkEnd, type WorkOptions } from './work.js';
+import { viewOf } from './grant-view.js';
+import { type ReclaimOptions, work, type WorkOptions } from './work.js';
 
 export interface RunOptions
   extends Omit<CampaignOptions, 'timeoutMs'>,
@@ -47,7 +46,7 @@ export type RunBody = (leadership: Leadership) => Promise<void> | void;
 
 /**
  * Runs `body` while leading, and campaigns again if leadership is lost. Resolves when `signal`
- * aborts or `body` returns while still leading. See `stepAfter` for the errors of `body`.
+ * aborts or `body` returns while still leading. See `howWorkEnds` for the errors of `body`.
  */
 export async function run(
   core: LeaseContext,
@@ -75,30 +74,35 @@ export async function run(
   /** The number of errors in a row that went to `onError`. */
   let failures = 0;
   const { onError } = options;
+  const facts = () => ({ hasOnError: onError !== undefined, isUnhandled: !call.isHandled });
   try {
     while (!signal.aborted) {
       const won = await untilElected(core, election, { ...options, signal, reclaims });
       if (won === undefined) return;
-      const { grant } = won;
+      const { grant, predecessor } = won;
       const wonAtMs = core.ports.clock.monotonicMs();
-      const end = await leadOnce(core, won, options, body, call);
+      if (predecessor) await predecessor.onWon(grant);
+      const leading = (): Promise<void> => lead(core, grant, body);
+      const end = await work(core, grant, options, leading, { predecessor, facts });
       reclaims = end.reclaimable;
       const lastedMs = core.ports.clock.monotonicMs() - wonAtMs;
       if (lastedMs >= RECOVERED_MS) failures = 0;
-      if (end.type === 'threw') {
-        const step = stepAfter(end.error, grant, end.loss, call);
-        if (step !== 'ignore' && onError !== undefined) {
-          reclaims?.releaseInBackground();
-          reclaims = undefined;
-          callOnError(core.ports, election, end.error, onError);
-          await pauseAfterError(core, election, failures++, signal);
-          continue;
-        }
-        if (step === 'reject') throw end.error;
-        if (step === 'report') reportRetry(core, end.error, grant, end.loss);
+      if (end.next === 'resolve') return;
+      const error = end.type === 'threw' ? end.error : undefined;
+      if (end.next === 'reject') throw error;
+      if (end.next === 'report' && onError !== undefined) {
+        reclaims?.releaseInBackground();
+        reclaims = undefined;
+        callOnError(core.ports, election, error, onError);
+        await pauseAfterError(core, election, failures++, signal);
+        continue;
       }
-      // The body returned while leading, so the work is complete.
-      if (end.type === 'returned' && end.loss === undefined) return;
+      if (end.next === 'warn') {
+        const what = `the body of "${election}" was blocked or interrupted; campaigning again`;
+        const event = end.body === 'blocked' ? 'guarded_work_retry' : 'unhandled_error';
+        core.ports.log.warn({ event, err: error, election }, what);
+        warnOfError(core.ports.clock, what, error);
+      }
       shortLived = lastedMs < grant.lease.ttlMs ? shortLived + 1 : 0;
       // Back off only after two or more leaderships in a row that each lasted less than the TTL.
       if (shortLived < 2) continue;
@@ -138,48 +142,23 @@ async function pauseAfterError(
   await pause(ports.timers, delayMs, [signal, closing]);
 }
 
-interface Won {
-  readonly grant: Grant;
-  readonly crash: CrashHandOver | undefined;
-}
-
-/** Runs the body during one leadership, and then ends that. */
-async function leadOnce(
-  core: LeaseContext,
-  { grant, crash }: Won,
-  options: RunOptions,
-  body: RunBody,
-  call: RunCall,
-): Promise<WorkEnd<void>> {
-  const release = (end: Settled<void>): Promise<void> => {
-    const isUnhandled = end.type === 'threw' && !call.isHandled && options.onError === undefined;
-    const isCrash = isUnhandled && stepAfter(end.error, grant, grant.loss, call) === 'reject';
-    return crash && isCrash ? crash.endBeforeCrash(grant) : grant.resign();
-  };
-  const unlistenExit = crash && (await crash.onWon(grant));
-  const leading = work(core, grant, options, () => lead(core, grant, body), false, release);
-  return leading.finally(unlistenExit);
-}
-
 /** Campaigns through temporary errors. Resolves with undefined if the signal aborts. */
 async function untilElected(
   core: LeaseContext,
   election: string,
   options: GrantOptions & { readonly signal: AbortSignal },
-): Promise<Won | undefined> {
+): Promise<{ readonly grant: Grant; readonly predecessor: Predecessor | undefined } | undefined> {
   const { signal } = options;
   for (let failures = 0; !signal.aborted; failures += 1) {
     core.assertOpen();
-    const crash = core.holdings.endsAtExit ? new CrashHandOver(core, election) : undefined;
+    const predecessor = core.holdings.endsAtExit ? new Predecessor(core, election) : undefined;
     const onQueued = (position: number): void => {
-      crash?.onQueued();
+      if (predecessor) predecessor.wasQueued = true;
       return options.onQueued?.(position);
     };
     try {
-      return {
-        grant: await campaign(core, election, { ...options, onQueued, timeoutMs: undefined }),
-        crash,
-      };
+      const grant = await campaign(core, election, { ...options, onQueued, timeoutMs: undefined });
+      return { grant, predecessor };
     } catch (error) {
       if (signal.aborted) break;
       if (!mayCampaignLater(error) || isLeaseUnusable(options, error)) throw error;
@@ -191,34 +170,6 @@ async function untilElected(
     }
   }
   return undefined;
-}
-
-/** What `run` does with an error of its body. `onError` takes all but those to ignore. */
-function stepAfter(
-  error: unknown,
-  grant: Grant,
-  loss: LeadershipLostError | undefined,
-  { isHandled }: RunCall,
-): 'ignore' | 'report' | 'reject' {
-  const isInDoubt = error instanceof RaftdError && error.code === 'LEADERSHIP_SUSPECT';
-  if (isInDoubt || isCausedByAbort(error, loss)) return 'ignore';
-  if (isCausedByGuard(error, grant, loss)) return 'report';
-  // A rejection would end the process, although an outage may be the only cause.
-  const mayBeOutage = isInvoluntary(loss) || someCause(error, isTransient);
-  return mayBeOutage && !isHandled ? 'report' : 'reject';
-}
-
-function reportRetry(
-  { ports }: LeaseContext,
-  error: unknown,
-  grant: Grant,
-  loss: LeadershipLostError | undefined,
-): void {
-  const { election } = grant.facts;
-  const what = `the body of "${election}" was blocked or interrupted; campaigning again`;
-  const event = isCausedByGuard(error, grant, loss) ? 'guarded_work_retry' : 'unhandled_error';
-  ports.log.warn({ event, err: error, election }, what);
-  warnOfError(ports.clock, what, error);
 }
 
 /**
@@ -238,12 +189,4 @@ async function lead(core: LeaseContext, grant: Grant, body: RunBody): Promise<vo
       .catch(() => undefined);
     throw error;
   }
-}
-
-/**
- * Whether an older leader blocks the store, or the store may have ended this leader's transaction
- * after it was replaced. Each driver and ORM reports the latter with an error of its own.
- */
-function isCausedByGuard(error: unknown, grant: Grant, loss?: LeadershipLostError): boolean {
-  return hasCode(error, 'FENCE_BUSY') || (grant.isGuarded && isInvoluntary(loss));
 }

@@ -1,12 +1,14 @@
 import type { LeaseContext } from '../core/contexts.js';
 import { isCausedByAbort } from '../base/abort-errors.js';
+import { type Ending, type Facts, howWorkEnds, isInvoluntary, thrown } from '../base/endings.js';
+import { revoke } from '../leases/lease-commands.js';
 import { afterBody, LeadershipLostError } from '../base/errors.js';
 import { eitherSignal, whenAborted } from '../time/waiting.js';
 import { reportLateError } from '../warnings/unhandled-errors.js';
 import type { Grant } from './grant.js';
 import { traceHold } from './hold-trace.js';
 import { armKillSwitch, type KillSwitchOptions } from './kill-switch.js';
-import { isInvoluntary } from './grant-view.js';
+import type { Predecessor } from './predecessor.js';
 
 export interface WorkOptions extends KillSwitchOptions {
   /**
@@ -33,7 +35,7 @@ export interface ReclaimOptions {
 
 const STUCK_AFTER_MS = 30_000;
 
-export type Settled<T> =
+type Settled<T> =
   | { readonly type: 'returned'; readonly value: T }
   | { readonly type: 'threw'; readonly error: unknown };
 
@@ -43,6 +45,8 @@ export type Settled<T> =
  */
 export type WorkEnd<T> = Settled<T> & {
   readonly loss: LeadershipLostError | undefined;
+  readonly body: Facts['body'];
+  readonly next: Ending['next'];
   /**
    * Set if the `reclaim` option is on and the client gave up the leadership because renewals were
    * not acknowledged. The cluster may still consider it held, so the caller must reclaim or release
@@ -50,6 +54,12 @@ export type WorkEnd<T> = Settled<T> & {
    */
   readonly reclaimable: Grant | undefined;
 };
+
+/** What `election.run()` knows beyond the grant. A lock has none of it. */
+interface Leader {
+  readonly predecessor: Predecessor | undefined;
+  facts(): Pick<Facts, 'hasOnError' | 'isUnhandled'>;
+}
 
 /**
  * Runs the user's callback while holding a leadership or lock (`grant`), and releases that only
@@ -60,47 +70,68 @@ export async function work<T>(
   grant: Grant,
   options: WorkOptions & ReclaimOptions,
   body: () => Promise<T> | T,
-  isLock = false,
-  release: (end: Settled<T>) => Promise<void> = () => grant.resign(),
+  leader?: Leader,
 ): Promise<WorkEnd<T>> {
-  const unlink = stopWith(core, grant, options.signal);
   const { election, token } = grant.facts;
+  const { holdings } = core;
+  const ending = (body: Facts['body'], stop?: Facts['stop']): Ending =>
+    howWorkEnds({
+      kind: !leader ? 'lock' : holdings.interrupted.has(election) ? 'job' : 'election',
+      body,
+      stop,
+      exit: holdings.exit,
+      followsCrash: leader?.predecessor?.hasJustCrashed,
+      sharesLease: grant.lease.whole !== grant.lease,
+      ...leader?.facts(),
+    });
+  const unlink = stopWith(core, grant, options.signal);
+  const unlistenExit = grant.endAtExit(() => ending('unfinished').grant);
   const check = (result: Settled<T> | 'stuck'): void => {
     if (result === 'stuck') throw new LeadershipLostError(election, token, 'stuck', grant.loss);
     // A body that obeys its signal throws an AbortError, which would hide the loss.
     if (result.type !== 'threw') return;
     const { loss } = grant;
-    throw isInvoluntary(loss) || isCausedByAbort(result.error, loss) ? loss : result.error;
+    throw isInvoluntary(loss?.reason) || isCausedByAbort(result.error, loss) ? loss : result.error;
   };
-  const end = await traceHold(grant, isLock, () => settled(core, grant, options, body), check);
+  const end = await traceHold(grant, !leader, () => settled(core, grant, options, body), check);
   unlink();
-  if (end === 'stuck') {
-    grant.abandon();
-    throw afterBody(new LeadershipLostError(election, token, 'stuck', grant.loss), 'running');
-  }
   const { loss } = grant;
-  if (options.reclaim === true && isLocalLoss(loss)) return { ...end, loss, reclaimable: grant };
-  await release(end).catch((error: unknown) => {
-    core.ports.log.warn(
-      { event: 'resign_failed', err: error, election },
-      'could not resign; the leadership or lock will expire with its lease',
-    );
-  });
-  return { ...end, loss, reclaimable: undefined };
-}
-
-/**
- * Whether the client gave up the leadership or lock because renewals were not acknowledged. The
- * cluster may then still consider this client the holder.
- */
-function isLocalLoss(loss: LeadershipLostError | undefined): boolean {
-  return loss?.reason === 'expired' || loss?.reason === 'suspect';
+  let did = end === 'stuck' ? end : end.type === 'threw' ? thrown(end.error, loss) : end.type;
+  // The store may have ended the transaction of a replaced leader. Each driver and ORM reports that
+  // with an error of its own.
+  const isOwn = did === 'threw' || did === 'unavailable';
+  if (isOwn && grant.isGuarded && isInvoluntary(loss?.reason)) did = 'blocked';
+  const { grant: how, next } = ending(did, loss?.reason);
+  const release = async (): Promise<void> => {
+    if (how === 'release' || leader?.predecessor === undefined) return grant.resign();
+    grant.stop('resigned', { renew: false });
+    await leader.predecessor.reading;
+    if (ending(did, loss?.reason).grant === 'revoke') await revoke(core, grant.lease);
+  };
+  try {
+    if (end === 'stuck') {
+      grant.abandon();
+      throw afterBody(new LeadershipLostError(election, token, 'stuck', loss), 'running');
+    }
+    // The cluster may still consider this client the holder if renewals were not acknowledged.
+    if (options.reclaim === true && (loss?.reason === 'expired' || loss?.reason === 'suspect'))
+      return { ...end, loss, body: did, next, reclaimable: grant };
+    await release().catch((error: unknown) => {
+      core.ports.log.warn(
+        { event: 'resign_failed', err: error, election },
+        'could not resign; the leadership or lock will expire with its lease',
+      );
+    });
+    return { ...end, loss, body: did, next, reclaimable: undefined };
+  } finally {
+    unlistenExit();
+  }
 }
 
 /**
  * Tells the holder's work to stop, by aborting `grant.signal`, when `signal` aborts, the client
- * shuts down or closes, or the process exits. The lease is still renewed while the work stops.
- * Returns a function that removes the listeners.
+ * shuts down or closes. The lease is still renewed while the work stops. Returns a function that
+ * removes the listeners.
  */
 function stopWith(core: LeaseContext, grant: Grant, signal: AbortSignal | undefined): () => void {
   const onAbort = (): void => grant.stop('aborted', { renew: true, cause: signal?.reason });
@@ -113,9 +144,7 @@ function stopWith(core: LeaseContext, grant: Grant, signal: AbortSignal | undefi
   const unlisten = whenAborted(signal, onAbort);
   const unlistenShutdown = whenAborted(shutdown, onShutdown);
   core.closing.addEventListener('abort', onClosing, { once: true });
-  const unlistenExit = grant.endAtExit();
   return () => {
-    unlistenExit();
     unlisten();
     unlistenShutdown();
     core.closing.removeEventListener('abort', onClosing);

@@ -1,10 +1,11 @@
 import type { Leadership } from '../elections/leadership.js';
 import { isUnanswered } from '../base/error-classes.js';
-import { hasCode, RaftdError, someCause } from '../base/errors.js';
+import { howWorkEnds, isRequested, thrown } from '../base/endings.js';
+import { RaftdError } from '../base/errors.js';
 import type { Cancel } from '../base/ports.js';
 import { type TracedOperation, tracedOutcome } from '../telemetry/tracing.js';
 import { whenAborted } from '../time/waiting.js';
-import { reportLateError } from '../warnings/unhandled-errors.js';
+import { reportError } from '../warnings/unhandled-errors.js';
 import type { RecipeHost } from '../recipes/host.js';
 import type { Plan, Tick } from './plan.js';
 import { iso, type RunStart } from './records.js';
@@ -106,7 +107,7 @@ export class Attempts {
       const working = this.#call(tick, limit).then((called) => resolve(cut ?? called));
       // The election would reject because of a job that is stuck, and so end the worker.
       const onLost = (): void => {
-        if (isStopping(leadership) || onStuck === 'exit') return;
+        if (isRequested(leadership.loss?.reason) || onStuck === 'exit') return;
         const error: unknown = leadership.signal.reason;
         const abandon = (): void => resolve({ type: 'stopped', error, tick, abandoned: working });
         const delayMs = Math.max(0, stuckAfterMs - ABANDON_EARLIER_MS);
@@ -127,21 +128,16 @@ export class Attempts {
       await this.#plan.job(tick);
       return { type: 'succeeded', tick };
     } catch (error) {
-      const { signal } = this.#leadership;
-      if (tick.signal.aborted)
-        reportLateError(this.#host.ports, `job '${this.#plan.name}'`, error, tick.signal);
-      if (signal.aborted) return { type: 'stopped', error: signal.reason, tick };
-      // The job's `assertHeld()` calls throw LEADERSHIP_SUSPECT while lease renewals are
-      // unacknowledged, as during a Raft failover.
-      if (error instanceof RaftdError && error.code === 'LEADERSHIP_SUSPECT')
-        return { type: 'stopped', error, tick };
+      const { loss } = this.#leadership;
+      const { aborted, reason } = tick.signal;
       // With a long TTL, calls time out before an outage ends the leadership.
-      const isOutage = !this.#host.hasLeader() && someCause(error, isUnanswered);
-      return { type: isOutage || hasCode(error, 'FENCE_BUSY') ? 'busy' : 'failed', error, tick };
+      const body = thrown(error, reason, (it) => !this.#host.hasLeader() && isUnanswered(it));
+      const stop = loss?.reason ?? (aborted ? 'aborted' : undefined);
+      const { next } = howWorkEnds({ kind: 'job', body, stop });
+      const what = `job '${this.#plan.name}' failed after its signal had aborted`;
+      if (next === 'warn') reportError(this.#host.ports, what, error);
+      const type = next === 'fail' ? 'failed' : next === 'report' ? 'busy' : 'stopped';
+      return { type, error: loss ?? error, tick };
     }
   }
-}
-
-export function isStopping({ loss }: Leadership): boolean {
-  return loss?.reason === 'aborted' || loss?.reason === 'closed';
 }

@@ -1,10 +1,11 @@
 import type { Leadership } from '../elections/leadership.js';
 import { retryDelayMs } from '../calls/back-off.js';
+import { type Facts, howWorkEnds, isRequested } from '../base/endings.js';
 import { hasCode } from '../base/errors.js';
 import { pause, whenAborted, withEitherSignal } from '../time/waiting.js';
 import { ClusterClock } from './cluster-clock.js';
 import { type RecipeHost, retryTransient } from '../recipes/host.js';
-import { type AttemptEnd, Attempts, isStopping } from './attempt.js';
+import { type AttemptEnd, Attempts } from './attempt.js';
 import { Isolation } from './isolation.js';
 import {
   chooseTick,
@@ -347,11 +348,10 @@ class JobLeader {
     // the write of the result is refused, and the error is no failure of the job.
     const mayBeDeposed = hasCode(end.error, 'FENCED');
     if (isReported && !mayBeDeposed) this.#plan.onError(end.error, end.tick);
-    const result = RESULTS[end.type];
-    const isCrash =
-      result === 'interrupted' && !isStopping(this.#leadership) && !outage.explains(end.error);
+    const stop = outage.explains(end.error) ? 'outage' : this.#leadership.loss?.reason;
+    const run = { type: 'run', ...running, result: RESULTS[end.type], endedAtMs } as const;
     try {
-      await this.#record(tick, end, { type: 'run', ...running, result, endedAtMs }, isCrash);
+      await this.#record(tick, end, run, stop);
     } finally {
       if (end.abandoned !== undefined) await this.#abandon(end.tick.idempotencyKey, end.abandoned);
     }
@@ -365,7 +365,7 @@ class JobLeader {
     let marking: Promise<void> | undefined;
     // Mark a shutdown at once, so that it is no crash if the process is killed before the job ends.
     const unlisten = whenAborted(leadership.signal, () => {
-      if (!isStopping(leadership)) return;
+      if (!isRequested(leadership.loss?.reason)) return;
       const stopping = { running: { ...running, stopping: true } };
       // A program that closes its client while it exits has still crashed.
       marking = new Promise<void>((resolve) => this.#host.ports.timers.defer(resolve))
@@ -386,11 +386,12 @@ class JobLeader {
     tick: Unfinished,
     end: AttemptEnd,
     run: Omit<JobRun, 'id'>,
-    isCrash: boolean,
+    stop: Facts['stop'],
   ): Promise<void> {
+    const { isCrash } = howWorkEnds({ kind: 'job', body: 'unfinished', stop });
     const skip = this.#skipOf(tick, this.#watched);
-    const ended = { ...end, isCrash, isStopping: isStopping(this.#leadership), skip };
-    const verdict = verdictOn(tick, ended, this.#plan);
+    const isStopping = isRequested(this.#leadership.loss?.reason);
+    const verdict = verdictOn(tick, { ...end, isCrash, isStopping, skip }, this.#plan);
     const { details } = verdict;
     const count = (this.#retries.get(tick.scheduledAtMs)?.count ?? 0) + 1;
     const change = this.#changeAfter(tick, verdict, run.endedAtMs);
@@ -437,7 +438,6 @@ export async function schedule(
     reporter.onElected();
     leadership.on('lost', (loss) => reporter.onLost(loss));
     const leader = new JobLeader(host, plan, leadership);
-    const unlistenExit = host.holdings.add({ stop: () => leader.noteExit() });
-    return leader.lead().finally(unlistenExit);
+    return leader.lead().finally(host.holdings.add({ stop: () => leader.noteExit() }));
   });
 }

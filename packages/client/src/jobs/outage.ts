@@ -3,12 +3,12 @@
 // it sends a note under its token. Leases do not expire during an outage, so the cluster accepts
 // the note when it is back. If the cluster kept running, the token has ended and it is refused.
 
+import { isRequested } from '../base/endings.js';
 import { hasCode } from '../base/errors.js';
 import type { Cancel } from '../base/ports.js';
 import type { Leadership } from '../elections/leadership.js';
 import { type RecipeHost, retryTransient } from '../recipes/host.js';
 import { whenAborted } from '../time/waiting.js';
-import { isStopping } from './attempt.js';
 import { outageKey } from './records.js';
 
 /** While the note waits, it stays ahead of the resignation in the client's order of writes. */
@@ -82,7 +82,7 @@ export class OutageWatch {
   }
 
   #onEnd(): void {
-    if (isStopping(this.#leadership) || !this.#isCutOff()) return;
+    if (isRequested(this.#leadership.loss?.reason) || !this.#isCutOff()) return;
     const { election, token } = this.#leadership;
     const put = { type: 'put', key: outageKey(election), value: String(token) } as const;
     // The leadership's own guard would refuse this without asking the cluster.

@@ -1,4 +1,5 @@
 import type { HandOver } from '@raftd/protocol';
+import { type Facts, howWorkEnds } from '../base/endings.js';
 import type { Leadership } from '../elections/leadership.js';
 import { describe } from './cron-expression.js';
 import { type RecipeHost, retryTransient } from '../recipes/host.js';
@@ -10,7 +11,7 @@ import { iso, type JobRecord, openTicks, unrecordedOf } from './records.js';
 import { isSameSchedule, withSchedule } from './schedules.js';
 import { OVERDUE_AFTER_MS } from './status.js';
 import type { JobStore, NewEntry } from './store.js';
-import { crashedText } from './verdict.js';
+import { verdictOn } from './verdict.js';
 
 export interface Successor {
   readonly host: RecipeHost;
@@ -68,62 +69,51 @@ async function handOvers({ host, plan, leadership }: Successor): Promise<readonl
 
 const BY_OPERATOR: readonly HandOver['cause'][] = ['evicted', 'transferred', 'paused', 'resumed'];
 
-/** Why an attempt has no result, and whether that counts toward `maxCrashes`. */
+/** Why an attempt has no result. */
 async function interruptionOf(
   { host, leadership }: Successor,
-  token: string,
-  stopping: boolean | 'crashed' | undefined,
+  { token, stopping }: NonNullable<JobRecord['running']>,
   cause: HandOver['cause'],
-): Promise<{ readonly error: string; readonly isCrash: boolean }> {
-  const died = { error: 'the worker died, froze or lost the cluster', isCrash: true };
-  if (token === String(leadership.token))
-    return { error: 'the record was edited during the run', isCrash: true };
-  if (stopping === true) return { error: 'the worker was stopped', isCrash: false };
-  if (stopping === 'crashed') return died;
-  if (await hadOutage(host, leadership, token))
-    return { error: 'the cluster was unavailable', isCrash: false };
-  if (cause === 'lease-expired') return died;
-  const hint =
-    cause === 'resigned' ? ' (as after a blocked event loop or a failed health check)' : '';
-  const error = `the worker lost its leadership: ${cause}${hint}`;
-  return { error, isCrash: !BY_OPERATOR.includes(cause) };
+): Promise<readonly [error: string, stop?: Facts['stop']]> {
+  const died = 'the worker died, froze or lost the cluster';
+  if (token === String(leadership.token)) return ['the record was edited during the run'];
+  if (stopping === true) return ['the worker was stopped', 'aborted'];
+  if (stopping === 'crashed') return [died];
+  if (await hadOutage(host, leadership, token)) return ['the cluster was unavailable', 'outage'];
+  if (cause === 'lease-expired') return [died, 'expired'];
+  const lost = `the worker lost its leadership: ${cause}`;
+  if (BY_OPERATOR.includes(cause)) return [lost, 'operator'];
+  const hint = ' (as after a blocked event loop or a failed health check)';
+  return cause === 'resigned' ? [lost + hint, cause] : [lost, 'revoked'];
 }
 
 async function endOpenRun(successor: Successor, update: Update): Promise<void> {
+  const { host, plan, leadership } = successor;
   const { record, nowMs } = update;
   if (record.running === undefined) return;
-  const { stopping, ...start } = record.running;
+  const { stopping: _, ...start } = record.running;
   const end = (await handOvers(successor)).find(({ from }) => String(from?.token) === start.token);
   const cause = end?.cause ?? 'lease-expired';
-  const { error, isCrash } = await interruptionOf(successor, start.token, stopping, cause);
+  const [error, stop] = await interruptionOf(successor, record.running, cause);
+  const { isCrash } = howWorkEnds({ kind: 'job', body: 'unfinished', stop });
   const endedAtMs = Math.max(start.startedAtMs, Math.min(end?.atWallMs ?? nowMs, nowMs));
-  const run = { type: 'run', ...start, endedAtMs } as const;
-  const open = openTicks(record).find((it) => it.scheduledAtMs === start.scheduledAtMs);
   // A worker of an older version may have continued the tick in the meantime.
-  const isLatest = open?.attempt === start.attempt;
-  const crashes = (open?.crashes ?? 0) + Number(isCrash);
-  if (isLatest && isCrash && crashes >= successor.plan.maxCrashes) {
-    const {
-      host,
-      plan,
-      leadership: { signal },
-    } = successor;
-    const requests = await retryTransient(host, () => readRequests(host, plan.name, { signal }));
-    update.change = finished(record, open, requests, 'failed');
-    update.record = { ...record, ...update.change.record };
-    const { written } = record;
-    // Keep the two totals in step, or this failure would look like that of an older worker.
-    if (written)
-      update.record = { ...update.record, written: { ...written, failed: written.failed + 1 } };
-    update.entries.push({ ...run, result: 'failed', error: crashedText(error, crashes) });
-    return;
-  }
-  update.record = {
-    ...record,
-    running: undefined,
-    ...(isLatest && kept(record, { ...open, crashes })),
-  };
-  update.entries.push({ ...run, result: 'interrupted', error });
+  const open = openTicks(record).find(
+    (it) => it.scheduledAtMs === start.scheduledAtMs && it.attempt === start.attempt,
+  );
+  const ended = { type: 'stopped', error, isCrash, isStopping: false } as const;
+  const verdict = open && verdictOn(open, ended, plan);
+  const run = { type: 'run', ...start, endedAtMs, result: 'interrupted', error } as const;
+  update.entries.push({ ...run, ...verdict?.details });
+  update.record = { ...record, running: undefined };
+  if (verdict?.type === 'open') update.record = { ...record, ...kept(record, verdict.tick) };
+  if (open === undefined || verdict?.type !== 'failed') return;
+  const { signal } = leadership;
+  const requests = await retryTransient(host, () => readRequests(host, plan.name, { signal }));
+  update.change = finished(record, open, requests, 'failed');
+  // Keep the two totals in step, or this failure would look like that of an older worker.
+  const written = record.written && { ...record.written, failed: record.written.failed + 1 };
+  update.record = { ...record, ...update.change.record, written };
 }
 
 async function noteUnrecorded(successor: Successor, update: Update): Promise<void> {

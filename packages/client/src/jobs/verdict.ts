@@ -6,12 +6,12 @@ import type { Plan } from './plan.js';
 import type { JobRequest, JobRun, Unfinished } from './records.js';
 
 export interface EndedAttempt extends Pick<AttemptEnd, 'type' | 'error'> {
-  /** Whether the attempt was interrupted, and neither a shutdown nor an outage explains that. */
+  /** Whether an interruption of this attempt counts toward `maxCrashes`. */
   readonly isCrash: boolean;
   /** Whether the worker is shutting down. */
   readonly isStopping: boolean;
   /** The request to skip the tick, if there is one. */
-  readonly skip: JobRequest | undefined;
+  readonly skip?: JobRequest | undefined;
 }
 
 /** `details` go into the attempt's history entry. An `open` tick gets another attempt. */
@@ -37,14 +37,10 @@ export function verdictOn(
   }
   const crashes = tick.crashes + Number(end.isCrash);
   if (end.isCrash && crashes >= maxCrashes) {
-    const error = crashedText(details.error, crashes);
+    const error = `${details.error} in ${crashes} attempts in a row, so the tick has failed`;
     return { type: 'failed', details: { result: 'failed', error } };
   }
   const wasStopped = end.type === 'stopped' && end.isStopping;
   const why = wasStopped ? { error: 'the worker was stopped' } : details;
   return { type: 'open', tick: { ...tick, crashes }, details: why };
-}
-
-export function crashedText(error: string | undefined, crashes: number): string {
-  return `${error} in ${crashes} attempts in a row, so the tick has failed`;
 }

@@ -6,11 +6,12 @@ import type { Leadership } from '../elections/leadership.js';
 import { viewIn } from '../elections/grant-view.js';
 import type { WorkOptions } from '../elections/work.js';
 import { errorFields } from '../base/error-text.js';
+import { howWorkEnds, thrown } from '../base/endings.js';
 import { isStuck } from '../base/error-classes.js';
-import { invalidArgument, RaftdError } from '../base/errors.js';
+import { invalidArgument } from '../base/errors.js';
 import { isMember, type JoinOptions, type Membership } from '../groups/group.js';
 import type { KeyValue } from '../keys/key-value.js';
-import { callOnError, reportError, reportLateError } from '../warnings/unhandled-errors.js';
+import { callOnError, reportError } from '../warnings/unhandled-errors.js';
 import { pause, whenAborted, withEitherSignal } from '../time/waiting.js';
 import { type RecipeHost, retryTransient } from './host.js';
 import { rebalance } from './rebalance.js';
@@ -290,10 +291,14 @@ class ShardWorker {
         await body(shard, leadership);
         break;
       } catch (error) {
-        if (!leadership.held) return reportLateError(ports, who, error, signal);
-        const isInDoubt = error instanceof RaftdError && error.code === 'LEADERSHIP_SUSPECT';
-        if (onError === undefined || isInDoubt) throw error;
-        callOnError(ports, leadership.election, error, () => onError(error, shard));
+        const { loss } = leadership;
+        const facts = { body: thrown(error, loss), stop: loss?.reason, hasOnError: !!onError };
+        const { grant, next } = howWorkEnds({ kind: 'shard', ...facts });
+        if (loss && next === 'warn')
+          reportError(ports, `${who} failed after its signal had aborted`, error);
+        if (loss) return;
+        if (grant !== 'keep') throw error;
+        callOnError(ports, leadership.election, error, () => onError?.(error, shard));
       }
       if (clock.monotonicMs() - startMs >= RECOVERED_MS) failures = 0;
       await pause(timers, retryDelayMs(failures), [signal]);

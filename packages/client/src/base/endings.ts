@@ -1,0 +1,91 @@
+// The table "How work ends" of the client reference. No IO.
+
+import { isCausedByAbort } from './abort-errors.js';
+import { isTransient } from './error-classes.js';
+import { hasCode, type LossReason, RaftdError, someCause } from './errors.js';
+
+/** An abort error, LEADERSHIP_SUSPECT, a guard's refusal, a temporary failure, or another error. */
+type Thrown = 'aborted' | 'in-doubt' | 'blocked' | 'unavailable' | 'threw';
+
+export interface Facts {
+  readonly kind: 'election' | 'lock' | 'group' | 'shard' | 'job';
+  /** `unfinished`: the process exits while the body runs, or a job's attempt was interrupted. */
+  readonly body: 'returned' | Thrown | 'stuck' | 'unfinished';
+  /** Why the body was told to stop, if it was. Only jobs tell outages and operators apart. */
+  readonly stop?: LossReason | 'outage' | 'operator' | undefined;
+  /** How the process ends, if it does. */
+  readonly exit?: 'orderly' | 'crash' | undefined;
+  /** Whether the previous holder crashed, and this one took over less than a TTL ago. */
+  readonly followsCrash?: boolean | undefined;
+  readonly hasOnError?: boolean;
+  /** Whether the caller neither awaits nor catches `election.run()`. */
+  readonly isUnhandled?: boolean;
+  /** Whether the grant's lease serves other work too. */
+  readonly sharesLease?: boolean;
+}
+
+export interface Ending {
+  /** `revoke` hands over at once, like `release`, but tells the successor of a crash. */
+  readonly grant: 'keep' | 'release' | 'revoke' | 'expire';
+  /**
+   * `again` runs the body again, unless the call was told to stop. So do `warn` and `report`, after
+   * they gave the error to a warning or to `onError`. `go-on` and `fail` complete a shard or tick.
+   */
+  readonly next: 'resolve' | 'reject' | 'again' | 'warn' | 'report' | 'go-on' | 'fail';
+  readonly isCrash: boolean;
+}
+
+export function howWorkEnds(facts: Facts): Ending {
+  const { kind, body, stop, exit } = facts;
+  const next = nextStep(facts);
+  if (body === 'stuck' || (kind === 'group' && stop === 'stuck'))
+    return { grant: 'expire', next, isCrash: false };
+  // Node.js ends the process for a rejection that nothing handles.
+  const isFatal = next === 'reject' && facts.isUnhandled && !stop && !facts.sharesLease;
+  const isExcused = isRequested(stop) || stop === 'outage' || stop === 'operator';
+  const isInterrupted = kind === 'job' && body === 'unfinished' && !isExcused;
+  const isCrash = isFatal || isInterrupted || exit === 'crash';
+  // If the work causes the crashes, handing over at once would end one replica after another.
+  if (isCrash && kind !== 'lock' && kind !== 'group')
+    return { grant: facts.followsCrash ? 'expire' : 'revoke', next, isCrash };
+  const isKept = kind !== 'election' && !stop && ['go-on', 'fail', 'report'].includes(next);
+  return { grant: isKept ? 'keep' : 'release', next, isCrash };
+}
+
+function nextStep({ kind, body, stop, hasOnError, isUnhandled }: Facts): Ending['next'] {
+  const hasLeft = kind === 'group' && stop === 'resigned';
+  if (body === 'stuck') return 'reject';
+  if (body === 'returned' && (kind === 'job' || (kind === 'shard' && !stop))) return 'go-on';
+  if ((body === 'returned' && !stop) || (hasLeft && ['returned', 'aborted'].includes(body)))
+    return 'resolve';
+  if (kind === 'lock' || (kind === 'group' && (!stop || hasLeft))) return 'reject';
+  if (body === 'returned' || body === 'aborted' || body === 'unfinished') return 'again';
+  // From here on, the body has thrown an error that its signal did not cause.
+  if (stop && kind !== 'election') return 'warn';
+  if (body === 'in-doubt') return 'again';
+  if (kind === 'job') return body === 'threw' ? 'fail' : 'report';
+  if (hasOnError) return 'report';
+  // An unhandled rejection would end the process, although an outage may be the only cause.
+  const mayBeOutage = isInvoluntary(stop) || body === 'unavailable';
+  return body === 'blocked' || (mayBeOutage && isUnhandled) ? 'warn' : 'reject';
+}
+
+/** Classifies what a body threw. `reason` is that of its signal. */
+export function thrown(error: unknown, reason: unknown, isOutage?: typeof isTransient): Thrown {
+  if (isCausedByAbort(error, reason)) return 'aborted';
+  if (error instanceof RaftdError && error.code === 'LEADERSHIP_SUSPECT') return 'in-doubt';
+  if (hasCode(error, 'FENCE_BUSY')) return 'blocked';
+  return someCause(error, isOutage ?? isTransient) ? 'unavailable' : 'threw';
+}
+
+/** The exit codes for success, SIGINT and SIGTERM are orderly. */
+export const exitOf = (code: number): Facts['exit'] =>
+  [0, 130, 143].includes(code) ? 'orderly' : 'crash';
+
+/** Whether the program stopped the work, with a signal, `shutdown()` or `close()`. */
+export const isRequested = (stop: Facts['stop']): boolean =>
+  stop === 'aborted' || stop === 'closed';
+
+/** Whether a grant expired or was taken away, rather than given up. */
+export const isInvoluntary = (stop: Facts['stop']): boolean =>
+  stop !== undefined && stop !== 'resigned' && !isRequested(stop);

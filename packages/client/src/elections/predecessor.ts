@@ -1,0 +1,60 @@
+import { query } from '../calls/caller.js';
+import type { LeaseContext } from '../core/contexts.js';
+import type { Grant } from './grant.js';
+
+/** Enough for the last leader's end, a pause, a resumption and the new leader's start. */
+const HISTORY_LINES = 4;
+/** A body waits no longer than this for the history, counted from the start of its campaign. */
+const EARLY_TIMEOUT_MS = 1_000;
+/** A crash before a longer vacancy is forgotten. This allows for clocks that differ. */
+const VACANT_MAX_MS = 300_000;
+
+/**
+ * Reads from an election's history how the previous leader ended. A crash ends the lease, by a
+ * revocation or by expiry, and an orderly end is a resignation.
+ */
+export class Predecessor {
+  reading: Promise<void>;
+  wasQueued = false;
+  readonly #core: LeaseContext;
+  readonly #election: string;
+  /** Undefined until the history has been read. */
+  #hasCrashed: boolean | undefined;
+  #forgottenAtMs = 0;
+
+  /** Reads the history beside the campaign, so that winning a vacant election takes no longer. */
+  constructor(core: LeaseContext, election: string) {
+    this.#core = core;
+    this.#election = election;
+    this.reading = this.#read(EARLY_TIMEOUT_MS);
+  }
+
+  /** Whether it may have crashed, and was replaced less than a TTL ago. */
+  get hasJustCrashed(): boolean {
+    return this.#hasCrashed !== false && this.#core.ports.clock.monotonicMs() < this.#forgottenAtMs;
+  }
+
+  /** After a wait in the queue, this reads the history again while the body starts. */
+  async onWon(grant: Grant): Promise<void> {
+    const { holdings, ports } = this.#core;
+    const leave = (): void => grant.releaseInBackground();
+    await this.reading.finally(holdings.add({ campaignId: grant.facts.campaignId, leave }));
+    this.#forgottenAtMs = ports.clock.monotonicMs() + grant.lease.ttlMs;
+    if (this.wasQueued) this.#hasCrashed = undefined;
+    if (this.#hasCrashed === undefined) this.reading = this.#read(undefined);
+  }
+
+  async #read(timeoutMs: number | undefined): Promise<void> {
+    const { requests, ports } = this.#core;
+    const type = 'election-history';
+    const asked = { type, election: this.#election, limit: HISTORY_LINES } as const;
+    try {
+      const { history } = await query(requests, type, asked, { timeoutMs });
+      const { cause, atWallMs = 0 } = history?.handOvers.findLast(({ from }) => from) ?? {};
+      const isRecent = ports.clock.wallMs() - atWallMs < VACANT_MAX_MS;
+      this.#hasCrashed = isRecent && (cause === 'lease-expired' || cause === 'lease-revoked');
+    } catch {
+      // Without an answer, an early crash waits for the TTL.
+    }
+  }
+}
