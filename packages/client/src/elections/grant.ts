@@ -196,7 +196,11 @@ export class Grant {
     const { remainingMs } = this;
     if (!this.isPaused && remainingMs >= minRemainingMs) return;
     const { election, token } = this.facts;
-    const message = `leadership of ${election} may end in ${Math.floor(remainingMs)} ms`;
+    const why = this.isPaused
+      ? 'its renewals are not confirmed, as during a Raft failover; await untilHeld() to wait ' +
+        "for them, or set onSuspect: 'continue-fenced' if guards check all writes"
+      : `the caller needs ${minRemainingMs} ms`;
+    const message = `leadership of ${election} may end in ${Math.floor(remainingMs)} ms: ${why}`;
     const details = { election, token: token.toString(), remainingMs: Math.floor(remainingMs) };
     throw new RaftdError('LEADERSHIP_SUSPECT', message, { details });
   }
