@@ -18,7 +18,7 @@ const TABLE = [
   [{ body: 'threw', isUnhandled: true, followsCrash: true },
     'reject expire crash', '-', '-', '-', '-'],
   [{ body: 'threw', isUnhandled: true, sharesLease: true },
-    'reject release', '-', '-', '-', '-'],
+    'reject release crash', '-', '-', '-', '-'],
   [{ body: 'in-doubt' },
     'again release', 'reject release', '=', 'again release', '='],
   [{ body: 'blocked' },
@@ -41,6 +41,17 @@ const TABLE = [
     'again release', 'reject release', 'again release', '=', '='],
   [{ body: 'threw', stop: 'aborted' },
     'reject release', '=', 'warn release', '=', '='],
+  [{ body: 'aborted', stop: 'aborted', exit: 'orderly', followsCrash: true },
+    'again release', 'reject release', 'again release', '=', '='],
+  [{ body: 'aborted', stop: 'aborted', exit: 'crash' },
+    'again revoke crash', 'reject release crash', 'again revoke crash', '=', '='],
+  [{ body: 'aborted', stop: 'closed', exit: 'crash', followsCrash: true },
+    'again expire crash', 'reject release crash', 'again expire crash', '=', '='],
+  // The process may yet survive its error, and the other work on the lease goes on.
+  [{ body: 'aborted', stop: 'aborted', exit: 'crash', followsCrash: true, sharesLease: true },
+    'again release crash', '-', '-', 'again release crash', '='],
+  [{ body: 'returned', exit: 'crash', followsCrash: true },
+    'resolve release', '=', '=', 'go-on keep', '='],
   [{ body: 'stuck', stop: 'aborted' },
     'reject expire', '=', '=', '=', '='],
   [{ body: 'returned', stop: 'stuck' },
@@ -51,13 +62,13 @@ const TABLE = [
 // biome-ignore format: a table
 const EXITS = [
   [{ exit: 'orderly' },
-    'release', '=', '=', '=', 'revoke crash'],
+    'release', '=', '=', '=', '='],
   [{ exit: 'orderly', followsCrash: true },
-    'release', '=', '=', '=', 'expire crash'],
+    'release', '=', '=', '=', '='],
   [{ exit: 'crash' },
-    'revoke crash', 'release crash', '=', 'revoke crash', '='],
+    'revoke crash', 'release crash', 'revoke crash', '=', '='],
   [{ exit: 'crash', followsCrash: true },
-    'expire crash', 'release crash', '=', 'expire crash', '='],
+    'expire crash', 'release crash', '-', 'expire crash', '='],
 ];
 
 function check(facts, cells, fields) {
@@ -82,15 +93,20 @@ describe('how work ends', () => {
   });
 
   test.for([
-    [undefined, true],
-    ['expired', true],
-    ['unhealthy', true],
-    ['aborted', false],
-    ['closed', false],
-    ['outage', false],
-    ['operator', false],
-  ])('an attempt that is interrupted with the reason %s is a crash: %s', ([stop, isCrash]) => {
-    expect(howWorkEnds({ kind: 'job', body: 'unfinished', stop }).isCrash).toBe(isCrash);
+    [{}, true, true],
+    [{ stop: 'expired' }, true, true],
+    [{ stop: 'unhealthy' }, true, true],
+    [{ exit: 'crash' }, true, true],
+    [{ exit: 'orderly' }, false, true],
+    [{ stop: 'aborted', exit: 'crash' }, true, true],
+    [{ stop: 'aborted', exit: 'orderly' }, false, false],
+    [{ stop: 'closed' }, false, false],
+    [{ stop: 'outage' }, false, false],
+    [{ stop: 'outage', exit: 'crash' }, false, false],
+    [{ stop: 'operator' }, false, false],
+  ])('an interrupted attempt, given %j', ([facts, isCrash, usesMaxCrashes]) => {
+    const ending = howWorkEnds({ kind: 'job', body: 'unfinished', ...facts });
+    expect(ending).toMatchObject({ isCrash, usesMaxCrashes });
   });
 });
 

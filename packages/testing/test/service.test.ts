@@ -224,7 +224,7 @@ describe('election.run({ onError })', () => {
   test('the delay doubles, starts again after a minute of work, and ends at a shutdown', () =>
     withTestCluster({ nodes: 1, limitMs: 300_000 }, async (cluster) => {
       const client = await cluster.connect();
-      const [delays, limits] = [[], [0, 1, 2, 4, 8, 16, 32, 60, 60, 1]];
+      const [delays, limits] = [[], [0, 1, 2, 4, 8, 8, 8, 8, 8, 1]];
       let failedAtMs = cluster.nowMs;
       const running = client.election('e').run({ onError: Date }, async () => {
         if (delays.push((cluster.nowMs - failedAtMs) / 1_000) === 9) await cluster.advance(60_000);
@@ -253,7 +253,8 @@ describe('election.run({ onError })', () => {
       // For each second in which the outage could have ended: the wait for the next attempt.
       const ends = Array.from({ length: 400 }, (_, second) => starts[0] + (120 + second) * 1_000);
       const waits = ends.map((end) => starts.find((start) => start >= end) - end);
-      expect(waits.reduce((sum, wait) => sum + wait) / waits.length).toBeLessThan(20_000);
+      expect(waits.reduce((sum, wait) => sum + wait) / waits.length).toBeLessThan(3_000);
+      expect(Math.max(...waits)).toBeLessThan(10_000);
     }));
 });
 

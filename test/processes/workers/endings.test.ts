@@ -58,10 +58,21 @@ const EVENTS = {
   },
   'The process exits with code 0, 130 or 143': { body: 'exit(0)' },
   'The process exits with code 0, 130 or 143, soon after the previous holder crashed': {
+    body: "process.kill(process.pid, 'SIGTERM'); await forever",
+    setUp: "process.on('SIGTERM', () => exit(143));",
+    followsCrash: true,
+  },
+  'The body itself exits with such a code, soon after the previous holder crashed': {
     body: 'exit(143)',
     followsCrash: true,
   },
   'The process crashes with an uncaught error': { body: 'await crash()' },
+  'An uncaught error leads to `shutdown()`, soon after the previous holder crashed': {
+    body: "crash(); await once(signal, 'abort'); signal.throwIfAborted()",
+    setUp: "process.on('uncaughtException', () => client.shutdown().then(() => exit(0)));",
+    followsCrash: true,
+    isVoid: true,
+  },
   'The process exits with another code, soon after the previous holder crashed': {
     body: 'exit(2)',
     followsCrash: true,
@@ -84,9 +95,10 @@ beforeAll(async () => {
 });
 
 /** The program prints its token, and then what the call did. */
-const programOf = (kind, { body, option = '', isVoid = false }) => `
+const programOf = (kind, { body, option = '', setUp = '', isVoid = false }) => `
   ${body.includes('request(') ? "import axios from 'axios';" : ''}
   const [kind, nowhere, stop] = ['${kind}', '${nowhere}', new AbortController()];
+  ${setUp}
   const options = { ttlMs, signal: stop.signal, ${option} };
   const request = (signal) => axios.get('${url}', { signal, proxy: false });
   const report = (text) => later(() => (console.log(text), process.kill(process.pid, 'SIGKILL')));

@@ -297,11 +297,12 @@ describe('a process that exits leaves to the TTL', () => {
 
 test('a closed client leaves no listener on the process', async () => {
   const { stdout } = await runWorker(`
-    const count = () => process.listenerCount('exit') + process.listenerCount('newListener');
+    const events = ['exit', 'newListener', 'uncaughtExceptionMonitor'];
+    const count = () => events.flatMap((event) => process.listeners(event)).length;
     const before = count();
     await client.close();
     console.log(before - count());`);
-  expect(stdout).toBe('2\n');
+  expect(stdout).toBe('3\n');
 });
 
 describe('a job whose process exits during each attempt', () => {
@@ -453,7 +454,7 @@ describe('four supervised replicas of a job, with the default TTL', () => {
 
   test('a deployment that ends them with exit(0), oldest first, fails no tick', async () => {
     const work = 'new Promise((resolve) => setTimeout(resolve, 100))';
-    const replicas = await supervise(work, 'maxCrashes: 4');
+    const replicas = await supervise(work);
     for (const child of [...replicas.up]) {
       child.kill('SIGTERM');
       await sleep(1_500);

@@ -14,12 +14,9 @@ export const CLIENT =
 let names = 0;
 export const newName = () => `exit-${(names += 1)}`;
 
-/** Starts a program. Its `ttlMs` is longer than a test, so no such lease expires. */
-export function startWorker(
-  source,
-  { name = newName(), cluster = shared.cluster, ...options } = {},
-) {
-  const program = `
+/** A program whose `ttlMs` is longer than a test, so no such lease expires. */
+export function workerProgram(source, { name, cluster = shared.cluster, ...options }) {
+  return `
     import { spawn } from 'node:child_process';
     import { once } from 'node:events';
     import { readFile, writeFile } from 'node:fs/promises';
@@ -34,6 +31,10 @@ export function startWorker(
     const lead = (body) => client.election(name).run({ ttlMs }, body);
     const startChild = () => spawn(process.execPath, ['-e', 'process.stdin.resume()']);
     ${source}`;
+}
+
+export function startWorker(source, { name = newName(), ...options } = {}) {
+  const program = workerProgram(source, { name, ...options });
   const child = spawn(process.execPath, ['--input-type=module', '-e', program], {
     cwd: import.meta.dirname,
   });

@@ -466,7 +466,8 @@ export class Client {
   }
 
   async #shutDown(timeoutMs: number): Promise<void> {
-    const { shutdown, ports, closing } = this.#core;
+    const { shutdown, holdings, ports, closing } = this.#core;
+    holdings.noteShutdown();
     await shutdown.stopWork(ports.timers, timeoutMs, closing);
     await this.close();
     if (shutdown.isIdle) return;

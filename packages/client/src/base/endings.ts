@@ -13,14 +13,17 @@ export interface Facts {
   readonly body: 'returned' | Thrown | 'stuck' | 'unfinished';
   /** Why the body was told to stop, if it was. Only jobs tell outages and operators apart. */
   readonly stop?: LossReason | 'outage' | 'operator' | undefined;
-  /** How the process ends, if it does. */
+  /** How the process ends, if it does. That may start with `shutdown()` or `close()`. */
   readonly exit?: 'orderly' | 'crash' | undefined;
-  /** Whether the previous holder crashed, and this one took over less than a TTL ago. */
+  /**
+   * Whether the previous holder crashed, and this one took over less than a TTL ago. A member of a
+   * group has no previous holder, but its shards have.
+   */
   readonly followsCrash?: boolean | undefined;
   readonly hasOnError?: boolean;
   /** Whether the caller neither awaits nor catches `election.run()`. */
   readonly isUnhandled?: boolean;
-  /** Whether the grant's lease serves other work too. */
+  /** Whether the grant's lease serves other work that goes on, and so must not end. */
   readonly sharesLease?: boolean;
 }
 
@@ -33,23 +36,30 @@ export interface Ending {
    */
   readonly next: 'resolve' | 'reject' | 'again' | 'warn' | 'report' | 'go-on' | 'fail';
   readonly isCrash: boolean;
+  /** Whether a job's attempt counts toward `maxCrashes`. */
+  readonly usesMaxCrashes: boolean;
 }
 
 export function howWorkEnds(facts: Facts): Ending {
   const { kind, body, stop, exit } = facts;
   const next = nextStep(facts);
   if (body === 'stuck' || (kind === 'group' && stop === 'stuck'))
-    return { grant: 'expire', next, isCrash: false };
+    return { grant: 'expire', next, isCrash: false, usesMaxCrashes: false };
+  const isUnfinished = body === 'unfinished';
   // Node.js ends the process for a rejection that nothing handles.
-  const isFatal = next === 'reject' && facts.isUnhandled && !stop && !facts.sharesLease;
+  const isFatal = next === 'reject' && facts.isUnhandled === true && !stop;
+  const endsWithProcess = isRequested(stop) || (isUnfinished && !stop);
   const isExcused = isRequested(stop) || stop === 'outage' || stop === 'operator';
-  const isInterrupted = kind === 'job' && body === 'unfinished' && !isExcused;
-  const isCrash = isFatal || isInterrupted || exit === 'crash';
+  const isInterrupted = kind === 'job' && isUnfinished && !isExcused;
+  const isCrash =
+    isFatal || (exit === 'crash' && endsWithProcess) || (isInterrupted && exit !== 'orderly');
+  // A job that ends the process in a way that looks like a deployment must fail at some point too.
+  const ending = { next, isCrash, usesMaxCrashes: isInterrupted || (kind === 'job' && isCrash) };
   // If the work causes the crashes, handing over at once would end one replica after another.
-  if (isCrash && kind !== 'lock' && kind !== 'group')
-    return { grant: facts.followsCrash ? 'expire' : 'revoke', next, isCrash };
+  if (isCrash && kind !== 'lock' && (isUnfinished || !facts.sharesLease))
+    return { grant: facts.followsCrash ? 'expire' : 'revoke', ...ending };
   const isKept = kind !== 'election' && !stop && ['go-on', 'fail', 'report'].includes(next);
-  return { grant: isKept ? 'keep' : 'release', next, isCrash };
+  return { grant: isKept ? 'keep' : 'release', ...ending };
 }
 
 function nextStep({ kind, body, stop, hasOnError, isUnhandled }: Facts): Ending['next'] {

@@ -1,9 +1,13 @@
-import type { ClientRequest } from '@raftd/protocol';
+import type { ClientRequest, LeaseId } from '@raftd/protocol';
 import { exitOf, type Facts } from './endings.js';
 import type { Cancel } from './ports.js';
+import { isProcessFailing } from './process-failure.js';
 
 /** The `cause` of a grant that ends because its process exits. */
 export const EXITING: Error = new Error('the process is exiting');
+
+/** An exit can send only about twice as many commands, because it gets no replies. */
+const RESIGNATIONS_MAX = 500;
 
 /**
  * A grant, membership or wait that ends with the process. Its lease keeps the event loop alive, so
@@ -14,21 +18,39 @@ interface Holding {
   readonly campaignId?: string;
   /** Gives up what no work uses, such as a place in a queue. */
   leave?(): void;
+  /** Whether a job's attempt has itself called `process.exit()`. */
+  causesExit?(): boolean;
   /** Tells the work to stop. */
   stop?(): void;
   /** Called after every `stop`, if the work ends with the process. */
   release?(): void;
 }
 
+/** The lease of a `group.run()`, which ends when its body does. Shards are elections on one. */
+export interface MemberLease {
+  /** Aborts when the call is told to stop. */
+  readonly stop: AbortSignal;
+  /** Set by an election on this lease that has crashed soon after its previous holder did. */
+  followsCrash: boolean;
+}
+
 /** What one client gives up when its process exits. */
 export class Holdings {
   /** False if everything is left to its TTL. */
   endsAtExit = false;
-  /** The jobs that were running an attempt when the process exited. */
-  readonly interrupted: Set<string> = new Set();
-  /** How the process ends, once it does. */
-  exit: Facts['exit'];
+  readonly memberLeases: Map<LeaseId, MemberLease> = new Map();
   readonly #all = new Set<Holding>();
+  #exit: Facts['exit'];
+
+  /** How the process ends, as far as that is known. */
+  get exit(): Facts['exit'] {
+    return this.#exit ?? (this.endsAtExit && isProcessFailing() ? 'crash' : undefined);
+  }
+
+  /** Call this when the client starts to shut down or close. A later error is not the reason. */
+  noteShutdown(): void {
+    this.#exit = this.exit ?? 'orderly';
+  }
 
   get isEmpty(): boolean {
     return this.#all.size === 0;
@@ -45,12 +67,17 @@ export class Holdings {
 
   /** Starts with the latest, which may need the grant of the body that added it. */
   stop(exitCode: number): void {
-    this.exit = exitOf(exitCode);
-    for (const holding of [...this.#all].reverse()) holding.stop?.();
+    const all = [...this.#all].reverse();
+    const isCrash = this.exit === 'crash' || all.some((holding) => holding.causesExit?.());
+    this.#exit = isCrash ? 'crash' : exitOf(exitCode);
+    for (const holding of all) holding.stop?.();
   }
 
+  /** Shards resign before their lease ends, or their successors would see a crash. */
   release(): void {
-    for (const holding of this.#all) holding.release?.();
+    const all = [...this.#all];
+    if (this.#exit === 'orderly' && all.length <= RESIGNATIONS_MAX) all.reverse();
+    for (const holding of all) holding.release?.();
   }
 
   /**

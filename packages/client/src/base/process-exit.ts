@@ -6,6 +6,7 @@ import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { isMainThread, type Worker } from 'node:worker_threads';
 import { EXITING } from './holdings.js';
 import type { Cancel } from './ports.js';
+import { watchUncaughtErrors } from './process-failure.js';
 
 export interface ExitingClient {
   /** Whether a body is running. */
@@ -35,17 +36,20 @@ const clients = new Set<ExitingClient>();
  */
 const children = new Set<ChildProcess | Worker>();
 const CHILD_CHANNELS = ['child_process', 'worker_threads'];
+let unwatchErrors: Cancel | undefined;
 
 export function handOverAtExit(client: ExitingClient): Cancel {
   if (clients.size === 0) {
     process.on('exit', listener).on('newListener', stayLast);
     for (const name of CHILD_CHANNELS) subscribe(name, onChild);
+    unwatchErrors = watchUncaughtErrors();
   }
   clients.add(client);
   return () => {
     if (!clients.delete(client) || clients.size > 0) return;
     process.off('exit', listener).off('newListener', stayLast);
     for (const name of CHILD_CHANNELS) unsubscribe(name, onChild);
+    unwatchErrors?.();
   };
 }
 

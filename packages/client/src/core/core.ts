@@ -273,6 +273,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
 
   /** Closes campaigns and watches first, then sessions, then connections. */
   async close(): Promise<void> {
+    this.holdings.noteShutdown();
     this.#closing.abort(clientClosed(false));
     for (const closable of [...this.#tracked]) closable.close();
     await this.#settleBackground(this.options.releaseTimeoutMs);

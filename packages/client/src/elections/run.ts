@@ -31,7 +31,7 @@ export interface RunOptions
     ReclaimOptions {
   /**
    * Called when the callback throws an error of its own. The worker has resigned by then, and
-   * campaigns again after 1 s to 60 s. Default: the error ends `run()`.
+   * campaigns again after 1 s to 8 s. Default: the error ends `run()`.
    */
   readonly onError?: ((error: unknown) => void) | undefined;
 }
@@ -41,6 +41,9 @@ export interface RunOptions
  * would fill the Raft log with campaigns.
  */
 const SHORT_LEADERSHIP_BACK_OFF: BackOffOptions = { floorMs: 10, baseMs: 25, capMs: 5_000 };
+
+/** The election is vacant while all replicas wait after an error, so the wait stays short. */
+const ERROR_DELAY_MAX_MS = 8_000;
 
 export type RunBody = (leadership: Leadership) => Promise<void> | void;
 
@@ -134,7 +137,8 @@ async function pauseAfterError(
   if (signal.aborted || closing.aborted) return;
   // An outage fails all replicas together. With equal delays, they would also retry together, and
   // leave the election vacant for the whole delay.
-  const randomMs = (retryDelayMs(earlierFailures) * (1 + ports.random())) / 2;
+  const longestMs = Math.min(retryDelayMs(earlierFailures), ERROR_DELAY_MAX_MS);
+  const randomMs = (longestMs * (1 + ports.random())) / 2;
   const delayMs = Math.max(retryDelayMs(0), Math.round(randomMs));
   const seconds = (delayMs / 1_000).toFixed(1);
   const message = `the body of "${election}" failed; campaigning again in ${seconds} s`;

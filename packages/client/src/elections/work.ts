@@ -74,14 +74,15 @@ export async function work<T>(
 ): Promise<WorkEnd<T>> {
   const { election, token } = grant.facts;
   const { holdings } = core;
+  const member = leader && holdings.memberLeases.get(grant.lease.id);
   const ending = (body: Facts['body'], stop?: Facts['stop']): Ending =>
     howWorkEnds({
-      kind: !leader ? 'lock' : holdings.interrupted.has(election) ? 'job' : 'election',
+      kind: leader ? 'election' : 'lock',
       body,
       stop,
-      exit: holdings.exit,
+      exit: leader && holdings.exit,
       followsCrash: leader?.predecessor?.hasJustCrashed,
-      sharesLease: grant.lease.whole !== grant.lease,
+      sharesLease: grant.lease.whole !== grant.lease && !member?.stop.aborted,
       ...leader?.facts(),
     });
   const unlink = stopWith(core, grant, options.signal);
@@ -106,7 +107,10 @@ export async function work<T>(
     if (how === 'release' || leader?.predecessor === undefined) return grant.resign();
     grant.stop('resigned', { renew: false });
     await leader.predecessor.reading;
-    if (ending(did, loss?.reason).grant === 'revoke') await revoke(core, grant.lease);
+    const expires = ending(did, loss?.reason).grant === 'expire';
+    // A member ends its lease itself, after the other shards have stopped too.
+    if (member) member.followsCrash ||= expires;
+    else if (!expires) await revoke(core, grant.lease);
   };
   try {
     if (end === 'stuck') {

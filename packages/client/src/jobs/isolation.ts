@@ -3,12 +3,33 @@
 // with that of another tick that keeps being interrupted.
 
 import { QueueSet } from '@raftd/queues';
+import { type Timers, timerDelayMs } from '../base/ports.js';
 import type { RecipeHost } from '../recipes/host.js';
 import { whenAborted } from '../time/waiting.js';
+import type { Plan } from './plan.js';
+import type { JobRun, Unfinished } from './records.js';
 
 interface Attempt {
   readonly job: string;
   readonly runsAlone: boolean;
+  /** It starts after this long, even if another is still running. */
+  readonly waitMs: number;
+}
+
+const WAIT_MIN_MS = 60_000;
+
+/** Returns undefined if the tick has seen too few crashes to be kept apart from others. */
+export function suspectOf(
+  { name: job, maxCrashes }: Pick<Plan, 'name' | 'maxCrashes'>,
+  tick: Unfinished,
+  last: JobRun | undefined,
+): Attempt | undefined {
+  const crashes = tick.crashes - (tick.exits ?? 0);
+  const runsAlone = crashes >= maxCrashes / 2;
+  if (!runsAlone && crashes <= 1) return undefined;
+  // If the other job causes the crashes, it needs about as long for that as it did the last time.
+  const lastedMs = last?.endedAtMs === undefined ? 0 : last.endedAtMs - last.startedAtMs;
+  return { job, runsAlone, waitMs: timerDelayMs(Math.max(WAIT_MIN_MS, 2 * lastedMs)) };
 }
 
 const byProcess = new WeakMap<object, Isolation>();
@@ -32,21 +53,23 @@ export class Isolation {
   }
 
   /** Waits until the attempt may run. Resolves with undefined if `signal` aborts first. */
-  enter(attempt: Attempt, signal: AbortSignal): Promise<Disposable | undefined> {
+  enter(attempt: Attempt, timers: Timers, signal: AbortSignal): Promise<Disposable | undefined> {
     const leave = (): void => {
       this.#running.delete(attempt);
       for (const check of this.#waiting) check();
     };
     return new Promise((resolve) => {
-      const check = (): void => {
-        const isFree = this.blockerOf(attempt) === undefined;
+      const check = (isOverdue = false): void => {
+        const isFree = isOverdue || this.blockerOf(attempt) === undefined;
         if (!isFree && !signal.aborted) return;
         this.#waiting.delete(check);
         unlisten();
+        cancel();
         if (isFree) this.#running.add(attempt);
         resolve(isFree ? { [Symbol.dispose]: leave } : undefined);
       };
-      const unlisten = whenAborted(signal, check);
+      const unlisten = whenAborted(signal, () => check());
+      const cancel = timers.after(attempt.waitMs, () => check(true), { ref: false });
       this.#waiting.add(check);
       check();
     });

@@ -1,12 +1,13 @@
 import type { Leadership } from '../elections/leadership.js';
 import { retryDelayMs } from '../calls/back-off.js';
-import { type Facts, howWorkEnds, isRequested } from '../base/endings.js';
+import { type Ending, type Facts, howWorkEnds, isRequested } from '../base/endings.js';
 import { hasCode } from '../base/errors.js';
 import { pause, whenAborted, withEitherSignal } from '../time/waiting.js';
+import { isInside } from '../warnings/self-wait.js';
 import { ClusterClock } from './cluster-clock.js';
 import { type RecipeHost, retryTransient } from '../recipes/host.js';
 import { type AttemptEnd, Attempts } from './attempt.js';
-import { Isolation } from './isolation.js';
+import { Isolation, suspectOf } from './isolation.js';
 import {
   chooseTick,
   dueTicks,
@@ -22,6 +23,7 @@ import { type Change, finished, kept, withOpenTicks } from './progress.js';
 import { readHistory, readRequests, requestsIn } from './read.js';
 import {
   iso,
+  type JobRecord,
   type JobRequest,
   type JobRun,
   openTicks,
@@ -107,13 +109,23 @@ class JobLeader {
     }
   }
 
-  /** Any exit during an attempt is a crash. Release 0.5.0 counts it only with this note. */
+  /** Whether the caller is part of this leader's attempt. */
+  isInAttempt(): boolean {
+    return this.#recorded !== undefined && isInside(this.#leadership);
+  }
+
+  /** Tells the successor how the process ended. */
   noteExit(): void {
+    const running = this.#recorded;
+    if (running === undefined || running.stopping === true) return;
+    const stopping = this.#host.holdings.exit === 'crash' ? 'crashed' : 'exited';
+    this.#store.save({ record: { running: { ...running, stopping } } }).catch(() => undefined);
+  }
+
+  /** This leader's attempt, until its result is stored. */
+  get #recorded(): JobRecord['running'] {
     const { running } = this.#store.record;
-    if (running?.token !== String(this.#leadership.token) || running.stopping === true) return;
-    this.#host.holdings.interrupted.add(this.#plan.name);
-    const record = { running: { ...running, stopping: 'crashed' } } as const;
-    this.#store.save({ record }).catch(() => undefined);
+    return running?.token === String(this.#leadership.token) ? running : undefined;
   }
 
   /** Waits for a slot for the next step. Returns false if the leadership has ended. */
@@ -304,10 +316,9 @@ class JobLeader {
 
   /** After a crash, an attempt may wait for other jobs. A change of the requests ends that wait. */
   async #attemptWhenFree(tick: Unfinished, request: JobRequest | undefined): Promise<void> {
-    const attempt = { job: this.#plan.name, runsAlone: tick.crashes >= this.#plan.maxCrashes / 2 };
-    const mayCrash =
-      (attempt.runsAlone || tick.crashes > 1) && !this.#retries.has(tick.scheduledAtMs);
-    if (!mayCrash) return this.#attempt(tick, request);
+    const attempt = suspectOf(this.#plan, tick, this.#store.record.last);
+    if (attempt === undefined || this.#retries.has(tick.scheduledAtMs))
+      return this.#attempt(tick, request);
     this.#freeSlot?.();
     const { timers, random } = this.#host.ports;
     await pause(timers, random() * ORDER_JITTER_MS, [this.#leadership.signal]);
@@ -318,7 +329,7 @@ class JobLeader {
       this.#plan.notify('warn', 'job_isolated', text);
     }
     using entered = await withEitherSignal(this.#wake.signal, this.#leadership.signal, (signal) =>
-      isolation.enter(attempt, signal),
+      isolation.enter(attempt, timers, signal),
     );
     if (entered !== undefined) await this.#attempt(tick, request);
   }
@@ -366,7 +377,8 @@ class JobLeader {
     // Mark a shutdown at once, so that it is no crash if the process is killed before the job ends.
     const unlisten = whenAborted(leadership.signal, () => {
       if (!isRequested(leadership.loss?.reason)) return;
-      const stopping = { running: { ...running, stopping: true } };
+      const { isCrash } = this.#interruption(leadership.loss?.reason);
+      const stopping = { running: { ...running, stopping: isCrash ? 'crashed' : true } } as const;
       // A program that closes its client while it exits has still crashed.
       marking = new Promise<void>((resolve) => this.#host.ports.timers.defer(resolve))
         .then(() => this.#store.save({ record: stopping }))
@@ -388,10 +400,10 @@ class JobLeader {
     run: Omit<JobRun, 'id'>,
     stop: Facts['stop'],
   ): Promise<void> {
-    const { isCrash } = howWorkEnds({ kind: 'job', body: 'unfinished', stop });
     const skip = this.#skipOf(tick, this.#watched);
     const isStopping = isRequested(this.#leadership.loss?.reason);
-    const verdict = verdictOn(tick, { ...end, isCrash, isStopping, skip }, this.#plan);
+    const ended = { ...end, ...this.#interruption(stop), isStopping, skip };
+    const verdict = verdictOn(tick, ended, this.#plan);
     const { details } = verdict;
     const count = (this.#retries.get(tick.scheduledAtMs)?.count ?? 0) + 1;
     const change = this.#changeAfter(tick, verdict, run.endedAtMs);
@@ -402,6 +414,10 @@ class JobLeader {
     this.#retries.set(tick.scheduledAtMs, { count, atMs });
     if (tick.request === undefined) return;
     this.#fairness = { ...this.#fairness, yielding: verdict.type === 'open' ? tick.request : 0 };
+  }
+
+  #interruption(stop: Facts['stop']): Ending {
+    return howWorkEnds({ kind: 'job', body: 'unfinished', stop, exit: this.#host.holdings.exit });
   }
 
   #changeAfter(tick: Unfinished, verdict: Verdict, endedAtMs: number | undefined): Change {
@@ -438,6 +454,7 @@ export async function schedule(
     reporter.onElected();
     leadership.on('lost', (loss) => reporter.onLost(loss));
     const leader = new JobLeader(host, plan, leadership);
-    return leader.lead().finally(host.holdings.add({ stop: () => leader.noteExit() }));
+    const atExit = { causesExit: () => leader.isInAttempt(), stop: () => leader.noteExit() };
+    return leader.lead().finally(host.holdings.add(atExit));
   });
 }

@@ -96,6 +96,8 @@ export interface Unfinished {
   readonly failures: number;
   /** Consecutive interrupted attempts that count toward `maxCrashes`. */
   readonly crashes: number;
+  /** How many of those were ended by an orderly exit of the process, as in a deployment. */
+  readonly exits?: number | undefined;
   /** The id of the request that the tick belongs to. Undefined for a scheduled tick. */
   readonly request?: number | undefined;
 }
@@ -122,10 +124,12 @@ export interface JobRecord extends ScheduleState {
   /** The ticks of the latest missing dates that nobody has run or skipped. */
   readonly missingMs?: readonly number[] | undefined;
   /**
-   * The attempt in progress. `stopping` is true if its worker is shutting down, and `crashed` if
-   * the process exited without a shutdown.
+   * The attempt in progress. `stopping` is true if its worker is shutting down, `crashed` if it has
+   * crashed, and `exited` if the process ended in order but without a shutdown.
    */
-  readonly running?: (RunStart & { readonly stopping?: boolean | 'crashed' }) | undefined;
+  readonly running?:
+    | (RunStart & { readonly stopping?: boolean | 'crashed' | 'exited' })
+    | undefined;
   /** The last run that ended, with a shortened error. */
   readonly last?: JobRun | undefined;
   readonly succeededAtMs?: number | undefined;
@@ -231,6 +235,7 @@ const isUnfinished = having({
   attempt: isCount,
   failures: isCount,
   crashes: isCount,
+  exits: optional(isCount),
   request: optional(isCount),
 });
 export const isOutcomesHeader: Check = having({

@@ -74,11 +74,12 @@ async function interruptionOf(
   { host, leadership }: Successor,
   { token, stopping }: NonNullable<JobRecord['running']>,
   cause: HandOver['cause'],
-): Promise<readonly [error: string, stop?: Facts['stop']]> {
+): Promise<readonly [error: string, stop?: Facts['stop'], exit?: Facts['exit']]> {
   const died = 'the worker died, froze or lost the cluster';
   if (token === String(leadership.token)) return ['the record was edited during the run'];
   if (stopping === true) return ['the worker was stopped', 'aborted'];
-  if (stopping === 'crashed') return [died];
+  if (stopping === 'crashed') return [died, undefined, 'crash'];
+  if (stopping === 'exited') return ['the worker exited without shutdown()', undefined, 'orderly'];
   if (await hadOutage(host, leadership, token)) return ['the cluster was unavailable', 'outage'];
   if (cause === 'lease-expired') return [died, 'expired'];
   const lost = `the worker lost its leadership: ${cause}`;
@@ -94,14 +95,14 @@ async function endOpenRun(successor: Successor, update: Update): Promise<void> {
   const { stopping: _, ...start } = record.running;
   const end = (await handOvers(successor)).find(({ from }) => String(from?.token) === start.token);
   const cause = end?.cause ?? 'lease-expired';
-  const [error, stop] = await interruptionOf(successor, record.running, cause);
-  const { isCrash } = howWorkEnds({ kind: 'job', body: 'unfinished', stop });
+  const [error, stop, exit] = await interruptionOf(successor, record.running, cause);
+  const ending = howWorkEnds({ kind: 'job', body: 'unfinished', stop, exit });
   const endedAtMs = Math.max(start.startedAtMs, Math.min(end?.atWallMs ?? nowMs, nowMs));
   // A worker of an older version may have continued the tick in the meantime.
   const open = openTicks(record).find(
     (it) => it.scheduledAtMs === start.scheduledAtMs && it.attempt === start.attempt,
   );
-  const ended = { type: 'stopped', error, isCrash, isStopping: false } as const;
+  const ended = { type: 'stopped', error, ...ending, isStopping: false } as const;
   const verdict = open && verdictOn(open, ended, plan);
   const run = { type: 'run', ...start, endedAtMs, result: 'interrupted', error } as const;
   update.entries.push({ ...run, ...verdict?.details });

@@ -1,13 +1,14 @@
 // What the end of an attempt means for its tick. No IO.
 
+import type { Ending } from '../base/endings.js';
 import { errorFields } from '../base/error-text.js';
 import type { AttemptEnd } from './attempt.js';
 import type { Plan } from './plan.js';
 import type { JobRequest, JobRun, Unfinished } from './records.js';
 
-export interface EndedAttempt extends Pick<AttemptEnd, 'type' | 'error'> {
-  /** Whether an interruption of this attempt counts toward `maxCrashes`. */
-  readonly isCrash: boolean;
+export interface EndedAttempt
+  extends Pick<AttemptEnd, 'type' | 'error'>,
+    Pick<Ending, 'isCrash' | 'usesMaxCrashes'> {
   /** Whether the worker is shutting down. */
   readonly isStopping: boolean;
   /** The request to skip the tick, if there is one. */
@@ -31,16 +32,20 @@ export function verdictOn(
   const details = errorFields(end.error);
   if (end.type === 'failed' || end.type === 'timed-out') {
     // The worker has survived this attempt, which ends a series of crashes.
-    const open = { ...tick, failures: tick.failures + 1, crashes: 0 };
+    const open = { ...tick, failures: tick.failures + 1, crashes: 0, exits: undefined };
     if (open.failures > retries) return { type: 'failed', details };
     return { type: 'open', tick: open, details: { ...details, willRetry: true } };
   }
-  const crashes = tick.crashes + Number(end.isCrash);
-  if (end.isCrash && crashes >= maxCrashes) {
-    const error = `${details.error} in ${crashes} attempts in a row, so the tick has failed`;
+  const wasStopped = end.type === 'stopped' && end.isStopping;
+  const stopped = end.isCrash ? 'the worker shut down after an error' : 'the worker was stopped';
+  const why = wasStopped ? { error: stopped } : details;
+  if (!end.usesMaxCrashes) return { type: 'open', tick, details: why };
+  const crashes = tick.crashes + 1;
+  if (crashes >= maxCrashes) {
+    const error = `${why.error} in ${crashes} attempts in a row, so the tick has failed`;
     return { type: 'failed', details: { result: 'failed', error } };
   }
-  const wasStopped = end.type === 'stopped' && end.isStopping;
-  const why = wasStopped ? { error: 'the worker was stopped' } : details;
-  return { type: 'open', tick: { ...tick, crashes }, details: why };
+  // Workers of older versions reset `crashes` alone.
+  const exits = Math.min(tick.exits ?? 0, tick.crashes) + Number(!end.isCrash);
+  return { type: 'open', tick: { ...tick, crashes, exits: exits || undefined }, details: why };
 }

@@ -67,6 +67,11 @@ export function currentHolder(): Holder | undefined {
   return scopes.getStore()?.at(-1)?.holder;
 }
 
+/** Whether the caller is inside the body of this leadership, at any depth. */
+export function isInside(holder: Holder): boolean {
+  return scopes.getStore()?.some((scope) => scope.holder === holder) ?? false;
+}
+
 /** Watches one campaign that started inside a body of the same name. */
 export interface NestedWait {
   onQueued(): void;

@@ -446,6 +446,33 @@ test('a tick that waits for another job says so, and can be skipped', () =>
   }));
 
 test.each([
+  [1_000, 60_000],
+  [50_000, 100_000],
+])('after a crash that took %i ms, a tick waits about %i ms for an endless job', (ranMs, waitMs) =>
+  withTestCluster({ nodes: 1, limitMs: 300_000 }, async (cluster) => {
+    const started = [];
+    const start = async () => {
+      const client = await cluster.connect();
+      const job = () => (started.push(cluster.nowMs), never());
+      for (const name of ['a', 'b'])
+        client.schedule(name, { ...DAILY, maxCrashes: 2, onNotice: Date }, job).catch(Date);
+      return client;
+    };
+    const first = await start();
+    for (const name of ['a', 'b']) {
+      await cluster.advance(100);
+      await first.job(name).trigger();
+    }
+    await cluster.advance(ranMs);
+    cluster.stop(first);
+    await start();
+    await cluster.advance(waitMs + 10_000);
+    expect(started).toHaveLength(4);
+    expect(started[3] - started[2]).toBeGreaterThan(waitMs - 1_000);
+  }),
+);
+
+test.each([
   ['0 3 29 2 *', 0],
   ['0 3 29 1,2 *', 1],
 ])('the schedule %s gets %i warnings about shorter months', (cron, count) =>

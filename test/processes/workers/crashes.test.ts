@@ -1,0 +1,214 @@
+// Which ends of a worker count as crashes, under the listeners and process managers of real services.
+
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+
+import { describe, expect, onTestFinished, test } from 'vitest';
+
+import {
+  expectFree,
+  holdersOf,
+  newName,
+  runWorker,
+  shared,
+  startWorker,
+  workerProgram,
+} from './exiting-worker.js';
+
+const PM2 = createRequire(import.meta.url).resolve('pm2/bin/pm2');
+
+/** Each call, and the election that it holds. */
+const KINDS = {
+  'an election': [(body) => `client.election(name).run({ ttlMs, signal }, ${body})`, ''],
+  shards: [
+    (body) => `client.shards(name, { count: 2, ttlMs, signal }, (_, it) => (${body})(it))`,
+    '/0',
+  ],
+  'a job': [
+    (body) => `client.schedule(name, { cron: '@every 1s', ttlMs, signal, maxCrashes: 2 }, ${body})`,
+    '',
+  ],
+};
+
+/** Starts the work. Its body does `action` once, and then waits for its signal. */
+const working = (kind, action) => `
+  const stop = new AbortController();
+  const { signal } = stop;
+  let hasActed = false;
+  const body = async ({ signal }) => {
+    const aborted = once(signal, 'abort');
+    await client.put(name + '#started', '');
+    if (!hasActed) ${action};
+    hasActed = true;
+    await aborted;
+    signal.throwIfAborted();
+  };
+  const running = ${KINDS[kind][0]('body')};`;
+
+const withGrace = (handler) => `import closeWithGrace from 'close-with-grace';
+  closeWithGrace(async ({ err }) => { if (err) console.error(err); ${handler}; });`;
+const onUncaught = (handler) =>
+  `process.on('uncaughtException', async (error) => { console.error(error); ${handler}; });`;
+const onSigterm = (handler) => `process.on('SIGTERM', async () => { ${handler}; });`;
+const sleep = (ms) => `await new Promise((resolve) => setTimeout(resolve, ${ms}))`;
+const SHUT_DOWN = 'await client.shutdown()';
+const SIGTERM = "process.kill(process.pid, 'SIGTERM')";
+
+async function causesOf(election) {
+  const { handOvers } = await shared.client.election(election).history();
+  return handOvers.filter(({ from }) => from).map(({ cause }) => cause);
+}
+
+async function resultsOf(name) {
+  const runs = await shared.client.job(name).runs();
+  return runs.map(({ result }) => result).reverse();
+}
+
+describe('of two crashes in a row, the first hands over and the second waits', () => {
+  const WAYS = {
+    'close-with-grace': [withGrace(SHUT_DOWN)],
+    'exit(0) in a listener': [onUncaught('exit(0)')],
+    'close()': [onUncaught('await client.close(); exit(0)')],
+    'a listener that first closes a server': [withGrace(`${sleep(1_500)}; ${SHUT_DOWN}`)],
+    'a listener that sends SIGTERM': [onUncaught(SIGTERM) + onSigterm(`${SHUT_DOWN}; exit(0)`)],
+    "the call's own signal": [withGrace('stop.abort(); await running; await client.close()')],
+    'a rejection, with the exit code set': [
+      withGrace(`if (err) process.exitCode = 1; ${SHUT_DOWN}`),
+      "Promise.reject(new Error('crash'))",
+    ],
+  };
+
+  test.for([
+    ...Object.keys(WAYS).map((way) => ['an election', way]),
+    ...['shards', 'a job'].flatMap((kind) => [
+      [kind, 'close-with-grace'],
+      [kind, 'exit(0) in a listener'],
+      [kind, 'close()'],
+      [kind, "the call's own signal"],
+    ]),
+  ])('%s, with %s', async ([kind, way]) => {
+    const [listeners, fault = 'crash()'] = WAYS[way];
+    const source = `${listeners} ${working(kind, fault)} running.catch(Date);`;
+    const { name } = await runWorker(source);
+    const election = name + KINDS[kind][1];
+    await expectFree(election);
+    expect(await causesOf(election)).toEqual(['lease-revoked']);
+    await runWorker(source, { name });
+    expect(await holdersOf(election)).toBe(1);
+  });
+
+  test('a job that calls exit(0) itself', async () => {
+    const source = working('a job', "client.lock('a' + name).run(() => exit(0))");
+    const { name } = await runWorker(source);
+    await expectFree(name);
+    await runWorker(source, { name });
+    expect(await holdersOf(name)).toBe(1);
+  });
+});
+
+test('with close-with-grace, a tick that crashes its worker fails at maxCrashes', async () => {
+  const source = withGrace(SHUT_DOWN) + working('a job', 'crash()');
+  const { name } = await runWorker(source);
+  await runWorker(source, { name });
+  expect(await resultsOf(name)).toEqual(['interrupted', 'failed']);
+  expect((await shared.client.job(name).show()).problem).toContain('shut down after an error');
+});
+
+describe('a deployment is no crash', () => {
+  /** The service logs an error every 200 ms, and is deployed after 1.5 s. */
+  const noisy = `{ setInterval(crash, 200); setTimeout(() => ${SIGTERM}, 1500); }`;
+
+  test.for(
+    Object.keys(KINDS).flatMap((kind) => [
+      [kind, 'exit(0)', onSigterm('exit(0)'), SIGTERM],
+      [kind, 'logged errors', onUncaught('') + onSigterm(`${SHUT_DOWN}; exit(0)`), noisy],
+    ]),
+  )('%s, with %s', async ([kind, , listeners, action]) => {
+    const name = newName();
+    const election = name + KINDS[kind][1];
+    for (const _ of [1, 2]) {
+      await runWorker(listeners + working(kind, action), { name });
+      await expectFree(election);
+    }
+    expect(await causesOf(election)).toEqual(['resigned', 'resigned']);
+  });
+
+  test('without a signal, if the service has survived its errors for 10 s', async () => {
+    const action = '{ setInterval(crash, 200); setTimeout(exit, 11000); }';
+    const { name } = await runWorker(onUncaught('') + working('an election', action));
+    await expectFree(name);
+    expect(await causesOf(name)).toEqual(['resigned']);
+  });
+
+  test('exit(0) counts toward maxCrashes, but makes no job wait for another', async () => {
+    const name = newName();
+    const source = `${onSigterm('exit(0)')}
+      let started = 0;
+      const options = { cron: '0 0 29 2 *', ttlMs, maxCrashes: 4 };
+      for (const job of [name, name + 'b']) {
+        const onNotice = ({ event }) => event === 'job_isolated' && exit(9);
+        client.schedule(job, { ...options, onNotice }, () => (++started === 2 && ${SIGTERM}, forever));
+      }`;
+    const first = runWorker(source, { name });
+    for (const job of [name, `${name}b`]) {
+      await expect.poll(() => shared.client.get(`schedule/${job}`)).toBeDefined();
+      await shared.client.job(job).trigger();
+    }
+    expect((await first).code).toBe(0);
+    for (const _ of [2, 3, 4]) expect((await runWorker(source, { name })).code).toBe(0);
+    startWorker(source, { name });
+    await expect.poll(() => resultsOf(name)).toEqual([...Array(3).fill('interrupted'), 'failed']);
+  });
+});
+
+describe('after a logged error, SIGTERM still ends a program', () => {
+  test.for([
+    ['that has no listener for it', '', ''],
+    [
+      'that has removed its listener',
+      "process.on('SIGTERM', Date);",
+      "process.off('SIGTERM', Date)",
+    ],
+    [
+      'whose listener raises it again if there is no other',
+      `process.on('SIGTERM', function raise() {
+        if (process.listenerCount('SIGTERM') === 1) process.off('SIGTERM', raise), ${SIGTERM};
+      });`,
+      '',
+    ],
+  ])('%s', async ([, before, after]) => {
+    const listeners = before + onUncaught(`${after}; ${SIGTERM}`);
+    expect((await runWorker(listeners + working('an election', 'crash()'))).code).toBe('SIGTERM');
+  });
+});
+
+test("in PM2's cluster mode, a leader's bug ends two of four replicas, and not all", async () => {
+  const name = newName();
+  const script = join(shared.cluster.directory, `${name}.mjs`);
+  const body = 'async () => { while (!(await client.get(name))); await crash(); }';
+  const source = `client.election(name).run({ ttlMs, onError: Date }, ${body});`;
+  writeFileSync(script, workerProgram(source, { name }));
+  // The last two keep PM2 from looking for updates.
+  const env = {
+    ...process.env,
+    PM2_HOME: join(shared.cluster.directory, name),
+    PM2_DISCRETE_MODE: 'true',
+    PM2_DISABLE_VERSION_CHECK: 'true',
+  };
+  const args = ['start', script, '--instances', '4', '--no-autorestart', '--no-daemon'];
+  const pm2 = spawn(process.execPath, [PM2, ...args], { env, stdio: 'ignore' });
+  const closed = once(pm2, 'close');
+  onTestFinished(async () => void (pm2.kill('SIGINT'), await closed));
+  await expect.poll(() => holdersOf(name)).toBe(4);
+  await shared.client.put(name, 'crash now');
+  const online = async () => {
+    const { stdout } = await promisify(execFile)(process.execPath, [PM2, 'jlist'], { env });
+    return JSON.parse(stdout).filter(({ pm2_env }) => pm2_env.status === 'online').length;
+  };
+  await expect.poll(online).toBe(2);
+  expect([await causesOf(name), await holdersOf(name)]).toEqual([['lease-revoked'], 3]);
+});
