@@ -24,6 +24,8 @@ const branches = Object.entries<number>(JSON.parse(process.env[BRANCHES_VARIABLE
 export default defineConfig({
   test: {
     pool: 'forks',
+    // In another zone, a job without the option `timezone` prints a warning.
+    env: { TZ: 'UTC' },
     // By itself it leaves a core idle, which on two of them doubles the time.
     maxWorkers: '100%',
     disableConsoleIntercept: isVerbose,

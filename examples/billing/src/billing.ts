@@ -10,7 +10,7 @@ export interface Ledger {
 /** Charges each customer once a night, until the client shuts down. Every worker calls this. */
 export function billNightly(client: Client, ledger: Ledger): Promise<void> {
   // After an outage, run every missed night. Repeat a night until it succeeds.
-  const options = { cron: '0 3 * * *', missed: 'all', retries: Infinity } as const;
+  const options = { cron: '0 3 * * *', timezone: 'UTC', missed: 'all', retries: Infinity } as const;
   const onError = (error: unknown, { date }: Tick): void => console.error(`${date} failed:`, error);
   return client.schedule('billing', { ...options, onError }, (tick) => bill(ledger, tick));
 }

@@ -19,7 +19,7 @@ const PAGES: readonly Page[] = [
     own: /^(Election|(Run|Campaign|Evict|History|Observe)Options|Interven|(Stuck|Suspect)Policy)/,
   },
   { file: 'leadership.md', title: 'Leadership', own: /^(Leadership(?!Lost)|current|Fencing)/ },
-  { file: 'jobs.md', title: 'Jobs', own: /^(Job|Schedule|Tick)/ },
+  { file: 'jobs.md', title: 'Jobs', own: /^(Job|Schedule|Tick|nextTicks)/ },
   { file: 'errors.md', title: 'Errors', own: /Error/ },
   {
     file: 'keys.md',

@@ -1,4 +1,5 @@
 const CAUSES_MAX = 5;
+const FRAME_CHARS_MAX = 200;
 
 /**
  * The messages and codes of an error and its causes, and the exit code if the error is a command's.
@@ -24,6 +25,17 @@ export function errorFields(error: unknown): { error: string; exitCode: number |
 export function framesOf(error: unknown): string | undefined {
   const stack = field(error, 'stack');
   return typeof stack === 'string' ? stack.match(/^ +at .*/gm)?.join('\n') : undefined;
+}
+
+/** The first of those lines that names a file of the program itself. */
+export function ownFrameOf(error: unknown): string | undefined {
+  const isOwn = (frame: string): boolean =>
+    /:\d+:\d+\)?$/.test(frame) && !/[ (]node:|[\\/]node_modules[\\/]/.test(frame);
+  return framesOf(error)
+    ?.split('\n')
+    .find(isOwn)
+    ?.replace(/^ +at /, '')
+    .slice(-FRAME_CHARS_MAX);
 }
 
 /** Does not use `instanceof`, because errors of another realm, as in Jest, would fail it. */

@@ -9,7 +9,7 @@ export interface Expression {
   readonly timezone: string;
 }
 
-const ZONE_PREFIX = /^(?:CRON_)?TZ=(\S+) /;
+export const ZONE_PREFIX: RegExp = /^(?:CRON_)?TZ=(\S+) /;
 const ABBREVIATION = /^[a-z]{2}T$/i;
 const EVERY = /^@every\b ?(.*)$/i;
 const INTERVAL = /^(?:(\d+)d)?(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?$/i;
@@ -76,7 +76,7 @@ export function intervalOf(cron: string): number | undefined {
 }
 
 /** Second, minute, hour, day, month, weekday and possibly year. Empty for a name like `@daily`. */
-function fieldsOf(cron: string): readonly string[] {
+export function fieldsOf(cron: string): readonly string[] {
   if (cron.startsWith('@')) return [];
   const fields = cron.replaceAll('?', '*').split(' ');
   return fields.length === 5 ? ['0', ...fields] : fields;

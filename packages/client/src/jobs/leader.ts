@@ -1,6 +1,7 @@
 import type { Leadership } from '../elections/leadership.js';
 import { retryDelayMs } from '../calls/back-off.js';
 import { type Ending, type Facts, howWorkEnds, isRequested } from '../base/endings.js';
+import { ownFrameOf } from '../base/error-text.js';
 import { hasCode } from '../base/errors.js';
 import { pause, whenAborted, withEitherSignal } from '../time/waiting.js';
 import { isInside } from '../warnings/self-wait.js';
@@ -36,6 +37,7 @@ import {
 } from './records.js';
 import { JobReporter } from './reporter.js';
 import { isDateSkipped, skipOf, skipState } from './skips.js';
+import { neverRanText } from './status.js';
 import { JobStore, type NewEntry, RecordChanged } from './store.js';
 import { takeOver } from './take-over.js';
 import { type Verdict, verdictOn } from './verdict.js';
@@ -196,7 +198,9 @@ class JobLeader {
     this.#freeSlot?.();
     if (times.length > 0) await this.#clock.sleep(Math.min(...times), wake);
     else {
-      const text = `the schedule '${this.#plan.calendar.cron}' has no future run, so it has ended`;
+      const { cron } = this.#plan.calendar;
+      const ended = `the schedule '${cron}' has no future run, so it has ended`;
+      const text = neverRanText(record) ?? ended;
       this.#plan.notify('warn', 'job_finished', text);
     }
     return times.length > 0;
@@ -270,9 +274,10 @@ class JobLeader {
 
   /** Records the due ticks that the `missed` policy skips, and returns the one to run. */
   async #scheduled(nextMs: number, nowMs: number): Promise<Unfinished | 'again'> {
-    const { lateMs } = this.#plan;
+    const { missed, lateMs } = this.#plan;
     const { timeline } = this.#store;
-    const due = dueTicks(this.#store, this.#plan, nextMs, nowMs);
+    const policy = { missed, lateMs: lateMs + this.#store.inheritedDelayMs(nextMs) };
+    const due = dueTicks(this.#store, policy, nextMs, nowMs);
     const { tick = 'again', skipThroughMs: lastMs } = due;
     if (lastMs === undefined) return tick;
     const isLate = tick === 'again';
@@ -360,7 +365,8 @@ class JobLeader {
     const mayBeDeposed = hasCode(end.error, 'FENCED');
     if (isReported && !mayBeDeposed) this.#plan.onError(end.error, end.tick);
     const stop = outage.explains(end.error) ? 'outage' : this.#leadership.loss?.reason;
-    const run = { type: 'run', ...running, result: RESULTS[end.type], endedAtMs } as const;
+    const frame = end.type === 'failed' ? ownFrameOf(end.error) : undefined;
+    const run = { type: 'run', ...running, result: RESULTS[end.type], endedAtMs, frame } as const;
     try {
       await this.#record(tick, end, run, stop);
     } finally {
@@ -425,7 +431,9 @@ class JobLeader {
     if (verdict.type === 'skipped') return this.#finished(tick);
     const change = this.#finished(tick, verdict.type);
     if (verdict.type === 'failed') return change;
-    return { ...change, record: { ...change.record, succeededAtMs: endedAtMs } };
+    let { clearedMs } = this.#store.record;
+    if (this.#plan.clearOnSuccess) clearedMs = Math.max(clearedMs ?? 0, tick.scheduledAtMs);
+    return { ...change, record: { ...change.record, succeededAtMs: endedAtMs, clearedMs } };
   }
 
   /** Gives up the token that a job still uses, so that fenced stores can refuse its writes. */

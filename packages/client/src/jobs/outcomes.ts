@@ -158,8 +158,8 @@ export function* failedTicks(outcomes: Outcomes, ticks: Ticks): Generator<number
     yield* failedIn(range, ticks);
 }
 
-export function unrepairedOf(outcomes: Outcomes): Unrepaired {
-  const ranges = failedRanges(outcomes);
+export function unrepairedOf(outcomes: Outcomes, clearedMs = -1): Unrepaired {
+  const ranges = failedRanges(outcomes).filter(({ toMs }) => toMs > clearedMs);
   const ticks = ranges.reduce((sum, { failed }) => sum + failed, 0);
   return { ticks, lastMs: ticks > 0 ? Math.max(...ranges.map(({ toMs }) => toMs)) : undefined };
 }

@@ -6,6 +6,8 @@ import { callListener } from '../warnings/unhandled-errors.js';
 import { Calendar } from './calendar.js';
 import type { RecipeHost } from '../recipes/host.js';
 import { errorFields, framesOf } from '../base/error-text.js';
+import { ambiguities } from './cron-expression.js';
+import { ownZoneWarnings } from './own-zone.js';
 import type { RunCause } from './records.js';
 
 export type MissedPolicy = 'skip' | 'latest' | 'all';
@@ -17,7 +19,7 @@ export interface ScheduleOptions extends Omit<RunOptions, 'onError'> {
    * one, it applies from the moment that this worker leads.
    */
   readonly cron: string;
-  /** An IANA time zone. Default: UTC, whatever the worker's own zone is. */
+  /** An IANA time zone. Default: UTC, with a warning if the worker's own zone gives other times. */
   readonly timezone?: string | undefined;
   /**
    * How to handle runs that were missed during an outage or a long job. `latest` (default) runs
@@ -40,10 +42,17 @@ export interface ScheduleOptions extends Omit<RunOptions, 'onError'> {
   readonly runTimeoutMs?: number | undefined;
   /**
    * A tick fails once this many attempts in a row were interrupted, as by a crash or a lost lease.
-   * A shutdown, an outage of the cluster, a transfer, an eviction and a pause do not count.
+   * An outage of the cluster, a transfer, an eviction and a pause do not count. Nor does a
+   * shutdown, unless an uncaught error led to it.
    * Default: 10, or Infinity if `retries` is Infinity.
    */
   readonly maxCrashes?: number | undefined;
+  /**
+   * For a job whose next run makes up for a failed one. A success then ends the state `failing` for
+   * all earlier ticks. Those keep their outcome, and can still be retried. Default: false, so the
+   * job is `failing` until each failed tick is retried or skipped.
+   */
+  readonly clearOnSuccess?: boolean | undefined;
   /** Called for each attempt that throws or times out. Default: a process warning. */
   readonly onError?: ((error: unknown, tick: Tick) => void) | undefined;
   /**
@@ -96,11 +105,14 @@ export type Job = (tick: Tick) => unknown;
 export interface Plan {
   readonly name: string;
   readonly calendar: Calendar;
+  /** Why the schedule may not do what its author expects. */
+  readonly warnings: readonly string[];
   readonly missed: MissedPolicy;
   readonly lateMs: number;
   readonly retries: number;
   readonly runTimeoutMs: number | undefined;
   readonly maxCrashes: number;
+  readonly clearOnSuccess: boolean;
   readonly job: Job;
   /** The options for the election. */
   readonly run: RunOptions;
@@ -119,6 +131,7 @@ export function makePlan(host: RecipeHost, name: string, options: ScheduleOption
     retries = 0,
     runTimeoutMs,
     maxCrashes = retries === Number.POSITIVE_INFINITY ? retries : CRASHES_DEFAULT,
+    clearOnSuccess = false,
     onError = warnOfError,
     onNotice = warnOfNotice,
     ...run
@@ -129,6 +142,8 @@ export function makePlan(host: RecipeHost, name: string, options: ScheduleOption
   const { log } = host.ports;
   return {
     ...{ name, calendar, missed, lateMs, retries, runTimeoutMs, maxCrashes, job, run },
+    clearOnSuccess,
+    warnings: [...ambiguities(calendar), ...ownZoneWarnings(cron, timezone)],
     onError: (error, tick) => {
       const { idempotencyKey, date, attempt } = tick;
       const details = { event: 'job_attempt_failed', job: name, idempotencyKey, date, attempt };

@@ -16,7 +16,7 @@ export interface Range {
 }
 
 /** What ranges need to know about the ticks between their ends. */
-export type Ticks = Pick<Timeline, 'after'>;
+export type Ticks = Pick<Timeline, 'after'> & Partial<Pick<Timeline, 'following'>>;
 
 export const RANGES_MAX = 1_000;
 const FAILED_RANGES_MAX = 500;
@@ -30,7 +30,9 @@ export function rangeAt(ranges: readonly Range[], tickMs: number): Range | undef
 
 /** The ticks of a failed range. Its ends count even if the schedule no longer has them. */
 export function* failedIn({ fromMs, toMs, failed }: Range, ticks: Ticks): Generator<number> {
-  for (let ms = fromMs, left = failed; ms < toMs && left > 1; ms = ticks.after(ms) ?? toMs) {
+  const next = (ms: number): number | undefined =>
+    ms === fromMs && ticks.following ? ticks.following(ms) : ticks.after(ms);
+  for (let ms = fromMs, left = failed; ms < toMs && left > 1; ms = next(ms) ?? toMs) {
     yield ms;
     left -= 1;
   }

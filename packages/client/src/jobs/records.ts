@@ -71,6 +71,8 @@ export interface JobRun extends RunStart {
   readonly result: RunResult | 'running';
   readonly endedAtMs?: number | undefined;
   readonly error?: string | undefined;
+  /** The first frame of the error's stack that is outside Node.js and `node_modules`. */
+  readonly frame?: string | undefined;
   readonly exitCode?: number | undefined;
   /** Set if the attempt failed but the tick had retries left. */
   readonly willRetry?: boolean | undefined;
@@ -133,11 +135,13 @@ export interface JobRecord extends ScheduleState {
   /** The last run that ended, with a shortened error. */
   readonly last?: JobRun | undefined;
   readonly succeededAtMs?: number | undefined;
+  /** The latest tick that succeeded with `clearOnSuccess`. Earlier failures need no repair. */
+  readonly clearedMs?: number | undefined;
   /** The last finished tick of a request that has further ticks. */
   readonly served?: { readonly request: number; readonly throughMs: number } | undefined;
 }
 
-/** The failed ticks that nobody has retried with success or skipped. */
+/** The failed ticks after `clearedMs` that nobody has retried with success or skipped. */
 export interface Unrepaired {
   readonly ticks: number;
   readonly lastMs?: number | undefined;
@@ -213,6 +217,7 @@ const isRun = having({
   result: oneOf('succeeded', 'failed', 'interrupted', 'timed-out', 'skipped'),
   endedAtMs: isTime,
   error: optional(isText),
+  frame: optional(isText),
   exitCode: optional(Number.isSafeInteger),
   willRetry: optional(oneOf(true)),
   skippedFromMs: optional(isTime),
@@ -272,6 +277,7 @@ const RECORD_FIELDS: readonly (readonly [string, Check])[] = Object.entries({
   running: having(START),
   last: isRun,
   succeededAtMs: isTime,
+  clearedMs: isTime,
   served: having({ request: isCount, throughMs: isTime }),
 } satisfies Record<Exclude<keyof JobRecord, 'tick'>, Check>);
 

@@ -1,6 +1,6 @@
 import { type LeadershipLostError, RaftdError } from '../base/errors.js';
 import { pause } from '../time/waiting.js';
-import { ambiguities, describe } from './cron-expression.js';
+import { describe } from './cron-expression.js';
 import type { RecipeHost } from '../recipes/host.js';
 import { tickText } from './dates.js';
 import { takeSlot } from './pacing.js';
@@ -39,7 +39,7 @@ export class JobReporter {
   constructor(host: RecipeHost, plan: Plan) {
     this.#host = host;
     this.#plan = plan;
-    for (const text of ambiguities(plan.calendar)) plan.notify('warn', 'job_ambiguous', text);
+    for (const text of plan.warnings) plan.notify('warn', 'job_ambiguous', text);
     void this.#checkRepeatedly();
     // The subscription fails only when the client closes, which `schedule()` reports.
     this.#followConnection()

@@ -41,7 +41,7 @@ function hasEnded(view: JobView, tickMs: number): boolean {
   const range = rangeOf(view.outcomes, tickMs);
   if (range === undefined) return false;
   const isEnd = range.fromMs === tickMs || (range.failed > 0 && range.toMs === tickMs);
-  return isEnd || view.timeline.has(tickMs);
+  return isEnd || view.timeline.has(range.toMs === tickMs ? view.timeline.own(tickMs) : tickMs);
 }
 
 const leftOut = (view: JobView, scheduledAtMs: number): LeftOut => {
@@ -56,7 +56,7 @@ function tickAt(view: JobView, when: When, mayAdd = false): number {
   if (typeof when === 'number') {
     const added = [...outcomes.triggered.map(({ fromMs }) => fromMs), ...started];
     const near = new Set(added.filter((ms) => ms - (ms % 1_000) === when));
-    return near.size === 1 && !timeline.has(when) ? Math.min(...near) : when;
+    return near.size === 1 && !timeline.has(when) ? Math.min(...near) : view.asStored(when);
   }
   const [first, second] = timelineOf(view).ticksOn(when.day);
   const dateTick = dateTickOf(schedules, when.day);
@@ -64,9 +64,11 @@ function tickAt(view: JobView, when: When, mayAdd = false): number {
   const { fromMs = 0, toMs = 0 } = toSpan(schedules, when, when);
   const scheduled = outcomes.scheduled.filter((it) => it.toMs >= fromMs && it.fromMs <= toMs);
   const open = [...failedTicks({ ...outcomes, scheduled }, timeline), ...started];
-  const unfinished = [...new Set(open.filter((ms) => dayOf(schedules, ms) === when.day))];
+  const unfinished = [
+    ...new Set(open.filter((ms) => dayOf(schedules, timeline.own(ms)) === when.day)),
+  ];
   const [only, other] = unfinished.length > 0 ? unfinished : [first, second];
-  if (only !== undefined && other === undefined) return only;
+  if (only !== undefined && other === undefined) return view.asStored(only);
   // A trigger on that date has already given the job the date.
   const triggered = [
     ...outcomes.triggered.map((it) => it.fromMs),
@@ -193,7 +195,10 @@ function currentOrNext(view: JobView): number {
     (tick) => tick !== undefined && view.isPending(tick.scheduledAtMs),
   );
   if (open !== undefined) return open.scheduledAtMs;
-  const tickMs = timelineOf(view).after(Date.parse(record.tick));
+  const doneMs = Date.parse(record.tick);
+  const timeline = timelineOf(view);
+  const { nextMs } = record;
+  const tickMs = nextMs && nextMs > doneMs ? timeline.own(nextMs) : timeline.after(doneMs);
   if (tickMs === undefined) throw invalidArgument('job', `'${name}' has no tick left to skip`);
   const lastMs = view.timeline.latest(nowMs) ?? tickMs;
   if (lastMs > tickMs)
@@ -246,7 +251,7 @@ export function backfillTicks(view: JobView, backfill: Backfill): Choice {
   let nextMs = timeline.after(fromMs - 1);
   for (let previousMs = timeline.latest(fromMs - 1); ; nextMs = timeline.after(nextMs)) {
     for (const ms of [...missingBetween(timeline, previousMs, nextMs), nextMs ?? Infinity])
-      if (ms >= fromMs && ms <= lastMs && span.has(ms)) found.add(ms);
+      if (ms >= fromMs && ms <= lastMs && span.has(ms)) found.add(view.asStored(ms));
     if (found.size > REQUEST_TICKS_MAX) throw limitExceeded('backfill', REQUEST_TICKS_MAX, 'ticks');
     if (nextMs === undefined || nextMs > lastMs) break;
     previousMs = nextMs;

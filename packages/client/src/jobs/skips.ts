@@ -48,9 +48,10 @@ export function skipOf(
   requests: readonly StoredRequest[],
   timeline: Timeline,
 ): StoredRequest | undefined {
+  const isTarget = (ms: number): boolean =>
+    ms === scheduledAtMs || ms === timeline.own(scheduledAtMs);
   return requests.find(
-    (it) =>
-      it.action === 'skip' && it.id > request && targetsOf(it, timeline).includes(scheduledAtMs),
+    (it) => it.action === 'skip' && it.id > request && targetsOf(it, timeline).some(isTarget),
   );
 }
 

@@ -33,7 +33,7 @@ export interface JobStatus {
   readonly state: JobState;
   /** What is wrong and why, in words. */
   readonly problem: string | undefined;
-  /** Set if the time zone is an abbreviation that may not mean what was intended. */
+  /** Set if the job has ended without a run, or its time zone is an ambiguous abbreviation. */
   readonly warning: string | undefined;
   readonly cron: string | undefined;
   readonly timezone: string | undefined;
@@ -45,7 +45,7 @@ export interface JobStatus {
   readonly overdueMs: number;
   /** Whether a tick is unrepaired or is being retried after a failure, or the last run failed. */
   readonly failing: boolean;
-  /** The number of failed ticks that nobody has retried with success or skipped. */
+  /** The number of failed ticks that were not retried with success, skipped or cleared. */
   readonly unrepaired: number;
   /** The latest of those ticks. */
   readonly unrepairedAtMs: number | undefined;
@@ -102,7 +102,7 @@ export function jobStatus(
   const heldUpMs = isHeldUp && unfinished?.request === undefined && unfinished?.scheduledAtMs;
   const dueMs = heldUpMs || nextRunAtMs;
   const facts = {
-    warning: timezone && zoneProblem(timezone),
+    warning: neverRanText(record) ?? (timezone && zoneProblem(timezone)),
     cron: record.schedules?.at(-1)?.cron,
     timezone,
     description,
@@ -145,6 +145,16 @@ interface Situation {
 /** A record with a schedule and no attempt was written by a worker that could not lead. */
 function hasStarted({ schedules, attempt, completed, failed }: JobRecord): boolean {
   return schedules === undefined || attempt + completed + failed > 0;
+}
+
+export function neverRanText(record: JobRecord): string | undefined {
+  const { nextMs, completed, failed, last, schedules } = record;
+  const attempts = completed + failed + (last?.attempt ?? 0) + openTicks(record).length;
+  if (nextMs !== null || attempts > 0) return undefined;
+  return (
+    `the schedule '${schedules?.at(-1)?.cron}' has no future run, and the job has never run: its ` +
+    'time had passed or was skipped; for a one-time task such as a reminder, use a task queue'
+  );
 }
 
 export function nameTakenText(leader: string): string {

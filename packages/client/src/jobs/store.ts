@@ -70,6 +70,8 @@ export class JobStore {
   /** The stored value of the key that lists all schedules. */
   #storedSchedules: string | undefined;
   #timeline: Timeline | undefined;
+  /** The record as the previous leader left it, unless it was moved back by hand. */
+  #inherited: Pick<JobRecord, 'tick' | 'nextMs'> | undefined;
   /** Whether the stored record has only the fields of `ScheduleState`. */
   #isOldFormat = false;
   /** The reported effect of a lack of space, until a history entry fits again. */
@@ -134,7 +136,23 @@ export class JobStore {
     const { doneMs } = seenIn(record);
     const isMovedBack = record.nextId === undefined || doneMs < (outcomes?.seen?.doneMs ?? 0);
     if (isMovedBack) this.#outcomes = rewound(this.#outcomes, timeline, doneMs);
+    this.#inherited = isMovedBack ? undefined : record;
     this.#hasNewOutcomes = true;
+  }
+
+  /** How much later this tick was due by the zone data of the previous leader. */
+  inheritedDelayMs(tickMs: number): number {
+    const { nextMs } = this.#inherited ?? {};
+    const isSame = typeof nextMs === 'number' && this.timeline.own(nextMs) === tickMs;
+    return isSame ? Math.max(0, nextMs - tickMs) : 0;
+  }
+
+  /** By this worker's zone data, the tick that the previous leader ran last may still be ahead. */
+  #nextAfter(tick: string, timeline: Timeline): number | undefined {
+    const tickMs = Date.parse(tick);
+    const { nextMs } = this.#inherited?.tick === tick ? this.#inherited : {};
+    const isPassed = nextMs === null || (nextMs && timeline.own(nextMs) > timeline.own(tickMs));
+    return isPassed ? timeline.following(tickMs) : timeline.after(tickMs);
   }
 
   /** Makes a change, adds history entries and stores the outcomes that they give, all at once. */
@@ -148,12 +166,14 @@ export class JobStore {
     const outcomes = entries.reduce((all, it) => withEntry(all, timeline, it), this.#outcomes);
     const record: JobRecord = {
       ...changed,
-      nextMs: timeline.after(Date.parse(tick)) ?? null,
+      nextMs: this.#nextAfter(tick, timeline) ?? null,
       written: { token: String(this.#leadership.token), completed, failed, outcomes: true },
       nextId: nextId + entries.length,
-      unrepaired: unrepairedOf(outcomes),
+      unrepaired: unrepairedOf(outcomes, changed.clearedMs),
       missingMs: this.#missing(changed, outcomes),
-      ...(last && { last: shortened({ ...last, reason: undefined }, LAST_ERROR_BYTES_MAX) }),
+      ...(last && {
+        last: shortened({ ...last, reason: undefined, frame: undefined }, LAST_ERROR_BYTES_MAX),
+      }),
     };
     const put = (key: string, value: string): TxnOperation => ({ type: 'put', key, value });
     const history = entries.map((entry) => put(historyKey(name, entry.id), JSON.stringify(entry)));

@@ -2,7 +2,14 @@
 
 import { dayOfDateTick } from './dates.js';
 import { isMissingTick, missingAround, missingBetween } from './missing.js';
-import { endingOf, isTriggered, type Outcomes, unrepairedOf, upToDate } from './outcomes.js';
+import {
+  endingOf,
+  isTriggered,
+  type Outcomes,
+  rangeOf,
+  unrepairedOf,
+  upToDate,
+} from './outcomes.js';
 import type { Ending } from './ranges.js';
 import {
   type JobHistoryEntry,
@@ -17,7 +24,7 @@ import {
 import { withAllSchedules } from './schedules.js';
 import { targetsOf } from './skips.js';
 import { type JobElection, type JobStatus, jobStatus } from './status.js';
-import { readableTimeline, type Timeline } from './timeline.js';
+import { mayBeSameTick, readableTimeline, type Timeline } from './timeline.js';
 
 /**
  * `owed`: the tick is due or requested, or waits for its next attempt. `unknown`: it is older than
@@ -70,7 +77,10 @@ function currentOutcomes(keys: Omit<StoredKeys, 'requests'>, timeline: Timeline)
 /** The record, with a summary that includes what older workers have done. */
 export function withCurrentSummary(keys: Omit<StoredKeys, 'requests'>): JobRecord {
   const timeline = readableTimeline(withAllSchedules(keys.record, keys.schedules));
-  return { ...keys.record, unrepaired: unrepairedOf(currentOutcomes(keys, timeline)) };
+  return {
+    ...keys.record,
+    unrepaired: unrepairedOf(currentOutcomes(keys, timeline), keys.record.clearedMs),
+  };
 }
 
 /** A job at one moment. */
@@ -115,6 +125,18 @@ export class JobView {
     ]);
   }
 
+  /** The time under which a worker with other zone data has stored this tick, or else its own. */
+  asStored(tickMs: number): number {
+    const range = rangeOf(this.outcomes, tickMs);
+    if (range !== undefined && range.failed === 0) return tickMs;
+    // Only the ends of a range are stored.
+    const ranges = range === undefined ? this.outcomes.scheduled : [range];
+    const stored = [...this.#pending, ...ranges.flatMap(({ fromMs, toMs }) => [fromMs, toMs])];
+    const isSame = (ms: number): boolean =>
+      ms !== tickMs && mayBeSameTick(ms, tickMs) && this.timeline.own(ms) === tickMs;
+    return stored.find(isSame) ?? tickMs;
+  }
+
   endingOf(tickMs: number): Ending | undefined {
     return endingOf(this.outcomes, tickMs);
   }
@@ -154,7 +176,7 @@ export class JobView {
 
   status(): JobStatus {
     const { name, record, outcomes, election, nowMs, requests } = this;
-    const unrepaired = record.unrepaired && unrepairedOf(outcomes);
+    const unrepaired = record.unrepaired && unrepairedOf(outcomes, record.clearedMs);
     const missingMs = record.missingMs?.slice(-5).filter((ms) => this.outcomeOf(ms) === 'missing');
     return jobStatus(name, { ...record, unrepaired, missingMs }, election, nowMs, requests);
   }
@@ -192,7 +214,7 @@ export class JobView {
         scheduledAtMs,
         date: timeline.dateOf(scheduledAtMs),
         localTime: timeline.text(scheduledAtMs),
-        outcome: this.outcomeOf(scheduledAtMs),
+        outcome: this.outcomeOf(this.asStored(scheduledAtMs)),
         triggered: isExtra && dayOfDateTick(timeline.schedules, scheduledAtMs) === undefined,
       };
       if (isExtra) continue;

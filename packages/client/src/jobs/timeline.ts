@@ -3,6 +3,16 @@ import { Calendar } from './calendar.js';
 import { dateText, type Day, dayIn, dayOf, firstMsOf, lastMsOf, tickText } from './dates.js';
 import type { JobRecord, StoredSchedule } from './records.js';
 
+/** Zone data differ by quarters of an hour. The largest change in recent years was 3 hours. */
+const SHIFT_STEP_MS = 900_000;
+const SHIFT_MAX_MS = 10_800_000;
+
+/** Whether two times can be the same tick, as computed from different zone data. */
+export function mayBeSameTick(oneMs: number, otherMs: number): boolean {
+  const shiftMs = Math.abs(oneMs - otherMs);
+  return shiftMs <= SHIFT_MAX_MS && shiftMs % SHIFT_STEP_MS === 0;
+}
+
 /** The time in which one schedule applies. */
 export interface Period {
   readonly calendar: Calendar;
@@ -61,9 +71,29 @@ export class Timeline {
     return this.after(timeMs - 1) === timeMs;
   }
 
+  /**
+   * Each release of Node.js has its own zone data, so another process may have stored a tick under
+   * another time. Returns the time that the tick has in this process.
+   */
+  own(tickMs: number): number {
+    const { calendar } = this.periods.findLast(({ afterMs }) => afterMs < tickMs) ?? {};
+    if (calendar === undefined || calendar.timezone === 'UTC' || tickMs % 1_000 !== 0)
+      return tickMs;
+    const laterMs = calendar.after(tickMs - 1) ?? Infinity;
+    if (laterMs === tickMs) return tickMs;
+    const earlierMs = calendar.latest(tickMs) ?? -Infinity;
+    const nearestMs = tickMs - earlierMs <= laterMs - tickMs ? earlierMs : laterMs;
+    return mayBeSameTick(tickMs, nearestMs) && this.has(nearestMs) ? nearestMs : tickMs;
+  }
+
+  /** The tick after a stored one. */
+  following(tickMs: number): number | undefined {
+    return this.after(Math.max(tickMs, this.own(tickMs)));
+  }
+
   /** The date of a tick, as YYYY-MM-DD, in the zone of the schedule of its time. */
   dateOf(tickMs: number): string {
-    return dateText(dayOf(this.schedules, tickMs));
+    return dateText(dayOf(this.schedules, this.own(tickMs)));
   }
 
   /** A tick as messages show it: in the job's zone, so that it starts with its date. */
@@ -81,13 +111,13 @@ export class Timeline {
 
   /**
    * For a time that was the only tick of its day until the schedule changed, the tick that is now
-   * the only one of that day.
+   * the only one of that day. For a tick from other zone data, its time in this process.
    */
   moved(timeMs: number): number | undefined {
-    if (this.periods.length < 2 || this.has(timeMs)) return undefined;
+    if (this.has(timeMs)) return undefined;
     const { calendar } =
       this.periods.findLast((it) => it.calendar.after(timeMs - 1) === timeMs) ?? {};
-    if (calendar === undefined) return undefined;
+    if (calendar === undefined) return this.own(timeMs);
     const day = dayIn(calendar.timezone, timeMs);
     const neighbors = (ticks: Calendar | Timeline, ms: number): readonly number[] =>
       [ticks.latest(ms - 1), ticks.after(ms)].filter((it) => it !== undefined);

@@ -41,6 +41,7 @@ export function addCronCommand(program: Command, globals: () => GlobalOptions): 
         '(default: 10, unlimited with --retries Infinity)',
       countOrInfinity,
     )
+    .option('--clear-on-success', 'stop reporting a failed run once a later one has succeeded')
     .option('--keep-stderr', "store the end of a failed CMD's stderr in the job's history")
     .addOption(ttlOption('time to live of the lease'))
     .option('--id <ID>', 'candidate name (default: host, pid and a random suffix)')
