@@ -36,14 +36,19 @@ const TARBALL = `raftd-${version}.tgz`;
 
 /** What the pages install, at releases that run on Node.js 20. */
 const PACKAGES = [
+  ...['@nestjs/common@12.7.2', '@nestjs/core@12.7.0', '@nestjs/schedule@12.0.4'],
   '@opentelemetry/api@1.9.1',
   '@opentelemetry/exporter-trace-otlp-http@0.223.3',
   '@opentelemetry/resources@2.12.2',
   '@opentelemetry/sdk-trace-node@2.12.2',
+  '@types/node@20.19.43',
   'ioredis@5.11.1',
+  'node-cron@4.6.2',
   'nodemon@3.1.15',
   'pg@8.23.1',
+  'pm2@7.0.4',
   'redlock@5.0.0-beta.2',
+  'typescript@6.0.3',
 ];
 
 const [NODE_TEST, OTHER_RUNNERS] = docsPage('guides/testing').split('## With Jest\n');
@@ -206,7 +211,19 @@ describe('from the packed package', { concurrent: true }, () => {
     const [own, unused, receiver] = await allocatePorts(3);
     const ports = { 7400: own, 7499: unused, 4318: receiver };
     const page = text.replace(/\b(7400|7499|4318)\b/g, (port) => ports[port]);
+    const directory = project();
+    // The last two keep PM2 from looking for updates.
+    const pm2 = [
+      `PM2_HOME=${directory}/.pm2`,
+      'PM2_DISCRETE_MODE=1',
+      'PM2_DISABLE_VERSION_CHECK=1',
+    ];
+    if (text.includes('$ pm2'))
+      context.onTestFinished(() =>
+        execute(directory, 'env', ...pm2, 'node_modules/.bin/pm2', 'kill'),
+      );
     const prelude = `
+      export ${pm2.join(' ')}
       export PATH="${modules}/.bin:$PATH" RAFTD_ENDPOINTS=${cluster?.endpoints}
       export REDIS_URL=${store?.url}
       export PGHOST=${database?.directory} PGPORT=${database?.port} PGUSER=postgres
@@ -216,7 +233,7 @@ describe('from the packed package', { concurrent: true }, () => {
         local installed=" ./${TARBALL} ${PACKAGES.join(' ')}"
         shift; for name; do [[ $installed == *" $name"* ]] || return; done
       }`;
-    await context.expect(followGuide(page, project(), prelude)).resolves.toBeUndefined();
+    await context.expect(followGuide(page, directory, prelude)).resolves.toBeUndefined();
   });
 
   test('the raftd reference starts a node and then a cluster, in one directory', async (context) => {
