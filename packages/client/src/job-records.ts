@@ -19,3 +19,5 @@ export { parseSchedules } from './jobs/schedules.js';
 export { encodeOutcomes, failedTicks, parseOutcomes, withEntry } from './jobs/outcomes.js';
 export { JobView, type StoredKeys, withCurrentSummary } from './jobs/ticks.js';
 export { type JobElection, type JobStatus, jobStatus, fullHistory } from './jobs/status.js';
+export { workerIdOf, workerNames } from './elections/campaign-id.js';
+export { jobCommand } from './jobs/command-line.js';

@@ -5,6 +5,8 @@ export interface Page<Row> {
   readonly rows: readonly Row[];
   /** The `from` parameter of the next page, if there is one. */
   readonly next?: string | undefined;
+  /** The number of rows on all pages, if the node knows it without a search. */
+  readonly total?: number | undefined;
 }
 
 export interface NodeRow {
@@ -28,6 +30,7 @@ export interface ClusterView {
   readonly failureTolerance: number;
   readonly nodes: readonly NodeRow[];
   readonly elections: number;
+  readonly heldElections: number;
   readonly leases: number;
   readonly keys: number;
   readonly quotaUsedBytes: number | undefined;
@@ -35,7 +38,9 @@ export interface ClusterView {
 }
 
 export interface Holder {
+  /** In a list, it ends with `workerId` if another worker there has the same name. */
   readonly candidate: string;
+  readonly workerId: string;
   readonly token: string;
   readonly sinceMs: number;
   readonly ttlMs: number;
@@ -58,10 +63,7 @@ export interface ElectionDetail extends ElectionRow {
   readonly queue: readonly string[];
 }
 
-interface PastHolder {
-  readonly candidate: string;
-  readonly token: string;
-}
+type PastHolder = Pick<Holder, 'candidate' | 'workerId' | 'token'>;
 
 /** A group of writes refused for the same stale token. `atMs` is the time of the latest. */
 export interface RefusedWrite {
@@ -112,6 +114,7 @@ export interface JobRun {
   readonly endedAtMs?: number | undefined;
   readonly skippedFromMs?: number | undefined;
   readonly error?: string | undefined;
+  readonly frame?: string | undefined;
   readonly exitCode?: number | undefined;
   readonly user?: string | undefined;
   readonly reason?: string | undefined;
@@ -170,6 +173,11 @@ export interface JobRow extends JobStatus {
   readonly recent: readonly Pick<JobRun, 'id' | 'scheduledAtMs' | 'result'>[];
 }
 
+export interface JobPage extends Page<JobRow> {
+  /** In the list of problems, how many of the jobs on all pages are failing. */
+  readonly failing?: number;
+}
+
 export interface JobDetail extends JobStatus {
   /** Newest first. */
   readonly history: readonly JobEntry[];
@@ -179,6 +187,10 @@ export interface JobDetail extends JobStatus {
   readonly failedTicksMs: readonly number[];
   /** The same in the form of `localTime`. */
   readonly failedTicks: readonly string[];
+  /** The commands that retry and skip the failed ticks. */
+  readonly failedCommands: readonly string[];
+  /** The same for the oldest missing date. */
+  readonly missingCommands: readonly string[];
   readonly requests: readonly {
     readonly id: number;
     readonly action: string;

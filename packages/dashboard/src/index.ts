@@ -5,6 +5,7 @@ export type {
   ElectionRow,
   Holder,
   JobDetail,
+  JobPage,
   JobRow,
   KeyRow,
   LedgerRow,

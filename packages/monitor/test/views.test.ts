@@ -34,6 +34,41 @@ test('pages list each row once, also if many events have the same time', async (
   expect(found.rows).toMatchObject([{ name: 'e1169', holders: [{ remainingMs: 60_000 }] }]);
 });
 
+/** A node on which each of these locks was taken and released. */
+function withVacant(names) {
+  const node = observed();
+  for (const name of names) node.run({ type: 'lease-revoke', lease: node.campaign(name, 'a') });
+  return node;
+}
+
+test.each([0, 20, 50, 120])('%i elections in use come before the vacant ones', async (count) => {
+  const node = withVacant(NAMES);
+  const used = NAMES.slice(0, count).map((name) => `z${name}`);
+  for (const name of used.toReversed()) node.campaign(name, 'a');
+  const elections = await allPages((from) => listElections({ ...node.query, from }));
+  expect(elections.map(({ name }) => name)).toEqual([...used, ...NAMES]);
+  expect((await listElections(node.query)).total).toBe(count + NAMES.length);
+});
+
+test('the first page looks at no more names if more are vacant', async () => {
+  const checksWith = async (count) => {
+    const node = withVacant(Array.from({ length: count }, (_, at) => `lock${at}`));
+    node.campaign('z', 'a');
+    let checks = 0;
+    const viewer = { may: () => (checks += 1) > 0 };
+    const { rows } = await listElections({ ...node.query, viewer });
+    return [rows[0].name, checks];
+  };
+  expect(await checksWith(3_000)).toEqual(await checksWith(100));
+});
+
+test('a user who may see only some elections gets no total', async () => {
+  const node = withVacant(NAMES);
+  const viewer = { may: ({ election }) => election === 'e1001' };
+  const page = await listElections({ ...node.query, viewer });
+  expect(page).toMatchObject({ rows: [{ name: 'e1001' }], total: undefined });
+});
+
 test('a scan yields to the event loop and continues after the map has changed', async () => {
   const { machine, campaign } = observed();
   for (const name of NAMES) campaign(name, 'a');

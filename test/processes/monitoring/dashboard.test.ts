@@ -1,3 +1,4 @@
+import { fileURLToPath } from 'node:url';
 import { connect } from '@raftd/client';
 import { findDatabaseProgram, startCluster, startPostgres } from '@raftd/scripts';
 import axe from 'axe-core';
@@ -5,10 +6,14 @@ import pg from 'pg';
 import { chromium, type Locator, type Page } from 'playwright-core';
 import { expect, test, type TestContext } from 'vitest';
 import { billingExample } from '../../src/billing/example.js';
+import { execute } from '../../src/execute.js';
 import { httpGet } from '../../src/http-get.js';
 import { startRaftctl } from '../../src/index.js';
 import { startPlayground } from '../../src/playground.js';
 import { requireProgram } from '../../src/require-program.js';
+import { sampleSize } from '../../suites/samples.js';
+
+const RAFTCTL = fileURLToPath(new URL('../../../packages/cli/bin/raftctl.js', import.meta.url));
 
 const HTML = '<img src=x onerror="alert(1)"> & #?/%';
 
@@ -200,6 +205,72 @@ test("no fencing charges twice, and a node's page reports a partition and a free
   }
   await see('Cluster health', 'Healthy');
   expect(await page.getByText('Playground').count()).toBe(0);
+});
+
+test('the first screen shows failing jobs and held elections, and a command repairs a job', {
+  timeout: 900_000,
+}, async (context) => {
+  const { page, errors, follow, see } = await open(context, {
+    viewport: { width: 1_440, height: 860 },
+  });
+  await using cluster = await startCluster({ nodes: 1 });
+  await using client = await connect(cluster.endpoints, { callTimeoutMs: 120_000 });
+  const ttlMs = 600_000;
+  const vacant = sampleSize(300, 100_000);
+  for (let start = 0; start < vacant; start += 100) {
+    const names = Array.from({ length: 100 }, (_, at) => `lock/${start + at}`);
+    await Promise.all(names.map((name) => client.lock(name).run({ ttlMs }, Date)));
+  }
+  for (let at = 0; at < 20; at += 1) await client.election(`mailer/${at}`).campaign({ ttlMs });
+  const awkward = `-bob's "daily" $report`;
+  const jobs = [awkward, ...Array.from({ length: 11 }, (_, at) => `sync/${at}`)];
+  let customer: { name: string };
+  for (const name of jobs) {
+    const options = { cron: '0 0 29 2 *', ttlMs, onError: Date };
+    client.schedule(name, options, () => customer.name).catch(Date);
+    await expect.poll(() => client.get(`schedule/${name}`)).toBeDefined();
+    await client.job(name).trigger();
+  }
+
+  await page.goto(`http://${cluster.address('n1')}/`);
+  await see('Cluster health', '12 jobs need attention');
+  const banner = page.getByRole('region', { name: 'Cluster health' });
+  await expect.poll(() => banner.innerText()).toMatch(/Failing jobs\s+12\s+Held elections\s+32 of/);
+  await see('Jobs that need attention', 'Show 7 more');
+  await see('Elections and locks', /50 of [\d,]{3,} shown/);
+  const holders = await page.locator('td[data-label=Holder]').allInnerTexts();
+  expect(holders.findIndex((text) => text.includes('vacant'))).toBe(32);
+  await review(page, 'crowded');
+
+  await follow(awkward);
+  await see('Runs', /at .*dashboard\.test\.ts:\d+/);
+  await review(page, 'commands');
+  await page.locator('.command').first().click();
+  const copied = await page.evaluate<string>('String(getSelection())');
+  customer = { name: 'Bob' };
+  const raftctl = `raftctl() { RAFTD_ENDPOINTS=${cluster.endpoints} node ${RAFTCTL} "$@"; }`;
+  await execute(cluster.directory, 'bash', '-c', `${raftctl}; ${copied}`);
+  await see('Cluster health', '11 jobs need attention');
+  expect(errors).toEqual([]);
+});
+
+test('workers with one name can be told apart, on the page and in raftctl', async (context) => {
+  const { page, see } = await open(context, {});
+  await using cluster = await startCluster({ nodes: 1 });
+  const raftctl = (...args: string[]) =>
+    execute(cluster.directory, 'node', RAFTCTL, '--endpoints', cluster.endpoints, ...args);
+  await using client = await connect(cluster.endpoints, { label: 'vm' });
+  const first = await client.election('e').campaign({ ttlMs: 600_000 });
+  const other = raftctl('elect', 'e', '--id', 'vm', '--', 'true');
+  await page.goto(`http://${cluster.address('n1')}/#election=e`);
+  const own = `vm #${first.holder.slice(0, 6)}`;
+  await see('e', own);
+  await first.resign();
+  await other;
+  await client.election('e').campaign({ ttlMs: 600_000 });
+  await see('Timeline', new RegExp(`(?!${own})vm #\\w{6} took over from ${own}`));
+  const names = (await raftctl('election', 'history', 'e')).match(/vm #\w{6}/g);
+  expect([names[0], names.at(-1), new Set(names).size]).toEqual([own, own, 2]);
 });
 
 const DAY_MS = 86_400_000;

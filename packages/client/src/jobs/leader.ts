@@ -1,3 +1,4 @@
+import { workerIdOf } from '../elections/campaign-id.js';
 import type { Leadership } from '../elections/leadership.js';
 import { retryDelayMs } from '../calls/back-off.js';
 import { type Ending, type Facts, howWorkEnds, isRequested } from '../base/endings.js';
@@ -294,13 +295,14 @@ class JobLeader {
 
   #start(tick: Unfinished, request: JobRequest | undefined, startedAtMs: number): RunStart {
     const { scheduledAtMs, attempt } = tick;
-    const { candidate: worker, token } = this.#leadership;
+    const { candidate: worker, holder, token } = this.#leadership;
     const { action = 'schedule', user, reason } = request ?? {};
     const cause = action as RunStart['cause'];
     return {
       scheduledAtMs,
       attempt,
       worker,
+      workerId: workerIdOf(holder),
       token: String(token),
       startedAtMs,
       cause,

@@ -149,17 +149,18 @@ function withoutOutcome(
   return found;
 }
 
-const failedRanges = ({ scheduled, triggered }: Outcomes): Range[] =>
-  [...scheduled, ...triggered].filter(({ failed }) => failed > 0);
+const failedRanges = ({ scheduled, triggered }: Outcomes, afterMs: number): Range[] =>
+  [...scheduled, ...triggered].filter(({ failed, toMs }) => failed > 0 && toMs > afterMs);
 
 /** The failed ticks, in the order of their ranges. */
-export function* failedTicks(outcomes: Outcomes, ticks: Ticks): Generator<number> {
-  for (const range of failedRanges(outcomes).sort((one, other) => one.fromMs - other.fromMs))
+export function* failedTicks(outcomes: Outcomes, ticks: Ticks, clearedMs = -1): Generator<number> {
+  const ranges = failedRanges(outcomes, clearedMs);
+  for (const range of ranges.sort((one, other) => one.fromMs - other.fromMs))
     yield* failedIn(range, ticks);
 }
 
 export function unrepairedOf(outcomes: Outcomes, clearedMs = -1): Unrepaired {
-  const ranges = failedRanges(outcomes).filter(({ toMs }) => toMs > clearedMs);
+  const ranges = failedRanges(outcomes, clearedMs);
   const ticks = ranges.reduce((sum, { failed }) => sum + failed, 0);
   return { ticks, lastMs: ticks > 0 ? Math.max(...ranges.map(({ toMs }) => toMs)) : undefined };
 }

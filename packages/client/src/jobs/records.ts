@@ -54,6 +54,8 @@ export interface RunStart {
   /** 0 for a tick that was skipped before any attempt. */
   readonly attempt: number;
   readonly worker: string;
+  /** Tells apart the processes that have one name. The ids of their campaigns start with it. */
+  readonly workerId?: string | undefined;
   /** The fencing token in decimal. */
   readonly token: string;
   readonly startedAtMs: number;
@@ -205,6 +207,7 @@ const START = {
   scheduledAtMs: isTime,
   attempt: isCount,
   worker: isText,
+  workerId: optional(isText),
   token: isText,
   startedAtMs: isTime,
   cause: oneOf('schedule', 'trigger', 'retry', 'backfill'),

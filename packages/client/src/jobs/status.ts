@@ -1,3 +1,4 @@
+import { jobCommand } from './command-line.js';
 import { zoneProblem } from './cron-expression.js';
 import { dateText, dayOf, tickText } from './dates.js';
 import {
@@ -165,10 +166,10 @@ export function nameTakenText(leader: string): string {
 }
 
 export function missingText(name: string, dates: readonly string[]): string {
-  const date = dates.length === 1 ? dates[0] : 'DATE';
+  const date = (dates.length === 1 && dates[0]) || 'DATE';
   return (
     `the schedule has no tick on ${dates.join(', ')}, because it or the clocks changed; run ` +
-    `"raftctl job retry ${name} ${date}", or "raftctl job skip ${name} ${date}" if it is not ` +
+    `"${jobCommand('retry', name, date)}", or "${jobCommand('skip', name, date)}" if it is not ` +
     'needed or another run has done its work'
   );
 }

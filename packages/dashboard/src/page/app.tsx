@@ -1,6 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { ClusterView } from '../api.js';
+import type { ClusterView, JobPage } from '../api.js';
 import { Activity, RecentActivity } from './activity.js';
 import { Health, Nodes } from './cluster.js';
 import { Election, Elections } from './elections.js';
@@ -17,6 +17,7 @@ export function App({ aside }: { aside?: ComponentChildren }): VNode {
   const [[view, item] = ['overview', '']] = new URLSearchParams(hash.slice(1));
   const tab = view in VIEWS ? view : view === 'job' ? 'jobs' : 'overview';
   const cluster = useLive<ClusterView>('cluster');
+  const problems = useLive<JobPage>('jobs', { problems: 'true' }).data;
   useEffect(() => {
     addEventListener('keydown', focusSearch);
     return () => removeEventListener('keydown', focusSearch);
@@ -42,8 +43,8 @@ export function App({ aside }: { aside?: ComponentChildren }): VNode {
       </header>
       <div class="layout">
         <main tabIndex={-1}>
-          <Health live={cluster} />
-          <View key={hash} view={view} item={item} cluster={cluster.data} />
+          <Health live={cluster} problems={problems} />
+          <View key={hash} view={view} item={item} cluster={cluster.data} problems={problems} />
         </main>
         {aside}
       </div>
@@ -51,8 +52,13 @@ export function App({ aside }: { aside?: ComponentChildren }): VNode {
   );
 }
 
-function View(props: { view: string; item: string; cluster: ClusterView | undefined }): VNode {
-  const { view, item, cluster } = props;
+function View(props: {
+  view: string;
+  item: string;
+  cluster: ClusterView | undefined;
+  problems: JobPage | undefined;
+}): VNode {
+  const { view, item, cluster, problems } = props;
   if (view === 'election' && item !== '') return <Election name={item} />;
   if (view === 'activity') return <Activity />;
   if (view === 'job' && item !== '') return <Job name={item} />;
@@ -60,7 +66,7 @@ function View(props: { view: string; item: string; cluster: ClusterView | undefi
   if (view === 'keys') return item === '' ? <Keys /> : <Key id={item} />;
   return (
     <>
-      <JobProblems />
+      {problems && <JobProblems page={problems} />}
       {cluster && <Nodes nodes={cluster.nodes} />}
       <Elections />
       <RecentActivity />

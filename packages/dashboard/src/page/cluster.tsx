@@ -1,12 +1,12 @@
 import type { VNode } from 'preact';
-import type { ClusterView, NodeRow } from '../api.js';
+import type { ClusterView, JobPage, NodeRow } from '../api.js';
 import { count, size, time } from './format.js';
 import type { Live } from './live.js';
 import { Badge, Facts, type Tone } from './parts.js';
 
 type Summary = readonly [tone: Tone, title: string, text: string];
 
-function summarize({ data, error, atMs = 0 }: Live<ClusterView>): Summary {
+function summarize({ data, error, atMs = 0 }: Live<ClusterView>, jobs: number): Summary {
   if (data === undefined) return error ? ['bad', 'No data', error] : ['plain', 'Connecting', ''];
   if (error) return ['bad', 'Stale data', `Last updated at ${time(atMs)}: ${error}.`];
   const { node, failureTolerance: spare } = data;
@@ -15,6 +15,9 @@ function summarize({ data, error, atMs = 0 }: Live<ClusterView>): Summary {
       ? 'One more node failure stops the cluster.'
       : `The cluster tolerates ${spare} node ${spare === 1 ? 'failure' : 'failures'}.`;
   const stale = 'The data below may be stale.';
+  const attention = `${count(jobs)} ${jobs === 1 ? 'job needs' : 'jobs need'} attention`;
+  if (data.health === 'healthy' && jobs > 0)
+    return ['warn', attention, `All nodes are healthy. ${tolerance}`];
   const summaries: Record<ClusterView['health'], Summary> = {
     healthy: ['good', 'Healthy', `All nodes are up. ${tolerance}`],
     degraded: ['warn', 'Degraded', `Not all nodes are up. ${tolerance}`],
@@ -26,8 +29,9 @@ function summarize({ data, error, atMs = 0 }: Live<ClusterView>): Summary {
   return summaries[data.health];
 }
 
-export function Health({ live }: { live: Live<ClusterView> }): VNode {
-  const [tone, title, text] = summarize(live);
+export function Health(props: { live: Live<ClusterView>; problems: JobPage | undefined }): VNode {
+  const { live, problems } = props;
+  const [tone, title, text] = summarize(live, problems?.total ?? 0);
   const { data } = live;
   const others = tone === 'bad' ? (data?.nodes.filter(({ id }) => id !== data.node) ?? []) : [];
   return (
@@ -46,7 +50,12 @@ export function Health({ live }: { live: Live<ClusterView> }): VNode {
       {data && (
         <Facts
           of={{
-            Elections: count(data.elections),
+            'Failing jobs': problems && count(problems.failing ?? 0),
+            'Held elections': (
+              <>
+                {count(data.heldElections)} <small>of {count(data.elections)}</small>
+              </>
+            ),
             Leases: count(data.leases),
             Keys: count(data.keys),
             Quota: quota(data),

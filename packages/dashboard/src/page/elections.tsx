@@ -91,6 +91,11 @@ export function Election({ name }: { name: string }): VNode {
               {election.holderCount > 0 && (
                 <Table rows={election.holders} columns={HOLDERS} keyOf={({ token }) => token} />
               )}
+              {election.holderCount > election.holders.length && (
+                <footer class="muted">
+                  And {count(election.holderCount - election.holders.length)} more holders
+                </footer>
+              )}
             </>
           )}
         </Loaded>

@@ -64,6 +64,7 @@ export function HolderChart({ events }: { events: readonly ActivityEvent[] }): V
             </div>
           </div>
         ))}
+      {names.length > ROWS_MAX && <p class="muted">And {names.length - ROWS_MAX} more holders</p>}
       <p class="axis muted">
         <Time atMs={firstMs} />
         <Time atMs={lastMs} />

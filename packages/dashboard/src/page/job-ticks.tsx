@@ -66,13 +66,28 @@ export function TickCalendar({ job }: { job: JobDetail }): VNode {
           {missing.toReversed().join(' ')}
         </p>
       )}
+      <Commands lines={job.missingCommands} />
       {failedTicks.length > 0 && (
         <p class="notice bad">
           To retry or skip: {failedTicks.join(' ')}
           {older > 0 && ` and ${count(older)} more`}
         </p>
       )}
+      <Commands lines={job.failedCommands} />
     </Card>
+  );
+}
+
+/** A click selects a whole command. */
+function Commands({ lines }: { lines: readonly string[] }): VNode {
+  return (
+    <>
+      {lines.map((line) => (
+        <pre key={line} class="command">
+          {line}
+        </pre>
+      ))}
+    </>
   );
 }
 

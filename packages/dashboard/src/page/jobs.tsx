@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import type { JobDetail, JobEntry, JobRow, JobRun, JobStatus, Page } from '../api.js';
+import type { JobDetail, JobEntry, JobPage, JobRow, JobRun, JobStatus } from '../api.js';
 import { count, duration, link, zoneClock } from './format.js';
 import { TickCalendar } from './job-ticks.js';
 import { type Columns, SearchableTable } from './list.js';
@@ -61,11 +61,13 @@ function strip({ recent, timezone }: JobRow): VNode | undefined {
 }
 
 const JOBS: Columns<JobRow> = {
-  Job: ({ name, description, warning, missingDates }) => (
+  Job: ({ name, description, state, warning, missingDates }) => (
     <>
       <a href={link('job', name)}>{name}</a>
       <small class="line">{description ?? 'Schedule not stored yet'}</small>
-      {warning && <Badge tone="warn">ambiguous zone</Badge>}
+      {warning && (
+        <Badge tone="warn">{state === 'finished' ? 'see warning' : 'ambiguous zone'}</Badge>
+      )}
       {missingDates.length > 0 && <Badge tone="warn">missing date</Badge>}
     </>
   ),
@@ -98,10 +100,11 @@ export function Jobs({ problemsOnly }: { problemsOnly: boolean }): VNode {
 }
 
 /** The first jobs that are failing or not running. Shows nothing if there are none. */
-export function JobProblems(): VNode | null {
-  const { rows = [] } = useLive<Page<JobRow>>('jobs', { problems: 'true' }).data ?? {};
+export function JobProblems({ page: { rows, total = 0 } }: { page: JobPage }): VNode | null {
   if (rows.length === 0) return null;
-  const all = rows.length > PROBLEMS_SHOWN && <a href={link('jobs', 'problems')}>Show all</a>;
+  const all = total > PROBLEMS_SHOWN && (
+    <a href={link('jobs', 'problems')}>Show {count(total - PROBLEMS_SHOWN)} more</a>
+  );
   return (
     <Card title="Jobs that need attention" tools={all}>
       <ul class="runs">
@@ -197,7 +200,7 @@ function Entry({ entry, zone }: { entry: JobEntry; zone: string | undefined }): 
     );
   }
   const { result, attempt, worker, cause, user, reason, startedAtMs, endedAtMs, error } = entry;
-  const { skippedFromMs, exitCode } = entry;
+  const { skippedFromMs, exitCode, frame } = entry;
   const facts = join(
     attempt > 0 && `Attempt ${attempt}`,
     `${attempt > 0 ? 'started' : 'Skipped at'} ${time(startedAtMs)}`,
@@ -220,7 +223,12 @@ function Entry({ entry, zone }: { entry: JobEntry; zone: string | undefined }): 
       <p class="detail muted">
         {facts}, token <Token value={entry.token} />
       </p>
-      {error !== undefined && <pre class={`detail ${TONES[result]}`}>{error}</pre>}
+      {error !== undefined && (
+        <pre class={`detail ${TONES[result]}`}>
+          {error}
+          {frame && `\n    at ${frame}`}
+        </pre>
+      )}
     </li>
   );
 }

@@ -1,6 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Page } from '../api.js';
+import { count } from './format.js';
 import { useLive } from './live.js';
 import { Card, Loaded } from './parts.js';
 
@@ -55,12 +56,15 @@ export function Paged<Row>(props: {
   const go = (to: readonly string[]) => () => setPosition({ query, starts: [...new Set(to)] });
   return (
     <Loaded live={live}>
-      {({ rows, next }) => (
+      {({ rows, next, total }) => (
         <>
           {rows.length === 0 ? <p class="empty">{props.empty}</p> : props.children(rows)}
           {(next ?? from) !== undefined && (
             <footer>
-              <span class="muted">Page {starts.length + 1}</span>
+              <span class="muted">
+                Page {starts.length + 1}
+                {total !== undefined && `, ${count(rows.length)} of ${count(total)} shown`}
+              </span>
               <button type="button" disabled={!from} onClick={go(starts.slice(0, -1))}>
                 Previous
               </button>

@@ -1,8 +1,10 @@
+import { workerIdOf } from '@raftd/client/job-records';
 import type { HandOver, PastLeader, State } from '@raftd/coordinator';
 import type { ActivityEvent, Page } from '@raftd/dashboard';
 import { inSlices } from '../scan.js';
 import type { Sources } from '../sources.js';
 import { mayObserve } from '../viewer.js';
+import { withNames } from './elections.js';
 import { type ListQuery, PAGE_ROWS } from './list-query.js';
 
 export interface ActivityQuery extends ListQuery {
@@ -43,7 +45,19 @@ export async function listActivity(
   const nextMs = events[end]?.atMs;
   const shownAtNextMs = events.slice(0, end).filter(({ atMs }) => atMs === nextMs).length;
   const next = nextMs === undefined ? undefined : `${nextMs}-${shownAtNextMs}`;
-  return { rows: events.slice(skip, end), next };
+  return { rows: withWorkerIds(events.slice(skip, end)), next };
+}
+
+function withWorkerIds(events: readonly ActivityEvent[]): readonly ActivityEvent[] {
+  const sides = events.flatMap((it) => (it.type === 'holder' ? [it.from, it.to] : []));
+  const holders = sides.filter((it) => it !== undefined);
+  const named = withNames(holders);
+  return events.map((event) => {
+    if (event.type === 'holder')
+      return { ...event, from: event.from && named(event.from), to: event.to && named(event.to) };
+    const writer = event.type === 'refused' && holders.find(({ token }) => token === event.token);
+    return writer ? { ...event, candidate: named(writer).candidate } : event;
+  });
 }
 
 type History = Iterator<HandOver | undefined, undefined>;
@@ -72,6 +86,10 @@ function electionHistory(state: State, election: string): History {
 function eventOf(change: HandOver): ActivityEvent {
   const { election, from, to, cause, reason, user, atWallMs: atMs } = change;
   const shown = (holder: PastLeader | undefined) =>
-    holder && { candidate: holder.candidate, token: String(holder.token) };
+    holder && {
+      candidate: holder.candidate,
+      workerId: workerIdOf(holder.holder),
+      token: String(holder.token),
+    };
   return { type: 'holder', atMs, election, from: shown(from), to: shown(to), cause, reason, user };
 }

@@ -3,6 +3,7 @@ import type { MemberAddress, NodeStatus } from '@raftd/protocol';
 import type { Caller } from '@raftd/transport';
 import { failureTolerance } from '../metrics/raft-observer.js';
 import type { Sources } from '../sources.js';
+import { electionsInUse } from './elections.js';
 
 const PEER_TIMEOUT_MS = 1_000;
 const REUSE_MS = 500;
@@ -27,6 +28,7 @@ export class ClusterViews {
 
   async #collect(dial: Dial): Promise<ClusterView> {
     const { server, consensus, machine, clusterName } = this.#sources;
+    const inUse = await electionsInUse(machine.state);
     const own = server.status();
     const statuses = await Promise.all(
       own.members.map(async (member) =>
@@ -60,6 +62,7 @@ export class ClusterViews {
       failureTolerance: Math.max(0, tolerance ?? 0),
       nodes,
       elections: machine.state.elections.size,
+      heldElections: inUse.filter(({ grants }) => grants.size > 0).length,
       leases: machine.state.leases.size,
       keys: machine.state.keys.size,
       quotaUsedBytes: own.quotaUsedBytes,

@@ -1,27 +1,96 @@
+import { workerIdOf, workerNames } from '@raftd/client/job-records';
 import type { Election, LeaderRecord, State } from '@raftd/coordinator';
 import type { ElectionDetail, ElectionRow, Holder, Page } from '@raftd/dashboard';
-import { scan } from '../scan.js';
+import { inSlices, scan } from '../scan.js';
 import { mayObserve } from '../viewer.js';
 import { type ListQuery, PAGE_ROWS } from './list-query.js';
 
+/** A page that starts among the vacant elections has this before the name in its `from`. */
+const VACANT = 'vacant:';
+const IN_USE = 'used:';
+
+const isInUse = ({ grants, queue }: Election): boolean => grants.size + queue.size > 0;
+
+/** The elections with a holder or candidate. Their leases lead to them, past all vacant names. */
+export async function electionsInUse(state: State): Promise<readonly Election[]> {
+  const found = new Set<Election | undefined>();
+  const names = (function* () {
+    for (const { campaigns } of state.leases.values()) yield* [...campaigns.values(), undefined];
+  })();
+  await inSlices(() => {
+    const { done, value: name } = names.next();
+    if (name !== undefined) found.add(state.elections.get(name));
+    return done !== true;
+  });
+  return [...found].filter((it) => it !== undefined).filter(isInUse);
+}
+
 /**
  * Lists the elections whose name or oldest holder's name contains the search text, ignoring case.
+ * Those in use come before the vacant ones.
  */
-export function listElections(query: ListQuery): Promise<Page<ElectionRow>> {
+export async function listElections(query: ListQuery): Promise<Page<ElectionRow>> {
   const { state, viewer, from } = query;
   const search = query.search.toLowerCase();
   const matches = (text = ''): boolean => text.toLowerCase().includes(search);
-  return scan(state.electionNames, { prefix: '', from, limit: PAGE_ROWS }, (election) => {
-    const isMatch = matches(election.name) || matches(oldestHolder(election));
-    return isMatch && mayObserve(viewer, election.name) ? electionRow(state, election) : undefined;
+  const isShown = (it: Election): boolean =>
+    (matches(it.name) || matches(oldestHolder(it))) && mayObserve(viewer, it.name);
+  const isPastUsed = from.startsWith(VACANT);
+  const firstName = from.slice((isPastUsed ? VACANT : IN_USE).length);
+  const used = isPastUsed ? [] : await firstByName(await electionsInUse(state), firstName, isShown);
+  const total = search === '' && mayObserve(viewer, '') ? state.elections.size : undefined;
+  const pageOf = (elections: readonly Election[], next: string | undefined): Page<ElectionRow> => {
+    const rows = elections.map((it) => electionRow(state, it));
+    const holders = withNames(rows.flatMap((row) => row.holders));
+    return { rows: rows.map((it) => ({ ...it, holders: it.holders.map(holders) })), next, total };
+  };
+  const after = used[PAGE_ROWS];
+  if (after !== undefined) return pageOf(used.slice(0, PAGE_ROWS), IN_USE + after.name);
+  const range = { prefix: '', from: isPastUsed ? firstName : '', limit: PAGE_ROWS - used.length };
+  const vacant = await scan(state.electionNames, range, (it) =>
+    !isInUse(it) && !used.includes(it) && isShown(it) ? it : undefined,
+  );
+  return pageOf([...used, ...vacant.rows], vacant.next && VACANT + vacant.next);
+}
+
+/** One more than a page. Sorting all of them could stall the node. */
+async function firstByName(
+  elections: readonly Election[],
+  from: string,
+  isShown: (election: Election) => boolean,
+): Promise<readonly Election[]> {
+  const sorted: Election[] = [];
+  const left = elections.values();
+  await inSlices(() => {
+    const { value: it } = left.next();
+    if (it === undefined) return false;
+    const isTooLate = it.name > (sorted[PAGE_ROWS]?.name ?? it.name);
+    if (it.name < from || isTooLate || !isShown(it)) return true;
+    sorted.splice(sorted.findLastIndex(({ name }) => name < it.name) + 1, 0, it);
+    sorted.splice(PAGE_ROWS + 1);
+    return true;
   });
+  return sorted;
 }
 
 export function electionDetail({ state, viewer }: ListQuery, name: string): ElectionDetail | null {
   const election = state.elections.get(name);
   if (election === undefined || !mayObserve(viewer, name)) return null;
-  const queue = first(election.queue.values(), PAGE_ROWS).map(({ candidate }) => candidate);
-  return { ...electionRow(state, election, PAGE_ROWS), queue };
+  const row = electionRow(state, election, PAGE_ROWS);
+  const waiting = first(election.queue.values(), PAGE_ROWS).map(({ candidate, campaignId }) => {
+    return { candidate, workerId: workerIdOf(campaignId) };
+  });
+  const named = withNames([...row.holders, ...waiting]);
+  const queue = waiting.map((it) => named(it).candidate);
+  return { ...row, holders: row.holders.map(named), queue };
+}
+
+type Worker = Pick<Holder, 'candidate' | 'workerId'>;
+
+/** Returns a function that adds its id to the name of a worker that shares it. */
+export function withNames(all: readonly Worker[]): <It extends Worker>(worker: It) => It {
+  const nameOf = workerNames(all.map(({ candidate, workerId }) => [candidate, workerId]));
+  return (it) => ({ ...it, candidate: nameOf(it.candidate, it.workerId) });
 }
 
 export function electionRow(state: State, election: Election, holdersMax = 1): ElectionRow {
@@ -44,7 +113,8 @@ function holderOf(state: State, leader: LeaderRecord): Holder {
   const { ttlMs = 0, expiresAtMs = 0 } = state.leases.get(leader.lease) ?? {};
   const { candidate, token, grantedAtWallMs: sinceMs, ending } = leader;
   const remainingMs = Math.max(0, expiresAtMs - state.clusterTimeMs);
-  return { candidate, token: String(token), sinceMs, ttlMs, remainingMs, ending };
+  const workerId = workerIdOf(leader.holder);
+  return { candidate, workerId, token: String(token), sinceMs, ttlMs, remainingMs, ending };
 }
 
 function first<T>(items: Iterable<T>, count: number): T[] {

@@ -3,14 +3,16 @@ import {
   fullHistory,
   HISTORY_SIZE,
   type JobElection,
+  jobCommand,
   jobStatus,
   JobView,
   parseRequest,
   recordKey,
   requestPrefix,
   type StoredKeys,
+  workerNames,
 } from '@raftd/client/job-records';
-import type { JobDetail, JobRow, Page } from '@raftd/dashboard';
+import type { JobDetail, JobPage, JobRow } from '@raftd/dashboard';
 import {
   jobElection,
   scanJobs,
@@ -31,19 +33,23 @@ const TICKS_SHOWN = 120;
 const FAILED_TICKS_SHOWN = 10;
 
 /** Lists the jobs whose name contains the search text, ignoring case. */
-export async function listJobs(query: ListQuery, problemsOnly = false): Promise<Page<JobRow>> {
+export async function listJobs(query: ListQuery, problemsOnly = false): Promise<JobPage> {
   const { state, viewer, from } = query;
   const search = query.search.toLowerCase();
   const nowMs = Date.now();
-  const found = await scanJobs(state, { from: keyOf(from), limit: PAGE_ROWS }, (job) => {
+  let failing = 0;
+  const found = await scanJobs(state, { from: '', limit: Number.POSITIVE_INFINITY }, (job) => {
     const { name, key, record } = job;
     if (!name.toLowerCase().includes(search) || !viewer.may({ type: 'get', key })) return undefined;
     if (!problemsOnly) return job;
-    const { problem, missingDates } = jobStatus(name, record, electionOf(query, name), nowMs);
-    return problem === undefined && missingDates.length === 0 ? undefined : job;
+    const status = jobStatus(name, record, electionOf(query, name), nowMs);
+    failing += Number(status.failing);
+    return status.problem === undefined && status.missingDates.length === 0 ? undefined : job;
   });
+  const firstKey = keyOf(from);
+  const left = found.rows.filter(({ key }) => key >= firstKey);
   const rows: JobRow[] = [];
-  for (const job of found.rows) {
+  for (const job of left.slice(0, PAGE_ROWS)) {
     const requests = await requestsOf(query, job.name);
     if (rows.length % 10 === 0 || requests.length > 0) await nextSlice();
     const status = jobStatus(job.name, job.record, electionOf(query, job.name), nowMs, requests);
@@ -53,7 +59,13 @@ export async function listJobs(query: ListQuery, problemsOnly = false): Promise<
     const recent = runs.map(({ id, scheduledAtMs, result }) => ({ id, scheduledAtMs, result }));
     rows.push({ ...status, recent });
   }
-  return { rows, next: found.next && idOf(found.next) };
+  const next = left[PAGE_ROWS]?.key;
+  return {
+    rows,
+    next: next && idOf(next),
+    total: found.rows.length,
+    ...(problemsOnly && { failing }),
+  };
 }
 
 export async function jobDetail(query: ListQuery, name: string): Promise<JobDetail | null> {
@@ -67,16 +79,29 @@ export async function jobDetail(query: ListQuery, name: string): Promise<JobDeta
   const keys = { ...storedKeys(state, job), requests };
   const view = new JobView(name, keys, electionOf(query, name), Date.now());
   const { record, election, outcomes, timeline } = view;
-  const failedTicksMs = await firstOf(failedTicks(outcomes, timeline), FAILED_TICKS_SHOWN);
+  const unrepaired = failedTicks(outcomes, timeline, record.clearedMs);
+  const failedTicksMs = await firstOf(unrepaired, FAILED_TICKS_SHOWN);
+  const failed = failedTicksMs.map((tickMs) => timeline.text(tickMs));
+  const ticks = await firstOf(view.ticks(), TICKS_SHOWN);
+  const missing = ticks.findLast(({ outcome }) => outcome === 'missing')?.date;
+  const commandsFor = (what: string | undefined): readonly string[] =>
+    what === undefined ? [] : ['retry', 'skip'].map((action) => jobCommand(action, name, what));
+  const history = fullHistory(keys.history, record, election).slice(0, HISTORY_SIZE);
+  const runs = history.filter((entry) => entry.type === 'run');
+  const nameOf = workerNames(runs.map(({ worker, workerId }) => [worker, workerId]));
   return {
     ...view.status(),
-    history: fullHistory(keys.history, record, election).slice(0, HISTORY_SIZE),
+    history: history.map((it) =>
+      it.type === 'run' ? { ...it, worker: nameOf(it.worker, it.workerId) } : it,
+    ),
     requests: view.requests.map(({ id, action, user, reason, ticksMs }) => {
       return { id, action, user, reason, ticks: ticksMs.length, firstTickMs: ticksMs[0] ?? 0 };
     }),
-    ticks: await firstOf(view.ticks(), TICKS_SHOWN),
+    ticks,
     failedTicksMs,
-    failedTicks: failedTicksMs.map((tickMs) => timeline.text(tickMs)),
+    failedTicks: failed,
+    failedCommands: commandsFor(failed.length > 1 ? '--all-failed' : failed[0]),
+    missingCommands: commandsFor(missing),
   };
 }
 

@@ -19,7 +19,8 @@ export async function listKeys(query: ListQuery): Promise<Page<KeyRow>> {
   const { rows, next } = await scan(state.keys, range, (record) =>
     viewer.may({ type: 'get', key: record.key }) ? keyRow(query, record, PREVIEW_BYTES) : undefined,
   );
-  return { rows, next: next && idOf(next) };
+  const seesAll = search === '' && viewer.may({ type: 'get', key: '' as ByteString });
+  return { rows, next: next && idOf(next), total: seesAll ? state.keys.size : undefined };
 }
 
 export function keyDetail(query: ListQuery, id: string): KeyRow | null {

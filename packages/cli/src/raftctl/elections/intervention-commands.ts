@@ -1,3 +1,4 @@
+import { workerIdOf, workerNames } from '@raftd/client/internal';
 import type { HandOver, PastLeader } from '@raftd/protocol';
 import { type Command, InvalidArgumentError } from 'commander';
 
@@ -122,15 +123,17 @@ function history(name: string, limit: number, globals: GlobalOptions): Promise<v
     if (found === undefined) {
       throw new ExitError(EXIT.notFound, `election '${name}' does not exist`);
     }
-    await output.rows(jsonHistory(found), HEADINGS, found.handOvers.map(rowOf));
+    await output.rows(jsonHistory(found), HEADINGS, rowsOf(found.handOvers));
   });
 }
 
-function rowOf({ from, to, cause, reason, user, atWallMs }: HandOver): string[] {
-  const why = user === undefined ? cause : `${cause} by ${user}`;
-  return [new Date(atWallMs).toISOString(), sideOf(from), sideOf(to), why, reason];
-}
-
-function sideOf(leader: PastLeader | undefined): string {
-  return leader === undefined ? '-' : `${leader.candidate} (${leader.token})`;
+function rowsOf(handOvers: readonly HandOver[]): string[][] {
+  const leaders = handOvers.flatMap(({ from, to }) => [from, to]).filter((it) => it !== undefined);
+  const nameOf = workerNames(leaders.map((it) => [it.candidate, workerIdOf(it.holder)]));
+  const sideOf = (it: PastLeader | undefined): string =>
+    it === undefined ? '-' : `${nameOf(it.candidate, workerIdOf(it.holder))} (${it.token})`;
+  return handOvers.map(({ from, to, cause, reason, user, atWallMs }) => {
+    const why = user === undefined ? cause : `${cause} by ${user}`;
+    return [new Date(atWallMs).toISOString(), sideOf(from), sideOf(to), why, reason];
+  });
 }

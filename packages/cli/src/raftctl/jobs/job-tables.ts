@@ -7,7 +7,7 @@ import type {
   JobStatus,
   JobTick,
 } from '@raftd/client';
-import { missingText, tickText, type Zones } from '@raftd/client/internal';
+import { missingText, tickText, workerNames, type Zones } from '@raftd/client/internal';
 
 import type { Cell, Table } from '../output/table.js';
 
@@ -116,6 +116,8 @@ export function dryRunTable(requested: JobRequested, zones: Zones): Table {
 }
 
 export function historyTable(entries: readonly JobHistoryEntry[], zones: Zones): Table {
+  const runs = entries.filter((entry) => entry.type === 'run');
+  const nameOf = workerNames(runs.map(({ worker, workerId }) => [worker, workerId]));
   return {
     headings: ['TICK', 'ATTEMPT', 'RESULT', 'STARTED', 'TOOK', 'WORKER', 'TOKEN', 'DETAIL'],
     rows: entries.map((entry) => {
@@ -134,18 +136,21 @@ export function historyTable(entries: readonly JobHistoryEntry[], zones: Zones):
       const { scheduledAtMs, attempt, result, startedAtMs, endedAtMs, token } = entry;
       const took = endedAtMs && `${((endedAtMs - startedAtMs) / 1_000).toFixed(1)}s`;
       const [tick, started] = [tickText(zones, scheduledAtMs), tickText(zones, startedAtMs)];
-      return [tick, attempt, result, started, took, worker, token, detailOf(entry, zones)];
+      const name = nameOf(worker, entry.workerId);
+      return [tick, attempt, result, started, took, name, token, detailOf(entry, zones)];
     }),
   };
 }
 
-function detailOf({ cause, user, reason, error, skippedFromMs }: JobRun, zones: Zones): Cell {
+function detailOf(run: JobRun, zones: Zones): Cell {
+  const { cause, user, reason, error, frame, skippedFromMs } = run;
   const parts = [
     cause === 'schedule' ? undefined : cause,
     user && `by ${user}`,
     skippedFromMs && `all ticks from ${tickText(zones, skippedFromMs)}`,
     reason,
     error,
+    frame && `at ${frame}`,
   ];
   return parts.filter(Boolean).join('; ') || undefined;
 }

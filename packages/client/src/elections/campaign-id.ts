@@ -1,0 +1,29 @@
+// Workers on one host have the same default name. The ids of a process's campaigns start alike, so
+// that operators can tell such workers apart.
+
+import type { CampaignId } from '@raftd/protocol';
+import type { ClientPorts } from '../base/ports.js';
+
+const PROCESS_CHARS = 6;
+
+const byProcess = new WeakMap<object, string>();
+
+export function newCampaignId(ports: Pick<ClientPorts, 'process' | 'randomId'>): CampaignId {
+  const id = ports.randomId();
+  if (ports.process === undefined) return id as CampaignId;
+  if (!byProcess.has(ports.process)) byProcess.set(ports.process, workerIdOf(id));
+  return `${byProcess.get(ports.process)}${id.slice(PROCESS_CHARS)}` as CampaignId;
+}
+
+export function workerIdOf(campaignId: string): string {
+  return campaignId.slice(0, PROCESS_CHARS);
+}
+
+/** Returns a function that names a worker, with its id if another of `all` has the same name. */
+export function workerNames(
+  all: Iterable<readonly [name: string, id: string | undefined]>,
+): (name: string, id: string | undefined) => string {
+  const ids = new Map<string, Set<string | undefined>>();
+  for (const [name, id] of all) ids.set(name, (ids.get(name) ?? new Set()).add(id));
+  return (name, id) => (id && (ids.get(name)?.size ?? 0) > 1 ? `${name} #${id}` : name);
+}
