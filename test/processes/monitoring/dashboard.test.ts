@@ -224,10 +224,10 @@ test('the first screen shows failing jobs and held elections, and a command repa
   for (let at = 0; at < 20; at += 1) await client.election(`mailer/${at}`).campaign({ ttlMs });
   const awkward = `-bob's "daily" $report`;
   const jobs = [awkward, ...Array.from({ length: 11 }, (_, at) => `sync/${at}`)];
-  let customer: { name: string };
+  const customers = [];
   for (const name of jobs) {
     const options = { cron: '0 0 29 2 *', ttlMs, onError: Date };
-    client.schedule(name, options, () => customer.name).catch(Date);
+    client.schedule(name, options, () => customers[0].name).catch(Date);
     await expect.poll(() => client.get(`schedule/${name}`)).toBeDefined();
     await client.job(name).trigger();
   }
@@ -247,7 +247,7 @@ test('the first screen shows failing jobs and held elections, and a command repa
   await review(page, 'commands');
   await page.locator('.command').first().click();
   const copied = await page.evaluate<string>('String(getSelection())');
-  customer = { name: 'Bob' };
+  customers.push({ name: 'Bob' });
   const raftctl = `raftctl() { RAFTD_ENDPOINTS=${cluster.endpoints} node ${RAFTCTL} "$@"; }`;
   await execute(cluster.directory, 'bash', '-c', `${raftctl}; ${copied}`);
   await see('Cluster health', '11 jobs need attention');

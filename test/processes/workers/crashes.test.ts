@@ -1,4 +1,4 @@
-// Which ends of a worker count as crashes, under the listeners and process managers of real services.
+// Which ends of a worker count as crashes, under real error listeners and process managers.
 
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -130,7 +130,7 @@ describe('a deployment is no crash', () => {
   )('%s, with %s', async ([kind, , listeners, action]) => {
     const name = newName();
     const election = name + KINDS[kind][1];
-    for (const _ of [1, 2]) {
+    for (let round = 0; round < 2; round += 1) {
       await runWorker(listeners + working(kind, action), { name });
       await expectFree(election);
     }
@@ -151,7 +151,8 @@ describe('a deployment is no crash', () => {
       const options = { cron: '0 0 29 2 *', ttlMs, maxCrashes: 4 };
       for (const job of [name, name + 'b']) {
         const onNotice = ({ event }) => event === 'job_isolated' && exit(9);
-        client.schedule(job, { ...options, onNotice }, () => (++started === 2 && ${SIGTERM}, forever));
+        const untilDeployed = () => (++started === 2 && ${SIGTERM}, forever);
+        client.schedule(job, { ...options, onNotice }, untilDeployed);
       }`;
     const first = runWorker(source, { name });
     for (const job of [name, `${name}b`]) {
@@ -159,7 +160,8 @@ describe('a deployment is no crash', () => {
       await shared.client.job(job).trigger();
     }
     expect((await first).code).toBe(0);
-    for (const _ of [2, 3, 4]) expect((await runWorker(source, { name })).code).toBe(0);
+    for (let round = 0; round < 3; round += 1)
+      expect((await runWorker(source, { name })).code).toBe(0);
     startWorker(source, { name });
     await expect.poll(() => resultsOf(name)).toEqual([...Array(3).fill('interrupted'), 'failed']);
   });

@@ -100,12 +100,7 @@ export async function run(
         await pauseAfterError(core, election, failures++, signal);
         continue;
       }
-      if (end.next === 'warn') {
-        const what = `the body of "${election}" was blocked or interrupted; campaigning again`;
-        const event = end.body === 'blocked' ? 'guarded_work_retry' : 'unhandled_error';
-        core.ports.log.warn({ event, err: error, election }, what);
-        warnOfError(core.ports.clock, what, error);
-      }
+      if (end.next === 'warn') warnOfRetry(core, election, error, end.body === 'blocked');
       shortLived = lastedMs < grant.lease.ttlMs ? shortLived + 1 : 0;
       // Back off only after two or more leaderships in a row that each lasted less than the TTL.
       if (shortLived < 2) continue;
@@ -144,6 +139,18 @@ async function pauseAfterError(
   const message = `the body of "${election}" failed; campaigning again in ${seconds} s`;
   ports.log.info({ event: 'campaign_delayed', election, delayMs }, message);
   await pause(ports.timers, delayMs, [signal, closing]);
+}
+
+function warnOfRetry(
+  { ports }: LeaseContext,
+  election: string,
+  err: unknown,
+  isBlocked: boolean,
+): void {
+  const what = `the body of "${election}" was blocked or interrupted; campaigning again`;
+  const event = isBlocked ? 'guarded_work_retry' : 'unhandled_error';
+  ports.log.warn({ event, err, election }, what);
+  warnOfError(ports.clock, what, err);
 }
 
 /** Campaigns through temporary errors. Resolves with undefined if the signal aborts. */

@@ -72,7 +72,8 @@ const BY_OPERATOR: readonly HandOver['cause'][] = ['evicted', 'transferred', 'pa
 /** Why an attempt has no result. */
 async function interruptionOf(
   { host, leadership }: Successor,
-  { token, stopping }: NonNullable<JobRecord['running']>,
+  token: string,
+  stopping: NonNullable<JobRecord['running']>['stopping'],
   cause: HandOver['cause'],
 ): Promise<readonly [error: string, stop?: Facts['stop'], exit?: Facts['exit']]> {
   const died = 'the worker died, froze or lost the cluster';
@@ -92,10 +93,10 @@ async function endOpenRun(successor: Successor, update: Update): Promise<void> {
   const { host, plan, leadership } = successor;
   const { record, nowMs } = update;
   if (record.running === undefined) return;
-  const { stopping: _, ...start } = record.running;
+  const { stopping, ...start } = record.running;
   const end = (await handOvers(successor)).find(({ from }) => String(from?.token) === start.token);
   const cause = end?.cause ?? 'lease-expired';
-  const [error, stop, exit] = await interruptionOf(successor, record.running, cause);
+  const [error, stop, exit] = await interruptionOf(successor, start.token, stopping, cause);
   const ending = howWorkEnds({ kind: 'job', body: 'unfinished', stop, exit });
   const endedAtMs = Math.max(start.startedAtMs, Math.min(end?.atWallMs ?? nowMs, nowMs));
   // A worker of an older version may have continued the tick in the meantime.

@@ -72,7 +72,7 @@ describe('after a failed tick', () => {
       expect(await outcomes()).toEqual(['succeeded', 'succeeded']);
     }));
 
-  test('with clearOnSuccess, a new failure counts, and the success of an older tick leaves it', () =>
+  test('with clearOnSuccess, a new failure counts, even after an older tick succeeds', () =>
     withTestCluster({ nodes: 1 }, async (cluster) => {
       const { job, state } = await failOnce(cluster, { clearOnSuccess: true });
       state.isDown = true;
