@@ -6,13 +6,14 @@ import type { ClientPorts } from '../base/ports.js';
 
 const PROCESS_CHARS = 6;
 
-const byProcess = new WeakMap<object, string>();
+let processId: string | undefined;
 
 export function newCampaignId(ports: Pick<ClientPorts, 'process' | 'randomId'>): CampaignId {
   const id = ports.randomId();
-  if (ports.process === undefined) return id as CampaignId;
-  if (!byProcess.has(ports.process)) byProcess.set(ports.process, workerIdOf(id));
-  return `${byProcess.get(ports.process)}${id.slice(PROCESS_CHARS)}` as CampaignId;
+  // The ids of custom ports, as in a simulation, may be unique only as a whole.
+  if (ports.process !== globalThis) return id as CampaignId;
+  processId ??= workerIdOf(id);
+  return `${processId}${id.slice(PROCESS_CHARS)}` as CampaignId;
 }
 
 export function workerIdOf(campaignId: string): string {

@@ -1,5 +1,5 @@
 import { type Client, type JobStatus, RaftdError } from '@raftd/client';
-import { jobCommand, missingText } from '@raftd/client/internal';
+import { missingText } from '@raftd/client/internal';
 
 import type { Finding } from './checks.js';
 
@@ -31,8 +31,8 @@ export async function jobFindings(client: Client): Promise<readonly Finding[]> {
   return [{ check: 'jobs', node: null, result: 'ok', detail, remedy: null }];
 }
 
-/** All jobs share one remedy. It names the job if there is only one. */
+/** All jobs share one remedy. It names a single job, unless a shell would need quotes for that. */
 function remedyFor([job = '', ...others]: readonly string[]): string {
-  const name = others.every((it) => it === job) ? job : 'NAME';
-  return `Run ${jobCommand('runs', name)}, and see the job alerts in docs/runbook.md.`;
+  const name = others.every((it) => it === job) && /^\w[\w./:-]*$/.test(job) ? job : 'NAME';
+  return `Run raftctl job runs ${name}, and see the job alerts in docs/runbook.md.`;
 }
