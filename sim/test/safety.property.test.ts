@@ -11,6 +11,7 @@ import { OCCURRENCES } from './support/situations.js';
  */
 describe('whatever is lost, doubled, late, reordered, cut off, frozen or crashed', () => {
   it('no invariant breaks in clusters of one to five', () => {
-    assertSafe(profileArbitrary(), sampleSize(450, 900), OCCURRENCES);
+    const cases = process.env['CI'] ? 900 : sampleSize(450, 900);
+    assertSafe(profileArbitrary(), cases, OCCURRENCES);
   });
 });
