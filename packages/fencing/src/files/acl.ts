@@ -13,6 +13,10 @@ export interface Parent {
   readonly stats: Stats;
 }
 
+/** A program with a lock for each file creates many folders in a row, all in one parent. */
+const NO_ACL_MS = 1_000;
+let withoutAcl: { readonly key: string; readonly untilMs: number } | undefined;
+
 /** The programs run one at a time, so that many first writes stay within the process's limits. */
 let queue: Promise<unknown> = Promise.resolve();
 
@@ -35,11 +39,16 @@ export async function copyAcl(
 }
 
 async function copy(folder: FileHandle, { path, stats }: Parent): Promise<boolean> {
+  const hasSameGroup = (await folder.stat()).gid === stats.gid;
+  const key = [path, stats.ino, stats.birthtimeMs, stats.mode, hasSameGroup].join();
+  if (withoutAcl?.key === key && performance.now() < withoutAcl.untilMs) return false;
   const signal = AbortSignal.timeout(TIMEOUT_MS);
   const { stdout } = await promisify(execFile)('getfacl', ['--numeric', path], { signal });
-  const hasSameGroup = (await folder.stat()).gid === stats.gid;
   const others = /^other::(...)/m.exec(stdout)?.[1] ?? '---';
-  if (!/^(mask|default):/m.test(stdout) && (hasSameGroup || others.includes('w'))) return false;
+  if (!/^(mask|default):/m.test(stdout) && (hasSameGroup || others.includes('w'))) {
+    withoutAcl = { key, untilMs: performance.now() + NO_ACL_MS };
+    return false;
+  }
   const entries = (stdout.match(/^(user|group|other):\d*:.../gm) ?? []).map((entry) =>
     entry
       .replace('group::', hasSameGroup ? '$&' : `group::${others},group:${stats.gid}:`)
