@@ -40,8 +40,9 @@ function onError(): void {
       process.prependOnceListener(signal, onSignal);
 }
 
-function onSignal(signal: NodeJS.Signals): void {
+/** There is no `signal` if the program emits the event itself. */
+function onSignal(signal?: NodeJS.Signals): void {
   errors.isSurvived ||= performance.now() - errors.firstMs > OWN_SIGNAL_MS;
   // The program has removed its listeners since the error.
-  if (process.listenerCount(signal) === 0) process.kill(process.pid, signal);
+  if (signal && process.listenerCount(signal) === 0) process.kill(process.pid, signal);
 }

@@ -95,7 +95,7 @@ function missingDates(view: JobView): string {
 
 /** Says which failed ticks or missing dates a request with a default tick leaves. */
 function failuresLeft(view: JobView, action: 'retry' | 'skip', chosenMs: number): string | false {
-  const { ticks, lastMs = 0 } = unrepairedOf(view.outcomes);
+  const { ticks, lastMs = 0 } = unrepairedOf(view.outcomes, view.record.clearedMs);
   const taken = new Set([chosenMs, ...view.requests.flatMap(({ ticksMs }) => ticksMs)]);
   const left = ticks - [...taken].filter((ms) => view.endingOf(ms) === 'failed').length;
   const missing = missingDates(view);
@@ -116,15 +116,18 @@ function noFailure(view: JobView, action: 'retry' | 'skip'): Error {
   const missing = missingDates(view);
   const hint = missing && `; to ${action} ${missing}, name it`;
   const waiting = ': each of its failed ticks is already waiting to run or to be skipped';
-  const why = unrepairedOf(outcomes).ticks > 0 ? waiting : '';
+  const cleared =
+    unrepairedOf(outcomes).ticks > 0 ? ': name a tick that clearOnSuccess has cleared' : '';
+  const why = unrepairedOf(outcomes, view.record.clearedMs).ticks > 0 ? waiting : cleared;
   return invalidArgument('job', `'${name}' has no failed run to ${action}${why}${hint}`);
 }
 
-/** The oldest failed ticks that are not waiting to run again or to be skipped. */
+/** The oldest failed ticks that are not cleared, and not waiting to run again or to be skipped. */
 export function allFailed(view: JobView, action: 'retry' | 'skip'): Choice {
   const [ticksMs, pendingMs]: [number[], number[]] = [[], []];
-  let more = unrepairedOf(view.outcomes).ticks;
-  for (const ms of failedTicks(view.outcomes, view.timeline)) {
+  const { clearedMs } = view.record;
+  let more = unrepairedOf(view.outcomes, clearedMs).ticks;
+  for (const ms of failedTicks(view.outcomes, view.timeline, clearedMs)) {
     more -= 1;
     if (view.isPending(ms)) pendingMs.push(ms);
     else if (!view.isToBeSkipped(ms)) ticksMs.push(ms);

@@ -83,6 +83,16 @@ describe('after a failed tick', () => {
       const failing = { state: 'failing', unrepaired: 1, lastResult: 'succeeded' };
       expect(await job.show()).toMatchObject(failing);
     }));
+
+  test('with clearOnSuccess, a retry of all failed ticks leaves out the cleared ones', () =>
+    withTestCluster({ nodes: 1 }, async (cluster) => {
+      const { job, state } = await failOnce(cluster, { clearOnSuccess: true });
+      await expect(job.retry({ allFailed: true })).rejects.toThrow('clearOnSuccess has cleared');
+      state.isDown = true;
+      await cluster.advance(5_000);
+      const { ticksMs } = await job.retry({ allFailed: true, dryRun: true });
+      expect(ticksMs).toEqual([Date.parse('2026-01-01T00:00:15Z')]);
+    }));
 });
 
 test("a failed attempt records the first frame of the program's own code", () =>
