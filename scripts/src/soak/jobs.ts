@@ -65,7 +65,7 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
   },
   names: {
     about: 'new names of each kind leave the state at its starting size',
-    args: [TEST, 'packages/client/test/new-names.test.ts'],
+    args: [TEST, 'packages/client/test/locks/unused-names.test.ts'],
     environment: { RAFTD_NAMES: '100000' },
   },
   kills: {

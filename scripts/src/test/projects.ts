@@ -45,10 +45,10 @@ export const SIM_BRANCHES: Percentages = { raft: 98, coordinator: 95 };
  * coverage.
  */
 const SLOW = [
-  'packages/client/test/crowd.test.ts',
-  'packages/client/test/fail-closed.test.ts',
-  'packages/client/test/lease-throttle.test.ts',
-  'packages/client/test/write-queue.test.ts',
+  'packages/client/test/calls/overloaded-leader.test.ts',
+  'packages/client/test/elections/fail-closed.test.ts',
+  'packages/client/test/calls/lease-throttle.test.ts',
+  'packages/client/test/calls/write-queue.test.ts',
   'packages/gateway/test/parsers.test.ts',
   'packages/node/test/neighbor-search.test.ts',
   'packages/node/test/recovery-search.test.ts',

@@ -20,8 +20,8 @@ import { command, controlCommand, query } from '../calls/caller.js';
 import type { NodeId } from '../calls/endpoints.js';
 import type { ClientCore } from '../core/core.js';
 import { Election } from '../elections/election.js';
-import { Lock } from '../elections/lock.js';
-import { Locks } from '../elections/locks.js';
+import { Lock } from '../locks/lock.js';
+import { Locks } from '../locks/locks.js';
 import {
   type ElectionView,
   observeMany,
@@ -29,7 +29,7 @@ import {
   type ObserveOptions,
 } from '../elections/observe.js';
 import { QueuePositions } from '../elections/queue-positions.js';
-import { Semaphore, type SemaphoreOptions } from '../elections/semaphore.js';
+import { Semaphore, type SemaphoreOptions } from '../locks/semaphore.js';
 import { RaftdError } from '../base/errors.js';
 import { Barrier } from '../groups/barrier.js';
 import { Group } from '../groups/group.js';
@@ -49,13 +49,13 @@ import { snapshot, type SnapshotOptions, type SnapshotPart } from '../operators/
 import { checkState, type ClusterCheck } from '../operators/state-check.js';
 import { clusterStatus, type ClusterStatus } from '../operators/status.js';
 import { transferLeadership, type TransferOptions } from '../operators/transfer.js';
-import type { RecipeHost } from '../recipes/host.js';
+import type { RecipeHost } from '../calls/recipe-host.js';
 import { JobHandle } from '../jobs/handle.js';
 import { schedule } from '../jobs/leader.js';
 import type { Job, ScheduleOptions } from '../jobs/plan.js';
 import { listJobs } from '../jobs/read.js';
 import type { JobStatus } from '../jobs/status.js';
-import { type ShardBody, type ShardOptions, shards } from '../recipes/shards.js';
+import { type ShardBody, type ShardOptions, shards } from '../shards/shards.js';
 import { enterLoop } from '../warnings/self-wait.js';
 import { serializable } from '../base/serializable.js';
 import { withEitherSignal } from '../time/waiting.js';

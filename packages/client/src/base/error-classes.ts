@@ -1,5 +1,5 @@
 // What the client concludes from a failed call: whether it had an effect, and whether to try again.
-// The answers differ by caller. test/error-classes.test.ts shows them side by side.
+// The answers differ by caller. test/base/error-classes.test.ts shows them side by side.
 
 import type { ErrorCode } from '@raftd/protocol';
 import { RaftdError } from './errors.js';

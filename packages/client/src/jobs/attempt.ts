@@ -6,7 +6,7 @@ import type { Cancel } from '../base/ports.js';
 import { type TracedOperation, tracedOutcome } from '../telemetry/tracing.js';
 import { whenAborted } from '../time/waiting.js';
 import { reportError } from '../warnings/unhandled-errors.js';
-import type { RecipeHost } from '../recipes/host.js';
+import type { RecipeHost } from '../calls/recipe-host.js';
 import type { Plan, Tick } from './plan.js';
 import { iso, type RunStart } from './records.js';
 

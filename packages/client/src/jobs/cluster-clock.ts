@@ -1,5 +1,5 @@
 import { pause } from '../time/waiting.js';
-import { type RecipeHost, retryTransient } from '../recipes/host.js';
+import { type RecipeHost, retryTransient } from '../calls/recipe-host.js';
 import { type Reading, TimeReadings } from './time-readings.js';
 
 const SAMPLE_EVERY_MS = 60_000;

@@ -6,7 +6,7 @@ import type { Intervened, InterventionOptions } from '../elections/election.js';
 import { invalidArgument, limitExceeded, RaftdError } from '../base/errors.js';
 import type { TxnOperation } from '../keys/txn.js';
 import { readClusterTime } from './time-readings.js';
-import type { RecipeHost } from '../recipes/host.js';
+import type { RecipeHost } from '../calls/recipe-host.js';
 import { readElection, readHistory, readKeys, readRecord, readRequests } from './read.js';
 import {
   encodeRequest,

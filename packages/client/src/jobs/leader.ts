@@ -7,7 +7,7 @@ import { hasCode } from '../base/errors.js';
 import { pause, whenAborted, withEitherSignal } from '../time/waiting.js';
 import { isInside } from '../warnings/self-wait.js';
 import { ClusterClock } from './cluster-clock.js';
-import { type RecipeHost, retryTransient } from '../recipes/host.js';
+import { type RecipeHost, retryTransient } from '../calls/recipe-host.js';
 import { type AttemptEnd, Attempts } from './attempt.js';
 import { Isolation, suspectOf } from './isolation.js';
 import {

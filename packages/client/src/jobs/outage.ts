@@ -7,7 +7,7 @@ import { isRequested } from '../base/endings.js';
 import { hasCode } from '../base/errors.js';
 import type { Cancel } from '../base/ports.js';
 import type { Leadership } from '../elections/leadership.js';
-import { type RecipeHost, retryTransient } from '../recipes/host.js';
+import { type RecipeHost, retryTransient } from '../calls/recipe-host.js';
 import { whenAborted } from '../time/waiting.js';
 import { outageKey } from './records.js';
 

@@ -1,6 +1,6 @@
 import { QueueSet } from '@raftd/queues';
 import { whenAborted } from '../time/waiting.js';
-import type { RecipeHost } from '../recipes/host.js';
+import type { RecipeHost } from '../calls/recipe-host.js';
 
 const SLOTS_MAX = 64;
 /** A slot is freed after this long, so that jobs whose requests hang cannot block others. */

@@ -4,7 +4,7 @@ import type { RunOptions } from '../elections/run.js';
 import { warnProcess } from '../base/own-process.js';
 import { callListener } from '../warnings/unhandled-errors.js';
 import { Calendar } from './calendar.js';
-import type { RecipeHost } from '../recipes/host.js';
+import type { RecipeHost } from '../calls/recipe-host.js';
 import { errorFields, framesOf } from '../base/error-text.js';
 import { ambiguities } from './cron-expression.js';
 import { ownZoneWarnings } from './own-zone.js';

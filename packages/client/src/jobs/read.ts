@@ -2,7 +2,7 @@ import type { CallOptions } from '../calls/call.js';
 import { invalidArgument, RaftdError } from '../base/errors.js';
 import type { KeyValue } from '../keys/key-value.js';
 import { readClusterTime } from './time-readings.js';
-import type { RecipeHost } from '../recipes/host.js';
+import type { RecipeHost } from '../calls/recipe-host.js';
 import { parseOutcomes } from './outcomes.js';
 import {
   hasStaleSummary,

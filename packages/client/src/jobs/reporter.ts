@@ -1,7 +1,7 @@
 import { type LeadershipLostError, RaftdError } from '../base/errors.js';
 import { pause } from '../time/waiting.js';
 import { describe } from './cron-expression.js';
-import type { RecipeHost } from '../recipes/host.js';
+import type { RecipeHost } from '../calls/recipe-host.js';
 import { tickText } from './dates.js';
 import { takeSlot } from './pacing.js';
 import type { Plan } from './plan.js';

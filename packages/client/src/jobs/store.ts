@@ -3,7 +3,7 @@ import { RaftdError } from '../base/errors.js';
 import type { KeyValue } from '../keys/key-value.js';
 import type { TxnCompare, TxnOperation } from '../keys/txn.js';
 import { pause } from '../time/waiting.js';
-import { type RecipeHost, retryTransient } from '../recipes/host.js';
+import { type RecipeHost, retryTransient } from '../calls/recipe-host.js';
 import { isMissingTick, missingAround } from './missing.js';
 import {
   encodeOutcomes,

@@ -2,7 +2,7 @@ import type { HandOver } from '@raftd/protocol';
 import { type Facts, howWorkEnds } from '../base/endings.js';
 import type { Leadership } from '../elections/leadership.js';
 import { describe } from './cron-expression.js';
-import { type RecipeHost, retryTransient } from '../recipes/host.js';
+import { type RecipeHost, retryTransient } from '../calls/recipe-host.js';
 import { hadOutage } from './outage.js';
 import type { Plan } from './plan.js';
 import { type Change, finished, kept } from './progress.js';

@@ -2,7 +2,7 @@ import type { CallOptions } from '../calls/call.js';
 import { RaftdError } from '../base/errors.js';
 import type { Clock } from '../base/ports.js';
 import { whenAborted } from '../time/waiting.js';
-import type { RecipeHost } from '../recipes/host.js';
+import type { RecipeHost } from '../calls/recipe-host.js';
 
 /** The most that a delay or a suspension may have put a reading behind, if it is to be reused. */
 const LAG_MAX_MS = 1_000;

@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import type { CallOptions } from '../calls/call.js';
 import type { KeyValue } from '../keys/key-value.js';
 import type { TxnOperation } from '../keys/txn.js';
-import type { RecipeHost } from '../recipes/host.js';
+import type { RecipeHost } from '../calls/recipe-host.js';
 import { isTriggered } from './outcomes.js';
 import { isTriggers, parseJson, triggersKey } from './records.js';
 import type { JobView } from './ticks.js';

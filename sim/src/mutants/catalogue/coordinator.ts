@@ -6,10 +6,10 @@ const FENCES = 'packages/coordinator/src/elections/fences.ts';
 const GRANTS = 'packages/coordinator/src/elections/grants.ts';
 const INTERVENTIONS = 'packages/coordinator/src/elections/interventions.ts';
 const LEASES = 'packages/coordinator/src/leases/leases.ts';
-const LOCK = 'packages/client/src/elections/lock.ts';
+const LOCK = 'packages/client/src/locks/lock.ts';
 const PROGRESS = 'packages/client/src/elections/progress.ts';
 const RECLAIM = 'packages/coordinator/src/elections/reclaim.ts';
-const SEMAPHORE = 'packages/client/src/elections/semaphore.ts';
+const SEMAPHORE = 'packages/client/src/locks/semaphore.ts';
 const SESSIONS = 'packages/coordinator/src/leases/sessions.ts';
 const STATE_MACHINE = 'packages/coordinator/src/state-machine.ts';
 

@@ -173,7 +173,7 @@ export const UNDETECTED_BUGS: readonly Mutant[] = [
   }),
   // The client must learn of its grant, miss the event that ends it, and still get the reply to
   // an older renewal. Storm commands cut whole connections and cannot drop a single frame.
-  // Caught by packages/client/test/leadership.test.ts.
+  // Caught by packages/client/test/elections/leadership.test.ts.
   mutant('P73', 'b', 'hears nothing from a renewal that was built before its grant was known', {
     seenIn: 'this client, until the simulator found it',
     file: GRANT,
@@ -196,7 +196,7 @@ export const UNDETECTED_BUGS: readonly Mutant[] = [
     caughtBy: ['I14'],
   }),
   // It costs one extra redirect and never changes a result.
-  // Caught by packages/client/test/endpoints.test.ts.
+  // Caught by packages/client/test/calls/endpoints.test.ts.
   mutant('P85', 'b', 'believes hints of a leader whose term is over', {
     file: ENDPOINTS,
     anchor: 'if (known !== undefined && hint.term < known.term) return false;',

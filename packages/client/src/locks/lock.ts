@@ -1,0 +1,159 @@
+import { checkArgumentCount, checkOptions } from '../arguments/options.js';
+import * as shapes from '../arguments/shapes.js';
+import { checkFunction, checkName } from '../arguments/values.js';
+import type { CallOptions } from '../calls/call.js';
+import type { LeaseContext } from '../core/contexts.js';
+import { howWorkEnds, thrown } from '../base/endings.js';
+import { isStuck } from '../base/error-classes.js';
+import { afterBody, type BodyState, invalidArgument, RaftdError } from '../base/errors.js';
+import { runAsHolder } from '../warnings/self-wait.js';
+import {
+  campaign,
+  type CampaignOptions,
+  checkCampaign,
+  type GrantOptions,
+  win,
+} from '../elections/campaign.js';
+import { checkKillSwitch } from '../elections/kill-switch.js';
+import { Leadership } from '../elections/leadership.js';
+import { type RunArguments, startRun } from '../elections/run-call.js';
+import { work, type WorkEnd, type WorkOptions } from '../elections/work.js';
+
+export interface LockOptions extends Omit<CampaignOptions, 'candidate' | 'timeoutMs'> {
+  /** Takes a read lock. It queues behind any writer that is already waiting. Default: false. */
+  readonly shared?: boolean | undefined;
+  /**
+   * The maximum wait; 0 tries once. If others hold the lock, the call then fails with TIMEOUT and
+   * `details.reason` is `busy`. No other failure has that reason. The cluster always gets at least
+   * 1 s for its first answer. Default: no limit.
+   */
+  readonly waitMs?: number | undefined;
+  /** Aborts the wait. Unlike `signal`, it has no effect once the lock is held. */
+  readonly waitSignal?: AbortSignal | undefined;
+  /**
+   * After this long, the lock's signal aborts (reason `held-too-long`) and renewals stop, so the
+   * lock is free once it is released or its TTL has passed. Not with `onLease`. Default: no limit.
+   * While the main thread is blocked, a keep-alive thread renews for up to `blockedMaxMs`.
+   */
+  readonly maxHoldMs?: number | undefined;
+  /** A display name. Default: the client's `label`. */
+  readonly candidate?: string | undefined;
+}
+
+export interface LockRunOptions extends LockOptions, WorkOptions {}
+
+export type LockBody<T> = (lock: HeldLock) => Promise<T> | T;
+
+/** An acquired lock. Once lost or released, it never becomes valid again. */
+export class HeldLock extends Leadership {
+  /** Releases the lock. Releasing it twice, or after it was lost, is not an error. */
+  release(options: CallOptions = {}): Promise<void> {
+    return this.resign(options);
+  }
+}
+
+/** A handle for a lock, which is the election of the same name. Locks are not reentrant. */
+export class Lock {
+  readonly name: string;
+  readonly #core: LeaseContext;
+
+  constructor(core: LeaseContext, name: string) {
+    this.#core = core;
+    this.name = name;
+  }
+
+  /** Waits for the lock. `await using` releases it at the end of the block. */
+  async acquire(options: LockOptions = {}): Promise<HeldLock> {
+    checkArgumentCount(this.#core, 'acquire(options)', arguments, 1);
+    checkOptions(this.#core, shapes.ACQUIRE, options);
+    const core = this.#core;
+    return new HeldLock(core, await win(core, this.name, toCampaign(core, this.name, options)));
+  }
+
+  /**
+   * Acquires the lock, runs the callback once, and releases the lock when the callback finishes.
+   * Resolves with the callback's value, or rejects with its error, `signal.reason` or
+   * LEADERSHIP_LOST. Also rejects if the lock is not acquired, for example within `waitMs`.
+   * Once the callback has started, no `RaftdError` has the class `rejected`, and `details.body` is
+   * `returned`, `threw` or `running`.
+   */
+  run<T>(body: LockBody<T>): Promise<T>;
+  run<T>(options: LockRunOptions | undefined, body: LockBody<T>): Promise<T>;
+  run<T>(...args: RunArguments<LockRunOptions, LockBody<T>>): Promise<T> {
+    return startRun(this.#core, this.name, args, (options, body) => this.#run(options, body));
+  }
+
+  async #run<T>(options: LockRunOptions, body: (lock: HeldLock) => Promise<T> | T): Promise<T> {
+    checkOptions(this.#core, shapes.LOCK_RUN, options);
+    return await runLocked(this.#core, this.name, options, body);
+  }
+}
+
+/** Implements `Lock.run` and `Semaphore.run`. */
+export async function runLocked<T>(
+  core: LeaseContext,
+  name: string,
+  options: LockRunOptions,
+  body: LockBody<T>,
+): Promise<T> {
+  checkFunction('body', body);
+  checkKillSwitch(core, options);
+  let state: BodyState = 'not-started';
+  try {
+    const grant = await campaign(core, name, toCampaign(core, name, options));
+    const start = (): Promise<T> | T => {
+      state = 'threw';
+      return runAsHolder(core, new HeldLock(core, grant), body);
+    };
+    const end = await work(core, grant, options, start);
+    if (end.type === 'returned') state = 'returned';
+    return valueOf(end);
+  } catch (error) {
+    throw withBodyState(error, state);
+  }
+}
+
+/** Returns the callback's value, or throws what `run()` rejects with. */
+export function valueOf<T>(end: WorkEnd<T>): T {
+  const { loss } = end;
+  const body = end.type === 'threw' ? thrown(end.error, loss) : end.type;
+  const { next } = howWorkEnds({ kind: 'lock', body, stop: loss?.reason });
+  if (next === 'resolve') return (end as { readonly value: T }).value;
+  if (end.type === 'threw' && body !== 'aborted') throw end.error;
+  throw loss?.reason === 'aborted' ? loss.cause : loss;
+}
+
+/**
+ * Adds `details.body` to an error. CLIENT_CLOSED is copied, because one such error serves all calls
+ * of a client.
+ */
+export function withBodyState(error: unknown, body: BodyState): unknown {
+  if (!(error instanceof RaftdError) || isStuck(error)) return error;
+  const hasRun = body !== 'not-started';
+  if (error.code !== 'CLIENT_CLOSED') return hasRun ? afterBody(error, body) : error;
+  return new RaftdError(
+    error.code,
+    hasRun ? `the client is closed; the body ${body}` : error.message,
+    {
+      class: hasRun ? 'indeterminate' : error.class,
+      attempts: error.attempts,
+      details: { ...error.details, body },
+      cause: error,
+    },
+  );
+}
+
+/** Validates a lock's name and options, and returns the options of its campaign. */
+export function toCampaign(core: LeaseContext, name: string, options: LockOptions): GrantOptions {
+  if (Array.isArray(name))
+    throw invalidArgument('lock', 'must be one name; for several, use client.locks(names)');
+  const { waitMs, candidate, ...rest } = options;
+  if (rest.maxHoldMs !== undefined && rest.onLease !== undefined) {
+    throw invalidArgument('maxHoldMs', 'cannot be combined with onLease, which keeps the lock');
+  }
+  const label = candidate ?? core.options.label;
+  // On Node.js 20, adding properties after a leading spread is slow.
+  const asked = { isLock: true, ...rest, candidate: label, timeoutMs: waitMs };
+  checkCampaign(core, checkName('lock', name), asked);
+  return asked;
+}

@@ -1,0 +1,149 @@
+// Takes several locks. They are requested together, so free locks need one round trip. When one
+// is queued, all later ones are given up and requested again once it is held. A call therefore
+// holds only earlier names while it waits, and calls cannot wait for each other in a cycle.
+
+import type { LeaseContext } from '../core/contexts.js';
+import { RaftdError } from '../base/errors.js';
+import type { Cancel } from '../base/ports.js';
+import { whenAborted } from '../time/waiting.js';
+import { checkLockOrder, runAsHolder } from '../warnings/self-wait.js';
+import type { campaign, GrantOptions } from '../elections/campaign.js';
+import type { Grant } from '../elections/grant.js';
+import { isInvoluntary } from '../base/endings.js';
+
+/** The request for one of the locks. */
+interface LockRequest {
+  readonly stop: AbortController;
+  readonly granted: Promise<Grant>;
+  readonly unlinks: Cancel[];
+  grant?: Grant;
+}
+
+/** Only traces show this error, so all requests share it. */
+const GIVEN_UP = new RaftdError('CAMPAIGN_WITHDRAWN', 'an earlier lock of the call was not free');
+
+/** One call of `locks()`, until it holds all of its locks. */
+export class LocksWait {
+  readonly #core: LeaseContext;
+  readonly #names: readonly string[];
+  readonly #options: GrantOptions;
+  readonly #take: typeof campaign;
+  readonly #endMs: number;
+  /** The requests for the first names, in their order. */
+  readonly #requests: LockRequest[] = [];
+  #wasQueued = false;
+
+  /** `names` must be sorted. */
+  constructor(
+    core: LeaseContext,
+    names: readonly string[],
+    options: GrantOptions,
+    take: typeof campaign,
+  ) {
+    this.#core = core;
+    this.#names = names;
+    this.#options = options;
+    this.#take = take;
+    this.#endMs = core.ports.clock.monotonicMs() + (options.timeoutMs ?? 0);
+  }
+
+  /** Starts again if a lock is lost during the wait for another. */
+  async untilGranted(): Promise<readonly Grant[]> {
+    const { waitSignal, timeoutMs, maxHoldMs } = this.#options;
+    if (timeoutMs !== 0) noteOrder(this.#core, this.#names);
+    for (;;) {
+      const unlink = this.#stopWith(waitSignal);
+      try {
+        const grants = await this.#attempt();
+        for (const request of this.#requests) detach(request);
+        if (maxHoldMs !== undefined) for (const grant of grants) grant.limitHold(maxHoldMs);
+        return grants;
+      } catch (error) {
+        const loss = this.#requests.map(({ grant }) => grant?.loss).find((it) => it === error);
+        const releasing = this.#giveUpFrom(0);
+        if (isInvoluntary(loss?.reason)) continue;
+        await releasing;
+        throw loss?.reason === 'aborted' ? loss.cause : error;
+      } finally {
+        unlink();
+      }
+    }
+  }
+
+  async #attempt(): Promise<Grant[]> {
+    const requests = this.#requests;
+    const grants: Grant[] = [];
+    for (let size = this.#names.length; grants.length < this.#names.length; ) {
+      this.#options.waitSignal?.throwIfAborted();
+      const start = grants.length;
+      for (const name of this.#names.slice(start, start + size)) requests.push(this.#request(name));
+      while (grants.length < requests.length) {
+        grants.push(await (requests[grants.length] as LockRequest).granted);
+      }
+      for (const grant of grants) grant.assertAlive();
+      // If many of the locks are busy, requesting all others after each would flood the cluster.
+      size = start === 0 ? size : 2 * (grants.length - start);
+    }
+    return grants;
+  }
+
+  #request(name: string): LockRequest {
+    const next = this.#requests.length + 1;
+    const stop = new AbortController();
+    const leftMs = Math.ceil(this.#endMs - this.#core.ports.clock.monotonicMs());
+    // With no time left, a free lock is still taken.
+    const timeoutMs = this.#options.timeoutMs && Math.max(0, leftMs);
+    const taking = this.#take(this.#core, name, {
+      ...this.#options,
+      timeoutMs,
+      waitSignal: stop.signal,
+      maxHoldMs: undefined,
+      continuesWait: this.#wasQueued && timeoutMs !== 0,
+      holdsOthers: next > 1,
+      onWaiting: () => {
+        if (stop.signal.aborted) return;
+        this.#wasQueued = true;
+        void this.#giveUpFrom(next);
+      },
+    });
+    const granted = taking.then((grant) => {
+      request.grant = grant;
+      if (!stop.signal.aborted)
+        request.unlinks.push(this.#stopWith(grant.signal), grant.endAtExit());
+      return grant;
+    });
+    // An error counts only once all earlier locks are held.
+    granted.catch(() => undefined);
+    const request: LockRequest = { stop, granted, unlinks: [] };
+    return request;
+  }
+
+  #stopWith(signal: AbortSignal | undefined): Cancel {
+    return whenAborted(signal, () => {
+      for (const { stop } of this.#requests) stop.abort(signal?.reason);
+    });
+  }
+
+  /** Withdraws or releases the locks from this position on. Never rejects. */
+  #giveUpFrom(position: number): Promise<unknown> {
+    const releases = this.#requests.splice(position).map((request) => {
+      detach(request);
+      request.stop.abort(GIVEN_UP);
+      return request.granted.then((grant) => grant.resign());
+    });
+    return Promise.allSettled(releases);
+  }
+}
+
+function detach({ unlinks }: LockRequest): void {
+  for (const unlink of unlinks) unlink();
+}
+
+/** For the warning about opposite orders, each lock counts as nested in the one before it. */
+function noteOrder(core: LeaseContext, names: readonly string[]): void {
+  for (const [at, name] of names.entries()) {
+    const election = names[at - 1];
+    if (election !== undefined)
+      runAsHolder(core, { election, held: true }, () => checkLockOrder(core, name));
+  }
+}

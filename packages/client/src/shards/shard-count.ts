@@ -1,0 +1,133 @@
+// A change of the count moves work to other shards, whose tokens do not fence its old holders. So
+// before any shard of the new count is granted, one worker takes a token and records it. Guards
+// store that token for all earlier shards.
+
+import type { ElectionRecord } from '@raftd/protocol';
+import { query } from '../calls/caller.js';
+import type { CountChange } from '../elections/grant-view.js';
+import type { Membership } from '../groups/group.js';
+import type { KeyValue } from '../keys/key-value.js';
+import { OnceWarning } from '../warnings/warn-once.js';
+import type { RecipeHost } from '../calls/recipe-host.js';
+
+/** The shard count is limited because each lease renewal reply lists all of a worker's shards. */
+export const COUNT_MAX = 4_096;
+const PAGE_ELECTIONS = 1_000;
+
+/** The value of a set's count key, which outlives its workers. */
+interface CountRecord {
+  readonly count: number;
+  /** The highest earlier count, or 0. */
+  readonly earlier: number;
+  /** The token of the last change that could be fenced. */
+  readonly token?: string | undefined;
+}
+
+const unfenced = new OnceWarning('RAFTD_SHARD_COUNT_CHANGED');
+
+/** The count of one set, for one membership of a worker. */
+export class ShardCount {
+  /** The last change. It is known once `settle` has returned true. */
+  change: CountChange | undefined;
+  readonly #host: RecipeHost;
+  readonly #name: string;
+  readonly #count: number;
+  readonly #membership: Membership;
+  /** Neither name can collide with that of a member or shard. */
+  readonly #key: string;
+  readonly #lock: string;
+  #isSettled = false;
+
+  constructor(host: RecipeHost, name: string, count: number, membership: Membership) {
+    this.#host = host;
+    this.#name = name;
+    this.#count = count;
+    this.#membership = membership;
+    this.#key = `shards/${name}//count/`;
+    this.#lock = `${name}//count`;
+  }
+
+  /**
+   * Returns whether this count is recorded, so that the worker may campaign. If not, `records` will
+   * change. `isAgreed` says that no worker with another count is left.
+   */
+  async settle(
+    records: readonly KeyValue[],
+    isAgreed: boolean,
+    signal: AbortSignal,
+  ): Promise<boolean> {
+    if (this.#isSettled) return true;
+    const stored = records.find(({ keyText }) => keyText === this.#key);
+    const record = stored?.json<CountRecord>();
+    if (record?.count !== this.#count) {
+      if (isAgreed) await this.#record(stored, signal);
+      return false;
+    }
+    if (record.token !== undefined) {
+      const shards = Array.from({ length: record.earlier }, (_, at) => `${this.#name}/${at}`);
+      const holder = 'a change of the shard count';
+      this.change = { lock: this.#lock, token: BigInt(record.token), holder, shards };
+    }
+    this.#isSettled = true;
+    return true;
+  }
+
+  warnOfOlderWorker(): void {
+    const name = this.#name;
+    const message =
+      `the count of shards ${JSON.stringify(name)} has changed to ${this.#count}, and a worker ` +
+      'of an older release does not fence the earlier holders; make sure that every process ' +
+      'with an earlier count has exited, and upgrade all workers before the next change';
+    unfenced.emit(this.#host.ports.log, name, { event: 'shard_count_unfenced', name }, message);
+  }
+
+  async #record(stored: KeyValue | undefined, signal: AbortSignal): Promise<void> {
+    const [key, count] = [this.#key, this.#count];
+    const last = stored?.json<CountRecord>();
+    // Older workers record no count, but their elections stay for a while.
+    const seen = Math.max(-1, ...(await this.#listShards(signal)).keys()) + 1;
+    const hasChanged = last !== undefined || (seen > 0 && seen !== count);
+    const earlier = hasChanged ? Math.max(seen, last?.count ?? 0, last?.earlier ?? 0) : 0;
+    const token = hasChanged ? await this.#takeToken(signal) : undefined;
+    const record: CountRecord = { count, earlier, token: token ?? last?.token };
+    const { id, joinedAt } = this.#membership;
+    const member = `shards/${this.#name}/${id}`;
+    const { succeeded } = await this.#host.client.txn(
+      {
+        compare: [
+          { key, target: 'mod-revision', operator: '=', operand: stored?.modRevision ?? 0 },
+          { key: member, target: 'create-revision', operator: '=', operand: joinedAt },
+        ],
+        then: [{ type: 'put', key, value: JSON.stringify(record) }],
+      },
+      { signal },
+    );
+    if (succeeded && hasChanged && token === undefined) this.warnOfOlderWorker();
+  }
+
+  /** Returns undefined if the token would fence an older worker that has not waited for it. */
+  async #takeToken(signal: AbortSignal): Promise<string | undefined> {
+    const lock = this.#host.client.lock(this.#lock);
+    const held = await lock.acquire({ shared: true, onLease: this.#membership.lease, signal });
+    await held.release();
+    const holders = [...(await this.#listShards(signal)).values()].flatMap((it) => it.holders);
+    const isLate = holders.some(({ token, ending }) => !ending && token < held.token);
+    return isLate ? undefined : String(held.token);
+  }
+
+  /** The elections of the set, by shard. */
+  async #listShards(signal: AbortSignal): Promise<Map<number, ElectionRecord>> {
+    const prefix = `${this.#name}/`;
+    const shards = new Map<number, ElectionRecord>();
+    for (let after: string | undefined; ; ) {
+      const asked = { type: 'election-list', prefix, limit: PAGE_ELECTIONS, after } as const;
+      const page = await query(this.#host.requests, 'election-list', asked, { signal });
+      for (const record of page.elections) {
+        after = record.election;
+        const shard = Number(/^(0|[1-9]\d*)$/.exec(after.slice(prefix.length))?.[0]);
+        if (shard < COUNT_MAX) shards.set(shard, record);
+      }
+      if (!page.more) return shards;
+    }
+  }
+}

@@ -1,0 +1,211 @@
+import type { ClientCommand, ReplyBody } from '@raftd/protocol';
+import { captureWarnings } from '@raftd/test/expected-warnings';
+import { beforeEach, describe, expect, it } from 'vitest';
+import type { Client } from '../../src/api/client.js';
+import { FakeCluster } from '../harness/cluster.js';
+import { does } from '../harness/coordinator.js';
+import { errorOf, type Outcome, valueOf, watchOutcome } from '../harness/outcome.js';
+import { World } from '../harness/world.js';
+
+captureWarnings('RAFTD_UNLIMITED_SEMAPHORE');
+
+let world: World;
+let cluster: FakeCluster;
+let client: Client;
+let permits: number;
+let configured: ClientCommand[];
+
+async function start(featureLevel?: number): Promise<void> {
+  world = new World();
+  cluster = new FakeCluster(world, 3, featureLevel);
+  client = await cluster.connect({ to: [1] });
+  permits = 0;
+  configured = [];
+  cluster.node(1).script = (request, usual): ReplyBody | undefined => {
+    const isShow = request.type === 'query' && request.query.type === 'election-show';
+    if (isShow && featureLevel !== undefined) {
+      const nobody = { leader: undefined, holders: [], queue: [], paused: false };
+      const election = {
+        election: 'e',
+        ...nobody,
+        settings: { permits, lockDelayMs: 0, prefixes: [] },
+      };
+      const result = { type: 'election-show', revision: 1 as never, election } as const;
+      return { type: 'query', result };
+    }
+    if (request.type !== 'command') return usual();
+    const { command } = request.logged;
+    if (command.type === 'semaphore-configure' && featureLevel === undefined)
+      configured.push(command);
+    if (command.type !== 'election-configure') return usual();
+    configured.push(command);
+    permits = command.permits ?? permits;
+    return { type: 'command', result: { type: 'done' } };
+  };
+}
+
+describe('a semaphore below feature level 9', () => {
+  beforeEach(() => start(8));
+
+  it('configures its permits once, then requests shared grants', async () => {
+    const semaphore = client.semaphore('e', { permits: 2 });
+    const first = watchOutcome(semaphore.acquire());
+    await world.advance(50);
+    expect(valueOf(first).held).toBe(true);
+    watchOutcome(semaphore.acquire({ priority: 3 }));
+    await world.advance(50);
+    const asked = { type: 'election-configure', election: 'e', permits: 2, lockDelayMs: undefined };
+    expect(configured).toEqual([asked]);
+    const campaigns = cluster.state.applied.filter((one) => does(one, 'campaign'));
+    expect(campaigns).toMatchObject([
+      { shared: true, priority: 0 },
+      { shared: true, priority: 3 },
+    ]);
+  });
+
+  it('skips configuration if the permits match or are not given', async () => {
+    permits = 2;
+    for (const semaphore of [client.semaphore('e', { permits: 2 }), client.semaphore('e')]) {
+      const running = watchOutcome(semaphore.run({}, () => 'done'));
+      await world.advance(100);
+      expect(valueOf(running)).toBe('done');
+    }
+    expect(configured).toEqual([]);
+  });
+});
+
+describe('a semaphore that was unused for a day', () => {
+  beforeEach(() => start());
+
+  const elections = () => [...cluster.state.machine.state.elections.values()].map((e) => e.name);
+  const idle = async () => {
+    await world.advance(86_400_000);
+    cluster.state.expire();
+  };
+  const use = async (semaphore) => {
+    const running = watchOutcome(semaphore.run(() => 'done'));
+    await world.advance(500);
+    expect(valueOf(running)).toBe('done');
+  };
+  const byOperator = (permits: number) =>
+    cluster.state.execute({ type: 'election-configure', election: 'e', permits });
+  const holders = async (semaphore, options = {}) => {
+    const all = [1, 2, 3, 4, 5].map(() => watchOutcome(semaphore.acquire(options)));
+    await world.advance(1_000);
+    return all.filter(({ now }) => now.state === 'resolved').length;
+  };
+
+  it.each([false, true])(
+    'is removed, and a kept handle keeps its limit (onLease: %s)',
+    async (shares) => {
+      const semaphore = client.semaphore('e', { permits: 2 });
+      await use(semaphore);
+      await idle();
+      expect(elections()).toEqual([]);
+      const leasing = watchOutcome(client.lease());
+      await world.advance(500);
+      expect(await holders(semaphore, shares ? { onLease: valueOf(leasing) } : {})).toBe(2);
+    },
+  );
+
+  it.each([
+    ['before', 3],
+    ['after', 3],
+    ['after', 0],
+  ])('follows an operator who set the permits %s its first use, to %i', async (when, permits) => {
+    const semaphore = client.semaphore('e', { permits: when === 'before' ? permits : 2 });
+    if (when === 'before') byOperator(permits);
+    await use(semaphore);
+    if (when === 'after') byOperator(permits);
+    if (permits > 0) await idle();
+    expect(elections()).toEqual(['e']);
+    expect(await holders(semaphore)).toBe(permits || 5);
+  });
+
+  it('stays if a client without the option relies on the stored permits', async () => {
+    await use(client.semaphore('e', { permits: 2 }));
+    await use(client.semaphore('e'));
+    await use(client.semaphore('e', { permits: 2 }));
+    await idle();
+    expect(await holders(client.semaphore('e'))).toBe(2);
+    expect(world.logged.map(({ event }) => event)).not.toContain('semaphore_unlimited');
+  });
+
+  it('warns a client without the option once that the permits are gone', async () => {
+    await use(client.semaphore('e', { permits: 2 }));
+    await idle();
+    await use(client.semaphore('e'));
+    await use(client.semaphore('e'));
+    expect(world.logged.filter(({ event }) => event === 'semaphore_unlimited')).toHaveLength(1);
+  });
+});
+
+describe('a semaphore', () => {
+  beforeEach(() => start());
+
+  it('rejects zero permits and a negative priority locally', async () => {
+    for (const none of [0, 1.5, -1]) {
+      expect(() => client.semaphore('e', { permits: none })).toThrow(/permits/);
+    }
+    const refused: readonly (readonly [string, { readonly now: Outcome<unknown> }])[] = [
+      ['priority', watchOutcome(client.lock('e').acquire({ priority: -1 }))],
+      ['permits', watchOutcome(client.election('e').configure({ permits: -1 }))],
+      ['lockDelayMs', watchOutcome(client.election('e').configure({ lockDelayMs: 0.5 }))],
+    ];
+    await world.settle();
+    for (const [field, outcome] of refused) {
+      expect(errorOf(outcome)).toMatchObject({ class: 'invalid', details: { field } });
+    }
+    expect(cluster.received).toHaveLength(0);
+  });
+
+  it('does not change the permits for an invalid request', async () => {
+    const semaphore = client.semaphore('e', { permits: 2 });
+    const all = [{ ttlMs: 10 }, { priority: -1 }, { graceMs: 1 }, { waitMs: -1 }];
+    for (const options of all) {
+      const [field] = Object.keys(options);
+      const refused: readonly Promise<unknown>[] = [
+        semaphore.acquire(options),
+        semaphore.run(options, () => 'done'),
+      ];
+      for (const outcome of refused.map((call) => watchOutcome(call))) {
+        await world.advance(50);
+        expect(errorOf(outcome)).toMatchObject({ code: 'INVALID_ARGUMENT', details: { field } });
+      }
+    }
+    expect(configured).toEqual([]);
+  });
+
+  it('honors its wait limit even if configuring the permits hangs', async () => {
+    for (const node of cluster.nodes) node.freeze();
+    const waiting = watchOutcome(client.semaphore('e', { permits: 2 }).acquire({ waitMs: 1_500 }));
+    await world.advance(1_490);
+    expect(waiting.now.state).toBe('pending');
+    await world.advance(20);
+    expect(errorOf(waiting)).toMatchObject({ code: 'TIMEOUT', class: 'rejected' });
+  });
+
+  it('keeps the `onQueued` of a campaign whose options object is reused', async () => {
+    watchOutcome(client.lock('e').acquire());
+    await world.advance(50);
+    const calls: string[] = [];
+    const options = { onQueued: () => void calls.push('first') };
+    watchOutcome(client.election('e').campaign(options));
+    options.onQueued = () => void calls.push('second');
+    await world.advance(50);
+    expect(calls).toEqual(['first']);
+  });
+
+  it('rejects its wait with the error that `onQueued` throws', async () => {
+    watchOutcome(client.lock('e').acquire());
+    await world.advance(50);
+    const own = new Error('too far back');
+    const onQueued = (): void => {
+      throw own;
+    };
+    const waiting = watchOutcome(client.lock('e').acquire({ onQueued }));
+    await world.advance(50);
+    expect(waiting.now).toEqual({ state: 'rejected', error: own });
+    expect(cluster.state.election('e')?.queue).toEqual([]);
+  });
+});
