@@ -50,7 +50,7 @@ jobs:
       - run: npm test
       # These are too slow for npm test, but should run on every version and system too.
       - run: >-
-          npm test -- fencing/files.test client/test/calls/lease-throttle client/test/calls/write-queue
+          npm test -- suites/fencing/files client/test/calls/lease-throttle client/test/calls/write-queue
           testing/test/several-locks testing/test/jobs/dates
 
   list-soak-jobs:

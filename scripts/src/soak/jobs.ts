@@ -60,12 +60,17 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
   },
   samples: {
     about: 'lost replies, grace periods and damaged storage files',
-    args: [TEST, 'lost-replies.test.ts', 'grace-faults.test.ts', 'random-damage.test.ts'],
+    args: [
+      TEST,
+      'lost-replies.slow.test.ts',
+      'grace-faults.slow.test.ts',
+      'random-damage.slow.test.ts',
+    ],
     environment: { RAFTD_SEEDS: '10', RAFTD_HARMS: '100' },
   },
   names: {
     about: 'new names of each kind leave the state at its starting size',
-    args: [TEST, 'packages/client/test/locks/unused-names.test.ts'],
+    args: [TEST, 'packages/client/test/locks/unused-names.isolated.test.ts'],
     environment: { RAFTD_NAMES: '100000' },
   },
   kills: {
@@ -91,8 +96,8 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     about: 'every state that some steps reach in models of three nodes and their neighbors',
     args: [
       TEST,
-      'packages/node/test/recovery-search.test.ts',
-      'packages/node/test/neighbor-search.test.ts',
+      'packages/node/test/recovery-search.slow.test.ts',
+      'packages/node/test/neighbor-search.slow.test.ts',
     ],
     environment: { RAFTD_RECOVERY_STEPS: '4' },
   },
@@ -173,7 +178,7 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
   },
   fuzz: {
     about: 'mutated frames, each given to every decoder',
-    args: [TEST, 'packages/protocol/test/fuzz.test.ts'],
+    args: [TEST, 'packages/protocol/test/fuzz.slow.test.ts'],
     environment: { RAFTD_FUZZED_FRAMES: '300000' },
   },
   overload: {

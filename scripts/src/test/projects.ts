@@ -45,36 +45,36 @@ export const SIM_BRANCHES: Percentages = { raft: 98, coordinator: 95 };
  * coverage.
  */
 const SLOW = [
-  'packages/client/test/calls/overloaded-leader.test.ts',
-  'packages/client/test/elections/fail-closed.test.ts',
-  'packages/client/test/calls/lease-throttle.test.ts',
-  'packages/client/test/calls/write-queue.test.ts',
-  'packages/gateway/test/parsers.test.ts',
-  'packages/node/test/neighbor-search.test.ts',
-  'packages/node/test/recovery-search.test.ts',
-  'packages/protocol/test/fuzz.test.ts',
-  'packages/server/test/catching-up.test.ts',
-  'packages/server/test/state-checks.test.ts',
-  'packages/storage/test/random-damage.test.ts',
-  'packages/testing/test/grace-faults.test.ts',
-  'packages/testing/test/jobs/control.test.ts',
-  'packages/testing/test/jobs/dates.test.ts',
-  'packages/testing/test/jobs/limits.test.ts',
-  'packages/testing/test/jobs/model.test.ts',
-  'packages/testing/test/jobs/outcomes.test.ts',
-  'packages/testing/test/jobs/sharing.test.ts',
-  'packages/testing/test/leases.test.ts',
-  'packages/testing/test/lost-replies.test.ts',
-  'packages/testing/test/reclaim.test.ts',
-  'packages/testing/test/settlement.test.ts',
-  'packages/testing/test/several-locks.test.ts',
-  'packages/testing/test/shards.test.ts',
-  'packages/testing/test/stale-knowledge.test.ts',
+  'packages/client/test/calls/overloaded-leader.slow.test.ts',
+  'packages/client/test/elections/fail-closed.slow.test.ts',
+  'packages/client/test/calls/lease-throttle.slow.test.ts',
+  'packages/client/test/calls/write-queue.slow.test.ts',
+  'packages/gateway/test/parsers.slow.test.ts',
+  'packages/node/test/neighbor-search.slow.test.ts',
+  'packages/node/test/recovery-search.slow.test.ts',
+  'packages/protocol/test/fuzz.slow.test.ts',
+  'packages/server/test/catching-up.slow.test.ts',
+  'packages/server/test/state-checks.slow.test.ts',
+  'packages/storage/test/random-damage.slow.test.ts',
+  'packages/testing/test/grace-faults.slow.test.ts',
+  'packages/testing/test/jobs/control.slow.test.ts',
+  'packages/testing/test/jobs/dates.slow.test.ts',
+  'packages/testing/test/jobs/limits.slow.test.ts',
+  'packages/testing/test/jobs/model.slow.test.ts',
+  'packages/testing/test/jobs/outcomes.slow.test.ts',
+  'packages/testing/test/jobs/sharing.slow.test.ts',
+  'packages/testing/test/leases.slow.test.ts',
+  'packages/testing/test/lost-replies.slow.test.ts',
+  'packages/testing/test/reclaim.slow.test.ts',
+  'packages/testing/test/settlement.slow.test.ts',
+  'packages/testing/test/several-locks.slow.test.ts',
+  'packages/testing/test/shards.slow.test.ts',
+  'packages/testing/test/stale-knowledge.slow.test.ts',
 ];
 
 const SLOW_MOCKS = [
-  'packages/cli/test/raftctl/commands.test.ts',
-  'test/suites/fencing/files.test.ts',
+  'packages/cli/test/raftctl/commands.slow.mocks.test.ts',
+  'test/suites/fencing/files.slow.mocks.test.ts',
 ];
 
 /** Real three-node clusters. These must need no program other than Node.js. */
@@ -100,22 +100,25 @@ export const LONGEST: readonly string[] = [
 const SAFETY = 'sim/test/safety.property.test.ts';
 
 /** Searches and replays that a change of timing affects. `npm run soak -- checkers` runs them. */
-const CHECKERS = ['sim/test/mutants/recorded.test.ts', 'sim/test/mutants/sample.test.ts'];
+const CHECKERS = [
+  'sim/test/mutants/recorded.checkers.test.ts',
+  'sim/test/mutants/sample.checkers.test.ts',
+];
 
 /**
  * Random samples that only `npm run soak -- coverage` runs. CI relies on its storms and
  * regression tests instead.
  */
 const SOAK = [
-  'sim/test/broken.property.test.ts',
-  'sim/test/disks-and-clocks.property.test.ts',
-  'sim/test/liveness.property.test.ts',
-  'sim/test/membership.property.test.ts',
-  'sim/test/linearizability/fuzz.test.ts',
-  'sim/test/machines/etcd.property.test.ts',
-  'sim/test/machines/fuzz-commands.test.ts',
-  'sim/test/machines/permissions.property.test.ts',
-  'sim/test/storm/storms.test.ts',
+  'sim/test/broken.property.soak.test.ts',
+  'sim/test/disks-and-clocks.property.soak.test.ts',
+  'sim/test/liveness.property.soak.test.ts',
+  'sim/test/membership.property.soak.test.ts',
+  'sim/test/linearizability/fuzz.soak.test.ts',
+  'sim/test/machines/etcd.property.soak.test.ts',
+  'sim/test/machines/fuzz-commands.soak.test.ts',
+  'sim/test/machines/permissions.property.soak.test.ts',
+  'sim/test/storm/storms.soak.test.ts',
 ];
 
 /** Tests with one of these tags run in the soak job of that name, and not in the suites. */

@@ -4,7 +4,7 @@ import { assertHolds } from './support/assert-holds.js';
 import { drawnSchedule } from './support/drawn-schedule.js';
 import { CHANGES, counting, emptyTally, expectHappened } from './support/situations.js';
 
-/** Elections are won by chance; see liveness.property.test.ts. */
+/** Elections are won by chance; see liveness.property.soak.test.ts. */
 const TIMEOUTS_MAX = 40;
 const TIMEOUTS_USUAL = 10;
 
