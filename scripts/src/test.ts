@@ -1,110 +1,82 @@
-// npm test, and with --full npm run test:full: runs the projects of test/projects.ts. --gated also
-// checks the branch coverage of npm test, and --sim-coverage that of the simulator's tests. Other
-// arguments go to vitest: -u rewrites golden traces, and a path selects files from any project.
-// The last line is always `N passed, N failed`.
+// npm test, and with --full npm run test:full: runs projects of vitest.config.ts. --gated also
+// checks the branch coverage of npm test. Other arguments go to vitest: -u rewrites golden traces,
+// and a path selects files from any project. The last line is always `N passed, N failed`.
 
 import { spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { getPriority, setPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { COUNTS_VARIABLE, describeCounts, readResults, type Results } from './test/counts.js';
-import {
-  BRANCHES_VARIABLE,
-  BUILT_VARIABLE,
-  OUTPUT_VARIABLE,
-  SIM_BRANCHES,
-  SOAK_TAGS,
-  SUITES,
-  type TestRun,
-} from './test/projects.js';
-import { describeTimes, slowestFirst } from './test/times.js';
+import { type Counts, describeCounts, readCounts } from './test/counts.js';
 
-type Settings = Omit<TestRun, 'projects'>;
+/** One run of vitest. */
+interface Run {
+  readonly args: readonly string[];
+  /** The number of files at a time. Default: one per core. */
+  readonly workers?: number;
+  /** If set, it runs beside the suite's first run with this niceness, and prints after it. */
+  readonly nice?: number;
+}
+
+const projects = (...names: readonly string[]): readonly string[] => [
+  ...names.map((name) => `--project=${name}`),
+  ...['--tags-filter=!releases', '--tags-filter=!programs'],
+];
+const QUICK = [...projects('smoke', 'unit', 'isolated', 'mocks'), '--reporter=minimal'];
+const SUITES: Readonly<Record<'quick' | 'gated' | 'full', readonly Run[]>> = {
+  quick: [{ args: [...QUICK, '--project=core'] }],
+  gated: [
+    { args: QUICK },
+    { args: [...projects('core'), '--mode=core-coverage'], workers: 1, nice: 0 },
+  ],
+  // Tests of real processes often wait, and the others use the time that they leave.
+  full: [
+    { args: projects('processes'), workers: 3 },
+    { args: projects('slow', 'slow-mocks', 'sim'), workers: 1, nice: 5 },
+  ],
+};
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const directory = mkdtempSync(join(tmpdir(), 'raftd-test-'));
-const results: Results[] = [];
-const times: string[] = [];
-/** Printed at the end, so that it does not mix with the output of other runs. */
-const backgroundOutput: string[] = [];
+const laterOutput: string[] = [];
 
 const suite = (['full', 'gated'] as const).find((name) => process.argv.includes(`--${name}`));
-const args = process.argv.slice(2).filter((arg) => arg !== `--${suite}`);
-const everything = args.every((arg) => arg === '-u' || arg === '--update');
-if (args.includes('--sim-coverage')) {
-  // The required percentages apply to the tests' own seeds.
-  delete process.env['RAFTD_SEED'];
-  await runTests('sim', ['sim/test/', '--project=!checkers'], { branches: SIM_BRANCHES });
-} else if (everything) {
-  const runs = SUITES[suite ?? 'quick'];
-  const background = runs.filter(isBackground).map(runProjects);
-  for (const run of runs) if (!isBackground(run)) await runProjects(run);
-  await Promise.all(background);
-  recordTimes();
-} else {
-  await runTests('selected', args, {});
-}
+const given = process.argv.slice(2).filter((arg) => arg !== `--${suite}`);
+const isWhole = given.every((arg) => arg === '-u' || arg === '--update');
+const counts = await Promise.all((isWhole ? SUITES[suite ?? 'quick'] : [{ args: [] }]).map(run));
 rmSync(directory, { recursive: true, force: true });
-process.exitCode = results.some((run) => run.failed > 0) ? 1 : 0;
-process.stdout.write(`${backgroundOutput.join('')}${describeTimes(results)}`);
-process.stdout.write(`time: ${times.join(', ')}\n`);
-process.stdout.write(`${describeCounts(results)}\n`);
+process.exitCode = counts.some(({ failed }) => failed > 0) ? 1 : 0;
+process.stdout.write(`${laterOutput.join('')}${describeCounts(counts)}\n`);
 
-function recordTimes(): void {
-  const folder = join(root, 'node_modules', '.raftd');
-  const lines = slowestFirst(results).map(({ file, ms }) => `${ms}\t${file}\n`);
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, `times-${suite ?? 'quick'}.tsv`), lines.join(''));
-}
-
-function isBackground({ backgroundNice }: Settings): boolean {
-  return backgroundNice !== undefined;
-}
-
-function runProjects(run: TestRun): Promise<void> {
-  const selection = run.projects.map((name) => `--project=${name}`);
-  const untagged = Object.keys(SOAK_TAGS).map((tag) => `--tags-filter=!${tag}`);
-  return runTests(run.projects.join('+'), [...args, ...selection, ...untagged], run);
-}
-
-async function runTests(name: string, selection: string[], settings: Settings): Promise<void> {
-  const started = performance.now();
-  results.push(await runVitest(name, selection, settings));
-  times.push(`${name} ${Math.round((performance.now() - started) / 1_000)} s`);
-}
-
-async function runVitest(name: string, vitestArgs: string[], settings: Settings): Promise<Results> {
-  const { workers, backgroundNice, branches, isQuiet } = settings;
-  const isCovered = branches !== undefined || vitestArgs.some((it) => it.startsWith('--coverage'));
-  const countsFile = join(directory, `${name}.json`);
-  const vitest = join(root, 'node_modules', 'vitest', 'vitest.mjs');
-  const output = isBackground(settings) ? 'pipe' : 'inherit';
-  const child = spawn(process.execPath, [vitest, 'run', ...vitestArgs], {
+async function run({ args, workers, nice }: Run, index: number): Promise<Counts> {
+  const words = [...given, ...args];
+  const has = (pattern: RegExp): boolean => words.some((word) => pattern.test(word));
+  const isCovered = has(/^--(coverage|mode=\w+-coverage)/);
+  // The required percentages apply to the tests' own seeds.
+  const seed = isCovered && { RAFTD_SEED: undefined };
+  const report = join(directory, `${index}.json`);
+  if (!isCovered) words.push('--mode=build');
+  if (process.env['RAFTD_SOAK']) words.push('--reporter=verbose', '--disableConsoleIntercept');
+  if (!has(/^--reporter/)) words.push('--reporter=default');
+  words.push('--reporter=json', `--outputFile.json=${report}`);
+  const output = nice === undefined ? 'inherit' : 'pipe';
+  const child = spawn(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', ...words], {
     cwd: root,
     stdio: ['ignore', output, output],
     env: {
       ...(workers !== undefined && { VITEST_MAX_WORKERS: String(workers) }),
-      ...(isQuiet === true && { [OUTPUT_VARIABLE]: 'quiet' }),
       // Tests start thousands of Node.js processes, which then compile each module only once.
-      ...(!isCovered && { [BUILT_VARIABLE]: '1', NODE_COMPILE_CACHE: join(directory, 'compiled') }),
+      ...(!isCovered && { NODE_COMPILE_CACHE: join(directory, 'compiled') }),
       ...process.env,
+      ...seed,
       // Test files share what they build here.
       RAFTD_TEST_DIRECTORY: directory,
-      [COUNTS_VARIABLE]: countsFile,
-      [BRANCHES_VARIABLE]: JSON.stringify(branches ?? {}),
     },
   });
-  if (backgroundNice && child.pid) setPriority(child.pid, Math.max(getPriority(), backgroundNice));
-  for (const stream of [child.stdout, child.stderr]) {
-    stream?.setEncoding('utf8').on('data', (text: string) => backgroundOutput.push(text));
-  }
-  const code = await new Promise<number | null>((resolve, reject) => {
-    child.on('error', reject);
-    child.on('close', resolve);
-  });
-  const run = readResults(countsFile);
-  if (code === 0 || run.failed > 0) return run;
-  // The run failed for another reason, such as too little coverage.
-  return { ...run, failed: 1, failures: [`${name}: exited with code ${code}; see its output`] };
+  if (nice && child.pid) setPriority(child.pid, Math.max(getPriority(), nice));
+  for (const stream of [child.stdout, child.stderr])
+    stream?.setEncoding('utf8').on('data', (text: string) => laterOutput.push(text));
+  const [code] = (await once(child, 'close')) as [number | null];
+  return readCounts(report, code);
 }

@@ -1,5 +1,3 @@
-import { filesTagged, SOAK_TAGS } from '../test/projects.js';
-
 /** One job of `npm run soak`. It passes if it exits with code 0. */
 export interface SoakJob {
   readonly about: string;
@@ -26,7 +24,7 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
   },
   coverage: {
     about: "all of the simulator's tests and their branch coverage, on their fixed seeds",
-    args: [TEST, '--sim-coverage'],
+    args: [TEST, 'sim/test/', '--project=!checkers', '--mode=sim-coverage'],
   },
   planted: {
     about: 'the planted bugs, from one that the seed chooses, until the time is up',
@@ -38,12 +36,12 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: [TEST, '--project=checkers'],
   },
   releases: {
-    about: SOAK_TAGS.releases,
-    args: [TEST, ...filesTagged('releases'), '--tags-filter=releases'],
+    about: 'clients, nodes and workers of older releases beside the current ones',
+    args: [TEST, '--project=processes', '--tags-filter=releases'],
   },
   programs: {
-    about: SOAK_TAGS.programs,
-    args: [TEST, ...filesTagged('programs'), '--tags-filter=programs'],
+    about: 'the slowest runs of other programs: etcd, Patroni, Jest, tsc, Helm and Chromium',
+    args: [TEST, '--project=processes', '--tags-filter=programs'],
   },
   versions: {
     about: 'the newest Node.js, Bun and Deno, and the oldest and newest drivers; needs Node.js 24',

@@ -5,7 +5,6 @@ import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { type Counts, describeCounts } from '../test/counts.js';
-import { OUTPUT_VARIABLE } from '../test/projects.js';
 import { JOBS, type SoakJob } from './jobs.js';
 
 const HELP = `npm run soak -- [JOB...]
@@ -51,9 +50,8 @@ async function run(name: string, { args, environment }: SoakJob, seed: string): 
     ...environment,
     ...process.env,
     RAFTD_SEED: seed,
-    // For test/suites/samples.ts.
+    // For test/suites/samples.ts, and for verbose output.
     RAFTD_SOAK: '1',
-    [OUTPUT_VARIABLE]: 'verbose',
   };
   const expanded = args.map((arg) => (arg.startsWith('$') ? (env[arg.slice(1)] ?? '') : arg));
   const startedMs = performance.now();

@@ -1,82 +1,37 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import type { Reporter, TestCase, TestModule } from 'vitest/node';
-import { type Times, timesOf } from './times.js';
+import { existsSync, readFileSync } from 'node:fs';
+import { relative } from 'node:path';
+import type { JsonTestResult, JsonTestResults } from 'vitest/node';
 
 export interface Counts {
   readonly passed: number;
-  /** Failed tests, files that could not be loaded, and errors outside any test. */
   readonly failed: number;
   /** One line per failure, printed at the end of the output. */
   readonly failures: readonly string[];
 }
 
-export type Results = Counts & Times;
-
 /** The prefix of failure lines, which lets scripts find them. */
 const FAILURE_MARK = '✗';
 const FAILURE_CHARS_MAX = 400;
 
-/** The variable that names the output file for the counts. vitest.config.ts reads it. */
-export const COUNTS_VARIABLE = 'RAFTD_TEST_COUNTS';
-
-/** A vitest reporter that records results and times. It runs in addition to the normal reporter. */
-export class CountingReporter implements Reporter {
-  readonly #file: string;
-
-  constructor(file: string) {
-    this.#file = file;
-  }
-
-  onTestRunEnd(modules: readonly TestModule[], unhandledErrors: readonly SerializedError[]): void {
-    const results: Results = { ...countTests(modules, unhandledErrors), ...timesOf(modules) };
-    writeFileSync(this.#file, JSON.stringify(results));
-  }
+/** Reads the JSON report of a run of vitest that has exited with `code`. */
+export function readCounts(report: string, code: number | null): Counts {
+  const text = existsSync(report) ? readFileSync(report, 'utf8') : '{}';
+  const { numPassedTests = 0, testResults = [] } = JSON.parse(text) as Partial<JsonTestResults>;
+  const failures = testResults.flatMap(failuresIn);
+  // The run failed for another reason, such as too little coverage or an error outside any test.
+  if (code !== 0 && failures.length === 0)
+    failures.push(`vitest exited with code ${code}; see its output`);
+  return { passed: numPassedTests, failed: failures.length, failures };
 }
 
-type SerializedError = Parameters<NonNullable<Reporter['onTestRunEnd']>>[1][number];
-
-function countTests(
-  modules: readonly TestModule[],
-  unhandledErrors: readonly SerializedError[],
-): Counts {
-  const failures = unhandledErrors.map((error) => describeFailure('outside any test', error));
-  let passed = 0;
-  for (const module of modules) {
-    const failed = [...module.children.allTests('failed')];
-    passed += [...module.children.allTests('passed')].length;
-    failures.push(...failed.map(describeTest));
-    // An error in an import, `describe` or hook counts as a failure.
-    if (module.ok() || failed.length > 0) continue;
-    const errors = [module, ...module.children.allSuites()].flatMap((group) => group.errors());
-    failures.push(describeFailure(module.relativeModuleId, errors[0]));
-  }
-  return { passed, failed: failures.length, failures };
-}
-
-function describeTest(test: TestCase): string {
-  return describeFailure(
-    `${test.module.relativeModuleId}: ${test.fullName}`,
-    test.result().errors?.[0],
+function failuresIn({ name, status, message, assertionResults }: JsonTestResult): string[] {
+  const failed = assertionResults
+    .filter((test) => test.status === 'failed')
+    .map((test) => `${test.fullName}: ${test.failureMessages?.[0]}`);
+  if (status === 'failed' && failed.length === 0) failed.push(message || 'a hook failed');
+  return failed.map((text) =>
+    `${relative('.', name)}: ${text.split('\n')[0]}`.slice(0, FAILURE_CHARS_MAX),
   );
-}
-
-function describeFailure(where: string, error: { readonly message: string } | undefined): string {
-  const [reason = ''] = (error?.message ?? 'a hook or a group failed').split('\n');
-  return `${where}: ${reason}`.slice(0, FAILURE_CHARS_MAX);
-}
-
-const FAILED_WHOLE: Results = {
-  passed: 0,
-  failed: 1,
-  failures: ['a test run exited before it finished'],
-  files: [],
-  nearLimit: [],
-};
-
-/** Reads a run's results. A run that wrote none, such as a killed one, counts as one failure. */
-export function readResults(file: string): Results {
-  if (!existsSync(file)) return FAILED_WHOLE;
-  return JSON.parse(readFileSync(file, 'utf8')) as Results;
 }
 
 /** Formats one line per failure, then the summary line that CI reads. */

@@ -7,14 +7,12 @@ import {
 } from './documents.js';
 import { checkFaultTests, checkIds } from './ids.js';
 import { checkReadmes, checkVersions } from './manifests.js';
-import { checkNames } from './names.js';
 import type { Rule } from './tree.js';
 import { checkCoverageIgnores, checkWords } from './words.js';
 
 /** Project rules that no standard tool provides, by name. */
 export const RULES: Readonly<Record<string, Rule>> = {
   words: checkWords,
-  names: checkNames,
   'coverage-ignores': checkCoverageIgnores,
   versions: checkVersions,
   readmes: checkReadmes,
