@@ -67,7 +67,7 @@ export interface TriggerOptions extends JobRequestOptions {
 export interface JobTickOptions extends JobRequestOptions {
   /** The tick's date, time or idempotency key. A date must have one tick, or one that failed. */
   readonly tick?: TimeInput | undefined;
-  /** Instead of one tick, takes all that have failed, up to the oldest 1,000. */
+  /** Instead of one tick, takes the oldest 1,000 that have failed and are not cleared. */
   readonly allFailed?: boolean | undefined;
   /** Returns what would be requested, with the id 0, and stores nothing. */
   readonly dryRun?: boolean | undefined;

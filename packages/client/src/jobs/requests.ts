@@ -117,7 +117,9 @@ function noFailure(view: JobView, action: 'retry' | 'skip'): Error {
   const hint = missing && `; to ${action} ${missing}, name it`;
   const waiting = ': each of its failed ticks is already waiting to run or to be skipped';
   const cleared =
-    unrepairedOf(outcomes).ticks > 0 ? ': name a tick that clearOnSuccess has cleared' : '';
+    unrepairedOf(outcomes).ticks > 0
+      ? `: clearOnSuccess has cleared its failed ticks; name one to ${action} it`
+      : '';
   const why = unrepairedOf(outcomes, view.record.clearedMs).ticks > 0 ? waiting : cleared;
   return invalidArgument('job', `'${name}' has no failed run to ${action}${why}${hint}`);
 }
