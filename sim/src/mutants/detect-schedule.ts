@@ -9,7 +9,7 @@ import { retell, runSchedule } from '../harnesses/schedule/run.js';
 import type { Schedule } from '../harnesses/schedule/schedule.js';
 import { type DetectionRequest, isCatch } from './orders.js';
 
-/** A healthy quorum must elect a leader within this many timeouts (liveness.property.soak.test.ts). */
+/** A healthy quorum must elect a leader within this many timeouts (see the liveness property). */
 const TIMEOUTS_MAX = 40;
 
 /** The number of trace lines shown before a failure. */

@@ -77,7 +77,7 @@ describe('of two crashes in a row, the first hands over and the second waits', (
     'a listener that sends SIGTERM': [onUncaught(SIGTERM) + onSigterm(`${SHUT_DOWN}; exit(0)`)],
     'a listener that emits SIGTERM': [
       onUncaught("process.emit('SIGTERM')") +
-        `let signals = 0; ${onSigterm(`if (++signals > 1) process.abort(); ${SHUT_DOWN}; exit(0)`)}`,
+        `let count = 0; ${onSigterm(`if (++count > 1) process.abort(); ${SHUT_DOWN}; exit(0)`)}`,
     ],
     "the call's own signal": [withGrace('stop.abort(); await running; await client.close()')],
     'a rejection, with the exit code set': [
