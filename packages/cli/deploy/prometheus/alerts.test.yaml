@@ -1,5 +1,5 @@
 # promtool test rules alerts.test.yaml
-# In each test the cluster is healthy for 20 minutes, and then one fault starts.
+# In most tests the cluster is healthy for 20 minutes, and then one fault starts.
 rule_files: [alerts.yaml]
 tests:
   - interval: 1m
@@ -326,6 +326,21 @@ tests:
       - { alertname: RaftdWritesFailing, eval_time: 20m, exp_alerts: [] }
       - alertname: RaftdWritesFailing
         eval_time: 40m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: raftd, cause: no_progress }
+            exp_annotations:
+              summary: "raftd cannot write: no_progress."
+              runbook_url: docs/runbook.md#raftdwritesfailing
+  # The leader changes just before the second evaluation, and its successor cannot commit either.
+  - interval: 1s
+    input_series:
+      - series: 'raftd_problem{job="raftd",instance="a",cause="no_progress",member="n1"}'
+        values: 1x58 stale
+      - series: 'raftd_problem{job="raftd",instance="b",cause="no_progress",member="n2"}'
+        values: _x61 1x10
+    alert_rule_test:
+      - alertname: RaftdWritesFailing
+        eval_time: 1m
         exp_alerts:
           - exp_labels: { severity: critical, job: raftd, cause: no_progress }
             exp_annotations:

@@ -10,7 +10,8 @@ groups:
           summary: "No node of {{ $labels.job }} has a Raft leader."
           runbook_url: docs/runbook.md#raftdquorumlost
       - alert: RaftdWritesFailing
-        expr: max by (job, cause) (raftd_problem{cause=~"no_space|no_progress"}) == 1
+        # Leaders that cannot commit replace each other, and each takes a moment to report it.
+        expr: max by (job, cause) (raftd_problem{cause=~"no_space|no_progress"} == 1 or max_over_time(raftd_problem{cause="no_progress"}[5s]) == 1)
         for: 15s
         labels: { severity: critical }
         annotations:
