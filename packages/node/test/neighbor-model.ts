@@ -1,7 +1,7 @@
 // A healthy cluster and a second site. Each site has its own DNS, which can lead a name to the
 // other site. The rules make every decision, and Raft is reduced to a majority of running nodes.
 
-import type { Known, Standing } from '../src/cluster/recovery-rules.js';
+import type { KnownState, PeerStatus } from '../src/cluster/recovery-rules.js';
 import type { rules } from './recovery-model.js';
 
 export const PRODUCTION = [0, 1, 2];
@@ -11,7 +11,7 @@ const BASE = 2 ** 30;
 export type Kind = 'copy' | 'drill' | 'unrelated';
 
 interface Machine {
-  known: Known;
+  known: KnownState;
   cluster?: string;
   isRunning: boolean;
   /** Whether the node has had a leader since it started. */
@@ -86,41 +86,48 @@ export class Neighborhood {
   answerLate(at: number) {
     const others = PRODUCTION.filter((one) => one !== at && this.#isUp(one));
     if (!this.#isUp(at)) return;
-    const asked = this.#standing(at).starts;
-    const answers = others.map((one) => this.#standing(one));
+    const asked = this.#status(at).starts;
+    const answers = others.map((one) => this.#status(one));
     for (const one of others) this.start(one);
     for (const answer of answers) {
-      const { conflict } = this.#rules.meet(this.#standing(at), answer, { isLinked: true, asked });
+      const { conflict } = this.#rules.assessPeer(this.#status(at), answer, {
+        isLinked: true,
+        startsWhenAsked: asked,
+      });
       if (conflict !== undefined) throw new Error('a member was refused');
     }
   }
 
   /** Checks for which cluster a node of production with damaged data would give it up. */
   rejoin(at: number) {
-    const self = { ...this.#standing(at), cluster: undefined };
-    const offers = this.#dialledBy(at).map((other) => {
+    const self = { ...this.#status(at), cluster: undefined };
+    const candidates = this.#dialledBy(at).map((other) => {
       const isLinked = this.#dialledBy(other).includes(at) && !this.#isTaken(other, at);
-      return { standing: this.#standing(other), expected: idOf(other), isLinked, other };
+      return { status: this.#status(other), expected: idOf(other), isLinked, other };
     });
-    const wish = { own: 'production', needsRelated: true };
-    const chosen = this.#rules.acceptable(self, offers, wish).find((one) => one.standing.hasLeader);
+    const criteria = { ownCluster: 'production', needsRelated: true };
+    const chosen = this.#rules
+      .acceptableCandidates(self, candidates, criteria)
+      .find((one) => one.status.hasLeader);
     if (chosen && siteOf(chosen.other) === 1) throw new Error('a node gave up its data');
   }
 
   /** Checks that an emptied node of production, whose `--peers` has only itself, founds nothing. */
   loseDisk(at: number) {
-    const { id, address, name } = this.#standing(at);
+    const { id, address, name } = this.#status(at);
     const self = { id, address, name, ...EMPTY.known, listed: [{ id, address }], hasLeader: false };
     const callers = PRODUCTION.filter(
       (one) => this.#isUp(one) && this.#targetsOf(one).includes(at),
     );
-    const calls = callers.map((one) => ({ ...this.#standing(one), to: id, isMember: true }));
-    if (calls.length > 0 && !calls.some((call) => this.#rules.doubtAfterCall(self, call)))
+    const calls = callers.map((one) => ({ ...this.#status(one), to: id, isMember: true }));
+    if (calls.length > 0 && !calls.some((call) => this.#rules.startRefusalAfterCall(self, call)))
       throw new Error('a second cluster was founded');
   }
 
-  #found(nodes: number[], cluster: string, token: number, earlier: Known['clusters']) {
-    const clusters = this.#rules.merged(earlier, [{ cluster, token, revision: 0, atMs: 0 }]);
+  #found(nodes: number[], cluster: string, token: number, earlier: KnownState['clusters']) {
+    const clusters = this.#rules.mergeTokenRecords(earlier, [
+      { cluster, token, revision: 0, atMs: 0 },
+    ]);
     for (const at of nodes) {
       const peers = this.#rules.asMembers(cluster, this.#listedBy(at));
       this.#change(at, { known: { peers, clusters }, cluster, isRunning: true, hasServed: false });
@@ -132,7 +139,7 @@ export class Neighborhood {
   #settle() {
     this.#askAll();
     for (const at of [...PRODUCTION, ...NEIGHBORS]) {
-      const self = this.#standing(at);
+      const self = this.#status(at);
       if (!self.hasLeader || this.world.machines[at].hasServed) continue;
       const start = this.#rules.nextStart(self, `site ${siteOf(at)}`, 0);
       const peers = this.#rules.withMembers(self.peers, self.cluster, self.listed);
@@ -155,19 +162,23 @@ export class Neighborhood {
 
   /** A caller at an unknown address is taken for the member if that may have moved. */
   #checkCaller(at: number, caller: number) {
-    const [self, other] = [this.#standing(at), this.#standing(caller)];
+    const [self, other] = [this.#status(at), this.#status(caller)];
     const isAbsent = !this.#dialledBy(at).some((one) => idOf(one) === other.id);
-    const isNew = !this.#rules.has(self.listed, other);
+    const isNew = !this.#rules.includesPeer(self.listed, other);
     if (siteOf(at) < siteOf(caller) && isAbsent && isNew && this.#rules.mayHaveMoved(self, other))
       throw new Error('a copy became a member');
   }
 
   #hear(at: number, other: number, isLinked: boolean) {
-    const self = this.#standing(at);
-    const meeting = this.#rules.meet(self, this.#standing(other), { isLinked, asked: self.starts });
-    const { clusters, starts, stop, conflict } = meeting;
+    const self = this.#status(at);
+    const assessment = this.#rules.assessPeer(self, this.#status(other), {
+      isLinked,
+      startsWhenAsked: self.starts,
+    });
+    const { clusters, starts, stop, conflict } = assessment;
     this.#learn(at, { clusters, starts });
-    const isStopped = stop && (this.#rules.isProof(stop) || !this.world.machines[at].hasServed);
+    const isStopped =
+      stop && (this.#rules.isProvenStop(stop) || !this.world.machines[at].hasServed);
     if (siteOf(at) === 1) return isStopped && this.stop(at);
     // An unrelated cluster that has taken a member's place may keep a node from starting.
     if (isStopped && stop.type === 'misplaced' && isLinked) return this.stop(at);
@@ -200,7 +211,7 @@ export class Neighborhood {
     return [...new Set(targets)];
   }
 
-  #standing(at: number): Standing {
+  #status(at: number): PeerStatus {
     const { known, cluster } = this.world.machines[at];
     const fellows = (siteOf(at) === 0 ? PRODUCTION : NEIGHBORS).filter((one) => this.#isUp(one));
     const place = { id: idOf(at), address: this.#addressOf(at), listed: this.#listedBy(at) };
@@ -228,7 +239,7 @@ export class Neighborhood {
     return this.world.machines[at].isRunning;
   }
 
-  #learn(at: number, change: Partial<Known>) {
+  #learn(at: number, change: Partial<KnownState>) {
     this.#change(at, { known: { ...this.world.machines[at].known, ...change } });
   }
 

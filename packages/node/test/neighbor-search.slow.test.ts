@@ -65,15 +65,25 @@ test.each<[string, string, Partial<typeof rules>]>([
   [
     'every answer counts as linked',
     'a node stopped as replaced',
-    { meet: (self, other, contact) => rules.meet(self, other, { ...contact, isLinked: true }) },
+    {
+      assessPeer: (self, other, contact) =>
+        rules.assessPeer(self, other, { ...contact, isLinked: true }),
+    },
   ],
   [
     'a late answer is compared with newer knowledge',
     'a member was refused',
-    { meet: (self, other, contact) => rules.meet(self, other, { ...contact, asked: self.starts }) },
+    {
+      assessPeer: (self, other, contact) =>
+        rules.assessPeer(self, other, { ...contact, startsWhenAsked: self.starts }),
+    },
   ],
-  ['any leader will do', 'a node gave up its data', { acceptable: (_, offers) => offers }],
-  ['calls are ignored', 'a second cluster was founded', { doubtAfterCall: () => undefined }],
+  [
+    'any leader will do',
+    'a node gave up its data',
+    { acceptableCandidates: (_, candidates) => candidates },
+  ],
+  ['calls are ignored', 'a second cluster was founded', { startRefusalAfterCall: () => undefined }],
   [
     'a copy dials its original, which takes any caller for a member that has moved',
     'a copy became a member',

@@ -2,12 +2,12 @@
 // its result: a cluster serves while a majority of its voters run. Running nodes reach each other.
 
 import * as peerRules from '../src/cluster/known-peers.js';
-import * as meetingRules from '../src/cluster/recovery-rules.js';
-import type { Known, Standing, Stop } from '../src/cluster/recovery-rules.js';
+import * as recoveryRules from '../src/cluster/recovery-rules.js';
+import type { KnownState, PeerStatus, StopReason } from '../src/cluster/recovery-rules.js';
 import * as startRules from '../src/cluster/starts.js';
 import * as tokenRules from '../src/cluster/token-records.js';
 
-export const rules = { ...peerRules, ...meetingRules, ...startRules, ...tokenRules };
+export const rules = { ...peerRules, ...recoveryRules, ...startRules, ...tokenRules };
 
 const PEERS = ['n1', 'n2', 'n3'].map((id) => ({ id, address: `${id}:7400` }));
 export const ALL = [0, 1, 2];
@@ -16,7 +16,7 @@ const CLOCKS = { right: 0, ahead: YEAR_MS, behind: -YEAR_MS };
 const baseAt = (wallMs: number) => wallMs * 4096;
 
 interface Directory {
-  known: Known;
+  known: KnownState;
   cluster?: string;
   /** Tells this data from the node's earlier data in the same cluster. */
   incarnation?: number;
@@ -130,7 +130,7 @@ export class Model {
       }
       const assured = Math.max(above ?? 0, baseAt(this.#now(at)));
       const wasFellow = cluster !== undefined && this.state.clusters[cluster].voters[0] >= 0;
-      const risk = this.#rules.followerRisk(known.clusters, assured, wasFellow);
+      const risk = this.#rules.lowTokenRisk(known.clusters, assured, wasFellow);
       if (risk?.isRefused) this.#advise(risk.above);
       else {
         this.state.directories[at] = { known: this.#recovered(known), joins: true, witnessed };
@@ -211,15 +211,17 @@ export class Model {
    * an unrelated directory and is started with the cluster's `--peers`, which must stop it.
    */
   assertUnharmed(at: number, by: 'reuse' | 'unrelated directory') {
-    const { afterRecovery, withMembers, merged, meet } = this.#rules;
+    const { afterRecovery, withMembers, mergeTokenRecords, assessPeer } = this.#rules;
     const isReuse = by === 'reuse';
     const { peers, clusters } = (isReuse ? this.state.directories[at] : EMPTY).known;
     const self = [PEERS[at]];
     const stranger = {
-      ...this.#standing(at, []),
+      ...this.#status(at, []),
       listed: isReuse ? self : PEERS,
       peers: withMembers(afterRecovery(peers, self), 'other', self),
-      clusters: merged(clusters, [{ cluster: 'other', token: 2 ** 52, revision: 0, atMs: 0 }]),
+      clusters: mergeTokenRecords(clusters, [
+        { cluster: 'other', token: 2 ** 52, revision: 0, atMs: 0 },
+      ]),
       cluster: 'other',
       pendingBase: undefined,
       hasLeader: true,
@@ -227,10 +229,14 @@ export class Model {
     for (const cluster of this.serving()) {
       for (const one of this.#activeIn(cluster).filter((other) => other !== at)) {
         // Without a leader, as just after a restart.
-        const own = this.#standing(one, []);
-        const contact = { isLinked: true, asked: [] };
-        const heard = meet(own, stranger, contact);
-        const told = meet({ ...stranger, hasLeader: false }, { ...own, hasLeader: true }, contact);
+        const own = this.#status(one, []);
+        const contact = { isLinked: true, startsWhenAsked: [] };
+        const heard = assessPeer(own, stranger, contact);
+        const told = assessPeer(
+          { ...stranger, hasLeader: false },
+          { ...own, hasLeader: true },
+          contact,
+        );
         if (heard.stop || heard.clusters.length > own.clusters.length || isReuse === !!told.stop)
           throw new Error(`${by} at ${PEERS[at].id} stops the wrong node`);
       }
@@ -283,9 +289,9 @@ export class Model {
   #hearingEachOther(nodes: number[]): number[] {
     if (!this.state.hasPutBack) return nodes;
     const hears = (one: number, other: number) => {
-      const own = this.#standing(one, []);
-      const contact = { isLinked: true, asked: own.starts };
-      return this.#rules.meet(own, this.#standing(other, []), contact).conflict !== 'copy';
+      const own = this.#status(one, []);
+      const contact = { isLinked: true, startsWhenAsked: own.starts };
+      return this.#rules.assessPeer(own, this.#status(other, []), contact).conflict !== 'copy';
     };
     const groups = nodes.map((one) => nodes.filter((other) => one === other || hears(one, other)));
     return groups.reduce((one, other) => (other.length > one.length ? other : one), []);
@@ -321,10 +327,10 @@ export class Model {
 
   #mayJoin(at: number, cluster: string): boolean {
     this.#change(at, {
-      known: this.#rules.knownAmong(this.state.directories[at].known, PEERS[at].id, PEERS),
+      known: this.#rules.knownAfterJoining(this.state.directories[at].known, PEERS[at].id, PEERS),
     });
     for (const other of this.#listening()) this.#exchange(at, other);
-    const stop = this.#rules.stopOf({
+    const stop = this.#rules.tokenConflictOf({
       cluster,
       clusters: this.state.directories[at].known.clusters,
     });
@@ -359,7 +365,7 @@ export class Model {
     const grants = [...this.#logOf(cluster), grant];
     for (const at of active) this.#change(at, { grants, isCounted: true });
     for (const at of fresh) {
-      const self = this.#standing(at, []);
+      const self = this.#status(at, []);
       const start = this.#rules.nextStart(self, String(grant), 0);
       this.#learn(at, { starts: this.#rules.withStarts(self, [start]) });
     }
@@ -420,7 +426,7 @@ export class Model {
   #askAll(at: number) {
     if (!this.state.running[at]) return;
     for (const other of this.#listening()) this.#exchange(at, other);
-    this.#obey(at, this.#rules.stopOf(this.#standing(at, [])));
+    this.#obey(at, this.#rules.tokenConflictOf(this.#status(at, [])));
     this.#unasked.delete(at);
     if (this.#refused.delete(at)) this.stop([at]);
   }
@@ -428,22 +434,22 @@ export class Model {
   #exchange(one: number, other: number) {
     if (one === other) return;
     const serving = this.serving();
-    const [first, second] = [this.#standing(one, serving), this.#standing(other, serving)];
+    const [first, second] = [this.#status(one, serving), this.#status(other, serving)];
     this.#hear(one, first, second);
     this.#hear(other, second, first);
   }
 
-  #hear(at: number, own: Standing, theirs: Standing) {
-    const { clusters, starts, stop } = this.#rules.meet(own, theirs, {
+  #hear(at: number, own: PeerStatus, theirs: PeerStatus) {
+    const { clusters, starts, stop } = this.#rules.assessPeer(own, theirs, {
       isLinked: true,
-      asked: own.starts,
+      startsWhenAsked: own.starts,
     });
     this.#learn(at, { clusters, starts });
     const hasServed = this.state.directories[at].isCounted;
-    if (stop !== undefined && (this.#rules.isProof(stop) || !hasServed)) this.#obey(at, stop);
+    if (stop !== undefined && (this.#rules.isProvenStop(stop) || !hasServed)) this.#obey(at, stop);
   }
 
-  #obey(at: number, stop: Stop | undefined) {
+  #obey(at: number, stop: StopReason | undefined) {
     if (stop === undefined) return;
     if (stop.type === 'rolled-back') this.#unfit(at);
     if (this.#unasked.has(at)) this.#refused.add(at);
@@ -456,7 +462,7 @@ export class Model {
     this.#change(at, { isUnfit: true });
   }
 
-  #standing(at: number, serving: string[]): Standing {
+  #status(at: number, serving: string[]): PeerStatus {
     const { known, cluster, incarnation, pendingBase } = this.state.directories[at];
     const hasLeader = serving.includes(cluster ?? '') && !this.#starting.includes(at);
     const { id, address } = PEERS[at];
@@ -478,15 +484,15 @@ export class Model {
   #record(at: number, cluster: string, token: number) {
     const { clusters } = this.state.directories[at].known;
     const reached = { cluster, token, revision: token, atMs: this.#now(at) };
-    this.#learn(at, { clusters: this.#rules.merged(clusters, [reached]) });
+    this.#learn(at, { clusters: this.#rules.mergeTokenRecords(clusters, [reached]) });
   }
 
-  #learn(at: number, change: Partial<Known>) {
+  #learn(at: number, change: Partial<KnownState>) {
     const { peers, clusters, starts } = this.state.directories[at].known;
     this.#change(at, { known: Object.assign({ peers, clusters, starts }, change) });
   }
 
-  #recovered({ peers, clusters, starts }: Known): Known {
+  #recovered({ peers, clusters, starts }: KnownState): KnownState {
     return { peers: this.#rules.afterRecovery(peers, PEERS), clusters, starts };
   }
 

@@ -161,12 +161,12 @@ test.each([
     for (const step of path.split(', ')) new Map(ROLLBACKS).get(step)(model);
     return model;
   };
-  const meet: typeof rules.meet = (self, other, contact) => {
-    const meeting = rules.meet(self, other, contact);
-    const isIgnored = meeting.stop?.type === type || meeting.conflict === type;
-    return isIgnored ? { ...meeting, stop: undefined, conflict: undefined } : meeting;
+  const assessPeer: typeof rules.assessPeer = (self, other, contact) => {
+    const assessment = rules.assessPeer(self, other, contact);
+    const isIgnored = assessment.stop?.type === type || assessment.conflict === type;
+    return isIgnored ? { ...assessment, stop: undefined, conflict: undefined } : assessment;
   };
-  expect(() => follow({ ...rules, meet })).toThrow('a token was issued again');
+  expect(() => follow({ ...rules, assessPeer })).toThrow('a token was issued again');
   assertRecovers(rules, follow(rules).state, 0);
 });
 
@@ -187,8 +187,10 @@ test.each<[string, string, Partial<typeof rules>]>([
     'no node stops for another cluster',
     'two clusters serve',
     {
-      meet: (...all) =>
-        all[1].cluster === 'other' || all[0].cluster === 'other' ? rules.meet(...all) : all[0],
+      assessPeer: (...all) =>
+        all[1].cluster === 'other' || all[0].cluster === 'other'
+          ? rules.assessPeer(...all)
+          : all[0],
     },
   ],
   [
@@ -214,11 +216,11 @@ test.each<[string, string, Partial<typeof rules>]>([
     'every start records its --peers',
     'unrelated directory at n1 stops the wrong node',
     {
-      meet: (self, other, contact) => {
+      assessPeer: (self, other, contact) => {
         const [one, two] = [self, other].map((node) => {
           return { ...node, peers: rules.afterRecovery(node.peers, node.listed) };
         });
-        return rules.meet(one, two, contact);
+        return rules.assessPeer(one, two, contact);
       },
     },
   ],

@@ -10,7 +10,7 @@ const from = (answer) => ({ answers: [{ address: 'n1:1', answer }] });
 
 test.each([
   ['the member answers there', from(own), 0],
-  ['its own cluster has a leader', { isLed: true }, 0],
+  ['its own cluster has a leader', { clusterHasLeader: true }, 0],
   ['the address is silent', { answers: [] }, 29_500],
   ['the recovery has no leader', from({ ...recovery, hasLeader: false }), 29_500],
 ])('a node that has waited for a minute starts if %s', async (_, change, delayMs) => {

@@ -1,13 +1,13 @@
 import type { Logger } from '@raftd/server';
 import type { RaftdSettings } from '../settings/settings.js';
-import type { Conflict, Standing } from './recovery-rules.js';
+import type { ConflictKind, PeerStatus } from './recovery-rules.js';
 import { describeConflict } from './stop-messages.js';
 
 /** Longer than the time between two questions to a member. */
 const KEPT_MS = 15_000;
 const CONFLICTS_MAX = 16;
 
-type Other = Pick<Standing, 'id' | 'address' | 'cluster'>;
+type Other = Pick<PeerStatus, 'id' | 'address' | 'cluster'>;
 
 /** The processes whose traffic a node refuses. Each is logged once, and listed while it lasts. */
 export class Conflicts {
@@ -33,7 +33,7 @@ export class Conflicts {
    * of those of the two nodes that exit.
    */
   report(
-    conflict: Conflict,
+    conflict: ConflictKind,
     other: Other,
     own: { cluster?: string | undefined; isPeer: boolean; stopping?: readonly string[] },
   ): void {

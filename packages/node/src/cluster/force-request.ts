@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { hasContent, StorageError } from '@raftd/storage';
 import { forceNewCluster } from './force-new-cluster.js';
 import { type Markers, readMarker, removeMarker, writeMarker } from './markers.js';
-import type { Entrance } from './peer-watch.js';
+import type { StartupContext } from './peer-watch.js';
 import { parseFenceAbove } from '../settings/repair.js';
 import type { RaftdSettings } from '../settings/settings.js';
 import { UsageError } from '../settings/usage-error.js';
@@ -33,7 +33,10 @@ export function requestNewCluster(directory: string, fenceAbove: bigint | undefi
  * Carries out a request from `requestNewCluster`, and removes it. If it is refused, the node starts
  * with its data unchanged. If the start fails before that is decided, the request stays.
  */
-export async function forceIfRequested(settings: RaftdSettings, entrance: Entrance): Promise<void> {
+export async function forceIfRequested(
+  settings: RaftdSettings,
+  startup: StartupContext,
+): Promise<void> {
   const { dataDirectory } = settings;
   if (!existsSync(join(dataDirectory, 'force.json'))) return;
   let request: Markers['force'] | undefined;
@@ -44,17 +47,17 @@ export async function forceIfRequested(settings: RaftdSettings, entrance: Entran
     throw error;
   }
   if (request === undefined) return;
-  await carryOut(request, settings, entrance);
+  await carryOut(request, settings, startup);
   removeMarker(dataDirectory, 'force');
 }
 
 async function carryOut(
   request: Markers['force'],
   settings: RaftdSettings,
-  entrance: Entrance,
+  startup: StartupContext,
 ): Promise<void> {
   const refuse = (reason: string): void =>
-    entrance.log.error(
+    startup.log.error(
       { event: 'force_refused', reason },
       'did not start the new cluster that raftctl force-new-cluster requested',
     );
@@ -66,7 +69,7 @@ async function carryOut(
     return refuse(`the request ${fact}: check the clock, and run raftctl force-new-cluster again`);
   }
   try {
-    await forceNewCluster(settings, entrance, { fenceAbove: parseFenceAbove(request.fenceAbove) });
+    await forceNewCluster(settings, startup, { fenceAbove: parseFenceAbove(request.fenceAbove) });
   } catch (error) {
     // A file that this user cannot read is no verdict on the request.
     if (!(error instanceof UsageError) || error.code === 'INVALID_VALUE') throw error;

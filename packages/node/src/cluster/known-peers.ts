@@ -17,7 +17,7 @@ export interface KnownPeer extends Peer {
   readonly isRemoved?: boolean | undefined;
 }
 
-export function has(peers: readonly Peer[], node: Peer): boolean {
+export function includesPeer(peers: readonly Peer[], node: Peer): boolean {
   return peers.some(({ id, address }) => id === node.id && address === node.address);
 }
 
@@ -27,7 +27,7 @@ export function withFormerPeers(
   former: readonly KnownPeer[],
 ): readonly KnownPeer[] {
   const all = [...current, ...former.filter((one) => !current.some(({ id }) => id === one.id))];
-  return all.filter((one, at) => !has(all.slice(0, at), one)).slice(0, PEERS_KEPT);
+  return all.filter((one, at) => !includesPeer(all.slice(0, at), one)).slice(0, PEERS_KEPT);
 }
 
 export function asMembers(cluster: string, members: readonly Peer[]): readonly KnownPeer[] {
@@ -61,7 +61,8 @@ export function afterRecovery(
   listed: readonly Peer[],
 ): readonly KnownPeer[] {
   const current = listed.map(
-    ({ id, address }) => peers.find((one) => has([one], { id, address })) ?? { id, address },
+    ({ id, address }) =>
+      peers.find((one) => includesPeer([one], { id, address })) ?? { id, address },
   );
   return withFormerPeers(current, withoutRemoved(peers));
 }
@@ -78,14 +79,18 @@ export function afterJoin(
   return withMembers(afterRecovery(peers, listed), joined.cluster, joined.members);
 }
 
-export interface Places {
+export interface KnownAddresses {
   readonly peers: readonly KnownPeer[];
   /** Where the members were before the directory was moved or copied. They are never dialed. */
   readonly left?: readonly Peer[] | undefined;
 }
 
 /** Whether the directory last ran at another address than these of its node. */
-export function hasMoved({ peers }: Places, id: string, addresses: readonly string[]): boolean {
+export function hasMoved(
+  { peers }: KnownAddresses,
+  id: string,
+  addresses: readonly string[],
+): boolean {
   const own = peers.filter((one) => one.id === id);
   return own.length > 0 && !own.some(({ address }) => addresses.includes(address));
 }
@@ -94,14 +99,17 @@ export function hasMoved({ peers }: Places, id: string, addresses: readonly stri
  * What a directory remembers at a new address. It may be a copy whose original still runs at the
  * old ones, so it keeps only the `listed` peers.
  */
-export function afterMove({ peers, left = [] }: Places, listed: readonly Peer[]): Places {
+export function afterMove(
+  { peers, left = [] }: KnownAddresses,
+  listed: readonly Peer[],
+): KnownAddresses {
   const former = peers.map(({ id, address }) => ({ id, address }));
   return {
-    peers: peers.filter((one) => has(listed, one)),
-    left: without(withFormerPeers([...former, ...left], []), listed),
+    peers: peers.filter((one) => includesPeer(listed, one)),
+    left: withoutPeers(withFormerPeers([...former, ...left], []), listed),
   };
 }
 
-export function without<T extends Peer>(peers: readonly T[], others: readonly Peer[]): T[] {
-  return peers.filter((one) => !has(others, one));
+export function withoutPeers<T extends Peer>(peers: readonly T[], others: readonly Peer[]): T[] {
+  return peers.filter((one) => !includesPeer(others, one));
 }

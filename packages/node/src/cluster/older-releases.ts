@@ -3,7 +3,7 @@
 import type { ErrorBody, PeerHello } from '@raftd/protocol';
 import type { RaftdSettings } from '../settings/settings.js';
 import { requestOnce } from './cluster-requests.js';
-import { has } from './known-peers.js';
+import { includesPeer } from './known-peers.js';
 import type { PeerWatch } from './peer-watch.js';
 import { faultOf } from './stop-messages.js';
 
@@ -30,8 +30,8 @@ export function supersededRefusal(
   const superseded = cluster?.clusterId ?? '';
   // The records are ordered by their tokens.
   const [highest, ...lower] = watch.known.clusters.map((one) => one.cluster);
-  const isReplaced = highest === watch.standing().cluster && lower.includes(superseded);
-  if (!isReplaced || !has(watch.contacts.olderPeers, { id, address })) return refusal;
+  const isReplaced = highest === watch.status().cluster && lower.includes(superseded);
+  if (!isReplaced || !includesPeer(watch.contacts.olderPeers, { id, address })) return refusal;
   const message =
     `cluster ${superseded} was replaced by a restore or --force-new-cluster: start ${id} ` +
     `with --rejoin to join cluster ${highest}`;

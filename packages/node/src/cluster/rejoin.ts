@@ -1,8 +1,8 @@
 import { type OpenStorage, retireDirectory, StorageError } from '@raftd/storage';
-import { findLeader, type Search, withCluster } from './find-cluster.js';
+import { findLeader, type ClusterSearch, withCluster } from './find-cluster.js';
 import { inspectDirectory, pendingBaseOf, readKnown, withStoredData } from './known.js';
-import type { Entrance, PeerWatch } from './peer-watch.js';
-import { areRelated, isProof } from './recovery-rules.js';
+import type { StartupContext, PeerWatch } from './peer-watch.js';
+import { areRelated, isProvenStop } from './recovery-rules.js';
 import { readMarker, readUnfit } from './markers.js';
 import { UsageError } from '../settings/usage-error.js';
 import { otherNodes, type RaftdSettings } from '../settings/settings.js';
@@ -16,12 +16,12 @@ import { faultOf } from './stop-messages.js';
  */
 export async function archiveUnusableData(
   settings: RaftdSettings,
-  entrance: Entrance,
+  startup: StartupContext,
 ): Promise<void> {
-  const { log, watch } = entrance;
+  const { log, watch } = startup;
   const endpoints = nodesToRejoin(settings);
-  const search = { endpoints, named: settings.repair.rejoinCluster, needsRelated: true };
-  const reason = await whyUnusable(settings, entrance, search);
+  const search = { endpoints, namedCluster: settings.repair.rejoinCluster, needsRelated: true };
+  const reason = await whyUnusable(settings, startup, search);
   if (reason === undefined) return;
   log.warn({ event: 'rejoining', reason }, 'the data is unusable; rejoining as a new member');
   const { peers, clusters, starts, left, cluster } = await inspectDirectory(settings.dataDirectory);
@@ -30,8 +30,8 @@ export async function archiveUnusableData(
   const hasState = clusters.length > 0;
   await withCluster(
     settings,
-    entrance,
-    { ...search, own: hasState ? cluster : undefined },
+    startup,
+    { ...search, ownCluster: hasState ? cluster : undefined },
     (list) => watch.assertMayJoin(list),
   );
   watch.save();
@@ -81,20 +81,20 @@ async function readData(
 
 async function whyUnusable(
   settings: RaftdSettings,
-  entrance: Entrance,
-  search: Search,
+  startup: StartupContext,
+  search: ClusterSearch,
 ): Promise<string | undefined> {
-  const { log, watch } = entrance;
+  const { log, watch } = startup;
   const data = await readData(settings, watch);
   if (typeof data === 'string') return data;
   const { cluster, incarnation } = data;
   if (cluster === undefined) return undefined;
-  if (search.named !== undefined && search.named !== cluster)
-    return `the data belongs to cluster ${cluster}, but --rejoin names ${search.named}`;
-  await entrance.listen();
+  if (search.namedCluster !== undefined && search.namedCluster !== cluster)
+    return `the data belongs to cluster ${cluster}, but --rejoin names ${search.namedCluster}`;
+  await startup.listen();
   const list = (await watch.askAll())
     ? undefined
-    : await findLeader(settings, entrance, { ...search, own: cluster });
+    : await findLeader(settings, startup, { ...search, ownCluster: cluster });
   const stop = watch.stop ?? (list?.cluster === cluster ? undefined : await watch.askAll());
   if (stop !== undefined) {
     const fault = faultOf(stop, cluster, settings);
@@ -105,7 +105,7 @@ async function whyUnusable(
         ({ answer }) =>
           'other' in stop && answer.cluster === stop.other && areRelated(answer, { clusters }),
       );
-    if (isProof(stop) || isRelated || clusters.length === 0) return fault.message;
+    if (isProvenStop(stop) || isRelated || clusters.length === 0) return fault.message;
     throw fault;
   }
   if (list?.cluster !== cluster) {

@@ -1,9 +1,9 @@
 import { RaftdError } from '@raftd/client';
 import { NodeFault } from '@raftd/server';
 import type { Peer } from './known-peers.js';
-import type { Conflict, Rivalry, Standing, Stop } from './recovery-rules.js';
+import type { ConflictKind, TokenConflict, PeerStatus, StopReason } from './recovery-rules.js';
 
-interface Place {
+interface LocalNode {
   readonly id: string;
   readonly dataDirectory: string;
 }
@@ -23,13 +23,13 @@ export const MOVE_NOTICE: string =
   'earlier addresses of its peers only if --peers or --join leads to a member that uses them';
 
 /** The error with which a node of `cluster` exits. It names the next command. */
-export function faultOf(stop: Stop, cluster: string | undefined, place: Place): NodeFault {
+export function faultOf(stop: StopReason, cluster: string | undefined, node: LocalNode): NodeFault {
   const code = stop.type === 'rolled-back' ? 'DATA_ROLLED_BACK' : 'WRONG_IDENTITY';
-  return new NodeFault(code, describeStop(stop, cluster, place));
+  return new NodeFault(code, describeStop(stop, cluster, node));
 }
 
 /** The error of a node that knows higher tokens than those of the cluster that it would join. */
-export function joinFault(stop: Rivalry, cluster: string, { id }: Place): NodeFault {
+export function joinFault(stop: TokenConflict, cluster: string, { id }: LocalNode): NodeFault {
   const message =
     `${id} cannot join cluster ${cluster}, whose tokens are not above those of cluster ` +
     `${stop.other}. Stop all nodes, then repeat the restore, or run raftctl force-new-cluster on ` +
@@ -38,16 +38,16 @@ export function joinFault(stop: Rivalry, cluster: string, { id }: Place): NodeFa
 }
 
 /** The error of a node that a restore emptied, while `cluster` still counts on its old data. */
-export function unrestoredError(cluster: string, place: Place, cause: RaftdError): RaftdError {
+export function unrestoredError(cluster: string, node: LocalNode, cause: RaftdError): RaftdError {
   const message =
-    `${place.dataDirectory} is empty and waits for a restored cluster, but the other nodes run ` +
-    `cluster ${cluster}, which knows ${place.id} with its earlier data. A restore on this node ` +
+    `${node.dataDirectory} is empty and waits for a restored cluster, but the other nodes run ` +
+    `cluster ${cluster}, which knows ${node.id} with its earlier data. A restore on this node ` +
     `alone has no effect on them. ${keepOrRestore(cluster)}`;
   return new RaftdError(cause.code, message, { cause });
 }
 
 /** Why the node `id` does not start yet. */
-export function describeSuccessor({ id: peer, address, cluster }: Standing, id: string): string {
+export function describeSuccessor({ id: peer, address, cluster }: PeerStatus, id: string): string {
   return (
     `${id} waits, because ${peer} (${address}) serves cluster ${cluster}, a restore or forced ` +
     `recovery with higher tokens. If that has replaced this cluster, stop ${id}, or start it ` +
@@ -57,9 +57,9 @@ export function describeSuccessor({ id: peer, address, cluster }: Standing, id: 
 
 /** What a node reports about a process whose traffic it refuses. `cluster` is that process's. */
 export function describeConflict(
-  conflict: Conflict,
+  conflict: ConflictKind,
   { id: peer, address, cluster }: Peer & { readonly cluster?: string | undefined },
-  { id, dataDirectory }: Place,
+  { id, dataDirectory }: LocalNode,
 ): string {
   switch (conflict) {
     case 'other-cluster':
@@ -85,8 +85,8 @@ export function describeConflict(
   }
 }
 
-function describeStop(stop: Stop, cluster: string | undefined, place: Place): string {
-  const { id, dataDirectory } = place;
+function describeStop(stop: StopReason, cluster: string | undefined, node: LocalNode): string {
+  const { id, dataDirectory } = node;
   const force = `raftctl force-new-cluster --data-dir ${dataDirectory}`;
   const keepThis = (above: number): string =>
     `stop all nodes, run ${force} --fence-above ${above}, start this node, and start the others ` +

@@ -4,7 +4,7 @@
  * A cluster's record may be this far behind its tokens. Of two clusters whose records are closer,
  * neither is certain to be ahead, so both stop.
  */
-export const MARGIN: number = 2 ** 20;
+export const TOKEN_MARGIN: number = 2 ** 20;
 
 /** A revision above this leaves no room for tokens, so it does not decide where they start. */
 const REVISION_MAX = 2 ** 52;
@@ -12,7 +12,7 @@ const CLUSTERS_KEPT = 16;
 const CLOCK_SKEW_MS = 60_000;
 
 /** A token and a revision that a cluster has reached. Both are 0 if only its id is known. */
-export interface Reached {
+export interface TokenRecord {
   readonly cluster: string;
   readonly token: number;
   readonly revision: number;
@@ -21,7 +21,10 @@ export interface Reached {
 }
 
 /** Combines two lists of records, keeping the highest values of each cluster. */
-export function merged(one: readonly Reached[], other: readonly Reached[]): readonly Reached[] {
+export function mergeTokenRecords(
+  one: readonly TokenRecord[],
+  other: readonly TokenRecord[],
+): readonly TokenRecord[] {
   const all = [...one];
   for (const next of other) {
     const at = all.findIndex(({ cluster }) => cluster === next.cluster);
@@ -38,7 +41,7 @@ export function merged(one: readonly Reached[], other: readonly Reached[]): read
 }
 
 export interface BaseInputs {
-  readonly clusters: readonly Reached[];
+  readonly clusters: readonly TokenRecord[];
   /** The last token in the state that is recovered. */
   readonly lastToken: number;
   /** The value of `--fence-above`. */
@@ -57,10 +60,10 @@ export function chooseBase(inputs: BaseInputs): { base: number } | { needsAbove:
   const { clusters, lastToken, above = 0, nowMs, baseAt } = inputs;
   const bounds = clusters
     .filter(({ atMs }) => atMs <= nowMs + CLOCK_SKEW_MS)
-    .map((one) => highestOf(one) + Math.max(2 * MARGIN, baseAt(nowMs) - baseAt(one.atMs)));
+    .map((one) => highestOf(one) + Math.max(2 * TOKEN_MARGIN, baseAt(nowMs) - baseAt(one.atMs)));
   const base = Math.max(baseAt(nowMs), above, ...bounds);
   if (base > lastToken && base >= lowestBase(clusters)) return { base };
-  return { needsAbove: Math.max(advisedBase(clusters), lastToken + 2 * MARGIN) };
+  return { needsAbove: Math.max(advisedBase(clusters), lastToken + 2 * TOKEN_MARGIN) };
 }
 
 /**
@@ -68,8 +71,8 @@ export function chooseBase(inputs: BaseInputs): { base: number } | { needsAbove:
  * itself. `assured` is the base that the clock and `--fence-above` give. If the restored node was a
  * fellow member, its own directory has probably raised the base, and the nodes check that at start.
  */
-export function followerRisk(
-  clusters: readonly Reached[],
+export function lowTokenRisk(
+  clusters: readonly TokenRecord[],
   assured: number,
   wasFellowMember: boolean,
 ): { readonly isRefused: boolean; readonly above: number } | undefined {
@@ -77,16 +80,16 @@ export function followerRisk(
   return { isRefused: !wasFellowMember, above: advisedBase(clusters) };
 }
 
-function highestOf({ token, revision }: Reached): number {
+function highestOf({ token, revision }: TokenRecord): number {
   return Math.max(token, revision > REVISION_MAX ? 0 : revision);
 }
 
 /** The lowest token base that is above everything that these clusters may have issued. */
-export function lowestBase(clusters: readonly Reached[]): number {
-  return Math.max(0, ...clusters.map((one) => highestOf(one) + MARGIN));
+export function lowestBase(clusters: readonly TokenRecord[]): number {
+  return Math.max(0, ...clusters.map((one) => highestOf(one) + TOKEN_MARGIN));
 }
 
 /** Leaves room for records that are ahead of these, on other nodes. */
-export function advisedBase(clusters: readonly Reached[]): number {
-  return lowestBase(clusters) + MARGIN;
+export function advisedBase(clusters: readonly TokenRecord[]): number {
+  return lowestBase(clusters) + TOKEN_MARGIN;
 }

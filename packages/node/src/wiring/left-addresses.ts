@@ -10,7 +10,7 @@ import type {
 } from '@raftd/protocol';
 import type { PeerTransport } from '@raftd/server';
 import type { PeerNetwork } from '@raftd/transport';
-import { has } from '../cluster/known-peers.js';
+import { includesPeer } from '../cluster/known-peers.js';
 import type { PeerWatch } from '../cluster/peer-watch.js';
 
 /** Connecting to it fails at once. */
@@ -22,7 +22,7 @@ export function peerTransport(
   network: () => PeerNetwork,
   onPeers: () => void,
 ): PeerTransport {
-  const placed = (peer: MemberAddress): MemberAddress =>
+  const atPresentAddress = (peer: MemberAddress): MemberAddress =>
     presentAddresses([peer], watch)[0] ?? { id: peer.id, address: NO_ADDRESS };
   return {
     send: (message) => network().send(message),
@@ -31,8 +31,10 @@ export function peerTransport(
       watch.setMembers(members, (present) => network().setPeers(present));
       onPeers();
     },
-    fetchSnapshot: (options) => network().fetchSnapshot({ ...options, from: placed(options.from) }),
-    dialClient: (to, hello, handlers) => network().dialClient(placed(to), hello, handlers),
+    fetchSnapshot: (options) =>
+      network().fetchSnapshot({ ...options, from: atPresentAddress(options.from) }),
+    dialClient: (to, hello, handlers) =>
+      network().dialClient(atPresentAddress(to), hello, handlers),
   };
 }
 
@@ -42,7 +44,7 @@ export function presentAddresses(
   watch: PeerWatch,
 ): readonly MemberAddress[] {
   return members.flatMap((member) => {
-    if (!has(watch.known.left ?? [], member)) return [member];
+    if (!includesPeer(watch.known.left ?? [], member)) return [member];
     const address = watch.members.find(({ id }) => id === member.id)?.address;
     return address === undefined ? [] : [{ id: member.id, address }];
   });

@@ -10,7 +10,7 @@ import {
   verifiedCertificate,
 } from '@raftd/transport';
 import { z } from 'zod';
-import type { Call, Standing } from './recovery-rules.js';
+import type { CallerInfo, PeerStatus } from './recovery-rules.js';
 
 const PATH = '/peer/standing';
 const BODY_BYTES_MAX = 64 * 1024;
@@ -73,14 +73,14 @@ type Body = z.infer<typeof schema>;
 /** The failures after which nothing is known about an address. */
 const DOWN = /^(ECONNRE(FUSED|SET)|E(HOST|NET)UNREACH|ENOTFOUND|EAI_AGAIN|ETIMEDOUT|ABORT_ERR)$/;
 
-export interface Question extends Call {
+export interface StatusRequest extends CallerInfo {
   /** The random id of the caller's process. Release 0.3.0 has none. */
   readonly run?: string | undefined;
   /** Whether it only checks a call in the other direction, and so is not checked in turn. */
   readonly isCallback: boolean;
 }
 
-export interface Answer extends Standing {
+export interface StatusResponse extends PeerStatus {
   /** The random id of the process. Release 0.3.0 has none. */
   readonly run?: string | undefined;
   /** Whether it reaches the caller under the caller's id, or is connected to another process. */
@@ -91,16 +91,16 @@ export interface Answer extends Standing {
  * `older` is a server without the route, `closed` a port on which nothing listens, and `opaque` a
  * server that refused the request.
  */
-export type Silence = 'older' | 'closed' | 'down' | 'opaque';
+export type NoStatusReason = 'older' | 'closed' | 'down' | 'opaque';
 
-/** Asks for the standing of the node at `address`. Never rejects. */
-export async function exchange(
+/** Asks for the status of the node at `address`. Never rejects. */
+export async function requestStatus(
   address: string,
-  call: Question,
+  call: StatusRequest,
   dialer: TlsDialer | undefined,
-): Promise<Answer | Silence> {
+): Promise<StatusResponse | NoStatusReason> {
   const nonce = randomBytes(8).toString('hex');
-  // Release 0.3.0 acts on the standing in a request, so this one says nothing.
+  // Release 0.3.0 acts on the status in a request, so this one says nothing.
   const blank = { name: '', listed: [], peers: [], clusters: [], hasLeader: false };
   const body = JSON.stringify({ id: call.id, address: call.address, ...blank, nonce, call });
   try {
@@ -120,19 +120,23 @@ export async function exchange(
     return theirs.run === undefined || theirs.nonce === nonce ? theirs : 'down';
   } catch (error) {
     const { code = '' } = error as NodeJS.ErrnoException;
-    if (code === 'EPROTO' && dialer?.isOptional) return exchange(address, call, undefined);
+    if (code === 'EPROTO' && dialer?.isOptional) return requestStatus(address, call, undefined);
     if (code === 'ECONNREFUSED') return 'closed';
     return DOWN.test(code) ? 'down' : 'opaque';
   }
 }
 
 /**
- * Serves the other side of `exchange`, to the same callers as `/peer`. `answer` gives this node's
- * standing, and `onSent` is called once that is sent.
+ * Serves the other side of `requestStatus`, to the same callers as `/peer`. `answer` gives this
+ * node's status, and `onSent` is called once that is sent.
  */
-export function standingRoute(
+export function statusRoute(
   isMember: (id: string) => boolean,
-  handlers: { readonly id: string; answer(call: Question): Promise<Answer>; onSent(): void },
+  handlers: {
+    readonly id: string;
+    answer(call: StatusRequest): Promise<StatusResponse>;
+    onSent(): void;
+  },
 ): HttpRoute {
   return (request, response) => {
     if (request.url !== PATH || request.method !== 'POST') return false;
@@ -144,7 +148,7 @@ export function standingRoute(
       return true;
     }
     void readBody(request).then(async (theirs) => {
-      if (theirs === undefined) return send(400, 'not the standing of a node\n');
+      if (theirs === undefined) return send(400, 'not the status of a node\n');
       const call = theirs.call ?? olderCall(theirs, handlers.id);
       if (!isFromNode(request, isMember, call.id)) return refuse();
       const own = await handlers.answer(call);
@@ -156,8 +160,11 @@ export function standingRoute(
   };
 }
 
-/** Release 0.3.0 sends its whole standing, and does not say whom it expects. */
-function olderCall({ id, address, name, cluster, hasLeader, peers }: Body, to: string): Question {
+/** Release 0.3.0 sends its whole status, and does not say whom it expects. */
+function olderCall(
+  { id, address, name, cluster, hasLeader, peers }: Body,
+  to: string,
+): StatusRequest {
   const isMember = peers.some((one) => one.id === to && one.memberOf === (cluster ?? ''));
   return { id, address, name, cluster, hasLeader, to, isMember, isCallback: false };
 }

@@ -5,19 +5,19 @@ import {
   isSuccessor,
   isWorthSaving,
   mayHaveMoved,
-  meet as meetBy,
+  assessPeer as assessInContext,
 } from '../src/cluster/recovery-rules.js';
-import { exchange, standingRoute } from '../src/cluster/standing-exchange.js';
+import { requestStatus, statusRoute } from '../src/cluster/status-exchange.js';
 import { nextStart, withStarts } from '../src/cluster/starts.js';
-import { chooseBase, MARGIN } from '../src/cluster/token-records.js';
+import { chooseBase, TOKEN_MARGIN } from '../src/cluster/token-records.js';
 
 const PEERS = ['n1', 'n2'].map((id) => ({ id, address: `${id}:1` }));
 const reached = (cluster, token, more = {}) => ({ cluster, token, revision: 0, atMs: 0, ...more });
 
-const meet = (self, other, isLinked = true) =>
-  meetBy(self, other, { isLinked, asked: self.starts });
+const assessPeer = (self, other, isLinked = true) =>
+  assessInContext(self, other, { isLinked, startsWhenAsked: self.starts });
 
-function standing(at, cluster, token, more = {}) {
+function status(at, cluster, token, more = {}) {
   const known = { peers: PEERS, clusters: [reached(cluster, token), reached('origin', 0)] };
   return {
     ...PEERS[at],
@@ -31,26 +31,34 @@ function standing(at, cluster, token, more = {}) {
 }
 
 test.each([
-  ['has clearly higher tokens', 11 * MARGIN, {}, ['replaced', undefined]],
-  ['has nearly the same tokens', 11 * MARGIN - 1, {}, ['tied', 'tied']],
+  ['has clearly higher tokens', 11 * TOKEN_MARGIN, {}, ['replaced', undefined]],
+  ['has nearly the same tokens', 11 * TOKEN_MARGIN - 1, {}, ['tied', 'tied']],
   ['has issued no token yet', 0, { clusters: [] }, [undefined, 'late']],
-  ['has another name', 11 * MARGIN, { name: 'staging' }, [undefined, undefined]],
-  ['never had it as a peer', 11 * MARGIN, { listed: [], peers: [] }, [undefined, undefined]],
+  ['has another name', 11 * TOKEN_MARGIN, { name: 'staging' }, [undefined, undefined]],
+  ['never had it as a peer', 11 * TOKEN_MARGIN, { listed: [], peers: [] }, [undefined, undefined]],
   [
     'is in a misplaced directory',
-    11 * MARGIN,
+    11 * TOKEN_MARGIN,
     { peers: [], hasLeader: false },
     [undefined, 'misplaced'],
   ],
-  ['is unrelated', 11 * MARGIN, { clusters: [reached('b', 11 * MARGIN)] }, [undefined, undefined]],
+  [
+    'is unrelated',
+    11 * TOKEN_MARGIN,
+    { clusters: [reached('b', 11 * TOKEN_MARGIN)] },
+    [undefined, undefined],
+  ],
 ])('when a cluster meets one that %s', (_, token, more, stops) => {
-  const [one, other] = [standing(0, 'a', 10 * MARGIN), standing(1, 'b', token, more)];
-  expect([meet(one, other).stop?.type, meet(other, one).stop?.type]).toEqual(stops);
+  const [one, other] = [status(0, 'a', 10 * TOKEN_MARGIN), status(1, 'b', token, more)];
+  expect([assessPeer(one, other).stop?.type, assessPeer(other, one).stop?.type]).toEqual(stops);
 });
 
 test('a recovery that does not reach a node, or is not reached by it, proves nothing', () => {
-  const [one, other] = [standing(0, 'a', 10 * MARGIN), standing(1, 'b', 20 * MARGIN)];
-  expect(meet(one, other, false)).toEqual({ clusters: one.clusters, conflict: 'other-cluster' });
+  const [one, other] = [status(0, 'a', 10 * TOKEN_MARGIN), status(1, 'b', 20 * TOKEN_MARGIN)];
+  expect(assessPeer(one, other, false)).toEqual({
+    clusters: one.clusters,
+    conflict: 'other-cluster',
+  });
 });
 
 test.each([
@@ -58,18 +66,18 @@ test.each([
   ['a recovery that has other peers', { peers: [], listed: [] }, true],
   ['a recovery without a leader', { hasLeader: false }, false],
   ['a recovery under another name', { name: 'staging' }, false],
-  ['the cluster that it has replaced', standing(1, 'b', MARGIN), false],
-  ['an unrelated cluster', { clusters: [reached('b', 20 * MARGIN)] }, false],
-  ['a member or a copy that is ahead', standing(1, 'a', 20 * MARGIN), false],
+  ['the cluster that it has replaced', status(1, 'b', TOKEN_MARGIN), false],
+  ['an unrelated cluster', { clusters: [reached('b', 20 * TOKEN_MARGIN)] }, false],
+  ['a member or a copy that is ahead', status(1, 'a', 20 * TOKEN_MARGIN), false],
 ])('whether a starting node waits beside %s', (_, more, waits) => {
-  const [one, other] = [standing(0, 'a', 10 * MARGIN), standing(1, 'b', 20 * MARGIN, more)];
+  const [one, other] = [status(0, 'a', 10 * TOKEN_MARGIN), status(1, 'b', 20 * TOKEN_MARGIN, more)];
   expect(isSuccessor(one, other)).toBe(waits);
 });
 
 test("a member's record of a higher cluster is not taken over", () => {
-  const [one, other] = [0, 1].map((at) => standing(at, 'a', 10 * MARGIN));
-  other.clusters = [reached('b', 20 * MARGIN), ...other.clusters];
-  expect(meet(one, other)).toEqual({ clusters: one.clusters, starts: [] });
+  const [one, other] = [0, 1].map((at) => status(at, 'a', 10 * TOKEN_MARGIN));
+  other.clusters = [reached('b', 20 * TOKEN_MARGIN), ...other.clusters];
+  expect(assessPeer(one, other)).toEqual({ clusters: one.clusters, starts: [] });
 });
 
 test.each([
@@ -79,8 +87,8 @@ test.each([
   ['remembers it at another address', { listed: [], peers: [{ id: 'n1', address: 'b:1' }] }, false],
   ['is in another cluster', { cluster: 'b' }, false],
 ])('a member that calls from a new address and %s', (_, more, isMove) => {
-  const caller = standing(1, 'a', 1, { address: 'b:2', ...more });
-  expect(mayHaveMoved(standing(0, 'a', 1), caller)).toBe(isMove);
+  const caller = status(1, 'a', 1, { address: 'b:2', ...more });
+  expect(mayHaveMoved(status(0, 'a', 1), caller)).toBe(isMove);
 });
 
 /** `node` after it has had a leader in one start for each letter of `ids`. */
@@ -98,24 +106,29 @@ test.each([
   ['was copied before it recorded any start', '', {}, 'rolled-back'],
   ['has started several times from an older copy', 'axyz', {}, 'rolled-back'],
 ])('a member that %s', (_, ids, more, stop) => {
-  const [witness, node] = [0, 1].map((at) => standing(at, 'a', 1, { incarnation: `i${at}` }));
-  witness.starts = meet(witness, started(node, 'ab')).starts;
+  const [witness, node] = [0, 1].map((at) => status(at, 'a', 1, { incarnation: `i${at}` }));
+  witness.starts = assessPeer(witness, started(node, 'ab')).starts;
   const now = started({ ...node, ...more }, ids);
-  expect([meet(now, witness).stop?.type, meet(witness, now).stop]).toEqual([stop, undefined]);
-  if (stop) expect(meet(witness, now).starts).toEqual(witness.starts);
+  expect([assessPeer(now, witness).stop?.type, assessPeer(witness, now).stop]).toEqual([
+    stop,
+    undefined,
+  ]);
+  if (stop) expect(assessPeer(witness, now).starts).toEqual(witness.starts);
 });
 
 test('a start at another address, or a late answer, shows no rollback', () => {
-  const [witness, node] = [0, 1].map((at) => standing(at, 'a', 1, { incarnation: `i${at}` }));
-  const [before, asked] = [started(node, 'a'), meet(witness, started(node, 'a')).starts];
-  witness.starts = meet(witness, started({ ...before, address: 'staging:1' }, 'b')).starts;
-  expect(meet(before, witness)).toMatchObject({ conflict: 'copy' });
-  expect(meet(before, witness).stop).toBeUndefined();
-  expect(meetBy(witness, before, { isLinked: true, asked }).conflict).toBeUndefined();
+  const [witness, node] = [0, 1].map((at) => status(at, 'a', 1, { incarnation: `i${at}` }));
+  const [before, asked] = [started(node, 'a'), assessPeer(witness, started(node, 'a')).starts];
+  witness.starts = assessPeer(witness, started({ ...before, address: 'staging:1' }, 'b')).starts;
+  expect(assessPeer(before, witness)).toMatchObject({ conflict: 'copy' });
+  expect(assessPeer(before, witness).stop).toBeUndefined();
+  expect(
+    assessInContext(witness, before, { isLinked: true, startsWhenAsked: asked }).conflict,
+  ).toBeUndefined();
 });
 
 test('a node keeps its own starts, however many directories it hears of', () => {
-  const node = started(standing(0, 'a', 1, { incarnation: 'own' }), 'a');
+  const node = started(status(0, 'a', 1, { incarnation: 'own' }), 'a');
   const others = Array.from({ length: 100 }, (_, at) =>
     nextStart({ cluster: 'a', id: 'n2', incarnation: `i${at}` }, 'x', at),
   );
@@ -130,20 +143,20 @@ test('a recovery starts above a revision that is ahead of the tokens', () => {
 
 test('a record is saved before it falls behind by the margin', () => {
   const known = (token) => ({ peers: PEERS, clusters: [reached('a', token)] });
-  expect([1, MARGIN / 2].map((token) => isWorthSaving(known(0), known(token)))).toEqual([
+  expect([1, TOKEN_MARGIN / 2].map((token) => isWorthSaving(known(0), known(token)))).toEqual([
     false,
     true,
   ]);
 });
 
 test('the route answers nodes, and refuses web pages and bad bodies', async () => {
-  const [own, theirs] = [standing(0, 'a', 1), standing(1, 'b', 2)];
+  const [own, theirs] = [status(0, 'a', 1), status(1, 'b', 2)];
   const heard = [];
   const answer = (call) => {
     heard.push(call);
     return Promise.resolve(own);
   };
-  const route = standingRoute(() => true, { id: 'n1', answer, onSent: () => undefined });
+  const route = statusRoute(() => true, { id: 'n1', answer, onSent: () => undefined });
   const call = {
     ...PEERS[1],
     name: 'raftd',
@@ -164,21 +177,24 @@ test('the route answers nodes, and refuses web pages and bad bodies', async () =
   expect(await post(JSON.stringify(theirs), { origin: 'http://example.test' })).toBe(403);
   for (const body of ['', '{', 'null', JSON.stringify({ ...theirs, pendingBase: -1 })])
     expect(await post(body)).toBe(400);
-  const impossible = [{ clusters: [reached('b', 2 ** 53 - MARGIN)] }, { pendingBase: 2 ** 53 - 1 }];
+  const impossible = [
+    { clusters: [reached('b', 2 ** 53 - TOKEN_MARGIN)] },
+    { pendingBase: 2 ** 53 - 1 },
+  ];
   for (const change of impossible)
     expect(await post(JSON.stringify({ ...theirs, ...change }))).toBe(400);
-  await expect.poll(() => exchange(address, call, undefined)).toMatchObject(own);
+  await expect.poll(() => requestStatus(address, call, undefined)).toMatchObject(own);
   await expect.poll(() => heard[0]).toEqual(call);
 
   // An answer is checked too. A cluster may start just below the limit of `--fence-above`.
   own.clusters = [reached('a', 2 ** 53 - 2 ** 40 + 1e9)];
-  await expect.poll(() => exchange(address, call, undefined)).toMatchObject(own);
+  await expect.poll(() => requestStatus(address, call, undefined)).toMatchObject(own);
   own.clusters = [reached('a', 2 ** 53 - 1)];
-  expect(await exchange(address, call, undefined)).toBe('opaque');
+  expect(await requestStatus(address, call, undefined)).toBe('opaque');
 });
 
 test('a caller without a node certificate is refused before it has sent its body', async () => {
-  const route = standingRoute(() => true, { id: 'n1' });
+  const route = statusRoute(() => true, { id: 'n1' });
   const server = createServer(route).listen(0, '127.0.0.1');
   server.on('connection', (socket) => Object.assign(socket, { encrypted: true }));
   await once(server, 'listening');
@@ -190,9 +206,11 @@ test('a caller without a node certificate is refused before it has sent its body
 });
 
 test('an answer to an earlier question is ignored', async () => {
-  const stale = JSON.stringify({ ...standing(0, 'a', 1), run: 'r', nonce: 'earlier' });
+  const stale = JSON.stringify({ ...status(0, 'a', 1), run: 'r', nonce: 'earlier' });
   const server = createServer((_, response) => response.end(stale)).listen(0, '127.0.0.1');
   onTestFinished(() => void server.close());
   await once(server, 'listening');
-  expect(await exchange(`127.0.0.1:${server.address().port}`, PEERS[1], undefined)).toBe('down');
+  expect(await requestStatus(`127.0.0.1:${server.address().port}`, PEERS[1], undefined)).toBe(
+    'down',
+  );
 });
