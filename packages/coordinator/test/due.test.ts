@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Coordinator, DEFAULT_SETTINGS, type LoggedCommand } from '../src/index.js';
-import { Deadlines, type Timed } from '../src/state/deadlines.js';
+import { Deadlines, type HeapItem } from '../src/state/deadlines.js';
 import { jsonCodec } from './json-codec.js';
 import { TestLog } from './support.js';
 
@@ -130,7 +130,7 @@ test('the heap agrees with a sorted list over many random steps', () => {
     seed = (seed * 1_103_515_245 + 12_345) % 2_147_483_648;
     return seed % below;
   };
-  interface Thing extends Timed {
+  interface Thing extends HeapItem {
     readonly name: string;
   }
   const heap = new Deadlines<Thing>(({ name }) => name);

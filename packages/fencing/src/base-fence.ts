@@ -7,7 +7,7 @@ import {
   partsOf,
   readGrant,
   warnIfShared,
-  withTheirSets,
+  withLocksAcquiredTogether,
 } from './grant-source.js';
 import { type Grant, inLockOrder, parseGrant } from './grant.js';
 import { admit, lostToken, type Maximum, staleToken } from './rule.js';
@@ -135,7 +135,7 @@ export abstract class BaseFence {
 
   /** The sources of all tokens that a write must check. */
   protected partsToCheck(source: GrantSource): readonly GrantSource[] {
-    return withTheirSets(partsOf(source));
+    return withLocksAcquiredTogether(partsOf(source));
   }
 
   protected parse(source: GrantSource): ParsedSource {

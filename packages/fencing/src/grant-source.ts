@@ -38,7 +38,7 @@ export function partsOf(source: GrantSource): readonly GrantSource[] {
 }
 
 /** Adds the locks that were acquired together with any of the parts. */
-export function withTheirSets(parts: readonly GrantSource[]): readonly GrantSource[] {
+export function withLocksAcquiredTogether(parts: readonly GrantSource[]): readonly GrantSource[] {
   const sets = new Set(parts.map((part) => viewOf(part)?.set ?? []));
   return [...new Set([...parts, ...([...sets].flat() as GrantSource[])])];
 }
@@ -49,7 +49,7 @@ export function onlyPart(source: GrantSource, limit: string): GrantSource {
   if (others.length > 0) {
     throw new FenceError('INVALID_OPERATION', `cannot check several locks: ${limit}`);
   }
-  if (withTheirSets([part]).length > 1) {
+  if (withLocksAcquiredTogether([part]).length > 1) {
     const lock = readGrant(part)?.lock ?? '';
     const message = `the locks that were acquired with ${lock} are not checked: ${limit}`;
     warnOnce('RAFTD_UNCHECKED_LOCKS', lock, message);

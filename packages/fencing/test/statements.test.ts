@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { controlOf } from '../src/sql/statements.js';
+import { transactionControlOf } from '../src/sql/statements.js';
 
 test.each([
   ['postgres', 'begin isolation level serializable', 'begin'],
@@ -29,10 +29,10 @@ test.each([
   ['sqlite', 'CREATE TRIGGER t AFTER INSERT ON a BEGIN SELECT 1; END', undefined],
   ['sqlite', 'SELECT [; COMMIT]; END TRANSACTION', 'ends'],
 ] as const)('in %s, %j is %s', (dialect, sql, control) => {
-  expect(controlOf(sql, dialect)).toBe(control);
+  expect(transactionControlOf(sql, dialect)).toBe(control);
 });
 
 test('a text with a 20 MB string is read to its end', () => {
   const value = `'${"ab\\'".repeat(5_000_000)}'`;
-  expect(controlOf(`SELECT ${value}; COMMIT`, 'mysql')).toBe('ends');
+  expect(transactionControlOf(`SELECT ${value}; COMMIT`, 'mysql')).toBe('ends');
 });

@@ -9,7 +9,14 @@ export { checkInvariants } from './invariants.js';
 export { LEASE_SLACK_MS, leaseMs } from './lease.js';
 export { isLogFull } from './limits.js';
 export type { Membership } from './membership-state.js';
-export { configurationOf, isQuorum, isVoter, placeOf } from './membership.js';
+export {
+  configurationOf,
+  isQuorum,
+  isVoter,
+  logPositionOf,
+  /** @deprecated Use `logPositionOf`. */
+  logPositionOf as placeOf,
+} from './membership.js';
 export { entryBytes, isLater, lastIndex, LOG_ORIGIN } from './log.js';
 export type { ChangeProposed } from './membership-change.js';
 export type {

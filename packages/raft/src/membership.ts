@@ -131,7 +131,10 @@ export function membershipAt(state: RaftState, index: LogIndex): Membership {
  * Returns the index and term of a configuration entry. If the entry is compacted, its term is
  * unknown, so the snapshot's term is returned as an upper bound.
  */
-export function placeOf({ log, start }: Readonly<RaftState>, { index }: Membership): LogPosition {
+export function logPositionOf(
+  { log, start }: Readonly<RaftState>,
+  { index }: Membership,
+): LogPosition {
   if (index === NO_INDEX) return { index, term: NO_TERM };
   return { index, term: termAt(log, index) ?? start?.snapshot.term ?? NO_TERM };
 }

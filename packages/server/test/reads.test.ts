@@ -125,7 +125,7 @@ test('slow queries with small replies are answered over several turns', () => {
   expect(reads.flush()).toBe(true);
   expect(query).toHaveBeenCalledTimes(2);
   const result = { type: 'lease-renew', renewals: Array(100).fill({ lease: 'a' }) };
-  queue.give(connection, 5, { type: 'command', result });
+  queue.sendResult(connection, 5, { type: 'command', result });
   while (reads.flush());
   expect(connection.reply.mock.calls.map(([requestId]) => requestId)).toEqual([0, 1, 5, 2, 3, 4]);
 });

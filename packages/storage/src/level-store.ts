@@ -88,7 +88,7 @@ export class LevelStore implements LogStore {
   read(load: LogLoad, done: (error: Error | undefined, entries: readonly Entry[]) => void): void {
     const { database, runs } = this.#parts;
     const read = async (): Promise<readonly Entry[]> =>
-      readEntries(database, runs.placeBefore(load.after + 1), load);
+      readEntries(database, runs.chainedPositionBefore(load.after + 1), load);
     read().then(
       (entries) => done(undefined, entries),
       (cause: unknown) => done(diskError(cause, 'reading the log'), []),

@@ -70,7 +70,7 @@ export interface OpenStorage {
 const WRITE_BUFFER_BYTES = 64 * 1024 * 1024;
 const BALLAST_SPARE_BYTES = 32 * 1024 * 1024;
 
-interface Place {
+interface StorePaths {
   readonly options: LevelStorageOptions;
   readonly log: string;
   readonly mark: string;
@@ -85,25 +85,25 @@ interface Place {
 export async function openLevelStorage(options: LevelStorageOptions): Promise<OpenStorage> {
   const { directory, writeBufferBytes = WRITE_BUFFER_BYTES } = options;
   const ballastBytes = options.ballastBytes ?? 2 * writeBufferBytes + BALLAST_SPARE_BYTES;
-  const place: Place = {
+  const paths: StorePaths = {
     options,
     log: join(directory, 'log'),
     mark: join(directory, 'mark'),
     snapshots: join(directory, 'snapshots'),
     ballast: new Ballast(directory, ballastBytes),
   };
-  return withDiskSpace(place.ballast, () => openPlace(place));
+  return withDiskSpace(paths.ballast, () => openPaths(paths));
 }
 
-async function openPlace(place: Place): Promise<OpenStorage> {
-  const { directory } = place.options;
+async function openPaths(paths: StorePaths): Promise<OpenStorage> {
+  const { directory } = paths.options;
   try {
     settleContent(directory);
-    makeDirectory(place.log);
-    const checkpoint = new Checkpoint(place.log, place.mark);
-    if (readdirSync(place.log).length > 0) await takeCheckpoint(directory, checkpoint);
+    makeDirectory(paths.log);
+    const checkpoint = new Checkpoint(paths.log, paths.mark);
+    if (readdirSync(paths.log).length > 0) await takeCheckpoint(directory, checkpoint);
     try {
-      return await openDatabase(place, checkpoint);
+      return await openDatabase(paths, checkpoint);
     } catch (cause) {
       // Restore LevelDB's files from the checkpoint (hard links that were made before opening). If
       // the restore fails too, the checkpoint is kept, and the next start tries again.
@@ -126,14 +126,14 @@ async function takeCheckpoint(directory: string, checkpoint: Checkpoint): Promis
   }
 }
 
-async function openDatabase(place: Place, checkpoint: Checkpoint): Promise<OpenStorage> {
-  const { writeBufferBytes = WRITE_BUFFER_BYTES } = place.options;
+async function openDatabase(paths: StorePaths, checkpoint: Checkpoint): Promise<OpenStorage> {
+  const { writeBufferBytes = WRITE_BUFFER_BYTES } = paths.options;
   // The file `mark` records the log's last write, so if it exists, this directory has had a log.
   // Fail if that log is now missing, instead of creating an empty one.
-  const create = !existsSync(place.mark);
-  const database = await LevelDatabase.open({ path: place.log, create, writeBufferBytes });
+  const create = !existsSync(paths.mark);
+  const database = await LevelDatabase.open({ path: paths.log, create, writeBufferBytes });
   try {
-    return await openLocked(database, place, checkpoint);
+    return await openLocked(database, paths, checkpoint);
   } catch (cause) {
     await database.close();
     throw cause;
@@ -143,14 +143,14 @@ async function openDatabase(place: Place, checkpoint: Checkpoint): Promise<OpenS
 /** Validates and loads the data while LevelDB holds the directory lock. */
 async function openLocked(
   database: LevelDatabase,
-  place: Place,
+  paths: StorePaths,
   checkpoint: Checkpoint,
 ): Promise<OpenStorage> {
-  const { directory, nodeId, select } = place.options;
+  const { directory, nodeId, select } = paths.options;
   checkpoint.assertRecovered();
-  if (await isUninitialized(database, place)) await make(database, place);
+  if (await isUninitialized(database, paths)) await make(database, paths);
   const meta = readMeta(database, directory, nodeId);
-  const content = readMark(place.mark);
+  const content = readMark(paths.mark);
   const found = readSeal(database);
   assertNothingLost(found, content);
   const begun = readStart(database, found);
@@ -164,12 +164,12 @@ async function openLocked(
   });
   const cluster = readIdentity(database, found);
   checkpoint.discard();
-  const snapshots = await SnapshotDirectory.open(place.snapshots, begun?.file);
+  const snapshots = await SnapshotDirectory.open(paths.snapshots, begun?.file);
   const seal = meta.format === FORMAT_VERSION ? found : await upgradeFormat(database, meta, found);
   const history = await HistoryDirectory.open(join(directory, 'history'), meta.incarnation);
-  const mark = MarkFile.open(place.mark, content);
+  const mark = MarkFile.open(paths.mark, content);
   if (seal.sequence > content.seal.sequence) catchUp(mark, seal);
-  const space = new Space(directory, place.ballast);
+  const space = new Space(directory, paths.ballast);
   const start = begun?.start;
   const { incarnation } = meta;
   const parts = { database, mark, snapshots, history, space, runs, compacted, start, seal };
@@ -215,19 +215,19 @@ async function upgradeFormat(database: LevelDatabase, meta: Meta, found: Seal): 
  * LevelDB batch) is missing or records none. Initialization creates the database, then that file,
  * and then writes the first batch.
  */
-async function isUninitialized(database: LevelDatabase, place: Place): Promise<boolean> {
+async function isUninitialized(database: LevelDatabase, paths: StorePaths): Promise<boolean> {
   const isEmpty = await database.isEmpty();
-  if (!existsSync(place.mark)) {
+  if (!existsSync(paths.mark)) {
     if (isEmpty) return true;
-    throw damaged(`the file ${place.mark}, which records the log's last write, is missing`);
+    throw damaged(`the file ${paths.mark}, which records the log's last write, is missing`);
   }
-  return isEmpty && readMark(place.mark).seal.sequence === 0;
+  return isEmpty && readMark(paths.mark).seal.sequence === 0;
 }
 
-async function make(database: LevelDatabase, place: Place): Promise<void> {
-  const { nodeId } = place.options;
+async function make(database: LevelDatabase, paths: StorePaths): Promise<void> {
+  const { nodeId } = paths.options;
   if (nodeId === undefined) throw damaged('the log is empty');
-  const incarnation = place.options.incarnation();
+  const incarnation = paths.options.incarnation();
   const meta: Meta = { format: FORMAT_VERSION, nodeId, incarnation };
   const empty: Seal = {
     sequence: 0,
@@ -239,8 +239,8 @@ async function make(database: LevelDatabase, place: Place): Promise<void> {
     identity: 0,
     start: 0,
   };
-  syncDirectory(place.log);
-  MarkFile.create(place.mark, empty);
+  syncDirectory(paths.log);
+  MarkFile.create(paths.mark, empty);
   await database.writeSynced([
     { type: 'put', key: META_KEY, value: encodeDocument(meta) },
     { type: 'put', key: SEAL_KEY, value: encodeSeal({ ...empty, sequence: 1 }) },

@@ -55,7 +55,7 @@ const EXAMPLES = [
 
 /**
  * Runs generated transactions of a leader, which a successor replaces. `check` gets a plain adapter
- * instead of the library's object, so that it seals nothing and only the database can refuse.
+ * instead of the library's object, so that it patches nothing and only the database can refuse.
  */
 async function runCarelessly(sql: SqlAdapter, name: string, isProtected: boolean) {
   const library = await open(sql, name);
@@ -119,8 +119,8 @@ async function runCarelessly(sql: SqlAdapter, name: string, isProtected: boolean
       );
 
     const body = async (tx) => {
-      const unsealed = name === 'Prisma' ? tx : { query: async (text) => library.send(tx, text) };
-      const checked = fence.check(grant, unsealed);
+      const unpatched = name === 'Prisma' ? tx : { query: async (text) => library.send(tx, text) };
+      const checked = fence.check(grant, unpatched);
       if (awaitsCheck) await checked;
       else stray(() => checked);
       let hasDeadlocked = false;

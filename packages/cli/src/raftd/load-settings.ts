@@ -27,7 +27,7 @@ export interface LoadedSettings {
 interface Ignored {
   readonly message: string;
   /** Whether ignoring this input may make the node start a new single-node cluster by mistake. */
-  readonly isSuspect: boolean;
+  readonly mayStartNewCluster: boolean;
 }
 
 /**
@@ -44,7 +44,9 @@ export function loadSettings(flags: Flags, variables: Environment): LoadedSettin
   const sourced = collectSettings(flags.values, environment, file);
   const given = [...sourced.keys(), ...(file === undefined ? [] : ['config'])];
   const ignored = [...ignoredVariables(environment, given), ...ignoredValues(flags, file)];
-  const suspects = ignored.filter(({ isSuspect }) => isSuspect).map(({ message }) => message);
+  const suspects = ignored
+    .filter(({ mayStartNewCluster }) => mayStartNewCluster)
+    .map(({ message }) => message);
   try {
     let settings = checkSettings(sourced, flags.repair);
     const inUse = directoryInUse(() =>
@@ -60,7 +62,7 @@ export function loadSettings(flags: Flags, variables: Environment): LoadedSettin
       const move = `move it to ${own} while the node is stopped`;
       ignored.push({
         message: `${cause}, which put the data in ${former}; ${move}`,
-        isSuspect: false,
+        mayStartNewCluster: false,
       });
       settings = { ...settings, dataDirectory: inUse };
     }
@@ -100,16 +102,19 @@ function hasFiles(directory: string): boolean {
 function ignoredVariables(environment: Environment, given: readonly string[]): readonly Ignored[] {
   const unknown = unknownVariables(environment).map(({ variable, meant }) => {
     const hint = meant === undefined ? '' : ` (did you mean ${variableOf(meant)}?)`;
-    const isSuspect = meant !== undefined && !given.includes(meant);
-    return { message: `unknown environment variable ${variable}${hint}`, isSuspect };
+    const mayStartNewCluster = meant !== undefined && !given.includes(meant);
+    return {
+      message: `unknown environment variable ${variable}${hint}`,
+      mayStartNewCluster: mayStartNewCluster,
+    };
   });
   const misread = Object.entries(environment).flatMap(([variable, value = '']) => {
     // Node.js keeps little more of such a file than its undecodable byte order mark.
     if (variable.startsWith('\uFFFD\uFFFD'))
-      return [{ message: 'an env file is in UTF-16; save it as UTF-8', isSuspect: true }];
+      return [{ message: 'an env file is in UTF-16; save it as UTF-8', mayStartNewCluster: true }];
     if (!/^RAFTD_\w+_DIR$/.test(variable) || !/^["']|\s#/.test(intendedPath(value))) return [];
     const message = `${variable} has quotes or a comment, which become part of the path: ${value}`;
-    return [{ message, isSuspect: false }];
+    return [{ message, mayStartNewCluster: false }];
   });
   return [...unknown, ...misread];
 }
@@ -123,6 +128,6 @@ function ignoredValues(flags: Flags, file: ConfigFile | undefined): readonly Ign
     message: repeatedWarning(name, source),
     // Repeating `peers`, `config` or a node id inside `peers` may give the wrong peer list. A name
     // that is not in `KEYS` can only be `config` or such a node id.
-    isSuspect: name === 'peers' || !KEYS.some((key) => key === name),
+    mayStartNewCluster: name === 'peers' || !KEYS.some((key) => key === name),
   }));
 }

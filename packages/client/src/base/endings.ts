@@ -7,7 +7,7 @@ import { hasCode, type LossReason, RaftdError, someCause } from './errors.js';
 /** An abort error, LEADERSHIP_SUSPECT, a guard's refusal, a temporary failure, or another error. */
 type Thrown = 'aborted' | 'in-doubt' | 'blocked' | 'unavailable' | 'threw';
 
-export interface Facts {
+export interface EndingFacts {
   readonly kind: 'election' | 'lock' | 'group' | 'shard' | 'job';
   /** `unfinished`: the process exits while the body runs, or a job's attempt was interrupted. */
   readonly body: 'returned' | Thrown | 'stuck' | 'unfinished';
@@ -40,7 +40,7 @@ export interface Ending {
   readonly usesMaxCrashes: boolean;
 }
 
-export function howWorkEnds(facts: Facts): Ending {
+export function howWorkEnds(facts: EndingFacts): Ending {
   const { kind, body, stop, exit } = facts;
   const next = nextStep(facts);
   if (body === 'stuck' || (kind === 'group' && stop === 'stuck'))
@@ -62,7 +62,7 @@ export function howWorkEnds(facts: Facts): Ending {
   return { grant: isKept ? 'keep' : 'release', ...ending };
 }
 
-function nextStep({ kind, body, stop, hasOnError, isUnhandled }: Facts): Ending['next'] {
+function nextStep({ kind, body, stop, hasOnError, isUnhandled }: EndingFacts): Ending['next'] {
   const hasLeft = kind === 'group' && stop === 'resigned';
   if (body === 'stuck') return 'reject';
   if (body === 'returned' && (kind === 'job' || (kind === 'shard' && !stop))) return 'go-on';
@@ -89,13 +89,13 @@ export function thrown(error: unknown, reason: unknown, isOutage?: typeof isTran
 }
 
 /** The exit codes for success, SIGINT and SIGTERM are orderly. */
-export const exitOf = (code: number): Facts['exit'] =>
+export const exitOf = (code: number): EndingFacts['exit'] =>
   [0, 130, 143].includes(code) ? 'orderly' : 'crash';
 
 /** Whether the program stopped the work, with a signal, `shutdown()` or `close()`. */
-export const isRequested = (stop: Facts['stop']): boolean =>
+export const isRequested = (stop: EndingFacts['stop']): boolean =>
   stop === 'aborted' || stop === 'closed';
 
 /** Whether a grant expired or was taken away, rather than given up. */
-export const isInvoluntary = (stop: Facts['stop']): boolean =>
+export const isInvoluntary = (stop: EndingFacts['stop']): boolean =>
   stop !== undefined && stop !== 'resigned' && !isRequested(stop);

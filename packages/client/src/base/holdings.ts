@@ -1,5 +1,5 @@
 import type { ClientRequest, LeaseId } from '@raftd/protocol';
-import { exitOf, type Facts } from './endings.js';
+import { exitOf, type EndingFacts } from './endings.js';
 import type { Cancel } from './ports.js';
 import { isProcessFailing } from './process-failure.js';
 
@@ -40,10 +40,10 @@ export class Holdings {
   endsAtExit = false;
   readonly memberLeases: Map<LeaseId, MemberLease> = new Map();
   readonly #all = new Set<Holding>();
-  #exit: Facts['exit'];
+  #exit: EndingFacts['exit'];
 
   /** How the process ends, as far as that is known. */
-  get exit(): Facts['exit'] {
+  get exit(): EndingFacts['exit'] {
     return this.#exit ?? (this.endsAtExit && isProcessFailing() ? 'crash' : undefined);
   }
 

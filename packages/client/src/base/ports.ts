@@ -88,7 +88,7 @@ export interface Timers {
  * A timeout that lets pending socket input be read first. After an event-loop stall, timers run
  * before I/O, so a plain timer could fire although the reply has arrived.
  */
-export function afterReading(
+export function timeoutAfterReading(
   timers: Timers,
   delayMs: number,
   verdict: () => void,

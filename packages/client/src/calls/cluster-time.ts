@@ -16,7 +16,7 @@ export interface TimeSample {
 export interface WelcomeSource {
   /**
    * Reconnects to a node in order to learn the cluster time (the state machine's clock) from its
-   * handshake. `rotation` selects the node in round-robin order.
+   * handshake. `nextNodeIndex` selects the node in round-robin order.
    */
   ask(rotation: number): void;
   /** Whether a call is still waiting for a node to report the cluster's current time. */
@@ -43,7 +43,7 @@ export class ClusterTime {
    * or the cluster would treat it as expired too.
    */
   #expiredMs = -1;
-  #rotation = 0;
+  #nextNodeIndex = 0;
   #cancelPause: Cancel | undefined;
 
   constructor(ports: CorePorts, source: WelcomeSource) {
@@ -56,7 +56,7 @@ export class ClusterTime {
     const reported = this.#reported;
     if (reported !== undefined && timeMs < reported.timeMs && isFresh(reported, at)) return;
     this.#reported = { timeMs, at };
-    this.#rotation = 0;
+    this.#nextNodeIndex = 0;
     this.#cancelPause?.();
     this.#cancelPause = undefined;
   }
@@ -77,14 +77,14 @@ export class ClusterTime {
 
   #ask(): void {
     if (this.#cancelPause !== undefined) return;
-    const pauseMs = backOffMs(this.#rotation, this.#ports.random);
+    const pauseMs = backOffMs(this.#nextNodeIndex, this.#ports.random);
     const again = (): void => {
       this.#cancelPause = undefined;
       if (this.#source.wanted()) this.#ask();
     };
     this.#cancelPause = this.#ports.timers.after(pauseMs, again, { ref: false });
-    this.#rotation += 1;
-    this.#source.ask(this.#rotation - 1);
+    this.#nextNodeIndex += 1;
+    this.#source.ask(this.#nextNodeIndex - 1);
   }
 }
 

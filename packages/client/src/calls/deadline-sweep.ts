@@ -1,4 +1,10 @@
-import { afterReading, type Cancel, type Clock, timerDelayMs, type Timers } from '../base/ports.js';
+import {
+  timeoutAfterReading,
+  type Cancel,
+  type Clock,
+  timerDelayMs,
+  type Timers,
+} from '../base/ports.js';
 import type { Call } from './call.js';
 
 export interface SweepOptions {
@@ -36,14 +42,14 @@ export class DeadlineSweep {
    */
   settled(): void {
     this.#count -= 1;
-    if (this.#count === 0) this.#timers.defer(this.#restIfEmpty);
+    if (this.#count === 0) this.#timers.defer(this.#disarmIfEmpty);
   }
 
-  readonly #restIfEmpty = (): void => {
-    if (this.#count === 0) this.#rest();
+  readonly #disarmIfEmpty = (): void => {
+    if (this.#count === 0) this.#disarm();
   };
 
-  #rest(): void {
+  #disarm(): void {
     this.#cancel?.();
     this.#cancel = undefined;
     this.#atMs = Number.POSITIVE_INFINITY;
@@ -54,11 +60,11 @@ export class DeadlineSweep {
     this.#atMs = atMs;
     const delayMs = timerDelayMs(atMs - this.#clock.monotonicMs());
     const { ref } = this.#options;
-    this.#cancel = afterReading(this.#timers, delayMs, () => this.#sweep(), { ref });
+    this.#cancel = timeoutAfterReading(this.#timers, delayMs, () => this.#sweep(), { ref });
   }
 
   #sweep(): void {
-    this.#rest();
+    this.#disarm();
     const nowMs = this.#clock.monotonicMs();
     const { live, expire } = this.#options;
     for (const call of live()) if (call.deadlineMs <= nowMs) expire(call);

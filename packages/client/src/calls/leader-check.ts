@@ -1,5 +1,5 @@
 import type { ReplyBody } from '@raftd/protocol';
-import { afterReading, type Cancel, timerDelayMs } from '../base/ports.js';
+import { timeoutAfterReading, type Cancel, timerDelayMs } from '../base/ports.js';
 import type { CorePorts } from '../time/timekeeper.js';
 import type { Connection } from './connection.js';
 import type { Endpoints } from './endpoints.js';
@@ -63,7 +63,7 @@ export class LeaderCheck {
       if (!this.isOver) next();
     };
     const { timers } = this.#ports;
-    this.#cancelTimer = afterReading(timers, timerDelayMs(delayMs), run, { ref: false });
+    this.#cancelTimer = timeoutAfterReading(timers, timerDelayMs(delayMs), run, { ref: false });
   }
 
   #ask(): void {

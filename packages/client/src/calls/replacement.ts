@@ -25,27 +25,27 @@ export interface KnownAddresses {
  * not just unavailable. That is the case if most known addresses report a different cluster id, or
  * if one former member does and no node of the original cluster has answered for a long time.
  */
-export class Replacement {
+export class ReplacementDetector {
   readonly #foreign = new Map<string, { readonly sinceMs: number; readonly lastMs: number }>();
-  #oursAtMs = Number.NEGATIVE_INFINITY;
+  #ownClusterAtMs = Number.NEGATIVE_INFINITY;
 
   /**
    * Records that the client's own cluster has a leader, and forgets the addresses that reported
    * another cluster.
    */
-  led(nowMs: number): void {
+  noteOwnLeader(nowMs: number): void {
     this.#foreign.clear();
-    this.#oursAtMs = nowMs;
+    this.#ownClusterAtMs = nowMs;
   }
 
   /** Records a reply from a node of the client's own cluster. */
-  ours(address: string, nowMs: number): void {
+  noteOwnCluster(address: string, nowMs: number): void {
     this.#foreign.delete(address);
-    this.#oursAtMs = nowMs;
+    this.#ownClusterAtMs = nowMs;
   }
 
   /** Records a reply from another cluster. Returns true if the client's cluster was replaced. */
-  foreign(address: string, nowMs: number, { addresses, isOurs }: KnownAddresses): boolean {
+  noteOtherCluster(address: string, nowMs: number, { addresses, isOurs }: KnownAddresses): boolean {
     const known = this.#foreign.get(address);
     const isContinuous = known !== undefined && nowMs - known.lastMs <= GAP_MAX_MS;
     this.#foreign.set(address, { sinceMs: isContinuous ? known.sinceMs : nowMs, lastMs: nowMs });
@@ -55,7 +55,7 @@ export class Replacement {
     };
     const moved = addresses.filter((one) => lasting(one) >= MAJORITY_FOREIGN_MS);
     if (moved.length * 2 > addresses.length) return true;
-    if (nowMs - this.#oursAtMs < MEMBER_FOREIGN_MS) return false;
+    if (nowMs - this.#ownClusterAtMs < MEMBER_FOREIGN_MS) return false;
     return moved.some((one) => isOurs(one) && lasting(one) >= MEMBER_FOREIGN_MS);
   }
 }

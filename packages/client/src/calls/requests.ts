@@ -154,7 +154,7 @@ export class Requests implements CallOwner, Caller {
   /** The callback form of `submit`, for callers that need the send time. */
   start(body: CallBody, options: StartOptions): Call {
     const startedAtMs = this.#ports.clock.monotonicMs();
-    this.#router.used(startedAtMs);
+    this.#router.refreshMembersIfDue(startedAtMs);
     const { signal, timeoutMs = this.#options.timeoutMs } = options;
     const requestId = this.#options.nextRequestId();
     const call = new Call(this, requestId, body, options, { startedAtMs, timeoutMs });
@@ -191,7 +191,7 @@ export class Requests implements CallOwner, Caller {
     this.#flushWrites();
     this.#drain(this.#waiting.leader);
     this.#drain(this.#waiting.any);
-    if (this.waiting && this.#router.leader() === undefined) this.#router.need();
+    if (this.waiting && this.#router.leader() === undefined) this.#router.ensureConnected();
   }
 
   /**
@@ -316,7 +316,7 @@ export class Requests implements CallOwner, Caller {
     return undefined;
   }
 
-  #lineOf(call: Call): QueueSet<Call> {
+  #queueOf(call: Call): QueueSet<Call> {
     if (call.renews) return this.#waiting.renewal;
     return call.stale ? this.#waiting.any : this.#waiting.leader;
   }
@@ -326,8 +326,8 @@ export class Requests implements CallOwner, Caller {
       this.#writes.add(call);
       this.#flushWrites();
     } else if (this.#sendUnordered(call)) return;
-    else this.#lineOf(call).add(call);
-    if (this.#router.leader() === undefined) this.#router.need();
+    else this.#queueOf(call).add(call);
+    if (this.#router.leader() === undefined) this.#router.ensureConnected();
   }
 
   #drain(line: QueueSet<Call>): void {
@@ -397,7 +397,7 @@ export class Requests implements CallOwner, Caller {
     call.firstSentAt = this.#ports.time.now();
     call.sentOver = connection;
     const { id, openedAtMs } = session;
-    const stamp = { session: id, openedAtMs, sequence, mark: this.#writes.mark };
+    const stamp = { session: id, openedAtMs, sequence, mark: this.#writes.lowestUnanswered };
     try {
       const payload = encodeClientCommand(stamp, command);
       const tooLarge = sizeError(payload.length);
@@ -484,7 +484,7 @@ export class Requests implements CallOwner, Caller {
     }
     if (call.isOrdered) this.#writes.failed();
     if ((from.ready && call.stale) || isCongestion(code)) return this.#pauseThenWait(call);
-    if (!call.isOrdered) this.#lineOf(call).add(call);
+    if (!call.isOrdered) this.#queueOf(call).add(call);
     this.#schedulePump();
   }
 
@@ -502,11 +502,11 @@ export class Requests implements CallOwner, Caller {
     if (call.isOrdered && this.#areWritesPaused) return;
     this.#areWritesPaused ||= call.isOrdered;
     // Retry sooner if the leader has accepted earlier writes.
-    const stepsMax = call.isOrdered && call.sequence > this.#writes.mark ? 3 : 6;
+    const stepsMax = call.isOrdered && call.sequence > this.#writes.lowestUnanswered ? 3 : 6;
     const delayMs = backOffMs(Math.min(call.attempts.length, stepsMax), this.#ports.random);
     const again = (): void => {
       if (call.isOrdered) this.#areWritesPaused = false;
-      else if (!call.settled) this.#lineOf(call).add(call);
+      else if (!call.settled) this.#queueOf(call).add(call);
       this.pump();
     };
     // The deadline of a call keeps the process alive.
@@ -542,7 +542,7 @@ export class Requests implements CallOwner, Caller {
       this.#liveBytes -= call.bytes;
       this.#sweepOf(call).settled();
     }
-    this.#lineOf(call).delete(call);
+    this.#queueOf(call).delete(call);
     this.#writes.delete(call);
     this.#throttle.delayed.delete(call);
     if (call.createsLease) this.#options.load.unreserve(call);

@@ -1,14 +1,14 @@
 import type { ErrorBody, LeaderHint, NodeStatus, ReplyBody, Welcome } from '@raftd/protocol';
 import type { CoreOptions } from '../core/core-options.js';
 import type { Instant } from '../time/instant.js';
-import { afterReading, type Cancel } from '../base/ports.js';
+import { timeoutAfterReading, type Cancel } from '../base/ports.js';
 import type { CorePorts } from '../time/timekeeper.js';
 import { backOffMs, type BackOffOptions, DEFAULT_BACK_OFF } from './back-off.js';
 import { Connection, type ConnectionEvents } from './connection.js';
 import type { Endpoints, NodeId } from './endpoints.js';
 import { LeaderCheck, type LeaderCheckHost } from './leader-check.js';
 import { RenewalConnections } from './renewal-connections.js';
-import { Replacement } from './replacement.js';
+import { ReplacementDetector } from './replacement.js';
 
 export interface RouterOptions extends CoreOptions {
   readonly nextRequestId: () => number;
@@ -96,7 +96,7 @@ export class Router {
    */
   #clusterId: string | undefined;
   #hasSeenLeader = false;
-  readonly #replacement = new Replacement();
+  readonly #replacement = new ReplacementDetector();
   #check: LeaderCheck | undefined;
   #closed = false;
 
@@ -122,8 +122,8 @@ export class Router {
   }
 
   /**
-   * The connection to the leader, or undefined if there is none. Call `need()` to search for the
-   * leader.
+   * The connection to the leader, or undefined if there is none. Call `ensureConnected()` to search
+   * for the leader.
    */
   leader(): Connection | undefined {
     return this.#phase === 'leader' && this.#target?.ready ? this.#target : undefined;
@@ -141,12 +141,12 @@ export class Router {
     return [...this.#connections.values()].find((connection) => connection.ready);
   }
 
-  need(): void {
-    if (this.#phase === 'idle' && !this.#closed) this.#seek();
+  ensureConnected(): void {
+    if (this.#phase === 'idle' && !this.#closed) this.#findLeader();
   }
 
   /** Refreshes the member list if a refresh is due. The client calls this for every request. */
-  used(nowMs: number): void {
+  refreshMembersIfDue(nowMs: number): void {
     const leader = nowMs - this.#membersAtMs < MEMBERS_EVERY_MS ? undefined : this.leader();
     if (leader === undefined) return;
     this.#membersAtMs = nowMs;
@@ -199,7 +199,7 @@ export class Router {
   }
 
   /** Tries another node if the one that gets the renewals is silent for `silenceMs` (K-065). */
-  suspect(silenceMs: number): void {
+  leaveIfSilent(silenceMs: number): void {
     const target = this.forRenewals() ?? this.#target;
     if (target === undefined || this.#phase === 'backing-off') return;
     if (target.silentMs(this.#ports.clock.monotonicMs()) < silenceMs) return;
@@ -232,13 +232,13 @@ export class Router {
     if (address === undefined) return;
     const known = this.#connections.get(address);
     if (known === undefined) this.#open(address);
-    else if (known.ready) this.#renew(known);
+    else if (known.ready) this.#replaceConnection(known);
   }
 
   /** Replaces a connection with a new one. The old one closes after its last reply. */
-  #renew(connection: Connection): void {
+  #replaceConnection(connection: Connection): void {
     this.#connections.delete(connection.address);
-    if (this.#target === connection) this.#aim(connection.address);
+    if (this.#target === connection) this.#tryAddress(connection.address);
     else this.#open(connection.address);
     connection.retire();
   }
@@ -257,11 +257,11 @@ export class Router {
     for (const connection of [...this.#all]) connection.close(error);
   }
 
-  #seek(): void {
-    this.#aim(this.#endpoints.leaderAddress() ?? this.#endpoints.next());
+  #findLeader(): void {
+    this.#tryAddress(this.#endpoints.leaderAddress() ?? this.#endpoints.next());
   }
 
-  #aim(address: string): void {
+  #tryAddress(address: string): void {
     this.#phase = 'seeking';
     const known = this.#connections.get(address);
     const target = known ?? this.#open(address);
@@ -270,10 +270,10 @@ export class Router {
     if (!target.ready) {
       if (this.#endpoints.isUnverified(address))
         this.#skipAfter(target, UNVERIFIED_WAIT_MS - ageMs);
-    } else if (this.#leads(target)) this.#found();
+    } else if (this.#isToLeader(target)) this.#onLeaderFound();
     else if (ageMs < REDIAL_EVERY_MS || this.#endpoints.belongsToOneMember(address))
       this.#ask(target);
-    else this.#renew(target);
+    else this.#replaceConnection(target);
   }
 
   /**
@@ -286,7 +286,7 @@ export class Router {
     if (previous?.relayTo !== undefined) previous.retire();
   }
 
-  #leads({ welcome }: Connection): boolean {
+  #isToLeader({ welcome }: Connection): boolean {
     return welcome !== undefined && this.#endpoints.isLeader(welcome.nodeId);
   }
 
@@ -298,7 +298,7 @@ export class Router {
       this.#tryRelay();
       this.#retarget();
     };
-    afterReading(this.#ports.timers, Math.max(delayMs, UNVERIFIED_WAIT_MIN_MS), skip, {
+    timeoutAfterReading(this.#ports.timers, Math.max(delayMs, UNVERIFIED_WAIT_MIN_MS), skip, {
       ref: false,
     });
   }
@@ -327,10 +327,10 @@ export class Router {
     const isRelay = connection.relayTo !== undefined;
     const current = this.leader();
     const isBetter = current === undefined || (current.relayTo !== undefined && !isRelay);
-    if (isBetter && connection.ready && this.#leads(connection)) {
+    if (isBetter && connection.ready && this.#isToLeader(connection)) {
       this.#cancelBackOff?.();
       this.#setTarget(connection);
-      this.#found();
+      this.#onLeaderFound();
     } else if (isRelay) connection.retire();
   }
 
@@ -362,7 +362,7 @@ export class Router {
     if (relayTo === undefined) this.#connections.set(address, connection);
     this.#all.add(connection);
     const giveUp = (): void => connection.timeOut(connectTimeoutMs);
-    afterReading(this.#ports.timers, connectTimeoutMs, giveUp, { ref: false });
+    timeoutAfterReading(this.#ports.timers, connectTimeoutMs, giveUp, { ref: false });
     return connection;
   }
 
@@ -376,15 +376,15 @@ export class Router {
     this.#clusterId = clusterId;
     this.#hasSeenLeader ||= hasLeader;
     this.#membersAtMs = this.#ports.clock.monotonicMs();
-    if (hasLeader) this.#replacement.led(this.#membersAtMs);
-    else this.#replacement.ours(connection.address, this.#membersAtMs);
+    if (hasLeader) this.#replacement.noteOwnLeader(this.#membersAtMs);
+    else this.#replacement.noteOwnCluster(connection.address, this.#membersAtMs);
     const isDirect = connection.relayTo === undefined;
     const wasUnverified = this.#endpoints.isUnverified(connection.address);
     if (isDirect) this.#endpoints.welcomed(connection.address, welcome);
     else if (hasLeader) this.#endpoints.noteLeader(welcome.leader, welcome.nodeId);
     this.#noteReferral(connection, welcome.leader);
     this.#events.onWelcome(welcome, connection.welcomedAt ?? this.#ports.time.now());
-    if (connection === this.#target) this.#examine(connection);
+    if (connection === this.#target) this.#useOrRedirect(connection);
     else if (isDirect && wasUnverified) this.#adopt(connection);
     this.#events.onReady();
   }
@@ -403,14 +403,14 @@ export class Router {
   }
 
   /** Uses the node if it is the leader. Otherwise follows its leader hint, or backs off. */
-  #examine(connection: Connection): void {
-    if (this.#leads(connection)) return this.#found();
+  #useOrRedirect(connection: Connection): void {
+    if (this.#isToLeader(connection)) return this.#onLeaderFound();
     const address = this.#endpoints.leaderAddress();
     if (address !== undefined && address !== connection.address) return this.#redirect(address);
     this.#backOff();
   }
 
-  #found(): void {
+  #onLeaderFound(): void {
     this.#phase = 'leader';
     this.#referral = undefined;
     this.#failures = 0;
@@ -424,7 +424,7 @@ export class Router {
     if (this.#redirects > REDIRECTS_MAX) return this.#backOff();
     this.#cancelBackOff?.();
     this.#cancelBackOff = undefined;
-    this.#aim(address);
+    this.#tryAddress(address);
   }
 
   /** Asks a connected node for the current leader. */
@@ -433,7 +433,7 @@ export class Router {
       if (connection !== this.#target || this.#phase !== 'seeking') return;
       if (status?.leader !== undefined) this.#endpoints.noteLeader(status.leader, status.id);
       this.#noteReferral(connection, status?.leader);
-      this.#examine(connection);
+      this.#useOrRedirect(connection);
     });
   }
 
@@ -461,7 +461,7 @@ export class Router {
   #onBackedOff(): void {
     this.#cancelBackOff = undefined;
     this.#phase = 'idle';
-    if (!this.#closed && this.#events.wanted()) this.#seek();
+    if (!this.#closed && this.#events.wanted()) this.#findLeader();
   }
 
   #onLate(connection: Connection): void {
@@ -559,10 +559,10 @@ export class Router {
   #isReplacedBy({ address }: Connection): boolean {
     if (!this.#hasSeenLeader) return false;
     const nowMs = this.#ports.clock.monotonicMs();
-    if (this.leader() !== undefined) this.#replacement.led(nowMs);
+    if (this.leader() !== undefined) this.#replacement.noteOwnLeader(nowMs);
     const ours = this.any();
-    if (ours !== undefined) this.#replacement.ours(ours.address, nowMs);
-    return this.#replacement.foreign(address, nowMs, {
+    if (ours !== undefined) this.#replacement.noteOwnCluster(ours.address, nowMs);
+    return this.#replacement.noteOtherCluster(address, nowMs, {
       addresses: this.#endpoints.addresses,
       isOurs: (one) => this.#endpoints.idAt(one) !== undefined,
     });
@@ -571,7 +571,7 @@ export class Router {
   /** Continues the leader search immediately, without a backoff. */
   #retarget(): void {
     this.#phase = 'idle';
-    if (this.#events.wanted() && !this.#closed) this.#seek();
+    if (this.#events.wanted() && !this.#closed) this.#findLeader();
   }
 }
 

@@ -14,7 +14,7 @@ export class Sessions {
   readonly ids: Record<Lane, SessionId>;
   readonly #ports: CorePorts;
   readonly #clusterTime: ClusterTime;
-  readonly #present = new Map<Lane, LaneSession>();
+  readonly #byLane = new Map<Lane, LaneSession>();
   readonly #send: Send;
   #cancelTouch: Cancel | undefined;
   #ended = false;
@@ -33,23 +33,23 @@ export class Sessions {
    */
   acquire(lane: Lane): LaneSession | undefined {
     const now = this.#ports.time.now();
-    const present = this.#present.get(lane);
+    const present = this.#byLane.get(lane);
     // Check the session's age on every call: it may have expired while the machine was suspended.
     if (present !== undefined && !present.mayHaveExpired(now)) return present;
     const reported = this.#clusterTime.read(now);
     if (reported === undefined) return undefined;
     if (present !== undefined) this.ids[lane] = this.#newId();
     const session = new LaneSession(this.ids[lane], reported.timeMs, reported.at);
-    this.#present.set(lane, session);
+    this.#byLane.set(lane, session);
     return session;
   }
 
   /** Discards an expired session, and ensures that the next session gets a later start time. */
   expired(session: LaneSession): void {
     this.#clusterTime.markExpired(session.openedAtMs);
-    for (const [lane, present] of this.#present) {
+    for (const [lane, present] of this.#byLane) {
       if (present !== session) continue;
-      this.#present.delete(lane);
+      this.#byLane.delete(lane);
       this.ids[lane] = this.#newId();
     }
   }
@@ -70,7 +70,7 @@ export class Sessions {
     this.end();
     const close = { type: 'session-close' } as const;
     // An unopened session may have a write on its way, which must not be applied after this.
-    const lanes = [...this.#present.keys()];
+    const lanes = [...this.#byLane.keys()];
     await Promise.allSettled(lanes.map((lane) => this.#send(lane, close, timeoutMs)));
   }
 
@@ -79,7 +79,7 @@ export class Sessions {
   }
 
   get #opened(): readonly (readonly [Lane, LaneSession])[] {
-    return [...this.#present].filter(([, session]) => session.opened);
+    return [...this.#byLane].filter(([, session]) => session.opened);
   }
 
   #touch(): void {

@@ -1,6 +1,6 @@
 import type { CallContext } from '../core/contexts.js';
 import { RaftdError } from '../base/errors.js';
-import { afterReading } from '../base/ports.js';
+import { timeoutAfterReading } from '../base/ports.js';
 import { whenAborted } from '../time/waiting.js';
 
 /** Limits how long a campaign waits for the leadership or lock. */
@@ -49,7 +49,9 @@ export function waitLimit(
   // A timeout of 0 needs no timer, because `onQueued` ends the wait as soon as the cluster replies
   // that the campaign is queued.
   const { timers } = core.ports;
-  const cancel = timeoutMs ? afterReading(timers, timeoutMs, onLate, { ref: true }) : undefined;
+  const cancel = timeoutMs
+    ? timeoutAfterReading(timers, timeoutMs, onLate, { ref: true })
+    : undefined;
   return {
     signal: controller.signal,
     late,

@@ -49,7 +49,7 @@ export class WriteQueue {
   }
 
   /** The lowest sequence number whose command still waits for a reply. */
-  get mark(): number {
+  get lowestUnanswered(): number {
     return this.#numbered.first?.sequence ?? this.#next;
   }
 
@@ -82,7 +82,7 @@ export class WriteQueue {
     for (let call = this.#waiting.first; call !== undefined; call = this.#waiting.first) {
       const isLarge = call.bytes > this.#bytesMax / SESSION_WINDOW;
       if (isLarge && this.#bytes >= this.#bytesMax && !isClosing) return;
-      if (this.#next - this.mark >= SESSION_WINDOW) return;
+      if (this.#next - this.lowestUnanswered >= SESSION_WINDOW) return;
       if (!this.#host.prepare(call, leader)) {
         if (this.#waiting.has(call)) return;
         continue;

@@ -17,7 +17,7 @@ import { LoopWatch } from '../leases/loop-watch.js';
 import { RenewalsById } from '../leases/renewals-by-id.js';
 import { Metrics } from '../telemetry/metrics.js';
 import { warnProcess } from '../base/own-process.js';
-import { afterReading, type Cancel, type ClientPorts } from '../base/ports.js';
+import { timeoutAfterReading, type Cancel, type ClientPorts } from '../base/ports.js';
 import type { Origin } from '../warnings/self-wait.js';
 import { Shutdown } from './shutdown.js';
 import { type CorePorts, Timekeeper } from '../time/timekeeper.js';
@@ -102,7 +102,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
     this.renewalsById = new RenewalsById(this.requests);
     const keepAlive: KeepAlive = new KeepAlive(ports, {
       start: (body, startOptions) => this.requests.start(body, startOptions),
-      suspect: (silenceMs) => this.router.suspect(silenceMs),
+      suspect: (silenceMs) => this.router.leaveIfSilent(silenceMs),
       connection: () => this.router.forRenewals(),
       metrics: this.metrics,
       load: this.load,
@@ -147,7 +147,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
 
   whenReady(waiter: () => void): Cancel {
     this.#waiters.add(waiter);
-    this.router.need();
+    this.router.ensureConnected();
     return () => this.#waiters.delete(waiter);
   }
 
@@ -200,7 +200,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
       const onRefused = (error: RaftdError): void => finish(() => reject(error));
       const onDeadline = (): void => finish(() => reject(this.#unreachable(timeoutMs)));
       const { timers } = this.ports;
-      const cancelDeadline = afterReading(timers, timeoutMs, onDeadline, { ref: true });
+      const cancelDeadline = timeoutAfterReading(timers, timeoutMs, onDeadline, { ref: true });
       const finish = (settle: () => void): void => {
         cancelWait?.();
         cancelDeadline();
@@ -227,7 +227,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
       this.ports.log.warn({ event: 'connect_delayed' }, message);
       warnProcess('RAFTD_CONNECT_DELAYED', message);
     };
-    const cancelWarning = afterReading(this.ports.timers, timeoutMs, warn, { ref: false });
+    const cancelWarning = timeoutAfterReading(this.ports.timers, timeoutMs, warn, { ref: false });
     const finish = (): void => {
       cancelWait();
       cancelWarning();
@@ -288,7 +288,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
   async #settleBackground(timeoutMs: number): Promise<void> {
     if (this.#background.size === 0) return;
     await new Promise<void>((resolve) => {
-      const cancel = afterReading(this.ports.timers, timeoutMs, resolve, { ref: true });
+      const cancel = timeoutAfterReading(this.ports.timers, timeoutMs, resolve, { ref: true });
       const drain = async (): Promise<void> => {
         while (this.#background.size > 0) await Promise.all(this.#background);
         cancel();

@@ -5,14 +5,14 @@ import { DEFAULT_WIRE_LIMITS } from '@raftd/protocol';
 import { startKeeper } from '../keep-alive-thread/start-worker.js';
 import { endProcess } from '../base/own-process.js';
 import {
-  afterReading,
+  timeoutAfterReading,
   type ClientPorts,
   type Dial,
   type Logger,
   TIMER_MAX_MS,
   type Timers,
 } from '../base/ports.js';
-import { rereading, withCredentials } from '../security/credentials.js';
+import { credentialsReader, withCredentials } from '../security/credentials.js';
 import type { Security } from '../security/options.js';
 import { tlsDialer } from '../security/real-tls.js';
 import { SharedTimers } from '../time/shared-timers.js';
@@ -41,7 +41,7 @@ export function realPorts(logger: Logger, security: Security = {}): ClientPorts 
     timers: { ...TIMERS, shared: new SharedTimers() },
     random: Math.random,
     randomId,
-    dial: auth ? withCredentials(dial, rereading(auth, secretFile, log)) : dial,
+    dial: auth ? withCredentials(dial, credentialsReader(auth, secretFile, log)) : dial,
     hashes,
     log,
     endProcess,
@@ -87,7 +87,8 @@ const dialWith =
       limits: DEFAULT_WIRE_LIMITS,
       settings: DEFAULT_TRANSPORT_SETTINGS,
       timers: {
-        after: (delayMs, callback) => afterReading(TIMERS, delayMs, callback, { ref: false }),
+        after: (delayMs, callback) =>
+          timeoutAfterReading(TIMERS, delayMs, callback, { ref: false }),
         defer: (callback) => TIMERS.defer(callback),
       },
     });

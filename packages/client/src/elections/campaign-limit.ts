@@ -1,6 +1,6 @@
 import { sharedWaitLimit, type WaitLimit, type WaitLimitOptions } from '../calls/wait-limit.js';
 import type { CallContext } from '../core/contexts.js';
-import { afterReading } from '../base/ports.js';
+import { timeoutAfterReading } from '../base/ports.js';
 
 /** The least time that the cluster gets for its first answer. */
 const FIRST_ANSWER_MS = 1_000;
@@ -27,8 +27,8 @@ export function campaignLimit(
     if (isQueued) end();
   };
   const cancels = [
-    afterReading(core.ports.timers, timeoutMs, onDue, { ref: true }),
-    afterReading(core.ports.timers, FIRST_ANSWER_MS, end, { ref: true }),
+    timeoutAfterReading(core.ports.timers, timeoutMs, onDue, { ref: true }),
+    timeoutAfterReading(core.ports.timers, FIRST_ANSWER_MS, end, { ref: true }),
   ];
   return {
     signal: limit.signal,

@@ -66,7 +66,7 @@ export class Candidacy {
   #failures = 0;
   #cancelPause: Cancel | undefined;
   #grant: Grant | undefined;
-  #over = false;
+  #isOver = false;
 
   constructor(core: LeaseContext, facts: CandidacyFacts, claimed: Claimed, onQueued: OnQueued) {
     const { lease, claim } = claimed;
@@ -94,15 +94,15 @@ export class Candidacy {
   }
 
   fail(error: unknown): void {
-    if (this.#over) return;
-    this.#over = true;
+    if (this.#isOver) return;
+    this.#isOver = true;
     this.#unfollow();
     this.#reject(error);
   }
 
   /** Handles the campaign's state at `revision`. Later changes arrive through the watch. */
   #onState(state: CampaignState, revision: Revision): void {
-    if (this.#over) return;
+    if (this.#isOver) return;
     switch (state.state) {
       case 'granted':
         return this.#win(state.leader.token, revision, state.leader.ending);
@@ -119,7 +119,7 @@ export class Candidacy {
 
   /** Watches only this campaign, so that a release wakes one candidate instead of all. */
   #follow(fromRevision: Revision | undefined): void {
-    const hasFailed = this.#over && this.#grant === undefined;
+    const hasFailed = this.#isOver && this.#grant === undefined;
     if (hasFailed || this.#stream !== undefined) return;
     const { election, campaignId } = this.#facts;
     const target = { type: 'campaign', election, campaignId } as const;
@@ -129,7 +129,7 @@ export class Candidacy {
         this.#opened += 1;
         this.#failures = 0;
         // Query the queue position again after a reconnect (K-049).
-        if (this.#opened > 1 && !this.#over) this.#ask();
+        if (this.#opened > 1 && !this.#isOver) this.#ask();
       },
       onFailed: () => {
         // The watch cannot resume. After a delay, query the campaign's state and open a new watch.
@@ -154,14 +154,14 @@ export class Candidacy {
   #ask(): void {
     // If the campaign has already won, only reopen the watch. No query is needed, because lease
     // renewal replies report whether the leadership is still held.
-    if (this.#over) return this.#follow(undefined);
+    if (this.#isOver) return this.#follow(undefined);
     const { election, campaignId } = this.#facts;
     const asked = { type: 'campaign-show', election, campaignId } as const;
     query(this.#core.requests, 'campaign-show', asked, {}).then(
       ({ state, revision }) => this.#onState(state, revision),
       // Ignore a failed query, because renewal replies and watch events also report a win.
       () => {
-        if (this.#over) return;
+        if (this.#isOver) return;
         this.#onQueued?.();
         this.#follow(undefined);
       },
@@ -172,7 +172,7 @@ export class Candidacy {
     const { campaignId } = this.#facts;
     for (const event of events) {
       if (this.#grant !== undefined) this.#grant.onWatchEvent(event);
-      else if (this.#over) return;
+      else if (this.#isOver) return;
       else if (event.type === 'granted' && event.leader.holder === campaignId) {
         this.#win(event.leader.token, revision, event.leader.ending);
       } else if (event.type === 'left' && event.campaignId === campaignId) {
@@ -205,7 +205,7 @@ export class Candidacy {
   }
 
   #onLeaseLost(reason: LossReason): void {
-    if (this.#over) return;
+    if (this.#isOver) return;
     const message = `the lease of this campaign is lost: ${reason}`;
     this.fail(new RaftdError('LEASE_LOST', message, { details: { reason } }));
   }
@@ -217,12 +217,12 @@ export class Candidacy {
   }
 
   #win(token: FencingToken, revision: Revision | undefined, ending: boolean): void {
-    if (this.#over) return;
+    if (this.#isOver) return;
     // The campaign won, but it is too late to start work if the leadership is already being revoked
     // or its lease has run out (K-052, K-054).
     if (ending) return this.#failAsLost('revoked');
     if (!this.#lease.check()) return;
-    this.#over = true;
+    this.#isOver = true;
     this.#unlisten?.();
     this.#unlisten = undefined;
     this.#onQueued = undefined;

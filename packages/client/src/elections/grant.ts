@@ -6,7 +6,7 @@ import { LeadershipLostError, type LossReason, RaftdError } from '../base/errors
 import { EXITING } from '../base/holdings.js';
 import type { HeldLease } from '../leases/held-lease.js';
 import { revoke } from '../leases/lease-commands.js';
-import { afterReading, type Cancel, timerDelayMs } from '../base/ports.js';
+import { timeoutAfterReading, type Cancel, timerDelayMs } from '../base/ports.js';
 import { traced, type TracedOperation } from '../telemetry/tracing.js';
 import { callListener } from '../warnings/unhandled-errors.js';
 import { OnceWarning } from '../warnings/warn-once.js';
@@ -392,7 +392,7 @@ export class Grant {
     };
     const { timers } = this.#core.ports;
     const delayMs = timerDelayMs(calmAtMs - nowMs);
-    this.#cancelCalm = afterReading(timers, delayMs, refresh, { ref: false });
+    this.#cancelCalm = timeoutAfterReading(timers, delayMs, refresh, { ref: false });
   }
 
   #onGrants(grants: readonly LiveGrant[], attempt: number): void {

@@ -14,7 +14,7 @@ import {
   type PutResult,
   type WriteOptions,
 } from '../keys/kv.js';
-import { guardPlaces, txn, type Txn, type TxnResult } from '../keys/txn.js';
+import { guardSourcesOf, txn, type Txn, type TxnResult } from '../keys/txn.js';
 import { traceRefusal } from '../telemetry/tracing.js';
 import type { Grant } from './grant.js';
 import type { GrantView } from './grant-view.js';
@@ -36,11 +36,11 @@ export interface LeadershipGuard {
 }
 
 export function guardOf(core: LeaseContext, grant: Grant, view: GrantView): LeadershipGuard {
-  /** `places` returns the write's other arguments, which may name further tokens to check. */
+  /** `sources` returns the write's other arguments, which may name further tokens to check. */
   async function guarded<T>(
     options: PutOptions,
     write: (all: PutOptions) => Promise<T>,
-    places: () => readonly object[] = () => [],
+    sources: () => readonly object[] = () => [],
   ): Promise<T> {
     checkObject('options', options);
     const { election, token } = grant.facts;
@@ -60,7 +60,7 @@ export function guardOf(core: LeaseContext, grant: Grant, view: GrantView): Lead
         // FENCED means that this leadership is lost, unless the write also carried another token
         // for the election that the error names. In that case, the error may be about the other
         // token.
-        const others = toGuards(given, ...places()).filter(
+        const others = toGuards(given, ...sources()).filter(
           (it) => it.election !== election || it.token !== token,
         );
         if (!others.some((it) => it.election === error.details['election'])) grant.onFenced();
@@ -81,7 +81,7 @@ export function guardOf(core: LeaseContext, grant: Grant, view: GrantView): Lead
       guarded(
         options,
         (all) => txn(core, asked, all),
-        () => guardPlaces(asked),
+        () => guardSourcesOf(asked),
       ),
   };
 }

@@ -7,7 +7,7 @@ import type { CallContext, LeaseContext } from '../core/contexts.js';
 import { invalidArgument, type LeadershipLostError, RaftdError } from '../base/errors.js';
 import { GRANT_VIEW } from '../keys/guards.js';
 import { stopBudgetMs, workMs } from '../leases/deadline.js';
-import { afterReading } from '../base/ports.js';
+import { timeoutAfterReading } from '../base/ports.js';
 import { currentHolder } from '../warnings/self-wait.js';
 import { whenAborted } from '../time/waiting.js';
 import type { Grant } from './grant.js';
@@ -256,7 +256,7 @@ function untilHeld(
     const cancel =
       timeoutMs === undefined
         ? undefined
-        : afterReading(timers, timeoutMs, onTimeout, { ref: true });
+        : timeoutAfterReading(timers, timeoutMs, onTimeout, { ref: true });
     const unlistenAbort = whenAborted(signal, onAbort);
     if (signal?.aborted) onAbort();
     else refresh();

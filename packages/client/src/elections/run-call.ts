@@ -43,7 +43,7 @@ class RunPromise<T> extends Promise<T> {
   }
 
   /** Keeps Node.js from reporting a rejection. */
-  mute(): void {
+  ignoreRejection(): void {
     void super.then(undefined, () => undefined);
   }
 }
@@ -66,7 +66,7 @@ export function startRun<Options extends Signals, Body, T>(
     if (call.isHandled) return;
     const isQuiet = isRequestedStop(core, options, error);
     if (call.isFatal && !isQuiet) return;
-    result.mute();
+    result.ignoreRejection();
     if (isQuiet) return;
     const what = `run() of "${String(name)}" has ended with an error that nothing handles`;
     // Like Node.js, this accepts a handler that is added in the same turn of the event loop.

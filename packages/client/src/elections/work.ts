@@ -1,6 +1,12 @@
 import type { LeaseContext } from '../core/contexts.js';
 import { isCausedByAbort } from '../base/abort-errors.js';
-import { type Ending, type Facts, howWorkEnds, isInvoluntary, thrown } from '../base/endings.js';
+import {
+  type Ending,
+  type EndingFacts,
+  howWorkEnds,
+  isInvoluntary,
+  thrown,
+} from '../base/endings.js';
 import { revoke } from '../leases/lease-commands.js';
 import { afterBody, LeadershipLostError } from '../base/errors.js';
 import { eitherSignal, whenAborted } from '../time/waiting.js';
@@ -45,7 +51,7 @@ type Settled<T> =
  */
 export type WorkEnd<T> = Settled<T> & {
   readonly loss: LeadershipLostError | undefined;
-  readonly body: Facts['body'];
+  readonly body: EndingFacts['body'];
   readonly next: Ending['next'];
   /**
    * Set if the `reclaim` option is on and the client gave up the leadership because renewals were
@@ -58,7 +64,7 @@ export type WorkEnd<T> = Settled<T> & {
 /** What `election.run()` knows beyond the grant. A lock has none of it. */
 interface Leader {
   readonly predecessor: Predecessor | undefined;
-  facts(): Pick<Facts, 'hasOnError' | 'isUnhandled'>;
+  facts(): Pick<EndingFacts, 'hasOnError' | 'isUnhandled'>;
 }
 
 /**
@@ -75,7 +81,7 @@ export async function work<T>(
   const { election, token } = grant.facts;
   const { holdings } = core;
   const member = leader && holdings.memberLeases.get(grant.lease.id);
-  const ending = (body: Facts['body'], stop?: Facts['stop']): Ending =>
+  const ending = (body: EndingFacts['body'], stop?: EndingFacts['stop']): Ending =>
     howWorkEnds({
       kind: leader ? 'election' : 'lock',
       body,

@@ -166,7 +166,7 @@ export class JobHandle {
     const request = (ms: number): NewRequest => ({ action: 'trigger', ticksMs: [ms], ...origin });
     const put = (tickMs: number): TxnOperation => this.#put(view, request(tickMs), false);
     const { id, tickMs, repeated } = await storeTrigger(this.#host, view, { key, put }, call);
-    const fate = repeated ? await this.#fateOf(tickMs, call) : '';
+    const fate = repeated ? await this.#describeEarlierTrigger(tickMs, call) : '';
     const warning = repeated
       ? `request ${id} had the same key, so no further run was requested${fate}`
       : whyWaiting(view, false);
@@ -221,13 +221,13 @@ export class JobHandle {
 
   /** Interrupts the run in progress, and starts none until `resume()`. */
   async pause(options: InterventionOptions = {}): Promise<Intervened> {
-    await this.#existing(this.#check(shapes.PAUSE, options));
+    await this.#requireRecord(this.#check(shapes.PAUSE, options));
     return this.#host.client.election(this.name).pause(options);
   }
 
   /** Ends a pause. The workers' `missed` policy decides about the ticks that fell into it. */
   async resume(options: InterventionOptions = {}): Promise<void> {
-    await this.#existing(this.#check(shapes.PAUSE, options));
+    await this.#requireRecord(this.#check(shapes.PAUSE, options));
     await this.#host.client.election(this.name).resume(options);
   }
 
@@ -235,7 +235,7 @@ export class JobHandle {
   async remove(options: CallOptions = {}): Promise<void> {
     const call = this.#check(shapes.CALL, options);
     const { name } = this;
-    await this.#existing(call);
+    await this.#requireRecord(call);
     const election = await this.#host.client.election(name).show(call);
     const { holders = [], queue = [], paused = false } = election ?? {};
     if (holders.length + queue.length > 0)
@@ -260,7 +260,7 @@ export class JobHandle {
     return { signal: options.signal, timeoutMs: options.timeoutMs };
   }
 
-  async #existing(call: CallOptions): Promise<JobRecord> {
+  async #requireRecord(call: CallOptions): Promise<JobRecord> {
     return (await readRecord(this.#host, this.name, call)) ?? this.#notFound();
   }
 
@@ -270,7 +270,7 @@ export class JobHandle {
   }
 
   /** What has become of an earlier trigger, as the end of a sentence. */
-  async #fateOf(tickMs: number, call: CallOptions): Promise<string> {
+  async #describeEarlierTrigger(tickMs: number, call: CallOptions): Promise<string> {
     const outcome = (await this.#read(call))?.outcomeOf(tickMs) ?? 'unknown';
     if (outcome !== 'unknown') return `; the outcome of its tick is '${outcome}'`;
     return '; it was canceled or its outcome is not stored, so use another key to run the job';

@@ -19,7 +19,7 @@ interface Attempt {
 const WAIT_MIN_MS = 60_000;
 
 /** Returns undefined if the tick has seen too few crashes to be kept apart from others. */
-export function suspectOf(
+export function isolationOf(
   { name: job, maxCrashes }: Pick<Plan, 'name' | 'maxCrashes'>,
   tick: Unfinished,
   last: JobRun | undefined,

@@ -1,7 +1,7 @@
 import { workerIdOf } from '../elections/campaign-id.js';
 import type { Leadership } from '../elections/leadership.js';
 import { retryDelayMs } from '../calls/back-off.js';
-import { type Ending, type Facts, howWorkEnds, isRequested } from '../base/endings.js';
+import { type Ending, type EndingFacts, howWorkEnds, isRequested } from '../base/endings.js';
 import { ownFrameOf } from '../base/error-text.js';
 import { hasCode } from '../base/errors.js';
 import { pause, whenAborted, withEitherSignal } from '../time/waiting.js';
@@ -9,7 +9,7 @@ import { isInside } from '../warnings/self-wait.js';
 import { ClusterClock } from './cluster-clock.js';
 import { type RecipeHost, retryTransient } from '../calls/recipe-host.js';
 import { type AttemptEnd, Attempts } from './attempt.js';
-import { Isolation, suspectOf } from './isolation.js';
+import { Isolation, isolationOf } from './isolation.js';
 import {
   chooseTick,
   dueTicks,
@@ -21,7 +21,7 @@ import {
 import { OutageWatch } from './outage.js';
 import { type FreeSlot, takeSlot } from './pacing.js';
 import { type Job, makePlan, type Plan, type ScheduleOptions } from './plan.js';
-import { type Change, finished, kept, withOpenTicks } from './progress.js';
+import { type Change, finished, withRetryPending, withOpenTicks } from './progress.js';
 import { readHistory, readRequests, requestsIn } from './read.js';
 import {
   iso,
@@ -80,7 +80,7 @@ class JobLeader {
   #running: Unfinished | undefined;
   /** Called before this leader sleeps or runs the job. */
   #freeSlot: FreeSlot | undefined;
-  #fairness: Fairness = { prefersRequest: false, yielding: 0 };
+  #fairness: Fairness = { prefersRequest: false, failedRequestId: 0 };
   /** By unfinished tick, its attempts in this leadership and the monotonic time of its next one. */
   readonly #retries = new Map<number, { readonly count: number; readonly atMs: number }>();
 
@@ -235,7 +235,7 @@ class JobLeader {
 
   async #tidySkip(skip: StoredRequest, nowMs: number): Promise<boolean> {
     const store = this.#store;
-    const { failedMs, isWaiting, whyVoid } = skipState(skip, this.#requests, store);
+    const { failedMs, isWaiting, whyIneffective: whyVoid } = skipState(skip, this.#requests, store);
     if (failedMs.length > 0) {
       const entries = failedMs
         .slice(0, BATCH_MAX)
@@ -323,7 +323,7 @@ class JobLeader {
 
   /** After a crash, an attempt may wait for other jobs. A change of the requests ends that wait. */
   async #attemptWhenFree(tick: Unfinished, request: JobRequest | undefined): Promise<void> {
-    const attempt = suspectOf(this.#plan, tick, this.#store.record.last);
+    const attempt = isolationOf(this.#plan, tick, this.#store.record.last);
     if (attempt === undefined || this.#retries.has(tick.scheduledAtMs))
       return this.#attempt(tick, request);
     this.#freeSlot?.();
@@ -352,7 +352,9 @@ class JobLeader {
     using outage = new OutageWatch(this.#host, this.#leadership);
     this.#fairness = { ...this.#fairness, prefersRequest: request === undefined };
     const duplicateAttempts = store.record.duplicateAttempts + Number(attempt > 1);
-    await store.save({ record: { ...kept(store.record, tick), duplicateAttempts, running } });
+    await store.save({
+      record: { ...withRetryPending(store.record, tick), duplicateAttempts, running },
+    });
     if (attempt > 1) this.#host.metrics.duplicateJobAttempts += 1;
     this.#freeSlot?.();
     const end = await this.#run(tick, running);
@@ -406,7 +408,7 @@ class JobLeader {
     tick: Unfinished,
     end: AttemptEnd,
     run: Omit<JobRun, 'id'>,
-    stop: Facts['stop'],
+    stop: EndingFacts['stop'],
   ): Promise<void> {
     const skip = this.#skipOf(tick, this.#watched);
     const isStopping = isRequested(this.#leadership.loss?.reason);
@@ -421,15 +423,19 @@ class JobLeader {
     const atMs = this.#host.ports.clock.monotonicMs() + retryDelayMs(count - 1);
     this.#retries.set(tick.scheduledAtMs, { count, atMs });
     if (tick.request === undefined) return;
-    this.#fairness = { ...this.#fairness, yielding: verdict.type === 'open' ? tick.request : 0 };
+    this.#fairness = {
+      ...this.#fairness,
+      failedRequestId: verdict.type === 'open' ? tick.request : 0,
+    };
   }
 
-  #interruption(stop: Facts['stop']): Ending {
+  #interruption(stop: EndingFacts['stop']): Ending {
     return howWorkEnds({ kind: 'job', body: 'unfinished', stop, exit: this.#host.holdings.exit });
   }
 
   #changeAfter(tick: Unfinished, verdict: Verdict, endedAtMs: number | undefined): Change {
-    if (verdict.type === 'open') return { record: kept(this.#store.record, verdict.tick) };
+    if (verdict.type === 'open')
+      return { record: withRetryPending(this.#store.record, verdict.tick) };
     if (verdict.type === 'skipped') return this.#finished(tick);
     const change = this.#finished(tick, verdict.type);
     if (verdict.type === 'failed') return change;

@@ -19,10 +19,10 @@ export interface Fairness {
   /** Whether the last attempt was for the schedule. */
   readonly prefersRequest: boolean;
   /** The id of the request whose tick has just failed, or 0. Later requests go first once. */
-  readonly yielding: number;
+  readonly failedRequestId: number;
 }
 
-export interface Situation extends Fairness {
+export interface ScheduleSituation extends Fairness {
   readonly record: JobRecord;
   readonly requests: readonly StoredRequest[];
   readonly nowMs: number;
@@ -37,13 +37,13 @@ export type Choice =
   | { readonly type: 'schedule'; readonly tickMs: number };
 
 /** Chooses between the schedule and the requests. If both have a tick to run, they alternate. */
-export function chooseTick(situation: Situation): Choice {
-  const { record, requests, mayRetry, yielding, prefersRequest } = situation;
+export function chooseTick(situation: ScheduleSituation): Choice {
+  const { record, requests, mayRetry, failedRequestId, prefersRequest } = situation;
   const ready = requests.filter(({ action, id }) => {
     const open = openTickOf(record, id);
     return action !== 'skip' && (open === undefined || mayRetry(open));
   });
-  const request = ready.find(({ id }) => id > yielding) ?? ready[0];
+  const request = ready.find(({ id }) => id > failedRequestId) ?? ready[0];
   const scheduled = choiceOfSchedule(situation);
   if (request === undefined) return scheduled;
   const [tickMs = 0] = ticksLeft(record, request);
@@ -54,7 +54,7 @@ export function chooseTick(situation: Situation): Choice {
   return tick === undefined ? { type: 'request', request, tickMs } : { type: 'retry', tick };
 }
 
-function choiceOfSchedule({ record, nowMs, mayRetry }: Situation): Choice {
+function choiceOfSchedule({ record, nowMs, mayRetry }: ScheduleSituation): Choice {
   const tick = openTickOf(record, undefined);
   if (tick !== undefined) return mayRetry(tick) ? { type: 'retry', tick } : { type: 'idle' };
   const { nextMs } = record;

@@ -2,7 +2,7 @@
 // attempt. For workers that write no history, `upToDate` derives it from the record's totals.
 
 import {
-  bounded,
+  withinRangeLimit,
   decodeRanges,
   type Ending,
   encodeRanges,
@@ -55,8 +55,14 @@ export function endingOf(outcomes: Outcomes, tickMs: number): Ending | undefined
 
 function withEnding(outcomes: Outcomes, ticks: Ticks, tickMs: number, ending: Ending): Outcomes {
   return isTriggered(tickMs)
-    ? { ...outcomes, triggered: bounded(withTick(outcomes.triggered, NO_TICKS, tickMs, ending)) }
-    : { ...outcomes, scheduled: bounded(withTick(outcomes.scheduled, ticks, tickMs, ending)) };
+    ? {
+        ...outcomes,
+        triggered: withinRangeLimit(withTick(outcomes.triggered, NO_TICKS, tickMs, ending)),
+      }
+    : {
+        ...outcomes,
+        scheduled: withinRangeLimit(withTick(outcomes.scheduled, ticks, tickMs, ending)),
+      };
 }
 
 export function withEntry(outcomes: Outcomes, ticks: Ticks, entry: JobHistoryEntry): Outcomes {
@@ -64,7 +70,7 @@ export function withEntry(outcomes: Outcomes, ticks: Ticks, entry: JobHistoryEnt
   const { result, scheduledAtMs: tickMs, skippedFromMs, willRetry, cause } = entry;
   if (skippedFromMs !== undefined) {
     const scheduled = withGapsSkipped(outcomes.scheduled, ticks, skippedFromMs, tickMs);
-    return { ...outcomes, scheduled: bounded(scheduled) };
+    return { ...outcomes, scheduled: withinRangeLimit(scheduled) };
   }
   // Such a tick gets another attempt.
   if (result === 'interrupted' || result === 'running') return outcomes;
@@ -81,7 +87,7 @@ export function rewound(outcomes: Outcomes, ticks: Ticks, timeMs: number): Outco
   return { ...outcomes, scheduled };
 }
 
-export function seenIn({ nextId = 0, tick, attempt, completed, failed }: JobRecord): Seen {
+export function coveredStateOf({ nextId = 0, tick, attempt, completed, failed }: JobRecord): Seen {
   return { nextId, doneMs: Date.parse(tick) - Number(attempt > 0), completed, failed };
 }
 
@@ -95,7 +101,7 @@ export function upToDate(
   history: readonly JobHistoryEntry[],
   ticks: Ticks,
 ): Outcomes {
-  const now = seenIn(record);
+  const now = coveredStateOf(record);
   const { seen } = stored ?? {};
   const entries = history.filter(({ id }) => id >= (seen?.nextId ?? 0)).toReversed();
   // The record has a copy of the last run, which counts if the given history lacks it.

@@ -28,7 +28,7 @@ const othersThan = (record: JobRecord, tick: Unfinished): readonly Unfinished[] 
   openTicks(record).filter(({ scheduledAtMs }) => scheduledAtMs !== tick.scheduledAtMs);
 
 /** Stores a tick that gets a further attempt, and ends the attempt in progress. */
-export function kept(record: JobRecord, tick: Unfinished): Partial<JobRecord> {
+export function withRetryPending(record: JobRecord, tick: Unfinished): Partial<JobRecord> {
   const { scheduledAtMs, attempt, request } = tick;
   return {
     running: undefined,

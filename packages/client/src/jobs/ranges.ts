@@ -116,7 +116,7 @@ function inserted(ranges: readonly Range[], ticks: Ticks, added: Range): readonl
 }
 
 /** Forgets the oldest ranges beyond the limit. Failures go only if they fill half of it. */
-export function bounded(ranges: readonly Range[]): readonly Range[] {
+export function withinRangeLimit(ranges: readonly Range[]): readonly Range[] {
   let kept = ranges;
   while (kept.length > RANGES_MAX) {
     const isFailed = kept.filter(({ failed }) => failed > 0).length > FAILED_RANGES_MAX;

@@ -44,7 +44,7 @@ export function isMissingBeforeTrigger(view: JobView, tickMs: number): boolean {
 }
 
 /** What to tell an operator who runs a date that has no scheduled tick. */
-export function doubtAboutDate(view: JobView, tickMs: number): string | false {
+export function unscheduledDateWarning(view: JobView, tickMs: number): string | false {
   const { timeline } = view;
   if (isMissingBeforeTrigger(view, tickMs))
     return `a later trigger may have done the work of ${timeline.text(tickMs)}`;

@@ -32,7 +32,7 @@ export class JobReporter {
   /** The cluster's time at the first check. */
   #startedAtMs: number | undefined;
   /** The last leader of the election that had not started the job. */
-  #stranger: { readonly token: bigint; isReported: boolean } | undefined;
+  #leaderWithoutJob: { readonly token: bigint; isReported: boolean } | undefined;
   #hasLed = false;
   #reported: { readonly problem: string; readonly atMs: number } | undefined;
 
@@ -106,13 +106,13 @@ export class JobReporter {
     const isUnled = stored === undefined || status.state === 'no-worker';
     if (leader === undefined || !isUnled || this.#hasLed) return delayMs;
     // A leader of the job writes the record at once, and is given until the next check to do so.
-    if (this.#stranger?.token !== leader.token) {
-      this.#stranger = { token: leader.token, isReported: false };
+    if (this.#leaderWithoutJob?.token !== leader.token) {
+      this.#leaderWithoutJob = { token: leader.token, isReported: false };
       return SETTLE_MS;
     }
-    if (!this.#stranger.isReported)
+    if (!this.#leaderWithoutJob.isReported)
       this.#plan.notify('warn', 'job_name_taken', nameTakenText(leader.candidate));
-    this.#stranger.isReported = true;
+    this.#leaderWithoutJob.isReported = true;
     if (stored === undefined) await this.#createRecord({ ...record, nextMs });
     return delayMs;
   }

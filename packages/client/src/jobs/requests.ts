@@ -6,7 +6,7 @@ import { dateText, dateTickOf, dayOf, dayOfDateTick } from './dates.js';
 import { missingBetween } from './missing.js';
 import { failedTicks, rangeOf, unrepairedOf } from './outcomes.js';
 import { keepsOutcomes, openTicks, recordKey } from './records.js';
-import { doubtAboutDate, isMissingBeforeTrigger, whyRepeated } from './repairs.js';
+import { unscheduledDateWarning, isMissingBeforeTrigger, whyRepeated } from './repairs.js';
 import type { JobView } from './ticks.js';
 import { toSpan, type When } from './time-input.js';
 import { Timeline } from './timeline.js';
@@ -41,7 +41,9 @@ function hasEnded(view: JobView, tickMs: number): boolean {
   const range = rangeOf(view.outcomes, tickMs);
   if (range === undefined) return false;
   const isEnd = range.fromMs === tickMs || (range.failed > 0 && range.toMs === tickMs);
-  return isEnd || view.timeline.has(range.toMs === tickMs ? view.timeline.own(tickMs) : tickMs);
+  return (
+    isEnd || view.timeline.has(range.toMs === tickMs ? view.timeline.inOwnZoneData(tickMs) : tickMs)
+  );
 }
 
 const leftOut = (view: JobView, scheduledAtMs: number): LeftOut => {
@@ -65,7 +67,7 @@ function tickAt(view: JobView, when: When, mayAdd = false): number {
   const scheduled = outcomes.scheduled.filter((it) => it.toMs >= fromMs && it.fromMs <= toMs);
   const open = [...failedTicks({ ...outcomes, scheduled }, timeline), ...started];
   const unfinished = [
-    ...new Set(open.filter((ms) => dayOf(schedules, timeline.own(ms)) === when.day)),
+    ...new Set(open.filter((ms) => dayOf(schedules, timeline.inOwnZoneData(ms)) === when.day)),
   ];
   const [only, other] = unfinished.length > 0 ? unfinished : [first, second];
   if (only !== undefined && other === undefined) return view.asStored(only);
@@ -181,7 +183,7 @@ export function retryTick(view: JobView, given: When | undefined, force: boolean
   if (repeated !== undefined) throw invalidArgument('tick', repeated);
   if (isUnscheduledDate(view, tickMs) || view.outcomeOf(tickMs) === 'missing') {
     if (tickMs > view.nowMs + 1_000) throw refuse('has not begun yet');
-    return { ticksMs: [tickMs], doubt: doubtAboutDate(view, tickMs) };
+    return { ticksMs: [tickMs], doubt: unscheduledDateWarning(view, tickMs) };
   }
   if (!hasEnded(view, tickMs)) {
     if (!view.timeline.has(tickMs)) throw refuse('is not a tick of the job');
@@ -203,7 +205,8 @@ function currentOrNext(view: JobView): number {
   const doneMs = Date.parse(record.tick);
   const timeline = timelineOf(view);
   const { nextMs } = record;
-  const tickMs = nextMs && nextMs > doneMs ? timeline.own(nextMs) : timeline.after(doneMs);
+  const tickMs =
+    nextMs && nextMs > doneMs ? timeline.inOwnZoneData(nextMs) : timeline.after(doneMs);
   if (tickMs === undefined) throw invalidArgument('job', `'${name}' has no tick left to skip`);
   const lastMs = view.timeline.latest(nowMs) ?? tickMs;
   if (lastMs > tickMs)

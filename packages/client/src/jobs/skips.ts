@@ -49,7 +49,7 @@ export function skipOf(
   timeline: Timeline,
 ): StoredRequest | undefined {
   const isTarget = (ms: number): boolean =>
-    ms === scheduledAtMs || ms === timeline.own(scheduledAtMs);
+    ms === scheduledAtMs || ms === timeline.inOwnZoneData(scheduledAtMs);
   return requests.find(
     (it) => it.action === 'skip' && it.id > request && targetsOf(it, timeline).some(isTarget),
   );
@@ -77,7 +77,7 @@ export interface SkipState {
   /** Whether one of its ticks has yet to come up. */
   readonly isWaiting: boolean;
   /** Set if it is over without having skipped its tick. */
-  readonly whyVoid: string | undefined;
+  readonly whyIneffective: string | undefined;
 }
 
 export function skipState(
@@ -104,7 +104,7 @@ export function skipState(
   return {
     failedMs: over.filter((ms) => stateOf(ms) === 'failed'),
     isWaiting: over.length < targets.length,
-    whyVoid:
+    whyIneffective:
       voidMs === undefined
         ? undefined
         : `the skip of ${timeline.text(voidMs)} is void: ${why(voidMs)}`,

@@ -11,7 +11,7 @@ import {
   failedTicks,
   type Outcomes,
   rewound,
-  seenIn,
+  coveredStateOf,
   unrepairedOf,
   upToDate,
   withEntry,
@@ -133,7 +133,7 @@ export class JobStore {
     this.#record = { ...record, nextId, ...withOpenTicks(openTicks(record)) };
     const timeline = this.timelineOf({ schedules: record.schedules ?? [{ cron, timezone }] });
     this.#outcomes = upToDate(outcomes, record, history, timeline);
-    const { doneMs } = seenIn(record);
+    const { doneMs } = coveredStateOf(record);
     const isMovedBack = record.nextId === undefined || doneMs < (outcomes?.seen?.doneMs ?? 0);
     if (isMovedBack) this.#outcomes = rewound(this.#outcomes, timeline, doneMs);
     this.#inherited = isMovedBack ? undefined : record;
@@ -143,7 +143,7 @@ export class JobStore {
   /** How much later this tick was due by the zone data of the previous leader. */
   inheritedDelayMs(tickMs: number): number {
     const { nextMs } = this.#inherited ?? {};
-    const isSame = typeof nextMs === 'number' && this.timeline.own(nextMs) === tickMs;
+    const isSame = typeof nextMs === 'number' && this.timeline.inOwnZoneData(nextMs) === tickMs;
     return isSame ? Math.max(0, nextMs - tickMs) : 0;
   }
 
@@ -151,7 +151,9 @@ export class JobStore {
   #nextAfter(tick: string, timeline: Timeline): number | undefined {
     const tickMs = Date.parse(tick);
     const { nextMs } = this.#inherited?.tick === tick ? this.#inherited : {};
-    const isPassed = nextMs === null || (nextMs && timeline.own(nextMs) > timeline.own(tickMs));
+    const isPassed =
+      nextMs === null ||
+      (nextMs && timeline.inOwnZoneData(nextMs) > timeline.inOwnZoneData(tickMs));
     return isPassed ? timeline.following(tickMs) : timeline.after(tickMs);
   }
 
@@ -179,7 +181,7 @@ export class JobStore {
     const history = entries.map((entry) => put(historyKey(name, entry.id), JSON.stringify(entry)));
     const lasting: TxnOperation[] = [];
     if (this.#hasNewOutcomes || entries.length > 0) {
-      const json = encodeOutcomes({ ...outcomes, seen: seenIn(record) });
+      const json = encodeOutcomes({ ...outcomes, seen: coveredStateOf(record) });
       lasting.push(put(outcomesKey(name), json.padEnd(roundUp(json.length, OUTCOMES_BYTES_STEP))));
     }
     const schedules = JSON.stringify(record.schedules);

@@ -1,11 +1,11 @@
 import type { HandOver } from '@raftd/protocol';
-import { type Facts, howWorkEnds } from '../base/endings.js';
+import { type EndingFacts, howWorkEnds } from '../base/endings.js';
 import type { Leadership } from '../elections/leadership.js';
 import { describe } from './cron-expression.js';
 import { type RecipeHost, retryTransient } from '../calls/recipe-host.js';
 import { hadOutage } from './outage.js';
 import type { Plan } from './plan.js';
-import { type Change, finished, kept } from './progress.js';
+import { type Change, finished, withRetryPending } from './progress.js';
 import { readRequests } from './read.js';
 import { iso, type JobRecord, openTicks, unrecordedOf } from './records.js';
 import { isSameSchedule, withSchedule } from './schedules.js';
@@ -75,7 +75,7 @@ async function interruptionOf(
   token: string,
   stopping: NonNullable<JobRecord['running']>['stopping'],
   cause: HandOver['cause'],
-): Promise<readonly [error: string, stop?: Facts['stop'], exit?: Facts['exit']]> {
+): Promise<readonly [error: string, stop?: EndingFacts['stop'], exit?: EndingFacts['exit']]> {
   const died = 'the worker died, froze or lost the cluster';
   if (token === String(leadership.token)) return ['the record was edited during the run'];
   if (stopping === true) return ['the worker was stopped', 'aborted'];
@@ -108,7 +108,8 @@ async function endOpenRun(successor: Successor, update: Update): Promise<void> {
   const run = { type: 'run', ...start, endedAtMs, result: 'interrupted', error } as const;
   update.entries.push({ ...run, ...verdict?.details });
   update.record = { ...record, running: undefined };
-  if (verdict?.type === 'open') update.record = { ...record, ...kept(record, verdict.tick) };
+  if (verdict?.type === 'open')
+    update.record = { ...record, ...withRetryPending(record, verdict.tick) };
   if (open === undefined || verdict?.type !== 'failed') return;
   const { signal } = leadership;
   const requests = await retryTransient(host, () => readRequests(host, plan.name, { signal }));

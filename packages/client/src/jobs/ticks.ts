@@ -133,7 +133,7 @@ export class JobView {
     const ranges = range === undefined ? this.outcomes.scheduled : [range];
     const stored = [...this.#pending, ...ranges.flatMap(({ fromMs, toMs }) => [fromMs, toMs])];
     const isSame = (ms: number): boolean =>
-      ms !== tickMs && mayBeSameTick(ms, tickMs) && this.timeline.own(ms) === tickMs;
+      ms !== tickMs && mayBeSameTick(ms, tickMs) && this.timeline.inOwnZoneData(ms) === tickMs;
     return stored.find(isSame) ?? tickMs;
   }
 

@@ -75,7 +75,7 @@ export class Timeline {
    * Each release of Node.js has its own zone data, so another process may have stored a tick under
    * another time. Returns the time that the tick has in this process.
    */
-  own(tickMs: number): number {
+  inOwnZoneData(tickMs: number): number {
     const { calendar } = this.periods.findLast(({ afterMs }) => afterMs < tickMs) ?? {};
     if (calendar === undefined || calendar.timezone === 'UTC' || tickMs % 1_000 !== 0)
       return tickMs;
@@ -88,12 +88,12 @@ export class Timeline {
 
   /** The tick after a stored one. */
   following(tickMs: number): number | undefined {
-    return this.after(Math.max(tickMs, this.own(tickMs)));
+    return this.after(Math.max(tickMs, this.inOwnZoneData(tickMs)));
   }
 
   /** The date of a tick, as YYYY-MM-DD, in the zone of the schedule of its time. */
   dateOf(tickMs: number): string {
-    return dateText(dayOf(this.schedules, this.own(tickMs)));
+    return dateText(dayOf(this.schedules, this.inOwnZoneData(tickMs)));
   }
 
   /** A tick as messages show it: in the job's zone, so that it starts with its date. */
@@ -117,7 +117,7 @@ export class Timeline {
     if (this.has(timeMs)) return undefined;
     const { calendar } =
       this.periods.findLast((it) => it.calendar.after(timeMs - 1) === timeMs) ?? {};
-    if (calendar === undefined) return this.own(timeMs);
+    if (calendar === undefined) return this.inOwnZoneData(timeMs);
     const day = dayIn(calendar.timezone, timeMs);
     const neighbors = (ticks: Calendar | Timeline, ms: number): readonly number[] =>
       [ticks.latest(ms - 1), ticks.after(ms)].filter((it) => it !== undefined);

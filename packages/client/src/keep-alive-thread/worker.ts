@@ -4,7 +4,7 @@ import { ClientCore } from '../core/core.js';
 import type { Instant } from '../time/instant.js';
 import { holdMs } from '../leases/deadline.js';
 import { HeldLease } from '../leases/held-lease.js';
-import { identify } from '../leases/instances.js';
+import { setInstance } from '../leases/instances.js';
 import { type ClientPorts, timerDelayMs } from '../base/ports.js';
 import type { CorePorts } from '../time/timekeeper.js';
 import { Heartbeat } from './heartbeat.js';
@@ -96,7 +96,7 @@ export class KeepAliveWorker {
         this.#ports.report({ type: 'shaken', lease: id, atMs });
       },
     });
-    identify(lease, instance);
+    setInstance(lease, instance);
     this.#leases.set(id, lease);
     lease.listen({ onLost: () => this.#leases.delete(id) });
     this.#core.keepAlive.add(lease, { answeredBy: undefined, firstSentAt: sentAt });

@@ -41,12 +41,12 @@ export interface Guarded {
 }
 
 /** Collects the `guard` and `guards` properties of the given objects, without duplicates. */
-export function toGuards(...places: readonly object[]): readonly Guard[] {
+export function toGuards(...sources: readonly object[]): readonly Guard[] {
   const found: Guard[] = [];
-  for (const place of places) {
+  for (const source of sources) {
     // The result of `locks()` can be passed as the options, and its `guard` has the write methods.
     const { guard, guards } = (
-      Symbol.iterator in place && isHandle(place) ? { guard: place } : place
+      Symbol.iterator in source && isHandle(source) ? { guard: source } : source
     ) as Guarded;
     if (guard === undefined && guards === undefined) continue;
     const given = [guard, guards].filter((one) => one !== undefined).flatMap(partsOf);

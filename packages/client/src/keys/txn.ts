@@ -75,8 +75,8 @@ export async function txn(
   const limit = DEFAULT_WIRE_LIMITS.txnOperationsMax;
   const count = compares.length + success.length + failure.length;
   if (count > limit) throw limitExceeded('txn', limit, 'comparisons and operations');
-  const guards = toGuards(options, ...guardPlaces(asked));
-  const leases = guardPlaces(asked).map((place) => 'lease' in place && place.lease);
+  const guards = toGuards(options, ...guardSourcesOf(asked));
+  const leases = guardSourcesOf(asked).map((source) => 'lease' in source && source.lease);
   const body = dataCommand(forLeases({ type: 'txn', compares, success, failure, guards }, leases));
   const { revision, succeeded, results } = await command(core.requests, 'txn', body, options);
   return { revision, succeeded, results: results.map(toResult) };
@@ -87,7 +87,7 @@ export async function txn(
  * the transaction and each of its operations. Each such token is checked for the whole transaction,
  * whichever branch runs.
  */
-export function guardPlaces(asked: Txn): readonly object[] {
+export function guardSourcesOf(asked: Txn): readonly object[] {
   return [asked, ...(asked.then ?? []), ...(asked.else ?? [])];
 }
 

@@ -1,5 +1,5 @@
 import type { Connection } from '../calls/connection.js';
-import { afterReading, type Cancel, type ClientPorts, timerDelayMs } from '../base/ports.js';
+import { timeoutAfterReading, type Cancel, type ClientPorts, timerDelayMs } from '../base/ports.js';
 import type { HeldLease } from './held-lease.js';
 
 /** How many pings are sent within the shortest grace period. */
@@ -53,7 +53,7 @@ export class GracePings {
     const shortestMs = Math.min(...graces.map(({ ms }) => ms));
     const again = (): void => this.#ask();
     const delayMs = timerDelayMs(shortestMs / PINGS);
-    this.#cancelTimer = afterReading(this.#ports.timers, delayMs, again, { ref: true });
+    this.#cancelTimer = timeoutAfterReading(this.#ports.timers, delayMs, again, { ref: true });
     const connections = new Set(graces.flatMap((grace) => [...grace.connections]));
     let isGone = false;
     for (const connection of connections) {

@@ -7,7 +7,7 @@ import { elapsedMs } from '../time/timekeeper.js';
 import { checkSpan, holdMs, stopBudgetMs } from './deadline.js';
 
 /** When and on which connection a request to create or renew a lease was sent. */
-export type Sending = Pick<Call, 'firstSentAt' | 'sentOver'>;
+export type SendRecord = Pick<Call, 'firstSentAt' | 'sentOver'>;
 
 /**
  * Throws INVALID_ARGUMENT if `graceMs` is out of range, or if the client uses `keepAlive:
@@ -38,25 +38,25 @@ export function checkGrace(
 export class Grace {
   readonly ms: number;
   /** The last acknowledged renewal attempt and all later attempts. */
-  #sendings: readonly { readonly attempt: number; readonly sending: Sending }[];
+  #sendRecords: readonly { readonly attempt: number; readonly sending: SendRecord }[];
 
   /** `granted`: the call that granted the lease, which counts as attempt 0. */
-  constructor(ms: number, granted: Sending) {
+  constructor(ms: number, granted: SendRecord) {
     this.ms = ms;
-    this.#sendings = [{ attempt: 0, sending: granted }];
+    this.#sendRecords = [{ attempt: 0, sending: granted }];
   }
 
   /**
    * Registers a renewal attempt, which may still be queued. It affects the lease deadline only once
    * it has been written to a connection.
    */
-  sent(attempt: number, sending: Sending): void {
-    this.#sendings = [...this.#sendings, { attempt, sending }];
+  sent(attempt: number, sending: SendRecord): void {
+    this.#sendRecords = [...this.#sendRecords, { attempt, sending }];
   }
 
   /** Discards the renewal attempts that are older than this acknowledged one. */
   acknowledged(attempt: number): void {
-    this.#sendings = this.#sendings.filter((one) => one.attempt >= attempt);
+    this.#sendRecords = this.#sendRecords.filter((one) => one.attempt >= attempt);
   }
 
   /**
@@ -64,14 +64,14 @@ export class Grace {
    * unknown which connection carried one of the renewal attempts.
    */
   get connections(): ReadonlySet<Connection | undefined> {
-    const sent = this.#sendings.filter(({ sending }) => sending.firstSentAt !== undefined);
+    const sent = this.#sendRecords.filter(({ sending }) => sending.firstSentAt !== undefined);
     return new Set(sent.map(({ sending }) => sending.sentOver));
   }
 
   /** Time until the cluster may expire the lease. Negative once that has passed. */
   remainingMs(now: Instant): number {
     let sinceMs = 0;
-    for (const { sending } of this.#sendings) {
+    for (const { sending } of this.#sendRecords) {
       const openAt = lastKnownOpen(sending);
       if (openAt !== undefined) sinceMs = Math.max(sinceMs, elapsedMs(openAt, now));
     }
@@ -88,7 +88,7 @@ export class Grace {
  * The last time at which the connection that carried a renewal was known to be open. Undefined if
  * the renewal has not been sent.
  */
-function lastKnownOpen({ firstSentAt, sentOver }: Sending): Instant | undefined {
+function lastKnownOpen({ firstSentAt, sentOver }: SendRecord): Instant | undefined {
   const answeredAt = sentOver?.answeredAt;
   if (firstSentAt === undefined || answeredAt === undefined) return firstSentAt;
   return answeredAt.monotonicMs > firstSentAt.monotonicMs ? answeredAt : firstSentAt;

@@ -1,7 +1,7 @@
 import type { WaitLimit } from '../calls/wait-limit.js';
 import type { CallContext } from '../core/contexts.js';
 import { RaftdError } from '../base/errors.js';
-import { afterReading, timerDelayMs } from '../base/ports.js';
+import { timeoutAfterReading, timerDelayMs } from '../base/ports.js';
 import { pause } from '../time/waiting.js';
 import { reportLateError, warnLimited, warnOfError } from '../warnings/unhandled-errors.js';
 
@@ -108,7 +108,7 @@ function runHealthCheck(
       controller.abort(late);
       fail(late);
     };
-    const cancel = afterReading(core.ports.timers, timeoutMs, onTimeout, { ref: true });
+    const cancel = timeoutAfterReading(core.ports.timers, timeoutMs, onTimeout, { ref: true });
     ended.addEventListener('abort', onEnded, { once: true });
     const checking = async (): Promise<boolean | void> => check({ signal: controller.signal });
     checking().then(

@@ -5,7 +5,7 @@ import type { LeaseMemory } from '../keep-alive-thread/lease-memory.js';
 import { type Cancel, type Logger, timerDelayMs } from '../base/ports.js';
 import type { CorePorts } from '../time/timekeeper.js';
 import { Deadline } from './deadline.js';
-import type { Grace, Sending } from './grace.js';
+import type { Grace, SendRecord } from './grace.js';
 
 export interface LeaseListener {
   /**
@@ -171,7 +171,7 @@ export class HeldLease {
    * Records the call that sends a renewal attempt, because the lease's grace period depends on when
    * and on which connection it is sent.
    */
-  sent(attempt: number, sending: Sending): void {
+  sent(attempt: number, sending: SendRecord): void {
     this.grace?.sent(attempt, sending);
   }
 

@@ -6,7 +6,7 @@ import type { ClientCommand, LeaseId, LeaseInstance } from '@raftd/protocol';
 const instancesOfHandles = new WeakMap<object, LeaseInstance>();
 
 /** Makes the commands for `handle` name this instance. */
-export function identify(handle: { readonly id: LeaseId }, instance: string | undefined): void {
+export function setInstance(handle: { readonly id: LeaseId }, instance: string | undefined): void {
   if (instance !== undefined) instancesOfHandles.set(handle, { lease: handle.id, instance });
 }
 

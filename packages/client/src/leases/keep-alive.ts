@@ -5,7 +5,7 @@ import type { Connection } from '../calls/connection.js';
 import { RaftdError } from '../base/errors.js';
 import type { Metrics } from '../telemetry/metrics.js';
 import {
-  afterReading,
+  timeoutAfterReading,
   type Cancel,
   type ClientPorts,
   TIMER_MAX_MS,
@@ -332,7 +332,7 @@ export class KeepAlive implements Renewals {
     this.#dueAtMs = atMs;
     const delayMs = timerDelayMs(atMs - this.#nowMs());
     const onTimer = (): void => this.#onTimer();
-    this.#cancelTimer = afterReading(this.#ports.timers, delayMs, onTimer, { ref: true });
+    this.#cancelTimer = timeoutAfterReading(this.#ports.timers, delayMs, onTimer, { ref: true });
   }
 
   #jittered(periodMs: number): number {

@@ -10,7 +10,7 @@ import { traced, type TracedOperation } from '../telemetry/tracing.js';
 import { grantLease } from './grant-lease.js';
 import { type HealthOptions, keepHealthy, untilHealthy } from './health.js';
 import type { HeldLease } from './held-lease.js';
-import { identify, instanceOf } from './instances.js';
+import { setInstance, instanceOf } from './instances.js';
 import { revoke } from './lease-commands.js';
 
 export interface LeaseOptions extends CallOptions, HealthOptions {
@@ -58,7 +58,7 @@ export class Lease {
     this.#core = core;
     this.#held = held;
     internals.set(this, { core, held });
-    identify(this, instanceOf(held));
+    setInstance(this, instanceOf(held));
     held.relyOn(0n);
     held.listen({ onLost: (reason, cause) => this.#onLost(reason, cause) });
     this.#untrack = core.track({ close: () => held.lose('closed') });

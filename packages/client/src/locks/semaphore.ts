@@ -43,7 +43,7 @@ export class Semaphore {
   /** The `permits` option, until it has been stored in the cluster. */
   #permits: number | undefined;
   /** The stored permits, if the cluster may remove them. Every campaign then carries them. */
-  #carried: number | undefined;
+  #permitsToSend: number | undefined;
   /** True until the first acquire of a handle without the `permits` option. */
   #mayBeUnlimited: boolean;
 
@@ -63,7 +63,7 @@ export class Semaphore {
     checkOptions(this.#core, shapes.ACQUIRE, options);
     const [core, { name }] = [this.#core, this];
     const waitMs = await this.#configure(options);
-    const asked = { ...options, waitMs, shared: true, permits: this.#carried };
+    const asked = { ...options, waitMs, shared: true, permits: this.#permitsToSend };
     return new HeldLock(core, await win(core, name, toCampaign(core, name, asked)));
   }
 
@@ -83,7 +83,7 @@ export class Semaphore {
     const waitMs = await this.#configure(options).catch((error: unknown) => {
       throw withBodyState(error, 'not-started');
     });
-    const asked = { ...options, waitMs, shared: true, permits: this.#carried };
+    const asked = { ...options, waitMs, shared: true, permits: this.#permitsToSend };
     return runLocked(this.#core, this.name, asked, body);
   }
 
@@ -134,7 +134,7 @@ export class Semaphore {
     const asked = controlCommand({ type: 'semaphore-configure', election: this.name, permits });
     try {
       await command(this.#core.requests, 'done', asked, { signal });
-      this.#carried = permits;
+      this.#permitsToSend = permits;
     } catch (error) {
       if (!isUnsupported(error)) throw error;
       // An older cluster can only store the permits as an operator does.

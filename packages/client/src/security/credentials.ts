@@ -64,7 +64,7 @@ function isRejectedReply({ body }: Reply): boolean {
  * Returns a function that reads the token or password from its file again. It returns the same
  * object until the secret changes. While the file is unusable, the previous secret stays in use.
  */
-export function rereading(
+export function credentialsReader(
   first: AuthOptions,
   file: SecretFile | undefined,
   log: Logger,

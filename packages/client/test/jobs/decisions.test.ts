@@ -7,7 +7,7 @@ import {
   newTick,
 } from '../../src/jobs/next-tick.js';
 import { withEntry } from '../../src/jobs/outcomes.js';
-import { kept } from '../../src/jobs/progress.js';
+import { withRetryPending } from '../../src/jobs/progress.js';
 import { iso } from '../../src/jobs/records.js';
 import { Timeline } from '../../src/jobs/timeline.js';
 import { verdictOn } from '../../src/jobs/verdict.js';
@@ -16,7 +16,7 @@ const at = (minute: number) => Date.UTC(2026, 0, 1) + minute * 60_000;
 const timeline = new Timeline('key', [{ cron: '@every 1m', timezone: 'UTC' }]);
 /** The schedule has finished minute 9. */
 const RECORD = { tick: iso(at(9)), attempt: 0, nextMs: at(10) };
-const withOpen = (tick) => (tick ? { ...RECORD, ...kept(RECORD, tick) } : RECORD);
+const withOpen = (tick) => (tick ? { ...RECORD, ...withRetryPending(RECORD, tick) } : RECORD);
 const ask = (id: number, ms: number, action = 'backfill') => ({ id, action, ticksMs: [ms] });
 
 /** The state in which minute 10 has this result. */
@@ -52,10 +52,20 @@ describe('the next tick', () => {
     ['a trigger is ahead of the schedule', [trigger], { prefersRequest: true }, start(trigger)],
     ['the schedule waits to retry', [first], { open: failed, ...delayed }, start(first)],
     ['a request waits to retry', [first], { ...early, open: failedFirst, ...delayed }, IDLE],
-    ['a request has just failed', [first, second], { ...early, yielding: 1 }, start(second)],
-    ['no other waits', [first], { ...early, open: failedFirst, yielding: 1 }, retry(failedFirst)],
+    ['a request has just failed', [first, second], { ...early, failedRequestId: 1 }, start(second)],
+    [
+      'no other waits',
+      [first],
+      { ...early, open: failedFirst, failedRequestId: 1 },
+      retry(failedFirst),
+    ],
   ])('if %s', (_, requests, given, expected) => {
-    const usual = { nowMs: at(10), prefersRequest: false, yielding: 0, mayRetry: () => true };
+    const usual = {
+      nowMs: at(10),
+      prefersRequest: false,
+      failedRequestId: 0,
+      mayRetry: () => true,
+    };
     const record = withOpen(given.open);
     expect(chooseTick({ ...usual, record, requests, ...given })).toEqual(expected);
   });

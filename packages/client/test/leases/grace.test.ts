@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Connection } from '../../src/calls/connection.js';
 import { holdMs, stopBudgetMs } from '../../src/leases/deadline.js';
-import { Grace, type Sending } from '../../src/leases/grace.js';
+import { Grace, type SendRecord } from '../../src/leases/grace.js';
 import type { Instant } from '../../src/time/instant.js';
 
 const GRACE_MS = 1_000;
@@ -13,7 +13,7 @@ function connect(): { answeredAt: Instant | undefined } & Connection {
   return { answeredAt: undefined } as { answeredAt: Instant | undefined } & Connection;
 }
 
-function sent(sentAtMs: number, sentOver: Connection | undefined): Sending {
+function sent(sentAtMs: number, sentOver: Connection | undefined): SendRecord {
   return { firstSentAt: at(sentAtMs), sentOver };
 }
 
@@ -74,7 +74,7 @@ test('a grace period counts from the actual send time of an attempt that was que
   const connection = connect();
   const grace = new Grace(GRACE_MS, sent(0, connection));
   connection.answeredAt = at(5_000);
-  const waiting: { -readonly [F in keyof Sending]: Sending[F] } = {
+  const waiting: { -readonly [F in keyof SendRecord]: SendRecord[F] } = {
     firstSentAt: undefined,
     sentOver: undefined,
   };

@@ -50,14 +50,16 @@ export function checkRevoke(rights: Rights, state: State, id: LeaseId): Refusal 
  * lease is used in, so that a user who loses that permission cannot remain the holder.
  */
 export function mayRenew(rights: Rights, state: State, lease: Lease): boolean {
-  return owns(rights, state, lease) ? mayCampaign(rights, lease) : isGuest(rights, state, lease);
+  return owns(rights, state, lease)
+    ? mayCampaign(rights, lease)
+    : mayUseForeignLease(rights, state, lease);
 }
 
 /**
  * Whether the user may renew and show an etcd lease that it does not own. It must be allowed to
  * write all the lease's keys, so it could also keep them by writing them again.
  */
-export function isGuest(rights: Rights, state: State, lease: Lease): boolean {
+export function mayUseForeignLease(rights: Rights, state: State, lease: Lease): boolean {
   if (!hasEtcdRules(state, lease) || owns(rights, state, lease)) return false;
   if (lease.user === REMOVED_USER || lease.campaigns.size > 0) return false;
   return rights.hasAny('write') && mayWriteKeys(rights, state, lease);

@@ -6,7 +6,7 @@ import type { EtcdTxn } from '../etcd/types.js';
 import { parseCursor } from '../keys/cursors.js';
 import type { State } from '../state/state.js';
 import type { LeaseId } from '../types.js';
-import { checkGuard, checkLease, checkRevoke, isGuest } from './ownership.js';
+import { checkGuard, checkLease, checkRevoke, mayUseForeignLease } from './ownership.js';
 import { endOfPrefix, type Rights } from './rights.js';
 
 // Permission rules. Changing a command's rule changes how log entries are applied, so it requires
@@ -122,7 +122,9 @@ const COMMANDS: Rules<ClientCommand> = {
 
 function checkShown(rights: Rights, state: State, id: LeaseId): Refusal | undefined {
   const lease = state.leases.get(id);
-  return lease && isGuest(rights, state, lease) ? undefined : checkLease(rights, state, id);
+  return lease && mayUseForeignLease(rights, state, lease)
+    ? undefined
+    : checkLease(rights, state, id);
 }
 
 const QUERIES: Rules<Query> = {

@@ -13,7 +13,7 @@ import {
   type Budget,
   countIn,
   needsScan,
-  passes,
+  comparisonHolds,
   pastKeys,
   recordsIn,
   scan,
@@ -88,14 +88,14 @@ export class Evaluation {
   readonly #mode: Mode;
   readonly #branches: boolean[] = [];
   readonly #outputs: EtcdOutput[] = [];
-  readonly #attaching = new Map<LeaseId | undefined, number>();
+  readonly #attachedKeyCounts = new Map<LeaseId | undefined, number>();
   /**
    * A copy-on-write clone of the keys that includes the transaction's writes so far. Undefined for
    * a query or a single operation.
    */
   #draft: KeyTable | undefined;
   /** For each range of a past revision that the history reaches, the changes since then. */
-  #later: Map<Step, readonly Changes[] | 'too-many'> | undefined;
+  #changesSince: Map<Step, readonly Changes[] | 'too-many'> | undefined;
   #scanned = 0;
   #undone = 0;
   #replyBytes = 0;
@@ -152,7 +152,7 @@ export class Evaluation {
     const succeeded = txn.compares.every((compare) => {
       const weight = compare.target === 'value' ? weightOf(compare.operand.length) : 0;
       const keys = countIn(this.#keys, compare);
-      return this.#mayScan(keys * (1 + weight)) && passes(this.#keys, compare);
+      return this.#mayScan(keys * (1 + weight)) && comparisonHolds(this.#keys, compare);
     });
     this.#branches.push(succeeded);
     return (succeeded ? txn.success : txn.failure).flatMap((operation) =>
@@ -169,10 +169,10 @@ export class Evaluation {
       const isPast = range.revision > 0 && range.revision < revision;
       const changes = isPast ? history?.changesAfter(range.revision) : undefined;
       if (changes === undefined) continue;
-      const later = undone > UNDONE_EVENTS_MAX ? [] : [...changes];
-      for (const { events } of later) undone += events.length;
-      this.#later ??= new Map();
-      this.#later.set(range, undone > UNDONE_EVENTS_MAX ? 'too-many' : later);
+      const changesSince = undone > UNDONE_EVENTS_MAX ? [] : [...changes];
+      for (const { events } of changesSince) undone += events.length;
+      this.#changesSince ??= new Map();
+      this.#changesSince.set(range, undone > UNDONE_EVENTS_MAX ? 'too-many' : changesSince);
     }
   }
 
@@ -188,10 +188,11 @@ export class Evaluation {
       return invalidArgument('key', ETCD_REASONS.missing);
     }
     const put = this.#resolve(step);
-    const attaching = this.#attaching.get(put.lease) ?? 0;
-    this.#attaching.set(put.lease, attaching + 1);
+    const attachedKeyCounts = this.#attachedKeyCounts.get(put.lease) ?? 0;
+    this.#attachedKeyCounts.set(put.lease, attachedKeyCounts + 1);
     return (
-      guardMissing(this.#state, [], put) ?? putRefusal(this.#state, this.#settings, put, attaching)
+      guardMissing(this.#state, [], put) ??
+      putRefusal(this.#state, this.#settings, put, attachedKeyCounts)
     );
   }
 
@@ -294,12 +295,12 @@ export class Evaluation {
     if (this.#mode.type === 'command') {
       return invalidArgument('revision', 'must be current in a transaction that writes');
     }
-    const later = this.#later?.get(range);
-    if (later === undefined) return compacted;
-    if (later === 'too-many')
+    const changesSince = this.#changesSince?.get(range);
+    if (changesSince === undefined) return compacted;
+    if (changesSince === 'too-many')
       return { code: 'LIMIT_EXCEEDED', field: 'undoneEvents', limit: UNDONE_EVENTS_MAX };
-    for (const { events } of later) this.#undone += events.length;
-    return yield* pastKeys(keys, range, later);
+    for (const { events } of changesSince) this.#undone += events.length;
+    return yield* pastKeys(keys, range, changesSince);
   }
 }
 

@@ -154,7 +154,7 @@ function* scanSorted(
  * Evaluates an etcd comparison. Unlike in raftd's own transactions, every value comparison fails
  * for a missing key.
  */
-export function passes(keys: KeyTable, compare: EtcdCompare): boolean {
+export function comparisonHolds(keys: KeyTable, compare: EtcdCompare): boolean {
   const test = (record?: KeyRecord): boolean => {
     const { target, operand, operator } = compare;
     if (target === 'value') {

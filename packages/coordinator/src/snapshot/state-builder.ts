@@ -68,12 +68,12 @@ export class StateBuilder {
   #lease: Lease | undefined;
   #election: Election | undefined;
   /** The number of shared holders whose records are still expected for `#election`. */
-  #sharing = 0;
+  #sharedHoldersLeft = 0;
   /**
    * Each campaign appears twice in a snapshot: first under its lease, then under its election. This
    * counts the campaigns that have so far appeared only under their lease.
    */
-  #unclaimed = 0;
+  #unlistedCampaigns = 0;
   readonly #keys: ByteString[] = [];
   readonly #keyRecords: KeyRecord[] = [];
 
@@ -143,8 +143,8 @@ export class StateBuilder {
     }
     expectValid(this.#following === 0, `${this.#following} records are missing at the end`);
     expectValid(
-      this.#unclaimed === 0,
-      `${this.#unclaimed} campaigns are listed by a lease but missing from their election`,
+      this.#unlistedCampaigns === 0,
+      `${this.#unlistedCampaigns} campaigns are listed by a lease but missing from their election`,
     );
     Object.assign(this.#state, { keys: orderedMapOf(this.#keys, this.#keyRecords) });
     return this.#state;
@@ -199,16 +199,27 @@ export class StateBuilder {
     addCampaignId(this.#state, lease, campaignId);
     if (election === undefined) return;
     this.#state.leases.edit(lease).campaigns.set(campaignId, election);
-    this.#unclaimed += 1;
+    this.#unlistedCampaigns += 1;
   }
 
   #addElection(record: RecordOf<'election'>): void {
-    const { name, leader, ending, vacantSinceMs, pause, sharing, queue } = record;
-    this.#begin('election', name, this.#state.elections, sharing + queue);
-    expectValid(leader === undefined || sharing === 0, `${name} has exclusive and shared holders`);
+    const {
+      name,
+      leader,
+      ending,
+      vacantSinceMs,
+      pause,
+      sharing: sharedHoldersLeft,
+      queue,
+    } = record;
+    this.#begin('election', name, this.#state.elections, sharedHoldersLeft + queue);
+    expectValid(
+      leader === undefined || sharedHoldersLeft === 0,
+      `${name} has exclusive and shared holders`,
+    );
     const election = createElection(this.#state, name);
     this.#election = election;
-    this.#sharing = sharing;
+    this.#sharedHoldersLeft = sharedHoldersLeft;
     const { refusedWrites, settings, permitsFrom, delayedSinceMs } = record;
     const fields = { vacantSinceMs, pause, refusedWrites, settings, permitsFrom, delayedSinceMs };
     Object.assign(this.#state.elections.edit(election), fields);
@@ -221,7 +232,7 @@ export class StateBuilder {
     );
     expectValid(leader?.shared !== true, `the exclusive holder of ${name} is marked as shared`);
     if (leader !== undefined) this.#addGrant(election, leader, ending);
-    const isVacant = sharing + queue === 0 && !isInUse(election);
+    const isVacant = sharedHoldersLeft + queue === 0 && !isInUse(election);
     expectValid(
       isVacant === (vacantSinceMs !== undefined),
       `${name} must have a vacancy time if and only if it has no holder, queue, pause or settings`,
@@ -231,9 +242,9 @@ export class StateBuilder {
   #addSharedGrant({ leader, ending }: RecordOf<'shared-grant'>): void {
     this.#follow('election');
     const election = this.#election;
-    const isAnnounced = this.#sharing > 0 && leader.shared;
+    const isAnnounced = this.#sharedHoldersLeft > 0 && leader.shared;
     expectValid(election !== undefined && isAnnounced, 'unexpected record of a shared holder');
-    this.#sharing -= 1;
+    this.#sharedHoldersLeft -= 1;
     this.#addGrant(election, leader, ending);
   }
 
@@ -260,19 +271,22 @@ export class StateBuilder {
     this.#follow('election');
     const election = this.#election;
     const { campaignId, lease } = candidate;
-    expectValid(this.#sharing === 0, `candidate ${campaignId} precedes its election's holders`);
+    expectValid(
+      this.#sharedHoldersLeft === 0,
+      `candidate ${campaignId} precedes its election's holders`,
+    );
     const isNew = election?.queue.has(campaignId) === false && !election.grants.has(campaignId);
     expectValid(election !== undefined && isNew, `duplicate candidate ${campaignId}`);
     this.#claim(election.name, lease, campaignId);
     addCandidate(this.#state, election, { ...candidate, metadata: ownBytes(candidate.metadata) });
   }
 
-  /** Checks that the lease `id` lists this campaign, and decrements `#unclaimed`. */
+  /** Checks that the lease `id` lists this campaign, and decrements `#unlistedCampaigns`. */
   #claim(election: string, id: LeaseId, campaignId: CampaignId): void {
     const lease = this.#state.leases.get(id);
     const isKnown = lease?.campaigns.get(campaignId) === election;
     expectValid(isKnown, `campaign ${campaignId} in ${election} has no lease`);
-    this.#unclaimed -= 1;
+    this.#unlistedCampaigns -= 1;
   }
 
   #addHandOver(handOver: HandOver): void {

@@ -4,7 +4,7 @@ import { assert } from '../assert.js';
  * Heap bookkeeping, which is not replicated. `heapPosition` depends on insertion order, so it must
  * never affect the result of `apply`.
  */
-export interface Timed {
+export interface HeapItem {
   dueAtMs: number;
   /** Index in the heap, or −1 if absent. */
   heapPosition: number;
@@ -14,12 +14,12 @@ export interface Timed {
  * An indexed binary heap with O(log n) updates and an O(1) check when nothing is due. Due items
  * stay until cleared, so that an expiry is retried until it is applied (K-006).
  */
-export class Deadlines<T extends Timed> {
+export class Deadlines<T extends HeapItem> {
   readonly #heap: T[] = [];
-  readonly #nameOf: (timed: T) => string;
+  readonly #nameOf: (item: T) => string;
 
   /** `nameOf` must return a unique name, which breaks ties. */
-  constructor(nameOf: (timed: T) => string) {
+  constructor(nameOf: (item: T) => string) {
     this.#nameOf = nameOf;
   }
 
@@ -27,27 +27,27 @@ export class Deadlines<T extends Timed> {
     return this.#heap.length;
   }
 
-  set(timed: T, atMs: number): void {
-    const before = timed.dueAtMs;
-    timed.dueAtMs = atMs;
-    if (timed.heapPosition === -1) {
-      timed.heapPosition = this.#heap.length;
-      this.#heap.push(timed);
-      this.#rise(timed);
-    } else if (atMs < before) this.#rise(timed);
-    else this.#sink(timed);
+  set(item: T, atMs: number): void {
+    const before = item.dueAtMs;
+    item.dueAtMs = atMs;
+    if (item.heapPosition === -1) {
+      item.heapPosition = this.#heap.length;
+      this.#heap.push(item);
+      this.#siftUp(item);
+    } else if (atMs < before) this.#siftUp(item);
+    else this.#sink(item);
   }
 
-  clear(timed: T): void {
-    if (timed.heapPosition === -1) return;
+  clear(item: T): void {
+    if (item.heapPosition === -1) return;
     const last = this.#heap.pop();
     assert(last !== undefined, 'the deadline heap is empty, but an item is marked as being in it');
-    if (last !== timed) {
-      this.#place(last, timed.heapPosition);
-      this.#rise(last);
+    if (last !== item) {
+      this.#setPosition(last, item.heapPosition);
+      this.#siftUp(last);
       this.#sink(last);
     }
-    timed.heapPosition = -1;
+    item.heapPosition = -1;
   }
 
   /**
@@ -73,16 +73,16 @@ export class Deadlines<T extends Timed> {
 
   /** Inserts the heap item at `position` into `open`, which is sorted by descending due time. */
   #open(open: T[], position: number): void {
-    const timed = this.#heap[position];
-    if (timed === undefined) return;
+    const item = this.#heap[position];
+    if (item === undefined) return;
     let low = 0;
     let high = open.length;
     while (low < high) {
       const middle = (low + high) >> 1;
-      if ((open[middle]?.dueAtMs ?? 0) > timed.dueAtMs) low = middle + 1;
+      if ((open[middle]?.dueAtMs ?? 0) > item.dueAtMs) low = middle + 1;
       else high = middle;
     }
-    open.splice(low, 0, timed);
+    open.splice(low, 0, item);
   }
 
   #compare(a: T, b: T): number {
@@ -90,33 +90,33 @@ export class Deadlines<T extends Timed> {
     return this.#nameOf(a) < this.#nameOf(b) ? -1 : 1;
   }
 
-  #rise(timed: T): void {
-    while (timed.heapPosition > 0) {
-      const above = this.#heap[(timed.heapPosition - 1) >> 1];
-      if (above === undefined || above.dueAtMs <= timed.dueAtMs) return;
-      this.#swap(timed, above);
+  #siftUp(item: T): void {
+    while (item.heapPosition > 0) {
+      const above = this.#heap[(item.heapPosition - 1) >> 1];
+      if (above === undefined || above.dueAtMs <= item.dueAtMs) return;
+      this.#swap(item, above);
     }
   }
 
-  #sink(timed: T): void {
+  #sink(item: T): void {
     for (;;) {
-      const left = this.#heap[2 * timed.heapPosition + 1];
+      const left = this.#heap[2 * item.heapPosition + 1];
       if (left === undefined) return;
-      const right = this.#heap[2 * timed.heapPosition + 2];
+      const right = this.#heap[2 * item.heapPosition + 2];
       const below = right !== undefined && right.dueAtMs < left.dueAtMs ? right : left;
-      if (below.dueAtMs >= timed.dueAtMs) return;
-      this.#swap(below, timed);
+      if (below.dueAtMs >= item.dueAtMs) return;
+      this.#swap(below, item);
     }
   }
 
   #swap(a: T, b: T): void {
     const position = a.heapPosition;
-    this.#place(a, b.heapPosition);
-    this.#place(b, position);
+    this.#setPosition(a, b.heapPosition);
+    this.#setPosition(b, position);
   }
 
-  #place(timed: T, position: number): void {
-    this.#heap[position] = timed;
-    timed.heapPosition = position;
+  #setPosition(item: T, position: number): void {
+    this.#heap[position] = item;
+    item.heapPosition = position;
   }
 }

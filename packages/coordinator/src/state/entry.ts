@@ -65,7 +65,7 @@ export function beginEntry(state: State): Entry {
   };
 }
 
-export function noteCarried(entry: Entry, lease: Lease, renewals: number | undefined): void {
+export function noteGraceLease(entry: Entry, lease: Lease, renewals: number | undefined): void {
   entry.carried ??= [];
   entry.carried.push({ lease: lease.id, renewals, instance: lease.instance });
 }

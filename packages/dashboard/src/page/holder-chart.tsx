@@ -18,13 +18,15 @@ export function HolderChart({ events }: { events: readonly ActivityEvent[] }): V
   const firstMs = events.at(-1)?.atMs ?? 0;
   const lastMs = events[0]?.atMs ?? 0;
   if (firstMs === lastMs) return null;
-  const place = (atMs: number): number => (LAST_EVENT_AT * (atMs - firstMs)) / (lastMs - firstMs);
+  const percentAt = (atMs: number): number =>
+    (LAST_EVENT_AT * (atMs - firstMs)) / (lastMs - firstMs);
   const grants = new Map<string, { candidate: string; start: number; end: number }>();
   for (const event of events) {
     if (event.type !== 'holder') continue;
     const { from, to, atMs } = event;
-    if (from) grants.set(from.token, { ...from, start: 0, end: place(atMs) });
-    if (to) grants.set(to.token, { end: 100, ...to, ...grants.get(to.token), start: place(atMs) });
+    if (from) grants.set(from.token, { ...from, start: 0, end: percentAt(atMs) });
+    if (to)
+      grants.set(to.token, { end: 100, ...to, ...grants.get(to.token), start: percentAt(atMs) });
   }
   const refused = events.filter((event) => event.type === 'refused');
   const names = [...new Set([...grants.values()].map(({ candidate }) => candidate))];
@@ -56,7 +58,7 @@ export function HolderChart({ events }: { events: readonly ActivityEvent[] }): V
                     key={`refused ${token}`}
                     class="refusal"
                     title="Write refused"
-                    style={{ left: `${place(atMs)}%` }}
+                    style={{ left: `${percentAt(atMs)}%` }}
                   >
                     ×
                   </span>

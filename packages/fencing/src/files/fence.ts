@@ -18,7 +18,7 @@ import { type GrantSource, onlyPart } from '../grant-source.js';
 import type { Grant } from '../grant.js';
 import type { Maximum } from '../rule.js';
 import { adopt, type FileContent, startReading } from './content.js';
-import { except, syncDirectory } from './disk.js';
+import { ignoringCodes, syncDirectory } from './disk.js';
 import { highestOf, LockFolder, type Staged } from './lock-folder.js';
 import { targetOf } from './target.js';
 
@@ -96,7 +96,7 @@ export class Fence extends BaseFence {
       await refuseReplaced(staged, grant);
       this.refuseLost(grants);
       await rename(staged.path, target.path).catch(async (error: unknown) => {
-        const isGone = !(await except(lstat(staged.path), 'ENOENT'));
+        const isGone = !(await ignoringCodes(lstat(staged.path), 'ENOENT'));
         if (isGone && grant !== undefined) await this.#refuse(folder, grant);
         throw error;
       });
@@ -145,7 +145,7 @@ export class Fence extends BaseFence {
 
 /** A folder that an earlier release or another user created may have too many writers. */
 async function refuseReplaced({ path, uid }: Staged, grant: Grant | undefined): Promise<void> {
-  const found = await except(lstat(path), 'ENOENT');
+  const found = await ignoringCodes(lstat(path), 'ENOENT');
   if (found === undefined || found.uid === uid) return;
   const message = `user ${found.uid} replaced ${path}: remove that user's access to its folders`;
   throw new FenceError('UNSAFE_STORE', message, grant);

@@ -19,8 +19,8 @@ import {
 import { dirname, join } from 'node:path';
 import { type Maximum, parseMaximum } from '../rule.js';
 import type { FileContent } from './content.js';
-import { except, makeLike, syncDirectory } from './disk.js';
-import { createFolder, HIDDEN, temporaryPathIn, withRemedy } from './sharing.js';
+import { ignoringCodes, copyModeAndOwner, syncDirectory } from './disk.js';
+import { createFolder, HIDDEN_FOLDER, temporaryPathIn, withRemedy } from './sharing.js';
 import type { Target } from './target.js';
 
 export interface FolderEntry {
@@ -43,7 +43,7 @@ export class LockFolder {
   /** Writes without a lock use `.raftd-fence` itself, where no holder deletes them. */
   constructor(directory: string, lock: string | undefined) {
     const name = lock === undefined ? '' : createHash('sha256').update(lock).digest('hex');
-    this.#hidden = join(directory, HIDDEN);
+    this.#hidden = join(directory, HIDDEN_FOLDER);
     this.#lock = lock ?? '';
     this.#path = join(this.#hidden, name);
   }
@@ -58,7 +58,7 @@ export class LockFolder {
 
   /** Ignores the files of other programs, such as `.DS_Store`. */
   async list(): Promise<readonly FolderEntry[]> {
-    const names = (await except(readdir(this.#path), 'ENOENT').catch(this.#explain)) ?? [];
+    const names = (await ignoringCodes(readdir(this.#path), 'ENOENT').catch(this.#explain)) ?? [];
     return names.flatMap((name) => {
       const [, token, kind] = /^(0|[1-9]\d*)\.(token|.+\.staged)$/.exec(name) ?? [];
       if (token === undefined) return [];
@@ -68,7 +68,7 @@ export class LockFolder {
 
   async read(token: bigint): Promise<Maximum | undefined> {
     const reading = readFile(this.#recordPath(token), 'utf8');
-    const text = await except(reading, 'ENOENT').catch(this.#explain);
+    const text = await ignoringCodes(reading, 'ENOENT').catch(this.#explain);
     return text === undefined ? undefined : parseMaximum(this.#lock, token, holderIn(text));
   }
 
@@ -97,7 +97,7 @@ export class LockFolder {
       let uid: number;
       try {
         await writeFile(file, content);
-        if (like !== undefined) await makeLike(file, like);
+        if (like !== undefined) await copyModeAndOwner(file, like);
         [{ uid }] = await Promise.all([file.stat(), file.sync()]);
       } finally {
         await file.close();
@@ -142,7 +142,7 @@ export class LockFolder {
         await file.close();
       }
       const linking = link(path, this.#recordPath(token)).then(() => true);
-      return (await except(linking, 'EEXIST', 'ENOENT')) === true;
+      return (await ignoringCodes(linking, 'EEXIST', 'ENOENT')) === true;
     } finally {
       await discard(path);
     }
@@ -164,7 +164,7 @@ export class LockFolder {
   }
 
   async #delete(path: string): Promise<void> {
-    await except(unlink(path), 'ENOENT').catch(this.#explain);
+    await ignoringCodes(unlink(path), 'ENOENT').catch(this.#explain);
   }
 
   readonly #explain = async (error: unknown): Promise<never> => {

@@ -6,9 +6,9 @@ import { constants, type Stats } from 'node:fs';
 import { mkdir, open, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { copyAcl, type Parent } from './acl.js';
-import { except } from './disk.js';
+import { ignoringCodes } from './disk.js';
 
-export const HIDDEN = '.raftd-fence';
+export const HIDDEN_FOLDER = '.raftd-fence';
 
 const SET_GROUP = 0o2000;
 const STICKY = 0o1000;
@@ -24,7 +24,7 @@ const ignore = (): void => undefined;
 
 /** A name for something that the guard moves away at once. */
 export function temporaryPathIn(directory: string): string {
-  return join(directory, `${HIDDEN}.${randomUUID()}.tmp`);
+  return join(directory, `${HIDDEN_FOLDER}.${randomUUID()}.tmp`);
 }
 
 /**
@@ -32,17 +32,17 @@ export function temporaryPathIn(directory: string): string {
  * that freezes or is killed locks nobody out.
  */
 export async function createFolder(path: string): Promise<void> {
-  const isMissing = async (): Promise<boolean> => !(await except(stat(path), 'ENOENT'));
+  const isMissing = async (): Promise<boolean> => !(await ignoringCodes(stat(path), 'ENOENT'));
   if (!(await isMissing())) return;
   const parent = { path: dirname(path), stats: await stat(dirname(path)) };
   // The sticky bit keeps users from replacing each other's files, so they cannot share a lock.
-  const isShared = basename(path) === HIDDEN || !(parent.stats.mode & STICKY);
+  const isShared = basename(path) === HIDDEN_FOLDER || !(parent.stats.mode & STICKY);
   const mode = ONLY_OWNER_WRITES | (isShared ? parent.stats.mode & (STICKY | 0o777) : 0);
   const finish = async (made: string, isNeeded: () => Promise<boolean>): Promise<void> => {
     // Windows and some mounts have no owners or modes to set.
     if (isShared) await share(made, parent, isNeeded).catch(ignore);
     // A rename would replace an empty folder that another worker is about to use.
-    await except(writeFile(join(made, '.keep'), '', { flag: 'wx' }), 'EEXIST');
+    await ignoringCodes(writeFile(join(made, '.keep'), '', { flag: 'wx' }), 'EEXIST');
   };
   const temporary = temporaryPathIn(parent.path);
   await mkdir(temporary, mode);
@@ -53,7 +53,7 @@ export async function createFolder(path: string): Promise<void> {
     // Another worker was faster, a collector took the folder, or the parent allows no rename.
     await rm(temporary, { recursive: true, force: true }).catch(ignore);
     const making = mkdir(path, mode).then(() => true);
-    if (await except(making, 'EEXIST')) await finish(path, async () => true);
+    if (await ignoringCodes(making, 'EEXIST')) await finish(path, async () => true);
   }
 }
 
@@ -66,9 +66,9 @@ async function share(
   // Another writer of the parent could replace the folder with a link.
   const folder = await open(path, constants.O_DIRECTORY | constants.O_NOFOLLOW);
   try {
-    await except(folder.chown(like.uid, -1), 'EPERM', 'EINVAL');
+    await ignoringCodes(folder.chown(like.uid, -1), 'EPERM', 'EINVAL');
     if (like.mode & WRITE.group) {
-      await except(folder.chown(-1, like.gid), 'EPERM', 'EINVAL');
+      await ignoringCodes(folder.chown(-1, like.gid), 'EPERM', 'EINVAL');
       // With an ACL, the group bits of the mode are its mask, and not the rights of the group.
       if (await copyAcl(folder, parent, isNeeded)) return;
     }
@@ -92,7 +92,10 @@ function modeFor({ mode }: Stats, groupIf: number = WRITE.group | WRITE.others):
 export async function withRemedy(error: unknown, hidden: string): Promise<unknown> {
   const denied = Object(error) as NodeJS.ErrnoException;
   if (denied.code !== 'EACCES' && denied.code !== 'EPERM') return error;
-  const remedy = await Promise.all([stat(dirname(hidden)), except(stat(hidden), 'ENOENT')]).then(
+  const remedy = await Promise.all([
+    stat(dirname(hidden)),
+    ignoringCodes(stat(hidden), 'ENOENT'),
+  ]).then(
     ([like, found]) =>
       found === undefined
         ? 'Create it with write access for every worker, or guard a directory that they can write'
@@ -111,7 +114,7 @@ function repair(hidden: string, like: Stats): string {
   const mode = (modeFor(like) | (like.mode & 0o777)).toString(8);
   const set = `-exec chown ${like.uid}:${like.gid} {} + -exec chmod ${mode} {} +`;
   const isSticky = (like.mode & STICKY) !== 0;
-  const folders = isSticky ? `-type d -name ${HIDDEN}` : '-type d';
+  const folders = isSticky ? `-type d -name ${HIDDEN_FOLDER}` : '-type d';
   return (
     (isSticky ? ONE_USER_PER_LOCK : '') +
     `If ${dirname(hidden)} has an ACL, give each worker access with setfacl -R. Otherwise, run ` +

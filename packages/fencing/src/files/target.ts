@@ -4,8 +4,8 @@ import type { Stats } from 'node:fs';
 import { lstat, realpath } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { FenceError } from '../fence-error.js';
-import { except } from './disk.js';
-import { HIDDEN } from './sharing.js';
+import { ignoringCodes } from './disk.js';
+import { HIDDEN_FOLDER } from './sharing.js';
 
 export interface Target {
   /** Absolute, and without links. */
@@ -23,18 +23,21 @@ export async function targetOf(directory: string, given: unknown): Promise<Targe
   const finding = realpath(directory);
   const [root, parent, found] = await Promise.all([
     finding,
-    dirname(named) === directory ? finding : except(realpath(dirname(named)), 'ENOENT'),
-    except(lstat(named), 'ENOENT'),
+    dirname(named) === directory ? finding : ignoringCodes(realpath(dirname(named)), 'ENOENT'),
+    ignoringCodes(lstat(named), 'ENOENT'),
   ]);
   if (parent === undefined) throw refusal(`is in ${dirname(named)}, which does not exist`);
   const isLink = found?.isSymbolicLink() === true;
-  const path = isLink ? await except(realpath(named), 'ENOENT') : join(parent, basename(named));
+  const path = isLink
+    ? await ignoringCodes(realpath(named), 'ENOENT')
+    : join(parent, basename(named));
   if (path === undefined) throw refusal('is a link to a file that does not exist');
   const inside = relative(root, path);
   // Some file systems ignore case.
   const names = inside.toLowerCase().split(sep);
   if (names[0] === '..' || isAbsolute(inside)) throw refusal(`leaves the directory ${directory}`);
-  if (names.includes(HIDDEN)) throw refusal(`enters ${HIDDEN}, which belongs to the guard`);
+  if (names.includes(HIDDEN_FOLDER))
+    throw refusal(`enters ${HIDDEN_FOLDER}, which belongs to the guard`);
   const stats = isLink ? await lstat(path) : found;
   if (stats?.isFile() === false) throw refusal('is not an ordinary file');
   return { path, stats };

@@ -51,7 +51,7 @@ export function sessionOf(db: Pool | Connection): SqlSession {
 }
 
 /** Creates a pool of one connection, with the settings of `db` and the listeners of a pool. */
-export async function openLike(db: Pool | Connection): Promise<Pool> {
+export async function openSimilarPool(db: Pool | Connection): Promise<Pool> {
   const { createPool } = await import('mysql2/promise');
   const own = createPool(OWN_POOL);
   // mysql2 keeps only the parsed options, which `createPool` does not take.
@@ -96,7 +96,10 @@ export async function withConnection<T>(
  * Runs a read outside the guard's transactions, unless the caller is inside one. In a transaction
  * that still waits for the previous leader, it would fix a snapshot without that leader's writes.
  */
-export function readAside<T>(db: Pool | Connection, read: () => Promise<T>): Promise<T> {
+export function readOutsideTransaction<T>(
+  db: Pool | Connection,
+  read: () => Promise<T>,
+): Promise<T> {
   return isPool(db) || WorkScope.occupies(coreOf(db)) ? read() : enqueue(coreOf(db), read);
 }
 

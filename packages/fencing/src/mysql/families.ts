@@ -14,7 +14,7 @@ interface FamilyTest {
 }
 
 /** Matches the rows of `information_schema.columns` whose values have the same text everywhere. */
-export const IS_FIT_COLUMN = `data_type IN ('tinyint', 'smallint', 'mediumint', 'int', 'bigint',
+export const IS_NAME_COLUMN = `data_type IN ('tinyint', 'smallint', 'mediumint', 'int', 'bigint',
     'char', 'varchar', 'tinytext', 'text', 'mediumtext', 'longtext', 'uuid')
     AND NOT LOCATE('zerofill', column_type)`;
 
@@ -22,7 +22,7 @@ export const IS_FIT_COLUMN = `data_type IN ('tinyint', 'smallint', 'mediumint', 
 export const IS_INEXACT_COLUMN = `data_type <> 'uuid' AND collation_name
     NOT REGEXP IF(data_type = 'char', '_bin$', '(nopad|0900)_bin$')`;
 
-export function unfitColumn(table: string, column: string): string {
+export function unsuitableColumn(table: string, column: string): string {
   return `table ${table} needs a column ${column} of an integer or text or UUID type`;
 }
 

@@ -3,7 +3,7 @@
 import { hasCode, tableDropped } from '../sql/errors.js';
 import type { SqlSession } from '../sql/libraries.js';
 import type { Inspection } from '../sql/protection-watch.js';
-import { unmark } from '../sql/results.js';
+import { withoutJsonPrefix } from '../sql/results.js';
 import { NO_SUCH_TABLE } from './connection.js';
 import { hex, hexDigits, notesIdOf } from './records.js';
 
@@ -24,7 +24,7 @@ export async function inspectTables(
   await session(`INSERT IGNORE INTO raftd_fence VALUES (${notesIdOf(lock)}, '', 0, '')`);
   const list = await readList(session, lock, 'LOCK IN SHARE MODE');
   const expected = list === '' ? remembered : namesIn(list);
-  const found = unmark(
+  const found = withoutJsonPrefix(
     await session("SELECT CONCAT_WS('', '#', CAST(@raftd_tables AS CHAR)) AS found"),
   );
   const lost: string[] = [];
@@ -48,7 +48,7 @@ async function readList(session: SqlSession, lock: string, locking: string): Pro
   const list = await session(`${sql} ${locking}`).catch((error: unknown) => {
     throw hasCode(error, NO_SUCH_TABLE) ? tableDropped(error) : error;
   });
-  return unmark(list ?? '#');
+  return withoutJsonPrefix(list ?? '#');
 }
 
 function namesIn(list: string): string[] {

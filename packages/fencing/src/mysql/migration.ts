@@ -29,7 +29,7 @@ import {
   RESTORE_WAITS,
   SQL_MODE,
 } from './changes.js';
-import { IS_FIT_COLUMN, storedNameOf, unfitColumn } from './families.js';
+import { IS_NAME_COLUMN, storedNameOf, unsuitableColumn } from './families.js';
 import { hex, hexDigits, notesIdOf, quoteName, SCHEMA_SQL } from './records.js';
 import { CHECK, definitionOf, overrideRoutine, type Routine } from './routines.js';
 import {
@@ -140,8 +140,8 @@ function assertColumns({ tables, locks }: Plan): string[] {
     assert(
       `EXISTS (SELECT 1 FROM information_schema.columns WHERE table_schema = DATABASE()
     AND ${isNamed('table_name', table)}
-    AND HEX(LOWER(column_name)) = '${hexDigits(column)}' AND ${IS_FIT_COLUMN})`,
-      unfitColumn(table, column),
+    AND HEX(LOWER(column_name)) = '${hexDigits(column)}' AND ${IS_NAME_COLUMN})`,
+      unsuitableColumn(table, column),
     ),
   );
 }

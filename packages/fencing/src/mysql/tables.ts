@@ -26,7 +26,7 @@ import {
 } from './changes.js';
 import { PLAIN_ROWS } from '../sql/mysql2-rows.js';
 import { NO_SUCH_TABLE, sessionOf } from './connection.js';
-import { IS_FIT_COLUMN, IS_INEXACT_COLUMN, unfitColumn } from './families.js';
+import { IS_NAME_COLUMN, IS_INEXACT_COLUMN, unsuitableColumn } from './families.js';
 import { IS_TABLE, readRecorded } from './inspect.js';
 import { hex, hexDigits, notesIdOf, quoteName } from './records.js';
 import { definitionOf, overrideRoutine } from './routines.js';
@@ -194,11 +194,11 @@ export class ProtectedTables {
     const columns = new Map<string, string[]>();
     if (column === undefined) return columns;
     for (const [table = ''] of tables) {
-      const rows = await this.#rows(`SELECT LOWER(column_name), ${IS_FIT_COLUMN}
+      const rows = await this.#rows(`SELECT LOWER(column_name), ${IS_NAME_COLUMN}
         FROM information_schema.columns
         WHERE table_schema = DATABASE() AND CAST(table_name AS BINARY) = ${hex(table)}`);
       if (!rows.some(([name, isFit]) => name === column && isFit === '1')) {
-        throw invalid(unfitColumn(table, column));
+        throw invalid(unsuitableColumn(table, column));
       }
       columns.set(
         table,

@@ -8,10 +8,10 @@ import type { Grant } from '../grant.js';
 import type { Maximum } from '../rule.js';
 import { hasCode } from '../sql/errors.js';
 import type { SqlSession } from '../sql/libraries.js';
-import { ignoreErrorEvents } from '../sql/seals/seal.js';
+import { ignoreErrorEvents } from '../sql/patches/patch.js';
 import { CLOSE_AFTER_MS } from '../sql/spare-connection.js';
 import { BUSY_FACTOR, fenceBusy } from '../takeover.js';
-import { coreOf, openLike, sessionOf } from './connection.js';
+import { coreOf, openSimilarPool, sessionOf } from './connection.js';
 import { holdersFor, waiters } from './lock-holders.js';
 import { guardMark, hex, idOf, notesIdOf, quoteName, readMaximum, refusalMark } from './records.js';
 
@@ -86,7 +86,7 @@ export class Takeover {
   async #intervene(wait: Wait, grant: Grant): Promise<void> {
     const giveUpAtMs = performance.now() + (BUSY_FACTOR - 1) * this.#afterMs;
     // The application's pool cannot supply a connection, because all of them may be waiting.
-    const own = await openLike(this.#db);
+    const own = await openSimilarPool(this.#db);
     let connection: PoolConnection | undefined;
     try {
       connection = await own.getConnection();

@@ -2,7 +2,7 @@ import type { ClientBase, DatabaseError, Pool } from 'pg';
 import { FenceError, type FenceErrorDetails, outcomeUnknown } from '../fence-error.js';
 import { enqueue } from '../queue.js';
 import { hasCode, usageError } from '../sql/errors.js';
-import { ignoreErrorEvents } from '../sql/seals/seal.js';
+import { ignoreErrorEvents } from '../sql/patches/patch.js';
 import { forwardEvents } from '../sql/spare-connection.js';
 import { WorkScope } from '../sql/work-scope.js';
 

@@ -1,5 +1,5 @@
 import type { ClientBase, Pool } from 'pg';
-import { firstValue, unmark } from '../sql/results.js';
+import { firstValue, withoutJsonPrefix } from '../sql/results.js';
 
 /** Returns the rows of a query as PostgreSQL converts them to JSON, whatever parsers `db` has. */
 export async function readRows<Row>(
@@ -8,5 +8,5 @@ export async function readRows<Row>(
   values?: unknown[],
 ): Promise<Row[]> {
   const asJson = `SELECT '#' || coalesce(json_agg(it)::text, '[]') AS json FROM (${sql}) AS it`;
-  return JSON.parse(unmark(firstValue(await db.query(asJson, values)))) as Row[];
+  return JSON.parse(withoutJsonPrefix(firstValue(await db.query(asJson, values)))) as Row[];
 }

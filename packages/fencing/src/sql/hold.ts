@@ -3,7 +3,7 @@
 
 import { types } from 'node:util';
 import { textOf } from './handle.js';
-import type { Method, Patch } from './seals/seal.js';
+import type { Method, Patch } from './patches/patch.js';
 
 /** The object whose `query` and `execute` send a transaction's statements. */
 export interface Sender {
@@ -14,10 +14,10 @@ export interface Sender {
   readonly except?: RegExp;
 }
 
-const holds = new WeakMap<object, Hold>();
+const holds = new WeakMap<object, StatementDelay>();
 
 /** Delays the caller's statements until all checks on one transaction have settled. */
-export class Hold implements Patch {
+export class StatementDelay implements Patch {
   wasUsed = false;
   /** The statements of the checks, which do not wait. */
   readonly own: Set<string> = new Set();
@@ -25,12 +25,12 @@ export class Hold implements Patch {
   #checks = 0;
 
   /** Each call needs a call of `release`. */
-  static on(sender: Sender | undefined): Hold | undefined {
+  static on(sender: Sender | undefined): StatementDelay | undefined {
     if (sender === undefined) return undefined;
     const object = Object(sender.object) as object;
     // A proxy, such as the client inside `write`, would pass the changes on to another object.
     if (types.isProxy(object)) return undefined;
-    const hold = holds.get(object) ?? new Hold(object, sender);
+    const hold = holds.get(object) ?? new StatementDelay(object, sender);
     hold.#checks += 1;
     return hold;
   }

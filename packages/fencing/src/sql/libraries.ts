@@ -2,13 +2,13 @@
 
 import { FenceError } from '../fence-error.js';
 import { usageError } from './errors.js';
-import { Hold, type Sender } from './hold.js';
+import { StatementDelay, type Sender } from './hold.js';
 import { queryWithout } from './mysql2-rows.js';
 import { firstValue } from './results.js';
-import { drizzleClient, sealDrizzle } from './seals/drizzle.js';
-import { sealKysely } from './seals/kysely.js';
-import { sealPostgresJs } from './seals/postgres-js.js';
-import { ignoreErrorEvents, type Patch } from './seals/seal.js';
+import { drizzleClient, patchDrizzle } from './patches/drizzle.js';
+import { patchKysely } from './patches/kysely.js';
+import { patchPostgresJs } from './patches/postgres-js.js';
+import { ignoreErrorEvents, type Patch } from './patches/patch.js';
 
 /** Runs a statement, and returns the first value of its first row as text. */
 export type SqlSession = (sql: string) => Promise<string | undefined>;
@@ -41,8 +41,8 @@ interface Library {
   /** False for the library's main object, which runs each statement on any connection. */
   isTransaction(it: Members): boolean;
   run(it: Members, sql: string): PromiseLike<unknown>;
-  /** Makes up for what the library does not do when a transaction ends: see `seals/seal.ts`. */
-  seal?(it: Members): Promise<Patch | undefined> | void;
+  /** Makes up for what the library does not do when a transaction ends: see `patches/patch.ts`. */
+  patch?(it: Members): Promise<Patch | undefined> | void;
   /** Where the caller's statements can wait for a `check` that it did not await. */
   sender?(it: Members): Sender | undefined;
 }
@@ -61,7 +61,7 @@ const LIBRARIES: Readonly<Record<string, Library>> = {
     has: ['session', 'dialect', 'execute'],
     isTransaction: (it) => 'rollback' in it,
     run: (it, sql) => it.execute(sql),
-    seal: sealDrizzle,
+    patch: patchDrizzle,
     sender: (it) => driverSender(drizzleClient(it.session)),
   },
   Kysely: {
@@ -74,7 +74,7 @@ const LIBRARIES: Readonly<Record<string, Library>> = {
         query: { kind: 'RawNode', sqlFragments: [sql], parameters: [] },
         queryId: { queryId: 'raftd' },
       }),
-    seal: sealKysely,
+    patch: patchKysely,
   },
   Knex: {
     has: ['raw', 'queryBuilder'],
@@ -109,19 +109,19 @@ const LIBRARIES: Readonly<Record<string, Library>> = {
     has: ['unsafe', 'typed'],
     isTransaction: (it) => 'savepoint' in it,
     run: (it, sql) => it.unsafe(sql).raw(),
-    seal: sealPostgresJs,
+    patch: patchPostgresJs,
   },
   'mysql2 (callbacks)': {
     has: ['promise', 'execute'],
     isTransaction: (it) => !('getConnection' in it),
     run: (it, sql) => queryWithout(['typeCast'], it.promise(), sql),
-    seal: ignoreErrorEvents,
+    patch: ignoreErrorEvents,
   },
   'pg, mysql2': {
     has: ['query'],
     isTransaction: (it) => !('getConnection' in it || 'totalCount' in it),
     run: (it, sql) => queryWithout(['typeCast'], it, sql),
-    seal: (it) => ignoreErrorEvents('execute' in it ? it.connection : it),
+    patch: (it) => ignoreErrorEvents('execute' in it ? it.connection : it),
     sender: driverSender,
   },
 };
@@ -154,11 +154,11 @@ export async function adapt(transaction: object): Promise<CallerTransaction> {
     throw new FenceError('INVALID_OPERATION', `${message}, or an object with query(sql)`);
   }
   if (!library.isTransaction(it)) throw usageError('noTransaction');
-  const hold = Hold.on(library.sender?.(it));
+  const hold = StatementDelay.on(library.sender?.(it));
   const release = (): void => hold?.release();
-  let seal: Patch | undefined;
+  let endPatch: Patch | undefined;
   try {
-    seal = (await library.seal?.(it)) ?? undefined;
+    endPatch = (await library.patch?.(it)) ?? undefined;
   } catch (error) {
     release();
     throw error;
@@ -169,7 +169,7 @@ export async function adapt(transaction: object): Promise<CallerTransaction> {
       return firstValue(await library.run(it, sql));
     },
     library: name,
-    isPatched: () => [hold, seal].every((patch) => patch?.wasUsed !== false),
+    isPatched: () => [hold, endPatch].every((one) => one?.wasUsed !== false),
     release,
   };
 }

@@ -13,7 +13,7 @@ export function firstValue(result: unknown): string | undefined {
 }
 
 /** Removes the `#` that a statement has put before JSON, to keep others from parsing it. */
-export function unmark(value: string | undefined): string {
+export function withoutJsonPrefix(value: string | undefined): string {
   if (value?.startsWith('#') !== true) throw resultChanged();
   return value.slice(1);
 }

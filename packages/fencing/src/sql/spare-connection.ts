@@ -39,7 +39,7 @@ export function forwardEvents(own: EventEmitter, pool: EventEmitter): void {
 export class SpareConnection<P extends Closable, C extends Queryable> {
   readonly #pool: P;
   readonly #driver: PoolDriver<P, C>;
-  readonly #patienceMs: number;
+  readonly #poolWaitMs: number;
   #own: Promise<P> | undefined;
   #ownConnection: C | undefined;
   #ownUsers = 0;
@@ -53,7 +53,7 @@ export class SpareConnection<P extends Closable, C extends Queryable> {
   constructor(pool: P, driver: PoolDriver<P, C>, takeoverAfterMs: number) {
     this.#pool = pool;
     this.#driver = driver;
-    this.#patienceMs = Math.max(takeoverAfterMs, parseTakeoverAfterMs({}));
+    this.#poolWaitMs = Math.max(takeoverAfterMs, parseTakeoverAfterMs({}));
   }
 
   /** Calls `use` once, with a connection of the pool or the guard's own, whichever comes first. */
@@ -66,7 +66,7 @@ export class SpareConnection<P extends Closable, C extends Queryable> {
     return new Promise((resolve, reject) => {
       let winner: P | undefined;
       let askingOwn: Promise<void> | undefined;
-      const askOwn = (): Promise<void> => (askingOwn ??= this.#withOwn(ask));
+      const askOwn = (): Promise<void> => (askingOwn ??= this.#withOwnConnection(ask));
       const ask = async (pool: P): Promise<void> => {
         const using = this.#driver.withConnection(pool, async (connection) => {
           clearTimeout(timer);
@@ -105,7 +105,7 @@ export class SpareConnection<P extends Closable, C extends Queryable> {
         if (ended === this.#started && rounds > 1) reject(noConnection(grant, this.#ownError));
         if (rounds > BUSY_FACTOR) reject(busy('was blocked on its second connection', grant));
         ended = this.#ended;
-      }, this.#patienceMs);
+      }, this.#poolWaitMs);
       this.#borrow(async (connection) => {
         timer?.refresh();
         await begin(connection);
@@ -119,7 +119,7 @@ export class SpareConnection<P extends Closable, C extends Queryable> {
     });
   }
 
-  async #withOwn(use: (pool: P) => Promise<void>): Promise<void> {
+  async #withOwnConnection(use: (pool: P) => Promise<void>): Promise<void> {
     clearTimeout(this.#closeTimer);
     this.#ownUsers += 1;
     const own = (this.#own ??= this.#driver.openLike(this.#pool));

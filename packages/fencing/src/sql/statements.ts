@@ -6,7 +6,7 @@ export type Dialect = 'postgres' | 'mysql' | 'sqlite';
  * `begin`, `commit` and `rollback` are texts with only that statement. `ends` is any other text
  * with transaction control, and `commits` has a statement before which MySQL commits.
  */
-export type Control = 'begin' | 'commit' | 'rollback' | 'ends' | 'commits';
+export type TransactionControl = 'begin' | 'commit' | 'rollback' | 'ends' | 'commits';
 
 const WORD = /[\w$\u0080-\uffff]+|;/;
 const QUOTED = /'[^']*'|"[^"]*"/;
@@ -39,7 +39,10 @@ const IMPLICIT_COMMIT = new RegExp(
 const BLOCK = { sqlite: /^CREATE( \w+)? TRIGGER\b/, other: /^CREATE .* BEGIN ATOMIC\b/ };
 const WORDS_TO_CLASSIFY = 6;
 
-export function controlOf(sql: string, dialect: Dialect): Control | undefined {
+export function transactionControlOf(
+  sql: string,
+  dialect: Dialect,
+): TransactionControl | undefined {
   const statements = split(sql, dialect);
   let inBlock = false;
   for (const statement of statements) {
@@ -55,7 +58,7 @@ export function controlOf(sql: string, dialect: Dialect): Control | undefined {
   return undefined;
 }
 
-function classify(statement: string, dialect: Dialect): Control | undefined {
+function classify(statement: string, dialect: Dialect): TransactionControl | undefined {
   if (BEGIN.test(statement)) return 'begin';
   if (PLAIN_END.test(statement)) return /^(COMMIT|END)/.test(statement) ? 'commit' : 'rollback';
   if (OTHER_END.test(statement)) return 'ends';

@@ -4,7 +4,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { FenceError } from '../fence-error.js';
 import type { Grant } from '../grant.js';
 import { usageError } from './errors.js';
-import { type Control, controlOf, type Dialect } from './statements.js';
+import { type TransactionControl, transactionControlOf, type Dialect } from './statements.js';
 import { watchUnhandled } from './unhandled.js';
 
 export interface ScopeOptions {
@@ -121,7 +121,7 @@ export class WorkScope {
    * not run. For the BEGIN, COMMIT or ROLLBACK of an inner transaction, `execute` gets `control`
    * and must leave the guarded transaction open.
    */
-  async send<T>(sql: string, execute: (control?: Control) => Promise<T>): Promise<T> {
+  async send<T>(sql: string, execute: (control?: TransactionControl) => Promise<T>): Promise<T> {
     this.assertOpen();
     const control = this.#admit(sql);
     const earlier = this.#tail;
@@ -171,8 +171,8 @@ export class WorkScope {
     this.#streamTimer = setTimeout(abandon, idleTimeoutMs || STREAM_WAIT_MS);
   }
 
-  #admit(sql: string): Control | undefined {
-    const control = controlOf(sql, this.#options.dialect);
+  #admit(sql: string): TransactionControl | undefined {
+    const control = transactionControlOf(sql, this.#options.dialect);
     if (control === 'ends' || control === 'commits') throw this.#refuse(control);
     if (control === 'commit' && this.#innerTransactions <= 0) throw this.#refuse('ends');
     if (control !== undefined) this.#innerTransactions += control === 'begin' ? 1 : -1;

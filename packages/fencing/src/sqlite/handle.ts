@@ -1,6 +1,6 @@
 import { usageError } from '../sql/errors.js';
 import { restrict } from '../sql/handle.js';
-import { controlOf } from '../sql/statements.js';
+import { transactionControlOf } from '../sql/statements.js';
 
 /** The part of a `better-sqlite3` database that the guard uses. */
 export interface SqliteLike {
@@ -21,7 +21,8 @@ export function createHandle<Db extends SqliteLike>(db: Db, isWriting: () => boo
   };
   const assertAllowed = (sql: string): void => {
     assertOpen();
-    if (controlOf(String(sql), 'sqlite') !== undefined) throw usageError('sqliteControl');
+    if (transactionControlOf(String(sql), 'sqlite') !== undefined)
+      throw usageError('sqliteControl');
   };
   const handle: Db = restrict(db, assertOpen, {
     exec(sql: string): Db {

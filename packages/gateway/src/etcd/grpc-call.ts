@@ -63,7 +63,7 @@ export function serveCall(
   try {
     const method = methodOf(headers);
     const timeoutMs = parseTimeout(headers['grpc-timeout']?.toString());
-    if (method.isLasting) limit.addLasting(stream);
+    if (method.isLasting) limit.addLongCall(stream);
     new GrpcCall(pool, method, connection, stream).start(headers, bytes, timeoutMs);
   } catch (error) {
     if (!(error instanceof EtcdError)) throw error;

@@ -19,7 +19,7 @@ const LASTING_CALLS_MAX = 5_000;
  */
 export class StreamLimit {
   readonly #session: ServerHttp2Session;
-  #lasting = 0;
+  #longCalls = 0;
   #limit = SHORT_CALLS_MAX;
 
   constructor(session: ServerHttp2Session) {
@@ -27,15 +27,15 @@ export class StreamLimit {
   }
 
   /** Counts a lasting call until its stream closes. Throws `EtcdError` if there are too many. */
-  addLasting(stream: ServerHttp2Stream): void {
-    if (this.#lasting === LASTING_CALLS_MAX) {
+  addLongCall(stream: ServerHttp2Stream): void {
+    if (this.#longCalls === LASTING_CALLS_MAX) {
       const text = `this connection has ${LASTING_CALLS_MAX} open streams and waiting calls`;
       throw new EtcdError('ResourceExhausted', `raftd: ${text}; close some or use another one`);
     }
-    this.#lasting += 1;
-    stream.once('close', () => (this.#lasting -= 1));
-    if (this.#limit - this.#lasting >= SHORT_CALLS_MAX / 2) return;
-    this.#limit = this.#lasting + SHORT_CALLS_MAX;
+    this.#longCalls += 1;
+    stream.once('close', () => (this.#longCalls -= 1));
+    if (this.#limit - this.#longCalls >= SHORT_CALLS_MAX / 2) return;
+    this.#limit = this.#longCalls + SHORT_CALLS_MAX;
     this.#session.settings({ maxConcurrentStreams: this.#limit });
   }
 }

@@ -56,7 +56,7 @@ export async function writeBackupFile<T extends object>(
   mode: number,
   fill: (write: Write) => Promise<T>,
 ): Promise<T & { readonly replaced: boolean }> {
-  const { file, isTaken } = await placeOf(name);
+  const { file, isTaken } = await destinationOf(name);
   // In a container, the process id would be that of a killed run, whose file is still there.
   const unfinished = `${file}.${randomInt(2 ** 32)}.unfinished`;
   const handle = await open(unfinished, 'wx', mode).catch((error: unknown) => {
@@ -86,7 +86,7 @@ async function readBack(file: string): Promise<void> {
  * Resolves symbolic links in the backup's path. Throws if the path exists but is not a regular
  * file, because renaming the backup to it would replace a device or pipe.
  */
-async function placeOf(name: string): Promise<{ file: string; isTaken: boolean }> {
+async function destinationOf(name: string): Promise<{ file: string; isTaken: boolean }> {
   try {
     const found = await lstat(name).catch((error: NodeJS.ErrnoException) => {
       if (error.code === 'ENOENT') return undefined;

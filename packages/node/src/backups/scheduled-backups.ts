@@ -115,8 +115,8 @@ export class ScheduledBackups {
     const { dataDirectory, snapshotLogBytes, id: node } = this.#node;
     const reserveBytes = 2 * sizeBytes + LOG_MAX_IN_SNAPSHOT_LOGS * snapshotLogBytes + SPARE_BYTES;
     const { index } = snapshot;
-    const place = { keep: this.#settings.keep, dataDirectory, reserveBytes };
-    const backup = { takenAtMs: takenAt.getTime(), index, sizeBytes, ...place };
+    const storage = { keep: this.#settings.keep, dataDirectory, reserveBytes };
+    const backup = { takenAtMs: takenAt.getTime(), index, sizeBytes, ...storage };
     let child: BackupProcess;
     try {
       child = this.#spawn({ series, backup });

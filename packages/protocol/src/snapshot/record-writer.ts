@@ -48,8 +48,8 @@ export class RecordWriter {
   /** Starts an array. Its items follow. */
   array(length: number): void {
     if (length < 0x10) this.byte(0x90 + length);
-    else if (length < 0x10000) this.#sized(0xdc, length, 2);
-    else this.#sized(0xdd, length, 4);
+    else if (length < 0x10000) this.#writeSized(0xdc, length, 2);
+    else this.#writeSized(0xdd, length, 4);
   }
 
   byte(value: number): void {
@@ -61,7 +61,7 @@ export class RecordWriter {
   /** Writes an integer from 0 to 2^53 − 1. */
   natural(value: number): void {
     if (value < 0x80) this.byte(value);
-    else if (value <= 0xffffffff) this.#smallest(0xcc, value);
+    else if (value <= 0xffffffff) this.#writeShortest(0xcc, value);
     else {
       this.byte(0xcb);
       this.#reserve(SCALAR_BYTES);
@@ -102,7 +102,7 @@ export class RecordWriter {
     this.byteString(record.key);
     if (valueLatin1 !== undefined) this.byteString(valueLatin1);
     else {
-      this.#smallest(0xc4, record.value.length);
+      this.#writeShortest(0xc4, record.value.length);
       this.#copy(record.value);
     }
     this.natural(record.createRevision);
@@ -114,7 +114,7 @@ export class RecordWriter {
 
   /** Writes a string with one character per byte as a byte array. */
   byteString(text: string): void {
-    this.#smallest(0xc4, text.length);
+    this.#writeShortest(0xc4, text.length);
     this.#reserve(text.length);
     const buffer = this.#buffer;
     const at = this.#at;
@@ -131,13 +131,13 @@ export class RecordWriter {
   }
 
   /** Writes `value` in 1, 2 or 4 bytes. The tokens for those sizes start at `token`. */
-  #smallest(token: number, value: number): void {
-    if (value < 0x100) this.#sized(token, value, 1);
-    else if (value < 0x10000) this.#sized(token + 1, value, 2);
-    else this.#sized(token + 2, value, 4);
+  #writeShortest(token: number, value: number): void {
+    if (value < 0x100) this.#writeSized(token, value, 1);
+    else if (value < 0x10000) this.#writeSized(token + 1, value, 2);
+    else this.#writeSized(token + 2, value, 4);
   }
 
-  #sized(token: number, value: number, bytes: number): void {
+  #writeSized(token: number, value: number, bytes: number): void {
     this.#reserve(SCALAR_BYTES);
     const buffer = this.#buffer;
     const at = this.#at;

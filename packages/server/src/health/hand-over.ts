@@ -58,7 +58,7 @@ export class HandOver {
   }
 
   /** Steps down if the others commit long before this node stores, or if nothing commits. */
-  ifStalled(nowMs: number): void {
+  stepDownIfStalled(nowMs: number): void {
     const health = this.#health;
     const { state } = this.#replica;
     const { id, electionTimeoutMs } = state.options;
@@ -75,24 +75,24 @@ export class HandOver {
       this.#log.warn(fields, 'stepping down, because the other nodes write faster');
     } else health.onLinksStalled();
     const waitMs = ABSTAIN_ELECTIONS * (electionTimeoutMs + health.writeMs);
-    this.#replica.stepDown(waitMs, this.#ranked()[0]);
+    this.#replica.stepDown(waitMs, this.#rankedVoters()[0]);
   }
 
   /** A node that cannot store a vote would let two candidates start, and decide for neither. */
-  screen(messages: readonly Message[]): readonly Message[] {
+  filterPreVotes(messages: readonly Message[]): readonly Message[] {
     if (!this.#health.isWriteOverdue) return messages;
     return messages.filter(({ type }) => type !== 'pre-vote-request');
   }
 
   /** Transfers leadership if this node is short of space, or reaches too few voters with room. */
-  ifShortOfSpace(nowMs: number): void {
+  transferIfShortOfSpace(nowMs: number): void {
     const health = this.#health;
     const { role, leader, state } = this.#replica;
     if (role !== 'leader' && leader !== undefined) {
       this.#attempts = 0;
       this.#retryAtMs = nowMs;
     }
-    const isShort = health.isShort(state.options.id);
+    const isShort = health.isShortOfSpace(state.options.id);
     if (role !== 'leader' || (!isShort && health.spaceRefusal === undefined)) {
       this.#shortSinceMs = undefined;
       return;
@@ -101,9 +101,11 @@ export class HandOver {
     if (nowMs - this.#shortSinceMs < SHORT_WAIT_MS) return;
     // A release that reports no health refuses all writes while any member is short of space.
     const isCurrent = (id: NodeId): boolean => health.reports.isHealthy(id) !== undefined;
-    const able = this.#able().filter((id) => !health.isShort(id) && isCurrent(id));
-    const best = health.successors().filter((id) => able.includes(id));
-    if (isShort) this.#attempt('disk_low', best.length > 0 ? best : able, nowMs);
+    const responsiveVoters = this.#responsiveVoters().filter(
+      (id) => !health.isShortOfSpace(id) && isCurrent(id),
+    );
+    const best = health.successors().filter((id) => responsiveVoters.includes(id));
+    if (isShort) this.#attempt('disk_low', best.length > 0 ? best : responsiveVoters, nowMs);
     else this.#attempt('no_space', best, nowMs);
   }
 
@@ -115,7 +117,7 @@ export class HandOver {
   /** Starts a transfer to `wanted`, or else to the healthiest voter. */
   transfer(reason: TransferReason, wanted?: NodeId): TransferStart {
     const health = this.#health;
-    const voters = this.#ranked();
+    const voters = this.#rankedVoters();
     const to = wanted ?? voters[0];
     if (to === undefined) return { refusal: 'there is no other voter' };
     if (!voters.includes(to)) return { refusal: `${to} is not a voter or is already the leader` };
@@ -155,21 +157,21 @@ export class HandOver {
   }
 
   /** The other voters that answer this leader and store its entries in time. */
-  #able(): readonly NodeId[] {
+  #responsiveVoters(): readonly NodeId[] {
     const health = this.#health;
     const { voters } = this.#replica.membership;
     return voters.filter((id) => health.answers(id) && !health.isStalled(id) && !health.isSlow(id));
   }
 
   /** A leader's other voters: the healthiest first, and among equals the most up to date. */
-  #ranked(): readonly NodeId[] {
+  #rankedVoters(): readonly NodeId[] {
     const health = this.#health;
     const { role, membership } = this.#replica.state;
     if (role.type !== 'leader') return [];
-    const able = this.#able();
+    const responsiveVoters = this.#responsiveVoters();
     const sickness = (id: NodeId): number => {
-      if (!able.includes(id)) return 3;
-      if (health.isShort(id)) return 2;
+      if (!responsiveVoters.includes(id)) return 3;
+      if (health.isShortOfSpace(id)) return 2;
       return health.reports.isHealthy(id) === false ? 1 : 0;
     };
     return role.progress

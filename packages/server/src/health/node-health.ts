@@ -81,8 +81,8 @@ export class NodeHealth {
   #commitAtStall: number | undefined;
   readonly #clock = new RunningClock();
   /** When each condition that now holds was first seen. A pending write is its own key. */
-  #since = new Map<unknown, number>();
-  #sinceBefore = new Map<unknown, number>();
+  #conditionsSinceMs = new Map<unknown, number>();
+  #previousConditionsSinceMs = new Map<unknown, number>();
   readonly #downAtMs = new Map<NodeId, number>();
   #nowMs = 0;
   #writingMs = 0;
@@ -156,7 +156,7 @@ export class NodeHealth {
   }
 
   /** Whether the member has no room for another snapshot and a full log. */
-  isShort(id: NodeId): boolean {
+  isShortOfSpace(id: NodeId): boolean {
     return this.reports.freeBytesOf(id) < this.#neededBytes;
   }
 
@@ -168,7 +168,7 @@ export class NodeHealth {
   isSlow(id: NodeId): boolean {
     const timeOf = (one: NodeId): number => this.progress.longestMs(one);
     const { electionTimeoutMs } = this.#replica.state.options;
-    const limitMs = electionTimeoutMs + TARGET_SLOWER_BY * this.#ofQuorum(timeOf);
+    const limitMs = electionTimeoutMs + TARGET_SLOWER_BY * this.#quorumTimeOf(timeOf);
     // The times alone may be outdated, or come from an outage or a long link.
     return timeOf(id) > limitMs && this.reports.isHealthy(id) === false;
   }
@@ -179,7 +179,7 @@ export class NodeHealth {
 
   /** Whether the member is short of space although this node is not. */
   hasLessRoom(id: NodeId): boolean {
-    return this.isShort(id) && !this.isShort(this.#self);
+    return this.isShortOfSpace(id) && !this.isShortOfSpace(this.#self);
   }
 
   /** The healthy voters that hear a healthy quorum without this node. */
@@ -247,8 +247,10 @@ export class NodeHealth {
       this.#ports.machine.memoryUse().total >= SHRUNK_SHARE * this.#usedAtRefusalBytes;
     return {
       problems,
-      impaired: this.#members().filter((id) => this.isShort(id) || this.isStalled(id)),
-      spaceAlarms: alarming.filter((id) => this.isShort(id) || (isAtQuota && id === this.#self)),
+      impaired: this.#members().filter((id) => this.isShortOfSpace(id) || this.isStalled(id)),
+      spaceAlarms: alarming.filter(
+        (id) => this.isShortOfSpace(id) || (isAtQuota && id === this.#self),
+      ),
       pendingWriteMs: Math.round(this.#writingMs),
       uncommittedMs: Math.round(this.progress.uncommittedMs),
     };
@@ -256,7 +258,7 @@ export class NodeHealth {
 
   onReport(from: NodeId, report: PeerReport): void {
     this.reports.onReport(from, report);
-    if (report.health?.receivingFrom.includes(this.#self)) this.progress.moved(from);
+    if (report.health?.receivingFrom.includes(this.#self)) this.progress.noteProgress(from);
   }
 
   onPeerDown(id: NodeId): void {
@@ -273,7 +275,7 @@ export class NodeHealth {
     this.#suspectUntilMs = this.#nowMs + this.#suspectMs;
     this.#suspectMs = Math.min(2 * this.#suspectMs, SUSPECT_MAX_MS);
     const message = `${this.#self} stepped down, because its entries did not reach a quorum`;
-    this.problems.happened({ cause: 'link_stalled', member: this.#self, message });
+    this.problems.recordEvent({ cause: 'link_stalled', member: this.#self, message });
   }
 
   /** Called with each error that a client is sent. */
@@ -282,28 +284,32 @@ export class NodeHealth {
     if (cause === undefined) return;
     if (cause === 'quota_full') this.#usedAtRefusalBytes = this.#ports.machine.memoryUse().total;
     const message = `a request was refused: ${error.message}`;
-    this.problems.happened({ cause, member: this.#self, message });
+    this.problems.recordEvent({ cause, member: this.#self, message });
   }
 
   /** Called on every tick. */
   observe(monotonicMs: number): void {
     this.#nowMs = this.#clock.advance(monotonicMs, TICK_MAX_MS);
-    this.#sinceBefore = this.#since;
-    this.#since = new Map();
+    this.#previousConditionsSinceMs = this.#conditionsSinceMs;
+    this.#conditionsSinceMs = new Map();
     this.progress.observe(this.#replica.state, this.#nowMs);
     this.#hasCaughtUp ||= this.#replica.isUpToDate(monotonicMs);
-    this.#quorumWriteMs = this.#ofQuorum((id) => this.progress.writeMs(id));
+    this.#quorumWriteMs = this.#quorumTimeOf((id) => this.progress.writeMs(id));
     const isSettled = this.#lastedMs(this.#replica.term) > SUSPECT_MAX_MS + this.#longStallMs;
     if (isSettled) this.#suspectMs = SUSPECT_MS;
     this.#measureDisk();
     const ofMembers = this.#members().flatMap((id) => this.#problemsOf(id));
     this.#causes = ofMembers.map(({ message }) => message);
-    const ofQuorum = [this.#checkSpace(), this.#checkProgress(), this.#checkLeader(monotonicMs)];
-    this.problems.observe([...ofMembers, ...ofQuorum.filter((one) => !!one)], this.#nowMs);
+    const quorumTimeOf = [
+      this.#checkSpace(),
+      this.#checkProgress(),
+      this.#checkLeader(monotonicMs),
+    ];
+    this.problems.observe([...ofMembers, ...quorumTimeOf.filter((one) => !!one)], this.#nowMs);
   }
 
   /** The time of the slowest voter that this leader's commits depend on. */
-  #ofQuorum(timeOf: (id: NodeId) => number): number {
+  #quorumTimeOf(timeOf: (id: NodeId) => number): number {
     const { voters } = this.#replica.membership;
     const active = voters.filter((id) => id === this.#self || this.answers(id));
     const times = active.map(timeOf).sort((one, other) => one - other);
@@ -326,13 +332,14 @@ export class NodeHealth {
       this.#slowAtMs = this.#nowMs;
     // A slow disk must not look healthy between two writes.
     const isPrompt = this.#nowMs - this.#slowAtMs >= this.#stallMinMs;
-    const isHealthy = isPrompt && !this.isShort(this.#self) && this.#nowMs >= this.#suspectUntilMs;
+    const isHealthy =
+      isPrompt && !this.isShortOfSpace(this.#self) && this.#nowMs >= this.#suspectUntilMs;
     this.reports.observe(this.#nowMs, membership, { writingMs, isHealthy });
   }
 
   #problemsOf(member: NodeId): Problem[] {
     const problems: Problem[] = [];
-    if (this.isShort(member)) {
+    if (this.isShortOfSpace(member)) {
       const free = Math.floor(this.reports.freeBytesOf(member) / 2 ** 20);
       const needed = Math.ceil(this.#neededBytes / 2 ** 20);
       const state = `${this.#isReachable(member) ? 'is' : 'was'} ${free > 0 ? 'nearly ' : ''}full`;
@@ -362,8 +369,9 @@ export class NodeHealth {
 
   #checkSpace(): Problem | undefined {
     const { membership } = this.#replica;
-    const id = membership.voters.find((voter) => this.isShort(voter));
-    const hasRoom = (voter: NodeId): boolean => this.#isReachable(voter) && !this.isShort(voter);
+    const id = membership.voters.find((voter) => this.isShortOfSpace(voter));
+    const hasRoom = (voter: NodeId): boolean =>
+      this.#isReachable(voter) && !this.isShortOfSpace(voter);
     this.#spaceRefusal = undefined;
     if (id === undefined || isQuorum(membership, membership.voters.filter(hasRoom)))
       return undefined;
@@ -399,8 +407,8 @@ export class NodeHealth {
 
   /** Records that a condition holds, and returns for how long it has held on every tick. */
   #lastedMs(condition: unknown): number {
-    const sinceMs = this.#sinceBefore.get(condition) ?? this.#nowMs;
-    this.#since.set(condition, sinceMs);
+    const sinceMs = this.#previousConditionsSinceMs.get(condition) ?? this.#nowMs;
+    this.#conditionsSinceMs.set(condition, sinceMs);
     return this.#nowMs - sinceMs;
   }
 

@@ -25,10 +25,13 @@ export class PeerReports {
   readonly #self: NodeId;
   readonly #ports: Pick<Ports, 'storage' | 'peers'>;
   /** Each member's last report. It is kept, because it may explain why the member has exited. */
-  readonly #heard = new Map<NodeId, { readonly report: PeerReport; readonly atMs: number }>();
+  readonly #lastReports = new Map<NodeId, { readonly report: PeerReport; readonly atMs: number }>();
   readonly #receivingFrom = new Set<NodeId>();
   /** The most that has arrived of a frame from each peer, since the log last changed. */
-  readonly #arrived = new Map<NodeId, { readonly logEnd: string; readonly bytes: number }>();
+  readonly #receivedFrameBytes = new Map<
+    NodeId,
+    { readonly logEnd: string; readonly bytes: number }
+  >();
   #disks = new Map<NodeId, string>();
   #own: OwnHealth = { writingMs: 0, isHealthy: true };
   /** Undefined until the disk has answered. */
@@ -52,14 +55,16 @@ export class PeerReports {
 
   /** The member's last known free space. */
   freeBytesOf(id: NodeId): number {
-    const known = id === this.#self ? this.#freeBytes : this.#heard.get(id)?.report.freeBytes;
+    const known = id === this.#self ? this.#freeBytes : this.#lastReports.get(id)?.report.freeBytes;
     return known ?? UNLIMITED_BYTES;
   }
 
   /** The peer's last report, if that is recent. */
   recent(id: NodeId): PeerReport | undefined {
-    const heard = this.#heard.get(id);
-    return heard && this.#nowMs - heard.atMs <= REACHABLE_MS ? heard.report : undefined;
+    const lastReports = this.#lastReports.get(id);
+    return lastReports && this.#nowMs - lastReports.atMs <= REACHABLE_MS
+      ? lastReports.report
+      : undefined;
   }
 
   /** Whether the peer says that it can store entries promptly. Undefined if it says nothing. */
@@ -71,8 +76,8 @@ export class PeerReports {
   observe(nowMs: number, { configuration, voters }: Membership, own: OwnHealth): void {
     // A member that has rejoined has another disk.
     const disks = new Map(configuration.members.map(({ id, incarnation }) => [id, incarnation]));
-    for (const id of this.#heard.keys())
-      if (!disks.has(id) || disks.get(id) !== this.#disks.get(id)) this.#heard.delete(id);
+    for (const id of this.#lastReports.keys())
+      if (!disks.has(id) || disks.get(id) !== this.#disks.get(id)) this.#lastReports.delete(id);
     this.#disks = disks;
     const hasChanged = own.isHealthy !== this.#own.isHealthy;
     this.#nowMs = nowMs;
@@ -106,19 +111,19 @@ export class PeerReports {
 
   /** `bytes` of a frame have arrived. Those that are sent again after a redial are no progress. */
   onReceiving(from: NodeId, bytes: number, logEnd: string): void {
-    const arrived = this.#arrived.get(from);
-    if (arrived?.logEnd === logEnd && bytes <= arrived.bytes) return;
-    this.#arrived.set(from, { logEnd, bytes });
+    const receivedFrameBytes = this.#receivedFrameBytes.get(from);
+    if (receivedFrameBytes?.logEnd === logEnd && bytes <= receivedFrameBytes.bytes) return;
+    this.#receivedFrameBytes.set(from, { logEnd, bytes });
     this.#receivingFrom.add(from);
   }
 
   onSnapshotPart(from: NodeId): void {
-    this.#arrived.delete(from);
+    this.#receivedFrameBytes.delete(from);
     this.#receivingFrom.add(from);
   }
 
   onReport(from: NodeId, report: PeerReport): void {
-    this.#heard.set(from, { report, atMs: this.#nowMs });
+    this.#lastReports.set(from, { report, atMs: this.#nowMs });
   }
 
   stop(): void {
@@ -128,7 +133,7 @@ export class PeerReports {
   #send(): void {
     // A leader promotes a learner by its report, so that must have the measured space.
     if (this.#stopped || this.#freeBytes === undefined) return;
-    const healthy = [...this.#heard.keys()].filter((id) => this.isHealthy(id));
+    const healthy = [...this.#lastReports.keys()].filter((id) => this.isHealthy(id));
     if (this.#own.isHealthy) healthy.push(this.#self);
     const receivingFrom = [...this.#receivingFrom];
     this.#receivingFrom.clear();

@@ -38,7 +38,7 @@ export class Problems {
   }
 
   /** Records an event, such as a refused request. */
-  happened(problem: Problem): void {
+  recordEvent(problem: Problem): void {
     this.#keep(problem, this.#nowMs + EVENT_LASTS_MS);
   }
 

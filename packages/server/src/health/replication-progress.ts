@@ -45,7 +45,7 @@ export class ReplicationProgress {
   }
 
   /** The member has received more of a large frame or a snapshot. */
-  moved(id: NodeId): void {
+  noteProgress(id: NodeId): void {
     const track = this.#byId.get(id);
     if (track !== undefined) track.movedAtMs = this.#nowMs;
   }

@@ -11,7 +11,7 @@ const CAUGHT_UP_ENTRIES = 1_000;
 export type Liveness = 'alive' | 'silent' | 'unheard';
 
 /** The faults that a member can have although it is alive. */
-export interface MemberSickness {
+export interface MemberFaults {
   /** Whether the member stores no entries. */
   isStalled(id: NodeId): boolean;
   /** Whether the member is short of disk space although the leader is not. */
@@ -21,7 +21,7 @@ export interface MemberSickness {
 }
 
 /** The leader's view of member health, used to validate membership changes. */
-export interface MemberHealth extends MemberSickness {
+export interface MemberHealth extends MemberFaults {
   livenessOf(id: NodeId): Liveness;
   /** Whether the member is replicating and close to the commit index (§4.2.1). */
   isCaughtUp(id: NodeId): boolean;
@@ -31,7 +31,7 @@ export interface MemberHealth extends MemberSickness {
 export function memberHealth(
   state: Readonly<RaftState>,
   nowMs: number,
-  sickness: MemberSickness,
+  sickness: MemberFaults,
 ): MemberHealth {
   const { role, options, commitIndex } = state;
   const progressOf = (id: NodeId) =>

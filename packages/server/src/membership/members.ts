@@ -24,7 +24,7 @@ export interface KnownMembership {
   readonly settledMembership: Membership;
   readonly role: Role;
   /** The index and term of the log entry that holds this configuration. */
-  placeOf(membership: Membership): LogPosition;
+  logPositionOf(membership: Membership): LogPosition;
 }
 
 export interface MembersParts {
@@ -74,8 +74,8 @@ export class Members {
     this.#parts = parts;
     this.#latest = known.membership;
     this.#settled = known.settledMembership;
-    this.#configuredAt = known.placeOf(known.membership);
-    this.#settledAt = known.placeOf(known.settledMembership);
+    this.#configuredAt = known.logPositionOf(known.membership);
+    this.#settledAt = known.logPositionOf(known.settledMembership);
   }
 
   /** The members, with the addresses that clients should dial. */
@@ -132,8 +132,8 @@ export class Members {
     if (membership !== this.#latest || settledMembership !== this.#settled) {
       this.#latest = membership;
       this.#settled = settledMembership;
-      this.#configuredAt = known.placeOf(membership);
-      this.#settledAt = known.placeOf(settledMembership);
+      this.#configuredAt = known.logPositionOf(membership);
+      this.#settledAt = known.logPositionOf(settledMembership);
       this.#ahead.forgetUpTo(this.#configuredAt, this.#settledAt.index);
       this.#isDirty = true;
     }

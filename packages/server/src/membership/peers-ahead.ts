@@ -35,10 +35,10 @@ export class PeersAhead {
   }
 
   /** Stops tracking the peers whose configuration is no longer newer than this node's. */
-  forgetUpTo(place: LogPosition, settledIndex: LogIndex): void {
+  forgetUpTo(position: LogPosition, settledIndex: LogIndex): void {
     for (const [id, { configuredAt }] of this.#peers) {
       const isSettled = configuredAt.index <= settledIndex;
-      if (isSettled || !isLater(configuredAt, place)) this.#peers.delete(id);
+      if (isSettled || !isLater(configuredAt, position)) this.#peers.delete(id);
     }
   }
 }

@@ -1,6 +1,6 @@
 import { type ClientRequest, errorBody, type ErrorBody, type LeaderHint } from '@raftd/protocol';
 import type { ClusterIdentity } from '@raftd/raft';
-import { memberHealth, type MemberSickness } from '../membership/member-health.js';
+import { memberHealth, type MemberFaults } from '../membership/member-health.js';
 import { MemberRequests } from '../membership/member-requests.js';
 import type { PeerAnnouncements } from '../membership/peer-announcements.js';
 import type { ServerOptions } from '../options.js';
@@ -26,7 +26,7 @@ export interface AdministrationParts {
   readonly identity: ClusterIdentity;
   readonly replica: Replica;
   readonly checks: StateChecks;
-  readonly health: MemberSickness;
+  readonly health: MemberFaults;
   readonly announcements: PeerAnnouncements;
   readonly startTransfer: StartTransfer;
   /** Whether this node is the leader and accepts commands. */

@@ -134,7 +134,7 @@ export class Proposals {
     this.#byIndex.delete(pending.index);
     this.#forget(pending);
     for (let waiter = pending.waiters; waiter !== undefined; waiter = waiter.next) {
-      this.#answers.give(waiter.connection, waiter.requestId, body);
+      this.#answers.sendResult(waiter.connection, waiter.requestId, body);
     }
     pending.waiters = undefined;
   }

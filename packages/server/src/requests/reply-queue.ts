@@ -108,7 +108,7 @@ export class ReplyQueue {
   }
 
   /** Sends a command result, queueing it if it is large. A renewal waits only for its client. */
-  give(connection: Connection, requestId: number, body: ReplyBody): void {
+  sendResult(connection: Connection, requestId: number, body: ReplyBody): void {
     const bytes = replyBytes(body);
     // An oversized result becomes a small REPLY_DROPPED error, so it need not be queued.
     const isKept = bytes >= LARGE_RESULT_BYTES && bytes <= this.#limits.replyBytesMax;

@@ -1,6 +1,6 @@
 import type { ChangeEvent, Changes, WatchTarget, WatchView } from '@raftd/protocol';
 import { eventBytes } from '../requests/sizes.js';
-import { concerns } from './watch-index.js';
+import { matchesTarget } from './watch-index.js';
 
 export interface Selector {
   readonly target: WatchTarget;
@@ -51,7 +51,7 @@ export function shownEvents(
   { target, view }: Selector,
   events: readonly ChangeEvent[],
 ): readonly ChangeEvent[] {
-  const shown = events.filter((one) => concerns(one, target) && isShown(view, one));
+  const shown = events.filter((one) => matchesTarget(one, target) && isShown(view, one));
   return view.previous ? shown : shown.map(withoutPrevious);
 }
 

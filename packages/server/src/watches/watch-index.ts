@@ -40,7 +40,7 @@ export function electionOf(event: ChangeEvent): string | undefined {
  * Whether an event matches a watch target. Watches that are catching up use this instead of
  * `WatchIndex`.
  */
-export function concerns(event: ChangeEvent, target: WatchTarget): boolean {
+export function matchesTarget(event: ChangeEvent, target: WatchTarget): boolean {
   return isAbout(subjectOf(event), target);
 }
 

@@ -16,7 +16,7 @@ const random = promisify<Buffer, Buffer>(randomFill);
 export class Ballast {
   readonly #path: string;
   readonly #bytes: number;
-  #isWhole: boolean;
+  #isFullSize: boolean;
   /**
    * One buffer is reused for all writes. A new buffer per write would stay in memory for a long
    * time, because an idle node rarely runs garbage collection.
@@ -28,7 +28,7 @@ export class Ballast {
   constructor(directory: string, bytes: number) {
     this.#path = join(directory, 'ballast');
     this.#bytes = bytes;
-    this.#isWhole = bytes === 0;
+    this.#isFullSize = bytes === 0;
   }
 
   get bytes(): number {
@@ -39,7 +39,7 @@ export class Ballast {
    * Grows the file in the background by at most `STEP_BYTES`, so that log writes are not delayed.
    */
   grow(): void {
-    if (this.#isWhole || this.#step !== undefined) return;
+    if (this.#isFullSize || this.#step !== undefined) return;
     const end = (): void => {
       this.#step = undefined;
     };
@@ -81,13 +81,13 @@ export class Ballast {
       () => 0,
     );
     const left = this.#bytes - size;
-    this.#isWhole = left <= STEP_BYTES;
+    this.#isFullSize = left <= STEP_BYTES;
     if (left <= 0) return;
     try {
       // Use random bytes, because zeros take no space on a compressing file system.
       await appendFile(this.#path, await random(this.#buffer.subarray(0, left)));
     } catch {
-      this.#isWhole = false;
+      this.#isFullSize = false;
       // The disk is probably full, so delete this reserve file to free its space.
       await rm(this.#path, { force: true });
     }

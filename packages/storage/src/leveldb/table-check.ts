@@ -50,8 +50,10 @@ function readManifest(path: string): Buffer | undefined {
  * files and rejects listed ones that are truncated.
  */
 function isListed(manifest: Buffer, number: number, size: number): boolean {
-  const place = [...varint(number), ...varint(size)];
-  const levels = Array.from({ length: LEVELS }, (_, level) => Buffer.from([7, level, ...place]));
+  const numberAndSize = [...varint(number), ...varint(size)];
+  const levels = Array.from({ length: LEVELS }, (_, level) =>
+    Buffer.from([7, level, ...numberAndSize]),
+  );
   return levels.some((one) => manifest.includes(one));
 }
 

@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 import type { Entry, EntryKind, LogIndex, Term } from '@raftd/raft';
-import { readWide, writeWide } from './wide-integer.js';
+import { readUint64, writeUint64 } from './wide-integer.js';
 
 /**
  * The byte layout of a stored entry:
@@ -41,7 +41,7 @@ export function entryRecordBytes(entry: Entry): number {
 export function writeEntryRecord(target: Buffer, at: number, entry: Entry, chain: number): number {
   target.writeUInt32BE(chain, at);
   target[at + KIND_AT] = KIND_CODES[entry.kind];
-  writeWide(target, entry.term, at + TERM_AT);
+  writeUint64(target, entry.term, at + TERM_AT);
   target.writeDoubleBE(entry.clusterTimeMs, at + CLUSTER_TIME_AT);
   target.writeUInt32BE(entry.payload.length, at + LENGTH_AT);
   target.set(entry.payload, at + PAYLOAD_AT);
@@ -72,7 +72,7 @@ export function readEntryRecord(
   if (own !== stored || kind === undefined) return undefined;
   const entry: Entry = {
     index: index as LogIndex,
-    term: readWide(source, at + TERM_AT) as Term,
+    term: readUint64(source, at + TERM_AT) as Term,
     kind,
     clusterTimeMs: source.readDoubleBE(at + CLUSTER_TIME_AT),
     // Return the payload as a view, not a copy. The in-memory log keeps the whole LevelDB record

@@ -1,4 +1,4 @@
-import { readWide, writeWide } from './wide-integer.js';
+import { readUint64, writeUint64 } from './wide-integer.js';
 
 const LOG_PREFIX = 1;
 
@@ -22,12 +22,12 @@ export const LOG_RANGE: { readonly gte: Uint8Array; readonly lt: Uint8Array } = 
 export function logKey(index: number): Buffer {
   const key = Buffer.allocUnsafe(9);
   key[0] = LOG_PREFIX;
-  writeWide(key, index, 1);
+  writeUint64(key, index, 1);
   return key;
 }
 
 /** Returns the entry index that `logKey` encoded in `key`, or NaN if the key is malformed. */
 export function logKeyIndex(key: Uint8Array): number {
   if (key.length !== 9) return Number.NaN;
-  return readWide(Buffer.from(key.buffer, key.byteOffset, key.byteLength), 1);
+  return readUint64(Buffer.from(key.buffer, key.byteOffset, key.byteLength), 1);
 }

@@ -1,7 +1,7 @@
 import type { Database, Operation } from '../leveldb/database.js';
 import { damaged } from '../storage-error.js';
 import { logKey } from './keys.js';
-import type { LogPlace, LogPoint } from './run.js';
+import type { ChainedPosition, TermAndChain } from './run.js';
 import { recordsOf } from './run.js';
 
 /**
@@ -15,7 +15,7 @@ export class RunIndex {
   readonly #chainsBefore: number[] = [];
   readonly #termsBefore: number[] = [];
 
-  add(firstIndex: number, before: LogPoint): void {
+  add(firstIndex: number, before: TermAndChain): void {
     this.#firstIndexes.push(firstIndex);
     this.#chainsBefore.push(before.chain);
     this.#termsBefore.push(before.term);
@@ -27,7 +27,7 @@ export class RunIndex {
    * caller's batch, because a separate truncation could leave a gap (R-071). Returns the checksum
    * and term of entry `from - 1`. Throws if the record that must be rewritten is damaged.
    */
-  truncate(from: number, database: Database, operations: Operation[]): LogPoint {
+  truncate(from: number, database: Database, operations: Operation[]): TermAndChain {
     for (;;) {
       const firstIndex = this.#firstIndexes.pop();
       const chain = this.#chainsBefore.pop();
@@ -35,7 +35,7 @@ export class RunIndex {
       if (firstIndex === undefined || chain === undefined || term === undefined) {
         throw damaged(`entry ${from} is missing from the stored log`);
       }
-      const before: LogPoint = { chain, term };
+      const before: TermAndChain = { chain, term };
       if (firstIndex < from) {
         this.add(firstIndex, before);
         return cutRun(firstIndex, before, from, database, operations);
@@ -51,7 +51,10 @@ export class RunIndex {
    * would require reading it. Returns the position before the first remaining record, and the first
    * entry index of each forgotten record.
    */
-  begin(base: number, end: LogPlace): { readonly origin: LogPlace; readonly compacted: number[] } {
+  begin(
+    base: number,
+    end: ChainedPosition,
+  ): { readonly origin: ChainedPosition; readonly compacted: number[] } {
     const count = base < end.index ? this.#positionOf(base + 1) : this.#firstIndexes.length;
     const index = this.#firstIndexes[count];
     const chain = this.#chainsBefore[count];
@@ -66,7 +69,7 @@ export class RunIndex {
   }
 
   /** Returns the position just before the LevelDB record that holds entry `index`. */
-  placeBefore(index: number): LogPlace {
+  chainedPositionBefore(index: number): ChainedPosition {
     const at = this.#positionOf(index);
     const firstIndex = this.#firstIndexes[at];
     const chain = this.#chainsBefore[at];
@@ -100,11 +103,11 @@ export class RunIndex {
  */
 function cutRun(
   firstIndex: number,
-  before: LogPoint,
+  before: TermAndChain,
   from: number,
   database: Database,
   operations: Operation[],
-): LogPoint {
+): TermAndChain {
   const key = logKey(firstIndex);
   const value = database.readNow(key);
   if (value === undefined) throw damaged(`entry ${firstIndex} is missing from the stored log`);

@@ -11,20 +11,20 @@ const SCRATCH_BYTES = 1024 * 1024;
  * An entry's term, and the running checksum of the log up to that entry (`chain`). An empty log has
  * the initial checksum and term 0.
  */
-export interface LogPoint {
+export interface TermAndChain {
   readonly chain: number;
   readonly term: number;
 }
 
 /** An entry's index and term, and the running checksum of the log up to that entry. */
-export interface LogPlace extends LogPoint {
+export interface ChainedPosition extends TermAndChain {
   readonly index: number;
 }
 
 /** Consecutive entries of one batch, stored as one LevelDB record keyed by the first index. */
 export interface Run {
   readonly firstIndex: number;
-  readonly before: LogPoint;
+  readonly before: TermAndChain;
   readonly bytes: Buffer;
 }
 
@@ -41,7 +41,7 @@ export interface EncodedEntries {
 export class RunEncoder {
   readonly #scratch: Buffer = Buffer.allocUnsafeSlow(SCRATCH_BYTES);
 
-  encode(entries: readonly Entry[], before: LogPoint): EncodedEntries {
+  encode(entries: readonly Entry[], before: TermAndChain): EncodedEntries {
     const buffer = this.#bufferFor(entries);
     const runs: Run[] = [];
     const lastIndex = entries.at(-1)?.index;

@@ -4,7 +4,7 @@ import { damaged } from '../storage-error.js';
 import { readEntryRecord } from './entry-record.js';
 import { LOG_RANGE, logKey, logKeyIndex } from './keys.js';
 import { RunIndex } from './run-index.js';
-import type { LogPlace } from './run.js';
+import type { ChainedPosition } from './run.js';
 import type { Seal } from './seal.js';
 
 export interface ScannedLog {
@@ -25,7 +25,7 @@ export interface ScannedLog {
 export async function scanLog(
   database: LevelDatabase,
   seal: Seal,
-  origin: LogPlace,
+  origin: ChainedPosition,
   base: LogPosition | undefined,
   visit: (entry: Entry) => void,
 ): Promise<ScannedLog> {
@@ -58,7 +58,7 @@ export async function scanLog(
  */
 export async function readEntries(
   database: Pick<Database, 'batches'>,
-  origin: LogPlace,
+  origin: ChainedPosition,
   { after, through }: LogLoad,
 ): Promise<readonly Entry[]> {
   const entries: Entry[] = [];
@@ -74,7 +74,7 @@ export async function readEntries(
   return entries;
 }
 
-function assertSealed(seal: Seal, end: LogPlace): void {
+function assertSealed(seal: Seal, end: ChainedPosition): void {
   if (end.index !== seal.lastIndex) {
     throw damaged(`the log ends at entry ${end.index}, expected ${seal.lastIndex}`);
   }
@@ -84,12 +84,12 @@ function assertSealed(seal: Seal, end: LogPlace): void {
   }
 }
 
-/** Visits the entries of the LevelDB record that follows `before`. Returns the last one's place. */
+/** Visits the entries of the LevelDB record that follows `before`. Returns the last position. */
 function readRun(
   [key, value]: readonly [Uint8Array, Uint8Array],
-  before: LogPlace,
+  before: ChainedPosition,
   visit: (entry: Entry) => void,
-): LogPlace {
+): ChainedPosition {
   let { index, chain, term } = before;
   if (logKeyIndex(key) !== index + 1) throw damaged(gapBefore(index + 1, key));
   const bytes = asBuffer(value);

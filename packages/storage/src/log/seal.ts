@@ -1,8 +1,8 @@
 import { crc32 } from 'node:zlib';
 import type { HardState, NodeId, Term } from '@raftd/raft';
 import { assert } from '../assert.js';
-import type { LogPlace } from './run.js';
-import { readWide, writeWide } from './wide-integer.js';
+import type { ChainedPosition } from './run.js';
+import { readUint64, writeUint64 } from './wide-integer.js';
 
 /**
  * A summary of the whole store, rewritten by every batch. It holds the hard state and a running
@@ -16,7 +16,7 @@ export interface Seal {
    * The entry just before the first LevelDB record that is still in use. A record holds one or more
    * entries. Earlier records hold only compacted entries and are awaiting deletion.
    */
-  readonly origin: LogPlace;
+  readonly origin: ChainedPosition;
   readonly lastIndex: number;
   readonly lastTerm: number;
   /** The running checksum of the log up to its last entry, or `origin.chain` if it is empty. */
@@ -32,7 +32,7 @@ export interface Seal {
  * (`chain`) is a placeholder, because the real initial checksum is derived from the data
  * directory's random id.
  */
-export const UNCOMPACTED: LogPlace = { index: 0, term: 0, chain: 0 };
+export const UNCOMPACTED: ChainedPosition = { index: 0, term: 0, chain: 0 };
 
 /**
  * The fields of an encoded `Seal`, in order, each with its type (u32 is 32-bit unsigned):
@@ -55,15 +55,15 @@ export function encodeSeal(seal: Seal): Buffer {
   assert(seal.hardState.votedFor === undefined || vote.length > 0, 'the vote has an empty node id');
   const bytes = Buffer.allocUnsafe(VOTE_LENGTH_AT + 1 + vote.length);
   bytes[LAYOUT_AT] = LAYOUT;
-  writeWide(bytes, seal.sequence, 5);
-  writeWide(bytes, seal.hardState.term, 13);
+  writeUint64(bytes, seal.sequence, 5);
+  writeUint64(bytes, seal.hardState.term, 13);
   bytes.writeDoubleBE(seal.hardState.promiseMs, 21);
-  writeWide(bytes, seal.lastIndex, 29);
-  writeWide(bytes, seal.lastTerm, 37);
+  writeUint64(bytes, seal.lastIndex, 29);
+  writeUint64(bytes, seal.lastTerm, 37);
   bytes.writeUInt32BE(seal.chain, 45);
   bytes.writeUInt32BE(seal.identity, 49);
-  writeWide(bytes, seal.origin.index, 53);
-  writeWide(bytes, seal.origin.term, 61);
+  writeUint64(bytes, seal.origin.index, 53);
+  writeUint64(bytes, seal.origin.term, 61);
   bytes.writeUInt32BE(seal.origin.chain, 69);
   bytes.writeUInt32BE(seal.start, 73);
   bytes[VOTE_LENGTH_AT] = vote.length;
@@ -85,9 +85,9 @@ export function decodeSeal(bytes: Uint8Array): Seal | undefined {
     case LAYOUT: {
       const vote = voteOf(source, VOTE_LENGTH_AT);
       if (vote === undefined) return undefined;
-      const origin: LogPlace = {
-        index: readWide(source, 53),
-        term: readWide(source, 61),
+      const origin: ChainedPosition = {
+        index: readUint64(source, 53),
+        term: readUint64(source, 61),
         chain: source.readUInt32BE(69),
       };
       return { ...readCommon(source, 5, vote), origin, start: source.readUInt32BE(73) };
@@ -114,14 +114,14 @@ function voteOf(source: Buffer, lengthAt: number): string | undefined {
  */
 function readCommon(source: Buffer, at: number, vote: string): Omit<Seal, 'origin' | 'start'> {
   return {
-    sequence: readWide(source, at),
+    sequence: readUint64(source, at),
     hardState: {
-      term: readWide(source, at + 8) as Term,
+      term: readUint64(source, at + 8) as Term,
       votedFor: vote === '' ? undefined : (vote as NodeId),
       promiseMs: source.readDoubleBE(at + 16),
     },
-    lastIndex: readWide(source, at + 24),
-    lastTerm: readWide(source, at + 32),
+    lastIndex: readUint64(source, at + 24),
+    lastTerm: readUint64(source, at + 32),
     chain: source.readUInt32BE(at + 40),
     identity: source.readUInt32BE(at + 44),
   };

@@ -4,7 +4,7 @@ import type { Database, Operation } from '../leveldb/database.js';
 import { logKey, START_KEY } from './keys.js';
 import { recordChecksum } from './meta.js';
 import type { RunIndex } from './run-index.js';
-import type { LogPlace } from './run.js';
+import type { ChainedPosition } from './run.js';
 import { RunEncoder } from './run.js';
 import type { Seal } from './seal.js';
 import type { StartRecord } from './start-record.js';
@@ -68,7 +68,7 @@ export class StoredLog {
   }
 
   /** Adds operations that delete the entries from `from` on, if any. Returns the new log end. */
-  #truncate(from: number | undefined, seal: Seal, operations: Operation[]): LogPlace {
+  #truncate(from: number | undefined, seal: Seal, operations: Operation[]): ChainedPosition {
     const { lastIndex, lastTerm, chain } = seal;
     if (from === undefined || from > lastIndex) return { index: lastIndex, term: lastTerm, chain };
     try {
@@ -85,10 +85,11 @@ export class StoredLog {
    */
   #begin(
     record: StartRecord | undefined,
-    kept: LogPlace,
+    kept: ChainedPosition,
     seal: Seal,
     operations: Operation[],
-  ): Pick<Seal, 'origin' | 'start'> & Pick<LogChange, 'compacted'> & { readonly end: LogPlace } {
+  ): Pick<Seal, 'origin' | 'start'> &
+    Pick<LogChange, 'compacted'> & { readonly end: ChainedPosition } {
     if (record === undefined) {
       return { origin: seal.origin, start: seal.start, end: kept, compacted: [] };
     }
@@ -101,7 +102,7 @@ export class StoredLog {
     if (base.index <= kept.index) return { origin, start, end: kept, compacted };
     // The snapshot replaces the whole log, so the log's running checksum restarts. Its new seed is
     // the checksum of the snapshot's metadata record.
-    const restarted: LogPlace = { ...base, chain: start };
+    const restarted: ChainedPosition = { ...base, chain: start };
     return { origin: restarted, start, end: restarted, compacted };
   }
 }

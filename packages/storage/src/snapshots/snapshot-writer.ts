@@ -11,7 +11,7 @@ import type { UnfinishedFile } from './unfinished-file.js';
 
 type Done = (error: StorageError | undefined) => void;
 
-export interface WriterPlace {
+export interface WriterTarget {
   readonly position: LogPosition;
   readonly path: string;
   readonly queue: SerialQueue;
@@ -21,7 +21,7 @@ export interface WriterPlace {
 
 /** Implements `SnapshotWriter` with a file that gets its final name only when it is complete. */
 export class SnapshotFileWriter implements SnapshotWriter {
-  readonly #place: WriterPlace;
+  readonly #target: WriterTarget;
   /** The file, while it is open. */
   #file: UnfinishedFile | undefined = undefined;
   #parts = 0;
@@ -30,8 +30,8 @@ export class SnapshotFileWriter implements SnapshotWriter {
   #isOver = false;
   #failure: StorageError | undefined = undefined;
 
-  constructor(place: WriterPlace) {
-    this.#place = place;
+  constructor(target: WriterTarget) {
+    this.#target = target;
   }
 
   get parts(): number {
@@ -65,8 +65,8 @@ export class SnapshotFileWriter implements SnapshotWriter {
       const { parts, bytes, checksum } = file;
       await file.sync();
       await this.#close();
-      const { index, term } = this.#place.position;
-      await this.#place.publish({ index, term, parts, bytes, checksum });
+      const { index, term } = this.#target.position;
+      await this.#target.publish({ index, term, parts, bytes, checksum });
       this.#isOver = true;
     });
   }
@@ -74,13 +74,13 @@ export class SnapshotFileWriter implements SnapshotWriter {
   abort(): void {
     if (this.#isOver) return;
     this.#isOver = true;
-    void this.#place.queue.take(() => this.#drop());
+    void this.#target.queue.take(() => this.#drop());
   }
 
   /** Closes the writer and keeps the file, so that another writer can resume it. */
   leave(): Promise<void> {
     this.#isOver = true;
-    return this.#place.queue.take(() => this.#close());
+    return this.#target.queue.take(() => this.#close());
   }
 
   #call(done: Done, operation: (file: UnfinishedFile) => Promise<void>): void {
@@ -102,14 +102,14 @@ export class SnapshotFileWriter implements SnapshotWriter {
    * because a failed sync leaves its contents on disk unknown, even if reads succeed (R-073).
    */
   #attempt(operation: () => Promise<void>): Promise<StorageError | undefined> {
-    return this.#place.queue.take(async () => {
+    return this.#target.queue.take(async () => {
       if (this.#failure !== undefined) return this.#failure;
       try {
         await operation();
         this.#parts = this.#file?.parts ?? this.#parts;
         this.#checksum = this.#file?.checksum ?? this.#checksum;
       } catch (cause) {
-        this.#failure = diskError(cause, `writing snapshot ${this.#place.path}`);
+        this.#failure = diskError(cause, `writing snapshot ${this.#target.path}`);
         await this.#drop();
       }
       return this.#failure;
@@ -119,7 +119,7 @@ export class SnapshotFileWriter implements SnapshotWriter {
   async #drop(): Promise<void> {
     await this.#close();
     // Ignore errors: the next start deletes leftover files.
-    await rm(this.#place.path, { force: true }).catch(() => undefined);
+    await rm(this.#target.path, { force: true }).catch(() => undefined);
   }
 
   async #close(): Promise<void> {

@@ -153,7 +153,7 @@ class NodeListener implements Listener {
       if (run !== undefined && pathOf(request) === '/peer') headers.push(`${RUN_HEADER}: ${run}`);
     });
     this.#http = createHttpServer(settings, (request, response) =>
-      this.#contain(request, () => this.#onRequest(request, response)),
+      this.#serveOrClose(request, () => this.#onRequest(request, response)),
     );
     // The HTTP server accepts all sockets. The multiplexer detects each one's protocol
     // and hands only HTTP/1 sockets back to the server's own connection handler.
@@ -172,7 +172,7 @@ class NodeListener implements Listener {
       if (this.#limits.open(socket)) this.#multiplexer.accept(socket);
     });
     this.#http.on('upgrade', (request, socket, head) =>
-      this.#contain(request, () => this.#onUpgrade(request, socket, head)),
+      this.#serveOrClose(request, () => this.#onUpgrade(request, socket, head)),
     );
   }
 
@@ -224,7 +224,7 @@ class NodeListener implements Listener {
   }
 
   /** An exception in `serve` closes the request's connection instead of stopping the node. */
-  #contain(request: IncomingMessage, serve: () => void): void {
+  #serveOrClose(request: IncomingMessage, serve: () => void): void {
     try {
       serve();
     } catch (err) {

@@ -39,7 +39,7 @@ export class PeerLink {
   readonly #queue: PeerQueue;
   readonly #bytesMax: number;
   #state: LinkState = { type: 'idle' };
-  #warnedOf: string | undefined;
+  #lastWarning: string | undefined;
   #dropped = 0;
   /** Alternative addresses, tried in rotation with the main one. */
   #also: readonly string[];
@@ -76,7 +76,7 @@ export class PeerLink {
     return this.#dialled;
   }
 
-  setAlso(addresses: readonly string[]): void {
+  setOtherAddresses(addresses: readonly string[]): void {
     this.#also = addresses;
   }
 
@@ -176,7 +176,7 @@ export class PeerLink {
     this.#isReached = true;
     this.#redials = 0;
     this.#backOff.reset();
-    this.#warnedOf = undefined;
+    this.#lastWarning = undefined;
     log.info({ event: 'peer_connected', peer: peer.id, lane }, 'connected to a peer');
   }
 
@@ -206,10 +206,10 @@ export class PeerLink {
     // Warn once per outage and kind of error. An unreachable peer is reported only for the control
     // connection, because the bulk connection fails at the same time.
     const kind = error.code === 'SHUTTING_DOWN' ? 'UNAVAILABLE' : error.code;
-    const isKnown = kind === this.#warnedOf || (lane === 'bulk' && kind === 'UNAVAILABLE');
+    const isKnown = kind === this.#lastWarning || (lane === 'bulk' && kind === 'UNAVAILABLE');
     if (isKnown)
       log.debug({ event: 'peer_still_unreachable', ...details }, 'still no connection to a peer');
     else log.warn({ event: 'peer_unreachable', ...details }, 'no connection to a peer');
-    this.#warnedOf = kind;
+    this.#lastWarning = kind;
   }
 }

@@ -104,7 +104,7 @@ class LanedNetwork implements PeerNetwork {
     for (const other of others) {
       const kept = this.#peers.get(other.id);
       if (kept === undefined) this.#peers.set(other.id, this.#connect(other));
-      else for (const link of [kept.control, kept.bulk]) link.setAlso(other.also ?? []);
+      else for (const link of [kept.control, kept.bulk]) link.setOtherAddresses(other.also ?? []);
     }
   }
 

@@ -93,7 +93,7 @@ export class WatchedCommand {
       this.#kill(session);
       return;
     }
-    this.#note(signalSession(session, 'SIGTERM'));
+    this.#reportRefused(signalSession(session, 'SIGTERM'));
     // A suspended process handles SIGTERM only after SIGCONT resumes it.
     signalSession(session, 'SIGCONT');
   }
@@ -124,10 +124,10 @@ export class WatchedCommand {
   }
 
   #kill(session: number): void {
-    this.#note(killSession(session));
+    this.#reportRefused(killSession(session));
   }
 
-  #note(refused: readonly number[]): void {
+  #reportRefused(refused: readonly number[]): void {
     for (const group of refused) {
       if (!this.#refused.has(group)) this.#listener.onRefused(group);
       this.#refused.add(group);

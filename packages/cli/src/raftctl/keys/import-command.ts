@@ -49,7 +49,7 @@ function importEtcd(globals: GlobalOptions, flags: ImportFlags): Promise<void> {
     let shown: { readonly phase: ImportPhase; readonly progress: ProgressBar } | undefined;
     const onProgress = (phase: ImportPhase, bytes: number, total: number | undefined): void => {
       if (shown?.phase !== phase) shown = { phase, progress: new ProgressBar(phase, total) };
-      shown.progress.at(bytes);
+      shown.progress.update(bytes);
     };
     const { prefix = '', overwrite = false, dryRun = false, users = false } = flags;
     const { mismatched, ...result } = await importFromEtcd(client, {

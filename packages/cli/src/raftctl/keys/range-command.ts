@@ -52,10 +52,10 @@ function range(
   const { key, prefix } = keyOrPrefix(start, options.prefix);
   const keys = keyRange({ start: key, prefix, end: options.end });
   const { limit = Number.POSITIVE_INFINITY } = options;
-  const { readerLeft } = globals.stdout;
+  const { readerLeft: outputClosed } = globals.stdout;
   return withSession(globals, async ({ client, output }) => {
     const list = output.list(['KEY', 'VALUE', 'VERSION', 'REVISION', 'LEASE']);
-    const { revision, more } = await print(client, keys, list, { ...options, limit, readerLeft });
+    const { revision, more } = await print(client, keys, list, { ...options, limit, outputClosed });
     await list.end({ revision, more });
     if (more) warnTruncated(`${limit} keys because of --limit`);
   });
@@ -65,7 +65,7 @@ const PAGE_LIMIT = 1_000;
 
 interface PrintOptions extends ReadOptions {
   readonly limit: number;
-  readonly readerLeft: AbortSignal;
+  readonly outputClosed: AbortSignal;
 }
 
 /** Prints the keys as of one revision, writing each page before requesting the next. */
@@ -73,7 +73,7 @@ async function print(
   client: Client,
   keys: KeyRange,
   list: LongList,
-  { limit, readerLeft, ...options }: PrintOptions,
+  { limit, outputClosed, ...options }: PrintOptions,
 ): Promise<{ readonly revision: number | null; readonly more: boolean }> {
   // Request one extra key to find out whether there are more.
   const pages = client.range(keys, {
@@ -87,7 +87,7 @@ async function print(
     const records = page.records.slice(0, left);
     await list.add(records.map(jsonRecord), records.map(rowOf));
     if (page.records.length > left) return { revision, more: true };
-    if (readerLeft.aborted) break;
+    if (outputClosed.aborted) break;
     left -= records.length;
   }
   return { revision, more: false };

@@ -7,21 +7,21 @@ const REST_OF_LINE = '\x1b[K';
 
 /** A progress line on stderr. It is shown only on a terminal. */
 export class ProgressBar {
-  readonly #doing: string;
+  readonly #label: string;
   readonly #totalBytes: number | undefined;
   #drawnAtMs = 0;
 
   /** `totalBytes` is the estimated total size, or undefined if there is no estimate. */
-  constructor(doing: string, totalBytes: number | undefined) {
-    this.#doing = doing;
+  constructor(label: string, totalBytes: number | undefined) {
+    this.#label = label;
     this.#totalBytes = totalBytes;
   }
 
-  at(bytes: number): void {
+  update(bytes: number): void {
     if (!process.stderr.isTTY || performance.now() - this.#drawnAtMs < EVERY_MS) return;
     this.#drawnAtMs = performance.now();
     const shown = `${bar(bytes, this.#totalBytes)}${formatSize(bytes)}`;
-    process.stderr.write(`\r${this.#doing} ${shown}${REST_OF_LINE}`);
+    process.stderr.write(`\r${this.#label} ${shown}${REST_OF_LINE}`);
   }
 
   /** Clears the line. */

@@ -66,7 +66,7 @@ async function saveOnce(
     for (let next = part; ; ) {
       yield next;
       bytes += next.bytes.length;
-      progress.at(bytes);
+      progress.update(bytes);
       const following = await parts.next();
       if (following.done === true) return;
       next = following.value;

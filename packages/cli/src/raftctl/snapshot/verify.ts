@@ -37,7 +37,7 @@ export async function readState(reader: BackupReader, file: string): Promise<Coo
   try {
     for await (const part of reader.parts()) {
       state.add(part);
-      progress.at(reader.position);
+      progress.update(reader.position);
     }
     state.finish();
   } catch (error) {

@@ -1,4 +1,4 @@
-import { hasMethods, NOT_PATCHED, type Patch, patches, Seal } from './seal.js';
+import { hasMethods, NOT_PATCHED, type Patch, patches, EndCheck } from './patch.js';
 
 interface PostgresJsQuery extends PromiseLike<unknown> {
   readonly strings: readonly string[];
@@ -14,57 +14,57 @@ interface PostgresJs {
 }
 
 const patchedPrototypes = new WeakSet<object>();
-const sealedHandlers = new WeakMap<object, PostgresJsQuery['handler']>();
+const patchedHandlers = new WeakMap<object, PostgresJsQuery['handler']>();
 
 /**
- * Seals a transaction of postgres.js 3, which also throws an uncaught error if it is used after its
- * connection has closed. Version 4, which has `rollback`, needs no help.
+ * Patches a transaction of postgres.js 3, which also throws an uncaught error if it is used after
+ * its connection has closed. Version 4, which has `rollback`, needs no help.
  */
-export async function sealPostgresJs(transaction: object): Promise<Patch | undefined> {
+export async function patchPostgresJs(transaction: object): Promise<Patch | undefined> {
   if ('rollback' in transaction) return undefined;
   if (patches.has(transaction)) return patches.get(transaction);
   const unsent = (transaction as PostgresJs).unsafe('');
   if (!hasMethods(unsent, 'handler', 'handle', 'reject') || !('strings' in unsent))
     return NOT_PATCHED;
-  const seal = new Seal();
-  const sql = sealScope(transaction as PostgresJs, seal);
+  const endCheck = new EndCheck();
+  const sql = patchScope(transaction as PostgresJs, endCheck);
   const onexecute = (connection: { onclose?: (error: unknown) => void }): boolean => {
     const { onclose } = connection;
-    connection.onclose = (error) => (seal.close(), onclose?.(error));
+    connection.onclose = (error) => (endCheck.close(), onclose?.(error));
     return true;
   };
   await sql.unsafe('', [], { onexecute });
-  return seal;
+  return endCheck;
 }
 
-function sealScope(sql: PostgresJs, seal: Seal): PostgresJs {
-  patches.set(sql, seal);
+function patchScope(sql: PostgresJs, endCheck: EndCheck): PostgresJs {
+  patches.set(sql, endCheck);
   const unsent = sql.unsafe('');
   const { handler } = unsent;
-  sealedHandlers.set(handler, (query) => {
+  patchedHandlers.set(handler, (query) => {
     try {
-      seal.pass(query.strings[0]);
+      endCheck.check(query.strings[0]);
     } catch (error) {
       return query.reject(error);
     }
     return handler(query);
   });
-  // A tagged template cannot be wrapped, so the query class must look up the sealed handler.
+  // A tagged template cannot be wrapped, so the query class must look up the patched handler.
   const prototype = Object.getPrototypeOf(unsent) as PostgresJsQuery;
   const { handle } = prototype;
   if (!patchedPrototypes.has(prototype)) {
     patchedPrototypes.add(prototype);
     prototype.handle = function (this: PostgresJsQuery) {
-      this.handler = sealedHandlers.get(this.handler) ?? this.handler;
+      this.handler = patchedHandlers.get(this.handler) ?? this.handler;
       return handle.call(this);
     };
   }
   const { savepoint } = sql;
   sql.savepoint = async (...args) => {
-    seal.pass('');
-    const sealing = (it: unknown): unknown =>
-      typeof it === 'function' ? (inner: PostgresJs) => it(sealScope(inner, seal)) : it;
-    return await savepoint(...args.map(sealing));
+    endCheck.check('');
+    const patching = (it: unknown): unknown =>
+      typeof it === 'function' ? (inner: PostgresJs) => it(patchScope(inner, endCheck)) : it;
+    return await savepoint(...args.map(patching));
   };
   return sql;
 }

@@ -1,4 +1,4 @@
-import { hasMethods, type Method, NOT_PATCHED, type Patch, patches, Seal } from './seal.js';
+import { hasMethods, type Method, NOT_PATCHED, type Patch, patches, EndCheck } from './patch.js';
 
 interface KyselyConnection {
   executeQuery: (query: object, ...rest: unknown[]) => Promise<unknown>;
@@ -11,41 +11,41 @@ interface KyselyExecutor {
 /** The methods that return another executor for the same transaction. */
 const DERIVING = ['withPlugin', 'withPluginAtFront', 'withoutPlugins'];
 
-export async function sealKysely(transaction: object): Promise<Patch | undefined> {
+export async function patchKysely(transaction: object): Promise<Patch | undefined> {
   const executor = (transaction as { getExecutor(): KyselyExecutor }).getExecutor();
   if (patches.has(executor)) return patches.get(executor);
   if (!hasMethods(executor, 'provideConnection', ...DERIVING)) return NOT_PATCHED;
-  const seal = new Seal();
+  const endCheck = new EndCheck();
   await executor.provideConnection(async (connection) => {
     // The connection outlives the transaction, and Kysely sends COMMIT directly to it.
     const { executeQuery } = connection;
     connection.executeQuery = (query, ...rest) => {
-      if (!seal.hasEnded) seal.pass(query);
-      if (seal.hasEnded) connection.executeQuery = executeQuery;
+      if (!endCheck.hasEnded) endCheck.check(query);
+      if (endCheck.hasEnded) connection.executeQuery = executeQuery;
       return executeQuery.call(connection, query, ...rest);
     };
   });
   const patch = { wasUsed: false };
-  const sealExecutor = (it: KyselyExecutor): KyselyExecutor => {
+  const patchExecutor = (it: KyselyExecutor): KyselyExecutor => {
     const methods = it as unknown as Record<string, Method>;
     const provide = it.provideConnection.bind(it);
     it.provideConnection = (use, ...rest) =>
       provide(
         async (connection) => {
-          seal.pass('');
+          endCheck.check('');
           const result = await use(connection);
-          patch.wasUsed = seal.wasUsed;
+          patch.wasUsed = endCheck.wasUsed;
           return result;
         },
         ...rest,
       );
     for (const name of DERIVING) {
       const derive = methods[name];
-      methods[name] = (...args) => sealExecutor(derive?.apply(it, args) as never);
+      methods[name] = (...args) => patchExecutor(derive?.apply(it, args) as never);
     }
     patches.set(it, patch);
     return it;
   };
-  sealExecutor(executor);
+  patchExecutor(executor);
   return patch;
 }

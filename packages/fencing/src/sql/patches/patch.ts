@@ -9,7 +9,7 @@ import { textOf } from '../handle.js';
 export type Method = (this: unknown, ...args: unknown[]) => unknown;
 
 /** Marks the guard's own statements, which may replace the transaction with a read-only one. */
-export const OWN = '/* raftd */ ';
+export const OWN_STATEMENT_PREFIX = '/* raftd */ ';
 
 const END = /^\s*(commit|rollback)\s*;?\s*$/i;
 
@@ -28,7 +28,7 @@ export const patches: WeakMap<object, Patch> = new WeakMap();
 const ignore = (): void => undefined;
 
 /** Follows the statements of one transaction, and refuses those that come after its end. */
-export class Seal implements Patch {
+export class EndCheck implements Patch {
   wasUsed = false;
   #end: string | undefined;
 
@@ -41,7 +41,7 @@ export class Seal implements Patch {
     this.#end = 'rollback';
   }
 
-  pass(query: unknown): void {
+  check(query: unknown): void {
     this.wasUsed ||= textOf(query) !== '';
     const end = END.exec(textOf(query))?.[1]?.toLowerCase();
     // Libraries roll back after a commit that failed.
@@ -49,16 +49,16 @@ export class Seal implements Patch {
     this.#end = end;
   }
 
-  /** Returns a proxy for a connection, whose statements must pass this seal. */
-  around(connection: object): object {
+  /** Returns a proxy for a connection, whose statements must pass this check. */
+  wrap(connection: object): object {
     return new Proxy(connection, {
       get: (_, key): unknown => {
         const member: unknown = Reflect.get(connection, key);
         if (typeof member !== 'function' || key === 'constructor') return member;
         return (...args: unknown[]): unknown => {
-          if (key === 'query' || key === 'execute') this.pass(args[0]);
+          if (key === 'query' || key === 'execute') this.check(args[0]);
           const result: unknown = Reflect.apply(member, connection, args);
-          return key === 'promise' ? this.around(result as object) : result;
+          return key === 'promise' ? this.wrap(result as object) : result;
         };
       },
     });
