@@ -144,7 +144,8 @@ class Operator {
     // The second release stores only totals, so its outcomes may be unknown.
     const call = { tickMs, ok, index, mayBeAhead, isVague: version === 'second' };
     this.calls.push(call);
-    this.#last.set(tickMs, call);
+    // Totals do not say which tick was repeated, so a known success must remain one.
+    if (!(call.isVague && before?.ok && !before.isVague)) this.#last.set(tickMs, call);
     if (version === 'subject') this.#olderCalls = [];
     else if (this.#olderCalls.push(call) > REMEMBERED) {
       for (const it of this.#olderCalls) it.isVague = true;
