@@ -13,7 +13,7 @@ import { scanJson } from '../src/json-scan.js';
 import { parseRequest } from '../src/v1/http.js';
 import { SCHEMAS } from '../src/v1/schemas.js';
 
-const RUNS = { numRuns: Number(process.env['RAFTD_FUZZED_INPUTS'] ?? sampleSize(500, 2_000)) };
+const RUNS = { numRuns: sampleSize(500, 2_000) };
 const TXN = messageType('TxnRequest');
 const REQUEST_TYPES = [...new Set(METHODS.map(({ request }) => request))];
 

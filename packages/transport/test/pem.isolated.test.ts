@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { CertificateError, loadCertificates, readPems } from '../src/index.js';
 
-const RUNS = Number(process.env['RAFTD_FUZZED_INPUTS'] ?? 500);
+const RUNS = 500;
 const [one, two] = rootCertificates;
 const key = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' });
 const fingerprints = (certificates) => certificates.map(({ fingerprint }) => fingerprint);

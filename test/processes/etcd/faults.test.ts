@@ -7,7 +7,7 @@ import { base64, GrpcClient } from '../../src/etcd/clients.js';
 import { EVENTUALLY, Program } from '../../src/etcd/program.js';
 import { leaderOf, Random } from '../../src/index.js';
 
-const FAULTS = Number(process.env['RAFTD_ETCD_FAULTS'] ?? 4);
+const FAULTS = 4;
 const SIM = join(import.meta.dirname, '../../../sim/dist/cli/main.js');
 const ALL = { key: 'AA==', range_end: 'AA==' };
 
