@@ -107,7 +107,8 @@ export class Server {
         if (takesRequests(connection)) connection.refuse(refused);
       },
       onClose: (isByClient) => {
-        // If this node has closed the connection, the client's process may still be running.
+        // Run the commands that wait for the close only if the client closed the connection.
+        // Otherwise its process may still be working.
         if (isByClient && connection.open)
           for (const requests of connection.atClose) this.#route(connection, requests);
         this.#connections.remove(connection);

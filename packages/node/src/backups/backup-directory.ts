@@ -76,7 +76,7 @@ export async function storeBackup(
   return { file, takenAtMs, sizeBytes };
 }
 
-/** Newest first. The log index decides, because the clock may have been wrong. */
+/** Lists the series' files, newest first by log index, because the clock may have been wrong. */
 async function list({ directory, cluster, node }: BackupSeries): Promise<readonly Listed[]> {
   await mkdir(directory, { recursive: true, mode: 0o700 });
   const files = (await readdir(directory)).flatMap((name) => {

@@ -77,7 +77,10 @@ export class BackupProcess {
     this.#child.stdin.end();
   }
 
-  /** Also fails a write that is waiting, which a process in an uninterruptible call would not. */
+  /**
+   * Kills the process. Also fails a pending write, because a process in an uninterruptible system
+   * call does not exit.
+   */
   kill(): void {
     this.#child.kill('SIGKILL');
     this.#child.stdin?.destroy();

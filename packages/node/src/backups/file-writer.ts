@@ -57,7 +57,8 @@ export async function writeBackupFile<T extends object>(
   fill: (write: Write) => Promise<T>,
 ): Promise<T & { readonly replaced: boolean }> {
   const { file, isTaken } = await destinationOf(name);
-  // In a container, the process id would be that of a killed run, whose file is still there.
+  // Use a random name. In a container, the process id can equal that of a killed run whose file is
+  // still there.
   const unfinished = `${file}.${randomInt(2 ** 32)}.unfinished`;
   const handle = await open(unfinished, 'wx', mode).catch((error: unknown) => {
     throw writeFailure(file, error);

@@ -79,7 +79,7 @@ export class ScheduledBackups {
     const { signal } = this.#stopping;
     while (!signal.aborted) {
       const waitMs = await this.#step().catch((error: unknown) => this.#failed(error as Error));
-      // Processes that a hung file system holds must not pile up.
+      // Wait for the last process, so that processes stuck on a hung file system do not pile up.
       await this.#process?.exited;
       await sleep(waitMs, undefined, { signal }).catch(() => undefined);
     }

@@ -3,7 +3,7 @@ import type { LoadedCertificates } from '@raftd/transport';
 
 const WARN_MS_MAX = 30 * 24 * 3_600_000;
 
-/** Tools that renew certificates usually do so with a third of the lifetime left. */
+/** Warn with this share of the lifetime left. Renewal tools usually act when a third is left. */
 const WARN_SHARE = 1 / 5;
 
 /** Times in Unix ms. */

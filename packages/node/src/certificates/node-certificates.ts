@@ -65,7 +65,10 @@ export class NodeCertificates {
     return this.#lastProblem;
   }
 
-  /** Not an error, because clients may connect through a proxy or expect another name. */
+  /**
+   * Warns if the certificate lacks the advertised host. That is no error, because clients may
+   * connect through a proxy or expect another name.
+   */
   get warnings(): readonly string[] {
     if (namesHost(this.#current, this.#host)) return [];
     return [`the certificate does not name ${this.#host}, which this node advertises to clients`];

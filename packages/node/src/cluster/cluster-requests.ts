@@ -59,8 +59,8 @@ export async function requestOnce<T>(
 
 /**
  * Whether the error is temporary. This includes a refusal to replace a member that still seems to
- * be running (`details.alive`), because that member may have just stopped. During a recovery, an
- * endpoint can change its cluster.
+ * be running (`details.alive`), because that member may have just stopped. It also includes
+ * WRONG_CLUSTER, because an endpoint can change its cluster during a recovery.
  */
 function mayAskLater({ retryable, code, details }: RaftdError): boolean {
   return (

@@ -3,17 +3,20 @@ import type { RaftdSettings } from '../settings/settings.js';
 import type { ConflictKind, PeerStatus } from './recovery-rules.js';
 import { describeConflict } from './stop-messages.js';
 
-/** Longer than the time between two questions to a member. */
+/** How long a conflict stays listed. It is longer than the interval of status requests. */
 const KEPT_MS = 15_000;
 const CONFLICTS_MAX = 16;
 
 type Other = Pick<PeerStatus, 'id' | 'address' | 'cluster'>;
 
-/** The processes whose traffic a node refuses. Each is logged once, and listed while it lasts. */
+/**
+ * Records the processes whose traffic this node refuses. Each conflict is logged once, and listed
+ * while it lasts.
+ */
 export class Conflicts {
   readonly #settings: RaftdSettings;
   readonly #log: Logger;
-  /** By message, when it was last true. */
+  /** By the message that describes a conflict, when that conflict was last reported. */
   readonly #seenMs = new Map<string, number>();
 
   constructor(settings: RaftdSettings, log: Logger) {
@@ -29,8 +32,9 @@ export class Conflicts {
   }
 
   /**
-   * `isPeer` tells a process at a peer's address from one that only calls. `stopping` has the ids
-   * of those of the two nodes that exit.
+   * Records a conflict with `other`, and logs it if it is new. `isPeer` is true if `other` answered
+   * at a peer's address, and false if it only called this node. `stopping` lists which of the two
+   * nodes exit because of the conflict.
    */
   report(
     conflict: ConflictKind,

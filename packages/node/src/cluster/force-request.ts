@@ -71,7 +71,7 @@ async function carryOut(
   try {
     await forceNewCluster(settings, startup, { fenceAbove: parseFenceAbove(request.fenceAbove) });
   } catch (error) {
-    // A file that this user cannot read is no verdict on the request.
+    // A file that this user cannot read says nothing about the request, so fail the start.
     if (!(error instanceof UsageError) || error.code === 'INVALID_VALUE') throw error;
     refuse(error.message);
   }

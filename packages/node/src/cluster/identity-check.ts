@@ -29,7 +29,10 @@ export function checkIdentity(settings: RaftdSettings, loaded: LoadedStore): voi
   throw new NodeFault('WRONG_IDENTITY', message);
 }
 
-/** A smaller part is not enough: separate clusters could then all run with the same `--peers`. */
+/**
+ * Whether `part` is a subset of `all` with more than half of its ids. If a smaller subset were
+ * accepted, separate clusters could all run with the same `--peers`.
+ */
 function isMajorityOf(part: readonly string[], all: readonly string[]): boolean {
   return part.length > all.length / 2 && part.every((id) => all.includes(id));
 }

@@ -11,9 +11,9 @@ export interface Peer {
 }
 
 export interface KnownPeer extends Peer {
-  /** The cluster in which it was last seen as a member. */
+  /** The cluster in which this peer was last seen as a member. */
   readonly memberOf?: string | undefined;
-  /** It was removed from the directory's cluster, or the directory's own node was. */
+  /** Set if this peer, or this node itself, was removed from the cluster. */
   readonly isRemoved?: boolean | undefined;
 }
 
@@ -81,11 +81,11 @@ export function afterJoin(
 
 export interface KnownAddresses {
   readonly peers: readonly KnownPeer[];
-  /** Where the members were before the directory was moved or copied. They are never dialed. */
+  /** The members' addresses before this directory was moved or copied. They are never dialed. */
   readonly left?: readonly Peer[] | undefined;
 }
 
-/** Whether the directory last ran at another address than these of its node. */
+/** Whether the directory remembers node `id` only at addresses that are not in `addresses`. */
 export function hasMoved(
   { peers }: KnownAddresses,
   id: string,
@@ -96,8 +96,8 @@ export function hasMoved(
 }
 
 /**
- * What a directory remembers at a new address. It may be a copy whose original still runs at the
- * old ones, so it keeps only the `listed` peers.
+ * The peers that a directory remembers once it runs at a new address. It may be a copy whose
+ * original cluster still runs at the old addresses, so it keeps only the `listed` peers.
  */
 export function afterMove(
   { peers, left = [] }: KnownAddresses,

@@ -1,12 +1,15 @@
-// Detects a directory that was replaced by an older copy of itself. No IO.
+// Detects a data directory that was replaced by an older copy of itself. No IO.
 //
-// Tokens cannot show that, because the copy issues the same ones again. So each directory records
-// its starts, and the members remember each other's.
+// Fencing tokens cannot reveal this, because the copy issues the same tokens again. So each
+// directory records every start of its node, and the members remember each other's records.
 
 const DIRECTORIES_KEPT = 24;
 const STARTS_KEPT = 32;
 
-/** The starts of one member's data in which it had a leader. Only that member adds to them. */
+/**
+ * Lists the times that one member started on its present data and then had a leader. Only that
+ * member adds to its record.
+ */
 export interface StartRecord {
   readonly cluster: string;
   readonly id: string;
@@ -14,29 +17,29 @@ export interface StartRecord {
   readonly count: number;
   /** A random id for each of the last starts, newest first. */
   readonly recent: readonly string[];
-  /** The member's address at the last one. Release 0.3.0 recorded none. */
+  /** The member's address at its last start. Release 0.3.0 recorded none. */
   readonly address?: string | undefined;
-  /** The time of the last one, in Unix ms. It only decides which records are dropped first. */
+  /** The time of the last start, in Unix ms. It only decides which records are dropped first. */
   readonly atMs: number;
 }
 
 export interface Member {
   /** Undefined for a node without data. */
   readonly cluster?: string | undefined;
-  /** Tells the node's data from its earlier data. A copy of the directory has the same one. */
+  /** Distinguishes the node's data from its earlier data. A copy has the same incarnation. */
   readonly incarnation?: string | undefined;
-  /** Only those of the directory's present cluster count. */
+  /** The known start records. Only those of the directory's present cluster are used. */
   readonly starts?: readonly StartRecord[] | undefined;
 }
 
-/** The record of `witness` that has a start of `node` which `node` itself lacks. */
+/** The record that `witness` keeps of `node`, if it has a start that `node` itself lacks. */
 export function lostStart(node: Member, witness: Member): StartRecord | undefined {
   const isOwn = ({ incarnation }: StartRecord): boolean => incarnation === node.incarnation;
   const [own, seen] = [startsOf(node).find(isOwn), startsWithAddress(witness).find(isOwn)];
   return seen && (own === undefined || !continues(own, seen)) ? seen : undefined;
 }
 
-/** The id of a member of whose directory the two know different copies. */
+/** The id of a member for which the two nodes have start records that contradict each other. */
 export function forkedMember(one: Member, other: Member): string | undefined {
   return startsWithAddress(one).find((own) => {
     const theirs = startsWithAddress(other).find(
@@ -56,12 +59,12 @@ function startsOf({ cluster, starts = [] }: Member): readonly StartRecord[] {
   return starts.filter((one) => one.cluster === cluster);
 }
 
-/** A record without an address may be about a copy that ran elsewhere, so it is no evidence. */
+/** The start records that have an address. The others may be about a copy that ran elsewhere. */
 export function startsWithAddress(member: Member): readonly StartRecord[] {
   return startsOf(member).filter(({ address }) => address !== undefined);
 }
 
-/** The records of `self` and `others`, with the latest one of each directory. */
+/** Merges the start records of `self` with `others`, keeping the latest of each directory. */
 export function withStarts(self: Member, others: readonly StartRecord[]): readonly StartRecord[] {
   const isKept = (one: StartRecord): boolean =>
     one.address !== undefined || one.incarnation === self.incarnation;

@@ -17,7 +17,10 @@ const BODY_BYTES_MAX = 64 * 1024;
 const TIMEOUT_MS = 2_000;
 /** No cluster starts at or above this token. */
 const BASE_LIMIT = 2 ** 53 - 2 ** 40;
-/** A cluster that starts just below `BASE_LIMIT` needs half a trillion grants to get here. */
+/**
+ * The highest token that is accepted in a status. A cluster that starts just below `BASE_LIMIT`
+ * needs half a trillion grants to reach it.
+ */
 const TOKEN_MAX = BASE_LIMIT + 2 ** 39;
 
 const text = z.string().max(300);
@@ -76,20 +79,23 @@ const DOWN = /^(ECONNRE(FUSED|SET)|E(HOST|NET)UNREACH|ENOTFOUND|EAI_AGAIN|ETIMED
 export interface StatusRequest extends CallerInfo {
   /** The random id of the caller's process. Release 0.3.0 has none. */
   readonly run?: string | undefined;
-  /** Whether it only checks a call in the other direction, and so is not checked in turn. */
+  /** Whether this request checks an incoming one. If so, its receiver does not dial back. */
   readonly isCallback: boolean;
 }
 
 export interface StatusResponse extends PeerStatus {
   /** The random id of the process. Release 0.3.0 has none. */
   readonly run?: string | undefined;
-  /** Whether it reaches the caller under the caller's id, or is connected to another process. */
+  /**
+   * The result of dialing the caller's id: `you` if that reached the caller, `another` if the node
+   * is connected to a different process with that id.
+   */
   readonly reach?: 'you' | 'another' | undefined;
 }
 
 /**
- * `older` is a server without the route, `closed` a port on which nothing listens, and `opaque` a
- * server that refused the request.
+ * Why an address gave no status. `older` is a server without the route, `closed` a port on which
+ * nothing listens, `down` an unreachable host, and `opaque` a server that refused the request.
  */
 export type NoStatusReason = 'older' | 'closed' | 'down' | 'opaque';
 
@@ -100,7 +106,7 @@ export async function requestStatus(
   dialer: TlsDialer | undefined,
 ): Promise<StatusResponse | NoStatusReason> {
   const nonce = randomBytes(8).toString('hex');
-  // Release 0.3.0 acts on the status in a request, so this one says nothing.
+  // Release 0.3.0 acts on the status fields of a request, so send them empty.
   const blank = { name: '', listed: [], peers: [], clusters: [], hasLeader: false };
   const body = JSON.stringify({ id: call.id, address: call.address, ...blank, nonce, call });
   try {
@@ -160,7 +166,7 @@ export function statusRoute(
   };
 }
 
-/** Release 0.3.0 sends its whole status, and does not say whom it expects. */
+/** Converts a request of release 0.3.0, which sends its whole status but no `to`. */
 function olderCall(
   { id, address, name, cluster, hasLeader, peers }: Body,
   to: string,
@@ -169,7 +175,10 @@ function olderCall(
   return { id, address, name, cluster, hasLeader, to, isMember, isCallback: false };
 }
 
-/** Without `id`, any node will do. Browsers send an Origin header with every POST. */
+/**
+ * Whether the request may come from node `id`, or from any node if `id` is undefined. Only TLS can
+ * prove that. Browsers are refused by the Origin header that they send with every POST.
+ */
 function isFromNode(
   { headers, socket }: IncomingMessage,
   isMember: (id: string) => boolean,

@@ -37,7 +37,7 @@ export function joinFault(stop: TokenConflict, cluster: string, { id }: LocalNod
   return new NodeFault('WRONG_IDENTITY', message);
 }
 
-/** The error of a node that a restore emptied, while `cluster` still counts on its old data. */
+/** The error of a node that a restore emptied, while `cluster` still knows it with its old data. */
 export function unrestoredError(cluster: string, node: LocalNode, cause: RaftdError): RaftdError {
   const message =
     `${node.dataDirectory} is empty and waits for a restored cluster, but the other nodes run ` +

@@ -4,19 +4,25 @@ import { isSuccessor, type PeerStatus } from './recovery-rules.js';
 import { describeSuccessor } from './stop-messages.js';
 
 const ASK_EVERY_MS = 500;
-/** A recovery that is silent or has no leader for less than this may only be restarting. */
+/**
+ * How long a recovered cluster still delays the start after it was last seen with a leader. Until
+ * then it may only be restarting.
+ */
 const REMEMBERED_MS = 30_000;
 
-/** What one round of questions shows a starting node. */
+/** What a starting node learns from one round of status requests. */
 export interface StatusRound {
   readonly own: PeerStatus;
-  /** Whether its own cluster has a leader. */
+  /** Whether the starting node's cluster has a leader. */
   readonly clusterHasLeader: boolean;
-  /** The answers from its members' addresses. */
+  /** The answers from the addresses of that cluster's members. */
   readonly answers: readonly { readonly address: string; readonly answer: PeerStatus }[];
 }
 
-/** Asks at least once, and again for as long as a recovery serves at a member's address. */
+/**
+ * Delays a start while a recovered cluster that seems to replace this node's cluster serves at a
+ * member's address. Calls `ask` at least once.
+ */
 export async function waitBesideSuccessor(
   ask: () => Promise<StatusRound>,
   { log, onWaiting }: { readonly log: Logger; readonly onWaiting?: (() => void) | undefined },

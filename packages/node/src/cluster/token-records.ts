@@ -52,9 +52,9 @@ export interface BaseInputs {
 }
 
 /**
- * Where the tokens and revisions of a recovered cluster start, or the `--fence-above` it needs.
- * A recorded cluster may have run on without this directory, but not faster than `baseAt` grows.
- * That bound is unknown for a record from the future.
+ * Where the tokens and revisions of a recovered cluster start, or the `--fence-above` it needs. A
+ * recorded cluster may have issued more tokens since it was recorded, but not faster than `baseAt`
+ * grows. That gives no bound for a record that is dated in the future.
  */
 export function chooseBase(inputs: BaseInputs): { base: number } | { needsAbove: number } {
   const { clusters, lastToken, above = 0, nowMs, baseAt } = inputs;
@@ -67,9 +67,10 @@ export function chooseBase(inputs: BaseInputs): { base: number } | { needsAbove:
 }
 
 /**
- * Whether a restore may start below the tokens in the directory of a node that is not restored
- * itself. `assured` is the base that the clock and `--fence-above` give. If the restored node was a
- * fellow member, its own directory has probably raised the base, and the nodes check that at start.
+ * Checks whether a restore may start below the tokens in `clusters`, the records of a node that
+ * will join the restored one. `assured` is the token base that the clock and `--fence-above`
+ * guarantee. The risk is accepted if both nodes were members of one cluster: the restored node's
+ * own records have then probably raised the base, and the nodes check this at start.
  */
 export function lowTokenRisk(
   clusters: readonly TokenRecord[],
@@ -89,7 +90,7 @@ export function lowestBase(clusters: readonly TokenRecord[]): number {
   return Math.max(0, ...clusters.map((one) => highestOf(one) + TOKEN_MARGIN));
 }
 
-/** Leaves room for records that are ahead of these, on other nodes. */
+/** The advised `--fence-above`. It allows for other nodes whose records are ahead of these. */
 export function advisedBase(clusters: readonly TokenRecord[]): number {
   return lowestBase(clusters) + TOKEN_MARGIN;
 }

@@ -34,7 +34,7 @@ const RULES: Readonly<Record<string, Rule>> = {
 
 const NAMES: readonly string[] = [...KEYS.map(camelCase), ...Object.keys(RULES)];
 
-/** A number for one of these is passed on, so that the error says which unit to add. */
+/** The settings that need a unit. A bare number is passed on, so that the error names the unit. */
 const WITH_UNIT: readonly Key[] = [
   'heartbeat',
   'election-timeout',

@@ -12,8 +12,8 @@ const LAST_STEPS = 10;
 const STEP_MS = 10;
 
 /**
- * The application's client has disconnected too, and the node needs several event loop iterations
- * to pass on its releases. On a busy host, one long timer could fire before those.
+ * Exits after `steps` short timers. The node needs several event loop iterations to pass on the
+ * releases of the application's client. On a busy host, one long timer could fire before those.
  */
 function exitAfter(steps: number): void {
   if (steps === 0) process.exit(0);

@@ -65,7 +65,10 @@ function fatal(error: unknown): never {
   return exit(1);
 }
 
-/** The channel has room for these few short messages, so each is written before this returns. */
+/**
+ * Sends a message to the application. The few messages fit the channel's buffer, so each is written
+ * before this returns.
+ */
 function report(message: Report): void {
   // Sending fails only if the application has exited.
   process.send?.(message, undefined, {}, () => undefined);

@@ -26,8 +26,8 @@ function expandHome(path: string): string {
 }
 
 /**
- * The path of a directory that raftd would create. Refuses a name that cannot be meant, unless a
- * directory with that name exists: it may hold data.
+ * The path of a directory that raftd would create. Refuses a name that is clearly a mistake, unless
+ * a directory with that name exists: it may hold data.
  */
 export function directorySetting(setting: SourcedValue | undefined): string | undefined {
   if (setting === undefined) return undefined;

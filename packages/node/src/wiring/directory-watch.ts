@@ -7,14 +7,17 @@ const CHECK_EVERY_MS = 1_000;
 /** A directory may be missing for a moment, as while a mount is moved. */
 const FAILURES_MAX = 3;
 
-/** They stay in place while a store is open. The first two are also open, so keep their numbers. */
+/**
+ * Files that stay open while the store is, so their inode numbers must not change. `OTHER_FILES`
+ * only have to exist.
+ */
 const OPEN_FILES = ['mark', 'log/LOCK'];
 const OTHER_FILES = ['log/CURRENT', 'snapshots'];
 
-/** Without that file nothing is lost yet, but a second process could open the data. */
+/** Advice for a missing lock file: no data is lost yet, but a second process could open it. */
 const LOCK_ADVICE = 'If only the lock file was deleted, start the node again. ';
 
-/** Other errors, such as those of a network file system that is away, may be temporary. */
+/** The error codes for a file that is gone. Others, as from a network mount, may be temporary. */
 const GONE = new Set(['ENOENT', 'ENOTDIR']);
 
 /**

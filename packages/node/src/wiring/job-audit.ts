@@ -15,7 +15,7 @@ export function auditedJobRequest(
 ): Audited | undefined {
   const [first] = events;
   if (first?.type !== 'put' && first?.type !== 'delete') return undefined;
-  // The leader shortens and deletes requests with its token.
+  // Ignore guarded writes, with which the job's leader shortens and deletes requests.
   if (command.type === 'txn' && command.guards.length > 0) return undefined;
   for (const event of events) {
     if (event.type !== 'put' || !isRequestKey(event.record.key)) continue;

@@ -13,7 +13,7 @@ import type { PeerNetwork } from '@raftd/transport';
 import { includesPeer } from '../cluster/known-peers.js';
 import type { PeerWatch } from '../cluster/peer-watch.js';
 
-/** Connecting to it fails at once. */
+/** A placeholder address. Connecting to it fails at once. */
 const NO_ADDRESS = 'an unknown address';
 
 /** The server's way to its peers. `onPeers` is called after the peers have changed. */

@@ -3,10 +3,10 @@ import { QueueMap } from '@raftd/queues';
 import type { Clock } from '../ports.js';
 import { RateLimit } from './rate-limit.js';
 
-/** Hashing shares Node's thread pool with Raft log writes. */
+/** How many hashes run at a time. Hashing shares the thread pool with Raft log writes. */
 const RUNNING_MAX = 2;
 const QUEUED_MAX = 128;
-/** One address cannot fill the queue. */
+/** Keeps one address from filling the queue. */
 const QUEUED_PER_ADDRESS_MAX = 64;
 const USER_CHARS_MAX = 64;
 
@@ -97,8 +97,9 @@ export class Passwords {
   }
 
   /**
-   * The first login with a password does not count towards the limits. Later ones that miss the
-   * cache do, because one password has many spellings, which would allow unlimited hashing.
+   * Caches a successful check. The first login with a password does not count towards the rate
+   * limits. Later ones that miss the cache do, because different strings can match one password,
+   * which would allow unlimited hashing.
    */
   #accept(attempt: PasswordAttempt, fingerprint: string, key: string): void {
     if (this.#verified.get(attempt.user)?.key !== key) {

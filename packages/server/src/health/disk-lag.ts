@@ -2,8 +2,8 @@ import { lastIndex, type RaftState } from '@raftd/raft';
 import { RunningClock } from './running-clock.js';
 
 /**
- * How many times as long as its followers a leader must take to store an entry. Between equal
- * disks the factor is up to two, because an entry may first wait for the write in flight.
+ * A leader's disk lags if it takes this many times as long as the followers to store an entry.
+ * Equal disks can differ by a factor of two, because an entry may wait for the write in flight.
  */
 const SLOWER_BY = 3;
 
@@ -20,16 +20,17 @@ interface Batch {
 
 /**
  * Measures how far a leader's disk is behind its followers. A leader applies only what it has
- * stored, so that time delays every renewal. The followers store the same entries, so comparing
- * with them allows for large writes, and for disks that are all slow.
+ * stored, so this lag delays every renewal. Comparing with the followers, which store the same
+ * entries, avoids false alarms from large writes or from disks that are all slow.
  */
 export class DiskLag {
   #batches: Batch[] = [];
   readonly #clock = new RunningClock();
 
   /**
-   * Returns the time since the followers committed what the disk lacks, if it is much slower. The
-   * followers' time may include an outage, so it excuses a lag of at most `excusedMaxMs`.
+   * Returns how long ago the followers committed the oldest entry that this leader has not stored,
+   * if its disk is much slower than theirs. The followers' time may include an outage, so it
+   * justifies a lag of at most `excusedMaxMs`.
    */
   observe(state: Readonly<RaftState>, nowMs: number, excusedMaxMs: number): number {
     const { role, log, commitIndex, persistence, options } = state;

@@ -7,28 +7,38 @@ import type { NodeHealth } from './node-health.js';
 import { REACHABLE_MS } from './peer-reports.js';
 
 /**
- * A stalled leader has the longest log, so it lets the others campaign for this many election
- * timeouts and writes.
+ * After a stalled leader steps down, it does not campaign for this many election timeouts plus
+ * write times. It has the longest log, and would otherwise win again.
  */
 const ABSTAIN_ELECTIONS = 4;
 
-/** Only a follower that has every entry can take over at once, so a leader waits longer for one. */
+/**
+ * The factor by which a lagging leader delays stepping down while entries are uncommitted. Only a
+ * follower that has every entry can take over at once.
+ */
 const CATCH_UP_PATIENCE = 1.25;
 
-/** A leader that is short of space first waits for new reports, because nodes may share a disk. */
+/**
+ * How long a leader that is short of space waits before a transfer. Nodes may share a disk, so it
+ * needs new reports of their free space.
+ */
 const SHORT_WAIT_MS = REACHABLE_MS / 2;
 
 /**
- * A transfer takes four writes on its target: the one in flight, the last entries, and two for the
- * vote. If the leader gave up before that and appended again, the target would depose it and lose.
- * So it waits twice as long, up to a limit, because a target that hangs holds up all writes.
+ * The timeout of a transfer, in write times of its target. A transfer takes four writes: the one in
+ * flight, the last entries, and two for the vote. If the leader gave up sooner and appended again,
+ * the target would depose it and then lose the election. So the timeout is twice that. It is
+ * capped, because a target that hangs holds up all writes.
  */
 const TRANSFER_WRITES = 8;
 const TRANSFER_WRITES_MAX_MS = 15_000;
 
-/** A transfer delays writes, so the next waits four times its timeout, and doubles that wait. */
+/**
+ * The wait before the next transfer, as a multiple of the last one's timeout. It doubles with each
+ * attempt, because a transfer delays writes.
+ */
 const RETRY_FACTOR = 4;
-/** The wait stays short enough to find a repaired voter before the disk has filled. */
+/** The longest wait between transfers, so that a repaired voter is found before the disk fills. */
 const RETRY_MAX_MS = 300_000;
 
 const REASONS: Readonly<Record<TransferReason, string>> = {
@@ -57,7 +67,10 @@ export class HandOver {
     this.#log = log;
   }
 
-  /** Steps down if the others commit long before this node stores, or if nothing commits. */
+  /**
+   * Steps down if the followers commit long before this node stores, or if nothing commits and
+   * another voter could lead.
+   */
   stepDownIfStalled(nowMs: number): void {
     const health = this.#health;
     const { state } = this.#replica;
@@ -78,7 +91,10 @@ export class HandOver {
     this.#replica.stepDown(waitMs, this.#rankedVoters()[0]);
   }
 
-  /** A node that cannot store a vote would let two candidates start, and decide for neither. */
+  /**
+   * Drops pre-vote requests while this node's disk write is overdue. Its pre-votes could start two
+   * candidates, and it could then store a vote for neither.
+   */
   filterPreVotes(messages: readonly Message[]): readonly Message[] {
     if (!this.#health.isWriteOverdue) return messages;
     return messages.filter(({ type }) => type !== 'pre-vote-request');
@@ -121,7 +137,7 @@ export class HandOver {
     const to = wanted ?? voters[0];
     if (to === undefined) return { refusal: 'there is no other voter' };
     if (!voters.includes(to)) return { refusal: `${to} is not a voter or is already the leader` };
-    // A leader that is leaving needs a successor, even a sick one.
+    // Only an operator's request is refused. A leader that is leaving needs any successor.
     const fault = reason === 'request' ? this.#faultOf(to) : undefined;
     if (fault !== undefined) return { refusal: `${to} ${fault}` };
     const writesMs = health.answers(to) ? TRANSFER_WRITES * health.progress.writeMs(to) : 0;
@@ -145,7 +161,7 @@ export class HandOver {
     return health.hasLessRoom(id) ? 'is short of disk space' : undefined;
   }
 
-  /** Each attempt tries another target. */
+  /** Starts a transfer unless it is too soon after the last. Each attempt tries the next target. */
   #attempt(reason: TransferReason, targets: readonly NodeId[], nowMs: number): void {
     const to = targets[this.#attempts % targets.length];
     if (to === undefined || nowMs < this.#retryAtMs) return;

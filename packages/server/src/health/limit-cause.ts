@@ -1,7 +1,9 @@
 import type { ErrorBody } from '@raftd/protocol';
 import type { Problem } from './problems.js';
 
-/** The limits of one user, connection, lease or election are named like `watchesPerConnection`. */
+/**
+ * Matches the names of limits for one user, connection, lease or election: `watchesPerConnection`.
+ */
 const OF_ONE = /Per[A-Z]/;
 
 /** The problem that an error shows, if it is about a limit that all callers share. */
@@ -9,7 +11,7 @@ export function limitCause({ code, details }: ErrorBody): Problem['cause'] | und
   const limit = details['field'] ?? details['what'];
   if (typeof limit === 'string' && OF_ONE.test(limit)) return undefined;
   if (code === 'OVERLOADED') return 'overloaded';
-  // With an `id`, it is about disk space, which is measured.
+  // An error with an `id` is about a node's disk space, which is monitored separately.
   if (code === 'QUOTA_EXCEEDED') return 'id' in details ? undefined : 'quota_full';
   const isCount =
     code === 'CAPACITY_REACHED' || code === 'TOO_MANY_WATCHES' || code === 'TOO_MANY_CONNECTIONS';

@@ -14,40 +14,49 @@ import { WriteTime } from './write-time.js';
 /** Free space beyond a snapshot and a full log. It leaves time to act before the disk fills. */
 const SPARE_BYTES = 256 * 1024 * 1024;
 
-/** Work has stalled after the longest election timer, plus the time that a redial may take. */
+/**
+ * The *stall time* is how long work may wait before it counts as stalled. It is at least this many
+ * election timeouts, the longest election timer, plus `REDIAL_MS`.
+ */
 const STALL_ELECTIONS = 2;
 const REDIAL_MS = 1_000;
 
-/** A write is slow after this share of the stall time. The leader must hear of it well in time. */
+/**
+ * A write counts as slow after this share of the stall time, so that the leader learns of it early.
+ */
 const SLOW_SHARE = 1 / 4;
 
 /** A wait of this many stall times is no longer explained by an election or by one slow write. */
 const LONG_STALLS = 3;
 
-/** An entry may wait for the write in flight and then for its own. */
+/** How many writes storing an entry can take: the one in flight, and then its own. */
 const WRITES_PER_ENTRY = 2;
 
-/** On slow disks, a stall takes this many usual writes. Storing a vote takes as long as two. */
+/** On slow disks, the stall time is this many usual writes. Storing a vote takes as long as two. */
 const STALL_WRITES = 3;
 
 /**
- * A node whose entries reached no quorum counts as unhealthy for this long, so that the next leader
- * does not give way to it at once. Two such turns outlast the 10 s for which a client repeats a
- * value. The time doubles until a term lasts, but only twice, because it also delays the recovery.
+ * A leader that stepped down because its entries reached no quorum counts as unhealthy for this
+ * long, so that the next leader does not hand leadership back at once. Two such periods outlast the
+ * 10 s for which a client retries a write. The time doubles with each such step-down until a term
+ * lasts, but only twice, because it also delays the recovery.
  */
 const SUSPECT_MS = 5_500;
 const SUSPECT_MAX_MS = 4 * SUSPECT_MS;
 
-/** A transfer takes four writes and a failover seven, so the target may be this much slower. */
+/**
+ * How much slower than the quorum the target of a transfer may write. A transfer takes four writes,
+ * and a failover seven.
+ */
 const TARGET_SLOWER_BY = 1.5;
 
-/** A state that falls below this share of its size has shrunk. Sessions vary it a little. */
+/** The state has shrunk if it falls below this share of its size. Sessions vary it a little. */
 const SHRUNK_SHARE = 0.99;
 
 /** A node ticks at least four times a second, so a longer gap is a pause of the process. */
 const TICK_MAX_MS = 300;
 
-/** What a node knows about the work that it and its peers cannot do. */
+/** A node's view of the problems that keep it and its peers from working. */
 export interface Health {
   readonly problems: readonly Problem[];
   /** The members that a quorum cannot rely on, even if they answer heartbeats. */
@@ -80,7 +89,7 @@ export class NodeHealth {
   /** While this node's disk is stalled, the last committed entry that it had stored by then. */
   #commitAtStall: number | undefined;
   readonly #clock = new RunningClock();
-  /** When each condition that now holds was first seen. A pending write is its own key. */
+  /** When each current condition was first seen. The key of a pending write is the write itself. */
   #conditionsSinceMs = new Map<unknown, number>();
   #previousConditionsSinceMs = new Map<unknown, number>();
   readonly #downAtMs = new Map<NodeId, number>();
@@ -145,12 +154,12 @@ export class NodeHealth {
     return role === 'leader' && at?.term === term && at.commitIndex === commitIndex;
   }
 
-  /** Set while the reachable voters with room are no quorum. */
+  /** The error for writes while the reachable voters with free space do not form a quorum. */
   get spaceRefusal(): ErrorBody | undefined {
     return this.#spaceRefusal;
   }
 
-  /** Set once this leader has been blocked for so long that callers should learn why. */
+  /** The error for writes once this leader has been unable to commit for a long time. */
   get progressRefusal(): ErrorBody | undefined {
     return this.isBlocked ? this.#progressRefusal : undefined;
   }
@@ -169,7 +178,8 @@ export class NodeHealth {
     const timeOf = (one: NodeId): number => this.progress.longestMs(one);
     const { electionTimeoutMs } = this.#replica.state.options;
     const limitMs = electionTimeoutMs + TARGET_SLOWER_BY * this.#quorumTimeOf(timeOf);
-    // The times alone may be outdated, or come from an outage or a long link.
+    // Also require the voter's own report, because the measured times may be outdated, or due to an
+    // outage or a long link.
     return timeOf(id) > limitMs && this.reports.isHealthy(id) === false;
   }
 
@@ -182,7 +192,7 @@ export class NodeHealth {
     return this.isShortOfSpace(id) && !this.isShortOfSpace(this.#self);
   }
 
-  /** The healthy voters that hear a healthy quorum without this node. */
+  /** The healthy voters that are in contact with a healthy quorum which excludes this node. */
   successors(): readonly NodeId[] {
     const { membership } = this.#replica;
     const { reports } = this;
@@ -200,7 +210,10 @@ export class NodeHealth {
     return this.#silentMs(id) <= options.electionTimeoutMs && this.#silentMs(id) < sinceDownMs;
   }
 
-  /** Why this node cannot finish writes, if the others can. Otherwise it is needed for reads. */
+  /**
+   * Why this node cannot finish writes. Undefined if the other nodes cannot either, because this
+   * node is then still needed for reads.
+   */
   notReady(): string | undefined {
     const isDiskStalled = this.#commitAtStall !== undefined;
     if (!(isDiskStalled || this.isBlocked) || !this.#othersWork()) return undefined;
@@ -226,7 +239,10 @@ export class NodeHealth {
     );
   }
 
-  /** Slow disks never report that they are healthy, but their commits show that they work. */
+  /**
+   * Whether the other voters can commit without this node. Nodes with slow disks never report that
+   * they are healthy, so their commits count as evidence too.
+   */
   #othersWork(): boolean {
     const { commitIndex, membership } = this.#replica;
     const hasMissedCommit = commitIndex > (this.#commitAtStall ?? commitIndex);
@@ -405,7 +421,7 @@ export class NodeHealth {
     return { cause, member: this.#self, message: `${this.#self} ${state}` };
   }
 
-  /** Records that a condition holds, and returns for how long it has held on every tick. */
+  /** Records that a condition holds, and returns for how long it has held without interruption. */
   #lastedMs(condition: unknown): number {
     const sinceMs = this.#previousConditionsSinceMs.get(condition) ?? this.#nowMs;
     this.#conditionsSinceMs.set(condition, sinceMs);

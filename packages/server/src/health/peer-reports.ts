@@ -2,13 +2,13 @@ import type { PeerReport, StateCheck } from '@raftd/protocol';
 import type { Membership, NodeId } from '@raftd/raft';
 import type { Ports } from '../ports.js';
 
-/** This is shorter than the stall time, so that a leader learns why a member has stalled. */
+/** The interval of reports. It is below the stall time, so a leader learns why a member stalls. */
 const REPORT_EVERY_MS = 1_000;
 
 /** A peer that has been silent for this long is unreachable. One lost report is not enough. */
 export const REACHABLE_MS: number = 3 * REPORT_EVERY_MS;
 
-/** The interval while a leader waits for reports: of a large frame's progress, or of a learner. */
+/** The shorter interval for a learner, and for a node that is receiving a large frame. */
 const AWAITED_EVERY_MS = 250;
 
 /** Unknown free disk space counts as unlimited, so that it does not block writes. */
@@ -27,7 +27,7 @@ export class PeerReports {
   /** Each member's last report. It is kept, because it may explain why the member has exited. */
   readonly #lastReports = new Map<NodeId, { readonly report: PeerReport; readonly atMs: number }>();
   readonly #receivingFrom = new Set<NodeId>();
-  /** The most that has arrived of a frame from each peer, since the log last changed. */
+  /** The most bytes received of an unfinished frame from each peer, since the log last changed. */
   readonly #receivedFrameBytes = new Map<
     NodeId,
     { readonly logEnd: string; readonly bytes: number }
@@ -74,7 +74,7 @@ export class PeerReports {
 
   /** Reports once a second, and sooner if the leader could otherwise take a delay for a stall. */
   observe(nowMs: number, { configuration, voters }: Membership, own: OwnHealth): void {
-    // A member that has rejoined has another disk.
+    // Forget the report of a member that was removed, or has rejoined with a new disk.
     const disks = new Map(configuration.members.map(({ id, incarnation }) => [id, incarnation]));
     for (const id of this.#lastReports.keys())
       if (!disks.has(id) || disks.get(id) !== this.#disks.get(id)) this.#lastReports.delete(id);
@@ -109,7 +109,7 @@ export class PeerReports {
     this.#send();
   }
 
-  /** `bytes` of a frame have arrived. Those that are sent again after a redial are no progress. */
+  /** Records that `bytes` of a frame have arrived. Bytes resent after a redial are no progress. */
   onReceiving(from: NodeId, bytes: number, logEnd: string): void {
     const receivedFrameBytes = this.#receivedFrameBytes.get(from);
     if (receivedFrameBytes?.logEnd === logEnd && bytes <= receivedFrameBytes.bytes) return;
@@ -131,7 +131,7 @@ export class PeerReports {
   }
 
   #send(): void {
-    // A leader promotes a learner by its report, so that must have the measured space.
+    // Send nothing until the free space is measured, because a leader promotes a learner by it.
     if (this.#stopped || this.#freeBytes === undefined) return;
     const healthy = [...this.#lastReports.keys()].filter((id) => this.isHealthy(id));
     if (this.#own.isHealthy) healthy.push(this.#self);

@@ -3,7 +3,10 @@ import type { WriteTime } from './write-time.js';
 
 interface Track {
   match: number;
-  /** The lowest index that was probed. The search for a peer's last matching entry is progress. */
+  /**
+   * The lowest index that was probed. Searching for a peer's last matching entry counts as
+   * progress.
+   */
   probed: number;
   /** When the member last had every entry, or came closer to that. */
   movedAtMs: number;

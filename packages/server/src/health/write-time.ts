@@ -8,7 +8,7 @@ export class WriteTime {
   lastMs: number;
   readonly #riseMaxMs: number;
 
-  /** `expectedMs` stands for the write before the first. */
+  /** `expectedMs` is the initial value of `lastMs`, the duration of the previous write. */
   constructor(riseMaxMs: number, expectedMs: number = 0) {
     this.#riseMaxMs = riseMaxMs;
     this.lastMs = expectedMs;

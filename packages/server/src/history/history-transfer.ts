@@ -36,7 +36,7 @@ export function serveHistory(
       stream.fail(errorBody('SNAPSHOT_GONE', `revision ${revision} is not in the history`));
       return;
     }
-    // The copy keeps new changes out of a span that is still open.
+    // Copy the changes, because the newest span still grows while it is encoded.
     stored.run(encodeHistoryInSteps([...span.changes]), (bytes) => sendAll(span.after, bytes));
   };
   const sendAll = (after: number, bytes: Uint8Array): void => {

@@ -4,7 +4,7 @@ import { keptBytes } from '../requests/sizes.js';
 import { EventWindow } from '../watches/event-window.js';
 import type { Span, StoredHistory } from './stored-history.js';
 
-/** The part of a stored history that is also kept in memory. */
+/** How many of the latest events are kept in memory if the history is stored on disk. */
 const RECENT_EVENTS = 5_000;
 const RECENT_BYTES = 8 * 1024 * 1024;
 
@@ -26,7 +26,7 @@ export class History implements ChangeHistory {
   #cached: CachedSpan[] = [];
   #isReading = false;
 
-  /** `onRead` asks for a later turn, in which `from` may return changes that it could not. */
+  /** `onRead` is called when a read from disk has ended, so that `from` can be tried again. */
   constructor(limits: ServerLimits, stored?: StoredHistory, onRead: () => void = () => undefined) {
     const { windowEventsMax, windowBytesMax } = limits;
     this.eventsMax = stored?.eventsMax ?? windowEventsMax;
@@ -67,10 +67,10 @@ export class History implements ChangeHistory {
   }
 
   /**
-   * Returns the next changes from `revision` on, which must be applied and at least
-   * `lowestRevision`. They may end before or after the applied revision. Returns undefined if they
-   * must be read from disk first. They are then kept for as long as `isAwaited` returns true, or
-   * many readers could each evict another's block before its turn, and none would ever advance.
+   * Returns the changes from `revision` on. That revision must be applied and at least
+   * `lowestRevision`. The result may end before or after the applied revision. Returns undefined if
+   * a block must be read from disk first. That block is then cached for as long as `isAwaited`
+   * returns true. Otherwise many readers could evict each other's blocks, and none would advance.
    */
   from(revision: number, isAwaited: () => boolean = () => false): Iterable<Changes> | undefined {
     const recent = this.#window.changesAfter(revision - 1);

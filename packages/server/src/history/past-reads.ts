@@ -20,7 +20,9 @@ type Range = Pick<Extract<EtcdOperation, { type: 'range' }>, 'start' | 'end' | '
 /** What a range needs in order to be rolled back to its revision. */
 interface Undo {
   readonly range: Range;
-  /** For each key that has changed since, an event with the record that it had then. */
+  /**
+   * For each key that has changed since that revision, an event with its record at that revision.
+   */
   readonly events: Map<string, ChangeEvent>;
 }
 
@@ -118,14 +120,15 @@ export class PastReads {
     const last = this.#last;
     const isCovered = (range: Range): boolean =>
       last?.undos.some((undo) => covers(undo.range, range)) === true;
-    // A scan answers by revision alone, so it must also cover ranges that have left the history.
-    // A narrower read may fit the limit although the last scan has outgrown it.
+    // Reuse the last scan only if it covers every range, even those that have left the history,
+    // because it is looked up by revision alone. Do not reuse one that is over the size limit,
+    // because a narrower scan may fit.
     if (last !== undefined && last.bytes <= this.bytesMax && asked.every(isCovered)) return last;
     const undos = ranges.map((range) => ({ range, events: new Map<string, ChangeEvent>() }));
     return { undos, through: Math.min(...ranges.map(({ revision }) => revision)), bytes: 0 };
   }
 
-  /** Scans until the rest is in memory, then answers. */
+  /** Scans the history on disk until the remaining revisions are in memory, then answers. */
   #advance(read: PastRead, scan: Scan): void {
     if (!read.isWanted() || scan.bytes > this.bytesMax)
       return read.answer(undefined, this.#serveNext);

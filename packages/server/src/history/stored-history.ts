@@ -10,7 +10,9 @@ import { previousBytes } from '../requests/sizes.js';
 import { type BlockContent, BlockFiles } from './block-files.js';
 import type { HistoryBlock, HistoryStore } from './history-ports.js';
 
-/** A block is complete at either size, or at `1 / BLOCKS_MIN` of the history's bound. */
+/**
+ * A block is complete at this many events, at `BLOCK_BYTES`, or at `1 / BLOCKS_MIN` of the limit.
+ */
 const BLOCK_EVENTS = 2_000;
 const BLOCK_BYTES = 1024 * 1024;
 const BLOCKS_MIN = 8;
@@ -62,7 +64,7 @@ export class StoredHistory {
     return this.#blocks[0]?.after ?? this.#through;
   }
 
-  /** Whether older changes exist that the bound may have room for. */
+  /** Whether the history lacks older changes and is still below its size limits. */
   get isShort(): boolean {
     return this.after > 0 && this.#events < this.eventsMax && this.#bytes < this.#bytesMax;
   }
@@ -93,7 +95,7 @@ export class StoredHistory {
     this.onShortened();
   }
 
-  /** `kept` is the `keptBytes` of the events. */
+  /** Appends a revision's changes. `kept` is their size according to `keptBytes`. */
   push(changes: Changes, kept: number): void {
     if (this.#found !== undefined) this.restartAfter(0);
     if (changes.revision <= this.#through) return;

@@ -120,8 +120,9 @@ export class MemberRequests {
   }
 
   /**
-   * The cluster's level rises only once every member has connected. A founder that was lost before
-   * that never will, and it takes a change to replace it. So only the others' levels count.
+   * Whether the members support membership changes. The cluster's feature level rises only once
+   * every member has connected. An initial member that was lost before then never will, and
+   * replacing it needs a membership change. So members that have not connected are ignored.
    */
   #isSupported(): boolean {
     const { featureLevel, announcedLevel, replica } = this.#parts;

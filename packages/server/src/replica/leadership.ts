@@ -136,7 +136,7 @@ export class Leadership {
     if (this.#phase.type !== 'serving') return;
     this.#proposeDue(replica, nowMs);
     if (this.#serving || !this.#machine.initialized) return;
-    // The first commands of a new cluster may need the feature level that is about to be set.
+    // A new cluster waits for its feature level to be set, which its first commands may need.
     if (this.#isFirst && this.#dueIndex > this.#appliedIndex) return;
     this.#serving = true;
     listener.onServing();

@@ -23,7 +23,7 @@ export type TransferStart = { readonly timeoutMs: number } | { readonly refusal:
 
 export type StartTransfer = (reason: TransferReason, to?: NodeId) => TransferStart;
 
-/** The wait for a result, in timeouts of the transfer. It allows for an election if that fails. */
+/** The wait for a result, as a multiple of the transfer's timeout. It allows for an election. */
 const RESULT_TIMEOUTS = 3;
 
 /** A shutdown waits less, because process managers often kill a process after ten seconds. */
@@ -81,7 +81,7 @@ export class Transfers {
   handOver(reason: 'shutdown' | 'removal', done: (successor: Successor) => void): void {
     const started = this.#start(reason);
     if (!this.#replica.isTransferring) return done(undefined);
-    // If none has started, an earlier transfer is in progress.
+    // A refusal here means that an earlier transfer is in progress.
     const waitMs =
       'refusal' in started ? SHUTDOWN_WAIT_MAX_MS : RESULT_TIMEOUTS * started.timeoutMs;
     this.#await(reason === 'shutdown' ? Math.min(waitMs, SHUTDOWN_WAIT_MAX_MS) : waitMs, done);

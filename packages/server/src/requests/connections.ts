@@ -209,7 +209,7 @@ export class Connection implements WatchOwner {
   close(error: ErrorBody): void {
     if (!this.#open) return;
     this.#open = false;
-    // A client works without its second connection.
+    // Do not report the refusal of a renewal connection, because the client works without it.
     if (!this.isForRenewals) this.#listener.onRefusal(error);
     this.#client.close(error);
   }

@@ -32,14 +32,19 @@ export function isRenewal({ logged }: CommandRequest): boolean {
   return logged.command.type === 'lease-renew';
 }
 
-/** Each renewal attempt is a command of its own, so it has no key. */
+/**
+ * The key by which a retry finds its command. Renewals have none, because each attempt is logged.
+ */
 function keyOf(request: CommandRequest, user: string | undefined): string | undefined {
   const { stamp } = request.logged;
   if (stamp === undefined || isRenewal(request)) return undefined;
   return JSON.stringify([user, stamp.session, stamp.sequence]);
 }
 
-/** A client's connections share a line, because it sends its writes again after a reconnect. */
+/**
+ * The key of the client's `Line`. All connections of a client share it, because the client sends
+ * its writes again after a reconnect.
+ */
 function clientOf({ connection, request, user }: HeldCommand): unknown {
   if (isRenewal(request)) return undefined;
   const [one = '', other] = [request.logged.stamp?.session, request.place?.otherSession];
@@ -50,7 +55,7 @@ function clientOf({ connection, request, user }: HeldCommand): unknown {
 /**
  * The commands that a leader has not proposed yet. Renewals go first. The others stay in order per
  * client, and clients get equal bytes (deficit round-robin). Among the clients with credit, those
- * whose next command frees something go first.
+ * whose next command is urgent, such as a release, go first.
  */
 export class HeldCommands {
   readonly #lines = new Map<unknown, Line>();
@@ -73,7 +78,7 @@ export class HeldCommands {
     this.#roundBytes = Math.max(256, ROUND_SHARE * bytesMax);
   }
 
-  /** Attaches a retry to its command. Returns false if that is not queued. */
+  /** Attaches a retry to its command. Returns false if the command is not queued. */
   join({ connection, request, user }: HeldCommand): boolean {
     const original = this.#byKey.get(keyOf(request, user));
     if (original === undefined) return false;
@@ -92,7 +97,7 @@ export class HeldCommands {
     this.#count(line, held, 1);
   }
 
-  /** Removes the next command, and returns its attempts. Without `hasRoom`, only a renewal. */
+  /** Removes the next command and returns its attempts. Without `hasRoom`, takes only renewals. */
   take(hasRoom: boolean): readonly HeldCommand[] {
     const line = this.#lines.get(undefined) ?? (hasRoom ? this.#nextClient() : undefined);
     const held = line?.commands.shift();
@@ -104,9 +109,10 @@ export class HeldCommands {
   }
 
   /**
-   * Makes room for `held` by removing the last command of a client that has queued more than its
-   * own would. If `user` is given, only that user's commands qualify. That client keeps its credit
-   * and its place, or repeated refusals would hold back its first command forever.
+   * Makes room for `held`, and returns the attempts of the removed command. That is the last
+   * command of a client with more queued bytes than one round allows, and than the client of `held`
+   * would have. If `user` is given, only that user's commands qualify. The displaced client keeps
+   * its credit and its position, or repeated refusals would hold back its first command forever.
    */
   displace(held: HeldCommand, user: string | undefined): readonly HeldCommand[] {
     const bytes = (this.#lines.get(clientOf(held))?.bytes ?? 0) + entryBytes(held.request.payload);
@@ -125,7 +131,8 @@ export class HeldCommands {
     for (;;) {
       const line = this.#freeing.first ?? this.#ready.first;
       const waiting = this.#withoutCredit.first;
-      // New clients arrive with credit, so a stream of them must not use every round.
+      // New clients arrive with credit. Give credit to a waiting client after each round's bytes,
+      // so that a stream of new clients cannot starve it.
       if (waiting === undefined || (line && this.#bytesSinceCredit < this.#roundBytes)) return line;
       this.#bytesSinceCredit = 0;
       waiting.credit += this.#roundBytes;
@@ -133,7 +140,7 @@ export class HeldCommands {
     }
   }
 
-  /** Moves the line to the end of the queue for its first command. */
+  /** Moves the line to the end of the queue that fits its first command and its credit. */
   #requeue(line: Line): void {
     for (const queue of [this.#freeing, this.#ready, this.#withoutCredit]) queue.delete(line);
     const [next] = line.commands;

@@ -9,8 +9,8 @@ import {
 import type { Ports } from '../ports.js';
 
 /**
- * Only applying renewals is measured. Receiving, replicating and answering them takes several times
- * as much, and after a failover all of them are repeated at once.
+ * The share of time that applying renewals may take. It is low, because receiving, replicating and
+ * answering them takes several times as long, and after a failover all are repeated at once.
  */
 const LIMIT: RenewalLimit = { shareMax: 0.07 };
 

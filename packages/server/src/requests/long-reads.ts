@@ -30,7 +30,7 @@ interface Replies {
   wait(pending: PendingQuery): void;
 }
 
-/** A read in progress keeps its records and an old version of the keys in memory. */
+/** The most long reads at a time. Each keeps its records and old key versions in memory. */
 const AT_ONCE = 4;
 
 /** Answers the queries that take several loop iterations, or need history from disk. */

@@ -21,7 +21,7 @@ const OVERTAKEN: ErrorBody = errorBody(
 
 const CLOSED: ErrorBody = errorBody('SESSION_EXPIRED', 'the client has closed its sessions');
 
-/** The highest sequence number of a client in the log, and the last of its unapplied entries. */
+/** A client's highest sequence number in the log, and the index of its last unapplied entry. */
 interface LoggedWrites {
   sequence: number;
   index: number;
@@ -52,7 +52,8 @@ export class WriteOrder {
     const last = this.#progress(stamp, place).sequence;
     if (stamp.sequence > last) return place.after <= last ? undefined : OUT_OF_ORDER;
     if (this.hasRun(stamp) || readsOnly(command)) return undefined;
-    // Until the later write is applied, this one may be ahead of it in the log.
+    // A later write is in the log. Until that one is applied, an earlier attempt of this write may
+    // still be ahead of it, so the refusal is not final.
     return stamp.sequence > this.#lastApplied(stamp, place) ? OUT_OF_ORDER : OVERTAKEN;
   }
 
@@ -76,7 +77,10 @@ export class WriteOrder {
     return known ?? { sequence: this.#lastApplied(stamp, place), index: 0 };
   }
 
-  /** A session keeps a reply for each applied command, until the client's mark has passed it. */
+  /**
+   * The client's highest applied sequence number. A session keeps the reply of each applied command
+   * until `mark`, the client's lowest unanswered number, has passed it.
+   */
   #lastApplied(stamp: Stamp, place: WritePlace): number {
     let last = 0;
     for (const id of [stamp.session, place.otherSession]) {
@@ -88,14 +92,17 @@ export class WriteOrder {
     return last;
   }
 
-  /** A user must not be able to hold up the writes of another by naming its session. */
+  /** Whether the session belongs to another user, whose writes this user must not hold up. */
   #isForeign(id: SessionId, user: string | undefined): boolean {
     const { auth, sessions } = this.#machine.state;
     return auth.record.enabled && (sessions.get(id)?.user ?? user) !== user;
   }
 }
 
-/** A session may keep no reply for such a transaction, so that a retry has to run it again. */
+/**
+ * Whether the command is a transaction that only reads. A session may keep no reply for it, so a
+ * retry has to run it again.
+ */
 function readsOnly(command: ClientCommand): boolean {
   if (command.type !== 'txn') return false;
   return [...command.success, ...command.failure].every(({ type }) => type === 'get');

@@ -39,19 +39,20 @@ const RETRY_MS = 10_000;
 
 /**
  * After each part, a snapshot pauses for this multiple of the time that the part took. All nodes
- * begin at about the same entry, and renewals would be late if they gave it all their spare time.
+ * begin at about the same entry, and renewals would be late if the nodes gave the snapshot all
+ * their spare time.
  */
 const PAUSE_FACTOR = 3;
 
 /**
- * Once the log has grown by this fraction of the threshold, a snapshot must keep a pace that
- * completes it within as much again. One part per loop iteration is too slow for that if each
- * iteration also applies many entries.
+ * Once the log has grown by this fraction of the threshold during a snapshot, the snapshot speeds
+ * up, so that it ends before the log has grown by as much again. One part per loop iteration is too
+ * slow for that if each iteration also applies many entries.
  */
 const GROWTH_WHILE_WRITING = 0.125;
 
 /**
- * The most that one loop iteration encodes in order to keep that pace. The time limit applies to
+ * The most that one loop iteration encodes when a snapshot speeds up. The time limit matters for
  * small records, such as leases, which cost many times as much per byte as large values.
  */
 const STEP_BYTES_MAX = 1024 * 1024;
@@ -65,7 +66,7 @@ interface PendingSnapshot {
   /** The size of the applied log when the snapshot began. */
   readonly logBytes: number;
   writtenBytes: number;
-  /** The pause that the parts so far call for, and that has not been taken. */
+  /** The pause that is owed for the parts so far (see `PAUSE_FACTOR`). */
   pauseMs: number;
 }
 
@@ -162,7 +163,7 @@ export class SnapshotMaker {
     const part = this.#nextPart(pending);
     pending.pauseMs += PAUSE_FACTOR * (this.#clock.monotonicMs() - startedAtMs);
     if (part === undefined) {
-      // The log can no longer replace the history up to the snapshot once it is compacted.
+      // Make the history durable first, because it cannot be rebuilt from a compacted log.
       this.#history.flush(() => {
         if (this.#pending !== pending) return;
         pending.writer.finish((error) => this.#onFinished(pending, error));

@@ -16,8 +16,8 @@ export interface EventFrame {
 }
 
 /**
- * Divides revisions into frames. All parts of a divided revision but the last have `more` set. The
- * last one ends its frame, so that a slow watch can stop there.
+ * Divides revisions into frames. If one revision is split, all its parts but the last have `more`
+ * set. The last part ends its frame, so that a slow watch can stop there.
  */
 export function framesOf(revisions: readonly Changes[], bytesMax: number): readonly EventFrame[] {
   const frames: EventFrame[] = [];

@@ -4,14 +4,14 @@ import { eventBytes } from '../requests/sizes.js';
 import { isShown, type Selector, shownEvents, withoutPrevious } from './event-frames.js';
 import { WatchIndex } from './watch-index.js';
 
-/** What matching an event costs, in bytes of a step: once, per range, and per match. */
+/** The costs of matching, in bytes of a step's budget: per event, per range and per match. */
 const EVENT_COST = 128;
 const RANGE_COST = 4;
 const MATCH_COST = 16;
 
 /**
- * The part of a revision, from its first to its last event for a group. The events are selected
- * only when they are sent, because a copy for each of many groups would take too long to make.
+ * The slice of a revision's events from the first to the last that match a group. The events are
+ * filtered only when they are sent, because a copy for each of many groups would take too long.
  */
 interface Part {
   readonly changes: Changes;
@@ -32,7 +32,7 @@ export interface Backlog {
 /** The watches that have the same target and view, and so get the same events. */
 export interface WatchGroup<W> extends Selector {
   readonly watches: Set<W>;
-  /** The part so far of the revision that is being matched. */
+  /** The group's part of the revision that is currently being matched. */
   part: Part | undefined;
   backlog: Backlog | undefined;
 }
@@ -50,7 +50,7 @@ export class WatchGroups<W extends Selector> {
   readonly #onBacklog: (group: WatchGroup<W>) => void;
   readonly #index = new WatchIndex<WatchGroup<W>>();
   #count = 0;
-  /** The revisions that are not fully matched yet, and how many events of the first one are. */
+  /** The revisions that are not fully matched yet, and how many events of the first are matched. */
   readonly #unmatched: Changes[] = [];
   #matchedEvents = 0;
   #unmatchedEvents = 0;

@@ -70,7 +70,7 @@ interface Review {
 
 const REVIEWED_PER_STEP = 256;
 
-/** A delivery holds its selected and encoded events, so only a few large ones run at a time. */
+/** Deliveries above this size keep many encoded events in memory, so only a few run at a time. */
 const LARGE_BYTES = 2 * STEP_BYTES;
 const LARGE_AT_ONCE = 4;
 
@@ -193,7 +193,7 @@ export class Watches {
     if (watch.group !== undefined) this.#groups.leave(watch.group, watch);
   }
 
-  /** For the watches of a closed connection, because many connections may close at once. */
+  /** Removes the watches of a closed connection in steps, because many may close at once. */
   unsubscribeInSteps(watches: readonly Watch[]): void {
     if (watches.length > 0) this.#live.add(this.#unsubscribeEach(watches));
   }
