@@ -16,7 +16,7 @@ type Message = TracedOperation & { [AROUND]?: Around; readonly error?: unknown }
 
 const HOLD_SPAN_MS = 60_000;
 
-/** Marks a refusal that has its span. */
+/** Marks a refusal for which a span has been recorded. */
 const RECORDED = Symbol.for('raftd.recorded');
 
 /**
@@ -39,7 +39,7 @@ export function registerTracing(extra?: unknown): () => void {
       message[AROUND] ??= (work) => new Hold(message).around(work);
     },
     'tracing:raftd:job:start': (message) => {
-      // An attempt has nothing to do with the others of its leadership, so it is its own trace.
+      // Start a new trace for each attempt, with a link to the span of the leadership.
       const leadership = trace.getSpan(context.active())?.spanContext();
       const links = leadership === undefined ? [] : [{ context: leadership }];
       wrap(message, 'raftd.job.attempt', { root: true, links });
@@ -147,7 +147,7 @@ function start(
 
 function end(span: Span, message: Message, failure?: { readonly error?: unknown }): void {
   safely(() => {
-    // A wait learns its token at the end.
+    // Set the attributes again, because a wait learns its token only at the end.
     span.setAttributes(attributesOf(message));
     if (failure !== undefined) recordFailure(span, message, failure.error);
   });
@@ -163,7 +163,7 @@ function attributesOf({ election, token, idempotencyKey, attempt }: Message): At
   };
 }
 
-/** Work that the program itself has stopped is no error. */
+/** Records an error on the span, unless the program itself has stopped the work. */
 function recordFailure(span: Span, { operation }: Message, error: unknown): void {
   const { name, code, message, reason } = Object(error) as Record<string, unknown>;
   const isStopped =

@@ -85,7 +85,7 @@ export interface ShutdownOptions {
   readonly timeoutMs?: number | undefined;
 }
 
-/** With the time that `close()` may take, this fits in the 30 s that Kubernetes gives a pod. */
+/** The default for `shutdown()`. Together with `close()`, it fits Kubernetes' 30 s grace period. */
 const SHUTDOWN_TIMEOUT_MS = 20_000;
 
 /**
@@ -254,7 +254,7 @@ export class Client {
       name: checkName('name', name),
       signal: options.signal,
     } as const;
-    // With an id, the workers' group reports a duplicate.
+    // Watch for a duplicate call only without an id. With one, `group.run()` reports it.
     const leave = options.id === undefined ? enterLoop(this.#core, call) : undefined;
     await withEitherSignal(shutdown, options.signal, (signal) =>
       shards(this.#recipeHost(), name, { ...options, signal }, body),

@@ -113,7 +113,9 @@ export async function connectWith(
   return traced('connect', describe, () => connected(ports, addresses, options));
 }
 
-/** Connects with checked arguments. The simulator passes `limits` that its small loads reach. */
+/**
+ * Connects with checked arguments. The simulator lowers `limits`, so that small loads reach them.
+ */
 export async function connected(
   ports: ClientPorts,
   addresses: readonly string[],

@@ -84,7 +84,7 @@ export function checkWait(field: string, waitMs: unknown, minMs: 0 | 1 = 0): voi
   throw invalidArgument(field, `must be a number of ms from ${minMs} to ${TIMER_MAX_MS}`);
 }
 
-/** Does not use `instanceof`, because it fails across JavaScript realms. */
+/** Checks for an `AbortSignal` without `instanceof`, which fails across JavaScript realms. */
 export function checkSignal(field: string, signal: unknown): void {
   const { aborted, addEventListener } = (signal ?? {}) as Partial<AbortSignal>;
   if (typeof aborted === 'boolean' && typeof addEventListener === 'function') return;

@@ -36,8 +36,9 @@ export function isCausedByAbort(error: unknown, reason: unknown): boolean {
   const { cause = reason } = Object(reason) as Error;
   const isOwn = (it: unknown): boolean =>
     it === reason || it === cause || REFUSED.includes((Object(it) as Described).code);
-  // A loss or a time limit may come from an outage, which also fails the work's calls. After a
-  // requested stop, the work may still make a last write, and its failure must show.
+  // A lost grant or a time limit may be due to an outage, which also fails the work's own calls, so
+  // those errors count as caused by the abort. After a requested stop, the work may still make a
+  // last write, and the failure of that write must be reported.
   const isLoss =
     reason instanceof RaftdError &&
     (reason.code === 'TIMEOUT' || LOSSES.includes(reason.details['reason']));

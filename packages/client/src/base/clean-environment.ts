@@ -1,7 +1,10 @@
 /** Environment variables. An empty value is treated as unset. */
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** `\s` also matches a byte order mark. After one, Node.js adds a first comment to the name. */
+/**
+ * Finds the variable's name. `\s` also matches a byte order mark. If an env file starts with that
+ * mark and a comment line, Node.js makes the comment part of the first name.
+ */
 const NAME = /(?:^|\n)\s*(?:export\s+)?(RAFTD_\w+)\s*$/i;
 const FILE = /^RAFTD_(TLS_(CA|CERT|KEY)|\w+_FILE)$/;
 

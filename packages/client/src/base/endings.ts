@@ -1,4 +1,5 @@
-// The table "How work ends" of the client reference. No IO.
+// Implements the table "How work ends" of the client reference. A *body* is the user's callback
+// that runs under a leadership, lock or group membership. No IO.
 
 import { isCausedByAbort } from './abort-errors.js';
 import { isTransient } from './error-classes.js';
@@ -9,7 +10,10 @@ type Thrown = 'aborted' | 'in-doubt' | 'blocked' | 'unavailable' | 'threw';
 
 export interface EndingFacts {
   readonly kind: 'election' | 'lock' | 'group' | 'shard' | 'job';
-  /** `unfinished`: the process exits while the body runs, or a job's attempt was interrupted. */
+  /**
+   * How the body ended. `unfinished` means that the process exits while the body runs, or that a
+   * job's attempt was interrupted.
+   */
   readonly body: 'returned' | Thrown | 'stuck' | 'unfinished';
   /** Why the body was told to stop, if it was. Only jobs tell outages and operators apart. */
   readonly stop?: LossReason | 'outage' | 'operator' | undefined;
@@ -28,11 +32,12 @@ export interface EndingFacts {
 }
 
 export interface Ending {
-  /** `revoke` hands over at once, like `release`, but tells the successor of a crash. */
+  /** What happens to the grant. `revoke` is like `release`, but tells the successor of a crash. */
   readonly grant: 'keep' | 'release' | 'revoke' | 'expire';
   /**
-   * `again` runs the body again, unless the call was told to stop. So do `warn` and `report`, after
-   * they gave the error to a warning or to `onError`. `go-on` and `fail` complete a shard or tick.
+   * What the call does next. `again` runs the body again, unless the call was told to stop. `warn`
+   * and `report` do the same, after passing the error to a warning or to `onError`. `go-on` and
+   * `fail` complete a shard or tick.
    */
   readonly next: 'resolve' | 'reject' | 'again' | 'warn' | 'report' | 'go-on' | 'fail';
   readonly isCrash: boolean;
@@ -53,9 +58,11 @@ export function howWorkEnds(facts: EndingFacts): Ending {
   const isInterrupted = kind === 'job' && isUnfinished && !isExcused;
   const isCrash =
     isFatal || (exit === 'crash' && endsWithProcess) || (isInterrupted && exit !== 'orderly');
-  // A job that ends the process in a way that looks like a deployment must fail at some point too.
+  // An interrupted attempt counts toward `maxCrashes` even after an orderly exit, so that a job
+  // that ends its own process in that way fails eventually.
   const ending = { next, isCrash, usesMaxCrashes: isInterrupted || (kind === 'job' && isCrash) };
-  // If the work causes the crashes, handing over at once would end one replica after another.
+  // After a second crash in a row, let the lease expire. If the work causes the crashes, handing
+  // over at once would quickly crash one replica after another.
   if (isCrash && kind !== 'lock' && (isUnfinished || !facts.sharesLease))
     return { grant: facts.followsCrash ? 'expire' : 'revoke', ...ending };
   const isKept = kind !== 'election' && !stop && ['go-on', 'fail', 'report'].includes(next);

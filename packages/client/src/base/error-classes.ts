@@ -73,7 +73,7 @@ export function isLateAnswer(error: unknown): boolean {
   return code === 'LEASE_NOT_FOUND' || (code === 'LEASE_LOST' && details['reason'] === 'expired');
 }
 
-/** Whether `election.run()` campaigns again, as it does even after an operator withdrew it. */
+/** Whether `election.run()` campaigns again after this error. It does after a withdrawal too. */
 export function mayCampaignLater(error: unknown): boolean {
   return error instanceof RaftdError && error.class !== 'invalid' && error.code !== 'CLIENT_CLOSED';
 }

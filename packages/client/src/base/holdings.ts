@@ -6,7 +6,10 @@ import { isProcessFailing } from './process-failure.js';
 /** The `cause` of a grant that ends because its process exits. */
 export const EXITING: Error = new Error('the process is exiting');
 
-/** An exit can send only about twice as many commands, because it gets no replies. */
+/**
+ * The most holdings that resign one by one at exit. An exiting process gets no replies, so it can
+ * send only about twice as many commands.
+ */
 const RESIGNATIONS_MAX = 500;
 
 /**
@@ -26,9 +29,9 @@ interface Holding {
   release?(): void;
 }
 
-/** The lease of a `group.run()`, which ends when its body does. Shards are elections on one. */
+/** The lease of a `group.run()`, which ends with its callback. Shard elections use such a lease. */
 export interface MemberLease {
-  /** Aborts when the call is told to stop. */
+  /** Aborts when `group.run()` is told to stop. */
   readonly stop: AbortSignal;
   /** Set by an election on this lease that has crashed soon after its previous holder did. */
   followsCrash: boolean;
@@ -36,7 +39,7 @@ export interface MemberLease {
 
 /** What one client gives up when its process exits. */
 export class Holdings {
-  /** False if everything is left to its TTL. */
+  /** Whether grants are released at exit. If not, they end with their TTL. */
   endsAtExit = false;
   readonly memberLeases: Map<LeaseId, MemberLease> = new Map();
   readonly #all = new Set<Holding>();
@@ -47,7 +50,7 @@ export class Holdings {
     return this.#exit ?? (this.endsAtExit && isProcessFailing() ? 'crash' : undefined);
   }
 
-  /** Call this when the client starts to shut down or close. A later error is not the reason. */
+  /** Records that the client starts to shut down or close, so that a later error is no crash. */
   noteShutdown(): void {
     this.#exit = this.exit ?? 'orderly';
   }
@@ -65,7 +68,7 @@ export class Holdings {
     for (const holding of this.#all) holding.leave?.();
   }
 
-  /** Starts with the latest, which may need the grant of the body that added it. */
+  /** Tells all work to stop, latest first, because nested work may need the enclosing grant. */
   stop(exitCode: number): void {
     const all = [...this.#all].reverse();
     const isCrash = this.exit === 'crash' || all.some((holding) => holding.causesExit?.());
@@ -73,7 +76,10 @@ export class Holdings {
     for (const holding of all) holding.stop?.();
   }
 
-  /** Shards resign before their lease ends, or their successors would see a crash. */
+  /**
+   * Releases all grants. In an orderly exit the latest goes first, so that shards resign before
+   * their lease ends and their successors see no crash.
+   */
   release(): void {
     const all = [...this.#all];
     if (this.#exit === 'orderly' && all.length <= RESIGNATIONS_MAX) all.reverse();
@@ -81,9 +87,9 @@ export class Holdings {
   }
 
   /**
-   * Returns what an exiting process may send of its unsent requests. A command that ends a grant
-   * waits for the close, also if the program's own listener has issued it. So do all commands
-   * behind it, because writes keep their order.
+   * Returns the unsent requests that an exiting process may send. A command that ends a grant must
+   * not run before the socket closes, even if the program's own `exit` listener issued it. The same
+   * applies to all commands behind it, because writes keep their order.
    */
   lastRequests(unsent: readonly ClientRequest[], endsAtClose: boolean): ClientRequest[] {
     const left = new Set(Array.from(this.#all, ({ campaignId }) => campaignId));

@@ -1,5 +1,6 @@
-// Hands over in the process's `exit` event. File writes can outlast that event, but the operating
-// system closes the client's socket only after them. So the releases take effect at that close.
+// Releases the client's grants in the process's `exit` event. File writes can outlast that event,
+// but the operating system closes the client's socket only after them. So the releases take effect
+// when the socket closes.
 
 import type { ChildProcess } from 'node:child_process';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
@@ -9,13 +10,13 @@ import type { Cancel } from './ports.js';
 import { watchUncaughtErrors } from './process-failure.js';
 
 export interface ExitingClient {
-  /** Whether a body is running. */
+  /** Whether a user's callback is running under a grant. */
   isWorking(): boolean;
-  /** Leaves the queues. */
+  /** Withdraws the campaigns that are still waiting. */
   leave(): void;
-  /** Aborts the signals of the bodies. */
+  /** Aborts the signals of the running callbacks. */
   stop(exitCode: number): void;
-  /** Writes to the socket. `endsAtClose` says whether all work has ended once that closes. */
+  /** Sends the last requests. `endsAtClose` is true if no work outlasts the socket. */
   send(endsAtClose: boolean): void;
 }
 
@@ -25,14 +26,14 @@ interface Internals {
   reallyExit?: (() => void) | undefined;
 }
 
-/** Marks the listener, so that two copies of this package do not compete for the last place. */
+/** Marks the `exit` listener, so that two copies of this package do not compete to run last. */
 const OWN = Symbol.for('raftd.exit');
 const listener = Object.assign(onExit, { [OWN]: true });
 
 const clients = new Set<ExitingClient>();
 /**
- * The processes that started while a body ran, and may be doing its work. Threads count too,
- * because the processes that they start are not published here.
+ * The child processes that started while a callback ran, and may be doing its work. Worker threads
+ * count too, because the processes that they start are not reported on `CHILD_CHANNELS`.
  */
 const children = new Set<ChildProcess | Worker>();
 const CHILD_CHANNELS = ['child_process', 'worker_threads'];
@@ -53,12 +54,12 @@ export function handOverAtExit(client: ExitingClient): Cancel {
   };
 }
 
-/** For the client's own thread, which does no work for a body. */
+/** Excludes the client's own thread from `children`, because it does no work for a callback. */
 export function ignoreAtExit(thread: Worker): void {
   children.delete(thread);
 }
 
-/** The program's own listeners may still work under its grants. */
+/** Keeps this `exit` listener last, because the program's listeners may still need its grants. */
 function stayLast(event: string | symbol, added: object): void {
   if (event !== 'exit' || OWN in added) return;
   void Promise.resolve().then(() => {
@@ -99,7 +100,7 @@ function onExit(): void {
   }
 }
 
-/** Whether the work of a body may go on after the client's socket has closed. */
+/** Whether a callback's work may go on after the client's socket has closed. */
 function mayOutlastSocket(): boolean {
   // The sockets of a thread close before its file writes end. Bun and Deno start children without
   // publishing on the channels.

@@ -64,8 +64,8 @@ export interface SubmitOptions extends CallOptions {
   /** If true, the call gets one attempt only, and the caller decides whether to retry. */
   readonly single?: boolean;
   /**
-   * In place of `signal`, one that cancels the call only until it is sent. It is asked for only if
-   * the call has to wait, because a signal is slow to create.
+   * An alternative to `signal`: returns a signal that cancels the call only until it is sent. It is
+   * called only if the call has to wait, because a signal is slow to create.
    */
   readonly untilSent?: (() => AbortSignal) | undefined;
   /** Whether the pending call keeps the process alive. */
@@ -112,7 +112,7 @@ export class Call implements ReplySink {
   session: LaneSession | undefined;
   /** A command's number in its session, or 0 until it has one. */
   sequence = 0;
-  /** The time just before the first attempt was sent that the cluster has not rejected. */
+  /** When the earliest attempt that the cluster has not rejected was about to be sent. */
   firstSentAt: Instant | undefined;
   /** The connection of that attempt. Cleared when another attempt follows. */
   sentOver: Connection | undefined;

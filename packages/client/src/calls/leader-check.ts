@@ -44,7 +44,10 @@ export class LeaderCheck {
     this.#pause(late.lateMs / 2);
   }
 
-  /** Whether the leader has sent something, nothing waits for it, or the client has left it. */
+  /**
+   * Whether the check has ended: the leader has sent a frame, no request waits for it, or its
+   * connection is closed or abandoned.
+   */
   get isOver(): boolean {
     const late = this.#late;
     this.#isOver ||=
@@ -71,7 +74,7 @@ export class LeaderCheck {
     this.#send(this.#asked);
   }
 
-  /** Tries each address once. Without one, the last node that was asked may still answer. */
+  /** Asks at an untried address. If none is left, the last node asked may still answer. */
   #askAnother(): void {
     const untried = this.#endpoints.addresses.filter((address) => !this.#tried.has(address));
     const connected = untried.filter((address) => this.#host.isConnected(address));

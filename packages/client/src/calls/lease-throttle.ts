@@ -10,8 +10,8 @@ const TOO_MANY_LEASES =
   'try again later, use longer TTLs, or share leases with onLease';
 
 /**
- * Keeps the calls that create a lease while this process or the leader has no time for more
- * renewals, so that they do not hold up the client's other writes. After a refusal it tries one
+ * Delays the calls that create a lease while this process or the leader has no time for more
+ * renewals, so that they do not hold up the client's other writes. After a refusal it retries one
  * call, and then twice as many each time.
  */
 export class LeaseThrottle {
@@ -50,7 +50,7 @@ export class LeaseThrottle {
   }
 
   #recheckLater(): void {
-    // The deadline of a delayed call keeps the process alive.
+    // This timer need not keep the process alive, because each delayed call's deadline does.
     this.#cancelRecheck ??= this.#ports.timers.after(RECHECK_MS, this.#recheck, { ref: false });
   }
 

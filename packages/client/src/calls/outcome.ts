@@ -61,7 +61,7 @@ export function timeoutError(
   const attempts = call.attempts.length > 0 ? call.attempts : connectionErrors;
   const details = { timeoutMs: waitedMs, attempts: attempts.length };
   const last = call.attempts.at(-1);
-  // A leader that cannot commit says why. The client has no leader while it backs off after that.
+  // Include the last UNAVAILABLE message, in which a leader that cannot commit gives the reason.
   const why = last?.code === 'UNAVAILABLE' ? `; last attempt: ${last.message}` : '';
   if (call.changes && call.uncertainAttempts > 0) {
     const message = `no answer within ${waitedMs} ms: the command may have been applied${why}`;
@@ -81,7 +81,10 @@ export function timeoutError(
   return new RaftdError('UNAVAILABLE', message + why, { details, attempts });
 }
 
-/** The error for a command that no node accepts. A node may close the connection that sends it. */
+/**
+ * The error for a command above the size limit, if it is. The client checks this itself, because a
+ * node may close the connection that sends such a command.
+ */
 export function sizeError(actual: number): RaftdError | undefined {
   const limit = DEFAULT_WIRE_LIMITS.txnBytesMax;
   if (actual <= limit) return undefined;

@@ -6,10 +6,10 @@ import type { NodeId } from './endpoints.js';
 const REDIAL_MS = 2_000;
 
 /**
- * Gives lease renewals a connection of their own, because a renewal cannot overtake what has been
- * written to a socket. It is opened only beside a connection that carries values, and renewals use
- * that one whenever theirs is not ready. One to a former leader stays open only while the grace
- * period of a lease depends on it.
+ * Gives lease renewals a connection of their own, because a renewal cannot overtake data that is
+ * already written to a socket. A renewal connection is opened only if the main connection carries
+ * large requests, and renewals use the main one while theirs is not ready. A renewal connection to
+ * a former leader stays open only while the grace period of a lease depends on it.
  */
 export class RenewalConnections {
   readonly #clock: Clock;
@@ -29,8 +29,8 @@ export class RenewalConnections {
   }
 
   /**
-   * The connection to `leader`, if it is ready. It stays in use while the client has no `main`
-   * connection, because large values can make that one look silent.
+   * The renewal connection to `leader`, if it is ready. It stays in use while the client has no
+   * `main` connection, because large values can make the main connection look silent.
    */
   to(leader: NodeId | undefined, main: Connection | undefined): Connection | undefined {
     if (leader === undefined) return undefined;
@@ -53,7 +53,7 @@ export class RenewalConnections {
       if (one !== kept && !one.retired && !this.#hasGrace(one)) one.retire();
   }
 
-  /** Stops using the connection until the main one has reached its node again. */
+  /** Stops using a renewal connection until the main connection has reached its node again. */
   refusedBy(connection: Connection): void {
     if (connection === this.#current) this.#current = undefined;
   }

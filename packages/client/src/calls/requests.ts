@@ -45,7 +45,10 @@ export interface RequestsOptions extends CoreOptions {
 
 const CONNECTION_ERRORS_KEPT = 8;
 
-/** A search for the leader tries a node again within this time, so an older refusal has ended. */
+/**
+ * How long a refusal at a connection limit is reported. The leader search tries each node again
+ * within this time, so an older refusal no longer applies.
+ */
 const REFUSAL_LASTS_MS = 5_000;
 
 /** Renewals and session closes, which no session deduplicates, are numbered from this value. */
@@ -203,7 +206,7 @@ export class Requests implements CallOwner, Caller {
     const { code, message } = error;
     const attempt = { address: connection.address, durationMs, code, message };
     this.#connectionErrors = [...this.#connectionErrors.slice(1 - CONNECTION_ERRORS_KEPT), attempt];
-    // Without a limit, the code stands for HTTP status 503, which a proxy or a starting node sends.
+    // Without `limit`, this code stands for HTTP status 503 from a proxy or a starting node.
     if (code === 'TOO_MANY_CONNECTIONS' && 'limit' in error.details) {
       const atMs = connection.startedAtMs + durationMs;
       this.#refusedAtLimit = {
@@ -372,7 +375,10 @@ export class Requests implements CallOwner, Caller {
     return true;
   }
 
-  /** Takes a new lease out of the order of writes. No attempt of it may have been applied. */
+  /**
+   * Moves a call that creates a lease from the write queue to the throttle. The caller must be sure
+   * that none of its attempts was applied.
+   */
   #delayLease(call: Call, message?: string): void {
     this.#writes.delete(call);
     this.#options.load.unreserve(call);
@@ -509,13 +515,16 @@ export class Requests implements CallOwner, Caller {
       else if (!call.settled) this.#queueOf(call).add(call);
       this.pump();
     };
-    // The deadline of a call keeps the process alive.
+    // This timer need not keep the process alive, because the call's deadline does.
     this.#ports.timers.after(delayMs, again, { ref: false });
   }
 
-  /** A release stays queued behind earlier writes, or its lock would stay taken for its TTL. */
+  /**
+   * Rejects a call. A release that waits behind earlier writes is rejected but stays queued, or its
+   * lock would stay taken for its TTL.
+   */
   #giveUp(call: Call, reason: () => unknown): void {
-    // The writes before it may just have ended.
+    // The writes before this call may just have ended, so try to send it first.
     if (call.urgent) this.#flushWrites();
     if (!call.urgent || !this.#writes.isBehindAnother(call)) return this.#fail(call, reason());
     // The caller must learn that the release may still be applied.

@@ -129,7 +129,7 @@ export class Router {
     return this.#phase === 'leader' && this.#target?.ready ? this.#target : undefined;
   }
 
-  /** The connection for lease renewals, if there is one. Opens their own when it is needed. */
+  /** The connection to use for lease renewals, if any. Opens a separate one when that is needed. */
   forRenewals(): Connection | undefined {
     const main = this.leader();
     return this.#closed ? undefined : (this.#renewals.to(this.#endpoints.leader?.id, main) ?? main);
@@ -471,7 +471,7 @@ export class Router {
     if (!leads && connection.isForRenewals)
       return this.#abandon(connection, 'the node no longer leads');
     if (!leads || this.#check?.isOver === false) return;
-    // An idle main connection must show whether it still works, or it is abandoned with this one.
+    // Ping the main connection. If it stayed idle, it would be abandoned together with this one.
     if (this.#mainOf(connection) !== connection) this.#target?.ping();
     const host: LeaderCheckHost = {
       nextRequestId: this.#options.nextRequestId,
@@ -513,8 +513,9 @@ export class Router {
   }
 
   /**
-   * Returns to a leader that was only slow, unless another connection to it is in use. A new
-   * handshake takes several of its event loop iterations, and would be abandoned as well.
+   * Returns to an abandoned connection whose leader was only slow, unless another connection to the
+   * leader is in use. A new connection would be abandoned too, because its handshake takes several
+   * of the slow leader's event loop iterations.
    */
   #onLateCommit(connection: Connection): void {
     if (connection.isForRenewals) {

@@ -10,7 +10,7 @@ type Send = (lane: Lane, command: ClientCommand, timeoutMs?: number) => Promise<
 
 /** Opens the client's sessions, keeps them alive while idle, and closes them with the client. */
 export class Sessions {
-  /** Each lane's present or next session. A write names both, even before the other is opened. */
+  /** The id of each lane's current or next session. A write names both, even an unopened one. */
   readonly ids: Record<Lane, SessionId>;
   readonly #ports: CorePorts;
   readonly #clusterTime: ClusterTime;
@@ -69,7 +69,7 @@ export class Sessions {
   async closeAll(timeoutMs: number): Promise<void> {
     this.end();
     const close = { type: 'session-close' } as const;
-    // An unopened session may have a write on its way, which must not be applied after this.
+    // Close unopened sessions too, so that a write that is still in flight is not applied later.
     const lanes = [...this.#byLane.keys()];
     await Promise.allSettled(lanes.map((lane) => this.#send(lane, close, timeoutMs)));
   }

@@ -31,7 +31,7 @@ export class WriteQueue {
   /** The connection that has all numbered writes, unless one of them has to be sent again. */
   #sentTo: Connection | undefined;
 
-  /** `bytesMax` limits the large values that are unanswered, and that a retry would repeat. */
+  /** `bytesMax` limits the size of the large unanswered writes, which a retry would send again. */
   constructor(bytesMax: number, host: WriteHost) {
     this.#host = host;
     this.#bytesMax = bytesMax;
@@ -42,7 +42,10 @@ export class WriteQueue {
     return this.#waiting.size > 0 || (this.#sentTo === undefined && this.#numbered.size > 0);
   }
 
-  /** The writes that count toward `waitingMax`: not those that wait only for large values. */
+  /**
+   * The number of writes that count toward `waitingMax`. Writes that wait only because of
+   * `bytesMax` do not count.
+   */
   get waitingCount(): number {
     const room = this.#bytes < this.#bytesMax ? 0 : SESSION_WINDOW - this.#numbered.size;
     return Math.max(0, this.#waiting.size - room);
@@ -74,8 +77,8 @@ export class WriteQueue {
   }
 
   /**
-   * Sends as many writes as the window allows. Their size does not count if the client is
-   * closing, because it stops waiting before there is room.
+   * Sends as many writes as `SESSION_WINDOW` and `bytesMax` allow. A closing client ignores
+   * `bytesMax`, because it does not wait until there is room.
    */
   flush(leader: Connection, isClosing: boolean): void {
     if (this.#sentTo !== leader && !this.#resend(leader)) return;
@@ -99,7 +102,10 @@ export class WriteQueue {
     }
   }
 
-  /** Returns false while the leader has yet to reject the writes that followed a failed one. */
+  /**
+   * Sends the unanswered writes again, in order. Returns false while the leader has yet to reject
+   * the writes that followed a failed one.
+   */
   #resend(leader: Connection): boolean {
     const calls = [...this.#numbered.values()];
     const firstFailed = calls.findIndex(({ at }) => at !== leader);

@@ -14,14 +14,16 @@ export interface CoreOptions {
   /** While writes of this total size are unanswered, the next large one waits. */
   readonly unansweredBytesMax: number;
   /**
-   * The most time that sending renewals and handling their replies may take. Decoding, timers and
-   * garbage collection take more than that again, and after a stall all leases are due at once.
+   * The limit on the time spent sending renewals and handling their replies. It must be low:
+   * decoding, timers and garbage collection take even longer, and after a stall all leases are due
+   * at once.
    */
   readonly renewals: RenewalLimit;
   /**
-   * A thread's unanswered requests for leases: at most `perMsMax` for each millisecond of their
-   * TTL. The TTL counts from the request, so a larger burst would be granted with little of it
-   * left. A client may always request `min`, so that it never waits for another client's cluster.
+   * Limits a thread's unanswered requests for new leases to `perMsMax` for each millisecond of
+   * their TTL. The TTL counts from the request, so in a larger burst the leases would be almost
+   * expired when granted. A client may always have `min` requests, so that another client's slow
+   * cluster cannot block it.
    */
   readonly requestedLeases: { readonly min: number; readonly perMsMax: number };
   readonly blockedMaxMs: number;

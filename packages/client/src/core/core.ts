@@ -170,7 +170,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
     return () => this.#tracked.delete(closable);
   }
 
-  /** Makes `close()` wait for the given promise, and returns it. That marks it as handled. */
+  /** Makes `close()` wait for the promise, and returns it. Its rejection then counts as handled. */
   untilClosed<T>(asking: Promise<T>): Promise<T> {
     this.background(asking.catch(() => undefined));
     return asking;

@@ -61,7 +61,9 @@ function randomId(): string {
   return id;
 }
 
-/** Imported instead of global, so that the fake timers of a test do not stop the client. */
+/**
+ * The real timers. They are imported, not global, so that a test's fake timers do not affect them.
+ */
 const TIMERS: Timers = {
   after(delayMs, callback, { ref }) {
     if (!(delayMs <= TIMER_MAX_MS)) throw new RangeError(`a timer of ${delayMs} ms is too long`);

@@ -10,7 +10,7 @@ let processId: string | undefined;
 
 export function newCampaignId(ports: Pick<ClientPorts, 'process' | 'randomId'>): CampaignId {
   const id = ports.randomId();
-  // The ids of custom ports, as in a simulation, may be unique only as a whole.
+  // Keep the whole id if the ports are custom, as in a simulation: a part of it may not be unique.
   if (ports.process !== globalThis) return id as CampaignId;
   processId ??= workerIdOf(id);
   return `${processId}${id.slice(PROCESS_CHARS)}` as CampaignId;

@@ -224,7 +224,7 @@ export class Election {
     return withdraw(this.#core, { election, ...name }, options, 'anybody');
   }
 
-  /** An invalid name fails each call, not `client.election()`. */
+  /** The validated name. An invalid name fails each call, not `client.election()`. */
   get #name(): string {
     return checkName('election', this.name);
   }

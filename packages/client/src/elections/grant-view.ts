@@ -20,7 +20,7 @@ export interface CountChange extends Successor {
 /** What a guard must know of a grant besides its token. */
 export interface GrantView {
   readonly isShared: boolean;
-  /** For one of several locks, all of them. */
+  /** If this lock was acquired together with others, all locks of that set. */
   set?: readonly WriteGuard[];
   countChange?: CountChange | undefined;
   isLost(): boolean;

@@ -297,7 +297,7 @@ export class Grant {
     return this.#core.holdings.add({
       stop: () => {
         this.stop('resigned', { renew: true, cause: EXITING });
-        // Nothing on a lost lease is released. For shards, that includes the worker's membership.
+        // Mark the lease as lost, so that nothing on it is released, not even a group membership.
         if (how() === 'expire') lease.whole.lose('resigned');
       },
       release: () => {

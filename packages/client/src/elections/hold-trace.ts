@@ -4,8 +4,8 @@ import type { Grant } from './grant.js';
 import { isInvoluntary } from '../base/endings.js';
 
 /**
- * Traces the time for which a leadership or lock is used. That fails if `check` throws, or if the
- * grant was lost rather than given up.
+ * Traces the time for which a leadership or lock is used. The trace ends with an error if `check`
+ * throws, or if the grant was lost rather than given up.
  */
 export function traceHold<T>(
   grant: Grant,

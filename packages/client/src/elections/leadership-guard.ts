@@ -36,7 +36,10 @@ export interface LeadershipGuard {
 }
 
 export function guardOf(core: LeaseContext, grant: Grant, view: GrantView): LeadershipGuard {
-  /** `sources` returns the write's other arguments, which may name further tokens to check. */
+  /**
+   * Runs a write with this grant's token. `sources` returns the write's other arguments, which may
+   * name further tokens to check.
+   */
   async function guarded<T>(
     options: PutOptions,
     write: (all: PutOptions) => Promise<T>,

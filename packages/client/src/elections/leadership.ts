@@ -23,7 +23,9 @@ export interface LeadershipEvents {
   readonly lost: LeadershipLostError;
 }
 
-/** The guards of `@raftd/fencing` use this member. They do not import this package. */
+/**
+ * The member by which `@raftd/fencing`, which does not import this package, reports a guard's use.
+ */
 const GUARDED = Symbol.for('raftd.guarded');
 
 /** One period of leadership. Once lost or resigned, it never becomes valid again. */

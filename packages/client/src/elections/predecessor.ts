@@ -2,11 +2,11 @@ import { query } from '../calls/caller.js';
 import type { LeaseContext } from '../core/contexts.js';
 import type { Grant } from './grant.js';
 
-/** Enough for the last leader's end, a pause, a resumption and the new leader's start. */
+/** How many history records to read: a leader's end, a pause, a resumption and the next start. */
 const HISTORY_LINES = 4;
-/** A body waits no longer than this for the history, counted from the start of its campaign. */
+/** The longest that the callback waits for the history, counted from the start of the campaign. */
 const EARLY_TIMEOUT_MS = 1_000;
-/** A crash before a longer vacancy is forgotten. This allows for clocks that differ. */
+/** A crash is ignored if the election was then vacant for longer. This allows for clock skew. */
 const VACANT_MAX_MS = 300_000;
 
 /**
@@ -22,19 +22,19 @@ export class Predecessor {
   #hasCrashed: boolean | undefined;
   #forgottenAtMs = 0;
 
-  /** Reads the history beside the campaign, so that winning a vacant election takes no longer. */
+  /** Reads the history in parallel with the campaign, so that winning takes no longer. */
   constructor(core: LeaseContext, election: string) {
     this.#core = core;
     this.#election = election;
     this.reading = this.#read(EARLY_TIMEOUT_MS);
   }
 
-  /** Whether it may have crashed, and was replaced less than a TTL ago. */
+  /** Whether the previous leader may have crashed, and was replaced less than a TTL ago. */
   get hasJustCrashed(): boolean {
     return this.#hasCrashed !== false && this.#core.ports.clock.monotonicMs() < this.#forgottenAtMs;
   }
 
-  /** After a wait in the queue, this reads the history again while the body starts. */
+  /** Waits for the history. If the campaign was queued, reads it again in the background. */
   async onWon(grant: Grant): Promise<void> {
     const { holdings, ports } = this.#core;
     const leave = (): void => grant.releaseInBackground();

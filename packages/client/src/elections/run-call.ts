@@ -23,7 +23,7 @@ interface Signals {
 
 /** A promise that notices its handlers. `await` calls the `then` of a subclass too. */
 class RunPromise<T> extends Promise<T> {
-  // Some bundlers turn a field into an assignment, which throws because Promise has only a getter.
+  // Use a getter. Some bundlers turn a field into an assignment, which throws for this property.
   static override get [Symbol.species](): PromiseConstructor {
     return Promise;
   }

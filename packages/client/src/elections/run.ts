@@ -108,8 +108,9 @@ export async function run(
       await pause(core.ports.timers, delayMs, [signal, core.closing]);
     }
   } catch (error) {
-    // Neither a program that is stopping nor a lease that an outage took must end the process. But
-    // a service with `onError` must not stay up without campaigning.
+    // An unhandled error must not end the process if the program is stopping, or if an outage has
+    // cost the lease. With `onError`, the second case stays fatal, because the service would
+    // otherwise stay up without campaigning.
     const isLost = onError === undefined && (isStuck(error) || options.onLease?.held === false);
     if (signal.aborted || core.closing.aborted || isLost) call.isFatal = false;
     throw error;
@@ -122,7 +123,7 @@ export async function run(
   }
 }
 
-/** The worker is in no queue during this pause, so only its log can show that it will return. */
+/** Pauses before the next campaign. It logs the pause, because the worker is in no queue then. */
 async function pauseAfterError(
   { ports, closing }: LeaseContext,
   election: string,

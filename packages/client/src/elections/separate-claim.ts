@@ -47,7 +47,9 @@ export class SeparateClaim extends Claim {
     return withdraw(this.core, this.name, options);
   }
 
-  /** Revokes the lease second, because only a withdrawal cancels a campaign that is on its way. */
+  /**
+   * Revokes the lease after the withdrawal, which alone can cancel a campaign that is in flight.
+   */
   protected cleanUp(withdrawal: Promise<unknown>): Promise<unknown> {
     return withdrawal.finally(() => revoke(this.core, this.lease));
   }
@@ -78,7 +80,10 @@ export class SeparateClaim extends Claim {
 
 /** A campaign on the caller's lease (`onLease`), which outlives it. */
 export class SharedLeaseClaim extends SeparateClaim {
-  /** The lease would keep the campaign alive, so retries until it succeeds or the lease ends. */
+  /**
+   * Retries the withdrawal until it succeeds or the lease ends, because the lease would otherwise
+   * keep the campaign alive.
+   */
   protected override async cleanUp(withdrawal: Promise<unknown>): Promise<unknown> {
     const { core } = this;
     for (let attempt = withdrawal; ; attempt = this.withdraw(own(core))) {

@@ -61,7 +61,7 @@ export type WorkEnd<T> = Settled<T> & {
   readonly reclaimable: Grant | undefined;
 };
 
-/** What `election.run()` knows beyond the grant. A lock has none of it. */
+/** Extra information from `election.run()`. It is absent for a lock. */
 interface Leader {
   readonly predecessor: Predecessor | undefined;
   facts(): Pick<EndingFacts, 'hasOnError' | 'isUnhandled'>;
@@ -95,7 +95,7 @@ export async function work<T>(
   const unlistenExit = grant.endAtExit(() => ending('unfinished').grant);
   const check = (result: Settled<T> | 'stuck'): void => {
     if (result === 'stuck') throw new LeadershipLostError(election, token, 'stuck', grant.loss);
-    // A body that obeys its signal throws an AbortError, which would hide the loss.
+    // Trace the loss instead of the AbortError that a callback throws when its signal aborts.
     if (result.type !== 'threw') return;
     const { loss } = grant;
     throw isInvoluntary(loss?.reason) || isCausedByAbort(result.error, loss) ? loss : result.error;
@@ -104,8 +104,8 @@ export async function work<T>(
   unlink();
   const { loss } = grant;
   let did = end === 'stuck' ? end : end.type === 'threw' ? thrown(end.error, loss) : end.type;
-  // The store may have ended the transaction of a replaced leader. Each driver and ORM reports that
-  // with an error of its own.
+  // After a loss, a guarded store may have ended the old leader's transaction. Drivers and ORMs
+  // report that with different errors, so treat any error as a refusal by the guard.
   const isOwn = did === 'threw' || did === 'unavailable';
   if (isOwn && grant.isGuarded && isInvoluntary(loss?.reason)) did = 'blocked';
   const { grant: how, next } = ending(did, loss?.reason);
@@ -114,7 +114,7 @@ export async function work<T>(
     grant.stop('resigned', { renew: false });
     await leader.predecessor.reading;
     const expires = ending(did, loss?.reason).grant === 'expire';
-    // A member ends its lease itself, after the other shards have stopped too.
+    // A group member ends its shared lease itself, after its other shards have stopped too.
     if (member) member.followsCrash ||= expires;
     else if (!expires) await revoke(core, grant.lease);
   };

@@ -11,7 +11,7 @@ import type { Plan, Tick } from './plan.js';
 import { iso, type RunStart } from './records.js';
 
 const STUCK_AFTER_MS = 30_000;
-/** How long before the election's own limit a job that outlasts its leadership is abandoned. */
+/** A job that outlasts its leadership is abandoned this long before the election's own limit. */
 const ABANDON_EARLIER_MS = 50;
 
 export interface AttemptEnd {
@@ -31,7 +31,7 @@ export class Attempts {
   readonly #host: RecipeHost;
   readonly #plan: Plan;
   readonly #leadership: Leadership;
-  /** That of the latest attempt. It aborts with the leadership even after the job has returned. */
+  /** The latest attempt's controller. It aborts with the leadership, even after the job returns. */
   #controller: AbortController | undefined;
   #cutShort: ((type: 'timed-out' | 'skipped', error: Error) => void) | undefined;
 
@@ -48,7 +48,7 @@ export class Attempts {
     this.#cutShort?.('skipped', new DOMException('an operator skipped the tick', 'AbortError'));
   }
 
-  /** Never rejects. */
+  /** Runs one attempt, and returns how it ended. Never rejects. */
   run(start: RunStart, date: string): Promise<AttemptEnd> {
     const { election, token } = this.#leadership;
     const { attempt, scheduledAtMs } = start;
@@ -105,7 +105,7 @@ export class Attempts {
         timeouts.push(timers.after(runTimeoutMs, timeOut, { ref: false }));
       };
       const working = this.#call(tick, limit).then((called) => resolve(cut ?? called));
-      // The election would reject because of a job that is stuck, and so end the worker.
+      // Abandon a stuck job before the election does, because its error would end the worker.
       const onLost = (): void => {
         if (isRequested(leadership.loss?.reason) || onStuck === 'exit') return;
         const error: unknown = leadership.signal.reason;
@@ -130,7 +130,7 @@ export class Attempts {
     } catch (error) {
       const { loss } = this.#leadership;
       const { aborted, reason } = tick.signal;
-      // With a long TTL, calls time out before an outage ends the leadership.
+      // With a long TTL, an outage can fail the job's calls before it ends the leadership.
       const body = thrown(error, reason, (it) => !this.#host.hasLeader() && isUnanswered(it));
       const stop = loss?.reason ?? (aborted ? 'aborted' : undefined);
       const { next } = howWorkEnds({ kind: 'job', body, stop });

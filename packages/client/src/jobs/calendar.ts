@@ -15,7 +15,7 @@ export class Calendar implements Expression {
   readonly timezone: string;
   /** A number is the interval of `@every`. */
   readonly #rule: CronRule | number;
-  /** The same expression on a clock that never changes. */
+  /** The same expression in UTC, which has no clock changes. */
   #plain: CronRule | undefined;
 
   /** Throws INVALID_ARGUMENT if `text` or `zone` is invalid. */

@@ -22,7 +22,7 @@ export class ClusterClock {
   async now(): Promise<number> {
     const host = this.#host;
     const readings = TimeReadings.of(host);
-    // A new leader always asks the nodes. Later, a reading made for another job is enough.
+    // A new job leader always asks the nodes. Later, it may reuse another job's reading.
     if (this.#sample !== undefined && !this.#isCurrent(this.#sample))
       this.#sample = readings.latest;
     while (this.#sample === undefined || !this.#isCurrent(this.#sample))

@@ -53,7 +53,10 @@ export function readExpression(text: string, zone: string | undefined): Expressi
   return { cron, timezone };
 }
 
-/** AWS writes six fields as minute to year, and always has a `?` in one of its two day fields. */
+/**
+ * Throws for an expression in the format of AWS, whose six fields run from minute to year and
+ * always have a `?` in one of the two day fields.
+ */
 function refuseYearLast(cron: string): void {
   const fields = cron.replace(/^cron\((.*)\)$/, '$1').split(' ');
   const [minute, hour, day, month, weekday = '', year] = fields;

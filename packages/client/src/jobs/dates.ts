@@ -55,7 +55,9 @@ function zoneAt(zones: Zones, timeMs: number): string {
   return zone?.timezone ?? 'UTC';
 }
 
-/** The parts of the schedules' periods that lie around a date, each with its zone. */
+/**
+ * The time ranges of the schedules from the day before `day` to the day after, with their zones.
+ */
 function around(zones: Zones, day: Day): { zone: string; fromMs: number; toMs: number }[] {
   return (zones.length > 0 ? zones : [{ timezone: 'UTC' }]).flatMap(({ timezone }, at) => {
     const sinceMs = at === 0 ? undefined : zones[at]?.sinceMs;
@@ -80,7 +82,8 @@ export function lastMsOf(zones: Zones, day: Day): number {
 /**
  * The tick with which an operator runs a date that the schedule left out. It is just after the
  * date's start, and not a whole second, so workers of every version treat it like a trigger's tick.
- * Two dates start at the same moment if a change of zone jumps over the first.
+ * Odd and even dates differ by 1 ms, because two dates start at the same moment if a change of zone
+ * skips the first.
  */
 export function dateTickOf(zones: Zones, day: Day): number {
   return Math.ceil(firstMsOf(zones, day) / 1_000) * 1_000 + 1 + (day % 2);

@@ -65,7 +65,10 @@ export interface TriggerOptions extends JobRequestOptions {
 }
 
 export interface JobTickOptions extends JobRequestOptions {
-  /** The tick's date, time or idempotency key. A date must have one tick, or one that failed. */
+  /**
+   * The tick's date, time or idempotency key. A date must identify a single tick: its only one, or
+   * its only failed one.
+   */
   readonly tick?: TimeInput | undefined;
   /** Instead of one tick, takes the oldest 1,000 that have failed and are not cleared. */
   readonly allFailed?: boolean | undefined;
@@ -100,8 +103,8 @@ export interface JobRequested extends JobRequest {
   /** Whether this is an earlier trigger with the same key, so that nothing was stored. */
   readonly repeated: boolean;
   /**
-   * Set if another tick may have been meant: none was named while one has failed, or the date is
-   * not in the schedule. `warning` has the details.
+   * Set if the caller may have meant another tick: it named no tick although a tick has failed, or
+   * its date is not in the schedule. `warning` has the details.
    */
   readonly ambiguous?: true;
 }

@@ -12,7 +12,7 @@ import type { JobRun, Unfinished } from './records.js';
 interface Attempt {
   readonly job: string;
   readonly runsAlone: boolean;
-  /** It starts after this long, even if another is still running. */
+  /** The longest time that this attempt waits for other attempts to end. */
   readonly waitMs: number;
 }
 
@@ -27,7 +27,7 @@ export function isolationOf(
   const crashes = tick.crashes - (tick.exits ?? 0);
   const runsAlone = crashes >= maxCrashes / 2;
   if (!runsAlone && crashes <= 1) return undefined;
-  // If the other job causes the crashes, it needs about as long for that as it did the last time.
+  // If the other job causes the crashes, the next one should come about as soon as the last did.
   const lastedMs = last?.endedAtMs === undefined ? 0 : last.endedAtMs - last.startedAtMs;
   return { job, runsAlone, waitMs: timerDelayMs(Math.max(WAIT_MIN_MS, 2 * lastedMs)) };
 }

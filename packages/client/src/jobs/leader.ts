@@ -73,12 +73,12 @@ class JobLeader {
   readonly #attempts: Attempts;
   /** The operators' requests as read at the start of this step. */
   #requests: readonly StoredRequest[] = [];
-  /** The same as last reported by the watch. */
+  /** The operators' requests as last reported by the watch. */
   #watched: readonly StoredRequest[] = [];
   /** Aborts when the requests change. */
   #wake = new AbortController();
   #running: Unfinished | undefined;
-  /** Called before this leader sleeps or runs the job. */
+  /** Frees this leader's slot (see `pacing.ts`). Called before it sleeps or runs the job. */
   #freeSlot: FreeSlot | undefined;
   #fairness: Fairness = { prefersRequest: false, failedRequestId: 0 };
   /** By unfinished tick, its attempts in this leadership and the monotonic time of its next one. */
@@ -117,7 +117,7 @@ class JobLeader {
     return this.#recorded !== undefined && isInside(this.#leadership);
   }
 
-  /** Tells the successor how the process ended. */
+  /** Notes in the job's record how the process ends, for the next leader to read. */
   noteExit(): void {
     const running = this.#recorded;
     if (running === undefined || running.stopping === true) return;
@@ -131,7 +131,7 @@ class JobLeader {
     return running?.token === String(this.#leadership.token) ? running : undefined;
   }
 
-  /** Waits for a slot for the next step. Returns false if the leadership has ended. */
+  /** Waits for a slot (see `takeSlot`) for the next step. Returns false if leadership has ended. */
   async #leadsWithSlot(): Promise<boolean> {
     this.#freeSlot?.();
     if (!this.#leadership.held) return false;
@@ -321,7 +321,10 @@ class JobLeader {
     this.#plan.notify('info', 'job_skipped', `an operator skipped ${tick}`);
   }
 
-  /** After a crash, an attempt may wait for other jobs. A change of the requests ends that wait. */
+  /**
+   * Makes an attempt. After a crash, it may first wait for other jobs (see `isolation.ts`). A
+   * change of the requests ends that wait.
+   */
   async #attemptWhenFree(tick: Unfinished, request: JobRequest | undefined): Promise<void> {
     const attempt = isolationOf(this.#plan, tick, this.#store.record.last);
     if (attempt === undefined || this.#retries.has(tick.scheduledAtMs))
@@ -384,7 +387,7 @@ class JobLeader {
   async #run(tick: Unfinished, running: RunStart): Promise<AttemptEnd> {
     const leadership = this.#leadership;
     let marking: Promise<void> | undefined;
-    // Mark a shutdown at once, so that it is no crash if the process is killed before the job ends.
+    // Record a shutdown at once, so that a kill before the job ends does not count as a crash.
     const unlisten = whenAborted(leadership.signal, () => {
       if (!isRequested(leadership.loss?.reason)) return;
       const { isCrash } = this.#interruption(leadership.loss?.reason);
@@ -449,7 +452,7 @@ class JobLeader {
     const text = `${idempotencyKey} ignores its signal and is still running; this worker resigns`;
     this.#plan.notify('warn', 'job_run_abandoned', text);
     if (this.#leadership.held) await this.#leadership.resign().catch(() => undefined);
-    // With this option the process exits, provided that the leadership's callback is still running.
+    // `onStuck: 'exit'` ends the process only if the leadership's callback is still running.
     if (this.#plan.run.onStuck === 'exit') await working;
   }
 }

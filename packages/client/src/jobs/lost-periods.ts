@@ -56,8 +56,8 @@ function smallestGapInMonths(cron: string, first: number): number {
 }
 
 /**
- * How often an expression repeats. The gap between two ticks does not tell: the 31st is monthly,
- * and so is a job that leaves out the summer.
+ * How often an expression repeats, as one of `LENGTHS`. The gap between two ticks would not show
+ * this: a job on the 31st is monthly, and so is one that leaves out the summer months.
  */
 function lengthOf({ cron }: Calendar): number {
   const ticks = new Calendar(cron, 'UTC');
@@ -67,7 +67,7 @@ function lengthOf({ cron }: Calendar): number {
   return LENGTHS.findLast((length) => gap % length === 0) ?? 12;
 }
 
-/** Steps 1 and 2: the period that has both the dropped tick and the passed one, if there is one. */
+/** Steps 1 and 2 above: the period that has both the dropped tick and the passed one, if any. */
 function periodAtRisk(old: Calendar, current: Calendar, changeMs: number): LostPeriod | undefined {
   const [droppedMs, passedMs] = [old.after(changeMs), current.latest(changeMs)];
   if (droppedMs === undefined || passedMs === undefined) return undefined;

@@ -12,7 +12,7 @@ interface Reign {
   readonly last: Day;
 }
 
-/** The dates on which each schedule was in force, for those that touch the given dates. */
+/** The first and last date of each schedule that was in force between `first` and `last`. */
 function reigns({ periods }: Timeline, first: Day, last: Day): readonly Reign[] {
   return periods.flatMap((period, at) => {
     const { calendar, afterMs, throughMs } = period;
@@ -65,7 +65,7 @@ export function missingBetween(
   return missing.sort((one, other) => one - other).map((day) => dateTickOf(schedules, day));
 }
 
-/** The same for the last tick up to this time and the first one after it. */
+/** Like `missingBetween`, for the last tick up to `timeMs` and the first one after it. */
 export function missingAround(timeline: Timeline, timeMs: number): readonly number[] {
   return missingBetween(timeline, timeline.latest(timeMs), timeline.after(timeMs));
 }

@@ -47,7 +47,8 @@ export function chooseTick(situation: ScheduleSituation): Choice {
   const scheduled = choiceOfSchedule(situation);
   if (request === undefined) return scheduled;
   const [tickMs = 0] = ticksLeft(record, request);
-  // Older workers do not know of ticks that ran ahead of the schedule, so it passes them first.
+  // Older workers do not know that a tick ran ahead of the schedule, and would run it again. So a
+  // due scheduled tick goes before such a requested one.
   const isAhead = !isTriggered(tickMs) && tickMs > Date.parse(record.tick);
   if (scheduled.type !== 'idle' && (!prefersRequest || isAhead)) return scheduled;
   const tick = openTickOf(record, request.id);
@@ -114,7 +115,10 @@ export function earlierAttempts(
   return Math.max(isRepeat || isRetry ? 1 : 0, ...attempts);
 }
 
-/** The one check that keeps a tick from running twice, whoever asks for it. */
+/**
+ * Whether the tick must not start, because it has finished or is already in progress. This check
+ * keeps a tick from running twice, whether the schedule or a request asks for it.
+ */
 export function isSettled(
   { record, outcomes }: LeaderState,
   tickMs: number,

@@ -1,7 +1,8 @@
 // An attempt that an outage of the cluster interrupts must not count toward `maxCrashes`. The
-// worker can tell that it ran while its renewals failed, but not whether it alone was cut off. So
-// it sends a note under its token. Leases do not expire during an outage, so the cluster accepts
-// the note when it is back. If the cluster kept running, the token has ended and it is refused.
+// worker can see that its renewals failed, but not whether the cluster was down or only this worker
+// was cut off. So it writes an outage note, guarded by its fencing token. Leases do not expire
+// during an outage, so the cluster accepts the note when it is back. If the cluster kept running,
+// the token is no longer current and the note is refused.
 
 import { isRequested } from '../base/endings.js';
 import { hasCode } from '../base/errors.js';
@@ -11,9 +12,15 @@ import { type RecipeHost, retryTransient } from '../calls/recipe-host.js';
 import { whenAborted } from '../time/waiting.js';
 import { outageKey } from './records.js';
 
-/** While the note waits, it stays ahead of the resignation in the client's order of writes. */
+/**
+ * The time limit for writing the outage note. It is long, so that the note stays ahead of the
+ * resignation in the client's order of writes.
+ */
 const NOTE_TIMEOUT_MS = 3_600_000;
-/** A period is a tenth of the TTL or grace period. An older stall has not cost the lease. */
+/**
+ * The TTL or grace period, as a multiple of `#periodMs`. A stall of this process that is longer ago
+ * than that cannot have cost the lease.
+ */
 const PERIODS_PER_LEASE = 10;
 
 /** Watches one attempt, and sends the note if an outage may have ended its leadership. */
@@ -21,7 +28,10 @@ export class OutageWatch {
   readonly #host: RecipeHost;
   readonly #leadership: Leadership;
   readonly #unlisten: readonly Cancel[];
-  /** A stall that can cost the lease makes a timer of this length late by over its length. */
+  /**
+   * The interval of the timer that detects stalls of this process. A stall that can cost the lease
+   * delays the timer by more than one interval.
+   */
   readonly #periodMs: number;
   #cancelTimer: Cancel | undefined;
   #dueAtMs = Number.POSITIVE_INFINITY;
@@ -45,7 +55,7 @@ export class OutageWatch {
     this.#tick();
   }
 
-  /** Whether an outage explains the job's error. It may have ended while the job cleaned up. */
+  /** Whether an outage explains the job's error. The outage may be over by now. */
   explains(error: unknown): boolean {
     const isOver = this.#wasCutOff && hasCode(error, 'LEADERSHIP_SUSPECT');
     return isOver || this.#isCutOff();

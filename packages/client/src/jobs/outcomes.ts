@@ -74,7 +74,8 @@ export function withEntry(outcomes: Outcomes, ticks: Ticks, entry: JobHistoryEnt
   }
   // Such a tick gets another attempt.
   if (result === 'interrupted' || result === 'running') return outcomes;
-  // Skipping a forced repeat must not hide the success, or a backfill would run the tick again.
+  // If a forced repeat of a succeeded tick is skipped, keep the success. Otherwise a backfill would
+  // run the tick again.
   if (result === 'skipped' && endingOf(outcomes, tickMs) === 'succeeded') return outcomes;
   // A requested tick counts as failed between its attempts, because its request can be canceled.
   if (willRetry === true && cause === 'schedule') return outcomes;
@@ -118,7 +119,7 @@ export function upToDate(
   for (const entry of entries) outcomes = withEntry(outcomes, ticks, entry);
   // The totals tell something only if every run with a history entry can be subtracted from them.
   if (seen === undefined || entries.length !== now.nextId - seen.nextId) return outcomes;
-  // The oldest workers store only totals. These say enough if all of their ticks ended alike.
+  // The oldest versions store only totals, which suffice if all their ticks ended the same way.
   const runs = entries.filter((entry) => entry.type === 'run').filter((run) => !run.willRetry);
   const count = (...results: string[]): number =>
     runs.filter(({ result }) => results.includes(result)).length;
@@ -135,7 +136,10 @@ export function upToDate(
   return outcomes;
 }
 
-/** A request may have run a skipped tick in the part of the history that is lost. */
+/**
+ * Forgets the skipped ranges up to `doneMs`, because a request may have run those ticks in a part
+ * of the history that is lost.
+ */
 function withoutSkips(outcomes: Outcomes, doneMs: number): Outcomes {
   const isKept = ({ ending, toMs }: Range): boolean => ending !== 'skipped' || toMs > doneMs;
   return { ...outcomes, scheduled: outcomes.scheduled.filter(isKept) };

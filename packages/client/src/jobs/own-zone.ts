@@ -24,7 +24,8 @@ export function ownZoneWarnings(text: string, zone: string | undefined): readonl
 
 function isMovedBy(calendar: Calendar, offsetMs: number): boolean {
   if (intervalOf(calendar.cron) !== undefined) return false;
-  // Any offset moves the start of a day, and all other fields repeat daily.
+  // Any offset moves the start of a day, so it affects a schedule that names days. Other schedules
+  // repeat daily, so comparing one day is enough.
   const [, , , ...days] = fieldsOf(calendar.cron);
   if (days.some((field) => field !== '*')) return true;
   const hours = Array.from({ length: 24 }, (_, hour) => DAY_MS + hour * HOUR_MS - 1_000);

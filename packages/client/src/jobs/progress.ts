@@ -18,7 +18,10 @@ export interface Change {
   readonly deleted?: readonly string[] | undefined;
 }
 
-/** Older workers know only `unfinished`, and expect the scheduled tick there if there is one. */
+/**
+ * Stores the unfinished ticks in a record. The scheduled one goes first, because older workers read
+ * only `unfinished` and expect it there.
+ */
 export function withOpenTicks(ticks: readonly Unfinished[]): Partial<JobRecord> {
   const [unfinished, ...others] = ticks.toSorted((a, b) => (a.request ?? 0) - (b.request ?? 0));
   return { unfinished, alsoUnfinished: others.length > 0 ? others : undefined };

@@ -8,7 +8,7 @@ export type Ending = 'succeeded' | 'failed' | 'skipped';
 export interface Range {
   /** The first tick. */
   readonly fromMs: number;
-  /** The inclusive end. It is a tick if the range has failed. */
+  /** The inclusive end. In a range of failed ticks, it is itself a tick. */
   readonly toMs: number;
   readonly ending: Ending;
   /** The number of ticks if they have failed, or else 0. */
@@ -20,7 +20,7 @@ export type Ticks = Pick<Timeline, 'after'> & Partial<Pick<Timeline, 'following'
 
 export const RANGES_MAX = 1_000;
 const FAILED_RANGES_MAX = 500;
-/** Limits the time that it takes to split a range. */
+/** The most ticks in one failed range, which limits the time that it takes to split the range. */
 const FAILED_TICKS_MAX = 1_000;
 
 export function rangeAt(ranges: readonly Range[], tickMs: number): Range | undefined {
@@ -115,7 +115,10 @@ function inserted(ranges: readonly Range[], ticks: Ticks, added: Range): readonl
   return ranges.toSpliced(left === undefined ? at : at - 1, replaced, right ?? left ?? added);
 }
 
-/** Forgets the oldest ranges beyond the limit. Failures go only if they fill half of it. */
+/**
+ * Drops the oldest ranges beyond `RANGES_MAX`. Failed ranges are dropped only if there are more
+ * than `FAILED_RANGES_MAX` of them.
+ */
 export function withinRangeLimit(ranges: readonly Range[]): readonly Range[] {
   let kept = ranges;
   while (kept.length > RANGES_MAX) {
@@ -126,7 +129,9 @@ export function withinRangeLimit(ranges: readonly Range[]): readonly Range[] {
   return kept;
 }
 
-/** Each range as its distance from the previous one, its length, and its outcome or failures. */
+/**
+ * Encodes each range as its gap after the previous one, its length, and its outcome or failures.
+ */
 export function encodeRanges(ranges: readonly Range[]): unknown {
   return ranges.map(({ fromMs, toMs, ending, failed }, at) => [
     fromMs - (ranges[at - 1]?.toMs ?? 0),

@@ -8,12 +8,15 @@ export const HISTORY_SIZE = 100;
 export const recordKey = (name: string): string => `${JOB_PREFIX}${name}`;
 export const historyPrefix = (name: string): string => `${recordKey(name)}#history/`;
 export const requestPrefix = (name: string): string => `${recordKey(name)}#request/`;
-/** Under the history's prefix, so that a binding or removal of the history covers it. */
+/**
+ * The key of the ticks' outcomes. It has the history's prefix, so that binding that prefix to an
+ * election, or deleting it, covers this key too.
+ */
 export const outcomesKey = (name: string): string => `${historyPrefix(name)}outcomes`;
 export const schedulesKey = (name: string): string => `${historyPrefix(name)}schedules`;
 /** Holds the token of the last leader whose attempt an outage of the cluster interrupted. */
 export const outageKey = (name: string): string => `${historyPrefix(name)}outage`;
-/** Under the requests' prefix, so that whoever may make a request may write it. */
+/** The key of the latest triggers. It has the requests' prefix, so the same users may write it. */
 export const triggersKey = (name: string): string => `${requestPrefix(name)}triggers`;
 
 /** Entries reuse keys in turn, so a new entry replaces the oldest. */
@@ -41,7 +44,7 @@ export interface StoredSchedule {
   readonly timezone: string;
   /** Undefined for a job's first schedule. */
   readonly sinceMs?: number | undefined;
-  /** Set if it ended before the next began, because the job followed an unknown one. */
+  /** Set if this schedule ended before the next began, because the job followed an unknown one. */
   readonly untilMs?: number | undefined;
 }
 
@@ -54,7 +57,7 @@ export interface RunStart {
   /** 0 for a tick that was skipped before any attempt. */
   readonly attempt: number;
   readonly worker: string;
-  /** Tells apart the processes that have one name. The ids of their campaigns start with it. */
+  /** Distinguishes worker processes with the same name. Their campaign ids start with it. */
   readonly workerId?: string | undefined;
   /** The fencing token in decimal. */
   readonly token: string;
@@ -121,7 +124,7 @@ export interface JobRecord extends ScheduleState {
   /** The id of the next history entry. */
   readonly nextId?: number | undefined;
   readonly unfinished?: Unfinished | undefined;
-  /** The schedule and each request can have one unfinished tick. */
+  /** Further unfinished ticks. The schedule and each request can have one. */
   readonly alsoUnfinished?: readonly Unfinished[] | undefined;
   /** A summary of the outcomes, so that lists and metrics need not read them. */
   readonly unrepaired?: Unrepaired | undefined;
@@ -172,7 +175,10 @@ export interface JobRequest {
 
 export interface StoredRequest extends JobRequest {
   readonly key: string;
-  /** Such a request stores its ticks under another name, so that older workers ignore it. */
+  /**
+   * Set if only workers that keep outcomes may carry out the request. Its ticks are then stored
+   * under another field name, so that older workers ignore it.
+   */
   readonly needsOutcomes: boolean;
 }
 

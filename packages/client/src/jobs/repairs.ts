@@ -7,7 +7,7 @@ import { isTriggered } from './outcomes.js';
 import { openTicks } from './records.js';
 import type { JobView } from './ticks.js';
 
-/** A failed tick counts, because it can still be retried. */
+/** Whether the tick has run or is going to. A failed tick counts, because it can be retried. */
 const hasRunOrWill = (view: JobView, tickMs: number): boolean =>
   view.isPending(tickMs) || (view.endingOf(tickMs) ?? 'skipped') !== 'skipped';
 

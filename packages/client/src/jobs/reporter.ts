@@ -31,7 +31,7 @@ export class JobReporter {
   #wake = new AbortController();
   /** The cluster's time at the first check. */
   #startedAtMs: number | undefined;
-  /** The last leader of the election that had not started the job. */
+  /** The last election leader that was seen leading without having started the job. */
   #leaderWithoutJob: { readonly token: bigint; isReported: boolean } | undefined;
   #hasLed = false;
   #reported: { readonly problem: string; readonly atMs: number } | undefined;
@@ -105,7 +105,7 @@ export class JobReporter {
     const { leader } = election ?? {};
     const isUnled = stored === undefined || status.state === 'no-worker';
     if (leader === undefined || !isUnled || this.#hasLed) return delayMs;
-    // A leader of the job writes the record at once, and is given until the next check to do so.
+    // A worker of this job writes the record as soon as it leads. Wait one more check for that.
     if (this.#leaderWithoutJob?.token !== leader.token) {
       this.#leaderWithoutJob = { token: leader.token, isReported: false };
       return SETTLE_MS;
@@ -117,7 +117,7 @@ export class JobReporter {
     return delayMs;
   }
 
-  /** With a record, the job appears in lists, in `doctor` and in the metrics. */
+  /** Creates the job's record, so that the job appears in lists, in `doctor` and in the metrics. */
   async #createRecord(record: JobRecord): Promise<void> {
     const { name, calendar } = this.#plan;
     const schedules = [{ cron: calendar.cron, timezone: calendar.timezone }];
@@ -125,7 +125,7 @@ export class JobReporter {
     const value = JSON.stringify({ ...record, schedules, description: describe(calendar) });
     const compare = [{ key, target: 'version', operator: '=', operand: 0 }] as const;
     const options = { signal: this.#end.signal, timeoutMs: TIMEOUT_MS };
-    // The next check tries again, as after a full quota.
+    // If this fails, for example at a full quota, the next check tries again.
     await this.#host.client
       .txn({ compare, then: [{ type: 'put', key, value }] }, options)
       .catch(() => undefined);

@@ -71,7 +71,7 @@ function tickAt(view: JobView, when: When, mayAdd = false): number {
   ];
   const [only, other] = unfinished.length > 0 ? unfinished : [first, second];
   if (only !== undefined && other === undefined) return view.asStored(only);
-  // A trigger on that date has already given the job the date.
+  // If a trigger already has a tick on that date, use that tick instead of adding one.
   const triggered = [
     ...outcomes.triggered.map((it) => it.fromMs),
     ...view.requests.flatMap((it) => it.ticksMs),
@@ -95,7 +95,7 @@ function missingDates(view: JobView): string {
   return dates && `the missing ${open.length === 1 ? 'date' : 'dates'} ${dates}`;
 }
 
-/** Says which failed ticks or missing dates a request with a default tick leaves. */
+/** A warning about the failed ticks and missing dates that remain if only `chosenMs` is taken. */
 function failuresLeft(view: JobView, action: 'retry' | 'skip', chosenMs: number): string | false {
   const { ticks, lastMs = 0 } = unrepairedOf(view.outcomes, view.record.clearedMs);
   const taken = new Set([chosenMs, ...view.requests.flatMap(({ ticksMs }) => ticksMs)]);
@@ -158,7 +158,7 @@ function lastFailure(view: JobView): number | undefined {
     candidates.find((ms) => outcomes.includes(view.outcomeOf(ms)));
   return (
     having('failed') ??
-    // These are refused, with the reason.
+    // The caller refuses a tick in one of these states, and says why.
     having('running', 'owed', 'unknown') ??
     // The history may no longer show the failures before one that is going to be skipped.
     [...failedTicks(view.outcomes, view.timeline)].findLast(isFree)
@@ -270,7 +270,8 @@ export function backfillTicks(view: JobView, backfill: Backfill): Choice {
   const wanted = past.filter(
     (ms) => !view.isPending(ms) && (force || view.endingOf(ms) !== 'succeeded'),
   );
-  // An older worker would run such a tick twice: for the request, and for the schedule.
+  // An older worker would run a tick that the schedule has not reached twice: once for the request,
+  // and once for the schedule.
   const ticksMs = wanted.filter((ms) => keepsOutcomes(view.record) || !view.isAhead(ms));
   const text = (when: When): string =>
     typeof when === 'object' ? dateText(when.day) : view.timeline.text(when);

@@ -8,7 +8,7 @@ type Schedules = readonly StoredSchedule[];
 
 /** How many schedules the record lists. It lists more for owed or failed ticks. */
 const RECENT = 4;
-/** A node parses no larger value for the dashboard. */
+/** The size limit of the stored list, because a node parses no larger value for the dashboard. */
 const BYTES_MAX = 60_000;
 
 export function isSameSchedule(one: StoredSchedule | undefined, other: StoredSchedule): boolean {
@@ -28,19 +28,20 @@ export function withAllSchedules(record: JobRecord, all: Schedules | undefined):
   if (all === undefined) return record;
   const [first, ...later] = record.schedules ?? [];
   if (first === undefined) {
-    // The record was written by hand, which resets only the time after its tick.
+    // A record without schedules was written by hand. Keep the schedules from before its tick.
     const schedules = before(all, Date.parse(record.tick));
     return schedules.length === 0 ? record : { ...record, schedules };
   }
   if (first.sinceMs !== undefined)
     return { ...record, schedules: [...before(all, first.sinceMs), first, ...later] };
-  // This is the job's first schedule, or one that an older worker gave a record written by hand.
+  // `first` has no start time. It is the job's first schedule, or an older worker added it to a
+  // record that was written by hand.
   const earlier = before(all, later[0]?.sinceMs ?? Infinity);
   if (!isSameSchedule(earlier.at(-1), first)) return record;
   return { ...record, schedules: [...earlier, ...later] };
 }
 
-/** The schedules for the record. Older workers need all that apply after `neededMs`. */
+/** The schedules to list in the record. Older workers need all that apply after `neededMs`. */
 export function recentSchedules(all: Schedules, neededMs: number): Schedules {
   const needed = all.findLastIndex(({ sinceMs = neededMs }) => sinceMs <= neededMs);
   const afterGap = all.findLastIndex(({ untilMs }) => untilMs !== undefined) + 1;

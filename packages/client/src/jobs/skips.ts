@@ -21,7 +21,10 @@ export interface LeaderState {
   readonly timeline: Timeline;
 }
 
-/** A skip of a future tick follows the tick if a new schedule moves it within its day. */
+/**
+ * The ticks that a skip applies to. If a new schedule moves a future tick within its day, the skip
+ * moves with it.
+ */
 export function targetsOf(skip: StoredRequest, timeline: Timeline): readonly number[] {
   return skip.ticksMs.map((ms) => {
     if (isTriggered(ms)) return onlyTickOn(timeline, dayOfDateTick(timeline.schedules, ms)) ?? ms;
@@ -34,7 +37,10 @@ function onlyTickOn(timeline: Timeline, day: Day | undefined): number | undefine
   return other === undefined ? only : undefined;
 }
 
-/** Whether an operator gave up this tick's date while it was missing, before a rollback. */
+/**
+ * Whether an operator skipped this tick's date while the date had no tick, and a later change of
+ * the schedule has given it one again.
+ */
 export function isDateSkipped({ outcomes, timeline }: LeaderState, tickMs: number): boolean {
   if (timeline.schedules.length < 2 || outcomes.triggered.length === 0) return false;
   const day = dayOf(timeline.schedules, tickMs);
@@ -74,9 +80,9 @@ export function firstUnskipped(
 export interface SkipState {
   /** Failed ticks and missing dates that the skip gives up now. */
   readonly failedMs: readonly number[];
-  /** Whether one of its ticks has yet to come up. */
+  /** Whether one of the ticks to skip has yet to come up. */
   readonly isWaiting: boolean;
-  /** Set if it is over without having skipped its tick. */
+  /** Why the skip had no effect, if it has ended without skipping its tick. */
   readonly whyIneffective: string | undefined;
 }
 

@@ -143,7 +143,10 @@ interface Situation {
   text(tickMs: number): string;
 }
 
-/** A record with a schedule and no attempt was written by a worker that could not lead. */
+/**
+ * Whether a worker has started the job. A record with a schedule but no attempt was written by a
+ * worker that could not lead.
+ */
 function hasStarted({ schedules, attempt, completed, failed }: JobRecord): boolean {
   return schedules === undefined || attempt + completed + failed > 0;
 }
@@ -264,7 +267,7 @@ function lastOutcome(
     const lastRun = open?.result === 'interrupted' ? open : record.last;
     return { lastRun, lastResult: lastRun?.result as RunResult | undefined, lastSuccessAtMs };
   }
-  // An older worker stores only totals, so its last result is known only if all are the same.
+  // An older worker stores only totals, so its last result is known only if all ended alike.
   if (unrecorded.failed === 0)
     return {
       lastRun: undefined,

@@ -74,7 +74,7 @@ export class JobStore {
   #inherited: Pick<JobRecord, 'tick' | 'nextMs'> | undefined;
   /** Whether the stored record has only the fields of `ScheduleState`. */
   #isOldFormat = false;
-  /** The reported effect of a lack of space, until a history entry fits again. */
+  /** The last reported consequence of a lack of space. Cleared when a history entry fits again. */
   #reportedEffect: string | undefined;
 
   constructor(host: RecipeHost, plan: Plan, leadership: Leadership) {
@@ -140,14 +140,17 @@ export class JobStore {
     this.#hasNewOutcomes = true;
   }
 
-  /** How much later this tick was due by the zone data of the previous leader. */
+  /** How much later this tick was due according to the previous leader's time zone data. */
   inheritedDelayMs(tickMs: number): number {
     const { nextMs } = this.#inherited ?? {};
     const isSame = typeof nextMs === 'number' && this.timeline.inOwnZoneData(nextMs) === tickMs;
     return isSame ? Math.max(0, nextMs - tickMs) : 0;
   }
 
-  /** By this worker's zone data, the tick that the previous leader ran last may still be ahead. */
+  /**
+   * The next tick after `tick`. If this worker's zone data give the previous leader's last tick a
+   * later time, that tick is left out, because it has already run.
+   */
   #nextAfter(tick: string, timeline: Timeline): number | undefined {
     const tickMs = Date.parse(tick);
     const { nextMs } = this.#inherited?.tick === tick ? this.#inherited : {};
@@ -216,8 +219,8 @@ export class JobStore {
   }
 
   /**
-   * At the quota the job must keep running, so this leaves out more and more of what it can do
-   * without. Returns the operations that it wrote beside the record.
+   * Writes the record. If the storage quota refuses the write, retries with less and less optional
+   * data, so that the job keeps running. Returns the operations that were written with the record.
    */
   async #writeWhatFits(
     record: JobRecord,
@@ -245,7 +248,8 @@ export class JobStore {
         const json = JSON.stringify(smaller);
         if (await this.#write(json, bytes, [...puts, ...deletes], change.request)) return puts;
       }
-      // A shutdown waits only for the end of an attempt, which would otherwise count as a crash.
+      // During a shutdown, keep trying only to record the end of this leader's attempt, which would
+      // otherwise count as a crash.
       const { token, signal } = this.#leadership;
       if (this.#record.running?.token !== String(token)) signal.throwIfAborted();
       await pause(this.#host.ports.timers, QUOTA_RETRY_MS, []);

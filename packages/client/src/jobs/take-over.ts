@@ -51,7 +51,10 @@ export async function takeOver(successor: Successor, nowMs: number): Promise<voi
   }
 }
 
-/** Such a backlog also builds up while the same work runs under another name. */
+/**
+ * Warns if `missed: 'all'` is about to run a backlog of ticks. The same work may have run under
+ * another job name in the meantime.
+ */
 function warnOfBacklog({ plan, store }: Successor, nowMs: number): void {
   const { nextMs, attempt } = store.record;
   if (plan.missed !== 'all' || attempt > 0 || typeof nextMs !== 'number') return;
@@ -114,7 +117,7 @@ async function endOpenRun(successor: Successor, update: Update): Promise<void> {
   const { signal } = leadership;
   const requests = await retryTransient(host, () => readRequests(host, plan.name, { signal }));
   update.change = finished(record, open, requests, 'failed');
-  // Keep the two totals in step, or this failure would look like that of an older worker.
+  // Also count the failure in `written`, or it would look like that of an older worker.
   const written = record.written && { ...record.written, failed: record.written.failed + 1 };
   update.record = { ...record, ...update.change.record, written };
 }
@@ -166,7 +169,8 @@ function applySchedule({ plan, leadership, store }: Successor, update: Update): 
     record.attempt > 0 || (store.timelineOf(record).after(doneMs) ?? Infinity) <= sinceMs;
   update.record = {
     ...record,
-    // Workers of older versions apply their expression to all time after `tick`.
+    // Advance `tick` if nothing is owed, because older workers apply their own expression to all
+    // time after it.
     tick: isOwed ? record.tick : iso(sinceMs),
     schedules: withSchedule(schedules, { cron, timezone, sinceMs }),
     description,

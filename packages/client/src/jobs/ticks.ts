@@ -108,7 +108,8 @@ export class JobView {
     this.#stored = keys.requests;
     this.timeline = readableTimeline(record);
     this.outcomes = currentOutcomes(keys, this.timeline);
-    // A node does not search for moved ticks, and an older leader does not follow them.
+    // Show a skip at its moved tick (see `targetsOf`), except on a node, which limits its searches,
+    // and under an older leader, which does not move skips.
     const showsMoves = keys.searchesMax === undefined && keepsOutcomes(record);
     const ticksOf = (it: StoredRequest): readonly number[] =>
       it.action === 'skip' && showsMoves ? targetsOf(it, this.timeline) : ticksLeft(record, it);
@@ -125,7 +126,7 @@ export class JobView {
     ]);
   }
 
-  /** The time under which a worker with other zone data has stored this tick, or else its own. */
+  /** The time under which a worker with other zone data has stored this tick, or else `tickMs`. */
   asStored(tickMs: number): number {
     const range = rangeOf(this.outcomes, tickMs);
     if (range !== undefined && range.failed === 0) return tickMs;

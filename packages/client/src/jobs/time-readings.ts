@@ -4,7 +4,7 @@ import type { Clock } from '../base/ports.js';
 import { whenAborted } from '../time/waiting.js';
 import type { RecipeHost } from '../calls/recipe-host.js';
 
-/** The most that a delay or a suspension may have put a reading behind, if it is to be reused. */
+/** A reading is reused only if a slow reply or a suspension has put it at most this far behind. */
 const LAG_MAX_MS = 1_000;
 
 /** For each client's clock, a controller that aborts when the nodes' clocks next jump. */
@@ -42,7 +42,7 @@ export class TimeReadings {
   static readonly #byClient = new WeakMap<RecipeHost['client'], TimeReadings>();
 
   readonly #host: RecipeHost;
-  /** By time limit, the read that waits for the member list and has not asked for the time. */
+  /** By time limit, the read that callers can still join because it has not asked for the time. */
   readonly #joinable = new Map<number | undefined, SharedRead>();
   #latest: { readonly reading: Reading; readonly askedAtWallMs: number } | undefined;
 
@@ -61,7 +61,7 @@ export class TimeReadings {
     if (this.#latest === undefined) return undefined;
     const { clock } = this.#host.ports;
     const { reading, askedAtWallMs } = this.#latest;
-    // The time since the request that the reading's age does not account for.
+    // How far the reading may be behind: the time since the request, less the reading's age.
     const lagMs = clock.wallMs() - askedAtWallMs - (clock.monotonicMs() - reading.atMs);
     return Math.abs(lagMs) <= LAG_MAX_MS ? reading : undefined;
   }

@@ -3,7 +3,10 @@ import { Calendar } from './calendar.js';
 import { dateText, type Day, dayIn, dayOf, firstMsOf, lastMsOf, tickText } from './dates.js';
 import type { JobRecord, StoredSchedule } from './records.js';
 
-/** Zone data differ by quarters of an hour. The largest change in recent years was 3 hours. */
+/**
+ * Two releases of the time zone data differ by multiples of a quarter of an hour. The largest
+ * change in recent years was 3 hours.
+ */
 const SHIFT_STEP_MS = 900_000;
 const SHIFT_MAX_MS = 10_800_000;
 
@@ -24,7 +27,7 @@ export interface Period {
 export class Timeline {
   readonly schedules: readonly StoredSchedule[];
   readonly periods: readonly Period[];
-  /** A deployment can switch between the same two schedules many times. */
+  /** Reuses calendars, because a deployment can switch between two schedules many times. */
   readonly #calendars = new Map<string, Calendar>();
 
   /** `key` names the source of the schedules in an error. */

@@ -19,7 +19,10 @@ interface Accepted {
 
 interface Triggers {
   readonly lastMs: number;
-  /** Oldest first. The id is 0 if it is the revision of this value. */
+  /**
+   * The latest triggers with a key, oldest first. The request id is 0 if it equals the revision at
+   * which this value was written.
+   */
   readonly keys: readonly (readonly [digest: string, tickMs: number, id: number])[];
 }
 
@@ -53,7 +56,7 @@ export async function storeTrigger(
     const earlier = keys.find(([it]) => it === digest);
     if (earlier !== undefined) return { tickMs: earlier[1], id: earlier[2], repeated: true };
     let tickMs = Math.max(view.nowMs, lastMs + 1);
-    // Older clients do not update the key.
+    // Find an unused time, because older clients add triggers without updating the key.
     while (!isTriggered(tickMs) || view.isPending(tickMs) || view.endingOf(tickMs)) tickMs += 1;
     const added = digest === undefined ? keys : [...keys, [digest, tickMs, 0]];
     const value = JSON.stringify({ lastMs: tickMs, keys: added.slice(-KEYS_KEPT) });

@@ -45,7 +45,7 @@ export function verdictOn(
     const error = `${why.error} in ${crashes} attempts in a row, so the tick has failed`;
     return { type: 'failed', details: { result: 'failed', error } };
   }
-  // Workers of older versions reset `crashes` alone.
+  // Cap `exits`, because workers of older versions reset `crashes` but not `exits`.
   const exits = Math.min(tick.exits ?? 0, tick.crashes) + Number(!end.isCrash);
   return { type: 'open', tick: { ...tick, crashes, exits: exits || undefined }, details: why };
 }

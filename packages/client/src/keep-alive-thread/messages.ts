@@ -51,13 +51,15 @@ export type WorkerReport =
    */
   | { readonly type: 'shaken'; readonly lease: LeaseId; readonly atMs: number };
 
-/** What a real thread receives at its start. `nowMs` is the main thread's monotonic clock. */
+/**
+ * What the keep-alive thread receives at its start. `nowMs` is the main thread's monotonic clock.
+ */
 export interface ThreadStart {
   readonly task: WorkerTask;
   readonly nowMs: number;
 }
 
-/** A message to a real thread. One without a command answers `read-clock`. */
+/** A message to the keep-alive thread. One without a command answers `read-clock`. */
 export interface ToThread {
   readonly nowMs: number;
   readonly command: WorkerCommand | undefined;

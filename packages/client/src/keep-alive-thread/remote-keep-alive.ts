@@ -71,7 +71,7 @@ export class RemoteKeepAlive implements Renewals {
     const worker = this.#worker;
     if (worker === undefined) return this.#own.add(lease, granted);
     const { id, ttlMs } = lease;
-    // The id was free, so an earlier lease with it has ended.
+    // The cluster has granted this id again, so any earlier lease with it has ended.
     this.loseBefore(id);
     const memory = new LeaseMemory();
     lease.follow(memory);

@@ -44,7 +44,7 @@ export interface Guarded {
 export function toGuards(...sources: readonly object[]): readonly Guard[] {
   const found: Guard[] = [];
   for (const source of sources) {
-    // The result of `locks()` can be passed as the options, and its `guard` has the write methods.
+    // If the options are the result of `locks()`, use it whole: its `guard` holds write methods.
     const { guard, guards } = (
       Symbol.iterator in source && isHandle(source) ? { guard: source } : source
     ) as Guarded;

@@ -64,7 +64,7 @@ export class GracePings {
     if (isGone || this.#isBehindValues()) this.#options.renew();
   }
 
-  /** Whether a ping is overdue on the main connection, and renewals have their own by now. */
+  /** Whether a ping is overdue on the main connection while a renewal connection is available. */
   #isBehindValues(): boolean {
     const own = this.#options.connection();
     if (own?.isForRenewals !== true) return false;

@@ -67,7 +67,7 @@ interface Round {
 
 const JITTER = 0.1;
 
-/** Repeating the renewal of fewer leases early adds no load that matters. */
+/** With fewer leases than this, an unanswered renewal is repeated sooner, as it costs little. */
 const FEW_LEASES = 64;
 
 /**
@@ -96,7 +96,10 @@ export class KeepAlive implements Renewals {
    */
   #conflicts = 0;
   #renewalConnection: Connection | undefined;
-  /** The connection that was left as only slow, until a renewal is answered or its node fails. */
+  /**
+   * A connection that timed out although its node still answered pings. Cleared when a renewal is
+   * answered or that node fails.
+   */
   #slowConnection: Connection | undefined;
   #dueAtMs = Number.POSITIVE_INFINITY;
   #cancelTimer: Cancel | undefined;
@@ -120,7 +123,7 @@ export class KeepAlive implements Renewals {
   }
 
   add(lease: HeldLease, granted: Granted): void {
-    // The id was free, so an earlier lease with it has ended.
+    // The cluster has granted this id again, so any earlier lease with it has ended.
     this.loseBefore(lease.id);
     this.#leases.set(lease.id, lease);
     this.#ttls.change(lease.ttlMs, 1);
@@ -152,8 +155,8 @@ export class KeepAlive implements Renewals {
   }
 
   /**
-   * If the last renewal used the failed connection, renews the leases now. They become `suspect`,
-   * but not while the node answers pings, as one does that waits for a slow disk.
+   * If the last renewal used the failed connection, renews the leases now. The leases become
+   * `suspect` unless the node still answers pings, as a node with a slow disk does.
    */
   connectionFailed(connection: Connection): void {
     const wasUsed = connection === this.#renewalConnection;

@@ -67,8 +67,8 @@ export interface RevokedLease {
 }
 
 /**
- * Returns the options for a call that releases a lease or campaign. No limit of the client refuses
- * it, and its default timeout is `releaseTimeoutMs`.
+ * Returns the options for a call that releases a lease or campaign. The call is exempt from the
+ * client's queue limits, and its default timeout is `releaseTimeoutMs`.
  */
 export function own(core: CallContext, { signal, timeoutMs }: CallOptions = {}): SubmitOptions {
   return { signal, timeoutMs: timeoutMs ?? core.options.releaseTimeoutMs, urgent: true };

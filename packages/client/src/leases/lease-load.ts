@@ -22,7 +22,7 @@ const shared = new WeakMap<object, Shared>();
  * that it is requested, or a burst would be sent whole before its first lease was granted.
  */
 export class LeaseLoad {
-  /** With a keep-alive thread: its ratio for each 1 / TTL, from its last report. */
+  /** The keep-alive thread's `unitRatio` from its last report, if there is such a thread. */
   remoteRatio = 0;
   readonly #ports: ClientPorts;
   readonly #shared: Shared;
@@ -41,12 +41,14 @@ export class LeaseLoad {
     shared.set(thread, this.#shared);
   }
 
-  /** The measured cost for each 1 / TTL, divided by its limit. */
+  /** The measured cost of renewals per unit of `ttlsPerMs`, divided by the limit on that cost. */
   get unitRatio(): number {
     return this.#shared.cost.ratio(1, this.#ports.clock.monotonicMs());
   }
 
-  /** Whether the request for a lease must wait for the answer to one of this client's others. */
+  /**
+   * Whether this request for a lease must wait until one of the client's earlier ones is answered.
+   */
   mustWait(call: object): boolean {
     if (this.#requested.size === 0) this.#hasWaited = false;
     if (this.#requested.size < this.#burst.min || this.#requested.has(call)) return false;

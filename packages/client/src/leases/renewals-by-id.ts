@@ -41,9 +41,10 @@ export class RenewalsById {
     const lease = checkLeaseId('id', id);
     const known = this.#lastAttempts.get(lease);
     let result = known === undefined ? undefined : await this.#after(lease, known, options);
-    // A renewal needs a higher attempt number than the lease's last one. Unless the remembered one
-    // was still right, read it. If another client uses the same new number in between, this renewal
-    // is ignored. That is harmless, because the other client has renewed the lease.
+    // A renewal needs a higher attempt number than the lease's last one. If the remembered number
+    // is missing or outdated, read it from the cluster. If another client uses the same new number
+    // in between, this renewal is ignored. That is harmless, because the other client has renewed
+    // the lease.
     if (result?.applied !== true) {
       const asked = { type: 'lease-show', lease } as const;
       const shown = (await query(this.#caller, 'lease-show', asked, options)).lease;

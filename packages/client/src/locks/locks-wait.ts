@@ -19,7 +19,9 @@ interface LockRequest {
   grant?: Grant;
 }
 
-/** Only traces show this error, so all requests share it. */
+/**
+ * The abort reason of a request that is given up. Only traces show it, so one instance is shared.
+ */
 const GIVEN_UP = new RaftdError('CAMPAIGN_WITHDRAWN', 'an earlier lock of the call was not free');
 
 /** One call of `locks()`, until it holds all of its locks. */
@@ -81,7 +83,8 @@ export class LocksWait {
         grants.push(await (requests[grants.length] as LockRequest).granted);
       }
       for (const grant of grants) grant.assertAlive();
-      // If many of the locks are busy, requesting all others after each would flood the cluster.
+      // Request the rest in smaller batches. If many locks are busy, requesting all remaining ones
+      // after each wait would flood the cluster.
       size = start === 0 ? size : 2 * (grants.length - start);
     }
     return grants;
@@ -112,7 +115,7 @@ export class LocksWait {
         request.unlinks.push(this.#stopWith(grant.signal), grant.endAtExit());
       return grant;
     });
-    // An error counts only once all earlier locks are held.
+    // Ignore the error for now. It is thrown once all earlier locks are held.
     granted.catch(() => undefined);
     const request: LockRequest = { stop, granted, unlinks: [] };
     return request;
@@ -139,7 +142,9 @@ function detach({ unlinks }: LockRequest): void {
   for (const unlink of unlinks) unlink();
 }
 
-/** For the warning about opposite orders, each lock counts as nested in the one before it. */
+/**
+ * Records the order of the locks for `checkLockOrder`, as if each were nested in the one before.
+ */
 function noteOrder(core: LeaseContext, names: readonly string[]): void {
   for (const [at, name] of names.entries()) {
     const election = names[at - 1];

@@ -129,7 +129,7 @@ export class Locks {
       let running: Promise<T> | undefined;
       let loss: WorkEnd<T>['loss'];
       const start = async (): Promise<T> => {
-        // Lets `work()` take charge of every lock first.
+        // Yield, so that `work()` has been called for every lock before the callback starts.
         await Promise.resolve();
         try {
           locks.signal.throwIfAborted();
@@ -138,7 +138,7 @@ export class Locks {
           state = 'returned';
           return value;
         } finally {
-          // The releases that follow abort the signal too.
+          // Read the loss now, because the releases that follow abort the signal too.
           loss = locks.signal.reason;
         }
       };

@@ -117,7 +117,9 @@ export class Semaphore {
     return waitMs && Math.max(1, waitMs - (core.ports.clock.monotonicMs() - startedAtMs));
   }
 
-  /** The permits may never have been stored, or may have been removed with the unused name. */
+  /**
+   * Warns if the semaphore has no permits: they were never stored, or were removed while unused.
+   */
   async #warnIfUnlimited(): Promise<void> {
     const { name } = this;
     this.#mayBeUnlimited = false;
@@ -137,7 +139,7 @@ export class Semaphore {
       this.#permitsToSend = permits;
     } catch (error) {
       if (!isUnsupported(error)) throw error;
-      // An older cluster can only store the permits as an operator does.
+      // An older cluster lacks this command, so store the permits with `configure`.
       const election = new Election(this.#core, this.name);
       const record = await election.show({ signal });
       if (record?.settings.permits !== permits) await election.configure({ permits, signal });

@@ -48,7 +48,7 @@ export async function transferLeadership(
     } catch (error) {
       if (!(error instanceof RaftdError) || !error.retryable) throw error;
       if (error.code === 'TRANSFER_FAILED') refusal = error;
-      // The last attempt has only the rest of the time, so its timeout says less than a refusal.
+      // Prefer an earlier refusal, because the last attempt may only have run out of time.
       if (core.ports.clock.monotonicMs() >= deadlineMs) throw refusal ?? error;
     }
     await pause(core.ports.timers, backOffMs(failures, core.ports.random), [signal]);

@@ -1,6 +1,6 @@
-// A change of the count moves work to other shards, whose tokens do not fence its old holders. So
-// before any shard of the new count is granted, one worker takes a token and records it. Guards
-// store that token for all earlier shards.
+// A change of the shard count moves work to other shards, whose tokens do not fence the work's old
+// holders. So before any shard of the new count is granted, one worker takes a new fencing token
+// and records it. Guards then store that token for every shard of the earlier counts.
 
 import type { ElectionRecord } from '@raftd/protocol';
 import { query } from '../calls/caller.js';
@@ -19,7 +19,7 @@ interface CountRecord {
   readonly count: number;
   /** The highest earlier count, or 0. */
   readonly earlier: number;
-  /** The token of the last change that could be fenced. */
+  /** The fencing token of the last change of the count for which one could be taken. */
   readonly token?: string | undefined;
 }
 
@@ -33,7 +33,7 @@ export class ShardCount {
   readonly #name: string;
   readonly #count: number;
   readonly #membership: Membership;
-  /** Neither name can collide with that of a member or shard. */
+  /** The names of the count's key and lock. They cannot collide with those of members or shards. */
   readonly #key: string;
   readonly #lock: string;
   #isSettled = false;
@@ -48,8 +48,8 @@ export class ShardCount {
   }
 
   /**
-   * Returns whether this count is recorded, so that the worker may campaign. If not, `records` will
-   * change. `isAgreed` says that no worker with another count is left.
+   * Returns whether this count is recorded, so that the worker may campaign. If not, call it again
+   * when `records` change. `isAgreed` says that no worker with another count is left.
    */
   async settle(
     records: readonly KeyValue[],
@@ -105,7 +105,10 @@ export class ShardCount {
     if (succeeded && hasChanged && token === undefined) this.warnOfOlderWorker();
   }
 
-  /** Returns undefined if the token would fence an older worker that has not waited for it. */
+  /**
+   * Takes the fencing token for a change of the count. Returns undefined if a shard has a holder
+   * with a lower token, which is a worker of an older version that would be fenced.
+   */
   async #takeToken(signal: AbortSignal): Promise<string | undefined> {
     const lock = this.#host.client.lock(this.#lock);
     const held = await lock.acquire({ shared: true, onLease: this.#membership.lease, signal });

@@ -44,7 +44,7 @@ interface Task {
 /** The value of a member's key. Workers of older versions set only some of the fields. */
 interface WorkerInfo {
   readonly count: number;
-  /** Whether the worker gives out the extra shards of an uneven division by `rankOf`. */
+  /** Whether the worker uses `rankOf` to decide who gets the extra shards of an uneven division. */
   readonly ranks?: boolean;
   /** Whether the worker knows the key `LEASED_PLAN`. */
   readonly leasesPlan?: boolean;
@@ -65,9 +65,10 @@ interface Workers {
 /** A worker that is stopping moves its key from `ID` to `ID` plus this suffix. */
 const LEAVING = '/leaving';
 /**
- * The assignment is stored under the lease of the worker that wrote it, so that it ends with the
- * last worker. Older workers keep it for good under the group's prefix with nothing appended, and
- * would take that key for a member's if it had a lease. Neither key can collide with a member's.
+ * The key suffix of the shard assignment. That key has the lease of the worker that wrote it, so
+ * that it ends with the last worker. Older workers store the assignment without a lease, under the
+ * group's prefix alone, and would take that key for a member's if it had a lease. Neither key can
+ * collide with a member's.
  */
 const LEASED_PLAN = '/plan/';
 
@@ -109,7 +110,7 @@ class ShardWorker {
   readonly #running = new Set<Promise<void>>();
   readonly #end = new AbortController();
   readonly #errors: unknown[] = [];
-  /** The last stored assignment, for when it ends with the lease of another worker. */
+  /** The last stored assignment, kept in case its key is deleted with another worker's lease. */
   #lastPlan: string | undefined;
 
   constructor(host: RecipeHost, task: Task, membership: Membership) {
@@ -128,7 +129,7 @@ class ShardWorker {
     await Promise.all([...this.#running, this.#leave()]);
     if (this.#errors.length === 0) return;
     const thrown = this.#errors.find(isStuck) ?? this.#errors[0];
-    // The caller gets one error. Shards that fail together often fail in the same way.
+    // Only one error can be thrown. Report the others if they differ from it.
     for (const other of this.#errors)
       if (!isStuck(other) && errorFields(other).error !== errorFields(thrown).error)
         reportError(this.#host.ports, `another shard of "${this.#task.name}" failed too`, other);

@@ -10,7 +10,7 @@ export interface TracedOperation {
   readonly isLock?: boolean;
   /** The fencing token. A campaign has it once it has won. */
   readonly token?: bigint | undefined;
-  /** For a job's attempt, that of its tick. */
+  /** For a job's attempt, the idempotency key of its tick. */
   readonly idempotencyKey?: string;
   /** For a job's attempt, its number. */
   readonly attempt?: number;

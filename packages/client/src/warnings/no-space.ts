@@ -4,10 +4,13 @@ import type { Clock } from '../base/ports.js';
 
 const REPEAT_MS = 60_000;
 
-/** Shared by the process, which may have thousands of elections and jobs. */
+/** When the next warning may be emitted. It is per process, which may have thousands of jobs. */
 let nextWarningAtMs = Number.NEGATIVE_INFINITY;
 
-/** Call this before a retry that has no limit. A lack of space lasts until an operator acts. */
+/**
+ * Warns if the error is QUOTA_EXCEEDED. Call this before a retry that has no limit, because a lack
+ * of space lasts until an operator acts.
+ */
 export function warnIfNoSpace(clock: Clock, error: unknown): void {
   if (!(error instanceof RaftdError) || error.code !== 'QUOTA_EXCEEDED') return;
   const nowMs = clock.monotonicMs();

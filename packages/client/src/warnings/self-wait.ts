@@ -34,13 +34,15 @@ interface Scope {
   readonly origin: Origin;
 }
 
-/** A call that keeps its name until it is stopped. */
+/** A long-running call, such as `election.run()`, that uses its name until it is stopped. */
 interface Loop {
   readonly origin: Origin;
   isStopping(): boolean;
 }
 
-/** A body may start a call without awaiting it, and then end. That gets no warning. */
+/**
+ * The delay of the warning, because a callback may start a call without awaiting it, and then end.
+ */
 const NESTED_WAIT_MS = 1_000;
 
 const warning = new OnceWarning('RAFTD_WAITS_FOR_ITSELF');
@@ -140,7 +142,7 @@ function leadsTo({ after }: Orders, start: string, goal: string): boolean {
 export interface LoopCall {
   readonly method: 'schedule' | 'shards' | 'election.run' | 'group.run';
   readonly name: string;
-  /** Calls that the user has named differently are separate workers on purpose. */
+  /** The name that the user gave the worker. Calls with different names are no duplicates. */
   readonly worker?: string | undefined;
   readonly signal: AbortSignal | undefined;
 }
@@ -167,7 +169,7 @@ export function enterLoop(host: Host, { method, name, worker, signal }: LoopCall
   };
 }
 
-/** A client that has not connected yet knows its cluster only by the addresses. */
+/** Whether two clients share a process and a cluster. Before they connect, addresses decide. */
 function isSame(one: Origin, other: Origin): boolean {
   if (one.process !== other.process) return false;
   const [id, otherId] = [one.clusterId(), other.clusterId()];

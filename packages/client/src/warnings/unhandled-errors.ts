@@ -12,7 +12,7 @@ const CODE = 'RAFTD_UNHANDLED_ERROR';
 const PERIOD_MS = 60_000;
 const WARNINGS_PER_PERIOD = 20;
 
-/** The warnings of the current period. Each client has a clock of its own. */
+/** The warnings of the current period for each client, which is identified by its clock. */
 const periods = new WeakMap<Clock, { readonly endMs: number; readonly messages: Set<string> }>();
 
 /** Logs an error and warns of it. `what` is a clause, such as "the health check failed". */
