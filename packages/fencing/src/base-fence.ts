@@ -188,8 +188,8 @@ export abstract class BaseFence {
   }
 
   /**
-   * Compares each token with its maximum, and returns those to store. A lost grant is refused last,
-   * because the store's own refusal also names the successor.
+   * Compares each token with its stored maximum, and returns the grants to store. A lost grant is
+   * refused only after that, because the comparison's error also names the successor.
    */
   protected admitAll(grants: readonly Grant[], maxima: readonly (Maximum | undefined)[]): Grant[] {
     const raised = grants.filter((grant, at) => this.compare(grant, maxima[at]));
@@ -205,18 +205,24 @@ export abstract class BaseFence {
     return grants.find((grant) => this.isLost(grant));
   }
 
-  /** A store whose record was dropped, restored or not replicated may accept a lost grant. */
+  /**
+   * Throws if the client knows that one of the grants is lost. The store may still accept such a
+   * grant if its record was dropped, restored or not replicated.
+   */
   protected refuseLost(grants: readonly Grant[]): void {
     const lost = this.firstLost(grants);
     if (lost !== undefined) throw this.#report(lostToken(lost));
   }
 
-  /** Call this before a commit, and pass the error to `failWrite` after the rollback. */
+  /**
+   * Throws if a grant is lost. Call this before a commit, and pass the error to `failWrite` after
+   * the rollback.
+   */
   protected abortIfLost(grants: readonly Grant[]): void {
     if (this.firstLost(grants) !== undefined) throw new LostDuringWork();
   }
 
-  /** Asks the cluster about the grants, so that it answers while the store checks them. */
+  /** Starts asking the cluster for each grant's successor, in parallel with the store's check. */
   protected askCluster(grants: readonly Grant[]): Successors {
     return new Map(grants.map((grant) => [grant, this.#successorOf(grant)]));
   }

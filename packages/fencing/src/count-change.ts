@@ -1,5 +1,6 @@
 // After a change of the shard count, a row may belong to another lock than before. So a new holder
-// first stores a token for every earlier shard. That refuses the old holders and none of the new.
+// first stores the change's token for every shard of the earlier counts. That token is above those
+// of all old holders and below those of the new ones, so only the old holders are refused.
 
 import { isRefusal } from './fence-error.js';
 import type { Grant } from './grant.js';
@@ -25,7 +26,7 @@ export class OwnGrant implements Grant {
   }
 }
 
-/** The tokens to store, in order. The change's own is last, and so shows that all are stored. */
+/** The tokens to store, in order. The change's own lock is last, so it marks the change as done. */
 export function grantsOf(change: CountChange): Grant[] {
   return [...change.shards, change.lock].map((lock) => new OwnGrant(lock, change));
 }
@@ -69,7 +70,7 @@ export class CountChanges {
       try {
         if (isBelow(await store.maximum(grant.lock), grant)) await store.raise(grant);
       } catch (error) {
-        // The shard's new holder was faster.
+        // FENCED means that the shard's new holder has already stored its higher token.
         if (!isRefusal(error) || error.code !== 'FENCED') throw error;
       }
     }

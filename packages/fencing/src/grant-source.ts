@@ -43,7 +43,10 @@ export function withLocksAcquiredTogether(parts: readonly GrantSource[]): readon
   return [...new Set([...parts, ...([...sets].flat() as GrantSource[])])];
 }
 
-/** For a store or carrier that takes one token. `limit` says why, and what to do instead. */
+/**
+ * Returns the only token of a source, for a store or message that takes just one. `limit` is the
+ * error's text, which says why and what to do instead.
+ */
 export function onlyPart(source: GrantSource, limit: string): GrantSource {
   const [part = source, ...others] = partsOf(source);
   if (others.length > 0) {

@@ -18,7 +18,7 @@ export interface GrantView {
   successor(): Promise<Maximum | undefined>;
   /** True for a read lock and for a semaphore's permit. */
   readonly isShared?: boolean;
-  /** For one of several locks, all of them. */
+  /** If this lock was acquired together with others, all locks of that set. */
   readonly set?: readonly object[] | undefined;
   readonly countChange?: CountChange | undefined;
 }

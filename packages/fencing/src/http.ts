@@ -110,7 +110,10 @@ export function fastifyFence(fence: Guard): FastifyFence {
   };
 }
 
-/** If the body has a listener already, it would flow past before the handler adds its own. */
+/**
+ * Runs `precheck` with the request body paused. A body that already has a listener would otherwise
+ * be consumed before the handler adds its own.
+ */
 async function precheckPaused(fence: Guard, request: Request): Promise<void> {
   const body = 'raw' in request ? request.raw : request;
   if (!(body instanceof Readable)) return await fence.precheck(request.headers);
@@ -126,7 +129,7 @@ async function precheckPaused(fence: Guard, request: Request): Promise<void> {
     await fence.precheck(request.headers);
   } finally {
     body.off('resume', pause);
-    // The flow starts in a later tick than the handler.
+    // The body starts to flow only in a later tick, after the handler has been called.
     if (wasPaused) body.resume();
   }
   // An empty body ends although it is paused.

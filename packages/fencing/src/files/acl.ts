@@ -13,7 +13,10 @@ export interface Parent {
   readonly stats: Stats;
 }
 
-/** A program with a lock for each file creates many folders in a row, all in one parent. */
+/**
+ * How long to remember that a parent folder has no ACL. A program with a lock for each file creates
+ * many folders in a row, all in one parent.
+ */
 const NO_ACL_MS = 1_000;
 let withoutAcl: { readonly key: string; readonly untilMs: number } | undefined;
 
@@ -29,7 +32,7 @@ export async function copyAcl(
   parent: Parent,
   isNeeded: () => Promise<boolean>,
 ): Promise<boolean> {
-  // Deno would stop at a prompt for the permission to run them.
+  // Deno would stop and prompt for permission to run the ACL programs.
   if ('Deno' in globalThis) return false;
   const copying = queue
     .then(async () => (await isNeeded()) && (await copy(folder, parent)))

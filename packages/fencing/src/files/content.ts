@@ -15,7 +15,7 @@ export interface Reading {
   stop(): void;
 }
 
-/** A generator does not show whether it has ended. */
+/** The generators that have been read, because a generator does not show whether it has ended. */
 const usedGenerators = new WeakSet<object>();
 
 const ignore = (): void => undefined;
@@ -46,7 +46,10 @@ function isStream(content: unknown): boolean {
   return Symbol.asyncIterator in Object(content);
 }
 
-/** A caller may `read` a header first, but what a listener has taken is missing by accident. */
+/**
+ * Whether the stream is used up, or a listener has taken some of its data. An explicit `read`, as
+ * of a header, is intended and does not count.
+ */
 function hasLostData(stream: Readable): boolean {
   // Web streams, and the stream classes of some libraries, lack `readableEnded`.
   const isUsed = stream.destroyed || stream.readable === false || Readable.isDisturbed(stream);
@@ -55,7 +58,9 @@ function hasLostData(stream: Readable): boolean {
   return stream.readableFlowing || ['data', 'readable'].some((it) => stream.listenerCount(it) > 0);
 }
 
-/** Asks for only one chunk in advance, because a generator may reuse its buffer. */
+/**
+ * Starts reading `source`. It reads only one chunk ahead, because a generator may reuse its buffer.
+ */
 function pullFrom(source: AsyncIterable<unknown>): Reading {
   const chunks = (async function* (): AsyncGenerator<Uint8Array, void> {
     for await (const chunk of source) yield bytesOf(chunk);
@@ -68,7 +73,7 @@ function pullFrom(source: AsyncIterable<unknown>): Reading {
     next: () => unread.pop() ?? chunks.next(),
     return: () => chunks.return(),
   };
-  // A source that waits for its first chunk ends only when that arrives, so `stop` does not wait.
+  // `stop` does not wait, because a source can end only once its first chunk has arrived.
   return { content: iterator, stop: () => void chunks.return().catch(ignore) };
 }
 

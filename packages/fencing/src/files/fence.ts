@@ -58,7 +58,7 @@ export class Fence extends BaseFence {
   async write(source: GrantSource, path: string, content: FileContent): Promise<void> {
     const close = adopt(content);
     try {
-      // Ignoring `{ flag: 'a' }` would lose the old content.
+      // Refuse options: ignoring one such as `{ flag: 'a' }` would lose the old content.
       if (arguments[3] !== undefined || typeof source === 'string') {
         const message = 'use write(leadership, path, content): it has no options and cannot append';
         throw new FenceError('INVALID_OPERATION', message);
@@ -109,17 +109,23 @@ export class Fence extends BaseFence {
     this.countAccepted(parsed, raised);
   }
 
-  /** For a token without a record (`own`): refuses it early if it can, and makes room for it. */
+  /**
+   * Prepares the first write of a token: refuses a stale token early, creates the folder, and
+   * deletes what older holders have staged. Does nothing if the token has a record (`own`).
+   */
   async #prepare(folder: LockFolder, grant: Grant | undefined, own?: Maximum): Promise<void> {
     if (own !== undefined) return;
     const maximum = await folder.maximum();
     if (grant !== undefined) this.admitAll([grant], [maximum]);
     if (maximum === undefined) await folder.create();
-    // What a killed holder staged may have filled the disk.
+    // Files that a killed holder has staged may have filled the disk.
     await folder.discardStaged(grant?.token ?? 0n);
   }
 
-  /** `known` is the token's record, if it was found before. Returns whether this call added it. */
+  /**
+   * Stores the token's record unless it is `known`, and deletes the files of older tokens. Returns
+   * whether this call added the record.
+   */
   async #raise(folder: LockFolder, grant: Grant, known: Maximum | undefined): Promise<boolean> {
     const isAdded = known === undefined && !this.isLost(grant) && (await folder.addRecord(grant));
     const own = known ?? (await folder.read(grant.token));
@@ -133,7 +139,7 @@ export class Fence extends BaseFence {
     return isAdded;
   }
 
-  /** Throws FENCED. The newer holder that deleted this one's files may have no record yet. */
+  /** Throws FENCED, even if the newer holder that deleted this token's files has no record yet. */
   async #refuse(folder: LockFolder, grant: Grant): Promise<never> {
     this.admitAll([grant], [await folder.maximum()]);
     const message = `the files that token ${grant.token} of lock ${grant.lock} staged were deleted`;
@@ -143,7 +149,10 @@ export class Fence extends BaseFence {
   }
 }
 
-/** A folder that an earlier release or another user created may have too many writers. */
+/**
+ * Throws UNSAFE_STORE if another user has replaced the staged file. That is possible if an earlier
+ * release or another user created the folder with too many writers.
+ */
 async function refuseReplaced({ path, uid }: Staged, grant: Grant | undefined): Promise<void> {
   const found = await ignoringCodes(lstat(path), 'ENOENT');
   if (found === undefined || found.uid === uid) return;

@@ -40,7 +40,7 @@ export class LockFolder {
   readonly #lock: string;
   readonly #path: string;
 
-  /** Writes without a lock use `.raftd-fence` itself, where no holder deletes them. */
+  /** Without a lock, the folder is `.raftd-fence` itself, where no holder deletes staged files. */
   constructor(directory: string, lock: string | undefined) {
     const name = lock === undefined ? '' : createHash('sha256').update(lock).digest('hex');
     this.#hidden = join(directory, HIDDEN_FOLDER);
@@ -48,7 +48,7 @@ export class LockFolder {
     this.#path = join(this.#hidden, name);
   }
 
-  /** Does not create the user's directory, which may be a volume that is not mounted. */
+  /** Creates the hidden folders, but not the user's directory, which may be an unmounted volume. */
   async create(): Promise<void> {
     for (const path of new Set([this.#hidden, this.#path])) {
       await createFolder(path).catch(this.#explain);
@@ -118,7 +118,8 @@ export class LockFolder {
       await rename(temporary, path);
       return [file, target.stats];
     } catch {
-      // A collector took the file, or the directory is append-only. A fault of this folder recurs.
+      // Another program has removed the file, or the directory is append-only. Create the file in
+      // the lock's folder instead. If that folder caused the failure, this fails too.
       const stats = await file.stat().finally(() => file.close());
       await discard(temporary);
       return [await open(path, 'wx', 0o600).catch(this.#explain), target.stats ?? stats];
@@ -149,8 +150,9 @@ export class LockFolder {
   }
 
   /**
-   * Makes the new record durable, and deletes these entries of lower tokens. The staged files go
-   * first: a listing is not atomic, so their writer could miss both the old record and the new one.
+   * Makes the new record durable, and deletes `entries`, which belong to lower tokens. Staged files
+   * are deleted before records. A listing is not atomic, so the old writer could otherwise see
+   * neither record and still rename its staged file.
    */
   async supersede(entries: readonly FolderEntry[]): Promise<void> {
     await syncDirectory(this.#path);

@@ -27,7 +27,7 @@ export function copyOf(source: Readable, bytesOf: (chunk: unknown) => Uint8Array
     }
     isReading = false;
   };
-  // Another reader would miss what the guard reads, so it goes first.
+  // If the source has another reader, let it read first, or it would miss what the guard reads.
   const readInTurn = (): void =>
     source.listenerCount('readable') > 1 ? void setImmediate(read) : read();
   const copy = new Readable({
@@ -60,7 +60,7 @@ export function copyOf(source: Readable, bytesOf: (chunk: unknown) => Uint8Array
       copy.destroy(error as Error);
     }
   };
-  // A listener that looks at the first bytes puts them back, and no event tells of that.
+  // Wrap `unshift`, because no event reports that a listener has put bytes back.
   const { unshift } = source;
   const hadOwnUnshift = Object.hasOwn(source, 'unshift');
   const noteUnshift = (chunk: unknown, encoding?: BufferEncoding): void => {
@@ -71,7 +71,7 @@ export function copyOf(source: Readable, bytesOf: (chunk: unknown) => Uint8Array
   source.unshift = noteUnshift;
   finished(source, { writable: false }, (error) => (error ? copy.destroy(error) : copy.push(null)));
   source.on('readable', readInTurn).on('data', onData);
-  // This starts the source without taking data. It may itself read from a stream that flows.
+  // Start the source without taking data, because it may itself read from a flowing stream.
   source.read(0);
   return copy;
 }

@@ -41,7 +41,7 @@ export async function createFolder(path: string): Promise<void> {
   const finish = async (made: string, isNeeded: () => Promise<boolean>): Promise<void> => {
     // Windows and some mounts have no owners or modes to set.
     if (isShared) await share(made, parent, isNeeded).catch(ignore);
-    // A rename would replace an empty folder that another worker is about to use.
+    // Keep the folder from being empty, or another worker's rename could replace it while in use.
     await ignoringCodes(writeFile(join(made, '.keep'), '', { flag: 'wx' }), 'EEXIST');
   };
   const temporary = temporaryPathIn(parent.path);
@@ -50,7 +50,7 @@ export async function createFolder(path: string): Promise<void> {
     await finish(temporary, isMissing);
     await rename(temporary, path);
   } catch {
-    // Another worker was faster, a collector took the folder, or the parent allows no rename.
+    // Another worker was faster, another program removed the folder, or the parent forbids renames.
     await rm(temporary, { recursive: true, force: true }).catch(ignore);
     const making = mkdir(path, mode).then(() => true);
     if (await ignoringCodes(making, 'EEXIST')) await finish(path, async () => true);
@@ -63,7 +63,7 @@ async function share(
   isNeeded: () => Promise<boolean>,
 ): Promise<void> {
   const like = parent.stats;
-  // Another writer of the parent could replace the folder with a link.
+  // Follow no link, because another writer of the parent could replace the folder with one.
   const folder = await open(path, constants.O_DIRECTORY | constants.O_NOFOLLOW);
   try {
     await ignoringCodes(folder.chown(like.uid, -1), 'EPERM', 'EINVAL');
@@ -74,7 +74,7 @@ async function share(
     }
     const { mode, gid } = await folder.stat();
     const added = gid === like.gid ? modeFor(like) : modeFor(like, WRITE.others);
-    // A `chmod` by a user outside the group clears the set-group-ID bit.
+    // Skip a needless `chmod`, which clears the set-group-ID bit if the user is outside the group.
     if ((mode | added) !== mode) await folder.chmod((mode | added) & 0o7777);
   } finally {
     await folder.close();

@@ -18,8 +18,8 @@ type Claim = 'raised' | 'held' | 'lost';
 /** The shortest time for which a blocked write keeps trying after its first takeover. */
 const GIVE_UP_AFTER_MS = 3_000;
 /**
- * The shortest wait for a claim. It doubles after each timeout, because a slow server also causes
- * one.
+ * The shortest wait for a claim (see `FenceRecord`). It doubles after each timeout, because a slow
+ * server can cause a timeout too.
  */
 const CLAIM_MS = 250;
 /** The longest random pause after losing against another writer. */
@@ -63,7 +63,7 @@ export class Fence extends BaseFence {
   async write<T>(source: GrantSource, work: (db: GuardedDb) => T | Promise<T>): Promise<T> {
     const parsed = this.parse(source);
     const { grants, changes } = parsed;
-    // All members of a set of locks hold the same documents, so they share a queue.
+    // The locks of a set all use the same documents, so their writes share the first lock's queue.
     const [grant] = grants;
     const queued = { ...parsed, lock: grant?.lock ?? parsed.lock, grant };
     if (typeof work !== 'function') {
@@ -105,10 +105,10 @@ export class Fence extends BaseFence {
 
   /** Returns a session whose transaction has passed the check and holds the locks' documents. */
   async #open(grants: readonly Grant[]): Promise<{ session: ClientSession; raised: boolean }> {
-    /** The one that was claimed last, and so may be blocked. */
+    /** The grant that was claimed last, and so may be the blocked one. */
     let [grant] = grants;
     if (grant === undefined) return { session: begin(this.#db).session, raised: false };
-    // A claim would store the token.
+    // Check first, because a claim would store the token of a lost grant.
     this.abortIfLost(grants);
     let takeoverAt = performance.now() + this.#takeoverAfterMs;
     let giveUpAt: number | undefined;
@@ -121,7 +121,8 @@ export class Fence extends BaseFence {
       const { session, id } = begin(this.#db);
       try {
         const waitMs = Math.max(claimMs, Math.ceil(takeoverAt - performance.now()));
-        // All claims come first, because the transaction cannot change what follows its snapshot.
+        // Make all claims first, because a transaction cannot update a document that has changed
+        // since its snapshot.
         let claim: Claim = 'held';
         for (grant of grants) {
           claim = await this.#claim(grant, id, waitMs);
@@ -130,7 +131,8 @@ export class Fence extends BaseFence {
         }
         this.refuseLost(grants);
         if (claim !== 'lost') {
-          // Nothing was blocking the lock, so the wait starts again if another write is faster.
+          // The lock was not blocked, so restart the takeover timer in case another write gets it
+          // first.
           takeoverAt = performance.now() + this.#takeoverAfterMs;
           giveUpAt = undefined;
           let holds = true;

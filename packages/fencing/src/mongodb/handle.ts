@@ -143,8 +143,8 @@ function sendsFromCallbacks({ client }: Db): boolean {
 }
 
 /**
- * Runs one of the guard's own operations, and throws if the driver sent it without asking the
- * session. The driver does not document that it asks, and `lend` is safe only if it does.
+ * Runs one of the guard's own operations, and throws if the driver sent it without reading
+ * `serverSession`. The driver does not document that read, and `lend` is safe only with it.
  */
 export async function withDriverCheck<T>(
   db: Db,

@@ -68,7 +68,8 @@ async function interrupt(admin: Db, ids: readonly TransactionId[]): Promise<void
 }
 
 async function abort(admin: Db, { session: id, number }: TransactionId): Promise<void> {
-  // The driver takes both ids from the session that it is given. It never reuses a dirty session.
+  // The driver takes the session id and the transaction number from a session, so set both on a new
+  // one. Mark it dirty, so that the driver never reuses it.
   const session = admin.client.startSession();
   Object.assign(session.serverSession, { id: { id }, txnNumber: Number(number), isDirty: true });
   try {

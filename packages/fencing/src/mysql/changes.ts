@@ -22,7 +22,7 @@ export function changeLock(table: string): string {
   return `CONCAT('raftd protect ', LEFT(SHA2(CONCAT(HEX(DATABASE()), ${hex(table)}), 256), 40))`;
 }
 
-/** A trigger keeps the SQL mode of its creation, and some modes change the meaning of its text. */
+/** The SQL mode for creating triggers. A trigger keeps it, and some modes change its meaning. */
 export const SQL_MODE = "'STRICT_ALL_TABLES'";
 
 /** Limits the session's waits for locks, because other writers queue behind a change that waits. */
@@ -43,8 +43,8 @@ export function listsTable(table: string): string {
 }
 
 /**
- * Adds a table to the list of a lock, or a family to the list of families. The fence table's
- * trigger needs `@raftd_sql_mode` for it.
+ * The statement that adds a table to a lock's list, or a family to the list of families. The
+ * session must have set `@raftd_sql_mode`, by which the fence table's trigger recognizes it.
  */
 export function recordTable(table: string, lock: string): string {
   const entry = entryOf(table);
@@ -52,7 +52,10 @@ export function recordTable(table: string, lock: string): string {
     ON DUPLICATE KEY UPDATE holder = CONCAT(REPLACE(holder, ${entry}, ''), ${entry})`;
 }
 
-/** Leaves a dot, so that an emptied list differs from one that was lost with the fence table. */
+/**
+ * The statement that removes a table from a lock's list. It leaves a dot, so that an emptied list
+ * differs from one that was lost with the fence table.
+ */
 export function forgetTable(table: string, where: string): string {
   return `UPDATE raftd_fence
     SET holder = CONCAT('.', TRIM(LEADING '.' FROM REPLACE(holder, ${entryOf(table)}, '')))

@@ -93,8 +93,9 @@ export async function withConnection<T>(
 }
 
 /**
- * Runs a read outside the guard's transactions, unless the caller is inside one. In a transaction
- * that still waits for the previous leader, it would fix a snapshot without that leader's writes.
+ * Runs a read between the guard's transactions, unless the caller is inside one. Inside a
+ * transaction that still waits for the previous leader, the read would fix a snapshot that lacks
+ * that leader's writes.
  */
 export function readOutsideTransaction<T>(
   db: Pool | Connection,
@@ -131,7 +132,7 @@ export async function transact<T>(connection: Connection, steps: Steps<T>): Prom
   try {
     if (isolation !== undefined) await connection.query(`SET TRANSACTION ${isolation}`);
     await connection.query('START TRANSACTION');
-    // The open transaction keeps its access mode.
+    // Make later transactions read-only. The open one keeps its access mode.
     await connection.query(
       `SET @raftd_autocommit = @@autocommit, @raftd_wait_timeout = @@wait_timeout,
         @raftd_read_only = @@${readOnly}, @@session.${readOnly} = 1,

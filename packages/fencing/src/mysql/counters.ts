@@ -14,7 +14,9 @@ const SHARED_ID_BYTES = 27;
 
 const suffixOf = (counter: number): string => `ffffffff${(255 - counter).toString(16)}`;
 
-/** Counter 0 has the highest id. Most locks have no other. */
+/**
+ * The SQL literal of a counter's row id. Counter 0 has the highest id. Most locks have no other.
+ */
 export function counterIdOf(lock: string, counter = 0): string {
   return `X'${digest(lock).toString('hex', 0, SHARED_ID_BYTES)}${suffixOf(counter)}'`;
 }
@@ -39,8 +41,8 @@ export class TransactionCounter {
   #prefix: string | undefined;
 
   /**
-   * The start of a statement that locks counters. With `innodb_snapshot_isolation`, MariaDB would
-   * fail it after any concurrent transaction of the same holder.
+   * The prefix for statements that lock counters. It turns off `innodb_snapshot_isolation`, with
+   * which MariaDB would fail them after any concurrent transaction of the same holder.
    */
   async prefix(session: SqlSession): Promise<string> {
     return (this.#prefix ??= (await session("SHOW VARIABLES LIKE 'innodb_snapshot_isolation'"))
@@ -48,7 +50,10 @@ export class TransactionCounter {
       : '');
   }
 
-  /** Counters stay locked, so a transaction that shares its locks counts last, with `commit`. */
+  /**
+   * Changes a counter of each lock. A counter stays locked until the transaction ends, so a
+   * transaction that shares its locks calls this last, and passes its `commit`.
+   */
   async count(
     session: SqlSession,
     grants: readonly Grant[],

@@ -30,12 +30,15 @@ export function unsuitableColumn(table: string, column: string): string {
 export function storedNameOf(lock: string | LockFamily): string {
   if (typeof lock === 'string' || lock.column === undefined) return nameOf(lock);
   const column = lock.column.replace(/^`(.+)`$/, '$1').toLowerCase();
-  // The name becomes part of a trigger's body, which a script has inside a comment.
+  // Restrict the name: it goes into a trigger's body, which a migration puts in an SQL comment.
   if (/^[\p{L}\p{N}_ -]{1,64}$/u.test(column)) return nameOf({ ...lock, column });
   throw new TypeError('column must have 1 to 64 letters, digits, spaces, hyphens or underscores');
 }
 
-/** `isListed` matches the table's single locks. `stored` finds a checked token if it is current. */
+/**
+ * Builds the trigger's SQL for families of locks. `isListed` is the condition that matches the
+ * table's single locks. `stored` is the FROM clause that finds a checked token if it is current.
+ */
 export function familyTest(
   families: readonly LockFamily[],
   event: TriggerEvent,
@@ -63,7 +66,7 @@ export function familyTest(
     `CONCAT(${bytes(prefix)}, CAST(CONVERT(${row}.${quoteName(column)} USING utf8mb4) AS BINARY))`;
   const before = lockOf(event === 'INSERT' ? 'NEW' : 'OLD');
   const after = lockOf(event === 'DELETE' ? 'OLD' : 'NEW');
-  // A lock with this prefix opens only its own rows, even if another entry matches it.
+  // A lock with this prefix may write only its own rows, even if another entry matches it.
   const accept = `${read}
         IF ${hasPrefix(first)} THEN
           SET has_old = has_old OR checked_name <=> ${before};
@@ -81,7 +84,7 @@ function hasPrefix({ prefix }: LockFamily): string {
   return `LEFT(checked_name, ${Buffer.byteLength(prefix)}) = ${bytes(prefix)}`;
 }
 
-/** MySQL allows 128 characters. */
+/** The SQL that refuses a row. It cuts the message to the 128 characters that MySQL allows. */
 function refuse(lock: string): string {
   return `SET refusal = LEFT(CONCAT('TOKEN_REQUIRED: this row needs lock ',
         CONVERT(${lock} USING utf8mb4), ', checked in this transaction'), 128);

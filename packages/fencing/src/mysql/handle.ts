@@ -74,7 +74,7 @@ export function createHandle(connection: Connection, scope: WorkScope): Connecti
     beginTransaction: control('BEGIN'),
     commit: control('COMMIT'),
     rollback: control('ROLLBACK'),
-    // These two would roll back and turn autocommit on.
+    // `changeUser` and `reset` would roll back and turn autocommit on.
     changeUser: refuse,
     reset: refuse,
     // Libraries release the connection after each statement, but `write` still needs it.

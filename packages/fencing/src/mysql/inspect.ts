@@ -11,9 +11,10 @@ import { hex, hexDigits, notesIdOf } from './records.js';
 export const IS_TABLE = "table_type NOT IN ('VIEW', 'SEQUENCE') AND engine IS NOT NULL";
 
 /**
- * Runs in a transaction that has locked the stored token. It reads the list with a lock, so as
- * not to fix the snapshot before the check of a second lock. The INSERT runs the fence table's
- * trigger, and saves the locking read from locking a gap.
+ * Finds which of a lock's protected tables still have their triggers. Call it in a transaction that
+ * has locked the stored token. The list is read with a lock, so that the snapshot is not fixed
+ * before the check of a second lock. The INSERT runs the fence table's trigger, and ensures that
+ * the row exists, so that the read locks no gap.
  */
 export async function inspectTables(
   session: SqlSession,
@@ -37,7 +38,7 @@ export async function inspectTables(
   return { expected, lost, coversUser: found.includes('/1"') };
 }
 
-/** Reads a list without a lock. In a transaction, that fixes the snapshot. */
+/** Reads the names in a lock's list without a lock. In a transaction, that fixes the snapshot. */
 export async function readRecorded(session: SqlSession, name: string): Promise<string[]> {
   return namesIn(await readList(session, name, ''));
 }

@@ -55,8 +55,8 @@ async function inMariaDb(db: Connection, waiter: number, table: string): Promise
       AND h.trx_rows_locked > 0 AND NOT h.trx_requested_lock_id <=> waits.blocking_lock_id
     GROUP BY 1, 2`,
   ).finally(() => db.query('COMMIT'));
-  // Every transaction that has only read has id 0, as that of an earlier release's worker may. They
-  // are all holders only if there are as many of them as blocking locks.
+  // All transactions that have only read have id 0, and a worker of an earlier release may hold the
+  // lock with one. They count as holders only if their number equals that of the blocking locks.
   const unnamed = found.filter((row) => Number(row['unnamed']) === 1);
   return found.filter((row) => !unnamed.includes(row) || Number(row['locks']) === unnamed.length);
 }

@@ -59,11 +59,14 @@ interface Plan {
 
 const WAIT_SECONDS = (BUSY_FACTOR * parseTakeoverAfterMs({})) / 1000;
 const TRIGGERS = 'information_schema.triggers WHERE trigger_schema = DATABASE()';
-/** A trigger of another user is replaced too, because that user may no longer exist. */
+/**
+ * The SQL condition that a trigger is up to date. A trigger that another user defined is not,
+ * because that user may no longer exist.
+ */
 const isWanted = (timing: string, body: string): string => `action_timing = '${timing}'
       AND HEX(definer) = HEX(CURRENT_USER()) AND ${isBody('action_statement', body)}`;
 const BUSY = 'FENCE_BUSY: another session is changing the same triggers';
-/** MariaDB cannot parse the later statements in these modes. */
+/** Saves the SQL mode, and switches away from modes in which MariaDB cannot parse the script. */
 const SET_READABLE_MODE = `SET @raftd_sql_mode = @@sql_mode, sql_mode = IF(/*!80016 TRUE OR */
   @@sql_mode REGEXP 'ORACLE|EMPTY_STRING_IS_NULL', ${SQL_MODE}, @@sql_mode)`;
 const RESTORE_MODE = 'SET sql_mode = COALESCE(@raftd_sql_mode, @@sql_mode), @raftd_sql_mode = NULL';
@@ -122,7 +125,10 @@ function assertTables({ tables }: Plan): string[] {
   );
 }
 
-/** Without the privilege to see other users, the list has only the caller. */
+/**
+ * Statements that fail if a user does not exist. They pass if only one user is visible, as for a
+ * caller without the privilege to see others.
+ */
 function assertUsers(plan: Plan): string[] {
   return (plan.users ?? []).map((user) =>
     assert(
@@ -181,7 +187,7 @@ function dynamicSteps({ tables, locks, rule }: Plan): string {
   SET ${RESTORE_WAITS};`;
 }
 
-/** Unlike DROP, OR REPLACE keeps the grants on a procedure. */
+/** SQL that replaces outdated procedures. Unlike DROP, OR REPLACE keeps their grants. */
 function updateRoutines(): string[] {
   return [CHECK, overrideRoutine('mariadb')].map(
     (routine) => `SET body = ${literal(routine.body)};
@@ -209,7 +215,10 @@ function updateFenceTrigger(): string {
   END IF;`;
 }
 
-/** The new triggers get unused names and the old ones go last, so the table stays protected. */
+/**
+ * SQL that replaces a table's outdated triggers. The new triggers get unused names and the old ones
+ * are dropped last, so the table stays protected.
+ */
 function updateTableTriggers(table: string, rule: Rule): string {
   const timing = timingOf(rule);
   const body = `CASE event_manipulation
@@ -234,7 +243,10 @@ function updateTableTriggers(table: string, rule: Rule): string {
   END IF;`;
 }
 
-/** One UPDATE without the ids would lock every token. */
+/**
+ * SQL that removes the table from the lists of other locks. It updates each row by id, because a
+ * single UPDATE would lock every token.
+ */
 function forgetOtherLocks(table: string, locks: readonly string[]): string {
   return `FOR other IN (SELECT id FROM raftd_fence WHERE ${listsElsewhere(table, locks)}) DO
     ${forgetTable(table, 'id = other.id')};
@@ -273,7 +285,10 @@ function forOlderMariaDb(plan: Plan): string[] {
   ].map(onOlderMariaDb);
 }
 
-/** DROP revokes the grants on a procedure, so only the versions that need it get it. */
+/**
+ * The statements for MySQL. Procedures are dropped only on versions without `IF NOT EXISTS`,
+ * because DROP revokes their grants.
+ */
 function forMySql(plan: Plan): string[] {
   const ifNotExists = `*/ ${NEWER_MYSQL} IF NOT EXISTS */ /*!80016`;
   const routines = [CHECK, overrideRoutine('mysql')].flatMap((routine) => [

@@ -67,8 +67,9 @@ export function guardMark(connectionId = 'CONNECTION_ID()'): string {
 }
 
 /**
- * The name of the user-level lock of a connection that has locked `stored` with an older token. The
- * server sets it, because the client may be frozen before it learns of the refusal.
+ * The name of the user-level lock that marks a connection which has locked the token `stored`
+ * although its own token is older. The locking statement itself takes it, because the client may
+ * freeze before it learns of the refusal.
  */
 export function refusalMark(id: string, stored: string, database = 'DATABASE()'): string {
   const hash = `SHA2(CONCAT(HEX(${database}), HEX(${id}), ${stored}), 256)`;
@@ -97,18 +98,21 @@ export function lockShared(claim: Claim): string {
 }
 
 /**
- * Each lock has a second row, with an empty name. Its `holder` lists the protected tables. Its
- * `token` is minus the last token whose transactions have the `guardMark`, which those of earlier
- * releases lack.
+ * The id of a lock's notes: a second row in the fence table, with an empty name. Its `holder` lists
+ * the protected tables. Its `token` is the negated last token whose transactions take the
+ * `guardMark`. Those of earlier releases do not take it.
  */
 export function notesIdOf(lock: string): string {
   return `X'${digest(lock).reverse().toString('hex')}'`;
 }
 
-/** Without a variable of the guard, the table's trigger takes notes and counters for a dump's. */
+/**
+ * Marks the session as a guard's. Otherwise the fence table's trigger would treat the notes and
+ * counters that it inserts as rows of a dump (see `fenceTriggerBody`).
+ */
 export const MARK_OWN_ROWS = "SET @raftd_tables = '[]'";
 
-/** Completes the records of new tokens. The session must have a variable of the guard. */
+/** Stores the holders and notes of new tokens. The session must be marked as by `MARK_OWN_ROWS`. */
 export async function storeHolders(session: SqlSession, grants: readonly Grant[]): Promise<void> {
   if (grants.length === 0) return;
   const holders = grants.map(({ lock, holder }) => `WHEN ${idOf(lock)} THEN ${hex(holder)}`);
@@ -124,7 +128,7 @@ export async function storeHolders(session: SqlSession, grants: readonly Grant[]
 
 function newRow({ id, lock, token }: Claim): string {
   const mark = `IS_USED_LOCK(${guardMark()}) OR GET_LOCK(${guardMark()}, 0)`;
-  // A library can end a transaction before its refused check has released the mark.
+  // Release a leftover `refusalMark`: a library can end a transaction before its check does so.
   const unmark = `RELEASE_LOCK(${refusalMark(id, token)})`;
   return `raftd_fence VALUES (${id}, ${lock}, ${token}, IF(CONCAT(${mark}, ${unmark}), '', ''))`;
 }

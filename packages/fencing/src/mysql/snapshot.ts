@@ -18,20 +18,23 @@ export type TableUse = 'none' | 'some' | 'unknown';
 /** Whether a snapshot has the checked token, at least its lock's current counters, or neither. */
 type Freshness = 'has-token' | 'has-counters' | 'stale';
 
-/** Rises at a savepoint only if a storage engine takes part in the transaction. */
+/** Reads a status counter that a savepoint raises only if the transaction has used a table. */
 const ENGINE_SAVEPOINTS = `SELECT variable_value AS n
   FROM /*M! information_schema.session_status */ /*!80016 performance_schema.session_status */
   WHERE variable_name = 'Handler_savepoint'`;
 
-/** Frequent reads would keep MariaDB's list of transactions stale, which delays takeovers. */
+/**
+ * How often the isolation level is read. Frequent reads would keep MariaDB's list of transactions
+ * stale, which delays takeovers.
+ */
 const ASK_ISOLATION_EVERY_MS = 60_000;
 
 const REMEDY =
   'Take the locks before the transaction, and pass them all to check() as its first statement';
 
 /**
- * Throws outside a transaction. It reads no table, because that would fix the snapshot before the
- * caller has waited for its own row locks.
+ * Finds out whether the transaction has used a table. Throws outside a transaction. It reads no
+ * table, because that would fix the snapshot before the caller has waited for its own row locks.
  */
 export async function findTableUse({
   session,
@@ -63,7 +66,7 @@ export async function assertFreshSnapshot(
   { grants, raised }: Record<'grants' | 'raised', readonly Grant[]>,
   prefix: string,
 ): Promise<Grant | undefined> {
-  // With these rows, the locking reads lock no gap that another lock's row could be inserted into.
+  // Insert the rows if missing, so that the locking reads lock no gap that other locks need.
   const ids = grants.flatMap(({ lock }) => [notesIdOf(lock), counterIdOf(lock)]);
   await session(
     `${prefix}INSERT IGNORE INTO raftd_fence VALUES ${ids.map((id) => `(${id}, '', 0, '')`)}`,
@@ -83,7 +86,10 @@ export async function assertFreshSnapshot(
   return unproven;
 }
 
-/** Its plain read fixes the snapshot, if the transaction has none yet. */
+/**
+ * Compares the lock's rows in the snapshot with the current ones. The plain read fixes the
+ * snapshot, if the transaction has none yet.
+ */
 async function compareReads(session: SqlSession, grant: Grant): Promise<Freshness> {
   const seen = await readHistory(session, grant.lock, '');
   // All earlier holders had finished when this token was stored.
@@ -94,8 +100,8 @@ async function compareReads(session: SqlSession, grant: Grant): Promise<Freshnes
 }
 
 /**
- * MariaDB can refuse to lock a row that has changed since the snapshot, which takes no snapshot.
- * That is right only for a new token, because the change might otherwise be the holder's own.
+ * Like `compareReads`, but fixes no snapshot: MariaDB itself refuses to lock a row that has changed
+ * since the snapshot. Use it only for a new token. Otherwise the change may be the holder's own.
  */
 function compareOnServer(session: SqlSession, { lock }: Grant): Promise<Freshness> {
   const strict: SqlSession = (sql) =>
@@ -133,8 +139,9 @@ async function readHistory(
 }
 
 /**
- * A transaction can have another isolation level than its session, and no variable shows that. The
- * session's level counts only if the server does not tell. A stale list of MariaDB gives false.
+ * Whether the transaction runs at REPEATABLE READ. Its level can differ from the session's, which
+ * is used only if the server does not report the transaction's. Returns false if MariaDB's list of
+ * transactions is stale.
  */
 async function isRepeatableRead(session: SqlSession): Promise<boolean> {
   // MariaDB's list of transactions is current only if it contains this very statement.
@@ -150,7 +157,10 @@ async function isRepeatableRead(session: SqlSession): Promise<boolean> {
   return variable !== undefined;
 }
 
-/** Workers of 0.5.0 and earlier change no counter, so their last writes may be missing unseen. */
+/**
+ * Warns that a transaction at REPEATABLE READ used a table before `check`. Workers of 0.5.0 and
+ * earlier change no counter, so the guard cannot detect that the snapshot misses their writes.
+ */
 export class EarlyReadWarning {
   #askAtMs = 0;
 

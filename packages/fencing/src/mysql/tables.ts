@@ -113,7 +113,7 @@ export class ProtectedTables {
     });
   }
 
-  /** Warns if the locks of a table's rows do not keep its writers apart. */
+  /** Warns if different locks can write the same row of a table that has a lock for each row. */
   async #warnOfRowLocks(server: Server, table: string, rule: Rule, added: string): Promise<void> {
     const families = familiesIn(rule);
     const family = families.find(({ column }) => column !== undefined);
@@ -143,7 +143,7 @@ export class ProtectedTables {
     const tables = await this.#resolve(targets);
     await this.#withSettings(async () => {
       for (const [table = ''] of tables) {
-        // One UPDATE without the ids would lock every token.
+        // Update each row by id, because a single UPDATE would lock every token.
         const ids = await this.#rows(`SELECT HEX(id) FROM raftd_fence WHERE ${listsTable(table)}`);
         await this.#whileLocked(table, (now) => [
           ...ids.map(([id]) => forgetTable(table, `id = X'${id}'`)),
@@ -153,13 +153,13 @@ export class ProtectedTables {
     });
   }
 
-  /** A user that cannot create procedures can still protect tables. */
+  /** Installs the override procedure. A user who may not do that can still protect tables. */
   async #installOverride(server: Server, warns: boolean): Promise<void> {
     const routine = overrideRoutine(server);
     const [[body] = []] = await this.#rows(`SELECT COALESCE(routine_definition, '')
       FROM information_schema.routines
       WHERE routine_schema = DATABASE() AND routine_name = '${routine.name}'`);
-    // The server hides the body from most users.
+    // An empty body means that the server hides it from this user.
     if (body === '' || isSameCode(body, routine.body)) return;
     const drop = body !== undefined && server === 'mysql' ? [`DROP PROCEDURE ${routine.name}`] : [];
     const create = `CREATE /*M! OR REPLACE */ PROCEDURE ${definitionOf(routine)}`;
@@ -262,7 +262,8 @@ export class ProtectedTables {
 
   async #whileLocked(table: string, plan: Plan): Promise<void> {
     const lock = changeLock(table);
-    // With autocommit off, the earlier reads would hold off the change that this one waits for.
+    // Commit first. With autocommit off, the earlier reads would block another session's change,
+    // which holds the lock that this session is about to wait for.
     await this.#run(['COMMIT']);
     const [[isLocked] = []] = await this.#rows(`SELECT GET_LOCK(${lock}, ${this.#waitSeconds})`);
     if (isLocked !== '1') throw tableBusy(undefined);
@@ -327,12 +328,15 @@ function changesFor(
   ];
   // A table that was renamed keeps the names of its triggers.
   if (triggers.some((it) => it.table !== table && names.includes(it.name))) return replace;
-  // A migration script for MySQL knows only the usual names.
+  // End with the usual trigger names, because a migration script for MySQL knows only those.
   const usual = createTriggers(server, table, names, rule);
   return own.length === 0 ? usual : [...replace, ...usual, ...spare.map(dropTrigger)];
 }
 
-/** A table has one family with a column. `added` replaces it only if that column was renamed. */
+/**
+ * The families that `added` replaces. A table can have only one family with a column, and that
+ * family is replaced only if its column no longer exists.
+ */
 function replacedFamilies(
   table: string,
   rules: readonly Rule[],

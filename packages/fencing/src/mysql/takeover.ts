@@ -19,7 +19,10 @@ import { guardMark, hex, idOf, notesIdOf, quoteName, readMaximum, refusalMark } 
 const POLL_MS = 110;
 /** With `innodb_snapshot_isolation`, MariaDB cannot lock a row that is newer than the snapshot. */
 export const RECORD_CHANGED = '1020';
-/** Also a lock wait timeout, a deadlock, and the statement timeouts of MariaDB and MySQL. */
+/**
+ * The errors of a failed wait for a lock: a changed record, a lock wait timeout, a deadlock, and
+ * the statement timeouts of MariaDB and MySQL.
+ */
 const WAIT_FAILED = [RECORD_CHANGED, '1205', '1213', '1969', '3024'];
 
 const PRIVILEGES =
@@ -176,7 +179,7 @@ async function endOlder(
   return `token ${stored.token} (holder ${stored.holder})${await end(guards)}`;
 }
 
-/** Leaves out connections without the `guardMark`, unless an earlier release stored the token. */
+/** Returns the holders that have the `guardMark`, or all if an earlier release stored the token. */
 async function guardsAmong(
   session: SqlSession,
   holders: readonly number[],

@@ -49,7 +49,7 @@ export const READ_TRANSACTION_ID: Readonly<Record<Server, string>> = {
       END;`,
 };
 
-/** In a trigger, CURRENT_USER() is the definer. USER() ends with the client's host. */
+/** The session's user name in hex. In a trigger, CURRENT_USER() would be the definer. */
 const USER = `HEX(LEFT(USER(), CHAR_LENGTH(USER()) - LOCATE('@', REVERSE(USER()))))`;
 
 /**
@@ -66,9 +66,10 @@ const IS_REPLAY = "(@@pseudo_slave_mode OR USER() IN ('', '<replication_slave>@'
  * a user without the TRIGGER privilege. Each entry ends with whether it applies to this user. In
  * MySQL that read fixes the transaction's snapshot, which `@raftd_listed_in` notes.
  *
- * A migration records its protected tables in rows that a dump has too. A duplicate key would keep
- * the dump's tokens out, so such a row gets an unused id, unless a guard or `protect` inserts it.
- * Their sessions are told by variables, which a binary log of statements keeps.
+ * A migration records its protected tables in rows that a dump contains too. Loading the dump would
+ * then fail on a duplicate key and restore no tokens, so the trigger gives such a row an unused id,
+ * unless a guard or `protect` inserts it. It recognizes their sessions by session variables, which
+ * a statement-based binary log preserves.
  */
 export function fenceTriggerBody(server: Server): string {
   const noteSnapshot = server === 'mysql' ? '\n    SET @raftd_listed_in = @raftd_transaction;' : '';
@@ -99,7 +100,9 @@ END`;
 export const FENCE_TRIGGER_HEAD: string = `TRIGGER ${FENCE_TRIGGER}
 BEFORE INSERT ON raftd_fence FOR EACH ROW`;
 
-/** MySQL cannot replace a trigger in one step, so guards must wait. */
+/**
+ * Statements that replace the fence table's trigger. MySQL needs two steps, so they lock the table.
+ */
 export function replaceFenceTrigger(server: Server): string[] {
   return [
     'LOCK TABLES raftd_fence WRITE',
@@ -110,8 +113,8 @@ export function replaceFenceTrigger(server: Server): string[] {
 }
 
 /**
- * A family has two entries: its hash, like a lock, and its name. The `protect` of an earlier
- * release keeps both, so that the next call of this one restores the family.
+ * Builds a table's rule. A family has two entries: its hash, like a lock, and its name. The
+ * `protect` of an earlier release keeps both, so that this release can restore the family.
  */
 export function ruleOf(names: readonly string[], users: readonly string[] | undefined): Rule {
   const account = users?.find((name) => /@(.*%.*|localhost|[\d.:]+|['"`].*)$/.test(name));
@@ -125,7 +128,7 @@ export function familiesIn({ locks }: Rule): LockFamily[] {
   return names.flatMap((name) => familyOf(name) ?? []);
 }
 
-/** Only an AFTER trigger sees the final values of a row, such as a generated id. */
+/** When a rule's triggers run. Only an AFTER trigger sees final values, such as a generated id. */
 export function timingOf(rule: Rule): 'BEFORE' | 'AFTER' {
   return familiesIn(rule).some(({ column }) => column !== undefined) ? 'AFTER' : 'BEFORE';
 }
@@ -136,7 +139,10 @@ export function parseRule(body: string): Rule {
   return { locks: list('locks') ?? [], users: list('users') };
 }
 
-/** Trigger names are unique in a database, and too short to contain the table's. */
+/**
+ * The start of a trigger's name. It is a hash, because trigger names must be unique in a database
+ * and are too short to contain the table's name.
+ */
 export function triggerPrefix(seed: string): string {
   return `raftd_fence_${digest(seed).toString('hex').slice(0, 16)}`;
 }
@@ -185,7 +191,7 @@ export function tableTriggerBody(server: Server, rule: Rule, event: TriggerEvent
 END`;
 }
 
-/** MySQL allows 128 characters. */
+/** The message of a refused write. MySQL allows at most 128 characters. */
 const TOKEN_REQUIRED =
   'TOKEN_REQUIRED: check a current fencing token in this transaction, or as an administrator ' +
   'CALL raftd_fence_override()';

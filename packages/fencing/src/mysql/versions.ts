@@ -20,9 +20,11 @@ export function onOlderMariaDb(statement: string): string {
 }
 
 /**
- * A comment can only name the lowest version that runs it, so the two kinds of server read the
- * first line differently. A newer one finds `older` inside a string, and the statement in a comment
- * that no version runs. An older one skips to `older`, after which the line is a `--` comment.
+ * Wraps a statement so that only servers from version `older` up to, but not including, `newer` run
+ * it. An executable comment can only name a lowest version, so this uses a line that the two kinds
+ * of server parse differently. A newer server finds `older` inside a string, and the statement in a
+ * comment that no version runs. An older server skips to `older`, and reads the rest of the line as
+ * a `--` comment.
  */
 function unless(newer: string, older: string, statement: string): string {
   return `${newer} DO '*/ ${older} -- ' */ /*!999999\n${statement} */`;

@@ -11,7 +11,10 @@ export interface Checked {
   readonly results: readonly boolean[];
 }
 
-/** True if it raises the stored token. Values are quoted, because libraries bind differently. */
+/**
+ * The SQL call that checks one token, and is true if it raises the stored token. Values are quoted,
+ * because libraries bind parameters differently.
+ */
 export function checkCall(prefix: string, grant: Grant, idleTimeoutMs: number): string {
   const values = [quote(grant.lock), grant.token, quote(grant.holder), idleTimeoutMs];
   return `${prefix}raftd_fence_check(${values})`;
@@ -40,7 +43,7 @@ export function failedGrant(grants: readonly Grant[], error: unknown): Grant {
     .join('\n');
   const withToken = grants.filter(({ token }) => text.includes(`: token ${token} is `));
   const named = withToken.filter(({ lock }) => text.includes(`for lock ${lock}`));
-  // A name sorts after those that are its start.
+  // If one lock's name is a prefix of another's, both match. The longer name sorts last.
   return (named.at(-1) ?? withToken[0] ?? grants[0]) as Grant;
 }
 

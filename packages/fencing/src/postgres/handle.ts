@@ -14,9 +14,9 @@ interface Stream extends Submittable {
 }
 
 /**
- * What is sent for the end of an inner transaction. SELECT fails if an error has aborted the
- * transaction, and the empty statement does not. An inner BEGIN is harmless: it fails only if it
- * asks for another isolation level.
+ * The statements sent in place of an inner transaction's COMMIT and ROLLBACK. SELECT fails if an
+ * error has aborted the transaction, and the empty statement does not. An inner BEGIN is harmless:
+ * it fails only if it asks for another isolation level.
  */
 const SUBSTITUTES: Readonly<Record<string, string>> = { commit: 'SELECT', rollback: '' };
 
@@ -44,7 +44,10 @@ export function createHandle(client: ClientBase, scope: WorkScope, grant?: Grant
   return restrict(client, scope.assertOpen, { query, release: () => undefined });
 }
 
-/** Detects a transaction that was ended without the handle. With older `pg`, `commit` does. */
+/**
+ * Throws if the transaction was ended without going through the handle. Older versions of `pg` do
+ * not report that, so there `commit` detects it.
+ */
 export function assertInTransaction(client: ClientBase, scope: WorkScope, grant?: Grant): void {
   if ((client as { getTransactionStatus?(): string }).getTransactionStatus?.() !== 'I') return;
   const error = endedEarly(grant);

@@ -34,7 +34,10 @@ export function createFence(redis: RedisClient, options: FenceOptions = {}): Fen
 export class Fence extends BaseFence {
   readonly #redis: RedisClient;
   readonly #connection: Connection;
-  /** False if an ACL refuses that: a declared key needs full access, which its command may not. */
+  /**
+   * Whether the script declares all of its keys. False once an ACL has refused that: a declared key
+   * needs full access, whereas its command may need less.
+   */
   #declaresAllKeys = true;
 
   constructor(redis: RedisClient, options: FenceOptions = {}) {
@@ -68,7 +71,7 @@ export class Fence extends BaseFence {
     const parsed = this.parse(source);
     const { grant, grants, changes } = parsed;
     const asked = this.#connection.keyPrefix(RECORD_PREFIX + (grant ?? parsed).lock);
-    // Without a wait, the write keeps its place among the client's other commands.
+    // Await only if necessary, so that the write keeps its order among the client's other commands.
     const keyPrefix = asked instanceof Promise ? await asked : asked;
     const keyOf = (name: string): Bytes => withPrefix(keyPrefix, RECORD_PREFIX + name);
     const [series, bit] = nextWriteId();
@@ -107,7 +110,9 @@ export class Fence extends BaseFence {
     return record === null ? undefined : decode(lock, String(record));
   }
 
-  /** Always sends the script's text. After a refused EVALSHA, later commands would run first. */
+  /**
+   * Runs the script with EVAL. If EVALSHA were refused, later commands would overtake the retry.
+   */
   #run(input: ScriptInput, parsed: ParsedSource): Promise<unknown> {
     const declaresAll = this.#declaresAllKeys;
     const keys = declaresAll ? input.keys : input.keys.slice(0, parsed.grants.length);

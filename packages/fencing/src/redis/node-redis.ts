@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import type { Bytes, Connection } from './connection.js';
 
 interface Client {
-  /** A pool does not have this. */
+  /** The client's options. A pool does not have them. */
   readonly options?: { readonly keyPrefix?: Bytes; readonly legacyMode?: boolean };
   eval(script: string, options: { readonly keys: string[] }): Promise<unknown>;
   sendCommand(args: Bytes[], options: object): Promise<unknown>;
@@ -12,7 +12,10 @@ const BULK_STRING = '$'.charCodeAt(0);
 /** Version 4 reads `returnBuffers`, and later versions read `typeMapping`. */
 const AS_BUFFERS = { returnBuffers: true, typeMapping: { [BULK_STRING]: Buffer } };
 
-/** A server's error starts with an upper-case code. The other two are raised before sending. */
+/**
+ * Matches errors with a known outcome: those of the server, which start with an upper-case code,
+ * and two that the client raises before it sends.
+ */
 const DEFINITE = /^(?:[A-Z]+ |The client is (?:closed|offline)$)/;
 
 /** A node-redis client rejects its unanswered commands when the connection closes. */
@@ -36,7 +39,7 @@ export function nodeRedisConnection(redis: object): Connection {
   };
 }
 
-/** A pool does not show its prefix, so the server is asked how a key arrives there. */
+/** Finds a pool's key prefix, which the pool hides, by asking the server to echo a key. */
 async function askForPrefix(pool: Client, key: string): Promise<Bytes> {
   const bytes = await pool.eval('return {string.byte(KEYS[1], 1, -1)}', { keys: [key] });
   const prefix = Buffer.from(bytes as number[]).subarray(0, -Buffer.byteLength(key));

@@ -28,7 +28,7 @@ const GIVE_UP_AFTER_MS = 10_000;
 /** The longest random pause after losing. */
 const BACKOFF_MS = 50;
 
-/** Whether the manifest names a write's uploads, or a put that is under way could make it do so. */
+/** Whether the manifest refers to a write's uploads, or may do so once a pending put is applied. */
 interface UploadState {
   mayBeNamed: boolean;
 }
@@ -186,7 +186,7 @@ export class Fence extends BaseFence {
         if (!isConflict(error) && wasRejected(error)) throw error;
         if (!isConflict(error) || performance.now() >= giveUpAt) throw outcomeUnknown(grant, error);
       }
-      // The put met another that was under way, which may be its own copy. Send the same again.
+      // The put conflicted with another in progress, which may be a retry of itself. Send it again.
       await sleep(Math.random() * BACKOFF_MS);
     }
   }

@@ -11,8 +11,8 @@ export interface Manifest {
    */
   readonly history: readonly string[];
   /**
-   * The end of `history` at each of the last changes of the token. A leader that was frozen for
-   * longer than `history` reaches finds its last put here.
+   * The end of `history` at each of the last changes of the token. A leader whose last put has
+   * dropped out of `history` while it was frozen still finds that put here.
    */
   readonly takeovers: readonly (readonly string[])[];
   /** Undefined if all writes so far had no token. */
@@ -21,7 +21,7 @@ export interface Manifest {
   readonly objects: ReadonlyMap<string, string>;
 }
 
-/** The lock is hashed, because its name may be longer than an object key. */
+/** The path of a lock's object. The lock's name is hashed, because it may be too long for a key. */
 export function pathOf(lock: string, name = 'manifest.json'): string {
   return `${createHash('sha256').update(lock).digest('hex')}/${name}`;
 }

@@ -14,8 +14,8 @@ export interface LockFamily {
 }
 
 /**
- * A family's name is this, followed by `[PREFIX, COLUMN]` in JSON. The record of this name alone
- * lists the families, as the record of a lock lists its tables.
+ * The prefix of a family's name, which continues with `[PREFIX, COLUMN]` in JSON. The record with
+ * only this prefix as its name lists the families, as the record of a lock lists its tables.
  */
 export const FAMILIES = 'raftd family ';
 

@@ -24,7 +24,7 @@ export class StatementDelay implements Patch {
   readonly #onEnd: (() => void)[] = [];
   #checks = 0;
 
-  /** Each call needs a call of `release`. */
+  /** Starts delaying the sender's statements. Each call needs a matching call of `release`. */
   static on(sender: Sender | undefined): StatementDelay | undefined {
     if (sender === undefined) return undefined;
     const object = Object(sender.object) as object;

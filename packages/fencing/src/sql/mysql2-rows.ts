@@ -7,7 +7,7 @@ const ROW_DEFAULTS = { rowsAsArray: false, nestTables: false, typeCast: true } a
 export const PLAIN_ROWS: Omit<QueryOptions, 'sql'> = {
   rowsAsArray: false,
   nestTables: false,
-  // Only a function overrides the connection's function.
+  // If the connection's `typeCast` is a function, only another function overrides it.
   typeCast: (_field, next) => next(),
 };
 
@@ -18,8 +18,9 @@ interface Configured {
 }
 
 /**
- * Runs a query whose rows do not depend on these settings. It passes a string if they have their
- * defaults, because the application may have wrapped `query` in a function that takes nothing else.
+ * Runs a query whose rows do not depend on the given `settings`. If they have their defaults, it
+ * passes a plain string, because the application may have wrapped `query` in a function that
+ * accepts only strings.
  */
 export function queryWithout(
   settings: readonly (keyof typeof ROW_DEFAULTS)[],

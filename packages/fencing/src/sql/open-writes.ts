@@ -1,5 +1,5 @@
-// The database can end only the waits that it sees. These are the other two: a write that waits for
-// a connection which an older token holds, and a write that waits for the one that encloses it.
+// Handles two kinds of wait that the database cannot see, and so cannot end: a write that waits for
+// a connection which an older token holds, and a write that waits for the write that encloses it.
 
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { FenceError } from '../fence-error.js';
@@ -81,7 +81,7 @@ export class OpenWrites {
     this.#writes.add(write);
     let [rounds, checks] = [0, this.#checks];
     const timer = setInterval(() => {
-      // A pool that serves other work is only busy.
+      // A pool that makes progress on other work is not blocked, so start counting again.
       const isServing = checks < this.#checks || this.#runsOtherThan(grants);
       [rounds, checks] = [isServing ? 0 : rounds + 1, this.#checks];
       for (const grant of grants) this.#takeOver(write, grant, rounds);
@@ -129,7 +129,11 @@ export class OpenWrites {
     throw new FenceError('INVALID_OPERATION', message, grant);
   }
 
-  /** Called each `takeoverAfterMs` while `waiting` has no connection. `rounds` were idle. */
+  /**
+   * Fails the writes of older tokens, to free their connections. Called every `takeoverAfterMs`
+   * while `waiting` has no connection. `rounds` counts the intervals in which the pool made no
+   * progress.
+   */
   #takeOver(waiting: OpenWrite, grant: Grant, rounds: number): void {
     const checked = this.#checked.get(grant.lock);
     // A token that is not new only waits for its turn in a busy pool.
@@ -161,7 +165,7 @@ async function runEndable<T>(
   try {
     return await scope.run(work);
   } catch (error) {
-    // A statement that was running fails only with the driver's error for a closed connection.
+    // Prefer the refusal, because a running statement reports only that its connection closed.
     throw refusal ?? error;
   } finally {
     write.end = undefined;

@@ -5,7 +5,10 @@ import { familyOf } from './families.js';
 
 /** What the database shows of the tables that one lock or family protects. */
 export interface Inspection {
-  /** The tables that `protect` has recorded in the fence table, or else the remembered ones. */
+  /**
+   * The tables that `protect` has recorded in the fence table, or else those of the last
+   * inspection.
+   */
   readonly expected: readonly string[];
   /** The expected tables that exist without their triggers. */
   readonly lost: readonly string[];
@@ -13,7 +16,10 @@ export interface Inspection {
   readonly coversUser: boolean;
 }
 
-/** `remembered` is the last `expected`. It outlives a fence table that was dropped. */
+/**
+ * Inspects a lock or family. `remembered` is the `expected` list of the last inspection, which is
+ * used if the fence table has been dropped.
+ */
 type Inspect = (name: string, remembered: readonly string[]) => Promise<Inspection>;
 
 /** Reads the database for one transaction. */
@@ -26,7 +32,9 @@ type Caller = 'write' | 'check';
 
 interface Watched {
   expected: readonly string[];
-  /** `write` and `check` are inspected separately, because their users may differ. */
+  /**
+   * When the next inspection is due. `write` and `check` each have one, as their users may differ.
+   */
   readonly dueAtMs: Record<Caller, number>;
 }
 
@@ -68,7 +76,7 @@ export class ProtectionWatch {
     return !this.#watched.has(lock) && this.#familiesOf(lock).length === 0;
   }
 
-  /** Counts as an inspection for `write`, because a lock without tables has no triggers to lose. */
+  /** Records that a lock protects no table. For `write`, that counts as an inspection. */
   noteNoTables(lock: string): void {
     this.#entryOf(lock).dueAtMs.write = performance.now() + INSPECT_EVERY_MS;
   }
@@ -91,7 +99,7 @@ export class ProtectionWatch {
       if (!(await this.#inspect(grant, caller, inspector))) uncovered.push(grant.lock);
     }
     if (caller === 'write' || !uncovered.some((lock) => this.#mayWarn(lock))) return;
-    // A job that also holds the locks of its rows needs no table of its own.
+    // Do not warn if another lock of the same transaction protects a table.
     if (await this.coversAny(grants, inspector)) return;
     for (const lock of uncovered) if (this.#mayWarn(lock)) this.#warn(lock);
   }

@@ -23,8 +23,8 @@ export interface PoolDriver<P, C> {
 /** The time that the application's pool gets before the guard opens a connection. */
 const OPEN_AFTER_MS = 20;
 /**
- * The pool's `release` listeners get this time to use the connection. A guard has no `close`, so
- * its connection must not outlast the application's pool for long.
+ * How long the guard's own connection stays open after use, for the pool's `release` listeners. A
+ * guard has no `close`, so its connection must not outlast the application's pool for long.
  */
 export const CLOSE_AFTER_MS = 200;
 
@@ -61,7 +61,10 @@ export class SpareConnection<P extends Closable, C extends Queryable> {
     return this.#borrow(use, false);
   }
 
-  /** A full pool can be set to refuse callers. With `insists`, the guard then tries its own. */
+  /**
+   * Implements `borrow`. A full pool can be configured to refuse callers. With `insists`, the guard
+   * then tries its own connection.
+   */
   #borrow<T>(use: (connection: C) => Promise<T>, insists: boolean): Promise<T> {
     return new Promise((resolve, reject) => {
       let winner: P | undefined;
@@ -101,7 +104,8 @@ export class SpareConnection<P extends Closable, C extends Queryable> {
       let [ended, rounds] = [this.#ended, 0];
       timer = setInterval(() => {
         rounds = isWaiting && ended < this.#ended ? 0 : rounds + 1;
-        // While other calls work, this one only waits for its turn. One idle round may be a stall.
+        // While other calls make progress, this one only waits for its turn. Give up after two
+        // intervals without progress, because a single one may be a pause of the process.
         if (ended === this.#started && rounds > 1) reject(noConnection(grant, this.#ownError));
         if (rounds > BUSY_FACTOR) reject(busy('was blocked on its second connection', grant));
         ended = this.#ended;
@@ -132,7 +136,7 @@ export class SpareConnection<P extends Closable, C extends Queryable> {
   async #close(own: Promise<P>): Promise<void> {
     const connection = this.#ownConnection;
     [this.#own, this.#ownConnection] = [undefined, undefined];
-    // Wait for the statements of the pool's listeners, because pg would fail them.
+    // Wait for statements that the pool's listeners have sent, because closing would fail them.
     await connection?.query('SELECT 1').catch(ignore);
     await (await own).end();
   }

@@ -1,5 +1,5 @@
 // In MySQL a failed statement leaves the transaction open, and a callback may catch its error and
-// go on. Only the process can tell that nothing caught it.
+// go on. Only the `unhandledRejection` event shows that nothing caught the error.
 
 import { unwrap } from './errors.js';
 

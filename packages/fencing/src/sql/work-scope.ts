@@ -104,7 +104,7 @@ export class WorkScope {
   readonly assertOpen = (): void => {
     if (!this.#isSettled) return;
     const error = usageError('ended', this.#options.grant);
-    // If the transaction is not committed yet, it would now lack a part of the work.
+    // Fail the write too, because an uncommitted transaction would now lack this statement.
     this.fail(error);
     throw error;
   };
@@ -130,7 +130,7 @@ export class WorkScope {
     this.#pending += 1;
     try {
       if (this.#pending > 1) await earlier;
-      // A refused ROLLBACK would replace the error that caused it.
+      // Let a ROLLBACK through after a failure, or its refusal would hide the original error.
       if (this.#isSettled || control !== 'rollback') this.assertNotFailed();
       return await execute(control);
     } catch (error) {

@@ -66,7 +66,7 @@ export class Fence<Db extends SqliteLike = SqliteLike> extends BaseFence {
         this.refuseLost(grants);
         return value;
       }
-      // Its statements will be refused, and this error already says why.
+      // Ignore the promise: its later statements are refused, and the error below explains why.
       value.catch(() => undefined);
       throw notSynchronous();
     });
@@ -94,7 +94,10 @@ export class Fence<Db extends SqliteLike = SqliteLike> extends BaseFence {
     this.#db.prepare(REPLACE).run(lock, token, holder);
   }
 
-  /** Looks in every write, because the transaction that applied it may have been rolled back. */
+  /**
+   * Applies a change of the shard count unless it is stored. Every write checks this, because the
+   * transaction that applied the change may have been rolled back.
+   */
   #apply(change: CountChange): void {
     if (!isBelow(this.maximum(change.lock), change)) return;
     for (const it of grantsOf(change)) if (isBelow(this.maximum(it.lock), it)) this.#store(it);

@@ -69,7 +69,10 @@ export function hasMethods(object: unknown, ...names: string[]): boolean {
   return names.every((name) => typeof Reflect.get(Object(object) as object, name) === 'function');
 }
 
-/** The library still learns of a lost connection, because its next statement fails. */
+/**
+ * Keeps `error` events from ending the process. The library still learns of a lost connection,
+ * because its next statement fails.
+ */
 export function ignoreErrorEvents(connection: unknown): void {
   const emitter = Object(connection) as Partial<NodeJS.EventEmitter>;
   if (emitter.listeners?.('error').includes(ignore) === false) emitter.on?.('error', ignore);
