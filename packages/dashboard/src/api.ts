@@ -38,7 +38,7 @@ export interface ClusterView {
 }
 
 export interface Holder {
-  /** In a list, it ends with `workerId` if another worker there has the same name. */
+  /** The worker's name. In a list, `workerId` is appended if another worker has the same name. */
   readonly candidate: string;
   readonly workerId: string;
   readonly token: string;
@@ -185,11 +185,11 @@ export interface JobDetail extends JobStatus {
   readonly ticks: readonly JobTick[];
   /** The oldest failed ticks, which may precede `ticks`. */
   readonly failedTicksMs: readonly number[];
-  /** The same in the form of `localTime`. */
+  /** `failedTicksMs` in the format of `localTime`. */
   readonly failedTicks: readonly string[];
   /** The commands that retry and skip the failed ticks. */
   readonly failedCommands: readonly string[];
-  /** The same for the oldest missing date. */
+  /** The commands that retry and skip the oldest missing date. */
   readonly missingCommands: readonly string[];
   readonly requests: readonly {
     readonly id: number;

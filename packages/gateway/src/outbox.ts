@@ -5,7 +5,7 @@ import type { Turns } from './turns.js';
 /** Above this many unsent bytes, a sender should wait for `drained`. */
 const READY_BYTES_MAX = 64 * 1024;
 
-/** Writing pauses while this much is in the stream, which would send it all in one turn. */
+/** Writing pauses while the stream buffers this much, because it would send it all in one turn. */
 const WRITTEN_BYTES_MAX = 4 * STEP_BYTES;
 
 /** What a write costs besides its size, in bytes of a turn's budget. */

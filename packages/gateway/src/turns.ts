@@ -60,7 +60,7 @@ export class Turns {
     const starting = this.#waiting.splice(0, this.#callsPerTurn);
     this.#calls = starting.length;
     for (const start of starting) start();
-    // This ends the iteration, so it shares the budget of the tasks that started during its input.
+    // This runs at the end of an iteration, so it uses what is left of that iteration's budget.
     if (this.#tasks.run() || this.#calls > 0) this.#schedule();
     this.#tasks.beginTurn();
   }

@@ -32,7 +32,7 @@ export interface StoredJob {
 export const toKey = (text: string): ByteString =>
   Buffer.from(text).toString('latin1') as ByteString;
 
-/** Dashboards and scrapes read every record again and again, while few of them change. */
+/** Caches parsed records, because dashboards and scrapes read them often and few of them change. */
 const parsed = new WeakMap<KeyRecord, StoredJob | null>();
 
 /** Returns undefined unless the key holds a job's record. */
@@ -62,7 +62,7 @@ export function storedEntries(state: State, job: StoredJob, count: number): JobH
   for (let id = Math.max(0, nextId - count); id < nextId; id += 1) {
     const value = valueOf(state, historyKey(job.name, id));
     const entry = value && parseEntry(value);
-    // An entry that the quota had no room for leaves an older one in its key.
+    // If the quota had no room for an entry, its key still holds an older one.
     if (entry && (entry.id === id || count === HISTORY_SIZE)) entries.push(entry);
   }
   return entries.sort((one, other) => other.id - one.id);

@@ -45,7 +45,7 @@ export interface NodeSources {
   conflicts?(): readonly string[];
   /** The connections that count as clients, and their limit. */
   clients?(): { readonly count: number; readonly limit: number };
-  /** The highest level that this node agrees to, and the highest of the previous release. */
+  /** The highest feature level that this node offers, and the highest of the previous release. */
   readonly featureLevels?: { readonly offered: number; readonly previousRelease: number };
 }
 

@@ -1,7 +1,7 @@
 interface Link<K, V> {
   readonly key: K;
   value: V;
-  /** A deleted link keeps this, so that an iterator that stands on it can find its way back. */
+  /** A deleted link keeps this field, so that an iterator at that link can find its way back. */
   previous: Link<K, V> | undefined;
   /** Null once the link is deleted. */
   next: Link<K, V> | undefined | null;

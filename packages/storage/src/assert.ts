@@ -3,7 +3,7 @@ export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) fail(message);
 }
 
-/** For the checks of every entry, which should not build a message unless they fail. */
+/** Like a failed `assert`, for frequent checks that should build their message only on failure. */
 export function fail(message: string): never {
   throw new Error(`assertion failed: ${message}`);
 }

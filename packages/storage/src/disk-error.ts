@@ -14,7 +14,7 @@ const UNWRITABLE_TEXT =
   /permission denied|read-only file system|not a directory|not permitted|access (is )?denied/i;
 /** LevelDB's messages for missing or truncated files. */
 const LOSS_TEXT = /does not exist|no such file|missing files|\.ldb: invalid argument/i;
-/** The same on Windows, where a damaged `CURRENT` may also hold a name that no file can have. */
+/** Like `LOSS_TEXT`, for Windows. There, a damaged `CURRENT` may also hold an invalid file name. */
 const WINDOWS_LOSS_TEXT = /: (The system cannot find|File not found|The filename, |Invalid name)/;
 const FULL_TEXT = /no space left|not enough space on|quota exceeded|file too large/i;
 

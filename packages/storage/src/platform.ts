@@ -32,8 +32,8 @@ export async function syncDirectoryInBackground(path: string): Promise<void> {
 }
 
 /**
- * Whether a sync from Node.js must follow LevelDB's. On macOS, only that of Node.js flushes the
- * drive's cache, because it uses `F_FULLFSYNC`.
+ * Whether LevelDB's sync must be followed by one from Node.js. On macOS, only the latter flushes
+ * the drive's cache, because it uses `F_FULLFSYNC`.
  */
 export function needsDriveFlush(): boolean {
   return platform() === 'darwin';

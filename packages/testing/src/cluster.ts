@@ -34,9 +34,9 @@ const TWO_MINUTES_MS = 120_000;
 const NODES_MAX = 9;
 const PORT = 7400;
 const ROUND_TRIP_MAX_MS = 5;
-/** Fencing tokens are derived from the wall clock, so a fixed start gives the same in every run. */
+/** The default start time. Fencing tokens derive from it, so they are the same in every run. */
 const START_TIME = Date.UTC(2026, 0, 1);
-/** Long enough for a worker to win its election, or to start and record a run. */
+/** The virtual time that passes around a jump: enough to win an election or to record a run. */
 const SETTLE_MS = 250;
 
 /** Runs real servers and clients in this process, with virtual time and a virtual network. */

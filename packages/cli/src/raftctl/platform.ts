@@ -2,7 +2,7 @@ import { platform } from 'node:os';
 import { EXIT } from '../exit-codes.js';
 import { ExitError } from './exit.js';
 
-/** Refuses to run a user's command where it could continue beside the next holder's. */
+/** Throws on Windows, where a user's command cannot be stopped before the next holder starts. */
 export function assertProcessGroups(): void {
   if (platform() !== 'win32') return;
   throw new ExitError(

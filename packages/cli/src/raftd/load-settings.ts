@@ -80,7 +80,7 @@ export function loadSettings(flags: Flags, variables: Environment): LoadedSettin
   }
 }
 
-/** The existing data directory of the settings that earlier releases took from the variables. */
+/** The data directory of the settings that `read` returns, if they are valid and it has files. */
 function directoryInUse(read: () => RaftdSettings): string | undefined {
   try {
     const { dataDirectory } = read();
@@ -109,7 +109,7 @@ function ignoredVariables(environment: Environment, given: readonly string[]): r
     };
   });
   const misread = Object.entries(environment).flatMap(([variable, value = '']) => {
-    // Node.js keeps little more of such a file than its undecodable byte order mark.
+    // Of an env file in UTF-16, Node.js keeps little more than the undecodable byte order mark.
     if (variable.startsWith('\uFFFD\uFFFD'))
       return [{ message: 'an env file is in UTF-16; save it as UTF-8', mayStartNewCluster: true }];
     if (!/^RAFTD_\w+_DIR$/.test(variable) || !/^["']|\s#/.test(intendedPath(value))) return [];

@@ -10,8 +10,8 @@ import type { Rights } from './rights.js';
 const REMOVED_USER = '(removed)';
 
 /**
- * Takes a removed user's leases from its name, so that a later user of that name cannot renew or
- * revoke them. They last until they expire or an administrator revokes them.
+ * Assigns a removed user's leases to `REMOVED_USER`, so that a later user of that name cannot renew
+ * or revoke them. They last until they expire or an administrator revokes them.
  */
 export function disownLeases(state: State, user: string): void {
   if (state.featureLevel < DISOWN_FROM_LEVEL) return;
@@ -56,8 +56,8 @@ export function mayRenew(rights: Rights, state: State, lease: Lease): boolean {
 }
 
 /**
- * Whether the user may renew and show an etcd lease that it does not own. It must be allowed to
- * write all the lease's keys, so it could also keep them by writing them again.
+ * Whether the user may renew and show an etcd lease that it does not own. That requires write
+ * access to all of the lease's keys, with which the user could keep them alive anyway.
  */
 export function mayUseForeignLease(rights: Rights, state: State, lease: Lease): boolean {
   if (!hasEtcdRules(state, lease) || owns(rights, state, lease)) return false;

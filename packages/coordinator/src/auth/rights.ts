@@ -77,7 +77,7 @@ export class Rights {
     return isAllowed ? undefined : this.denied(access, start);
   }
 
-  /** A binary search, because one request can check all keys of a lease. */
+  /** Finds the range around `key` by binary search, as a request may check all keys of a lease. */
   #spanAt(access: Access, key: string): Span | undefined {
     const spans = this.#keys[access] ?? [];
     let [low, high] = [0, spans.length];

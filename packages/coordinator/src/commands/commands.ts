@@ -145,8 +145,9 @@ export interface CampaignTerms extends CampaignName {
 /** Commands that clients send. Each is logged with its request id. */
 export type ClientCommand = ClientAction & {
   /**
-   * The leases that the command means. `lease-grant` creates this instance. Any other command
-   * treats another lease with the same id as missing. An id that is not listed means any lease.
+   * The lease instances that the command refers to. `lease-grant` creates the listed instance. Any
+   * other command treats another lease with the same id as missing. An id that is not listed
+   * matches any lease.
    */
   readonly instances?: readonly LeaseInstance[] | undefined;
 };

@@ -105,7 +105,8 @@ function enqueue(state: State, entry: Entry, lease: Lease, command: Campaign): v
 
 /**
  * Stores a shared candidate's permits if the election has none. A candidate without permits relies
- * on the stored ones and could not store them again, so from then on they stay like an operator's.
+ * on the stored ones and could not store them again. After such a candidate, they are therefore
+ * kept as if an operator had set them.
  */
 function adoptPermits(state: State, election: Election, permits: number | undefined): void {
   const { settings, permitsFrom } = election;

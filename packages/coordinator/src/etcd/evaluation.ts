@@ -53,7 +53,9 @@ const SCAN_TOO_LARGE: Refusal = {
  */
 const BYTES_PER_SCANNED_KEY = 128;
 
-/** From `ETCD_LIMITS_FROM_LEVEL`, a key that is visited but not sorted counts as this much. */
+/**
+ * From `ETCD_LIMITS_FROM_LEVEL`, a key that is only filtered counts as this share of a scanned key.
+ */
 const VISITED_KEY = 1 / 4;
 
 const NO_BUDGET: Budget = { visit: () => true, keep: () => true };
@@ -117,7 +119,7 @@ export class Evaluation {
       if (refusal !== undefined) return refusal;
     }
     if (steps.length > 1 && this.#mode.type === 'command') this.#draft = this.#state.keys.clone();
-    // Later writes copy the nodes that they share with a clone, so one key is read without one.
+    // Keep a clone of the keys, unless only one key is read: a clone makes later writes copy nodes.
     const ranges = steps as readonly EtcdRange[];
     if (this.#mode.type === 'query' && !isOneKey(ranges)) this.#freeze(ranges, this.#mode.history);
     let pauseAt = this.#scanned + STEP_RECORDS;
@@ -268,7 +270,10 @@ export class Evaluation {
     return undefined;
   }
 
-  /** Below `ETCD_LIMITS_FROM_LEVEL`, all keys of a filtered or sorted range count in advance. */
+  /**
+   * The work budget for a range, or undefined if it is already exceeded. Below
+   * `ETCD_LIMITS_FROM_LEVEL`, all keys of a filtered or sorted range count in advance.
+   */
   #budgetFor(range: EtcdRange, count: number): Budget | undefined {
     if (this.#state.featureLevel < ETCD_LIMITS_FROM_LEVEL)
       return !needsScan(range) || this.#mayScan(count) ? NO_BUDGET : undefined;

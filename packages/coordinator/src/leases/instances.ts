@@ -3,8 +3,8 @@ import { LEASE_INSTANCES_FROM_LEVEL } from '../settings.js';
 import type { State } from '../state/state.js';
 import type { LeaseId } from '../types.js';
 
-// An id can be used again once its lease has ended, so a command that was meant for one lease can
-// arrive when another has the id. Whoever means one lease therefore also names its instance.
+// An id can be used again once its lease has ended, so a command for one lease can arrive when
+// another has the id. A command for a specific lease therefore also names its instance.
 
 export type Instances = Pick<ClientCommand, 'instances'>;
 

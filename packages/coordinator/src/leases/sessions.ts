@@ -65,7 +65,9 @@ export function keepReply(
   state.sessions.addBytes(session, bytes);
 }
 
-/** Caches a refusal for an earlier request of the sender's session, unless that request has run. */
+/**
+ * Caches a refusal for an earlier request that has not run, so that it fails if it arrives late.
+ */
 export function refuseIfLate(
   state: State,
   settings: Settings,

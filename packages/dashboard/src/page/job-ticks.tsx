@@ -78,7 +78,7 @@ export function TickCalendar({ job }: { job: JobDetail }): VNode {
   );
 }
 
-/** A click selects a whole command. */
+/** Shows shell commands. A click selects a whole command. */
 function Commands({ lines }: { lines: readonly string[] }): VNode {
   return (
     <>

@@ -13,7 +13,9 @@ const OUTCOMES: Record<LedgerRow['outcome'], Tone> = {
 
 const RESTORE = { frozen: 'Wake', partitioned: 'Reconnect', killed: 'Restart' };
 
-/** In one column (see style.css), the full controls would push the dashboard off the screen. */
+/**
+ * False if the page has one column (see style.css), where the full controls would hide the rest.
+ */
 const IS_WIDE: boolean = !matchMedia('(max-width: 1200px)').matches;
 
 function explain({ workers, incident }: PlaygroundView): readonly [Tone, string] {

@@ -36,7 +36,7 @@ const ERRORS: Errors = {
 /** The errors of a revocation after another call has revoked the role or deleted the user. */
 const ALREADY_REVOKED = [etcdError('roleNotGranted').message, etcdError('userNotFound').message];
 
-/** The state machine accepts no empty role name, so this name, which no role can have, is sent. */
+/** Sent in place of an empty role name, which the state machine refuses. No role can have it. */
 const NO_ROLE = '(none)';
 
 export async function enable({ backend }: Call): Promise<object> {
@@ -49,7 +49,7 @@ export async function enable({ backend }: Call): Promise<object> {
       'role is not granted': 'noRootRole',
     },
   );
-  // `change` cannot wait for this node if the caller has just lost access.
+  // Wait here too, because `change` cannot wait for this node if the caller has just lost access.
   await backend.node.until(() => backend.node.options.isAuthEnabled());
   return response;
 }
@@ -85,7 +85,7 @@ export async function changePassword(
       'InvalidArgument',
       'raftd: bcrypt hashes cannot be used; send the password',
     );
-  // A new salt would end the user's logins, although the password stays the same.
+  // Do nothing if the password is unchanged, because a new salt would end the user's logins.
   const { secrets = [] } = users.find((user) => user.name === name) ?? {};
   const salt = secrets.find(({ kind }) => kind === 'password')?.id;
   if (salt && password && backend.node.options.hasSecret(await hash(password, salt)))
@@ -187,7 +187,7 @@ export async function grantPermission(
 
 export async function revokePermission({ backend }: Call, request: OfRole & Keys): Promise<object> {
   if (request.role === ROOT) {
-    // Granting the permission did nothing either.
+    // `root` is built in, so revoking its permissions does nothing, like granting them.
     requireAdmin(await show(backend));
     return { header: header(backend.node) };
   }
@@ -205,7 +205,10 @@ async function show(backend: Backend): Promise<AuthRecord> {
   return (await backend.query('auth-show', { type: 'auth-show' })).auth;
 }
 
-/** Only an administrator is shown a role with the `admin` permission while authentication is on. */
+/**
+ * Throws unless the caller is an administrator or authentication is off. Only an administrator is
+ * shown a role with the `admin` permission.
+ */
 function requireAdmin(shown: AuthRecord): AuthRecord {
   const permissions = shown.roles.flatMap((role) => role.permissions);
   if (!shown.enabled || permissions.some(({ access }) => access === 'admin')) return shown;

@@ -12,7 +12,7 @@ const LEARNERS_TIMEOUT_MS = 500;
 const ALARM_GET = 0;
 const ALARM_NOSPACE = 1;
 
-/** The state rarely reaches its quota exactly, because the write that would pass it is refused. */
+/** The quota counts as full from this share, because the write that would exceed it is refused. */
 const QUOTA_FULL_SHARE = 0.99;
 
 export async function memberList(

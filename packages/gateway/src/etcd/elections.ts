@@ -47,7 +47,8 @@ const waitersByNode = new WeakMap<LocalNode, Map<string, Waiters>>();
 
 /**
  * Counts a call that waits with the key `own`. Returns the function to call when it stops waiting.
- * That returns the key's latest record, or undefined while other calls on this node still wait.
+ * That function returns the key's latest record, or undefined while other calls on this node still
+ * wait.
  */
 function joinWaiters(node: LocalNode, own: KeyRecord): () => KeyRecord | undefined {
   const all = waitersByNode.get(node) ?? new Map<string, Waiters>();

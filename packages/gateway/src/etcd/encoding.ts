@@ -33,7 +33,7 @@ export function* protobufParts(type: protobuf.Type, message: object): Steps<Buff
   return [encode(type, rest), ...parts];
 }
 
-/** The parts of a message in etcd's JSON form, between two texts. */
+/** The parts of a message in etcd's JSON form, with the texts `before` and `after` around it. */
 export function* jsonParts(
   type: protobuf.Type,
   message: object,

@@ -85,7 +85,7 @@ function methodOf(headers: IncomingHttpHeaders): Method {
   throw new EtcdError('Unimplemented', text);
 }
 
-/** Whether the stream can be answered. Node.js throws if a closed stream is. */
+/** Whether the stream can be answered. Node.js throws on a response to a closed stream. */
 function isOpen(stream: ServerHttp2Stream): boolean {
   return !stream.destroyed && !stream.closed;
 }
@@ -320,7 +320,7 @@ class GrpcCall implements Incoming {
     if (this.#isEnded) return;
     this.#isEnded = true;
     clearTimeout(this.#deadline);
-    // Thousands of lasting calls can end with their connection, so each waits for its turn.
+    // A closing connection can end thousands of long-lived calls, so each waits for its turn.
     const turn = this.#method.isLasting ? this.#pool.node.turns.take() : undefined;
     if (turn === undefined) this.#wake();
     else void turn.then(this.#connection.guard(() => this.#wake()));

@@ -20,7 +20,8 @@ const SERVER_OPTIONS = {
     maxConcurrentStreams: SHORT_CALLS_MAX,
     maxHeaderListSize: HEADER_BYTES_MAX,
   },
-  // Node.js closes a connection that has more changes of the stream limit unacknowledged.
+  // Each change of the stream limit is a SETTINGS frame. Node.js closes the connection if more than
+  // this many are unacknowledged.
   maxOutstandingSettings: 32,
   // In MB. Node.js refuses new streams above this limit, even for one large response. The gateway's
   // own memory limit applies instead.

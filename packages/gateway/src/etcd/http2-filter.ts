@@ -26,7 +26,10 @@ const PADDED_OR_PRIORITY = 0x28;
 
 /** The position of `:authority` in HPACK's static table (RFC 7541). */
 const AUTHORITY = 1;
-/** Pseudo-headers come first, after at most two changes of the table size. */
+/**
+ * How many fields are searched for `:authority`. Pseudo-headers come first, after at most two
+ * changes of the table size.
+ */
 const FIELDS_MAX = 6;
 
 /**

@@ -87,7 +87,7 @@ async function renew(backend: Backend, lease: LeaseId): Promise<number | 'denied
   const renewal = await backend.renew(lease);
   if (renewal !== undefined) return renewal.ttlMs / 1000;
   if (!backend.node.options.isAuthEnabled()) return 0;
-  // The cluster reports a lease that the user may not renew as missing.
+  // The cluster also reports a lease as missing if the user may not renew it, so look it up.
   try {
     const shown = await backend.query('lease-show', { type: 'lease-show', lease });
     return shown.lease === undefined || shown.lease.ending ? 0 : 'denied';

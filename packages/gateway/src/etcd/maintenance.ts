@@ -95,7 +95,7 @@ interface Page {
   readonly records: readonly KeyRecord[];
 }
 
-/** A cursor keeps its revision however many writes follow, unlike a read of a past revision. */
+/** Reads all current keys with a cursor, which keeps its revision however many writes follow. */
 async function* currentPages(backend: Backend): AsyncGenerator<Page, void> {
   let page = await backend.queryLocally('range', {
     type: 'range',

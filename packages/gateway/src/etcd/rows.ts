@@ -4,7 +4,7 @@ import { ITEM_BYTES } from '../memory-limit.js';
 /** About what a record takes on the wire, without its key and value. */
 const WIRE_ITEM_BYTES = 32;
 
-/** As many items of a list as one step encodes. Responses that share a slice share its encoding. */
+/** The items of a list that one step encodes. Responses that share a slice share its encoding. */
 export interface Slice {
   /** The size by `recordBytes`. */
   readonly bytes: number;

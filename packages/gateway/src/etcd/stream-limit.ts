@@ -2,8 +2,8 @@ import type { ServerHttp2Session, ServerHttp2Stream } from 'node:http2';
 import { EtcdError } from './errors.js';
 
 /**
- * The calls that end by themselves that one connection may have open. The client queues further
- * ones, which keeps a burst from using up the node's memory.
+ * How many short calls one connection may have open. The client queues further ones, which keeps a
+ * burst from using up the node's memory.
  */
 export const SHORT_CALLS_MAX = 1_000;
 

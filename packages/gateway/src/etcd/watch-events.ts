@@ -25,10 +25,10 @@ interface Converted {
 /** A revision with fewer bytes of events is cheap to convert for each watch. */
 const SHARED_BYTES_MIN = 16 * 1024;
 
-/** Each node's last large revision, while there is memory for it. */
+/** Caches each node's last large converted revision, until garbage collection frees it. */
 const lastConverted = new WeakMap<LocalNode, WeakRef<Converted>>();
 
-/** Converts a revision's events. Watches with an equal selection share those of a large one. */
+/** Converts a revision's events. For a large revision, watches with equal selections share them. */
 export function eventSlices(
   node: LocalNode,
   selection: Selection,

@@ -305,8 +305,8 @@ class WatchSet {
     if (watches.some(({ feed }) => feed.revision < this.#progressRevision)) return;
     clearInterval(this.#progressPoll);
     this.#progressPoll = undefined;
-    // A client resumes all its watches after the reported revision, so a watch of a future revision
-    // would get earlier events. As in etcd, the request then has no answer.
+    // A client resumes all its watches after the reported revision, so a watch that starts at a
+    // future revision would get earlier events. As in etcd, send no response then.
     if (watches.some(({ from }) => from > this.#progressRevision + 1)) return;
     this.#send(NO_WATCH, this.#progressRevision, {});
   }

@@ -6,7 +6,7 @@ import { nativePermissions, nativeRole, ROOT } from '../etcd/roles.js';
 import type { SourceAuth } from './source.js';
 
 export interface CopiedAuth {
-  /** The roles and users that raftd has as etcd does, by their names in raftd. */
+  /** The roles and users that are the same in raftd as in etcd, by their names in raftd. */
   readonly roles: string[];
   readonly users: string[];
   /** The copied users that have no password in raftd. etcd does not reveal passwords. */

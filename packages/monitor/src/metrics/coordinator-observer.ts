@@ -84,7 +84,7 @@ export class CoordinatorObserver implements CommandObserver {
     this.#expiring.clear();
   }
 
-  /** One entry can grant or end thousands of locks, so each counter is raised once for all. */
+  /** Counts an entry's events. Each counter is raised once, as there can be thousands of them. */
   #onEvents(events: readonly ChangeEvent[], state: State): void {
     let granted = 0;
     let ended: Map<string, number> | undefined;

@@ -1,9 +1,12 @@
 import type { Histogram } from 'prom-client';
 
 const SAMPLES = 256;
-/** A slow disk needs minutes for all samples, so only the latest that add up to this are recent. */
+/**
+ * Only the latest samples that add up to this time are recent. On a slow disk, all samples together
+ * cover minutes.
+ */
 const RECENT_MS = 15_000;
-/** At least this many are recent, so that one outage does not become the median. */
+/** At least this many samples count as recent, so that one outage does not become the median. */
 const RECENT_MIN = 16;
 
 export interface RecentLatency {

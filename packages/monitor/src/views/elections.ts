@@ -5,13 +5,13 @@ import { inSlices, scan } from '../scan.js';
 import { mayObserve } from '../viewer.js';
 import { type ListQuery, PAGE_ROWS } from './list-query.js';
 
-/** A page that starts among the vacant elections has this before the name in its `from`. */
+/** The prefix of the `from` parameter for a page that starts among the vacant elections. */
 const VACANT = 'vacant:';
 const IN_USE = 'used:';
 
 const isInUse = ({ grants, queue }: Election): boolean => grants.size + queue.size > 0;
 
-/** The elections with a holder or candidate. Their leases lead to them, past all vacant names. */
+/** The elections with a holder or candidate. They are found through leases, to skip vacant ones. */
 export async function electionsInUse(state: State): Promise<readonly Election[]> {
   const found = new Set<Election | undefined>();
   const names = (function* () {
@@ -53,7 +53,7 @@ export async function listElections(query: ListQuery): Promise<Page<ElectionRow>
   return pageOf([...used, ...vacant.rows], vacant.next && VACANT + vacant.next);
 }
 
-/** One more than a page. Sorting all of them could stall the node. */
+/** The first elections by name: a page and one more. Sorting all of them could stall the node. */
 async function firstByName(
   elections: readonly Election[],
   from: string,
@@ -87,7 +87,7 @@ export function electionDetail({ state, viewer }: ListQuery, name: string): Elec
 
 type Worker = Pick<Holder, 'candidate' | 'workerId'>;
 
-/** Returns a function that adds its id to the name of a worker that shares it. */
+/** Returns a function that appends the worker id to a name that several workers share. */
 export function withNames(all: readonly Worker[]): <It extends Worker>(worker: It) => It {
   const nameOf = workerNames(all.map(({ candidate, workerId }) => [candidate, workerId]));
   return (it) => ({ ...it, candidate: nameOf(it.candidate, it.workerId) });

@@ -105,7 +105,9 @@ export async function jobDetail(query: ListQuery, name: string): Promise<JobDeta
   };
 }
 
-/** Permissions are prefixes, so the permission for the record covers the job's other keys. */
+/**
+ * Reads a job's requests. Permissions are prefixes, so that for the record covers these keys too.
+ */
 async function requestsOf({ state }: ListQuery, name: string): Promise<StoredKeys['requests']> {
   const range = { prefix: toKey(requestPrefix(name)), from: '', limit: PAGE_ROWS };
   const { rows } = await scan(state.keys, range, ({ value, createRevision }) => {
@@ -115,7 +117,7 @@ async function requestsOf({ state }: ListQuery, name: string): Promise<StoredKey
   return rows.sort((one, other) => one.id - other.id);
 }
 
-/** Yields to the event loop, because each item needs a search of the cron expression. */
+/** The first `count` items. Yields to the event loop, because each needs a slow cron search. */
 async function firstOf<Item>(items: Iterable<Item>, count: number): Promise<readonly Item[]> {
   const taken: Item[] = [];
   for (const item of items) {

@@ -8,7 +8,7 @@ import { arrayHeaderBytes, arrayItems, valueEnd } from '../wire/wire-shape.js';
 import { RecordWriter } from './record-writer.js';
 
 const DEPTH_MAX = 8;
-/** More than the headers and numbers of an event or a key record take. */
+/** An upper bound on the size of the headers and numbers of an event or a key record. */
 const FIELDS_BYTES = 48;
 /** A block with more events or bytes is encoded and decoded in steps. */
 const LARGE_EVENTS = 4_096;

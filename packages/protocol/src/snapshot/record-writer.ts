@@ -74,7 +74,7 @@ export class RecordWriter {
     this.#copy(pack(fields));
   }
 
-  /** Starts the same as `row(packChanges(…))`. The events follow. */
+  /** Writes the start of `row(packChanges(…))`. The caller then writes the events. */
   changesHeader(revision: number, more: boolean, events: number): void {
     this.array(3);
     this.natural(revision);

@@ -25,7 +25,7 @@ export async function copyContent(directory: string, target: string): Promise<vo
       cpSync(join(directory, name), join(target, name), {
         recursive: true,
         dereference: true,
-        // Closing the lock file would release the lock.
+        // Skip the lock file, because closing it after the copy would release the lock.
         filter: (path) => basename(path) !== 'LOCK',
       });
     }
@@ -40,7 +40,7 @@ export async function copyContent(directory: string, target: string): Promise<vo
   }
 }
 
-/** Without the lock, a running node shows only by its writes. */
+/** Runs `work`, and throws if the directory changed meanwhile, which shows a running node. */
 function whileUnchanged(directory: string, work: () => void): void {
   const before = listing(directory);
   work();
@@ -61,7 +61,7 @@ function listing(directory: string): string {
   return states.join('\n');
 }
 
-/** False on a read-only file system, and if the lock file is missing. */
+/** Whether the lock file exists and is writable. */
 function canLock(directory: string): boolean {
   try {
     accessSync(join(directory, 'log', 'LOCK'), constants.W_OK);

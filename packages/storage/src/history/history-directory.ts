@@ -43,7 +43,7 @@ export class HistoryDirectory {
     this.#owner = crc32(incarnation).toString(16).padStart(8, '0');
   }
 
-  /** Never fails, because a node can run without its history. Writes report a lasting fault. */
+  /** Opens the directory. Never fails, because a node can run without its history. */
   static async open(path: string, incarnation: string): Promise<HistoryDirectory> {
     const directory = new HistoryDirectory(path, incarnation);
     const names = await readdir(path).catch(() => []);
@@ -162,7 +162,7 @@ async function checksumOf(name: string, bytes: Uint8Array): Promise<number> {
   return sum;
 }
 
-/** A write to a regular file is cut short only if the disk is full. */
+/** The error for a partial write, which in a regular file means that the disk is full. */
 function shortWrite(): Error {
   return Object.assign(new Error('ENOSPC: no space left on device, write'), { code: 'ENOSPC' });
 }

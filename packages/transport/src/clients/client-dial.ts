@@ -76,7 +76,7 @@ export function dialClient(options: ClientDialOptions): ClientDial {
 }
 
 /**
- * After frames of this total size, a node reads on only in its next event loop iteration. One
+ * After frames of this total size, a node reads more only in its next event loop iteration. One
  * iteration can otherwise read 2 MiB from a socket, and decoding that would delay heartbeats.
  */
 const BYTES_PER_TURN = 64 * 1024;

@@ -24,7 +24,7 @@ export class ConnectionLimits {
   readonly #bySocket = new WeakMap<Socket, Slot>();
   /** The sockets that are neither clients nor peers, oldest first. */
   readonly #unidentified = new QueueSet<Slot>();
-  /** Clients' second connections. They use only the room that other clients leave. */
+  /** Clients' connections for lease renewals. They use only the room that other clients leave. */
   readonly #forRenewals = new QueueSet<Slot>();
   readonly #countByUser = new Map<string, number>();
   #clients = 0;

@@ -24,7 +24,7 @@ export class InboundLog {
   }
 
   refused(peer: string | undefined, error: ErrorBody): void {
-    // The peer connects again, and is reported then if its check has failed.
+    // UNCHECKED is temporary. The peer connects again, and a refusal is logged then.
     if (error.details['reason'] === 'UNCHECKED') return;
     const unsaid = this.#takeLine();
     if (unsaid === undefined) return;

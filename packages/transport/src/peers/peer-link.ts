@@ -199,7 +199,7 @@ export class PeerLink {
     if (!this.#isReached && probeMs === undefined) this.#misses += 1;
     const cancel = timers.after(probeMs ?? this.#backOff.nextMs(), () => this.#dial());
     this.#state = { type: 'waiting', cancel };
-    // The peer is still finding out who has called.
+    // The peer has not yet verified which process is calling, so this is no fault.
     if (error.details['reason'] === 'UNCHECKED') return;
     const complaint = `${error.code}: ${error.message}`;
     const details = { peer: peer.id, lane, error: complaint };

@@ -21,7 +21,7 @@ interface FrameSocketOptions {
   /** Called when an outbound connection is established. */
   readonly onOpen: () => void;
   readonly onBytes: (bytes: Uint8Array) => void;
-  /** Called for each ping or pong. Only a receipt has a payload. */
+  /** Called for each ping or pong. Only the pong of `sendReceipt` has a payload. */
   readonly onBeat: (payload: Uint8Array) => void;
   /** Called once, after all other callbacks. */
   readonly onClosed: (end: SocketEnd) => void;

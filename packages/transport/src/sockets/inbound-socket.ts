@@ -13,7 +13,7 @@ interface InboundSocketOptions {
   /** The underlying TCP stream. */
   readonly stream: Duplex;
   readonly unfinished: UnfinishedFrames;
-  /** Undefined for a peer, which is always read at once. */
+  /** Limits the reading of large frames. Undefined for a peer, which is always read at once. */
   readonly largeReads?: LargeReads;
   readonly settings: TransportSettings;
   readonly timers: Timers;
@@ -163,7 +163,7 @@ export class InboundSocket {
     this.#lastRead = undefined;
     if (lastRead === 'beat' && bytes <= CONTROL_FRAME_BYTES_MAX) return;
     const { who, unfinished, largeReads } = this.#options;
-    // A client's whole frames get replies. A peer's get them on another connection.
+    // A client's complete frames need no receipt, because they get replies on this connection.
     if (lastRead === undefined || who === 'peer') this.#scheduleReceipt();
     const isCounted = this.isOpen && (who === 'client' || this.#cancelHandshake !== undefined);
     this.#unfinishedBytes = lastRead === 'frame' || !isCounted ? 0 : this.#unfinishedBytes + bytes;
@@ -171,7 +171,10 @@ export class InboundSocket {
     if (this.#unfinishedBytes >= LARGE_FRAME_BYTES) largeReads?.onRead(this);
   }
 
-  /** The sender's pings wait behind its data, so on a slow link it needs another sign of life. */
+  /**
+   * Schedules a pong that shows the sender that its data arrives. On a slow link, the sender's own
+   * pings wait behind that data.
+   */
   #scheduleReceipt(): void {
     if (this.#helloBytes !== undefined || !this.isOpen) return;
     const { timers, settings, who } = this.#options;

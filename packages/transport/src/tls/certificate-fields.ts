@@ -10,7 +10,7 @@ import { sessionCertificate } from './session-certificate.js';
 /** The key types and curves that every version converts. */
 const CONVERTIBLE: ReadonlySet<unknown> = new Set(['rsa', 'prime256v1', 'secp384r1', 'secp521r1']);
 
-/** By major version that may have the fault, the first minor and patch known to be without it. */
+/** For each major version of Node.js that may crash, the first minor and patch known to be safe. */
 const FIXED_IN: Readonly<Record<number, readonly [minor: number, patch: number]>> = {
   22: [22, 3],
   23: [Infinity, 0],

@@ -1,7 +1,7 @@
 import type { BackupStatus } from '@raftd/monitor';
 import { formatSize } from '@raftd/node/internal/values';
 
-/** A backup that is still being written is not overdue. */
+/** Extra time before a backup counts as overdue, because it may still be being written. */
 const GRACE_MS = 60_000;
 
 export function describeBackups(status: BackupStatus): { isLate: boolean; detail: string } {

@@ -6,7 +6,7 @@ import type { ProbedNode } from './checks.js';
 const LARGE_TIMEOUT_MS = 5_000;
 const LARGE_REQUESTS = 500;
 
-/** Empty if the connection works. */
+/** The result of testing one connection between nodes. Empty if the connection works. */
 interface Outcome {
   readonly failure?: string;
   readonly unchecked?: string;

@@ -9,7 +9,7 @@ const LIMIT = [
   'Reduce the load, or free or raise the limit. See docs/runbook.md.',
 ] as const;
 
-/** The check that each problem fails. `ready` covers those without one. */
+/** By problem, the check that it fails and the remedy. The `ready` check covers the others. */
 const CHECKS: Readonly<Record<Cause, readonly [check: string, remedy: string] | undefined>> = {
   disk_low: ['disk', 'Free up disk space, and start the node if it has exited.'],
   disk_stalled: [
@@ -47,7 +47,7 @@ export function withProblems(
     if (check !== undefined)
       failures.set(`${cause} ${node}`, { check, node, result: 'failed', detail, remedy });
   }
-  // A leader alone does not show that entries commit.
+  // Having a leader does not prove that entries commit, unless the leader reports problems.
   const isConfirmed = statuses.some((one) => one.role === 'leader' && one.problems !== undefined);
   const all = findings.map((one): Finding => {
     if (isConfirmed || one.check !== 'quorum' || one.result !== 'ok') return one;

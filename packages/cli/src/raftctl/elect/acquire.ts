@@ -38,7 +38,7 @@ export async function acquire(
   } catch (error) {
     if (!(error instanceof RaftdError)) throw error;
     if (error.code === 'TIMEOUT') throw new ExitError(EXIT.waitLimitPassed, error.message);
-    // A failed call would be the `cause`. Without one, `--wait` ended before the request was taken.
+    // An error without a `cause` means that `--wait` ended before the cluster took the request.
     const isUnserved = error.details['reason'] === 'unavailable' && error.cause === undefined;
     throw isUnserved ? new ExitError(EXIT.unreachable, error.message) : error;
   } finally {

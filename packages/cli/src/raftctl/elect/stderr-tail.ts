@@ -9,7 +9,10 @@ import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
 import { stderrDrained, writeStderr } from './error-output.js';
 
-/** Leaves room for the message and for escapes in the 1,000 bytes of a history entry's error. */
+/**
+ * How much of stderr is kept. With the message and escapes, it fits the 1,000 bytes of a history
+ * entry's error.
+ */
 const TAIL_BYTES = 700;
 
 /** Passes a command's stderr on to that of raftctl, and remembers how it ends. */
@@ -32,11 +35,11 @@ export class StderrTail {
     });
   }
 
-  /** Returns the end of what a command wrote since the last call. Call it once that has exited. */
+  /** Returns the end of what the command wrote since the last call. Call it after the exit. */
   async take(): Promise<string> {
     this.#isTaking = true;
     this.#reader.resume();
-    // The event loop reads the pipe between two immediates.
+    // Wait for two immediates, because the event loop reads the pipe between them.
     await setImmediate();
     await setImmediate();
     this.#isTaking = false;
@@ -51,7 +54,10 @@ export class StderrTail {
   }
 }
 
-/** The pipes of `child_process` are sockets, which a script cannot open as `/dev/stderr`. */
+/**
+ * Opens a named pipe. The pipes of `child_process` are sockets, which a script cannot open as
+ * `/dev/stderr`.
+ */
 function openPipe(): readonly [read: number, write: number] {
   let directory: string | undefined;
   try {

@@ -17,7 +17,9 @@ export const REASON = [
   'text to record in the history and the audit log',
 ] as const;
 
-/** Only checks the text, because the meaning of a date depends on the job's zone. */
+/**
+ * Validates a time, but returns the text, because the meaning of a date depends on the job's zone.
+ */
 export function time(text: string): string {
   try {
     toWhen('time', text);
@@ -51,7 +53,7 @@ export function withJob(
 
 class NoJob extends Error {}
 
-/** For use inside `withJob`. */
+/** Throws the error for an unknown job. For use inside `withJob`. */
 export function notFound(): never {
   throw new NoJob();
 }

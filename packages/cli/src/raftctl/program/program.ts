@@ -95,7 +95,9 @@ export function makeProgram(stdout: StandardOutput, version: () => string): Comm
   return command;
 }
 
-/** Lists only the names, so that a command's own help stays in view. */
+/**
+ * Help for the global options. It lists only their names, so a command's own help stays in view.
+ */
 function globalOptionsHelp(program: Command): string {
   const flags = program.options.flatMap(({ short, long }) => (short ? [short, long] : [long]));
   const lines = program.createHelp().boxWrap(flags.join(', '), 78).replace(/^/gm, '  ');

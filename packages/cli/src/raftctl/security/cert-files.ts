@@ -50,7 +50,9 @@ export async function init(options: InitOptions): Promise<string[]> {
   return save(pairs, { ...options, force }, 'choose another directory');
 }
 
-/** Whether `init` was killed here, so that the certificate of `ca.key` has a temporary name. */
+/**
+ * Whether an `init` was killed here, leaving the certificate of `ca.key` under a temporary name.
+ */
 function isUnfinished(directory: string): boolean {
   const read = (file: string): Buffer => readFileSync(join(directory, file));
   const has = (file: string): boolean => existsSync(join(directory, file));

@@ -37,7 +37,7 @@ export async function connectTo(
   }, PROBE_MS);
   try {
     const client = await connect(endpoints, { timeoutMs, callTimeoutMs: timeoutMs, ...options });
-    // A wrapped command outlives raftctl, until the watchdog has stopped it.
+    // Do not release at exit: the user's command runs on until the watchdog has stopped it.
     coreOf(client).setHandOverAtExit(false);
     return client;
   } catch (error) {

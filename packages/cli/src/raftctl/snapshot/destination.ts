@@ -35,7 +35,7 @@ export class Destination {
     this.#globals = globals;
   }
 
-  /** False once stdout has received part of a backup. */
+  /** Whether the backup can start again. False once stdout has received a part of it. */
   get canRestart(): boolean {
     return !this.#hasStreamed;
   }

@@ -39,7 +39,10 @@ export async function keepingOwner(directory: string, work: () => Promise<void>)
   );
 }
 
-/** Follows no link, and changes a directory's owner last, so that only these files are affected. */
+/**
+ * Gives root's files under `path` to `owner`. It follows no link and changes a directory last, so
+ * that no other files can be affected.
+ */
 function give(path: string, owner: Owner): void {
   const stats = lstatSync(path);
   if (stats.uid !== 0) return;
