@@ -95,7 +95,8 @@ export interface StatusResponse extends PeerStatus {
 
 /**
  * Why an address gave no status. `older` is a server without the route, `closed` a port on which
- * nothing listens, `down` an unreachable host, and `opaque` a server that refused the request.
+ * nothing listens, and `opaque` a server that refused the request. `down` is a network failure or
+ * an answer that is incomplete or not for this request.
  */
 export type NoStatusReason = 'older' | 'closed' | 'down' | 'opaque';
 
