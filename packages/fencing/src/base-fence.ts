@@ -1,5 +1,5 @@
 import { channel } from 'node:diagnostics_channel';
-import { CountChanges, OwnGrant } from './count-change.js';
+import { CountChanges, CountChangeGrant } from './count-change.js';
 import { Counters, type FenceCounts } from './counters.js';
 import { FenceError, isRefusal } from './fence-error.js';
 import {
@@ -139,7 +139,7 @@ export abstract class BaseFence {
   }
 
   protected parse(source: GrantSource): ParsedSource {
-    if (source instanceof OwnGrant) {
+    if (source instanceof CountChangeGrant) {
       return { lock: source.lock, grant: source, grants: [source], changes: [] };
     }
     this.noteUse(source);
@@ -184,7 +184,7 @@ export abstract class BaseFence {
     const kind = viewOf(source)?.isShared === true ? 'shared' : 'exclusive';
     const raises = (): boolean =>
       admit(grant, maximum, isHeld(source) === true ? kind : undefined).type === 'raise';
-    return grant instanceof OwnGrant ? raises() : this.reportRefusal(raises);
+    return grant instanceof CountChangeGrant ? raises() : this.reportRefusal(raises);
   }
 
   /**
@@ -296,7 +296,7 @@ export abstract class BaseFence {
   }
 
   protected countAccepted({ lock, grant, grants }: ParsedSource, raised: boolean): void {
-    if (grant instanceof OwnGrant) return;
+    if (grant instanceof CountChangeGrant) return;
     const locks = grant === undefined ? [lock] : grants.map((it) => it.lock);
     this.#counters.add(locks, grant === undefined ? 'unfenced' : raised ? 'raised' : 'held');
   }

@@ -14,7 +14,7 @@ interface Store {
 }
 
 /** A token that a guard stores by itself. Options, counters and `onRefused` do not apply to it. */
-export class OwnGrant implements Grant {
+export class CountChangeGrant implements Grant {
   readonly lock: string;
   readonly token: bigint;
   readonly holder: string;
@@ -28,7 +28,7 @@ export class OwnGrant implements Grant {
 
 /** The tokens to store, in order. The change's own lock is last, so it marks the change as done. */
 export function grantsOf(change: CountChange): Grant[] {
-  return [...change.shards, change.lock].map((lock) => new OwnGrant(lock, change));
+  return [...change.shards, change.lock].map((lock) => new CountChangeGrant(lock, change));
 }
 
 export function isBelow(stored: Maximum | undefined, { token }: Maximum): boolean {

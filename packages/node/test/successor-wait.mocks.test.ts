@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { waitBesideSuccessor } from '../src/cluster/successor-wait.js';
+import { waitWhileReplaced } from '../src/cluster/successor-wait.js';
 
 vi.mock('node:timers/promises', () => ({ setTimeout: (ms) => vi.advanceTimersByTimeAsync(ms) }));
 
@@ -20,7 +20,7 @@ test.each([
   const ask = () =>
     Promise.resolve({ own, ...from(recovery), ...(performance.now() >= changeAtMs && change) });
   const [warn, onWaiting] = [vi.fn(), vi.fn()];
-  await waitBesideSuccessor(ask, { log: { warn }, onWaiting });
+  await waitWhileReplaced(ask, { log: { warn }, onWaiting });
   expect(performance.now() - changeAtMs).toBe(delayMs);
   for (const one of [warn, onWaiting]) expect(one).toHaveBeenCalledOnce();
 });

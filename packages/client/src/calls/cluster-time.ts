@@ -16,9 +16,9 @@ export interface TimeSample {
 export interface WelcomeSource {
   /**
    * Reconnects to a node in order to learn the cluster time (the state machine's clock) from its
-   * handshake. `rotation` selects the node in round-robin order.
+   * handshake. `nodeIndex` selects the node in round-robin order.
    */
-  ask(rotation: number): void;
+  ask(nodeIndex: number): void;
   /** Whether a call is still waiting for a node to report the cluster's current time. */
   wanted(): boolean;
 }

@@ -235,7 +235,11 @@ class JobLeader {
 
   async #tidySkip(skip: StoredRequest, nowMs: number): Promise<boolean> {
     const store = this.#store;
-    const { failedMs, isWaiting, whyIneffective: whyVoid } = skipState(skip, this.#requests, store);
+    const {
+      failedMs,
+      isWaiting,
+      whyIneffective: whyIneffective,
+    } = skipState(skip, this.#requests, store);
     if (failedMs.length > 0) {
       const entries = failedMs
         .slice(0, BATCH_MAX)
@@ -246,9 +250,10 @@ class JobLeader {
     }
     if (isWaiting) return false;
     const note = { type: 'skip-void', atMs: nowMs, worker: this.#leadership.candidate } as const;
-    const notes: NewEntry[] = whyVoid === undefined ? [] : [{ ...note, text: whyVoid }];
+    const notes: NewEntry[] =
+      whyIneffective === undefined ? [] : [{ ...note, text: whyIneffective }];
     await store.save({ deleted: [skip.key] }, notes);
-    if (whyVoid !== undefined) this.#plan.notify('warn', 'job_skip_void', whyVoid);
+    if (whyIneffective !== undefined) this.#plan.notify('warn', 'job_skip_void', whyIneffective);
     return true;
   }
 

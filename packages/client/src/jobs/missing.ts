@@ -13,7 +13,7 @@ interface Reign {
 }
 
 /** The first and last date of each schedule that was in force between `first` and `last`. */
-function reigns({ periods }: Timeline, first: Day, last: Day): readonly Reign[] {
+function dateRangesOfSchedules({ periods }: Timeline, first: Day, last: Day): readonly Reign[] {
   return periods.flatMap((period, at) => {
     const { calendar, afterMs, throughMs } = period;
     if (throughMs < (first - 1) * DAY_MS || afterMs > (last + 2) * DAY_MS) return [];
@@ -27,7 +27,7 @@ function reigns({ periods }: Timeline, first: Day, last: Day): readonly Reign[] 
 
 /** Whether the date has no tick, although every schedule of that date names it. */
 export function isMissing(timeline: Timeline, day: Day): boolean {
-  const inForce = reigns(timeline, day, day).map(({ period }) => period.calendar);
+  const inForce = dateRangesOfSchedules(timeline, day, day).map(({ period }) => period.calendar);
   return (
     inForce.length > 0 &&
     inForce.every((it) => it.firstDayFrom(day) === day) &&
@@ -54,7 +54,7 @@ export function missingBetween(
   const [first, last] = [dayOf(schedules, previousMs) + 1, dayOf(schedules, nextMs) - 1];
   if (first > last) return [];
   const named = new Set<Day>();
-  for (const reign of reigns(timeline, first, last)) {
+  for (const reign of dateRangesOfSchedules(timeline, first, last)) {
     const { calendar } = reign.period;
     let day = calendar.firstDayFrom(Math.max(first, reign.first));
     for (; day <= Math.min(last, reign.last); day = calendar.firstDayFrom(day + 1)) named.add(day);

@@ -124,9 +124,9 @@ export function jobStatus(
     duplicateAttempts,
   };
   const isBusy = running !== undefined || (isOlder && record.attempt > 0);
-  const isTaken = isOlder && record.written === undefined && !hasStarted(record);
+  const isNameTaken = isOlder && record.written === undefined && !hasStarted(record);
   const text = (tickMs: number): string => tickText(schedules, tickMs);
-  const [state, why] = diagnose(facts, { nowMs, isOlder, isBusy, isTaken, text });
+  const [state, why] = diagnose(facts, { nowMs, isOlder, isBusy, isNameTaken, text });
   const isOverdue = dueMs !== undefined && facts.overdueMs >= OVERDUE_AFTER_MS;
   const late = isOverdue ? `the tick ${text(dueMs)} is ${span(facts.overdueMs)} overdue: ` : '';
   return { name, state, problem: why && `${late}${why}`, ...facts };
@@ -139,7 +139,7 @@ interface Situation {
   readonly isOlder: boolean;
   readonly isBusy: boolean;
   /** Whether the job has never been led, although its election has a leader. */
-  readonly isTaken: boolean;
+  readonly isNameTaken: boolean;
   text(tickMs: number): string;
 }
 
@@ -187,7 +187,7 @@ function diagnose(job: Facts, situation: Situation): readonly [JobState, why?: s
   if (job.paused) return ['paused', `the job is paused${also}`];
   if (job.workers === 0 && !job.finished)
     return ['no-worker', `no worker is connected and able to campaign${also}`];
-  if (situation.isTaken) return ['no-worker', nameTakenText(job.worker ?? '')];
+  if (situation.isNameTaken) return ['no-worker', nameTakenText(job.worker ?? '')];
   const runMs = situation.nowMs - (running?.startedAtMs ?? situation.nowMs);
   if (isOverdue && running !== undefined && runMs >= OVERDUE_AFTER_MS) {
     const stuck = `${attemptText(running, situation)} has been running for ${span(runMs)}${also}`;

@@ -1,7 +1,7 @@
 // What `protect` and the migration statements share when they change a table's protection.
 
 import { FenceError } from '../fence-error.js';
-import { hex, hexDigits, notesIdOf } from './records.js';
+import { hex, hexDigits, metadataRowIdOf } from './records.js';
 
 /** Accepts a name with or without backticks. */
 export function parseTableName(text: string): string {
@@ -48,7 +48,7 @@ export function listsTable(table: string): string {
  */
 export function recordTable(table: string, lock: string): string {
   const entry = entryOf(table);
-  return `INSERT INTO raftd_fence VALUES (${notesIdOf(lock)}, '', 0, ${entry})
+  return `INSERT INTO raftd_fence VALUES (${metadataRowIdOf(lock)}, '', 0, ${entry})
     ON DUPLICATE KEY UPDATE holder = CONCAT(REPLACE(holder, ${entry}, ''), ${entry})`;
 }
 

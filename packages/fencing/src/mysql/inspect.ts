@@ -5,7 +5,7 @@ import type { SqlSession } from '../sql/libraries.js';
 import type { Inspection } from '../sql/protection-watch.js';
 import { withoutJsonPrefix } from '../sql/results.js';
 import { NO_SUCH_TABLE } from './connection.js';
-import { hex, hexDigits, notesIdOf } from './records.js';
+import { hex, hexDigits, metadataRowIdOf } from './records.js';
 
 /** Matches the rows of `information_schema.tables` that can have triggers. */
 export const IS_TABLE = "table_type NOT IN ('VIEW', 'SEQUENCE') AND engine IS NOT NULL";
@@ -22,7 +22,7 @@ export async function inspectTables(
   remembered: readonly string[],
 ): Promise<Inspection> {
   await session("SET @raftd_tables = ''");
-  await session(`INSERT IGNORE INTO raftd_fence VALUES (${notesIdOf(lock)}, '', 0, '')`);
+  await session(`INSERT IGNORE INTO raftd_fence VALUES (${metadataRowIdOf(lock)}, '', 0, '')`);
   const list = await readList(session, lock, 'LOCK IN SHARE MODE');
   const expected = list === '' ? remembered : namesIn(list);
   const found = withoutJsonPrefix(
@@ -45,7 +45,7 @@ export async function readRecorded(session: SqlSession, name: string): Promise<s
 
 async function readList(session: SqlSession, lock: string, locking: string): Promise<string> {
   const sql = `SELECT CONCAT('#', CAST(holder AS CHAR)) AS list
-    FROM raftd_fence WHERE id = ${notesIdOf(lock)}`;
+    FROM raftd_fence WHERE id = ${metadataRowIdOf(lock)}`;
   const list = await session(`${sql} ${locking}`).catch((error: unknown) => {
     throw hasCode(error, NO_SUCH_TABLE) ? tableDropped(error) : error;
   });

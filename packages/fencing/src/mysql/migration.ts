@@ -30,7 +30,7 @@ import {
   SQL_MODE,
 } from './changes.js';
 import { IS_NAME_COLUMN, storedNameOf, unsuitableColumn } from './families.js';
-import { hex, hexDigits, notesIdOf, quoteName, SCHEMA_SQL } from './records.js';
+import { hex, hexDigits, metadataRowIdOf, quoteName, SCHEMA_SQL } from './records.js';
 import { CHECK, definitionOf, overrideRoutine, type Routine } from './routines.js';
 import {
   createTriggers,
@@ -256,7 +256,7 @@ function forgetOtherLocks(table: string, locks: readonly string[]): string {
 function recordLocks(table: string, locks: readonly string[]): string[] {
   return recordsOf(table, locks).map(
     ([entry, list]) => `SELECT COUNT(*) INTO matches FROM raftd_fence
-    WHERE id = ${notesIdOf(list)} AND ${listsTable(entry)};
+    WHERE id = ${metadataRowIdOf(list)} AND ${listsTable(entry)};
   IF matches = 0 THEN
     ${recordTable(entry, list)};
   END IF;`,
@@ -357,7 +357,7 @@ function routineOf({ name }: Routine): string {
 }
 
 function listsElsewhere(table: string, locks: readonly string[]): string {
-  return `${listsTable(table)}\n    AND id NOT IN (${locks.map(notesIdOf).join(', ')})`;
+  return `${listsTable(table)}\n    AND id NOT IN (${locks.map(metadataRowIdOf).join(', ')})`;
 }
 
 function isBody(column: string, body = 'body'): string {

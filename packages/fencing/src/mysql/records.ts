@@ -102,7 +102,7 @@ export function lockShared(claim: Claim): string {
  * the protected tables. Its `token` is the negated last token whose transactions take the
  * `guardMark`. Those of earlier releases do not take it.
  */
-export function notesIdOf(lock: string): string {
+export function metadataRowIdOf(lock: string): string {
   return `X'${digest(lock).reverse().toString('hex')}'`;
 }
 
@@ -120,8 +120,8 @@ export async function storeHolders(session: SqlSession, grants: readonly Grant[]
   await session(`UPDATE raftd_fence FORCE INDEX (PRIMARY)
     SET holder = CASE id ${holders.join(' ')} END
     WHERE id IN (${grants.map(({ lock }) => idOf(lock))})`);
-  const notes = grants.map(({ lock, token }) => `(${notesIdOf(lock)}, '', -${token}, '')`);
-  const tokens = grants.map(({ lock, token }) => `WHEN ${notesIdOf(lock)} THEN -${token}`);
+  const notes = grants.map(({ lock, token }) => `(${metadataRowIdOf(lock)}, '', -${token}, '')`);
+  const tokens = grants.map(({ lock, token }) => `WHEN ${metadataRowIdOf(lock)} THEN -${token}`);
   await session(`INSERT INTO raftd_fence VALUES ${notes}
     ON DUPLICATE KEY UPDATE token = CASE id ${tokens.join(' ')} END`);
 }

@@ -9,7 +9,7 @@ import type { CallerTransaction, SqlSession } from '../sql/libraries.js';
 import { warnOnce } from '../warnings.js';
 import { NO_SUCH_SAVEPOINT } from './connection.js';
 import { allCounterIdsOf, counterIdOf } from './counters.js';
-import { notesIdOf } from './records.js';
+import { metadataRowIdOf } from './records.js';
 import { RECORD_CHANGED } from './takeover.js';
 
 /** Whether a transaction has used a table before `check`. If not, it has no snapshot. */
@@ -67,7 +67,7 @@ export async function assertFreshSnapshot(
   prefix: string,
 ): Promise<Grant | undefined> {
   // Insert the rows if missing, so that the locking reads lock no gap that other locks need.
-  const ids = grants.flatMap(({ lock }) => [notesIdOf(lock), counterIdOf(lock)]);
+  const ids = grants.flatMap(({ lock }) => [metadataRowIdOf(lock), counterIdOf(lock)]);
   await session(
     `${prefix}INSERT IGNORE INTO raftd_fence VALUES ${ids.map((id) => `(${id}, '', 0, '')`)}`,
   );
@@ -128,7 +128,7 @@ async function readHistory(
   lock: string,
   locking: string,
 ): Promise<Record<'token' | 'transactions', string>> {
-  const notes = notesIdOf(lock);
+  const notes = metadataRowIdOf(lock);
   const sum = (operator: string): string =>
     `COALESCE(SUM(IF(id ${operator} ${notes}, -token, 0)), 0)`;
   const row = await session(`SELECT CONCAT(${sum('=')}, ' ', ${sum('<>')}) AS history

@@ -28,7 +28,7 @@ import { PLAIN_ROWS } from '../sql/mysql2-rows.js';
 import { NO_SUCH_TABLE, sessionOf } from './connection.js';
 import { IS_NAME_COLUMN, IS_INEXACT_COLUMN, unsuitableColumn } from './families.js';
 import { IS_TABLE, readRecorded } from './inspect.js';
-import { hex, hexDigits, notesIdOf, quoteName } from './records.js';
+import { hex, hexDigits, metadataRowIdOf, quoteName } from './records.js';
 import { definitionOf, overrideRoutine } from './routines.js';
 import {
   createTriggers,
@@ -322,7 +322,7 @@ function changesFor(
   const names = triggerNames(table);
   // The old triggers go last, so that the table is protected at every moment.
   const replace = [
-    ...renamed.map((name) => forgetTable(table, `id = ${notesIdOf(name)}`)),
+    ...renamed.map((name) => forgetTable(table, `id = ${metadataRowIdOf(name)}`)),
     ...createTriggers(server, table, spare, rule),
     ...own.map(({ name }) => dropTrigger(name)),
   ];

@@ -13,7 +13,15 @@ import { CLOSE_AFTER_MS } from '../sql/spare-connection.js';
 import { BUSY_FACTOR, fenceBusy } from '../takeover.js';
 import { coreOf, openSimilarPool, sessionOf } from './connection.js';
 import { holdersFor, waiters } from './lock-holders.js';
-import { guardMark, hex, idOf, notesIdOf, quoteName, readMaximum, refusalMark } from './records.js';
+import {
+  guardMark,
+  hex,
+  idOf,
+  metadataRowIdOf,
+  quoteName,
+  readMaximum,
+  refusalMark,
+} from './records.js';
 
 /** MariaDB refreshes its list of transactions only if nobody has read it for 100 ms. */
 const POLL_MS = 110;
@@ -170,7 +178,7 @@ async function endOlder(
   const guards = await guardsAmong(
     session,
     holders,
-    `${table} WHERE id = ${notesIdOf(grant.lock)}`,
+    `${table} WHERE id = ${metadataRowIdOf(grant.lock)}`,
     stored,
   );
   if (guards.length === 0 && holders.length > 0) {

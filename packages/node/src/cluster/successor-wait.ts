@@ -23,7 +23,7 @@ export interface StatusRound {
  * Delays a start while a recovered cluster that seems to replace this node's cluster serves at a
  * member's address. Calls `ask` at least once.
  */
-export async function waitBesideSuccessor(
+export async function waitWhileReplaced(
   ask: () => Promise<StatusRound>,
   { log, onWaiting }: { readonly log: Logger; readonly onWaiting?: (() => void) | undefined },
 ): Promise<void> {

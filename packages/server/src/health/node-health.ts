@@ -316,12 +316,8 @@ export class NodeHealth {
     this.#measureDisk();
     const ofMembers = this.#members().flatMap((id) => this.#problemsOf(id));
     this.#causes = ofMembers.map(({ message }) => message);
-    const quorumTimeOf = [
-      this.#checkSpace(),
-      this.#checkProgress(),
-      this.#checkLeader(monotonicMs),
-    ];
-    this.problems.observe([...ofMembers, ...quorumTimeOf.filter((one) => !!one)], this.#nowMs);
+    const ofQuorum = [this.#checkSpace(), this.#checkProgress(), this.#checkLeader(monotonicMs)];
+    this.problems.observe([...ofMembers, ...ofQuorum.filter((one) => !!one)], this.#nowMs);
   }
 
   /** The time of the slowest voter that this leader's commits depend on. */
