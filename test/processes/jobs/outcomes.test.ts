@@ -16,6 +16,8 @@ const HOUR = 3_600_000;
 const START = Date.UTC(2026, 0, 1);
 /** After this many attempts, an older worker's history may have lost one. */
 const REMEMBERED = 40;
+/** The time from the leader's read of the requests to the call of the job. */
+const STARTING_MS = 20;
 
 const hours = (max) => fc.integer({ min: 1, max });
 const step = (type, fields = {}) => fc.record({ type: fc.constant(type), ...fields });
@@ -68,6 +70,7 @@ class Operator {
   #last = new Map();
   #asked = [];
   #skipped = new Set();
+  #skippedAtMs = Number.NEGATIVE_INFINITY;
   #forced = new Set();
   #triggered = new Set();
   #keyed;
@@ -132,7 +135,10 @@ class Operator {
       const isUnaware = index - before.index > REMEMBERED || before.mayBeAhead;
       if (version === 'subject' || !isUnaware) this.fault('a succeeded tick repeats', tickMs);
     }
+    // An attempt that was already starting cannot know of a skip. The tick must get no further one.
+    const wasStarting = !ok && this.cluster.nowMs - this.#skippedAtMs <= STARTING_MS;
     if (
+      !wasStarting &&
       this.#skipped.delete(tickMs) &&
       version === 'subject' &&
       this.#olderCalls.length === 0 &&
@@ -328,6 +334,7 @@ class Operator {
     ];
     const { ticksMs = [] } = (await this.#ask('skip', options)) ?? {};
     for (const tickMs of ticksMs) this.#skipped.add(tickMs);
+    this.#skippedAtMs = this.cluster.nowMs;
     this.#asked = this.#asked.filter(({ tickMs }) => !ticksMs.includes(tickMs));
     // Each skip also takes an entry of the history.
     this.calls.push(...ticksMs.map(() => ({})));
