@@ -1,5 +1,4 @@
 import { type Command, Option } from 'commander';
-import { type Ablated, isAblated, runAblation } from '../mutants/ablation.js';
 import { type BugClass, type Mutant, SEED_BUDGET } from '../mutants/bug.js';
 import { CATALOGUE } from '../mutants/catalogue/catalogue.js';
 import { type DetectionResult, usesSeeds } from '../mutants/orders.js';
@@ -7,12 +6,10 @@ import {
   type BugOutcome,
   checkersOf,
   cpuSecondsOf,
-  markdownRows,
   markdownTable,
   medianSeeds,
 } from '../mutants/outcome.js';
 import { type PlantedOptions, type PlantedReport, runPlanted, worldOf } from '../mutants/run.js';
-import { isFoundByBoth, runShrinking } from '../mutants/shrinking.js';
 import { type Dependencies, firstSeed } from './dependencies.js';
 import { EXIT, UsageError } from './exit-codes.js';
 import { coresOption, jsonOption, minutesOption, oneOf, planFlags, showSeed } from './flags.js';
@@ -31,17 +28,13 @@ export function addPlanted(program: Command, dependencies: Dependencies): void {
     .addOption(classes.argParser(oneOf('--class', CLASSES)))
     .option('--bug <ID>', 'run one mutant')
     .option('--once', 'detect each mutant in one seed range, and do not repeat the failure', false)
-    .option('--ablation', 'show which mutants need each fault kind and checker', false)
-    .option('--shrink', 'compare shrunk plans with the shortest counterexamples', false)
     .option('--table', 'print a Markdown table', false)
     .addOption(minutesOption('bugs'))
     .addOption(coresOption())
     .addOption(jsonOption())
     .action(async (flags: Omit<PlantedRequest, 'turn'>) => {
       const request = { ...flags, turn: firstSeed(undefined, dependencies).seed };
-      if (flags.ablation) finish(await runAblations(request, terminal));
-      else if (flags.shrink) finish(await runShrinkings(request, terminal));
-      else finish(await runMutants(request, terminal));
+      finish(await runMutants(request, terminal));
     });
 }
 
@@ -49,8 +42,6 @@ interface PlantedRequest {
   readonly class: BugClass | undefined;
   readonly bug: string | undefined;
   readonly once: boolean;
-  readonly ablation: boolean;
-  readonly shrink: boolean;
   /** Print a Markdown table. */
   readonly table: boolean;
   readonly cores: number;
@@ -87,66 +78,14 @@ async function runMutants(request: PlantedRequest, terminal: Terminal): Promise<
   return report.missed.length === 0 ? EXIT.ok : EXIT.gate;
 }
 
-/** Runs mutants without the fault kind or checker that they need. Resolves to the exit code. */
-async function runAblations(request: PlantedRequest, terminal: Terminal): Promise<number> {
-  const { ablations, idle } = await runAblation(chosenBugs(request, isAblated));
-  const head = ['without', 'bug', 'found with it', 'without it'];
-  const rows = ablations.map(({ ablated, bug, seedsWith, noticedBy, survived }) => [
-    nameOf(ablated),
-    bug,
-    seedsWith === undefined ? 'NO' : `seed ${seedsWith}`,
-    survived ? 'survives' : `FOUND by ${noticedBy ?? 'nobody'}`,
-  ]);
-  const lines = request.table ? markdownRows(head, rows) : ['', ...table([head, ...rows]), ''];
-  terminal.print(lines.join('\n'));
-  terminal.print(
-    `${ablations.length - idle.length} of ${ablations.length} mutants need the disabled feature.`,
-  );
-  if (request.json) terminal.print(JSON.stringify({ ablations: rows.length, idle }));
-  return idle.length === 0 ? EXIT.ok : EXIT.gate;
-}
-
-/** Compares shrunk plans with the shortest counterexamples. Resolves to the exit code. */
-async function runShrinkings(request: PlantedRequest, terminal: Terminal): Promise<number> {
-  const report = await runShrinking(chosenBugs(request, isFoundByBoth));
-  const rows = report.rows.map((row) => [
-    row.bug,
-    row.isRepeatable ? '3 of 3' : 'DIFFERS',
-    `${row.commandsBefore} → ${row.commands.length}`,
-    `${row.cpuSeconds.toFixed(1)} s`,
-    `${row.decisions} of ${row.steps}`,
-    row.ratio.toFixed(2),
-    row.commands.join(', '),
-  ]);
-  const head = ['bug', 'replays', 'commands', 'CPU', 'decisions', 'ratio', 'remaining commands'];
-  const lines = request.table ? markdownRows(head, rows) : ['', ...table([head, ...rows]), ''];
-  terminal.print(lines.join('\n'));
-  const { medianRatio, isRepeatable, missed } = report;
-  if (missed.length > 0) terminal.print(`Not found by both: ${missed.join(' ')}.`);
-  terminal.print(`The median ratio is ${medianRatio.toFixed(2)}; the limit is ${RATIO_MAX}.`);
-  if (request.json) terminal.print(JSON.stringify(report));
-  // The limit applies to the median, so skip it for a single mutant.
-  const isShort = request.bug !== undefined || medianRatio <= RATIO_MAX;
-  const isFine = isShort && isRepeatable && missed.length === 0;
-  return isFine ? EXIT.ok : EXIT.gate;
-}
-
-/** The limit on the median ratio of shrunk plan length to shortest counterexample length. */
-const RATIO_MAX = 2;
-
-function nameOf(ablated: Ablated): string {
-  return ablated.type === 'fault' ? ablated.kind : `checker ${ablated.id}`;
-}
-
 /** Throws if no mutant matches, so that an empty run cannot pass. */
-function chosenBugs(
-  { class: bugClass, bug, cores }: PlantedRequest,
-  suits: (candidate: Mutant) => boolean = () => true,
-): PlantedOptions & { readonly bugs: readonly string[] } {
+function chosenBugs({
+  class: bugClass,
+  bug,
+  cores,
+}: PlantedRequest): PlantedOptions & { readonly bugs: readonly string[] } {
   const named = bug === undefined ? CATALOGUE : [bugNamed(bug)];
-  const chosen = named.filter(
-    (candidate) => suits(candidate) && (bugClass ?? candidate.class) === candidate.class,
-  );
+  const chosen = named.filter((candidate) => (bugClass ?? candidate.class) === candidate.class);
   if (chosen.length > 0) return { bugs: chosen.map(({ id }) => id), cores };
   const called = bug === undefined ? '' : ` called ${bug}`;
   const ofClass = bugClass === undefined ? '' : ` of class ${bugClass}`;

@@ -50,10 +50,6 @@ export interface Mutant {
   readonly faults?: readonly FaultKind[];
   /** Other fixed settings of its storms. */
   readonly world?: BugWorld;
-  /** A fault kind without which the mutant is not detected. */
-  readonly needs?: FaultKind;
-  /** A checker without which the mutant is not detected. */
-  readonly only?: string;
 }
 
 /** A mutant's first edit, any further edits, and how to detect it. */

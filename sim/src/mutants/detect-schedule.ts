@@ -7,7 +7,7 @@ import { converge, Stalled } from '../harnesses/schedule/converge.js';
 import { drawBreakage, drawSchedule } from '../harnesses/schedule/draw-schedule.js';
 import { retell, runSchedule } from '../harnesses/schedule/run.js';
 import type { Schedule } from '../harnesses/schedule/schedule.js';
-import { type DetectionRequest, isCatch } from './orders.js';
+import type { DetectionRequest } from './orders.js';
 
 /** A healthy quorum must elect a leader within this many timeouts (see the liveness property). */
 const TIMEOUTS_MAX = 40;
@@ -38,7 +38,7 @@ export function trySchedule(seed: number, orders: DetectionRequest): Noticed | u
     if (orders.by.includes('permissions')) return void runPermissions(seed);
     const schedule = scheduleOf(seed, orders);
     const world = runSchedule(schedule, except === undefined ? {} : { except });
-    if (isCatch(caughtBy, LIVENESS)) {
+    if (caughtBy.includes(LIVENESS)) {
       converge(world, { broken: drawBreakage(schedule), timeoutsMax: TIMEOUTS_MAX });
     }
     return undefined;

@@ -2,7 +2,7 @@ import type { Violation } from '../harnesses/explore/scope.js';
 import { exploreScope, SCOPE_NAMES } from '../harnesses/explore/scopes.js';
 import type { Detector } from './bug.js';
 import { cpuSecondsSince } from './detect-seeds.js';
-import { type DetectionRequest, type DetectionResult, isCatch } from './orders.js';
+import type { DetectionRequest, DetectionResult } from './orders.js';
 
 /** The maximum number of states to explore, because a mutant may make the state space infinite. */
 const STATES_MAX = 4_000_000;
@@ -21,7 +21,7 @@ export function detectByScope(
   const { states, violations } = exploreScope(scope, 'ci', { statesMax: STATES_MAX });
   const cpuSeconds = cpuSecondsSince(startedAt);
   const [violation] = violations;
-  const found = violation !== undefined && isCatch(caughtBy, violation.invariant);
+  const found = violation !== undefined && caughtBy.includes(violation.invariant);
   return {
     hunt,
     found,

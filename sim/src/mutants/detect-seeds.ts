@@ -1,11 +1,5 @@
 import type { Detector } from './bug.js';
-import {
-  type DetectionRequest,
-  type DetectionResult,
-  isCatch,
-  type OtherCatch,
-  type SeedRange,
-} from './orders.js';
+import type { DetectionRequest, DetectionResult, OtherCatch, SeedRange } from './orders.js';
 
 /** The checker that failed, and its message. */
 export interface Noticed {
@@ -15,7 +9,7 @@ export interface Noticed {
   readonly lookCloser: () => Promise<Details> | Details;
 }
 
-export type Details = Pick<DetectionResult, 'isRepeatable' | 'shrunk' | 'trace'>;
+export type Details = Pick<DetectionResult, 'isRepeatable' | 'trace'>;
 
 /** Tries one seed after another, until one of the checkers in `orders.caughtBy` fails. */
 export async function detectBySeeds(
@@ -34,7 +28,7 @@ export async function detectBySeeds(
     tried += 1;
     if (noticed === undefined) continue;
     const { checker, sentence } = noticed;
-    if (isCatch(orders.caughtBy, checker)) found = { ...noticed, seed };
+    if (orders.caughtBy.includes(checker)) found = { ...noticed, seed };
     else {
       const known = others[checker] ?? { seed, sentence, times: 0 };
       others[checker] = { ...known, times: known.times + 1 };

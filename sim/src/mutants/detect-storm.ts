@@ -1,17 +1,15 @@
 import { DIRECTED_STORMS } from '../harnesses/directed/storms.js';
 import { STORM_ENGINE, type StormEngine } from '../harnesses/replay/engine.js';
-import { shrinkPlan } from '../harnesses/replay/shrink.js';
-import type { StormPlan, TimedCommand } from '../harnesses/storm/plan.js';
+import type { StormPlan } from '../harnesses/storm/plan.js';
 import type { StormFailure } from '../harnesses/storm/recorder.js';
-import { cpuSecondsSince, type Details, type Noticed } from './detect-seeds.js';
-import type { DetectionRequest, SeedRange, ShrunkSchedule } from './orders.js';
+import type { Details, Noticed } from './detect-seeds.js';
+import type { DetectionRequest, SeedRange } from './orders.js';
 
-/** Runs one storm. Only a failure in the first range of seeds is repeated and shrunk. */
+/** Runs one storm. Only a failure in the first range of seeds is repeated. */
 export async function tryStorm(
   seed: number,
   orders: DetectionRequest,
   range: SeedRange,
-  onRun: () => void,
 ): Promise<Noticed | undefined> {
   const plan = planOf(seed, orders);
   const ended = await runForFailure(STORM_ENGINE, plan, orders.except);
@@ -19,20 +17,17 @@ export async function tryStorm(
   if (failure === undefined) return undefined;
   const lookCloser = async (): Promise<Details> => {
     if (range !== orders.ranges[0]) return {};
-    const isRepeatable = await failsAlike(STORM_ENGINE, plan, ended, orders.except);
-    if (orders.shrink !== true) return { isRepeatable };
-    return { isRepeatable, shrunk: await shrinkSchedule(STORM_ENGINE, plan, failure, onRun) };
+    return { isRepeatable: await failsAlike(STORM_ENGINE, plan, ended, orders.except) };
   };
   return { ...failure, lookCloser };
 }
 
 function planOf(seed: number, orders: DetectionRequest): StormPlan {
-  const { world, faults, without, except, directed } = orders;
+  const { world, faults, except, directed } = orders;
   if (directed?.storm !== undefined) return DIRECTED_STORMS[directed.storm](seed);
   const plan = STORM_ENGINE.plan(seed, {
     ...world,
     ...(faults === undefined ? {} : { faults }),
-    ...(without === undefined ? {} : { without }),
   });
   return except?.includes('liveness') === true ? { ...plan, liveness: undefined } : plan;
 }
@@ -83,37 +78,4 @@ function isSame(one: StormFailure | undefined, other: StormFailure | undefined):
     one?.sentence === other?.sentence &&
     one?.atMs === other?.atMs
   );
-}
-
-/**
- * Reduces a failing simulation plan to a smaller one that still fails, and reports the commands
- * that remain.
- */
-export async function shrinkSchedule(
-  engine: StormEngine,
-  plan: StormPlan,
-  failure: StormFailure,
-  onRun: () => void,
-): Promise<ShrunkSchedule> {
-  const startedAt = process.cpuUsage();
-  const shrunk = await shrinkPlan(plan, failure, (candidate) => {
-    onRun();
-    return runForFailure(engine, candidate);
-  });
-  const cpuSeconds = cpuSecondsSince(startedAt);
-  const { commandsBefore, commandsAfter, runs, isMinimal } = shrunk;
-  return {
-    commandsBefore,
-    commandsAfter,
-    commands: shrunk.plan.commands.map(shown),
-    runs,
-    cpuSeconds,
-    isMinimal,
-    isRepeatable: await failsAlike(engine, shrunk.plan, await runForFailure(engine, shrunk.plan)),
-  };
-}
-
-/** Formats a command by its type, such as `crash` or `operate put`. */
-function shown({ command }: TimedCommand): string {
-  return command.type === 'operate' ? `operate ${command.operation.type}` : command.type;
 }

@@ -11,21 +11,18 @@ export interface SeedRange {
 export interface DetectionRequest {
   /** The URLs of the mutated modules. The run fails unless all of them were loaded. */
   readonly urls: readonly string[];
-  /** With `any`, every failure counts, including a crash. Ablations use this. */
-  readonly caughtBy: readonly string[] | 'any';
+  /** The checkers whose failure counts as detection. */
+  readonly caughtBy: readonly string[];
   readonly by: readonly Detector[];
   /** The seed ranges to try. `explore` uses no seeds. */
   readonly ranges: readonly SeedRange[];
   readonly world: BugWorld;
   readonly directed?: Mutant['directed'];
   readonly faults?: readonly FaultKind[] | undefined;
-  /** The fault kinds that an ablation disables. `except` lists the checkers that it disables. */
-  readonly without?: readonly FaultKind[] | undefined;
+  /** The checkers to disable. */
   readonly except?: readonly string[] | undefined;
   /** Whether to skip the runs that check that a failure is repeatable. */
   readonly once?: boolean | undefined;
-  /** Whether to shrink the failing plan of the first range. */
-  readonly shrink?: boolean | undefined;
 }
 
 /** The result of one detection attempt. */
@@ -45,23 +42,8 @@ export interface DetectionResult {
   readonly others: Readonly<Record<string, OtherCatch>>;
   /** Whether three runs of the first range's failure were identical. */
   readonly isRepeatable?: boolean | undefined;
-  readonly shrunk?: ShrunkSchedule | undefined;
   /** The shortest counterexample of a search, or the end of a schedule's trace. */
   readonly trace?: readonly string[] | undefined;
-}
-
-/** A failing schedule before and after shrinking. */
-export interface ShrunkSchedule {
-  readonly commandsBefore: number;
-  readonly commandsAfter: number;
-  /** The remaining client operations and faults, in order. */
-  readonly commands: readonly string[];
-  readonly runs: number;
-  readonly cpuSeconds: number;
-  /** Whether removing any one of the remaining commands makes the failure disappear. */
-  readonly isMinimal: boolean;
-  /** Whether three runs of the shrunk plan were identical. */
-  readonly isRepeatable: boolean;
 }
 
 /** Failures of an unexpected checker, with the first seed and message. */
@@ -75,14 +57,6 @@ export interface OtherCatch {
 export type DetectionMessage =
   /** Sent once per seed. */
   { readonly type: 'progress' } | { readonly type: 'result'; readonly result: DetectionResult };
-
-export function isCatch(caughtBy: DetectionRequest['caughtBy'], checker: string): boolean {
-  return caughtBy === 'any' || caughtBy.includes(checker);
-}
-
-export function storms(bug: Mutant): boolean {
-  return bug.by.includes('storm');
-}
 
 /** Whether the harness tries seeds instead of searching exhaustively. */
 export function usesSeeds(hunt: Detector): boolean {

@@ -30,8 +30,6 @@ export interface PlantedOptions {
   readonly seedsMax?: number | undefined;
   /** The storm duration, unless the mutant sets its own. Default: 12,000 ms. */
   readonly stormMs?: number | undefined;
-  /** Whether to shrink the failing plan of the first range. Default: false. */
-  readonly shrink?: boolean | undefined;
   /** The number of concurrent child processes. Default: 1. */
   readonly cores?: number | undefined;
   /** Called as each mutant finishes, in any order. */
@@ -124,7 +122,6 @@ export function ordersFor(bug: Mutant, options: PlantedOptions): Hunted {
     directed: bug.directed,
     faults,
     once,
-    shrink: options.shrink,
   };
 }
 

@@ -35,11 +35,10 @@ async function* resultsOf(by: Detector, orders: DetectionRequest): AsyncGenerato
     by === 'storm'
       ? (await import('./detect-storm.js')).tryStorm
       : (await import('./detect-schedule.js')).trySchedule;
-  const onRun = (): void => tell({ type: 'progress' });
   for (const range of orders.ranges) {
     yield await detectBySeeds(by, orders, range, (seed) => {
-      onRun();
-      return trySeed(seed, { ...orders, by: [by] }, range, onRun);
+      tell({ type: 'progress' });
+      return trySeed(seed, { ...orders, by: [by] }, range);
     });
   }
 }

@@ -135,8 +135,6 @@ describe('npm run sim', () => {
     ['replay', '7', '--times', '101'],
     ['planted', '--class', 'c'],
     ['planted', '--bug', 'M01', '--class', 'b'],
-    ['planted', '--bug', 'M01', '--shrink'],
-    ['planted', '--bug', 'M01', '--ablation'],
     ['storm', '--seeds', '1', '--minutes', '1'],
     ['help', 'bogus'],
   ])('refuses %s %s %s', async (...args) => {

@@ -70,8 +70,8 @@ describe('the catalogue', () => {
       ...allInvariants(emptyHistory(), DEFAULT_LIMITS).map(({ id }) => id),
       ...historyCheckers({ trueMs: 0 }, profile).flatMap(({ ids }) => ids),
     ]);
-    for (const { id, caughtBy, only } of CATALOGUE) {
-      for (const checker of [...caughtBy, ...(only === undefined ? [] : [only])]) {
+    for (const { id, caughtBy } of CATALOGUE) {
+      for (const checker of caughtBy) {
         expect(known, `${id} is caught by ${checker}`).toContain(checker);
       }
     }

@@ -35,11 +35,7 @@ export interface StormPlan {
   readonly liveness: LivenessPlan | undefined;
 }
 
-/**
- * The kinds of fault that the simulator injects. Each seed enables a subset (swarm testing).
- * `planted --ablation` disables one kind at a time, to check that the kind is needed to detect some
- * deliberate bug.
- */
+/** The kinds of fault that the simulator injects. Each seed enables a subset (swarm testing). */
 export const FAULT_KINDS = [
   'drop',
   'duplicate',

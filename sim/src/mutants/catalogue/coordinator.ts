@@ -26,7 +26,6 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
     caughtBy: ['I14', 'linearizability'],
     quickSeed: 9,
     faults: ['client-cut'],
-    needs: 'client-cut',
   }),
   mutant('P20', 'a', 'keeps no outcomes of transactions, so that a retry runs again', {
     file: SESSIONS,
@@ -45,7 +44,6 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
     replacement: '',
     caughtBy: ['I14', 'linearizability'],
     faults: ['delay'],
-    needs: 'delay',
   }),
   mutant('P22', 'b', 'checks guards before it looks for the first outcome of a retry', {
     file: STATE_MACHINE,
@@ -78,7 +76,6 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
       },
     ],
     caughtBy: ['L6', 'L7'],
-    only: 'L6',
   }),
   mutant('P23', 'a', 'ignores renewals in quick succession as duplicates', {
     file: LEASES,
@@ -181,7 +178,6 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
       },
     ],
     caughtBy: ['C3'],
-    only: 'C3',
   }),
   mutant('P30', 'a', 'lets a grant that is ending still write', {
     file: GRANTS,

@@ -43,7 +43,6 @@ export const QUERY_BUGS: readonly Mutant[] = [
     anchor: '    attempt: lease.attempt,',
     replacement: '    attempt: lease.renewals,',
     caughtBy: ['I12'],
-    only: 'I12',
   }),
   mutant('P39', 'a', 'reports the full TTL as the remaining time', {
     file: QUERIES,
@@ -69,7 +68,6 @@ export const ANSWER_BUGS: readonly Mutant[] = [
     replacement: 'isOrdered((record?.createRevision ?? 0) - compare.operand',
     caughtBy: ['I15'],
     quickSeed: 6,
-    only: 'I15',
   }),
   mutant('P101', 'a', 'evaluates > as >=', {
     file: COMPARES,
@@ -77,7 +75,6 @@ export const ANSWER_BUGS: readonly Mutant[] = [
     replacement: 'return difference >= 0;',
     caughtBy: ['I15'],
     quickSeed: 9,
-    only: 'I15',
   }),
   mutant('P102', 'b', 'compares values by their length first', {
     file: COMPARES,
@@ -92,7 +89,6 @@ export const ANSWER_BUGS: readonly Mutant[] = [
     replacement: 'succeeded, results: succeeded ? results : [] };',
     caughtBy: ['I15'],
     quickSeed: 2,
-    only: 'I15',
   }),
   mutant('P104', 'b', 'reports a partial range delete as complete', {
     file: KV,

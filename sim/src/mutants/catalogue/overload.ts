@@ -14,7 +14,6 @@ export const OVERLOAD_BUGS: readonly Mutant[] = [
     this.#path.load.remoteRatio = this.#nowMs() - call.startedAtMs > lateMs ? 1e9 : 0;`,
     caughtBy: ['C28'],
     quickSeed: 18,
-    only: 'C28',
   }),
   mutant('P408', 'b', 'queues the commands of all clients in one line', {
     file: HELD,
@@ -22,7 +21,6 @@ export const OVERLOAD_BUGS: readonly Mutant[] = [
     replacement: `  return 'all';`,
     caughtBy: ['C29'],
     quickSeed: 42,
-    only: 'C29',
     world: { features: true },
   }),
   mutant('P409', 'b', 'lets a new write pass the queued ones when the leader hands over', {

@@ -69,8 +69,6 @@ export const ELECTION_BUGS: readonly Mutant[] = [
     caughtBy: ['S16', 'S10'],
     world: { nodeCount: 5 },
     faults: ['duplicate', 'crash', 'partition'],
-    needs: 'duplicate',
-    only: 'S16',
   }),
   mutant('M06', 'b', 'counts votes of an earlier term', {
     seenIn: 'ktoso/akka-raft#46',
@@ -282,7 +280,6 @@ export const READ_BUGS: readonly Mutant[] = [
     ],
     caughtBy: ['S24', 'S23', 'I12', 'linearizability'],
     faults: ['one-way-cut'],
-    needs: 'one-way-cut',
   }),
   mutant('M40', 'a', 'answers a read at the commit index of its arrival, and checks no quorum', {
     seenIn: 'etcd-io/etcd#20418',
@@ -312,7 +309,6 @@ export const READ_BUGS: readonly Mutant[] = [
       },
     ],
     caughtBy: ['S25', 'S24'],
-    only: 'S25',
   }),
   mutant('P12', 'b', 'forgets its lease promise after a restart', {
     file: LEASE,
@@ -342,7 +338,6 @@ export const READ_BUGS: readonly Mutant[] = [
     replacement: 'return 2 * electionTimeoutMs * (1 - clockRateBound)',
     caughtBy: ['S24', 'S23', 'I12', 'linearizability'],
     faults: ['freeze-node'],
-    only: 'S24',
   }),
   mutant('P10', 'a', 'counts any reply toward the latest read round', {
     file: HEARTBEAT,
@@ -350,7 +345,6 @@ export const READ_BUGS: readonly Mutant[] = [
     replacement: 'progress.ackedRound = role.reads.startedRound;',
     caughtBy: ['S23'],
     quickSeed: 2,
-    only: 'S23',
   }),
   mutant('P90', 'a', 'lets a read join the round that is already under way', {
     file: READ_INDEX,
@@ -364,7 +358,6 @@ export const READ_BUGS: readonly Mutant[] = [
     anchor: 'progress.promisedFromMs = Math.max(progress.promisedFromMs ?? sentMs, sentMs);',
     replacement: 'progress.promisedFromMs = state.nowMs;',
     caughtBy: ['S24'],
-    only: 'S24',
   }),
   mutant('P91', 'a', 'ignores clock drift in its leader lease', {
     file: LEASE,
@@ -379,7 +372,6 @@ export const READ_BUGS: readonly Mutant[] = [
   return isLeaseValid(state, role, heardMs) && hasOwnTermCommit(state);`,
     caughtBy: ['S24', 'S23', 'I12', 'linearizability'],
     faults: ['freeze-node'],
-    needs: 'freeze-node',
   }),
 ];
 
@@ -415,7 +407,6 @@ export const MEMBER_BUGS: readonly Mutant[] = [
     caughtBy: ['S18'],
     by: ['schedule', 'storm'],
     faults: ['rejoin', 'crash', 'partition'],
-    needs: 'rejoin',
   }),
   mutant('P110', 'b', 'accepts replies from a former incarnation of a member', {
     file: 'sim/src/kernel/world.ts',

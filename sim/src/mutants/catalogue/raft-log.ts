@@ -19,7 +19,6 @@ export const REPLICATION_BUGS: readonly Mutant[] = [
     replacement: 'state.commitIndex = index;',
     caughtBy: ['S34'],
     by: ['storm', 'explore:replication'],
-    only: 'S34',
   }),
   mutant('M15', 'a', 'truncates its log at every append, also where it matches', {
     seenIn: 'zhebrak/raftos#26, willemt/raft',
@@ -60,7 +59,6 @@ export const REPLICATION_BUGS: readonly Mutant[] = [
     replacement: 'const index = minIndex(leader.commitBound, lastIndex(state.log));',
     caughtBy: ['S14', 'S12'],
     faults: ['partition'],
-    needs: 'partition',
   }),
   mutant('M18b', 'a', 'decreases its commit index', {
     seenIn: 'bakwc/PySyncObj#166',
@@ -78,7 +76,6 @@ export const REPLICATION_BUGS: readonly Mutant[] = [
     quickSeed: 3,
     by: ['storm', 'explore:replication'],
     faults: ['swizzle'],
-    needs: 'swizzle',
   }),
   mutant('M19', 'a', 'lowers the match index on a late acknowledgement', {
     seenIn: 'bakwc/PySyncObj#167, zhebrak/raftos#25',
@@ -88,8 +85,6 @@ export const REPLICATION_BUGS: readonly Mutant[] = [
     caughtBy: ['S18'],
     by: ['storm', 'explore:replication'],
     faults: ['reorder'],
-    needs: 'reorder',
-    only: 'S18',
   }),
   mutant('M21', 'a', 'lets a stale rejection move next below match', {
     seenIn: 'microsoft/CCF, willemt/raft#118',
@@ -110,7 +105,6 @@ export const REPLICATION_BUGS: readonly Mutant[] = [
     ],
     caughtBy: ['S18'],
     quickSeed: 21,
-    only: 'S18',
   }),
   mutant('M23', 'a', 'retries a lost append with no entries, forever', {
     seenIn: 'willemt/raft',
@@ -119,8 +113,6 @@ export const REPLICATION_BUGS: readonly Mutant[] = [
     replacement: 'prevIndex !== next - 1 : true;',
     caughtBy: ['liveness'],
     faults: ['drop'],
-    needs: 'drop',
-    only: 'liveness',
   }),
   mutant('M24', 'a', 'acknowledges as a follower before its append is synced', {
     seenIn: 'etcd-io/etcd#14370',
@@ -137,7 +129,6 @@ export const REPLICATION_BUGS: readonly Mutant[] = [
     caughtBy: ['S15'],
     quickSeed: 3,
     by: ['storm', 'explore:replication'],
-    only: 'S15',
   }),
   mutant('M26', 'b', 'applies a write completion to entries that were since overwritten', {
     file: PERSISTENCE,
@@ -326,7 +317,6 @@ export const STORAGE_BUGS: readonly Mutant[] = [
   return { type: 'opened', content };`,
     caughtBy: ['S11', 'S13', 'I7', 'S14'],
     faults: ['crash', 'torn-write'],
-    needs: 'torn-write',
   }),
   mutant('M28', 'b', 'truncates its log at a corrupt record and keeps voting', {
     file: RECOVER,
@@ -343,7 +333,6 @@ export const STORAGE_BUGS: readonly Mutant[] = [
     ],
     caughtBy: ['I13'],
     faults: ['corrupt-record'],
-    needs: 'corrupt-record',
   }),
   mutant('D07', 'a', 'starts with a corrupt identity record', {
     file: RECOVER,
@@ -352,7 +341,6 @@ export const STORAGE_BUGS: readonly Mutant[] = [
     caughtBy: ['I13'],
     quickSeed: 15,
     faults: ['corrupt-record'],
-    only: 'I13',
   }),
   mutant('D02', 'a', 'discards an acknowledged last batch as torn', {
     file: RECOVER,
@@ -362,7 +350,6 @@ export const STORAGE_BUGS: readonly Mutant[] = [
     caughtBy: ['S12', 'S14', 'S15', 'S18', 'S7'],
     quickSeed: 7,
     faults: ['crash'],
-    needs: 'crash',
   }),
   mutant('D03', 'a', 'finds an empty log after a restart, though its term and vote are there', {
     file: RECOVER,
@@ -371,7 +358,6 @@ export const STORAGE_BUGS: readonly Mutant[] = [
   return { type: 'opened', content: { incarnation, cluster, hardState, entries: none } };`,
     caughtBy: ['S12', 'S14', 'S15', 'S18', 'S7'],
     faults: ['crash-all'],
-    needs: 'crash-all',
   }),
   mutant('D04', 'a', 'ignores a failed write', {
     seenIn: 'the fsync errors of PostgreSQL, 2018',
@@ -381,7 +367,6 @@ export const STORAGE_BUGS: readonly Mutant[] = [
     caughtBy: ['S3', 'S7', 'S15', 'S16', 'S33'],
     quickSeed: 4,
     faults: ['write-failure'],
-    needs: 'write-failure',
   }),
   mutant('D05', 'a', 'treats a write to a full disk as successful', {
     file: REPLICA,
@@ -390,6 +375,5 @@ export const STORAGE_BUGS: readonly Mutant[] = [
     caughtBy: ['S3', 'S7', 'S15', 'S16', 'S33'],
     quickSeed: 9,
     faults: ['disk-full'],
-    needs: 'disk-full',
   }),
 ];

@@ -40,7 +40,6 @@ export const SERVER_BUGS: readonly Mutant[] = [
     caughtBy: ['I12', 'linearizability'],
     quickSeed: 8,
     faults: ['disk-stall'],
-    needs: 'disk-stall',
   }),
   mutant('N11', 'a', 'answers a put when it is proposed, before it is committed', {
     file: REQUESTS,
@@ -98,7 +97,6 @@ export const SERVER_BUGS: readonly Mutant[] = [
     replacement:
       'Math.max(replica.lastClusterTimeMs, this.#machine.clusterTimeMs, Math.floor(nowMs))',
     caughtBy: ['L7', 'L4'],
-    only: 'L7',
   }),
   mutant('P48', 'a', 'expires leases after an event loop stall, before reading their renewals', {
     file: CLUSTER_CLOCK,
@@ -166,7 +164,6 @@ export const SERVER_BUGS: readonly Mutant[] = [
     replacement: 'if (known.incarnation.length !== self.incarnation.length) {',
     caughtBy: ['S1', 'S2', 'S12', 'S14', 'S18'],
     faults: ['wipe'],
-    needs: 'wipe',
   }),
   mutant('N03', 'b', 'restarts cluster time with each leader', {
     seenIn: 'etcd-io/etcd#13491, etcd-io/etcd#17132',
@@ -228,7 +225,6 @@ export const SERVER_MEMBER_BUGS: readonly Mutant[] = [
     caughtBy: ['I17', 'L5'],
     quickSeed: 15,
     faults: ['altered-part', 'partition', 'rejoin'],
-    needs: 'altered-part',
   }),
   mutant('P133', 'a', 'compacts its log before the snapshot is durable', {
     file: MAKER,
@@ -250,7 +246,6 @@ export const SERVER_MEMBER_BUGS: readonly Mutant[] = [
     ],
     caughtBy: ['I16'],
     faults: ['member-change', 'partition'],
-    needs: 'member-change',
   }),
   mutant('P136', 'a', 'continues watches across a restore without reporting the gap', {
     file: APPLY,

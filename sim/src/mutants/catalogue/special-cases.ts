@@ -19,7 +19,6 @@ export const ONE_CHECKER_BUGS: readonly Mutant[] = [
     anchor: '    match: NO_INDEX,',
     replacement: '    match: Math.min(1, next - 1) as LogIndex,',
     caughtBy: ['S19'],
-    only: 'S19',
   }),
   mutant('P16', 'a', 'lets entry timestamps decrease after a leader change', {
     file: 'packages/raft/src/proposal.ts',
@@ -33,7 +32,6 @@ export const ONE_CHECKER_BUGS: readonly Mutant[] = [
       },
     ],
     caughtBy: ['S6'],
-    only: 'S6',
   }),
   mutant('P17', 'a', 'requests votes in the step in which it steps down', {
     file: 'packages/raft/src/timers.ts',
@@ -44,7 +42,6 @@ export const ONE_CHECKER_BUGS: readonly Mutant[] = [
   }`,
     caughtBy: ['S33'],
     faults: ['partition'],
-    only: 'S33',
   }),
   mutant('P18', 'a', 'sends unlimited appends to a follower that acknowledges none', {
     file: 'packages/raft/src/progress.ts',
@@ -62,7 +59,6 @@ export const ONE_CHECKER_BUGS: readonly Mutant[] = [
     caughtBy: ['S32'],
     quickSeed: 9,
     faults: ['partition'],
-    only: 'S32',
   }),
   mutant('P74', 'a', 'reports a rejection as an unknown outcome', {
     file: 'packages/client/src/calls/outcome.ts',
@@ -70,7 +66,6 @@ export const ONE_CHECKER_BUGS: readonly Mutant[] = [
     replacement: `class: 'indeterminate', ...(isUnapplied && {`,
     caughtBy: ['C20'],
     quickSeed: 2,
-    only: 'C20',
   }),
   mutant('D06', 'a', 'accepts every token at a resource', {
     file: 'sim/src/harnesses/workload/resource.ts',
@@ -79,7 +74,6 @@ export const ONE_CHECKER_BUGS: readonly Mutant[] = [
     caughtBy: ['L3'],
     quickSeed: 7,
     faults: ['freeze-client'],
-    only: 'L3',
   }),
   mutant('P75', 'a', 'reuses the session ids of a previous process', {
     file: 'packages/client/src/calls/sessions.ts',
@@ -88,7 +82,6 @@ export const ONE_CHECKER_BUGS: readonly Mutant[] = [
     caughtBy: ['C20', 'I14', 'linearizability'],
     quickSeed: 2,
     faults: ['client-death'],
-    needs: 'client-death',
   }),
 ];
 
