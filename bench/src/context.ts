@@ -6,5 +6,5 @@ export interface Context {
   readonly rounds: number;
   readonly measureMs: number;
   /** Prints a progress line. */
-  readonly say: (line: string) => void;
+  readonly printProgress: (line: string) => void;
 }

@@ -3,11 +3,11 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 
 import type { Context } from './context.js';
 import { LoadGenerator } from './load/generator.js';
-import type { Start } from './systems/system.js';
+import type { StartCluster } from './systems/system.js';
 import { PUT_MANY, PUT_ONE, record } from './throughput.js';
 
 /** Measures puts while TCP proxies delay the traffic between nodes in each direction. */
-export async function measureDelay(context: Context, start: Start): Promise<void> {
+export async function measureDelay(context: Context, start: StartCluster): Promise<void> {
   const { measureMs } = context;
   const servers: Server[] = [];
   let delayMs = 2;

@@ -20,7 +20,7 @@ export const ELECTIONS = {
  * is lost.
  */
 export async function measureElections(
-  { figures, say }: Context,
+  { figures, printProgress }: Context,
   count: number,
   ttlMs: number,
 ): Promise<void> {
@@ -32,7 +32,7 @@ export async function measureElections(
     let isFull = false;
     const onFailure = (error: unknown): undefined => {
       if (!(error instanceof RaftdError && error.retryable)) throw error;
-      if (!isFull) say(`a campaign failed: ${error.message}`);
+      if (!isFull) printProgress(`a campaign failed: ${error.message}`);
       isFull = true;
     };
     const grants: (Leadership | undefined)[] = [];
@@ -47,11 +47,13 @@ export async function measureElections(
     const given = grants.filter((grant) => grant !== undefined).length;
     const countLost = (): number => grants.filter((grant) => grant?.held === false).length;
     const pid = cluster.pids()[await cluster.leader()] as number;
-    say(`${given} of ${started} elections won, ${countLost()} lost; killing the Raft leader`);
+    printProgress(
+      `${given} of ${started} elections won, ${countLost()} lost; killing the Raft leader`,
+    );
     process.kill(pid, 'SIGKILL');
     // A client renews its leases together, so one grant stands for each client.
     const leftMs = await leastTimeLeftMs(grants.slice(0, CLIENTS), 1.2 * ttlMs);
-    say(`the grants had at least ${Math.floor(leftMs)} ms left`);
+    printProgress(`the grants had at least ${Math.floor(leftMs)} ms left`);
     const haveEnded = await parallel(started, 100, async (index) => {
       const token = grants[index]?.token;
       return token !== undefined && (await electionAt(index).show())?.leader?.token !== token;

@@ -4,7 +4,7 @@ import type { Context } from './context.js';
 import { median } from './report/figures.js';
 import { startEtcd } from './systems/etcd.js';
 import { startRaftd } from './systems/raftd.js';
-import type { Start } from './systems/system.js';
+import type { StartCluster } from './systems/system.js';
 
 interface CheckPerfRun {
   readonly writesPerSecond: number;
@@ -14,12 +14,12 @@ interface CheckPerfRun {
 }
 
 /** Runs `etcdctl check perf --load=l` against a follower of each system. A run takes a minute. */
-export async function measureEtcdApi({ rounds, say }: Context): Promise<object> {
+export async function measureEtcdApi({ rounds, printProgress }: Context): Promise<object> {
   const raftd: CheckPerfRun[] = [];
   const etcd: CheckPerfRun[] = [];
   for (let round = 0; round < rounds; round += 1) {
-    raftd.push(await checkPerf(startRaftd, say));
-    etcd.push(await checkPerf(startEtcd, say));
+    raftd.push(await checkPerf(startRaftd, printProgress));
+    etcd.push(await checkPerf(startEtcd, printProgress));
   }
   if ([...raftd, ...etcd].some((run) => run.hadErrors))
     throw new Error('etcdctl check perf reported failed writes');
@@ -28,11 +28,16 @@ export async function measureEtcdApi({ rounds, say }: Context): Promise<object> 
   const rate = (runs: readonly CheckPerfRun[]): number =>
     median(runs.map((run) => run.writesPerSecond));
   const ratio = rate(raftd) / rate(etcd);
-  say(`etcdctl check perf: raftd reaches ${ratio.toFixed(2)} times etcd's writes per second`);
+  printProgress(
+    `etcdctl check perf: raftd reaches ${ratio.toFixed(2)} times etcd's writes per second`,
+  );
   return { raftd, etcd, ratio };
 }
 
-async function checkPerf(start: Start, say: Context['say']): Promise<CheckPerfRun> {
+async function checkPerf(
+  start: StartCluster,
+  say: Context['printProgress'],
+): Promise<CheckPerfRun> {
   await using cluster = await start();
   const follower = (await cluster.target()).addresses[1]?.replace(/^\w+:\/\//, '');
   // etcdctl exits with code 1 below its own target rate, so only the output counts.

@@ -37,7 +37,7 @@ const SETTLE_MS = 700;
 
 /** Measures write outages, and throws if an acknowledged write is missing afterwards. */
 export async function measureFailover(
-  { figures, say }: Context,
+  { figures, printProgress }: Context,
   cluster: Cluster,
   { title, signal, keepsClient }: Fault,
   trials: number,
@@ -59,7 +59,7 @@ export async function measureFailover(
       fault: () => process.kill(pid, signal),
     });
     figures.add('failover', title, cluster.name, outageMs);
-    say(`${title}: ${cluster.name}: no write for ${format(outageMs)} ms`);
+    printProgress(`${title}: ${cluster.name}: no write for ${format(outageMs)} ms`);
     if (signal === 'SIGSTOP') process.kill(pid, 'SIGCONT');
     else await cluster.restart(leader);
     await client?.close();

@@ -32,8 +32,8 @@ interface SqlConnection {
 interface SqlStore {
   readonly name: string;
   /** The parameter's placeholder, and a table of 10,000 rows. */
-  readonly value: string;
-  readonly series: string;
+  readonly placeholder: string;
+  readonly seriesTable: string;
   connect(): Promise<SqlConnection & { release(): void }>;
   readonly fence: {
     protect(table: string, lock: string | { prefix: string }): Promise<void>;
@@ -90,8 +90,8 @@ async function measurePostgres(compare: Compare): Promise<void> {
   try {
     await measureSql(compare, {
       name: 'postgres',
-      value: '$1',
-      series: 'generate_series(1, 10000)',
+      placeholder: '$1',
+      seriesTable: 'generate_series(1, 10000)',
       connect: () => pool.connect(),
       fence: createPostgresFence(pool),
     });
@@ -106,8 +106,8 @@ async function measureMariaDb(compare: Compare): Promise<void> {
   try {
     await measureSql(compare, {
       name: 'mariadb',
-      value: '?',
-      series: 'seq_1_to_10000',
+      placeholder: '?',
+      seriesTable: 'seq_1_to_10000',
       connect: () => pool.getConnection(),
       fence: createMySqlFence(pool),
     });
@@ -118,7 +118,7 @@ async function measureMariaDb(compare: Compare): Promise<void> {
 
 /** The plain writes go to a table without triggers. */
 async function measureSql(compare: Compare, store: SqlStore): Promise<void> {
-  const { name, value, series, fence } = store;
+  const { name, placeholder, seriesTable, fence } = store;
   const transact = async (sql: string, values?: string[]): Promise<void> => {
     const db = await store.connect();
     try {
@@ -145,7 +145,8 @@ async function measureSql(compare: Compare, store: SqlStore): Promise<void> {
       ['new names', 'charges', () => `invoice/${(count += 1)}`],
       ['new names, protected', 'accounts', () => `account/${(count += 1)}`],
     ] as const) {
-      const insert = (into: string): string => `INSERT INTO ${into} (value) VALUES (${value})`;
+      const insert = (into: string): string =>
+        `INSERT INTO ${into} (value) VALUES (${placeholder})`;
       const guarded = (lock: HeldLock): Promise<unknown> =>
         fence.write(lock, (db) => db.query(insert(table), [VALUE]));
       await compare(
@@ -158,11 +159,11 @@ async function measureSql(compare: Compare, store: SqlStore): Promise<void> {
   for (const table of ['plain', 'charges', 'accounts']) {
     await transact(`CREATE TABLE ${table} (id serial PRIMARY KEY, value text)`);
   }
-  await compareOn(name, `VALUES (${value})`);
+  await compareOn(name, `VALUES (${placeholder})`);
   if (name === 'postgres') await compareLocked();
   await fence.protect('charges', GRANT.lock);
-  await compareOn(`${name}, protected`, `VALUES (${value})`);
-  await compareOn(`${name}, protected, 10,000 rows`, `SELECT ${value} FROM ${series}`);
+  await compareOn(`${name}, protected`, `VALUES (${placeholder})`);
+  await compareOn(`${name}, protected, 10,000 rows`, `SELECT ${placeholder} FROM ${seriesTable}`);
 }
 
 async function measureRedis(compare: Compare): Promise<void> {

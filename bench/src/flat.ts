@@ -1,7 +1,7 @@
 import type { Context } from './context.js';
 import { LoadGenerator } from './load/generator.js';
 import { format } from './report/figures.js';
-import type { Start } from './systems/system.js';
+import type { StartCluster } from './systems/system.js';
 import { type NamedWorkload, PUT_MANY, warmupMs } from './throughput.js';
 
 const COSTS = { cpuMicros: 'servers', clientCpuMicros: 'client' } as const;
@@ -12,10 +12,10 @@ const COSTS = { cpuMicros: 'servers', clientCpuMicros: 'client' } as const;
  */
 export async function measureFlatness(
   context: Context,
-  start: Start,
+  start: StartCluster,
   workload: NamedWorkload,
 ): Promise<void> {
-  const { figures, rounds, measureMs, say } = context;
+  const { figures, rounds, measureMs, printProgress } = context;
   await using cluster = await start({ flags: workload.flags ?? [] });
   await using load = new LoadGenerator(cluster);
   await load.run(PUT_MANY, { warmupMs: 0, measureMs: 12 * measureMs });
@@ -28,6 +28,8 @@ export async function measureFlatness(
     const ratio = (micros.at(-1) ?? NaN) / (micros[0] ?? NaN);
     if (!Number.isFinite(ratio)) throw new Error(`${row}: a tenth completed no operation`);
     figures.add('flat', row, cluster.name, ratio);
-    say(`${row}: ${cluster.name}: ${micros.map(format).join(' ')} µs in ${operations} operations`);
+    printProgress(
+      `${row}: ${cluster.name}: ${micros.map(format).join(' ')} µs in ${operations} operations`,
+    );
   }
 }

@@ -14,7 +14,7 @@ const GROWTH_MAX = 1.1;
  * Locks new names at full speed. Throws if a call fails, a Raft term starts, or the memory of the
  * nodes or of the client keeps growing.
  */
-export async function soakLocks({ say }: Context, minutes: number): Promise<object> {
+export async function soakLocks({ printProgress }: Context, minutes: number): Promise<object> {
   const measureMs = minutes * 60_000;
   await using cluster = await startRaftd();
   await using load = new LoadGenerator(cluster);
@@ -26,19 +26,20 @@ export async function soakLocks({ say }: Context, minutes: number): Promise<obje
   const sampling = setInterval(() => {
     const count = memory.nodes.push(largestMB(cluster.pids(), 'VmRSS'));
     memory.client.push(largestMB([load.pid], 'VmRSS'));
-    if (count % (SAMPLES / 10) === 0) say(`largest node: ${format(memory.nodes.at(-1) ?? 0)} MB`);
+    if (count % (SAMPLES / 10) === 0)
+      printProgress(`largest node: ${format(memory.nodes.at(-1) ?? 0)} MB`);
   }, measureMs / SAMPLES);
   const { operations, perSecond } = await load
     .run(LOCK_NEW_NAMES, { warmupMs: 0, measureMs })
     .finally(() => clearInterval(sampling));
-  say(`${format(operations)} locks, ${format(perSecond)}/s`);
+  printProgress(`${format(operations)} locks, ${format(perSecond)}/s`);
   if (operations === 0) throw new Error('no lock was acquired');
   if ((await term()) !== firstTerm) throw new Error('a Raft term started, or a node is down');
   for (const [name, samples] of Object.entries(memory)) {
     const [middle, last] = peaksOf(samples);
     const text = `${name}: ${format(middle)} MB in the middle third, then ${format(last)} MB`;
     if (!(last <= GROWTH_MAX * middle)) throw new Error(`memory grew. Peak of the ${text}`);
-    say(`peak of the ${text}`);
+    printProgress(`peak of the ${text}`);
   }
   return { operations, perSecond, memory };
 }

@@ -36,7 +36,7 @@ import { countSyncs } from './syncs.js';
 import { startEtcd } from './systems/etcd.js';
 import { arePeersInstalled, INSTALL_PEERS, PEERS } from './systems/peers.js';
 import { BASELINE, startRaftd } from './systems/raftd.js';
-import type { Start, System } from './systems/system.js';
+import type { StartCluster, System } from './systems/system.js';
 import { measureThroughput, WORKLOADS } from './throughput.js';
 import { measureTransfers } from './transfers.js';
 import { measureWorkerFailover } from './worker-failover/worker-failover.js';
@@ -85,7 +85,8 @@ const PARTS: Readonly<Record<string, () => Promise<unknown>>> = {
   'monitoring-cost': () => measureMonitoringCost(context),
   'monitoring-jobs': () => measureMonitoringJobs(context),
   'monitoring-scale': () => measureMonitoringScale(context, positive('elections')),
-  growth: () => measureGrowth({ puts: positive('puts'), keys: positive('keys'), say }),
+  growth: () =>
+    measureGrowth({ puts: positive('puts'), keys: positive('keys'), printProgress: say }),
   queue: () => measureHandOvers(flags.waiting.split(',').map(Number), 50, say),
   startup,
   security: () => measureSecurity(context),
@@ -180,7 +181,7 @@ function peerNames(): string {
   return 'none';
 }
 
-async function eachSystem(measure: (context: Context, start: Start) => Promise<void>) {
+async function eachSystem(measure: (context: Context, start: StartCluster) => Promise<void>) {
   for (const start of starts) await measure(context, start);
 }
 
@@ -221,7 +222,7 @@ function idle(): Promise<void> {
 }
 
 function throughput(): Promise<void> {
-  const plain = peers.flatMap((peer) => peer.startPlain ?? []);
+  const plain = peers.flatMap((peer) => peer.startWithoutElections ?? []);
   return withSystems([...starts, ...plain], async (systems) => {
     const clusters = loads.includes('memory') ? systems.slice(0, starts.length) : [];
     for (const cluster of clusters) await measureLoaded(context, cluster);
@@ -240,7 +241,7 @@ function comparedName(): string {
 }
 
 async function restart(): Promise<void> {
-  const own: Start[] = [startRaftd];
+  const own: StartCluster[] = [startRaftd];
   if (baseline !== undefined) own.push(() => startRaftd({ name: comparedName(), bin: baseline }));
   for (const group of [own, ...peerStarts.map((start) => [start])])
     await withSystems(group, (clusters) => measureRestart(context, clusters, positive('keys')));
@@ -254,7 +255,7 @@ async function cpu(): Promise<void> {
 async function failover(): Promise<void> {
   const kills = positive('failover');
   const timeouts = ['--heartbeat-interval=50', '--election-timeout=300'];
-  const tuned: Start = () => startEtcd({ name: TUNED_ETCD, flags: timeouts });
+  const tuned: StartCluster = () => startEtcd({ name: TUNED_ETCD, flags: timeouts });
   for (const start of starts.includes(startEtcd) ? [...starts, tuned] : starts) {
     await using cluster = await start();
     const { protocol } = await cluster.target();
@@ -345,13 +346,13 @@ process.on('SIGINT', () => process.exit(130)).on('SIGTERM', () => process.exit(1
 
 const figures = new Figures();
 const measureMs = positive('seconds') * 1000;
-const context: Context = { figures, rounds: positive('rounds'), measureMs, say };
+const context: Context = { figures, rounds: positive('rounds'), measureMs, printProgress: say };
 const preset = flags.targets ? TARGETS : undefined;
 const workloadNames = flags.workloads ?? preset?.workloads ?? Object.keys(LOADS).join();
 const loads = choose('workloads', workloadNames, LOADS);
 const faults = choose('faults', flags.faults ?? Object.keys(FAULTS).join(), FAULTS);
 const peers = choose('peers', peerNames(), PEERS);
-const ownStarts: Start[] = [startRaftd];
+const ownStarts: StartCluster[] = [startRaftd];
 const baseline = flags.baseline === undefined ? undefined : await baselineBin(flags.baseline);
 if (baseline !== undefined)
   ownStarts.push((options) => startRaftd({ ...options, name: BASELINE, bin: baseline }));

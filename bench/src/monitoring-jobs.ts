@@ -13,7 +13,7 @@ const DAY_MS = 86_400_000;
 const nameOf = (number: number): string => `tenant/${String(number).padStart(6, '0')}/billing`;
 
 /** Scrapes a node, lists the jobs and opens the dashboard while every job has a full history. */
-export async function measureMonitoringJobs({ say }: Context): Promise<unknown> {
+export async function measureMonitoringJobs({ printProgress }: Context): Promise<unknown> {
   await using cluster = await startCluster({ nodes: 3, flags: ['--election-timeout', '2s'] });
   process.once('exit', () => void cluster.killAll());
   await using client = await connect(cluster.endpoints, { callTimeoutMs: 60_000 });
@@ -26,7 +26,7 @@ export async function measureMonitoringJobs({ say }: Context): Promise<unknown> 
   });
   const listMs = await timed(() => client.listJobs());
   const results = { scrapeBytes, scrapeMs, listMs, ...(await browse(url)) };
-  say(`${JOBS} jobs of ${RUNS} runs: ${JSON.stringify(results)}`);
+  printProgress(`${JOBS} jobs of ${RUNS} runs: ${JSON.stringify(results)}`);
   stop.abort();
   await Promise.all(workers);
   return results;

@@ -22,7 +22,7 @@ async function download(url: string): Promise<number> {
 
 /** Throughput with monitoring as a share of that without. Each round starts new clusters. */
 export async function measureMonitoringCost(context: Context): Promise<unknown> {
-  const { rounds, say } = context;
+  const { rounds, printProgress } = context;
   const measureMs = context.measureMs / 4;
   const ratios = new Map<NamedWorkload, number[]>([
     [PUT_MANY, []],
@@ -60,13 +60,16 @@ export async function measureMonitoringCost(context: Context): Promise<unknown> 
     const mean = samples.reduce((sum, one) => sum + one, 0) / rounds;
     const squares = samples.reduce((sum, one) => sum + (one - mean) ** 2, 0);
     const error = rounds > 1 ? Math.sqrt(squares / (rounds - 1) / rounds).toFixed(3) : 'unknown';
-    say(`${title}: monitoring on / off = ${mean.toFixed(3)} (standard error ${error})`);
+    printProgress(`${title}: monitoring on / off = ${mean.toFixed(3)} (standard error ${error})`);
     return { title, samples };
   });
 }
 
 /** Scrapes the leader and opens its dashboard while `count` elections are held. */
-export async function measureMonitoringScale({ say }: Context, count: number): Promise<unknown> {
+export async function measureMonitoringScale(
+  { printProgress }: Context,
+  count: number,
+): Promise<unknown> {
   const flags = ['--election-timeout', '2s'];
   await using cluster = await startCluster({ nodes: 3, wrapper: delaysWrapper, flags });
   process.once('exit', () => void cluster.killAll());
@@ -80,7 +83,7 @@ export async function measureMonitoringScale({ say }: Context, count: number): P
     await loopDelays(cluster, leader);
     const figures = await action();
     results[name] = { ...figures, longestStallMs: (await loopDelays(cluster, leader)).maxMs };
-    say(`${count} elections, ${name}: ${JSON.stringify(results[name])}`);
+    printProgress(`${count} elections, ${name}: ${JSON.stringify(results[name])}`);
   };
   try {
     // Lets the snapshot and the garbage collection that the campaigns caused finish.

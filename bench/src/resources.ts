@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Context } from './context.js';
 import { cpuMs, largestMB } from './growth/usage.js';
 import { LoadGenerator } from './load/generator.js';
-import type { Start, System } from './systems/system.js';
+import type { StartCluster, System } from './systems/system.js';
 import { PUT_MANY } from './throughput.js';
 
 export const RESOURCES = {
@@ -45,7 +45,7 @@ export async function measureLoaded(
 
 export async function measureLargeState(
   { figures, measureMs }: Context,
-  start: Start,
+  start: StartCluster,
   keys: number,
 ): Promise<void> {
   await using cluster = await start();

@@ -27,13 +27,13 @@ const keyAt = (index: number): string => `/put-${index}`;
 
 /** Fills all clusters first, so that their restarts follow each other closely. */
 export async function measureRestart(
-  { figures, say }: Context,
+  { figures, printProgress }: Context,
   clusters: readonly Cluster[],
   keys: number,
 ): Promise<void> {
   const row = RESOURCES.restart.replace('1,000,000', keys.toLocaleString('en'));
   for (const cluster of clusters) {
-    say(`filling ${cluster.name}`);
+    printProgress(`filling ${cluster.name}`);
     const { protocol } = await cluster.target();
     await (protocol === 'raftd' ? fillRaftd : fillPeer)(cluster, keys);
     await untilIdle(cluster);
@@ -42,7 +42,7 @@ export async function measureRestart(
   for (const cluster of clusters) {
     const seconds = await restartSeconds(cluster);
     figures.add('resources', row, cluster.name, seconds);
-    say(`${row}: ${cluster.name}: ${format(seconds)}`);
+    printProgress(`${row}: ${cluster.name}: ${format(seconds)}`);
     const reader = await open(await cluster.target());
     const last = await reader.get(keyAt(keys - 1)).finally(() => reader.close());
     if (last === undefined) throw new Error(`${cluster.name} lost a key in the restart`);

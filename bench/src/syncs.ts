@@ -4,11 +4,14 @@ import { join } from 'node:path';
 
 import type { Context } from './context.js';
 import { LoadGenerator } from './load/generator.js';
-import type { Start } from './systems/system.js';
+import type { StartCluster } from './systems/system.js';
 import { PUT_MANY, PUT_ONE } from './throughput.js';
 
 /** Counts the disk syncs of all nodes with strace, which slows them, so nothing is timed. */
-export async function countSyncs({ figures, measureMs }: Context, start: Start): Promise<void> {
+export async function countSyncs(
+  { figures, measureMs }: Context,
+  start: StartCluster,
+): Promise<void> {
   const directory = mkdtempSync(join(tmpdir(), 'raftd-bench-'));
   const calls = 'trace=fsync,fdatasync,sync_file_range,msync';
   const strace = ['strace', '-f', '--seccomp-bpf', '-qq', '-e', calls, '-o'];

@@ -2,7 +2,7 @@ import type { Context } from './context.js';
 import { LoadGenerator, type Sample } from './load/generator.js';
 import type { Workload } from './load/job.js';
 import { format } from './report/figures.js';
-import type { ClientLanguage, Start, System } from './systems/system.js';
+import type { ClientLanguage, StartCluster, System } from './systems/system.js';
 
 export interface NamedWorkload extends Workload {
   readonly title: string;
@@ -68,14 +68,14 @@ const OPERATIONS = {
 };
 
 export function record(
-  { figures, say }: Context,
+  { figures, printProgress }: Context,
   row: string,
   system: string,
   { perSecond, p50Ms, p99Ms, cpuMicros, leaderCpuMicros, clientCpuMicros }: Sample,
   client = '',
 ): void {
   figures.add('rate', row, system, perSecond, client);
-  if (perSecond === 0) return say(`${row}: ${system} ${client}: no operation completed`);
+  if (perSecond === 0) return printProgress(`${row}: ${system} ${client}: no operation completed`);
   figures.add('p50', row, system, p50Ms, client);
   figures.add('p99', row, system, p99Ms, client);
   figures.add('cpu', row, system, cpuMicros, client);
@@ -83,7 +83,7 @@ export function record(
   figures.add('client', row, system, clientCpuMicros, client);
   const cpu = `servers ${format(cpuMicros)} µs, client ${format(clientCpuMicros)} µs`;
   const cost = `p50 ${format(p50Ms)} ms, CPU: ${cpu}`;
-  say(`${row}: ${system} ${client}: ${format(perSecond)}/s, ${cost}`);
+  printProgress(`${row}: ${system} ${client}: ${format(perSecond)}/s, ${cost}`);
 }
 
 export function warmupMs({ measureMs }: Context, one: NamedWorkload): number {
@@ -115,7 +115,7 @@ export async function measureThroughput(
   context: Context,
   systems: readonly System[],
   workloads: readonly NamedWorkload[],
-  own: readonly Start[] = [],
+  own: readonly StartCluster[] = [],
 ): Promise<void> {
   await using runners = new Runners(systems);
   for (const one of workloads) {

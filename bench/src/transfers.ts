@@ -151,7 +151,7 @@ function update(locked: Locked, count: number): Promise<unknown> {
 
 /** The sides take turns in every round, so that machine noise affects all. */
 async function compare(
-  { figures, rounds, measureMs, say }: Context,
+  { figures, rounds, measureMs, printProgress }: Context,
   sides: Readonly<Record<string, Locked>>,
 ): Promise<void> {
   for (const row of Object.values(ROWS)) {
@@ -162,7 +162,7 @@ async function compare(
       for (const [system, locked] of Object.entries(sides)) {
         const rate = await perSecond(locked, row, measureMs);
         figures.add('transfers', name, system, rate);
-        say(`${name}: ${system}: ${format(rate)} per second`);
+        printProgress(`${name}: ${system}: ${format(rate)} per second`);
       }
     }
   }

@@ -12,7 +12,7 @@ export function withSlashes(path: string): string {
 }
 
 /** Why one process cannot freeze another here, or undefined if it can. */
-export const FREEZE_REFUSAL: string | undefined = IS_WINDOWS
+export const FREEZE_UNSUPPORTED_REASON: string | undefined = IS_WINDOWS
   ? 'freezing a process needs SIGSTOP, which Windows lacks; run this in WSL'
   : undefined;
 
@@ -31,7 +31,7 @@ export function thaw(child: ChildProcess): void {
 interface Shell {
   readonly name: string;
   readonly addBinToPath: string;
-  readonly lead: string;
+  readonly electCommand: string;
   set(variable: string, value: string): string;
   kill(pid: number): string;
 }
@@ -39,7 +39,7 @@ interface Shell {
 const POWERSHELL: Shell = {
   name: 'PowerShell window',
   addBinToPath: '$env:PATH = "$PWD\\node_modules\\.bin;$env:PATH"',
-  lead: 'raftctl election campaign billing',
+  electCommand: 'raftctl election campaign billing',
   set: (variable, value) => `$env:${variable}='${value.replaceAll("'", "''")}'`,
   kill: (pid) => `Stop-Process ${pid}`,
 };
@@ -47,7 +47,7 @@ const POWERSHELL: Shell = {
 const UNIX_SHELL: Shell = {
   name: 'terminal',
   addBinToPath: 'export PATH="$PWD/node_modules/.bin:$PATH"',
-  lead: `raftctl elect billing -- sh -c 'echo "I lead with token $RAFTD_TOKEN"; sleep 60'`,
+  electCommand: `raftctl elect billing -- sh -c 'echo "I lead with token $RAFTD_TOKEN"; sleep 60'`,
   set: (variable, value) => {
     const isPlain = /^\w[\w:/.,]*$/.test(value);
     return `export ${variable}=${isPlain ? value : `'${value.replaceAll("'", "'\\''")}'`}`;

@@ -1,15 +1,15 @@
 export type { History, Invariant, InvariantId } from './checkers/invariants/invariant.js';
 export { emptyHistory, InvariantBroken } from './checkers/invariants/invariant.js';
 export type { Bounds } from './checkers/invariants/bounded.js';
-export { allInvariants, Checkers, inform } from './checkers/invariants/checkers.js';
+export { allInvariants, Checkers, dispatchEvent } from './checkers/invariants/checkers.js';
 export type { Command, Schedule, Target, WantedMember } from './harnesses/schedule/schedule.js';
-export type { Breakage, Converged, Convergence } from './harnesses/schedule/converge.js';
+export type { PermanentFault, Converged, ConvergeOptions } from './harnesses/schedule/converge.js';
 export { converge, Stalled } from './harnesses/schedule/converge.js';
-export { drawBreakage, drawSchedule } from './harnesses/schedule/draw-schedule.js';
+export { drawPermanentFaults, drawSchedule } from './harnesses/schedule/draw-schedule.js';
 export {
   perform,
   recover,
-  retell,
+  traceSchedule,
   type RunOptions,
   runSchedule,
   type TracedRun,
@@ -41,8 +41,8 @@ export {
   type ClientTarget,
   FAULT_KINDS,
   type FaultKind,
-  type Landed,
-  type LastingBreakage,
+  type PersistedPart,
+  type LastingFault,
   type LivenessPlan,
   type NodeTarget,
   type StormCommand,

@@ -1,5 +1,5 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import { converge, drawBreakage, runSchedule } from '../src/index.js';
+import { converge, drawPermanentFaults, runSchedule } from '../src/index.js';
 import { assertHolds } from './support/assert-holds.js';
 import { profileArbitrary, scheduleArbitrary } from './support/schedule-arbitrary.js';
 import { counting, emptyTally, expectHappened } from './support/situations.js';
@@ -29,7 +29,7 @@ describe('after any storm, with a minority broken for ever', () => {
       runs: RUNS,
       check: (schedule) => {
         const world = runSchedule(schedule, counting(tally));
-        const broken = drawBreakage(schedule);
+        const broken = drawPermanentFaults(schedule);
         const { timeoutsToLeader } = converge(world, { broken, timeoutsMax: TIMEOUTS_MAX });
         waits.push(timeoutsToLeader);
       },

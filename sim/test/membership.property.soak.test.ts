@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { converge, drawBreakage, runSchedule } from '../src/index.js';
+import { converge, drawPermanentFaults, runSchedule } from '../src/index.js';
 import { assertHolds } from './support/assert-holds.js';
 import { drawnSchedule } from './support/drawn-schedule.js';
 import { CHANGES, counting, emptyTally, expectHappened } from './support/situations.js';
@@ -32,7 +32,7 @@ describe('while members come and go, logs are compacted and leaders hand over', 
       runs: 250,
       check: (schedule) => {
         const world = runSchedule(schedule);
-        const broken = drawBreakage(schedule);
+        const broken = drawPermanentFaults(schedule);
         const { timeoutsToLeader } = converge(world, { broken, timeoutsMax: TIMEOUTS_MAX });
         waits.push(timeoutsToLeader);
       },

@@ -5,7 +5,7 @@ import {
   Network,
   ProcessClock,
   RandomStream,
-  retell,
+  traceSchedule,
   runUntil,
   type Schedule,
   SimulatedDisk,
@@ -153,7 +153,7 @@ describe('the disk', () => {
   });
 
   it('without fsync loses acknowledged writes', () => {
-    const disk = new SimulatedDisk({ lies: true });
+    const disk = new SimulatedDisk({ skipsSync: true });
     let isTold = false;
     disk.append(log({ entries: [entry(1, 1)] }), 1, () => {
       isTold = true;
@@ -177,15 +177,15 @@ describe('a world', () => {
   };
 
   it('gives the same trace for the same schedule', () => {
-    const once = retell(schedule);
+    const once = traceSchedule(schedule);
     expect(once.failure).toBeUndefined();
     expect(once.lines.length).toBeGreaterThan(200);
-    expect(retell(schedule).lines).toEqual(once.lines);
+    expect(traceSchedule(schedule).lines).toEqual(once.lines);
   });
 
   it('gives a different trace for a different seed', () => {
     const other = { ...schedule, profile: { ...schedule.profile, seed: 12 } };
-    expect(retell(other).lines).not.toEqual(retell(schedule).lines);
+    expect(traceSchedule(other).lines).not.toEqual(traceSchedule(schedule).lines);
   });
 
   it('keeps all inputs from a frozen node until it wakes', () => {

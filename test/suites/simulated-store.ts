@@ -34,7 +34,7 @@ export function onStormDisk(): StorePlace {
           freeBytes: (done) => done(disk.freeBytes),
           snapshots: new SnapshotFiles(disk.directory, {
             run: (work, done) => disk.runFile(work, done),
-            onMade: () => undefined,
+            onCreated: () => undefined,
           }),
           // A storm's node never closes its disk.
           close: (done) => done(),

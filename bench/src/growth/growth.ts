@@ -19,7 +19,7 @@ const VALUE_BYTES = 256;
 export interface GrowthOptions {
   readonly puts: number;
   readonly keys: number;
-  readonly say: (line: string) => void;
+  readonly printProgress: (line: string) => void;
 }
 
 /** The resource use and timings of a cluster with default limits after many writes. */
@@ -42,7 +42,7 @@ export interface GrowthSummary {
 }
 
 export async function measureGrowth(options: GrowthOptions): Promise<GrowthSummary> {
-  const { puts, keys, say } = options;
+  const { puts, keys, printProgress } = options;
   let isWatched = true;
   const wrapper = (id: string): readonly string[] => (isWatched ? delaysWrapper(id) : []);
   const cluster = await startCluster({ nodes: 3, shippedTiming: true, wrapper });
@@ -52,16 +52,20 @@ export async function measureGrowth(options: GrowthOptions): Promise<GrowthSumma
     const perSecond = Math.round((puts / (performance.now() - started)) * 1000);
     const { diskMaxMiB, memoryMaxMiB } = most;
     const use = `disk ${diskMaxMiB}, memory ${memoryMaxMiB} MiB`;
-    say(`${perSecond} puts per second; peak per node: ${use}`);
+    printProgress(`${perSecond} puts per second; peak per node: ${use}`);
     await using client = await connect(cluster.endpoints);
     // Restart without the event loop monitor, so that its cost is not counted as start-up time.
     isWatched = false;
     const restarted = await restartFollower(cluster, client);
-    say(`restart: serving in ${restarted.restartMs} ms, caught up in ${restarted.caughtUpMs} ms`);
+    printProgress(
+      `restart: serving in ${restarted.restartMs} ms, caught up in ${restarted.caughtUpMs} ms`,
+    );
     const loops = await takeAndSendSnapshot(cluster, client);
     const { snapshotLoop: leader, idleLoop: idle } = loops;
-    say(`snapshot transfer: leader loop delay p99.9 ${leader.p999Ms}, max ${leader.maxMs} ms`);
-    say(`idle process at the same time: p99.9 ${idle.p999Ms}, max ${idle.maxMs} ms`);
+    printProgress(
+      `snapshot transfer: leader loop delay p99.9 ${leader.p999Ms}, max ${leader.maxMs} ms`,
+    );
+    printProgress(`idle process at the same time: p99.9 ${idle.p999Ms}, max ${idle.maxMs} ms`);
     return { puts, keys, perSecond, ...most, ...restarted, ...loops };
   } finally {
     await cluster.stop();
@@ -92,7 +96,7 @@ export async function loopDelays(cluster: LocalCluster, id: string): Promise<Loo
 
 async function fillAndWatch(
   cluster: LocalCluster,
-  { puts, keys, say }: GrowthOptions,
+  { puts, keys, printProgress }: GrowthOptions,
 ): Promise<Pick<GrowthSummary, 'diskMaxMiB' | 'memoryMaxMiB'>> {
   let diskMaxMiB = 0;
   let memoryMaxMiB = 0;
@@ -108,7 +112,7 @@ async function fillAndWatch(
     if (progress.done || progress.acknowledged - said >= puts / 10) {
       said = progress.acknowledged;
       const use = `disk ${disks.join(' ')} MiB, memory ${memories.join(' ')} MiB`;
-      say(`${said.toLocaleString('en')} puts: ${use}`);
+      printProgress(`${said.toLocaleString('en')} puts: ${use}`);
     }
     if (progress.done) return { diskMaxMiB, memoryMaxMiB };
   }

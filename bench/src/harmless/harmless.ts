@@ -5,7 +5,7 @@ import { type Client, connect } from '@raftd/client';
 
 import type { Context } from '../context.js';
 import { parallel } from '../parallel.js';
-import type { Cluster, Start } from '../systems/system.js';
+import type { Cluster, StartCluster } from '../systems/system.js';
 import { Link } from './link.js';
 import { NodeWatch } from './node-watch.js';
 import type { WorkerResult, WorkerTask } from './worker-main.js';
@@ -46,8 +46,8 @@ const OUTAGE_MS = 2_000;
  * a problem.
  */
 export async function measureHarmless(
-  { figures, say }: Context,
-  start: Start,
+  { figures, printProgress }: Context,
+  start: StartCluster,
   chosen: readonly Condition[],
 ): Promise<string[]> {
   const pairs = chosen.flatMap((one, at) => chosen.slice(at + 1).map((other) => [one, other]));
@@ -64,7 +64,7 @@ export async function measureHarmless(
     const problems = [...watch.problems].join(', ') || undefined;
     const { grantMs, failure = problems } = result;
     const outcome = failure ?? `granted in ${grantMs.toFixed(0)} ms`;
-    say(`${cluster.name}, ${row}: ${outcome}; Raft elections: ${watch.elections}`);
+    printProgress(`${cluster.name}, ${row}: ${outcome}; Raft elections: ${watch.elections}`);
     if (failure === undefined) figures.add('harmless', row, cluster.name, grantMs);
     else failures.push(`${row}: ${failure}`);
   }
@@ -79,9 +79,14 @@ async function runCase(cluster: Cluster, has: (one: Condition) => boolean): Prom
   using link = new Link(has('distance') ? 300 : 0, has('link') ? 20e6 : Number.POSITIVE_INFINITY);
   const routes: Record<string, string> = {};
   for (const { host, port } of addresses.map((address) => new URL(address))) {
-    routes[host] = await link.to(Number(port));
+    routes[host] = await link.proxyTo(Number(port));
   }
-  const task: WorkerTask = { clientModule, routes, isBusy: has('loop'), movesValues: has('link') };
+  const task: WorkerTask = {
+    clientModule,
+    routes,
+    blocksEventLoop: has('loop'),
+    transfersLargeValues: has('link'),
+  };
   const neighbors = await parallel(has('neighbor') ? 6 : 0, 6, () => connect(addresses));
   const worker = fork(new URL('worker-main.js', import.meta.url), [JSON.stringify(task)]);
   const ended = new AbortController();

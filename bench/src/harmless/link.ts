@@ -15,7 +15,7 @@ export class Link implements Disposable {
   }
 
   /** Returns the address that reaches the local `port` over this link. */
-  async to(port: number): Promise<string> {
+  async proxyTo(port: number): Promise<string> {
     const server = createServer((near) => {
       const far = connect(port, '127.0.0.1');
       void this.#forward(near, far, 'up');

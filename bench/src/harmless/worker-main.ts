@@ -11,8 +11,8 @@ export interface WorkerTask {
   readonly clientModule: string;
   /** For each node's address, the address that reaches it over the worker's link. */
   readonly routes: Readonly<Record<string, string>>;
-  readonly isBusy: boolean;
-  readonly movesValues: boolean;
+  readonly blocksEventLoop: boolean;
+  readonly transfersLargeValues: boolean;
 }
 
 export interface WorkerResult {
@@ -48,8 +48,8 @@ process.on('disconnect', () => process.exit());
 const client = await connectWith({ ...real, dial }, Object.keys(task.routes));
 const held = await client.lock('held').acquire();
 const holding = sleep(HOLD_MS);
-if (task.isBusy) work();
-if (task.movesValues) {
+if (task.blocksEventLoop) work();
+if (task.transfersLargeValues) {
   for (let count = 0; count < READS; count += 1) client.get('value').catch(ignore);
   write();
 }

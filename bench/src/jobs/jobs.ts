@@ -12,13 +12,13 @@ const COUNT = 2_000;
 const KINDS: readonly Kind[] = ['elections', 'equal-jobs', 'different-jobs'];
 
 /** Compares a worker that runs many jobs with one that leads as many elections. */
-export async function measureJobs({ rounds, say }: Context): Promise<unknown> {
+export async function measureJobs({ rounds, printProgress }: Context): Promise<unknown> {
   const results: Partial<Record<Kind, readonly Usage[]>> = {};
   for (const kind of KINDS) {
     const samples: Usage[] = [];
     for (let round = 0; round < rounds; round += 1) samples.push(await runWorker(kind));
     const of = (field: keyof Usage): string => format(median(samples.map((one) => one[field])));
-    say(
+    printProgress(
       `${format(COUNT)} ${kind}: peak memory ${of('peakMB')} MB, CPU ${of('cpuSeconds')} s, ` +
         `${of('started')} started, at most ${of('lateSeconds')} s late, ${of('lost')} lost`,
     );

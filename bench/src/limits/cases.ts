@@ -15,7 +15,7 @@ import {
 import { startHolders } from './holders.js';
 
 /** A new cluster, with a connection through the API under test. */
-export interface Setting {
+export interface CaseContext {
   readonly addresses: readonly string[];
   readonly name: ApiName;
   readonly api: Api;
@@ -28,7 +28,7 @@ export interface Setting {
 export interface Case {
   readonly apis: readonly ApiName[];
   /** Prepares the state, and returns what is measured. */
-  prepare(setting: Setting): Promise<() => Promise<unknown>>;
+  prepare(setting: CaseContext): Promise<() => Promise<unknown>>;
 }
 
 const ALL: readonly ApiName[] = ['native', 'gRPC', 'JSON'];
@@ -53,7 +53,11 @@ interface Filling {
 }
 
 /** Writes `count` keys, and returns the revision of the last write. */
-async function fill({ client }: Setting, count: number, filling: Filling = {}): Promise<number> {
+async function fill(
+  { client }: CaseContext,
+  count: number,
+  filling: Filling = {},
+): Promise<number> {
   const { valueBytes = 16, keyBytes = 0, isRandom = false } = filling;
   const value = Buffer.alloc(valueBytes);
   const batch = Math.max(1, Math.min(100, Math.floor(MIB / 4 / (valueBytes + keyBytes))));
@@ -75,7 +79,7 @@ interface Watching extends WatchOptions {
 }
 
 /** Opens watches. The returned function waits until their events have stopped arriving. */
-async function watch(setting: Setting, watching: Watching): Promise<() => Promise<void>> {
+async function watch(setting: CaseContext, watching: Watching): Promise<() => Promise<void>> {
   const { count, connections, keys = () => KEYS, ...options } = watching;
   const each = count / connections;
   let lastMs: number | undefined;

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type Client, connect } from '@raftd/client';
 
 import type { Context } from '../context.js';
-import type { Cluster, Start } from '../systems/system.js';
+import type { Cluster, StartCluster } from '../systems/system.js';
 import { type Api, type ApiName, OPEN } from './apis.js';
 import type { Case } from './cases.js';
 import { startHolders } from './holders.js';
@@ -22,8 +22,8 @@ const SETTLE_MS = 1_000;
  * iteration of any node. Returns what failed: a request, the Raft leader, or another client's lock.
  */
 export async function measureLimits(
-  { figures, say }: Context,
-  start: Start,
+  { figures, printProgress }: Context,
+  start: StartCluster,
   cases: readonly (readonly [string, Case])[],
 ): Promise<readonly string[]> {
   const failures: string[] = [];
@@ -47,7 +47,7 @@ export async function measureLimits(
         .finally(() => rmSync(directory, { recursive: true }));
       figures.add('turns', row, label, Math.max(...turnsMs));
       const turns = `${row}, ${label}: ${turnsMs.map(Math.round).join(', ')} ms`;
-      say([turns, `slowest renewal ${Math.round(renewalMs)} ms`, ...faults].join('; '));
+      printProgress([turns, `slowest renewal ${Math.round(renewalMs)} ms`, ...faults].join('; '));
       failures.push(...faults.map((fault) => `${row}, ${label}: ${fault}`));
     }
   }

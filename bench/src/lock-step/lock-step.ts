@@ -10,22 +10,22 @@ import { WORKLOADS } from '../throughput.js';
 const RUNNER = fileURLToPath(new URL('./runner-main.js', import.meta.url));
 const SLOW_CLOCK = new URL('./slow-clock-main.js', import.meta.url).href;
 
-/** `size` is the operations of one slice. `warm` and `measured` count slices. */
+/** `size` is the operations of one slice. `warmupCount` and `measuredCount` count slices. */
 export interface Slices {
   readonly size: number;
-  readonly warm: number;
-  readonly measured: number;
+  readonly warmupCount: number;
+  readonly measuredCount: number;
 }
 
 /** By workload. */
 export const SLICES: Readonly<Record<string, Slices>> = {
-  'put-1000': { size: 1_000, warm: 40, measured: 120 },
-  'connections-256': { size: 256, warm: 30, measured: 200 },
-  'put-1': { size: 5, warm: 400, measured: 800 },
-  'get-1': { size: 20, warm: 150, measured: 150 },
-  renew: { size: 640, warm: 50, measured: 80 },
-  lock: { size: 64, warm: 100, measured: 200 },
-  handover: { size: 16, warm: 60, measured: 140 },
+  'put-1000': { size: 1_000, warmupCount: 40, measuredCount: 120 },
+  'connections-256': { size: 256, warmupCount: 30, measuredCount: 200 },
+  'put-1': { size: 5, warmupCount: 400, measuredCount: 800 },
+  'get-1': { size: 20, warmupCount: 150, measuredCount: 150 },
+  renew: { size: 640, warmupCount: 50, measuredCount: 80 },
+  lock: { size: 64, warmupCount: 100, measuredCount: 200 },
+  handover: { size: 16, warmupCount: 60, measuredCount: 140 },
 };
 
 /**
@@ -33,12 +33,13 @@ export const SLICES: Readonly<Record<string, Slices>> = {
  * changing, so both clusters run at once: each does a slice of the work and waits for the other.
  */
 export async function measureLockStep(
-  { figures, rounds, say }: Context,
+  { figures, rounds, printProgress }: Context,
   other: { readonly name: string; readonly bin: string },
   workloads: readonly string[],
 ): Promise<void> {
   const names = Object.keys(SLICES).filter((name) => workloads.includes(name));
-  if (names.length === 0) return say(`lock step has only the rows ${Object.keys(SLICES).join()}`);
+  if (names.length === 0)
+    return printProgress(`lock step has only the rows ${Object.keys(SLICES).join()}`);
   for (let round = 0; round < rounds; round += 1) {
     const runner = spawn(process.execPath, [RUNNER, other.bin, ...names], {
       stdio: ['ignore', 'pipe', 'inherit'],
@@ -52,7 +53,7 @@ export async function measureLockStep(
       const [name, ratio] = JSON.parse(line) as [string, number];
       const title = WORKLOADS[name]?.title ?? name;
       figures.add('lockstep', title, other.name, ratio);
-      say(`${title}: server CPU ÷ ${other.name} ${format(ratio)}`);
+      printProgress(`${title}: server CPU ÷ ${other.name} ${format(ratio)}`);
     }
     const [code] = (await closed) as [number | null];
     process.off('exit', stop);

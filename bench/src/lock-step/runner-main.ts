@@ -36,7 +36,7 @@ async function startLoad(cluster: Cluster, workload: Workload): Promise<Load> {
 }
 
 async function ratioOf(clusters: readonly Cluster[], name: string): Promise<number> {
-  const { size, warm, measured } = SLICES[name] as Slices;
+  const { size, warmupCount, measuredCount } = SLICES[name] as Slices;
   const loads = await Promise.all(clusters.map((it) => startLoad(it, WORKLOADS[name] as Workload)));
   /** Returns the CPU time of each cluster so far. */
   const run = async (slices: number): Promise<readonly number[]> => {
@@ -45,8 +45,10 @@ async function ratioOf(clusters: readonly Cluster[], name: string): Promise<numb
       await Promise.all(loads.reverse().map((load) => load.runSlice(size)));
     return clusters.map((cluster) => cpuMs(cluster.pids()));
   };
-  const before = await run(warm);
-  const [own = 0, baseline = 0] = (await run(measured)).map((ms, at) => ms - (before[at] ?? 0));
+  const before = await run(warmupCount);
+  const [own = 0, baseline = 0] = (await run(measuredCount)).map(
+    (ms, at) => ms - (before[at] ?? 0),
+  );
   await Promise.all(loads.map((load) => load.close()));
   return own / baseline;
 }

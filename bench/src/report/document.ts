@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { type Figure, type Figures, format, median, type Table } from './figures.js';
 import { plot } from './plot.js';
 import {
-  COMPARED,
+  COMPARED_PEERS,
   headlineRows,
   otherLossRows,
   WORKLOAD_LOSSES,
@@ -86,7 +86,7 @@ export function writeDocument(figures: Figures, machine: string): void {
     ...tablesOf(figures),
     machine,
     latency: latencyTable(figures),
-    headline: markdown([setting, 'raftd', ...COMPARED], headlineRows(figures)),
+    headline: markdown([setting, 'raftd', ...COMPARED_PEERS], headlineRows(figures)),
     losses: [
       markdown(['Workload', ...Object.values(WORKLOAD_LOSSES)], workloadLossRows(figures)),
       markdown(['Failover and resources', 'Factor'], otherLossRows(figures)),

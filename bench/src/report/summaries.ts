@@ -4,7 +4,7 @@ import { LOCK, PUT_CONNECTIONS } from '../throughput.js';
 import { WORKER_FAULTS } from '../worker-failover/worker-failover.js';
 import { type Figures, format, type Table } from './figures.js';
 
-export const COMPARED: readonly string[] = ['etcd', 'ZooKeeper'];
+export const COMPARED_PEERS: readonly string[] = ['etcd', 'ZooKeeper'];
 
 /** A smaller difference is within the noise of one run. */
 const LOSS_MIN = 1.1;
@@ -19,7 +19,7 @@ export function headlineRows(figures: Figures): string[][] {
   const row = (title: string, table: Table, name: string, variant?: Variant): string[] => {
     if (figures.best(table, name, 'raftd') === undefined) return [];
     const of = (system: string): string => format(figures.value(table, name, system));
-    const cells = ['raftd', ...COMPARED].map((system) =>
+    const cells = ['raftd', ...COMPARED_PEERS].map((system) =>
       system === variant?.beside
         ? `${of(system)} (${of(variant.system)} ${variant.label})`
         : of(system),
@@ -69,7 +69,7 @@ export function otherLossRows(figures: Figures): string[][] {
 /** The best peer and its advantage, or an empty string if raftd is level or better. */
 function loss(figures: Figures, table: Table, row: string): string {
   const own = figures.value(table, row, 'raftd');
-  const [best] = [...COMPARED, TUNED_ETCD]
+  const [best] = [...COMPARED_PEERS, TUNED_ETCD]
     .map((peer) => {
       const theirs = figures.value(table, row, peer);
       return { peer, factor: table === 'rate' ? theirs / own : own / theirs };

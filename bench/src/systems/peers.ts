@@ -6,14 +6,14 @@ import { findDatabaseProgram } from '@raftd/scripts';
 import { startPostgresSystem, startRedisSystem } from './databases.js';
 import { startEtcd } from './etcd.js';
 import { startFloor } from './floor.js';
-import type { Start, System } from './system.js';
+import type { StartCluster, System } from './system.js';
 import { startZooKeeper, ZOOKEEPER_JAR } from './zookeeper.js';
 
 export interface Peer {
   /** Starts a cluster, which runs every part. */
-  readonly start?: Start;
+  readonly start?: StartCluster;
   /** Starts a system without elections, which runs only some workloads. */
-  readonly startPlain?: () => Promise<System>;
+  readonly startWithoutElections?: () => Promise<System>;
   readonly version?: () => string;
 }
 
@@ -34,13 +34,13 @@ export const PEERS: Readonly<Record<string, Peer>> = {
       return `ZooKeeper ${own} on Java ${versionOf('java', '--version')}`;
     },
   },
-  floor: { startPlain: startFloor },
+  floor: { startWithoutElections: startFloor },
   redis: {
-    startPlain: startRedisSystem,
+    startWithoutElections: startRedisSystem,
     version: () => `Redis ${databaseVersion('redis-server')}`,
   },
   postgres: {
-    startPlain: startPostgresSystem,
+    startWithoutElections: startPostgresSystem,
     version: () => `PostgreSQL ${databaseVersion('postgres')}`,
   },
 };

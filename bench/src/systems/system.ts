@@ -36,7 +36,7 @@ export interface SystemOptions {
   readonly proxy?: (port: number) => Promise<number>;
 }
 
-export type Start = (options?: SystemOptions) => Promise<Cluster>;
+export type StartCluster = (options?: SystemOptions) => Promise<Cluster>;
 
 export function leaderFirst(addresses: readonly string[], leader: number): string[] {
   return [...addresses.slice(leader), ...addresses.slice(0, leader)];

@@ -5,7 +5,7 @@ import { startCluster } from '@raftd/scripts';
 import type { Context } from '../context.js';
 import { parallel } from '../parallel.js';
 import { format } from '../report/figures.js';
-import type { Start } from '../systems/system.js';
+import type { StartCluster } from '../systems/system.js';
 import { type Candidacy, Worker } from './worker.js';
 
 export const WORKER_FAULTS = {
@@ -29,7 +29,7 @@ const FAILOVERS_MAX_MS = 60_000;
 /** Measures the time from a fault of the leading worker until its successor leads. */
 export async function measureWorkerFailover(
   context: Context,
-  starts: readonly Start[],
+  starts: readonly StartCluster[],
   trials: number,
 ): Promise<void> {
   for (const start of starts) {
@@ -47,7 +47,7 @@ export async function measureWorkerFailover(
 
 /** Each sample has its own election and two workers, so the waits for the TTL overlap. */
 async function measure(
-  { figures, say }: Context,
+  { figures, printProgress }: Context,
   system: string,
   target: Omit<Candidacy, 'election' | 'ttlMs'>,
   trials: number,
@@ -90,7 +90,9 @@ async function measure(
     });
     for (const { row, ms } of await Promise.all(samples)) figures.add('workers', row, system, ms);
     for (const row of Object.values(WORKER_FAULTS))
-      say(`${row}: ${system}: replaced in ${format(figures.value('workers', row, system))} ms`);
+      printProgress(
+        `${row}: ${system}: replaced in ${format(figures.value('workers', row, system))} ms`,
+      );
   } finally {
     process.off('exit', killAll);
     killAll();

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { channel } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
-import { FREEZE_REFUSAL } from '../platform.js';
+import { FREEZE_UNSUPPORTED_REASON } from '../platform.js';
 
 const RAFTD_BIN: string = fileURLToPath(
   new URL('../bin/raftd.js', import.meta.resolve('@raftd/cli')),
@@ -31,7 +31,7 @@ export class NodeProcess {
   readonly options: NodeOptions;
   readonly exited: Promise<Exit>;
   readonly #child: ChildProcess;
-  readonly #wrapped: boolean;
+  readonly #hasWrapper: boolean;
   #stdout = '';
   #stderr = '';
   #exit: Exit | undefined;
@@ -42,11 +42,11 @@ export class NodeProcess {
     const args = [bin, '--id', id, '--data-dir', directory, ...flags];
     const [command, ...before] = [...wrapper, process.execPath];
     if (command === undefined) throw new Error('no command to run');
-    this.#wrapped = wrapper.length > 0;
+    this.#hasWrapper = wrapper.length > 0;
     this.#child = spawn(command, [...before, ...args], {
       stdio: ['ignore', 'pipe', 'pipe'],
       // A wrapper may not forward signals, so they are sent to the whole process group.
-      detached: this.#wrapped,
+      detached: this.#hasWrapper,
     });
     this.#child.stdout?.on('data', (bytes: Buffer) => {
       this.#stdout += bytes.toString();
@@ -93,12 +93,12 @@ export class NodeProcess {
 
   /** Resumes the node if it is frozen. */
   thaw(): void {
-    if (FREEZE_REFUSAL === undefined) this.kill('SIGCONT');
+    if (FREEZE_UNSUPPORTED_REASON === undefined) this.kill('SIGCONT');
   }
 
   kill(signal: NodeJS.Signals): void {
     if (!this.running) return;
-    if (this.#wrapped) killGroup(this.pid, signal);
+    if (this.#hasWrapper) killGroup(this.pid, signal);
     else this.#child.kill(signal);
   }
 }

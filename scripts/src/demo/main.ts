@@ -6,7 +6,7 @@ import { startCluster } from '../cluster/local-cluster.js';
 import { startPostgres } from '../databases/servers.js';
 import type { LedgerSummary } from './ledger-api.js';
 import { CUSTOMERS, type RunResult, runBilling } from './billing-run.js';
-import { FREEZE_REFUSAL } from '../platform.js';
+import { FREEZE_UNSUPPORTED_REASON } from '../platform.js';
 
 interface DemoReport {
   readonly unfenced: Pick<LedgerSummary, 'charges' | 'doubleCharges'>;
@@ -34,7 +34,7 @@ function readFlags(): { json?: boolean; store: string } {
 }
 
 const { json, store } = readFlags();
-if (FREEZE_REFUSAL !== undefined) exitWithUsage(FREEZE_REFUSAL);
+if (FREEZE_UNSUPPORTED_REASON !== undefined) exitWithUsage(FREEZE_UNSUPPORTED_REASON);
 const out = json ? process.stderr : process.stdout;
 const print = (line: string): boolean => out.write(`  ${line}\n`);
 const title = (line: string): boolean => out.write(`\n${styleText('bold', line)}\n`);

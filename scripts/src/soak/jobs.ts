@@ -1,6 +1,6 @@
 /** One job of `npm run soak`. It passes if it exits with code 0. */
 export interface SoakJob {
-  readonly about: string;
+  readonly description: string;
   /** Arguments for `node`, which runs in the repository root. `$NAME` is a variable's value. */
   readonly args: readonly string[];
   /** Defaults, which the caller's environment overrides. */
@@ -14,50 +14,52 @@ const TEST = 'scripts/dist/test.js';
 /** Choose sizes for ten minutes on two cores, or thirty for storms, the explorer and mutants. */
 export const JOBS: Readonly<Record<string, SoakJob>> = {
   storm: {
-    about: 'simulated clusters, in which every expected situation must occur',
+    description: 'simulated clusters, in which every expected situation must occur',
     args: [...SIM, 'storm', '--seeds', '$RAFTD_STORMS', '--keep-going'],
     environment: { RAFTD_STORMS: '2000' },
   },
   explore: {
-    about: 'every reachable state of all model checker scopes; RAFTD_LARGE_SCOPES=1 takes hours',
+    description:
+      'every reachable state of all model checker scopes; RAFTD_LARGE_SCOPES=1 takes hours',
     args: [...SIM, 'explore', '--scope', 'all', ...(IS_LARGE ? ['--large'] : [])],
   },
   coverage: {
-    about: "all of the simulator's tests and their branch coverage, on their fixed seeds",
+    description: "all of the simulator's tests and their branch coverage, on their fixed seeds",
     args: [TEST, 'sim/test/', '--project=!checkers', '--mode=sim-coverage'],
   },
   planted: {
-    about: 'the planted bugs, from one that the seed chooses, until the time is up',
+    description: 'the planted bugs, from one that the seed chooses, until the time is up',
     args: [...SIM, 'planted', '--minutes', '$RAFTD_MUTANT_MINUTES'],
     environment: { RAFTD_MUTANT_MINUTES: '20' },
   },
   checkers: {
-    about: 'each checker alone detects a planted bug, and so does each recorded storm',
+    description: 'each checker alone detects a planted bug, and so does each recorded storm',
     args: [TEST, '--project=checkers'],
   },
   releases: {
-    about: 'clients, nodes and workers of older releases beside the current ones',
+    description: 'clients, nodes and workers of older releases beside the current ones',
     args: [TEST, '--project=processes', '--tags-filter=releases'],
   },
   programs: {
-    about: 'the slowest runs of other programs: etcd, Patroni, Jest, tsc, Helm and Chromium',
+    description: 'the slowest runs of other programs: etcd, Patroni, Jest, tsc, Helm and Chromium',
     args: [TEST, '--project=processes', '--tags-filter=programs'],
   },
   versions: {
-    about: 'the newest Node.js, Bun and Deno, and the oldest and newest drivers; needs Node.js 24',
+    description:
+      'the newest Node.js, Bun and Deno, and the oldest and newest drivers; needs Node.js 24',
     args: ['scripts/dist/versions/main.js'],
   },
   determinism: {
-    about: 'storms, each run twice',
+    description: 'storms, each run twice',
     args: [...SIM, 'determinism', '--seeds', '$RAFTD_STORMS'],
     environment: { RAFTD_STORMS: '100' },
   },
   properties: {
-    about: 'the property and fault tests',
+    description: 'the property and fault tests',
     args: [TEST, 'packages/', '.property.', 'shard-count'],
   },
   samples: {
-    about: 'lost replies, grace periods and damaged storage files',
+    description: 'lost replies, grace periods and damaged storage files',
     args: [
       TEST,
       'lost-replies.slow.test.ts',
@@ -67,22 +69,24 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     environment: { RAFTD_SEEDS: '10', RAFTD_HARMS: '100' },
   },
   names: {
-    about: 'new names of each kind leave the state at its starting size',
+    description: 'new names of each kind leave the state at its starting size',
     args: [TEST, 'packages/client/test/locks/unused-names.isolated.test.ts'],
     environment: { RAFTD_NAMES: '100000' },
   },
   kills: {
-    about: 'kills of real nodes during snapshots and membership changes',
+    description: 'kills of real nodes during snapshots and membership changes',
     args: [TEST, 'test/processes/storage/kills.test.ts'],
     environment: { RAFTD_KILLS: '60' },
   },
   'sick-nodes': {
-    about: 'low, full and hung disks and faulty links, on one and two nodes with default settings',
+    description:
+      'low, full and hung disks and faulty links, on one and two nodes with default settings',
     args: [TEST, 'test/processes/cluster/sick-nodes.test.ts', 'sim/test/storm/sick-nodes.test.ts'],
     environment: { RAFTD_SICK: 'all' },
   },
   'lost-volumes': {
-    about: 'two, three and all of five nodes lose their data, with a partition; a restore in pods',
+    description:
+      'two, three and all of five nodes lose their data, with a partition; a restore in pods',
     args: [
       TEST,
       'test/processes/recovery/auto-rejoin.test.ts',
@@ -91,7 +95,7 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     environment: { RAFTD_LOST_VOLUMES: '1' },
   },
   'recovery-search': {
-    about: 'every state that some steps reach in models of three nodes and their neighbors',
+    description: 'every state that some steps reach in models of three nodes and their neighbors',
     args: [
       TEST,
       'packages/node/test/recovery-search.slow.test.ts',
@@ -100,97 +104,100 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     environment: { RAFTD_RECOVERY_STEPS: '4' },
   },
   'recovery-sequences': {
-    about: 'sequences of operator steps and of events around a cluster, on real nodes',
+    description: 'sequences of operator steps and of events around a cluster, on real nodes',
     args: [TEST, 'test/processes/recovery/sequences.test.ts'],
     environment: { RAFTD_RECOVERIES: '20' },
   },
   'damaged-files': {
-    about: 'corrupted or truncated data files',
+    description: 'corrupted or truncated data files',
     args: [TEST, 'test/processes/storage/damaged-files.test.ts'],
     environment: { RAFTD_HARMS: '24' },
   },
   etcd: {
-    about: 'seeds of 1,000 random calls, compared with etcd',
+    description: 'seeds of 1,000 random calls, compared with etcd',
     args: [TEST, 'test/processes/etcd/differential.test.ts'],
     environment: { RAFTD_ETCD_SEEDS: '30' },
   },
   'etcd-restarts': {
-    about: "rolling restarts under watches and elections of etcd's Go client",
+    description: "rolling restarts under watches and elections of etcd's Go client",
     args: [TEST, 'test/processes/etcd/restarts.test.ts'],
     environment: { RAFTD_ROLLING_RESTARTS: '3' },
   },
   billing: {
-    about: 'faults while a scheduled job bills on PostgreSQL; needs root',
+    description: 'faults while a scheduled job bills on PostgreSQL; needs root',
     args: [TEST, 'test/processes/jobs/billing.test.ts'],
     environment: { RAFTD_BILLING_MINUTES: '6' },
   },
   bank: {
-    about: 'faults during transfers under two locks, for each SQL database; needs root',
+    description: 'faults during transfers under two locks, for each SQL database; needs root',
     args: [TEST, 'test/processes/fencing/bank.test.ts'],
     environment: { RAFTD_BANK_MINUTES: '2' },
   },
   'job-outcomes': {
-    about: "sequences of operators' requests, outages and deployments of a scheduled job",
+    description: "sequences of operators' requests, outages and deployments of a scheduled job",
     args: [TEST, 'test/processes/jobs/outcomes.test.ts', 'test/processes/jobs/dates.test.ts'],
     environment: { RAFTD_JOB_RUNS: '40' },
   },
   guards: {
-    about: 'careless SQL transactions, proxy faults per store, and files beside plain writes',
+    description: 'careless SQL transactions, proxy faults per store, and files beside plain writes',
     args: [TEST, 'test/processes/fencing/', '-t', 'careless|faulty proxy|a plain write'],
     environment: { RAFTD_CARELESS_RUNS: '100' },
   },
   'database-lives': {
-    about: 'generated lives of each SQL database',
+    description: 'generated lives of each SQL database',
     args: [TEST, 'test/processes/fencing/', '-t', 'generated lives'],
     environment: { RAFTD_LIVES: '25' },
   },
   port: {
-    about: 'valid, mutated and interrupted connections to real nodes',
+    description: 'valid, mutated and interrupted connections to real nodes',
     args: [TEST, 'test/processes/network/port.test.ts'],
     environment: { RAFTD_PORT_CONNECTIONS: '25000' },
   },
   install: {
-    about: 'an install from the git URL of HEAD, which builds the package',
+    description: 'an install from the git URL of HEAD, which builds the package',
     args: [TEST, 'test/processes/packaging/install.test.ts', '-t', 'git URL'],
     environment: { RAFTD_INSTALL_FROM_GIT: '1' },
   },
   packagers: {
-    about: 'services with embedded nodes from the tarballs, under Yarn, pnpm and Next.js',
+    description: 'services with embedded nodes from the tarballs, under Yarn, pnpm and Next.js',
     args: [TEST, 'test/processes/packaging/packagers.test.ts'],
     environment: { RAFTD_PACKAGERS: '1' },
   },
   windows: {
-    about: 'the packed package on the Windows build of Node.js, under Wine; see .ci/install-wine',
+    description:
+      'the packed package on the Windows build of Node.js, under Wine; see .ci/install-wine',
     args: [TEST, 'test/processes/packaging/windows.test.ts'],
     environment: { RAFTD_WINE: '1' },
   },
   guides: {
-    about: 'the application how-tos, including NestJS; RAFTD_RUNTIMES lists other runtimes to try',
+    description:
+      'the application how-tos, including NestJS; RAFTD_RUNTIMES lists other runtimes to try',
     args: [TEST, 'test/processes/manual/guides.test.ts'],
     environment: { RAFTD_ALL_GUIDES: '1' },
   },
   kubernetes: {
-    about: 'the Helm chart on a real API server; needs helm, kubectl, kube-apiserver and etcd',
+    description:
+      'the Helm chart on a real API server; needs helm, kubectl, kube-apiserver and etcd',
     args: [TEST, 'test/processes/kubernetes/api-server.test.ts'],
     environment: { RAFTD_KUBE_APISERVER: '1' },
   },
   fuzz: {
-    about: 'mutated frames, each given to every decoder',
+    description: 'mutated frames, each given to every decoder',
     args: [TEST, 'packages/protocol/test/fuzz.slow.test.ts'],
     environment: { RAFTD_FUZZED_FRAMES: '300000' },
   },
   overload: {
-    about: 'excess writes, idle connections, stalled watchers and failed logins',
+    description: 'excess writes, idle connections, stalled watchers and failed logins',
     args: [TEST, 'test/processes/cluster/overload.test.ts'],
     environment: { RAFTD_OVERLOAD_SECONDS: '60' },
   },
   locks: {
-    about: 'locks on new names at full speed: no error or election, flat memory',
+    description: 'locks on new names at full speed: no error or election, flat memory',
     args: ['bench/dist/main.js', '--only', 'lock-soak', '--peers', 'none'],
     environment: { RAFTD_LOCK_MINUTES: '8' },
   },
   overlap: {
-    about: 'failovers of real workers for each kind of fault',
+    description: 'failovers of real workers for each kind of fault',
     args: [TEST, 'test/processes/workers/overlap.test.ts'],
     environment: { RAFTD_OVERLAPS: '50' },
   },

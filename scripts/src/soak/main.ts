@@ -22,9 +22,9 @@ process.exitCode = await soak(
   process.env['RAFTD_SEED'] || `${randomInt(2 ** 31)}`,
 );
 
-function describe({ about, environment = {} }: SoakJob): string {
+function describe({ description, environment = {} }: SoakJob): string {
   const variables = Object.entries(environment).map(([name, value]) => ` [${name}=${value}]`);
-  return about + variables.join('');
+  return description + variables.join('');
 }
 
 async function soak(names: readonly string[], seed: string): Promise<number> {

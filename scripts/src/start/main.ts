@@ -145,7 +145,7 @@ Try this in another ${SHELL.name}, in the same directory:
   raftctl status
   raftctl put greeting hello
   raftctl get greeting
-  ${SHELL.lead}
+  ${SHELL.electCommand}
   raftctl election show billing
   ${SHELL.kill(cluster.node('n1').pid)}        # kills n1; the cluster keeps working
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { ProcessState } from '@raftd/dashboard';
 import type { LocalCluster } from '../cluster/local-cluster.js';
-import { FREEZE_REFUSAL } from '../platform.js';
+import { FREEZE_UNSUPPORTED_REASON } from '../platform.js';
 
 const PARTITIONS = 'partitions.json';
 
@@ -34,7 +34,8 @@ export class NodeFaults {
   }
 
   async set(id: string, state: ProcessState): Promise<void> {
-    if (state === 'frozen' && FREEZE_REFUSAL !== undefined) throw new Error(FREEZE_REFUSAL);
+    if (state === 'frozen' && FREEZE_UNSUPPORTED_REASON !== undefined)
+      throw new Error(FREEZE_UNSUPPORTED_REASON);
     const node = this.#cluster.node(id);
     this.#states.set(id, state);
     this.#writePartitions();

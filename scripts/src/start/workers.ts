@@ -15,7 +15,7 @@ interface Worker {
   readonly child: ChildProcess;
   state: ProcessState;
   leads: boolean;
-  chargesMissed: number;
+  chargesWhileFrozen: number;
 }
 
 /** Runs the sample workers and keeps the ledger of their charges. */
@@ -58,8 +58,8 @@ export class Workers {
     if (worker === undefined || worker.state === 'killed') return this.#start(id);
     if (worker.state === 'frozen') thaw(worker.child);
     worker.state = 'running';
-    worker.leads &&= worker.chargesMissed === 0;
-    worker.chargesMissed = 0;
+    worker.leads &&= worker.chargesWhileFrozen === 0;
+    worker.chargesWhileFrozen = 0;
   }
 
   stop(): void {
@@ -71,7 +71,7 @@ export class Workers {
       stdio: ['pipe', 'ignore', 'ignore', 'ipc'],
     });
     child.stdin?.on('error', () => undefined);
-    const worker: Worker = { id, child, state: 'running', leads: false, chargesMissed: 0 };
+    const worker: Worker = { id, child, state: 'running', leads: false, chargesWhileFrozen: 0 };
     this.#workers.set(id, worker);
     child.on('message', (report: WorkerReport) => this.#onReport(worker, report));
     child.on('exit', () => (worker.state = 'killed'));
@@ -100,8 +100,8 @@ export class Workers {
     else this.#incident ??= row;
     for (const other of this.#workers.values()) {
       if (other.state !== 'frozen' || !other.leads) continue;
-      other.chargesMissed += 1;
-      if (other.chargesMissed >= WAKE_AFTER_CHARGES) this.restore(other.id);
+      other.chargesWhileFrozen += 1;
+      if (other.chargesWhileFrozen >= WAKE_AFTER_CHARGES) this.restore(other.id);
     }
   }
 }

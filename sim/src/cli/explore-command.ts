@@ -1,9 +1,9 @@
 import { type Command, Option } from 'commander';
 import {
-  goldenOf,
+  expectedCountsOf,
   SCOPE_NAMES,
   type ScopeName,
-  unlikeGolden,
+  describeCountMismatch,
 } from '../harnesses/explore/scopes.js';
 import type { Exploration, FoundViolation } from '../harnesses/explore/scope.js';
 import type { Dependencies } from './dependencies.js';
@@ -59,7 +59,7 @@ async function runExplore(request: ExploreRequest, terminal: Terminal): Promise<
   const explorations = results.map(({ exploration }) => exploration);
   terminal.print(describeExplorations(results, cpuSeconds, terminal));
   const changed = request.large ? [] : unlikeAllGolden(request.scopes, explorations);
-  for (const sentence of changed) terminal.print(terminal.paint.bad(sentence));
+  for (const sentence of changed) terminal.print(terminal.colors.bad(sentence));
   if (request.json) terminal.print(JSON.stringify(documentOf(explorations, cpuSeconds)));
   const [broken] = explorations.flatMap(({ violations }) => violations);
   if (broken !== undefined) return exitCodeOf(broken.invariant);
@@ -73,10 +73,10 @@ function unlikeAllGolden(
   explorations: readonly Exploration[],
 ): readonly string[] {
   return scopes.flatMap((scope, at) => {
-    const golden = goldenOf(scope);
+    const golden = expectedCountsOf(scope);
     const exploration = explorations[at];
     if (golden === undefined || exploration === undefined) return [];
-    const sentence = unlikeGolden(exploration, golden);
+    const sentence = describeCountMismatch(exploration, golden);
     return sentence === undefined ? [] : [sentence];
   });
 }
@@ -118,7 +118,7 @@ function brokenOff(scope: string, reason: string): Exploration {
 function describeExplorations(
   results: readonly Explored[],
   cpuSeconds: number,
-  { paint }: Terminal,
+  { colors }: Terminal,
 ): string {
   const rows = results.map(({ exploration, wallMs }) => [
     exploration.scope,
@@ -134,7 +134,7 @@ function describeExplorations(
   const states = results.reduce((sum, { exploration }) => sum + exploration.states, 0);
   return [
     '',
-    paint.strong(heading),
+    colors.strong(heading),
     ...lines,
     '',
     ...results.flatMap(({ exploration }) =>

@@ -34,7 +34,7 @@ interface InvestigateOptions {
 }
 
 /** Shrinks a failing plan, saves it, and collects its last events for the report. */
-export async function investigate(
+export async function buildFailureReport(
   engine: StormEngine,
   failed: Failed,
   options: InvestigateOptions,
@@ -49,7 +49,7 @@ export async function investigate(
     heartbeats: false,
   });
   if (retold.failure?.checker !== failure.checker) {
-    terminal.say(`${showSeed(seed)} did not fail again: see npm run sim -- determinism`);
+    terminal.printToStderr(`${showSeed(seed)} did not fail again: see npm run sim -- determinism`);
   }
   const { checker, sentence } = failure;
   const bug = options.bug === undefined ? {} : { bug: options.bug };
@@ -97,13 +97,13 @@ interface Investigated {
 
 interface FailureReport extends Investigated {
   /** The arguments that reproduce the original failure. */
-  readonly repeat: string;
+  readonly replayArgs: string;
   readonly bug: string | undefined;
 }
 
 /** Formats a failure with its replay command and the events before it. */
 export function describeFailure(report: FailureReport, paint: Colors): string {
-  const { seed, failure, file, repeat } = report;
+  const { seed, failure, file, replayArgs } = report;
   const bug = report.bug === undefined ? '' : ` --bug ${report.bug}`;
   const exit = `${exitClassOf(failure.checker)}, exit code ${exitCodeOf(failure.checker)}`;
   return [
@@ -113,7 +113,7 @@ export function describeFailure(report: FailureReport, paint: Colors): string {
     `  seed     ${showSeed(seed)}`,
     `  checker  ${failure.checker} (${exit})`,
     `  found    at ${(failure.atMs / 1000).toFixed(3)} s of simulated time`,
-    `  repeat   ${paint.strong(`npm run sim -- ${repeat}${bug}`)}`,
+    `  repeat   ${paint.strong(`npm run sim -- ${replayArgs}${bug}`)}`,
     ...(file === undefined ? [] : repeatOfFile(file, bug, paint)),
     '',
     ...schedule(report, paint),

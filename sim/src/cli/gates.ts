@@ -77,11 +77,11 @@ export const GATES: readonly Gate[] = [
 ];
 
 /** Scales a run's CPU time to the reference core, so that gates do not depend on machine load. */
-export function onReferenceCore({ clusterHours, cpuSeconds, yardstickMs }: StormTotals): {
+export function onReferenceCore({ clusterHours, cpuSeconds, calibrationMs }: StormTotals): {
   readonly cpuSeconds: number;
   readonly speed: number;
 } {
-  const seconds = cpuSeconds * (CALIBRATION_MS / (yardstickMs ?? CALIBRATION_MS));
+  const seconds = cpuSeconds * (CALIBRATION_MS / (calibrationMs ?? CALIBRATION_MS));
   return { cpuSeconds: seconds, speed: (clusterHours * 3600) / seconds };
 }
 
@@ -89,7 +89,7 @@ export function onReferenceCore({ clusterHours, cpuSeconds, yardstickMs }: Storm
 export const SOMETIMES_FROM_SEEDS = 2000;
 
 /** Measures and evaluates the gates that apply to a run of this size. */
-export function judgeGates(totals: StormTotals): readonly GateVerdict[] {
+export function evaluateGates(totals: StormTotals): readonly GateVerdict[] {
   return GATES.filter((gate) => totals.seeds >= gate.fromSeeds).map((gate) => {
     const measured = gate.measure(totals);
     const holds = measured >= (gate.atLeast ?? -Infinity) && measured <= (gate.atMost ?? Infinity);

@@ -1,7 +1,7 @@
 import { type Command, Option } from 'commander';
 import { type BugClass, type Mutant, SEED_BUDGET } from '../mutants/bug.js';
 import { CATALOGUE } from '../mutants/catalogue/catalogue.js';
-import { type DetectionResult, usesSeeds } from '../mutants/orders.js';
+import { type DetectionResult, usesSeeds } from '../mutants/detection.js';
 import {
   type BugOutcome,
   checkersOf,
@@ -9,7 +9,12 @@ import {
   markdownTable,
   medianSeeds,
 } from '../mutants/outcome.js';
-import { type PlantedOptions, type PlantedReport, runPlanted, worldOf } from '../mutants/run.js';
+import {
+  type PlantedOptions,
+  type PlantedReport,
+  runPlanted,
+  planOptionsOf,
+} from '../mutants/run.js';
 import { type Dependencies, firstSeed } from './dependencies.js';
 import { EXIT, UsageError } from './exit-codes.js';
 import { coresOption, jsonOption, minutesOption, oneOf, planFlags, showSeed } from './flags.js';
@@ -32,8 +37,8 @@ export function addPlanted(program: Command, dependencies: Dependencies): void {
     .addOption(minutesOption('bugs'))
     .addOption(coresOption())
     .addOption(jsonOption())
-    .action(async (flags: Omit<PlantedRequest, 'turn'>) => {
-      const request = { ...flags, turn: firstSeed(undefined, dependencies).seed };
+    .action(async (flags: Omit<PlantedRequest, 'startOffset'>) => {
+      const request = { ...flags, startOffset: firstSeed(undefined, dependencies).seed };
       finish(await runMutants(request, terminal));
     });
 }
@@ -46,21 +51,27 @@ interface PlantedRequest {
   readonly table: boolean;
   readonly cores: number;
   readonly json: boolean;
-  /** A time limit. With it, `turn`, which comes from the default seed, selects the first mutant. */
+  /**
+   * A time limit. With it, `startOffset`, which comes from the default seed, selects the first
+   * mutant.
+   */
   readonly minutes: number | undefined;
-  readonly turn: number;
+  readonly startOffset: number;
 }
 
 /** Runs each mutant and reports which checkers detect it. Resolves to the exit code. */
 async function runMutants(request: PlantedRequest, terminal: Terminal): Promise<number> {
   const chosen = chosenBugs(request);
-  const { minutes, turn } = request;
+  const { minutes, startOffset } = request;
   const endsMs = performance.now() + (minutes ?? Number.POSITIVE_INFINITY) * 60_000;
   let done = 0;
   const report = await runPlanted({
     ...chosen,
     once: request.once,
-    ...(minutes !== undefined && { turn, isTimeUp: () => performance.now() >= endsMs }),
+    ...(minutes !== undefined && {
+      startOffset,
+      isTimeUp: () => performance.now() >= endsMs,
+    }),
     onOutcome: (outcome) => {
       done += 1;
       terminal.milestone(`${done} of ${chosen.bugs.length}: ${inShort(outcome)}`);
@@ -72,7 +83,7 @@ async function runMutants(request: PlantedRequest, terminal: Terminal): Promise<
   terminal.print(isTable ? markdownTable(report.outcomes) : describeReport(report, terminal));
   const [outcome] = report.outcomes;
   if (bug !== undefined && outcome !== undefined && !isTable) {
-    terminal.print(describeCatch(bugNamed(bug), outcome, terminal.paint));
+    terminal.print(describeCatch(bugNamed(bug), outcome, terminal.colors));
   }
   if (json) terminal.print(JSON.stringify(documentOf(report)));
   return report.missed.length === 0 ? EXIT.ok : EXIT.gate;
@@ -98,7 +109,7 @@ function inShort(outcome: BugOutcome): string {
   return `${outcome.id} found by ${checkersOf(outcome).join(', ')}, ${effortOf(outcome)}`;
 }
 
-function describeReport(report: PlantedReport, { paint }: Terminal): string {
+function describeReport(report: PlantedReport, { colors }: Terminal): string {
   const rows = report.outcomes.map((outcome) => [
     outcome.id,
     outcome.class,
@@ -113,8 +124,8 @@ function describeReport(report: PlantedReport, { paint }: Terminal): string {
   const misses = report.outcomes.filter(({ found }) => !found);
   return [
     '',
-    paint.strong(heading),
-    ...lines.map((line, at) => (report.outcomes[at]?.found === true ? line : paint.bad(line))),
+    colors.strong(heading),
+    ...lines.map((line, at) => (report.outcomes[at]?.found === true ? line : colors.bad(line))),
     '',
     ...misses.flatMap((outcome) => describeMiss(outcome)),
     `${report.found} of ${report.bugs} planted bugs are found.`,
@@ -125,8 +136,8 @@ function describeReport(report: PlantedReport, { paint }: Terminal): string {
 function effortOf(outcome: BugOutcome): string {
   const seeds = medianSeeds(outcome);
   if (seeds !== undefined) return String(seeds);
-  const [search] = outcome.hunts;
-  return search === undefined || usesSeeds(search.hunt) ? '–' : `${search.tried} states`;
+  const [search] = outcome.attempts;
+  return search === undefined || usesSeeds(search.detector) ? '–' : `${search.tried} states`;
 }
 
 /** The output of `planted --json`. */
@@ -150,19 +161,19 @@ function documentOf({ bugs, found, missed, outcomes }: PlantedReport): object {
  * Describes how a deliberately injected bug was detected: the checker, its message and the command
  * that reproduces the failure.
  */
-function describeCatch(bug: Mutant, { hunts }: BugOutcome, paint: Colors): string {
-  return hunts.flatMap((hunt) => storyOf(bug, hunt, paint)).join('\n');
+function describeCatch(bug: Mutant, { attempts }: BugOutcome, paint: Colors): string {
+  return attempts.flatMap((attempt) => describeAttempt(bug, attempt, paint)).join('\n');
 }
 
-function storyOf(bug: Mutant, hunt: DetectionResult, paint: Colors): readonly string[] {
-  const { found, checker, sentence, trace } = hunt;
+function describeAttempt(bug: Mutant, attempt: DetectionResult, paint: Colors): readonly string[] {
+  const { found, checker, sentence, trace } = attempt;
   // Only storms have a command that replays a single seed.
-  const seed = hunt.hunt === 'storm' ? hunt.seed : undefined;
+  const seed = attempt.detector === 'storm' ? attempt.seed : undefined;
   if (!found || checker === undefined) return [];
   const said = sentence?.startsWith(`${checker}: `) ? sentence : `${checker}: ${sentence ?? ''}`;
   return [
     '',
-    paint.bad(`${hunt.hunt.replace(':', ' ')}: ${said}`),
+    paint.bad(`${attempt.detector.replace(':', ' ')}: ${said}`),
     ...(seed === undefined ? [] : [`  repeat  ${paint.strong(repeatOf(bug, seed))}`]),
     ...(trace ?? []).map((step) => `  ${step}`),
   ];
@@ -170,22 +181,22 @@ function storyOf(bug: Mutant, hunt: DetectionResult, paint: Colors): readonly st
 
 function repeatOf(bug: Mutant, seed: number): string {
   if (bug.directed !== undefined) return `npm run sim -- planted --bug ${bug.id}`;
-  const flags = planFlags(worldOf(bug)).join(' ');
+  const flags = planFlags(planOptionsOf(bug)).join(' ');
   return `npm run sim -- storm --bug ${bug.id} --seeds 1 --seed ${showSeed(seed)} ${flags}`;
 }
 
 /** Explains a missed mutant: which searches ran, and which other checkers failed. */
-function describeMiss({ id, broken, hunts }: BugOutcome): readonly string[] {
-  const lines = hunts
+function describeMiss({ id, processError, attempts }: BugOutcome): readonly string[] {
+  const lines = attempts
     .filter(({ found }) => !found)
-    .map(({ hunt, tried, first, others }) => {
+    .map(({ detector, tried, first, others }) => {
       const found = Object.entries(others).map(([checker, count]) => nameOther(checker, count));
       const rest =
         found.length === 0 ? 'no checker failed' : `other checkers failed: ${found.join(', ')}`;
       const where = first === undefined ? `${tried} states` : `${tried} seeds from ${first}`;
-      return `${id}: missed by ${hunt} in ${where}; ${rest}`;
+      return `${id}: missed by ${detector} in ${where}; ${rest}`;
     });
-  return broken === undefined ? lines : [...lines, `${id}: ${broken}`];
+  return processError === undefined ? lines : [...lines, `${id}: ${processError}`];
 }
 
 function nameOther(checker: string, { times, seed }: DetectionResult['others'][string]): string {

@@ -71,7 +71,7 @@ async function runReplay(
   const told = await tracePlan(engine, plan, {
     last: EVENTS_SHOWN,
     heartbeats: request.trace,
-    ...(request.trace ? { tell: (line: string) => terminal.print(line) } : {}),
+    ...(request.trace ? { onLine: (line: string) => terminal.print(line) } : {}),
   });
   if (!request.trace) terminal.print(describeEnd(told));
   if (request.html !== undefined) {

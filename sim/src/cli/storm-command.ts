@@ -4,7 +4,7 @@ import { FAULT_KINDS, type FaultKind } from '../harnesses/storm/plan.js';
 import type { PlanOptions } from '../harnesses/storm/planner/draw-profile.js';
 import { type Dependencies, firstSeed, plantedBug, type RunSeed } from './dependencies.js';
 import { EXIT, exitCodeOf, UsageError } from './exit-codes.js';
-import { describeFailure, investigate } from './failure-report.js';
+import { describeFailure, buildFailureReport } from './failure-report.js';
 import { prepareDirectory } from './files.js';
 import {
   bugOption,
@@ -22,13 +22,13 @@ import {
 import { stormDocument } from './storm-document.js';
 import {
   type FailedSeed,
-  lostSeed,
+  abortedSeedReport,
   type SeedReport,
   StormTally,
   type StormTotals,
 } from './storm-totals.js';
 import type { StormJob } from './storm-worker.js';
-import { complaints, describeTotals } from './summary.js';
+import { unmetRequirements, describeTotals } from './summary.js';
 import { showNumber, type Terminal } from './terminal.js';
 import { runWithBug } from './with-bug.js';
 import { runPool } from './worker-pool.js';
@@ -132,10 +132,10 @@ async function runStorms(
   if (request.out !== undefined) prepareDirectory(request.out);
   terminal.print(describeRequest(request));
   const totals = await stormAll(request, terminal);
-  terminal.print(describeTotals(totals, terminal.paint));
+  terminal.print(describeTotals(totals, terminal.colors));
   await printFailures(request, totals.failed, engine, terminal);
-  const broken = complaints(totals, request.speedGates);
-  for (const sentence of broken) terminal.print(terminal.paint.bad(sentence));
+  const broken = unmetRequirements(totals, request.speedGates);
+  for (const sentence of broken) terminal.print(terminal.colors.bad(sentence));
   if (request.json)
     terminal.print(JSON.stringify(stormDocument(request.first.seed, totals, broken)));
   const [failed] = totals.failed;
@@ -156,7 +156,7 @@ async function stormAll(request: StormRequest, terminal: Terminal): Promise<Stor
     worker: WORKER,
     cores: Math.min(request.cores, request.seeds),
     onLost: ({ seed }, { type, reason }) =>
-      lostSeed(seed, reason, type === 'silent' ? 'liveness' : 'assertion'),
+      abortedSeedReport(seed, reason, type === 'silent' ? 'liveness' : 'assertion'),
     limitMs: SEED_LIMIT_MS,
   });
   for await (const report of reports) {
@@ -193,9 +193,9 @@ async function printFailures(
     const plan = engine.plan(seed, request.plan);
     // Shrinking is slow, so only the first failure is shrunk.
     const options = { out: request.out, shrink: request.shrink && index === 0, bug: request.bug };
-    const report = await investigate(engine, { seed, plan, failure }, options, terminal);
-    const repeat = repeatOf(seed, request);
-    terminal.print(describeFailure({ ...report, repeat, bug: request.bug }, terminal.paint));
+    const report = await buildFailureReport(engine, { seed, plan, failure }, options, terminal);
+    const replayArgs = repeatOf(seed, request);
+    terminal.print(describeFailure({ ...report, replayArgs, bug: request.bug }, terminal.colors));
   }
   if (failed.length <= PAGES_MAX) return;
   terminal.print(`and ${failed.length - PAGES_MAX} more failures:`);

@@ -75,7 +75,7 @@ export function stormDocument(
     events: totals.events,
     // Simulated time divided by CPU time.
     speed: rounded((totals.clusterHours * 3600) / totals.cpuSeconds),
-    yardstickMs: totals.yardstickMs,
+    yardstickMs: totals.calibrationMs,
     firstSeed: showSeed(firstSeed),
     failed: totals.failed.map(({ seed, failure }) => ({
       seed: showSeed(seed),

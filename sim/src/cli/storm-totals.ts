@@ -12,11 +12,11 @@ export interface SeedReport {
   readonly clientCount: number;
   readonly wallMs: number;
   /** The CPU time of the calibration run before this seed, if there was one. */
-  readonly yardstickMs?: number | undefined;
+  readonly calibrationMs?: number | undefined;
 }
 
 /** The report for a seed that crashed or timed out. */
-export function lostSeed(
+export function abortedSeedReport(
   seed: number,
   reason: string,
   checker: 'assertion' | 'liveness',
@@ -44,7 +44,7 @@ export interface StormTotals {
   readonly clusterHours: number;
   readonly cpuSeconds: number;
   /** The median CPU time of the calibration workload, if measured. */
-  readonly yardstickMs: number | undefined;
+  readonly calibrationMs: number | undefined;
   readonly events: number;
   readonly leaderChanges: number;
   readonly operations: number;
@@ -84,7 +84,7 @@ export class StormTally {
   add(report: SeedReport): void {
     const { seed, failure, result, nodeCount, clientCount, wallMs } = report;
     this.seeds += 1;
-    if (report.yardstickMs !== undefined) this.#calibrationsMs.push(report.yardstickMs);
+    if (report.calibrationMs !== undefined) this.#calibrationsMs.push(report.calibrationMs);
     if (failure !== undefined) this.failed.push({ seed, failure });
     if (result === undefined) return;
     this.simulatedMs += result.simulatedMs;
@@ -110,7 +110,7 @@ export class StormTally {
       simulatedMs: this.simulatedMs,
       clusterHours: this.simulatedMs / MS_PER_HOUR,
       cpuSeconds,
-      yardstickMs: medianOf(this.#calibrationsMs),
+      calibrationMs: medianOf(this.#calibrationsMs),
       events: this.#events,
       leaderChanges: this.#leaderChanges,
       operations: this.#operations,

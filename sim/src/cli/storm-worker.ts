@@ -21,12 +21,20 @@ export interface StormJob {
 }
 
 export async function work({ seed, options }: StormJob): Promise<SeedReport> {
-  const yardstickMs = seeds % CALIBRATE_EVERY === 0 ? measureCalibration() : undefined;
+  const calibrationMs = seeds % CALIBRATE_EVERY === 0 ? measureCalibration() : undefined;
   seeds += 1;
   const startedMs = performance.now();
   const plan = STORM_ENGINE.plan(seed, options);
   const result = await STORM_ENGINE.run(plan);
   const wallMs = performance.now() - startedMs;
   const { nodeCount, clientCount } = plan.profile;
-  return { seed, result, failure: result.failure, nodeCount, clientCount, wallMs, yardstickMs };
+  return {
+    seed,
+    result,
+    failure: result.failure,
+    nodeCount,
+    clientCount,
+    wallMs,
+    calibrationMs,
+  };
 }

@@ -3,7 +3,7 @@ import { showSeed } from './flags.js';
 import {
   describeGate,
   type GateVerdict,
-  judgeGates,
+  evaluateGates,
   onReferenceCore,
   SOMETIMES_FROM_SEEDS,
 } from './gates.js';
@@ -26,8 +26,8 @@ export function describeTotals(totals: StormTotals, paint: Colors): string {
 }
 
 /** One sentence for each requirement that the run did not meet. Timed gates count on request. */
-export function complaints(totals: StormTotals, speedGates = false): readonly string[] {
-  const broken = judgeGates(totals)
+export function unmetRequirements(totals: StormTotals, speedGates = false): readonly string[] {
+  const broken = evaluateGates(totals)
     .filter(({ gate }) => speedGates || gate.isTimed !== true)
     .filter((verdict) => !verdict.holds);
   const never = neverHappened(totals);
@@ -112,7 +112,7 @@ function slowest(totals: StormTotals, paint: Colors): readonly string[] {
 }
 
 function gates(totals: StormTotals, paint: Colors): readonly string[] {
-  const lines = judgeGates(totals).map((verdict: GateVerdict) => {
+  const lines = evaluateGates(totals).map((verdict: GateVerdict) => {
     const text = describeGate(verdict);
     if (verdict.holds) return `${paint.good('ok    ')} ${text}`;
     return `${paint.bad(verdict.gate.isTimed === true ? 'slow  ' : 'BROKEN')} ${text}`;

@@ -26,14 +26,14 @@ function colorsFor(stream: { readonly isTTY?: boolean }): Colors {
 
 /** The output of a command: results go to stdout, and progress goes to stderr. */
 export interface Terminal {
-  readonly paint: Colors;
+  readonly colors: Colors;
   print(text: string): void;
   /** Replaces the previous progress line. Files and pipes get at most one line a minute. */
   progress(text: string): void;
   /** Like `progress`, but always prints to files and pipes, so use it sparingly. */
   milestone(text: string): void;
   /** Prints a permanent line on stderr. */
-  say(text: string): void;
+  printToStderr(text: string): void;
 }
 
 export function processTerminal(): Terminal {
@@ -52,7 +52,7 @@ export function processTerminal(): Terminal {
   };
   stdout.on('error', leaveWithReader);
   return {
-    paint: colorsFor(stdout),
+    colors: colorsFor(stdout),
     print: (text) => {
       wipe();
       stdout.write(text.endsWith('\n') ? text : `${text}\n`);
@@ -68,7 +68,7 @@ export function processTerminal(): Terminal {
       if (isWatched) progress(text);
       else stderr.write(`${text}\n`);
     },
-    say: (text) => {
+    printToStderr: (text) => {
       wipe();
       stderr.write(`${text}\n`);
     },

@@ -37,19 +37,19 @@ export class CoreWatch {
   /** Like the core's `leaseReadIndex`, but does not report a read. */
   readonly leaseReadIndex: Raft['leaseReadIndex'];
   readonly #core: Raft;
-  readonly #around: CoreDependencies;
+  readonly #dependencies: CoreDependencies;
   /** For each pending read, the highest commit index when it was registered. */
-  readonly #floors = new Map<number, LogIndex>();
+  readonly #minReadIndexes = new Map<number, LogIndex>();
   #confirmed: ConfirmedRead[] = [];
   /** The snapshot that is being restored. */
   #restoring: Snapshot | undefined;
   #last: CoreSnapshot;
 
-  constructor(core: Raft, around: CoreDependencies) {
-    this.view = viewOf(core, around.stored);
+  constructor(core: Raft, dependencies: CoreDependencies) {
+    this.view = viewOf(core, dependencies.stored);
     this.leaseReadIndex = core.leaseReadIndex.bind(core);
     this.#core = core;
-    this.#around = around;
+    this.#dependencies = dependencies;
     this.#last = snapshotOf(this.view);
     this.#wrapInputs(core);
     this.#wrapReads(core);
@@ -67,7 +67,7 @@ export class CoreWatch {
   }
 
   #wrapInputs(core: Raft): void {
-    const { node, observe } = this.#around;
+    const { node, observe } = this.#dependencies;
     const onAnswerTo = (request: Requested['request']) => (answer: Answer<Requested['outcome']>) =>
       observe({ type: 'requested', node, request, outcome: outcomeOf(answer) });
     core.step = this.#reported(core.step, (message) => ({ type: 'message', message }));
@@ -100,10 +100,10 @@ export class CoreWatch {
   #wrapReads(core: Raft): void {
     const readIndex = core.readIndex.bind(core);
     core.readIndex = (nowMs) => {
-      const before = this.#look();
+      const before = this.#captureState();
       const requested = readIndex(nowMs);
       if (requested.type === 'accepted') {
-        this.#floors.set(requested.readId, this.#around.highestCommit());
+        this.#minReadIndexes.set(requested.readId, this.#dependencies.highestCommit());
       }
       this.#stepped({ type: 'read' }, before);
       if (requested.type === 'rejected') this.#answer('quorum', { type: 'refused' });
@@ -118,12 +118,12 @@ export class CoreWatch {
   }
 
   #wrapOutput(core: Raft): void {
-    const { node, observe, machineState } = this.#around;
+    const { node, observe, machineState } = this.#dependencies;
     const ready = core.ready.bind(core);
     const applied = core.applied.bind(core);
     core.ready = () => {
       if (this.#confirmed.length > 0) this.#serveConfirmed();
-      const before = this.#look();
+      const before = this.#captureState();
       const next = ready();
       // A leader may change its configuration in `ready()`.
       if (!isAsSeen(before, this.view)) this.#stepped({ type: 'ready' }, before);
@@ -138,7 +138,7 @@ export class CoreWatch {
       if (snapshot === undefined) return applied(index);
       this.#restoring = undefined;
       observe({ type: 'restored', node, snapshot, state: machineState() });
-      const before = this.#look();
+      const before = this.#captureState();
       applied(index);
       this.#stepped({ type: 'restored', snapshot }, before);
     };
@@ -151,7 +151,7 @@ export class CoreWatch {
     onResult?: (result: NoInfer<Result>) => void,
   ): (...args: Args) => Result {
     return (...args) => {
-      const before = this.#look();
+      const before = this.#captureState();
       const result = method.apply(this.#core, args);
       onResult?.(result);
       this.#stepped(causeOf(args[0]), before);
@@ -161,14 +161,14 @@ export class CoreWatch {
 
   #stepped(cause: Cause, before: CoreSnapshot | undefined): void {
     const { view } = this;
-    const { node, observe } = this.#around;
+    const { node, observe } = this.#dependencies;
     checkInvariants(this.#core.state);
-    const log = this.#around.log.follow(view);
-    observe({ type: 'stepped', node, cause, before, after: this.#look(), view, log });
+    const log = this.#dependencies.log.follow(view);
+    observe({ type: 'stepped', node, cause, before, after: this.#captureState(), view, log });
   }
 
   /** Returns the current state. Reuses the previous copy if nothing changed. */
-  #look(): CoreSnapshot {
+  #captureState(): CoreSnapshot {
     if (!isAsSeen(this.#last, this.view)) this.#last = snapshotOf(this.view);
     return this.#last;
   }
@@ -188,15 +188,19 @@ export class CoreWatch {
   }
 
   #settle(readId: number, outcome: ReadOutcome): void {
-    const floorIndex = this.#floors.get(readId);
+    const floorIndex = this.#minReadIndexes.get(readId);
     if (floorIndex === undefined)
-      throw new Error(`${this.#around.node} settled an unknown read ${readId}`);
-    this.#floors.delete(readId);
+      throw new Error(`${this.#dependencies.node} settled an unknown read ${readId}`);
+    this.#minReadIndexes.delete(readId);
     this.#answer('quorum', outcome, floorIndex);
   }
 
-  #answer(kind: ReadKind, outcome: ReadOutcome, floorIndex = this.#around.highestCommit()): void {
-    const { node, observe } = this.#around;
+  #answer(
+    kind: ReadKind,
+    outcome: ReadOutcome,
+    floorIndex = this.#dependencies.highestCommit(),
+  ): void {
+    const { node, observe } = this.#dependencies;
     observe({ type: 'read-answered', node, kind, floorIndex, outcome });
   }
 }

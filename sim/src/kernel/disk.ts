@@ -63,7 +63,7 @@ interface PendingWrite {
 
 const EMPTY_HARD_STATE: HardState = { term: NO_TERM, votedFor: undefined, promiseMs: 0 };
 
-/** With `lies`, a crash loses up to this many of the most recently completed writes. */
+/** With `skipsSync`, a crash loses up to this many of the most recently completed writes. */
 const LYING_CACHE_WRITES = 3;
 
 /**
@@ -79,11 +79,13 @@ export class SimulatedDisk {
   #files: readonly SnapshotFile[] = [];
   readonly #pending: PendingWrite[] = [];
   readonly #cache: DiskWrite[] = [];
-  readonly #lies: boolean;
+  readonly #skipsSync: boolean;
 
-  /** With `lies`, the disk acknowledges writes before they are durable, to test the checkers. */
-  constructor(options: { readonly lies: boolean } = { lies: false }) {
-    this.#lies = options.lies;
+  /**
+   * With `skipsSync`, the disk acknowledges writes before they are durable, to test the checkers.
+   */
+  constructor(options: { readonly skipsSync: boolean } = { skipsSync: false }) {
+    this.#skipsSync = options.skipsSync;
   }
 
   /** The current durable state. Do not keep the result, because later writes modify it. */
@@ -142,7 +144,7 @@ export class SimulatedDisk {
   completeNext(): void {
     const pending = this.#pending.shift();
     if (pending === undefined) return;
-    this.#land(pending.content);
+    this.#persist(pending.content);
     pending.done();
   }
 
@@ -151,7 +153,7 @@ export class SimulatedDisk {
    * the number of lost writes.
    */
   crash(landed: number): number {
-    for (const pending of this.#pending.splice(0, landed)) this.#land(pending.content);
+    for (const pending of this.#pending.splice(0, landed)) this.#persist(pending.content);
     const lost = this.#cache.length + this.#pending.length;
     this.#cache.length = 0;
     this.#pending.length = 0;
@@ -160,7 +162,7 @@ export class SimulatedDisk {
 
   /** Copies the durable contents, without unsynced cached writes. */
   copy(): SimulatedDisk {
-    const copy = new SimulatedDisk({ lies: this.#lies });
+    const copy = new SimulatedDisk({ skipsSync: this.#skipsSync });
     copy.#hardState = this.#hardState;
     copy.#identity = this.#identity;
     copy.#start = this.#start;
@@ -170,7 +172,7 @@ export class SimulatedDisk {
   }
 
   /** Wipes the disk. */
-  empty(): void {
+  wipe(): void {
     this.#hardState = EMPTY_HARD_STATE;
     this.#identity = undefined;
     this.#start = undefined;
@@ -193,7 +195,7 @@ export class SimulatedDisk {
 
   /** Simulates a lost write by removing the entries from `index` on. */
   loseFrom(index: LogIndex): void {
-    this.#cutFrom(index);
+    this.#truncateFrom(index);
   }
 
   /** Injects the driver faults that lose durable state at a restart. */
@@ -203,8 +205,8 @@ export class SimulatedDisk {
     if (faults.has('promise-forgotten')) this.#hardState = { ...this.#hardState, promiseMs: 0 };
   }
 
-  #land(content: DiskWrite): void {
-    if (!this.#lies) {
+  #persist(content: DiskWrite): void {
+    if (!this.#skipsSync) {
       this.#apply(content);
       return;
     }
@@ -221,8 +223,8 @@ export class SimulatedDisk {
     }
     const { hardState, truncateFrom, start, entries } = content.write;
     if (hardState !== undefined) this.#hardState = hardState;
-    if (truncateFrom !== undefined) this.#cutFrom(truncateFrom);
-    if (start !== undefined) this.#beginWith(start);
+    if (truncateFrom !== undefined) this.#truncateFrom(truncateFrom);
+    if (start !== undefined) this.#compactTo(start);
     for (const entry of entries) {
       if (entry.index !== this.lastIndex + 1) {
         throw new Error(`write leaves a gap: ${entry.index} after ${this.lastIndex}`);
@@ -231,13 +233,13 @@ export class SimulatedDisk {
     }
   }
 
-  #cutFrom(index: LogIndex): void {
+  #truncateFrom(index: LogIndex): void {
     const kept = Math.max(0, index - this.#baseIndex - 1);
     this.#entries.length = Math.min(this.#entries.length, kept);
   }
 
   /** Compacts the log to a new snapshot and deletes older ones. */
-  #beginWith(start: LogStart): void {
+  #compactTo(start: LogStart): void {
     this.#entries.splice(0, start.base.index - this.#baseIndex);
     this.#start = start;
     this.#files = this.#files.filter(({ snapshot }) => snapshot.index >= start.snapshot.index);

@@ -3,11 +3,11 @@ import { TrueClock } from './clock.js';
 /**
  * A handle for cancelling a scheduled event. A cancelled event stays in the queue but does not run.
  */
-export interface Booking {
+export interface ScheduledEvent {
   cancel(): void;
 }
 
-class Planned implements Booking {
+class Planned implements ScheduledEvent {
   readonly dueMs: number;
   readonly order: number;
   run: (() => void) | undefined;
@@ -28,22 +28,22 @@ export class EventQueue {
   readonly clock: TrueClock = new TrueClock();
   readonly #heap: Planned[] = [];
   #order = 0;
-  #happened = 0;
+  #eventsRun = 0;
 
   get nowMs(): number {
     return this.clock.nowMs;
   }
 
   /** The number of events run. */
-  get happened(): number {
-    return this.#happened;
+  get eventsRun(): number {
+    return this.#eventsRun;
   }
 
   /** Schedules `run` at a true time, or now if that time has passed. */
-  at(dueMs: number, run: () => void): Booking {
+  at(dueMs: number, run: () => void): ScheduledEvent {
     const planned = new Planned(Math.max(dueMs, this.nowMs), this.#order, run);
     this.#order += 1;
-    this.#rise(planned);
+    this.#siftUp(planned);
     return planned;
   }
 
@@ -56,13 +56,13 @@ export class EventQueue {
       const { run } = first;
       if (run === undefined) continue;
       this.clock.moveTo(first.dueMs);
-      this.#happened += 1;
+      this.#eventsRun += 1;
       run();
       return true;
     }
   }
 
-  #rise(planned: Planned): void {
+  #siftUp(planned: Planned): void {
     const heap = this.#heap;
     let at = heap.length;
     heap.push(planned);

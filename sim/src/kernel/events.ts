@@ -124,7 +124,7 @@ export interface Restored {
 }
 
 /** A node's disk was wiped. It may join again as a new incarnation. */
-export interface Emptied {
+export interface DiskWiped {
   readonly type: 'emptied';
   readonly node: NodeId;
   readonly incarnation: string;
@@ -172,7 +172,7 @@ export interface Thawed {
 }
 
 /** Links were cut or repaired. */
-export interface Rewired {
+export interface LinksChanged {
   readonly type: 'rewired';
   readonly cuts: readonly string[];
 }
@@ -191,11 +191,11 @@ export type WorldEvent =
   | Restarted
   | Frozen
   | Thawed
-  | Rewired
+  | LinksChanged
   | Requested
   | SnapshotTaken
   | Restored
-  | Emptied;
+  | DiskWiped;
 
 /** An observer is called synchronously after each event. */
 export interface WorldObserver {

@@ -108,7 +108,7 @@ export class LogMirror {
   }
 
   /** Sets the initial configuration. */
-  foundedBy(configuration: Configuration): void {
+  setInitialConfiguration(configuration: Configuration): void {
     this.#configurations[0] = { index: 0 as LogIndex, configuration };
   }
 
@@ -142,7 +142,7 @@ export class LogMirror {
    * The configurations that may apply: the last one and, unless that is known to be committed, its
    * predecessor.
    */
-  configurationsBeside(commitIndex: number): readonly ConfigurationAt[] {
+  possibleConfigurations(commitIndex: number): readonly ConfigurationAt[] {
     return this.#configurations.slice(this.configuration.index > commitIndex ? -2 : -1);
   }
 
@@ -154,12 +154,12 @@ export class LogMirror {
 
   /** Updates the mirror from `view`. The cost depends on the change, not on the log length. */
   follow(view: LogView): LogChange {
-    const change = this.#isAsSeen(view) ? this.#unchanged : this.#change(view);
+    const change = this.#isUnchanged(view) ? this.#unchanged : this.#change(view);
     this.#noteCommitted(view.commitIndex);
     return change;
   }
 
-  #isAsSeen(view: LogView): boolean {
+  #isUnchanged(view: LogView): boolean {
     const last = this.#terms.length;
     if (last !== view.lastIndex || !this.#has(view.base)) return false;
     return last === 0 || this.#terms[last - 1] === termIn(view, last);
@@ -170,11 +170,13 @@ export class LogMirror {
     const { base, lastIndex } = view;
     const isReplaced = !this.#has(base);
     const common = isReplaced
-      ? this.#commonWithCommitted(Math.min(oldLast, base.index))
-      : this.#commonWith(view);
-    this.#cutAfter(common);
-    for (let index = common + 1; index <= base.index; index += 1) this.#takeCommitted(index, base);
-    for (let index = this.lastIndex + 1; index <= lastIndex; index += 1) this.#take(view, index);
+      ? this.#commonPrefixWithCommitted(Math.min(oldLast, base.index))
+      : this.#commonPrefixWith(view);
+    this.#truncateAfter(common);
+    for (let index = common + 1; index <= base.index; index += 1)
+      this.#copyCommittedEntry(index, base);
+    for (let index = this.lastIndex + 1; index <= lastIndex; index += 1)
+      this.#copyEntry(view, index);
     this.#unchanged = unchangedAfter(lastIndex);
     return {
       truncatedFrom: common < oldLast ? ((common + 1) as LogIndex) : undefined,
@@ -184,7 +186,7 @@ export class LogMirror {
     };
   }
 
-  #commonWith(view: LogView): number {
+  #commonPrefixWith(view: LogView): number {
     let common = Math.min(this.#terms.length, view.lastIndex);
     // Within one log, an equal term at an index means an equal prefix (log matching, S11).
     while (common > view.base.index && this.#terms[common - 1] !== termIn(view, common))
@@ -196,13 +198,13 @@ export class LogMirror {
     return index === 0 || this.#terms[index - 1] === term;
   }
 
-  #commonWithCommitted(bound: number): number {
+  #commonPrefixWithCommitted(bound: number): number {
     let common = bound;
     while (common > 0 && this.#chains[common - 1] !== this.#committed.chainAt(common)) common -= 1;
     return common;
   }
 
-  #cutAfter(index: number): void {
+  #truncateAfter(index: number): void {
     if (index === this.#terms.length) return;
     this.#terms.length = index;
     this.#chains.length = index;
@@ -210,7 +212,7 @@ export class LogMirror {
   }
 
   /** Copies an entry that arrived in a snapshot from the committed log. */
-  #takeCommitted(index: number, base: LogView['base']): void {
+  #copyCommittedEntry(index: number, base: LogView['base']): void {
     const term = this.#committed.termAt(index) ?? base.term;
     const isTrue = index < base.index || term === base.term;
     this.#terms.push(isTrue ? term : base.term);
@@ -219,7 +221,7 @@ export class LogMirror {
     if (brought !== undefined) this.#configurations.push(brought);
   }
 
-  #take(view: LogView, index: number): void {
+  #copyEntry(view: LogView, index: number): void {
     const entry = view.entryAt(index as LogIndex);
     if (entry === undefined) throw new Error(`log has no entry ${index} of ${view.lastIndex}`);
     this.#terms.push(entry.term);

@@ -111,7 +111,7 @@ export class Network<Body> {
 }
 
 /** Whether the network loses, delays or duplicates one message. */
-interface MessageFate {
+interface Delivery {
   readonly lost: boolean;
   readonly arrivesMs: number;
   /** When a second copy arrives, if there is one. */
@@ -127,24 +127,24 @@ export class NetworkConditions {
   /** The arrival time of the latest message on each link. */
   readonly #arrivalsMs = new Map<string, number>();
   readonly #streams = new Map<string, RandomStream>();
-  #calm = false;
+  #faultsStopped = false;
 
   constructor(profile: WorldProfile) {
     this.#profile = profile;
   }
 
   /** Stops message loss, long delays, and the duplication of messages and fetched snapshots. */
-  becomeCalm(): void {
-    this.#calm = true;
+  stopFaults(): void {
+    this.#faultsStopped = true;
   }
 
-  fateOf(from: string, to: string, sentMs: number): MessageFate {
+  drawDelivery(from: string, to: string, sentMs: number): Delivery {
     const link = `link/${from}/${to}`;
     const stream = this.stream(link);
     const { lossPercent, duplicatePercent, inOrder } = this.#profile;
     // Always draw all numbers, so that a link's k-th message gets the same ones in every run.
-    const isLost = stream.percent(lossPercent) && !this.#calm;
-    const isDoubled = stream.percent(duplicatePercent) && !this.#calm;
+    const isLost = stream.percent(lossPercent) && !this.#faultsStopped;
+    const isDoubled = stream.percent(duplicatePercent) && !this.#faultsStopped;
     const drawnMs = sentMs + this.#latencyMs(stream);
     const copyMs = sentMs + this.#latencyMs(stream);
     const arrivesMs = inOrder ? Math.max(drawnMs, this.#arrivalsMs.get(link) ?? 0) : drawnMs;
@@ -164,7 +164,7 @@ export class NetworkConditions {
 
   isFetchedTwice(node: string): boolean {
     const isDoubled = this.stream(`fetch/${node}`).percent(this.#profile.duplicatePercent);
-    return isDoubled && !this.#calm;
+    return isDoubled && !this.#faultsStopped;
   }
 
   stream(name: string): RandomStream {
@@ -180,7 +180,7 @@ export class NetworkConditions {
     const slow = stream.percent(slowPercent);
     const usual = stream.between(latencyMs[0], latencyMs[1]);
     const long = stream.between(latencyMs[1], latencyMs[1] + slowMs);
-    return slow && !this.#calm ? long : usual;
+    return slow && !this.#faultsStopped ? long : usual;
   }
 }
 

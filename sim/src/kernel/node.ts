@@ -35,9 +35,9 @@ type Input =
   | { readonly type: 'step-down' }
   | FileInput;
 
-interface NodeDependencies extends Omit<SnapshotDependencies, 'node' | 'give'> {
+interface NodeDependencies extends Omit<SnapshotDependencies, 'node' | 'deliver'> {
   /** The cluster's initial configuration. */
-  readonly founding: Configuration;
+  readonly initialConfiguration: Configuration;
   readonly clock: ProcessClock;
   readonly faults: ReadonlySet<DriverFault>;
   trueMs(): number;
@@ -64,35 +64,35 @@ const READY_MAX = 100;
 export class RaftNode implements NodeProbe {
   readonly id: NodeId;
   readonly clock: ProcessClock;
-  readonly #around: NodeDependencies;
+  readonly #dependencies: NodeDependencies;
   /** The contents of the node's wiped disks, by incarnation. */
   readonly #formerDisks = new Map<string, SimulatedDisk>();
   #identity: NodeIdentity;
   #core: Raft | undefined;
   #watch: CoreWatch | undefined;
-  #life = 0;
+  #runNumber = 0;
   #frozenAtMs: number | undefined;
   #inbox: Input[] = [];
   readonly #snapshots: NodeSnapshots;
   #wakeDueMs: number | undefined;
   #wokenAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(id: NodeId, identity: NodeIdentity, around: NodeDependencies) {
+  constructor(id: NodeId, identity: NodeIdentity, dependencies: NodeDependencies) {
     this.id = id;
-    this.clock = around.clock;
+    this.clock = dependencies.clock;
     this.#identity = identity;
-    this.#around = around;
+    this.#dependencies = dependencies;
     this.#snapshots = new NodeSnapshots({
-      ...around,
+      ...dependencies,
       node: id,
-      give: (input) => {
-        this.give(input);
+      deliver: (input) => {
+        this.deliver(input);
       },
     });
   }
 
   get disk(): SimulatedDisk {
-    return this.#around.disk;
+    return this.#dependencies.disk;
   }
 
   diskOf(incarnation: string): SimulatedDisk {
@@ -144,10 +144,10 @@ export class RaftNode implements NodeProbe {
 
   /** Starts the node from its durable state. */
   boot(): void {
-    this.#life += 1;
-    this.#core = this.#around.createCore(this.#load(), this.#life);
+    this.#runNumber += 1;
+    this.#core = this.#dependencies.createCore(this.#load(), this.#runNumber);
     this.#watch = new CoreWatch(this.#core, {
-      ...this.#around,
+      ...this.#dependencies,
       node: this.id,
       log: this.log,
       machineState: () => this.#snapshots.state,
@@ -167,8 +167,8 @@ export class RaftNode implements NodeProbe {
     this.#snapshots.clear();
     const pending = this.disk.pendingCount;
     const lost = this.disk.crash(landed);
-    this.disk.forget(this.#around.faults);
-    this.#around.observe({
+    this.disk.forget(this.#dependencies.faults);
+    this.#dependencies.observe({
       type: 'crashed',
       node: this.id,
       lostWrites: lost,
@@ -177,37 +177,37 @@ export class RaftNode implements NodeProbe {
   }
 
   /** Wipes the disk, which gives the node a new identity. */
-  empty(identity: NodeIdentity): void {
+  wipeDisk(identity: NodeIdentity): void {
     this.crash(0);
     this.#formerDisks.set(this.incarnation, this.disk.copy());
-    this.disk.empty();
+    this.disk.wipe();
     this.#identity = identity;
     const { incarnation } = identity;
-    this.#around.observe({ type: 'emptied', node: this.id, incarnation });
+    this.#dependencies.observe({ type: 'emptied', node: this.id, incarnation });
   }
 
   /** Simulates SIGSTOP: the node handles no input while its clock keeps running. */
   freeze(): void {
     if (this.#core === undefined || this.isFrozen) return;
-    this.#frozenAtMs = this.#around.trueMs();
-    this.#around.observe({ type: 'frozen', node: this.id });
+    this.#frozenAtMs = this.#dependencies.trueMs();
+    this.#dependencies.observe({ type: 'frozen', node: this.id });
   }
 
   /** Simulates SIGCONT. As in a real event loop, either timers or queued inputs may run first. */
   thaw(options: { readonly timersFirst: boolean }): void {
     if (this.#frozenAtMs === undefined) return;
-    const frozenMs = this.#around.trueMs() - this.#frozenAtMs;
+    const frozenMs = this.#dependencies.trueMs() - this.#frozenAtMs;
     this.#frozenAtMs = undefined;
-    this.#around.observe({ type: 'thawed', node: this.id, frozenMs });
+    this.#dependencies.observe({ type: 'thawed', node: this.id, frozenMs });
     const inbox = this.#inbox;
     this.#inbox = [];
     if (options.timersFirst) this.wake();
-    for (const input of inbox) this.give(input);
+    for (const input of inbox) this.deliver(input);
     if (!options.timersFirst) this.wake();
   }
 
   wake(): void {
-    this.#wokenAtMs = this.#around.trueMs();
+    this.#wokenAtMs = this.#dependencies.trueMs();
     if (this.#core === undefined) return;
     this.#core.tick(this.clock.monotonicMs());
     this.#drain(this.#core);
@@ -223,7 +223,7 @@ export class RaftNode implements NodeProbe {
   }
 
   /** Delivers an input. It is dropped if the node is down, and queued if the node is frozen. */
-  give(input: Input): void {
+  deliver(input: Input): void {
     if (this.#core === undefined) return;
     if (this.isFrozen) {
       const isOwn = input.type === 'written' || 'file' in input;
@@ -269,7 +269,7 @@ export class RaftNode implements NodeProbe {
   #read(core: Raft, kind: ReadKind, nowMs: number): void {
     const { view } = this;
     const fault = kind === 'lease' ? 'lease-unchecked' : 'read-unconfirmed';
-    if (this.#around.faults.has(fault) && view?.role === 'leader') {
+    if (this.#dependencies.faults.has(fault) && view?.role === 'leader') {
       this.#watch?.served(kind, view.commitIndex);
     } else if (kind === 'lease') core.leaseReadIndex(nowMs);
     else core.readIndex(nowMs);
@@ -297,32 +297,32 @@ export class RaftNode implements NodeProbe {
         throw new Error('Ready has messagesAfterWrite but no write');
       return;
     }
-    const isEarly = this.#around.faults.has('persisted-early');
+    const isEarly = this.#dependencies.faults.has('persisted-early');
     if (this.disk.pendingCount > 0 && !isEarly)
       throw new Error(`${this.id} has two writes in flight`);
-    const early = this.#around.faults.has('messages-before-write');
+    const early = this.#dependencies.faults.has('messages-before-write');
     if (early) for (const message of messagesAfterWrite) this.#send(message);
     const held = early ? [] : messagesAfterWrite;
-    const life = this.#life;
-    this.#around.observe({ type: 'write-started', node: this.id, write });
-    this.disk.append({ type: 'log', write }, this.#around.writeDueMs(), () => {
-      this.#around.observe({ type: 'write-done', node: this.id, write });
-      if (life === this.#life) this.give({ type: 'written', write, held });
+    const life = this.#runNumber;
+    this.#dependencies.observe({ type: 'write-started', node: this.id, write });
+    this.disk.append({ type: 'log', write }, this.#dependencies.writeDueMs(), () => {
+      this.#dependencies.observe({ type: 'write-done', node: this.id, write });
+      if (life === this.#runNumber) this.deliver({ type: 'written', write, held });
     });
     if (isEarly) core.persisted(write.lastTerm, write.lastIndex, this.clock.monotonicMs());
   }
 
   #send(message: Message): void {
-    this.#around.observe({ type: 'sent', message });
-    this.#around.send(message);
+    this.#dependencies.observe({ type: 'sent', message });
+    this.#dependencies.send(message);
   }
 
   #apply(core: Raft, committed: readonly Entry[]): void {
-    const times = this.#around.faults.has('applied-twice') ? 2 : 1;
+    const times = this.#dependencies.faults.has('applied-twice') ? 2 : 1;
     for (const entry of committed) {
       for (let time = 0; time < times; time += 1) {
         this.#snapshots.apply(entry);
-        this.#around.observe({ type: 'applied', node: this.id, entry });
+        this.#dependencies.observe({ type: 'applied', node: this.id, entry });
       }
     }
     const last = committed.at(-1);
@@ -348,7 +348,7 @@ export class RaftNode implements NodeProbe {
 
   #load(): LoadedState {
     const { hardState, start, entries } = this.disk.durable;
-    const configuration = this.#around.founding;
+    const configuration = this.#dependencies.initialConfiguration;
     return { hardState, start, entries: entries.slice(), configuration };
   }
 }
@@ -372,12 +372,12 @@ interface SnapshotDependencies {
   /** Requests a snapshot from another node. Returns undefined on failure. */
   fetch(wanted: SnapshotFetch): SnapshotFile | undefined;
   observe(event: WorldEvent): void;
-  give(input: FileInput): void;
+  deliver(input: FileInput): void;
 }
 
 /** A node's state machine and its snapshots. The state is a hash of all applied entries. */
 class NodeSnapshots {
-  readonly #around: SnapshotDependencies;
+  readonly #dependencies: SnapshotDependencies;
   /** Pending file operations, ordered by completion time. A crash cancels them. */
   #tasks: { readonly dueMs: number; readonly finish: () => void }[] = [];
   #state: ChainHash = EMPTY_CHAIN;
@@ -385,8 +385,8 @@ class NodeSnapshots {
   /** The snapshot that is being restored. A newer one replaces it. */
   #restoring: SnapshotFile | undefined;
 
-  constructor(around: SnapshotDependencies) {
-    this.#around = around;
+  constructor(dependencies: SnapshotDependencies) {
+    this.#dependencies = dependencies;
   }
 
   get state(): ChainHash {
@@ -408,12 +408,12 @@ class NodeSnapshots {
 
   /** Starts writing a snapshot of the current state. */
   take(snapshot: Snapshot): void {
-    const { node, disk, observe, give } = this.#around;
+    const { node, disk, observe, deliver } = this.#dependencies;
     const file = { snapshot, state: this.#state };
     this.#begin(() => {
       disk.saveFile(file);
       observe({ type: 'snapshot-taken', node, ...file });
-      give({ type: 'compact', file });
+      deliver({ type: 'compact', file });
     });
   }
 
@@ -421,14 +421,14 @@ class NodeSnapshots {
   fetch(wanted: SnapshotFetch): void {
     if (this.#isFetching) return;
     this.#isFetching = true;
-    const { disk, give, fetch, isFetchedTwice } = this.#around;
+    const { disk, deliver, fetch, isFetchedTwice } = this.#dependencies;
     this.#begin(() => {
       this.#isFetching = false;
       const file = fetch(wanted);
       if (file === undefined) return;
       disk.saveFile(file);
       const install = (): void => {
-        give({ type: 'install', file });
+        deliver({ type: 'install', file });
       };
       if (isFetchedTwice()) this.#begin(install);
       install();
@@ -436,12 +436,12 @@ class NodeSnapshots {
   }
 
   restore(snapshot: Snapshot): void {
-    const { node, disk, give } = this.#around;
+    const { node, disk, deliver } = this.#dependencies;
     const file = disk.fileOf(snapshot);
     if (file === undefined) throw new Error(`${node} has no file of snapshot ${snapshot.index}`);
     this.#restoring = file;
     this.#begin(() => {
-      give({ type: 'restored', file });
+      deliver({ type: 'restored', file });
     });
   }
 
@@ -461,7 +461,7 @@ class NodeSnapshots {
   }
 
   #begin(finish: () => void): void {
-    this.#tasks.push({ dueMs: this.#around.snapshotDueMs(), finish });
+    this.#tasks.push({ dueMs: this.#dependencies.snapshotDueMs(), finish });
     this.#tasks.sort((one, other) => one.dueMs - other.dueMs);
   }
 }

@@ -1,6 +1,6 @@
 import type { Logger } from '@raftd/server';
 import type { ProcessClock } from './clock.js';
-import type { Booking, EventQueue } from './event-queue.js';
+import type { ScheduledEvent, EventQueue } from './event-queue.js';
 
 /** A frozen process queues this many inputs, as its socket buffers would, and drops the rest. */
 const INBOX_MAX = 4_096;
@@ -15,7 +15,7 @@ export class SimProcess {
   readonly #eventQueue: EventQueue;
   /** Called after any code ran in the process, so that its promises can be settled. */
   readonly #afterRun: (() => void) | undefined;
-  #life = 0;
+  #runNumber = 0;
   #isUp = false;
   #frozenAtMs: number | undefined;
   #timersDue: (() => void)[] = [];
@@ -29,8 +29,8 @@ export class SimProcess {
   }
 
   /** The number of times that the process has started. */
-  get life(): number {
-    return this.#life;
+  get runNumber(): number {
+    return this.#runNumber;
   }
 
   get isUp(): boolean {
@@ -45,7 +45,7 @@ export class SimProcess {
   start(main: () => void): void {
     if (this.#isUp) throw new Error(`${this.name} is already running`);
     this.#isUp = true;
-    this.#life += 1;
+    this.#runNumber += 1;
     this.#run(main);
   }
 
@@ -94,17 +94,17 @@ export class SimProcess {
     const inbox = this.#inbox;
     this.#timersDue = [];
     this.#inbox = [];
-    const life = this.#life;
+    const life = this.#runNumber;
     for (const run of timersFirst ? [...timers, ...inbox] : [...inbox, ...timers]) {
-      if (this.#isUp && this.#life === life) this.#run(run);
+      if (this.#isUp && this.#runNumber === life) this.#run(run);
     }
     return this.#eventQueue.nowMs - frozenAtMs;
   }
 
-  #schedule(dueMs: number, run: () => void): Booking {
-    const life = this.#life;
+  #schedule(dueMs: number, run: () => void): ScheduledEvent {
+    const life = this.#runNumber;
     return this.#eventQueue.at(dueMs, () => {
-      if (!this.#isUp || this.#life !== life) return;
+      if (!this.#isUp || this.#runNumber !== life) return;
       if (this.isFrozen) this.#timersDue.push(run);
       else this.#run(run);
     });

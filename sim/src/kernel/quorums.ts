@@ -3,12 +3,12 @@ import type { Configuration, NodeId } from '@raftd/raft';
 // These functions are used to check the Raft package's quorum code, so they must not call it.
 
 /** The voter sets. A joint configuration has two, and needs a majority of each (§4.3). */
-export type Halves = readonly (readonly NodeId[])[];
+export type VoterSets = readonly (readonly NodeId[])[];
 
 /** Caches the voter sets, which every commit check needs. Configurations are immutable. */
-const KNOWN = new WeakMap<Configuration, Halves>();
+const KNOWN = new WeakMap<Configuration, VoterSets>();
 
-export function halvesOf(configuration: Configuration): Halves {
+export function voterSetsOf(configuration: Configuration): VoterSets {
   const known = KNOWN.get(configuration);
   if (known !== undefined) return known;
   const { members } = configuration;
@@ -26,17 +26,17 @@ export function isJoint({ members }: Configuration): boolean {
 }
 
 export function isVoterOf(configuration: Configuration, id: NodeId): boolean {
-  return halvesOf(configuration).some((half) => half.includes(id));
+  return voterSetsOf(configuration).some((half) => half.includes(id));
 }
 
 /** Whether `has` is true for a majority of each voter set. */
 export function isQuorumOf(configuration: Configuration, has: (id: NodeId) => boolean): boolean {
-  return halvesOf(configuration).every((half) => half.filter(has).length * 2 > half.length);
+  return voterSetsOf(configuration).every((half) => half.filter(has).length * 2 > half.length);
 }
 
 /** Whether every quorum of `one` intersects every quorum of `other` (§4.1). */
-export function alwaysMeet(one: Configuration, other: Configuration): boolean {
-  const voters = [...new Set([...halvesOf(one), ...halvesOf(other)].flat())];
+export function quorumsAlwaysIntersect(one: Configuration, other: Configuration): boolean {
+  const voters = [...new Set([...voterSetsOf(one), ...voterSetsOf(other)].flat())];
   // Try every split of the voters into two sides. Clusters are small enough for that.
   for (let sides = 0; sides < 2 ** voters.length; sides += 1) {
     const isHere = (id: NodeId): boolean => ((sides >> voters.indexOf(id)) & 1) === 1;

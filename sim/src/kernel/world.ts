@@ -23,7 +23,7 @@ import { CommittedLog, LogMirror } from './log-mirror.js';
 import { type CutMode, freezeMessage, Network, NetworkConditions, type Packet } from './network.js';
 import { type NodeIdentity, RaftNode } from './node.js';
 import { raftOptionsOf, type WorldProfile } from './profile.js';
-import { halvesOf, isQuorumOf } from './quorums.js';
+import { voterSetsOf, isQuorumOf } from './quorums.js';
 
 export interface WorldOptions {
   readonly profile: WorldProfile;
@@ -52,7 +52,7 @@ export class World implements ClusterProbe {
   readonly #faults: ReadonlySet<DriverFault>;
   readonly #observers: WorldObserver[] = [];
   readonly #sources: readonly TimedSource[];
-  readonly #founding: Configuration;
+  readonly #initialConfiguration: Configuration;
   readonly #committed = new CommittedLog();
   #highestCommit: LogIndex = NO_INDEX;
   #proposals = 0;
@@ -67,7 +67,7 @@ export class World implements ClusterProbe {
     const ids = Array.from({ length: count }, (_, at) => `n${at + 1}` as NodeId);
     const founders = ids.slice(0, profile.nodeCount);
     const members = founders.map((id) => memberOf({ id, incarnation: incarnationOf(id, 1) }));
-    this.#founding = { members };
+    this.#initialConfiguration = { members };
     this.nodes = ids.map((id, at) => this.#createNode(id, at));
     this.#sources = [
       {
@@ -160,11 +160,11 @@ export class World implements ClusterProbe {
     this.#proposals += 1;
     const payload = new Uint8Array(Math.max(4, bytes));
     new DataView(payload.buffer).setUint32(0, this.#proposals);
-    node.give({ type: 'propose', payload });
+    node.deliver({ type: 'propose', payload });
   }
 
   read(node: RaftNode, kind: ReadKind): void {
-    node.give({ type: 'read', kind });
+    node.deliver({ type: 'read', kind });
   }
 
   /**
@@ -179,16 +179,16 @@ export class World implements ClusterProbe {
     });
     const target = changed(configuration, known);
     if (target === undefined || !this.#isAlive(target, [])) return;
-    node.give({ type: 'change', target });
+    node.deliver({ type: 'change', target });
   }
 
   /** Asks a leader to transfer leadership, to the given node or to one that it chooses. */
   transfer(node: RaftNode, to: NodeId | undefined): void {
-    node.give({ type: 'transfer', to });
+    node.deliver({ type: 'transfer', to });
   }
 
   stepDown(node: RaftNode): void {
-    node.give({ type: 'step-down' });
+    node.deliver({ type: 'step-down' });
   }
 
   snapshot(node: RaftNode): void {
@@ -196,13 +196,13 @@ export class World implements ClusterProbe {
   }
 
   /** Wipes a node's disk, unless the other nodes would be left without a quorum. */
-  empty(node: RaftNode): void {
-    if (!this.canDoWithout([node])) return;
-    node.empty(this.#identityOf(node.id, node.disks + 1));
+  wipeDisk(node: RaftNode): void {
+    if (!this.hasQuorumWithout([node])) return;
+    node.wipeDisk(this.#identityOf(node.id, node.disks + 1));
   }
 
   /** Whether every possible configuration has a quorum without these nodes. */
-  canDoWithout(lost: readonly RaftNode[]): boolean {
+  hasQuorumWithout(lost: readonly RaftNode[]): boolean {
     return this.nodes.every(({ log }) => {
       if (!log.hasAllCommitted) return true;
       const later = log.configurationsFrom(this.#committed.lastIndex);
@@ -249,8 +249,8 @@ export class World implements ClusterProbe {
   }
 
   /** Stops random loss, duplication and delay. Cut links and crashed nodes stay as they are. */
-  becomeCalm(): void {
-    this.#conditions.becomeCalm();
+  stopFaults(): void {
+    this.#conditions.stopFaults();
   }
 
   /** Whether the members that have not lost their disks form a quorum without the `lost` nodes. */
@@ -267,7 +267,7 @@ export class World implements ClusterProbe {
 
   /** `disks` is the number of disks that the node has had, including the current one. */
   #identityOf(id: NodeId, disks: number): NodeIdentity {
-    const log = new LogMirror(this.#founding, this.#committed);
+    const log = new LogMirror(this.#initialConfiguration, this.#committed);
     return { incarnation: incarnationOf(id, disks), log };
   }
 
@@ -277,9 +277,9 @@ export class World implements ClusterProbe {
     const bootOffsetMs = this.#bootOffsetMs(id);
     const clock = new ProcessClock(this.#clock, { rate, bootOffsetMs, wallOffsetMs: 0 });
     return new RaftNode(id, this.#identityOf(id, 1), {
-      founding: this.#founding,
+      initialConfiguration: this.#initialConfiguration,
       clock,
-      disk: new SimulatedDisk({ lies: this.#faults.has('lying-disk') }),
+      disk: new SimulatedDisk({ skipsSync: this.#faults.has('lying-disk') }),
       faults: this.#faults,
       trueMs: () => this.trueMs,
       highestCommit: () => this.#highestCommit,
@@ -322,15 +322,15 @@ export class World implements ClusterProbe {
   #send(id: NodeId, message: Message): void {
     const sender = this.node(id);
     const body = freezeMessage(this.#options.tamper?.(message) ?? message);
-    const fate = this.#conditions.fateOf(body.from, body.to, this.trueMs);
+    const fate = this.#conditions.drawDelivery(body.from, body.to, this.trueMs);
     if (fate.lost) {
       this.#observeLost(body, 'chance');
       return;
     }
-    const letter = envelopeOf(body, sender, this.#find(body.to));
-    this.network.send(body.from, body.to, letter, fate.arrivesMs);
+    const envelope = envelopeOf(body, sender, this.#find(body.to));
+    this.network.send(body.from, body.to, envelope, fate.arrivesMs);
     if (fate.copyArrivesMs === undefined) return;
-    this.network.send(body.from, body.to, letter, fate.copyArrivesMs, 'duplicate');
+    this.network.send(body.from, body.to, envelope, fate.copyArrivesMs, 'duplicate');
   }
 
   #arrive(packet: Packet<Envelope>): void {
@@ -340,19 +340,23 @@ export class World implements ClusterProbe {
       return;
     }
     const { message } = packet.body;
-    const reason = this.#lossAt(this.node(message.to), packet.body, cut);
+    const reason = this.#lossReason(this.node(message.to), packet.body, cut);
     if (reason !== undefined) {
       this.#observeLost(message, reason);
       return;
     }
     this.#observe({ type: 'delivered', message, copy: packet.copy });
-    this.node(message.to).give({ type: 'message', message });
+    this.node(message.to).deliver({ type: 'message', message });
   }
 
-  #lossAt(node: RaftNode, letter: Envelope, cut: CutMode | undefined): LostReason | undefined {
+  #lossReason(
+    node: RaftNode,
+    envelope: Envelope,
+    cut: CutMode | undefined,
+  ): LostReason | undefined {
     if (cut === 'drop') return 'cut';
     if (!node.isUp) return 'node-down';
-    return isAdmitted(letter, node) ? undefined : 'not-admitted';
+    return isAdmitted(envelope, node) ? undefined : 'not-admitted';
   }
 
   #observeLost(message: Message, reason: LostReason): void {
@@ -479,8 +483,8 @@ function changed(from: Configuration, changes: readonly MemberChange[]): Configu
     else members = members.map((member) => (member === known ? { ...member, role } : member));
   }
   const target = { members };
-  const [before = []] = halvesOf(from);
-  const [after = []] = halvesOf(target);
+  const [before = []] = voterSetsOf(from);
+  const [after = []] = voterSetsOf(target);
   const coming = after.filter((id) => !before.includes(id));
   const going = before.filter((id) => !after.includes(id));
   const isDemotion = going.some((id) => members.some((member) => member.id === id));

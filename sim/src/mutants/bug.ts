@@ -24,7 +24,10 @@ export interface Edit {
 export type Detector = 'storm' | 'schedule' | 'permissions' | `explore:${string}`;
 
 /** Cluster sizes and storm duration. To save time, `features` is false unless a mutant sets it. */
-export type BugWorld = Pick<PlanOptions, 'stormMs' | 'nodeCount' | 'clientCount' | 'features'>;
+export type MutantPlanOptions = Pick<
+  PlanOptions,
+  'stormMs' | 'nodeCount' | 'clientCount' | 'features'
+>;
 
 /** A realistic bug that is planted at load time to test the checkers. */
 export interface Mutant {
@@ -49,7 +52,7 @@ export interface Mutant {
   /** The only fault kinds in its storms. Default: chosen by the seed. */
   readonly faults?: readonly FaultKind[];
   /** Other fixed settings of its storms. */
-  readonly world?: BugWorld;
+  readonly world?: MutantPlanOptions;
 }
 
 /** A mutant's first edit, any further edits, and how to detect it. */

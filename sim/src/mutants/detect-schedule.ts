@@ -1,13 +1,13 @@
-import type { Details, Noticed } from './detect-seeds.js';
+import type { DetectionDetails, Detection } from './detect-seeds.js';
 import { InvariantViolation } from '@raftd/raft';
 import { DIRECTED_SCHEDULES } from '../harnesses/directed/schedules.js';
 import { InvariantBroken } from '../checkers/invariants/invariant.js';
 import { runPermissions } from '../harnesses/machines/run-permissions.js';
 import { converge, Stalled } from '../harnesses/schedule/converge.js';
-import { drawBreakage, drawSchedule } from '../harnesses/schedule/draw-schedule.js';
-import { retell, runSchedule } from '../harnesses/schedule/run.js';
+import { drawPermanentFaults, drawSchedule } from '../harnesses/schedule/draw-schedule.js';
+import { traceSchedule, runSchedule } from '../harnesses/schedule/run.js';
 import type { Schedule } from '../harnesses/schedule/schedule.js';
-import type { DetectionRequest } from './orders.js';
+import type { DetectionRequest } from './detection.js';
 
 /** A healthy quorum must elect a leader within this many timeouts (see the liveness property). */
 const TIMEOUTS_MAX = 40;
@@ -18,13 +18,17 @@ const STORY_LINES = 30;
 /** The number of extra runs that must reproduce a failure. */
 const MORE_TIMES = 2;
 
-function lookCloser(seed: number, sentence: string, orders: DetectionRequest): Details {
+function collectDetails(
+  seed: number,
+  sentence: string,
+  request: DetectionRequest,
+): DetectionDetails {
   let isRepeatable = true;
   for (let time = 0; time < MORE_TIMES; time += 1) {
-    isRepeatable &&= trySchedule(seed, orders)?.sentence === sentence;
+    isRepeatable &&= trySchedule(seed, request)?.sentence === sentence;
   }
-  if (orders.by.includes('permissions')) return { isRepeatable };
-  const { lines } = retell(scheduleOf(seed, orders));
+  if (request.by.includes('permissions')) return { isRepeatable };
+  const { lines } = traceSchedule(scheduleOf(seed, request));
   return { isRepeatable, trace: [`last events of seed ${seed}:`, ...lines.slice(-STORY_LINES)] };
 }
 
@@ -32,14 +36,14 @@ function lookCloser(seed: number, sentence: string, orders: DetectionRequest): D
  * Runs one schedule of bare cores or of permission changes. Checks liveness only for liveness bugs,
  * because it doubles the run time.
  */
-export function trySchedule(seed: number, orders: DetectionRequest): Noticed | undefined {
-  const { caughtBy, except } = orders;
+export function trySchedule(seed: number, request: DetectionRequest): Detection | undefined {
+  const { caughtBy, except } = request;
   try {
-    if (orders.by.includes('permissions')) return void runPermissions(seed);
-    const schedule = scheduleOf(seed, orders);
+    if (request.by.includes('permissions')) return void runPermissions(seed);
+    const schedule = scheduleOf(seed, request);
     const world = runSchedule(schedule, except === undefined ? {} : { except });
     if (caughtBy.includes(LIVENESS)) {
-      converge(world, { broken: drawBreakage(schedule), timeoutsMax: TIMEOUTS_MAX });
+      converge(world, { broken: drawPermanentFaults(schedule), timeoutsMax: TIMEOUTS_MAX });
     }
     return undefined;
   } catch (thrown) {
@@ -47,7 +51,7 @@ export function trySchedule(seed: number, orders: DetectionRequest): Noticed | u
     return {
       checker: checkerOf(thrown),
       sentence,
-      lookCloser: () => lookCloser(seed, sentence, orders),
+      collectDetails: () => collectDetails(seed, sentence, request),
     };
   }
 }

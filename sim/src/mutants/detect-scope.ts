@@ -2,7 +2,7 @@ import type { Violation } from '../harnesses/explore/scope.js';
 import { exploreScope, SCOPE_NAMES } from '../harnesses/explore/scopes.js';
 import type { Detector } from './bug.js';
 import { cpuSecondsSince } from './detect-seeds.js';
-import type { DetectionRequest, DetectionResult } from './orders.js';
+import type { DetectionRequest, DetectionResult } from './detection.js';
 
 /** The maximum number of states to explore, because a mutant may make the state space infinite. */
 const STATES_MAX = 4_000_000;
@@ -12,18 +12,18 @@ const STATES_MAX = 4_000_000;
  * counterexample is the shortest, because states are explored breadth-first.
  */
 export function detectByScope(
-  hunt: Detector,
+  detector: Detector,
   caughtBy: DetectionRequest['caughtBy'],
 ): DetectionResult {
-  const scope = SCOPE_NAMES.find((name) => hunt === `explore:${name}`);
-  if (scope === undefined) throw new RangeError(`${hunt} names no scope`);
+  const scope = SCOPE_NAMES.find((name) => detector === `explore:${name}`);
+  if (scope === undefined) throw new RangeError(`${detector} names no scope`);
   const startedAt = process.cpuUsage();
   const { states, violations } = exploreScope(scope, 'ci', { statesMax: STATES_MAX });
   const cpuSeconds = cpuSecondsSince(startedAt);
   const [violation] = violations;
   const found = violation !== undefined && caughtBy.includes(violation.invariant);
   return {
-    hunt,
+    detector,
     found,
     tried: states,
     first: undefined,
@@ -32,10 +32,10 @@ export function detectByScope(
     sentence: violation?.sentence,
     cpuSeconds,
     trace: violation?.trace,
-    others: violation === undefined || found ? {} : otherCatch(violation),
+    others: violation === undefined || found ? {} : otherFailure(violation),
   };
 }
 
-function otherCatch({ invariant, sentence }: Violation): DetectionResult['others'] {
+function otherFailure({ invariant, sentence }: Violation): DetectionResult['others'] {
   return { [invariant]: { times: 1, seed: undefined, sentence } };
 }

@@ -1,41 +1,41 @@
 import type { Detector } from './bug.js';
-import type { DetectionRequest, DetectionResult, OtherCatch, SeedRange } from './orders.js';
+import type { DetectionRequest, DetectionResult, OtherFailure, SeedRange } from './detection.js';
 
 /** The checker that failed, and its message. */
-export interface Noticed {
+export interface Detection {
   readonly checker: string;
   readonly sentence: string;
   /** Checks that the failure is repeatable, and collects details for the report. */
-  readonly lookCloser: () => Promise<Details> | Details;
+  readonly collectDetails: () => Promise<DetectionDetails> | DetectionDetails;
 }
 
-export type Details = Pick<DetectionResult, 'isRepeatable' | 'trace'>;
+export type DetectionDetails = Pick<DetectionResult, 'isRepeatable' | 'trace'>;
 
-/** Tries one seed after another, until one of the checkers in `orders.caughtBy` fails. */
+/** Tries one seed after another, until one of the checkers in `request.caughtBy` fails. */
 export async function detectBySeeds(
-  hunt: Detector,
-  orders: DetectionRequest,
+  detector: Detector,
+  request: DetectionRequest,
   { first, count }: SeedRange,
-  trySeed: (seed: number) => Promise<Noticed | undefined> | Noticed | undefined,
+  trySeed: (seed: number) => Promise<Detection | undefined> | Detection | undefined,
 ): Promise<DetectionResult> {
   const startedAt = process.cpuUsage();
-  const others: Record<string, OtherCatch> = {};
-  let found: (Noticed & { readonly seed: number }) | undefined;
+  const others: Record<string, OtherFailure> = {};
+  let found: (Detection & { readonly seed: number }) | undefined;
   let tried = 0;
   while (found === undefined && tried < count) {
     const seed = first + tried;
-    const noticed = await trySeed(seed);
+    const detection = await trySeed(seed);
     tried += 1;
-    if (noticed === undefined) continue;
-    const { checker, sentence } = noticed;
-    if (orders.caughtBy.includes(checker)) found = { ...noticed, seed };
+    if (detection === undefined) continue;
+    const { checker, sentence } = detection;
+    if (request.caughtBy.includes(checker)) found = { ...detection, seed };
     else {
       const known = others[checker] ?? { seed, sentence, times: 0 };
       others[checker] = { ...known, times: known.times + 1 };
     }
   }
   return {
-    hunt,
+    detector,
     found: found !== undefined,
     tried,
     first,
@@ -44,7 +44,7 @@ export async function detectBySeeds(
     sentence: found?.sentence,
     cpuSeconds: cpuSecondsSince(startedAt),
     others,
-    ...(orders.once === true ? {} : await found?.lookCloser()),
+    ...(request.once === true ? {} : await found?.collectDetails()),
   };
 }
 

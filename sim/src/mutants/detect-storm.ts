@@ -2,28 +2,28 @@ import { DIRECTED_STORMS } from '../harnesses/directed/storms.js';
 import { STORM_ENGINE, type StormEngine } from '../harnesses/replay/engine.js';
 import type { StormPlan } from '../harnesses/storm/plan.js';
 import type { StormFailure } from '../harnesses/storm/recorder.js';
-import type { Details, Noticed } from './detect-seeds.js';
-import type { DetectionRequest, SeedRange } from './orders.js';
+import type { DetectionDetails, Detection } from './detect-seeds.js';
+import type { DetectionRequest, SeedRange } from './detection.js';
 
 /** Runs one storm. Only a failure in the first range of seeds is repeated. */
 export async function tryStorm(
   seed: number,
-  orders: DetectionRequest,
+  request: DetectionRequest,
   range: SeedRange,
-): Promise<Noticed | undefined> {
-  const plan = planOf(seed, orders);
-  const ended = await runForFailure(STORM_ENGINE, plan, orders.except);
+): Promise<Detection | undefined> {
+  const plan = planOf(seed, request);
+  const ended = await runForFailure(STORM_ENGINE, plan, request.except);
   const { failure } = ended;
   if (failure === undefined) return undefined;
-  const lookCloser = async (): Promise<Details> => {
-    if (range !== orders.ranges[0]) return {};
-    return { isRepeatable: await failsAlike(STORM_ENGINE, plan, ended, orders.except) };
+  const collectDetails = async (): Promise<DetectionDetails> => {
+    if (range !== request.ranges[0]) return {};
+    return { isRepeatable: await failsIdentically(STORM_ENGINE, plan, ended, request.except) };
   };
-  return { ...failure, lookCloser };
+  return { ...failure, collectDetails };
 }
 
-function planOf(seed: number, orders: DetectionRequest): StormPlan {
-  const { world, faults, except, directed } = orders;
+function planOf(seed: number, request: DetectionRequest): StormPlan {
+  const { world, faults, except, directed } = request;
   if (directed?.storm !== undefined) return DIRECTED_STORMS[directed.storm](seed);
   const plan = STORM_ENGINE.plan(seed, {
     ...world,
@@ -38,7 +38,7 @@ const CRASH = 'crash';
 /** The number of extra runs that must reproduce a failure. */
 const MORE_TIMES = 2;
 
-export interface Ended {
+export interface StormOutcome {
   readonly failure: StormFailure | undefined;
   /** Undefined after a crash. */
   readonly traceHash: number | undefined;
@@ -49,7 +49,7 @@ export async function runForFailure(
   engine: StormEngine,
   plan: StormPlan,
   except?: readonly string[],
-): Promise<Ended> {
+): Promise<StormOutcome> {
   try {
     return await engine.run(plan, except === undefined ? {} : { except });
   } catch (error) {
@@ -59,10 +59,10 @@ export async function runForFailure(
 }
 
 /** Whether two more runs fail with exactly the same events as `first`. */
-export async function failsAlike(
+export async function failsIdentically(
   engine: StormEngine,
   plan: StormPlan,
-  first: Ended,
+  first: StormOutcome,
   except?: readonly string[],
 ): Promise<boolean> {
   for (let time = 0; time < MORE_TIMES; time += 1) {

@@ -1,5 +1,5 @@
 import type { BugClass } from './bug.js';
-import { type DetectionResult, usesSeeds } from './orders.js';
+import { type DetectionResult, usesSeeds } from './detection.js';
 
 /** The result of running one mutant. */
 export interface BugOutcome {
@@ -10,27 +10,27 @@ export interface BugOutcome {
   readonly files: readonly string[];
   /** Whether every attempt detected it. */
   readonly found: boolean;
-  readonly hunts: readonly DetectionResult[];
+  readonly attempts: readonly DetectionResult[];
   /** Why the child process did not finish, which counts as a miss. */
-  readonly broken: string | undefined;
+  readonly processError: string | undefined;
 }
 
 /** The median number of seeds needed, or undefined if only `explore` detected the mutant. */
-export function medianSeeds({ hunts }: Pick<BugOutcome, 'hunts'>): number | undefined {
-  const seeds = hunts
-    .filter(({ hunt, found }) => usesSeeds(hunt) && found)
+export function medianSeeds({ attempts }: Pick<BugOutcome, 'attempts'>): number | undefined {
+  const seeds = attempts
+    .filter(({ detector, found }) => usesSeeds(detector) && found)
     .map(({ tried }) => tried)
     .sort((one, other) => one - other);
   return seeds[Math.floor((seeds.length - 1) / 2)];
 }
 
-export function cpuSecondsOf({ hunts }: Pick<BugOutcome, 'hunts'>): number {
-  return hunts.reduce((sum, { cpuSeconds }) => sum + cpuSeconds, 0);
+export function cpuSecondsOf({ attempts }: Pick<BugOutcome, 'attempts'>): number {
+  return attempts.reduce((sum, { cpuSeconds }) => sum + cpuSeconds, 0);
 }
 
 /** The checkers that detected the mutant. */
-export function checkersOf({ hunts }: Pick<BugOutcome, 'hunts'>): readonly string[] {
-  const checkers = hunts.flatMap(({ checker }) => (checker === undefined ? [] : [checker]));
+export function checkersOf({ attempts }: Pick<BugOutcome, 'attempts'>): readonly string[] {
+  const checkers = attempts.flatMap(({ checker }) => (checker === undefined ? [] : [checker]));
   return [...new Set(checkers)];
 }
 
@@ -64,10 +64,10 @@ export function markdownRows(
  * (elections)` for only a search, and `S22 (schedule)` for schedules.
  */
 function finders(outcome: BugOutcome): string {
-  const searches = outcome.hunts.filter(({ hunt }) => hunt !== 'storm');
+  const searches = outcome.attempts.filter(({ detector }) => detector !== 'storm');
   const checkers = checkersOf(outcome).join(', ');
   if (searches.length === 0) return checkers;
-  const names = searches.map(({ hunt }) => hunt.replace('explore:', ''));
+  const names = searches.map(({ detector }) => detector.replace('explore:', ''));
   const scopes = [...new Set(names)].join(', ');
-  return `${checkers} (${searches.length === outcome.hunts.length ? '' : 'also '}${scopes})`;
+  return `${checkers} (${searches.length === outcome.attempts.length ? '' : 'also '}${scopes})`;
 }

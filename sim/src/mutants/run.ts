@@ -9,7 +9,7 @@ import {
   type DetectionResult,
   type SeedRange,
   usesSeeds,
-} from './orders.js';
+} from './detection.js';
 import type { BugOutcome } from './outcome.js';
 import { isUnplantable, type Launch, withPatch } from './patch.js';
 import pMap from 'p-map';
@@ -39,7 +39,7 @@ export interface PlantedOptions {
   /**
    * The starting offset in the list, so that time-limited runs cover different mutants. Default 0.
    */
-  readonly turn?: number | undefined;
+  readonly startOffset?: number | undefined;
   /** The mutants to choose from. Default: `CATALOGUE`. */
   readonly catalogue?: readonly Mutant[] | undefined;
 }
@@ -48,7 +48,7 @@ export interface PlantedReport {
   /** The number of mutants that ran. */
   readonly bugs: number;
   readonly found: number;
-  /** The ids of the undetected mutants, in catalogue order starting at `turn`. */
+  /** The ids of the undetected mutants, in catalogue order starting at `startOffset`. */
   readonly missed: readonly string[];
   /** The outcomes of all mutants that ran, in the same order. */
   readonly outcomes: readonly BugOutcome[];
@@ -63,19 +63,19 @@ const RANGE_STRIDE = 1_000_000;
 export async function runPlanted(options: PlantedOptions = {}): Promise<PlantedReport> {
   const run = async (bug: Mutant): Promise<BugOutcome | undefined> => {
     if (options.isTimeUp?.() === true) return undefined;
-    const outcome = await hunt(bug, ordersFor(bug, options));
+    const outcome = await detectMutant(bug, detectionRequestFor(bug, options));
     options.onOutcome?.(outcome);
     return outcome;
   };
-  const results = await pMap(inTurn(options), run, { concurrency: options.cores ?? 1 });
+  const results = await pMap(rotated(options), run, { concurrency: options.cores ?? 1 });
   const outcomes = results.filter((outcome) => outcome !== undefined);
   const missed = outcomes.filter(({ found }) => !found).map(({ id }) => id);
   return { bugs: outcomes.length, found: outcomes.length - missed.length, missed, outcomes };
 }
 
-function inTurn(options: PlantedOptions): readonly Mutant[] {
+function rotated(options: PlantedOptions): readonly Mutant[] {
   const bugs = chosen(options);
-  const first = (options.turn ?? 0) % Math.max(1, bugs.length);
+  const first = (options.startOffset ?? 0) % Math.max(1, bugs.length);
   return [...bugs.slice(first), ...bugs.slice(0, first)];
 }
 
@@ -90,26 +90,26 @@ function chosen({ catalogue = CATALOGUE, classes, bugs }: PlantedOptions): reado
 }
 
 /** Returns the options that generate the plans of a mutant's storms. */
-export function worldOf(bug: Mutant, stormMs: number = STORM_MS): PlanOptions {
+export function planOptionsOf(bug: Mutant, stormMs: number = STORM_MS): PlanOptions {
   const world = { stormMs, features: false, ...bug.world };
   return bug.faults === undefined ? world : { ...world, faults: bug.faults };
 }
 
-type Hunted = Omit<DetectionRequest, 'urls'>;
+type DetectionTask = Omit<DetectionRequest, 'urls'>;
 
-async function plantAndHunt(bug: Mutant, orders: Hunted): Promise<ChildResult> {
+async function plantAndDetect(bug: Mutant, request: DetectionTask): Promise<ChildResult> {
   try {
-    return await withPatch(bug, (launch) => detectInChild(launch, orders));
+    return await withPatch(bug, (launch) => detectInChild(launch, request));
   } catch (error) {
     if (!isUnplantable(error)) throw error;
-    return { results: [], broken: error.message };
+    return { results: [], processError: error.message };
   }
 }
 
-export function ordersFor(bug: Mutant, options: PlantedOptions): Hunted {
+export function detectionRequestFor(bug: Mutant, options: PlantedOptions): DetectionTask {
   const { once = false, ranges = bug.class === 'a' && !once ? 3 : 1 } = options;
   const firstSeed = once ? (bug.quickSeed ?? 1) : 1;
-  const { faults, ...world } = worldOf(bug, options.stormMs);
+  const { faults, ...world } = planOptionsOf(bug, options.stormMs);
   const count = options.seedsMax ?? SEED_BUDGET[bug.class];
   return {
     caughtBy: bug.caughtBy,
@@ -126,22 +126,22 @@ export function ordersFor(bug: Mutant, options: PlantedOptions): Hunted {
 }
 
 /** A failure counts only if two more runs reproduce it exactly. */
-export function isProof({ found, isRepeatable }: DetectionResult): boolean {
+export function isConfirmed({ found, isRepeatable }: DetectionResult): boolean {
   return found && isRepeatable !== false;
 }
 
-export async function hunt(bug: Mutant, orders: Hunted): Promise<BugOutcome> {
-  const { results, broken } = await plantAndHunt(bug, orders);
-  const resultsOf = (by: Detector): number => (usesSeeds(by) ? orders.ranges.length : 1);
-  const wanted = orders.by.reduce((sum, by) => sum + resultsOf(by), 0);
+export async function detectMutant(bug: Mutant, request: DetectionTask): Promise<BugOutcome> {
+  const { results, processError } = await plantAndDetect(bug, request);
+  const resultsOf = (by: Detector): number => (usesSeeds(by) ? request.ranges.length : 1);
+  const wanted = request.by.reduce((sum, by) => sum + resultsOf(by), 0);
   return {
     id: bug.id,
     title: bug.title,
     class: bug.class,
     files: [...new Set(bug.edits.map(({ file }) => file))],
-    found: broken === undefined && results.length === wanted && results.every(isProof),
-    hunts: results,
-    broken,
+    found: processError === undefined && results.length === wanted && results.every(isConfirmed),
+    attempts: results,
+    processError,
   };
 }
 
@@ -157,12 +157,15 @@ const SEARCH_MAX_MS = 900_000;
 interface ChildResult {
   readonly results: readonly DetectionResult[];
   /** Why the child process did not finish, if it did not. */
-  readonly broken: string | undefined;
+  readonly processError: string | undefined;
 }
 
 /** Runs the searches in a child process with the mutant loaded. */
-function detectInChild({ execArgv, env, urls }: Launch, orders: Hunted): Promise<ChildResult> {
-  const silenceMaxMs = orders.by.every(usesSeeds) ? SEED_MAX_MS : SEARCH_MAX_MS;
+function detectInChild(
+  { execArgv, env, urls }: Launch,
+  request: DetectionTask,
+): Promise<ChildResult> {
+  const silenceMaxMs = request.by.every(usesSeeds) ? SEED_MAX_MS : SEARCH_MAX_MS;
   return new Promise<ChildResult>((resolve) => {
     const results: DetectionResult[] = [];
     let complaint = '';
@@ -187,8 +190,8 @@ function detectInChild({ execArgv, env, urls }: Launch, orders: Hunted): Promise
     child.on('exit', (code) => {
       clearTimeout(watchdog);
       const reason = isSilent ? `silent for ${silenceMaxMs} ms` : `exit ${code}: ${complaint}`;
-      resolve({ results, broken: code === 0 ? undefined : reason });
+      resolve({ results, processError: code === 0 ? undefined : reason });
     });
-    child.send({ ...orders, urls });
+    child.send({ ...request, urls });
   });
 }

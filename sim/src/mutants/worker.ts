@@ -1,12 +1,12 @@
 import { detectBySeeds } from './detect-seeds.js';
 import type { Detector } from './bug.js';
 import { loadedModules } from './hooks.js';
-import type { DetectionMessage, DetectionRequest, DetectionResult } from './orders.js';
+import type { DetectionMessage, DetectionRequest, DetectionResult } from './detection.js';
 
 // A child process that runs the checkers against the mutant that register.js loaded.
 
-process.on('message', (orders: DetectionRequest) => {
-  hunt(orders).then(
+process.on('message', (request: DetectionRequest) => {
+  detect(request).then(
     () => process.disconnect(),
     (error: unknown) => {
       process.stderr.write(`${error instanceof Error ? (error.stack ?? '') : String(error)}\n`);
@@ -15,30 +15,33 @@ process.on('message', (orders: DetectionRequest) => {
   );
 });
 
-async function hunt(orders: DetectionRequest): Promise<void> {
-  for (const by of orders.by) {
-    for await (const result of resultsOf(by, orders)) {
-      assertPlanted(orders.urls);
+async function detect(request: DetectionRequest): Promise<void> {
+  for (const by of request.by) {
+    for await (const result of resultsOf(by, request)) {
+      assertPlanted(request.urls);
       tell({ type: 'result', result });
     }
   }
 }
 
 /** Loads only the harness that it needs, which shortens the start of each process. */
-async function* resultsOf(by: Detector, orders: DetectionRequest): AsyncGenerator<DetectionResult> {
+async function* resultsOf(
+  by: Detector,
+  request: DetectionRequest,
+): AsyncGenerator<DetectionResult> {
   if (by.startsWith('explore:')) {
     const { detectByScope } = await import('./detect-scope.js');
-    yield detectByScope(by, orders.caughtBy);
+    yield detectByScope(by, request.caughtBy);
     return;
   }
   const trySeed =
     by === 'storm'
       ? (await import('./detect-storm.js')).tryStorm
       : (await import('./detect-schedule.js')).trySchedule;
-  for (const range of orders.ranges) {
-    yield await detectBySeeds(by, orders, range, (seed) => {
+  for (const range of request.ranges) {
+    yield await detectBySeeds(by, request, range, (seed) => {
       tell({ type: 'progress' });
-      return trySeed(seed, { ...orders, by: [by] }, range);
+      return trySeed(seed, { ...request, by: [by] }, range);
     });
   }
 }

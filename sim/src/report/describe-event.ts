@@ -7,10 +7,10 @@ import type {
 } from '../harnesses/storm/events.js';
 import type { Cause, Stepped } from '../kernel/events.js';
 import { describeFields } from './describe-fields.js';
-import { describeCommand, type WorldSize } from './describe-plan.js';
+import { describeCommand, type ClusterSize } from './describe-plan.js';
 
 /** Formats an event for traces, diagrams and the determinism check. */
-export function describeStormEvent(event: StormEvent, size: WorldSize): string {
+export function describeStormEvent(event: StormEvent, size: ClusterSize): string {
   switch (event.type) {
     case 'stepped':
       return describeStep(event);

@@ -14,15 +14,15 @@ import { describeFields } from './describe-fields.js';
  * The numbers of nodes and clients. A simulation plan refers to each node or client by an index,
  * which is taken modulo these numbers.
  */
-export type WorldSize = Pick<StormProfile, 'nodeCount' | 'spareCount' | 'clientCount'>;
+export type ClusterSize = Pick<StormProfile, 'nodeCount' | 'spareCount' | 'clientCount'>;
 
 /** Prints positions unchanged when the cluster size is unknown. */
-const UNBOUNDED: WorldSize = { nodeCount: Infinity, clientCount: Infinity };
+const UNBOUNDED: ClusterSize = { nodeCount: Infinity, clientCount: Infinity };
 
 const NODE_FIELDS: ReadonlySet<string> = new Set(['node', 'from', 'to', 'replaces']);
 
 /** Formats a command, such as `crash n2 landed torn` or `c1: get k5`. */
-export function describeCommand(command: StormCommand, size: WorldSize = UNBOUNDED): string {
+export function describeCommand(command: StormCommand, size: ClusterSize = UNBOUNDED): string {
   if (command.type === 'split') return `split ${maskOf(command.mask, size)}`;
   if (command.type === 'operate') {
     const { client, operation } = command;
@@ -64,16 +64,16 @@ function describeOperation(operation: ClientOperation): string {
   });
 }
 
-function nameOfNode(position: number, size: WorldSize = UNBOUNDED): string {
+function nameOfNode(position: number, size: ClusterSize = UNBOUNDED): string {
   return `n${(position % machineCountOf(size)) + 1}`;
 }
 
-function nameOfClient(position: number, { clientCount }: WorldSize = UNBOUNDED): string {
+function nameOfClient(position: number, { clientCount }: ClusterSize = UNBOUNDED): string {
   return `c${(position % clientCount) + 1}`;
 }
 
 /** Formats the nodes whose bit is set, such as `n1 n3 partitioned from the others`. */
-function maskOf(mask: number, size: WorldSize): string {
+function maskOf(mask: number, size: ClusterSize): string {
   const names: string[] = [];
   for (let position = 0; position < Math.min(32, machineCountOf(size)); position += 1) {
     if (((mask >>> position) & 1) === 1) names.push(nameOfNode(position));
@@ -100,7 +100,7 @@ const HARMLESS: ReadonlySet<StormCommand['type']> = new Set([
 ]);
 
 /** `3 nodes, 1 client`. */
-export function describeSize({ nodeCount, spareCount = 0, clientCount }: WorldSize): string {
+export function describeSize({ nodeCount, spareCount = 0, clientCount }: ClusterSize): string {
   const nodes = spareCount === 0 ? [] : [countOf(spareCount, 'spare machine')];
   return [countOf(nodeCount, 'node'), ...nodes, countOf(clientCount, 'client')].join(', ');
 }

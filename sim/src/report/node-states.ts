@@ -75,7 +75,7 @@ export class NodeStates {
     this.#cluster = cluster;
   }
 
-  see(event: StormEvent): void {
+  observe(event: StormEvent): void {
     if (event.type === 'frozen') this.#frozen.add(event.node);
     const isAwake = event.type === 'thawed' || event.type === 'crashed';
     if (isAwake || event.type === 'restarted') this.#frozen.delete(event.node);

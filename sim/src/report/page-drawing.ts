@@ -1,4 +1,4 @@
-import type { Arrow, DrawnEvent, Picture, Span } from './picture.js';
+import type { Arrow, DrawnEvent, Diagram, Span } from './picture.js';
 
 /** Renders one element. Attribute values are escaped, but `content` must already be markup. */
 export function tag(
@@ -61,7 +61,7 @@ const CLIENT_WIDTH = 74;
 const LABELS_WIDTH = 620;
 
 /** Assigns rows in event order and compresses idle time. */
-export function layOut(picture: Picture): Layout {
+export function layOut(picture: Diagram): Layout {
   const { nodes, clients, events } = picture;
   const columns = new Map<string, number>([['', TIMES_WIDTH]]);
   let right = TIMES_WIDTH + NODE_WIDTH / 2;
@@ -106,7 +106,7 @@ const OPERATION_COLUMNS = 4;
 const VERDICT_LENGTH = 88;
 
 /** Renders the sequence diagram as SVG. `verdict` is the failure message. */
-export function drawPicture(picture: Picture, layout: Layout, verdict: string | undefined): string {
+export function drawDiagram(picture: Diagram, layout: Layout, verdict: string | undefined): string {
   const { width, height } = layout;
   const parts = [
     ...rails(picture, layout),
@@ -120,7 +120,7 @@ export function drawPicture(picture: Picture, layout: Layout, verdict: string | 
   return tag('svg', { width, height, viewBox: `0 0 ${width} ${height}` }, parts.join('\n'));
 }
 
-function rails({ nodes, clients }: Picture, layout: Layout): readonly string[] {
+function rails({ nodes, clients }: Diagram, layout: Layout): readonly string[] {
   return ['', ...nodes, ...clients].map((lane) => {
     const x = layout.x(lane);
     const part = clients.includes(lane) ? ' client-part' : '';
@@ -147,7 +147,7 @@ const SPAN_WIDTHS: Readonly<Record<Span['type'], number>> = {
   leads: 4,
 };
 
-function drawSpan(span: Span, at: number, picture: Picture, layout: Layout): string {
+function drawSpan(span: Span, at: number, picture: Diagram, layout: Layout): string {
   const top = layout.y(span.fromIndex);
   const bottom = span.toIndex === undefined ? layout.height - 24 : layout.y(span.toIndex);
   const width = SPAN_WIDTHS[span.type];
@@ -160,7 +160,7 @@ function drawSpan(span: Span, at: number, picture: Picture, layout: Layout): str
     height: Math.max(2, bottom - top),
     rx: 2,
     ...(ROLES.has(span.type) ? { style: `fill:${termColour(span.term)}` } : {}),
-    'data-words': span.words,
+    'data-words': span.description,
   });
 }
 
@@ -182,7 +182,7 @@ function drawArrow(arrow: Arrow, layout: Layout): string {
   const y2 = isLost ? y1 + Math.max(6, (endY - y1) * share) : endY;
   const style = `stroke:${termColour(arrow.term)}`;
   const name = `arrow ${arrow.kind}`;
-  const words = { 'data-words': arrow.words };
+  const words = { 'data-words': arrow.description };
   const from = `M${round(x1)} ${round(y1)}L${round(x2)} ${round(y2)}`;
   if (!isLost) {
     const way = Math.sign(x2 - x1) * 6;
@@ -237,13 +237,13 @@ function drawLabels(events: readonly DrawnEvent[], layout: Layout): readonly str
 }
 
 /** Shortens state descriptions. The tooltip has the full text. */
-function labelOf({ kind, words }: DrawnEvent): string {
-  return kind === 'state' ? (words.split(',')[0] ?? words) : words;
+function labelOf({ kind, description }: DrawnEvent): string {
+  return kind === 'state' ? (description.split(',')[0] ?? description) : description;
 }
 
-function isTold({ kind, changes, words }: DrawnEvent): boolean {
+function isTold({ kind, changes, description }: DrawnEvent): boolean {
   if (kind === 'life' || kind === 'told') return true;
-  if (kind === 'client') return /^(leads |stops leading |writes to)/.test(words);
+  if (kind === 'client') return /^(leads |stops leading |writes to)/.test(description);
   return kind === 'state' && changes.some((it) => it.startsWith('role') || it.startsWith('term'));
 }
 

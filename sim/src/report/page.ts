@@ -2,7 +2,7 @@ import type { StormFailure } from '../harnesses/storm/recorder.js';
 import type { StormPlan } from '../harnesses/storm/plan.js';
 import { countOf, describeFaults, describeSize } from './describe-plan.js';
 import {
-  drawPicture,
+  drawDiagram,
   embedJson,
   escapeText,
   layOut,
@@ -10,22 +10,22 @@ import {
   tag,
   termColour,
 } from './page-drawing.js';
-import type { Kind, Picture } from './picture.js';
+import type { Kind, Diagram } from './picture.js';
 
 interface Page {
   readonly plan: StormPlan;
   readonly failure: StormFailure | undefined;
   /** Undefined if the run was aborted before it could be recorded. */
-  readonly picture: Picture | undefined;
+  readonly picture: Diagram | undefined;
 }
 
-const EMPTY: Picture = {
+const EMPTY: Diagram = {
   nodes: [],
   clients: [],
   events: [],
   arrows: [],
   spans: [],
-  eventsInAll: 0,
+  totalEvents: 0,
   eventsLeftOut: 0,
   hasHeartbeats: false,
 };
@@ -45,10 +45,10 @@ export function drawPage({ plan, failure, picture = EMPTY }: Page): string {
   const layout = layOut(picture);
   const { seed } = plan;
   const title = `storm 0x${seed.toString(16).padStart(8, '0')}`;
-  const events = picture.events.map(({ atMs, lane, words, changes }) => [
+  const events = picture.events.map(({ atMs, lane, description, changes }) => [
     atMs.toFixed(3),
     lane,
-    words,
+    description,
     changes,
   ]);
   const bar = [drawSwitches(picture, failure), drawLaneNames(picture, layout)].join('\n');
@@ -60,7 +60,7 @@ export function drawPage({ plan, failure, picture = EMPTY }: Page): string {
     '</head><body>',
     drawHeader(title, plan, failure, picture),
     tag('div', { id: 'bar', style: `width:${layout.width}px` }, bar),
-    drawPicture(picture, layout, failure?.sentence),
+    drawDiagram(picture, layout, failure?.sentence),
     '<div id="tip"></div>',
     tag('script', { id: 'events', type: 'application/json' }, embedJson(events)),
     tag('script', {}, PAGE_SCRIPT),
@@ -73,7 +73,7 @@ function drawHeader(
   title: string,
   plan: StormPlan,
   failure: StormFailure | undefined,
-  picture: Picture,
+  picture: Diagram,
 ): string {
   const sentence = failure === undefined ? 'This storm passed.' : failure.sentence;
   const found =
@@ -96,21 +96,24 @@ function drawHeader(
 }
 
 /** Shows the events before the failure at the top of the page. */
-function drawEnding({ sentence }: StormFailure, { events }: Picture): string {
+function drawEnding({ sentence }: StormFailure, { events }: Diagram): string {
   const lines = events
     .slice(-EVENTS_OF_ENDING)
-    .map(({ atMs, lane, words }) => `${atMs.toFixed(3).padStart(12)}  ${lane.padEnd(4)}${words}`);
+    .map(
+      ({ atMs, lane, description }) =>
+        `${atMs.toFixed(3).padStart(12)}  ${lane.padEnd(4)}${description}`,
+    );
   const verdict = tag('b', {}, escapeText(`${' '.repeat(10)}✗   ${sentence}`));
   const title = tag('p', {}, 'last events before the failure');
   return title + tag('pre', { id: 'ending' }, [escapeText(lines.join('\n')), verdict].join('\n'));
 }
 
-function describeShown(picture: Picture): string {
-  const { events, eventsInAll, eventsLeftOut, hasHeartbeats } = picture;
-  const last = events.length < eventsInAll ? 'the last ' : '';
+function describeShown(picture: Diagram): string {
+  const { events, totalEvents, eventsLeftOut, hasHeartbeats } = picture;
+  const last = events.length < totalEvents ? 'the last ' : '';
   const which = hasHeartbeats ? 'steps' : 'heartbeats and steps';
   return (
-    `${last}${events.length} of ${eventsInAll} events shown; ` +
+    `${last}${events.length} of ${totalEvents} events shown; ` +
     `left out: ${eventsLeftOut} ${which} that change nothing`
   );
 }
@@ -134,7 +137,7 @@ function gradient(terms: readonly number[]): string {
   return `linear-gradient(90deg,${terms.map(termColour).join()})`;
 }
 
-function drawSwitches({ hasHeartbeats }: Picture, failure: StormFailure | undefined): string {
+function drawSwitches({ hasHeartbeats }: Diagram, failure: StormFailure | undefined): string {
   const boxes = SWITCHES.filter(([kind]) => kind !== 'heartbeat' || hasHeartbeats).map(
     ([kind, label]) =>
       `<label><input type="checkbox" name="${kind}" checked> ${escapeText(label)}</label>`,
@@ -147,7 +150,7 @@ function drawSwitches({ hasHeartbeats }: Picture, failure: StormFailure | undefi
   return tag('nav', {}, [...boxes, ...links].join('\n'));
 }
 
-function drawLaneNames({ nodes, clients }: Picture, layout: Layout): string {
+function drawLaneNames({ nodes, clients }: Diagram, layout: Layout): string {
   const names = [
     ['world', ''] as const,
     ...nodes.map((lane) => ['node', lane] as const),

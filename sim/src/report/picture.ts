@@ -19,7 +19,7 @@ export interface DrawnEvent {
   /** A node id, a client name, or '' for global events. */
   readonly lane: string;
   readonly kind: Kind;
-  readonly words: string;
+  readonly description: string;
   /** Changes to the node's state, such as `term 3 → 4`. */
   readonly changes: readonly string[];
 }
@@ -34,7 +34,7 @@ export interface Arrow {
   readonly kind: 'message' | 'heartbeat';
   /** Why the message was lost, if it was. */
   readonly lost: string | undefined;
-  readonly words: string;
+  readonly description: string;
 }
 
 export type SpanType =
@@ -58,11 +58,11 @@ export interface Span {
   readonly term: number;
   /** For an operation, such as `answered`, `rejected` or `indeterminate`. */
   readonly outcome: string;
-  readonly words: string;
+  readonly description: string;
 }
 
 /** The part of a run that is drawn. */
-export interface Picture {
+export interface Diagram {
   readonly nodes: readonly NodeId[];
   readonly clients: readonly string[];
   /** The last events of the run, in order. */
@@ -70,7 +70,7 @@ export interface Picture {
   readonly arrows: readonly Arrow[];
   readonly spans: readonly Span[];
   /** The number of events in the whole run, excluding those in `eventsLeftOut`. */
-  readonly eventsInAll: number;
+  readonly totalEvents: number;
   /** The number of omitted heartbeats and steps that changed nothing. */
   readonly eventsLeftOut: number;
   /** Whether heartbeats were recorded. */

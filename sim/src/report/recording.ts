@@ -2,10 +2,10 @@ import { describeMessage, type Message, type NodeId } from '@raftd/raft';
 import type { StormEvent, StormObserver } from '../harnesses/storm/events.js';
 import type { ClusterProbe } from '../kernel/cluster-probe.js';
 import { describeCall, describeOutcome, describeStormEvent } from './describe-event.js';
-import type { WorldSize } from './describe-plan.js';
+import type { ClusterSize } from './describe-plan.js';
 import { isHeartbeat, isQuiet, kindOf, Locator } from './event-kind.js';
 import { type NodeState, NodeStates } from './node-states.js';
-import type { Arrow, DrawnEvent, Picture, Span, SpanType } from './picture.js';
+import type { Arrow, DrawnEvent, Diagram, Span, SpanType } from './picture.js';
 
 const COMPARED = ['role', 'term', 'logLast', 'commit', 'applied', 'synced'] as const;
 const NAMES: Readonly<Record<(typeof COMPARED)[number], string>> = {
@@ -28,7 +28,7 @@ export interface RecordingOptions {
 export class Recording implements StormObserver {
   readonly #cluster: ClusterProbe;
   readonly #options: RecordingOptions;
-  readonly #size: WorldSize;
+  readonly #size: ClusterSize;
   readonly #states: NodeStates;
   readonly #locator = new Locator();
   readonly #arrows = new Arrows();
@@ -40,7 +40,7 @@ export class Recording implements StormObserver {
   #count = 0;
   #seen = 0;
 
-  constructor(cluster: ClusterProbe, options: RecordingOptions, size: WorldSize) {
+  constructor(cluster: ClusterProbe, options: RecordingOptions, size: ClusterSize) {
     this.#cluster = cluster;
     this.#options = options;
     this.#size = size;
@@ -48,18 +48,18 @@ export class Recording implements StormObserver {
   }
 
   observe(event: StormEvent): void {
-    this.#states.see(event);
+    this.#states.observe(event);
     this.#seen += 1;
     if (isQuiet(event)) return;
     if (!this.#options.heartbeats && kindOf(event) === 'heartbeat') return;
     const index = this.#count;
     this.#count += 1;
-    this.#arrows.see(event, index);
-    this.#spans.see(event, index);
+    this.#arrows.observe(event, index);
+    this.#spans.observe(event, index);
     this.#keep(event, index);
   }
 
-  picture(): Picture {
+  picture(): Diagram {
     this.#cut();
     const first = this.#events[0]?.index ?? 0;
     return {
@@ -68,7 +68,7 @@ export class Recording implements StormObserver {
       events: this.#events,
       arrows: this.#arrows.since(first),
       spans: this.#spans.since(first),
-      eventsInAll: this.#count,
+      totalEvents: this.#count,
       eventsLeftOut: this.#seen - this.#count,
       hasHeartbeats: this.#options.heartbeats,
     };
@@ -83,7 +83,7 @@ export class Recording implements StormObserver {
       atMs: this.#cluster.trueMs,
       lane,
       kind: kindOf(event),
-      words: describeStormEvent(event, this.#size),
+      description: describeStormEvent(event, this.#size),
       changes: where.type === 'node' ? this.#changesOf(where.node) : [],
     });
     if (this.#events.length >= this.#options.events * 2) this.#cut();
@@ -109,16 +109,16 @@ export class Recording implements StormObserver {
  * delivered messages are matched by content and order, because decoding creates a new object.
  */
 class Arrows {
-  readonly #underWay = new Map<string, number[]>();
+  readonly #inFlight = new Map<string, number[]>();
   /** The last send of each message, which is the origin of any duplicates. */
   readonly #lastSent = new Map<string, number>();
   readonly #arrows: Arrow[] = [];
 
-  see(event: StormEvent, index: number): void {
+  observe(event: StormEvent, index: number): void {
     if (event.type === 'sent') {
       const key = describeMessage(event.message);
-      const waiting = this.#underWay.get(key);
-      if (waiting === undefined) this.#underWay.set(key, [index]);
+      const waiting = this.#inFlight.get(key);
+      if (waiting === undefined) this.#inFlight.set(key, [index]);
       else waiting.push(index);
       this.#lastSent.set(key, index);
       return;
@@ -136,7 +136,7 @@ class Arrows {
 
   #arrive(message: Message, index: number, lost: string | undefined, copy: string): void {
     const key = describeMessage(message);
-    const sentIndex = this.#underWay.get(key)?.shift() ?? this.#lastSent.get(key);
+    const sentIndex = this.#inFlight.get(key)?.shift() ?? this.#lastSent.get(key);
     if (sentIndex === undefined) return;
     this.#arrows.push({
       from: message.from,
@@ -146,7 +146,7 @@ class Arrows {
       term: message.term,
       kind: isHeartbeat(message) ? 'heartbeat' : 'message',
       lost,
-      words: [key, copy, lost === undefined ? '' : `lost: ${lost}`]
+      description: [key, copy, lost === undefined ? '' : `lost: ${lost}`]
         .filter((it) => it !== '')
         .join(', '),
     });
@@ -158,7 +158,7 @@ interface OpenSpan {
   readonly lane: string;
   readonly fromIndex: number;
   readonly term: number;
-  readonly words: string;
+  readonly description: string;
 }
 
 /**
@@ -169,17 +169,21 @@ class Spans {
   readonly #open = new Map<string, OpenSpan>();
   readonly #closed: Span[] = [];
 
-  see(event: StormEvent, index: number): void {
+  observe(event: StormEvent, index: number): void {
     switch (event.type) {
       case 'stepped':
-        this.#seeRole(event, index);
+        this.#observeRole(event, index);
         return;
       case 'crashed':
       case 'node-ended':
       case 'node-refused':
         this.#close(`role ${event.node}`, index);
         this.#close(`frozen ${event.node}`, index);
-        this.#start(`down ${event.node}`, { type: 'down', lane: event.node, words: 'down' }, index);
+        this.#start(
+          `down ${event.node}`,
+          { type: 'down', lane: event.node, description: 'down' },
+          index,
+        );
         return;
       case 'restarted':
         this.#close(`down ${event.node}`, index);
@@ -187,7 +191,7 @@ class Spans {
       case 'frozen':
         this.#start(
           `frozen ${event.node}`,
-          { type: 'frozen', lane: event.node, words: 'frozen' },
+          { type: 'frozen', lane: event.node, description: 'frozen' },
           index,
         );
         return;
@@ -197,12 +201,12 @@ class Spans {
       case 'rewired':
         this.#close('cut', index);
         if (event.cuts.length > 0) {
-          const words = `cut ${event.cuts.join(' ')}`;
-          this.#start('cut', { type: 'cut', lane: '', words }, index);
+          const description = `cut ${event.cuts.join(' ')}`;
+          this.#start('cut', { type: 'cut', lane: '', description }, index);
         }
         return;
       default:
-        this.#seeClient(event, index);
+        this.#observeClient(event, index);
     }
   }
 
@@ -216,23 +220,23 @@ class Spans {
     return [...this.#closed.filter(({ toIndex }) => (toIndex ?? first) >= first), ...open];
   }
 
-  #seeRole(event: Extract<StormEvent, { type: 'stepped' }>, index: number): void {
+  #observeRole(event: Extract<StormEvent, { type: 'stepped' }>, index: number): void {
     const { node, after } = event;
     const key = `role ${node}`;
     const open = this.#open.get(key);
     if (open?.type === after.role && open.term === after.term) return;
     this.#close(key, index);
-    const words = `${after.role} of term ${after.term}`;
-    this.#start(key, { type: after.role, lane: node, term: after.term, words }, index);
+    const description = `${after.role} of term ${after.term}`;
+    this.#start(key, { type: after.role, lane: node, term: after.term, description }, index);
   }
 
-  #seeClient(event: StormEvent, index: number): void {
+  #observeClient(event: StormEvent, index: number): void {
     switch (event.type) {
       case 'client-killed':
       case 'client-frozen': {
         const type = event.type === 'client-killed' ? 'down' : 'frozen';
-        const words = type === 'down' ? 'killed' : 'frozen';
-        this.#start(`${type} ${event.client}`, { type, lane: event.client, words }, index);
+        const description = type === 'down' ? 'killed' : 'frozen';
+        this.#start(`${type} ${event.client}`, { type, lane: event.client, description }, index);
         return;
       }
       case 'client-started':
@@ -243,8 +247,8 @@ class Spans {
         this.#close(`frozen ${event.client}`, index);
         return;
       case 'operation-invoked': {
-        const words = `#${event.operation} ${describeCall(event.call)}`;
-        const span = { type: 'operation', lane: event.client, words } as const;
+        const description = `#${event.operation} ${describeCall(event.call)}`;
+        const span = { type: 'operation', lane: event.client, description } as const;
         this.#start(`operation ${event.operation}`, span, index);
         return;
       }
@@ -255,9 +259,9 @@ class Spans {
         return;
       }
       case 'leadership-won': {
-        const words = `leads ${event.election}, token ${event.token}`;
+        const description = `leads ${event.election}, token ${event.token}`;
         const key = `leads ${event.client} ${event.token}`;
-        this.#start(key, { type: 'leads', lane: event.client, words }, index);
+        this.#start(key, { type: 'leads', lane: event.client, description }, index);
         return;
       }
       case 'leadership-ended':
@@ -269,7 +273,7 @@ class Spans {
 
   #start(
     key: string,
-    span: Pick<OpenSpan, 'type' | 'lane' | 'words'> & { readonly term?: number },
+    span: Pick<OpenSpan, 'type' | 'lane' | 'description'> & { readonly term?: number },
     index: number,
   ): void {
     if (this.#open.has(key)) return;
@@ -280,7 +284,7 @@ class Spans {
     const open = this.#open.get(key);
     if (open === undefined) return;
     this.#open.delete(key);
-    const words = more === '' ? open.words : `${open.words} … ${more}`;
-    this.#closed.push({ ...open, words, outcome, toIndex: index });
+    const description = more === '' ? open.description : `${open.description} … ${more}`;
+    this.#closed.push({ ...open, description, outcome, toIndex: index });
   }
 }

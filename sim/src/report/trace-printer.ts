@@ -2,7 +2,7 @@ import type { NodeId } from '@raftd/raft';
 import type { StormEvent, StormObserver } from '../harnesses/storm/events.js';
 import type { ClusterProbe } from '../kernel/cluster-probe.js';
 import { describeStormEvent } from './describe-event.js';
-import type { WorldSize } from './describe-plan.js';
+import type { ClusterSize } from './describe-plan.js';
 import { isQuiet, kindOf, Locator } from './event-kind.js';
 import { eventMark, LEGEND, NodeStates } from './node-states.js';
 
@@ -15,7 +15,7 @@ const NO_STATE = ' '.repeat(49);
 
 interface TracePrinterOptions {
   /** Resolves the positions in commands to names. */
-  readonly size: WorldSize;
+  readonly size: ClusterSize;
   /** Whether to print heartbeats. Default true. */
   readonly heartbeats?: boolean;
 }
@@ -28,14 +28,14 @@ export class TracePrinter implements StormObserver {
   readonly #cluster: ClusterProbe;
   readonly #states: NodeStates;
   readonly #locator = new Locator();
-  readonly #tell: (line: string) => void;
-  readonly #size: WorldSize;
+  readonly #onLine: (line: string) => void;
+  readonly #size: ClusterSize;
   readonly #heartbeats: boolean;
 
-  constructor(cluster: ClusterProbe, tell: (line: string) => void, options: TracePrinterOptions) {
+  constructor(cluster: ClusterProbe, onLine: (line: string) => void, options: TracePrinterOptions) {
     this.#cluster = cluster;
     this.#states = new NodeStates(cluster);
-    this.#tell = tell;
+    this.#onLine = onLine;
     this.#size = options.size;
     this.#heartbeats = options.heartbeats ?? true;
   }
@@ -50,7 +50,7 @@ export class TracePrinter implements StormObserver {
   }
 
   observe(event: StormEvent): void {
-    this.#states.see(event);
+    this.#states.observe(event);
     if (isQuiet(event) || (!this.#heartbeats && kindOf(event) === 'heartbeat')) return;
     const where = this.#locator.locate(event);
     const node = where.type === 'node' ? where.node : undefined;
@@ -59,7 +59,7 @@ export class TracePrinter implements StormObserver {
     const state = node === undefined ? NO_STATE : this.#showState(node);
     const marks = this.#marks(event, node);
     const words = describeStormEvent(event, this.#size);
-    this.#tell(`${time}  ${marks}  ${state}  ${client.padEnd(CLIENT_WIDTH)}  ${words}`);
+    this.#onLine(`${time}  ${marks}  ${state}  ${client.padEnd(CLIENT_WIDTH)}  ${words}`);
   }
 
   #marks(event: StormEvent, concerned: NodeId | undefined): string {

@@ -2,7 +2,7 @@ import { type Colors, PLAIN, type Terminal } from '../../src/cli/terminal.js';
 
 /** A terminal that buffers its output. */
 export class BufferedTerminal implements Terminal {
-  readonly paint: Colors = PLAIN;
+  readonly colors: Colors = PLAIN;
   printed = '';
   said = '';
 
@@ -13,10 +13,10 @@ export class BufferedTerminal implements Terminal {
   progress(): void {}
 
   milestone(text: string): void {
-    this.say(text);
+    this.printToStderr(text);
   }
 
-  say(text: string): void {
+  printToStderr(text: string): void {
     this.said += `${text}\n`;
   }
 }

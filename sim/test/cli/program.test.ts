@@ -28,7 +28,7 @@ async function run(engine: CoreEngine, ...args: readonly string[]) {
       code = finished;
     },
   });
-  program.configureOutput({ writeErr: (text) => terminal.say(text) });
+  program.configureOutput({ writeErr: (text) => terminal.printToStderr(text) });
   await program.parseAsync([...args], { from: 'user' });
   return { code, printed: terminal.printed };
 }

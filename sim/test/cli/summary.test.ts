@@ -1,16 +1,21 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { describeFailure } from '../../src/cli/failure-report.js';
-import { GATES, judgeGates, onReferenceCore, SOMETIMES_FROM_SEEDS } from '../../src/cli/gates.js';
+import {
+  GATES,
+  evaluateGates,
+  onReferenceCore,
+  SOMETIMES_FROM_SEEDS,
+} from '../../src/cli/gates.js';
 import { PLAIN } from '../../src/cli/terminal.js';
 import {
-  lostSeed,
+  abortedSeedReport,
   type SeedReport,
   StormTally,
   type StormTotals,
 } from '../../src/cli/storm-totals.js';
 import { stormDocument } from '../../src/cli/storm-document.js';
-import { complaints, describeTotals } from '../../src/cli/summary.js';
+import { unmetRequirements, describeTotals } from '../../src/cli/summary.js';
 import { runCalibration, measureCalibration, CALIBRATION_MS } from '../../src/cli/calibration.js';
 import { FAULT_KINDS } from '../../src/harnesses/storm/plan.js';
 import { SOMETIMES } from '../../src/harnesses/storm/sometimes/sometimes.js';
@@ -48,12 +53,12 @@ describe('the summary of a run', () => {
   });
 
   it('a small run is not measured by gates', () => {
-    expect(judgeGates(totalsOf(8, 2))).toEqual([]);
-    expect(complaints(totalsOf(8, 2))).toEqual([]);
+    expect(evaluateGates(totalsOf(8, 2))).toEqual([]);
+    expect(unmetRequirements(totalsOf(8, 2))).toEqual([]);
   });
 
   it('a run that did too little fails with a sentence for each gate', () => {
-    const sentences = complaints(totalsOf(2_000, 4_000), true).join('\n');
+    const sentences = unmetRequirements(totalsOf(2_000, 4_000), true).join('\n');
     expect(sentences).toContain('Operations: 9000 per simulated hour, expected at least 50000.');
     expect(sentences).toContain('CPU time: 4000 CPU seconds of the reference core for 2000 seeds');
     expect(sentences).toContain(
@@ -66,28 +71,30 @@ describe('the summary of a run', () => {
   it('counts unreported situations as missing, even if every seed crashed', () => {
     const tally = new StormTally();
     for (let seed = 1; seed <= 2_000; seed += 1) {
-      tally.add(lostSeed(seed, 'out of memory', 'assertion'));
+      tally.add(abortedSeedReport(seed, 'out of memory', 'assertion'));
     }
-    const sentences = complaints(tally.totals(1)).join('\n');
+    const sentences = unmetRequirements(tally.totals(1)).join('\n');
     for (const name of SOMETIMES) expect(sentences).toContain(name);
     for (const kind of FAULT_KINDS) expect(sentences).toContain(`the fault ${kind}`);
   });
 
   it('only --speed-gates enforces the two timed gates', () => {
     const totals = totalsOf(2_000, 4_000);
-    const untimed = complaints(totals, true).filter((text) => !/^(CPU time|Speed):/.test(text));
-    expect(complaints(totals)).toEqual(untimed);
+    const untimed = unmetRequirements(totals, true).filter(
+      (text) => !/^(CPU time|Speed):/.test(text),
+    );
+    expect(unmetRequirements(totals)).toEqual(untimed);
   });
 
   it('speed is judged as it would be on the reference core', () => {
     const tally = new StormTally();
     for (const slowdown of [1, 2, 30]) {
-      tally.add(report(slowdown, { yardstickMs: slowdown * CALIBRATION_MS }));
+      tally.add(report(slowdown, { calibrationMs: slowdown * CALIBRATION_MS }));
     }
     const totals = tally.totals(10);
-    expect(totals.yardstickMs).toBe(2 * CALIBRATION_MS);
+    expect(totals.calibrationMs).toBe(2 * CALIBRATION_MS);
     expect(onReferenceCore(totals).cpuSeconds).toBe(5);
-    expect(onReferenceCore({ ...totals, yardstickMs: undefined }).cpuSeconds).toBe(10);
+    expect(onReferenceCore({ ...totals, calibrationMs: undefined }).cpuSeconds).toBe(10);
   });
 
   it('is available as one JSON document', () => {
@@ -104,7 +111,7 @@ describe('the summary of a run', () => {
 
   it('a run that broke off counts as a failure of its seed', () => {
     const tally = new StormTally();
-    tally.add(lostSeed(5, 'out of memory', 'assertion'));
+    tally.add(abortedSeedReport(5, 'out of memory', 'assertion'));
     expect(tally.totals(1).failed).toMatchObject([{ seed: 5, failure: { checker: 'assertion' } }]);
   });
 });
@@ -115,7 +122,7 @@ describe('the page of a failure', () => {
   const page = describeFailure(
     {
       seed: 0x2a,
-      repeat: 'replay 0x0000002a',
+      replayArgs: 'replay 0x0000002a',
       bug: undefined,
       failure,
       shrunk: undefined,

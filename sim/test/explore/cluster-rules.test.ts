@@ -29,7 +29,7 @@ describe('S7 between nodes', () => {
       node: (number: number) => ({ position: number, facts: nodes[number] ?? facts({}) }),
     };
     const acknowledged = [{ term: 3, leader: 0, index }];
-    return new ClusterRules(space).brokenByAcknowledged([0, 1, 2], 1, acknowledged);
+    return new ClusterRules(space).checkAcknowledged([0, 1, 2], 1, acknowledged);
   }
 
   function leading(): NodeFacts {
@@ -46,7 +46,7 @@ function facts(change: Partial<NodeFacts>): NodeFacts {
     term: 3,
     votedFor: undefined,
     role: 'follower',
-    hears: undefined,
+    recentLeader: undefined,
     commitIndex: 0,
     appliedIndex: 0,
     log: [],

@@ -3,7 +3,7 @@ import type { ClusterBounds } from '../../src/harnesses/explore/cluster/bounds.j
 import { ClusterScope } from '../../src/harnesses/explore/cluster/cluster-scope.js';
 import type { ClusterState } from '../../src/harnesses/explore/cluster/cluster-rules.js';
 import { factsOf } from '../../src/harnesses/explore/cluster/facts.js';
-import type { KnownNode } from '../../src/harnesses/explore/cluster/node-space.js';
+import type { InternedNode } from '../../src/harnesses/explore/cluster/node-space.js';
 import { keyOf, LEFT_OUT, TIMERS } from '../../src/harnesses/explore/cluster/state-key.js';
 import { preVoteBounds, replicationBounds } from '../../src/harnesses/explore/raft-bounds.js';
 import { StateWriter } from '../../src/harnesses/explore/scope.js';
@@ -55,8 +55,8 @@ const FLIPS: Readonly<Record<keyof ClusterState, Flip>> = {
   values: (state) => ({ ...state, values: state.values + 1 }),
   changes: (state) => ({ ...state, changes: state.changes + 1 }),
   snapshots: (state) => ({ ...state, snapshots: state.snapshots + 1 }),
-  beats: (state) => ({ ...state, beats: state.beats + 1 }),
-  silences: (state) => ({ ...state, silences: state.silences + 1 }),
+  heartbeats: (state) => ({ ...state, heartbeats: state.heartbeats + 1 }),
+  contactLosses: (state) => ({ ...state, contactLosses: state.contactLosses + 1 }),
   broken: (state) => ({ ...state, broken: { invariant: 'S0', sentence: '' } }),
 };
 
@@ -138,7 +138,7 @@ function* alteredFields(fields: object, path: string): Generator<readonly [strin
 }
 
 /** Nodes of all roles, with and without a write under way. */
-function nodesOf(bounds: ClusterBounds): readonly KnownNode[] {
+function nodesOf(bounds: ClusterBounds): readonly InternedNode[] {
   const scope = new ClusterScope(bounds);
   const numbers = new Set(statesOf(scope).flatMap(({ nodes }) => nodes));
   return [...numbers].map((number) => scope.space.node(number));
@@ -148,7 +148,11 @@ describe('the key of a node state', () => {
   it('changes with each leaf of the core, of the disk and of the write under way', () => {
     const flipped = new Set<string>();
     for (const { core, disk, pending } of WORLDS.flatMap(nodesOf)) {
-      const context = { names: new Map<string, string>(), nowMs: core.state.nowMs, oldMs: 2 };
+      const context = {
+        names: new Map<string, string>(),
+        nowMs: core.state.nowMs,
+        contactAgeMaxMs: 2,
+      };
       // A copy has no spent positions in its windows, which count for nothing.
       const { state } = core.fork();
       for (const [name, part] of Object.entries({ core: state, disk, pending })) {
@@ -169,7 +173,7 @@ describe('the key of a node state', () => {
   it('distinguishes a shared hard state from an equal copy', () => {
     const [node] = nodesOf(replicationBounds('small')[0] ?? failed());
     const state = node?.core.state ?? failed();
-    const context = { names: new Map<string, string>(), nowMs: state.nowMs, oldMs: 2 };
+    const context = { names: new Map<string, string>(), nowMs: state.nowMs, contactAgeMaxMs: 2 };
     const unshared = { ...state, hardState: { ...state.hardState } };
     expect(keyOf(unshared, context)).not.toBe(keyOf(state, context));
   });
@@ -180,7 +184,7 @@ describe('the key of a node state', () => {
       const { ids } = new ClusterScope(bounds).space;
       for (const node of nodesOf(bounds)) {
         const core = { state: watched(node.core.state, read) };
-        factsOf({ ...node, core: core as KnownNode['core'] }, ids);
+        factsOf({ ...node, core: core as InternedNode['core'] }, ids);
       }
     }
     const isLeftOut = (field: string): boolean => LEFT_OUT.has(field) || TIMERS.has(field);

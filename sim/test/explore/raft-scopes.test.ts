@@ -11,7 +11,11 @@ import {
   snapshotBounds,
 } from '../../src/harnesses/explore/raft-bounds.js';
 import { explore } from '../../src/harnesses/explore/explore.js';
-import { type Golden, raftScope, unlikeGolden } from '../../src/harnesses/explore/scopes.js';
+import {
+  type ExpectedCounts,
+  raftScope,
+  describeCountMismatch,
+} from '../../src/harnesses/explore/scopes.js';
 import type { Exploration } from '../../src/harnesses/explore/scope.js';
 
 function search(
@@ -31,7 +35,7 @@ const SMALL: Readonly<Record<string, readonly ClusterBounds[]>> = {
 };
 
 /** Another number here needs a sentence of reason in the commit that writes it. */
-const GOLDEN_SMALL: Readonly<Record<string, Golden>> = {
+const GOLDEN_SMALL: Readonly<Record<string, ExpectedCounts>> = {
   elections: { states: 10_063, transitions: 40_398, depth: 17 },
   prevote: { states: 10_725, transitions: 35_645, depth: 21 },
   replication: { states: 25_767, transitions: 62_401, depth: 20 },
@@ -47,7 +51,7 @@ describe('every state of the real core within small bounds', () => {
       expect(found.exhausted).toBe(true);
       const golden = GOLDEN_SMALL[name];
       expect(golden).toBeDefined();
-      expect(golden && unlikeGolden(found, golden)).toBeUndefined();
+      expect(golden && describeCountMismatch(found, golden)).toBeUndefined();
     });
   }
 });

@@ -10,7 +10,7 @@ import {
   utf8ByteString,
 } from '@raftd/protocol';
 import { describe, expect, it } from 'vitest';
-import type { Answer, Call, SeenStep } from '../../src/harnesses/storm/events.js';
+import type { Answer, Call, TxnStepResult } from '../../src/harnesses/storm/events.js';
 import {
   expectBroken,
   expireCommand,
@@ -227,7 +227,7 @@ describe('I14, the reply to a transaction', () => {
     ],
   });
   const seen = { key: 'b', value: '3', version: 1, createRevision: 3, modRevision: 3 } as const;
-  const steps: readonly SeenStep[] = [
+  const steps: readonly TxnStepResult[] = [
     { type: 'put', version: 1 },
     { type: 'get', record: seen },
     { type: 'delete', deleted: 1 },

@@ -1,7 +1,7 @@
 import type { LogIndex } from '@raftd/raft';
 import { describe, expect, it } from 'vitest';
 import {
-  appliedAlike,
+  stateMachineSafety,
   commitOwnTerm,
   committedImmutable,
   leaderCompleteness,
@@ -122,7 +122,7 @@ describe('S12, leader completeness', () => {
 
 describe('S13, all nodes apply the same entries', () => {
   it('refuses a different sequence on another node or after a restart', () => {
-    const [cluster, invariant] = [new HandCluster('a', 'b'), appliedAlike()];
+    const [cluster, invariant] = [new HandCluster('a', 'b'), stateMachineSafety()];
     cluster.tell(invariant, applied('a', entry(1, 1)));
     cluster.tell(invariant, applied('a', entry(2, 1)));
     expectBroken(invariant, () => cluster.tell(invariant, applied('b', entry(1, 1, 9))));

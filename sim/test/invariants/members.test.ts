@@ -6,7 +6,7 @@ import {
   electionQuorum,
   roleConsistent,
   termMonotonic,
-  transferQuiet,
+  noRequestsDuringTransfer,
   voteOnce,
 } from '../../src/checkers/invariants/elections.js';
 import {
@@ -19,7 +19,7 @@ import {
   promiseKept,
   readConfirmed,
 } from '../../src/checkers/invariants/reads.js';
-import { leaderStartsClean, progressTrue } from '../../src/checkers/invariants/replication.js';
+import { leaderStartsClean, progressAccurate } from '../../src/checkers/invariants/replication.js';
 import { emptyHistory, type WorldEvent } from '../../src/index.js';
 import {
   configured,
@@ -131,7 +131,7 @@ describe('S21, quorums overlap', () => {
 
 describe('S36, a leader accepts no work during a transfer', () => {
   it('refuses a command and a read meanwhile (R-051)', () => {
-    const invariant = transferQuiet();
+    const invariant = noRequestsDuringTransfer();
     const cluster = led(invariant, 'a', 'b');
     cluster.step(invariant, 'a', { transferTo: 'b' }, { type: 'transfer' });
     cluster.step(invariant, 'a', {}, READ);
@@ -142,7 +142,7 @@ describe('S36, a leader accepts no work during a transfer', () => {
   });
 
   it('accepts both once it is over', () => {
-    const invariant = transferQuiet();
+    const invariant = noRequestsDuringTransfer();
     const cluster = led(invariant, 'a', 'b');
     cluster.step(invariant, 'a', { transferTo: 'b' }, { type: 'transfer' });
     cluster.step(invariant, 'a', { transferTo: undefined });
@@ -333,7 +333,7 @@ describe('a node with an empty disk is a new incarnation', () => {
   });
 
   it('S18: for which a leader keeps no progress from before its removal (R-026)', () => {
-    const invariant = progressTrue(emptyHistory());
+    const invariant = progressAccurate(emptyHistory());
     const cluster = led(invariant, 'a', 'b');
     cluster.set('b', { durable: { hardState: hardState(1), entries: log(1) } });
     cluster.step(invariant, 'a', { progress: { b: progress(1, 2) } });

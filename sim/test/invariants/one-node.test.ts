@@ -13,7 +13,7 @@ import {
   leaderAppendOnly,
   leaderStartsClean,
   logOrdered,
-  progressTrue,
+  progressAccurate,
   truncationJustified,
 } from '../../src/checkers/invariants/replication.js';
 import { emptyHistory } from '../../src/index.js';
@@ -211,7 +211,7 @@ describe('S18, what a leader knows of its peers', () => {
   const leader = leading('a', 2, { entries: log(1, 2) });
 
   it('accepts a match that the peer has on disk', () => {
-    const [cluster, invariant] = [new HandCluster('a', 'b'), progressTrue(emptyHistory())];
+    const [cluster, invariant] = [new HandCluster('a', 'b'), progressAccurate(emptyHistory())];
     cluster.set('b', { durable: { hardState: hardState(2), entries: log(1, 2) } });
     cluster.step(invariant, 'a', { ...leader, progress: { b: progress(0, 2) } });
     cluster.step(invariant, 'a', { progress: { b: progress(2, 3) } });
@@ -219,7 +219,7 @@ describe('S18, what a leader knows of its peers', () => {
 
   it('refuses a match that the peer does not have on disk, or has otherwise', () => {
     for (const entries of [log(1), log(1, 1)]) {
-      const [cluster, invariant] = [new HandCluster('a', 'b'), progressTrue(emptyHistory())];
+      const [cluster, invariant] = [new HandCluster('a', 'b'), progressAccurate(emptyHistory())];
       cluster.set('b', { durable: { hardState: hardState(2), entries } });
       cluster.step(invariant, 'a', { ...leader, progress: { b: progress(0, 2) } });
       expectBroken(invariant, () =>
@@ -234,7 +234,7 @@ describe('S18, what a leader knows of its peers', () => {
       [2, 2],
       [2, 4],
     ] as const) {
-      const [cluster, invariant] = [new HandCluster('a', 'b'), progressTrue(emptyHistory())];
+      const [cluster, invariant] = [new HandCluster('a', 'b'), progressAccurate(emptyHistory())];
       cluster.set('b', { durable: { hardState: hardState(2), entries: log(1, 2) } });
       cluster.step(invariant, 'a', { ...leader, progress: { b: progress(0, 2) } });
       cluster.step(invariant, 'a', { progress: { b: progress(2, 3) } });
@@ -245,7 +245,7 @@ describe('S18, what a leader knows of its peers', () => {
   });
 
   it('refuses bytes in flight without a message in flight', () => {
-    const [cluster, invariant] = [new HandCluster('a', 'b'), progressTrue(emptyHistory())];
+    const [cluster, invariant] = [new HandCluster('a', 'b'), progressAccurate(emptyHistory())];
     const b = { ...progress(0, 1), inflightBytes: 10 };
     expectBroken(invariant, () => cluster.step(invariant, 'a', { ...leader, progress: { b } }));
   });

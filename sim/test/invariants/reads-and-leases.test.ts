@@ -36,8 +36,10 @@ function answered(
 }
 
 /** Who objects first to a read by a leader without a lease, older than what was committed. */
-function objector(kind: ReadKind, clocksHold: boolean): unknown {
-  const checkers = new Checkers(new HandCluster('a', 'b'), DEFAULT_LIMITS, { clocksHold });
+function objector(kind: ReadKind, isDriftBounded: boolean): unknown {
+  const checkers = new Checkers(new HandCluster('a', 'b'), DEFAULT_LIMITS, {
+    isDriftBounded,
+  });
   try {
     checkers.observe(answered(2, 3, 2, kind));
     return undefined;

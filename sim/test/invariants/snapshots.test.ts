@@ -11,10 +11,10 @@ import { describe, it } from 'vitest';
 import { emptyHistory, type Invariant, type WorldEvent } from '../../src/index.js';
 import { bounded } from '../../src/checkers/invariants/bounded.js';
 import {
-  appliedAlike,
+  stateMachineSafety,
   appliedInOrder,
   commitMonotonic,
-  snapshotTrue,
+  snapshotMatchesLog,
 } from '../../src/checkers/invariants/commitment.js';
 import { acknowledgedDurable } from '../../src/checkers/invariants/durability.js';
 import { logOrdered, truncationJustified } from '../../src/checkers/invariants/replication.js';
@@ -68,7 +68,7 @@ function applying(invariant: Invariant): HandCluster {
 
 describe('S22, the content of a snapshot', () => {
   it('accepts a snapshot of the applied state on any node', () => {
-    const invariant = snapshotTrue();
+    const invariant = snapshotMatchesLog();
     const cluster = applying(invariant);
     const snapshot = snapshotAt(3, 2);
     cluster.tell(invariant, taken(cluster, snapshot));
@@ -79,7 +79,7 @@ describe('S22, the content of a snapshot', () => {
   });
 
   it('refuses a wrong term, what is not applied, and another state than the log makes', () => {
-    const invariant = snapshotTrue();
+    const invariant = snapshotMatchesLog();
     const cluster = applying(invariant);
     const refuse = (event: WorldEvent): void => {
       expectBroken(invariant, () => cluster.tell(invariant, event));
@@ -90,7 +90,7 @@ describe('S22, the content of a snapshot', () => {
   });
 
   it('refuses a configuration that is too new or too old (R-027, R-031)', () => {
-    const invariant = snapshotTrue();
+    const invariant = snapshotMatchesLog();
     const cluster = new HandCluster('a', 'b', 'c');
     const entries = [entry(1, 1), configured(2, 1, 'a b'), entry(3, 1), configured(4, 1, 'a')];
     cluster.step(invariant, 'a', { entries, commitIndex: 3, appliedIndex: 3 });
@@ -107,7 +107,7 @@ describe('S22, the content of a snapshot', () => {
   });
 
   it('refuses one that nobody took, be it offered, written or restored', () => {
-    const invariant = snapshotTrue();
+    const invariant = snapshotMatchesLog();
     const cluster = applying(invariant);
     cluster.tell(invariant, taken(cluster, snapshotAt(2, 1)));
     const snapshot = { ...snapshotAt(2, 1), clusterTimeMs: 99 };
@@ -134,7 +134,7 @@ describe('S5 and S13, a machine that is restored', () => {
   });
 
   it('applies the same later entries as the other nodes', () => {
-    const [cluster, invariant] = [new HandCluster('a', 'b'), appliedAlike()];
+    const [cluster, invariant] = [new HandCluster('a', 'b'), stateMachineSafety()];
     for (const one of log(1, 1, 2)) cluster.tell(invariant, applied('a', one));
     cluster.tell(invariant, restored('b', snapshotAt(2, 1)));
     expectBroken(invariant, () => cluster.tell(invariant, applied('b', entry(3, 1))));

@@ -31,7 +31,7 @@ describe('the event queue', () => {
     for (const [at, booking] of bookings.entries()) if (at % 3 !== 0) booking.cancel();
     runAll(eventQueue);
     expect(seen).toEqual(Array.from({ length: 34 }, (_, at) => 99 - 3 * at));
-    expect(eventQueue.happened).toBe(34);
+    expect(eventQueue.eventsRun).toBe(34);
   });
 
   it('stops at the given time, and runs overdue events at once', () => {

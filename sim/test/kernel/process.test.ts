@@ -59,7 +59,7 @@ describe('a process', () => {
     });
     runUntil(eventQueue, 30);
     expect(seen).toEqual(['new']);
-    expect(process.life).toBe(2);
+    expect(process.runNumber).toBe(2);
   });
 
   it('a timer cancelled while the process was frozen does not fire at the thaw', () => {

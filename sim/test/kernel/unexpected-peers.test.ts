@@ -48,7 +48,7 @@ describe('a cluster stays safe and makes progress', () => {
       const message = sent.at(-1)?.message;
       for (const node of world.nodes) {
         if (message === undefined || node.id === message.to) continue;
-        node.give({ type: 'message', message });
+        node.deliver({ type: 'message', message });
         strayed += 1;
       }
     }

@@ -5,7 +5,7 @@ import type {
   KvCompare,
   KvInput,
   KvOutput,
-  KvRecordShown,
+  KvReplyRecord,
 } from '../../src/checkers/linearizability/kv-operations.js';
 import { checkLinearizable } from '../../src/checkers/linearizability/check.js';
 import { keyValueModel } from '../../src/checkers/linearizability/key-value.js';
@@ -29,7 +29,7 @@ const put = (
   end === undefined ? undefined : { type: 'put', ...shown },
 ];
 
-const get = ([process, call, end]: Times, key: string, record?: KvRecordShown): KvLine => [
+const get = ([process, call, end]: Times, key: string, record?: KvReplyRecord): KvLine => [
   process,
   call,
   end,
@@ -126,7 +126,7 @@ describe('keys', () => {
 
   it('bound an unknown revision by a known one if a change lies between them', () => {
     const puts = [put(['a', 0, 1], 'x', 'one'), put(['a', 2, 3], 'x', 'two')];
-    const seen = (shown: Partial<KvRecordShown>) =>
+    const seen = (shown: Partial<KvReplyRecord>) =>
       judge(...puts, get(['b', 4, 5], 'x', { value: 'two', version: 2, ...shown })).type;
     expect(seen({ createRevision: 4, modRevision: 5 })).toBe('linearizable');
     expect(seen({ createRevision: 4, modRevision: 4 })).toBe('not-linearizable');
@@ -246,7 +246,7 @@ describe('transactions', () => {
       },
       { succeeded: true, revision: 3 },
     );
-  const both = (times: Times, x: KvRecordShown | undefined, y: KvRecordShown | undefined) =>
+  const both = (times: Times, x: KvReplyRecord | undefined, y: KvReplyRecord | undefined) =>
     txn(
       times,
       {

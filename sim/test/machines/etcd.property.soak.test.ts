@@ -35,7 +35,7 @@ test('gateway commands match the model across faults and a feature level upgrade
 test('every node sorts a range of a hundred keys as the model does', () => {
   const rng = new Rng(SEED, 'sorted');
   const cluster = new MachineCluster({ profile: {}, settings: DEFAULT_SETTINGS });
-  cluster.advanceUntilLed();
+  cluster.advanceUntilLeader();
   const initial = { settings: DEFAULT_SETTINGS, featureLevel: FEATURE_LEVEL, tokenBase: 0n };
   cluster.propose({ stamp: undefined, command: { type: 'initialize', ...initial } });
   for (let sequence = 1; sequence <= 300; sequence += 1) {

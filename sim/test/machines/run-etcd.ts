@@ -17,7 +17,7 @@ import {
   MachineCluster,
   type MachineClusterOptions,
   recover,
-  someMachine,
+  randomMachine,
 } from '../../src/harnesses/machines/machine-cluster.js';
 import type { MachineEntry } from '../../src/harnesses/machines/machine-rules.js';
 import { Rng } from '../../src/kernel/random.js';
@@ -53,12 +53,12 @@ export function runEtcd(
   const cluster = new MachineCluster({ profile: { seed }, settings: SETTINGS, ...options });
   const checker = new EtcdChecker();
   const sent: LoggedCommand[] = [];
-  cluster.advanceUntilLed();
+  cluster.advanceUntilLeader();
   const initial = { settings: SETTINGS, featureLevel: LEVEL_BEFORE, tokenBase: 0n as FencingToken };
   cluster.propose({ stamp: undefined, command: { type: 'initialize', ...initial } });
   cluster.world.advance(100);
   for (let step = 1; step <= steps; step += 1) {
-    const machine = someMachine(rng, cluster);
+    const machine = randomMachine(rng, cluster);
     const fuzz = new FuzzEtcd(rng, machine.revision);
     checker.checkEntries(cluster.outcomes);
     checker.checkQueries(machine, fuzz.txn(2));

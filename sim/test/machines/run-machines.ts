@@ -15,7 +15,7 @@ import {
   MachineCluster,
   type MachineClusterOptions,
   recover,
-  someMachine,
+  randomMachine,
 } from '../../src/harnesses/machines/machine-cluster.js';
 import { Rng, type Weighted } from '../../src/kernel/random.js';
 import { RangePager } from './range-pager.js';
@@ -88,7 +88,7 @@ export function runMachines(
     settings: SMALL_SETTINGS,
     ...options,
   });
-  cluster.advanceUntilLed();
+  cluster.advanceUntilLeader();
   initialize(cluster, rng.weighted(LEVELS));
   const client = new FuzzClient(new Rng(seed, 'strange-client'), {
     get clusterTimeMs(): number {
@@ -124,10 +124,10 @@ function takeStep(rng: Rng, cluster: MachineCluster, client: FuzzClient, turner:
       cluster.proposeDue(pauseMs, cluster.lastStampMs + (rng.percent(5) ? 3_000 : 0));
       return;
     case 'pages':
-      turnPages(rng, turner, someMachine(rng, cluster));
+      turnPages(rng, turner, randomMachine(rng, cluster));
       return;
     case 'ask':
-      askStrangely(rng, someMachine(rng, cluster));
+      askStrangely(rng, randomMachine(rng, cluster));
       return;
     case 'harm':
       injectFault(rng, cluster);

@@ -18,7 +18,7 @@ const CURSORS_KEPT = 64;
 
 function start(options: Partial<MachineClusterOptions> = {}): MachineCluster {
   const cluster = new MachineCluster({ profile: {}, settings: SMALL_SETTINGS, ...options });
-  cluster.advanceUntilLed();
+  cluster.advanceUntilLeader();
   cluster.proposeDue(1, 0);
   cluster.world.advance(50);
   return cluster;
@@ -54,7 +54,7 @@ describe('the feature level of a cluster', () => {
 
   it('is not proposed before the cluster is initialized', () => {
     const cluster = new MachineCluster({ profile: {}, settings: SMALL_SETTINGS });
-    cluster.advanceUntilLed();
+    cluster.advanceUntilLeader();
     for (const node of cluster.world.nodes) {
       expect(cluster.machineOf(node).raiseFeatureLevel(2)).toBeUndefined();
     }

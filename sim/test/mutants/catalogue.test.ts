@@ -8,7 +8,7 @@ import { planStorm } from '../../src/harnesses/storm/planner/plan-storm.js';
 import { NODE_RULES } from '../../src/harnesses/storm/run.js';
 import { CATALOGUE } from '../../src/mutants/catalogue/catalogue.js';
 import { UNDETECTED_BUGS } from '../../src/mutants/catalogue/special-cases.js';
-import { usesSeeds } from '../../src/mutants/orders.js';
+import { usesSeeds } from '../../src/mutants/detection.js';
 import { markdownRows } from '../../src/mutants/outcome.js';
 import { patchOf } from '../../src/mutants/patch.js';
 

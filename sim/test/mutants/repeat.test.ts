@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { StormEngine } from '../../src/harnesses/replay/engine.js';
 import type { StormFailure, StormResult } from '../../src/harnesses/storm/recorder.js';
 import { planStorm } from '../../src/harnesses/storm/planner/plan-storm.js';
-import { failsAlike, runForFailure } from '../../src/mutants/detect-storm.js';
+import { failsIdentically, runForFailure } from '../../src/mutants/detect-storm.js';
 
 const plan = planStorm(1, { stormMs: 1_000 });
 const FAILURE: StormFailure = { checker: 'S2', sentence: 'two votes', atMs: 700 };
@@ -21,7 +21,7 @@ function engineOf(hashes: readonly number[], failure: StormFailure | undefined):
 }
 
 async function repeat(engine: StormEngine): Promise<boolean> {
-  return failsAlike(engine, plan, await runForFailure(engine, plan));
+  return failsIdentically(engine, plan, await runForFailure(engine, plan));
 }
 
 describe('a failure', () => {

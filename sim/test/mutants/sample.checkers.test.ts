@@ -3,7 +3,7 @@
 import { availableParallelism } from 'node:os';
 import { expect, test, vi } from 'vitest';
 import { CATALOGUE } from '../../src/mutants/catalogue/catalogue.js';
-import { hunt, ordersFor } from '../../src/mutants/run.js';
+import { detectMutant, detectionRequestFor } from '../../src/mutants/run.js';
 
 const SAMPLE = [
   ['A1', 'P301', 'permissions'],
@@ -83,6 +83,6 @@ test.concurrent.for(SAMPLE)('%s alone detects %s in %s', async ([checker, id, ha
   const mutant = CATALOGUE.find((bug) => bug.id === id);
   const bug = { ...mutant, caughtBy: [checker], by: [harness], quickSeed: undefined };
   const except = [...CHECKERS].filter((other) => other !== checker);
-  const outcome = await hunt(bug, { ...ordersFor(bug, { once: true }), except });
-  expect(outcome).toMatchObject({ broken: undefined, hunts: [{ found: true, checker }] });
+  const outcome = await detectMutant(bug, { ...detectionRequestFor(bug, { once: true }), except });
+  expect(outcome).toMatchObject({ processError: undefined, attempts: [{ found: true, checker }] });
 });

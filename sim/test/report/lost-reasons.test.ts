@@ -51,11 +51,11 @@ describe('the reason for a lost message', () => {
 describe('a fault that no command names', () => {
   it('is reported once for each process', async () => {
     const words: string[] = [];
-    const tell = (event: StormEvent): void => {
+    const observe = (event: StormEvent): void => {
       if (event.type !== 'fault-injected' || event.kind !== 'clock-rate') return;
       words.push(describeStormEvent(event, plan.profile));
     };
-    await runStorm(plan, { observers: () => [{ observe: tell }] });
+    await runStorm(plan, { observers: () => [{ observe }] });
     expect(words).toEqual([
       'fault: clock-rate of n1',
       'fault: clock-rate of n3',

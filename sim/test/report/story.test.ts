@@ -21,7 +21,7 @@ describe('the text trace of a run', () => {
     const lines: string[] = [];
     const told = await tracePlan(engine, plan, {
       last: 5,
-      tell: (line) => lines.push(line),
+      onLine: (line) => lines.push(line),
       heartbeats: true,
     });
     const column = told.heading.at(-1)?.indexOf('what happened');
@@ -36,7 +36,7 @@ describe('the text trace of a run', () => {
     const lines: string[] = [];
     const { heading } = await tracePlan(engine, plan, {
       last: 5,
-      tell: (line) => lines.push(line),
+      onLine: (line) => lines.push(line),
       heartbeats: false,
     });
     expect(lines.slice(0, heading.length)).toEqual(heading);

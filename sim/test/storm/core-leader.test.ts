@@ -1,6 +1,10 @@
 import type { LogIndex, NodeId, Term } from '@raftd/raft';
 import { describe, expect, it } from 'vitest';
-import { type CoreMember, leaderOfCore, progressOf } from '../../src/harnesses/storm/liveness.js';
+import {
+  type RepairedMember,
+  leaderOfRepaired,
+  progressOf,
+} from '../../src/harnesses/storm/liveness.js';
 
 interface Given {
   readonly role?: 'leader' | 'follower';
@@ -10,7 +14,7 @@ interface Given {
   readonly commitTerm?: number;
 }
 
-function member(id: string, given: Given = {}): CoreMember {
+function member(id: string, given: Given = {}): RepairedMember {
   const { role = 'follower', term = 4, leader = 'n1', commitIndex = 9, commitTerm = 4 } = given;
   const view = {
     role,
@@ -26,7 +30,7 @@ const BEFORE = { commitIndex: 9, term: 4 };
 
 describe('the leader of a healthy core', () => {
   it('is followed by all of it and has committed in its term', () => {
-    expect(leaderOfCore([LEADER, member('n2'), member('n3')], BEFORE)).toBe('n1');
+    expect(leaderOfRepaired([LEADER, member('n2'), member('n3')], BEFORE)).toBe('n1');
   });
 
   it.each([
@@ -43,12 +47,12 @@ describe('the leader of a healthy core', () => {
       'lacks what was committed before',
       [member('n1', { role: 'leader', commitIndex: 8 }), member('n2', { commitIndex: 9 })],
     ],
-  ])('does not count if it %s', (_, core: readonly CoreMember[]) => {
-    expect(leaderOfCore(core, progressOf([...core, member('n9')]))).toBeUndefined();
+  ])('does not count if it %s', (_, core: readonly RepairedMember[]) => {
+    expect(leaderOfRepaired(core, progressOf([...core, member('n9')]))).toBeUndefined();
   });
 
   it('is not a stale leader from before the repair', () => {
     const stale = member('n1', { role: 'leader', term: 3, commitTerm: 3 });
-    expect(leaderOfCore([stale, member('n2', { term: 3 })], BEFORE)).toBeUndefined();
+    expect(leaderOfRepaired([stale, member('n2', { term: 3 })], BEFORE)).toBeUndefined();
   });
 });

@@ -1,7 +1,7 @@
 import { Raft } from '@raftd/raft';
 import { describe, expect, it } from 'vitest';
 import type { StormEvent } from '../../src/harnesses/storm/events.js';
-import { SICKNESSES, type StormPlan } from '../../src/harnesses/storm/plan.js';
+import { DEGRADATIONS, type StormPlan } from '../../src/harnesses/storm/plan.js';
 import { runStorm, type StormOptions } from '../../src/harnesses/storm/run.js';
 import { Collector, handMadePlan } from './hand-made-plan.js';
 
@@ -147,7 +147,7 @@ describe('a storm of real servers', () => {
     }
   });
 
-  it.each(SICKNESSES)('makes progress with %s on the leader or a follower', async (how) => {
+  it.each(DEGRADATIONS)('makes progress with %s on the leader or a follower', async (how) => {
     for (const node of [0, 1, 2]) {
       const core = [0, 1, 2].filter((other) => other !== node);
       const { result } = await watch(handMadePlan([], {}, { core, broken: [{ node, how }] }), []);

@@ -6,7 +6,7 @@ import type { StormProbe } from '../../src/harnesses/storm/cluster.js';
 import type { StormEvent } from '../../src/harnesses/storm/events.js';
 import type { CreateCore } from '../../src/harnesses/storm/node/node-incarnation.js';
 import {
-  SICKNESSES,
+  DEGRADATIONS,
   type StormCommand,
   type StormProfile,
   type TimedCommand,
@@ -156,7 +156,7 @@ describe.each(RUNS)('%s, seed %i', (name, seed) => {
           .map((node) => ({ atMs: faultAtMs + OUTAGE_MS, command: { type: 'cure', node } })),
       ]);
     const killed = await playWith((node) => ({ type: 'crash', node, landed: 'nothing' }));
-    for (const how of SICKNESSES)
+    for (const how of DEGRADATIONS)
       expectNoWorse(await playWith((node) => ({ type: 'sicken', node, how })), killed, how);
   });
 

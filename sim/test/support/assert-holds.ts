@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import type { RunOptions, Schedule } from '../../src/index.js';
-import { retell } from '../../src/index.js';
+import { traceSchedule } from '../../src/index.js';
 
 /** Lines of the story that end the report of a failure. */
 const STORY_LINES = 60;
@@ -32,7 +32,7 @@ export function assertHolds({ schedules, runs, check, options }: PropertyParamet
   if (!details.failed) return;
   const schedule = details.counterexample?.[0];
   if (schedule === undefined) throw new Error(fc.defaultReportMessage(details) ?? 'failed');
-  const { failure, lines } = retell(schedule, options);
+  const { failure, lines } = traceSchedule(schedule, options);
   const cause = details.errorInstance;
   const sentence = failure?.message ?? (cause instanceof Error ? cause.message : String(cause));
   const { seed, counterexamplePath: path, numShrinks } = details;

@@ -25,7 +25,7 @@ import type {
   ProgressView,
   WorldEvent,
 } from '../../src/index.js';
-import { CommittedLog, inform, LogMirror, snapshotOf } from '../../src/index.js';
+import { CommittedLog, dispatchEvent, LogMirror, snapshotOf } from '../../src/index.js';
 
 /** A log as the scenarios write it: `log(1, 1, 2)` is `1/1, 2/1, 3/2`. */
 export function log(...terms: readonly number[]): readonly Entry[] {
@@ -198,7 +198,7 @@ export class HandCluster implements ClusterProbe {
   }
 
   #tell(invariant: Invariant, event: WorldEvent): void {
-    inform(invariant, event, this);
+    dispatchEvent(invariant, event, this);
   }
 }
 

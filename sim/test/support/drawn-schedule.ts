@@ -4,7 +4,9 @@ import { type Removal, withoutChunks } from './schedule-arbitrary.js';
 
 const SEED_MAX = 0x7fff_ffff;
 
-/** The schedules that hunts for planted bugs run, drawn from a seed: here they shrink as well. */
+/**
+ * The schedules that searches for planted bugs run, drawn from a seed: here they shrink as well.
+ */
 class DrawnSchedule extends fc.Arbitrary<Schedule> {
   override generate(random: fc.Random): fc.Value<Schedule> {
     return new fc.Value(drawSchedule(random.nextInt(0, SEED_MAX)), undefined);

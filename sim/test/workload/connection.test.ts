@@ -4,7 +4,7 @@ import type { ClientConnection } from '@raftd/server';
 import { describe, expect, it } from 'vitest';
 import type { NodeListener } from '../../src/harnesses/storm/net/connection-ends.js';
 import { planStorm } from '../../src/harnesses/storm/planner/plan-storm.js';
-import { Duplex } from '../../src/harnesses/storm/net/duplex.js';
+import { ClientLink } from '../../src/harnesses/storm/net/client-link.js';
 import { EventQueue } from '../../src/kernel/event-queue.js';
 import { ProcessClock } from '../../src/kernel/clock.js';
 import { SimProcess } from '../../src/kernel/process.js';
@@ -16,7 +16,7 @@ class Pair {
   readonly eventQueue = new EventQueue();
   readonly client = this.#process('c1');
   readonly node = this.#process('n1');
-  readonly cable: Duplex;
+  readonly cable: ClientLink;
   readonly replied: number[] = [];
   readonly requested: number[] = [];
   hello: object | undefined;
@@ -31,7 +31,7 @@ class Pair {
     const { eventQueue } = this;
     const drawn = planStorm(seed, { faults: [], clientCount: 1 });
     const profile = { ...drawn.profile, latencyMs: [1, 20] as const, encoded };
-    this.cable = new Duplex({
+    this.cable = new ClientLink({
       client: 'c1',
       address: ADDRESS,
       plan: { ...drawn, profile },
@@ -182,7 +182,7 @@ describe('a connection of a client', () => {
       pair.cable.cut();
       const later = sendMany(wire, 10, 20);
       pair.advance(3_000);
-      pair.cable.mend();
+      pair.cable.repair();
       const last = sendMany(wire, 20, 30);
       pair.advance(3_000);
       const all = [...ids, ...later, ...last];
@@ -202,11 +202,11 @@ describe('a connection of a client', () => {
     for (let seed = 1; seed <= 10; seed += 1) {
       const pair = new Pair(seed);
       const wire = pair.connect();
-      pair.cable.becomeCalm();
+      pair.cable.stopFaults();
       pair.cable.cut();
       const ids = sendMany(wire, 1, 10);
       pair.advance(3_000);
-      pair.cable.mend();
+      pair.cable.repair();
       pair.advance(3_000);
       expect(pair.replied).toEqual(ids);
     }
@@ -269,7 +269,7 @@ describe('a connection of a client', () => {
       const pair = new Pair(seed);
       const wire = pair.connect();
       pair.client.kill();
-      pair.cable.clientVanished();
+      pair.cable.onClientKilled();
       wire.send([unwatch(1)]);
       pair.advance(31_000);
       expect(pair.serverClosed).toBe(1);

@@ -1,16 +1,16 @@
 import type { Operation } from '@raftd/protocol';
-import { ADMINISTRATOR, ALL_KEYS } from '../../harnesses/workload/names.js';
+import { ADMINISTRATOR, PLAIN_KEYS } from '../../harnesses/workload/names.js';
 import { type HistoryContext, wasRejected } from './canonical-log.js';
-import { by, describeCommand, nameEntry, type StormChecker } from './checker.js';
+import { describeCaller, describeCommand, nameEntry, type StormChecker } from './checker.js';
 import { asNative, isKeyCommand } from './key-commands.js';
 
-const isPlain = (key: string): boolean => key.startsWith(ALL_KEYS.start);
+const isPlain = (key: string): boolean => key.startsWith(PLAIN_KEYS.start);
 
 /**
  * A1, A2 and A4 for the permissions that storms change: those of the workers for the plain keys. A
  * command needs them at its position in the log, and a read at some position during the call.
  */
-export function accessKept({ broken }: HistoryContext): StormChecker {
+export function permissionsEnforced({ broken }: HistoryContext): StormChecker {
   let isEnabled = false;
   const denied = new Set<string>();
   /** The index of the last entry after which workers could read. */
@@ -46,7 +46,7 @@ export function accessKept({ broken }: HistoryContext): StormChecker {
         broken('A4', `${what} was denied although it is permitted`);
       }
     },
-    onSettled: ({ index }) => {
+    afterEntry: ({ index }) => {
       if (!isEnabled || !denied.has('read')) readableAt = index;
     },
     onReturned: (asked, outcome) => {
@@ -55,7 +55,7 @@ export function accessKept({ broken }: HistoryContext): StormChecker {
         return;
       const isRead = call.type === 'get' && !call.stale && isPlain(call.key);
       if (!isRead && call.type !== 'range' && call.type !== 'past-range') return;
-      broken('A2', `the ${call.type} ${by(asked)} was answered without permission`);
+      broken('A2', `the ${call.type} ${describeCaller(asked)} was answered without permission`);
     },
   };
 }

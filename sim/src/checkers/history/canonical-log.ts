@@ -8,8 +8,8 @@ import {
 import type { MachineApplied, StateSeen, StormEvent } from '../../harnesses/storm/events.js';
 import type { StormProfile } from '../../harnesses/storm/plan.js';
 import {
-  at,
-  type Broken,
+  formatTime,
+  type ReportViolation,
   type CanonicalEntry,
   describeCommand,
   type HistoryProbe,
@@ -28,19 +28,19 @@ export class CanonicalLog implements StormChecker {
   readonly ids = ['I7', 'L5', 'C25'] as const;
   readonly wants = ['machine-applied', 'state-seen'] as const;
   readonly keys: KeyTable = new KeyTable();
-  readonly leases: LeaseTable = new LeaseTable((lease) => this.#weightOf(lease));
+  readonly leases: LeaseTable = new LeaseTable((lease) => this.#attachedCount(lease));
   readonly elections: ElectionTable = new ElectionTable(this.leases);
   readonly #probe: HistoryProbe;
-  readonly #broken: Broken;
+  readonly #broken: ReportViolation;
   readonly #entries: CanonicalEntry[] = [];
   readonly #readers: StormChecker[] = [];
   readonly #states = new Map<number, StateSeen>();
   /** The results of executed requests, by session and sequence. */
-  readonly #ran = new Map<string, Map<number, CommandResult>>();
+  readonly #executedResults = new Map<string, Map<number, CommandResult>>();
   #clusterTimeMs = 0;
   #settings: Settings | undefined;
 
-  constructor(probe: HistoryProbe, broken: Broken) {
+  constructor(probe: HistoryProbe, broken: ReportViolation) {
     this.#probe = probe;
     this.#broken = broken;
   }
@@ -89,7 +89,7 @@ export class CanonicalLog implements StormChecker {
     this.leases.follow(entry);
     this.elections.follow(entry);
     this.keys.follow(entry);
-    for (const reader of this.#readers) reader.onSettled?.(entry);
+    for (const reader of this.#readers) reader.afterEntry?.(entry);
   }
 
   #toEntry(event: MachineApplied): CanonicalEntry {
@@ -119,12 +119,12 @@ export class CanonicalLog implements StormChecker {
     logged: LoggedCommand | undefined,
     result: CommandResult,
   ): CommandResult | undefined {
-    if (logged?.stamp === undefined || !isOnceOnly(logged)) return undefined;
+    if (logged?.stamp === undefined || !needsDeduplication(logged)) return undefined;
     const { session, sequence } = logged.stamp;
-    const ran = this.#ran.get(session) ?? new Map<number, CommandResult>();
+    const ran = this.#executedResults.get(session) ?? new Map<number, CommandResult>();
     const first = ran.get(sequence);
     if (first !== undefined || wasRejected(result)) return first;
-    this.#ran.set(session, ran.set(sequence, result));
+    this.#executedResults.set(session, ran.set(sequence, result));
     return undefined;
   }
 
@@ -139,8 +139,8 @@ export class CanonicalLog implements StormChecker {
   }
 
   /** The number of keys and campaigns that end with a lease. */
-  #weightOf(lease: LeaseId): number {
-    let weight = this.keys.countOn(lease);
+  #attachedCount(lease: LeaseId): number {
+    let weight = this.keys.keyCountOfLease(lease);
     for (const { grants, queue } of this.elections.all()) {
       for (const grant of grants.values()) if (grant.lease === lease) weight += 1;
       for (const waiting of queue.values()) if (waiting.lease === lease) weight += 1;
@@ -158,7 +158,8 @@ export class CanonicalLog implements StormChecker {
   #compare(known: CanonicalEntry, event: MachineApplied): void {
     const { node, index } = event;
     if (!isSameBytes(known.payload, event.payload) || known.stampMs !== event.clusterTimeMs) {
-      const first = `${known.node} applied ${describeEntry(known)} (${at(known.appliedAtMs)})`;
+      const first =
+        `${known.node} applied ${describeEntry(known)} ` + `(${formatTime(known.appliedAtMs)})`;
       const other = describeCommand(readCommand(event.payload));
       const second = `${node} applied ${other}, stamped ${event.clusterTimeMs} ms`;
       this.#broken('I7', `at index ${index} ${first}, and ${second}`);
@@ -189,7 +190,7 @@ export function wasRejected(result: CommandResult): boolean {
 }
 
 /** Renewals are never deduplicated, and closing twice is harmless. */
-export function isOnceOnly({ command }: LoggedCommand): boolean {
+export function needsDeduplication({ command }: LoggedCommand): boolean {
   return command.type !== 'lease-renew' && command.type !== 'session-close';
 }
 
@@ -217,5 +218,5 @@ export interface HistoryContext {
   readonly profile: StormProfile;
   readonly log: CanonicalLog;
   /** Reports a violation by throwing, unless the invariant is disabled for this run. */
-  readonly broken: Broken;
+  readonly broken: ReportViolation;
 }

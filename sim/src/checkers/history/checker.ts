@@ -65,25 +65,25 @@ export interface StormChecker {
    */
   onEntry?(entry: CanonicalEntry): void;
   /** Like `onEntry`, but called after the tables are updated. */
-  onSettled?(entry: CanonicalEntry): void;
+  afterEntry?(entry: CanonicalEntry): void;
   onCalled?(asked: ClientCall): void;
   onReturned?(asked: ClientCall, outcome: Outcome): void;
   /** Whether a watch still lacks events after the healthy nodes have converged. */
-  isUnshown?(): boolean;
+  hasUndeliveredEvents?(): boolean;
   /** Called after the last event of the run. */
   finish?(): void;
 }
 
-export type Broken = (id: InvariantId, sentence: string) => void;
+export type ReportViolation = (id: InvariantId, sentence: string) => void;
 
-export function reporter(except: readonly string[]): Broken {
+export function violationReporter(except: readonly string[]): ReportViolation {
   return (id, sentence) => {
     if (!except.includes(id)) throw new InvariantBroken(id, sentence);
   };
 }
 
 /** Formats a time on the simulator's own clock, which has no skew, for messages. */
-export function at(trueMs: number): string {
+export function formatTime(trueMs: number): string {
   return `t=${(trueMs / 1000).toFixed(3)} s`;
 }
 
@@ -110,13 +110,13 @@ export function describeCommand(logged: LoggedCommand | undefined): string {
 }
 
 export function nameEntry({ index, appliedAtMs }: CanonicalEntry): string {
-  return `entry ${index} (${at(appliedAtMs)})`;
+  return `entry ${index} (${formatTime(appliedAtMs)})`;
 }
 
-export function by({ client, operation }: ClientCall): string {
+export function describeCaller({ client, operation }: ClientCall): string {
   return `of ${client} (operation ${operation})`;
 }
 
-export function byText(one: string, other: string): number {
+export function compareText(one: string, other: string): number {
   return one < other ? -1 : one > other ? 1 : 0;
 }

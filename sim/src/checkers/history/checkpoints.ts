@@ -2,7 +2,7 @@ import { utf8ByteString } from '@raftd/protocol';
 import type { CheckpointSeen } from '../../harnesses/storm/events.js';
 import type { HistoryContext } from './canonical-log.js';
 import {
-  at,
+  formatTime,
   type CanonicalEntry,
   type ClientCall,
   nameEntry,
@@ -25,7 +25,7 @@ export function checkpointKey(election: string): string {
  * L12: a new leader reads the last checkpoint, each checkpoint follows the previous one, and
  * acknowledged checkpoints are stored.
  */
-export class ProgressKept implements StormChecker {
+export class CheckpointsPreserved implements StormChecker {
   readonly ids = ['L12'] as const;
   readonly #context: HistoryContext;
 
@@ -58,7 +58,7 @@ export class ProgressKept implements StormChecker {
 
   #onWritten(client: string, election: string, { step }: CheckpointSeen): void {
     if (this.#versionsOf(election).some((version) => stepOf(version) === step)) return;
-    const told = `${client} was told at ${at(this.#context.probe.trueMs)}`;
+    const told = `${client} was told at ${formatTime(this.#context.probe.trueMs)}`;
     this.#broken(`${told} that ${election} has reached step ${step}, which no node has applied`);
   }
 
@@ -68,7 +68,7 @@ export class ProgressKept implements StormChecker {
     const stood = versions.findLast(({ index }) => index <= floorIndex);
     const newer = versions.filter(({ index }) => index > floorIndex);
     if ([stood, ...newer].some((version) => stepOf(version) === step)) return;
-    const told = `${client} resumed ${election} at ${at(this.#context.probe.trueMs)}`;
+    const told = `${client} resumed ${election} at ${formatTime(this.#context.probe.trueMs)}`;
     this.#broken(`${told} from ${named(step)}, but the checkpoint was ${named(stepOf(stood))}`);
   }
 

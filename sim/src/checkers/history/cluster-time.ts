@@ -2,7 +2,7 @@ import type { Entry } from '@raftd/raft';
 import type { StormEvent } from '../../harnesses/storm/events.js';
 import { CLOCK_RATE_BOUND } from '../../kernel/clock.js';
 import type { HistoryContext } from './canonical-log.js';
-import { at, type CanonicalEntry, type StormChecker } from './checker.js';
+import { formatTime, type CanonicalEntry, type StormChecker } from './checker.js';
 import { isSameBytes } from './same-content.js';
 
 /** Returns the entries that a leader appended in its own term during this step. */
@@ -57,7 +57,9 @@ export function clusterTimeAdvances({ profile, probe, broken }: HistoryContext):
     const passedMs = next.atMs - first.atMs;
     const gainedMs = next.stampMs - first.stampMs;
     if (gainedMs >= slowest * passedMs - ROUNDING_MS) return;
-    const between = `between proposals of ${next.node} at ${at(first.atMs)} and ${at(next.atMs)}`;
+    const between =
+      `between proposals of ${next.node} at ` +
+      `${formatTime(first.atMs)} and ${formatTime(next.atMs)}`;
     const gained = `cluster time advanced only ${gainedMs} ms`;
     broken('L7', `${between}, with no stall, ${gained} in ${passedMs.toFixed(1)} ms`);
   };
@@ -88,7 +90,7 @@ interface Append {
  * For any two entries, the timestamps differ by at most rate · (true time between the proposals).
  * With φ = timestamp − rate · time, it is enough to compare each entry with the lowest φ so far.
  */
-export function clusterTimeTrue(context: HistoryContext): StormChecker {
+export function clusterTimeNotTooFast(context: HistoryContext): StormChecker {
   const { profile, probe, broken } = context;
   const rate = 1 + CLOCK_RATE_BOUND * Math.max(0, ...profile.nodeSkews);
   /** Entries that leaders have appended and no node has applied yet, by index. */
@@ -108,8 +110,8 @@ export function clusterTimeTrue(context: HistoryContext): StormChecker {
     const phi = entry.stampMs - rate * proposedAtMs;
     if (lowest !== undefined && phi > lowest.phi + ROUNDING_MS) {
       const aheadMs = (phi - lowest.phi).toFixed(1);
-      const between = `between entries ${lowest.index} (proposed ${at(lowest.atMs)})`;
-      const and = `and ${entry.index} (proposed ${at(proposedAtMs)})`;
+      const between = `between entries ${lowest.index} (proposed ${formatTime(lowest.atMs)})`;
+      const and = `and ${entry.index} (proposed ${formatTime(proposedAtMs)})`;
       broken('L7', `${between} ${and} cluster time ran ${aheadMs} ms ahead of the fastest clock`);
     }
     if (lowest === undefined || phi < lowest.phi) {

@@ -69,7 +69,7 @@ export interface ElectionState {
   /** The cluster time at which the current lock delay began. */
   delayedSinceMs: number | undefined;
   /** The index of the last entry that had to grant any free slot to a waiting candidate. */
-  settledBy: number;
+  promotionDueIndex: number;
 }
 
 /** A shared election has no leader. */
@@ -84,9 +84,9 @@ export class ElectionTable {
   readonly #elections = new Map<string, ElectionState>();
   readonly #grants = new Map<bigint, GrantState>();
   readonly #candidacies = new Map<CampaignId, Candidacy>();
-  #arrivals = 0;
+  #backOrdinal = 0;
   /** A counter for positions ahead of all normally queued candidates. */
-  #firsts = 0;
+  #frontOrdinal = 0;
 
   constructor(leases: LeaseTable) {
     this.#leases = leases;
@@ -167,8 +167,8 @@ export class ElectionTable {
     const first = waiting.find(({ campaignId }) => named(campaignId));
     if (first === undefined) return;
     queue.clear();
-    this.#firsts -= 1;
-    queue.set(first.campaignId, { ...first, ordinal: this.#firsts });
+    this.#frontOrdinal -= 1;
+    queue.set(first.campaignId, { ...first, ordinal: this.#frontOrdinal });
     for (const other of waiting) if (other !== first) queue.set(other.campaignId, other);
   }
 
@@ -204,9 +204,9 @@ export class ElectionTable {
     const isOwn = isCampaign && command.campaignId === campaignId;
     const lease = isOwn ? command.lease : undefined;
     const { shared } = this.#candidacies.get(campaignId) ?? UNKNOWN;
-    this.#arrivals += 1;
+    this.#backOrdinal += 1;
     const election = this.#election(name);
-    election.queue.set(campaignId, { campaignId, lease, ordinal: this.#arrivals, shared });
+    election.queue.set(campaignId, { campaignId, lease, ordinal: this.#backOrdinal, shared });
     settle(entry, election);
   }
 
@@ -222,7 +222,7 @@ export class ElectionTable {
       token,
       campaignId,
       lease,
-      ordinal: waited?.ordinal ?? this.#arrive(entry),
+      ordinal: waited?.ordinal ?? this.#nextOrdinal(entry),
       index: entry.index,
       grantedAtMs: entry.appliedAtMs,
       grantedAtClusterMs: entry.clusterTimeMs,
@@ -236,13 +236,13 @@ export class ElectionTable {
   }
 
   /** A reclaim goes ahead of all waiting candidates. */
-  #arrive({ logged }: CanonicalEntry): number {
+  #nextOrdinal({ logged }: CanonicalEntry): number {
     if (logged?.command.type === 'reclaim') {
-      this.#firsts -= 1;
-      return this.#firsts;
+      this.#frontOrdinal -= 1;
+      return this.#frontOrdinal;
     }
-    this.#arrivals += 1;
-    return this.#arrivals;
+    this.#backOrdinal += 1;
+    return this.#backOrdinal;
   }
 
   #end(entry: CanonicalEntry, { election: name, token, lease, reason }: GrantEnded): void {
@@ -251,7 +251,7 @@ export class ElectionTable {
     const grant = this.#grants.get(token);
     election.grants.delete(token);
     if (grant !== undefined) {
-      const leftMs = (this.#leases.ever(lease)?.expiresAtMs ?? 0) - clusterTimeMs;
+      const leftMs = (this.#leases.getLiveOrEnded(lease)?.expiresAtMs ?? 0) - clusterTimeMs;
       const overlapMs = isForced(entry) ? Math.max(0, leftMs) : 0;
       grant.ended = { index, endedAtMs, reason, overlapMs };
     }
@@ -266,7 +266,7 @@ export class ElectionTable {
     const type = logged?.command.type;
     if (type === 'reclaim') return true;
     const isByName = type === 'withdraw' || type === 'release' || type === 'lease-revoke';
-    return isByName && logged?.stamp?.session === this.#leases.ever(lease)?.owner;
+    return isByName && logged?.stamp?.session === this.#leases.getLiveOrEnded(lease)?.owner;
   }
 
   #election(name: string): ElectionState {
@@ -281,7 +281,7 @@ export class ElectionTable {
         lockDelayMs: 0,
         isPaused: false,
         delayedSinceMs: undefined,
-        settledBy: 0,
+        promotionDueIndex: 0,
       };
       this.#elections.set(name, election);
     }
@@ -299,7 +299,7 @@ function isForced({ logged }: CanonicalEntry): boolean {
 
 /** An elapsed lock delay ends only when an entry touches the election. */
 function settle({ index, clusterTimeMs }: CanonicalEntry, election: ElectionState): void {
-  election.settledBy = index;
+  election.promotionDueIndex = index;
   const { delayedSinceMs: sinceMs, lockDelayMs } = election;
   if (sinceMs === undefined || clusterTimeMs < sinceMs + lockDelayMs) return;
   election.delayedSinceMs = undefined;

@@ -1,6 +1,12 @@
 import type { ChangeEvent, LoggedCommand } from '@raftd/protocol';
 import type { HistoryContext } from './canonical-log.js';
-import { at, type CanonicalEntry, isFenced, nameEntry, type StormChecker } from './checker.js';
+import {
+  formatTime,
+  type CanonicalEntry,
+  isFenced,
+  nameEntry,
+  type StormChecker,
+} from './checker.js';
 import type { ElectionState, GrantState, WaitingState } from './election-table.js';
 
 /**
@@ -14,7 +20,7 @@ export function tokensIncrease({ broken }: HistoryContext): StormChecker {
   const onGranted = (entry: CanonicalEntry, token: bigint, campaignId: string): void => {
     if (last !== undefined && token <= last.token) {
       const before = `entry ${last.index} had already granted token ${last.token}`;
-      const now = `entry ${entry.index} granted token ${token} (${at(entry.appliedAtMs)})`;
+      const now = `entry ${entry.index} granted token ${token} (${formatTime(entry.appliedAtMs)})`;
       broken('L1', `${now}, but ${before}`);
     }
     const earlier = tokenOf.get(campaignId);
@@ -90,7 +96,7 @@ export function oneHolder(context: HistoryContext): StormChecker {
     const { election, token, holder, shared } = leader;
     const holders = holdersOf(election);
     const what = `entry ${entry.index} granted ${election} to ${holder} with token ${token}`;
-    const when = `${what} (${at(entry.appliedAtMs)})`;
+    const when = `${what} (${formatTime(entry.appliedAtMs)})`;
     for (const [former, isShared] of holders) {
       if (shared && isShared) continue;
       broken('L2', `${when} while the grant with token ${former} had not ended`);
@@ -114,7 +120,10 @@ export function oneHolder(context: HistoryContext): StormChecker {
       const did = event.type === 'ended' ? 'ended the grant' : 'marked a grant as ending';
       const what = `entry ${entry.index} ${did} of ${election} with token ${token}`;
       const current = holders.size === 0 ? 'none' : [...holders.keys()].join(', ');
-      broken('L2', `${what} (${at(entry.appliedAtMs)}), but the current token was ${current}`);
+      broken(
+        'L2',
+        `${what} (${formatTime(entry.appliedAtMs)}), but the current token was ${current}`,
+      );
     }
     if (event.type === 'ended') holders.delete(token);
   };
@@ -145,7 +154,7 @@ export function promotion({ log, broken }: HistoryContext): StormChecker {
   const checkPlace = (entry: CanonicalEntry, election: ElectionState): void => {
     if (election.isPaused || election.delayedSinceMs !== undefined) return;
     // While there are holders, only a change to the election can free a slot.
-    if (election.grants.size > 0 && election.settledBy !== entry.index) return;
+    if (election.grants.size > 0 && election.promotionDueIndex !== entry.index) return;
     for (const waiting of election.queue.values()) {
       const leftMs = timeLeftMs(entry, waiting);
       if (leftMs <= 0) continue;
@@ -155,14 +164,14 @@ export function promotion({ log, broken }: HistoryContext): StormChecker {
         election.grants.size === 0
           ? `${election.name} vacant`
           : `a free permit in ${election.name}`;
-      const what = `entry ${entry.index} left ${free} (${at(entry.appliedAtMs)})`;
+      const what = `entry ${entry.index} left ${free} (${formatTime(entry.appliedAtMs)})`;
       broken('C5', `${what} although ${who}: promotion must happen in the same entry`);
     }
   };
 
   const checkTurn = (entry: CanonicalEntry, election: ElectionState, grant: GrantState): void => {
     const who = `entry ${entry.index} granted ${election.name} to ${grant.campaignId}`;
-    const what = `${who} with token ${grant.token} (${at(entry.appliedAtMs)})`;
+    const what = `${who} with token ${grant.token} (${formatTime(entry.appliedAtMs)})`;
     if (election.isPaused) broken('C5', `${what} while it was paused`);
     const { delayedSinceMs: sinceMs, lockDelayMs } = election;
     if (sinceMs !== undefined) {
@@ -179,11 +188,11 @@ export function promotion({ log, broken }: HistoryContext): StormChecker {
 
   return {
     ids: ['C5'],
-    onSettled: (entry) => {
+    afterEntry: (entry) => {
       // Of the entries without changes, only a renewal can make a skipped candidate eligible.
       const isQuiet = entry.changes === undefined && entry.result.type !== 'lease-renew';
       for (const election of log.elections.all()) {
-        if (isQuiet && election.settledBy !== entry.index) continue;
+        if (isQuiet && election.promotionDueIndex !== entry.index) continue;
         for (const grant of election.grants.values()) {
           if (grant.index === entry.index) checkTurn(entry, election, grant);
         }
@@ -244,14 +253,14 @@ function tokenEndedBy(event: ChangeEvent): bigint | undefined {
  * L13: a `reclaim` command gives the sender a higher token for a leadership or lock that it
  * currently holds. The command does this in one log entry, and affects no other holder.
  */
-export function reclaimsOwn({ log, broken }: HistoryContext): StormChecker {
+export function reclaimAffectsOnlySender({ log, broken }: HistoryContext): StormChecker {
   const onReclaimed = (entry: CanonicalEntry): void => {
     const { logged } = entry;
     if (logged?.command.type !== 'reclaim') return;
     const { election, token, campaignId } = logged.command;
     const what = `${nameEntry(entry)} reclaimed ${election}, token ${token}`;
     const former = log.elections.get(election)?.grants.get(token);
-    const owner = former && log.leases.ever(former.lease)?.owner;
+    const owner = former && log.leases.getLiveOrEnded(former.lease)?.owner;
     if (former === undefined || former.isEnding || owner !== logged.stamp?.session) {
       const why =
         former === undefined ? 'was not current' : 'was ending or belonged to another client';
@@ -281,7 +290,7 @@ export function reclaimsOwn({ log, broken }: HistoryContext): StormChecker {
  * C6: a withdrawn campaign is never queued or elected, even if the campaign request arrives after
  * the withdrawal.
  */
-export function withdrawnGone({ broken }: HistoryContext): StormChecker {
+export function withdrawnNeverElected({ broken }: HistoryContext): StormChecker {
   /** By lease and campaign. */
   const withdrawn = new Set<string>();
 
@@ -304,6 +313,6 @@ export function withdrawnGone({ broken }: HistoryContext): StormChecker {
 
   return {
     ids: ['C6'],
-    onSettled: checkGhost,
+    afterEntry: checkGhost,
   };
 }

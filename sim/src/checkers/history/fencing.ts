@@ -2,8 +2,8 @@ import { byteString, type Guard, type LoggedCommand, utf8ByteString } from '@raf
 import type { Call, GuardSeen, ResourceWrite } from '../../harnesses/storm/events.js';
 import type { HistoryContext } from './canonical-log.js';
 import {
-  at,
-  by,
+  formatTime,
+  describeCaller,
   type CanonicalEntry,
   type ClientCall,
   isFenced,
@@ -43,7 +43,7 @@ export class GuardedWrites implements StormChecker {
     const command = entry.logged?.command;
     if (command === undefined) return;
     if ('guards' in command) {
-      this.#checkCarried(entry, command, command.guards);
+      this.#checkLoggedGuards(entry, command, command.guards);
       if (!entry.isRepeat) this.#checkGuards(entry, command.guards);
     }
     if (command.type === 'fence-advance' && !entry.isRepeat) this.#checkFence(entry, command);
@@ -54,12 +54,16 @@ export class GuardedWrites implements StormChecker {
     const guards = guardsOf(asked.call);
     if (guards.length === 0 || asked.call.type === 'fence-advance') return;
     if (outcome.type !== 'failed' || outcome.code !== 'FENCED') return;
-    if (!guards.every((guard) => this.#isInForce(guard))) return;
-    const told = `the write ${by(asked)} was FENCED (${at(this.#context.probe.trueMs)})`;
-    this.#broken(`${told} although ${guards.map((guard) => this.#standing(guard)).join(', ')}`);
+    if (!guards.every((guard) => this.#isCurrentGrant(guard))) return;
+    const told =
+      `the write ${describeCaller(asked)} was FENCED ` +
+      `(${formatTime(this.#context.probe.trueMs)})`;
+    this.#broken(
+      `${told} although ${guards.map((guard) => this.#describeGrant(guard)).join(', ')}`,
+    );
   }
 
-  #checkCarried(entry: CanonicalEntry, command: Command, guards: readonly Guard[]): void {
+  #checkLoggedGuards(entry: CanonicalEntry, command: Command, guards: readonly Guard[]): void {
     const asked = this.#writerOf(command);
     if (asked === undefined) return;
     const wanted = guardsOf(asked.call);
@@ -68,7 +72,7 @@ export class GuardedWrites implements StormChecker {
       wanted.every((it) => guards.some((guard) => isSameGuard(guard, it)));
     if (isCarried) return;
     const inLog = guards.map(describeGuard).join(' and ');
-    const what = `${nameEntry(entry)}, the write ${by(asked)},`;
+    const what = `${nameEntry(entry)}, the write ${describeCaller(asked)},`;
     const given = wanted.map(describeGuard).join(' and ') || 'none';
     this.#broken(
       `${what} is guarded by ${inLog === '' ? 'nothing' : inLog}; the client sent ${given}`,
@@ -84,15 +88,15 @@ export class GuardedWrites implements StormChecker {
   }
 
   #checkGuards(entry: CanonicalEntry, guards: readonly Guard[]): void {
-    const failing = guards.find((guard) => !this.#isInForce(guard));
+    const failing = guards.find((guard) => !this.#isCurrentGrant(guard));
     if (failing === undefined ? !isFenced(entry) : entry.result.type === 'refused') return;
     const what = nameEntry(entry);
     if (failing === undefined) {
-      const all = guards.map((guard) => this.#standing(guard)).join(', ');
+      const all = guards.map((guard) => this.#describeGrant(guard)).join(', ');
       this.#broken(`${what} was FENCED although ${all === '' ? 'it has no guard' : all}`);
     } else {
       const sentence = `${what} wrote under token ${failing.token}`;
-      const when = `when ${this.#standing(failing)}`;
+      const when = `when ${this.#describeGrant(failing)}`;
       this.#broken(`${sentence}, ${when}: a guard must be valid when the entry is applied`);
     }
   }
@@ -104,23 +108,23 @@ export class GuardedWrites implements StormChecker {
     const bound = this.#fences.get(resource);
     const isOfAnother = bound !== undefined && bound !== election;
     const isShared = this.#context.log.elections.grantOf(token)?.shared === true;
-    const isDue = this.#isInForce(command) && !isOfAnother && !isShared;
+    const isDue = this.#isCurrentGrant(command) && !isOfAnother && !isShared;
     if (isMoved) this.#fences.set(resource, bound ?? election);
     if (isMoved === isDue) return;
     const moving = `moving the fence of ${resource} to ${token}`;
     const what = `${nameEntry(entry)}, ${moving},`;
     const verdict = isMoved ? 'was accepted, when' : 'was FENCED although';
-    const standing = `${this.#standing(command)}${isShared ? ', shared with other holders' : ''}`;
+    const standing = this.#describeGrant(command) + (isShared ? ', shared with other holders' : '');
     const why = isOfAnother ? `${resource} is bound to ${bound}` : standing;
     this.#broken(`${what} ${verdict} ${why}`);
   }
 
-  #isInForce({ election, token }: GuardSeen): boolean {
+  #isCurrentGrant({ election, token }: GuardSeen): boolean {
     const grant = this.#context.log.elections.get(election)?.grants.get(token);
     return grant !== undefined && !grant.isEnding;
   }
 
-  #standing({ election, token }: GuardSeen): string {
+  #describeGrant({ election, token }: GuardSeen): string {
     const grants = this.#context.log.elections.get(election)?.grants;
     if (grants === undefined || grants.size === 0) return `nobody held ${election}`;
     const grant = grants.get(token);
@@ -187,10 +191,16 @@ export function resourceGuard({ probe, broken }: HistoryContext): StormChecker {
     if (accepted !== isStale) return;
     const what = `the resource of ${election} ${accepted ? 'accepted' : 'refused'} token ${token}`;
     if (isStale) {
-      const newer = `token ${seen.write.token} of ${seen.write.client} (${at(seen.atMs)})`;
-      broken('L3', `${what} from ${client} (${at(probe.trueMs)}) after it had seen ${newer}`);
+      const newer = `token ${seen.write.token} of ${seen.write.client} (${formatTime(seen.atMs)})`;
+      broken(
+        'L3',
+        `${what} from ${client} (${formatTime(probe.trueMs)}) after it had seen ${newer}`,
+      );
     } else {
-      broken('L3', `${what} from ${client} (${at(probe.trueMs)}) but had seen no higher token`);
+      broken(
+        'L3',
+        `${what} from ${client} (${formatTime(probe.trueMs)}) but had seen no higher token`,
+      );
     }
   };
 

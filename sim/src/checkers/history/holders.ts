@@ -2,7 +2,7 @@ import type { LeaseId } from '@raftd/protocol';
 import type { LeadershipEnded, LeadershipWon, StormEvent } from '../../harnesses/storm/events.js';
 import { CLOCK_RATE_BOUND } from '../../kernel/clock.js';
 import type { HistoryContext } from './canonical-log.js';
-import { at, type CanonicalEntry, type StormChecker } from './checker.js';
+import { formatTime, type CanonicalEntry, type StormChecker } from './checker.js';
 import type { GrantState } from './election-table.js';
 
 const HOLDER_EVENTS = [
@@ -71,11 +71,11 @@ interface HandleEnd {
  * checker calls it only when the handle should be lost. Resource writes do not show that a handle
  * is held, because they can arrive late.
  */
-export class HeldInTrueTime implements StormChecker {
+export class MutualExclusion implements StormChecker {
   readonly ids = ['L4'] as const;
   readonly wants: readonly StormEvent['type'][] = HOLDER_EVENTS;
   readonly #context: HistoryContext;
-  readonly #lives = new ClientIncarnations();
+  readonly #clients = new ClientIncarnations();
   /** The handles of running clients, by token. */
   readonly #handles = new Map<bigint, Handle>();
 
@@ -84,13 +84,13 @@ export class HeldInTrueTime implements StormChecker {
   }
 
   observe(event: StormEvent): void {
-    this.#lives.follow(event);
+    this.#clients.follow(event);
     switch (event.type) {
       case 'client-started':
       case 'client-killed':
         return this.#forget(event.client);
       case 'client-thawed':
-        return this.#askAll(({ won }) => won.client === event.client);
+        return this.#checkHandles(({ won }) => won.client === event.client);
       case 'leadership-won':
         return this.#onWon(event);
       case 'leadership-ended':
@@ -100,35 +100,35 @@ export class HeldInTrueTime implements StormChecker {
   }
 
   /** Checks right after a grant is applied, which is when the new holder may first act. */
-  onSettled(entry: CanonicalEntry): void {
+  afterEntry(entry: CanonicalEntry): void {
     for (const event of entry.events) {
       if (event.type !== 'granted') continue;
       const { election } = event.leader;
-      this.#askAll(({ won }) => won.election === election);
+      this.#checkHandles(({ won }) => won.election === election);
     }
   }
 
   finish(): void {
-    this.#askAll(() => true);
+    this.#checkHandles(() => true);
   }
 
   #onWon(won: LeadershipWon): void {
     const handle: Handle = { won, wonAtMs: this.#nowMs, end: undefined };
     this.#handles.set(won.token, handle);
-    this.#ask(handle);
-    if (won.permits !== undefined) this.#count(won, won.permits);
+    this.#checkHandle(handle);
+    if (won.permits !== undefined) this.#checkHolderCount(won, won.permits);
   }
 
   /** Checks the number of permits that clients expect, regardless of the stored setting. */
-  #count({ election, token, client }: LeadershipWon, permits: number): void {
+  #checkHolderCount({ election, token, client }: LeadershipWon, permits: number): void {
     const holders = [...this.#handles.values()].filter(({ won, end }) => {
       const isOther = won.election !== election || end !== undefined;
-      return !isOther && this.#lives.canAct(won.client) && !this.#mayOverlap(won.token);
+      return !isOther && this.#clients.canAct(won.client) && !this.#mayOverlap(won.token);
     });
     if (holders.length <= permits) return;
     const held = holders.filter(({ won }) => won.isHeld());
     if (held.length <= permits) return;
-    const what = `${client} got ${election} with token ${token} at ${at(this.#nowMs)}`;
+    const what = `${client} got ${election} with token ${token} at ${formatTime(this.#nowMs)}`;
     const tokens = held.map(({ won }) => won.token).join(', ');
     this.#context.broken(
       'L4',
@@ -140,20 +140,20 @@ export class HeldInTrueTime implements StormChecker {
     const handle = this.#handles.get(token);
     if (handle === undefined || handle.end !== undefined) return;
     handle.end = { reason, atMs: this.#nowMs };
-    this.#ask(handle);
+    this.#checkHandle(handle);
   }
 
-  #askAll(concerns: (handle: Handle) => boolean): void {
-    for (const handle of this.#handles.values()) if (concerns(handle)) this.#ask(handle);
+  #checkHandles(concerns: (handle: Handle) => boolean): void {
+    for (const handle of this.#handles.values()) if (concerns(handle)) this.#checkHandle(handle);
   }
 
-  #ask(handle: Handle): void {
+  #checkHandle(handle: Handle): void {
     const { won, end } = handle;
     const { client, election, token } = won;
     const newer = this.#newerThan(election, token);
-    if ((newer === undefined && end === undefined) || !this.#lives.canAct(client)) return;
+    if ((newer === undefined && end === undefined) || !this.#clients.canAct(client)) return;
     if (won.isHeld()) {
-      if (end !== undefined) this.#revived(won, end);
+      if (end !== undefined) this.#reportHeldAfterLoss(won, end);
       else if (newer !== undefined) this.#broken(won, newer);
     } else if (newer !== undefined && end !== undefined) {
       // The handle has reported its loss and was checked after the newer grant.
@@ -178,14 +178,16 @@ export class HeldInTrueTime implements StormChecker {
   }
 
   #broken({ client, election, token }: LeadershipWon, newer: GrantState): void {
-    const still = `${client} still holds ${election} with token ${token} at ${at(this.#nowMs)}`;
+    const still =
+      `${client} still holds ${election} with ` + `token ${token} at ${formatTime(this.#nowMs)}`;
     const given = `the cluster has given it to ${newer.campaignId} with token ${newer.token}`;
-    this.#context.broken('L4', `${still}; ${given} at ${at(newer.grantedAtMs)}`);
+    this.#context.broken('L4', `${still}; ${given} at ${formatTime(newer.grantedAtMs)}`);
   }
 
-  #revived({ client, election, token }: LeadershipWon, end: HandleEnd): void {
-    const again = `${client} holds ${election} with token ${token} again at ${at(this.#nowMs)}`;
-    const over = `it had already ended (${end.reason}) at ${at(end.atMs)}`;
+  #reportHeldAfterLoss({ client, election, token }: LeadershipWon, end: HandleEnd): void {
+    const again =
+      `${client} holds ${election} with token ` + `${token} again at ${formatTime(this.#nowMs)}`;
+    const over = `it had already ended (${end.reason}) at ${formatTime(end.atMs)}`;
     this.#context.broken('L4', `${again}; ${over}`);
   }
 
@@ -224,7 +226,7 @@ export class StopBudget implements StormChecker {
   readonly ids = ['L4'] as const;
   readonly wants: readonly StormEvent['type'][] = HOLDER_EVENTS;
   readonly #context: HistoryContext;
-  readonly #lives = new ClientIncarnations();
+  readonly #clients = new ClientIncarnations();
   readonly #leading = new Map<bigint, { readonly won: LeadershipWon; readonly freezes: number }>();
   /** The last expired handle of each election. */
   readonly #expired = new Map<string, Expired>();
@@ -234,14 +236,14 @@ export class StopBudget implements StormChecker {
   }
 
   observe(event: StormEvent): void {
-    this.#lives.follow(event);
+    this.#clients.follow(event);
     if (event.type === 'leadership-won') {
-      const freezes = this.#lives.freezes(event.client);
+      const freezes = this.#clients.freezes(event.client);
       this.#leading.set(event.token, { won: event, freezes });
     } else if (event.type === 'leadership-ended') this.#onEnded(event);
   }
 
-  onSettled(entry: CanonicalEntry): void {
+  afterEntry(entry: CanonicalEntry): void {
     for (const event of entry.events) {
       if (event.type === 'granted') this.#onGranted(entry, event.leader);
     }
@@ -250,8 +252,8 @@ export class StopBudget implements StormChecker {
   #onEnded({ client, token, reason }: LeadershipEnded): void {
     const leading = this.#leading.get(token);
     this.#leading.delete(token);
-    if (leading === undefined || reason !== 'expired' || !this.#lives.canAct(client)) return;
-    if (leading.freezes !== this.#lives.freezes(client)) return;
+    if (leading === undefined || reason !== 'expired' || !this.#clients.canAct(client)) return;
+    if (leading.freezes !== this.#clients.freezes(client)) return;
     const endedAtMs = this.#context.probe.trueMs;
     this.#expired.set(leading.won.election, { won: leading.won, endedAtMs });
   }
@@ -269,11 +271,12 @@ export class StopBudget implements StormChecker {
     this.#expired.delete(election);
     // A grant that its holder released may be replaced immediately.
     if (ended.reason !== 'lease-expired') return;
-    const graceMs = this.#context.log.leases.ever(won.lease as LeaseId)?.graceMs;
+    const graceMs = this.#context.log.leases.getLiveOrEnded(won.lease as LeaseId)?.graceMs;
     const neededMs = stopBudgetMs(graceMs ?? won.ttlMs) / FASTEST_CLOCK - GRAIN_MS;
     const hadMs = appliedAtMs - endedAtMs;
     if (hadMs >= neededMs) return;
-    const passed = `${election} passed from token ${won.token} to ${token} at ${at(appliedAtMs)}`;
+    const passed =
+      `${election} passed from token ${won.token} ` + `to ${token} at ${formatTime(appliedAtMs)}`;
     const late = `${won.client} was told to stop only ${hadMs.toFixed(1)} ms earlier`;
     this.#context.broken('L4', `${passed}; ${late}, but needs ${neededMs.toFixed(1)} ms`);
   }
@@ -292,7 +295,7 @@ export function winsGranted({ log, probe, broken }: HistoryContext): StormChecke
     const isSame =
       grant?.election === election && grant.campaignId === holder && grant.lease === lease;
     if (isSame) return;
-    const what = `${client} won ${election} with token ${token} (${at(probe.trueMs)})`;
+    const what = `${client} won ${election} with token ${token} (${formatTime(probe.trueMs)})`;
     if (grant === undefined) {
       broken('L10', `${what}, which no applied entry has granted`);
       return;

@@ -1,27 +1,37 @@
-import { type ClientCall, type HistoryProbe, reporter, type StormChecker } from './checker.js';
+import {
+  type ClientCall,
+  type HistoryProbe,
+  violationReporter,
+  type StormChecker,
+} from './checker.js';
 import type { StormEvent, StormObserver } from '../../harnesses/storm/events.js';
 import { hasUnboundedClocks, type StormProfile } from '../../harnesses/storm/plan.js';
-import { accessKept } from './access.js';
-import { AnswersAsApplied, errorsDocumented, ExactlyOnce } from './replies.js';
-import { appliedRight } from './key-commands.js';
+import { permissionsEnforced } from './access.js';
+import { RepliesMatchLog, errorsDocumented, ExactlyOnce } from './replies.js';
+import { keyCommandsMatchModel } from './key-commands.js';
 import { CanonicalLog, type HistoryContext } from './canonical-log.js';
-import { clusterTimeAdvances, clusterTimeTrue } from './cluster-time.js';
-import { grantsLive, leaseFrees, leasesApart, leasesKept } from './leases.js';
+import { clusterTimeAdvances, clusterTimeNotTooFast } from './cluster-time.js';
+import {
+  holdersHaveLeases,
+  unrenewedLeasesExpire,
+  leaseInstancesIsolated,
+  renewalsHonored,
+} from './leases.js';
 import { GuardedWrites, resourceGuard } from './fencing.js';
-import { HeldInTrueTime, StopBudget, winsGranted } from './holders.js';
+import { MutualExclusion, StopBudget, winsGranted } from './holders.js';
 import {
   interventionsExact,
   oneHolder,
   promotion,
-  reclaimsOwn,
+  reclaimAffectsOnlySender,
   tokensIncrease,
-  withdrawnGone,
+  withdrawnNeverElected,
 } from './elections.js';
 import { Linearizability } from './linearizability.js';
 import { leasesAdmitted, servedFairly, writesOrdered } from './overload.js';
 import { ObserversGapless, WatchGapless } from './watches.js';
 import { queriesFresh, ReadsFresh } from './reads.js';
-import { ProgressKept } from './checkpoints.js';
+import { CheckpointsPreserved } from './checkpoints.js';
 
 /**
  * The checkers of the applied log and of client results. Causes are checked before effects, so that
@@ -35,28 +45,30 @@ export function historyCheckers(
   profile: StormProfile,
   except: readonly string[] = [],
 ): readonly StormChecker[] {
-  const broken = reporter(except);
+  const broken = violationReporter(except);
   const log = new CanonicalLog(probe, broken);
   const context: HistoryContext = { probe, profile, log, broken };
   const readers: StormChecker[] = [
     new ExactlyOnce(context),
     tokensIncrease(context),
-    clusterTimeTrue(context),
-    accessKept(context),
-    leasesApart(context),
-    leasesKept(context),
-    leaseFrees(context),
+    clusterTimeNotTooFast(context),
+    permissionsEnforced(context),
+    leaseInstancesIsolated(context),
+    renewalsHonored(context),
+    unrenewedLeasesExpire(context),
     oneHolder(context),
-    grantsLive(context),
+    holdersHaveLeases(context),
     interventionsExact(context),
-    reclaimsOwn(context),
+    reclaimAffectsOnlySender(context),
     promotion(context),
-    withdrawnGone(context),
+    withdrawnNeverElected(context),
     new GuardedWrites(context),
-    new ProgressKept(context),
-    appliedRight(context),
-    new AnswersAsApplied(context),
-    ...(!hasUnboundedClocks(profile) ? [new HeldInTrueTime(context), new StopBudget(context)] : []),
+    new CheckpointsPreserved(context),
+    keyCommandsMatchModel(context),
+    new RepliesMatchLog(context),
+    ...(!hasUnboundedClocks(profile)
+      ? [new MutualExclusion(context), new StopBudget(context)]
+      : []),
     winsGranted(context),
     resourceGuard(context),
     errorsDocumented(context),
@@ -130,8 +142,8 @@ export class HistoryObserver implements StormObserver {
   }
 
   /** Whether a watch still lacks events that it must deliver. */
-  get isUnshown(): boolean {
-    return this.#checkers.some((checker) => checker.isUnshown?.() ?? false);
+  get hasUndeliveredEvents(): boolean {
+    return this.#checkers.some((checker) => checker.hasUndeliveredEvents?.() ?? false);
   }
 
   finish(): void {

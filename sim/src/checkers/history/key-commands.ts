@@ -15,7 +15,13 @@ import {
   type Settings,
 } from '@raftd/protocol';
 import { type HistoryContext, wasRejected } from './canonical-log.js';
-import { at, byText, type CanonicalEntry, describeCommand, type StormChecker } from './checker.js';
+import {
+  formatTime,
+  compareText,
+  type CanonicalEntry,
+  describeCommand,
+  type StormChecker,
+} from './checker.js';
 import type { KeyTable } from './key-table.js';
 import type { LeaseTable } from './lease-table.js';
 import { isSameContent } from './same-content.js';
@@ -83,7 +89,7 @@ class Draft {
   readonly #entryMax: number;
   readonly #next: Revision;
   /** The keys that this entry has changed. Undefined marks a deletion. */
-  readonly #made = new Map<ByteString, KeyRecord | undefined>();
+  readonly #changed = new Map<ByteString, KeyRecord | undefined>();
 
   constructor(table: KeyTable, entryMax: number) {
     this.#table = table;
@@ -118,7 +124,7 @@ class Draft {
   }
 
   #at(key: ByteString): KeyRecord | undefined {
-    return this.#made.has(key) ? this.#made.get(key) : this.#table.current(key)?.record;
+    return this.#changed.has(key) ? this.#changed.get(key) : this.#table.current(key)?.record;
   }
 
   #put({ key, value, lease }: Extract<Operation, { readonly type: 'put' }>): number {
@@ -126,7 +132,7 @@ class Draft {
     const version = (before?.version ?? 0) + 1;
     const createRevision = before?.createRevision ?? this.#next;
     const record = { key, value, createRevision, modRevision: this.#next, version, lease };
-    this.#made.set(key, record);
+    this.#changed.set(key, record);
     this.events.push({ type: 'put', record, previous: before });
     return version;
   }
@@ -134,17 +140,17 @@ class Draft {
   #delete(key: ByteString): 0 | 1 {
     const previous = this.#at(key);
     if (previous === undefined) return 0;
-    this.#made.set(key, undefined);
+    this.#changed.set(key, undefined);
     this.events.push({ type: 'delete', key, reason: 'user', previous });
     return 1;
   }
 
   #keysIn(start: ByteString, end: ByteString | undefined): readonly ByteString[] {
     const known = new Set(this.#table.keysIn(start, end));
-    for (const key of this.#made.keys()) {
+    for (const key of this.#changed.keys()) {
       if (key >= start && (end === undefined || key < end)) known.add(key);
     }
-    return [...known].filter((key) => this.#at(key) !== undefined).sort(byText);
+    return [...known].filter((key) => this.#at(key) !== undefined).sort(compareText);
   }
 }
 
@@ -207,7 +213,9 @@ function keyRefusal(
   command: KeyCommand,
   settings: Settings,
 ): RefusalCode | undefined {
-  const isReplaced = command.instances?.some(({ lease }) => !tables.leases.meantBy(command, lease));
+  const isReplaced = command.instances?.some(
+    ({ lease }) => !tables.leases.targetOf(command, lease),
+  );
   if (isReplaced === true) return 'LEASE_NOT_FOUND';
   if (command.type === 'put') return putRefusal(tables, command, settings, 0);
   if (command.type !== 'txn') return undefined;
@@ -238,7 +246,7 @@ function putRefusal(
   if (lease === undefined) return 'LEASE_NOT_FOUND';
   if (lease.isEnding) return 'LEASE_ENDING';
   if (keys.current(key)?.record?.lease === id) return undefined;
-  return keys.countOn(id) + boundBefore >= keysPerLeaseMax ? 'CAPACITY_REACHED' : undefined;
+  return keys.keyCountOfLease(id) + boundBefore >= keysPerLeaseMax ? 'CAPACITY_REACHED' : undefined;
 }
 
 function weightOf({ keys }: Tables, step: Operation): number {
@@ -253,14 +261,14 @@ function weightOf({ keys }: Tables, step: Operation): number {
  * that they all share. Other checkers cover fencing tokens on writes (C3) and the end of leases
  * (L6, L7, L11).
  */
-export function appliedRight({ log, broken }: HistoryContext): StormChecker {
+export function keyCommandsMatchModel({ log, broken }: HistoryContext): StormChecker {
   /**
    * The current entry's violation. It is reported last, because other checkers are more specific.
    */
   let sentence: string | undefined;
   const wrong = (entry: CanonicalEntry, what: string): void => {
     const which = `entry ${entry.index}, ${describeCommand(entry.logged)},`;
-    sentence = `${which} (${at(entry.appliedAtMs)}) ${what}`;
+    sentence = `${which} (${formatTime(entry.appliedAtMs)}) ${what}`;
   };
 
   const check = (entry: CanonicalEntry, command: KeyCommand): void => {
@@ -312,7 +320,7 @@ export function appliedRight({ log, broken }: HistoryContext): StormChecker {
       if (stray !== undefined)
         wrong(entry, `is not a write, but had the effect: ${describeEvents([stray])}`);
     },
-    onSettled: () => {
+    afterEntry: () => {
       if (sentence === undefined) return;
       const told = sentence;
       sentence = undefined;

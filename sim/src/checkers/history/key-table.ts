@@ -70,7 +70,7 @@ export class KeyTable {
   }
 
   /** The number of keys attached to a lease. */
-  countOn(lease: LeaseId): number {
+  keyCountOfLease(lease: LeaseId): number {
     let count = 0;
     for (const versions of this.#versions.values()) {
       if (versions.at(-1)?.record?.lease === lease) count += 1;

@@ -7,17 +7,17 @@ import type {
   KvOperation,
   KvOutput,
   KvPut,
-  KvRecordShown,
+  KvReplyRecord,
 } from '../linearizability/kv-operations.js';
 import type { HistoryContext } from './canonical-log.js';
-import { byText, type CanonicalEntry, type ClientCall, type Outcome } from './checker.js';
+import { compareText, type CanonicalEntry, type ClientCall, type Outcome } from './checker.js';
 import type { KeyVersion } from './key-table.js';
 
 /** A client call that reads or writes keys, with its outcome. */
 interface KvCall extends ClientCall {
   returned: Returned | undefined;
   /** Whether to omit the call, because it was rejected or has neither an effect nor a reply. */
-  isOut: boolean;
+  isOmitted: boolean;
 }
 
 interface Returned {
@@ -52,7 +52,7 @@ export class KvHistory {
 
   onCalled(asked: ClientCall): void {
     if (isOfNoModel(asked.call)) return;
-    this.#calls.set(asked.operation, { ...asked, returned: undefined, isOut: false });
+    this.#calls.set(asked.operation, { ...asked, returned: undefined, isOmitted: false });
     this.#noteKeys(asked.call);
   }
 
@@ -61,7 +61,7 @@ export class KvHistory {
     if (made === undefined) return;
     if (outcome.type === 'answered') {
       made.returned = { atMs: this.#context.probe.trueMs, answer: outcome.answer };
-    } else made.isOut = outcome.class !== 'indeterminate' || isRead(made.call);
+    } else made.isOmitted = outcome.class !== 'indeterminate' || isRead(made.call);
   }
 
   followEntry(entry: CanonicalEntry): void {
@@ -73,7 +73,7 @@ export class KvHistory {
     const operations: KvOperation[] = [];
     const claimed = this.#claimedRevisions();
     for (const made of this.#calls.values()) {
-      if (made.isOut) continue;
+      if (made.isOmitted) continue;
       if (made.returned !== undefined) this.#addAnswered(operations, made, made.returned);
       else if (isDelete(made.call)) this.#addUnknownDelete(operations, made, claimed);
       else if (!isRead(made.call)) this.#addUnknown(operations, made);
@@ -82,8 +82,8 @@ export class KvHistory {
   }
 
   /** A logged delete that matches no call. Call `operations` first. */
-  deleteTooMany(): LoggedDelete | undefined {
-    return this.#unclaimed.leftOver(this.#claimedRevisions());
+  unmatchedDelete(): LoggedDelete | undefined {
+    return this.#unclaimed.firstUnmatched(this.#claimedRevisions());
   }
 
   #claimedRevisions(): ReadonlySet<number> {
@@ -242,7 +242,7 @@ export class KvHistory {
 
   /** The workload's keys in this range. */
   #keysIn({ start, end }: { readonly start: string; readonly end: string }): readonly string[] {
-    return [...this.#keys].filter((key) => key >= start && key < end).sort(byText);
+    return [...this.#keys].filter((key) => key >= start && key < end).sort(compareText);
   }
 }
 
@@ -301,7 +301,7 @@ function isRead({ type }: Call): boolean {
 }
 
 function lastOf(keys: readonly string[]): string | undefined {
-  return keys.toSorted(byText).at(-1);
+  return keys.toSorted(compareText).at(-1);
 }
 
 /** A transaction's reads come first. Its puts have no recorded result. */
@@ -319,7 +319,7 @@ function toGetResult(record: SeenRecord | undefined): KvActionOutput {
   return { type: 'get', record: shown(record) };
 }
 
-function shown(record: SeenRecord | undefined): KvRecordShown | undefined {
+function shown(record: SeenRecord | undefined): KvReplyRecord | undefined {
   if (record === undefined) return undefined;
   const { value, version, createRevision, modRevision } = record;
   return { value, version, createRevision, modRevision };
@@ -336,7 +336,7 @@ interface LoggedDelete {
   readonly revision: number;
   /** True time of the first apply. */
   readonly appliedAtMs: number;
-  readonly asked: DeletedKeys;
+  readonly target: DeletedKeys;
   /** The deleted keys, up to the limit per entry. */
   readonly keys: readonly ByteString[];
   /** Whether keys remained because of that limit. */
@@ -353,12 +353,12 @@ export class UnclaimedDeletes {
   readonly #taken = new Set<LoggedDelete>();
 
   follow({ logged, result, changes, appliedAtMs }: CanonicalEntry): void {
-    const asked = logged === undefined ? undefined : keysOfCommand(logged.command);
-    if (asked === undefined || changes === undefined) return;
+    const target = logged === undefined ? undefined : keysOfCommand(logged.command);
+    if (target === undefined || changes === undefined) return;
     const { revision, events } = changes;
     const keys = events.flatMap((event) => (event.type === 'delete' ? [event.key] : []));
     const more = result.type === 'delete-range' && result.more;
-    this.#logged.push({ revision, appliedAtMs, asked, keys, more });
+    this.#logged.push({ revision, appliedAtMs, target, keys, more });
   }
 
   /**
@@ -369,8 +369,8 @@ export class UnclaimedDeletes {
     const found = this.#logged.find(
       (one) =>
         one.appliedAtMs >= callMs &&
-        one.asked.start === asked.start &&
-        one.asked.end === asked.end &&
+        one.target.start === asked.start &&
+        one.target.end === asked.end &&
         !claimed.has(one.revision) &&
         !this.#taken.has(one),
     );
@@ -379,7 +379,7 @@ export class UnclaimedDeletes {
   }
 
   /** The first delete that no reply or call accounts for. */
-  leftOver(claimed: ReadonlySet<number>): LoggedDelete | undefined {
+  firstUnmatched(claimed: ReadonlySet<number>): LoggedDelete | undefined {
     return this.#logged.find((one) => !claimed.has(one.revision) && !this.#taken.has(one));
   }
 }

@@ -28,9 +28,9 @@ export interface LeaseState {
   /** The lease's campaigns that hold a grant. */
   readonly grants: Set<CampaignId>;
   /** The index of the last entry that set the expiry. */
-  movedBy: number;
+  expirySetByIndex: number;
   /** When a node first applied that entry, on the simulator's clock. */
-  movedAtMs: number;
+  expirySetAtMs: number;
 }
 
 export interface EndedLease {
@@ -57,15 +57,15 @@ export class LeaseTable {
   readonly #live = new Map<LeaseId, LeaseState>();
   readonly #ended = new Map<LeaseId, EndedLease>();
   /** The leases that the last entry ended. */
-  endedNow: readonly EndedLease[] = [];
-  renewedNow: readonly ExpectedRenewal[] = [];
+  endedByLastEntry: readonly EndedLease[] = [];
+  renewedByLastEntry: readonly ExpectedRenewal[] = [];
   /** Counts a lease's keys and campaigns before the entry. */
-  readonly #weightOf: (lease: LeaseId) => number;
+  readonly #attachedCount: (lease: LeaseId) => number;
   /** The most keys and campaigns that one entry may end. A single lease may exceed it. */
   #entryMax = Number.POSITIVE_INFINITY;
 
   constructor(weightOf: (lease: LeaseId) => number) {
-    this.#weightOf = weightOf;
+    this.#attachedCount = weightOf;
   }
 
   get(id: LeaseId): LeaseState | undefined {
@@ -73,7 +73,7 @@ export class LeaseTable {
   }
 
   /** The lease with this id, unless the command means an earlier one. */
-  meantBy({ instances }: Pick<ClientCommand, 'instances'>, id: LeaseId): LeaseState | undefined {
+  targetOf({ instances }: Pick<ClientCommand, 'instances'>, id: LeaseId): LeaseState | undefined {
     const lease = this.#live.get(id);
     const named = instances?.find((one) => one.lease === id);
     return named === undefined || named.instance === lease?.instance ? lease : undefined;
@@ -88,13 +88,13 @@ export class LeaseTable {
   }
 
   /** Looks up a lease, even an ended one. Returns undefined if it was never granted. */
-  ever(id: LeaseId): LeaseState | undefined {
+  getLiveOrEnded(id: LeaseId): LeaseState | undefined {
     return this.#live.get(id) ?? this.#ended.get(id)?.lease;
   }
 
   follow(entry: CanonicalEntry): void {
-    this.endedNow = [];
-    this.renewedNow = [];
+    this.endedByLastEntry = [];
+    this.renewedByLastEntry = [];
     const { logged } = entry;
     if (logged !== undefined) this.#followCommand(entry, logged);
     this.#followGrants(entry);
@@ -116,8 +116,8 @@ export class LeaseTable {
       }
       case 'lease-renew':
         if (entry.result.type !== 'lease-renew') return;
-        this.renewedNow = command.renewals.map(({ lease, attempt }) =>
-          this.#renew(entry, this.meantBy(command, lease), { id: lease, attempt }),
+        this.renewedByLastEntry = command.renewals.map(({ lease, attempt }) =>
+          this.#renew(entry, this.targetOf(command, lease), { id: lease, attempt }),
         );
         return;
       case 'lease-revoke':
@@ -152,8 +152,8 @@ export class LeaseTable {
       attempt: 0,
       isEnding: false,
       grants: new Set(),
-      movedBy: entry.index,
-      movedAtMs: entry.appliedAtMs,
+      expirySetByIndex: entry.index,
+      expirySetAtMs: entry.appliedAtMs,
     });
   }
 
@@ -169,8 +169,8 @@ export class LeaseTable {
       lease.attempt = attempt;
       lease.renewals += 1;
       lease.expiresAtMs = entry.clusterTimeMs + lease.ttlMs;
-      lease.movedBy = entry.index;
-      lease.movedAtMs = entry.appliedAtMs;
+      lease.expirySetByIndex = entry.index;
+      lease.expirySetAtMs = entry.appliedAtMs;
     }
     return { id, attempt, isAlive: true, isApplied };
   }
@@ -203,7 +203,7 @@ export class LeaseTable {
       const lease = this.#live.get(id);
       if (lease === undefined || lease.renewals !== renewals) continue;
       if (entry.clusterTimeMs < lease.expiresAtMs) continue;
-      const weight = this.#weightOf(id);
+      const weight = this.#attachedCount(id);
       if (total > 0 && total + weight > this.#entryMax) break;
       total += weight;
       due.push(lease);
@@ -230,6 +230,6 @@ export class LeaseTable {
     const ended: EndedLease = { lease, reason, index, endedAtMs };
     this.#live.delete(lease.id);
     this.#ended.set(lease.id, ended);
-    this.endedNow = [...this.endedNow, ended];
+    this.endedByLastEntry = [...this.endedByLastEntry, ended];
   }
 }

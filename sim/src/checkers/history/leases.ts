@@ -2,7 +2,7 @@ import type { ByteString, ChangeEvent, LeaseId } from '@raftd/protocol';
 import { hasUnboundedClocks } from '../../harnesses/storm/plan.js';
 import { CLOCK_RATE_BOUND } from '../../kernel/clock.js';
 import type { HistoryContext } from './canonical-log.js';
-import { at, type CanonicalEntry, nameEntry, type StormChecker } from './checker.js';
+import { formatTime, type CanonicalEntry, nameEntry, type StormChecker } from './checker.js';
 import type { GrantState } from './election-table.js';
 import type { EndedLease, ExpectedRenewal } from './lease-table.js';
 
@@ -17,7 +17,7 @@ import type { EndedLease, ExpectedRenewal } from './lease-table.js';
  * Clients rely on that list. A holder stops if its lock is missing from the list, and keeps
  * working if the list still has a lock that has ended.
  */
-export function leasesKept(context: HistoryContext): StormChecker {
+export function renewalsHonored(context: HistoryContext): StormChecker {
   const { log } = context;
   return {
     ids: ['L6', 'L7', 'L8'],
@@ -30,10 +30,10 @@ export function leasesKept(context: HistoryContext): StormChecker {
       // A lease without keys or campaigns ends without an event.
       for (const id of entry.leasesGone) checkExpiry(context, entry, id);
     },
-    onSettled: (entry) => {
+    afterEntry: (entry) => {
       const { result } = entry;
       if (result.type !== 'lease-renew') return;
-      log.leases.renewedNow.forEach((expected, position) => {
+      log.leases.renewedByLastEntry.forEach((expected, position) => {
         const told = result.renewals[position];
         if (told === undefined) {
           const which = `renewal ${expected.attempt} of lease ${expected.id}`;
@@ -71,7 +71,9 @@ function checkExpiry({ log, broken }: HistoryContext, entry: CanonicalEntry, id:
     broken('L6', `${what}, which the entry does not list`);
   } else if (named.renewals !== lease.renewals) {
     const seen = `as proposed by a leader that had seen ${named.renewals} renewals`;
-    const since = `entry ${lease.movedBy} has since renewed it (${at(lease.movedAtMs)})`;
+    const since =
+      `entry ${lease.expirySetByIndex} has since ` +
+      `renewed it (${formatTime(lease.expirySetAtMs)})`;
     broken('L6', `${what} ${seen}; ${since}, for a total of ${lease.renewals} renewals`);
   } else if (entry.clusterTimeMs < lease.expiresAtMs) {
     const leftMs = lease.expiresAtMs - entry.clusterTimeMs;
@@ -124,14 +126,19 @@ function checkNamed({ log, broken }: HistoryContext, entry: CanonicalEntry, told
 }
 
 function endedWhen({ reason, index, endedAtMs }: EndedLease): string {
-  return `that was ${reason} by entry ${index} (${at(endedAtMs)})`;
+  return `that was ${reason} by entry ${index} (${formatTime(endedAtMs)})`;
 }
 
 /**
  * L14: a command for an ended lease does not affect a later one with its id, and the holder of the
  * ended lease stops relying on it within a TTL.
  */
-export function leasesApart({ log, probe, profile, broken }: HistoryContext): StormChecker {
+export function leaseInstancesIsolated({
+  log,
+  probe,
+  profile,
+  broken,
+}: HistoryContext): StormChecker {
   /** When each lease ended, by its id and TTL. */
   const endedAtMs = new Map<string, number>();
   return {
@@ -142,20 +149,20 @@ export function leasesApart({ log, probe, profile, broken }: HistoryContext): St
       const { command } = logged;
       if (command.type === 'lease-grant' || command.type === 'lease-renew') return;
       for (const { lease } of command.instances ?? []) {
-        if (log.leases.meantBy(command, lease) === log.leases.get(lease)) continue;
+        if (log.leases.targetOf(command, lease) === log.leases.get(lease)) continue;
         broken('L14', `${nameEntry(entry)} applied ${command.type} to a later lease ${lease}`);
       }
     },
-    onSettled: () => {
-      for (const { lease, endedAtMs: atMs } of log.leases.endedNow)
+    afterEntry: () => {
+      for (const { lease, endedAtMs: atMs } of log.leases.endedByLastEntry)
         endedAtMs.set(`${lease.id}/${lease.ttlMs}`, atMs);
     },
     onCalled: ({ client, call }) => {
       if (call.type !== 'rely-on-lease' || hasUnboundedClocks(profile)) return;
       const atMs = endedAtMs.get(`${call.lease}/${call.ttlMs}`);
       if (atMs === undefined || probe.trueMs <= atMs + call.ttlMs) return;
-      const ended = `more than its TTL of ${call.ttlMs} ms after it ended (${at(atMs)})`;
-      broken('L14', `${client} holds lease ${call.lease} at ${at(probe.trueMs)}, ${ended}`);
+      const ended = `more than its TTL of ${call.ttlMs} ms after it ended (${formatTime(atMs)})`;
+      broken('L14', `${client} holds lease ${call.lease} at ${formatTime(probe.trueMs)}, ${ended}`);
     },
   };
 }
@@ -175,7 +182,12 @@ const SLACK_TIMEOUTS = 20;
  * L11: in the liveness phase, an unrenewed lease and its keys are removed soon after the TTL, in
  * both cluster time and true time, regardless of leader changes.
  */
-export function leaseFrees({ log, probe, profile, broken }: HistoryContext): StormChecker {
+export function unrenewedLeasesExpire({
+  log,
+  probe,
+  profile,
+  broken,
+}: HistoryContext): StormChecker {
   const slackMs = SLACK_TIMEOUTS * profile.electionTimeoutMs + 2 * profile.slowMs;
   const slowestRate = 1 - CLOCK_RATE_BOUND * Math.max(0, ...profile.nodeSkews.map((one) => -one));
   /** The cluster time and true time of the first entry in the liveness phase. */
@@ -197,10 +209,10 @@ export function leaseFrees({ log, probe, profile, broken }: HistoryContext): Sto
 
   const checkTrueTime = (nowMs: number, sinceMs: number): void => {
     for (const lease of log.leases.live()) {
-      const aliveMs = nowMs - Math.max(lease.movedAtMs, sinceMs);
+      const aliveMs = nowMs - Math.max(lease.expirySetAtMs, sinceMs);
       if (aliveMs <= lease.ttlMs / slowestRate + slackMs) continue;
       const what = `lease ${lease.id} of ${lease.ttlMs} ms was last renewed at`;
-      const still = `${at(lease.movedAtMs)} and still exists at ${at(nowMs)}`;
+      const still = `${formatTime(lease.expirySetAtMs)} and still exists at ${formatTime(nowMs)}`;
       broken('L11', `${what} ${still}, ${aliveMs.toFixed(0)} ms later`);
     }
   };
@@ -215,7 +227,7 @@ export function leaseFrees({ log, probe, profile, broken }: HistoryContext): Sto
     finish: () => {
       if (since !== undefined) checkTrueTime(probe.trueMs, since.trueMs);
     },
-    onSettled: (entry) => {
+    afterEntry: (entry) => {
       checkKeys(entry);
       if (!isLiveness) return;
       since ??= { clusterTimeMs: entry.clusterTimeMs, trueMs: entry.appliedAtMs };
@@ -239,8 +251,8 @@ function keysOfEnded({
 
   const checkTaken = (entry: CanonicalEntry, key: ByteString): void => {
     const before = log.keys.versions(key).at(-2)?.record;
-    if (log.leases.endedNow.some(({ lease }) => lease.id === before?.lease)) return;
-    const ended = log.leases.endedNow.map(({ lease }) => lease.id).join(' and ');
+    if (log.leases.endedByLastEntry.some(({ lease }) => lease.id === before?.lease)) return;
+    const ended = log.leases.endedByLastEntry.map(({ lease }) => lease.id).join(' and ');
     const what = `${nameEntry(entry)} ended lease ${ended || 'none'}`;
     const bound =
       before?.lease === undefined ? 'not attached to a lease' : `attached to lease ${before.lease}`;
@@ -248,7 +260,7 @@ function keysOfEnded({
   };
 
   return (entry) => {
-    for (const { lease } of log.leases.endedNow) checkLeft(entry, lease.id);
+    for (const { lease } of log.leases.endedByLastEntry) checkLeft(entry, lease.id);
     for (const event of entry.events) {
       if (event.type === 'delete' && event.reason !== 'user') checkTaken(entry, event.key);
     }
@@ -256,7 +268,7 @@ function keysOfEnded({
 }
 
 /** Checks invariant C1: the lease of every current holder of a leadership or lock still exists. */
-export function grantsLive({ log, broken }: HistoryContext): StormChecker {
+export function holdersHaveLeases({ log, broken }: HistoryContext): StormChecker {
   const check = (index: number, { election, campaignId, token, lease }: GrantState): void => {
     if (log.leases.get(lease) !== undefined) return;
     const ended = log.leases.ended(lease);
@@ -268,8 +280,8 @@ export function grantsLive({ log, broken }: HistoryContext): StormChecker {
 
   return {
     ids: ['C1'],
-    onSettled: ({ index, changes }) => {
-      if (changes === undefined && log.leases.endedNow.length === 0) return;
+    afterEntry: ({ index, changes }) => {
+      if (changes === undefined && log.leases.endedByLastEntry.length === 0) return;
       for (const { grants } of log.elections.all()) {
         for (const grant of grants.values()) check(index, grant);
       }

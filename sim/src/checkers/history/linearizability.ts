@@ -1,5 +1,5 @@
 import {
-  at,
+  formatTime,
   type CanonicalEntry,
   type ClientCall,
   type Outcome,
@@ -47,28 +47,28 @@ export class Linearizability implements StormChecker {
     this.#locks.onReturned(asked, outcome);
   }
 
-  onSettled(entry: CanonicalEntry): void {
+  afterEntry(entry: CanonicalEntry): void {
     this.#keys.followEntry(entry);
     this.#locks.followEntry(entry);
   }
 
   finish(): void {
     const operations = this.#keys.operations();
-    this.#demandNoDeleteTooMany();
-    this.#judge(keyValueModel, operations);
-    this.#judge(fencedLockModel, this.#locks.operations());
+    this.#assertNoUnmatchedDelete();
+    this.#checkHistory(keyValueModel, operations);
+    this.#checkHistory(fencedLockModel, this.#locks.operations());
   }
 
   /** Checked separately, because an extra delete between two puts is invisible in the history. */
-  #demandNoDeleteTooMany(): void {
-    const left = this.#keys.deleteTooMany();
+  #assertNoUnmatchedDelete(): void {
+    const left = this.#keys.unmatchedDelete();
     if (left === undefined) return;
     const { revision, appliedAtMs, keys } = left;
-    const what = `revision ${revision} (${at(appliedAtMs)}) deleted ${keys.join(', ')}`;
+    const what = `revision ${revision} (${formatTime(appliedAtMs)}) deleted ${keys.join(', ')}`;
     this.#context.broken('I14', `${what}: applied twice, or reported as not applied`);
   }
 
-  #judge<State extends object | string | number, Input, Output, Added>(
+  #checkHistory<State extends object | string | number, Input, Output, Added>(
     model: Model<State, Input, Output, Added>,
     history: readonly Operation<Input, Output>[],
   ): void {
@@ -89,7 +89,7 @@ function describeVerdict<State extends object | string | number, Input, Output, 
   const { partition, firstUnplaceable: stuck, longestPrefixes, states } = verdict;
   const { callMs, returnMs = Number.POSITIVE_INFINITY } = stuck;
   const call = model.describe(stuck.input, stuck.output);
-  const when = `called ${at(callMs)}, returned ${at(returnMs)}`;
+  const when = `called ${formatTime(callMs)}, returned ${formatTime(returnMs)}`;
   const what = `${call} by ${stuck.process} (operation ${callOf(stuck.id)}; ${when})`;
   const length = longestPrefixes[0]?.length ?? 0;
   const state = states[0] ?? 'nothing';

@@ -54,7 +54,7 @@ export class LockHistory {
   readonly #won: Won[] = [];
   readonly #operations: LockOperation[] = [];
   /** Grants that another session asked to end, and grants that their holders released. */
-  readonly #marked: Moment[] = [];
+  readonly #endRequested: Moment[] = [];
   readonly #released: Moment[] = [];
 
   constructor(context: HistoryContext) {
@@ -74,7 +74,7 @@ export class LockHistory {
     for (const event of events) {
       if (event.type === 'ending') {
         const grant = elections.grantOf(event.leader.token);
-        if (grant !== undefined) this.#marked.push({ grant, atMs });
+        if (grant !== undefined) this.#endRequested.push({ grant, atMs });
       } else if (event.type === 'ended') {
         const grant = elections.grantOf(event.token);
         if (grant !== undefined && isOwnWord(grant)) this.#released.push({ grant, atMs });
@@ -93,7 +93,7 @@ export class LockHistory {
       if (told.has(token)) continue;
       this.#addAcquire(history, holder, momentOf(atMs), { election, token, holder });
     }
-    for (const { grant, atMs } of this.#marked) addRelease(history, grant, atMs, 'ending');
+    for (const { grant, atMs } of this.#endRequested) addRelease(history, grant, atMs, 'ending');
     for (const { grant, atMs } of this.#released) addRelease(history, grant, atMs, 'released');
     const shared = this.#sharedElections();
     return history.filter(({ input }) => !shared.has(input.lock));
@@ -148,7 +148,7 @@ export class LockHistory {
       else if (isRefused && set.length === 1) this.#addWrite(client, times, call.guarded, false);
     } else if (call.type === 'look' && !call.stale && outcome.type === 'answered') {
       if (outcome.answer.type !== 'elections') return;
-      for (const shown of outcome.answer.elections) this.#addLook(client, times, shown);
+      for (const shown of outcome.answer.elections) this.#addLeaderRead(client, times, shown);
     }
   }
 
@@ -167,7 +167,7 @@ export class LockHistory {
     add(this.#operations, client, times, input, { type: 'write', accepted });
   }
 
-  #addLook(client: string, times: Times, { election: lock, leader }: SeenElection): void {
+  #addLeaderRead(client: string, times: Times, { election: lock, leader }: SeenElection): void {
     const holder =
       leader === undefined ? undefined : { owner: leader.holder, token: Number(leader.token) };
     add(this.#operations, client, times, { type: 'holder', lock }, { type: 'holder', holder });

@@ -1,8 +1,8 @@
 import type { Stamp } from '@raftd/protocol';
-import type { Protected } from '../../harnesses/storm/events.js';
+import type { OverloadProtectionUsed } from '../../harnesses/storm/events.js';
 import { UPLOAD_KEY } from '../../harnesses/workload/names.js';
 import type { HistoryContext } from './canonical-log.js';
-import { at, describeCommand, nameEntry, type StormChecker } from './checker.js';
+import { formatTime, describeCommand, nameEntry, type StormChecker } from './checker.js';
 
 /** The client process that owns a session, such as `c1.2`. Simulated ids include its name. */
 function processOf({ session }: Stamp): string {
@@ -49,7 +49,7 @@ export function leasesAdmitted({ broken, probe, profile }: HistoryContext): Stor
       .filter(({ ttlMs, seenAtMs }) => probe.trueMs - seenAtMs <= KEPT_TTLS * ttlMs)
       .reduce((sum, { ttlMs }) => sum + 4_000 / ttlMs, 0);
 
-  const onProtected = ({ by, what, renewalsPerSecond = 0 }: Protected): void => {
+  const onProtected = ({ by, what, renewalsPerSecond = 0 }: OverloadProtectionUsed): void => {
     const isClient = what === 'client delays a new lease';
     if (!isClient && what !== 'leader refuses a new lease') return;
     const limit = isClient ? profile.load?.clientRenewalsMax : profile.load?.nodeRenewalsMax;
@@ -59,7 +59,7 @@ export function leasesAdmitted({ broken, probe, profile }: HistoryContext): Stor
       limit === undefined
         ? 'renewals take no time'
         : `${demand.toFixed(1)} renewals per second are below its limit of ${limit}`;
-    broken('C28', `${by} holds back a new lease at ${at(probe.trueMs)}, although ${cost}`);
+    broken('C28', `${by} holds back a new lease at ${formatTime(probe.trueMs)}, although ${cost}`);
   };
 
   return {

@@ -10,9 +10,9 @@ import type {
 import { describeOutcome } from '../../report/describe-event.js';
 import type { HistoryContext } from './canonical-log.js';
 import {
-  at,
-  by,
-  byText,
+  formatTime,
+  describeCaller,
+  compareText,
   type CanonicalEntry,
   type ClientCall,
   type Outcome,
@@ -49,53 +49,53 @@ export class ReadsFresh implements StormChecker {
       const [start, end] = [utf8ByteString(call.start), utf8ByteString(call.end)];
       this.#checkPage({ ...asked, floorRevision: 0 }, start, end, answer);
     } else if (call.type === 'transact' && answer.type === 'transacted') {
-      this.#checkTransacted(asked, call, answer);
+      this.#checkTransactionReads(asked, call, answer);
     }
   }
 
   /** A transaction's reads precede its writes, which create the revision in the reply. */
-  #checkTransacted(
+  #checkTransactionReads(
     asked: ClientCall,
     call: Extract<Call, { readonly type: 'transact' }>,
     { revision, succeeded, records }: Extract<Answer, { readonly type: 'transacted' }>,
   ): void {
-    const told = `the transaction ${by(asked)} returned revision ${revision}`;
+    const told = `the transaction ${describeCaller(asked)} returned revision ${revision}`;
     this.#checkRevision(asked, told, revision);
     if (!succeeded) return;
     const readAt = call.writes.length === 0 ? revision : revision - 1;
     records.forEach((record, position) => {
       const key = call.reads[position];
-      if (key !== undefined) this.#checkAt(asked, utf8ByteString(key), readAt, record);
+      if (key !== undefined) this.#checkAtRevision(asked, utf8ByteString(key), readAt, record);
     });
   }
 
   #checkRevision(asked: ClientCall, told: string, revision: number): void {
     if (revision >= asked.floorRevision) return;
     const floor = `revision ${asked.floorRevision} was applied before the request began`;
-    this.#broken(`${told}, but ${floor} (${at(asked.callMs)})`);
+    this.#broken(`${told}, but ${floor} (${formatTime(asked.callMs)})`);
   }
 
   #checkGet(asked: ClientCall, key: ByteString, seen: SeenRecord | undefined): void {
-    if (seen !== undefined) return this.#checkSeen(asked, key, seen);
+    if (seen !== undefined) return this.#checkReturnedRecord(asked, key, seen);
     const { keys } = this.#context.log;
     const floor = keys.versionAt(key, asked.floorRevision);
     if (floor?.record === undefined) return;
     const wasAbsent = keys
       .versions(key)
       .some(({ revision, record }) => record === undefined && revision > floor.revision);
-    if (!wasAbsent) this.#stale(asked, key, 'nothing', floor);
+    if (!wasAbsent) this.#reportStaleRead(asked, key, 'nothing', floor);
   }
 
-  #checkSeen(asked: ClientCall, key: ByteString, seen: SeenRecord): void {
+  #checkReturnedRecord(asked: ClientCall, key: ByteString, seen: SeenRecord): void {
     const { keys } = this.#context.log;
     const version = keys.versionAt(key, seen.modRevision);
     if (version === undefined || !isSameVersion(version, seen)) {
-      this.#unreal(asked, key, describeSeen(seen));
+      this.#reportNeverWritten(asked, key, describeSeen(seen));
       return;
     }
     const floor = keys.versionAt(key, asked.floorRevision);
     if (floor === undefined || seen.modRevision >= floor.revision) return;
-    this.#stale(asked, key, describeSeen(seen), floor);
+    this.#reportStaleRead(asked, key, describeSeen(seen), floor);
   }
 
   #checkPage(
@@ -105,7 +105,7 @@ export class ReadsFresh implements StormChecker {
     { revision, records }: Extract<Answer, { readonly type: 'page' }>,
   ): void {
     const { keys } = this.#context.log;
-    const told = `range [${start}, ${end}) ${by(asked)} returned revision ${revision}`;
+    const told = `range [${start}, ${end}) ${describeCaller(asked)} returned revision ${revision}`;
     this.#checkRevision(asked, told, revision);
     let next = 0;
     for (const key of keys.keysIn(start, end)) {
@@ -121,7 +121,7 @@ export class ReadsFresh implements StormChecker {
     this.#broken(`${told} with ${records.length} records, expected ${next}`);
   }
 
-  #checkAt(
+  #checkAtRevision(
     asked: ClientCall,
     key: ByteString,
     revision: number,
@@ -130,18 +130,22 @@ export class ReadsFresh implements StormChecker {
     const version = this.#context.log.keys.versionAt(key, revision);
     if (seen === undefined ? version?.record === undefined : isSameVersion(version, seen)) return;
     const shown = seen === undefined ? 'nothing' : describeSeen(seen);
-    const told = `the transaction ${by(asked)} read ${shown} at ${key}`;
+    const told = `the transaction ${describeCaller(asked)} read ${shown} at ${key}`;
     this.#broken(`${told}, but revision ${revision} has ${describeVersion(version)}`);
   }
 
-  #stale(asked: ClientCall, key: ByteString, shown: string, floor: KeyVersion): void {
-    const read = `the read ${by(asked)} of ${key}, started at ${at(asked.callMs)},`;
-    const newer = `${describeVersion(floor)} was already applied at ${at(floor.appliedAtMs)}`;
+  #reportStaleRead(asked: ClientCall, key: ByteString, shown: string, floor: KeyVersion): void {
+    const read =
+      `the read ${describeCaller(asked)} of ${key}, ` + `started at ${formatTime(asked.callMs)},`;
+    const newer =
+      `${describeVersion(floor)} was already ` + `applied at ${formatTime(floor.appliedAtMs)}`;
     this.#broken(`${read} returned ${shown}; ${newer}`);
   }
 
-  #unreal(asked: ClientCall, key: ByteString, shown: string): void {
-    this.#broken(`the read ${by(asked)} of ${key} returned ${shown}, which no entry wrote`);
+  #reportNeverWritten(asked: ClientCall, key: ByteString, shown: string): void {
+    this.#broken(
+      `the read ${describeCaller(asked)} of ${key} returned ${shown}, which no entry wrote`,
+    );
   }
 
   #broken(sentence: string): void {
@@ -201,7 +205,7 @@ const VACANT = '';
 export function queriesFresh({ log, broken }: HistoryContext): StormChecker {
   const states: PastState[] = [{ index: 0, elections: new Map(), leases: [] }];
 
-  const onSettled = ({ index, logged }: CanonicalEntry): void => {
+  const afterEntry = ({ index, logged }: CanonicalEntry): void => {
     if (logged === undefined || isKeyCommand(logged.command)) return;
     const elections = new Map<string, string>();
     for (const one of log.elections.all()) elections.set(one.name, shapeOfState(one));
@@ -221,13 +225,14 @@ export function queriesFresh({ log, broken }: HistoryContext): StormChecker {
         : showsLeases(answer, call.at, state, [floorMs, log.clusterTimeMs]);
     const oldest = states.findLastIndex(({ index }) => index <= floorIndex);
     if (states.slice(oldest).findLast(isState) !== undefined) return;
-    const which = `the${call.stale ? ' stale' : ''} query ${by(asked)} for ${nameOf(call.at)}`;
+    const which =
+      `the${call.stale ? ' stale' : ''} query ` + `${describeCaller(asked)} for ${nameOf(call.at)}`;
     const what = `${which} returned ${describeOutcome(outcome)}`;
     const since = `entry ${floorIndex}, the last applied when the query began`;
-    broken('I12', `${what}; that matches no state since ${since} (${at(asked.callMs)})`);
+    broken('I12', `${what}; that matches no state since ${since} (${formatTime(asked.callMs)})`);
   };
 
-  return { ids: ['I12'], onSettled, onReturned };
+  return { ids: ['I12'], afterEntry, onReturned };
 }
 
 function nameOf(query: StateQuery): string {
@@ -267,12 +272,15 @@ function showsLeases(
     const expiresAtMs = due[place]?.expiresAtMs ?? 0;
     const clusterTimeMs = expiresAtMs - remainingMs;
     if (clusterTimeMs < fromMs || clusterTimeMs > toMs) return false;
-    return isSameContent({ ...seen, expiresAtMs, grants: grants.toSorted(byText) }, due[place]);
+    return isSameContent(
+      { ...seen, expiresAtMs, grants: grants.toSorted(compareText) },
+      due[place],
+    );
   });
 }
 
 function copyLease({ id, ttlMs, attempt, isEnding, expiresAtMs, grants }: LeaseState): PastLease {
-  const sorted = [...grants].sort(byText);
+  const sorted = [...grants].sort(compareText);
   return { lease: id, ttlMs, attempt, ending: isEnding, expiresAtMs, grants: sorted };
 }
 

@@ -11,18 +11,18 @@ import {
 } from '@raftd/protocol';
 import type {
   Answer,
-  AskedCompare,
-  AskedStep,
+  RecordedCompare,
+  TxnStep,
   Call,
   OperationReturned,
   SeenRecord,
-  SeenStep,
+  TxnStepResult,
 } from '../../harnesses/storm/events.js';
 import { describeOutcome } from '../../report/describe-event.js';
 import { type HistoryContext, wasRejected } from './canonical-log.js';
 import {
-  at,
-  by,
+  formatTime,
+  describeCaller,
   type CanonicalEntry,
   type ClientCall,
   describeCommand,
@@ -50,7 +50,7 @@ export class ExactlyOnce implements StormChecker {
   /** The call behind each write, by `writeName`. */
   readonly #writers = new Map<string, ClientCall>();
   /** The rejections that clients received. */
-  readonly #denied = new Map<ClientCall, string>();
+  readonly #rejections = new Map<ClientCall, string>();
   readonly #written = new Map<string, KeyVersion>();
 
   constructor(context: HistoryContext) {
@@ -64,7 +64,7 @@ export class ExactlyOnce implements StormChecker {
   onEntry(entry: CanonicalEntry): void {
     const { index, appliedAtMs, result, firstResult, changes } = entry;
     if (firstResult === undefined) return;
-    const again = `entry ${index}, ${describeCommand(entry.logged)}, (${at(appliedAtMs)})`;
+    const again = `entry ${index}, ${describeCommand(entry.logged)}, (${formatTime(appliedAtMs)})`;
     if (changes !== undefined) {
       const what = `${changes.events.length} changes at revision ${changes.revision}`;
       this.#broken(`${again} is a duplicate request but was applied again: ${what}`);
@@ -73,7 +73,7 @@ export class ExactlyOnce implements StormChecker {
     }
   }
 
-  onSettled(entry: CanonicalEntry): void {
+  afterEntry(entry: CanonicalEntry): void {
     for (const event of entry.events) {
       if (event.type !== 'put') continue;
       const version = this.#context.log.keys.current(event.record.key);
@@ -92,14 +92,14 @@ export class ExactlyOnce implements StormChecker {
       this.#broken(`${describeWrite(version, asked)} was written ${and}`);
     }
     if (asked === undefined) return;
-    this.#expectBound(version, asked);
-    const denied = this.#denied.get(asked);
+    this.#expectRequestedLease(version, asked);
+    const denied = this.#rejections.get(asked);
     if (denied === undefined) return;
     const told = `after its client was told: ${denied}`;
     this.#broken(`${describeWrite(version, asked)} was written by ${where(version)}, ${told}`);
   }
 
-  #expectBound(version: KeyVersion, { client, operation, call }: ClientCall): void {
+  #expectRequestedLease(version: KeyVersion, { client, operation, call }: ClientCall): void {
     const bound = version.record?.lease;
     const asked = call.type === 'put' ? call.lease : undefined;
     if (bound === asked) return;
@@ -111,7 +111,7 @@ export class ExactlyOnce implements StormChecker {
   onReturned(asked: ClientCall, outcome: Outcome): void {
     if (outcome.type === 'answered') this.#onAnswered(asked, outcome.answer);
     else if (outcome.class !== 'indeterminate') {
-      this.#onDenied(asked, `${outcome.class}, ${outcome.code}`);
+      this.#onRejected(asked, `${outcome.class}, ${outcome.code}`);
     }
   }
 
@@ -120,7 +120,7 @@ export class ExactlyOnce implements StormChecker {
       const { revision, version } = answer;
       for (const name of writesOf(asked.call)) this.#expectWritten(asked, name, revision, version);
     } else if (answer.type === 'transacted') {
-      if (!answer.succeeded) return this.#onDenied(asked, 'a comparison failed');
+      if (!answer.succeeded) return this.#onRejected(asked, 'a comparison failed');
       const { revision } = answer;
       for (const name of writesOf(asked.call))
         this.#expectWritten(asked, name, revision, undefined);
@@ -137,12 +137,12 @@ export class ExactlyOnce implements StormChecker {
     const stands = written?.record?.version;
     if (written?.revision === revision && (version === undefined || version === stands)) return;
     const answer = version === undefined ? `${revision}` : `${revision}, version ${version}`;
-    const told = `returned revision ${answer} at ${at(this.#context.probe.trueMs)}`;
+    const told = `returned revision ${answer} at ${formatTime(this.#context.probe.trueMs)}`;
     const log =
       written === undefined
         ? 'no node has applied it'
         : `the log has it at revision ${written.revision}, version ${stands ?? 0}`;
-    this.#broken(`the write ${by(asked)} ${told}; ${log}`);
+    this.#broken(`the write ${describeCaller(asked)} ${told}; ${log}`);
   }
 
   /** The linearizability checker covers deletes that found nothing. */
@@ -158,16 +158,18 @@ export class ExactlyOnce implements StormChecker {
     }
     if (found === deleted) return;
     const told = `returned ${deleted} deleted at revision ${revision}`;
-    this.#broken(`the delete ${by(asked)} ${told}; in the log that revision deletes ${found}`);
+    this.#broken(
+      `the delete ${describeCaller(asked)} ${told}; in the log that revision deletes ${found}`,
+    );
   }
 
-  #onDenied(asked: ClientCall, how: string): void {
-    this.#denied.set(asked, how);
+  #onRejected(asked: ClientCall, how: string): void {
+    this.#rejections.set(asked, how);
     for (const name of writesOf(asked.call)) {
       const written = this.#written.get(name);
       if (written === undefined) continue;
-      const told = `returned at ${at(this.#context.probe.trueMs)}: ${how}`;
-      this.#broken(`the write ${by(asked)} ${told}; but ${where(written)} wrote it`);
+      const told = `returned at ${formatTime(this.#context.probe.trueMs)}: ${how}`;
+      this.#broken(`the write ${describeCaller(asked)} ${told}; but ${where(written)} wrote it`);
     }
   }
 
@@ -197,11 +199,11 @@ function nameOf({ key, value }: { readonly key: string; readonly value: string }
 }
 
 function describeWrite({ key, value }: KeyVersion, asked: ClientCall | undefined): string {
-  return `${key} = ${value}${asked === undefined ? '' : ` ${by(asked)}`}`;
+  return `${key} = ${value}${asked === undefined ? '' : ` ${describeCaller(asked)}`}`;
 }
 
 function where({ index, revision, appliedAtMs }: KeyVersion): string {
-  return `entry ${index} (revision ${revision}, ${at(appliedAtMs)})`;
+  return `entry ${index} (revision ${revision}, ${formatTime(appliedAtMs)})`;
 }
 
 function isInScope(call: Call, key: string): boolean {
@@ -219,11 +221,11 @@ type Txn = Extract<Command, { readonly type: 'txn' }>;
  * call must match an entry with the same request and result. I15 checks the result itself. Calls
  * with equal requests and replies are interchangeable.
  */
-export class AnswersAsApplied implements StormChecker {
+export class RepliesMatchLog implements StormChecker {
   readonly ids = ['I14'] as const;
   readonly #context: HistoryContext;
   /** The entries that may belong to such a call. */
-  readonly #done: CanonicalEntry[] = [];
+  readonly #candidateEntries: CanonicalEntry[] = [];
 
   constructor(context: HistoryContext) {
     this.#context = context;
@@ -232,7 +234,7 @@ export class AnswersAsApplied implements StormChecker {
   onEntry(entry: CanonicalEntry): void {
     const { type } = entry.result;
     if (entry.isRepeat) return;
-    if (type === 'txn' || type === 'delete-range') this.#done.push(entry);
+    if (type === 'txn' || type === 'delete-range') this.#candidateEntries.push(entry);
   }
 
   onReturned(asked: ClientCall, outcome: Outcome): void {
@@ -240,19 +242,20 @@ export class AnswersAsApplied implements StormChecker {
     if (call.type !== 'odd-transaction' && call.type !== 'delete-range') return;
     if (outcome.type !== 'answered') return;
     let alike: CanonicalEntry | undefined;
-    for (let place = this.#done.length - 1; place >= 0; place -= 1) {
-      const entry = this.#done[place];
+    for (let place = this.#candidateEntries.length - 1; place >= 0; place -= 1) {
+      const entry = this.#candidateEntries[place];
       if (entry === undefined || entry.index <= floorIndex) break;
       if (!isAskedBy(entry.logged?.command, call)) continue;
       if (isToldBy(entry.result, outcome.answer)) return;
       alike = entry;
     }
-    const told = `returned at ${at(this.#context.probe.trueMs)}: ${describeOutcome(outcome)}`;
+    const told =
+      `returned at ${formatTime(this.#context.probe.trueMs)}: ` + `${describeOutcome(outcome)}`;
     const log =
       alike === undefined
         ? 'no node has applied the request since it was sent'
         : `${nameEntry(alike)} applied it with a different result`;
-    this.#context.broken('I14', `the ${call.type} ${by(asked)} ${told}; ${log}`);
+    this.#context.broken('I14', `the ${call.type} ${describeCaller(asked)} ${told}; ${log}`);
   }
 }
 
@@ -268,7 +271,7 @@ function isAskedBy(command: Command | undefined, call: Judged): boolean {
   );
 }
 
-function isSameCompare(one: Txn['compares'][number], asked: AskedCompare): boolean {
+function isSameCompare(one: Txn['compares'][number], asked: RecordedCompare): boolean {
   if (one.key !== utf8ByteString(asked.key) || one.operator !== asked.operator) return false;
   if (one.target !== 'value' || asked.target !== 'value') {
     return one.target === asked.target && one.operand === asked.operand;
@@ -276,7 +279,7 @@ function isSameCompare(one: Txn['compares'][number], asked: AskedCompare): boole
   return byteString(one.operand) === utf8ByteString(asked.operand);
 }
 
-function isSameStep(one: Txn['success'][number], asked: AskedStep): boolean {
+function isSameStep(one: Txn['success'][number], asked: TxnStep): boolean {
   if (one.type === 'delete-range' || asked.type === 'delete-range') {
     return one.type === 'delete-range' && asked.type === one.type && isSameRange(one, asked);
   }
@@ -306,7 +309,7 @@ function isToldBy(result: CommandResult, answer: Answer): boolean {
   );
 }
 
-function isSameResult(one: OperationResult, seen: SeenStep): boolean {
+function isSameResult(one: OperationResult, seen: TxnStepResult): boolean {
   switch (one.type) {
     case 'put':
       return seen.type === 'put' && one.version === seen.version;

@@ -1,7 +1,7 @@
 import { type ByteString, type ChangeEvent, utf8ByteString } from '@raftd/protocol';
 import type { StormEvent, WatchSeen } from '../../harnesses/storm/events.js';
 import type { HistoryContext } from './canonical-log.js';
-import { at, type CanonicalEntry, type StormChecker } from './checker.js';
+import { formatTime, type CanonicalEntry, type StormChecker } from './checker.js';
 import { leaderOf } from './election-table.js';
 import { describeSeen, describeVersion, isSameVersion } from './reads.js';
 
@@ -19,7 +19,7 @@ interface KeyWatch {
   fromRevision: number | undefined;
   /** The last delivered revision, or the start revision. */
   revision: number;
-  shown: number;
+  deliveredCount: number;
 }
 
 /**
@@ -50,10 +50,10 @@ export class WatchGapless implements StormChecker {
       case 'watch-opened':
         return this.#onOpened(event);
       case 'watch-stands':
-        return this.#onStands(event.watch, event.fromRevision);
+        return this.#onEstablished(event.watch, event.fromRevision);
       case 'phase':
         if (event.phase === 'converged') this.#dueRevision = this.#context.log.keys.lastRevision;
-        else if (event.phase === 'all-shown') this.#demandShown();
+        else if (event.phase === 'all-shown') this.#assertAllDelivered();
         return;
       case 'watch-event':
         if (event.event.type !== 'leader') this.#onSeen(event.watch, event.event);
@@ -74,11 +74,11 @@ export class WatchGapless implements StormChecker {
     if (scope.type !== 'keys') return;
     const [start, end] = [utf8ByteString(scope.start), utf8ByteString(scope.end)];
     const { fromRevision: askedRevision } = scope;
-    const fresh = { fromRevision: undefined, revision: 0, shown: 0 };
+    const fresh = { fromRevision: undefined, revision: 0, deliveredCount: 0 };
     this.#watches.set(watch, { client, start, end, askedRevision, ...fresh });
   }
 
-  #onStands(number: number, fromRevision: number): void {
+  #onEstablished(number: number, fromRevision: number): void {
     const watch = this.#watches.get(number);
     if (watch === undefined) return;
     watch.fromRevision = fromRevision;
@@ -90,7 +90,10 @@ export class WatchGapless implements StormChecker {
     if (isRight) return;
     const what = `watch ${number} of ${watch.client} starts at revision ${fromRevision}`;
     const asked = askedRevision === undefined ? `the next one, ${next}` : askedRevision;
-    this.#context.broken('L9', `${what} (${at(this.#context.probe.trueMs)}); requested: ${asked}`);
+    this.#context.broken(
+      'L9',
+      `${what} (${formatTime(this.#context.probe.trueMs)}); requested: ${asked}`,
+    );
   }
 
   #onSeen(number: number, seen: SeenChange): void {
@@ -112,22 +115,24 @@ export class WatchGapless implements StormChecker {
     }
     const expected = this.#next(watch);
     if (expected === undefined) {
-      const last = `revision ${watch.revision}, of which it has delivered ${watch.shown} changes`;
+      const last =
+        `revision ${watch.revision}, of which it has ` +
+        `delivered ${watch.deliveredCount} changes`;
       this.#broken(number, watch, seen, `no change in its range follows ${last}`);
       return;
     }
-    if (!this.#isIt(expected.event, expected.revision, seen)) {
+    if (!this.#isSameChange(expected.event, expected.revision, seen)) {
       const missed = this.#describeChange(expected.event, expected.revision);
       this.#broken(number, watch, seen, `expected ${missed}`);
     }
-    watch.shown = expected.revision === watch.revision ? watch.shown + 1 : 1;
+    watch.deliveredCount = expected.revision === watch.revision ? watch.deliveredCount + 1 : 1;
     watch.revision = expected.revision;
   }
 
   /** The next change that the watch must deliver. */
   #next(watch: KeyWatch): { readonly revision: number; readonly event: ChangeEvent } | undefined {
     const { keys } = this.#context.log;
-    let skip = watch.shown;
+    let skip = watch.deliveredCount;
     for (let revision = watch.revision; revision <= keys.lastRevision; revision += 1) {
       for (const event of keys.changesAt(revision)?.events ?? []) {
         if (!isInScope(watch, event)) continue;
@@ -139,7 +144,7 @@ export class WatchGapless implements StormChecker {
     return undefined;
   }
 
-  #isIt(event: ChangeEvent, revision: number, seen: SeenChange): boolean {
+  #isSameChange(event: ChangeEvent, revision: number, seen: SeenChange): boolean {
     if (revision !== seen.revision) return false;
     if (seen.type === 'delete') {
       const isSameKey = event.type === 'delete' && event.key === utf8ByteString(seen.key);
@@ -151,27 +156,27 @@ export class WatchGapless implements StormChecker {
     return version?.record !== event.record || isSameVersion(version, seen.record);
   }
 
-  isUnshown(): boolean {
-    for (const watch of this.#watches.values()) if (this.#lacks(watch)) return true;
+  hasUndeliveredEvents(): boolean {
+    for (const watch of this.#watches.values()) if (this.#isBehind(watch)) return true;
     return false;
   }
 
-  #lacks(watch: KeyWatch): boolean {
+  #isBehind(watch: KeyWatch): boolean {
     if (this.#dueRevision === 0) return false;
     if (watch.fromRevision === undefined) return true;
     const next = this.#next(watch);
     return next !== undefined && next.revision <= this.#dueRevision;
   }
 
-  #demandShown(): void {
+  #assertAllDelivered(): void {
     for (const [number, watch] of this.#watches) {
-      if (!this.#lacks(watch)) continue;
+      if (!this.#isBehind(watch)) continue;
       const next = watch.fromRevision === undefined ? undefined : this.#next(watch);
       const lacks =
         next === undefined
           ? 'is not established'
           : `did not receive ${this.#describeChange(next.event, next.revision)}`;
-      const when = at(this.#context.probe.trueMs);
+      const when = formatTime(this.#context.probe.trueMs);
       const what = `watch ${number} of ${watch.client} ${lacks} (${when})`;
       const due = `the healthy nodes had converged on revision ${this.#dueRevision}`;
       this.#context.broken('L9', `${what}; ${due}`);
@@ -190,7 +195,7 @@ export class WatchGapless implements StormChecker {
       seen.type === 'put'
         ? describeSeen(seen.record)
         : `the delete of ${seen.key} (${seen.reason})`;
-    const when = at(this.#context.probe.trueMs);
+    const when = formatTime(this.#context.probe.trueMs);
     const what = `watch ${number} of ${client} delivered ${shown} at revision ${seen.revision}`;
     this.#context.broken('L9', `${what} (${when}); ${why}`);
   }
@@ -215,9 +220,9 @@ interface Observation {
   /** The position of the state when the observer opened. Its first item must not be older. */
   readonly openedAt: number;
   /** The observer's possible positions in the list of states. Undefined before its first item. */
-  places: readonly number[] | undefined;
+  positions: readonly number[] | undefined;
   /** The observer may skip ahead from positions up to this one, because it got COMPACTED. */
-  anewUpTo: number;
+  maySkipUpTo: number;
 }
 
 /**
@@ -236,7 +241,7 @@ export class ObserversGapless implements StormChecker {
     'phase',
   ] as const;
   readonly #context: HistoryContext;
-  readonly #standings = new Map<string, LeaderAtRevision[]>();
+  readonly #leaderHistory = new Map<string, LeaderAtRevision[]>();
   readonly #observations = new Map<number, Observation>();
   /** For each election, the position that every open observer must reach. */
   #due: ReadonlyMap<string, number> | undefined;
@@ -264,153 +269,161 @@ export class ObserversGapless implements StormChecker {
         }
         return;
       case 'phase':
-        if (event.phase === 'converged') this.#due = this.#lastPlaces();
-        else if (event.phase === 'all-shown') this.#demandShown();
+        if (event.phase === 'converged') this.#due = this.#lastPositions();
+        else if (event.phase === 'all-shown') this.#assertAllDelivered();
         return;
       default:
     }
   }
 
-  isUnshown(): boolean {
-    for (const one of this.#observations.values()) if (this.#lacks(one)) return true;
+  hasUndeliveredEvents(): boolean {
+    for (const one of this.#observations.values()) if (this.#isBehind(one)) return true;
     return false;
   }
 
-  onSettled({ changes }: CanonicalEntry): void {
+  afterEntry({ changes }: CanonicalEntry): void {
     if (changes === undefined) return;
     for (const election of this.#context.log.elections.all()) {
       const grant = leaderOf(election);
-      const standings = this.#standingsOf(election.name);
-      const last = standings[standings.length - 1];
+      const leaderHistory = this.#leaderHistoryOf(election.name);
+      const last = leaderHistory[leaderHistory.length - 1];
       const [token, isEnding] = [grant?.token, grant?.isEnding ?? false];
       if (last?.token === token && last?.isEnding === isEnding) continue;
-      standings.push({ revision: changes.revision, token, isEnding });
+      leaderHistory.push({ revision: changes.revision, token, isEnding });
     }
   }
 
   #onOpened({ client, watch, scope }: Opened): void {
     if (scope.type !== 'election') return;
     const { election } = scope;
-    const openedAt = this.#standingsOf(election).length - 1;
+    const openedAt = this.#leaderHistoryOf(election).length - 1;
     this.#observations.set(watch, {
       client,
       election,
       openedAt,
-      places: undefined,
-      anewUpTo: -1,
+      positions: undefined,
+      maySkipUpTo: -1,
     });
   }
 
   #onSeen(watch: number, token: bigint | undefined): void {
     const observation = this.#observations.get(watch);
     if (observation === undefined) return;
-    const standings = this.#standingsOf(observation.election);
-    const next = this.#nextPlaces(observation, standings, token);
+    const leaderHistory = this.#leaderHistoryOf(observation.election);
+    const next = this.#nextPositions(observation, leaderHistory, token);
     if (next.length > 0) {
-      observation.places = next;
+      observation.positions = next;
       return;
     }
     const { client, election } = observation;
     const shown = token === undefined ? `that ${election} is vacant` : `token ${token}`;
     const what = `observation ${watch} of ${client} showed ${shown}`;
-    const due = whatWasDue(observation, standings);
-    this.#context.broken('L9', `${what} (${at(this.#context.probe.trueMs)}); ${due}`);
+    const due = whatWasDue(observation, leaderHistory);
+    this.#context.broken('L9', `${what} (${formatTime(this.#context.probe.trueMs)}); ${due}`);
   }
 
-  #lastPlaces(): ReadonlyMap<string, number> {
+  #lastPositions(): ReadonlyMap<string, number> {
     const last = new Map<string, number>();
-    for (const [name, standings] of this.#standings) last.set(name, standings.length - 1);
+    for (const [name, leaderHistory] of this.#leaderHistory)
+      last.set(name, leaderHistory.length - 1);
     return last;
   }
 
   /** The event does not identify which of the client's watches was compacted. */
   #onCompacted(client: string): void {
     for (const one of this.#observations.values()) {
-      if (one.client === client) one.anewUpTo = this.#standingsOf(one.election).length - 1;
+      if (one.client === client) one.maySkipUpTo = this.#leaderHistoryOf(one.election).length - 1;
     }
   }
 
-  #lacks({ election, places, anewUpTo }: Observation): boolean {
+  #isBehind({ election, positions, maySkipUpTo }: Observation): boolean {
     if (this.#due === undefined) return false;
     const due = this.#due.get(election) ?? 0;
-    if (places === undefined) return true;
-    const standings = this.#standingsOf(election);
-    return !places.some(
-      (place) => place >= due || (place <= anewUpTo && standsAgain(standings, place, due)),
+    if (positions === undefined) return true;
+    const leaderHistory = this.#leaderHistoryOf(election);
+    return !positions.some(
+      (place) =>
+        place >= due || (place <= maySkipUpTo && isSameStateAgain(leaderHistory, place, due)),
     );
   }
 
-  #demandShown(): void {
+  #assertAllDelivered(): void {
     for (const [watch, observation] of this.#observations) {
-      if (!this.#lacks(observation)) continue;
-      const { client, election, places = [] } = observation;
-      const due = this.#standingsOf(election)[this.#due?.get(election) ?? 0];
-      const shown = places.map((place) => describeStanding(this.#standingsOf(election)[place]));
+      if (!this.#isBehind(observation)) continue;
+      const { client, election, positions = [] } = observation;
+      const due = this.#leaderHistoryOf(election)[this.#due?.get(election) ?? 0];
+      const shown = positions.map((place) =>
+        describeStanding(this.#leaderHistoryOf(election)[place]),
+      );
       const last = shown.length === 0 ? 'nothing' : shown.join(' or ');
       const what = `observation ${watch} of ${client} on ${election} last showed ${last}`;
-      const when = at(this.#context.probe.trueMs);
+      const when = formatTime(this.#context.probe.trueMs);
       this.#context.broken('L9', `${what} (${when}); expected ${describeStanding(due)}`);
     }
   }
 
-  #nextPlaces(
-    { openedAt, places, anewUpTo }: Observation,
-    standings: readonly LeaderAtRevision[],
+  #nextPositions(
+    { openedAt, positions, maySkipUpTo }: Observation,
+    leaderHistory: readonly LeaderAtRevision[],
     token: bigint | undefined,
   ): readonly number[] {
-    if (places === undefined) return placesFrom(standings, openedAt, token);
+    if (positions === undefined) return positionsFrom(leaderHistory, openedAt, token);
     const next = new Set<number>();
-    for (const place of places) {
-      if (standings[place + 1] !== undefined && standings[place + 1]?.token === token) {
+    for (const place of positions) {
+      if (leaderHistory[place + 1] !== undefined && leaderHistory[place + 1]?.token === token) {
         next.add(place + 1);
       }
       // The observer may have skipped ahead even if this item also matches the next state.
-      if (place > anewUpTo) continue;
-      for (const later of placesFrom(standings, place + 1, token)) next.add(later);
+      if (place > maySkipUpTo) continue;
+      for (const later of positionsFrom(leaderHistory, place + 1, token)) next.add(later);
     }
     return [...next];
   }
 
-  #standingsOf(election: string): LeaderAtRevision[] {
-    let standings = this.#standings.get(election);
-    if (standings === undefined) {
-      standings = [{ revision: 0, token: undefined, isEnding: false }];
-      this.#standings.set(election, standings);
+  #leaderHistoryOf(election: string): LeaderAtRevision[] {
+    let leaderHistory = this.#leaderHistory.get(election);
+    if (leaderHistory === undefined) {
+      leaderHistory = [{ revision: 0, token: undefined, isEnding: false }];
+      this.#leaderHistory.set(election, leaderHistory);
     }
-    return standings;
+    return leaderHistory;
   }
 }
 
 /** The positions from `first` on that have this token. */
-function placesFrom(
-  standings: readonly LeaderAtRevision[],
+function positionsFrom(
+  leaderHistory: readonly LeaderAtRevision[],
   first: number,
   token: bigint | undefined,
 ): readonly number[] {
-  const places: number[] = [];
-  for (let place = first; place < standings.length; place += 1) {
-    if (standings[place]?.token === token) places.push(place);
+  const positions: number[] = [];
+  for (let place = first; place < leaderHistory.length; place += 1) {
+    if (leaderHistory[place]?.token === token) positions.push(place);
   }
-  return places;
+  return positions;
 }
 
 /** An observer that restarts and finds the same state emits nothing. */
-function standsAgain(standings: readonly LeaderAtRevision[], place: number, due: number): boolean {
-  const standing = standings[place];
-  return placesFrom(standings, due, standing?.token).some(
-    (later) => standings[later]?.isEnding === standing?.isEnding,
+function isSameStateAgain(
+  leaderHistory: readonly LeaderAtRevision[],
+  place: number,
+  due: number,
+): boolean {
+  const standing = leaderHistory[place];
+  return positionsFrom(leaderHistory, due, standing?.token).some(
+    (later) => leaderHistory[later]?.isEnding === standing?.isEnding,
   );
 }
 
 function whatWasDue(
-  { openedAt, places }: Observation,
-  standings: readonly LeaderAtRevision[],
+  { openedAt, positions }: Observation,
+  leaderHistory: readonly LeaderAtRevision[],
 ): string {
-  if (places === undefined) {
-    const since = standings[openedAt]?.revision ?? 0;
+  if (positions === undefined) {
+    const since = leaderHistory[openedAt]?.revision ?? 0;
     return `no such state existed since it was opened, at revision ${since}`;
   }
-  const due = places.map((place) => describeStanding(standings[place + 1]));
+  const due = positions.map((place) => describeStanding(leaderHistory[place + 1]));
   return `expected ${due.join(' or ')}`;
 }
 

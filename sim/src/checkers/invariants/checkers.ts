@@ -2,13 +2,13 @@ import type { ClusterProbe } from '../../kernel/cluster-probe.js';
 import type { WorldEvent, WorldObserver } from '../../kernel/events.js';
 import { acknowledgedDurable, commitDurable, durableBeforeSent } from './durability.js';
 import {
-  appliedAlike,
+  stateMachineSafety,
   appliedInOrder,
   commitMonotonic,
   commitOwnTerm,
   committedImmutable,
   leaderCompleteness,
-  snapshotTrue,
+  snapshotMatchesLog,
 } from './commitment.js';
 import { bounded, type Bounds } from './bounded.js';
 import { configurationFollowsLog, quorumsIntersect } from './membership.js';
@@ -18,7 +18,7 @@ import {
   preVoteHarmless,
   roleConsistent,
   termMonotonic,
-  transferQuiet,
+  noRequestsDuringTransfer,
   voteOnce,
   voteUpToDate,
 } from './elections.js';
@@ -28,7 +28,7 @@ import {
   leaderStartsClean,
   logMatching,
   logOrdered,
-  progressTrue,
+  progressAccurate,
   truncationJustified,
 } from './replication.js';
 import {
@@ -48,11 +48,11 @@ import {
 export function allInvariants(history: History, bounds: Bounds): readonly Invariant[] {
   return [
     electionSafety(history),
-    snapshotTrue(),
+    snapshotMatchesLog(),
     logMatching(),
     leaderCompleteness(history),
     committedImmutable(history),
-    appliedAlike(),
+    stateMachineSafety(),
     readFresh(history),
     leaseReadFresh(history),
     leaseExclusive(history),
@@ -75,11 +75,11 @@ export function allInvariants(history: History, bounds: Bounds): readonly Invari
     logOrdered(),
     leaderAppendOnly(),
     truncationJustified(),
-    progressTrue(history),
+    progressAccurate(history),
     leaderStartsClean(),
     roleConsistent(),
     preVoteHarmless(),
-    transferQuiet(),
+    noRequestsDuringTransfer(),
     bounded(bounds),
   ];
 }
@@ -88,7 +88,7 @@ export interface CheckerOptions {
   /** Ids to leave out. */
   readonly except?: readonly string[] | undefined;
   /** Whether clocks stay within the drift bound (default). If not, lease invariants are skipped. */
-  readonly clocksHold?: boolean;
+  readonly isDriftBounded?: boolean;
 }
 
 /** Checks the invariants on every event and throws at the first violation. */
@@ -97,20 +97,21 @@ export class Checkers implements WorldObserver {
   readonly wants: readonly Handled[] = HANDLED;
   readonly #cluster: ClusterProbe;
   /** The invariants that handle each event type. */
-  readonly #concerned: Readonly<Record<Handled, readonly Invariant[]>>;
+  readonly #byEventType: Readonly<Record<Handled, readonly Invariant[]>>;
   /** The handlers of the most frequent event, which saves a lookup for each. */
   readonly #stepChecks: readonly NonNullable<Invariant['onStepped']>[];
 
   constructor(cluster: ClusterProbe, bounds: Bounds, options: CheckerOptions = {}) {
-    const { except = [], clocksHold = true } = options;
+    const { except = [], isDriftBounded = true } = options;
     this.#cluster = cluster;
     const invariants = allInvariants(this.history, bounds).filter(
-      ({ id, restsOnClocks }) => !except.includes(id) && (clocksHold || restsOnClocks !== true),
+      ({ id, needsBoundedDrift }) =>
+        !except.includes(id) && (isDriftBounded || needsBoundedDrift !== true),
     );
     const having = (handler: HandlerName): readonly Invariant[] =>
       invariants.filter((invariant) => invariant[handler] !== undefined);
     this.#stepChecks = invariants.flatMap(({ onStepped }) => onStepped ?? []);
-    this.#concerned = {
+    this.#byEventType = {
       stepped: having('onStepped'),
       sent: having('onSent'),
       'write-started': having('onWriteStarted'),
@@ -120,7 +121,7 @@ export class Checkers implements WorldObserver {
       crashed: having('onCrashed'),
       'snapshot-taken': having('onSnapshotTaken'),
       restored: having('onRestored'),
-      emptied: having('onEmptied'),
+      emptied: having('onDiskWiped'),
     };
   }
 
@@ -129,13 +130,13 @@ export class Checkers implements WorldObserver {
       for (const check of this.#stepChecks) check(event, this.#cluster);
       return;
     }
-    const concerned = this.#concerned[event.type as Handled] as readonly Invariant[] | undefined;
+    const concerned = this.#byEventType[event.type as Handled] as readonly Invariant[] | undefined;
     if (concerned === undefined) return;
-    for (const invariant of concerned) inform(invariant, event, this.#cluster);
+    for (const invariant of concerned) dispatchEvent(invariant, event, this.#cluster);
   }
 }
 
-type HandlerName = Exclude<keyof Invariant, 'id' | 'restsOnClocks'>;
+type HandlerName = Exclude<keyof Invariant, 'id' | 'needsBoundedDrift'>;
 
 /** The event types that an invariant can handle. */
 const HANDLED = [
@@ -154,7 +155,11 @@ const HANDLED = [
 type Handled = (typeof HANDLED)[number];
 
 /** Calls the invariant's handler for this event, if it has one. */
-export function inform(invariant: Invariant, event: WorldEvent, cluster: ClusterProbe): void {
+export function dispatchEvent(
+  invariant: Invariant,
+  event: WorldEvent,
+  cluster: ClusterProbe,
+): void {
   switch (event.type) {
     case 'stepped':
       invariant.onStepped?.(event, cluster);
@@ -184,7 +189,7 @@ export function inform(invariant: Invariant, event: WorldEvent, cluster: Cluster
       invariant.onRestored?.(event, cluster);
       return;
     case 'emptied':
-      invariant.onEmptied?.(event, cluster);
+      invariant.onDiskWiped?.(event, cluster);
       return;
     default:
   }

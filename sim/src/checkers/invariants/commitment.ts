@@ -140,7 +140,7 @@ export function appliedInOrder(): Invariant {
  * S13: all nodes apply the same sequence of entries, even across restarts (State Machine Safety,
  * §3.6.3).
  */
-export function appliedAlike(): Invariant {
+export function stateMachineSafety(): Invariant {
   const sequence: ChainHash[] = [];
   /**
    * The first entry applied at each index. A replay applies the same objects, which need no
@@ -179,7 +179,7 @@ export function appliedAlike(): Invariant {
  * S22: a snapshot ends at a committed entry and has the configuration and state of that entry
  * (R-027, R-031). All snapshots at one index are therefore equal.
  */
-export function snapshotTrue(): Invariant {
+export function snapshotMatchesLog(): Invariant {
   const known = new Map<LogIndex, string>();
 
   function assertKnown(node: NodeId, what: string, snapshot: Snapshot): void {

@@ -26,7 +26,7 @@ export function termMonotonic(): Invariant {
   const durableTerms = new Map<string, number>();
   return {
     id: 'S1',
-    onEmptied: ({ node }) => {
+    onDiskWiped: ({ node }) => {
       durableTerms.delete(node);
     },
     onStepped: ({ node, before, after }, cluster) => {
@@ -72,7 +72,7 @@ export function voteOnce(): Invariant {
 
   return {
     id: 'S2',
-    onEmptied: ({ node }) => {
+    onDiskWiped: ({ node }) => {
       votes.delete(node);
     },
     onStepped: ({ node, before, after }) => {
@@ -175,7 +175,7 @@ export function roleConsistent(): Invariant {
       }
       const { log, disk } = cluster.node(node);
       if (before?.role !== after.role && after.role !== 'follower') {
-        const configurations = log.configurationsBeside(before?.commitIndex ?? 0);
+        const configurations = log.possibleConfigurations(before?.commitIndex ?? 0);
         if (!configurations.some(({ configuration }) => isVoterOf(configuration, node))) {
           throw new InvariantBroken('S33', `${node} is ${after.role}, but not a voter`);
         }
@@ -232,7 +232,7 @@ interface Handover {
  * the target's log behind and make it lose the election. It also accepts no reads, because the
  * target may already lead (§3.10, R-051).
  */
-export function transferQuiet(): Invariant {
+export function noRequestsDuringTransfer(): Invariant {
   const handovers = new Map<NodeId, Handover>();
   return {
     id: 'S36',

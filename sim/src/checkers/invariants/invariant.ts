@@ -4,7 +4,7 @@ import type { ChainHash } from '../../kernel/log-mirror.js';
 import type {
   Applied,
   Crashed,
-  Emptied,
+  DiskWiped,
   ReadAnswered,
   Restored,
   Sent,
@@ -61,7 +61,7 @@ export function emptyHistory(): History {
 export interface Invariant {
   readonly id: InvariantId;
   /** Whether the invariant holds only while clocks stay within the drift bound. */
-  readonly restsOnClocks?: true;
+  readonly needsBoundedDrift?: true;
   onStepped?(this: void, event: Stepped, cluster: ClusterProbe): void;
   onSent?(event: Sent, cluster: ClusterProbe): void;
   onWriteStarted?(event: WriteStarted, cluster: ClusterProbe): void;
@@ -72,7 +72,7 @@ export interface Invariant {
   onSnapshotTaken?(event: SnapshotTaken, cluster: ClusterProbe): void;
   onRestored?(event: Restored, cluster: ClusterProbe): void;
   /** Called when a node's disk is wiped. The new incarnation has none of the old obligations. */
-  onEmptied?(event: Emptied, cluster: ClusterProbe): void;
+  onDiskWiped?(event: DiskWiped, cluster: ClusterProbe): void;
 }
 
 export type CreateInvariant = (history: History) => Invariant;

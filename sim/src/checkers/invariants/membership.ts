@@ -2,7 +2,7 @@ import type { Configuration } from '@raftd/raft';
 import type { ClusterProbe, NodeProbe } from '../../kernel/cluster-probe.js';
 import type { ConfigurationAt } from '../../kernel/log-mirror.js';
 import type { Stepped } from '../../kernel/events.js';
-import { alwaysMeet, halvesOf, isJoint } from '../../kernel/quorums.js';
+import { quorumsAlwaysIntersect, voterSetsOf, isJoint } from '../../kernel/quorums.js';
 import { type Invariant, InvariantBroken } from './invariant.js';
 
 /**
@@ -60,8 +60,8 @@ function assertInTurn(event: Stepped, added: ConfigurationAt, cluster: ClusterPr
 }
 
 function isEndOf(joint: Configuration, end: Configuration): boolean {
-  const [, incoming = []] = halvesOf(joint);
-  const [voters = []] = halvesOf(end);
+  const [, incoming = []] = voterSetsOf(joint);
+  const [voters = []] = voterSetsOf(end);
   const isSame = incoming.length === voters.length && incoming.every((id) => voters.includes(id));
   return isSame && !isJoint(end);
 }
@@ -90,7 +90,7 @@ export function quorumsIntersect(): Invariant {
         if (isAlike(own, other)) continue;
         if (!own.log.hasAllCommitted || !other.log.hasAllCommitted) continue;
         const [one, another] = [own.log.configuration, other.log.configuration];
-        if (alwaysMeet(one.configuration, another.configuration)) continue;
+        if (quorumsAlwaysIntersect(one.configuration, another.configuration)) continue;
         const places = `at ${one.index} and at ${another.index}`;
         throw new InvariantBroken(
           'S21',

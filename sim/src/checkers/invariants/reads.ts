@@ -4,7 +4,7 @@ import type { ClusterProbe, NodeProbe } from '../../kernel/cluster-probe.js';
 import type { ConfigurationAt } from '../../kernel/log-mirror.js';
 import type { CoreView } from '../../kernel/core-view.js';
 import type { Cause, ReadKind, Stepped } from '../../kernel/events.js';
-import { halvesOf, isQuorumOf } from '../../kernel/quorums.js';
+import { voterSetsOf, isQuorumOf } from '../../kernel/quorums.js';
 import {
   becameLeader,
   type CreateInvariant,
@@ -63,7 +63,7 @@ export const readFresh: CreateInvariant = (history) => freshness(history, 'quoru
 /** The same check for lease reads, which depend on bounded clock drift. */
 export const leaseReadFresh: CreateInvariant = (history) => ({
   ...freshness(history, 'lease'),
-  restsOnClocks: true,
+  needsBoundedDrift: true,
 });
 
 const freshness = ({ committed }: History, of: ReadKind): Invariant => ({
@@ -102,7 +102,7 @@ interface Reads {
   /** The step at which each read was registered, by read id. */
   readonly registeredAt: Map<number, number>;
   /** For each voter, the send time of the latest round that it answered. */
-  readonly answeredFrom: Map<NodeId, number>;
+  readonly answeredRoundSentAt: Map<NodeId, number>;
 }
 
 /**
@@ -134,8 +134,8 @@ export function readConfirmed(): Invariant {
       if (cause.type === 'message' && cause.message.type === 'heartbeat-response') {
         const { message } = cause;
         const from = message.term === after.term ? rounds.answered(message) : undefined;
-        const known = reads.answeredFrom.get(message.from) ?? Number.NEGATIVE_INFINITY;
-        if (from !== undefined && from > known) reads.answeredFrom.set(message.from, from);
+        const known = reads.answeredRoundSentAt.get(message.from) ?? Number.NEGATIVE_INFINITY;
+        if (from !== undefined && from > known) reads.answeredRoundSentAt.set(message.from, from);
       }
       if (view.confirmedReads.length > 0) assertConfirmed(event, reads, cluster);
     },
@@ -146,7 +146,7 @@ function readsOf(byLeader: Map<NodeId, Reads>, event: Stepped): Reads {
   const known = becameLeader(event) ? undefined : byLeader.get(event.node);
   if (known !== undefined) return known;
   const { lastReadId }: CoreView = event.view;
-  const reads: Reads = { lastReadId, registeredAt: new Map(), answeredFrom: new Map() };
+  const reads: Reads = { lastReadId, registeredAt: new Map(), answeredRoundSentAt: new Map() };
   byLeader.set(event.node, reads);
   return reads;
 }
@@ -163,9 +163,10 @@ function assertConfirmed(
     if (registeredAt === undefined) continue;
     reads.registeredAt.delete(readId);
     const hasAnswered = (voter: NodeId): boolean =>
-      voter === node || (reads.answeredFrom.get(voter) ?? Number.NEGATIVE_INFINITY) >= registeredAt;
+      voter === node ||
+      (reads.answeredRoundSentAt.get(voter) ?? Number.NEGATIVE_INFINITY) >= registeredAt;
     if (isQuorumOf(configuration, hasAnswered)) continue;
-    const all = [...new Set(halvesOf(configuration).flat())];
+    const all = [...new Set(voterSetsOf(configuration).flat())];
     const count = all.filter(hasAnswered).length;
     const voters = `${count} of ${all.length} voters, itself included`;
     throw new InvariantBroken(
@@ -186,7 +187,7 @@ const ROUNDING_MS = 0.01;
 const TIMELESS: ReadonlySet<Cause['type']> = new Set(['compact', 'restored', 'ready']);
 
 /** The promises of one leadership term. Times are on the leader's clock. */
-interface Cover {
+interface LeasePromises {
   /** For each voter, the earliest end of its promise under worst-case drift. */
   readonly promisedUntilMs: Map<NodeId, number>;
   /** The configurations that a candidate may be using. */
@@ -205,7 +206,7 @@ interface Cover {
 export function leaseCovered(clockRateBound: number = CLOCK_RATE_BOUND): Invariant {
   const worst = (1 - clockRateBound) / (1 + clockRateBound);
   const rounds = new RoundsSent();
-  const byLeader = new Map<NodeId, Cover>();
+  const byLeader = new Map<NodeId, LeasePromises>();
 
   return {
     id: 'S24',
@@ -241,7 +242,11 @@ export function leaseCovered(clockRateBound: number = CLOCK_RATE_BOUND): Invaria
   };
 }
 
-function coverOf(byLeader: Map<NodeId, Cover>, event: Stepped, cluster: ClusterProbe): Cover {
+function coverOf(
+  byLeader: Map<NodeId, LeasePromises>,
+  event: Stepped,
+  cluster: ClusterProbe,
+): LeasePromises {
   const { node, after } = event;
   const { log } = cluster.node(node);
   let cover = becameLeader(event) ? undefined : byLeader.get(node);
@@ -249,14 +254,14 @@ function coverOf(byLeader: Map<NodeId, Cover>, event: Stepped, cluster: ClusterP
     cover?.configurations.length === 1 && cover.configurations[0] === log.configuration;
   if (cover !== undefined && isKnown) return cover;
   cover ??= { promisedUntilMs: new Map(), configurations: [], untilMs: 0 };
-  cover.configurations = log.configurationsBeside(after.commitIndex);
+  cover.configurations = log.possibleConfigurations(after.commitIndex);
   cover.untilMs = coveredUntilMs(node, cover);
   byLeader.set(node, cover);
   return cover;
 }
 
 function extend(
-  cover: Cover,
+  cover: LeasePromises,
   leader: NodeId,
   { from, promiseMs }: HeartbeatResponse,
   untilMs: number,
@@ -268,14 +273,17 @@ function extend(
 }
 
 /** The time before which no candidate can get a quorum in any configuration. */
-function coveredUntilMs(leader: NodeId, { promisedUntilMs, configurations }: Cover): number {
+function coveredUntilMs(
+  leader: NodeId,
+  { promisedUntilMs, configurations }: LeasePromises,
+): number {
   const untilMsOf = (id: NodeId): number =>
     id === leader
       ? Number.POSITIVE_INFINITY
       : (promisedUntilMs.get(id) ?? Number.NEGATIVE_INFINITY);
   const blockedUntilMs = configurations.map(({ configuration }) => {
     // A joint configuration needs both majorities, so blocking one is enough.
-    const halves = halvesOf(configuration).map((half) => {
+    const halves = voterSetsOf(configuration).map((half) => {
       const latestFirst = half.map(untilMsOf).sort((a, b) => b - a);
       return latestFirst[Math.ceil(half.length / 2) - 1] ?? Number.NEGATIVE_INFINITY;
     });
@@ -286,7 +294,7 @@ function coveredUntilMs(leader: NodeId, { promisedUntilMs, configurations }: Cov
 
 function assertCovered(
   { node }: Stepped,
-  { untilMs }: Cover,
+  { untilMs }: LeasePromises,
   leaseLeftMs: number | undefined,
   cluster: ClusterProbe,
 ): void {
@@ -318,7 +326,7 @@ export const leaseExclusive: CreateInvariant = ({ leaders }) => {
   let latestTerm = 0;
   return {
     id: 'S24',
-    restsOnClocks: true,
+    needsBoundedDrift: true,
     onStepped: (event, cluster) => {
       const { node, after } = event;
       if (after.role !== 'leader') return;
@@ -388,11 +396,11 @@ interface Promised {
 /** A voter's promises. They survive restarts, but not the loss of its disk. */
 interface Voter {
   /** When the voter first handled each heartbeat, by leader and round. */
-  readonly askedAt: Map<string, number>;
+  readonly heartbeatTimes: Map<string, number>;
   /** The promise to each leader. Times are on the voter's clock and continue across restarts. */
   readonly promises: Map<NodeId, Promised>;
   /** The latest term in which the voter saw each node lead. */
-  readonly heard: Map<NodeId, Term>;
+  readonly leaderTerms: Map<NodeId, Term>;
 }
 
 /**
@@ -409,7 +417,7 @@ export function promiseKept(): Invariant {
   function voterOf(id: NodeId): Voter {
     const known = voters.get(id);
     if (known !== undefined) return known;
-    const voter: Voter = { askedAt: new Map(), promises: new Map(), heard: new Map() };
+    const voter: Voter = { heartbeatTimes: new Map(), promises: new Map(), leaderTerms: new Map() };
     voters.set(id, voter);
     return voter;
   }
@@ -424,7 +432,7 @@ export function promiseKept(): Invariant {
 
   return {
     id: 'S25',
-    onEmptied: ({ node }) => {
+    onDiskWiped: ({ node }) => {
       voters.delete(node);
     },
     onStepped: (event, cluster) => {
@@ -435,14 +443,14 @@ export function promiseKept(): Invariant {
         const { message } = cause;
         if (message.type === 'heartbeat' && message.promiseMs > 0) {
           const key = roundKey(message.from, message);
-          if (!voter.askedAt.has(key)) voter.askedAt.set(key, elapsedMs);
+          if (!voter.heartbeatTimes.has(key)) voter.heartbeatTimes.set(key, elapsedMs);
         }
         const speaksAsLeader = message.type === 'heartbeat' || message.type === 'append-request';
         if (speaksAsLeader && message.term === after.term) {
-          voter.heard.set(message.from, message.term);
+          voter.leaderTerms.set(message.from, message.term);
         }
       }
-      if (after.role === 'leader') voter.heard.set(node, after.term);
+      if (after.role === 'leader') voter.leaderTerms.set(node, after.term);
       const voted = after.votedFor;
       if (voted === undefined || before === undefined) return;
       if (before.votedFor === voted && before.term === after.term) return;
@@ -455,8 +463,8 @@ export function promiseKept(): Invariant {
       }
       if (message.type !== 'heartbeat-response' || message.promiseMs === 0) return;
       const { from, to, term, promiseMs } = message;
-      const { askedAt, promises } = voterOf(from);
-      const handledAt = askedAt.get(roundKey(to, message));
+      const { heartbeatTimes, promises } = voterOf(from);
+      const handledAt = heartbeatTimes.get(roundKey(to, message));
       if (handledAt === undefined) {
         throw new InvariantBroken(
           'S25',
@@ -473,10 +481,10 @@ export function promiseKept(): Invariant {
 function assertFree(
   { node, after }: Stepped,
   voted: NodeId,
-  { heard, promises }: Voter,
+  { leaderTerms, promises }: Voter,
   elapsedMs: number,
 ): void {
-  const votedForLeaderOf = heard.get(voted) ?? 0;
+  const votedForLeaderOf = leaderTerms.get(voted) ?? 0;
   for (const [leader, { term, untilMs }] of promises) {
     if (leader === voted || untilMs <= elapsedMs + ROUNDING_MS) continue;
     if (votedForLeaderOf > term) continue;

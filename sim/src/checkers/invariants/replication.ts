@@ -203,7 +203,7 @@ interface Known {
  * only grows and never exceeds the peer's durable matching prefix. A member that returns after
  * removal or disk loss starts without progress (R-026).
  */
-export const progressTrue: CreateInvariant = (history) => {
+export const progressAccurate: CreateInvariant = (history) => {
   const byLeader = new Map<NodeId, Known>();
   /** The highest index that each node has acknowledged in each term. */
   const acknowledged = new Map<string, number>();

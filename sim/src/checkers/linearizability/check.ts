@@ -83,10 +83,10 @@ function explain<State extends object | string | number, Input, Output, Added>(
   const plain = { ...partition, hints: partition.hints?.map(withoutRank) };
   const unranked = new Search(model, plain, limits);
   const isBetter = unranked.run() === 'none';
-  const { reach } = isBetter ? unranked : ranked;
+  const { furthestDeadEnd } = isBetter ? unranked : ranked;
   const search = new Search(model, isBetter ? plain : partition, limits);
-  search.run(reach);
-  const stuck = search.ownerOf(reach.entry);
+  search.run(furthestDeadEnd);
+  const stuck = search.operationAt(furthestDeadEnd.entry);
   const recorded = new Map<number, Operation<Input | Added, Output>>();
   for (const operation of first.history) recorded.set(operation.id, operation);
   return {
@@ -102,7 +102,7 @@ function explain<State extends object | string | number, Input, Output, Added>(
 }
 
 function withoutRank(hint: Hint | undefined): Hint | undefined {
-  return hint === undefined ? undefined : { likeness: hint.likeness };
+  return hint === undefined ? undefined : { equivalenceKey: hint.equivalenceKey };
 }
 
 function checkHistory(history: History<unknown, unknown>): void {

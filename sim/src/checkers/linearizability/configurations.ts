@@ -100,7 +100,7 @@ export class Configurations<State extends object | string | number> {
   #append(configuration: Configuration<State>, hash: number): void {
     const { lowWord, highWord, placed, taken, state } = configuration;
     const at = this.#states.length;
-    this.#makeRoom(at, highWord - lowWord + 1 + taken.length);
+    this.#ensureCapacity(at, highWord - lowWord + 1 + taken.length);
     const slot = hash & (this.#heads.length - 1);
     const base = at * FIELDS;
     this.#index[base + NEXT] = this.#heads[slot] as number;
@@ -118,7 +118,7 @@ export class Configurations<State extends object | string | number> {
     this.#states.push(state);
   }
 
-  #makeRoom(count: number, words: number): void {
+  #ensureCapacity(count: number, words: number): void {
     if (this.#wordsUsed + words > this.#words.length) {
       this.#words = grown(this.#words, this.#wordsUsed + words);
     }

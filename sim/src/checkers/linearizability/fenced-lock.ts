@@ -82,16 +82,16 @@ interface LockState {
    * Set after an expiry, when a release of that grant may still report success. Its token is
    * `lastToken` (`last`), or at least that (`unknown`).
    */
-  readonly ranOut: 'no' | 'last' | 'unknown';
+  readonly expiredGrant: 'no' | 'last' | 'unknown';
 }
 
-const FREE: LockState = { grant: undefined, lastToken: 0, ranOut: 'no' };
+const FREE: LockState = { grant: undefined, lastToken: 0, expiredGrant: 'no' };
 
 /** A lock state covers another if it differs only by a lower token. */
 function coversLock(state: LockState, other: LockState): boolean {
-  const { grant, ranOut, lastToken } = state;
-  if (ranOut !== other.ranOut || lastToken > other.lastToken) return false;
-  if (ranOut === 'last' && lastToken !== other.lastToken) return false;
+  const { grant, expiredGrant, lastToken } = state;
+  if (expiredGrant !== other.expiredGrant || lastToken > other.lastToken) return false;
+  if (expiredGrant === 'last' && lastToken !== other.lastToken) return false;
   const { grant: otherGrant } = other;
   if (grant === undefined || otherGrant === undefined) return grant === otherGrant;
   return (
@@ -102,8 +102,8 @@ function coversLock(state: LockState, other: LockState): boolean {
   );
 }
 
-function hashLock({ grant, ranOut }: LockState): number {
-  if (grant === undefined) return ranOut.length;
+function hashLock({ grant, expiredGrant }: LockState): number {
+  if (grant === undefined) return expiredGrant.length;
   return mix(grant.ending ? 1 : 0, hashNumber(grant.token ?? 0));
 }
 
@@ -132,8 +132,8 @@ export const fencedLockModel: FencedLockModel = {
   init: () => FREE,
   step: stepLock,
   isRead: isLockRead,
-  unasked: expiryOf,
-  fits: ({ lastToken }, token) => lastToken < token,
+  spontaneous: expiryOf,
+  allowsRank: ({ lastToken }, token) => lastToken < token,
   covers: coversLock,
   hash: hashLock,
   describe: describeLock,
@@ -166,7 +166,7 @@ function settled(operation: LockOperation): LockOperation | undefined {
 
 /** Grants are ordered by their tokens. */
 function hintOf({ input, output }: LockOperation): Hint | undefined {
-  if (output === undefined) return { likeness: JSON.stringify(input) };
+  if (output === undefined) return { equivalenceKey: JSON.stringify(input) };
   return output.type === 'acquire' ? { rank: output.token } : undefined;
 }
 
@@ -218,7 +218,7 @@ function acquire(
   return {
     grant: { acquire: input, token, ending: false },
     lastToken: token ?? lastToken + 1,
-    ranOut: 'no',
+    expiredGrant: 'no',
   };
 }
 
@@ -255,11 +255,11 @@ function release(
  * both the expiry and the release.
  */
 function releasedLate(state: LockState, token: number | undefined): LockState | undefined {
-  const { ranOut, lastToken } = state;
-  if (ranOut === 'no') return undefined;
-  if (token === undefined) return { ...state, ranOut: 'no' };
-  const isIt = ranOut === 'last' ? token === lastToken : token >= lastToken;
-  return isIt ? { ...state, lastToken: token, ranOut: 'no' } : undefined;
+  const { expiredGrant, lastToken } = state;
+  if (expiredGrant === 'no') return undefined;
+  if (token === undefined) return { ...state, expiredGrant: 'no' };
+  const isIt = expiredGrant === 'last' ? token === lastToken : token >= lastToken;
+  return isIt ? { ...state, lastToken: token, expiredGrant: 'no' } : undefined;
 }
 
 function write(
@@ -295,7 +295,7 @@ function expiryOf(
   if (grant === undefined || choice > 0) return undefined;
   const { acquire: held, token } = grant;
   return {
-    state: { grant: undefined, lastToken, ranOut: token === undefined ? 'unknown' : 'last' },
+    state: { grant: undefined, lastToken, expiredGrant: token === undefined ? 'unknown' : 'last' },
     fromMs: held.heldUntilMs ?? -Infinity,
     input: { type: 'expire', acquire: held },
   };
@@ -322,7 +322,7 @@ function learn(state: LockState, grant: LockGrant, token: number | undefined): L
 }
 
 function freed({ lastToken }: LockState): LockState {
-  return { grant: undefined, lastToken, ranOut: 'no' };
+  return { grant: undefined, lastToken, expiredGrant: 'no' };
 }
 
 function ended(state: LockState): LockState {

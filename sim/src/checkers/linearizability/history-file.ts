@@ -366,12 +366,12 @@ class Fields {
 
   optionalValue(field: string): Value {
     const json = this.#take(field) ?? null;
-    this.#demandComparable(field, json, 0);
+    this.#assertComparable(field, json, 0);
     return this.#values.of(json);
   }
 
   object(field: string): Fields {
-    return this.#within(this.#take(field), field);
+    return this.#nestedFields(this.#take(field), field);
   }
 
   optionalObject(field: string): Fields | undefined {
@@ -384,21 +384,21 @@ class Fields {
     if (!Array.isArray(value)) this.fail(field, 'is not a list');
     const limit = this.limits.txnStepsMax;
     if (value.length > limit) this.fail(field, `has more than ${limit} items`);
-    return value.map((item, at) => this.#within(item, `${field}[${at}]`));
+    return value.map((item, at) => this.#nestedFields(item, `${field}[${at}]`));
   }
 
   end(): void {
     for (const field of this.#fields.keys()) this.fail(field, 'is an unknown field');
   }
 
-  #within(json: unknown, field: string): Fields {
+  #nestedFields(json: unknown, field: string): Fields {
     const path = `${this.#path}${field}.`;
     const { line, limits } = this;
     return new Fields(json, { line, path, limits, values: this.#values });
   }
 
   /** Rejects deep nesting, and inexact numbers because different ones could compare equal. */
-  #demandComparable(field: string, json: unknown, depth: number): void {
+  #assertComparable(field: string, json: unknown, depth: number): void {
     if (typeof json === 'number') {
       const isExact = Number.isSafeInteger(json) || !Number.isInteger(json);
       if (Number.isFinite(json) && isExact) return;
@@ -407,7 +407,7 @@ class Fields {
     if (typeof json !== 'object' || json === null) return;
     const limit = this.limits.valueDepthMax;
     if (depth === limit) this.fail(field, `is nested deeper than ${limit} levels`);
-    for (const part of Object.values(json)) this.#demandComparable(field, part, depth + 1);
+    for (const part of Object.values(json)) this.#assertComparable(field, part, depth + 1);
   }
 
   #take(field: string): unknown {

@@ -5,18 +5,18 @@ import {
   type KvOperation,
   type KvOutput,
   type KvPut,
-  type KvRecordShown,
+  type KvReplyRecord,
   type KvTxn,
-  type KvVanish,
+  type KvExpire,
   possibleActions,
-  shownResults,
+  replyResults,
 } from './kv-operations.js';
 import { coversState, describeState, emptyState, hashState, type KvState } from './kv-state.js';
-import { choicesOfKv, stepKv, vanishingOf } from './kv-step.js';
+import { choicesOfKv, stepKv, keyExpiryOf } from './kv-step.js';
 import type { Conflict, Hint, Model, Partition } from './model.js';
 import { UNSEEN, type Value } from './value.js';
 
-export type KeyValueModel = Model<KvState, KvInput, KvOutput, KvVanish>;
+export type KeyValueModel = Model<KvState, KvInput, KvOutput, KvExpire>;
 
 /**
  * The model of the key-value store. The store starts empty, and each change increases its revision.
@@ -30,13 +30,14 @@ export const keyValueModel: KeyValueModel = {
   name: 'key-value',
   partition: (history) => componentsOf(history).map(toPartition),
   conflict: conflictBetween,
-  init: ({ operations }) => emptyState(keysOf(operations), { counts: showsCounts(operations) }),
+  init: ({ operations }) =>
+    emptyState(keysOf(operations), { tracksRevisions: showsCounts(operations) }),
   step: stepKv,
   choices: choicesOfKv,
   isRead: isKvRead,
-  unasked: vanishingOf,
+  spontaneous: keyExpiryOf,
   // A write's rank is its revision. A read's rank is its revision plus 0.5.
-  fits: ({ revision }, rank) => revision < Math.ceil(rank),
+  allowsRank: ({ revision }, rank) => revision < Math.ceil(rank),
   covers: coversState,
   words: ({ records }) => records.length,
   hash: hashState,
@@ -46,7 +47,9 @@ export const keyValueModel: KeyValueModel = {
 
 function toPartition({ keys, operations }: Component): Partition<KvInput, KvOutput> {
   const evidence = new Evidence(operations);
-  const settled = operations.filter(mayChange).map((operation) => evidence.settled(operation));
+  const settled = operations
+    .filter(mayChange)
+    .map((operation) => evidence.withInferredOutcome(operation));
   return {
     name: keys.length === 0 ? 'no key' : keys.join(', '),
     operations: settled,
@@ -77,7 +80,7 @@ function hasCounts(operation: KvOperation): boolean {
   const { input, output } = operation;
   if (output?.revision !== undefined) return true;
   if (input.type === 'txn' && input.compare.some(({ target }) => target !== 'value')) return true;
-  return shownResults(operation).some(({ result }) => {
+  return replyResults(operation).some(({ result }) => {
     if (result?.type === 'put') return result.version !== undefined;
     if (result?.type !== 'get' || result.record === undefined) return false;
     const { version, createRevision, modRevision } = result.record;
@@ -148,7 +151,7 @@ function rootOf(parents: Map<string, string>, key: string): string {
 }
 
 interface Observation {
-  readonly record: KvRecordShown;
+  readonly record: KvReplyRecord;
   /** The return time of the first reply that shows the value. */
   readonly returnMs: number;
 }
@@ -156,8 +159,8 @@ interface Observation {
 interface ValueEvidence {
   writers: number;
   /** Whether a comparison uses the value. */
-  named: boolean;
-  sighting: Observation | undefined;
+  isCompared: boolean;
+  firstRead: Observation | undefined;
 }
 
 /** What the replies in a partition reveal about each value of each key. */
@@ -175,33 +178,34 @@ class Evidence {
    * with it, before the first reply that shows it. Values that are never read or compared are
    * treated as equal.
    */
-  settled(operation: KvOperation): KvOperation {
+  withInferredOutcome(operation: KvOperation): KvOperation {
     const { input, output } = operation;
     if (output !== undefined) return operation;
     if (input.type === 'get' || input.type === 'delete') return operation;
     if (input.type === 'put') {
-      const sighting = this.#proof(operation, input);
-      if (sighting === undefined) return { ...operation, input: this.#hidden(input) };
-      const { version, modRevision: revision } = sighting.record;
-      return { ...operation, ...outcome(sighting), output: { type: 'put', version, revision } };
+      const firstRead = this.#readThatProves(operation, input);
+      if (firstRead === undefined) return { ...operation, input: this.#maskUnreadValue(input) };
+      const { version, modRevision: revision } = firstRead.record;
+      return { ...operation, ...outcome(firstRead), output: { type: 'put', version, revision } };
     }
     for (const [actions, succeeded] of [
       [input.then, true],
       [input.else, false],
     ] as const) {
       for (const action of actions) {
-        const sighting = action.type === 'put' ? this.#proof(operation, action) : undefined;
-        if (sighting === undefined) continue;
-        const revision = sighting.record.modRevision;
+        const firstRead =
+          action.type === 'put' ? this.#readThatProves(operation, action) : undefined;
+        if (firstRead === undefined) continue;
+        const revision = firstRead.record.modRevision;
         return {
           ...operation,
-          ...outcome(sighting),
+          ...outcome(firstRead),
           output: { type: 'txn', succeeded, results: undefined, revision },
         };
       }
     }
-    const then = input.then.map((action) => this.#hidden(action));
-    const otherwise = input.else.map((action) => this.#hidden(action));
+    const then = input.then.map((action) => this.#maskUnreadValue(action));
+    const otherwise = input.else.map((action) => this.#maskUnreadValue(action));
     return { ...operation, input: { ...input, then, else: otherwise } };
   }
 
@@ -209,7 +213,7 @@ class Evidence {
   revisionOf(operation: KvOperation): number | undefined {
     if (operation.output === undefined) return undefined;
     for (const action of possibleActions(operation)) {
-      const proof = action.type === 'put' ? this.#proof(operation, action) : undefined;
+      const proof = action.type === 'put' ? this.#readThatProves(operation, action) : undefined;
       if (proof?.record.modRevision !== undefined) return proof.record.modRevision;
     }
     return undefined;
@@ -220,17 +224,17 @@ class Evidence {
     for (const action of possibleActions(operation)) {
       if (action.type === 'put') this.#of(action.key, action.value).writers += 1;
     }
-    for (const { action, result } of shownResults(operation)) {
+    for (const { action, result } of replyResults(operation)) {
       if (result?.type !== 'get' || result.record === undefined) continue;
       const evidence = this.#of(action.key, result.record.value);
-      const earlier = evidence.sighting?.returnMs ?? Infinity;
+      const earlier = evidence.firstRead?.returnMs ?? Infinity;
       if (returnMs === undefined || returnMs >= earlier) continue;
-      evidence.sighting = { record: result.record, returnMs };
+      evidence.firstRead = { record: result.record, returnMs };
     }
     if (input.type !== 'txn') return;
     for (const { key, target, operator, operand } of input.compare) {
       if (target !== 'value') continue;
-      this.#of(key, operand).named = true;
+      this.#of(key, operand).isCompared = true;
       if (operator === '<' || operator === '>') this.#ordered.add(key);
     }
   }
@@ -238,21 +242,21 @@ class Evidence {
   #of(key: string, value: Value): ValueEvidence {
     const values = this.#values.get(key) ?? new Map<Value, ValueEvidence>();
     this.#values.set(key, values);
-    const evidence = values.get(value) ?? { writers: 0, named: false, sighting: undefined };
+    const evidence = values.get(value) ?? { writers: 0, isCompared: false, firstRead: undefined };
     values.set(value, evidence);
     return evidence;
   }
 
-  #proof({ callMs }: KvOperation, { key, value }: KvPut): Observation | undefined {
-    const { writers, sighting } = this.#of(key, value);
-    const isProof = writers === 1 && sighting !== undefined && sighting.returnMs >= callMs;
-    return isProof ? sighting : undefined;
+  #readThatProves({ callMs }: KvOperation, { key, value }: KvPut): Observation | undefined {
+    const { writers, firstRead } = this.#of(key, value);
+    const isProof = writers === 1 && firstRead !== undefined && firstRead.returnMs >= callMs;
+    return isProof ? firstRead : undefined;
   }
 
-  #hidden<Action extends KvAction>(action: Action): Action {
+  #maskUnreadValue<Action extends KvAction>(action: Action): Action {
     if (action.type !== 'put') return action;
-    const { named, sighting } = this.#of(action.key, action.value);
-    const matters = named || sighting !== undefined || this.#ordered.has(action.key);
+    const { isCompared, firstRead } = this.#of(action.key, action.value);
+    const matters = isCompared || firstRead !== undefined || this.#ordered.has(action.key);
     return matters ? action : { ...action, value: UNSEEN };
   }
 }
@@ -268,7 +272,7 @@ function outcome({ returnMs }: Observation): { readonly returnMs: number } {
  */
 function hintOf(operation: KvOperation): Hint | undefined {
   const { input, output } = operation;
-  if (output === undefined) return { likeness: JSON.stringify(input) };
+  if (output === undefined) return { equivalenceKey: JSON.stringify(input) };
   if (output.revision === undefined) return undefined;
   const changes = isChange(operation);
   return changes === undefined ? undefined : { rank: output.revision + (changes ? 0 : 0.5) };
@@ -334,24 +338,24 @@ interface Step {
   /** The revisions of the changes that its reply or comparisons refer to. */
   readonly shown: readonly number[];
   /** A lower bound on the store's revision after the operation. */
-  readonly reached: number;
+  readonly minRevisionAfter: number;
 }
 
 function stepsOf({ operations }: Component, part: number): readonly Step[] {
   const evidence = new Evidence(operations);
   return operations.map((recorded): Step => {
-    const operation = evidence.settled(recorded);
+    const operation = evidence.withInferredOutcome(recorded);
     const change = operation.output === undefined ? undefined : isChange(operation);
     const revision = operation.output?.revision ?? evidence.revisionOf(operation);
     const shown = revisionsShown(operation);
-    const reached = Math.max(revision ?? 0, ...shown, leastCompared(operation));
-    return { operation, part, isChange: change, revision, shown, reached };
+    const minRevisionAfter = Math.max(revision ?? 0, ...shown, leastCompared(operation));
+    return { operation, part, isChange: change, revision, shown, minRevisionAfter };
   });
 }
 
 function revisionsShown(operation: KvOperation): readonly number[] {
   const shown: number[] = [];
-  for (const { result } of shownResults(operation)) {
+  for (const { result } of replyResults(operation)) {
     if (result?.type !== 'get' || result.record === undefined) continue;
     const { createRevision, modRevision } = result.record;
     if (createRevision !== undefined) shown.push(createRevision);
@@ -409,7 +413,10 @@ function revisionThatFell(steps: readonly Step[]): Conflict<KvInput, KvOutput> |
       const earlier = byReturn[returned];
       if (earlier === undefined || (earlier.operation.returnMs ?? 0) >= callMs) break;
       const met = floors.get(earlier)?.revision ?? 0;
-      const revision = Math.max(earlier.reached, earlier.isChange === true ? met + 1 : met);
+      const revision = Math.max(
+        earlier.minRevisionAfter,
+        earlier.isChange === true ? met + 1 : met,
+      );
       if (revision > floor.revision) floor = { revision, by: earlier };
     }
     floors.set(step, floor);

@@ -49,13 +49,13 @@ export interface KvTxn {
 export type KvInput = KvAction | KvTxn;
 
 /** A spontaneous operation: the key is deleted because its lease ended. */
-export interface KvVanish {
+export interface KvExpire {
   readonly type: 'vanish';
   readonly put: KvPut;
 }
 
 /** A record in a reply. Undefined fields were not recorded and are not checked. */
-export interface KvRecordShown {
+export interface KvReplyRecord {
   readonly value: Value;
   readonly version?: number | undefined;
   readonly createRevision?: number | undefined;
@@ -64,7 +64,7 @@ export interface KvRecordShown {
 
 export type KvActionOutput =
   | { readonly type: 'put'; readonly version?: number | undefined }
-  | { readonly type: 'get'; readonly record: KvRecordShown | undefined }
+  | { readonly type: 'get'; readonly record: KvReplyRecord | undefined }
   | { readonly type: 'delete'; readonly deleted?: number | undefined };
 
 /** `revision` is the revision of the change, or the revision that was read if nothing changed. */
@@ -88,7 +88,7 @@ export function possibleActions({ input, output }: KvOperation): readonly KvActi
 }
 
 /** The result of each action in a reply. */
-export function shownResults(
+export function replyResults(
   operation: KvOperation,
 ): readonly { readonly action: KvAction; readonly result: KvActionOutput | undefined }[] {
   const { input, output } = operation;
@@ -100,7 +100,7 @@ export function shownResults(
   return possibleActions(operation).map((action, at) => ({ action, result: results?.[at] }));
 }
 
-export function describeKv(input: KvInput | KvVanish, output: KvOutput | undefined): string {
+export function describeKv(input: KvInput | KvExpire, output: KvOutput | undefined): string {
   if (input.type === 'vanish') return `the lease of ${describeAction(input.put)} ends`;
   const at = output?.revision === undefined ? '' : ` @${output.revision}`;
   if (input.type !== 'txn') {
@@ -138,7 +138,7 @@ function describeResult(result: KvActionOutput | undefined): string {
   }
 }
 
-function describeShown({ value, version, createRevision, modRevision }: KvRecordShown): string {
+function describeShown({ value, version, createRevision, modRevision }: KvReplyRecord): string {
   const counts = [
     version === undefined ? [] : [`version ${version}`],
     createRevision === undefined ? [] : [`created at ${createRevision}`],

@@ -1,4 +1,4 @@
-import type { KvCompare, KvOperator, KvPut, KvRecordShown } from './kv-operations.js';
+import type { KvCompare, KvOperator, KvPut, KvReplyRecord } from './kv-operations.js';
 import { describeValue, hashValue, mix, UNSEEN, type Value } from './value.js';
 
 /**
@@ -12,16 +12,16 @@ export interface RevisionRange {
   /** Inclusive. */
   readonly max: number;
   /** Revisions in the range that are ruled out. */
-  readonly not: readonly number[];
+  readonly excluded: readonly number[];
 }
 
 const NOTHING: readonly number[] = [];
 
 /** The revision of a missing key. */
-const NEVER: RevisionRange = { change: 0, min: 0, max: 0, not: NOTHING };
+const NEVER: RevisionRange = { change: 0, min: 0, max: 0, excluded: NOTHING };
 
 export function rangeOf(change: number, min: number, max: number): RevisionRange {
-  return { change, min, max, not: NOTHING };
+  return { change, min, max, excluded: NOTHING };
 }
 
 export function exactly(change: number, revision: number): RevisionRange {
@@ -29,21 +29,23 @@ export function exactly(change: number, revision: number): RevisionRange {
 }
 
 function anyBut(change: number, revision: number): RevisionRange {
-  return { change, min: -Infinity, max: Infinity, not: [revision] };
+  return { change, min: -Infinity, max: Infinity, excluded: [revision] };
 }
 
 function isExact({ min, max }: RevisionRange): boolean {
   return min === max;
 }
 
-function isWithin({ min, max, not }: RevisionRange, revision: number): boolean {
-  return revision >= min && revision <= max && !not.includes(revision);
+function isWithin({ min, max, excluded }: RevisionRange, revision: number): boolean {
+  return revision >= min && revision <= max && !excluded.includes(revision);
 }
 
 /** Whether `range` includes all of `other`, ignoring constraints between changes. */
 function coversRange(range: RevisionRange, other: RevisionRange): boolean {
   if (range.min > other.min || range.max < other.max) return false;
-  return range.not.length === 0 || range.not.every((revision) => !isWithin(other, revision));
+  return (
+    range.excluded.length === 0 || range.excluded.every((revision) => !isWithin(other, revision))
+  );
 }
 
 /**
@@ -53,17 +55,17 @@ function coversRange(range: RevisionRange, other: RevisionRange): boolean {
 export function boundedBy(range: RevisionRange, by: RevisionRange): RevisionRange | undefined {
   if (range.change === 0) return range;
   const distance = range.change - by.change;
-  let { min, max, not } = range;
+  let { min, max, excluded } = range;
   if (distance >= 0) min = Math.max(min, by.min + distance);
   if (distance <= 0) max = Math.min(max, by.max + distance);
-  if (distance === 0 && by.not.some((revision) => !range.not.includes(revision))) {
-    not = [...range.not, ...by.not];
+  if (distance === 0 && by.excluded.some((revision) => !range.excluded.includes(revision))) {
+    excluded = [...range.excluded, ...by.excluded];
   }
-  if (min === range.min && max === range.max && not === range.not) return range;
-  while (min <= max && not.includes(min)) min += 1;
-  while (min <= max && not.includes(max)) max -= 1;
+  if (min === range.min && max === range.max && excluded === range.excluded) return range;
+  while (min <= max && excluded.includes(min)) min += 1;
+  while (min <= max && excluded.includes(max)) max -= 1;
   if (min > max) return undefined;
-  return { change: range.change, min, max, not: within(not, min, max) };
+  return { change: range.change, min, max, excluded: within(excluded, min, max) };
 }
 
 function within(revisions: readonly number[], min: number, max: number): readonly number[] {
@@ -99,19 +101,19 @@ function coversRecord(record: KvRecord, other: KvRecord): boolean {
     record === other ||
     (record.value === other.value &&
       record.version === other.version &&
-      vanishesFrom(record) <= vanishesFrom(other) &&
+      earliestExpiryMs(record) <= earliestExpiryMs(other) &&
       coversRange(record.created, other.created) &&
       coversRange(record.modified, other.modified))
   );
 }
 
 /** When the key may expire, or Infinity if it has no lease. */
-export function vanishesFrom({ leased }: KvRecord): number {
+export function earliestExpiryMs({ leased }: KvRecord): number {
   return leased?.leaseEndsFromMs ?? Infinity;
 }
 
 /** Whether the record matches the reply, ignoring revisions. */
-export function isShownAs(record: KvRecord, { value, version }: KvRecordShown): boolean {
+export function matchesReply(record: KvRecord, { value, version }: KvReplyRecord): boolean {
   if (!isPresent(record) || record.value !== value) return false;
   return version === undefined || version === record.version;
 }
@@ -196,15 +198,21 @@ export interface KvState {
   /** The number of changes so far. */
   readonly changes: number;
   /** Whether versions and revisions are tracked. False if no reply shows any. */
-  readonly counts: boolean;
+  readonly tracksRevisions: boolean;
 }
 
 export function emptyState(
   keys: readonly string[],
-  { counts }: { readonly counts: boolean },
+  { tracksRevisions }: { readonly tracksRevisions: boolean },
 ): KvState {
   const slots = new Map(keys.map((key, slot) => [key, slot]));
-  return { slots, records: keys.map(() => ABSENT), revision: 0, changes: 0, counts };
+  return {
+    slots,
+    records: keys.map(() => ABSENT),
+    revision: 0,
+    changes: 0,
+    tracksRevisions,
+  };
 }
 
 /** A state covers another if it differs only by a lower revision or wider ranges. */
@@ -251,12 +259,12 @@ export function describeState(state: KvState): string {
     const record = state.records[slot] ?? ABSENT;
     if (!isPresent(record)) return `${key} is absent`;
     const { modified, version, value } = record;
-    const counts = state.counts
+    const counts = state.tracksRevisions
       ? ` (version ${version}, modified at ${describeRange(modified)})`
       : '';
     return `${key} = ${describeValue(value)}${counts}`;
   });
-  if (state.counts) parts.push(`revision ${state.revision} or later`);
+  if (state.tracksRevisions) parts.push(`revision ${state.revision} or later`);
   return parts.length === 0 ? 'no key' : parts.join('; ');
 }
 

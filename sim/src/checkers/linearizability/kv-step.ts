@@ -3,9 +3,9 @@ import type {
   KvActionOutput,
   KvInput,
   KvOutput,
-  KvRecordShown,
+  KvReplyRecord,
   KvTxn,
-  KvVanish,
+  KvExpire,
 } from './kv-operations.js';
 import {
   ABSENT,
@@ -13,13 +13,13 @@ import {
   exactly,
   holds,
   isPresent,
-  isShownAs,
+  matchesReply,
   type KvRecord,
   type KvState,
   narrowedBy,
   rangeOf,
   type RevisionRange,
-  vanishesFrom,
+  earliestExpiryMs,
 } from './kv-state.js';
 import type { Spontaneous } from './model.js';
 
@@ -41,8 +41,8 @@ class KvDraft {
   }
 
   /** Whether versions and revisions are tracked. */
-  get counts(): boolean {
-    return this.#from.counts;
+  get tracksRevisions(): boolean {
+    return this.#from.tracksRevisions;
   }
 
   /** The revision of this step's own change. */
@@ -65,21 +65,21 @@ class KvDraft {
 
   /** Starts a step with the revision from the reply. Returns false on a contradiction. */
   begin(isChange: boolean, shown: number | undefined): boolean {
-    const { counts } = this.#from;
+    const { tracksRevisions } = this.#from;
     const next = this.#revision + (isChange ? 1 : 0);
     if (shown !== undefined && shown < next) return false;
-    if (isChange && counts) this.#changes += 1;
+    if (isChange && tracksRevisions) this.#changes += 1;
     if (isChange) {
       const change = this.#changes;
-      const open = counts ? rangeOf(change, next, Infinity) : rangeOf(0, 0, Infinity);
+      const open = tracksRevisions ? rangeOf(change, next, Infinity) : rangeOf(0, 0, Infinity);
       this.#entry = shown === undefined ? open : exactly(change, shown);
     }
-    if (counts) this.#revision = shown ?? next;
-    return shown === undefined || this.learn(rangeOf(this.#changes, -Infinity, shown));
+    if (tracksRevisions) this.#revision = shown ?? next;
+    return shown === undefined || this.narrowRevisions(rangeOf(this.#changes, -Infinity, shown));
   }
 
   /** Uses one change's revision to narrow the others. Returns false on a contradiction. */
-  learn(known: RevisionRange): boolean {
+  narrowRevisions(known: RevisionRange): boolean {
     const records = this.#records ?? this.#from.records;
     for (let slot = 0; slot < records.length; slot += 1) {
       const record = (this.#records ?? records)[slot] ?? ABSENT;
@@ -89,8 +89,8 @@ class KvDraft {
       if (modified === record.modified && created === record.created) continue;
       this.#write(slot, { ...record, modified, created });
       // Excluded revisions may have narrowed the range further than `known`.
-      if (record.modified.not.length > 0 && !this.learn(modified)) return false;
-      if (record.created.not.length > 0 && !this.learn(created)) return false;
+      if (record.modified.excluded.length > 0 && !this.narrowRevisions(modified)) return false;
+      if (record.created.excluded.length > 0 && !this.narrowRevisions(created)) return false;
     }
     if (this.#entry !== undefined) {
       this.#entry = boundedBy(this.#entry, known);
@@ -104,9 +104,15 @@ class KvDraft {
     const from = this.#from;
     const isSame = this.#records === undefined && this.#changes === from.changes;
     if (isSame && this.#revision === from.revision) return from;
-    const { slots, counts } = from;
+    const { slots, tracksRevisions } = from;
     const records = this.#records ?? from.records;
-    return { slots, records, revision: this.#revision, changes: this.#changes, counts };
+    return {
+      slots,
+      records,
+      revision: this.#revision,
+      changes: this.#changes,
+      tracksRevisions,
+    };
   }
 
   #write(slot: number, record: KvRecord): void {
@@ -159,7 +165,7 @@ function failuresOf({ compare }: KvTxn): number {
   return telling < 2 ? 1 : compare.length;
 }
 
-interface Told {
+interface Reply {
   readonly results: readonly (KvActionOutput | undefined)[] | undefined;
   readonly isKnown: boolean;
   readonly output: KvOutput | undefined;
@@ -169,7 +175,7 @@ interface Told {
  * Applies the actions at one revision. Returns undefined if they contradict the reply, or if there
  * is no reply and nothing changed.
  */
-function act(draft: KvDraft, actions: readonly KvAction[], told: Told): KvState | undefined {
+function act(draft: KvDraft, actions: readonly KvAction[], told: Reply): KvState | undefined {
   if (!isAnswerTo(actions, told.results)) return undefined;
   const changes = isChange(draft, actions);
   if (!changes && !told.isKnown) return undefined;
@@ -180,7 +186,7 @@ function act(draft: KvDraft, actions: readonly KvAction[], told: Told): KvState 
   return draft.state();
 }
 
-function isAnswerTo(actions: readonly KvAction[], results: Told['results']): boolean {
+function isAnswerTo(actions: readonly KvAction[], results: Reply['results']): boolean {
   if (results === undefined) return true;
   if (results.length !== actions.length) return false;
   for (let at = 0; at < actions.length; at += 1) {
@@ -204,7 +210,7 @@ function perform(draft: KvDraft, action: KvAction, result: KvActionOutput | unde
   const record = draft.recordOf(action.key);
   switch (action.type) {
     case 'put': {
-      const version = draft.counts ? record.version + 1 : 1;
+      const version = draft.tracksRevisions ? record.version + 1 : 1;
       const shown = result?.type === 'put' ? result.version : undefined;
       if (shown !== undefined && shown !== version) return false;
       const { entry } = draft;
@@ -229,14 +235,15 @@ function perform(draft: KvDraft, action: KvAction, result: KvActionOutput | unde
 }
 
 /** Narrows the state by a record in a reply. Returns false on a contradiction. */
-function shows(draft: KvDraft, key: string, shown: KvRecordShown): boolean {
+function shows(draft: KvDraft, key: string, shown: KvReplyRecord): boolean {
   const { createRevision, modRevision } = shown;
   const record = draft.recordOf(key);
-  if (!isShownAs(record, shown)) return false;
+  if (!matchesReply(record, shown)) return false;
   const { created, modified } = record;
   return (
-    (createRevision === undefined || draft.learn(exactly(created.change, createRevision))) &&
-    (modRevision === undefined || draft.learn(exactly(modified.change, modRevision)))
+    (createRevision === undefined ||
+      draft.narrowRevisions(exactly(created.change, createRevision))) &&
+    (modRevision === undefined || draft.narrowRevisions(exactly(modified.change, modRevision)))
   );
 }
 
@@ -245,7 +252,7 @@ function allHold(draft: KvDraft, { compare }: KvTxn): boolean {
     const record = draft.recordOf(it.key);
     const outcome = holds(record, it);
     if (outcome === false) return false;
-    if (outcome === undefined && !draft.learn(narrowedBy(record, it, true))) return false;
+    if (outcome === undefined && !draft.narrowRevisions(narrowedBy(record, it, true))) return false;
   }
   return true;
 }
@@ -264,26 +271,26 @@ function oneFails(draft: KvDraft, { compare }: KvTxn, choice: number): boolean {
     const it = compare[at];
     if (it === undefined || outcomes[at] !== undefined) continue;
     const taught = narrowedBy(draft.recordOf(it.key), it, at !== failing);
-    if (!draft.learn(taught)) return false;
+    if (!draft.narrowRevisions(taught)) return false;
   }
   return true;
 }
 
 /** Returns the spontaneous operation that deletes the `choice`-th leased key with its lease. */
-export function vanishingOf(
+export function keyExpiryOf(
   state: KvState,
   choice: number,
-): Spontaneous<KvState, KvVanish> | undefined {
+): Spontaneous<KvState, KvExpire> | undefined {
   let leasedBefore = 0;
   for (const [slot, record] of state.records.entries()) {
     const { leased } = record;
     if (leased === undefined || leasedBefore++ < choice) continue;
-    const one = state.counts ? 1 : 0;
+    const one = state.tracksRevisions ? 1 : 0;
     const revision = state.revision + one;
     const changes = state.changes + one;
     return {
       state: { ...state, records: state.records.with(slot, ABSENT), revision, changes },
-      fromMs: vanishesFrom(record),
+      fromMs: earliestExpiryMs(record),
       input: { type: 'vanish', put: leased },
     };
   }

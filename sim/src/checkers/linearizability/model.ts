@@ -56,9 +56,9 @@ export interface Model<State extends object | string | number, Input, Output, Ad
    * The spontaneous operations of this state, such as a lease expiry. Each is optional and allowed
    * from `fromMs` on. `choice` counts from 0 until the result is undefined.
    */
-  unasked?(state: State, choice: number): Spontaneous<State, Added> | undefined;
+  spontaneous?(state: State, choice: number): Spontaneous<State, Added> | undefined;
   /** Whether an operation of this rank (see `Hint`) can still follow. Default: true. */
-  fits?(state: State, rank: number): boolean;
+  allowsRank?(state: State, rank: number): boolean;
   /**
    * Whether every continuation of `other` is also valid from `state`. Both states follow the same
    * set of known outcomes.
@@ -103,7 +103,7 @@ export interface Hint {
   /**
    * Unknown outcomes with the same value here are interchangeable, so they are tried in call order.
    */
-  readonly likeness?: string | undefined;
+  readonly equivalenceKey?: string | undefined;
 }
 
 export type Verdict<Input = unknown, Output = unknown> =

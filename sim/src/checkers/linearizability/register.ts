@@ -108,7 +108,7 @@ function firstShown(history: History<RegisterInput, RegisterOutput>): ReadonlyMa
 }
 
 function hintOf({ input, returnMs }: RegisterOperation): Hint | undefined {
-  return returnMs === undefined ? { likeness: JSON.stringify(input) } : undefined;
+  return returnMs === undefined ? { equivalenceKey: JSON.stringify(input) } : undefined;
 }
 
 function describe(input: RegisterInput, output: RegisterOutput | undefined): string {

@@ -19,7 +19,7 @@ export type SearchEnd = 'found' | 'none' | 'spent';
  * How far one attempt to linearize the history got. Attempts are ranked by the highest `entry`,
  * then by the highest `placed`, and then by the lowest `taken`.
  */
-interface Reach {
+interface SearchProgress {
   /** The position in the history's timeline of the response at which the attempt failed. */
   readonly entry: number;
   /** The number of linearized operations whose outcome is known. */
@@ -35,14 +35,14 @@ interface Prefix<State, Input, Output> {
 }
 
 /** Marks spontaneous operations, which are tried before the first unknown outcome. */
-const UNASKED = -1;
+const SPONTANEOUS = -1;
 /** Marks a spontaneous operation in a path. It is below every ~n. */
-const UNASKED_STEP = -(2 ** 30);
+const SPONTANEOUS_STEP = -(2 ** 30);
 
 /** This many words read or entries skipped count as one step. */
 const WORK_PER_STEP = 64;
 
-const NOWHERE: Reach = { entry: HEAD, placed: -1, taken: 0 };
+const NOWHERE: SearchProgress = { entry: HEAD, placed: -1, taken: 0 };
 
 /**
  * Wing and Gong's search with Lowe's cache, as in Porcupine: place any operation that the model
@@ -54,7 +54,7 @@ const NOWHERE: Reach = { entry: HEAD, placed: -1, taken: 0 };
 export class Search<State extends object | string | number, Input, Output, Added> {
   steps = 0;
   /** The furthest dead end so far. */
-  reach: Reach = NOWHERE;
+  furthestDeadEnd: SearchProgress = NOWHERE;
   readonly prefixes: Prefix<State, Input | Added, Output>[] = [];
 
   readonly #model: Model<State, Input, Output, Added>;
@@ -68,7 +68,7 @@ export class Search<State extends object | string | number, Input, Output, Added
   /** The size of one state, which each step reads. */
   readonly #stateWords: number;
   /** The number of entries skipped and words read. */
-  #passed = 0;
+  #scanCount = 0;
 
   #state: State;
   readonly #placed: Int32Array;
@@ -77,7 +77,7 @@ export class Search<State extends object | string | number, Input, Output, Added
   #highWord = 0;
   /** The next move to try: a timeline entry or an unknown outcome, and one of its model choices. */
   #entry: number;
-  #candidate: number = UNASKED;
+  #candidate: number = SPONTANEOUS;
   #choice = 0;
   /** Whether no move has been tried from this state. */
   #isFresh = true;
@@ -88,7 +88,7 @@ export class Search<State extends object | string | number, Input, Output, Added
   readonly #highWords: number[] = [];
   readonly #states: State[] = [];
   /** Steps that need no backtracking. */
-  readonly #isFree: boolean[] = [];
+  readonly #needsNoBacktracking: boolean[] = [];
 
   constructor(
     model: Model<State, Input, Output, Added>,
@@ -120,27 +120,27 @@ export class Search<State extends object | string | number, Input, Output, Added
 
   /** The work done so far, measured in steps. */
   get work(): number {
-    const read = this.steps * this.#stateWords + this.#seen.compared + this.#passed;
+    const read = this.steps * this.#stateWords + this.#seen.compared + this.#scanCount;
     return Math.max(this.steps, read / WORK_PER_STEP);
   }
 
   /** Runs the search. Failed paths that end exactly at `record` are saved in `prefixes`. */
-  run(record?: Reach): SearchEnd {
+  run(record?: SearchProgress): SearchEnd {
     while (this.#placedCount < this.#known.length) {
-      if (this.#isSpent()) return 'spent';
+      if (this.#isOverLimit()) return 'spent';
       if (this.#placeRead() || this.#placeKnown() || this.#takeUnknown()) continue;
       this.#noteDeadEnd(record);
-      if (!this.#goBack()) return 'none';
+      if (!this.#backtrack()) return 'none';
     }
     return 'found';
   }
 
   /** The operation that returns at this timeline entry. */
-  ownerOf(entry: number): Operation<Input, Output> {
+  operationAt(entry: number): Operation<Input, Output> {
     return this.#known[this.#timeline.owner[entry] as number] as Operation<Input, Output>;
   }
 
-  #isSpent(): boolean {
+  #isOverLimit(): boolean {
     const { stepsMax, cacheWordsMax } = this.#limits;
     return this.work >= stepsMax || this.#seen.wordsUsed > cacheWordsMax;
   }
@@ -151,10 +151,10 @@ export class Search<State extends object | string | number, Input, Output, Added
     this.#isFresh = false;
     const { isCall, owner, next } = this.#timeline;
     for (let entry = this.#entry; isCall[entry] === 1; entry = next[entry] as number) {
-      this.#passed += 1;
+      this.#scanCount += 1;
       const number = owner[entry] as number;
       const operation = this.#known[number] as Operation<Input, Output>;
-      if (!this.#ranks.hasTurn(number) || !this.#isRead(operation)) continue;
+      if (!this.#ranks.hasLowestRank(number) || !this.#isRead(operation)) continue;
       if (this.#try(number, operation, { freeOnly: true })) return true;
     }
     return false;
@@ -168,9 +168,9 @@ export class Search<State extends object | string | number, Input, Output, Added
   #placeKnown(): boolean {
     const { isCall, owner, next } = this.#timeline;
     for (; isCall[this.#entry] === 1; this.#entry = next[this.#entry] as number) {
-      this.#passed += 1;
+      this.#scanCount += 1;
       const number = owner[this.#entry] as number;
-      if (this.#ranks.hasTurn(number) && this.#try(number, this.#known[number])) return true;
+      if (this.#ranks.hasLowestRank(number) && this.#try(number, this.#known[number])) return true;
     }
     return false;
   }
@@ -178,15 +178,15 @@ export class Search<State extends object | string | number, Input, Output, Added
   #takeUnknown(): boolean {
     const { owner, atMs } = this.#timeline;
     const limitMs = atMs[this.#entry] as number;
-    if (this.#ranks.waitsBeyond(owner[this.#entry] as number, limitMs)) return false;
-    if (this.#candidate === UNASKED) {
-      if (this.#letHappen(limitMs)) return true;
+    if (this.#ranks.mustFollowLaterCall(owner[this.#entry] as number, limitMs)) return false;
+    if (this.#candidate === SPONTANEOUS) {
+      if (this.#trySpontaneous(limitMs)) return true;
       this.#candidate = 0;
     }
     const { size, callMs } = this.#unknowns;
     for (; this.#candidate < size; this.#candidate += 1) {
       const number = this.#candidate;
-      this.#passed += 1;
+      this.#scanCount += 1;
       if ((callMs[number] as number) > limitMs) return false;
       if (this.#unknowns.isNext(number) && this.#try(~number, this.#unknown[number])) return true;
     }
@@ -194,13 +194,13 @@ export class Search<State extends object | string | number, Input, Output, Added
   }
 
   /** Tries the spontaneous operations that are allowed by this time. */
-  #letHappen(limitMs: number): boolean {
+  #trySpontaneous(limitMs: number): boolean {
     for (; ; this.#choice += 1) {
-      const unasked = this.#model.unasked?.(this.#state, this.#choice);
-      if (unasked === undefined) break;
+      const spontaneous = this.#model.spontaneous?.(this.#state, this.#choice);
+      if (spontaneous === undefined) break;
       this.steps += 1;
-      if (unasked.fromMs > limitMs) continue;
-      if (this.#enter(UNASKED_STEP, unasked.state, { isFree: false })) return true;
+      if (spontaneous.fromMs > limitMs) continue;
+      if (this.#enter(SPONTANEOUS_STEP, spontaneous.state, { isFree: false })) return true;
     }
     this.#choice = 0;
     return false;
@@ -234,7 +234,7 @@ export class Search<State extends object | string | number, Input, Output, Added
     this.#toggle(step);
     this.#state = state;
     if (step >= 0) this.#highWord = Math.max(highWord, step >>> 5);
-    if (!this.#fits() || !this.#isNew()) {
+    if (!this.#allowsNextRank() || !this.#isNew()) {
       this.#state = before;
       this.#highWord = highWord;
       this.#toggle(step);
@@ -244,18 +244,18 @@ export class Search<State extends object | string | number, Input, Output, Added
     this.#choices.push(this.#choice);
     this.#highWords.push(highWord);
     this.#states.push(before);
-    this.#isFree.push(isFree);
+    this.#needsNoBacktracking.push(isFree);
     this.#entry = this.#timeline.next[HEAD] as number;
-    this.#candidate = UNASKED;
+    this.#candidate = SPONTANEOUS;
     this.#choice = 0;
     this.#isFresh = true;
     return true;
   }
 
   /** Whether the next ranked operation can still follow. */
-  #fits(): boolean {
-    const { turn } = this.#ranks;
-    return turn === undefined || (this.#model.fits?.(this.#state, turn) ?? true);
+  #allowsNextRank(): boolean {
+    const { lowestRank } = this.#ranks;
+    return lowestRank === undefined || (this.#model.allowsRank?.(this.#state, lowestRank) ?? true);
   }
 
   #isNew(): boolean {
@@ -272,10 +272,10 @@ export class Search<State extends object | string | number, Input, Output, Added
     });
   }
 
-  #goBack(): boolean {
+  #backtrack(): boolean {
     let isFree = true;
     while (isFree) {
-      isFree = this.#isFree.pop() ?? false;
+      isFree = this.#needsNoBacktracking.pop() ?? false;
       if (!this.#undo()) return false;
     }
     return true;
@@ -289,7 +289,7 @@ export class Search<State extends object | string | number, Input, Output, Added
     this.#choice = (this.#choices.pop() ?? 0) + 1;
     this.#highWord = this.#highWords.pop() ?? 0;
     this.#toggle(step);
-    this.#candidate = step >= 0 || step === UNASKED_STEP ? UNASKED : ~step;
+    this.#candidate = step >= 0 || step === SPONTANEOUS_STEP ? SPONTANEOUS : ~step;
     this.#entry = step < 0 ? this.#firstReturn() : (this.#timeline.callOf[step] as number);
     return true;
   }
@@ -297,7 +297,7 @@ export class Search<State extends object | string | number, Input, Output, Added
   /** Places the operation if it is not placed, and removes it otherwise. */
   #toggle(step: number): void {
     if (step < 0) {
-      if (step !== UNASKED_STEP) this.#unknowns.flip(~step);
+      if (step !== SPONTANEOUS_STEP) this.#unknowns.flip(~step);
       return;
     }
     const word = step >>> 5;
@@ -307,10 +307,10 @@ export class Search<State extends object | string | number, Input, Output, Added
     this.#placedHash ^= bitKey(step);
     this.#placedCount += isOut ? 1 : -1;
     if (isOut) {
-      this.#timeline.lift(step);
+      this.#timeline.unlink(step);
       this.#ranks.place(step);
     } else {
-      this.#timeline.unlift(step);
+      this.#timeline.relink(step);
       this.#ranks.unplace(step);
     }
   }
@@ -318,16 +318,17 @@ export class Search<State extends object | string | number, Input, Output, Added
   #firstReturn(): number {
     const { isCall, next } = this.#timeline;
     let entry = next[HEAD] as number;
-    for (; isCall[entry] === 1; entry = next[entry] as number) this.#passed += 1;
+    for (; isCall[entry] === 1; entry = next[entry] as number) this.#scanCount += 1;
     return entry;
   }
 
-  #noteDeadEnd(record: Reach | undefined): void {
-    const { placed, entry, taken } = this.reach;
+  #noteDeadEnd(record: SearchProgress | undefined): void {
+    const { placed, entry, taken } = this.furthestDeadEnd;
     const placedNow = this.#placedCount;
     const takenNow = this.#path.length - placedNow;
     const further = this.#entry - entry || placedNow - placed || taken - takenNow;
-    if (further > 0) this.reach = { entry: this.#entry, placed: placedNow, taken: takenNow };
+    if (further > 0)
+      this.furthestDeadEnd = { entry: this.#entry, placed: placedNow, taken: takenNow };
     if (record === undefined || this.prefixes.length >= this.#limits.prefixesMax) return;
     if (record.entry !== this.#entry || record.placed !== placedNow) return;
     if (record.taken !== takenNow) return;
@@ -338,9 +339,12 @@ export class Search<State extends object | string | number, Input, Output, Added
   /** The operation at this index of the path. */
   #operationOf(step: number, at: number): Operation<Input | Added, Output> {
     if (step >= 0) return this.#known[step] as Operation<Input, Output>;
-    if (step !== UNASKED_STEP) return this.#unknown[~step] as Operation<Input, Output>;
-    const unasked = this.#model.unasked?.(this.#states[at] as State, this.#choices[at] as number);
-    const { fromMs: callMs, input } = unasked as Spontaneous<State, Added>;
+    if (step !== SPONTANEOUS_STEP) return this.#unknown[~step] as Operation<Input, Output>;
+    const spontaneous = this.#model.spontaneous?.(
+      this.#states[at] as State,
+      this.#choices[at] as number,
+    );
+    const { fromMs: callMs, input } = spontaneous as Spontaneous<State, Added>;
     const id = -1 - at;
     return { id, process: CLUSTER_PROCESS, callMs, returnMs: undefined, input, output: undefined };
   }
@@ -369,7 +373,7 @@ class Ranks {
   /** Group → rank. */
   readonly #ranks: Float64Array;
   readonly #groups: number;
-  #turn = 0;
+  #lowestGroup = 0;
 
   constructor(operations: History<unknown, unknown>, hints: readonly (Hint | undefined)[]) {
     const rankOf = (number: number): number => hints[number]?.rank ?? Infinity;
@@ -393,32 +397,33 @@ class Ranks {
   }
 
   /** The lowest rank with unplaced operations, or undefined if all are placed. */
-  get turn(): number | undefined {
-    return this.#turn < this.#groups ? this.#ranks[this.#turn] : undefined;
+  get lowestRank(): number | undefined {
+    return this.#lowestGroup < this.#groups ? this.#ranks[this.#lowestGroup] : undefined;
   }
 
-  hasTurn(number: number): boolean {
+  hasLowestRank(number: number): boolean {
     const group = this.#groupOf[number] as number;
-    return group === UNRANKED || group === this.#turn;
+    return group === UNRANKED || group === this.#lowestGroup;
   }
 
   /** Whether the operation must follow one that is called after `limitMs`. */
-  waitsBeyond(number: number, limitMs: number): boolean {
-    return !this.hasTurn(number) && (this.#lastCallMs[this.#turn] as number) > limitMs;
+  mustFollowLaterCall(number: number, limitMs: number): boolean {
+    return !this.hasLowestRank(number) && (this.#lastCallMs[this.#lowestGroup] as number) > limitMs;
   }
 
   place(number: number): void {
     const group = this.#groupOf[number] as number;
     if (group === UNRANKED) return;
     this.#waiting[group] = (this.#waiting[group] as number) - 1;
-    while (this.#turn < this.#groups && this.#waiting[this.#turn] === 0) this.#turn += 1;
+    while (this.#lowestGroup < this.#groups && this.#waiting[this.#lowestGroup] === 0)
+      this.#lowestGroup += 1;
   }
 
   unplace(number: number): void {
     const group = this.#groupOf[number] as number;
     if (group === UNRANKED) return;
     this.#waiting[group] = (this.#waiting[group] as number) + 1;
-    this.#turn = group;
+    this.#lowestGroup = group;
   }
 }
 
@@ -440,9 +445,9 @@ class Unknowns {
     this.#before = new Int32Array(this.size).fill(NONE);
     const latest = new Map<string, number>();
     hints.forEach((hint, number) => {
-      if (hint?.likeness === undefined) return;
-      this.#before[number] = latest.get(hint.likeness) ?? NONE;
-      latest.set(hint.likeness, number);
+      if (hint?.equivalenceKey === undefined) return;
+      this.#before[number] = latest.get(hint.equivalenceKey) ?? NONE;
+      latest.set(hint.equivalenceKey, number);
     });
   }
 

@@ -68,13 +68,13 @@ export class Timeline {
     return entry;
   }
 
-  lift(number: number): void {
+  unlink(number: number): void {
     this.#remove(this.callOf[number] as number);
     this.#remove(this.#returnOf[number] as number);
   }
 
-  /** Undoes `lift`. Call it in reverse order, because removed entries keep their links. */
-  unlift(number: number): void {
+  /** Undoes `unlink`. Call it in reverse order, because removed entries keep their links. */
+  relink(number: number): void {
     this.#restore(this.#returnOf[number] as number);
     this.#restore(this.callOf[number] as number);
   }

@@ -40,7 +40,7 @@ class Search<State> {
   }
 
   run(): Exploration {
-    this.#meet(this.#scope.initial(), 0, 0);
+    this.#addIfNew(this.#scope.initial(), 0, 0);
     let depth = 0;
     let first = 0;
     let frontier = this.#found;
@@ -83,7 +83,7 @@ class Search<State> {
     try {
       this.#scope.successors(state, (_label, next) => {
         this.#transitions += 1;
-        this.#meet(next, number, ordinal);
+        this.#addIfNew(next, number, ordinal);
         ordinal += 1;
       });
     } catch (thrown) {
@@ -93,7 +93,7 @@ class Search<State> {
     }
   }
 
-  #meet(state: State, parent: number, ordinal: number): void {
+  #addIfNew(state: State, parent: number, ordinal: number): void {
     this.#writer.clear();
     this.#scope.encode(state, this.#writer);
     if (!this.#seen.add(this.#writer)) return;
@@ -112,7 +112,7 @@ class Search<State> {
   #traceTo(number: number): string[] {
     const trace: string[] = [];
     let state = this.#scope.initial();
-    for (const ordinal of this.#ancestry.wayTo(number)) {
+    for (const ordinal of this.#ancestry.pathTo(number)) {
       const step = this.#stepFrom(state, ordinal);
       trace.push(step.label);
       state = step.next;
@@ -248,7 +248,7 @@ class Ancestry {
   }
 
   /** The ordinals that lead from the initial state to `state`. */
-  wayTo(state: number): readonly number[] {
+  pathTo(state: number): readonly number[] {
     const ordinals: number[] = [];
     for (let at = state; at !== 0; at = this.#parents[at] as number) {
       ordinals.push(this.#ordinals[at] as number);

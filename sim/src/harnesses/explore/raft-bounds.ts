@@ -1,5 +1,5 @@
 import type { Message } from '@raftd/raft';
-import { BASE_BOUNDS, carriesAppends, type ClusterBounds } from './cluster/bounds.js';
+import { BASE_BOUNDS, isReplicationMessage, type ClusterBounds } from './cluster/bounds.js';
 
 /**
  * The size of the state space that the model checker explores. Tests use `small`, CI uses `ci`, and
@@ -13,12 +13,12 @@ const CRASHES: ClusterBounds = {
   termsMax: 3,
   campaignsMax: 3,
   crashesMax: 1,
-  crashesOfOneMax: 1,
+  crashesPerNodeMax: 1,
   slowWritesMax: 1,
   entriesMax: 9,
   votes: 'messages',
   network: 'everything',
-  carries: carriesGrants,
+  mayDeliver: carriesGrants,
 };
 
 /** Four nodes expose a vote that is counted twice. With three, one peer already gives a quorum. */
@@ -26,12 +26,12 @@ const FOUR: ClusterBounds = {
   ...CRASHES,
   name: 'four nodes in one term',
   nodeCount: 4,
-  founderCount: 4,
+  initialMemberCount: 4,
   termsMax: 1,
   campaignsMax: 3,
   crashesMax: 0,
   slowWritesMax: 0,
-  carries: (message) => carriesGrants(message) || message.type === 'vote-response',
+  mayDeliver: (message) => carriesGrants(message) || message.type === 'vote-response',
 };
 
 /** Enough terms for the log with the later last term to be the shorter one. */
@@ -78,12 +78,12 @@ const CONTACT: ClusterBounds = {
   termsMax: 2,
   campaignsMax: 2,
   entriesMax: 9,
-  beatsMax: 1,
+  heartbeatsMax: 1,
   contact: 'kept',
-  silencesMax: 1,
+  contactLossesMax: 1,
   votes: 'messages',
   network: 'everything',
-  carries: carriesElections,
+  mayDeliver: carriesElections,
   symmetric: false,
 };
 
@@ -92,7 +92,7 @@ const BEATS: ClusterBounds = {
   ...CONTACT,
   name: 'a leader checks its quorum',
   campaignsMax: 1,
-  beatsMax: 3,
+  heartbeatsMax: 3,
 };
 
 /** Both followers may be told that a running leader is down. Heartbeats get no replies. */
@@ -100,22 +100,22 @@ const REPORTED: ClusterBounds = {
   ...CONTACT,
   name: 'the leader is reported down',
   loss: 'leader-down',
-  silencesMax: 2,
-  beatsMax: 0,
-  carries: (message) => message.type !== 'heartbeat-response' && carriesElections(message),
+  contactLossesMax: 2,
+  heartbeatsMax: 0,
+  mayDeliver: (message) => message.type !== 'heartbeat-response' && carriesElections(message),
 };
 
 /** Elections with PreVote, leader stickiness, CheckQuorum and a one-way link failure. */
 export function preVoteBounds(size: ScopeSize): readonly ClusterBounds[] {
   switch (size) {
     case 'small':
-      return [{ ...CONTACT, beatsMax: 0, silencesMax: 0 }];
+      return [{ ...CONTACT, heartbeatsMax: 0, contactLossesMax: 0 }];
     case 'ci':
       return [CONTACT, BEATS, REPORTED];
     case 'large':
       return [
-        { ...CONTACT, campaignsMax: 3, silencesMax: 2 },
-        { ...BEATS, beatsMax: 4 },
+        { ...CONTACT, campaignsMax: 3, contactLossesMax: 2 },
+        { ...BEATS, heartbeatsMax: 4 },
         { ...REPORTED, campaignsMax: 3 },
       ];
   }
@@ -145,7 +145,7 @@ const LEADERS: ClusterBounds = {
   termsMax: 3,
   campaignsMax: 3,
   crashesMax: 1,
-  crashesOfOneMax: 1,
+  crashesPerNodeMax: 1,
   valuesMax: 3,
   entriesMax: 4,
 };
@@ -170,8 +170,8 @@ const ORDER: ClusterBounds = {
   valuesMax: 1,
   pipelineMax: 2,
   network: 'everything',
-  carries: (message) =>
-    carriesAppends(message) || (message.type === 'heartbeat' && message.round === 0),
+  mayDeliver: (message) =>
+    isReplicationMessage(message) || (message.type === 'heartbeat' && message.round === 0),
 };
 
 /**
@@ -221,7 +221,7 @@ const JOINT: ClusterBounds = {
   ...NEWCOMER,
   name: 'a new node replaces a voter',
   crashesMax: 1,
-  crashesOfOneMax: 1,
+  crashesPerNodeMax: 1,
   changesMax: 1,
   changes: ['replace'],
 };
@@ -235,7 +235,7 @@ export function membershipBounds(size: ScopeSize): readonly ClusterBounds[] {
     case 'small':
       return [
         { ...SINGLE, termsMax: 2, campaignsMax: 2, changesMax: 1 },
-        { ...JOINT, nodeCount: 3, founderCount: 2 },
+        { ...JOINT, nodeCount: 3, initialMemberCount: 2 },
       ];
     case 'ci':
       return [SINGLE, NEWCOMER, JOINT];
@@ -255,11 +255,11 @@ const COMPACTION: ClusterBounds = {
   termsMax: 2,
   campaignsMax: 2,
   crashesMax: 1,
-  crashesOfOneMax: 1,
+  crashesPerNodeMax: 1,
   valuesMax: 1,
   snapshotsMax: 2,
   entriesMax: 4,
-  carries: (message) => carriesAppends(message) || message.type === 'snapshot-offer',
+  mayDeliver: (message) => isReplicationMessage(message) || message.type === 'snapshot-offer',
 };
 
 /**

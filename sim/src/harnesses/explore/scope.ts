@@ -112,7 +112,7 @@ export class StateWriter {
  * A state of the scope (bounded state space) that `oneOf` builds from several scopes. The first
  * step chooses one of them, and `world` is its index. Before that step, `world` is undefined.
  */
-export type Chosen<State> =
+export type CombinedState<State> =
   | { readonly world: number; readonly state: State }
   | { readonly world: undefined; readonly state: undefined };
 
@@ -123,7 +123,7 @@ export type Chosen<State> =
 export function oneOf<State>(
   name: string,
   worlds: readonly { readonly what: string; readonly scope: Scope<State> }[],
-): Scope<Chosen<State>> {
+): Scope<CombinedState<State>> {
   const scopeOf = (world: number): Scope<State> => {
     const chosen = worlds[world];
     if (chosen === undefined) throw new RangeError(`${name} has no world ${world}`);

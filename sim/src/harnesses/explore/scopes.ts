@@ -12,7 +12,13 @@ import {
 import { explore } from './explore.js';
 import { LEASE_VARIANTS, LEASE_VARIANTS_LARGE, LOCK_VARIANTS } from './lease/lease-config.js';
 import { leaseScope } from './lease/lease-scope.js';
-import { type Chosen, type Exploration, type ExploreLimits, oneOf, type Scope } from './scope.js';
+import {
+  type CombinedState,
+  type Exploration,
+  type ExploreLimits,
+  oneOf,
+  type Scope,
+} from './scope.js';
 
 /**
  * The names of the bounded state spaces (scopes) that the model checker can explore. Workers take
@@ -63,7 +69,7 @@ export function exploreScope(
 export function raftScope(
   name: string,
   worlds: readonly ClusterBounds[],
-): Scope<Chosen<ClusterState>> {
+): Scope<CombinedState<ClusterState>> {
   return oneOf(
     name,
     worlds.map((bounds) => ({ what: bounds.name, scope: new ClusterScope(bounds) })),
@@ -74,14 +80,14 @@ export function raftScope(
  * The counts that the model checker is expected to report for one bounded state space (scope). They
  * change only if the code's behavior or the bounds change.
  */
-export interface Golden {
+export interface ExpectedCounts {
   readonly states: number;
   readonly transitions: number;
   readonly depth: number;
 }
 
 /** The expected counts at the `ci` size. A commit that changes one must say why. */
-const GOLDEN: Partial<Record<ScopeName, Golden>> = {
+const EXPECTED_COUNTS: Partial<Record<ScopeName, ExpectedCounts>> = {
   elections: { states: 347_320, transitions: 1_490_959, depth: 24 },
   prevote: { states: 936_374, transitions: 6_565_362, depth: 29 },
   replication: { states: 2_950_875, transitions: 8_125_295, depth: 29 },
@@ -92,14 +98,14 @@ const GOLDEN: Partial<Record<ScopeName, Golden>> = {
 };
 
 /** Returns undefined if the scope has no expected counts yet. */
-export function goldenOf(name: ScopeName): Golden | undefined {
-  return GOLDEN[name];
+export function expectedCountsOf(name: ScopeName): ExpectedCounts | undefined {
+  return EXPECTED_COUNTS[name];
 }
 
 /** Describes how the counts differ from the expected ones. Returns undefined if they match. */
-export function unlikeGolden(
+export function describeCountMismatch(
   { scope, states, transitions, depth }: Exploration,
-  golden: Golden,
+  golden: ExpectedCounts,
 ): string | undefined {
   const isAlike =
     states === golden.states && transitions === golden.transitions && depth === golden.depth;

@@ -75,14 +75,14 @@ const TARGETS = ['value', 'version', 'create-revision', 'mod-revision'] as const
 /** Generates arbitrary client commands, including invalid and outdated ones. */
 export class FuzzClient {
   readonly #rng: Rng;
-  readonly #around: Dependencies;
+  readonly #dependencies: Dependencies;
   readonly #sessions: OpenSession[] = [];
   readonly #recent: LoggedCommand[] = [];
   #opened = 0;
 
-  constructor(rng: Rng, around: Dependencies) {
+  constructor(rng: Rng, dependencies: Dependencies) {
     this.#rng = rng;
-    this.#around = around;
+    this.#dependencies = dependencies;
   }
 
   next(): LoggedCommand {
@@ -91,19 +91,20 @@ export class FuzzClient {
     const kind = rng.weighted(KINDS);
     if (kind === 'system') {
       const last = this.#recent.at(-1)?.stamp?.session;
-      return fuzzSystemCommand(rng, { ...this.#known(), lastSession: last });
+      return fuzzSystemCommand(rng, { ...this.#clusterState(), lastSession: last });
     }
     const stamp = this.#stamp();
     const logged = { stamp, command: this.#command(kind, stamp) };
-    if (kind === 'session-close' && rng.percent(OVER_PERCENT)) this.#leave(logged.stamp.session);
+    if (kind === 'session-close' && rng.percent(OVER_PERCENT))
+      this.#forgetSession(logged.stamp.session);
     this.#recent.push(logged);
     if (this.#recent.length > REMEMBERED) this.#recent.shift();
     return logged;
   }
 
-  #known(): Dependencies {
-    const { clusterTimeMs } = this.#around;
-    return { clusterTimeMs, tokenOf: (election) => this.#around.tokenOf(election) };
+  #clusterState(): Dependencies {
+    const { clusterTimeMs } = this.#dependencies;
+    return { clusterTimeMs, tokenOf: (election) => this.#dependencies.tokenOf(election) };
   }
 
   #stamp(): Stamp {
@@ -116,16 +117,16 @@ export class FuzzClient {
       mark: Math.max(1, session.next - rng.whole(0, 3)),
     };
     session.next += 1;
-    return rng.percent(ODD_STAMP_PERCENT) ? this.#oddStamp(stamp) : stamp;
+    return rng.percent(ODD_STAMP_PERCENT) ? this.#invalidStamp(stamp) : stamp;
   }
 
   #session(): OpenSession {
     const rng = this.#rng;
-    const { clusterTimeMs } = this.#around;
+    const { clusterTimeMs } = this.#dependencies;
     const known = this.#sessions.length === 0 ? undefined : rng.pick(this.#sessions);
     if (known === undefined || rng.percent(NEW_SESSION_PERCENT)) return this.#open();
     if (clusterTimeMs - known.usedAtMs > OVER_AFTER_MS && rng.percent(OVER_PERCENT)) {
-      this.#leave(known.id);
+      this.#forgetSession(known.id);
       return this.#open();
     }
     known.usedAtMs = clusterTimeMs;
@@ -133,9 +134,9 @@ export class FuzzClient {
   }
 
   #open(): OpenSession {
-    const { clusterTimeMs } = this.#around;
+    const { clusterTimeMs } = this.#dependencies;
     this.#opened += 1;
-    const openedAtMs = clusterTimeMs - (this.#odd() ? LONG_AGO_MS : 0);
+    const openedAtMs = clusterTimeMs - (this.#drawIsInvalid() ? LONG_AGO_MS : 0);
     const id = `s${this.#opened}` as SessionId;
     const session = { id, openedAtMs, next: 1, usedAtMs: clusterTimeMs };
     this.#sessions.push(session);
@@ -143,12 +144,12 @@ export class FuzzClient {
     return session;
   }
 
-  #leave(id: SessionId): void {
+  #forgetSession(id: SessionId): void {
     const at = this.#sessions.findIndex((session) => session.id === id);
     if (at >= 0) this.#sessions.splice(at, 1);
   }
 
-  #oddStamp(stamp: Stamp): Stamp {
+  #invalidStamp(stamp: Stamp): Stamp {
     const { sequence } = stamp;
     return this.#rng.pick([
       { ...stamp, session: '' as SessionId },
@@ -193,7 +194,7 @@ export class FuzzClient {
       }
       case 'fence-advance': {
         const election = this.#election();
-        const resource = this.#odd() ? '' : `r${rng.whole(1, 4)}`;
+        const resource = this.#drawIsInvalid() ? '' : `r${rng.whole(1, 4)}`;
         return { type, resource, election, token: this.#token(election) };
       }
       case 'session-touch':
@@ -213,7 +214,7 @@ export class FuzzClient {
   #leaseTerms(): { ttlMs: number; graceMs: number | undefined } {
     const rng = this.#rng;
     return {
-      ttlMs: this.#odd() ? rng.pick(ODD_TTLS) : rng.pick([5, 300, 2_000, 2_000]),
+      ttlMs: this.#drawIsInvalid() ? rng.pick(ODD_TTLS) : rng.pick([5, 300, 2_000, 2_000]),
       graceMs: rng.percent(20) ? rng.pick([200, 200, 5, 1.5]) : undefined,
     };
   }
@@ -287,17 +288,17 @@ export class FuzzClient {
   #renewals(): readonly { readonly lease: LeaseId; readonly attempt: number }[] {
     const rng = this.#rng;
     return Array.from({ length: rng.whole(0, 3) }, () => {
-      const attempt = this.#odd() ? rng.pick([0, -1, 1.5, Number.NaN]) : rng.whole(1, 30);
+      const attempt = this.#drawIsInvalid() ? rng.pick([0, -1, 1.5, Number.NaN]) : rng.whole(1, 30);
       return { lease: this.#lease(), attempt };
     });
   }
 
-  #odd(): boolean {
+  #drawIsInvalid(): boolean {
     return this.#rng.percent(ODD_ARGUMENT_PERCENT);
   }
 
   #key(): ByteString {
-    return (this.#odd() ? '' : this.#rng.pick(KEYS)) as ByteString;
+    return (this.#drawIsInvalid() ? '' : this.#rng.pick(KEYS)) as ByteString;
   }
 
   /** Generates values that are equal, prefixes of each other, or differ near the end. */
@@ -308,19 +309,19 @@ export class FuzzClient {
   }
 
   #lease(): LeaseId {
-    return (this.#odd() ? '' : `l${this.#rng.whole(1, 5)}`) as LeaseId;
+    return (this.#drawIsInvalid() ? '' : `l${this.#rng.whole(1, 5)}`) as LeaseId;
   }
 
   #election(): string {
-    return this.#odd() ? '' : `e${Math.floor(this.#rng.skewed(1, 5))}`;
+    return this.#drawIsInvalid() ? '' : `e${Math.floor(this.#rng.skewed(1, 5))}`;
   }
 
   #campaign(): CampaignId {
-    return (this.#odd() ? '' : `c${this.#rng.whole(1, 16)}`) as CampaignId;
+    return (this.#drawIsInvalid() ? '' : `c${this.#rng.whole(1, 16)}`) as CampaignId;
   }
 
   #token(election: string): FencingToken {
-    const current = this.#around.tokenOf(election);
+    const current = this.#dependencies.tokenOf(election);
     const token = this.#rng.percent(70)
       ? current
       : this.#rng.pick([0n, 1n, current - 1n, NEVER_GRANTED]);
@@ -375,13 +376,13 @@ interface Knowledge {
 }
 
 /** Generates a system command that may be outdated, as if a deposed leader had proposed it. */
-function fuzzSystemCommand(rng: Rng, around: Knowledge): LoggedCommand {
+function fuzzSystemCommand(rng: Rng, dependencies: Knowledge): LoggedCommand {
   const lease = `l${rng.whole(1, 5)}` as LeaseId;
-  const session = around.lastSession ?? ('s1' as SessionId);
+  const session = dependencies.lastSession ?? ('s1' as SessionId);
   const election = `e${rng.whole(1, 4)}`;
-  const latest = around.tokenOf(election) as FencingToken;
+  const latest = dependencies.tokenOf(election) as FencingToken;
   const token = rng.pick([latest, latest - 1n]) as FencingToken;
-  const touchedAtMs = rng.pick([0, around.clusterTimeMs]);
+  const touchedAtMs = rng.pick([0, dependencies.clusterTimeMs]);
   const command = rng.pick<SystemCommand>([
     { type: 'expire-leases', leases: [{ lease, renewals: rng.whole(0, 3) }] },
     { type: 'expire-sessions', sessions: [{ session, touchedAtMs }] },

@@ -56,12 +56,12 @@ export class FuzzEtcd {
         { type: 'election-bind', election: 'e', prefix: 'e' as ByteString, bound: rng.percent(30) },
       ],
       [1, { type: 'etcd-enable' }],
-      [2, { type: 'etcd-compact', revision: this.#near() }],
+      [2, { type: 'etcd-compact', revision: this.#nearbyRevision() }],
       [
         1,
         {
           type: 'etcd-advance',
-          revision: rng.percent(20) ? Number.MAX_SAFE_INTEGER : this.#near() + 5,
+          revision: rng.percent(20) ? Number.MAX_SAFE_INTEGER : this.#nearbyRevision() + 5,
         },
       ],
     ]);
@@ -98,7 +98,7 @@ export class FuzzEtcd {
 
   #range(): EtcdRange {
     const rng = this.#rng;
-    const maybe = (percent: number): number => (rng.percent(percent) ? this.#near() : 0);
+    const maybe = (percent: number): number => (rng.percent(percent) ? this.#nearbyRevision() : 0);
     return {
       type: 'range',
       ...this.#keys(),
@@ -125,7 +125,7 @@ export class FuzzEtcd {
       {
         ...shared,
         target: rng.pick(['createRevision', 'modRevision'] as const),
-        operand: this.#near(),
+        operand: this.#nearbyRevision(),
       },
     ]);
   }
@@ -147,7 +147,7 @@ export class FuzzEtcd {
     return Uint8Array.of(this.#rng.whole(0, 3));
   }
 
-  #near(): number {
+  #nearbyRevision(): number {
     return Math.max(0, this.#revision + this.#rng.whole(-8, 1));
   }
 }

@@ -40,7 +40,7 @@ interface Outcome extends MachineEntry {
 export class MachineCluster implements WorldObserver {
   readonly world: World;
   readonly rules: MachineRules;
-  readonly #book = new CommandRegistry();
+  readonly #registry = new CommandRegistry();
   readonly #options: MachineClusterOptions;
   readonly #machines = new Map<NodeId, Coordinator>();
   readonly #outcomes: Outcome[] = [];
@@ -66,8 +66,8 @@ export class MachineCluster implements WorldObserver {
     if (machine === undefined) {
       const { createMachine } = this.#options;
       machine =
-        createMachine?.(this.#book, node.id) ??
-        new Coordinator({ codec: this.#book, snapshotCodec });
+        createMachine?.(this.#registry, node.id) ??
+        new Coordinator({ codec: this.#registry, snapshotCodec });
       this.#machines.set(node.id, machine);
     }
     return machine;
@@ -75,7 +75,7 @@ export class MachineCluster implements WorldObserver {
 
   /** Proposes at the current leader, if any. `afterMs` is the cluster time since the last entry. */
   propose(command: LoggedCommand, afterMs = 1): void {
-    this.#give(this.#book.encode(command), afterMs);
+    this.#proposePayload(this.#registry.encode(command), afterMs);
   }
 
   /** Advances cluster time and proposes the commands that are then due. */
@@ -84,7 +84,7 @@ export class MachineCluster implements WorldObserver {
     if (leader === undefined) return;
     const nowMs = this.lastStampMs + afterMs;
     for (const payload of this.machineOf(leader).due(nowMs, wallTimeMs, this.#options.quotaBytes)) {
-      this.#give(payload, afterMs);
+      this.#proposePayload(payload, afterMs);
     }
   }
 
@@ -95,7 +95,7 @@ export class MachineCluster implements WorldObserver {
   }
 
   /** Advances time until a leader has applied an entry of its own term. */
-  advanceUntilLed(): void {
+  advanceUntilLeader(): void {
     for (let step = 0; step < 1_000; step += 1) {
       const view = this.world.leader()?.view;
       if (view?.entryAt(view.appliedIndex)?.term === view?.term && view !== undefined) return;
@@ -109,14 +109,14 @@ export class MachineCluster implements WorldObserver {
     else if (event.type === 'applied') this.#apply(event.node, event.entry);
   }
 
-  #give(payload: Uint8Array, afterMs: number): void {
+  #proposePayload(payload: Uint8Array, afterMs: number): void {
     const clusterTimeMs = this.lastStampMs + afterMs;
-    this.world.leader()?.give({ type: 'propose', payload, clusterTimeMs });
+    this.world.leader()?.deliver({ type: 'propose', payload, clusterTimeMs });
   }
 
   #apply(node: NodeId, { index, clusterTimeMs, payload }: Entry): void {
     const machine = this.machineOf(this.world.node(node));
-    const logged = payload.length === 0 ? undefined : this.#book.decode(payload);
+    const logged = payload.length === 0 ? undefined : this.#registry.decode(payload);
     const { result, changes } = applyCheckingGrowth(machine, logged, () =>
       machine.apply(index, clusterTimeMs, payload),
     );
@@ -126,7 +126,7 @@ export class MachineCluster implements WorldObserver {
       machine.checkInvariants();
       const entry = { index, clusterTimeMs, logged, ...outcome };
       this.#outcomes.push(entry);
-      this.rules.judge(entry, machine);
+      this.rules.check(entry, machine);
       return;
     }
     const isAlike =
@@ -150,10 +150,10 @@ export function recover(cluster: MachineCluster): void {
   world.heal();
   for (const node of world.nodes) world.restart(node);
   world.advance(300);
-  cluster.advanceUntilLed();
+  cluster.advanceUntilLeader();
 }
 
-export function someMachine(rng: Rng, cluster: MachineCluster): Coordinator {
+export function randomMachine(rng: Rng, cluster: MachineCluster): Coordinator {
   const up = cluster.world.nodes.filter((node) => node.isUp);
   return cluster.machineOf(rng.pick(up));
 }

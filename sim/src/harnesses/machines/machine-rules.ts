@@ -26,7 +26,7 @@ const EVERYTHING = 10_000;
 export class MachineRules {
   readonly #settings: Settings;
   /** The result of each executed request, by session and sequence number. */
-  readonly #ran = new Map<string, CommandResult>();
+  readonly #executedResults = new Map<string, CommandResult>();
   readonly #tokens = new Map<string, bigint>();
   #revision = 0;
   #highestToken = 0n;
@@ -40,16 +40,16 @@ export class MachineRules {
     return this.#tokens.get(election) ?? 0n;
   }
 
-  judge(entry: MachineEntry, machine: Coordinator): void {
-    this.#revisionsFollow(entry);
-    this.#nothingRunsTwice(entry);
-    this.#tokensGrow(entry);
-    this.#entryIsBounded(entry);
-    this.#stateIsBounded(entry, machine);
+  check(entry: MachineEntry, machine: Coordinator): void {
+    this.#checkRevisions(entry);
+    this.#checkAtMostOnce(entry);
+    this.#checkTokensIncrease(entry);
+    this.#checkEntrySize(entry);
+    this.#checkStateSize(entry, machine);
   }
 
   /** C25: a refused command changes nothing, and each change gets its own revision. */
-  #revisionsFollow({ index, logged, result, changes }: MachineEntry): void {
+  #checkRevisions({ index, logged, result, changes }: MachineEntry): void {
     if (changes === undefined) return;
     if (result.type === 'refused') {
       throw new InvariantBroken('C25', `entry ${index} was refused but changed the state`);
@@ -63,14 +63,14 @@ export class MachineRules {
   }
 
   /** I14: no request takes effect twice, whichever sequence numbers a client sends. */
-  #nothingRunsTwice({ index, logged, result, changes }: MachineEntry): void {
+  #checkAtMostOnce({ index, logged, result, changes }: MachineEntry): void {
     if (logged?.stamp === undefined || result.type === 'refused') return;
     const { type } = logged.command;
     if (type === 'lease-renew' || type === 'session-close') return;
     const { session, sequence } = logged.stamp;
     const key = `${session} ${sequence}`;
-    const earlier = this.#ran.get(key);
-    this.#ran.set(key, result);
+    const earlier = this.#executedResults.get(key);
+    this.#executedResults.set(key, result);
     if (earlier === undefined) return;
     if (changes === undefined && isSameContent(earlier, result)) return;
     const what = `entry ${index} ran request ${sequence} of session ${session} again`;
@@ -78,7 +78,7 @@ export class MachineRules {
   }
 
   /** L1: tokens strictly increase across all elections. */
-  #tokensGrow({ index, changes }: MachineEntry): void {
+  #checkTokensIncrease({ index, changes }: MachineEntry): void {
     for (const event of changes?.events ?? []) {
       if (event.type !== 'granted') continue;
       const { token, election } = event.leader;
@@ -92,7 +92,7 @@ export class MachineRules {
   }
 
   /** S32: an entry changes at most `keysPerEntryMax` keys, apart from those of an ending lease. */
-  #entryIsBounded({ index, changes }: MachineEntry): void {
+  #checkEntrySize({ index, changes }: MachineEntry): void {
     const touched = new Set<string>();
     for (const event of changes?.events ?? []) {
       if (event.type === 'put') touched.add(event.record.key);
@@ -102,7 +102,7 @@ export class MachineRules {
   }
 
   /** S32: all counts stay within their configured limits. */
-  #stateIsBounded({ index }: MachineEntry, machine: Coordinator): void {
+  #checkStateSize({ index }: MachineEntry, machine: Coordinator): void {
     const listed = machine.query({ type: 'lease-list', limit: EVERYTHING });
     if (listed.type === 'lease-list') {
       this.#expectAtMost(index, 'leasesMax', listed.leases.length);

@@ -26,20 +26,20 @@ export class PermissionRules {
   /** Sessions stay with a user's name when the user is removed. Leases and grants do not. */
   readonly #sessions = new Set<string | bigint>();
   /** The requests that have run. */
-  readonly #ran = new Set<string>();
+  readonly #executedRequests = new Set<string>();
   /** The cluster time until which each lease certainly exists. */
   readonly #liveUntilMs = new Map<string, number>();
   /** The lease of each key that has one. */
   readonly #keyLeases = new Map<string, string>();
   #context = '';
 
-  judge(entry: MachineEntry): void {
+  check(entry: MachineEntry): void {
     const { index, logged, result, changes } = entry;
     this.#context = `entry ${index} (${logged?.command.type})`;
     if (logged?.stamp !== undefined) {
       const { stamp, command, principal } = logged;
       const id = `${stamp.session} ${stamp.sequence}`;
-      const isNew = command.type === 'lease-renew' || !this.#ran.has(id);
+      const isNew = command.type === 'lease-renew' || !this.#executedRequests.has(id);
       const code = result.type === 'refused' ? result.refusal.code : undefined;
       const isDenied = code === 'UNAUTHENTICATED' || code === 'PERMISSION_DENIED';
       if (code === undefined) {
@@ -49,7 +49,7 @@ export class PermissionRules {
         if (isNew) this.#follow(command, stamp.session, principal?.user);
         if (isNew) this.#followLease(command, entry.clusterTimeMs);
       } else if (isDenied && isNew) this.#checkDenial(command, stamp.session, principal);
-      if (isCached(result) && command.type !== 'lease-renew') this.#ran.add(id);
+      if (isCached(result) && command.type !== 'lease-renew') this.#executedRequests.add(id);
     }
     for (const event of changes?.events ?? []) {
       if (event.type === 'granted')
@@ -60,7 +60,7 @@ export class PermissionRules {
   }
 
   /** `machine` must have applied exactly the entries that were judged. */
-  judgeQuery(machine: Coordinator, query: Query, principal: Principal | undefined): void {
+  checkQuery(machine: Coordinator, query: Query, principal: Principal | undefined): void {
     this.#context = `${query.type} after entry ${machine.appliedIndex}`;
     if (machine.queryRefusal(query, principal) !== undefined) return;
     const user = this.#checkSender(principal);
@@ -90,7 +90,7 @@ export class PermissionRules {
   /** Returns the user, or undefined if authentication is off. */
   #checkSender(principal: Principal | undefined): string | undefined {
     if (!this.#model.isEnabled) return undefined;
-    if (this.#model.knows(principal)) return principal.user;
+    if (this.#model.isKnownUser(principal)) return principal.user;
     throw new InvariantBroken('A1', `${this.#context} succeeded without valid credentials`);
   }
 
@@ -114,7 +114,8 @@ export class PermissionRules {
     };
     if (result.type === 'lease-list') this.#require('A2', user, 'monitor');
     else if (result.type !== 'lease-show') visit(result);
-    else if (!this.#model.allows(user, 'monitor')) this.#requireKeeper(user, result.lease?.lease);
+    else if (!this.#model.allows(user, 'monitor'))
+      this.#requireLeaseAccess(user, result.lease?.lease);
   }
 
   #checkEffects(user: string, command: ClientCommand, entry: MachineEntry): void {
@@ -136,7 +137,7 @@ export class PermissionRules {
     for (const { start, end } of command.type === 'etcd-txn' ? command.txn.compares : [])
       if (end === undefined || start < end) this.#require('A2', user, 'read', start);
     for (const { outcome, lease } of result.type === 'lease-renew' ? result.renewals : []) {
-      if (outcome === 'renewed') this.#requireKeeper(user, lease);
+      if (outcome === 'renewed') this.#requireLeaseAccess(user, lease);
     }
     const { type } = command;
     if (type === 'put' || type === 'campaign' || type === 'lease-revoke')
@@ -153,7 +154,7 @@ export class PermissionRules {
   #checkDenial(command: ClientCommand, session: string, principal: Principal | undefined): void {
     const model = this.#model;
     if (model.isEnabled) {
-      if (!model.knows(principal) || session !== principal.user) return;
+      if (!model.isKnownUser(principal) || session !== principal.user) return;
       const isPlain = command.type === 'delete' && command.guards.length === 0;
       if (!model.allows(principal.user, isPlain ? 'write' : 'admin', isPlain ? command.key : ''))
         return;
@@ -167,7 +168,7 @@ export class PermissionRules {
   }
 
   /** Besides its owner, a user who may write all its keys may renew and show an etcd lease. */
-  #requireKeeper(user: string, lease: string | undefined): void {
+  #requireLeaseAccess(user: string, lease: string | undefined): void {
     const isShared = lease !== undefined && isEtcd(lease) && this.#owners.get(lease) !== REMOVED;
     const mayWrite = [...this.#keyLeases].every(
       ([key, its]) => its !== lease || this.#model.allows(user, 'write', key),
@@ -207,7 +208,7 @@ class PermissionModel {
   /** `[kind, subject, …]`, such as `['member', user, role]`. */
   #facts: (readonly string[])[] = [['allows', 'admin', 'admin', '']];
 
-  knows(principal: Principal | undefined): principal is Principal {
+  isKnownUser(principal: Principal | undefined): principal is Principal {
     if (principal === undefined || this.#find('user', principal.user).length === 0) return false;
     const { user, secret } = principal;
     return secret === undefined || this.#find('secret', user).some((fact) => fact[3] === secret);

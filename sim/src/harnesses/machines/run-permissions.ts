@@ -27,7 +27,7 @@ export function runPermissions(seed: number): MachineCluster {
     clusterTimeMs: 0,
     tokenOf: (election) => cluster.rules.tokenOf(election),
   });
-  cluster.advanceUntilLed();
+  cluster.advanceUntilLeader();
   const tokenBase = 0n as FencingToken;
   cluster.propose({
     stamp: undefined,
@@ -44,12 +44,12 @@ export function runPermissions(seed: number): MachineCluster {
     if (rng.percent(1)) injectFault(rng, cluster);
     else if (rng.percent(6)) recover(cluster);
     cluster.world.advance(rng.skewed(0, 12));
-    for (const entry of cluster.outcomes.slice(judged)) rules.judge(entry);
+    for (const entry of cluster.outcomes.slice(judged)) rules.check(entry);
     judged = cluster.outcomes.length;
     for (const node of cluster.world.nodes.filter(({ isUp }) => isUp)) {
       const machine = cluster.machineOf(node);
       if (rng.percent(1)) reload(machine);
-      if (machine.appliedIndex === judged) rules.judgeQuery(machine, users.query(), users.sender());
+      if (machine.appliedIndex === judged) rules.checkQuery(machine, users.query(), users.sender());
     }
   }
   return cluster;

@@ -31,7 +31,7 @@ interface TracePlanOptions {
   /** How many of the last lines are kept. */
   readonly last: number;
   /** Receives the heading, then each line. */
-  readonly tell?: (line: string) => void;
+  readonly onLine?: (line: string) => void;
   readonly heartbeats: boolean;
 }
 
@@ -39,13 +39,13 @@ interface TracePlanOptions {
 export async function tracePlan(
   engine: StormEngine,
   plan: StormPlan,
-  { last, tell, heartbeats }: TracePlanOptions,
+  { last, onLine, heartbeats }: TracePlanOptions,
 ): Promise<TracedRun> {
   const kept = new LastLines(last);
   let heading: readonly string[] = [];
   const hear = (line: string): void => {
     kept.add(line);
-    tell?.(line);
+    onLine?.(line);
   };
   let result: StormResult | undefined;
   let failure: StormFailure | undefined;
@@ -53,7 +53,7 @@ export async function tracePlan(
     result = await engine.run(plan, {
       observers: (cluster) => {
         heading = TracePrinter.heading(cluster.nodes.map(({ id }) => id));
-        for (const line of heading) tell?.(line);
+        for (const line of heading) onLine?.(line);
         return [new TracePrinter(cluster, hear, { heartbeats, size: plan.profile })];
       },
     });

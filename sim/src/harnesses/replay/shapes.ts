@@ -33,7 +33,7 @@ export function whole(min: number, max: number): Shape {
   return z.number(error).min(min, error).max(max, error).int(error);
 }
 
-export const truth: Shape = z.boolean('expected true or false');
+export const trueOrFalse: Shape = z.boolean('expected true or false');
 
 export function word(...choices: readonly string[]): Shape {
   return z.enum(choices, `expected one of ${choices.join(', ')}`);

@@ -55,7 +55,7 @@ export async function shrinkPlan(
 class Shrinker {
   readonly #run: (plan: StormPlan) => Promise<Trial>;
   readonly #budget: ShrinkBudget;
-  readonly #luck: RandomStream;
+  readonly #random: RandomStream;
   #plan: StormPlan;
   #failure: StormFailure;
   #runs = 0;
@@ -72,7 +72,7 @@ class Shrinker {
     this.#failure = failure;
     this.#run = run;
     this.#budget = budget;
-    this.#luck = new RandomStream(plan.seed, 'shrinking');
+    this.#random = new RandomStream(plan.seed, 'shrinking');
   }
 
   async shrink(): Promise<void> {
@@ -80,7 +80,7 @@ class Shrinker {
     await this.#endEarlier();
     await this.#leaveOutGroups();
     await this.#leaveOutCommands();
-    while ((await this.#simplifyProfile()) || (await this.#leaveOutByLuck())) {
+    while ((await this.#simplifyProfile()) || (await this.#leaveOutRandomSubsets())) {
       await this.#endAtFailure();
       await this.#leaveOutCommands();
     }
@@ -104,14 +104,17 @@ class Shrinker {
     const stormMs = Math.ceil(atMs) + 1;
     if (checker !== 'liveness' && stormMs < this.#plan.profile.stormMs) {
       const profile = { ...this.#plan.profile, stormMs };
-      if (await this.#keeps({ ...this.#plan, profile, liveness: undefined })) return;
+      if (await this.#tryCandidate({ ...this.#plan, profile, liveness: undefined })) return;
     }
     if (checker !== 'liveness' && this.#plan.liveness !== undefined) {
-      await this.#keeps({ ...this.#plan, liveness: undefined });
+      await this.#tryCandidate({ ...this.#plan, liveness: undefined });
     }
     const lastMs = Math.ceil(this.#plan.commands.at(-1)?.atMs ?? 0) + 1;
     if (lastMs < this.#plan.profile.stormMs) {
-      await this.#keeps({ ...this.#plan, profile: { ...this.#plan.profile, stormMs: lastMs } });
+      await this.#tryCandidate({
+        ...this.#plan,
+        profile: { ...this.#plan.profile, stormMs: lastMs },
+      });
     }
   }
 
@@ -126,7 +129,7 @@ class Shrinker {
       const commands = this.#plan.commands.filter(({ atMs }) => atMs < middleMs);
       const profile = { ...this.#plan.profile, stormMs: middleMs };
       const candidate = { ...this.#plan, profile, commands, liveness: undefined };
-      if (!(await this.#keeps(candidate))) tooEarlyMs = middleMs;
+      if (!(await this.#tryCandidate(candidate))) tooEarlyMs = middleMs;
     }
   }
 
@@ -134,7 +137,7 @@ class Shrinker {
   async #leaveOutGroups(): Promise<void> {
     for (const group of new Set(this.#plan.commands.flatMap(groupsOf))) {
       const rest = this.#plan.commands.filter((command) => !groupsOf(command).includes(group));
-      if (rest.length < this.#plan.commands.length) await this.#keepsCommands(rest);
+      if (rest.length < this.#plan.commands.length) await this.#tryCommands(rest);
     }
   }
 
@@ -161,7 +164,7 @@ class Shrinker {
     while (start < this.#plan.commands.length && this.#hasBudget()) {
       const { commands } = this.#plan;
       const rest = [...commands.slice(0, start), ...commands.slice(start + size)];
-      if (!(await this.#keepsCommands(rest))) start += size;
+      if (!(await this.#tryCommands(rest))) start += size;
     }
   }
 
@@ -169,7 +172,7 @@ class Shrinker {
     let isSimpler = false;
     for (const simplify of simplerProfiles) {
       for (const candidate of simplify(this.#plan)) {
-        if (!(await this.#keeps(candidate))) continue;
+        if (!(await this.#tryCandidate(candidate))) continue;
         isSimpler = true;
         break;
       }
@@ -178,23 +181,23 @@ class Shrinker {
   }
 
   /** Tries random subsets, because commands often matter only for their effect on timing. */
-  async #leaveOutByLuck(): Promise<boolean> {
+  async #leaveOutRandomSubsets(): Promise<boolean> {
     if (this.#plan.commands.length <= FEW_COMMANDS) return false;
     for (const share of SHARES_KEPT_PERCENT) {
       for (let draw = 0; draw < DRAWS_MAX; draw += 1) {
-        const some = this.#plan.commands.filter(() => this.#luck.percent(share));
-        if (await this.#keepsCommands(some)) return true;
+        const some = this.#plan.commands.filter(() => this.#random.percent(share));
+        if (await this.#tryCommands(some)) return true;
       }
     }
     return false;
   }
 
-  #keepsCommands(commands: readonly TimedCommand[]): Promise<boolean> {
-    return this.#keeps({ ...this.#plan, commands });
+  #tryCommands(commands: readonly TimedCommand[]): Promise<boolean> {
+    return this.#tryCandidate({ ...this.#plan, commands });
   }
 
   /** Keeps the candidate if the same checker still fails. */
-  async #keeps(candidate: StormPlan): Promise<boolean> {
+  async #tryCandidate(candidate: StormPlan): Promise<boolean> {
     if (!this.#hasBudget()) return false;
     const { failure, events } = await this.#run(candidate);
     this.#runs += 1;

@@ -6,11 +6,11 @@ import type { World } from '../../kernel/world.js';
  * A fault that one node keeps after the simulator has removed the faults of the other nodes. A
  * `mute` node cannot send messages, and a `deaf` node cannot receive them.
  */
-export type Breakage = 'down' | 'frozen' | 'isolated' | 'mute' | 'deaf';
+export type PermanentFault = 'down' | 'frozen' | 'isolated' | 'mute' | 'deaf';
 
-export interface Convergence {
+export interface ConvergeOptions {
   /** The faults by node position. Nodes that a quorum needs are repaired anyway. */
-  readonly broken: ReadonlyMap<number, Breakage>;
+  readonly broken: ReadonlyMap<number, PermanentFault>;
   /** The time limit for electing a leader, in maximum election timeouts (twice the base). */
   readonly timeoutsMax: number;
 }
@@ -37,7 +37,7 @@ export class Stalled extends Error {
  *
  * @throws {Stalled}
  */
-export function converge(world: World, { broken, timeoutsMax }: Convergence): Converged {
+export function converge(world: World, { broken, timeoutsMax }: ConvergeOptions): Converged {
   const core = coreBeside(world, broken);
   heal(world, core, broken);
 
@@ -61,18 +61,18 @@ export function converge(world: World, { broken, timeoutsMax }: Convergence): Co
 }
 
 /** Chooses the nodes to repair, which must include a quorum of the members. */
-function coreBeside(world: World, broken: Convergence['broken']): readonly RaftNode[] {
+function coreBeside(world: World, broken: ConvergeOptions['broken']): readonly RaftNode[] {
   const lost: RaftNode[] = [];
   for (const position of broken.keys()) {
     const node = world.nth(position);
-    if (world.canDoWithout([...lost, node])) lost.push(node);
+    if (world.hasQuorumWithout([...lost, node])) lost.push(node);
   }
   return world.nodes.filter((node) => !lost.includes(node));
 }
 
-function heal(world: World, core: readonly RaftNode[], broken: Convergence['broken']): void {
+function heal(world: World, core: readonly RaftNode[], broken: ConvergeOptions['broken']): void {
   world.heal();
-  world.becomeCalm();
+  world.stopFaults();
   for (const [position, node] of world.nodes.entries()) {
     node.thaw({ timersFirst: true });
     world.restart(node);
@@ -81,7 +81,7 @@ function heal(world: World, core: readonly RaftNode[], broken: Convergence['brok
   }
 }
 
-function breakNode(world: World, node: RaftNode, breakage: Breakage): void {
+function breakNode(world: World, node: RaftNode, breakage: PermanentFault): void {
   if (breakage === 'down') world.crash(node, 0);
   if (breakage === 'frozen') node.freeze();
   for (const other of world.nodes) {

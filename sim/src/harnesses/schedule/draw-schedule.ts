@@ -1,6 +1,6 @@
 import type { WorldProfile } from '../../kernel/profile.js';
 import { Rng } from '../../kernel/random.js';
-import type { Breakage } from './converge.js';
+import type { PermanentFault } from './converge.js';
 import type { Command, Schedule, Target, WantedMember } from './schedule.js';
 
 /**
@@ -86,7 +86,7 @@ const POSITIONS = 7;
 /** Generates the next command, or a sequence that would rarely occur by chance. */
 class CommandGenerator {
   readonly #rng: Rng;
-  readonly #drawn: readonly (readonly [weight: number, draw: () => readonly Command[]])[];
+  readonly #generators: readonly (readonly [weight: number, draw: () => readonly Command[]])[];
 
   constructor(seed: number, themes: ReadonlySet<Theme>) {
     this.#rng = new Rng(seed, 'commands');
@@ -98,11 +98,11 @@ class CommandGenerator {
       [3, () => [{ type: 'recover', ms: this.#rng.whole(300, 1_200) }]],
     ];
     for (const theme of themes) drawn.push(...this.#ofTheme(theme));
-    this.#drawn = drawn;
+    this.#generators = drawn;
   }
 
   next(): readonly Command[] {
-    return this.#rng.weighted(this.#drawn)();
+    return this.#rng.weighted(this.#generators)();
   }
 
   #ofTheme(theme: Theme): readonly [number, () => readonly Command[]][] {
@@ -133,29 +133,29 @@ class CommandGenerator {
       case 'members':
         return [
           [8, () => [this.#change('leader', 1)]],
-          [2, () => this.#rivalChanges()],
-          [2, () => this.#returnOfOne()],
+          [2, () => this.#competingMemberChanges()],
+          [2, () => this.#memberRejoins()],
         ];
       case 'joint-changes':
         return [
           [6, () => [this.#change('leader', rng.whole(2, 4))]],
-          [2, () => this.#jointLeftBehind()],
+          [2, () => this.#interruptedJointChange()],
         ];
       case 'lost-disks':
         return [[4, () => [{ type: 'empty', node: this.#target() }]]];
       case 'snapshots':
         return [
           [12, () => [{ type: 'snapshot', node: this.#target() }]],
-          [3, () => this.#leftBehind()],
-          [2, () => this.#overwritten()],
-          [2, () => this.#overtaken()],
+          [3, () => this.#followerNeedsSnapshot()],
+          [2, () => this.#oldLeaderNeedsSnapshot()],
+          [2, () => this.#entriesOvertakeSnapshot()],
         ];
       case 'transfers':
         return [
           [4, () => [{ type: 'transfer', from: 'leader', to: this.#successor() }]],
           [1, () => [{ type: 'step-down', node: 'leader' }]],
-          [3, () => this.#busyHandover()],
-          [2, () => this.#lateCall()],
+          [3, () => this.#transferUnderLoad()],
+          [2, () => this.#lateTimeoutNow()],
         ];
       case 'reads':
         return [[10, () => [{ type: 'read', to: this.#reader(), kind: this.#readKind() }]]];
@@ -165,7 +165,7 @@ class CommandGenerator {
   // ---- scenarios ----
 
   /** A follower misses entries that the leader then compacts into a snapshot. */
-  #leftBehind(): readonly Command[] {
+  #followerNeedsSnapshot(): readonly Command[] {
     return [
       this.#isolate(this.#position()),
       ...this.#busy('leader', 3),
@@ -176,8 +176,10 @@ class CommandGenerator {
     ];
   }
 
-  /** Like `#leftBehind`, but for an old leader that has entries that no other node has. */
-  #overwritten(): readonly Command[] {
+  /**
+   * Like `#followerNeedsSnapshot`, but for an old leader that has entries that no other node has.
+   */
+  #oldLeaderNeedsSnapshot(): readonly Command[] {
     return [
       this.#propose('leader'),
       this.#isolate('leader'),
@@ -192,7 +194,7 @@ class CommandGenerator {
   }
 
   /** While a snapshot is in flight, a new leader that still has the entries sends them instead. */
-  #overtaken(): readonly Command[] {
+  #entriesOvertakeSnapshot(): readonly Command[] {
     return [
       this.#isolate(this.#position()),
       ...this.#busy('leader', 2),
@@ -207,7 +209,7 @@ class CommandGenerator {
   }
 
   /** Two leaders change the membership, each from its own view (Ongaro, raft-dev 2015). */
-  #rivalChanges(): readonly Command[] {
+  #competingMemberChanges(): readonly Command[] {
     return [
       this.#isolate('leader'),
       this.#change('leader', 1),
@@ -220,7 +222,7 @@ class CommandGenerator {
   }
 
   /** A member is removed, wiped and added again while its old replies may be in flight. */
-  #returnOfOne(): readonly Command[] {
+  #memberRejoins(): readonly Command[] {
     const node = this.#position();
     return [
       ...this.#busy('leader', 2),
@@ -234,7 +236,7 @@ class CommandGenerator {
   }
 
   /** The leader crashes or is isolated before its joint change completes. */
-  #jointLeftBehind(): readonly Command[] {
+  #interruptedJointChange(): readonly Command[] {
     return [
       this.#change('leader', 3),
       this.#wait(1, 12),
@@ -246,7 +248,7 @@ class CommandGenerator {
   }
 
   /** Clients keep proposing and reading during a leadership transfer. */
-  #busyHandover(): readonly Command[] {
+  #transferUnderLoad(): readonly Command[] {
     return [
       this.#propose('leader'),
       { type: 'transfer', from: 'leader', to: this.#successor() },
@@ -260,7 +262,7 @@ class CommandGenerator {
   }
 
   /** A TimeoutNow message arrives long after the transfer was abandoned (R-052). */
-  #lateCall(): readonly Command[] {
+  #lateTimeoutNow(): readonly Command[] {
     const to = this.#position();
     const again = (): Command => ({ type: 'replay', nth: this.#rng.whole(0, 63), delayMs: 0 });
     return [
@@ -334,14 +336,16 @@ class CommandGenerator {
   }
 }
 
-const WAYS: readonly Breakage[] = ['down', 'frozen', 'isolated', 'mute', 'deaf'];
+const WAYS: readonly PermanentFault[] = ['down', 'frozen', 'isolated', 'mute', 'deaf'];
 
 /**
  * Uses the seed to choose a minority of the initial members that stay faulty, and a fault for each.
  */
-export function drawBreakage({ profile: { seed, nodeCount } }: Schedule): Map<number, Breakage> {
+export function drawPermanentFaults({
+  profile: { seed, nodeCount },
+}: Schedule): Map<number, PermanentFault> {
   const count = seed % (Math.floor((nodeCount - 1) / 2) + 1);
-  const broken = new Map<number, Breakage>();
+  const broken = new Map<number, PermanentFault>();
   for (let at = 0; at < count; at += 1) {
     const way = WAYS[Math.floor(seed / 7 + at) % WAYS.length];
     if (way !== undefined) broken.set((Math.floor(seed / 3) + at) % nodeCount, way);

@@ -32,7 +32,7 @@ export interface TracedRun {
 }
 
 /** Reruns a schedule and records a trace of its commands and events. */
-export function retell(schedule: Schedule, options: RunOptions = {}): TracedRun {
+export function traceSchedule(schedule: Schedule, options: RunOptions = {}): TracedRun {
   const world = new World({ profile: schedule.profile, ...options.world });
   const lines = [...TracePrinter.heading(world.nodes.map(({ id }) => id))];
   const size = { ...schedule.profile, clientCount: 0 };
@@ -160,7 +160,7 @@ function operate(world: World, command: Operation): void {
       world.snapshot(find(world, command.node));
       return;
     case 'empty':
-      world.empty(find(world, command.node));
+      world.wipeDisk(find(world, command.node));
       return;
   }
 }

@@ -7,7 +7,7 @@ import { RandomStream } from '../../kernel/random.js';
 import { ADMINISTRATOR } from '../workload/names.js';
 import type { StormEvent } from './events.js';
 import type { Listeners } from './net/connection-ends.js';
-import { Duplex } from './net/duplex.js';
+import { ClientLink } from './net/client-link.js';
 import type { StormPlan } from './plan.js';
 
 type Unnumbered<Request> = Request extends { readonly requestId: number }
@@ -47,69 +47,69 @@ const RESET_AFTER_MS = 300;
 const LINGERING_MS = 3_000;
 
 /** The links from one host to all nodes. */
-interface Desk {
-  readonly cables: ReadonlyMap<string, Duplex>;
+interface HostLinks {
+  readonly links: ReadonlyMap<string, ClientLink>;
   readonly draws: RandomStream;
 }
 
 /** Sends operators' requests and nodes' join requests. */
 export class Administrators {
-  readonly #around: AdminDependencies;
+  readonly #dependencies: AdminDependencies;
   readonly #process: SimProcess;
-  readonly #desks = new Map<string, Desk>();
+  readonly #linksByHost = new Map<string, HostLinks>();
   readonly #open = new Set<AdminCall>();
   #quietFromMs = 0;
   #isClosed = false;
-  #isCalm = false;
+  #faultsStopped = false;
 
-  constructor(around: AdminDependencies) {
-    this.#around = around;
-    const clock = new ProcessClock(around.eventQueue.clock, {
+  constructor(dependencies: AdminDependencies) {
+    this.#dependencies = dependencies;
+    const clock = new ProcessClock(dependencies.eventQueue.clock, {
       rate: 1,
       bootOffsetMs: 0,
       wallOffsetMs: 0,
     });
-    this.#process = new SimProcess('operators', around.eventQueue, clock);
+    this.#process = new SimProcess('operators', dependencies.eventQueue, clock);
     this.#process.start(() => undefined);
   }
 
   /** Whether no pending operator request can still change the membership. */
   get isQuiet(): boolean {
-    return this.#open.size === 0 && this.#around.eventQueue.nowMs >= this.#quietFromMs;
+    return this.#open.size === 0 && this.#dependencies.eventQueue.nowMs >= this.#quietFromMs;
   }
 
   /** Sends an operator's request. Only one of each kind may be pending. */
-  ask(request: AdminRequest, onAnswer: (answer: AdminAnswer) => void): void {
+  send(request: AdminRequest, onAnswer: (answer: AdminAnswer) => void): void {
     if (this.#isClosed) return;
     const process = this.#process;
-    const desk = this.#deskOf(process.name);
-    const question = new AdminCall({
-      ...this.#waysOf({ id: process.name, process }, desk),
+    const hostLinks = this.#linksOf(process.name);
+    const call = new AdminCall({
+      ...this.#callOptionsOf({ id: process.name, process }, hostLinks),
       request,
-      timeoutMs: desk.draws.between(...PATIENCE_MS),
+      timeoutMs: hostLinks.draws.between(...PATIENCE_MS),
       onAnswer: (answer) => {
-        this.#open.delete(question);
-        if (answer.type === 'error') this.#letNothingLinger(desk);
+        this.#open.delete(call);
+        if (answer.type === 'error') this.#resetLinks(hostLinks);
         onAnswer(answer);
       },
     });
-    this.#open.add(question);
-    this.#disturb(desk);
+    this.#open.add(call);
+    this.#maybeScheduleReset(hostLinks);
   }
 
   /** Sends a request from a node's process, and retries until it succeeds. */
-  askFrom(
+  sendFrom(
     machine: AdminHost,
     request: AdminRequest,
     onAnswer: (answer: AdminAnswer) => void,
-  ): { vanish(): void } {
-    const desk = this.#deskOf(machine.id);
-    const ways = this.#waysOf(machine, desk);
-    const question = new AdminCall({ ...ways, request, timeoutMs: undefined, onAnswer });
+  ): { kill(): void } {
+    const hostLinks = this.#linksOf(machine.id);
+    const callOptions = this.#callOptionsOf(machine, hostLinks);
+    const call = new AdminCall({ ...callOptions, request, timeoutMs: undefined, onAnswer });
     return {
-      vanish: () => {
-        question.abandon();
-        for (const cable of desk.cables.values()) cable.clientVanished();
+      kill: () => {
+        call.abandon();
+        for (const link of hostLinks.links.values()) link.onClientKilled();
       },
     };
   }
@@ -117,64 +117,71 @@ export class Administrators {
   /** Cancels pending operator requests and accepts no more. */
   close(): void {
     this.#isClosed = true;
-    for (const question of this.#open) question.abandon();
-    if (this.#open.size > 0) this.#letNothingLinger(this.#deskOf(this.#process.name));
+    for (const call of this.#open) call.abandon();
+    if (this.#open.size > 0) this.#resetLinks(this.#linksOf(this.#process.name));
     this.#open.clear();
   }
 
   /** Stops random connection faults, for the liveness phase. */
-  becomeCalm(): void {
-    this.#isCalm = true;
-    for (const { cables } of this.#desks.values()) {
-      for (const cable of cables.values()) cable.becomeCalm();
+  stopFaults(): void {
+    this.#faultsStopped = true;
+    for (const { links } of this.#linksByHost.values()) {
+      for (const link of links.values()) link.stopFaults();
     }
   }
 
-  #letNothingLinger({ cables }: Desk): void {
-    for (const cable of cables.values()) cable.reset();
-    this.#quietFromMs = this.#around.eventQueue.nowMs + LINGERING_MS;
+  #resetLinks({ links }: HostLinks): void {
+    for (const link of links.values()) link.reset();
+    this.#quietFromMs = this.#dependencies.eventQueue.nowMs + LINGERING_MS;
   }
 
-  #disturb({ cables, draws }: Desk): void {
-    const { eventQueue, plan, observe } = this.#around;
+  #maybeScheduleReset({ links, draws }: HostLinks): void {
+    const { eventQueue, plan, observe } = this.#dependencies;
     const isReset = draws.percent(RESET_PERCENT);
     const afterMs = draws.between(0, RESET_AFTER_MS);
     if (!isReset || !plan.profile.faults.includes('client-cut')) return;
     eventQueue.at(eventQueue.nowMs + afterMs, () => {
-      const broken = [...cables.values()].filter((cable) => cable.reset());
+      const broken = [...links.values()].filter((link) => link.reset());
       if (broken.length > 0) observe({ type: 'fault-injected', kind: 'client-cut' });
     });
   }
 
-  #waysOf(
+  #callOptionsOf(
     { process }: AdminHost,
-    { cables, draws }: Desk,
+    { links, draws }: HostLinks,
   ): Pick<ConstructorParameters<typeof AdminCall>[0], 'process' | 'addresses' | 'dial' | 'draws'> {
     return {
       process,
-      addresses: this.#around.addresses,
+      addresses: this.#dependencies.addresses,
       draws,
       dial: (options) => {
-        const cable = cables.get(options.address);
-        if (cable === undefined) throw new Error(`${options.address} is not a node address`);
-        return cable.dial(options, process);
+        const link = links.get(options.address);
+        if (link === undefined) throw new Error(`${options.address} is not a node address`);
+        return link.dial(options, process);
       },
     };
   }
 
-  #deskOf(client: string): Desk {
-    const known = this.#desks.get(client);
+  #linksOf(client: string): HostLinks {
+    const known = this.#linksByHost.get(client);
     if (known !== undefined) return known;
-    const { plan, eventQueue, addresses } = this.#around;
+    const { plan, eventQueue, addresses } = this.#dependencies;
     // A node sends its own request to join.
     const certificate = client === this.#process.name ? { user: ADMINISTRATOR } : { node: client };
-    const cableTo = (address: string): Duplex =>
-      new Duplex({ client, certificate, address, plan, eventQueue, listeners: this.#around });
-    const cables = new Map(addresses.map((address) => [address, cableTo(address)]));
-    const desk: Desk = { cables, draws: new RandomStream(plan.seed, `desk/${client}`) };
-    this.#desks.set(client, desk);
-    if (this.#isCalm) for (const cable of cables.values()) cable.becomeCalm();
-    return desk;
+    const linkTo = (address: string): ClientLink =>
+      new ClientLink({
+        client,
+        certificate,
+        address,
+        plan,
+        eventQueue,
+        listeners: this.#dependencies,
+      });
+    const links = new Map(addresses.map((address) => [address, linkTo(address)]));
+    const hostLinks: HostLinks = { links, draws: new RandomStream(plan.seed, `desk/${client}`) };
+    this.#linksByHost.set(client, hostLinks);
+    if (this.#faultsStopped) for (const link of links.values()) link.stopFaults();
+    return hostLinks;
   }
 }
 
@@ -213,7 +220,7 @@ class AdminCall {
         this.#finish({ type: 'error', error: errorBody('TIMEOUT', 'the request timed out') });
       });
     }
-    this.#ask(undefined);
+    this.#send(undefined);
   }
 
   abandon(): void {
@@ -221,7 +228,7 @@ class AdminCall {
     this.#wire?.close();
   }
 
-  #ask(hinted: string | undefined): void {
+  #send(hinted: string | undefined): void {
     if (this.#isOver) return;
     this.#attempt += 1;
     const attempt = this.#attempt;
@@ -240,14 +247,14 @@ class AdminCall {
         onEvents: () => undefined,
         onWatchEnded: () => undefined,
         onClose: () => {
-          if (isCurrent()) this.#askLater();
+          if (isCurrent()) this.#retryLater();
         },
       },
     });
     this.#wire = wire;
     // Retrying a slow change is safe, because the retry waits for the same change.
     process.after(SILENT_MS, () => {
-      if (isCurrent()) this.#askLater();
+      if (isCurrent()) this.#retryLater();
     });
   }
 
@@ -255,27 +262,27 @@ class AdminCall {
     if (body.type !== 'error') return this.#finish(body);
     const { code, details } = body.error;
     const { address } = details;
-    if (code === 'NOT_LEADER' && typeof address === 'string') this.#askNow(address);
-    else if (this.#isWorthAsking(body.error)) this.#askLater();
+    if (code === 'NOT_LEADER' && typeof address === 'string') this.#sendTo(address);
+    else if (this.#isRetryable(body.error)) this.#retryLater();
     else this.#finish(body);
   }
 
-  #isWorthAsking({ code }: ErrorBody): boolean {
+  #isRetryable({ code }: ErrorBody): boolean {
     if (code === 'NOT_LEADER' || code === 'UNAVAILABLE' || code === 'OUTCOME_UNKNOWN') return true;
     return this.#options.timeoutMs === undefined && ERRORS[code].class !== 'invalid';
   }
 
-  #askNow(address: string): void {
+  #sendTo(address: string): void {
     this.#wire?.close();
-    this.#ask(address);
+    this.#send(address);
   }
 
-  #askLater(): void {
+  #retryLater(): void {
     this.#attempt += 1;
     this.#wire?.close();
     const { process, draws } = this.#options;
     process.after(draws.between(...PAUSE_MS), () => {
-      this.#ask(undefined);
+      this.#send(undefined);
     });
   }
 

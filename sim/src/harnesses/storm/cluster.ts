@@ -9,7 +9,7 @@ import {
 import { type ClusterProbe, leaderAmong } from '../../kernel/cluster-probe.js';
 import { createRaft } from '../../kernel/core-view.js';
 import type { DriverFault } from '../../kernel/disk.js';
-import type { Booking, EventQueue } from '../../kernel/event-queue.js';
+import type { ScheduledEvent, EventQueue } from '../../kernel/event-queue.js';
 import type { Stepped } from '../../kernel/events.js';
 import { CommittedLog } from '../../kernel/log-mirror.js';
 import { isJoint, isQuorumOf } from '../../kernel/quorums.js';
@@ -17,7 +17,7 @@ import { Administrators } from './administrators.js';
 import type { StormEvent } from './events.js';
 import type { Listeners, NodeListener } from './net/connection-ends.js';
 import { PeerNetwork } from './net/peer-network.js';
-import { addressOf, foundingConfiguration, isMember } from './node/identity.js';
+import { addressOf, initialConfigurationOf, isMember } from './node/identity.js';
 import {
   type ChangeOptions,
   type CreateCore,
@@ -63,24 +63,24 @@ interface StormClusterOptions {
   readonly nodeOptions?: ChangeOptions | undefined;
 }
 
-type Ambush = Pick<Extract<StormCommand, { type: 'crash-mid-change' }>, 'landed' | 'afterMs'>;
+type CrashRequest = Pick<Extract<StormCommand, { type: 'crash-mid-change' }>, 'landed' | 'afterMs'>;
 
 /** All hosts of a storm and the network between them. */
 export class StormCluster implements StormProbe, Listeners {
   readonly eventQueue: EventQueue;
   readonly nodes: readonly StormNode[];
   readonly network: PeerNetwork;
-  readonly founding: Configuration;
+  readonly initialConfiguration: Configuration;
   readonly committed: CommittedLog = new CommittedLog();
   readonly administrators: Administrators;
   readonly #byId = new Map<NodeId, StormNode>();
   readonly #observe: (event: StormEvent) => void;
   #highestCommit: LogIndex = NO_INDEX;
   /** A crash to inject when a leader next starts a joint change. */
-  #ambush: Ambush | undefined;
+  #crashRequest: CrashRequest | undefined;
   /** The crashes that such a change has already scheduled. */
-  readonly #crashes: Booking[] = [];
-  #hasFormed = false;
+  readonly #crashes: ScheduledEvent[] = [];
+  #isBootstrapped = false;
 
   constructor(options: StormClusterOptions) {
     const { plan, eventQueue, onDefect, onBroken } = options;
@@ -88,7 +88,7 @@ export class StormCluster implements StormProbe, Listeners {
     this.eventQueue = eventQueue;
     this.#observe = options.observe;
     const ids = Array.from({ length: machineCountOf(profile) }, (_, at) => `n${at + 1}` as NodeId);
-    this.founding = foundingConfiguration(ids.slice(0, profile.nodeCount));
+    this.initialConfiguration = initialConfigurationOf(ids.slice(0, profile.nodeCount));
     this.administrators = new Administrators({
       plan,
       eventQueue,
@@ -100,7 +100,7 @@ export class StormCluster implements StormProbe, Listeners {
       eventQueue,
       seed,
       profile,
-      founding: this.founding,
+      initialConfiguration: this.initialConfiguration,
       driverFaults: new Set(options.driverFaults ?? []),
       createCore: withTightLimits(options.createCore ?? createRaft, profile),
       nodeOptions: options.nodeOptions,
@@ -137,16 +137,16 @@ export class StormCluster implements StormProbe, Listeners {
    * Whether all initial members have stored the cluster identity. Losing one earlier would prevent
    * the bootstrap, which is a documented limit.
    */
-  get hasFormed(): boolean {
-    this.#hasFormed ||= this.nodes.every(
-      ({ disk, isDoomed, isSpare }) => disk.hasIdentity || isDoomed || isSpare,
+  get isBootstrapped(): boolean {
+    this.#isBootstrapped ||= this.nodes.every(
+      ({ disk, cannotRestart, isSpare }) => disk.hasIdentity || cannotRestart || isSpare,
     );
-    return this.#hasFormed;
+    return this.#isBootstrapped;
   }
 
   /** The last configuration committed on any node. */
   get configuration(): Configuration {
-    return this.committed.configurations.at(-1)?.configuration ?? this.founding;
+    return this.committed.configurations.at(-1)?.configuration ?? this.initialConfiguration;
   }
 
   node(id: NodeId): StormNode {
@@ -214,13 +214,13 @@ export class StormCluster implements StormProbe, Listeners {
   }
 
   /** Crashes the next leader that starts a joint change. */
-  crashMidChange(ambush: Ambush): void {
-    this.#ambush = ambush;
+  crashMidChange(crashRequest: CrashRequest): void {
+    this.#crashRequest = crashRequest;
   }
 
   /** Cancels the crashes of `crashMidChange` that have not happened yet. */
   cancelCrashes(): void {
-    this.#ambush = undefined;
+    this.#crashRequest = undefined;
     for (const booking of this.#crashes.splice(0)) booking.cancel();
   }
 
@@ -229,15 +229,15 @@ export class StormCluster implements StormProbe, Listeners {
       if (event.after.commitIndex > this.#highestCommit) {
         this.#highestCommit = event.after.commitIndex;
       }
-      if (this.#ambush !== undefined) this.#spring(this.#ambush, event);
+      if (this.#crashRequest !== undefined) this.#scheduleRequestedCrash(this.#crashRequest, event);
     }
     this.#observe(event);
   };
 
   /** Schedules the requested crash. It is deferred because this method runs inside a Raft call. */
-  #spring({ landed, afterMs }: Ambush, { node, after, view }: Stepped): void {
+  #scheduleRequestedCrash({ landed, afterMs }: CrashRequest, { node, after, view }: Stepped): void {
     if (after.role !== 'leader' || !isJoint(view.configuration)) return;
-    this.#ambush = undefined;
+    this.#crashRequest = undefined;
     const crash = (): void => {
       if (this.node(node).crash(landed)) this.onFault('crash');
     };
@@ -273,7 +273,7 @@ export function possibleConfigurations(cluster: StormCluster): readonly Configur
       found.set(index, configuration);
     }
   }
-  return found.size > 0 ? [...found.values()] : [cluster.founding];
+  return found.size > 0 ? [...found.values()] : [cluster.initialConfiguration];
 }
 
 /** Whether the member still has its original, undamaged disk. */
@@ -294,7 +294,7 @@ export function lostVoters(cluster: StormCluster): readonly NodeId[] {
  * Whether a node's disk may be lost: no membership change is pending, and the other nodes form a
  * quorum.
  */
-export function isExpendable(cluster: StormCluster, lost: StormNode): boolean {
+export function mayLoseDisk(cluster: StormCluster, lost: StormNode): boolean {
   if (!cluster.administrators.isQuiet) return false;
   const [inForce, ...others] = possibleConfigurations(cluster);
   if (inForce === undefined || others.length > 0 || isJoint(inForce)) return false;

@@ -13,12 +13,12 @@ export function createDrain(): () => Promise<void> {
   let turns = 0;
   return () => {
     turns += 1;
-    return turns % LOOP_EVERY === 0 ? loopTurn() : new Promise(inTick);
+    return turns % LOOP_EVERY === 0 ? nextEventLoopIteration() : new Promise(inTick);
   };
 }
 
 /** Waits for one event loop iteration, in which unhandled rejections are reported. */
-export function loopTurn(): Promise<void> {
+export function nextEventLoopIteration(): Promise<void> {
   return new Promise(inLoop);
 }
 

@@ -55,7 +55,7 @@ export interface NodeRefused {
 }
 
 /** A starting node found a partly written batch and truncated it. */
-export interface TailCut {
+export interface TornTailTruncated {
   readonly type: 'tail-cut';
   readonly node: NodeId;
 }
@@ -74,13 +74,13 @@ export interface FaultInjected {
 }
 
 /** The result of an operator's request. */
-export interface Administered {
+export interface AdminRequestEnded {
   readonly type: 'administered';
   readonly request: string;
   readonly outcome: string;
 }
 
-export interface Commanded {
+export interface PlanCommandRun {
   readonly type: 'commanded';
   readonly command: StormCommand;
 }
@@ -133,9 +133,9 @@ export type Call =
   /** An arbitrary transaction, which may use any comparison and any step. */
   | {
       readonly type: 'odd-transaction';
-      readonly compares: readonly AskedCompare[];
-      readonly then: readonly AskedStep[];
-      readonly otherwise: readonly AskedStep[];
+      readonly compares: readonly RecordedCompare[];
+      readonly then: readonly TxnStep[];
+      readonly otherwise: readonly TxnStep[];
       readonly guarded: GuardSeen | undefined;
     }
   /** Raises the fence of `resource` to the token. */
@@ -152,24 +152,24 @@ export type Call =
   /** Any other library call. Only its error class and code are checked. */
   | { readonly type: 'other'; readonly name: string };
 
-export type AskedOperator = '=' | '!=' | '<' | '>';
+export type CompareOperator = '=' | '!=' | '<' | '>';
 
-export type AskedCompare =
+export type RecordedCompare =
   | {
       readonly target: 'value';
       readonly key: string;
-      readonly operator: AskedOperator;
+      readonly operator: CompareOperator;
       readonly operand: string;
     }
   | {
       readonly target: 'version' | 'create-revision' | 'mod-revision';
       readonly key: string;
-      readonly operator: AskedOperator;
+      readonly operator: CompareOperator;
       readonly operand: number;
     };
 
 /** One step in a branch of a transaction. */
-export type AskedStep =
+export type TxnStep =
   | {
       readonly type: 'put';
       readonly key: string;
@@ -180,7 +180,7 @@ export type AskedStep =
   | { readonly type: 'delete-range'; readonly start: string; readonly end: string };
 
 /** The result of one transaction step. */
-export type SeenStep =
+export type TxnStepResult =
   | { readonly type: 'put'; readonly version: number }
   | { readonly type: 'get'; readonly record: SeenRecord | undefined }
   | { readonly type: 'delete'; readonly deleted: number }
@@ -272,7 +272,7 @@ export type Answer =
       readonly type: 'steps';
       readonly revision: number;
       readonly succeeded: boolean;
-      readonly steps: readonly SeenStep[];
+      readonly steps: readonly TxnStepResult[];
     }
   | { readonly type: 'page'; readonly revision: number; readonly records: readonly SeenRecord[] }
   /** A query for one election or lease returns at most one item. `more` marks a truncated list. */
@@ -341,7 +341,7 @@ export interface WatchCompacted {
 }
 
 /** A node or client has used a protection against overload. */
-export interface Protected {
+export interface OverloadProtectionUsed {
   readonly type: 'protected';
   readonly by: string;
   readonly what: Protection;
@@ -397,18 +397,18 @@ export type StormEvent =
   | SnapshotFetched
   | NodeEnded
   | NodeRefused
-  | TailCut
+  | TornTailTruncated
   | ClientProcessChanged
   | FaultInjected
-  | Administered
-  | Commanded
+  | AdminRequestEnded
+  | PlanCommandRun
   | PhaseChanged
   | OperationInvoked
   | OperationReturned
   | LeadershipWon
   | LeadershipEnded
   | ResourceWrite
-  | Protected
+  | OverloadProtectionUsed
   | CommandReceived
   | WatchCompacted
   | WatchSeen;

@@ -2,12 +2,12 @@ import type { Configuration, NodeId } from '@raftd/raft';
 import type { CoreView } from '../../kernel/core-view.js';
 import { isJoint, isQuorumOf, isVoterOf } from '../../kernel/quorums.js';
 import type { ClientPool } from '../workload/client-pool.js';
-import { newLock, type NewWork, newWrite } from '../workload/operations/new-work.js';
+import { newLock, type LivenessCall, newWrite } from '../workload/operations/new-work.js';
 import { possibleConfigurations, type StormCluster } from './cluster.js';
 import { addressOf, isMember } from './node/identity.js';
 import type { StormNode } from './node/storm-node.js';
-import { aroundOf, cure, cutLinks, sicken } from './perform.js';
-import { type LastingBreakage, type LivenessPlan, SICKNESSES, type StormProfile } from './plan.js';
+import { linksOfNode, removeDegradation, cutLinks, injectDegradation } from './perform.js';
+import { type LastingFault, type LivenessPlan, DEGRADATIONS, type StormProfile } from './plan.js';
 
 /**
  * The simulator ends all faults on a quorum of nodes (the "core"). These nodes must then elect a
@@ -39,9 +39,9 @@ interface LivenessRun {
   readonly advance: Advance;
   readonly leaderChanges: () => number;
   /** Whether an open watch has yet to deliver an event that was logged before convergence. */
-  readonly isUnshown: () => boolean;
+  readonly hasUndeliveredEvents: () => boolean;
   /** Reports how many election timeouts the repaired quorum needed to elect a leader. */
-  readonly elected: (elections: number) => void;
+  readonly onElected: (elections: number) => void;
   readonly fail: (checker: string, sentence: string) => void;
 }
 
@@ -49,7 +49,7 @@ interface LivenessRun {
  * Requires a healthy majority to elect a leader, finish all calls and membership changes, converge
  * and stay stable.
  */
-export async function demandLiveness(run: LivenessRun): Promise<void> {
+export async function checkLiveness(run: LivenessRun): Promise<void> {
   const { cluster, profile } = run;
   if (!(await form(run)) || !(await endAdministration(run))) return;
   const core = chooseCore(cluster, run.plan);
@@ -63,14 +63,14 @@ export async function demandLiveness(run: LivenessRun): Promise<void> {
   if (sick.length > 0 && !(await demandWork(run, newWrite, 'a write'))) return;
   const healedMs = faultsEndMs(cluster, core) + (sick.includes('low-disk') ? HAND_OVER_MS : 0);
   const electionMs = profile.electionTimeoutMs;
-  const members = (): readonly CoreMember[] => votersOf(cluster, core).map(coreMember);
+  const members = (): readonly RepairedMember[] => votersOf(cluster, core).map(coreMember);
   const before = progressOf(members());
-  const leads = (): boolean => leaderOfCore(members(), before) !== undefined;
+  const leads = (): boolean => leaderOfRepaired(members(), before) !== undefined;
   const unled = 'the healthy nodes have no common leader that commits entries';
   const waitForLeader = (): Promise<boolean> =>
     waitFor(run, ELECTIONS_MAX * electionMs, leads, unled, { atMs: healedMs });
   if (!(await waitForLeader())) return;
-  run.elected(Math.max(0, cluster.trueMs - healedMs) / electionMs);
+  run.onElected(Math.max(0, cluster.trueMs - healedMs) / electionMs);
   const open = (): string => `calls are still pending: ${run.clientPool.pending().join(', ')}`;
   if (!(await waitForCalls(run, core, open))) return;
   if (!(await demandWork(run, newWrite, 'a write'))) return;
@@ -92,13 +92,13 @@ export async function demandLiveness(run: LivenessRun): Promise<void> {
   run.fail('liveness', 'the healthy nodes changed their leader without a fault');
 }
 
-function sicknessesOf({ plan }: LivenessRun, core: readonly StormNode[]): LastingBreakage[] {
+function sicknessesOf({ plan }: LivenessRun, core: readonly StormNode[]): LastingFault[] {
   const left = plan.broken.filter(({ node }) => !core.some(({ position }) => position === node));
-  return SICKNESSES.filter((sickness) => left.some(({ how }) => how === sickness));
+  return DEGRADATIONS.filter((sickness) => left.some(({ how }) => how === sickness));
 }
 
 /** Repeats a call until it succeeds, or the state machine applies it and finds a limit reached. */
-async function demandWork(run: LivenessRun, work: NewWork, name: string): Promise<boolean> {
+async function demandWork(run: LivenessRun, work: LivenessCall, name: string): Promise<boolean> {
   const endMs = run.cluster.trueMs + NEW_WORK_MS;
   for (;;) {
     const attempt: { result?: string } = {};
@@ -146,11 +146,11 @@ function waitsForRoom({ cluster, clientPool }: LivenessRun, core: readonly Storm
 /** Lets an unfinished bootstrap complete, which needs every node. */
 async function form(run: LivenessRun): Promise<boolean> {
   const { cluster } = run;
-  if (cluster.hasFormed) return true;
+  if (cluster.isBootstrapped) return true;
   cluster.network.links.heal();
   cluster.observe({ type: 'rewired', cuts: [] });
   for (const node of cluster.nodes) repair(cluster, node);
-  const hasFormed = (): boolean => cluster.hasFormed;
+  const hasFormed = (): boolean => cluster.isBootstrapped;
   return waitFor(run, CONVERGE_MS, hasFormed, 'the cluster does not form', {
     since: 'the network was healed',
   });
@@ -179,10 +179,10 @@ function healCore({ cluster, clientPool, plan }: LivenessRun, core: readonly Sto
     else if (isDamaged && node.view !== undefined) breakForGood(cluster, node, 'down');
   }
   const { links } = cluster.network;
-  for (const from of core) for (const to of core) links.mend(from.position, to.position);
+  for (const from of core) for (const to of core) links.repair(from.position, to.position);
   cluster.observe({ type: 'rewired', cuts: [] });
-  cluster.network.becomeCalm(core.map(({ position }) => position));
-  cluster.administrators.becomeCalm();
+  cluster.network.stopFaults(core.map(({ position }) => position));
+  cluster.administrators.stopFaults();
   for (const node of core) repair(cluster, node);
   clientPool.heal(core.map(({ id }) => addressOf(id)));
 }
@@ -197,12 +197,12 @@ function faultsEndMs({ network, trueMs }: StormCluster, core: readonly StormNode
 }
 
 function repair(cluster: StormCluster, node: StormNode): void {
-  cure(cluster, node);
+  removeDegradation(cluster, node);
   node.thaw({ timersFirst: false });
   node.start();
 }
 
-function breakForGood(cluster: StormCluster, node: StormNode, how: LastingBreakage): void {
+function breakForGood(cluster: StormCluster, node: StormNode, how: LastingFault): void {
   switch (how) {
     case 'down':
       node.crash('nothing');
@@ -211,20 +211,20 @@ function breakForGood(cluster: StormCluster, node: StormNode, how: LastingBreaka
       node.freeze();
       return;
     case 'isolated':
-      cutLinks(cluster, aroundOf(cluster, node, 'both'));
+      cutLinks(cluster, linksOfNode(cluster, node, 'both'));
       return;
     case 'mute':
-      cutLinks(cluster, aroundOf(cluster, node, 'out'));
+      cutLinks(cluster, linksOfNode(cluster, node, 'out'));
       return;
     case 'deaf':
-      cutLinks(cluster, aroundOf(cluster, node, 'in'));
+      cutLinks(cluster, linksOfNode(cluster, node, 'in'));
       return;
     default:
-      sicken(cluster, node, how);
+      injectDegradation(cluster, node, how);
   }
 }
 
-function coreMember({ id, view, log }: StormNode): CoreMember {
+function coreMember({ id, view, log }: StormNode): RepairedMember {
   return { id, view, commitTerm: view && log.termAt(view.commitIndex) };
 }
 
@@ -274,7 +274,7 @@ async function demandShown(run: LivenessRun, core: readonly StormNode[]): Promis
   const { cluster, clientPool } = run;
   cluster.observe({ type: 'phase', phase: 'converged' });
   const endMs = cluster.trueMs + SHOWN_MS;
-  while (run.isUnshown() && cluster.trueMs < endMs) {
+  while (run.hasUndeliveredEvents() && cluster.trueMs < endMs) {
     if (!(await run.advance(Math.min(endMs, cluster.trueMs + LOOK_EVERY_MS)))) return false;
   }
   // The watch checkers report any events that are still missing.
@@ -359,7 +359,7 @@ function isLearner(configuration: Configuration, node: StormNode): boolean {
  * The Raft state of one node in the "core": the quorum of nodes on which the simulator ends all
  * faults, to check that the cluster makes progress again.
  */
-export interface CoreMember {
+export interface RepairedMember {
   readonly id: NodeId;
   /** Undefined while the node is down. */
   readonly view: Pick<CoreView, 'role' | 'term' | 'commitIndex' | 'leaderId'> | undefined;
@@ -368,12 +368,12 @@ export interface CoreMember {
 }
 
 /** The highest commit index and term in the repaired quorum at one point in time. */
-interface CoreProgress {
+interface QuorumProgress {
   readonly commitIndex: number;
   readonly term: number;
 }
 
-export function progressOf(core: readonly CoreMember[]): CoreProgress {
+export function progressOf(core: readonly RepairedMember[]): QuorumProgress {
   return {
     commitIndex: Math.max(...core.map(({ view }) => view?.commitIndex ?? 0)),
     term: Math.max(...core.map(({ view }) => view?.term ?? 0)),
@@ -385,9 +385,9 @@ export function progressOf(core: readonly CoreMember[]): CoreProgress {
  * those in `before`, and it must have committed an entry of its own term. This excludes a deposed
  * leader.
  */
-export function leaderOfCore(
-  core: readonly CoreMember[],
-  before: CoreProgress,
+export function leaderOfRepaired(
+  core: readonly RepairedMember[],
+  before: QuorumProgress,
 ): NodeId | undefined {
   const leader = core.find(({ id, view, commitTerm }) => {
     if (view?.role !== 'leader' || view.term < before.term) return false;
@@ -397,6 +397,6 @@ export function leaderOfCore(
   return leader?.id;
 }
 
-function follows({ view }: CoreMember, leader: NodeId, term: number): boolean {
+function follows({ view }: RepairedMember, leader: NodeId, term: number): boolean {
   return view?.term === term && view.leaderId === leader;
 }

@@ -3,10 +3,10 @@ import { assertNever } from '../../assert-never.js';
 import type { ClientPool } from '../workload/client-pool.js';
 import type { AdminRequest } from './administrators.js';
 import type { ClientCommand } from '../workload/client-host.js';
-import { isExpendable, lostVoters, possibleConfigurations, type StormCluster } from './cluster.js';
+import { mayLoseDisk, lostVoters, possibleConfigurations, type StormCluster } from './cluster.js';
 import { addressOf, isMember } from './node/identity.js';
 import type { StormNode } from './node/storm-node.js';
-import type { FaultKind, Landed, Sickness, StormCommand } from './plan.js';
+import type { FaultKind, PersistedPart, Degradation, StormCommand } from './plan.js';
 
 type NodeCommand = Exclude<StormCommand, ClientCommand | NetworkCommand | MembershipCommand>;
 
@@ -114,40 +114,40 @@ function performOnDisk(cluster: StormCluster, command: DiskCommand): void {
       node.disk.fill();
       return;
     case 'crowd-disk':
-      node.disk.crowd();
+      node.disk.makeLowOnSpace();
       cluster.onFault('disk-full');
       return;
     case 'free-disk':
       node.disk.free();
       return;
     case 'sicken':
-      sicken(cluster, node, command.how);
+      injectDegradation(cluster, node, command.how);
       return;
     case 'cure':
-      cure(cluster, node);
+      removeDegradation(cluster, node);
       node.start();
       return;
     default:
-      if (cluster.hasFormed && isExpendable(cluster, node)) loseDisk(cluster, node, command);
+      if (cluster.isBootstrapped && mayLoseDisk(cluster, node)) loseDisk(cluster, node, command);
   }
 }
 
-export function sicken(cluster: StormCluster, node: StormNode, how: Sickness): void {
+export function injectDegradation(cluster: StormCluster, node: StormNode, how: Degradation): void {
   switch (how) {
     case 'low-disk':
-      return node.disk.crowd();
+      return node.disk.makeLowOnSpace();
     case 'full-disk':
       return node.disk.fill();
     case 'hung-disk':
       return node.disk.hang();
     case 'small-messages':
-      cluster.network.links.narrowed.add(node.position);
+      cluster.network.links.smallMessagesOnly.add(node.position);
   }
 }
 
-export function cure(cluster: StormCluster, node: StormNode): void {
+export function removeDegradation(cluster: StormCluster, node: StormNode): void {
   node.disk.heal();
-  cluster.network.links.narrowed.delete(node.position);
+  cluster.network.links.smallMessagesOnly.delete(node.position);
 }
 
 type LossType = 'corrupt' | 'corrupt-snapshot' | 'wipe';
@@ -170,7 +170,7 @@ function loseDisk(cluster: StormCluster, node: StormNode, command: LossCommand):
   }
 }
 
-function crashAll(cluster: StormCluster, landed: Landed): void {
+function crashAll(cluster: StormCluster, landed: PersistedPart): void {
   let crashed = 0;
   for (const node of cluster.nodes) if (node.crash(landed)) crashed += 1;
   if (crashed > 0) cluster.onFault('crash-all');
@@ -198,13 +198,13 @@ function performOnNetwork(cluster: StormCluster, command: NetworkCommand): void 
       cut(cluster, 'partition', splitBy(cluster, command.mask));
       return;
     case 'isolate':
-      cut(cluster, 'partition', aroundOf(cluster, cluster.resolve(command.node), 'both'));
+      cut(cluster, 'partition', linksOfNode(cluster, cluster.resolve(command.node), 'both'));
       return;
     case 'mute':
-      cut(cluster, 'one-way-cut', aroundOf(cluster, cluster.resolve(command.node), 'out'));
+      cut(cluster, 'one-way-cut', linksOfNode(cluster, cluster.resolve(command.node), 'out'));
       return;
     case 'deafen':
-      cut(cluster, 'one-way-cut', aroundOf(cluster, cluster.resolve(command.node), 'in'));
+      cut(cluster, 'one-way-cut', linksOfNode(cluster, cluster.resolve(command.node), 'in'));
       return;
     case 'cut-one-way': {
       const from = cluster.resolve(command.from);
@@ -215,7 +215,7 @@ function performOnNetwork(cluster: StormCluster, command: NetworkCommand): void 
     case 'mend': {
       const from = cluster.resolve(command.from);
       const to = cluster.resolve(command.to);
-      if (from !== undefined && to !== undefined) mend(cluster, from, to);
+      if (from !== undefined && to !== undefined) repairLink(cluster, from, to);
       return;
     }
     case 'heal':
@@ -228,7 +228,7 @@ function performOnNetwork(cluster: StormCluster, command: NetworkCommand): void 
 }
 
 /** Returns the links between a node and all other nodes, in one direction or both. */
-export function aroundOf(
+export function linksOfNode(
   cluster: StormCluster,
   node: StormNode | undefined,
   direction: 'in' | 'out' | 'both',
@@ -259,9 +259,9 @@ function cut(cluster: StormCluster, kind: FaultKind, links: readonly Cut[]): voi
 }
 
 /** Repairing some links while others stay cut counts as the `swizzle` fault. */
-function mend(cluster: StormCluster, from: StormNode, to: StormNode): void {
+function repairLink(cluster: StormCluster, from: StormNode, to: StormNode): void {
   const { links } = cluster.network;
-  if (!links.mend(from.position, to.position)) return;
+  if (!links.repair(from.position, to.position)) return;
   if (links.cutCount > 0) cluster.onFault('swizzle');
 }
 
@@ -280,7 +280,7 @@ type MembershipCommand = Extract<StormCommand, { readonly type: MembershipComman
 
 /** Executes a membership or leadership command. */
 function performOnMembers(cluster: StormCluster, command: MembershipCommand): void {
-  if (!cluster.hasFormed) return;
+  if (!cluster.isBootstrapped) return;
   switch (command.type) {
     case 'join':
       join(cluster, command);
@@ -307,7 +307,7 @@ function join(cluster: StormCluster, { node: target, replaces }: JoinCommand): v
   if (node === undefined || node.isJoining) return;
   const isStanding =
     !node.isLost && possibleConfigurations(cluster).some((one) => isMember(one, node));
-  if (isStanding && !isExpendable(cluster, node)) return;
+  if (isStanding && !mayLoseDisk(cluster, node)) return;
   cluster.onFault(isStanding || node.isLost ? 'rejoin' : 'member-change');
   const replaced = replaces === undefined ? undefined : cluster.resolve(replaces);
   if (replaced === undefined || replaced === node || isStanding) {
@@ -346,7 +346,7 @@ function ask(
   asked: AdminRequest,
   then: () => void = () => undefined,
 ): void {
-  cluster.administrators.ask(asked, (answer) => {
+  cluster.administrators.send(asked, (answer) => {
     const outcome = answer.type === 'error' ? answer.error.code : 'done';
     cluster.observe({ type: 'administered', request, outcome });
     then();

@@ -7,18 +7,18 @@ import { DEFAULT_SERVER_LIMITS, type ServerLimits } from '@raftd/server';
  * nodes make progress. A `mute` node cannot send to its peers, and a `deaf` node cannot receive
  * from them.
  */
-export type LastingBreakage = 'down' | 'frozen' | 'isolated' | 'mute' | 'deaf' | Sickness;
+export type LastingFault = 'down' | 'frozen' | 'isolated' | 'mute' | 'deaf' | Degradation;
 
 /** Lasting faults of a node that still answers. `small-messages` is a wrong MTU on its links. */
-export const SICKNESSES = ['low-disk', 'full-disk', 'hung-disk', 'small-messages'] as const;
-export type Sickness = (typeof SICKNESSES)[number];
+export const DEGRADATIONS = ['low-disk', 'full-disk', 'hung-disk', 'small-messages'] as const;
+export type Degradation = (typeof DEGRADATIONS)[number];
 
 /** The liveness phase repairs the nodes in `core` and leaves the others faulty. */
 export interface LivenessPlan {
   /** The positions of the nodes to repair: a majority, with no wiped or corrupted node. */
   readonly core: readonly number[];
   /** The permanent fault of each node outside `core`. */
-  readonly broken: readonly { readonly node: number; readonly how: LastingBreakage }[];
+  readonly broken: readonly { readonly node: number; readonly how: LastingFault }[];
 }
 
 /**
@@ -203,18 +203,18 @@ export type NodeTarget = number | 'leader' | 'old-leader' | 'follower';
 export type ClientTarget = number | 'holder';
 
 /** How much of the write in flight had reached the disk at the time of a crash. */
-export type Landed = 'nothing' | 'torn' | 'whole';
+export type PersistedPart = 'nothing' | 'torn' | 'whole';
 
 /** One step of a plan: a fault, a repair, an operator request or a client operation. */
 export type StormCommand =
   | { readonly type: 'operate'; readonly client: ClientTarget; readonly operation: ClientOperation }
-  | { readonly type: 'crash'; readonly node: NodeTarget; readonly landed: Landed }
-  | { readonly type: 'crash-all'; readonly landed: Landed }
+  | { readonly type: 'crash'; readonly node: NodeTarget; readonly landed: PersistedPart }
+  | { readonly type: 'crash-all'; readonly landed: PersistedPart }
   /**
    * Crashes the next leader that starts a joint change, `afterMs` later. Joint consensus is too
    * short to hit with a crash at a fixed time.
    */
-  | { readonly type: 'crash-mid-change'; readonly landed: Landed; readonly afterMs: number }
+  | { readonly type: 'crash-mid-change'; readonly landed: PersistedPart; readonly afterMs: number }
   /** Starts a node that is down, unless it can no longer start with its data. */
   | { readonly type: 'restart'; readonly node: NodeTarget }
   | { readonly type: 'restart-all' }
@@ -230,7 +230,7 @@ export type StormCommand =
   | { readonly type: 'crowd-disk'; readonly node: NodeTarget }
   | { readonly type: 'free-disk'; readonly node: NodeTarget }
   /** Gives the node a lasting fault. `cure` ends it, and starts the node if it has exited. */
-  | { readonly type: 'sicken'; readonly node: NodeTarget; readonly how: Sickness }
+  | { readonly type: 'sicken'; readonly node: NodeTarget; readonly how: Degradation }
   | { readonly type: 'cure'; readonly node: NodeTarget }
   /**
    * Crashes the node and corrupts a durable record, so the next start must fail. The planner

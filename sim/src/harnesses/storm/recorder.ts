@@ -45,10 +45,10 @@ export class Recorder {
   readonly #nowMs: () => number;
   readonly #observers: StormObserver[] = [];
   /** The observers of each event type, computed on first use. */
-  readonly #concerned = new Map<StormEvent['type'], readonly StormObserver[]>();
+  readonly #byEventType = new Map<StormEvent['type'], readonly StormObserver[]>();
   readonly #hash = new TraceHash();
   #failure: StormFailure | undefined;
-  #victories = 0;
+  #electionsWon = 0;
   #operations = 0;
 
   constructor(nowMs: () => number) {
@@ -61,7 +61,7 @@ export class Recorder {
 
   /** The number of Raft elections won after the first one. */
   get leaderChanges(): number {
-    return Math.max(0, this.#victories - 1);
+    return Math.max(0, this.#electionsWon - 1);
   }
 
   get operations(): number {
@@ -74,18 +74,18 @@ export class Recorder {
 
   attach(observer: StormObserver): void {
     this.#observers.push(observer);
-    this.#concerned.clear();
+    this.#byEventType.clear();
   }
 
   readonly observe = (event: StormEvent): void => {
     if (this.#failure !== undefined) return;
     this.#hash.add(event, this.#nowMs());
     this.#count(event);
-    const concerned = this.#concerned.get(event.type) ?? this.#whoWants(event.type);
+    const concerned = this.#byEventType.get(event.type) ?? this.#observersOf(event.type);
     try {
       for (const observer of concerned) observer.observe(event);
     } catch (error) {
-      this.caught(error);
+      this.recordError(error);
     }
   };
 
@@ -96,12 +96,12 @@ export class Recorder {
         if (this.#failure === undefined) observer.finish?.();
       }
     } catch (error) {
-      this.caught(error);
+      this.recordError(error);
     }
   }
 
   /** Records an exception from a checker or the code under test. Only the first failure is kept. */
-  caught(error: unknown): void {
+  recordError(error: unknown): void {
     if (error instanceof InvariantBroken) this.fail(error.invariant, error.message);
     else this.fail('assertion', sentenceOf(error));
   }
@@ -110,14 +110,14 @@ export class Recorder {
     this.#failure ??= { checker, sentence, atMs: this.#nowMs() };
   }
 
-  #whoWants(type: StormEvent['type']): readonly StormObserver[] {
+  #observersOf(type: StormEvent['type']): readonly StormObserver[] {
     const concerned = this.#observers.filter(({ wants }) => wants?.includes(type) ?? true);
-    this.#concerned.set(type, concerned);
+    this.#byEventType.set(type, concerned);
     return concerned;
   }
 
   #count(event: StormEvent): void {
-    if (event.type === 'stepped' && becameLeader(event)) this.#victories += 1;
+    if (event.type === 'stepped' && becameLeader(event)) this.#electionsWon += 1;
     else if (event.type === 'fault-injected') this.faults[event.kind] += 1;
     else if (event.type === 'operation-invoked') this.#operations += 1;
   }

@@ -4,9 +4,9 @@ import type { DriverFault } from '../../kernel/disk.js';
 import { EventQueue } from '../../kernel/event-queue.js';
 import { ClientPool } from '../workload/client-pool.js';
 import { StormCluster, type StormProbe } from './cluster.js';
-import { createDrain, loopTurn } from './drain.js';
+import { createDrain, nextEventLoopIteration } from './drain.js';
 import type { StormObserver } from './events.js';
-import { demandLiveness } from './liveness.js';
+import { checkLiveness } from './liveness.js';
 import type { ChangeOptions, CreateCore, NodeRule } from './node/node-incarnation.js';
 import { perform } from './perform.js';
 import { coreLimitsOf, type StormPlan, type StormProfile } from './plan.js';
@@ -47,7 +47,7 @@ class Storm {
   readonly #tally = new SometimesTally();
   readonly #drain = createDrain();
   /** Whether client code has run since promises last settled. */
-  #isTouched = false;
+  #hasClientCodeRun = false;
   #recoveryElections: number | undefined;
 
   constructor(plan: StormPlan, options: StormOptions) {
@@ -75,7 +75,7 @@ class Storm {
     for (const observer of options.observers?.(cluster) ?? []) recorder.attach(observer);
     const bounds = coreLimitsOf(plan.profile);
     recorder.attach(
-      new Checkers(cluster, bounds, { except, clocksHold: keepsBound(plan.profile) }),
+      new Checkers(cluster, bounds, { except, isDriftBounded: keepsBound(plan.profile) }),
     );
     this.#history = new HistoryObserver(historyCheckers(cluster, plan.profile, except));
     recorder.attach(this.#history);
@@ -95,8 +95,8 @@ class Storm {
         return node === undefined ? undefined : cluster.addresses[node.position];
       },
       observe: cluster.observe,
-      touched: () => {
-        this.#isTouched = true;
+      onClientCodeRun: () => {
+        this.#hasClientCodeRun = true;
       },
     });
   }
@@ -108,15 +108,15 @@ class Storm {
     this.#planCommands();
     if (await this.#advance(profile.stormMs)) {
       if (liveness !== undefined) {
-        await demandLiveness({
+        await checkLiveness({
           cluster: this.#cluster,
           clientPool: this.#clientPool,
           profile,
           plan: liveness,
           advance: (toMs) => this.#advance(toMs),
-          isUnshown: () => this.#history.isUnshown,
+          hasUndeliveredEvents: () => this.#history.hasUndeliveredEvents,
           leaderChanges: () => this.#recorder.leaderChanges,
-          elected: (elections) => {
+          onElected: (elections) => {
             this.#recoveryElections = elections;
           },
           fail: (checker, sentence) => {
@@ -127,7 +127,7 @@ class Storm {
     }
     this.#recorder.finish();
     // Attribute unhandled rejections to this run.
-    await loopTurn();
+    await nextEventLoopIteration();
   }
 
   result(): StormResult {
@@ -136,7 +136,7 @@ class Storm {
       seed: this.#plan.seed,
       failure,
       simulatedMs: this.#cluster.trueMs,
-      events: this.#cluster.eventQueue.happened,
+      events: this.#cluster.eventQueue.eventsRun,
       leaderChanges,
       operations,
       faults,
@@ -151,7 +151,7 @@ class Storm {
       this.#cluster.start();
       this.#clientPool.start();
     } catch (error) {
-      this.#recorder.caught(error);
+      this.#recorder.recordError(error);
     }
   }
 
@@ -168,12 +168,12 @@ class Storm {
   async #advance(toMs: number): Promise<boolean> {
     const { eventQueue } = this.#cluster;
     for (;;) {
-      if (this.#isTouched) {
-        this.#isTouched = false;
+      if (this.#hasClientCodeRun) {
+        this.#hasClientCodeRun = false;
         try {
           await this.#drain();
         } catch (error) {
-          this.#recorder.caught(error);
+          this.#recorder.recordError(error);
         }
       }
       if (this.#recorder.failure !== undefined) return false;
@@ -188,7 +188,7 @@ class Storm {
     try {
       return this.#cluster.eventQueue.step(toMs);
     } catch (error) {
-      this.#recorder.caught(error);
+      this.#recorder.recordError(error);
       return true;
     }
   }

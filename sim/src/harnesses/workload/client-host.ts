@@ -6,10 +6,10 @@ import { SimProcess } from '../../kernel/process.js';
 import { RandomStream } from '../../kernel/random.js';
 import type { StormEvent } from '../storm/events.js';
 import type { Listeners } from '../storm/net/connection-ends.js';
-import { Duplex, PINGS_MISSED_MS } from '../storm/net/duplex.js';
+import { ClientLink, PINGS_MISSED_MS } from '../storm/net/client-link.js';
 import { Latency, type Reader } from '../storm/net/stream.js';
 import type { ClientOperation, NodeTarget, StormCommand, StormPlan } from '../storm/plan.js';
-import type { Numbering, Worker } from './worker.js';
+import type { IdGenerator, Worker } from './worker.js';
 import { ClientIncarnation } from './client-incarnation.js';
 import type { Resources } from './resource.js';
 
@@ -38,7 +38,7 @@ export interface PoolDependencies extends Listeners {
   /** Counts, checks and records; never throws. */
   observe(event: StormEvent): void;
   /** Call this after client code has run, so that its promises settle before the next event. */
-  touched(): void;
+  onClientCodeRun(): void;
 }
 
 /** The largest random offsets of a client's monotonic clock and of its wall clock. */
@@ -49,7 +49,7 @@ interface ClientHostOptions {
   /** The zero-based position. Client 0 is named c1. */
   readonly position: number;
   readonly dependencies: PoolDependencies;
-  readonly numbering: Numbering;
+  readonly idGenerator: IdGenerator;
   readonly resources: Resources;
 }
 
@@ -58,18 +58,18 @@ export class ClientHost {
   readonly name: string;
   readonly plan: StormPlan;
   readonly addresses: readonly string[];
-  readonly numbering: Numbering;
+  readonly idGenerator: IdGenerator;
   readonly resources: Resources;
   readonly process: SimProcess;
   readonly dial: Dial;
   readonly balancer: Balancer | undefined;
   readonly #eventQueue: EventQueue;
   readonly #dependencies: PoolDependencies;
-  readonly #cables: ReadonlyMap<string, Duplex>;
-  readonly #turns: RandomStream;
-  readonly #toResource: Latency;
-  readonly #fate: RandomStream;
-  #life: ClientIncarnation | undefined;
+  readonly #links: ReadonlyMap<string, ClientLink>;
+  readonly #deferRandom: RandomStream;
+  readonly #resourceLatency: Latency;
+  readonly #hostRandom: RandomStream;
+  #running: ClientIncarnation | undefined;
   #isThawing = false;
   #freezes = 0;
 
@@ -84,22 +84,22 @@ export class ClientHost {
       this.balancer = new Balancer(addresses, new RandomStream(seed, `client/${name}/balancer`));
     }
     this.addresses = this.balancer === undefined ? addresses : [BALANCER_ADDRESS];
-    this.numbering = options.numbering;
+    this.idGenerator = options.idGenerator;
     this.resources = options.resources;
     this.#eventQueue = eventQueue;
     this.#dependencies = dependencies;
-    this.#turns = new RandomStream(seed, `client/${name}/turns`);
-    this.#toResource = new Latency(profile, new RandomStream(seed, `client/${name}/resource`));
-    this.#fate = new RandomStream(seed, `client/${name}/fate`);
+    this.#deferRandom = new RandomStream(seed, `client/${name}/turns`);
+    this.#resourceLatency = new Latency(profile, new RandomStream(seed, `client/${name}/resource`));
+    this.#hostRandom = new RandomStream(seed, `client/${name}/fate`);
     const skew = profile.clientSkews[position] ?? 0;
     const clock = new ProcessClock(eventQueue.clock, {
       rate: 1 + skew * CLOCK_RATE_BOUND,
-      bootOffsetMs: this.#fate.between(0, BOOT_OFFSET_MAX_MS),
-      wallOffsetMs: this.#fate.between(-WALL_OFFSET_MAX_MS, WALL_OFFSET_MAX_MS),
+      bootOffsetMs: this.#hostRandom.between(0, BOOT_OFFSET_MAX_MS),
+      wallOffsetMs: this.#hostRandom.between(-WALL_OFFSET_MAX_MS, WALL_OFFSET_MAX_MS),
     });
-    this.process = new SimProcess(name, eventQueue, clock, () => dependencies.touched());
-    const cableTo = (address: string): Duplex =>
-      new Duplex({
+    this.process = new SimProcess(name, eventQueue, clock, () => dependencies.onClientCodeRun());
+    const cableTo = (address: string): ClientLink =>
+      new ClientLink({
         client: name,
         certificate: { user: name },
         address,
@@ -107,7 +107,7 @@ export class ClientHost {
         eventQueue,
         listeners: dependencies,
       });
-    this.#cables = new Map(addresses.map((address) => [address, cableTo(address)]));
+    this.#links = new Map(addresses.map((address) => [address, cableTo(address)]));
     const reader = this.#reader();
     const onCompacted = (): void => {
       this.observe({ type: 'watch-compacted', client: name });
@@ -116,7 +116,7 @@ export class ClientHost {
       const handlers = withCompactionNotice(dial.handlers, onCompacted);
       const address = this.balancer ? this.balancer.route(dial.address) : dial.address;
       if (address === undefined) return { send: () => undefined, close: () => undefined };
-      return this.cable(address).dial({ ...dial, address, handlers }, reader);
+      return this.link(address).dial({ ...dial, address, handlers }, reader);
     };
   }
 
@@ -125,33 +125,33 @@ export class ClientHost {
   }
 
   /** Undefined while no process is running. */
-  get life(): ClientIncarnation | undefined {
-    return this.#life;
+  get running(): ClientIncarnation | undefined {
+    return this.#running;
   }
 
-  cable(address: string): Duplex {
-    const cable = this.#cables.get(address);
-    if (cable === undefined) throw new Error(`assertion failed: ${address} is not a node address`);
-    return cable;
+  link(address: string): ClientLink {
+    const link = this.#links.get(address);
+    if (link === undefined) throw new Error(`assertion failed: ${address} is not a node address`);
+    return link;
   }
 
-  get cables(): Iterable<Duplex> {
-    return this.#cables.values();
+  get links(): Iterable<ClientLink> {
+    return this.#links.values();
   }
 
   start(): void {
     this.observe({ type: 'client-started', client: this.name });
-    const life = new ClientIncarnation(this, this.process.life + 1);
-    this.#life = life;
+    const life = new ClientIncarnation(this, this.process.runNumber + 1);
+    this.#running = life;
     this.process.start(() => life.begin());
   }
 
   kill(): void {
     this.observe({ type: 'client-killed', client: this.name });
-    this.#life?.end();
-    this.#life = undefined;
+    this.#running?.end();
+    this.#running = undefined;
     this.process.kill();
-    for (const cable of this.cables) cable.clientVanished();
+    for (const link of this.links) link.onClientKilled();
   }
 
   /** Freezes the process. Nodes close its connections after missed pings. */
@@ -160,10 +160,10 @@ export class ClientHost {
     this.process.freeze();
     this.#freezes += 1;
     const freezes = this.#freezes;
-    const missedMs = this.#fate.between(...PINGS_MISSED_MS);
+    const missedMs = this.#hostRandom.between(...PINGS_MISSED_MS);
     this.#eventQueue.at(this.#eventQueue.nowMs + missedMs, () => {
       if (!this.process.isFrozen || this.#freezes !== freezes) return;
-      for (const cable of this.cables) cable.timeOut();
+      for (const link of this.links) link.timeOut();
     });
   }
 
@@ -175,28 +175,28 @@ export class ClientHost {
   }
 
   operate(operation: ClientOperation): void {
-    const life = this.#life;
+    const life = this.#running;
     if (life !== undefined) this.#deliver(() => life.perform(operation));
   }
 
   attempt(work: (worker: Worker) => Promise<void>): void {
     if (!this.process.isUp) this.start();
-    this.#deliver(() => this.#life?.attempt(work));
+    this.#deliver(() => this.#running?.attempt(work));
   }
 
   windDown(): void {
-    const life = this.#life;
+    const life = this.#running;
     if (life !== undefined) this.#deliver(() => life.windDown());
   }
 
   endWatches(): void {
-    const life = this.#life;
+    const life = this.#running;
     if (life !== undefined) this.#deliver(() => life.endWatches());
   }
 
-  becomeCalm(): void {
-    this.#toResource.becomeCalm();
-    for (const cable of this.cables) cable.becomeCalm();
+  stopFaults(): void {
+    this.#resourceLatency.stopFaults();
+    for (const link of this.links) link.stopFaults();
   }
 
   after(delayMs: number, callback: () => void): () => void {
@@ -213,21 +213,21 @@ export class ClientHost {
 
   defer(callback: () => void): void {
     const [low, high] = this.plan.profile.turnMs;
-    const laterMs = high > 0 ? this.#turns.between(low, high) : 0;
+    const laterMs = high > 0 ? this.#deferRandom.between(low, high) : 0;
     this.process.defer(() => this.#turn(callback), laterMs);
   }
 
   /** Calls back after the network delay to or from an external resource. */
-  afterTravel(callback: () => void): void {
-    this.#eventQueue.at(this.#eventQueue.nowMs + this.#toResource.nextMs(), callback);
+  afterResourceLatency(callback: () => void): void {
+    this.#eventQueue.at(this.#eventQueue.nowMs + this.#resourceLatency.nextMs(), callback);
   }
 
   observe(event: StormEvent): void {
     this.#dependencies.observe(event);
   }
 
-  touched(): void {
-    this.#dependencies.touched();
+  onClientCodeRun(): void {
+    this.#dependencies.onClientCodeRun();
   }
 
   /** Fails the run because of an unexpected error. */

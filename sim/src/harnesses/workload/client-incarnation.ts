@@ -18,7 +18,7 @@ import {
   type StormPlan,
   type SubscriptionType,
 } from '../storm/plan.js';
-import { CallLog, type Holding, type Numbering, type Worker } from './worker.js';
+import { CallLog, type Holding, type IdGenerator, type Worker } from './worker.js';
 import { operate } from './operate.js';
 import { FILL_TTL_MS } from './operations/features.js';
 import type { Resources } from './resource.js';
@@ -28,16 +28,16 @@ interface HostServices {
   readonly name: string;
   readonly plan: StormPlan;
   readonly addresses: readonly string[];
-  readonly numbering: Numbering;
+  readonly idGenerator: IdGenerator;
   readonly resources: Resources;
   readonly process: SimProcess;
   readonly dial: Dial;
   readonly trueNowMs: number;
   after(delayMs: number, callback: () => void): () => void;
   defer(callback: () => void): void;
-  afterTravel(callback: () => void): void;
+  afterResourceLatency(callback: () => void): void;
   observe(event: StormEvent): void;
-  touched(): void;
+  onClientCodeRun(): void;
   crash(error: unknown): void;
 }
 
@@ -67,12 +67,12 @@ export class ClientIncarnation implements Worker {
   readonly rng: RandomStream;
   revisionSeen = 0;
   readonly #host: HostServices;
-  readonly #life: string;
+  readonly #run: string;
   readonly #ports: ClientPorts;
   #otherClients = 0;
   readonly #running = new Set<Running>();
-  readonly #resting = new Set<() => void>();
-  readonly #watching: WatchingTime;
+  readonly #sleepers = new Set<() => void>();
+  readonly #subscriptions: SubscriptionTimer;
   #holdings: GrantHeld[] = [];
   #client: Client | undefined;
   #connected: Promise<void> = Promise.resolve();
@@ -80,18 +80,20 @@ export class ClientIncarnation implements Worker {
   #isWindingDown = false;
 
   constructor(host: HostServices, number: number) {
-    const { name, plan, numbering } = host;
+    const { name, plan, idGenerator } = host;
     const life = `${name}.${number}`;
     this.name = name;
-    this.#life = life;
+    this.#run = life;
     this.#host = host;
-    this.callLog = new CallLog(name, numbering, (event) => {
+    this.callLog = new CallLog(name, idGenerator, (event) => {
       if (!this.#isOver) host.observe(event);
     });
     this.rng = new RandomStream(plan.seed, `client/${life}/dice`);
     this.#ports = this.#createPorts(life);
     const isKept = plan.liveness !== undefined;
-    this.#watching = new WatchingTime((ms, callback) => this.#after(ms, callback), { isKept });
+    this.#subscriptions = new SubscriptionTimer((ms, callback) => this.#after(ms, callback), {
+      isKept,
+    });
   }
 
   begin(): void {
@@ -103,8 +105,8 @@ export class ClientIncarnation implements Worker {
   end(): void {
     this.#isOver = true;
     this.#running.clear();
-    this.#resting.clear();
-    this.#watching.end();
+    this.#sleepers.clear();
+    this.#subscriptions.end();
     this.#holdings = [];
   }
 
@@ -127,18 +129,18 @@ export class ClientIncarnation implements Worker {
 
   windDown(): void {
     this.#isWindingDown = true;
-    for (const wake of [...this.#resting]) wake();
-    this.#watching.keepAll();
+    for (const wake of [...this.#sleepers]) wake();
+    this.#subscriptions.keepAll();
   }
 
   endWatches(): void {
-    this.#watching.end();
+    this.#subscriptions.end();
   }
 
   /** Describes the pending operations. */
   get pending(): readonly string[] {
     const nowMs = this.#host.trueNowMs;
-    const pending = [...this.#running].filter(({ operation }) => this.#isWaitedFor(operation));
+    const pending = [...this.#running].filter(({ operation }) => this.#countsAsPending(operation));
     return pending.map(({ operation, sinceMs }) => {
       const seconds = ((nowMs - sinceMs) / 1_000).toFixed(1);
       return `${this.name}: ${operation.type}, for ${seconds} s`;
@@ -146,7 +148,7 @@ export class ClientIncarnation implements Worker {
   }
 
   get isIdle(): boolean {
-    for (const { operation } of this.#running) if (this.#isWaitedFor(operation)) return false;
+    for (const { operation } of this.#running) if (this.#countsAsPending(operation)) return false;
     return true;
   }
 
@@ -171,26 +173,26 @@ export class ClientIncarnation implements Worker {
     return this.#host.process.clock.monotonicMs();
   }
 
-  rest(ms: number): Promise<void> {
-    return new Promise((resolve) => this.afterRest(ms, resolve));
+  sleep(ms: number): Promise<void> {
+    return new Promise((resolve) => this.afterSleep(ms, resolve));
   }
 
-  afterRest(ms: number, callback: () => void): () => void {
+  afterSleep(ms: number, callback: () => void): () => void {
     const cancel = (): void => {
       cancelTimer();
-      this.#resting.delete(wake);
+      this.#sleepers.delete(wake);
     };
     const wake = (): void => {
       cancel();
       callback();
     };
     const cancelTimer = this.#after(this.#isWindingDown ? 1 : ms, wake);
-    this.#resting.add(wake);
+    this.#sleepers.add(wake);
     return cancel;
   }
 
-  afterWatching(kind: SubscriptionType, ms: number, callback: () => void): () => void {
-    return this.#watching.after(kind, ms, callback);
+  onSubscriptionEnd(kind: SubscriptionType, ms: number, callback: () => void): () => void {
+    return this.#subscriptions.after(kind, ms, callback);
   }
 
   hold(leadership: Leadership, permits?: number): Holding {
@@ -198,13 +200,13 @@ export class ClientIncarnation implements Worker {
       this.#holdings = this.#holdings.filter((other) => other !== held);
     });
     this.#holdings.push(held);
-    held.tell(permits);
+    held.recordWin(permits);
     return held;
   }
 
   connect(): Promise<Client> {
     // Its ids get a name of their own, because the order of writes holds for each client object.
-    const ports = this.#createPorts(`${this.#life}x${(this.#otherClients += 1)}`);
+    const ports = this.#createPorts(`${this.#run}x${(this.#otherClients += 1)}`);
     return connectWith(ports, this.#host.addresses, { timeoutMs: 3_000 });
   }
 
@@ -235,9 +237,9 @@ export class ClientIncarnation implements Worker {
         ...SILENT,
         debug: (fields) => {
           if (Reflect.get(fields, 'event') === 'lease_requests_queued')
-            this.callLog.reached('request for a lease waits for an earlier one');
+            this.callLog.protectionUsed('request for a lease waits for an earlier one');
           if (Reflect.get(fields, 'by') !== 'client') return;
-          this.callLog.reached('client delays a new lease', this.#requestedPerSecond());
+          this.callLog.protectionUsed('client delays a new lease', this.#requestedPerSecond());
         },
       },
     };
@@ -271,8 +273,8 @@ export class ClientIncarnation implements Worker {
   }
 
   /** Watches count as pending only after they were told to end. */
-  #isWaitedFor(operation: ClientOperation): boolean {
-    return this.#watching.isEnded || !isSubscription(operation);
+  #countsAsPending(operation: ClientOperation): boolean {
+    return this.#subscriptions.isEnded || !isSubscription(operation);
   }
 
   #after(delayMs: number, callback: () => void): () => void {
@@ -291,13 +293,13 @@ interface Life {
 class GrantHeld implements Holding {
   readonly leadership: Leadership;
   readonly #host: HostServices;
-  readonly #life: Life;
+  readonly #run: Life;
   readonly #onEnded: () => void;
   #isFenced = false;
 
   constructor(host: HostServices, life: Life, leadership: Leadership, onEnded: () => void) {
     this.#host = host;
-    this.#life = life;
+    this.#run = life;
     this.leadership = leadership;
     this.#onEnded = onEnded;
   }
@@ -307,7 +309,7 @@ class GrantHeld implements Holding {
   }
 
   /** Records the win now, and the loss when the process notices it. */
-  tell(permits: number | undefined): void {
+  recordWin(permits: number | undefined): void {
     const { election, token, holder, lease, ttlMs, signal } = this.leadership;
     const client = this.#host.name;
     this.#host.observe({
@@ -322,7 +324,7 @@ class GrantHeld implements Holding {
       isHeld: () => this.#isHeld(),
     });
     const onAbort = (): void => {
-      if (this.#life.isOver) return;
+      if (this.#run.isOver) return;
       this.#onEnded();
       const reason = this.leadership.loss?.reason ?? 'unknown';
       this.#host.observe({ type: 'leadership-ended', client, election, token, reason });
@@ -335,12 +337,12 @@ class GrantHeld implements Holding {
   write(asked: boolean): void {
     const { election, token, holder } = this.leadership;
     const host = this.#host;
-    host.afterTravel(() => {
+    host.afterResourceLatency(() => {
       const accepted = host.resources.write(election, token, holder);
       const client = host.name;
       host.observe({ type: 'resource-write', client, election, token, accepted, asked });
       if (accepted) return;
-      host.afterTravel(() => {
+      host.afterResourceLatency(() => {
         this.#isFenced = true;
       });
     });
@@ -348,9 +350,9 @@ class GrantHeld implements Holding {
 
   /** Whether `assertHeld()` passes now. False for a killed process. */
   #isHeld(): boolean {
-    if (this.#life.isOver) return false;
+    if (this.#run.isOver) return false;
     // The check itself may end the grant and run client code.
-    this.#host.touched();
+    this.#host.onClientCodeRun();
     try {
       this.leadership.assertHeld();
       return true;
@@ -369,20 +371,22 @@ interface Watching {
 }
 
 /** Decides when a client's subscriptions end. */
-class WatchingTime {
+class SubscriptionTimer {
   readonly #after: (delayMs: number, callback: () => void) => () => void;
-  readonly #isKept: boolean;
+  readonly #keepsOneOfEachKind: boolean;
   readonly #open = new Set<Watching>();
   #isKeepingAll = false;
   #isEnded = false;
 
-  /** With `isKept`, one subscription of each kind stays open until the end of the run. */
+  /**
+   * With `keepsOneOfEachKind`, one subscription of each kind stays open until the end of the run.
+   */
   constructor(
     after: (delayMs: number, callback: () => void) => () => void,
     { isKept }: { readonly isKept: boolean },
   ) {
     this.#after = after;
-    this.#isKept = isKept;
+    this.#keepsOneOfEachKind = isKept;
   }
 
   get isEnded(): boolean {
@@ -391,7 +395,7 @@ class WatchingTime {
 
   after(kind: SubscriptionType, ms: number, callback: () => void): () => void {
     const one: Watching = { kind, callback, cancelTimer: undefined };
-    if (this.#isEnded || !this.#goesOn(kind)) {
+    if (this.#isEnded || !this.#staysOpen(kind)) {
       one.cancelTimer = this.#after(this.#isEnded ? 1 : ms, () => this.#finish(one));
     }
     this.#open.add(one);
@@ -412,9 +416,9 @@ class WatchingTime {
     for (const one of [...this.#open]) this.#finish(one);
   }
 
-  #goesOn(kind: SubscriptionType): boolean {
+  #staysOpen(kind: SubscriptionType): boolean {
     if (this.#isKeepingAll) return true;
-    if (!this.#isKept) return false;
+    if (!this.#keepsOneOfEachKind) return false;
     for (const other of this.#open) {
       if (other.kind === kind && other.cancelTimer === undefined) return false;
     }

@@ -1,7 +1,7 @@
 import { assertNever } from '../../assert-never.js';
 import { type ClientCommand, ClientHost, type PoolDependencies } from './client-host.js';
 import type { ClientTarget, FaultKind, NodeTarget, StormCommand } from '../storm/plan.js';
-import { Numbering, type Worker } from './worker.js';
+import { IdGenerator, type Worker } from './worker.js';
 import { Resources } from './resource.js';
 
 /**
@@ -20,17 +20,17 @@ export class ClientPool {
   constructor(dependencies: PoolDependencies) {
     this.#dependencies = dependencies;
     const { clientCount } = dependencies.plan.profile;
-    const numbering = new Numbering();
+    const idGenerator = new IdGenerator();
     const { resources } = this;
     this.#hosts = Array.from({ length: clientCount }, (_, position) => {
-      return new ClientHost({ position, dependencies, numbering, resources });
+      return new ClientHost({ position, dependencies, idGenerator, resources });
     });
   }
 
   /** Starts every client for the first time. */
   start(): void {
     if (this.#dependencies.plan.profile.clientSkews.some((skew) => skew !== 0)) {
-      this.#injected('clock-rate', 'clients');
+      this.#reportFault('clock-rate', 'clients');
     }
     for (const host of this.#hosts) host.start();
   }
@@ -46,7 +46,7 @@ export class ClientPool {
         this.#cut(host, command.node);
         return;
       case 'mend-client':
-        for (const cable of host.cables) cable.mend();
+        for (const cable of host.links) cable.repair();
         return;
       case 'reset-client':
         this.#reset(host);
@@ -54,7 +54,7 @@ export class ClientPool {
       case 'freeze-client':
         if (!host.process.isUp || host.process.isFrozen) return;
         host.freeze();
-        this.#injected('freeze-client');
+        this.#reportFault('freeze-client');
         return;
       case 'thaw-client':
         if (host.process.isFrozen) host.thaw(command);
@@ -62,14 +62,14 @@ export class ClientPool {
       case 'kill-client':
         if (!host.process.isUp) return;
         host.kill();
-        this.#injected('client-death');
+        this.#reportFault('client-death');
         return;
       case 'start-client':
         if (!host.process.isUp) host.start();
         return;
       case 'jump-client-clock':
         host.process.clock.jumpWall(command.byMs);
-        this.#injected('clock-jump');
+        this.#reportFault('clock-jump');
         return;
       default:
         assertNever(command);
@@ -82,23 +82,23 @@ export class ClientPool {
    */
   heal(core: readonly string[]): void {
     for (const host of this.#hosts) {
-      host.becomeCalm();
+      host.stopFaults();
       host.balancer?.keep(core);
-      for (const address of core) host.cable(address).mend();
+      for (const address of core) host.link(address).repair();
       if (host.process.isFrozen) host.thaw({ timersFirst: true });
       host.windDown();
     }
-    this.#liftPauses();
+    this.#resumePausedElections();
   }
 
   /** Resumes elections, because the client that paused one may be dead, or its request late. */
-  #liftPauses(): void {
+  #resumePausedElections(): void {
     const { eventQueue, plan } = this.#dependencies;
     const paused = new Set(plan.commands.flatMap(({ command }) => pausedBy(command)));
     for (const afterMs of paused.size > 0 ? LIFT_PAUSES_AFTER_MS : []) {
       eventQueue.at(eventQueue.nowMs + afterMs, () => {
         if (this.isIdle) return;
-        const host = this.#hosts.find(({ life }) => life !== undefined);
+        const host = this.#hosts.find(({ running }) => running !== undefined);
         for (const election of paused) host?.operate({ type: 'resume-election', election });
       });
     }
@@ -116,12 +116,12 @@ export class ClientPool {
 
   /** No live client has an operation that is not settled; watches count once they are ended. */
   get isIdle(): boolean {
-    return this.#hosts.every(({ life }) => life?.isIdle ?? true);
+    return this.#hosts.every(({ running }) => running?.isIdle ?? true);
   }
 
   /** Describes the pending operations. */
   pending(): readonly string[] {
-    return this.#hosts.flatMap(({ life }) => life?.pending ?? []);
+    return this.#hosts.flatMap(({ running }) => running?.pending ?? []);
   }
 
   /**
@@ -132,7 +132,7 @@ export class ClientPool {
     let holder: ClientHost | undefined;
     let latest = 0n;
     for (const host of this.#hosts) {
-      const token = host.life?.holdings.at(-1)?.leadership.token ?? 0n;
+      const token = host.running?.holdings.at(-1)?.leadership.token ?? 0n;
       if (token <= latest) continue;
       latest = token;
       holder = host;
@@ -144,21 +144,21 @@ export class ClientPool {
     const address = node === 'all' ? undefined : this.#dependencies.addressOf(node);
     if (node !== 'all' && address === undefined) return;
     let isNew = false;
-    for (const cable of address === undefined ? host.cables : [host.cable(address)]) {
+    for (const cable of address === undefined ? host.links : [host.link(address)]) {
       if (cable.cut()) isNew = true;
     }
-    if (isNew) this.#injected('client-cut');
+    if (isNew) this.#reportFault('client-cut');
   }
 
   #reset(host: ClientHost): void {
     let isReset = false;
-    for (const cable of host.cables) {
+    for (const cable of host.links) {
       if (cable.reset()) isReset = true;
     }
-    if (isReset) this.#injected('client-cut');
+    if (isReset) this.#reportFault('client-cut');
   }
 
-  #injected(kind: FaultKind, of?: string): void {
+  #reportFault(kind: FaultKind, of?: string): void {
     const whose = of === undefined ? {} : { of };
     this.#dependencies.observe({ type: 'fault-injected', kind, ...whose });
   }

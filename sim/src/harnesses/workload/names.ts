@@ -9,7 +9,7 @@ export function leasedKeyName(key: number): string {
 }
 
 /** Keys for arbitrary transactions and short-lived clients, not checked for linearizability. */
-export function oddKeyName(key: number): string {
+export function uncheckedKeyName(key: number): string {
   return `x${key}`;
 }
 
@@ -35,20 +35,20 @@ export interface NamedRange {
 }
 
 /** Every plain key. */
-export const ALL_KEYS: NamedRange = { start: 'k', end: 'l' };
+export const PLAIN_KEYS: NamedRange = { start: 'k', end: 'l' };
 
 /** Plain and leased keys. */
-export const EVERYTHING: NamedRange = { start: 'k', end: 'm' };
+export const PLAIN_AND_LEASED_KEYS: NamedRange = { start: 'k', end: 'm' };
 
 export function leasedKeysFrom(key: number): NamedRange {
-  return { start: leasedKeyName(key), end: EVERYTHING.end };
+  return { start: leasedKeyName(key), end: PLAIN_AND_LEASED_KEYS.end };
 }
 
 /** The plain keys from `from` up to but excluding `to`. Names sort numerically only up to `k9`. */
 export function keysBetween(from: number, to: number): NamedRange {
   const low = Math.min(from, to);
   const high = Math.max(from + 1, to);
-  return { start: keyName(low), end: high > 9 ? ALL_KEYS.end : keyName(high) };
+  return { start: keyName(low), end: high > 9 ? PLAIN_KEYS.end : keyName(high) };
 }
 
 export const UPLOAD_KEY = 'upload';

@@ -5,8 +5,8 @@ import {
   enableUsers,
   etcdTransact,
   fill,
-  holdNamed,
-  readPast,
+  holdNamedLease,
+  readPastRevision,
   upload,
 } from './operations/features.js';
 import { endGrant, fenceAdvance, intervene, resumeElection } from './operations/interventions.js';
@@ -35,9 +35,9 @@ export function operate(worker: Worker, operation: ClientOperation): Promise<unk
     case 'etcd-transact':
       return etcdTransact(worker, operation);
     case 'read-past':
-      return readPast(worker, operation);
+      return readPastRevision(worker, operation);
     case 'hold-named':
-      return holdNamed(worker, operation);
+      return holdNamedLease(worker, operation);
     case 'fill':
       return fill(worker, operation);
     case 'upload':

@@ -47,14 +47,14 @@ export interface Worker {
   /** Whether the fault phase is over, so that operations should finish. */
   readonly isWindingDown: boolean;
   /** Waits for the delay or the end of the fault phase. Never resolves in a killed process. */
-  rest(ms: number): Promise<void>;
-  /** The callback form of `rest`. Returns a function that cancels it. */
-  afterRest(ms: number, callback: () => void): () => void;
+  sleep(ms: number): Promise<void>;
+  /** The callback form of `sleep`. Returns a function that cancels it. */
+  afterSleep(ms: number, callback: () => void): () => void;
   /**
    * Calls back when a subscription should end, and returns a function that cancels this. One of
    * each kind, and all that are open in the liveness phase, last until the end of the run.
    */
-  afterWatching(kind: SubscriptionType, ms: number, callback: () => void): () => void;
+  onSubscriptionEnd(kind: SubscriptionType, ms: number, callback: () => void): () => void;
   /** Records a won leadership or permit, and later its end. */
   hold(leadership: Leadership, permits?: number): Holding;
   /** The leaderships that this client believes it holds, oldest first. */
@@ -73,7 +73,7 @@ export class Stopped extends Error {
 }
 
 /** Assigns operation ids and watch ids that are unique within a run. */
-export class Numbering {
+export class IdGenerator {
   #operations = 0;
   #watches = 0;
 
@@ -95,18 +95,18 @@ export type Outcome<Value> =
 type WatchScopeSeen = Extract<WatchSeen, { readonly type: 'watch-opened' }>['scope'];
 export type WatchEventSeen = Extract<WatchSeen, { readonly type: 'watch-event' }>['event'];
 
-export const NOTHING: Answer = { type: 'nothing' };
+export const EMPTY_ANSWER: Answer = { type: 'nothing' };
 
 /** Records the calls of one client process until it exits. */
 export class CallLog {
   readonly #client: string;
-  readonly #numbering: Numbering;
-  readonly #tell: (event: StormEvent) => void;
+  readonly #idGenerator: IdGenerator;
+  readonly #observe: (event: StormEvent) => void;
 
-  constructor(client: string, numbering: Numbering, tell: (event: StormEvent) => void) {
+  constructor(client: string, numbering: IdGenerator, tell: (event: StormEvent) => void) {
     this.#client = client;
-    this.#numbering = numbering;
-    this.#tell = tell;
+    this.#idGenerator = numbering;
+    this.#observe = tell;
   }
 
   /** Records one call. Throws if it ends with an unexpected error. */
@@ -116,8 +116,8 @@ export class CallLog {
     answerOf: (value: Value) => Answer,
   ): Promise<Outcome<Value>> {
     const client = this.#client;
-    const operation = this.#numbering.nextOperation();
-    this.#tell({ type: 'operation-invoked', client, operation, call: describe(operation) });
+    const operation = this.#idGenerator.nextOperation();
+    this.#observe({ type: 'operation-invoked', client, operation, call: describe(operation) });
     let value: Value;
     try {
       value = await act(operation);
@@ -125,13 +125,13 @@ export class CallLog {
       const failed = failureOf(error);
       const isOwnLimit = error instanceof RaftdError && error.message.startsWith('the client has');
       if (isOwnLimit && failed.code === 'TOO_MANY_REQUESTS')
-        this.reached('too many calls in a client');
+        this.protectionUsed('too many calls in a client');
       const outcome = { type: 'failed', ...failed } as const;
-      this.#tell({ type: 'operation-returned', client, operation, outcome });
+      this.#observe({ type: 'operation-returned', client, operation, outcome });
       return { ok: false, code: failed.code };
     }
     const outcome = { type: 'answered', answer: answerOf(value) } as const;
-    this.#tell({ type: 'operation-returned', client, operation, outcome });
+    this.#observe({ type: 'operation-returned', client, operation, outcome });
     return { ok: true, value };
   }
 
@@ -140,31 +140,31 @@ export class CallLog {
     return this.record(
       () => ({ type: 'other', name }),
       act,
-      () => NOTHING,
+      () => EMPTY_ANSWER,
     );
   }
 
-  reached(what: Protection, renewalsPerSecond = 0): void {
-    this.#tell({ type: 'protected', by: this.#client, what, renewalsPerSecond });
+  protectionUsed(what: Protection, renewalsPerSecond = 0): void {
+    this.#observe({ type: 'protected', by: this.#client, what, renewalsPerSecond });
   }
 
   /** Returns the watch's number. */
   watchOpened(scope: WatchScopeSeen): number {
-    const watch = this.#numbering.nextWatch();
-    this.#tell({ type: 'watch-opened', client: this.#client, watch, scope });
+    const watch = this.#idGenerator.nextWatch();
+    this.#observe({ type: 'watch-opened', client: this.#client, watch, scope });
     return watch;
   }
 
-  watchStands(watch: number, fromRevision: number): void {
-    this.#tell({ type: 'watch-stands', watch, fromRevision });
+  watchEstablished(watch: number, fromRevision: number): void {
+    this.#observe({ type: 'watch-stands', watch, fromRevision });
   }
 
   watchEvent(watch: number, event: WatchEventSeen): void {
-    this.#tell({ type: 'watch-event', watch, event });
+    this.#observe({ type: 'watch-event', watch, event });
   }
 
   watchClosed(watch: number, code: string | undefined): void {
-    this.#tell({ type: 'watch-closed', watch, code });
+    this.#observe({ type: 'watch-closed', watch, code });
   }
 }
 
@@ -193,7 +193,7 @@ export function callOptions(worker: Worker): CallOptions {
     return { timeoutMs: Math.ceil(worker.rng.between(...IMPATIENT_MS)) };
   }
   const controller = new AbortController();
-  worker.afterRest(worker.rng.between(...ABORTED_MS), () => {
+  worker.afterSleep(worker.rng.between(...ABORTED_MS), () => {
     controller.abort(new Stopped('the caller aborted the call'));
   });
   return { signal: controller.signal };

@@ -299,8 +299,8 @@ const OPENED = `return { type: 'opened', content: { incarnation, cluster, hardSt
 export const STORAGE_BUGS: readonly Mutant[] = [
   mutant('D01', 'a', 'acknowledges writes that a crash can still lose (fsync off)', {
     file: DISK,
-    anchor: '    if (!this.#lies) {',
-    replacement: '    if (this.#lies) {',
+    anchor: '    if (!this.#skipsSync) {',
+    replacement: '    if (this.#skipsSync) {',
     caughtBy: ['S3', 'S7', 'S15'],
   }),
   mutant('M27', 'b', 'treats a torn last record as complete', {

@@ -22,19 +22,19 @@ function broken(machine: new (codec: CommandCodec) => LeaseMachine): Partial<Lea
   return { createMachine: (codec) => new machine(codec) };
 }
 
-const SMALL: Partial<LeaseConfig> = { horizon: 3, renewers: 0 };
+const SMALL: Partial<LeaseConfig> = { lastStep: 3, renewers: 0 };
 
 describe('the lease scope', () => {
   it('has no violation, has the expected number of states, and reaches its target situations', () => {
     const scope = leaseScope([
-      { ...SMALL, asksUntil: 0, leaderChangesMax: 1 },
-      { ...SMALL, asksUntil: 1, pausesMax: 1, writers: 1 },
+      { ...SMALL, lastRequestStep: 0, leaderChangesMax: 1 },
+      { ...SMALL, lastRequestStep: 1, pausesMax: 1, writers: 1 },
     ]);
     const { states, exhausted, violations } = explore(scope);
     expect({ exhausted, violations }).toEqual({ exhausted: true, violations: [] });
-    expect(scope.sightings.count('stale-write-refused-by-key')).toBeGreaterThan(0);
-    expect(scope.sightings.count('expiry-before-its-time')).toBeGreaterThan(0);
-    expect(scope.sightings.count('promoted-in-the-ending-entry')).toBeGreaterThan(0);
+    expect(scope.observations.count('stale-write-refused-by-key')).toBeGreaterThan(0);
+    expect(scope.observations.count('expiry-before-its-time')).toBeGreaterThan(0);
+    expect(scope.observations.count('promoted-in-the-ending-entry')).toBeGreaterThan(0);
     expect(states).toBe(38_576);
   });
 
@@ -70,12 +70,12 @@ describe('the lease scope', () => {
     {
       invariant: 'L3',
       mistake: 'a resource takes every token',
-      bounds: { mistake: 'resource-unguarded', writers: 2 },
+      bounds: { plantedBug: 'resource-unguarded', writers: 2 },
     },
     {
       invariant: 'L4',
       mistake: 'a deadline counts from receipt',
-      bounds: { mistake: 'deadline-from-receipt' },
+      bounds: { plantedBug: 'deadline-from-receipt' },
     },
     {
       invariant: 'L5',
@@ -85,12 +85,12 @@ describe('the lease scope', () => {
     {
       invariant: 'L6',
       mistake: 'an expiry is not conditional on the renewal',
-      bounds: { ...broken(UnconditionalMachine), renewers: 1, horizon: 4, asksUntil: 0 },
+      bounds: { ...broken(UnconditionalMachine), renewers: 1, lastStep: 4, lastRequestStep: 0 },
     },
     {
       invariant: 'L7',
       mistake: 'the next leader counts from ahead of the last stamp',
-      bounds: { mistake: 'leader-clock-ahead', leaderChangesMax: 1 },
+      bounds: { plantedBug: 'leader-clock-ahead', leaderChangesMax: 1 },
     },
     {
       invariant: 'L7',
@@ -100,7 +100,7 @@ describe('the lease scope', () => {
     {
       invariant: 'L8',
       mistake: 'a renewal revives a lease',
-      bounds: { ...broken(RevivingMachine), renewers: 1, asksUntil: 0 },
+      bounds: { ...broken(RevivingMachine), renewers: 1, lastRequestStep: 0 },
     },
     {
       invariant: 'L9',
@@ -119,7 +119,7 @@ describe('the lease scope', () => {
   });
 
   it('L4: finds in the initial state that drift exceeds the margin', () => {
-    const { violations } = explore(leaseScope([{ ...SMALL, mistake: 'slow-clock-unnoticed' }]));
+    const { violations } = explore(leaseScope([{ ...SMALL, plantedBug: 'slow-clock-unnoticed' }]));
     expect(violations).toMatchObject([{ invariant: 'L4', trace: [] }]);
   });
 
@@ -128,9 +128,9 @@ describe('the lease scope', () => {
       { clocks: 'beyond' },
       { pauseShowsOn: 'neither', pausesMax: 1 },
     ] as const) {
-      const scope = leaseScope([{ ...SMALL, ...outside, asksUntil: 1 }]);
+      const scope = leaseScope([{ ...SMALL, ...outside, lastRequestStep: 1 }]);
       expect(explore(scope).violations).toEqual([]);
-      expect(scope.sightings.count('two-believe')).toBeGreaterThan(0);
+      expect(scope.observations.count('two-believe')).toBeGreaterThan(0);
     }
   });
 

@@ -15,14 +15,14 @@ export interface ClusterBounds {
   readonly name: string;
   readonly nodeCount: number;
   /** The number of initial members. The other nodes may be added later. */
-  readonly founderCount: number;
+  readonly initialMemberCount: number;
   /** No election starts for a term above this one. */
   readonly termsMax: number;
   /** The total number of elections. */
   readonly campaignsMax: number;
   /** The number of crashes, in total and per node. A restart follows each crash. */
   readonly crashesMax: number;
-  readonly crashesOfOneMax: number;
+  readonly crashesPerNodeMax: number;
   /**
    * Writes that may be interleaved with other inputs and crashes. The rest complete immediately.
    */
@@ -39,14 +39,14 @@ export interface ClusterBounds {
   /** Unacknowledged appends per peer. Each has one entry. */
   readonly pipelineMax: number;
   /** The total number of heartbeat rounds, not counting each leader's first round. */
-  readonly beatsMax: number;
+  readonly heartbeatsMax: number;
   /**
    * `free`: any timer may fire at any time, leader contact never blocks a vote, and pre-votes
    * succeed immediately. `kept`: losing contact is a separate step, and pre-votes are sent.
    */
   readonly contact: 'free' | 'kept';
   /** With `kept`, how often a follower may lose contact. */
-  readonly silencesMax: number;
+  readonly contactLossesMax: number;
   /** How a follower loses contact. Default: `silence`. */
   readonly loss?: 'silence' | 'leader-down';
   /**
@@ -61,7 +61,7 @@ export interface ClusterBounds {
    */
   readonly network: 'everything' | 'latest';
   /** Whether the network may deliver a message. All other messages are lost. */
-  readonly carries: (message: Message) => boolean;
+  readonly mayDeliver: (message: Message) => boolean;
   /** Whether states that differ only in node names count as one. */
   readonly symmetric: boolean;
   readonly fault: PlantedDriverFault | undefined;
@@ -71,26 +71,26 @@ export interface ClusterBounds {
 export const BASE_BOUNDS: Omit<ClusterBounds, 'name' | 'termsMax' | 'campaignsMax' | 'entriesMax'> =
   {
     nodeCount: 3,
-    founderCount: 3,
+    initialMemberCount: 3,
     crashesMax: 0,
-    crashesOfOneMax: 0,
+    crashesPerNodeMax: 0,
     slowWritesMax: 0,
     valuesMax: 0,
     changesMax: 0,
     changes: [],
     snapshotsMax: 0,
     pipelineMax: 1,
-    beatsMax: 0,
+    heartbeatsMax: 0,
     contact: 'free',
-    silencesMax: 0,
+    contactLossesMax: 0,
     votes: 'at-once',
     network: 'latest',
-    carries: carriesAppends,
+    mayDeliver: isReplicationMessage,
     symmetric: true,
     fault: undefined,
   };
 
 /** Drops all messages but those of log replication. Transfers are modeled as ordinary elections. */
-export function carriesAppends({ type }: Message): boolean {
+export function isReplicationMessage({ type }: Message): boolean {
   return type === 'append-request' || type === 'append-accepted' || type === 'append-rejected';
 }

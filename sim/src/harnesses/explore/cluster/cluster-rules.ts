@@ -3,7 +3,7 @@ import type { Violation } from '../scope.js';
 import {
   agreeUpTo,
   describeCode,
-  isAlike,
+  mayBeSameEntry,
   isQuorumOf,
   type NodeFacts,
   type NodeSet,
@@ -33,8 +33,8 @@ export interface ClusterState {
   readonly values: number;
   readonly changes: number;
   readonly snapshots: number;
-  readonly beats: number;
-  readonly silences: number;
+  readonly heartbeats: number;
+  readonly contactLosses: number;
   readonly broken: Violation | undefined;
 }
 
@@ -49,7 +49,7 @@ interface CommittedEntry {
  * votes up to and including that input. `broken` is the first cluster invariant that the input
  * violated.
  */
-interface Judged {
+interface CheckResult {
   readonly leaders: readonly number[];
   readonly committed: readonly CommittedEntry[];
   readonly votes: readonly number[];
@@ -57,7 +57,7 @@ interface Judged {
 }
 
 /** One input to the node at `position`, with the cluster `state` before it and `nodes` after it. */
-interface ClusterTurn {
+interface ClusterStep {
   readonly state: ClusterState;
   readonly position: number;
   readonly nodes: readonly number[];
@@ -80,7 +80,7 @@ export class ClusterRules {
     this.#ids = space.ids;
   }
 
-  judge(turn: ClusterTurn): Judged {
+  check(turn: ClusterStep): CheckResult {
     const { state, position, nodes } = turn;
     const before = this.#factsOf(state.nodes, position);
     const after = this.#factsOf(nodes, position);
@@ -89,18 +89,18 @@ export class ClusterRules {
     const isCommitted = after.commitIndex > 0 && after.commitIndex !== before.commitIndex;
     const leaders = isElected ? this.#withLeader(state.leaders, after.term, position) : undefined;
     const committed = isCommitted ? withCommitted(state.committed, after) : state.committed;
-    const cast = this.#cast(turn);
+    const cast = this.#recordVotes(turn);
     const broken =
       cast.broken ??
-      (isElected ? this.#brokenByLeader(turn, after, cast.votes) : undefined) ??
-      this.#brokenByLogs(turn, after) ??
-      (isCommitted ? this.#brokenByCommit(turn, after) : undefined) ??
-      this.#brokenByMatch(turn, before, after);
+      (isElected ? this.#checkLeader(turn, after, cast.votes) : undefined) ??
+      this.#checkLogMatching(turn, after) ??
+      (isCommitted ? this.#checkCommitted(turn, after) : undefined) ??
+      this.#checkMatchIndexes(turn, before, after);
     return { leaders: leaders ?? state.leaders, committed, votes: cast.votes, broken };
   }
 
   /** S7: acknowledged entries are durable and match the leader's. */
-  brokenByAcknowledged(
+  checkAcknowledged(
     nodes: readonly number[],
     position: number,
     acknowledged: readonly Acknowledged[],
@@ -129,8 +129,8 @@ export class ClusterRules {
   }
 
   /** S10, S16, S12: a term has one leader, elected by a quorum, with all committed entries. */
-  #brokenByLeader(
-    turn: ClusterTurn,
+  #checkLeader(
+    turn: ClusterStep,
     after: NodeFacts,
     votes: readonly number[],
   ): Violation | undefined {
@@ -143,14 +143,14 @@ export class ClusterRules {
       return { invariant: 'S10', sentence };
     }
     for (const [at, entry] of state.committed.entries()) {
-      if (entry.committedIn >= term || isAlike(after.log[at], entry.code)) continue;
+      if (entry.committedIn >= term || mayBeSameEntry(after.log[at], entry.code)) continue;
       const lost = `${describeCode(at + 1, entry.code)}, committed in term ${entry.committedIn}`;
       return { invariant: 'S12', sentence: `${id} leads term ${term} without entry ${lost}` };
     }
-    return this.#brokenByQuorum(position, after, votes);
+    return this.#checkQuorum(position, after, votes);
   }
 
-  #brokenByQuorum(
+  #checkQuorum(
     position: number,
     after: NodeFacts,
     votes: readonly number[],
@@ -168,7 +168,7 @@ export class ClusterRules {
   }
 
   /** S2: one vote per term across restarts, counted from sent messages. */
-  #cast({ state, position, votes }: ClusterTurn): {
+  #recordVotes({ state, position, votes }: ClusterStep): {
     readonly votes: readonly number[];
     readonly broken: Violation | undefined;
   } {
@@ -189,7 +189,7 @@ export class ClusterRules {
   }
 
   /** S11: if two logs have the same term at an index, they are equal up to that index. */
-  #brokenByLogs({ nodes, position }: ClusterTurn, after: NodeFacts): Violation | undefined {
+  #checkLogMatching({ nodes, position }: ClusterStep, after: NodeFacts): Violation | undefined {
     for (const [other, number] of nodes.entries()) {
       if (other === position) continue;
       const { log } = this.#space.node(number).facts;
@@ -203,12 +203,12 @@ export class ClusterRules {
   }
 
   /** S14, S15: committed entries never change and are on a quorum of disks. */
-  #brokenByCommit(turn: ClusterTurn, after: NodeFacts): Violation | undefined {
+  #checkCommitted(turn: ClusterStep, after: NodeFacts): Violation | undefined {
     const { state, nodes, position } = turn;
     const id = this.#ids[position] as NodeId;
     const index = after.commitIndex;
     for (const [at, entry] of state.committed.entries()) {
-      if (at >= index || isAlike(after.log[at], entry.code)) continue;
+      if (at >= index || mayBeSameEntry(after.log[at], entry.code)) continue;
       const own = describeCode(at + 1, after.log[at]);
       const sentence = `${id} committed ${own} in place of ${describeCode(at + 1, entry.code)}`;
       return { invariant: 'S14', sentence };
@@ -232,8 +232,8 @@ export class ClusterRules {
   }
 
   /** S18: entries up to a peer's match index are on that peer's disk. */
-  #brokenByMatch(
-    { nodes, position }: ClusterTurn,
+  #checkMatchIndexes(
+    { nodes, position }: ClusterStep,
     before: NodeFacts,
     after: NodeFacts,
   ): Violation | undefined {

@@ -5,7 +5,7 @@ import type { ClusterBounds } from './bounds.js';
 import { ClusterRules, type ClusterState } from './cluster-rules.js';
 import { type NodeSet, renamedCode, winningSets } from './facts.js';
 import { describeInput, type Input, type LocalInput } from './input.js';
-import { type KnownNode, NodeSpace, type Turn } from './node-space.js';
+import { type InternedNode, NodeSpace, type Transition } from './node-space.js';
 
 /**
  * The inputs that complete or discard a node's pending disk write. Any write that is pending after
@@ -25,7 +25,7 @@ type Cause =
 interface Actor {
   readonly state: ClusterState;
   readonly position: number;
-  readonly node: KnownNode;
+  readonly node: InternedNode;
   readonly visit: Visit<ClusterState>;
 }
 
@@ -35,18 +35,18 @@ export class ClusterScope implements Scope<ClusterState> {
   readonly space: NodeSpace;
   readonly #bounds: ClusterBounds;
   readonly #rules: ClusterRules;
-  readonly #canon: CanonicalForm;
+  readonly #canonicalForm: CanonicalForm;
 
   constructor(bounds: ClusterBounds) {
     this.name = bounds.name;
     this.#bounds = bounds;
     this.space = new NodeSpace(bounds);
     this.#rules = new ClusterRules(this.space);
-    this.#canon = new CanonicalForm(this.space);
+    this.#canonicalForm = new CanonicalForm(this.space);
   }
 
   initial(): ClusterState {
-    const nodes = this.space.firstNodes();
+    const nodes = this.space.initialNodes();
     return {
       nodes,
       sent: [],
@@ -59,14 +59,14 @@ export class ClusterScope implements Scope<ClusterState> {
       values: 0,
       changes: 0,
       snapshots: 0,
-      beats: 0,
-      silences: 0,
+      heartbeats: 0,
+      contactLosses: 0,
       broken: undefined,
     };
   }
 
   encode(state: ClusterState, into: StateWriter): void {
-    this.#canon.write(state, into);
+    this.#canonicalForm.write(state, into);
   }
 
   violation(state: ClusterState): Violation | undefined {
@@ -90,7 +90,7 @@ export class ClusterScope implements Scope<ClusterState> {
 
   #visitLocal(actor: Actor): void {
     const { state, node } = actor;
-    if (node.pending !== undefined) this.#give(actor, { type: 'land' }, {});
+    if (node.pending !== undefined) this.#visitInput(actor, { type: 'land' }, {});
     this.#visitCrashes(actor);
     this.#visitTimers(actor);
     this.#visitSnapshots(actor);
@@ -98,11 +98,11 @@ export class ClusterScope implements Scope<ClusterState> {
     this.#visitChanges(actor);
     const values = state.values + 1;
     if (values <= this.#bounds.valuesMax && this.#hasRoom(node) && this.#mayPropose(state, node)) {
-      this.#give(actor, { type: 'propose', value: values }, { values });
+      this.#visitInput(actor, { type: 'propose', value: values }, { values });
     }
-    const beats = state.beats + 1;
-    if (beats <= this.#bounds.beatsMax) {
-      this.#give(actor, { type: 'beat' }, { beats });
+    const heartbeats = state.heartbeats + 1;
+    if (heartbeats <= this.#bounds.heartbeatsMax) {
+      this.#visitInput(actor, { type: 'beat' }, { heartbeats });
     }
   }
 
@@ -110,20 +110,20 @@ export class ClusterScope implements Scope<ClusterState> {
    * If elections take one step, only the newest leader gets proposals. A proposal to an older
    * leader is equivalent to one made before the election.
    */
-  #mayPropose({ leaders }: ClusterState, { facts }: KnownNode): boolean {
+  #mayPropose({ leaders }: ClusterState, { facts }: InternedNode): boolean {
     return this.#bounds.votes === 'messages' || facts.term + 1 === leaders.length;
   }
 
-  #hasRoom({ facts }: KnownNode): boolean {
+  #hasRoom({ facts }: InternedNode): boolean {
     return facts.log.length < this.#bounds.entriesMax;
   }
 
   #visitSnapshots(actor: Actor): void {
     const { state, node } = actor;
-    if (node.wanted !== undefined) this.#give(actor, { type: 'install' }, {});
+    if (node.requestedSnapshot !== undefined) this.#visitInput(actor, { type: 'install' }, {});
     const snapshots = state.snapshots + 1;
     if (snapshots > this.#bounds.snapshotsMax || node.facts.appliedIndex === 0) return;
-    this.#give(actor, { type: 'compact' }, { snapshots });
+    this.#visitInput(actor, { type: 'compact' }, { snapshots });
   }
 
   #visitChanges(actor: Actor): void {
@@ -133,38 +133,38 @@ export class ClusterScope implements Scope<ClusterState> {
     if (!this.#mayPropose(state, node)) return;
     const [voters = 0] = node.facts.voters;
     for (const target of targetsOf(voters, this.#bounds)) {
-      this.#give(actor, { type: 'change', voters: target }, { changes });
+      this.#visitInput(actor, { type: 'change', voters: target }, { changes });
     }
   }
 
   #visitCrashes(actor: Actor): void {
     const { state, position, node } = actor;
-    const { crashesMax, crashesOfOneMax } = this.#bounds;
-    if ((state.crashes[position] as number) >= crashesOfOneMax) return;
+    const { crashesMax, crashesPerNodeMax } = this.#bounds;
+    if ((state.crashes[position] as number) >= crashesPerNodeMax) return;
     if (state.crashes.reduce((sum, count) => sum + count, 0) >= crashesMax) return;
     const crashes = state.crashes.slice();
     crashes[position] = (crashes[position] as number) + 1;
-    this.#give(actor, { type: 'crash', landed: false }, { crashes });
+    this.#visitInput(actor, { type: 'crash', landed: false }, { crashes });
     if (node.pending === undefined) return;
-    this.#give(actor, { type: 'crash', landed: true }, { crashes });
+    this.#visitInput(actor, { type: 'crash', landed: true }, { crashes });
   }
 
   #visitTimers(actor: Actor): void {
     const { state, node } = actor;
-    const { contact, votes, campaignsMax, silencesMax, termsMax } = this.#bounds;
+    const { contact, votes, campaignsMax, contactLossesMax, termsMax } = this.#bounds;
     const campaigns = state.campaigns + 1;
     if (campaigns <= campaignsMax && node.facts.term < termsMax && this.#hasRoom(node)) {
       if (votes === 'at-once') this.#visitElections(actor);
       else if (contact === 'free') {
-        this.#give(actor, { type: 'campaign' }, { campaigns });
+        this.#visitInput(actor, { type: 'campaign' }, { campaigns });
       } else if (isUnheard(node)) {
-        this.#give(actor, { type: 'timer' }, { campaigns });
+        this.#visitInput(actor, { type: 'timer' }, { campaigns });
       }
     }
-    const silences = state.silences + 1;
-    if (contact === 'free' || silences > silencesMax || isUnheard(node)) return;
+    const contactLosses = state.contactLosses + 1;
+    if (contact === 'free' || contactLosses > contactLossesMax || isUnheard(node)) return;
     if (node.facts.role !== 'follower') return;
-    this.#give(actor, { type: this.#bounds.loss ?? 'silence' }, { silences });
+    this.#visitInput(actor, { type: this.#bounds.loss ?? 'silence' }, { contactLosses });
   }
 
   #visitElections(actor: Actor): void {
@@ -187,9 +187,11 @@ export class ClusterScope implements Scope<ClusterState> {
     position: number,
     voters: readonly number[],
   ): ClusterState | undefined {
-    const campaign = this.space.turn(state.nodes[position] as number, { type: 'campaign' });
+    const campaign = this.space.applyLocalInput(state.nodes[position] as number, {
+      type: 'campaign',
+    });
     const asked: number[] = [];
-    let next = this.#landed(this.#after(state, position, campaign) ?? state, position, asked);
+    let next = this.#afterWrite(this.#after(state, position, campaign) ?? state, position, asked);
     const sent = [...campaign.sent, ...asked];
     for (const voter of voters) {
       if (next.broken !== undefined) return next;
@@ -208,7 +210,7 @@ export class ClusterScope implements Scope<ClusterState> {
   ): ClusterState | undefined {
     const answer = this.space.deliver(state.nodes[voter] as number, request);
     const answers: number[] = [];
-    const next = this.#landed(this.#after(state, voter, answer) ?? state, voter, answers);
+    const next = this.#afterWrite(this.#after(state, voter, answer) ?? state, voter, answers);
     const response = this.#find([...answer.sent, ...answers], 'vote-response', position);
     if (next.broken !== undefined) return next;
     if (response === undefined || !this.#isGrant(response)) return undefined;
@@ -228,8 +230,8 @@ export class ClusterScope implements Scope<ClusterState> {
     );
   }
 
-  #give({ state, position, visit }: Actor, input: LocalInput, spent: Spent): void {
-    const turn = this.space.turn(state.nodes[position] as number, input);
+  #visitInput({ state, position, visit }: Actor, input: LocalInput, spent: Spent): void {
+    const turn = this.space.applyLocalInput(state.nodes[position] as number, input);
     const next = this.#after(state, position, turn);
     if (next === undefined) return;
     this.#visitWrite(state, { ...next, ...spent }, { position, input }, visit);
@@ -250,18 +252,18 @@ export class ClusterScope implements Scope<ClusterState> {
       visit(() => this.#describe(cause), next);
       return;
     }
-    visit(() => this.#describe(cause), this.#landed(next, position));
+    visit(() => this.#describe(cause), this.#afterWrite(next, position));
     if (state.slowWrites >= this.#bounds.slowWritesMax) return;
     const slow = { ...next, slowWrites: next.slowWrites + 1 };
     visit(() => `${this.#describe(cause)}; its write is delayed`, slow);
   }
 
-  #landed(state: ClusterState, position: number, sent: number[] = []): ClusterState {
+  #afterWrite(state: ClusterState, position: number, sent: number[] = []): ClusterState {
     let landed = state;
     while (landed.broken === undefined) {
       const number = landed.nodes[position] as number;
       if (this.space.node(number).pending === undefined) break;
-      const turn = this.space.turn(number, { type: 'land' });
+      const turn = this.space.applyLocalInput(number, { type: 'land' });
       sent.push(...turn.sent);
       landed = this.#after(landed, position, turn) ?? landed;
     }
@@ -269,15 +271,15 @@ export class ClusterScope implements Scope<ClusterState> {
   }
 
   /** Returns the cluster state after one node's turn, or undefined if nothing changed. */
-  #after(state: ClusterState, position: number, turn: Turn): ClusterState | undefined {
+  #after(state: ClusterState, position: number, turn: Transition): ClusterState | undefined {
     const isSame = turn.next === state.nodes[position] && turn.broken === undefined;
-    if (isSame && holdsAll(state.sent, turn.carried)) return undefined;
-    const newlySent = turn.carried.filter((message) => !state.sent.includes(message));
+    if (isSame && holdsAll(state.sent, turn.deliverable)) return undefined;
+    const newlySent = turn.deliverable.filter((message) => !state.sent.includes(message));
     const nodes = state.nodes.slice();
     nodes[position] = turn.next;
     const sent = this.#withSent(state, newlySent, nodes);
-    const judged = turn.isNews
-      ? this.#rules.judge({ state, position, nodes, votes: turn.votes })
+    const judged = turn.needsClusterCheck
+      ? this.#rules.check({ state, position, nodes, votes: turn.votes })
       : undefined;
     const { acknowledged } = turn;
     const broken = judged?.broken ?? turn.broken;
@@ -294,9 +296,9 @@ export class ClusterScope implements Scope<ClusterState> {
       values: state.values,
       changes: state.changes,
       snapshots: state.snapshots,
-      beats: state.beats,
-      silences: state.silences,
-      broken: broken ?? this.#rules.brokenByAcknowledged(nodes, position, acknowledged),
+      heartbeats: state.heartbeats,
+      contactLosses: state.contactLosses,
+      broken: broken ?? this.#rules.checkAcknowledged(nodes, position, acknowledged),
     };
   }
 
@@ -345,7 +347,7 @@ function targetsOf(voters: NodeSet, { changes, nodeCount }: ClusterBounds): read
 }
 
 /** Whether a non-leader knows no leader, or has not heard from it for an election timeout. */
-function isUnheard({ core }: KnownNode): boolean {
+function isUnheard({ core }: InternedNode): boolean {
   const { role, nowMs, options } = core.state;
   if (role.type === 'leader') return false;
   if (role.type !== 'follower' || role.leader === undefined) return true;
@@ -367,8 +369,8 @@ class CanonicalForm {
   /** For each renaming, the old position of each new position. */
   readonly #sources: readonly (readonly number[])[];
   readonly #shapes: number[] = [];
-  #least: number[] = [];
-  #other: number[] = [];
+  #smallestEncoding: number[] = [];
+  #candidateEncoding: number[] = [];
 
   constructor(space: NodeSpace) {
     this.#space = space;
@@ -384,12 +386,15 @@ class CanonicalForm {
     }
     for (let renaming = 0; renaming < this.#sources.length; renaming += 1) {
       if (!this.#isInOrder(renaming)) continue;
-      this.#writeRenamed(state, renaming, this.#other);
-      if (!isFirst && !isLess(this.#other, this.#least)) continue;
-      [this.#least, this.#other] = [this.#other, this.#least];
+      this.#writeRenamed(state, renaming, this.#candidateEncoding);
+      if (!isFirst && !isLess(this.#candidateEncoding, this.#smallestEncoding)) continue;
+      [this.#smallestEncoding, this.#candidateEncoding] = [
+        this.#candidateEncoding,
+        this.#smallestEncoding,
+      ];
       isFirst = false;
     }
-    for (const word of this.#least) into.word(word);
+    for (const word of this.#smallestEncoding) into.word(word);
   }
 
   #isInOrder(renaming: number): boolean {
@@ -397,7 +402,7 @@ class CanonicalForm {
     const sources = this.#sources[renaming] as readonly number[];
     let previous = -1;
     // Nodes that are not initial members keep their positions.
-    for (const source of sources.slice(0, this.#space.founderCount)) {
+    for (const source of sources.slice(0, this.#space.initialMemberCount)) {
       const shape = this.#shapes[source] as number;
       if (shape < previous) return false;
       previous = shape;
@@ -413,8 +418,8 @@ class CanonicalForm {
       words.push(this.#space.renamedNode(state.nodes[source] as number, renaming));
       words.push(state.crashes[source] as number);
     }
-    const { campaigns, values, changes, snapshots, beats, silences, slowWrites } = state;
-    words.push(campaigns, values, changes, snapshots, beats, silences, slowWrites);
+    const { campaigns, values, changes, snapshots, heartbeats, contactLosses, slowWrites } = state;
+    words.push(campaigns, values, changes, snapshots, heartbeats, contactLosses, slowWrites);
     words.push(state.leaders.length);
     for (const leader of state.leaders) {
       words.push(leader === 0 ? 0 : 1 + (positions[leader - 1] as number));

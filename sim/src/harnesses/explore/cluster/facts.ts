@@ -5,7 +5,7 @@ import {
   type NodeId,
   type RaftState,
 } from '@raftd/raft';
-import { halvesOf } from '../../../kernel/quorums.js';
+import { voterSetsOf } from '../../../kernel/quorums.js';
 import type { DurableDisk, ExploredNode } from './node.js';
 
 /** An entry's term and content, encoded as one number. Equal codes mean equal entries. */
@@ -37,7 +37,7 @@ function contentOf({ kind, payload }: Entry, ids: readonly NodeId[]): number {
   if (kind === 'command') return 1 + (payload[0] ?? 0);
   const known = CONFIGURATIONS.get(payload);
   if (known !== undefined) return known;
-  const [old = 0, incoming = 0] = setsOf(halvesOf(decodeConfiguration(payload)), ids);
+  const [old = 0, incoming = 0] = setsOf(voterSetsOf(decodeConfiguration(payload)), ids);
   const content = CONFIGURATION + incoming * (1 << POSITIONS) + old;
   CONFIGURATIONS.set(payload, content);
   return content;
@@ -90,7 +90,7 @@ export interface NodeFacts {
   readonly votedFor: string | undefined;
   readonly role: RaftState['role']['type'];
   /** The node's leader, if the node has heard from it within an election timeout. */
-  readonly hears: string | undefined;
+  readonly recentLeader: string | undefined;
   readonly commitIndex: number;
   readonly appliedIndex: number;
   readonly log: readonly EntryCode[];
@@ -110,7 +110,7 @@ export function factsOf({ core, disk }: ExploredNode, ids: readonly NodeId[]): N
     term: hardState.term,
     votedFor: hardState.votedFor,
     role: role.type,
-    hears: heardBy(core.state),
+    recentLeader: heardBy(core.state),
     commitIndex,
     appliedIndex,
     log: codesOf(log.base, log.entries, ids),
@@ -138,7 +138,7 @@ function codesOf(
 }
 
 /** Whether two codes may stand for one entry. */
-export function isAlike(a: EntryCode | undefined, b: EntryCode | undefined): boolean {
+export function mayBeSameEntry(a: EntryCode | undefined, b: EntryCode | undefined): boolean {
   if (a === b || a === undefined || b === undefined) return a === b;
   if (a === GONE || b === GONE) return true;
   const isEnd = a % CODES_A_TERM === ANYTHING || b % CODES_A_TERM === ANYTHING;
@@ -153,7 +153,7 @@ export function agreeUpTo(
 ): boolean {
   if (index > a.length || index > b.length) return false;
   for (let at = 0; at < index; at += 1) {
-    if (a[at] !== b[at] && !isAlike(a[at], b[at])) return false;
+    if (a[at] !== b[at] && !mayBeSameEntry(a[at], b[at])) return false;
   }
   return true;
 }

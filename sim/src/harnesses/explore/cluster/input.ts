@@ -70,7 +70,7 @@ export type NodeInput = Exclude<Input, { readonly type: 'elect' }>;
 /** An input to one node other than a message. */
 export type LocalInput = Exclude<Input, { readonly type: 'message' | 'elect' }>;
 
-export function giveTo(core: Raft, input: CoreInput, bounds: ClusterBounds): void {
+export function applyInput(core: Raft, input: CoreInput, bounds: ClusterBounds): void {
   const { nowMs, role } = core.state;
   switch (input.type) {
     case 'message':

@@ -1,6 +1,6 @@
 import type { Message, NodeId } from '@raftd/raft';
 import type { Violation } from '../scope.js';
-import { type Carried, lastIndexOf, type SentMessage } from './node.js';
+import { type InputResult, lastIndexOf, type SentMessage } from './node.js';
 import {
   agreeUpTo,
   codeOf,
@@ -12,22 +12,22 @@ import {
 import type { Input } from './input.js';
 
 /** One input to one node, with the node's state before and after it. */
-export interface Turned {
+export interface NodeStep {
   readonly id: string;
   readonly input: Input;
   readonly before: NodeFacts;
   readonly after: NodeFacts;
-  readonly carried: Carried;
+  readonly output: InputResult;
   /** Whether leader contact is modeled. */
-  readonly isContactKept: boolean;
+  readonly modelsLeaderContact: boolean;
   /** All nodes, by position. */
   readonly ids: readonly NodeId[];
 }
 
-type Rule = (turned: Turned) => Violation | undefined;
+type Rule = (turned: NodeStep) => Violation | undefined;
 
 /** Checks the invariants of a single node. */
-export function brokenByNode(turned: Turned): Violation | undefined {
+export function checkNodeRules(turned: NodeStep): Violation | undefined {
   for (const rule of NODE_RULES) {
     const violation = rule(turned);
     if (violation !== undefined) return violation;
@@ -35,7 +35,7 @@ export function brokenByNode(turned: Turned): Violation | undefined {
   return undefined;
 }
 
-function isRestart({ input }: Turned): boolean {
+function isRestart({ input }: NodeStep): boolean {
   return input.type === 'crash';
 }
 
@@ -65,8 +65,8 @@ const voteUpToDate: Rule = ({ id, input, before, after }) => {
 };
 
 /** S3: the term and vote in a message are durable before the message is sent. */
-const durableBeforeSent: Rule = ({ carried }) => {
-  for (const sent of carried.sent) {
+const durableBeforeSent: Rule = ({ output }) => {
+  for (const sent of output.sent) {
     const sentence = undurable(sent);
     if (sentence !== undefined) return { invariant: 'S3', sentence };
   }
@@ -92,8 +92,8 @@ export function voteIn(message: Message): NodeId | undefined {
 }
 
 /** S7: acknowledged entries are durable. cluster-rules.ts compares them with the leader's. */
-const acknowledgedDurable: Rule = ({ carried }) => {
-  for (const { message, disk } of carried.sent) {
+const acknowledgedDurable: Rule = ({ output }) => {
+  for (const { message, disk } of output.sent) {
     const last = lastIndexOf(disk);
     if (message.type !== 'append-accepted' || message.matchIndex <= last) continue;
     const { from, matchIndex } = message;
@@ -164,8 +164,8 @@ const removalJustified: Rule = ({ id, input, before, after, ids }) => {
 };
 
 /** S9: installing a snapshot removes no matching entries (R-028, R-034). */
-const installJustified: Rule = ({ id, input, before, after, carried }) => {
-  const end = carried.node.core.state.start?.snapshot;
+const installJustified: Rule = ({ id, input, before, after, output }) => {
+  const end = output.node.core.state.start?.snapshot;
   if (input.type !== 'install' || end === undefined) return undefined;
   if (termOf(before.log[end.index - 1] ?? 0) !== end.term) return undefined;
   if (agreeUpTo(before.log, after.log, before.log.length)) return undefined;
@@ -173,8 +173,8 @@ const installJustified: Rule = ({ id, input, before, after, carried }) => {
 };
 
 /** S20: the active configuration is the last one in the log, or else the snapshot's. */
-const membersOfLog: Rule = ({ id, carried }) => {
-  const { membership, log, start } = carried.node.core.state;
+const membersOfLog: Rule = ({ id, output }) => {
+  const { membership, log, start } = output.node.core.state;
   const last = log.entries.findLast(({ kind }) => kind === 'configuration');
   const index = last?.index ?? start?.snapshot.configurationIndex ?? 0;
   if (membership.index === index) return undefined;
@@ -218,9 +218,9 @@ const startsClean: Rule = ({ id, before, after }) => {
 };
 
 /** S5: each process applies only committed entries, once and in order. */
-const appliedInOrder: Rule = ({ id, before, after, carried, input }) => {
-  let previous = carried.restoredIndex ?? (input.type === 'crash' ? 0 : before.appliedIndex);
-  for (const { index } of carried.applied) {
+const appliedInOrder: Rule = ({ id, before, after, output, input }) => {
+  let previous = output.restoredIndex ?? (input.type === 'crash' ? 0 : before.appliedIndex);
+  for (const { index } of output.applied) {
     if (index !== previous + 1 || index > after.commitIndex) {
       const entry = describeCode(index, after.log[index - 1]);
       const sentence = `${id} applied ${entry} after ${previous}`;
@@ -247,14 +247,18 @@ const preVoteHarmless: Rule = ({ id, input, before, after }) => {
  * B2: a node with leader contact grants no other node a vote or pre-vote (§4.2.3, §9.6), so an
  * isolated node cannot raise the term of a healthy quorum.
  */
-const withheldWhileHeard: Rule = ({ id, input, before, carried, isContactKept }) => {
-  if (!isContactKept || input.type !== 'message' || before.hears === undefined) return undefined;
+const withheldWhileHeard: Rule = ({ id, input, before, output, modelsLeaderContact }) => {
+  if (!modelsLeaderContact || input.type !== 'message' || before.recentLeader === undefined)
+    return undefined;
   const { from, type } = input.message;
   if (type !== 'vote-request' && type !== 'pre-vote-request') return undefined;
-  if (before.hears === from || !carried.sent.some(({ message }) => isGrant(message))) {
+  if (before.recentLeader === from || !output.sent.some(({ message }) => isGrant(message))) {
     return undefined;
   }
-  return { invariant: 'B2', sentence: `${id} votes for ${from} despite leader ${before.hears}` };
+  return {
+    invariant: 'B2',
+    sentence: `${id} votes for ${from} despite leader ${before.recentLeader}`,
+  };
 };
 
 function isGrant(message: Message): boolean {

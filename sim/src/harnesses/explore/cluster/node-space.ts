@@ -2,19 +2,19 @@ import { InvariantViolation, type Message, type NodeId } from '@raftd/raft';
 import type { Violation } from '../scope.js';
 import type { ClusterBounds } from './bounds.js';
 import { factsOf, type NodeFacts, shapeOf } from './facts.js';
-import { giveTo, type LocalInput, type NodeInput } from './input.js';
-import { brokenByNode, voteIn } from './node-rules.js';
-import { type Carried, Driver, EMPTY_DISK, type ExploredNode } from './node.js';
+import { applyInput, type LocalInput, type NodeInput } from './input.js';
+import { checkNodeRules, voteIn } from './node-rules.js';
+import { type InputResult, Driver, EMPTY_DISK, type ExploredNode } from './node.js';
 import { keyOf } from './state-key.js';
 
 /** The cached result of giving one input to a node that is in a given state. */
-export interface Turn {
+export interface Transition {
   /** The id of the resulting node state, or of the previous one if the code threw. */
   readonly next: number;
   /** The ids of the sent messages. */
   readonly sent: readonly number[];
   /** The ids of the sent messages that the network may deliver. */
-  readonly carried: readonly number[];
+  readonly deliverable: readonly number[];
   /** The votes in the sent messages. */
   readonly votes: readonly Vote[];
   /** The acknowledgements of entries in the sent messages. */
@@ -22,7 +22,7 @@ export interface Turn {
   /** A violated single-node invariant, or an exception from the code under test. */
   readonly broken: Violation | undefined;
   /** Whether the cluster invariants need checking, apart from acknowledgements. */
-  readonly isNews: boolean;
+  readonly needsClusterCheck: boolean;
 }
 
 /** A vote that a node has sent. */
@@ -41,11 +41,11 @@ export interface Acknowledged {
 }
 
 /** A visited node state and its cached results. */
-export interface KnownNode extends ExploredNode {
+export interface InternedNode extends ExploredNode {
   readonly facts: NodeFacts;
   /** Equal for node states that differ only by a renaming, and usually different otherwise. */
   readonly shape: number;
-  readonly turns: Map<number, Turn>;
+  readonly transitions: Map<number, Transition>;
 }
 
 /** The cache slots for inputs other than messages. */
@@ -64,7 +64,13 @@ const LOCAL_TURNS: Record<LocalInput['type'], number> = {
 };
 
 /** The result of a step that threw. */
-const NOTHING = { sent: [], carried: [], votes: [], acknowledged: [], isNews: false } as const;
+const NOTHING = {
+  sent: [],
+  deliverable: [],
+  votes: [],
+  acknowledged: [],
+  needsClusterCheck: false,
+} as const;
 
 const NODES_MAX = 16;
 const LINKS_A_TERM = NODES_MAX * NODES_MAX;
@@ -94,19 +100,19 @@ export class NodeSpace {
   readonly renamings: readonly Renaming[];
   readonly #bounds: ClusterBounds;
   readonly #driver: Driver;
-  readonly #nodes: Interner<KnownNode>;
+  readonly #nodes: Interner<InternedNode>;
   readonly #messages: Interner<Message>;
   readonly #receivers: number[] = [];
   readonly #links: number[] = [];
   readonly #shapes = new Map<string, number>();
-  #turnsRun = 0;
+  #transitionsRun = 0;
 
   constructor(bounds: ClusterBounds) {
     this.#bounds = bounds;
     const positions = identityOf(bounds.nodeCount);
     this.ids = positions.map((position) => `n${position + 1}` as NodeId);
     this.renamings = bounds.symmetric
-      ? allRenamings(bounds.nodeCount, bounds.founderCount)
+      ? allRenamings(bounds.nodeCount, bounds.initialMemberCount)
       : [positions];
     this.#driver = new Driver(bounds, this.ids);
     const names = new Map(this.renamings.map((renaming) => [renaming, this.#namesOf(renaming)]));
@@ -117,25 +123,25 @@ export class NodeSpace {
       (node, renaming) => `${renaming[node.position]}${this.#nodeKey(node, namesOf(renaming))}`,
     );
     this.#messages = new Interner(this.renamings, (message, renaming) =>
-      keyOf(message, { names: namesOf(renaming), nowMs: 0, oldMs: 0 }),
+      keyOf(message, { names: namesOf(renaming), nowMs: 0, contactAgeMaxMs: 0 }),
     );
   }
 
-  get founderCount(): number {
-    return this.#bounds.founderCount;
+  get initialMemberCount(): number {
+    return this.#bounds.initialMemberCount;
   }
 
   /** The number of pairs of node state and input for which the core has run. */
-  get turnsRun(): number {
-    return this.#turnsRun;
+  get transitionsRun(): number {
+    return this.#transitionsRun;
   }
 
-  node(number: number): KnownNode {
-    return this.#nodes.thing(number);
+  node(number: number): InternedNode {
+    return this.#nodes.value(number);
   }
 
   message(number: number): Message {
-    return this.#messages.thing(number);
+    return this.#messages.value(number);
   }
 
   /** Returns a key that is equal for messages with the same kind, sender, receiver and term. */
@@ -156,76 +162,87 @@ export class NodeSpace {
   }
 
   /** Returns the initial state of each node, with an empty disk. */
-  firstNodes(): readonly number[] {
-    return this.ids.map((_, position) => this.#know(this.#driver.boot(position, EMPTY_DISK).node));
+  initialNodes(): readonly number[] {
+    return this.ids.map((_, position) =>
+      this.#internNode(this.#driver.boot(position, EMPTY_DISK).node),
+    );
   }
 
-  deliver(number: number, message: number): Turn {
-    const { turns } = this.node(number);
-    const known = turns.get(message);
+  deliver(number: number, message: number): Transition {
+    const { transitions } = this.node(number);
+    const known = transitions.get(message);
     if (known !== undefined) return known;
     const turn = this.#run(number, { type: 'message', message: this.message(message) });
-    turns.set(message, turn);
+    transitions.set(message, turn);
     return turn;
   }
 
-  turn(number: number, input: LocalInput): Turn {
-    const { turns } = this.node(number);
+  applyLocalInput(number: number, input: LocalInput): Transition {
+    const { transitions } = this.node(number);
     const place = placeOf(input);
-    const known = turns.get(place);
+    const known = transitions.get(place);
     if (known !== undefined) return known;
     const turn = this.#run(number, input);
-    turns.set(place, turn);
+    transitions.set(place, turn);
     return turn;
   }
 
-  #run(number: number, input: NodeInput): Turn {
-    this.#turnsRun += 1;
+  #run(number: number, input: NodeInput): Transition {
+    this.#transitionsRun += 1;
     const node = this.node(number);
-    let carried: Carried;
+    let output: InputResult;
     try {
-      carried = this.#carry(node, input);
+      output = this.#runDriver(node, input);
     } catch (thrown) {
       const broken = thrownBy(node, this.ids, thrown);
       return { ...NOTHING, next: number, broken };
     }
-    const next = this.#know(carried.node);
-    const isContactKept = this.#bounds.contact === 'kept';
+    const next = this.#internNode(output.node);
+    const modelsLeaderContact = this.#bounds.contact === 'kept';
     const before = node.facts;
     const after = this.node(next).facts;
     const id = this.ids[node.position] as NodeId;
-    const sent = carried.sent.map(({ message }) => this.#knowMessage(message));
-    const isCarried = (message: number): boolean => this.#bounds.carries(this.message(message));
+    const sent = output.sent.map(({ message }) => this.#internMessage(message));
+    const isCarried = (message: number): boolean => this.#bounds.mayDeliver(this.message(message));
     return {
       next,
       sent,
-      carried: [...new Set(sent)].filter(isCarried),
-      votes: this.#votesIn(carried),
-      acknowledged: this.#acknowledgedIn(carried),
-      broken: brokenByNode({ id, input, before, after, carried, isContactKept, ids: this.ids }),
-      isNews: isNews(before, after, carried),
+      deliverable: [...new Set(sent)].filter(isCarried),
+      votes: this.#votesIn(output),
+      acknowledged: this.#acknowledgedIn(output),
+      broken: checkNodeRules({
+        id,
+        input,
+        before,
+        after,
+        output,
+        modelsLeaderContact,
+        ids: this.ids,
+      }),
+      needsClusterCheck: needsClusterCheck(before, after, output),
     };
   }
 
-  #carry(node: ExploredNode, input: NodeInput): Carried {
+  #runDriver(node: ExploredNode, input: NodeInput): InputResult {
     switch (input.type) {
       case 'land':
         if (node.pending === undefined) throw new RangeError('no write is in flight');
-        return this.#driver.land(node, node.pending);
+        return this.#driver.completeWrite(node, node.pending);
       case 'crash':
         return this.#driver.crash(node, input.landed ? node.pending?.write : undefined);
       case 'install':
-        return this.#driver.turn(node, (core) => {
-          if (node.wanted !== undefined) core.installSnapshot(node.wanted, core.state.nowMs);
+        return this.#driver.step(node, (core) => {
+          if (node.requestedSnapshot !== undefined)
+            core.installSnapshot(node.requestedSnapshot, core.state.nowMs);
         });
       default:
-        return this.#driver.turn(node, (core) => {
-          giveTo(core, input, this.#bounds);
+        return this.#driver.step(node, (core) => {
+          applyInput(core, input, this.#bounds);
         });
     }
   }
 
-  #votesIn({ sent }: Carried): readonly Vote[] {
+  #votesIn({ sent }: InputResult): readonly Vote[] {
     const votes: Vote[] = [];
     for (const { message } of sent) {
       const candidate = this.ids.indexOf(voteIn(message) as NodeId);
@@ -234,7 +251,7 @@ export class NodeSpace {
     return votes;
   }
 
-  #acknowledgedIn({ sent }: Carried): readonly Acknowledged[] {
+  #acknowledgedIn({ sent }: InputResult): readonly Acknowledged[] {
     const acknowledged: Acknowledged[] = [];
     for (const { message } of sent) {
       if (message.type !== 'append-accepted' || message.matchIndex === 0) continue;
@@ -244,14 +261,14 @@ export class NodeSpace {
     return acknowledged;
   }
 
-  #know(node: ExploredNode): number {
+  #internNode(node: ExploredNode): number {
     const facts = factsOf(node, this.ids);
     const shape = this.#shapeOf(facts, node.position);
-    return this.#nodes.numberOf({ ...node, facts, shape, turns: new Map() });
+    return this.#nodes.idOf({ ...node, facts, shape, transitions: new Map() });
   }
 
-  #knowMessage(message: Message): number {
-    const number = this.#messages.numberOf(message);
+  #internMessage(message: Message): number {
+    const number = this.#messages.idOf(message);
     const receiver = this.ids.indexOf(message.to);
     const sender = this.ids.indexOf(message.from);
     const place = message.term * LINKS_A_TERM + sender * NODES_MAX + receiver;
@@ -275,12 +292,13 @@ export class NodeSpace {
   }
 
   #nodeKey(node: ExploredNode, names: ReadonlyMap<string, string>): string {
-    const { core, disk, pending, wanted } = node;
-    const oldMs = this.#bounds.contact === 'kept' ? core.state.options.electionTimeoutMs : 0;
-    const context = { names, nowMs: core.state.nowMs, oldMs };
+    const { core, disk, pending, requestedSnapshot } = node;
+    const contactAgeMaxMs =
+      this.#bounds.contact === 'kept' ? core.state.options.electionTimeoutMs : 0;
+    const context = { names, nowMs: core.state.nowMs, contactAgeMaxMs };
     // Encoded separately, so that object sharing between the node and its disk is ignored.
     const known = keyOf(core.state, context) + keyOf(disk, context) + keyOf(pending, context);
-    return known + keyOf(wanted, context);
+    return known + keyOf(requestedSnapshot, context);
   }
 
   #namesOf(renaming: Renaming): ReadonlyMap<string, string> {
@@ -297,7 +315,7 @@ function placeOf(input: LocalInput): number {
   return input.type === 'propose' ? place - input.value : place;
 }
 
-function isNews(before: NodeFacts, after: NodeFacts, carried: Carried): boolean {
+function needsClusterCheck(before: NodeFacts, after: NodeFacts, carried: InputResult): boolean {
   if (carried.sent.some(({ message }) => voteIn(message) !== undefined)) return true;
   if (before.role !== after.role || before.commitIndex !== after.commitIndex) return true;
   if (before.log.length !== after.log.length) return true;
@@ -319,31 +337,31 @@ function thrownBy(node: ExploredNode, ids: readonly NodeId[], thrown: unknown): 
  */
 class Interner<Thing> {
   readonly #renamings: readonly Renaming[];
-  readonly #textOf: (thing: Thing, renaming: Renaming) => string;
-  readonly #numbers = new Map<string, number>();
-  readonly #things: (Thing | undefined)[] = [];
+  readonly #textOf: (value: Thing, renaming: Renaming) => string;
+  readonly #idsByKey = new Map<string, number>();
+  readonly #values: (Thing | undefined)[] = [];
   /** By renaming, then by id. −1 if not computed yet. */
   readonly #renamed: Int32Array[];
 
   constructor(
     renamings: readonly Renaming[],
-    textOf: (thing: Thing, renaming: Renaming) => string,
+    textOf: (value: Thing, renaming: Renaming) => string,
   ) {
     this.#renamings = renamings;
     this.#textOf = textOf;
     this.#renamed = renamings.map(() => new Int32Array(1024).fill(-1));
   }
 
-  numberOf(thing: Thing): number {
-    const number = this.#numberOfText(this.#textOf(thing, this.#renamings[0] as Renaming));
-    this.#things[number] ??= thing;
+  idOf(value: Thing): number {
+    const number = this.#idOfKey(this.#textOf(value, this.#renamings[0] as Renaming));
+    this.#values[number] ??= value;
     return number;
   }
 
-  thing(number: number): Thing {
-    const thing = this.#things[number];
-    if (thing === undefined) throw new RangeError(`no value has id ${number}`);
-    return thing;
+  value(number: number): Thing {
+    const value = this.#values[number];
+    if (value === undefined) throw new RangeError(`no value has id ${number}`);
+    return value;
   }
 
   /** Returns the id of the value after applying the renaming with index `renaming`. */
@@ -353,8 +371,8 @@ class Interner<Thing> {
   }
 
   #rename(number: number, renaming: number): number {
-    const text = this.#textOf(this.thing(number), this.#renamings[renaming] as Renaming);
-    const other = this.#numberOfText(text);
+    const text = this.#textOf(this.value(number), this.#renamings[renaming] as Renaming);
+    const other = this.#idOfKey(text);
     let table = this.#renamed[renaming] as Int32Array;
     if (number >= table.length) {
       const larger = new Int32Array(Math.max(2 * table.length, number + 1)).fill(-1);
@@ -366,11 +384,11 @@ class Interner<Thing> {
     return other;
   }
 
-  #numberOfText(text: string): number {
-    const known = this.#numbers.get(text);
+  #idOfKey(text: string): number {
+    const known = this.#idsByKey.get(text);
     if (known !== undefined) return known;
-    const number = this.#things.push(undefined) - 1;
-    this.#numbers.set(text, number);
+    const number = this.#values.push(undefined) - 1;
+    this.#idsByKey.set(text, number);
     return number;
   }
 }

@@ -27,11 +27,11 @@ export interface ExploredNode {
   readonly disk: DurableDisk;
   readonly pending: PendingWrite | undefined;
   /** The last snapshot requested. It may arrive at any later time, and more than once. */
-  readonly wanted: Snapshot | undefined;
+  readonly requestedSnapshot: Snapshot | undefined;
 }
 
 /** The result of one input. */
-export interface Carried {
+export interface InputResult {
   readonly node: ExploredNode;
   readonly sent: readonly SentMessage[];
   /** The index of the snapshot, if any, that was restored before `applied` was applied. */
@@ -58,49 +58,52 @@ const START_MS = 1000;
 export class Driver {
   readonly #bounds: ClusterBounds;
   readonly #ids: readonly NodeId[];
-  readonly #founding: Configuration;
+  readonly #initialConfiguration: Configuration;
 
   constructor(bounds: ClusterBounds, ids: readonly NodeId[]) {
     this.#bounds = bounds;
     this.#ids = ids;
-    this.#founding = configurationOf(ids.slice(0, bounds.founderCount));
+    this.#initialConfiguration = configurationOf(ids.slice(0, bounds.initialMemberCount));
   }
 
   /** Starts the node from its durable state. */
-  boot(position: number, disk: DurableDisk): Carried {
-    const loaded = { ...disk, configuration: this.#founding };
+  boot(position: number, disk: DurableDisk): InputResult {
+    const loaded = { ...disk, configuration: this.#initialConfiguration };
     const core = new Raft(this.#optionsOf(position), loaded, START_MS);
-    return this.#carryOut({ position, core, disk, pending: undefined, wanted: undefined }, []);
+    return this.#handleReady(
+      { position, core, disk, pending: undefined, requestedSnapshot: undefined },
+      [],
+    );
   }
 
   /** Gives one input to a copy of the core, and handles the resulting `Ready` values. */
-  turn(node: ExploredNode, act: (core: Raft) => void): Carried {
+  step(node: ExploredNode, act: (core: Raft) => void): InputResult {
     const core = node.core.fork();
     act(core);
-    return this.#carryOut({ ...node, core }, []);
+    return this.#handleReady({ ...node, core }, []);
   }
 
   /** Completes the write in flight, sends the messages that waited for it and notifies Raft. */
-  land(node: ExploredNode, { write, held }: PendingWrite): Carried {
+  completeWrite(node: ExploredNode, { write, held }: PendingWrite): InputResult {
     const disk = landed(node.disk, write);
     const core = node.core.fork();
     const sent = held.map((message) => ({ message, disk }));
     core.persisted(write.lastTerm, write.lastIndex, core.state.nowMs);
-    return this.#carryOut({ ...node, core, disk, pending: undefined }, sent);
+    return this.#handleReady({ ...node, core, disk, pending: undefined }, sent);
   }
 
   /** Discards memory, and the write in flight unless it had already reached the disk. */
-  crash(node: ExploredNode, write: LogWrite | undefined): Carried {
+  crash(node: ExploredNode, write: LogWrite | undefined): InputResult {
     const disk = write === undefined ? node.disk : landed(node.disk, write);
     return this.boot(node.position, found(disk, this.#bounds.fault));
   }
 
-  #carryOut(node: ExploredNode, sentBefore: readonly SentMessage[]): Carried {
+  #handleReady(node: ExploredNode, sentBefore: readonly SentMessage[]): InputResult {
     const { core, disk } = node;
     checkInvariants(core.state);
     const sent = [...sentBefore];
     const applied: Entry[] = [];
-    let { pending, wanted } = node;
+    let { pending, requestedSnapshot } = node;
     let restoredIndex: LogIndex | undefined;
     for (let count = 0; ; count += 1) {
       const ready = core.ready();
@@ -115,7 +118,7 @@ export class Driver {
         }
       }
       for (const message of ready.messages) sent.push({ message, disk });
-      wanted = ready.fetch?.snapshot ?? wanted;
+      requestedSnapshot = ready.fetch?.snapshot ?? requestedSnapshot;
       if (ready.restore !== undefined) {
         restoredIndex = ready.restore.index;
         core.applied(restoredIndex);
@@ -125,7 +128,7 @@ export class Driver {
       if (last !== undefined) core.applied(last.index);
     }
     checkInvariants(core.state);
-    return { node: { ...node, pending, wanted }, sent, restoredIndex, applied };
+    return { node: { ...node, pending, requestedSnapshot }, sent, restoredIndex, applied };
   }
 
   /** Uses one entry per append and minimal timeouts. Only the search advances the clock. */

@@ -5,7 +5,7 @@ export interface KeyContext {
   /** The node's current time. Other times are written relative to it. */
   readonly nowMs: number;
   /** Contact ages are capped at this value. 0 ignores contact times. */
-  readonly oldMs: number;
+  readonly contactAgeMaxMs: number;
 }
 
 /**
@@ -91,8 +91,8 @@ class KeyWriter {
   }
 
   #age(contactMs: number): number {
-    const { nowMs, oldMs } = this.#context;
-    return Math.min(nowMs - contactMs, oldMs);
+    const { nowMs, contactAgeMaxMs } = this.#context;
+    return Math.min(nowMs - contactMs, contactAgeMaxMs);
   }
 
   #writeObject(value: object, field: string): string {

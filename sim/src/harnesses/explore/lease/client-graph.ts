@@ -12,7 +12,7 @@ import {
   type Sent,
   sentOf,
   textOf,
-  UNHEEDED,
+  ABANDONED,
   withSent,
   won,
 } from './client-node.js';
@@ -34,13 +34,13 @@ export class ClientGraph {
   readonly #countsFromReceipt: boolean;
   readonly #acquires: boolean;
   readonly #nodes = new Map<string, ClientNode>();
-  readonly #moves = new Map<number, Map<number, ClientNode>>();
+  readonly #transitions = new Map<number, Map<number, ClientNode>>();
 
   constructor(config: LeaseConfig, client: number) {
     this.#client = client;
     this.#ttlMs = config.ttlSteps * STEP_MS;
     this.#clock = new ClientClock(config);
-    this.#countsFromReceipt = config.mistake === 'deadline-from-receipt';
+    this.#countsFromReceipt = config.plantedBug === 'deadline-from-receipt';
     this.#acquires = config.acquires;
   }
 
@@ -50,27 +50,30 @@ export class ClientGraph {
 
   /** Advances time by one step. A running client notices an expired lease. */
   timePassed(client: ClientNode, step: number): ClientNode {
-    if (client.asleep) return this.#intern({ ...client, slept: client.slept + 1 });
-    return this.#move(client, 0, step, () => this.#looked(client, { step, slept: client.slept }));
+    if (client.isSuspended)
+      return this.#intern({ ...client, suspendedSteps: client.suspendedSteps + 1 });
+    return this.#cachedTransition(client, 0, step, () =>
+      this.#afterLeaseCheck(client, { step, suspendedSteps: client.suspendedSteps }),
+    );
   }
 
-  fallAsleep(client: ClientNode): ClientNode {
-    return this.#intern({ ...client, asleep: true });
+  suspend(client: ClientNode): ClientNode {
+    return this.#intern({ ...client, isSuspended: true });
   }
 
-  wake(client: ClientNode, step: number): ClientNode {
-    const now = { step, slept: client.slept };
-    return this.#intern({ ...this.#looked(client, now), asleep: false });
+  resume(client: ClientNode, step: number): ClientNode {
+    const now = { step, suspendedSteps: client.suspendedSteps };
+    return this.#intern({ ...this.#afterLeaseCheck(client, now), isSuspended: false });
   }
 
   askForLease(client: ClientNode, step: number): ClientNode {
     const asked = sent(momentOf(client, step));
     const request = this.#acquires ? { campaign: asked } : { grant: asked };
-    return this.#intern({ ...client, ...request, standing: { type: 'waiting' } });
+    return this.#intern({ ...client, ...request, phase: { type: 'waiting' } });
   }
 
   renew(client: ClientNode, step: number): ClientNode {
-    return this.#move(client, 1, step, () => {
+    return this.#cachedTransition(client, 1, step, () => {
       const now = momentOf(client, step);
       const lease = this.#lease(client, now);
       lease.nextAttempt();
@@ -81,8 +84,8 @@ export class ClientGraph {
 
   /** Checks the lease and sends a write, which may arrive at any later time. */
   write(client: ClientNode): ClientNode {
-    if (client.standing.type !== 'granted') return client;
-    return this.#intern({ ...client, write: { type: 'under-way', token: client.standing.token } });
+    if (client.phase.type !== 'granted') return client;
+    return this.#intern({ ...client, write: { type: 'under-way', token: client.phase.token } });
   }
 
   writeArrived(client: ClientNode): ClientNode {
@@ -91,21 +94,21 @@ export class ClientGraph {
 
   /** Gives up the grant locally, then sends the resignation. */
   resign(client: ClientNode): ClientNode {
-    return this.#intern({ ...lost(client), withdrawal: UNHEEDED });
+    return this.#intern({ ...lost(client), withdrawal: ABANDONED });
   }
 
   /** Sends a grant notification to a waiting client. */
   grantPushed(client: ClientNode, token: number): ClientNode {
-    const waits = client.standing.type === 'waiting' && client.campaign !== undefined;
-    return waits ? this.#intern({ ...client, pushed: token }) : client;
+    const waits = client.phase.type === 'waiting' && client.campaign !== undefined;
+    return waits ? this.#intern({ ...client, pushedToken: token }) : client;
   }
 
   pushReceived(client: ClientNode, step: number): ClientNode {
-    return this.#move(client, 2, step, () => {
+    return this.#cachedTransition(client, 2, step, () => {
       const now = momentOf(client, step);
       const lease = this.#lease(client, now);
-      const facts = { ...client, pushed: 0 };
-      return lease.check() ? won(facts, client.pushed, lease.attempt) : lost(facts);
+      const facts = { ...client, pushedToken: 0 };
+      return lease.check() ? won(facts, client.pushedToken, lease.attempt) : lost(facts);
     });
   }
 
@@ -119,7 +122,7 @@ export class ClientGraph {
 
   answerReceived(client: ClientNode, request: Request, step: number): ClientNode {
     const kind = request.type === 'renew' ? 4 + request.attempt : 3;
-    return this.#move(client, kind, step, () => {
+    return this.#cachedTransition(client, kind, step, () => {
       const answer = sentOf(client, request);
       if (answer?.type !== 'answered') return client;
       const facts = withSent(client, request, DONE);
@@ -145,7 +148,8 @@ export class ClientGraph {
         // The reply to `acquire` also starts the lease.
         const held = facts.held ?? { acknowledgedAt: counted, attempt: 0 };
         const leased = { ...facts, held };
-        if (state.state === 'queued') return this.#acquires ? this.#looked(leased, now) : facts;
+        if (state.state === 'queued')
+          return this.#acquires ? this.#afterLeaseCheck(leased, now) : facts;
         const lease = this.#lease(leased, now);
         if (state.state === 'absent' || state.leader.ending || !lease.check()) return lost(facts);
         return won(leased, Number(state.leader.token), lease.attempt);
@@ -170,18 +174,18 @@ export class ClientGraph {
     });
     lease.renewed(renewal, sentAt);
     const after = this.#after(facts, lease, now, {}, sentAt);
-    if (heard === undefined || after.standing.type === 'lost') return after;
+    if (heard === undefined || after.phase.type === 'lost') return after;
     const { grants, attempt } = heard;
     const mine = grants.find(({ campaignId }) => campaignId === campaignOf(this.#client));
-    if (after.standing.type === 'granted') {
-      const isGone = mine === undefined && attempt > after.standing.knownAtAttempt;
+    if (after.phase.type === 'granted') {
+      const isGone = mine === undefined && attempt > after.phase.knownAtAttempt;
       return isGone || mine?.ending === true ? lost(after) : after;
     }
     if (mine === undefined) return after;
     return mine.ending ? lost(after) : won(after, Number(mine.token), lease.attempt);
   }
 
-  #looked(client: ClientFacts, now: Moment): ClientFacts {
+  #afterLeaseCheck(client: ClientFacts, now: Moment): ClientFacts {
     if (client.held === undefined) return client;
     return this.#lease(client, now).check() ? client : lost(client);
   }
@@ -226,11 +230,16 @@ export class ClientGraph {
     return found ?? { ...now, monotonicMs: now.monotonicMs - sinceMs };
   }
 
-  #move(client: ClientNode, kind: number, step: number, make: () => ClientFacts): ClientNode {
-    let moves = this.#moves.get(client.id);
+  #cachedTransition(
+    client: ClientNode,
+    kind: number,
+    step: number,
+    make: () => ClientFacts,
+  ): ClientNode {
+    let moves = this.#transitions.get(client.id);
     if (moves === undefined) {
       moves = new Map();
-      this.#moves.set(client.id, moves);
+      this.#transitions.set(client.id, moves);
     }
     const key = kind * 64 + step;
     let next = moves.get(key);
@@ -252,8 +261,8 @@ export class ClientGraph {
   }
 }
 
-function momentOf({ slept }: ClientFacts, step: number): Moment {
-  return { step, slept };
+function momentOf({ suspendedSteps }: ClientFacts, step: number): Moment {
+  return { step, suspendedSteps };
 }
 
 function sent(sentAt: Moment): Sent {

@@ -15,7 +15,7 @@ export type Sent =
   | { readonly type: 'unheeded' };
 
 export const DONE: Sent = { type: 'done' };
-export const UNHEEDED: Sent = { type: 'unheeded' };
+export const ABANDONED: Sent = { type: 'unheeded' };
 
 /** The client's view of its lease, from which a real `HeldLease` is rebuilt. */
 export interface Held {
@@ -38,10 +38,10 @@ type Write =
 
 /** One client and its messages in flight. */
 export interface ClientFacts {
-  readonly asleep: boolean;
+  readonly isSuspended: boolean;
   /** The number of steps for which the client has been suspended so far. */
-  readonly slept: number;
-  readonly standing: ClientPhase;
+  readonly suspendedSteps: number;
+  readonly phase: ClientPhase;
   readonly held: Held | undefined;
   readonly grant: Sent | undefined;
   readonly campaign: Sent | undefined;
@@ -49,7 +49,7 @@ export interface ClientFacts {
   readonly renewals: readonly Sent[];
   readonly withdrawal: Sent | undefined;
   /** The token of a grant notification in flight to the client, or 0. */
-  readonly pushed: number;
+  readonly pushedToken: number;
   readonly write: Write;
 }
 
@@ -59,45 +59,45 @@ export interface ClientNode extends ClientFacts {
 }
 
 export const NEW_CLIENT: ClientFacts = {
-  asleep: false,
-  slept: 0,
-  standing: { type: 'none' },
+  isSuspended: false,
+  suspendedSteps: 0,
+  phase: { type: 'none' },
   held: undefined,
   grant: undefined,
   campaign: undefined,
   renewals: [],
   withdrawal: undefined,
-  pushed: 0,
+  pushedToken: 0,
   write: { type: 'none' },
 };
 
 /** Whether the client is running and considers itself the holder. */
-export function believes(client: ClientFacts): boolean {
-  return client.standing.type === 'granted' && !client.asleep;
+export function believesItHolds(client: ClientFacts): boolean {
+  return client.phase.type === 'granted' && !client.isSuspended;
 }
 
 /** Records that the client has learned of its grant from the state machine. */
 export function won(client: ClientFacts, token: number, knownAtAttempt: number): ClientFacts {
-  return { ...client, pushed: 0, standing: { type: 'granted', token, knownAtAttempt } };
+  return { ...client, pushedToken: 0, phase: { type: 'granted', token, knownAtAttempt } };
 }
 
 /** Ends the grant permanently. Messages in flight may still arrive. */
 export function lost(client: ClientFacts): ClientFacts {
   return {
     ...client,
-    asleep: false,
-    slept: 0,
-    standing: { type: 'lost' },
+    isSuspended: false,
+    suspendedSteps: 0,
+    phase: { type: 'lost' },
     held: undefined,
     grant: unheeded(client.grant),
     campaign: unheeded(client.campaign),
     renewals: client.renewals.map((sent) => unheeded(sent)),
-    pushed: 0,
+    pushedToken: 0,
   };
 }
 
 function unheeded<S extends Sent | undefined>(sent: S): S | Sent {
-  if (sent?.type === 'under-way') return UNHEEDED;
+  if (sent?.type === 'under-way') return ABANDONED;
   return sent?.type === 'answered' ? DONE : sent;
 }
 
@@ -133,19 +133,19 @@ export function withSent(client: ClientFacts, request: Request, sent: Sent): Cli
 
 /** Encodes every field, so that equal strings mean equal client states. */
 export function textOf(client: ClientFacts): string {
-  const { held, standing, write } = client;
-  const grant = standing.type === 'granted' ? [standing.token, standing.knownAtAttempt] : [];
+  const { held, phase, write } = client;
+  const grant = phase.type === 'granted' ? [phase.token, phase.knownAtAttempt] : [];
   return [
-    client.asleep ? 1 : 0,
-    client.slept,
-    standing.type,
+    client.isSuspended ? 1 : 0,
+    client.suspendedSteps,
+    phase.type,
     ...grant,
     ...(held === undefined ? ['-'] : [instantText(held.acknowledgedAt), held.attempt]),
     sentText(client.grant),
     sentText(client.campaign),
     client.renewals.map(sentText).join(),
     sentText(client.withdrawal),
-    client.pushed,
+    client.pushedToken,
     write.type === 'under-way' ? write.token : write.type,
   ].join(' ');
 }
@@ -167,8 +167,8 @@ function sentText(sent: Sent | undefined): string {
   }
 }
 
-function momentText({ step, slept }: Moment): string {
-  return `${step}/${slept}`;
+function momentText({ step, suspendedSteps }: Moment): string {
+  return `${step}/${suspendedSteps}`;
 }
 
 function instantText({ monotonicMs, asleepMs, aheadMs }: Instant): string {
@@ -176,12 +176,12 @@ function instantText({ monotonicMs, asleepMs, aheadMs }: Instant): string {
 }
 
 /**
- * The current time (`step`) and how much of it the client spent suspended (`slept`), both in time
- * steps.
+ * The current time (`step`) and how much of it the client spent suspended (`suspendedSteps`), both
+ * in time steps.
  */
 export interface Moment {
   readonly step: number;
-  readonly slept: number;
+  readonly suspendedSteps: number;
 }
 
 /** Timers never fire, because every action reads the clocks. */
@@ -205,7 +205,7 @@ export class ClientClock {
   }
 
   portsAt(moment: Moment): CorePorts {
-    const at = moment.step * 64 + moment.slept;
+    const at = moment.step * 64 + moment.suspendedSteps;
     this.#ports[at] ??= this.#portsOf(moment);
     return this.#ports[at];
   }
@@ -215,13 +215,13 @@ export class ClientClock {
   }
 
   /** The monotonic clock stops during a suspension. The wall clock runs on, unless `#wallStops`. */
-  #portsOf({ step, slept }: Moment): CorePorts {
+  #portsOf({ step, suspendedSteps }: Moment): CorePorts {
     let monotonicMs = 0;
     let wallMs = 0;
     const clock = { monotonicMs: () => monotonicMs, wallMs: () => wallMs };
     const time = new Timekeeper(clock);
-    monotonicMs = (step - slept) * this.#stepMs;
-    wallMs = monotonicMs + (this.#wallStops ? 0 : slept * this.#stepMs);
+    monotonicMs = (step - suspendedSteps) * this.#stepMs;
+    wallMs = monotonicMs + (this.#wallStops ? 0 : suspendedSteps * this.#stepMs);
     time.now();
     return { ...IDLE_PORTS, clock, time };
   }

@@ -111,7 +111,7 @@ function foreignEndOf(client: number, what: 'lease' | 'campaign'): LoggedCommand
 }
 
 /** Returns commands that acknowledge all replies, which empties the reply cache. */
-export function forgetting(clients: number): LoggedCommand[] {
+export function acknowledgeAllReplies(clients: number): LoggedCommand[] {
   const sessions = [STRANGER, ...Array.from({ length: clients }, (_, at) => sessionOf(at))];
   return sessions.map((session) => {
     const stamp = { session, openedAtMs: 0, sequence: ANSWERED, mark: ANSWERED };
@@ -126,7 +126,7 @@ function stamped(session: SessionId, sequence: number, command: ClientCommand): 
 /** Caches the commands that owners and non-owners send. */
 export class LeaseCommands {
   readonly #config: LeaseConfig;
-  readonly #made = new Map<number, LoggedCommand>();
+  readonly #cache = new Map<number, LoggedCommand>();
 
   constructor(config: LeaseConfig) {
     this.#config = config;
@@ -134,24 +134,24 @@ export class LeaseCommands {
 
   request(client: number, request: Request): LoggedCommand {
     const kind = request.type === 'renew' ? 8 + request.attempt : REQUESTS.indexOf(request.type);
-    return this.#once(client, kind, () => requestOf(client, request, this.#config));
+    return this.#cached(client, kind, () => requestOf(client, request, this.#config));
   }
 
   write(client: number, token: number, target: WriteTarget): LoggedCommand {
     const kind = 32 + 2 * token + (target === 'key' ? 0 : 1);
-    return this.#once(client, kind, () => writeOf(client, token, target));
+    return this.#cached(client, kind, () => writeOf(client, token, target));
   }
 
   foreignEnd(client: number, what: 'lease' | 'campaign'): LoggedCommand {
-    return this.#once(client, what === 'lease' ? 4 : 5, () => foreignEndOf(client, what));
+    return this.#cached(client, what === 'lease' ? 4 : 5, () => foreignEndOf(client, what));
   }
 
-  #once(client: number, kind: number, make: () => LoggedCommand): LoggedCommand {
+  #cached(client: number, kind: number, make: () => LoggedCommand): LoggedCommand {
     const key = kind * 8 + client;
-    let command = this.#made.get(key);
+    let command = this.#cache.get(key);
     if (command === undefined) {
       command = make();
-      this.#made.set(key, command);
+      this.#cache.set(key, command);
     }
     return command;
   }

@@ -7,7 +7,7 @@ export type LeaseMachine = Pick<
 >;
 
 /** A deliberate bug outside the state machine and the client library, to test the search. */
-export type LeaseMistake =
+export type PlantedLeaseBug =
   /** The client counts its lease from the reply's arrival instead of the request's send time. */
   | 'deadline-from-receipt'
   /** The external resource accepts every write. */
@@ -23,9 +23,9 @@ export interface LeaseConfig {
   /** The length of a TTL in time steps. */
   readonly ttlSteps: number;
   /** The last time step. */
-  readonly horizon: number;
+  readonly lastStep: number;
   /** Clients request no leases after this step. */
-  readonly asksUntil: number;
+  readonly lastRequestStep: number;
   /** How many clients, from the first, renew their lease. */
   readonly renewers: number;
   /** Renewals per renewing client. */
@@ -50,7 +50,7 @@ export interface LeaseConfig {
   readonly clocks: 'within-bound' | 'beyond';
   /** With `neither`, no clock shows a suspension and L4 does not apply. */
   readonly pauseShowsOn: 'wall-clock' | 'neither';
-  readonly mistake: LeaseMistake | undefined;
+  readonly plantedBug: PlantedLeaseBug | undefined;
   /** Creates the state machine. Default: the real coordinator. */
   readonly createMachine: ((codec: CommandCodec) => LeaseMachine) | undefined;
 }
@@ -59,8 +59,8 @@ export interface LeaseConfig {
 export const LEASE_CONFIG: LeaseConfig = {
   clients: 2,
   ttlSteps: 2,
-  horizon: 4,
-  asksUntil: 2,
+  lastStep: 4,
+  lastRequestStep: 2,
   renewers: 1,
   renewalsMax: 1,
   writers: 0,
@@ -72,7 +72,7 @@ export const LEASE_CONFIG: LeaseConfig = {
   acquires: false,
   clocks: 'within-bound',
   pauseShowsOn: 'wall-clock',
-  mistake: undefined,
+  plantedBug: undefined,
   createMachine: undefined,
 };
 
@@ -82,14 +82,14 @@ export const LEASE_CONFIG: LeaseConfig = {
  */
 export const LEASE_VARIANTS: readonly Partial<LeaseConfig>[] = [
   // A leader change, with delayed commands from the old leader.
-  { leaderChangesMax: 1, horizon: 5 },
+  { leaderChangesMax: 1, lastStep: 5 },
   // A holder is suspended, and its write arrives too late.
   { pausesMax: 1, writers: 1 },
   // Another session ends the grant while the holder renews, writes and resigns.
-  { foreignEndsMax: 1, asksUntil: 1, resigners: 1, horizon: 3 },
-  { foreignEndsMax: 1, asksUntil: 1, writers: 1, horizon: 3 },
+  { foreignEndsMax: 1, lastRequestStep: 1, resigners: 1, lastStep: 3 },
+  { foreignEndsMax: 1, lastRequestStep: 1, writers: 1, lastStep: 3 },
   // Duplicate requests and reordered renewals.
-  { duplicatesMax: 1, renewalsMax: 2, asksUntil: 1 },
+  { duplicatesMax: 1, renewalsMax: 2, lastRequestStep: 1 },
   // L4 does not apply here, but tokens and guards must still hold.
   { clocks: 'beyond', writers: 2, renewers: 0 },
   { pauseShowsOn: 'neither', pausesMax: 1, writers: 2, renewers: 0 },
@@ -98,18 +98,18 @@ export const LEASE_VARIANTS: readonly Partial<LeaseConfig>[] = [
 /** The variants of the `lock` scope. */
 export const LOCK_VARIANTS: readonly Partial<LeaseConfig>[] = [
   // A release overtakes its acquire, or a duplicate of either arrives late.
-  { acquires: true, resigners: 2, duplicatesMax: 1, horizon: 3, asksUntil: 1 },
-  { acquires: true, leaderChangesMax: 1, horizon: 5 },
+  { acquires: true, resigners: 2, duplicatesMax: 1, lastStep: 3, lastRequestStep: 1 },
+  { acquires: true, leaderChangesMax: 1, lastStep: 5 },
   { acquires: true, pausesMax: 1, writers: 1 },
-  { acquires: true, foreignEndsMax: 1, asksUntil: 1, resigners: 1, horizon: 3 },
+  { acquires: true, foreignEndsMax: 1, lastRequestStep: 1, resigners: 1, lastStep: 3 },
 ];
 
 /** These take hours. */
 export const LEASE_VARIANTS_LARGE: readonly Partial<LeaseConfig>[] = [
-  { leaderChangesMax: 1, pausesMax: 1, writers: 1, horizon: 6 },
-  { leaderChangesMax: 1, foreignEndsMax: 1, renewers: 2, resigners: 1, horizon: 5 },
-  { duplicatesMax: 1, renewers: 2, renewalsMax: 2, horizon: 6 },
-  { clients: 3, renewalsMax: 1, horizon: 5 },
+  { leaderChangesMax: 1, pausesMax: 1, writers: 1, lastStep: 6 },
+  { leaderChangesMax: 1, foreignEndsMax: 1, renewers: 2, resigners: 1, lastStep: 5 },
+  { duplicatesMax: 1, renewers: 2, renewalsMax: 2, lastStep: 6 },
+  { clients: 3, renewalsMax: 1, lastStep: 5 },
 ];
 
 /** The cluster time per step. It equals the shortest TTL that the cluster grants. */
@@ -129,7 +129,7 @@ const BEYOND_RATE = 0.5;
  */
 export function clientStepMs(config: LeaseConfig): number {
   const trueMs = STEP_MS / (1 + PROMISED_RATE_BOUND);
-  const isBeyond = config.clocks === 'beyond' || config.mistake === 'slow-clock-unnoticed';
+  const isBeyond = config.clocks === 'beyond' || config.plantedBug === 'slow-clock-unnoticed';
   return trueMs * (isBeyond ? BEYOND_RATE : 1 - PROMISED_RATE_BOUND);
 }
 

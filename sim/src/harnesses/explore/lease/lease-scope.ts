@@ -2,7 +2,7 @@ import { holdMs } from '@raftd/client/internal';
 import type { Scope, StateWriter, Violation, Visit } from '../scope.js';
 import { ClientGraph } from './client-graph.js';
 import { clientMoves, clusterMoves, requestMoves } from './moves.js';
-import { believes } from './client-node.js';
+import { believesItHolds } from './client-node.js';
 import { LeaseCommands } from './lease-commands.js';
 import {
   clientStepMs,
@@ -24,7 +24,7 @@ import { broken, overlap } from './machine-rules.js';
 import { ReplicatedMachine } from './replicated-machine.js';
 
 export interface LeaseScope extends Scope<LeaseState> {
-  readonly sightings: Observations;
+  readonly observations: Observations;
 }
 
 /**
@@ -38,12 +38,12 @@ export function leaseScope(variants: readonly Partial<LeaseConfig>[] = LEASE_VAR
 
 class BoundedLeaseScope implements LeaseScope {
   readonly name: string;
-  readonly sightings: Observations = new Observations();
+  readonly observations: Observations = new Observations();
   readonly #variants: readonly LeaseParts[];
 
   constructor(configs: readonly LeaseConfig[]) {
     this.name = configs[0]?.acquires === true ? 'lock' : 'lease';
-    const { sightings } = this;
+    const { observations } = this;
     this.#variants = configs.map((config) => {
       const machine = new ReplicatedMachine(config);
       const clients = Array.from(
@@ -51,7 +51,7 @@ class BoundedLeaseScope implements LeaseScope {
         (_, at) => new ClientGraph(config, at),
       );
       const commands = new LeaseCommands(config);
-      return { config, commands, machine, clients, sightings };
+      return { config, commands, machine, clients, observations: observations };
     });
   }
 
@@ -97,12 +97,12 @@ class BoundedLeaseScope implements LeaseScope {
   #overlap({ clients, step }: LeaseState, config: LeaseConfig): Violation | undefined {
     let first = -1;
     for (const [client, node] of clients.entries()) {
-      if (!believes(node)) continue;
+      if (!believesItHolds(node)) continue;
       if (first === -1) {
         first = client;
         continue;
       }
-      this.sightings.note('two-believe');
+      this.observations.note('two-believe');
       return promisesExclusion(config) ? overlap(first, client, step) : undefined;
     }
     return undefined;

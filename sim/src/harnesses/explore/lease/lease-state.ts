@@ -74,7 +74,7 @@ export interface LeaseParts {
   readonly machine: ReplicatedMachine;
   /** One graph per client. */
   readonly clients: readonly ClientGraph[];
-  readonly sightings: Observations;
+  readonly observations: Observations;
 }
 
 export function graphOf({ clients }: LeaseParts, client: number): ClientGraph {
@@ -102,12 +102,12 @@ type Observation =
 export class Observations {
   readonly #counts = new Map<Observation, number>();
 
-  note(sighting: Observation): void {
-    this.#counts.set(sighting, (this.#counts.get(sighting) ?? 0) + 1);
+  note(observation: Observation): void {
+    this.#counts.set(observation, (this.#counts.get(observation) ?? 0) + 1);
   }
 
-  count(sighting: Observation): number {
-    return this.#counts.get(sighting) ?? 0;
+  count(observation: Observation): number {
+    return this.#counts.get(observation) ?? 0;
   }
 }
 
@@ -199,7 +199,7 @@ function shortenedInTrueTime(
 }
 
 function note(
-  { sightings }: LeaseParts,
+  { observations }: LeaseParts,
   { machine }: LeaseState,
   node: MachineNode,
   { command, stamp }: LoggedCommand,
@@ -208,17 +208,17 @@ function note(
   const isOver = (client: number): boolean =>
     leases[client] !== undefined && node.view.leases[client] === undefined;
   const { holder } = machine.past;
-  if (holder !== 0 && node.past.holder > holder) sightings.note('promoted-in-the-ending-entry');
+  if (holder !== 0 && node.past.holder > holder) observations.note('promoted-in-the-ending-entry');
   if (command.type === 'expire-leases') {
     for (const [client, lease] of leases.entries()) {
       const named = command.leases.find(({ lease: id }) => id === lease?.lease);
       if (named === undefined || isOver(client)) continue;
       const renewed = machine.past.leases[client]?.renewals !== named.renewals;
-      sightings.note(renewed ? 'expiry-beaten-by-renewal' : 'expiry-before-its-time');
+      observations.note(renewed ? 'expiry-beaten-by-renewal' : 'expiry-before-its-time');
     }
   }
   if (command.type === 'lease-renew' && stamp !== undefined) {
     const client = stamp.session.charCodeAt(stamp.session.length - 1) - 65;
-    if (machine.past.leases[client]?.ended) sightings.note('renewal-of-an-ended-lease');
+    if (machine.past.leases[client]?.ended) observations.note('renewal-of-an-ended-lease');
   }
 }

@@ -17,7 +17,7 @@ export interface LogEntry {
 }
 
 /** The history of one lease according to the log. */
-interface LeasePast {
+interface LeaseSummary {
   readonly granted: boolean;
   readonly ended: boolean;
   /** The number of applied renewals. An expiry must be conditional on this count. */
@@ -25,14 +25,14 @@ interface LeasePast {
 }
 
 /** Facts derived from the log alone. */
-export interface LogPast {
+export interface LogSummary {
   /** The highest token granted, or 0. */
   readonly lastToken: number;
   /** The current grant's token according to the events, or 0 if vacant. */
   readonly holder: number;
   /** The highest token of an accepted guarded write. */
   readonly writtenToken: number;
-  readonly leases: readonly LeasePast[];
+  readonly leases: readonly LeaseSummary[];
   /** The requests whose retries must get the cached reply, as sorted "session sequence" strings. */
   readonly answered: readonly string[];
 }
@@ -50,7 +50,7 @@ export interface MachineNode {
   readonly id: number;
   readonly log: readonly LogEntry[];
   readonly atStep: number;
-  readonly past: LogPast;
+  readonly past: LogSummary;
   readonly view: MachineView;
   readonly violation: Violation | undefined;
 }
@@ -70,7 +70,7 @@ export interface Applied {
 
 /** One applied entry, with the state machine's state before and after it. */
 interface Step {
-  readonly past: LogPast;
+  readonly past: LogSummary;
   readonly before: MachineView;
   readonly after: MachineView;
   /** Undefined if the entry only advances time. */
@@ -82,13 +82,13 @@ interface Step {
   readonly afterMs: number;
 }
 
-interface Judged {
-  readonly past: LogPast;
+interface CheckResult {
+  readonly past: LogSummary;
   readonly violation: Violation | undefined;
 }
 
 /** Checks one step against L1 to L3, L6 to L9, C5, C9 and C10. */
-export function judge(step: Step): Judged {
+export function checkStep(step: Step): CheckResult {
   const watched = watch(step);
   const written = guardedWrite(step);
   const leases = step.past.leases.map((past, client) => leasePast(step, past, client));
@@ -176,7 +176,7 @@ function answeredAfter({ past, command }: Step): readonly string[] {
   return [...past.answered, name].sort((a, b) => (a < b ? -1 : 1));
 }
 
-function leasePast(step: Step, past: LeasePast, client: number): LeasePast {
+function leasePast(step: Step, past: LeaseSummary, client: number): LeaseSummary {
   const lives = step.after.leases[client] !== undefined;
   // A release also ends a lease that its delayed `acquire` has yet to create.
   const asked = step.command?.command;

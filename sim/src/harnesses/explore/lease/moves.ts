@@ -30,7 +30,7 @@ export function clusterMoves(parts: LeaseParts, state: LeaseState, visit: Visit<
  * per step, so each step adds a time entry.
  */
 function time(parts: LeaseParts, state: LeaseState, visit: Visit<LeaseState>): void {
-  if (state.step >= parts.config.horizon) return;
+  if (state.step >= parts.config.lastStep) return;
   const step = state.step + 1;
   const clients = state.clients.map((client, at) => graphOf(parts, at).timePassed(client, step));
   const later: LeaseState = { ...state, step, clients };
@@ -45,21 +45,21 @@ function time(parts: LeaseParts, state: LeaseState, visit: Visit<LeaseState>): v
  */
 function leadership(parts: LeaseParts, state: LeaseState, visit: Visit<LeaseState>): void {
   const { leader, machine, step, leaderChanges } = state;
-  const { config, sightings } = parts;
+  const { config, observations } = parts;
   if (leader.type === 'first' && leaderChanges < config.leaderChangesMax) {
     const none = { type: 'none' } as const;
     const next = { ...state, leader: none, leaderChanges: leaderChanges + 1 };
     visit(() => 'the leader is cut off', next);
-    const decided = decide(parts, machine, config.horizon);
+    const decided = decide(parts, machine, config.lastStep);
     if (decided !== undefined && state.decided === undefined) {
       const label = (): string => `the leader is cut off and decides ${decided.text}`;
       visit(label, { ...next, decided });
     }
   }
   if (leader.type !== 'none') return;
-  sightings.note('leader-changed');
+  observations.note('leader-changed');
   // The new leader's cluster time starts at the last entry's time and follows its own clock.
-  const ahead = config.mistake === 'leader-clock-ahead' ? config.ttlSteps : 0;
+  const ahead = config.plantedBug === 'leader-clock-ahead' ? config.ttlSteps : 0;
   const behind = step - machine.atStep - ahead;
   visit(() => `a new leader, cluster time ${machine.atStep + ahead}`, {
     ...state,
@@ -140,7 +140,7 @@ function arrive({ parts, state, client, node, graph, visit }: Actor, request: Re
   if (appended === undefined) return;
   const name = describe(client, request);
   if (!isFirst) {
-    parts.sightings.note('duplicate-applied');
+    parts.observations.note('duplicate-applied');
     const next = { ...appended.state, duplicates: state.duplicates + 1 };
     visit(() => `${name} is applied again`, next);
     return;
@@ -160,7 +160,7 @@ function writeArrives(
   const appended = append(parts, state, parts.commands.write(client, token, target));
   if (appended === undefined) return;
   const refused = appended.applied.reply.result.type === 'refused';
-  if (refused) parts.sightings.note(`stale-write-refused-by-${target}`);
+  if (refused) parts.observations.note(`stale-write-refused-by-${target}`);
   const next = arrived(parts, appended.state, client);
   const outcome = refused ? 'refused' : 'accepted';
   visit(() => `the write of ${clientName(client)} with ${token}: ${target} ${outcome}`, next);
@@ -169,8 +169,8 @@ function writeArrives(
 /** Delivers a write to the external resource, which rejects tokens below the highest seen. */
 function reachResource({ parts, state, client, visit }: Actor, token: number): void {
   const isStale = token < state.resource;
-  const isTaken = !isStale || parts.config.mistake === 'resource-unguarded';
-  if (!isTaken) parts.sightings.note('stale-write-refused-by-resource');
+  const isTaken = !isStale || parts.config.plantedBug === 'resource-unguarded';
+  if (!isTaken) parts.observations.note('stale-write-refused-by-resource');
   const violation =
     isStale && isTaken
       ? broken('L3', `the resource accepted ${token} after ${state.resource}`)
@@ -207,16 +207,16 @@ export function clientMoves(actor: Actor): void {
   const name = clientName(client);
   const go = (label: () => string, next: ClientNode): void =>
     visit(label, withClient(state, client, next));
-  if (node.asleep) {
-    go(() => `${name} wakes`, graph.wake(node, state.step));
+  if (node.isSuspended) {
+    go(() => `${name} wakes`, graph.resume(node, state.step));
     return;
   }
   act(actor, go);
   hear(actor, go);
-  const isPausable = node.standing.type === 'waiting' || node.standing.type === 'granted';
+  const isPausable = node.phase.type === 'waiting' || node.phase.type === 'granted';
   if (client === 0 && isPausable && state.pauses < parts.config.pausesMax) {
-    parts.sightings.note('client-suspended');
-    const asleep = withClient(state, client, graph.fallAsleep(node));
+    parts.observations.note('client-suspended');
+    const asleep = withClient(state, client, graph.suspend(node));
     visit(() => `${name} is suspended`, { ...asleep, pauses: state.pauses + 1 });
   }
 }
@@ -227,19 +227,19 @@ function act({ parts, state, client, node, graph }: Actor, go: Go): void {
   const { config } = parts;
   const name = clientName(client);
   const { step } = state;
-  if (node.standing.type === 'none') {
-    if (step > config.asksUntil) return;
+  if (node.phase.type === 'none') {
+    if (step > config.lastRequestStep) return;
     go(() => `${name} asks for a lease`, graph.askForLease(node, step));
   }
   const mayRenew = client < config.renewers && node.renewals.length < config.renewalsMax;
   if (node.held !== undefined && mayRenew) {
     go(() => `${name} sends renewal ${node.renewals.length + 1}`, graph.renew(node, step));
   }
-  if (node.standing.type === 'waiting' && config.acquires && client < config.resigners) {
+  if (node.phase.type === 'waiting' && config.acquires && client < config.resigners) {
     go(() => `${name} gives up`, graph.resign(node));
   }
-  if (node.standing.type !== 'granted') return;
-  const { token } = node.standing;
+  if (node.phase.type !== 'granted') return;
+  const { token } = node.phase;
   if (node.write.type === 'none' && client < config.writers) {
     go(() => `${name} sends a write with ${token}`, graph.write(node));
   }
@@ -252,7 +252,7 @@ function hear({ parts, state, client, node, graph }: Actor, go: Go): void {
   const answer = (request: Request): void => {
     const sent = sentOf(node, request);
     if (sent?.type !== 'answered') return;
-    if (tellsOfEnding(sent.reply.result)) parts.sightings.note('ending-told');
+    if (tellsOfEnding(sent.reply.result)) parts.observations.note('ending-told');
     const label = (): string => `the reply to ${describe(client, request)} arrives`;
     go(label, graph.answerReceived(node, request, state.step));
   };
@@ -260,7 +260,7 @@ function hear({ parts, state, client, node, graph }: Actor, go: Go): void {
   answer({ type: 'campaign' });
   for (const at of node.renewals.keys()) answer({ type: 'renew', attempt: at + 1 });
   // A client starts watching once it knows that it is queued.
-  if (node.pushed !== 0 && node.campaign?.type === 'done') {
+  if (node.pushedToken !== 0 && node.campaign?.type === 'done') {
     const label = (): string => `${clientName(client)} is notified of its grant`;
     go(label, graph.pushReceived(node, state.step));
   }

@@ -3,7 +3,7 @@ import { snapshotCodec } from '@raftd/protocol';
 import {
   CommandTable,
   ELECTION,
-  forgetting,
+  acknowledgeAllReplies,
   initialize,
   leaseOf,
   plain,
@@ -12,9 +12,9 @@ import { type LeaseConfig, type LeaseMachine, STEP_MS } from './lease-config.js'
 import {
   type Applied,
   broken,
-  judge,
+  checkStep,
   type LogEntry,
-  type LogPast,
+  type LogSummary,
   type MachineNode,
   type MachineView,
   type Reply,
@@ -38,7 +38,7 @@ const LATER_STEPS = 100;
 export class ReplicatedMachine {
   readonly #config: LeaseConfig;
   readonly #table = new CommandTable();
-  readonly #forget: readonly Uint8Array[];
+  readonly #acknowledgeAllPayloads: readonly Uint8Array[];
   readonly #nodes = new Map<string, MachineNode>();
   readonly #applied = new Map<number, Map<number, Applied>>();
   readonly #due = new Map<number, Map<number, readonly Uint8Array[]>>();
@@ -46,7 +46,9 @@ export class ReplicatedMachine {
 
   constructor(config: LeaseConfig) {
     this.#config = config;
-    this.#forget = forgetting(config.clients).map((command) => this.#table.encode(command));
+    this.#acknowledgeAllPayloads = acknowledgeAllReplies(config.clients).map((command) =>
+      this.#table.encode(command),
+    );
   }
 
   first(): MachineNode {
@@ -58,7 +60,7 @@ export class ReplicatedMachine {
       ended: false,
       renewals: 0,
     }));
-    const past: LogPast = { lastToken: 0, holder: 0, writtenToken: 0, leases, answered: [] };
+    const past: LogSummary = { lastToken: 0, holder: 0, writtenToken: 0, leases, answered: [] };
     const log = [{ atStep: 0, payload }];
     return this.#intern(machine, log, { past, view: this.#view(machine), violation: undefined });
   }
@@ -122,7 +124,7 @@ export class ReplicatedMachine {
     machine.checkInvariants();
     const after = this.#view(machine);
     const command = payload.length === 0 ? undefined : this.#table.decode(payload);
-    const judged = judge({
+    const judged = checkStep({
       past: node.past,
       before: node.view,
       after,
@@ -166,13 +168,13 @@ export class ReplicatedMachine {
   }
 
   /**
-   * Hashes the replicated state, except the log length and cached replies, which `LogPast` covers.
-   * The machine is unusable afterwards.
+   * Hashes the replicated state, except the log length and cached replies, which `LogSummary`
+   * covers. The machine is unusable afterwards.
    */
   #digest(machine: LeaseMachine, length: number, atStep: number): string {
     const atMs = atStep * STEP_MS;
     let index = length;
-    for (const payload of this.#forget) machine.apply((index += 1), atMs, payload);
+    for (const payload of this.#acknowledgeAllPayloads) machine.apply((index += 1), atMs, payload);
     while (index < COMPARED_AT) machine.apply((index += 1), atMs, TIME_ONLY);
     return machine.stateHash();
   }

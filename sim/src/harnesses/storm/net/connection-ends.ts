@@ -19,7 +19,7 @@ import {
 import type { NodeId } from '@raftd/raft';
 import type { ClientConnection, ClientHandlers } from '@raftd/server';
 import type { SimProcess } from '../../../kernel/process.js';
-import type { OneWay, Parcel, Reader } from './stream.js';
+import type { OneWayStream, Segment, Reader } from './stream.js';
 
 /** A simulated node that accepts client connections. */
 export interface NodeListener {
@@ -40,13 +40,13 @@ export interface Listeners {
 /** Marks the end of the stream, like a TCP FIN. */
 export const END = 'end';
 
-export type Up = Carried<ClientToServerFrame> | typeof END;
-type Down = Carried<ServerToClientFrame> | typeof END;
+export type UpstreamItem = Carried<ClientToServerFrame> | typeof END;
+type DownstreamItem = Carried<ServerToClientFrame> | typeof END;
 
 /** What the two ends of a connection share. */
 export interface Streams {
-  readonly up: OneWay<Up>;
-  readonly down: OneWay<Down>;
+  readonly up: OneWayStream<UpstreamItem>;
+  readonly down: OneWayStream<DownstreamItem>;
   readonly encoded: boolean;
   /** Called when either end has closed. */
   readonly onClosed: () => void;
@@ -62,7 +62,7 @@ interface ClientEndOptions extends Streams, DialOptions {
 export class ClientEnd implements Wire {
   readonly #options: ClientEndOptions;
   #state: 'open' | 'closing' | 'closed' = 'open';
-  #goodbye: ErrorBody | undefined;
+  #closeError: ErrorBody | undefined;
 
   constructor(options: ClientEndOptions) {
     this.#options = options;
@@ -93,9 +93,9 @@ export class ClientEnd implements Wire {
     this.#finish(errorBody('CLIENT_CLOSED', 'the connection was closed by this side'));
   }
 
-  arrive(parcel: Parcel<Down>): void {
+  arrive(segment: Segment<DownstreamItem>): void {
     const { down, reader } = this.#options;
-    if (this.#state !== 'closed') down.receive(parcel, reader, (item) => this.#read(item));
+    if (this.#state !== 'closed') down.receive(segment, reader, (item) => this.#read(item));
   }
 
   /** Simulates a connection reset, which discards unread replies. */
@@ -109,7 +109,7 @@ export class ClientEnd implements Wire {
   }
 
   /** Called when the process is killed. No handler runs afterwards. */
-  vanish(): void {
+  kill(): void {
     this.#state = 'closed';
     this.#options.down.discardReceived();
   }
@@ -120,7 +120,7 @@ export class ClientEnd implements Wire {
     up.send(carried, bytesUp(carried), extraMs);
   }
 
-  #read(item: Down): void {
+  #read(item: DownstreamItem): void {
     if (this.#state === 'closed') return;
     if (item === END) this.#onEnd();
     else if (this.#state === 'open')
@@ -133,7 +133,7 @@ export class ClientEnd implements Wire {
     else if (frame.type === 'replies') handlers.onReplies(frame.replies);
     else if (frame.type === 'events') handlers.onEvents(frame);
     else if (frame.type === 'watch-ended') handlers.onWatchEnded(frame);
-    else this.#goodbye = frame.error;
+    else this.#closeError = frame.error;
   }
 
   #onEnd(): void {
@@ -144,7 +144,7 @@ export class ClientEnd implements Wire {
       return;
     }
     this.#options.up.send(END, 0);
-    this.#finish(this.#goodbye ?? end);
+    this.#finish(this.#closeError ?? end);
   }
 
   #finish(error: ErrorBody): void {
@@ -175,14 +175,14 @@ interface ServerEndOptions extends Streams {
 export class ServerEnd implements ClientConnection {
   readonly remote: Remote;
   readonly #options: ServerEndOptions;
-  readonly #cancelDown: () => void;
+  readonly #cancelOnDown: () => void;
   #handlers: ClientHandlers | undefined;
   #state: 'open' | 'closing' | 'closed' = 'open';
 
   constructor(options: ServerEndOptions) {
     this.remote = options.remote;
     this.#options = options;
-    this.#cancelDown = options.listener.onDown(() => {
+    this.#cancelOnDown = options.listener.onDown(() => {
       this.#state = 'closed';
       this.#options.up.discardReceived();
       options.onDown();
@@ -210,9 +210,9 @@ export class ServerEnd implements ClientConnection {
     this.#options.listener.process.after(CLOSE_TIMEOUT_MS, () => this.#finish());
   }
 
-  arrive(parcel: Parcel<Up>): void {
+  arrive(segment: Segment<UpstreamItem>): void {
     const { up, listener } = this.#options;
-    if (this.#state !== 'closed') up.receive(parcel, listener.process, (item) => this.#read(item));
+    if (this.#state !== 'closed') up.receive(segment, listener.process, (item) => this.#read(item));
   }
 
   /** Called when the connection breaks or the client has been silent for too long. */
@@ -228,7 +228,7 @@ export class ServerEnd implements ClientConnection {
     down.send(carried, bytesDown(carried));
   }
 
-  #read(item: Up): void {
+  #read(item: UpstreamItem): void {
     if (this.#state === 'closed') return;
     if (item === END) {
       this.#finish();
@@ -261,7 +261,7 @@ export class ServerEnd implements ClientConnection {
   #finish(): void {
     if (this.#state === 'closed') return;
     this.#state = 'closed';
-    this.#cancelDown();
+    this.#cancelOnDown();
     this.#handlers?.onClose();
     this.#options.onClosed();
   }

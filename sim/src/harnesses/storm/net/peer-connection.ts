@@ -2,7 +2,7 @@ import { errorBody, type ErrorBody, type PeerHello, type PeerReport } from '@raf
 import type { Message } from '@raftd/raft';
 import type { PeerHandlers } from '@raftd/server';
 import type { RandomStream } from '../../../kernel/random.js';
-import { helloAcross, type InboundHandler, type PeerEnd, type Wire } from './wire.js';
+import { roundTripHello, type InboundHandler, type PeerHost, type Wire } from './wire.js';
 
 /**
  * The timeout for opening a connection. It is about the delay after which TCP would first
@@ -11,10 +11,10 @@ import { helloAcross, type InboundHandler, type PeerEnd, type Wire } from './wir
 const HANDSHAKE_MS = 1_000;
 
 export interface PeerConnectionOptions {
-  readonly from: PeerEnd;
+  readonly from: PeerHost;
   readonly handlers: PeerHandlers;
-  readonly there: Wire;
-  readonly back: Wire;
+  readonly outboundWire: Wire;
+  readonly returnWire: Wire;
   readonly encoded: boolean;
   readonly lane: PeerHello['lane'];
   /** Called when both sides have accepted the handshake. */
@@ -26,7 +26,7 @@ export interface PeerConnectionOptions {
 /** One outbound peer connection, from the handshake until it closes. */
 export class PeerConnection {
   readonly #options: PeerConnectionOptions;
-  readonly #life: number;
+  readonly #runNumber: number;
   readonly #cancelTimeout: () => void;
   #inbound: InboundHandler | undefined;
   #isOpen = false;
@@ -35,24 +35,24 @@ export class PeerConnection {
   /** Runs inside the dialling process. */
   constructor(options: PeerConnectionOptions) {
     this.#options = options;
-    const { from, handlers, there, lane } = options;
-    this.#life = from.process.life;
+    const { from, handlers, outboundWire, lane } = options;
+    this.#runNumber = from.process.runNumber;
     this.#cancelTimeout = from.process.after(HANDSHAKE_MS, () => {
       if (!this.#isOpen) this.#end(errorBody('UNAVAILABLE', 'the handshake timed out'));
     });
-    const hello = this.#cross(handlers.hello(there.to.id, lane));
-    there.carry(() => {
-      this.#reach(hello);
+    const hello = this.#transmitHello(handlers.hello(outboundWire.to.id, lane));
+    outboundWire.sendHandshake(() => {
+      this.#onHelloArrived(hello);
     });
   }
 
   /** Closes the connection without calling the local handlers. */
-  hangUp(): void {
+  closeSilently(): void {
     this.#isOver = true;
     this.#cancelTimeout();
     const inbound = this.#inbound;
     if (inbound === undefined) return;
-    this.#options.there.carry(() => {
+    this.#options.outboundWire.sendHandshake(() => {
       inbound.isOpen = false;
     });
   }
@@ -65,18 +65,18 @@ export class PeerConnection {
   };
 
   /** The hello arrives at a closed port, or at a process that answers when it next runs. */
-  #reach(hello: PeerHello): void {
-    const { process, peerSide } = this.#options.there.to;
-    const { life } = process;
-    if (peerSide === undefined) {
+  #onHelloArrived(hello: PeerHello): void {
+    const { process, peerProcess } = this.#options.outboundWire.to;
+    const { runNumber } = process;
+    if (peerProcess === undefined) {
       this.reset();
       return;
     }
     process.deliver(() => {
-      const { handlers, accepted } = peerSide;
+      const { handlers, accepted } = peerProcess;
       const refusal = handlers.onHello(hello);
       // The node may have exited because of the hello.
-      if (!process.isUp || process.life !== life) return;
+      if (!process.isUp || process.runNumber !== runNumber) return;
       if (refusal !== undefined) {
         this.#answer(() => {
           this.#refused(refusal);
@@ -85,13 +85,13 @@ export class PeerConnection {
       }
       const inbound: InboundHandler = {
         hello,
-        life,
+        runNumber,
         isOpen: true,
         onClosed: (error) => this.#closed(error),
       };
       this.#inbound = inbound;
       accepted.admit(inbound);
-      const reply = this.#cross(handlers.hello(hello.from.id, hello.lane));
+      const reply = this.#transmitHello(handlers.hello(hello.from.id, hello.lane));
       this.#answer(() => {
         this.#onHello(reply, inbound);
       });
@@ -101,7 +101,7 @@ export class PeerConnection {
   #onHello(reply: PeerHello, inbound: InboundHandler): void {
     const refusal = this.#options.handlers.onHello(reply);
     if (refusal !== undefined) {
-      this.hangUp();
+      this.closeSilently();
       this.#options.onClosed(refusal);
       return;
     }
@@ -111,8 +111,8 @@ export class PeerConnection {
   }
 
   #refused(error: ErrorBody): void {
-    const { handlers, there } = this.#options;
-    handlers.onRefused(there.to.id, error);
+    const { handlers, outboundWire } = this.#options;
+    handlers.onRefused(outboundWire.to.id, error);
     this.#end(error);
   }
 
@@ -127,10 +127,10 @@ export class PeerConnection {
   }
 
   #answer(handle: () => void): void {
-    const { back, from } = this.#options;
-    back.carry(() => {
+    const { returnWire, from } = this.#options;
+    returnWire.sendHandshake(() => {
       const { process } = from;
-      if (process.life !== this.#life) return;
+      if (process.runNumber !== this.#runNumber) return;
       process.deliver(() => {
         if (!this.#isOver) handle();
       });
@@ -144,8 +144,8 @@ export class PeerConnection {
     this.#options.onClosed(error);
   }
 
-  #cross(hello: PeerHello): PeerHello {
-    return this.#options.encoded ? helloAcross(hello) : hello;
+  #transmitHello(hello: PeerHello): PeerHello {
+    return this.#options.encoded ? roundTripHello(hello) : hello;
   }
 }
 
@@ -162,13 +162,13 @@ const CLOSED_PERCENT = 50;
 const REJECTED_PERCENT = 25;
 
 interface DialOptions {
-  readonly from: PeerEnd;
+  readonly from: PeerHost;
   readonly handlers: PeerHandlers;
-  readonly there: Wire;
-  readonly back: Wire;
+  readonly outboundWire: Wire;
+  readonly returnWire: Wire;
   readonly draws: RandomStream;
   /** Decides which failures are reported through `onDown`. */
-  readonly detections: RandomStream;
+  readonly detectionRandom: RandomStream;
   readonly encoded: boolean;
 }
 
@@ -181,7 +181,7 @@ export class Dial {
   #connection: PeerConnection | undefined;
   /** The remote end, while connected. */
   #inbound: InboundHandler | undefined;
-  #boundMs = REDIAL_FLOOR_MS;
+  #redialDelayMaxMs = REDIAL_FLOOR_MS;
   #isClosed = false;
   #wasCut = false;
   #stopWatching: (() => void) | undefined;
@@ -198,7 +198,7 @@ export class Dial {
       lane: 'control',
       onOpen: (inbound) => {
         this.#inbound = inbound;
-        this.#boundMs = REDIAL_FLOOR_MS;
+        this.#redialDelayMaxMs = REDIAL_FLOOR_MS;
         this.#watchPeer(inbound);
       },
       onClosed: () => {
@@ -208,26 +208,26 @@ export class Dial {
   }
 
   send(message: Message): void {
-    const { there, detections, from, handlers } = this.#options;
-    const { isCut } = there;
-    if (isCut && !this.#wasCut && detections.percent(REJECTED_PERCENT)) {
-      from.process.defer(() => handlers.onDown?.(there.to.id));
+    const { outboundWire, detectionRandom, from, handlers } = this.#options;
+    const { isCut } = outboundWire;
+    if (isCut && !this.#wasCut && detectionRandom.percent(REJECTED_PERCENT)) {
+      from.process.defer(() => handlers.onDown?.(outboundWire.to.id));
     }
     this.#wasCut = isCut;
-    if (this.#inbound !== undefined) there.send(message, this.#inbound, this.#onReset);
-    else there.lose(message, 'not-connected');
+    if (this.#inbound !== undefined) outboundWire.send(message, this.#inbound, this.#onReset);
+    else outboundWire.lose(message, 'not-connected');
   }
 
   report(report: PeerReport): void {
     if (this.#inbound !== undefined)
-      this.#options.there.report(report, this.#inbound, this.#onReset);
+      this.#options.outboundWire.report(report, this.#inbound, this.#onReset);
   }
 
   /** Called when the peer is removed or changes its address. */
   close(): void {
     this.#isClosed = true;
     this.#inbound = undefined;
-    this.#connection?.hangUp();
+    this.#connection?.closeSilently();
   }
 
   /** Called when the remote process does not know this connection. */
@@ -236,14 +236,15 @@ export class Dial {
   };
 
   #watchPeer(inbound: InboundHandler): void {
-    const { there, back, detections, from, handlers } = this.#options;
-    const { life } = from.process;
+    const { outboundWire, returnWire, detectionRandom, from, handlers } = this.#options;
+    const { runNumber } = from.process;
     this.#stopWatching?.();
-    this.#stopWatching = there.to.peerSide?.onDown(() => {
-      if (!detections.percent(CLOSED_PERCENT)) return;
+    this.#stopWatching = outboundWire.to.peerProcess?.onDown(() => {
+      if (!detectionRandom.percent(CLOSED_PERCENT)) return;
       this.#onReset(inbound);
-      back.carry(() => {
-        if (from.process.life === life) from.process.deliver(() => handlers.onDown?.(there.to.id));
+      returnWire.sendHandshake(() => {
+        if (from.process.runNumber === runNumber)
+          from.process.deliver(() => handlers.onDown?.(outboundWire.to.id));
       });
     });
   }
@@ -251,8 +252,8 @@ export class Dial {
   #redialLater(): void {
     this.#inbound = undefined;
     const { draws, from } = this.#options;
-    const waitMs = Math.max(REDIAL_FLOOR_MS, draws.between(0, this.#boundMs));
-    this.#boundMs = Math.min(REDIAL_CAP_MS, 2 * this.#boundMs);
+    const waitMs = Math.max(REDIAL_FLOOR_MS, draws.between(0, this.#redialDelayMaxMs));
+    this.#redialDelayMaxMs = Math.min(REDIAL_CAP_MS, 2 * this.#redialDelayMaxMs);
     from.process.after(waitMs, () => {
       this.dial();
     });

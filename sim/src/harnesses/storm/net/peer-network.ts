@@ -7,10 +7,10 @@ import type { SnapshotFetched, StormEvent } from '../events.js';
 import { addressOf } from '../node/identity.js';
 import type { FaultKind, StormPlan } from '../plan.js';
 import type { Listeners } from './connection-ends.js';
-import { Duplex } from './duplex.js';
+import { ClientLink } from './client-link.js';
 import { Dial } from './peer-connection.js';
 import { SnapshotConnection } from './snapshot-connection.js';
-import { Links, type PeerEnd, type PeerSide, Wire } from './wire.js';
+import { Links, type PeerHost, type PeerProcess, Wire } from './wire.js';
 
 interface PeerNetworkOptions {
   readonly eventQueue: EventQueue;
@@ -25,47 +25,47 @@ export class PeerNetwork {
   readonly links: Links;
   readonly relays: RelayNetwork;
   readonly #options: PeerNetworkOptions;
-  readonly #ends: readonly PeerEnd[];
+  readonly #ends: readonly PeerHost[];
   /** Indexed by sender, then by receiver. */
   readonly #wires: readonly (readonly Wire[])[];
-  #isCalm = false;
+  #faultsStopped = false;
 
-  constructor(options: PeerNetworkOptions, ends: readonly PeerEnd[]) {
+  constructor(options: PeerNetworkOptions, ends: readonly PeerHost[]) {
     this.#options = options;
     this.#ends = ends;
     this.links = new Links(ends.length);
     this.relays = new RelayNetwork({ ...options, links: this.links, nodes: ends });
-    const around = { ...options, links: this.links };
-    this.#wires = ends.map((from) => ends.map((to) => new Wire(from, to, around)));
+    const dependencies = { ...options, links: this.links };
+    this.#wires = ends.map((from) => ends.map((to) => new Wire(from, to, dependencies)));
   }
 
   /** Creates the connections for a new process of `from`. They dial only after `start`. */
-  connect(from: PeerEnd, side: PeerSide): IncarnationDials {
-    return new IncarnationDials(from, side, {
+  connect(from: PeerHost, side: PeerProcess): OutboundConnections {
+    return new OutboundConnections(from, side, {
       ...this.#options,
       wiresTo: (address) => {
         const to = this.#ends.find(({ id }) => addressOf(id) === address);
-        return to && { there: this.#wire(from, to), back: this.#wire(to, from) };
+        return to && { outboundWire: this.#wire(from, to), returnWire: this.#wire(to, from) };
       },
-      isCalm: () => this.#isCalm,
+      faultsStopped: () => this.#faultsStopped,
     });
   }
 
   /** Stops random faults between these nodes. */
-  becomeCalm(positions: readonly number[]): void {
-    this.#isCalm = true;
-    this.relays.becomeCalm();
+  stopFaults(positions: readonly number[]): void {
+    this.#faultsStopped = true;
+    this.relays.stopFaults();
     for (const from of positions) {
-      for (const to of positions) this.#wires[from]?.[to]?.becomeCalm();
+      for (const to of positions) this.#wires[from]?.[to]?.stopFaults();
     }
   }
 
   /** The time by which all packets that are on their way to this node have arrived. */
-  emptyAtMs(to: PeerEnd): number {
+  emptyAtMs(to: PeerHost): number {
     return Math.max(...this.#ends.map((from) => this.#wire(from, to).emptyAtMs));
   }
 
-  #wire(from: PeerEnd, to: PeerEnd): Wire {
+  #wire(from: PeerHost, to: PeerHost): Wire {
     const wire = this.#wires[from.position]?.[to.position];
     if (wire === undefined) throw new Error(`no wire from ${from.id} to ${to.id}`);
     return wire;
@@ -74,9 +74,11 @@ export class PeerNetwork {
 
 interface IncarnationDependencies extends PeerNetworkOptions {
   /** Returns the wires to and from an address, or undefined if no host has that address. */
-  readonly wiresTo: (address: string) => { readonly there: Wire; readonly back: Wire } | undefined;
+  readonly wiresTo: (
+    address: string,
+  ) => { readonly outboundWire: Wire; readonly returnWire: Wire } | undefined;
   /** Whether random faults have stopped. */
-  readonly isCalm: () => boolean;
+  readonly faultsStopped: () => boolean;
 }
 
 /** The production value. A profile's smaller window slows downloads, and ends with the faults. */
@@ -88,24 +90,24 @@ interface Peer {
 }
 
 /** The outbound peer connections of one process, added and removed by its server. */
-export class IncarnationDials implements Omit<PeerTransport, 'dialClient'> {
-  readonly #from: PeerEnd;
-  readonly #side: PeerSide;
-  readonly #around: IncarnationDependencies;
-  readonly #redials: RandomStream;
-  readonly #parts: RandomStream;
-  readonly #detections: RandomStream;
+export class OutboundConnections implements Omit<PeerTransport, 'dialClient'> {
+  readonly #from: PeerHost;
+  readonly #side: PeerProcess;
+  readonly #dependencies: IncarnationDependencies;
+  readonly #redialRandom: RandomStream;
+  readonly #partRandom: RandomStream;
+  readonly #detectionRandom: RandomStream;
   readonly #peers = new Map<NodeId, Peer>();
   #isStarted = false;
 
-  constructor(from: PeerEnd, side: PeerSide, around: IncarnationDependencies) {
+  constructor(from: PeerHost, side: PeerProcess, dependencies: IncarnationDependencies) {
     this.#from = from;
     this.#side = side;
-    this.#around = around;
-    const life = `${from.id}/${from.process.life}`;
-    this.#redials = new RandomStream(around.plan.seed, `dial/${life}`);
-    this.#detections = new RandomStream(around.plan.seed, `detect/${life}`);
-    this.#parts = new RandomStream(around.plan.seed, `parts/${life}`);
+    this.#dependencies = dependencies;
+    const life = `${from.id}/${from.process.runNumber}`;
+    this.#redialRandom = new RandomStream(dependencies.plan.seed, `dial/${life}`);
+    this.#detectionRandom = new RandomStream(dependencies.plan.seed, `detect/${life}`);
+    this.#partRandom = new RandomStream(dependencies.plan.seed, `parts/${life}`);
   }
 
   start(): void {
@@ -121,7 +123,7 @@ export class IncarnationDials implements Omit<PeerTransport, 'dialClient'> {
       dial.close();
     }
     for (const { id, address } of others) if (!this.#peers.has(id)) this.#connect(id, address);
-    this.#side.accepted.review();
+    this.#side.accepted.recheckAdmission();
   }
 
   send(message: Message): void {
@@ -133,8 +135,8 @@ export class IncarnationDials implements Omit<PeerTransport, 'dialClient'> {
   }
 
   fetchSnapshot(fetch: SnapshotFetchOptions): { cancel(): void } {
-    const { eventQueue, plan, isCalm, onFault } = this.#around;
-    const wires = this.#around.wiresTo(fetch.from.address);
+    const { eventQueue, plan, faultsStopped, onFault } = this.#dependencies;
+    const wires = this.#dependencies.wiresTo(fetch.from.address);
     if (wires === undefined) throw new Error(`${fetch.from.address} is not a node address`);
     const { lossPercent, encoded, snapshots, faults } = plan.profile;
     const tell = (outcome: SnapshotFetched['outcome']): void => {
@@ -142,10 +144,10 @@ export class IncarnationDials implements Omit<PeerTransport, 'dialClient'> {
       // Term 0 asks for history, not for a snapshot.
       if (position.term === 0) return;
       const fetched = { node: this.#from.id, from: from.id, index: position.index, fromPart };
-      this.#around.observe({ type: 'snapshot-fetched', ...fetched, outcome });
+      this.#dependencies.observe({ type: 'snapshot-fetched', ...fetched, outcome });
     };
     tell('begun');
-    const isAltering = faults.includes('altered-part') && !isCalm();
+    const isAltering = faults.includes('altered-part') && !faultsStopped();
     return new SnapshotConnection({
       from: this.#from,
       handlers: this.#side.handlers,
@@ -159,25 +161,25 @@ export class IncarnationDials implements Omit<PeerTransport, 'dialClient'> {
           fetch.onEnd(result);
         },
       },
-      windowBytes: () => (isCalm() ? undefined : snapshots?.windowBytes) ?? WINDOW_BYTES,
-      draws: this.#parts,
-      breakPercent: isCalm() ? 0 : lossPercent,
+      windowBytes: () => (faultsStopped() ? undefined : snapshots?.windowBytes) ?? WINDOW_BYTES,
+      draws: this.#partRandom,
+      breakPercent: faultsStopped() ? 0 : lossPercent,
       alterPercent: isAltering ? ALTERED_PERCENT : 0,
       onFault,
     });
   }
 
   #connect(id: NodeId, address: string): void {
-    const wires = this.#around.wiresTo(address);
+    const wires = this.#dependencies.wiresTo(address);
     if (wires === undefined) return;
-    const { encoded } = this.#around.plan.profile;
+    const { encoded } = this.#dependencies.plan.profile;
     const { handlers } = this.#side;
     const dial = new Dial({
       from: this.#from,
       handlers,
       ...wires,
-      draws: this.#redials,
-      detections: this.#detections,
+      draws: this.#redialRandom,
+      detectionRandom: this.#detectionRandom,
       encoded,
     });
     this.#peers.set(id, { address, dial });
@@ -198,13 +200,13 @@ interface RelayNetworkOptions {
   readonly eventQueue: EventQueue;
   readonly listeners: Listeners;
   readonly links: Links;
-  readonly nodes: readonly PeerEnd[];
+  readonly nodes: readonly PeerHost[];
 }
 
 interface Route {
-  readonly from: PeerEnd;
-  readonly to: PeerEnd;
-  readonly cable: Duplex;
+  readonly from: PeerHost;
+  readonly to: PeerHost;
+  readonly link: ClientLink;
 }
 
 /** The connections that nodes open to relay clients. They are cut with the links between nodes. */
@@ -212,7 +214,7 @@ class RelayNetwork {
   readonly #options: RelayNetworkOptions;
   readonly #routes: Route[] = [];
   readonly #random: RandomStream;
-  #isCalm = false;
+  #faultsStopped = false;
 
   constructor(options: RelayNetworkOptions) {
     this.#options = options;
@@ -222,10 +224,10 @@ class RelayNetwork {
     };
   }
 
-  dialerOf(from: PeerEnd): DialClient {
+  dialerOf(from: PeerHost): DialClient {
     return ({ address }, hello, handlers) => {
-      const { cable } = this.#route(from, address);
-      const wire = cable.dial({ address, hello, handlers }, from.process);
+      const { link } = this.#route(from, address);
+      const wire = link.dial({ address, hello, handlers }, from.process);
       return {
         send: (requests) => wire.send(requests),
         close: () => wire.close(),
@@ -236,39 +238,39 @@ class RelayNetwork {
     };
   }
 
-  processEnded(node: PeerEnd): void {
-    for (const { from, cable } of this.#routes) if (from === node) cable.clientVanished();
+  processEnded(node: PeerHost): void {
+    for (const { from, link } of this.#routes) if (from === node) link.onClientKilled();
   }
 
-  becomeCalm(): void {
-    this.#isCalm = true;
-    for (const { cable } of this.#routes) cable.becomeCalm();
+  stopFaults(): void {
+    this.#faultsStopped = true;
+    for (const { link } of this.#routes) link.stopFaults();
   }
 
-  #route(from: PeerEnd, address: string): Route {
+  #route(from: PeerHost, address: string): Route {
     const { nodes } = this.#options;
     const to = nodes.find(({ id }) => addressOf(id) === address);
     if (to === undefined) throw new Error(`assertion failed: no node has the address ${address}`);
     const known = this.#routes.find((route) => route.from === from && route.to === to);
     if (known !== undefined) return known;
-    const cable = new Duplex({
+    const link = new ClientLink({
       ...this.#options,
       client: from.id,
       certificate: { node: from.id },
       address,
     });
-    const route = { from, to, cable };
+    const route = { from, to, link: link };
     this.#routes.push(route);
     this.#followLinks(route);
-    if (this.#isCalm) cable.becomeCalm();
+    if (this.#faultsStopped) link.stopFaults();
     return route;
   }
 
-  #followLinks({ from, to, cable }: Route): void {
+  #followLinks({ from, to, link }: Route): void {
     const { links } = this.#options;
     const isCut =
       links.isCut(from.position, to.position) || links.isCut(to.position, from.position);
-    if (!isCut) cable.mend();
-    else if (cable.cut() && this.#random.percent(HALF_OPEN_PERCENT)) cable.closeAtServer();
+    if (!isCut) link.repair();
+    else if (link.cut() && this.#random.percent(HALF_OPEN_PERCENT)) link.closeAtServer();
   }
 }

@@ -4,9 +4,9 @@ import type { EventQueue } from '../../../kernel/event-queue.js';
 import type { SimProcess } from '../../../kernel/process.js';
 import type { RandomStream } from '../../../kernel/random.js';
 import type { FaultKind } from '../plan.js';
-import { altered } from './altered.js';
+import { withFlippedBit } from './flip-bit.js';
 import { PeerConnection, type PeerConnectionOptions } from './peer-connection.js';
-import type { InboundHandler, PeerSide, Wire } from './wire.js';
+import type { InboundHandler, PeerProcess, Wire } from './wire.js';
 
 interface SnapshotConnectionOptions
   extends Omit<PeerConnectionOptions, 'lane' | 'onOpen' | 'onClosed'> {
@@ -28,30 +28,30 @@ const RESET = errorBody('UNAVAILABLE', 'the connection was reset');
 const UNNOTICED_MS = 2_500;
 
 /** The receiving end of one snapshot download, on its own connection. */
-export class SnapshotConnection implements PartsWay {
+export class SnapshotConnection implements PartChannel {
   readonly #options: SnapshotConnectionOptions;
-  readonly #life: number;
+  readonly #runNumber: number;
   readonly #connection: PeerConnection;
-  readonly #toOwner: Pipe;
-  readonly #toFetcher: Pipe;
-  #owner: SnapshotOwner | undefined;
-  #taken: number;
+  readonly #toSender: Pipe;
+  readonly #toReceiver: Pipe;
+  #sender: SnapshotSender | undefined;
+  #writtenParts: number;
   /** The sender's final summary of the snapshot. */
-  #whole: { readonly parts: number; readonly checksum: number } | undefined;
+  #summary: { readonly parts: number; readonly checksum: number } | undefined;
   #isOver = false;
 
   constructor(options: SnapshotConnectionOptions) {
     this.#options = options;
-    const { from, there, back, eventQueue, fetch } = options;
-    this.#life = from.process.life;
-    this.#taken = fetch.fromPart;
-    this.#toOwner = new Pipe(there, eventQueue, this.#break);
-    this.#toFetcher = new Pipe(back, eventQueue, this.#break);
+    const { from, outboundWire, returnWire, eventQueue, fetch } = options;
+    this.#runNumber = from.process.runNumber;
+    this.#writtenParts = fetch.fromPart;
+    this.#toSender = new Pipe(outboundWire, eventQueue, this.#break);
+    this.#toReceiver = new Pipe(returnWire, eventQueue, this.#break);
     this.#connection = new PeerConnection({
       ...options,
       lane: 'snapshot',
       onOpen: (inbound) => {
-        this.#ask(inbound);
+        this.#requestSnapshot(inbound);
       },
       onClosed: (error) => {
         this.#finish({ type: 'failed', error });
@@ -61,12 +61,12 @@ export class SnapshotConnection implements PartsWay {
 
   readonly cancel = (): void => {
     this.#isOver = true;
-    this.#hangUp();
+    this.#disconnect();
   };
 
   // ---- called by the sender ----
 
-  carryPart(part: number, bytes: Uint8Array): void {
+  sendPart(part: number, bytes: Uint8Array): void {
     const { eventQueue, draws, breakPercent, alterPercent, onFault } = this.#options;
     const isLast = draws.percent(breakPercent);
     const isAltered = draws.percent(alterPercent) && bytes.length > 0;
@@ -77,49 +77,49 @@ export class SnapshotConnection implements PartsWay {
       return;
     }
     if (isAltered) onFault('altered-part');
-    const arriving = isAltered ? altered(bytes, at) : bytes;
+    const arriving = isAltered ? withFlippedBit(bytes, at) : bytes;
     this.#deliver(() => {
-      this.#options.fetch.onPart(part, arriving, this.#onTaken);
+      this.#options.fetch.onPart(part, arriving, this.#onPartWritten);
     });
   }
 
-  carryEnd(parts: number, checksum: number): void {
+  sendEnd(parts: number, checksum: number): void {
     this.#deliver(() => {
-      this.#whole = { parts, checksum };
-      this.#hangUp();
-      this.#finishIfTaken();
+      this.#summary = { parts, checksum };
+      this.#disconnect();
+      this.#finishIfWritten();
     });
   }
 
-  carryFailure(error: ErrorBody): void {
+  sendFailure(error: ErrorBody): void {
     this.#deliver(() => {
-      this.#hangUp();
+      this.#disconnect();
       this.#finish({ type: 'failed', error });
     });
   }
 
   // ---- the receiver ----
 
-  #ask(inbound: InboundHandler): void {
-    const { from, there, fetch, windowBytes } = this.#options;
+  #requestSnapshot(inbound: InboundHandler): void {
+    const { from, outboundWire, fetch, windowBytes } = this.#options;
     const { position, fromPart } = fetch;
-    this.#toOwner.send(() => {
-      const { process, peerSide } = there.to;
-      if (peerSide === undefined || process.life !== inbound.life) {
+    this.#toSender.send(() => {
+      const { process, peerProcess } = outboundWire.to;
+      if (peerProcess === undefined || process.runNumber !== inbound.runNumber) {
         this.#break();
         return;
       }
-      this.#loseWith(peerSide);
+      this.#breakOnExitOf(peerProcess);
       process.deliver(() => {
-        const owner = new SnapshotOwner(process, windowBytes, this);
-        this.#owner = owner;
+        const owner = new SnapshotSender(process, windowBytes, this);
+        this.#sender = owner;
         const request = { type: 'snapshot-request', position, fromPart } as const;
-        peerSide.handlers.onSnapshotRequest(from.id, request, owner);
+        peerProcess.handlers.onSnapshotRequest(from.id, request, owner);
       });
     });
   }
 
-  #loseWith(owner: PeerSide): void {
+  #breakOnExitOf(owner: PeerProcess): void {
     const { eventQueue, draws } = this.#options;
     const unnoticedMs = draws.between(0, UNNOTICED_MS);
     owner.onDown(() => {
@@ -127,16 +127,16 @@ export class SnapshotConnection implements PartsWay {
     });
   }
 
-  readonly #onTaken = (): void => {
-    this.#taken += 1;
-    this.#toOwner.send(() => this.#owner?.onTaken());
-    this.#finishIfTaken();
+  readonly #onPartWritten = (): void => {
+    this.#writtenParts += 1;
+    this.#toSender.send(() => this.#sender?.onPartWritten());
+    this.#finishIfWritten();
   };
 
   /** Once all parts have arrived, writing them can finish without the connection. */
-  #finishIfTaken(): void {
-    const whole = this.#whole;
-    if (whole === undefined || this.#taken < whole.parts) return;
+  #finishIfWritten(): void {
+    const whole = this.#summary;
+    if (whole === undefined || this.#writtenParts < whole.parts) return;
     this.#finish({ type: 'complete', ...whole });
   }
 
@@ -146,35 +146,35 @@ export class SnapshotConnection implements PartsWay {
     this.#options.fetch.onEnd(result);
   }
 
-  #hangUp(): void {
-    this.#toOwner.send(() => this.#owner?.onHungUp());
-    this.#connection.hangUp();
+  #disconnect(): void {
+    this.#toSender.send(() => this.#sender?.onDisconnected());
+    this.#connection.closeSilently();
   }
 
   #deliver(input: () => void): void {
-    this.#toFetcher.send(() => {
-      if (this.#isThere) this.#inside(input);
-      else this.#owner?.onHungUp();
+    this.#toReceiver.send(() => {
+      if (this.#isReceiverRunning) this.#runInProcess(input);
+      else this.#sender?.onDisconnected();
     });
   }
 
   /** Breaks the connection and notifies both sides. Data in flight is lost. */
   readonly #break = (): void => {
-    this.#toOwner.break();
-    this.#toFetcher.break();
-    this.#owner?.onHungUp();
-    if (!this.#isThere || this.#whole !== undefined) return;
-    this.#inside(() => {
+    this.#toSender.break();
+    this.#toReceiver.break();
+    this.#sender?.onDisconnected();
+    if (!this.#isReceiverRunning || this.#summary !== undefined) return;
+    this.#runInProcess(() => {
       this.#finish({ type: 'failed', error: RESET });
     });
   };
 
-  get #isThere(): boolean {
+  get #isReceiverRunning(): boolean {
     const { process } = this.#options.from;
-    return process.isUp && process.life === this.#life;
+    return process.isUp && process.runNumber === this.#runNumber;
   }
 
-  #inside(input: () => void): void {
+  #runInProcess(input: () => void): void {
     this.#options.from.process.deliver(() => {
       if (!this.#isOver) input();
     });
@@ -182,45 +182,45 @@ export class SnapshotConnection implements PartsWay {
 }
 
 /** The channel from a snapshot's sender to its receiver. */
-interface PartsWay {
-  carryPart(part: number, bytes: Uint8Array): void;
-  carryEnd(parts: number, checksum: number): void;
-  carryFailure(error: ErrorBody): void;
+interface PartChannel {
+  sendPart(part: number, bytes: Uint8Array): void;
+  sendEnd(parts: number, checksum: number): void;
+  sendFailure(error: ErrorBody): void;
 }
 
 /** The sending end of a snapshot download. It sends one part per turn, within a window. */
-class SnapshotOwner implements SnapshotStream {
+class SnapshotSender implements SnapshotStream {
   readonly #process: SimProcess;
-  readonly #life: number;
+  readonly #runNumber: number;
   readonly #windowBytes: () => number;
-  readonly #way: PartsWay;
+  readonly #channel: PartChannel;
   /** The sizes of the unacknowledged parts, oldest first. */
-  readonly #underWay: number[] = [];
+  readonly #inFlight: number[] = [];
   #next: (() => void) | undefined;
   #isClosed = false;
   #onClosed: (() => void) | undefined;
 
-  constructor(process: SimProcess, windowBytes: () => number, way: PartsWay) {
+  constructor(process: SimProcess, windowBytes: () => number, channel: PartChannel) {
     this.#process = process;
-    this.#life = process.life;
+    this.#runNumber = process.runNumber;
     this.#windowBytes = windowBytes;
-    this.#way = way;
+    this.#channel = channel;
   }
 
   send(part: number, bytes: Uint8Array, next: () => void): void {
     if (this.#isClosed) return;
-    this.#underWay.push(bytes.length);
+    this.#inFlight.push(bytes.length);
     this.#next = next;
-    this.#way.carryPart(part, bytes);
+    this.#channel.sendPart(part, bytes);
     this.#askForNext();
   }
 
   end(parts: number, checksum: number): void {
-    if (!this.#isClosed) this.#way.carryEnd(parts, checksum);
+    if (!this.#isClosed) this.#channel.sendEnd(parts, checksum);
   }
 
   fail(error: ErrorBody): void {
-    if (!this.#isClosed) this.#way.carryFailure(error);
+    if (!this.#isClosed) this.#channel.sendFailure(error);
   }
 
   onClosed(callback: () => void): void {
@@ -229,16 +229,16 @@ class SnapshotOwner implements SnapshotStream {
   }
 
   /** Called when the receiver has written another part. */
-  onTaken(): void {
-    this.#inside(() => {
-      this.#underWay.shift();
+  onPartWritten(): void {
+    this.#runInProcess(() => {
+      this.#inFlight.shift();
       this.#askForNext();
     });
   }
 
   /** Called when the connection closes. */
-  onHungUp(): void {
-    this.#inside(() => {
+  onDisconnected(): void {
+    this.#runInProcess(() => {
       if (this.#isClosed) return;
       this.#isClosed = true;
       this.#next = undefined;
@@ -248,7 +248,7 @@ class SnapshotOwner implements SnapshotStream {
 
   #askForNext(): void {
     const next = this.#next;
-    const bytes = this.#underWay.reduce((sum, size) => sum + size, 0);
+    const bytes = this.#inFlight.reduce((sum, size) => sum + size, 0);
     if (next === undefined || bytes >= this.#windowBytes()) return;
     this.#next = undefined;
     this.#process.defer(() => {
@@ -256,8 +256,8 @@ class SnapshotOwner implements SnapshotStream {
     });
   }
 
-  #inside(input: () => void): void {
-    if (this.#process.life === this.#life) this.#process.deliver(input);
+  #runInProcess(input: () => void): void {
+    if (this.#process.runNumber === this.#runNumber) this.#process.deliver(input);
   }
 }
 
@@ -272,7 +272,7 @@ class Pipe {
   readonly #wire: Wire;
   readonly #eventQueue: EventQueue;
   readonly #onBroken: () => void;
-  #underWay: (() => void)[] = [];
+  #inFlight: (() => void)[] = [];
   #latestMs = 0;
   #silentSinceMs: number | undefined;
   #isBroken = false;
@@ -287,32 +287,32 @@ class Pipe {
     if (this.#isBroken) return;
     const { nowMs } = this.#eventQueue;
     this.#latestMs = Math.max(this.#latestMs, nowMs + this.#wire.latencyMs());
-    this.#underWay.push(arrive);
-    if (this.#underWay.length === 1) this.#arriveAt(this.#latestMs);
+    this.#inFlight.push(arrive);
+    if (this.#inFlight.length === 1) this.#arriveAt(this.#latestMs);
   }
 
   /** Drops all data in flight. */
   break(): void {
     this.#isBroken = true;
-    this.#underWay = [];
+    this.#inFlight = [];
   }
 
   #arriveAt(atMs: number): void {
     this.#eventQueue.at(atMs, () => {
       if (this.#isBroken) return;
-      if (this.#wire.isCut || this.#wire.isNarrow) this.#waitForMending();
+      if (this.#wire.isCut || this.#wire.passesOnlySmallMessages) this.#waitForRepair();
       else this.#arrive();
     });
   }
 
   #arrive(): void {
     this.#silentSinceMs = undefined;
-    const arrived = this.#underWay.shift();
-    if (this.#underWay.length > 0) this.#arriveAt(Math.max(this.#eventQueue.nowMs, this.#latestMs));
+    const arrived = this.#inFlight.shift();
+    if (this.#inFlight.length > 0) this.#arriveAt(Math.max(this.#eventQueue.nowMs, this.#latestMs));
     arrived?.();
   }
 
-  #waitForMending(): void {
+  #waitForRepair(): void {
     const { nowMs } = this.#eventQueue;
     this.#silentSinceMs ??= nowMs;
     if (nowMs - this.#silentSinceMs < SILENCE_MS) this.#arriveAt(nowMs + RESENT_MS);

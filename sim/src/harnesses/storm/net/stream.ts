@@ -3,7 +3,7 @@ import type { RandomStream } from '../../../kernel/random.js';
 import type { StormProfile } from '../plan.js';
 
 /** The link between the two ends of a connection. */
-export interface Way {
+export interface LinkState {
   readonly eventQueue: EventQueue;
   readonly isCut: boolean;
 }
@@ -15,7 +15,7 @@ export interface Reader {
 }
 
 /** An item in flight and its size. */
-export interface Parcel<Item> {
+export interface Segment<Item> {
   readonly item: Item;
   readonly bytes: number;
 }
@@ -24,19 +24,19 @@ export interface Parcel<Item> {
  * One direction of a TCP connection. Data is held while the link is cut, and delivered in order
  * after repair. Received data is buffered until the process reads it, for example after a freeze.
  */
-export class OneWay<Item> {
-  readonly #way: Way;
+export class OneWayStream<Item> {
+  readonly #link: LinkState;
   readonly #latency: Latency;
-  readonly #arrive: (parcel: Parcel<Item>) => void;
-  #held: Parcel<Item>[] = [];
-  #received: Parcel<Item>[] = [];
+  readonly #arrive: (segment: Segment<Item>) => void;
+  #held: Segment<Item>[] = [];
+  #received: Segment<Item>[] = [];
   #isReaderNotified = false;
   #latestMs = 0;
   #unreadBytes = 0;
   #isBroken = false;
 
-  constructor(way: Way, latency: Latency, arrive: (parcel: Parcel<Item>) => void) {
-    this.#way = way;
+  constructor(link: LinkState, latency: Latency, arrive: (segment: Segment<Item>) => void) {
+    this.#link = link;
     this.#latency = latency;
     this.#arrive = arrive;
   }
@@ -48,18 +48,18 @@ export class OneWay<Item> {
 
   send(item: Item, bytes: number, extraMs = 0): void {
     if (this.#isBroken) return;
-    const { eventQueue } = this.#way;
+    const { eventQueue } = this.#link;
     const drawnMs = eventQueue.nowMs + this.#latency.nextMs() + extraMs;
     const arrivesMs = Math.max(drawnMs, this.#latestMs);
     this.#latestMs = arrivesMs;
     this.#unreadBytes += bytes;
-    const parcel: Parcel<Item> = { item, bytes };
-    eventQueue.at(arrivesMs, () => this.#onArrival(parcel));
+    const segment: Segment<Item> = { item, bytes };
+    eventQueue.at(arrivesMs, () => this.#onArrival(segment));
   }
 
   /** Buffers data that has arrived. The reader gets all buffered data in one turn. */
-  receive(parcel: Parcel<Item>, reader: Reader, read: (item: Item) => void): void {
-    this.#received.push(parcel);
+  receive(segment: Segment<Item>, reader: Reader, read: (item: Item) => void): void {
+    this.#received.push(segment);
     // Queue only one wake-up, because a frozen process's inbox is bounded.
     if (this.#isReaderNotified && reader.isFrozen) return;
     this.#isReaderNotified = true;
@@ -80,7 +80,7 @@ export class OneWay<Item> {
   /** After a repair, delivers the held data in `afterMs`, ahead of anything sent later. */
   release(afterMs: number): void {
     if (this.#held.length === 0) return;
-    const { eventQueue } = this.#way;
+    const { eventQueue } = this.#link;
     eventQueue.at(eventQueue.nowMs + afterMs, () => this.#onRelease());
   }
 
@@ -90,18 +90,18 @@ export class OneWay<Item> {
     this.#held = [];
   }
 
-  #onArrival(parcel: Parcel<Item>): void {
+  #onArrival(segment: Segment<Item>): void {
     if (this.#isBroken) return;
-    if (this.#way.isCut || this.#held.length > 0) this.#held.push(parcel);
-    else this.#arrive(parcel);
+    if (this.#link.isCut || this.#held.length > 0) this.#held.push(segment);
+    else this.#arrive(segment);
   }
 
   #onRelease(): void {
-    if (this.#way.isCut) return;
+    if (this.#link.isCut) return;
     const held = this.#held;
     this.#held = [];
-    for (const parcel of held) {
-      if (!this.#isBroken) this.#arrive(parcel);
+    for (const segment of held) {
+      if (!this.#isBroken) this.#arrive(segment);
     }
   }
 }
@@ -114,7 +114,7 @@ export class Latency {
   readonly #profile: StormProfile;
   readonly #stream: RandomStream;
   readonly #onSlow: (() => void) | undefined;
-  #isCalm = false;
+  #faultsStopped = false;
 
   constructor(profile: StormProfile, stream: RandomStream, onSlow?: () => void) {
     this.#profile = profile;
@@ -123,15 +123,15 @@ export class Latency {
   }
 
   /** Stops the `delay` fault on this link. */
-  becomeCalm(): void {
-    this.#isCalm = true;
+  stopFaults(): void {
+    this.#faultsStopped = true;
   }
 
   /** Always draws both numbers, so that the k-th message gets the same ones in every run. */
   nextMs(): number {
     const { latencyMs, slowPercent, slowMs } = this.#profile;
     const [low, high] = latencyMs;
-    const isSlow = this.#stream.percent(slowPercent) && !this.#isCalm;
+    const isSlow = this.#stream.percent(slowPercent) && !this.#faultsStopped;
     const share = this.#stream.next();
     if (!isSlow) return low + share * (high - low);
     this.#onSlow?.();

@@ -18,7 +18,7 @@ import type { FaultKind, StormPlan } from '../plan.js';
 import { Latency } from './stream.js';
 
 /** A node's process from one start to its exit, as seen by its peers. */
-export interface PeerSide {
+export interface PeerProcess {
   readonly handlers: PeerHandlers;
   readonly accepted: InboundHandlers;
   /** Calls back when the process exits. Returns a function that cancels this. */
@@ -26,19 +26,19 @@ export interface PeerSide {
 }
 
 /** A node's interface to the network. */
-export interface PeerEnd {
+export interface PeerHost {
   readonly id: NodeId;
   readonly position: number;
   readonly process: SimProcess;
   /** Undefined while the node is not listening. */
-  readonly peerSide: PeerSide | undefined;
+  readonly peerProcess: PeerProcess | undefined;
 }
 
 /** The accepting side of a peer connection. It stays open until either side closes it. */
 export interface InboundHandler {
   readonly hello: PeerHello;
   /** The number of the process run that accepted the connection. */
-  readonly life: number;
+  readonly runNumber: number;
   isOpen: boolean;
   /** Tells the dialing side that the connection closed, with an error if it was rejected. */
   readonly onClosed: (error: ErrorBody | undefined) => void;
@@ -62,7 +62,7 @@ export class InboundHandlers {
   }
 
   /** Rechecks whether each connected peer would still be admitted. */
-  review(): void {
+  recheckAdmission(): void {
     for (const [name, inbound] of this.#byPeer) {
       if (!inbound.isOpen) continue;
       const error = this.#handlers.onHello(inbound.hello);
@@ -110,46 +110,46 @@ type Copy = 'original' | 'duplicate';
 
 /** One direction between two nodes. It outlives the processes at both ends. */
 export class Wire {
-  readonly to: PeerEnd;
-  readonly #from: PeerEnd;
-  readonly #around: WireDependencies;
+  readonly to: PeerHost;
+  readonly #from: PeerHost;
+  readonly #dependencies: WireDependencies;
   /** Every frame consumes the same draws, so the k-th frame is independent of other links. */
   readonly #draws: RandomStream;
   readonly #latency: Latency;
-  #isCalm = false;
+  #faultsStopped = false;
   /** For each lane, the current frame and the latest arrival time so far. */
   readonly #frames: [Frame | undefined, Frame | undefined] = [undefined, undefined];
   readonly #latestMs: [number, number] = [0, 0];
   #emptyAtMs = 0;
   #blockedUntilMs = 0;
 
-  constructor(from: PeerEnd, to: PeerEnd, around: WireDependencies) {
+  constructor(from: PeerHost, to: PeerHost, dependencies: WireDependencies) {
     this.#from = from;
     this.to = to;
-    this.#around = around;
-    const { seed, profile } = around.plan;
+    this.#dependencies = dependencies;
+    const { seed, profile } = dependencies.plan;
     const slowPercent = this.#has('delay') ? profile.slowPercent : 0;
     this.#draws = new RandomStream(seed, `link/${from.id}/${to.id}`);
     this.#latency = new Latency({ ...profile, slowPercent }, this.#draws, () =>
-      around.onFault('delay'),
+      dependencies.onFault('delay'),
     );
   }
 
   /** Stops random faults. Frames that are already delayed do not hold up new ones. */
-  becomeCalm(): void {
-    this.#isCalm = true;
-    this.#latency.becomeCalm();
+  stopFaults(): void {
+    this.#faultsStopped = true;
+    this.#latency.stopFaults();
     this.#latestMs.fill(0);
   }
 
   get isCut(): boolean {
-    return this.#around.links.isCut(this.#from.position, this.to.position);
+    return this.#dependencies.links.isCut(this.#from.position, this.to.position);
   }
 
   /** Whether only small messages pass. */
-  get isNarrow(): boolean {
-    const { narrowed } = this.#around.links;
-    return narrowed.has(this.#from.position) || narrowed.has(this.to.position);
+  get passesOnlySmallMessages(): boolean {
+    const { smallMessagesOnly } = this.#dependencies.links;
+    return smallMessagesOnly.has(this.#from.position) || smallMessagesOnly.has(this.to.position);
   }
 
   /** The time by which all packets that were sent so far have arrived. */
@@ -160,13 +160,13 @@ export class Wire {
   /** Draws the latency of the next packet. */
   latencyMs(): number {
     const latencyMs = this.#latency.nextMs();
-    this.#emptyAtMs = Math.max(this.#emptyAtMs, this.#around.eventQueue.nowMs + latencyMs);
+    this.#emptyAtMs = Math.max(this.#emptyAtMs, this.#dependencies.eventQueue.nowMs + latencyMs);
     return latencyMs;
   }
 
   /** Sends a handshake packet. It is lost only on a cut link, because TCP retransmits. */
-  carry(arrive: () => void): void {
-    const { eventQueue } = this.#around;
+  sendHandshake(arrive: () => void): void {
+    const { eventQueue } = this.#dependencies;
     eventQueue.at(eventQueue.nowMs + this.latencyMs(), () => {
       if (!this.isCut) arrive();
     });
@@ -183,7 +183,7 @@ export class Wire {
   ): void {
     const body = freezeMessage(message);
     const lane: Lane = body.type === 'append-request' ? 1 : 0;
-    const turn = this.#around.eventQueue.happened;
+    const turn = this.#dependencies.eventQueue.eventsRun;
     const open = this.#frames[lane];
     if (open?.turn === turn && open.inbound === inbound) {
       open.messages.push(body);
@@ -191,7 +191,7 @@ export class Wire {
     }
     const frame: Frame = { turn, messages: [body], inbound, onReset };
     this.#frames[lane] = frame;
-    this.#depart(frame, lane);
+    this.#transmit(frame, lane);
   }
 
   /** Sends a periodic peer report. */
@@ -200,7 +200,7 @@ export class Wire {
     inbound: InboundHandler,
     onReset: (inbound: InboundHandler) => void,
   ): void {
-    this.carry(() => {
+    this.sendHandshake(() => {
       const handlers = this.#handlersOf(inbound);
       if (handlers === undefined) onReset(inbound);
       else this.to.process.deliver(() => handlers.onReport(this.#from.id, report));
@@ -209,16 +209,16 @@ export class Wire {
 
   /** Reports a message as lost. */
   lose(message: Message, reason: Lost['reason']): void {
-    this.#around.observe({ type: 'lost', message, reason });
+    this.#dependencies.observe({ type: 'lost', message, reason });
   }
 
   /** Whether this kind of fault currently affects the link. */
   #has(kind: FaultKind): boolean {
-    return !this.#isCalm && this.#around.plan.profile.faults.includes(kind);
+    return !this.#faultsStopped && this.#dependencies.plan.profile.faults.includes(kind);
   }
 
-  #depart(frame: Frame, lane: Lane): void {
-    const { eventQueue, plan, onFault } = this.#around;
+  #transmit(frame: Frame, lane: Lane): void {
+    const { eventQueue, plan, onFault } = this.#dependencies;
     const { lossPercent, duplicatePercent, latencyMs } = plan.profile;
     const isLost = this.#draws.percent(lossPercent) && this.#has('drop');
     const isDoubled = this.#draws.percent(duplicatePercent) && this.#has('duplicate') && !isLost;
@@ -237,19 +237,19 @@ export class Wire {
   }
 
   #arrive(frame: Frame, copy: Copy): void {
-    const { process, peerSide } = this.to;
+    const { process, peerProcess } = this.to;
     if (this.isCut || this.#blocks(frame)) {
       this.#loseAll(frame, 'cut');
       return;
     }
     const handlers = this.#handlersOf(frame.inbound);
     if (handlers === undefined) {
-      this.#loseAll(frame, peerSide === undefined ? 'node-down' : 'stale-connection');
+      this.#loseAll(frame, peerProcess === undefined ? 'node-down' : 'stale-connection');
       frame.onReset(frame.inbound);
       return;
     }
-    const { observe, plan } = this.#around;
-    const messages = plan.profile.encoded ? messagesAcross(frame.messages) : frame.messages;
+    const { observe, plan } = this.#dependencies;
+    const messages = plan.profile.encoded ? roundTripMessages(frame.messages) : frame.messages;
     for (const message of messages) observe({ type: 'delivered', message, copy });
     process.deliver(() => {
       handlers.onMessages(this.#from.id, messages);
@@ -257,8 +257,8 @@ export class Wire {
   }
 
   #blocks({ messages }: Frame): boolean {
-    if (!this.isNarrow || messages[0]?.type !== 'append-request') return false;
-    const { nowMs } = this.#around.eventQueue;
+    if (!this.passesOnlySmallMessages || messages[0]?.type !== 'append-request') return false;
+    const { nowMs } = this.#dependencies.eventQueue;
     if (nowMs < this.#blockedUntilMs) return true;
     const entries = messages.flatMap((one) => (one.type === 'append-request' ? one.entries : []));
     if (entries.reduce((sum, { payload }) => sum + payload.length, 0) <= NARROW_BYTES) return false;
@@ -272,8 +272,10 @@ export class Wire {
 
   /** Returns undefined if the process that accepted the connection has exited or closed it. */
   #handlersOf(inbound: InboundHandler): PeerHandlers | undefined {
-    const { process, peerSide } = this.to;
-    return inbound.isOpen && process.life === inbound.life ? peerSide?.handlers : undefined;
+    const { process, peerProcess } = this.to;
+    return inbound.isOpen && process.runNumber === inbound.runNumber
+      ? peerProcess?.handlers
+      : undefined;
   }
 }
 
@@ -281,7 +283,7 @@ export class Wire {
 export class Links {
   onChange: (() => void) | undefined;
   /** The nodes whose links pass only small messages. */
-  readonly narrowed: Set<number> = new Set();
+  readonly smallMessagesOnly: Set<number> = new Set();
   readonly #count: number;
   readonly #cuts: Uint8Array;
 
@@ -306,7 +308,7 @@ export class Links {
   }
 
   /** Returns false if the link was not cut. */
-  mend(from: number, to: number): boolean {
+  repair(from: number, to: number): boolean {
     return this.#set(from, to, 0);
   }
 
@@ -325,7 +327,7 @@ export class Links {
 }
 
 /** Encodes and decodes messages, as a real connection would. */
-function messagesAcross(messages: readonly Message[]): readonly Message[] {
+function roundTripMessages(messages: readonly Message[]): readonly Message[] {
   const bytes = encodePeerFrame({ type: 'peer-messages', messages });
   const decoded = decodePeerFrame(bytes, DEFAULT_WIRE_LIMITS);
   if (decoded.ok && decoded.value.type === 'peer-messages') return decoded.value.messages;
@@ -333,7 +335,7 @@ function messagesAcross(messages: readonly Message[]): readonly Message[] {
 }
 
 /** Encodes and decodes a hello, as a real connection would. */
-export function helloAcross(hello: PeerHello): PeerHello {
+export function roundTripHello(hello: PeerHello): PeerHello {
   const decoded = decodePeerFrame(encodePeerFrame(hello), DEFAULT_WIRE_LIMITS);
   if (decoded.ok && decoded.value.type === 'peer-hello') return decoded.value;
   throw new Error('a hello fails an encode/decode round trip');

@@ -16,7 +16,7 @@ export class HistoryDirectory {
   #removed: HistoryFile[] = [];
 
   /** Simulates a power failure. `isUndone` decides for each change that is not synced. */
-  cut(isUndone: () => boolean): void {
+  powerFail(isUndone: () => boolean): void {
     for (const [name, file] of this.#files)
       if (!file.isSynced && isUndone()) this.#files.delete(name);
     for (const file of this.#removed) if (isUndone()) this.#files.set(nameOf(file.block), file);
@@ -40,17 +40,17 @@ export class HistoryDirectory {
       found: Array.from(this.#files.values(), ({ block }) => block).reverse(),
       write: (block, bytes, done) => {
         const file = { block, bytes, isSynced: false, isDamaged: false };
-        run({ synced: true, land: () => void this.#files.set(nameOf(block), file) }, done);
+        run({ synced: true, commit: () => void this.#files.set(nameOf(block), file) }, done);
       },
       read: (block, done) => {
-        run({ synced: false, land: () => undefined }, (error) => {
+        run({ synced: false, commit: () => undefined }, (error) => {
           const file = this.#files.get(nameOf(block));
           if (error === undefined && file?.isDamaged === false) done(undefined, file.bytes);
           else done(error ?? new Error('the history file is missing or damaged'), undefined);
         });
       },
       sync: (done) => {
-        run({ synced: true, land: () => this.#sync() }, done);
+        run({ synced: true, commit: () => this.#sync() }, done);
       },
       remove: (block) => {
         const file = this.#files.get(nameOf(block));

@@ -10,7 +10,7 @@ export function incarnationOf(id: NodeId, disk: number): string {
   return `${id}-${disk}`;
 }
 
-export function foundingConfiguration(ids: readonly NodeId[]): Configuration {
+export function initialConfigurationOf(ids: readonly NodeId[]): Configuration {
   return {
     members: ids.map((id) => {
       const incarnation = incarnationOf(id, 1);

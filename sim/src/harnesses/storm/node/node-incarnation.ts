@@ -42,8 +42,8 @@ import { RandomStream } from '../../../kernel/random.js';
 import type { Administrators } from '../administrators.js';
 import type { StormEvent } from '../events.js';
 import type { NodeListener } from '../net/connection-ends.js';
-import { InboundHandlers, type PeerEnd, type PeerSide } from '../net/wire.js';
-import type { IncarnationDials, PeerNetwork } from '../net/peer-network.js';
+import { InboundHandlers, type PeerHost, type PeerProcess } from '../net/wire.js';
+import type { OutboundConnections, PeerNetwork } from '../net/peer-network.js';
 import { type FaultKind, serverLimitsOf, type StormProfile } from '../plan.js';
 import { addressOf } from './identity.js';
 import { machineObserver } from './machine-observer.js';
@@ -69,7 +69,7 @@ export interface NodeDependencies {
   readonly seed: number;
   readonly profile: StormProfile;
   /** The initial members, by position. */
-  readonly founding: Configuration;
+  readonly initialConfiguration: Configuration;
   readonly driverFaults: ReadonlySet<DriverFault>;
   readonly createCore: CreateCore;
   readonly nodeOptions: ChangeOptions | undefined;
@@ -91,7 +91,7 @@ export interface NodeDependencies {
 }
 
 /** The simulated host on which a node's server process runs. */
-export interface IncarnationHost extends PeerEnd {
+export interface IncarnationHost extends PeerHost {
   readonly disk: StormDisk;
   /** Kept across restarts. */
   readonly log: LogMirror;
@@ -104,12 +104,12 @@ export class NodeIncarnation implements NodeListener {
   readonly node: NodeId;
   readonly process: SimProcess;
   readonly machine: Coordinator;
-  readonly peerSide: PeerSide;
+  readonly peerProcess: PeerProcess;
   readonly #host: IncarnationHost;
-  readonly #around: NodeDependencies;
+  readonly #dependencies: NodeDependencies;
   readonly #server: Server;
-  readonly #dials: IncarnationDials;
-  readonly #turns: RandomStream;
+  readonly #outbound: OutboundConnections;
+  readonly #deferRandom: RandomStream;
   readonly #load: NodeLoad;
   readonly #onDown: Set<() => void> = new Set();
   #watch: CoreWatch | undefined;
@@ -118,13 +118,13 @@ export class NodeIncarnation implements NodeListener {
     host: IncarnationHost,
     content: DiskContent,
     members: readonly MemberAddress[],
-    around: NodeDependencies,
+    dependencies: NodeDependencies,
   ) {
     this.node = host.id;
     this.process = host.process;
     this.#host = host;
-    this.#around = around;
-    const { observe, seed, profile, codec } = around;
+    this.#dependencies = dependencies;
+    const { observe, seed, profile, codec } = dependencies;
     const settings = { ...DEFAULT_SETTINGS, ...profile.tight?.settings };
     this.#load = new NodeLoad(this, profile.load, observe);
     this.machine = new Coordinator({
@@ -137,18 +137,18 @@ export class NodeIncarnation implements NodeListener {
         beforeCommand: () => this.#load.beforeEntry(),
       },
     });
-    this.#turns = new RandomStream(seed, `turn/${host.id}/${host.process.life}`);
-    const options = optionsOf(host, content, members, around);
-    const changed = around.nodeOptions?.(options, host.process.life) ?? options;
+    this.#deferRandom = new RandomStream(seed, `turn/${host.id}/${host.process.runNumber}`);
+    const options = optionsOf(host, content, members, dependencies);
+    const changed = dependencies.nodeOptions?.(options, host.process.runNumber) ?? options;
     this.#server = createServer(changed, this.#ports());
     const handlers = this.#server.peerHandlers;
-    this.peerSide = {
+    this.peerProcess = {
       handlers,
       accepted: new InboundHandlers(handlers),
       onDown: (callback) => this.onDown(callback),
     };
-    this.#dials = around.network().connect(host, this.peerSide);
-    this.#dials.setPeers(options.members);
+    this.#outbound = dependencies.network().connect(host, this.peerProcess);
+    this.#outbound.setPeers(options.members);
   }
 
   /** Undefined until the node belongs to a cluster. */
@@ -166,7 +166,7 @@ export class NodeIncarnation implements NodeListener {
 
   start(): void {
     this.#server.start();
-    this.#dials.start();
+    this.#outbound.start();
   }
 
   /** Stops the server gracefully and calls `done` when it has finished. */
@@ -178,7 +178,7 @@ export class NodeIncarnation implements NodeListener {
   end(): void {
     for (const callback of this.#onDown) callback();
     this.#onDown.clear();
-    this.#around.network().relays.processEnded(this.#host);
+    this.#dependencies.network().relays.processEnded(this.#host);
   }
 
   accept(connection: ClientConnection): ClientHandlers {
@@ -192,8 +192,8 @@ export class NodeIncarnation implements NodeListener {
 
   #ports(): Ports {
     const { process } = this;
-    const { turnMs } = this.#around.profile;
-    const random = new RandomStream(this.#around.seed, this.#randomName());
+    const { turnMs } = this.#dependencies.profile;
+    const random = new RandomStream(this.#dependencies.seed, this.#randomStreamName());
     return {
       clock: process.clock,
       stopwatch: this.#load.stopwatch,
@@ -202,7 +202,7 @@ export class NodeIncarnation implements NodeListener {
         defer: (callback) => {
           process.defer(
             callback,
-            this.#turns.between(turnMs[0], turnMs[1]) + this.#load.takeDelayMs(),
+            this.#deferRandom.between(turnMs[0], turnMs[1]) + this.#load.takeDelayMs(),
           );
         },
       },
@@ -210,17 +210,17 @@ export class NodeIncarnation implements NodeListener {
       storage: this.#storage(),
       peers: {
         send: (message) => {
-          this.#around.observe({ type: 'sent', message });
-          this.#dials.send(message);
+          this.#dependencies.observe({ type: 'sent', message });
+          this.#outbound.send(message);
         },
         report: (report) => {
-          this.#dials.report(report);
+          this.#outbound.report(report);
         },
         setPeers: (members) => {
-          this.#dials.setPeers(members);
+          this.#outbound.setPeers(members);
         },
-        fetchSnapshot: (options) => this.#dials.fetchSnapshot(options),
-        dialClient: this.#around.network().relays.dialerOf(this.#host),
+        fetchSnapshot: (options) => this.#outbound.fetchSnapshot(options),
+        dialClient: this.#dependencies.network().relays.dialerOf(this.#host),
       },
       machine: this.machine,
       storedAuth: this.machine,
@@ -232,23 +232,25 @@ export class NodeIncarnation implements NodeListener {
         this.#host.onFatal(error);
       },
       createRaft: (options, loaded, nowMs) => {
-        const { createCore, nodeOptions } = this.#around;
+        const { createCore, nodeOptions } = this.#dependencies;
         // With changed options, the node may list members other than the initial ones.
-        if (nodeOptions !== undefined) this.#host.log.foundedBy(loaded.configuration);
+        if (nodeOptions !== undefined) this.#host.log.setInitialConfiguration(loaded.configuration);
         return this.#watched(createCore(options, loaded, nowMs));
       },
     };
   }
 
   /** With `equalTimeouts`, all nodes share a random stream, which causes split votes. */
-  #randomName(): string {
-    const { life } = this.process;
-    return this.#around.profile.equalTimeouts ? `node/all/${life}` : `node/${this.node}/${life}`;
+  #randomStreamName(): string {
+    const { runNumber } = this.process;
+    return this.#dependencies.profile.equalTimeouts
+      ? `node/all/${runNumber}`
+      : `node/${this.node}/${runNumber}`;
   }
 
   #watched(core: Raft): Raft {
     this.#watch = new CoreWatch(core, {
-      ...this.#around,
+      ...this.#dependencies,
       node: this.node,
       log: this.#host.log,
       stored: this.#host.disk,
@@ -265,7 +267,7 @@ export class NodeIncarnation implements NodeListener {
 
   #storage(): Storage {
     const { node } = this;
-    const { observe } = this.#around;
+    const { observe } = this.#dependencies;
     return {
       append: (write, done) => {
         observe({ type: 'write-started', node, write });
@@ -275,7 +277,7 @@ export class NodeIncarnation implements NodeListener {
         this.#write({ type: 'identity', identity }, undefined, done);
       },
       read: (load, done) => {
-        const tell = this.#teller();
+        const tell = this.#completionDeliverer();
         this.#host.disk.read(load, (error, entries) => tell(() => done(error, entries)));
       },
       snapshots: this.#snapshots(),
@@ -292,30 +294,30 @@ export class NodeIncarnation implements NodeListener {
     const { disk } = this.#host;
     return new SnapshotFiles(disk.directory, {
       run: this.#runFile,
-      onMade: (snapshot, file) => {
+      onCreated: (snapshot, file) => {
         const { node } = this;
         const head = snapshotCodec.decode(file.parts[0] ?? new Uint8Array());
         const state = this.#stateAt(head.ok ? head.value.appliedIndex : 0);
-        this.#around.observe({ type: 'snapshot-taken', node, snapshot, state });
+        this.#dependencies.observe({ type: 'snapshot-taken', node, snapshot, state });
         const { index, checksum } = file;
-        this.#around.observe({ type: 'state-seen', node, index, checksum });
+        this.#dependencies.observe({ type: 'state-seen', node, index, checksum });
       },
     });
   }
 
   readonly #runFile = (work: FileOperation, done: (error: Error | undefined) => void): void => {
-    const tell = this.#teller();
+    const tell = this.#completionDeliverer();
     this.#host.disk.runFile(work, (error) => {
       tell(() => done(error));
     });
   };
 
   /** Delivers a disk completion to this process, unless it has exited. */
-  #teller(): (input: () => void) => void {
+  #completionDeliverer(): (input: () => void) => void {
     const { process } = this;
-    const { life } = process;
+    const { runNumber } = process;
     return (input) => {
-      if (process.life !== life) return;
+      if (process.runNumber !== runNumber) return;
       // A frozen process may drop network input, but never a disk completion.
       if (process.isFrozen) process.defer(input);
       else process.deliver(input);
@@ -327,10 +329,10 @@ export class NodeIncarnation implements NodeListener {
     write: LogWrite | undefined,
     done: (error: DiskFault | undefined) => void,
   ): void {
-    const tell = this.#teller();
+    const tell = this.#completionDeliverer();
     this.#host.disk.write(content, (error) => {
       if (error === undefined && write !== undefined) {
-        this.#around.observe({ type: 'write-done', node: this.node, write });
+        this.#dependencies.observe({ type: 'write-done', node: this.node, write });
       }
       tell(() => done(error));
     });

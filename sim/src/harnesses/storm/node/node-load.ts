@@ -46,9 +46,9 @@ export class NodeLoad {
   readonly #node: LoadedNode;
   readonly #load: LoadProfile | undefined;
   readonly #observe: (event: StormEvent) => void;
-  #unpaidMs = 0;
+  #pendingDelayMs = 0;
   /** The renewals per second that the leases needed before each recent entry. */
-  #demands: { readonly atMs: number; readonly perSecond: number }[] = [];
+  #recentRenewalRates: { readonly atMs: number; readonly perSecond: number }[] = [];
 
   constructor(
     node: LoadedNode,
@@ -72,7 +72,7 @@ export class NodeLoad {
     const monotonicMs = (): number => stepMs * (readings += 1);
     if (work === 'renewals' || stepMs === 0) return { monotonicMs };
     const onSpent = (): void => {
-      this.#unpaidMs += stepMs;
+      this.#pendingDelayMs += stepMs;
       this.#report(`turn budget spent on ${work}`);
     };
     return { monotonicMs, onSpent };
@@ -80,16 +80,18 @@ export class NodeLoad {
 
   /** How much later the next turn starts, because a budget was spent. */
   takeDelayMs(): number {
-    const delayMs = Math.min(this.#unpaidMs, TURN_DELAY_MAX_MS);
-    this.#unpaidMs = 0;
+    const delayMs = Math.min(this.#pendingDelayMs, TURN_DELAY_MAX_MS);
+    this.#pendingDelayMs = 0;
     return delayMs;
   }
 
   beforeEntry(): void {
     if (this.#load === undefined) return;
     const atMs = this.#node.process.clock.elapsedMs;
-    this.#demands = this.#demands.filter((one) => one.atMs >= atMs - RECENT_MS);
-    this.#demands.push({ atMs, perSecond: this.#demand() });
+    this.#recentRenewalRates = this.#recentRenewalRates.filter(
+      (one) => one.atMs >= atMs - RECENT_MS,
+    );
+    this.#recentRenewalRates.push({ atMs, perSecond: this.#renewalsPerSecond() });
   }
 
   accept(server: Server, connection: ClientConnection): ClientHandlers {
@@ -138,8 +140,8 @@ export class NodeLoad {
       ([sign]) => details['field'] === sign || message.includes(sign),
     )?.[1];
     if (what === 'leader refuses a new lease') {
-      const recent = this.#demands.map(({ perSecond }) => perSecond);
-      const renewalsPerSecond = Math.max(this.#demand(), ...recent);
+      const recent = this.#recentRenewalRates.map(({ perSecond }) => perSecond);
+      const renewalsPerSecond = Math.max(this.#renewalsPerSecond(), ...recent);
       this.#observe({ type: 'protected', by: this.#node.node, what, renewalsPerSecond });
     } else if (what !== undefined) this.#report(what);
     else if (code === 'OVERLOADED' && !/reads|pendingReads/.test(message)) {
@@ -147,7 +149,7 @@ export class NodeLoad {
     }
   }
 
-  #demand(): number {
+  #renewalsPerSecond(): number {
     let perSecond = 0;
     for (const { ttlMs } of this.#node.machine.state.leases.values()) perSecond += 4_000 / ttlMs;
     return perSecond;

@@ -57,7 +57,7 @@ export class SnapshotDirectory {
   }
 
   /** Simulates a power failure, which may lose the last unsynced parts. */
-  cut(share: number): void {
+  powerFail(share: number): void {
     const file = this.#received;
     if (file === undefined) return;
     const parts = file.parts.slice(0, Math.round(share * file.parts.length));
@@ -97,15 +97,15 @@ type Done = (error: Error | undefined) => void;
 export interface FileOperation {
   /** Whether the operation waits for the disk, and not only for the page cache. */
   readonly synced: boolean;
-  readonly land: () => void;
+  readonly commit: () => void;
 }
 
 /** Runs the file operations of one simulated node process. */
 interface FileWork {
-  /** Calls `land` on success, and `done` later unless the process has exited. */
+  /** Calls `commit` on success, and `done` later unless the process has exited. */
   run(work: FileOperation, done: Done): void;
   /** Called when a local snapshot is complete and durable. */
-  onMade(snapshot: Snapshot, file: SnapshotFile): void;
+  onCreated(snapshot: Snapshot, file: SnapshotFile): void;
 }
 
 /** Implements `SnapshotStore` for one process on the simulated directory. */
@@ -126,7 +126,7 @@ export class SnapshotFiles implements SnapshotStore {
       onPart: () => undefined,
       onFinished: (file) => {
         this.#directory.finish(file);
-        this.#work.onMade(snapshot, file);
+        this.#work.onCreated(snapshot, file);
       },
       onDropped: () => undefined,
     });
@@ -138,7 +138,7 @@ export class SnapshotFiles implements SnapshotStore {
     snapshot: Snapshot,
     done: (error: Error | undefined, writer: SnapshotWriter | undefined) => void,
   ): void {
-    this.#received?.leave();
+    this.#received?.closeForResume();
     this.#received = undefined;
     const open = (): void => {
       const left = this.#directory.received(snapshot) ?? emptyFile(snapshot);
@@ -149,7 +149,7 @@ export class SnapshotFiles implements SnapshotStore {
         onDropped: () => this.#directory.receive(undefined),
       });
     };
-    this.#work.run({ synced: false, land: open }, (error) => {
+    this.#work.run({ synced: false, commit: open }, (error) => {
       done(error, error === undefined ? this.#received : undefined);
     });
   }
@@ -159,13 +159,13 @@ export class SnapshotFiles implements SnapshotStore {
     done: (error: Error | undefined, reader: SnapshotReader | undefined) => void,
   ): void {
     const file = this.#directory.find(position);
-    this.#work.run({ synced: false, land: () => undefined }, () => {
+    this.#work.run({ synced: false, commit: () => undefined }, () => {
       done(undefined, file && new Reader(file, this.#work));
     });
   }
 }
 
-interface Place {
+interface Destination {
   onPart(file: SnapshotFile): void;
   onFinished(file: SnapshotFile): void;
   onDropped(): void;
@@ -173,15 +173,15 @@ interface Place {
 
 class Writer implements SnapshotWriter {
   readonly #work: FileWork;
-  readonly #place: Place;
+  readonly #destination: Destination;
   #file: SnapshotFile;
   #isBusy = false;
   #isOver = false;
 
-  constructor(file: SnapshotFile, work: FileWork, place: Place) {
+  constructor(file: SnapshotFile, work: FileWork, place: Destination) {
     this.#file = file;
     this.#work = work;
-    this.#place = place;
+    this.#destination = place;
   }
 
   get parts(): number {
@@ -199,25 +199,25 @@ class Writer implements SnapshotWriter {
   writeAll(parts: readonly Uint8Array[], done: Done): void {
     this.#call({ synced: false, done }, () => {
       this.#file = parts.reduce(withPart, this.#file);
-      this.#place.onPart(this.#file);
+      this.#destination.onPart(this.#file);
     });
   }
 
   finish(done: Done): void {
     this.#call({ synced: true, done }, () => {
       this.#isOver = true;
-      this.#place.onFinished(this.#file);
+      this.#destination.onFinished(this.#file);
     });
   }
 
   abort(): void {
     if (this.#isOver) return;
     this.#isOver = true;
-    this.#place.onDropped();
+    this.#destination.onDropped();
   }
 
   /** Closes the writer and keeps the file, so that another writer can resume it. */
-  leave(): void {
+  closeForResume(): void {
     this.#isOver = true;
   }
 
@@ -229,10 +229,10 @@ class Writer implements SnapshotWriter {
     if (this.#isOver) throw new Error('the snapshot writer is closed');
     if (this.#isBusy) throw new Error('the snapshot writer already has a call in flight');
     this.#isBusy = true;
-    const land = (): void => {
+    const commit = (): void => {
       if (!this.#isOver) act();
     };
-    this.#work.run({ synced, land }, (error) => {
+    this.#work.run({ synced, commit }, (error) => {
       this.#isBusy = false;
       if (error !== undefined) this.abort();
       done(error);
@@ -272,7 +272,7 @@ class Reader implements SnapshotReader {
     this.#isBusy = true;
     const at = this.#next;
     this.#next += 1;
-    this.#work.run({ synced: false, land: () => undefined }, () => {
+    this.#work.run({ synced: false, commit: () => undefined }, () => {
       this.#isBusy = false;
       const isDamaged = at === this.#file.damagedPart;
       if (isDamaged) done(new Error(`part ${at} of the snapshot is damaged`), undefined);

@@ -11,9 +11,9 @@ import {
 } from '@raftd/raft';
 import type { DiskProbe } from '../../../kernel/cluster-probe.js';
 import { type DiskWrite, type DriverFault, SimulatedDisk } from '../../../kernel/disk.js';
-import type { Booking, EventQueue } from '../../../kernel/event-queue.js';
+import type { ScheduledEvent, EventQueue } from '../../../kernel/event-queue.js';
 import type { RandomStream } from '../../../kernel/random.js';
-import type { FaultKind, Landed } from '../plan.js';
+import type { FaultKind, PersistedPart } from '../plan.js';
 import { HistoryDirectory } from './history-files.js';
 import { incarnationOf } from './identity.js';
 import { type FileOperation, SnapshotDirectory } from './snapshot-files.js';
@@ -34,7 +34,7 @@ interface StormDiskOptions {
 interface PendingWrite {
   readonly content: DiskWrite;
   readonly done: (error: DiskFault | undefined) => void;
-  readonly booking: Booking;
+  readonly completion: ScheduledEvent;
 }
 
 /** The duration of a file operation that does not wait for the disk. */
@@ -42,7 +42,7 @@ const CACHED_MS: readonly [low: number, high: number] = [0.02, 0.3];
 
 /** Free space values above and below what a node requires. */
 const EMPTY_BYTES = 1e12;
-const CROWDED_BYTES = 1e6;
+const LOW_SPACE_BYTES = 1e6;
 
 /** The effect of a crash on the write in flight. */
 interface DiskLoss {
@@ -72,7 +72,7 @@ export class StormDisk implements DiskProbe {
   readonly #options: StormDiskOptions;
   #content: SimulatedDisk;
   /** The acknowledged contents before the disk was damaged or wiped, kept for the checkers. */
-  #former: SimulatedDisk | undefined;
+  #formerContent: SimulatedDisk | undefined;
   /** The number of disks that this host has had. Each wipe adds one. */
   #generation = 1;
   #sealedBatch = 0;
@@ -82,13 +82,13 @@ export class StormDisk implements DiskProbe {
   #lastBatchFrom: LogIndex = NO_INDEX;
   #damagedIndex: number | undefined;
   #pending: PendingWrite | undefined;
-  readonly #fileWork = new Set<Booking>();
+  readonly #fileOperations = new Set<ScheduledEvent>();
   /** While the disk hangs, the functions that start its waiting operations. */
-  #hung: Set<() => void> | undefined;
+  #waitingWhileHung: Set<() => void> | undefined;
   #extraMs = 0;
   #stalledUntilMs = 0;
   #isFull = false;
-  #isCrowded = false;
+  #isLowOnSpace = false;
   #failsNext = false;
 
   constructor(options: StormDiskOptions) {
@@ -99,19 +99,19 @@ export class StormDisk implements DiskProbe {
   // ---- state that the checkers read ----
 
   get hardState(): HardState {
-    return (this.#former ?? this.#content).hardState;
+    return (this.#formerContent ?? this.#content).hardState;
   }
 
   get start(): LogStart | undefined {
-    return (this.#former ?? this.#content).start;
+    return (this.#formerContent ?? this.#content).start;
   }
 
   get lastIndex(): number {
-    return (this.#former ?? this.#content).lastIndex;
+    return (this.#formerContent ?? this.#content).lastIndex;
   }
 
   entryAt(index: LogIndex): Entry | undefined {
-    return (this.#former ?? this.#content).entryAt(index);
+    return (this.#formerContent ?? this.#content).entryAt(index);
   }
 
   /** The log start that the next process will load. */
@@ -135,7 +135,7 @@ export class StormDisk implements DiskProbe {
   /** The free space that is reported to the process. */
   get freeBytes(): number {
     if (this.#isFull) return 0;
-    return this.#isCrowded ? CROWDED_BYTES : EMPTY_BYTES;
+    return this.#isLowOnSpace ? LOW_SPACE_BYTES : EMPTY_BYTES;
   }
 
   /** Whether the log ends with a partly written batch. */
@@ -167,7 +167,7 @@ export class StormDisk implements DiskProbe {
     });
     if (recovered.type !== 'opened') return recovered;
     this.directory.open(this.logStart?.snapshot);
-    this.#settle(recovered.content);
+    this.#storeRecovered(recovered.content);
     return recovered;
   }
 
@@ -176,28 +176,29 @@ export class StormDisk implements DiskProbe {
     if (this.#pending !== undefined) throw new Error('one write in flight at a time');
     const { draws, writeMs } = this.#options;
     const tookMs = draws.between(writeMs[0], writeMs[1]) + this.#stallMs();
-    if (this.#extraMs > 0 || this.#hung !== undefined) this.#options.onFault('disk-stall');
-    const booking = this.#book(tookMs, true, () => {
+    if (this.#extraMs > 0 || this.#waitingWhileHung !== undefined)
+      this.#options.onFault('disk-stall');
+    const completion = this.#scheduleCompletion(tookMs, true, () => {
       this.#complete();
     });
-    this.#pending = { content, done, booking };
+    this.#pending = { content, done, completion };
   }
 
   /**
    * Runs a file operation, possibly concurrently with others. Calls `done` once, asynchronously,
    * unless the node crashes first.
    */
-  runFile({ synced, land }: FileOperation, done: (error: DiskFault | undefined) => void): void {
+  runFile({ synced, commit }: FileOperation, done: (error: DiskFault | undefined) => void): void {
     const { fileDraws, writeMs } = this.#options;
     const [low, high] = synced ? writeMs : CACHED_MS;
     const tookMs = fileDraws.between(low, high) + (synced ? this.#stallMs() : 0);
-    const booking = this.#book(tookMs, synced, () => {
-      this.#fileWork.delete(booking);
+    const completion = this.#scheduleCompletion(tookMs, synced, () => {
+      this.#fileOperations.delete(completion);
       const fault = this.#isFull ? this.#takeFault() : undefined;
-      if (fault === undefined) land();
+      if (fault === undefined) commit();
       done(fault);
     });
-    this.#fileWork.add(booking);
+    this.#fileOperations.add(completion);
   }
 
   /** Reads log entries as they are now. It fails if the log is damaged or the disk is failing. */
@@ -213,27 +214,27 @@ export class StormDisk implements DiskProbe {
     }
     const fails = this.isDamaged || (this.#failsNext && fileDraws.percent(FAILED_READ_PERCENT));
     const tookMs = fileDraws.between(CACHED_MS[0], this.#options.writeMs[1]) + this.#stallMs();
-    const booking = this.#book(tookMs, true, () => {
-      this.#fileWork.delete(booking);
+    const completion = this.#scheduleCompletion(tookMs, true, () => {
+      this.#fileOperations.delete(completion);
       done(fails ? new DiskFault('DISK_FAILED') : undefined, entries);
     });
-    this.#fileWork.add(booking);
+    this.#fileOperations.add(completion);
   }
 
   /** Schedules the end of an operation. On a hung disk, its time starts with the repair. */
-  #book(tookMs: number, canHang: boolean, end: () => void): Booking {
+  #scheduleCompletion(tookMs: number, canHang: boolean, end: () => void): ScheduledEvent {
     const { eventQueue } = this.#options;
-    const hung = canHang ? this.#hung : undefined;
+    const hung = canHang ? this.#waitingWhileHung : undefined;
     if (hung === undefined) return eventQueue.at(eventQueue.nowMs + tookMs, end);
-    let booking: Booking | undefined;
+    let completion: ScheduledEvent | undefined;
     const start = (): void => {
-      booking = this.#book(tookMs, false, end);
+      completion = this.#scheduleCompletion(tookMs, false, end);
     };
     hung.add(start);
     return {
       cancel: () => {
         hung.delete(start);
-        booking?.cancel();
+        completion?.cancel();
       },
     };
   }
@@ -241,21 +242,21 @@ export class StormDisk implements DiskProbe {
   // ---- faults ----
 
   /** Simulates a crash. The write in flight is never acknowledged. */
-  cut(landed: Landed): DiskLoss {
+  powerFail(landed: PersistedPart): DiskLoss {
     const pending = this.#pending;
     this.#pending = undefined;
-    pending?.booking.cancel();
-    for (const booking of this.#fileWork) booking.cancel();
-    this.#fileWork.clear();
+    pending?.completion.cancel();
+    for (const completion of this.#fileOperations) completion.cancel();
+    this.#fileOperations.clear();
     this.#stalledUntilMs = 0;
-    this.directory.cut(this.#options.fileDraws.next());
+    this.directory.powerFail(this.#options.fileDraws.next());
     const { fileDraws } = this.#options;
-    this.history.cut(() => fileDraws.percent(HISTORY_UNDONE_PERCENT));
+    this.history.powerFail(() => fileDraws.percent(HISTORY_UNDONE_PERCENT));
     if (fileDraws.percent(HISTORY_DAMAGED_PERCENT)) {
       this.history.damage(Math.floor(fileDraws.between(0, 1_000)));
     }
     const hasLanded = pending !== undefined && landed === 'whole';
-    if (hasLanded) this.#land(pending.content);
+    if (hasLanded) this.#persist(pending.content);
     if (pending !== undefined && landed === 'torn') {
       this.#torn = pending.content;
       this.#options.onFault('torn-write');
@@ -288,7 +289,7 @@ export class StormDisk implements DiskProbe {
 
   /** Synced writes and log reads that start from now on wait for `heal`. */
   hang(): void {
-    this.#hung ??= new Set();
+    this.#waitingWhileHung ??= new Set();
   }
 
   fill(): void {
@@ -296,19 +297,19 @@ export class StormDisk implements DiskProbe {
   }
 
   /** Makes the disk nearly full. */
-  crowd(): void {
-    this.#isCrowded = true;
+  makeLowOnSpace(): void {
+    this.#isLowOnSpace = true;
   }
 
   free(): void {
     this.#isFull = false;
-    this.#isCrowded = false;
+    this.#isLowOnSpace = false;
   }
 
   /** Clears all pending faults. */
   heal(): void {
-    for (const start of this.#hung ?? []) start();
-    this.#hung = undefined;
+    for (const start of this.#waitingWhileHung ?? []) start();
+    this.#waitingWhileHung = undefined;
     this.#extraMs = 0;
     this.free();
     this.#failsNext = false;
@@ -322,7 +323,7 @@ export class StormDisk implements DiskProbe {
     if (this.#sealedBatch === 0 || this.isDamaged) return false;
     const records = this.#content.lastIndex - this.#baseIndex + 1;
     const at = Math.min(Math.floor(fraction * (records + 1)), records);
-    this.#former ??= this.#content;
+    this.#formerContent ??= this.#content;
     this.#content = this.#content.copy();
     if (at === records) {
       this.#content.loseFrom(this.#lastBatchFrom);
@@ -348,15 +349,15 @@ export class StormDisk implements DiskProbe {
 
   /** Like `wipe`, but returns the old contents for the checkers. */
   replace(): DiskProbe {
-    const former = this.#former ?? this.#content;
+    const former = this.#formerContent ?? this.#content;
     this.wipe();
-    this.#former = undefined;
+    this.#formerContent = undefined;
     return former;
   }
 
   /** Replaces the disk with an empty one. */
   wipe(): void {
-    this.#former ??= this.#content;
+    this.#formerContent ??= this.#content;
     this.#content = this.#empty();
     this.#generation += 1;
     this.#sealedBatch = 0;
@@ -373,7 +374,7 @@ export class StormDisk implements DiskProbe {
   }
 
   #empty(): SimulatedDisk {
-    return new SimulatedDisk({ lies: this.#options.faults.has('lying-disk') });
+    return new SimulatedDisk({ skipsSync: this.#options.faults.has('lying-disk') });
   }
 
   #complete(): void {
@@ -383,11 +384,11 @@ export class StormDisk implements DiskProbe {
     const fault = this.#takeFault();
     if (fault !== undefined) {
       const landed = this.#options.draws.percent(FAILED_YET_LANDED_PERCENT);
-      if (landed && fault.code === 'DISK_FAILED') this.#land(pending.content);
+      if (landed && fault.code === 'DISK_FAILED') this.#persist(pending.content);
       pending.done(fault);
       return;
     }
-    this.#land(pending.content);
+    this.#persist(pending.content);
     this.#markedBatch = this.#sealedBatch;
     pending.done(undefined);
   }
@@ -403,8 +404,8 @@ export class StormDisk implements DiskProbe {
     return new DiskFault('DISK_FULL');
   }
 
-  #land(content: DiskWrite): void {
-    if (content.type === 'log') this.#former = undefined;
+  #persist(content: DiskWrite): void {
+    if (content.type === 'log') this.#formerContent = undefined;
     this.#lastBatchFrom = firstIndexOf(content, this.#content.lastIndex);
     this.#sealedBatch += 1;
     this.#apply(content);
@@ -413,7 +414,7 @@ export class StormDisk implements DiskProbe {
   }
 
   /** Stores the result of recovery. */
-  #settle({ entries, hardState, cluster }: DiskContent): void {
+  #storeRecovered({ entries, hardState, cluster }: DiskContent): void {
     this.#torn = undefined;
     this.#markedBatch = this.#sealedBatch;
     const { durable, lastIndex } = this.#content;

@@ -8,10 +8,10 @@ import type { CoreView } from '../../../kernel/core-view.js';
 import { LogMirror } from '../../../kernel/log-mirror.js';
 import { SimProcess } from '../../../kernel/process.js';
 import { RandomStream } from '../../../kernel/random.js';
-import type { Landed } from '../plan.js';
+import type { PersistedPart } from '../plan.js';
 import { type DiskContent, StormDisk } from './storm-disk.js';
 import type { NodeListener } from '../net/connection-ends.js';
-import type { PeerSide } from '../net/wire.js';
+import type { PeerProcess } from '../net/wire.js';
 import { addressOf } from './identity.js';
 import {
   type IncarnationHost,
@@ -28,17 +28,17 @@ const BOOT_OFFSET_MS = 100_000;
 const WALL_OFFSET_MS = 500;
 
 /** Why a node cannot restart with its current identity. */
-type Doom = 'none' | 'damaged' | 'foreign' | 'removed';
+type RestartBlocker = 'none' | 'damaged' | 'foreign' | 'removed';
 
 /** The fatal errors after which `raftd` refuses to start on the same data. */
-const DOOMS: ReadonlyMap<string, Doom> = new Map([
+const RESTART_BLOCKERS: ReadonlyMap<string, RestartBlocker> = new Map([
   ['WRONG_IDENTITY', 'foreign'],
   ['SNAPSHOT_UNUSABLE', 'damaged'],
   ['REMOVED', 'removed'],
 ]);
 
 /** Whether the process starts with `--peers` or joins a cluster. */
-type Entry =
+type StartMode =
   | { readonly type: 'peers' }
   | { readonly type: 'join'; readonly rejoin: boolean }
   /** A spare host that has not been started yet. */
@@ -52,34 +52,34 @@ export class StormNode implements NodeProbe, IncarnationHost {
   readonly disk: StormDisk;
   /** Whether its clocks run fast or slow. */
   readonly isSkewed: boolean;
-  readonly #around: NodeDependencies;
+  readonly #dependencies: NodeDependencies;
   readonly #draws: RandomStream;
   /** The contents of replaced disks, by incarnation. */
   readonly #formerDisks = new Map<string, DiskProbe>();
   #log: LogMirror;
-  #entry: Entry;
+  #startMode: StartMode;
   /** The members on the command line. A joining node lists only itself. */
   #members: readonly MemberAddress[];
-  #life: NodeIncarnation | undefined;
-  #joining: { vanish(): void } | undefined;
+  #running: NodeIncarnation | undefined;
+  #joining: { kill(): void } | undefined;
   #isStopping = false;
   /** Whether a start was requested during shutdown. */
-  #isAwaited = false;
+  #startsAfterStop = false;
   #wasPoweredOff = false;
   /** The previous incarnation, if the disk was wiped since the last run. */
   #wiped: string | undefined;
-  #doom: Doom = 'none';
+  #restartBlocker: RestartBlocker = 'none';
   #frozenAtMs = 0;
 
-  constructor(id: NodeId, position: number, around: NodeDependencies) {
-    const { seed, eventQueue, profile, driverFaults } = around;
+  constructor(id: NodeId, position: number, dependencies: NodeDependencies) {
+    const { seed, eventQueue, profile, driverFaults } = dependencies;
     this.id = id;
     this.position = position;
-    this.#around = around;
-    this.#log = new LogMirror(around.founding, around.committed);
-    this.#members = around.founding.members;
+    this.#dependencies = dependencies;
+    this.#log = new LogMirror(dependencies.initialConfiguration, dependencies.committed);
+    this.#members = dependencies.initialConfiguration.members;
     const isFounding = position < profile.nodeCount;
-    this.#entry = isFounding ? { type: 'peers' } : { type: 'spare' };
+    this.#startMode = isFounding ? { type: 'peers' } : { type: 'spare' };
     this.#draws = new RandomStream(seed, `machine/${id}`);
     const skew = profile.nodeSkews[position] ?? 0;
     this.isSkewed = skew !== 0;
@@ -97,14 +97,14 @@ export class StormNode implements NodeProbe, IncarnationHost {
       fileDraws: new RandomStream(seed, `files/${id}`),
       writeMs: profile.writeMs,
       faults: driverFaults,
-      onFault: around.onFault,
+      onFault: dependencies.onFault,
     });
   }
 
   // ---- read-only state ----
 
-  get peerSide(): PeerSide | undefined {
-    return this.#life?.peerSide;
+  get peerProcess(): PeerProcess | undefined {
+    return this.#running?.peerProcess;
   }
 
   get log(): LogMirror {
@@ -121,15 +121,15 @@ export class StormNode implements NodeProbe, IncarnationHost {
   }
 
   get view(): CoreView | undefined {
-    return this.#life?.view;
+    return this.#running?.view;
   }
 
   get listener(): NodeListener | undefined {
-    return this.#life;
+    return this.#running;
   }
 
   get machine(): Coordinator | undefined {
-    return this.#life?.machine;
+    return this.#running?.machine;
   }
 
   get elapsedMs(): number {
@@ -137,7 +137,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
   }
 
   get isReady(): boolean {
-    return this.#life?.isReady === true;
+    return this.#running?.isReady === true;
   }
 
   get isUp(): boolean {
@@ -145,61 +145,62 @@ export class StormNode implements NodeProbe, IncarnationHost {
   }
 
   /** Whether the node can never start again with its current data and identity. */
-  get isDoomed(): boolean {
-    return this.#doom !== 'none';
+  get cannotRestart(): boolean {
+    return this.#restartBlocker !== 'none';
   }
 
   /** Whether acknowledged data is lost, or would be after a restart. */
   get isLost(): boolean {
     const { isDamaged, hasDamagedSnapshot } = this.disk;
-    return this.#wiped !== undefined || this.isDoomed || isDamaged || hasDamagedSnapshot;
+    return this.#wiped !== undefined || this.cannotRestart || isDamaged || hasDamagedSnapshot;
   }
 
   /** Whether this is a spare host that has not been started yet. */
   get isSpare(): boolean {
-    return this.#entry.type === 'spare';
+    return this.#startMode.type === 'spare';
   }
 
   /** Whether the node is still joining the cluster. */
   get isJoining(): boolean {
-    return this.#entry.type === 'join' && !this.disk.hasIdentity;
+    return this.#startMode.type === 'join' && !this.disk.hasIdentity;
   }
 
   leaseHeld(): boolean {
-    return this.#life?.leaseHeld() ?? false;
+    return this.#running?.leaseHeld() ?? false;
   }
 
   // ---- actions; each returns whether it had an effect ----
 
   start(): boolean {
-    this.#isAwaited = this.#isStopping;
-    if (this.isUp || this.isDoomed || this.isSpare) return false;
+    this.#startsAfterStop = this.#isStopping;
+    if (this.isUp || this.cannotRestart || this.isSpare) return false;
     // A node that has `--join` and an empty disk joins again.
-    if (this.#wiped !== undefined && this.#entry.type === 'join') this.#beginNewLife();
+    if (this.#wiped !== undefined && this.#startMode.type === 'join') this.#replaceIdentity();
     if (this.disk.isFull) {
       // LevelDB creates files when it opens, so it cannot start on a full disk.
       const message = 'ENOSPC: the data directory cannot be opened';
-      this.#around.onFault('disk-full');
-      this.#around.observe({ type: 'node-ended', node: this.id, code: 'DISK_FULL', message });
+      this.#dependencies.onFault('disk-full');
+      this.#dependencies.observe({ type: 'node-ended', node: this.id, code: 'DISK_FULL', message });
       return false;
     }
     const { isDamaged, hasTornTail } = this.disk;
     const recovered = this.disk.open();
     if (recovered.type === 'refused') {
-      this.#doom = 'damaged';
-      this.#around.observe({ type: 'node-refused', node: this.id, code: recovered.code });
-      if (!isDamaged) this.#around.onDefect(`${this.id} refused: ${recovered.fact}`);
+      this.#restartBlocker = 'damaged';
+      this.#dependencies.observe({ type: 'node-refused', node: this.id, code: recovered.code });
+      if (!isDamaged) this.#dependencies.onDefect(`${this.id} refused: ${recovered.fact}`);
       return false;
     }
-    if (isDamaged) this.#around.onBroken('I13', `${this.id} started on a damaged disk`);
-    if (hasTornTail) this.#around.observe({ type: 'tail-cut', node: this.id });
+    if (isDamaged) this.#dependencies.onBroken('I13', `${this.id} started on a damaged disk`);
+    if (hasTornTail) this.#dependencies.observe({ type: 'tail-cut', node: this.id });
     if (this.#wasPoweredOff) this.process.clock.reboot(this.#bootOffsetMs());
     this.#wasPoweredOff = false;
-    if (this.process.life > 0) this.#around.observe({ type: 'restarted', node: this.id });
+    if (this.process.runNumber > 0)
+      this.#dependencies.observe({ type: 'restarted', node: this.id });
     const { content } = recovered;
     this.process.start(() => {
-      if (this.#entry.type === 'join' && content.cluster === undefined) {
-        this.#askIn(content, this.#entry);
+      if (this.#startMode.type === 'join' && content.cluster === undefined) {
+        this.#requestJoin(content, this.#startMode);
       } else this.#run(content);
     });
     return true;
@@ -209,32 +210,35 @@ export class StormNode implements NodeProbe, IncarnationHost {
   join(): void {
     this.crash('nothing');
     const isNew = this.isSpare;
-    this.#entry = { type: 'join', rejoin: !isNew };
+    this.#startMode = { type: 'join', rejoin: !isNew };
     this.#members = [{ id: this.id, address: addressOf(this.id) }];
-    if (!isNew) this.#beginNewLife();
+    if (!isNew) this.#replaceIdentity();
     this.start();
   }
 
-  #beginNewLife(): void {
+  #replaceIdentity(): void {
     this.#formerDisks.set(this.#wiped ?? this.incarnation, this.disk.replace());
-    this.#log = new LogMirror(this.#around.founding, this.#around.committed);
+    this.#log = new LogMirror(
+      this.#dependencies.initialConfiguration,
+      this.#dependencies.committed,
+    );
     this.#wiped = undefined;
-    this.#doom = 'none';
+    this.#restartBlocker = 'none';
     const { id: node, incarnation } = this;
-    this.#around.observe({ type: 'emptied', node, incarnation });
+    this.#dependencies.observe({ type: 'emptied', node, incarnation });
   }
 
   /** Simulates SIGTERM: transfers leadership, settles pending requests and exits. */
   stop(): boolean {
-    const life = this.#life;
+    const life = this.#running;
     if (life === undefined || this.#isStopping || this.process.isFrozen) return false;
     this.#isStopping = true;
     this.process.deliver(() => {
       life.stop(() => {
-        if (this.#life !== life) return;
+        if (this.#running !== life) return;
         const message = 'stopped on request';
-        this.#around.observe({ type: 'node-ended', node: this.id, code: 'STOPPED', message });
-        const isAwaited = this.#isAwaited;
+        this.#dependencies.observe({ type: 'node-ended', node: this.id, code: 'STOPPED', message });
+        const isAwaited = this.#startsAfterStop;
         this.#end('nothing');
         if (isAwaited) this.start();
       });
@@ -243,7 +247,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
   }
 
   /** Simulates a power failure. */
-  crash(landed: Landed): boolean {
+  crash(landed: PersistedPart): boolean {
     if (!this.isUp) return false;
     this.#wasPoweredOff = true;
     this.#end(landed);
@@ -252,27 +256,27 @@ export class StormNode implements NodeProbe, IncarnationHost {
 
   freeze(): boolean {
     if (!this.isUp || this.process.isFrozen) return false;
-    this.#frozenAtMs = this.#around.eventQueue.nowMs;
+    this.#frozenAtMs = this.#dependencies.eventQueue.nowMs;
     this.process.freeze();
-    this.#around.observe({ type: 'frozen', node: this.id });
+    this.#dependencies.observe({ type: 'frozen', node: this.id });
     return true;
   }
 
   thaw(options: { readonly timersFirst: boolean }): boolean {
     if (!this.process.isFrozen) return false;
-    const frozenMs = this.#around.eventQueue.nowMs - this.#frozenAtMs;
-    this.#around.observe({ type: 'thawed', node: this.id, frozenMs });
+    const frozenMs = this.#dependencies.eventQueue.nowMs - this.#frozenAtMs;
+    this.#dependencies.observe({ type: 'thawed', node: this.id, frozenMs });
     this.process.thaw(options);
     return true;
   }
 
   corrupt(fraction: number): boolean {
     this.crash('nothing');
-    return !this.isDoomed && this.disk.corrupt(fraction);
+    return !this.cannotRestart && this.disk.corrupt(fraction);
   }
 
   corruptSnapshot({ part, crash }: { readonly part: number; readonly crash: boolean }): boolean {
-    if (this.isDoomed || !this.disk.corruptSnapshot(part)) return false;
+    if (this.cannotRestart || !this.disk.corruptSnapshot(part)) return false;
     if (crash) this.crash('nothing');
     return true;
   }
@@ -286,15 +290,15 @@ export class StormNode implements NodeProbe, IncarnationHost {
   /** Called from within the server, which does nothing more afterwards. */
   onFatal(error: Error): void {
     const code = error instanceof NodeFault ? error.code : 'INTERNAL';
-    this.#around.observe({ type: 'node-ended', node: this.id, code, message: error.message });
-    this.#demandReason(code, `${this.id} exited with ${code}: ${error.message}`);
-    this.#doom = DOOMS.get(code) ?? this.#doom;
+    this.#dependencies.observe({ type: 'node-ended', node: this.id, code, message: error.message });
+    this.#assertExitExplained(code, `${this.id} exited with ${code}: ${error.message}`);
+    this.#restartBlocker = RESTART_BLOCKERS.get(code) ?? this.#restartBlocker;
     this.#end('nothing');
   }
 
   /** Checks that an injected fault or a membership change explains the exit. */
-  #demandReason(code: string, sentence: string): void {
-    const { isMember, nodeOptions, onBroken, onDefect } = this.#around;
+  #assertExitExplained(code: string, sentence: string): void {
+    const { isMember, nodeOptions, onBroken, onDefect } = this.#dependencies;
     switch (code) {
       case 'STORAGE_FAILED':
         return;
@@ -313,21 +317,24 @@ export class StormNode implements NodeProbe, IncarnationHost {
   }
 
   #run(content: DiskContent): void {
-    this.#life = new NodeIncarnation(this, content, this.#members, this.#around);
-    this.#life.start();
+    this.#running = new NodeIncarnation(this, content, this.#members, this.#dependencies);
+    this.#running.start();
   }
 
-  #askIn(content: DiskContent, { rejoin }: Extract<Entry, { readonly type: 'join' }>): void {
+  #requestJoin(
+    content: DiskContent,
+    { rejoin }: Extract<StartMode, { readonly type: 'join' }>,
+  ): void {
     const { id, incarnation } = this;
     const change = { type: 'join', id, address: addressOf(id), incarnation, rejoin } as const;
     const request = { type: 'member-change', change } as const;
-    this.#joining = this.#around.administrators.askFrom(this, request, (answer) => {
+    this.#joining = this.#dependencies.administrators.sendFrom(this, request, (answer) => {
       this.#joining = undefined;
       if (answer.type !== 'members') throw new Error(`${id}: unexpected reply ${answer.type}`);
       const { cluster } = answer;
-      const { life } = this.process;
+      const { runNumber } = this.process;
       this.disk.write({ type: 'identity', identity: cluster }, (error) => {
-        if (this.process.life !== life || !this.isUp) return;
+        if (this.process.runNumber !== runNumber || !this.isUp) return;
         if (error !== undefined)
           this.onFatal(new NodeFault('STORAGE_FAILED', error.message, error));
         else this.process.defer(() => this.#run({ ...content, cluster }));
@@ -335,19 +342,19 @@ export class StormNode implements NodeProbe, IncarnationHost {
     });
   }
 
-  #end(landed: Landed): void {
-    const life = this.#life;
-    this.#life = undefined;
+  #end(landed: PersistedPart): void {
+    const life = this.#running;
+    this.#running = undefined;
     this.#isStopping = false;
-    this.#joining?.vanish();
+    this.#joining?.kill();
     this.#joining = undefined;
     this.process.kill();
-    const loss = this.disk.cut(landed);
+    const loss = this.disk.powerFail(landed);
     if (loss.landed?.type === 'log') {
       const { write } = loss.landed;
-      this.#around.observe({ type: 'write-done', node: this.id, write });
+      this.#dependencies.observe({ type: 'write-done', node: this.id, write });
     }
-    this.#around.observe({
+    this.#dependencies.observe({
       type: 'crashed',
       node: this.id,
       lostWrites: loss.lostWrites,

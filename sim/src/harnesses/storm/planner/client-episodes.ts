@@ -1,5 +1,5 @@
 import { type ClientTarget, hasUnboundedClocks } from '../plan.js';
-import type { Episode, Script } from './episode.js';
+import type { Episode, EpisodeBuilder } from './episode.js';
 
 /** Client faults: freezes, kills, network failures and clock jumps. */
 export const CLIENT_EPISODES: readonly Episode[] = [
@@ -11,61 +11,61 @@ export const CLIENT_EPISODES: readonly Episode[] = [
   {
     weight: 40,
     needs: ['client-cut', 'clock-rate'],
-    suits: hasUnboundedClocks,
+    appliesTo: hasUnboundedClocks,
     write: outlastLease,
   },
   { weight: 2, needs: ['clock-jump'], write: jumpClock },
 ];
 
 /** Prefers holders, because faults there are most likely to expose bugs. */
-function target(script: Script): ClientTarget {
+function target(script: EpisodeBuilder): ClientTarget {
   return script.rng.percent(60) ? 'holder' : script.anyClient();
 }
 
-function freezeClient(script: Script): void {
-  script.do({ type: 'freeze-client', client: target(script) });
+function freezeClient(script: EpisodeBuilder): void {
+  script.add({ type: 'freeze-client', client: target(script) });
   script.wait(script.rng.skewed(50, 15_000));
   const timersFirst = script.rng.percent(50);
-  script.doForClients((client) => ({ type: 'thaw-client', client, timersFirst }));
+  script.addForClients((client) => ({ type: 'thaw-client', client, timersFirst }));
 }
 
-function killClient(script: Script): void {
-  script.do({ type: 'kill-client', client: target(script) });
+function killClient(script: EpisodeBuilder): void {
+  script.add({ type: 'kill-client', client: target(script) });
   script.wait(script.rng.skewed(20, 8_000));
-  script.doForClients((client) => ({ type: 'start-client', client }));
+  script.addForClients((client) => ({ type: 'start-client', client }));
 }
 
-function cutClient(script: Script): void {
+function cutClient(script: EpisodeBuilder): void {
   const node = script.rng.pick(['all', 'leader', script.anyNode()] as const);
-  script.do({ type: 'cut-client', client: target(script), node });
+  script.add({ type: 'cut-client', client: target(script), node });
   script.wait(script.rng.skewed(50, 12_000));
-  script.doForClients((client) => ({ type: 'mend-client', client }));
+  script.addForClients((client) => ({ type: 'mend-client', client }));
 }
 
 /** Isolates a holder until long after another has won, so that only its own clock can stop it. */
-function outlastLease(script: Script): void {
-  script.do({ type: 'cut-client', client: 'holder', node: 'all' });
+function outlastLease(script: EpisodeBuilder): void {
+  script.add({ type: 'cut-client', client: 'holder', node: 'all' });
   script.wait(script.rng.between(2_000, 8_000));
-  script.doForClients((client) => ({ type: 'mend-client', client }));
+  script.addForClients((client) => ({ type: 'mend-client', client }));
 }
 
 /** Resets connections repeatedly, which loses replies and causes retries. */
-function resetClient(script: Script): void {
+function resetClient(script: EpisodeBuilder): void {
   const client = target(script);
   for (let times = script.rng.whole(1, 6); times > 0; times -= 1) {
-    script.do({ type: 'reset-client', client });
+    script.add({ type: 'reset-client', client });
     script.wait(script.rng.skewed(1, 800));
   }
 }
 
 /** Moves the wall clock forward or back by 100 ms to an hour, and sometimes undoes the jump. */
-function jumpClock(script: Script): void {
+function jumpClock(script: EpisodeBuilder): void {
   const client = target(script);
   const sign = script.rng.pick([-1, 1]);
   const byMs = Math.round(sign * script.rng.skewed(100, 3_600_000));
-  script.do({ type: 'jump-client-clock', client, byMs });
+  script.add({ type: 'jump-client-clock', client, byMs });
   if (script.rng.percent(40)) {
     script.wait(script.rng.skewed(10, 5_000));
-    script.do({ type: 'jump-client-clock', client, byMs: -byMs });
+    script.add({ type: 'jump-client-clock', client, byMs: -byMs });
   }
 }

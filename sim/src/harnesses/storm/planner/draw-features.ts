@@ -23,7 +23,7 @@ const PRESENCE = 35;
 interface Feature {
   /** The mean time between two operations. */
   readonly gapMs: number;
-  suits(profile: StormProfile): boolean;
+  appliesTo(profile: StormProfile): boolean;
   /** `count` numbers the feature's operations. */
   draw(rng: Rng, count: number): ClientOperation;
 }
@@ -31,19 +31,19 @@ interface Feature {
 const FEATURES: Readonly<Record<Drawn, Feature>> = {
   'etcd-transact': {
     gapMs: 1_500,
-    suits: () => true,
+    appliesTo: () => true,
     draw: (rng) => ({ type: 'etcd-transact', reads: [rng.whole(0, 2)], writes: [rng.whole(0, 2)] }),
   },
   'read-past': {
     gapMs: 3_000,
-    suits: () => true,
+    appliesTo: () => true,
     // The shortest history has 20 events, so these revisions are about to leave it.
     draw: (rng) => ({ type: 'read-past', back: rng.whole(14, 22) }),
   },
   'hold-named': {
     gapMs: 1_500,
     // Below feature level 9, the cluster cannot tell leases with the same id apart.
-    suits: ({ upgradeAtMs }) => upgradeAtMs === undefined,
+    appliesTo: ({ upgradeAtMs }) => upgradeAtMs === undefined,
     draw: (rng, count) => ({
       type: 'hold-named',
       lease: rng.whole(0, 1),
@@ -55,17 +55,17 @@ const FEATURES: Readonly<Record<Drawn, Feature>> = {
   },
   fill: {
     gapMs: 10_000,
-    suits: ({ quotaBytes }) => quotaBytes !== undefined,
+    appliesTo: ({ quotaBytes }) => quotaBytes !== undefined,
     draw: (rng) => ({ type: 'fill', holdMs: Math.round(rng.skewed(200, 4_000)) }),
   },
   upload: {
     gapMs: 3_000,
-    suits: ({ load }) => load !== undefined,
+    appliesTo: ({ load }) => load !== undefined,
     draw: (rng) => ({ type: 'upload', count: rng.whole(4, 20) }),
   },
   deny: {
     gapMs: 4_000,
-    suits: ({ clientCount }) => clientCount > 1,
+    appliesTo: ({ clientCount }) => clientCount > 1,
     draw: (rng) => ({
       type: 'deny',
       access: rng.pick(['read', 'write'] as const),
@@ -74,7 +74,7 @@ const FEATURES: Readonly<Record<Drawn, Feature>> = {
   },
   'acquire-all': {
     gapMs: 1_500,
-    suits: () => true,
+    appliesTo: () => true,
     draw: (rng) => ({
       type: 'acquire-all',
       elections: rng
@@ -98,7 +98,7 @@ export function drawFeatures(seed: number, profile: StormProfile): readonly Time
   for (const [kind, feature] of Object.entries(FEATURES)) {
     const rng = new Rng(seed, `feature/${kind}`);
     const isInProfile = kind === 'fill' || kind === 'upload';
-    if (!feature.suits(profile) || !(isInProfile || rng.percent(PRESENCE))) continue;
+    if (!feature.appliesTo(profile) || !(isInProfile || rng.percent(PRESENCE))) continue;
     let atMs = rng.between(1_000, 4_000);
     if (kind === 'deny') add(atMs, ADMINISTRATOR, { type: 'enable-users', clientCount });
     for (let count = 0; atMs < stormMs; count += 1) {

@@ -9,7 +9,7 @@ import {
 } from '../plan.js';
 
 /** Collects the timed commands of one episode, which is a fault and its later repair. */
-export class Script {
+export class EpisodeBuilder {
   readonly rng: Rng;
   readonly profile: StormProfile;
   /** Nodes that may be damaged permanently. They are never a majority. */
@@ -29,18 +29,18 @@ export class Script {
     return this.#atMs;
   }
 
-  do(command: StormCommand): void {
+  add(command: StormCommand): void {
     this.commands.push({ atMs: this.#atMs, command });
   }
 
   /** Adds a command for each host, because roles may have changed since the fault began. */
-  doForNodes(commandFor: (node: number) => StormCommand): void {
-    for (let node = 0; node < this.machineCount; node += 1) this.do(commandFor(node));
+  addForNodes(commandFor: (node: number) => StormCommand): void {
+    for (let node = 0; node < this.machineCount; node += 1) this.add(commandFor(node));
   }
 
-  doForClients(commandFor: (client: number) => StormCommand): void {
+  addForClients(commandFor: (client: number) => StormCommand): void {
     for (let client = 0; client < this.profile.clientCount; client += 1)
-      this.do(commandFor(client));
+      this.add(commandFor(client));
   }
 
   wait(ms: number): void {
@@ -84,6 +84,6 @@ export interface Episode {
   readonly weight: number;
   readonly needs: readonly FaultKind[];
   /** Further requirements on the profile. Default: none. */
-  readonly suits?: (profile: StormProfile) => boolean;
-  readonly write: (script: Script) => void;
+  readonly appliesTo?: (profile: StormProfile) => boolean;
+  readonly write: (script: EpisodeBuilder) => void;
 }

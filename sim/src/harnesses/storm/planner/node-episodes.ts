@@ -1,5 +1,5 @@
-import type { Landed, NodeTarget } from '../plan.js';
-import type { Episode, Script } from './episode.js';
+import type { PersistedPart, NodeTarget } from '../plan.js';
+import type { Episode, EpisodeBuilder } from './episode.js';
 
 /** Crashes, restarts and freezes. */
 export const NODE_EPISODES: readonly Episode[] = [
@@ -13,72 +13,72 @@ export const NODE_EPISODES: readonly Episode[] = [
   { weight: 1, needs: ['clock-jump'], write: jump },
 ];
 
-export function landed(script: Script): Landed {
+export function drawPersistedPart(script: EpisodeBuilder): PersistedPart {
   if (script.has('torn-write')) return script.rng.pick(['nothing', 'torn', 'whole']);
   return script.rng.pick(['nothing', 'whole']);
 }
 
-function crashAndRestart(script: Script): void {
+function crashAndRestart(script: EpisodeBuilder): void {
   const node = script.target();
-  script.do({ type: 'crash', node, landed: landed(script) });
+  script.add({ type: 'crash', node, landed: drawPersistedPart(script) });
   script.wait(script.rng.skewed(1, 8_000));
-  script.do({ type: 'restart-all' });
+  script.add({ type: 'restart-all' });
 }
 
 /**
  * Crashes the leader, then restarts voters rapidly during the election, to expose lost votes and
  * lease promises.
  */
-function turmoil(script: Script): void {
-  script.do({ type: 'crash', node: 'leader', landed: landed(script) });
+function turmoil(script: EpisodeBuilder): void {
+  script.add({ type: 'crash', node: 'leader', landed: drawPersistedPart(script) });
   if (script.rng.percent(50)) script.waitElections(0.5, 1);
   const shocks = script.rng.whole(4, 14);
   for (let shock = 0; shock < shocks; shock += 1) {
     script.wait(script.rng.skewed(1, script.profile.electionTimeoutMs / 3));
     const node: NodeTarget = script.anyNode();
-    script.do({ type: 'crash', node, landed: landed(script) });
+    script.add({ type: 'crash', node, landed: drawPersistedPart(script) });
     script.wait(script.rng.skewed(0.1, 30));
-    script.do({ type: 'restart', node });
+    script.add({ type: 'restart', node });
   }
-  script.do({ type: 'restart-all' });
+  script.add({ type: 'restart-all' });
 }
 
 /** Crashes each new leader before its entries are widely replicated. */
-function leadersFall(script: Script): void {
+function leadersFall(script: EpisodeBuilder): void {
   const falls = script.rng.whole(2, 5);
   for (let fall = 0; fall < falls; fall += 1) {
-    script.do({ type: 'crash', node: 'leader', landed: landed(script) });
+    script.add({ type: 'crash', node: 'leader', landed: drawPersistedPart(script) });
     script.waitElections(0.1, 1);
-    script.do({ type: 'restart-all' });
+    script.add({ type: 'restart-all' });
     script.waitElections(0.5, 2.2);
   }
 }
 
-function powerCut(script: Script): void {
-  script.do({ type: 'crash-all', landed: landed(script) });
+function powerCut(script: EpisodeBuilder): void {
+  script.add({ type: 'crash-all', landed: drawPersistedPart(script) });
   script.wait(script.rng.skewed(1, 5_000));
   const { machineCount } = script;
   for (const node of script.rng.shuffled(machineCount)) {
-    script.do({ type: 'restart', node });
+    script.add({ type: 'restart', node });
     script.wait(script.rng.skewed(0, 500));
   }
 }
 
-function freeze(script: Script): void {
+function freeze(script: EpisodeBuilder): void {
   const node = script.target();
-  script.do({ type: 'freeze', node });
+  script.add({ type: 'freeze', node });
   script.wait(script.rng.skewed(20, 8_000));
   thawAll(script);
 }
 
 /** A leader is frozen while its voters restart and elect another. */
-function frozenWhileOthersRestart(script: Script): void {
-  script.do({ type: 'freeze', node: 'leader' });
+function frozenWhileOthersRestart(script: EpisodeBuilder): void {
+  script.add({ type: 'freeze', node: 'leader' });
   for (let count = script.rng.whole(1, 3); count > 0; count -= 1) {
     script.wait(script.rng.between(1, 200));
-    script.do({ type: 'crash', node: script.anyNode(), landed: landed(script) });
+    script.add({ type: 'crash', node: script.anyNode(), landed: drawPersistedPart(script) });
     script.wait(script.rng.between(1, 50));
-    script.do({ type: 'restart-all' });
+    script.add({ type: 'restart-all' });
   }
   script.waitElections(0, 3);
   thawAll(script);
@@ -88,31 +88,31 @@ function frozenWhileOthersRestart(script: Script): void {
  * Stalls a leader through two elections, so that its next message is two terms ahead. Clients are
  * disconnected too, because a call would make it read the clock.
  */
-function overtakenTwice(script: Script): void {
-  script.doForClients((client) => ({ type: 'cut-client', client, node: 'leader' }));
-  script.do({ type: 'isolate', node: 'leader' });
+function overtakenTwice(script: EpisodeBuilder): void {
+  script.addForClients((client) => ({ type: 'cut-client', client, node: 'leader' }));
+  script.add({ type: 'isolate', node: 'leader' });
   script.wait(30);
-  script.do({ type: 'freeze', node: 'leader' });
+  script.add({ type: 'freeze', node: 'leader' });
   script.waitElections(2, 3.5);
-  script.do({ type: 'crash', node: 'leader', landed: landed(script) });
-  script.do({ type: 'heal' });
+  script.add({ type: 'crash', node: 'leader', landed: drawPersistedPart(script) });
+  script.add({ type: 'heal' });
   script.wait(script.rng.between(1, 50));
-  script.do({ type: 'restart-all' });
+  script.add({ type: 'restart-all' });
   script.waitElections(1.5, 3);
-  script.doForNodes((node) => ({ type: 'thaw', node, timersFirst: false }));
-  script.doForClients((client) => ({ type: 'mend-client', client }));
+  script.addForNodes((node) => ({ type: 'thaw', node, timersFirst: false }));
+  script.addForClients((client) => ({ type: 'mend-client', client }));
 }
 
 /** Thaws every node, because roles may have changed since the freeze. */
-function thawAll(script: Script): void {
+function thawAll(script: EpisodeBuilder): void {
   const timersFirst = script.rng.percent(50);
-  script.doForNodes((node) => ({ type: 'thaw', node, timersFirst }));
+  script.addForNodes((node) => ({ type: 'thaw', node, timersFirst }));
 }
 
-function jump(script: Script): void {
+function jump(script: EpisodeBuilder): void {
   const sign = script.rng.pick([-1, 1]);
   const byMs = Math.round(sign * script.rng.skewed(100, 3_600_000));
-  script.do({ type: 'jump-node-clock', node: script.target(), byMs });
+  script.add({ type: 'jump-node-clock', node: script.target(), byMs });
 }
 
 /** Disks that are slow, full, failing or lost. */
@@ -124,56 +124,56 @@ export const DISK_EPISODES: readonly Episode[] = [
   { weight: 2, needs: ['wipe'], write: wipe },
 ];
 
-function stall(script: Script): void {
+function stall(script: EpisodeBuilder): void {
   const target = script.target();
-  script.do({
+  script.add({
     type: 'stall-disk',
     node: target,
     extraMs: Math.round(script.rng.skewed(20, 3_000)),
   });
   script.wait(script.rng.skewed(100, 6_000));
-  script.doForNodes((node) => ({ type: 'stall-disk', node, extraMs: 0 }));
+  script.addForNodes((node) => ({ type: 'stall-disk', node, extraMs: 0 }));
 }
 
 /**
  * Fills the disk, usually after a low-space period. The node exits, and restarts once space is
  * freed.
  */
-function fill(script: Script): void {
+function fill(script: EpisodeBuilder): void {
   const node = script.target();
   if (script.rng.percent(60)) {
-    script.do({ type: 'crowd-disk', node });
+    script.add({ type: 'crowd-disk', node });
     script.wait(script.rng.skewed(500, 5_000));
   }
-  if (script.rng.percent(70)) script.do({ type: 'fill-disk', node });
+  if (script.rng.percent(70)) script.add({ type: 'fill-disk', node });
   script.wait(script.rng.skewed(100, 6_000));
-  script.doForNodes((each) => ({ type: 'free-disk', node: each }));
-  script.do({ type: 'restart-all' });
+  script.addForNodes((each) => ({ type: 'free-disk', node: each }));
+  script.add({ type: 'restart-all' });
 }
 
-function failWrite(script: Script): void {
-  script.do({ type: 'fail-write', node: script.target() });
+function failWrite(script: EpisodeBuilder): void {
+  script.add({ type: 'fail-write', node: script.target() });
   script.wait(script.rng.skewed(100, 4_000));
-  script.do({ type: 'restart-all' });
+  script.add({ type: 'restart-all' });
 }
 
-function corrupt(script: Script): void {
+function corrupt(script: EpisodeBuilder): void {
   if (script.victims.length === 0) return;
   const node = script.rng.pick(script.victims);
   // Picks the first record and the end of the log one time in seven each, as they have their own
   // checks.
   const fraction = Math.min(1, Math.max(0, script.rng.between(-0.2, 1.2)));
-  script.do({ type: 'corrupt', node, fraction });
+  script.add({ type: 'corrupt', node, fraction });
   script.wait(script.rng.skewed(1, 3_000));
-  script.do({ type: 'restart', node });
+  script.add({ type: 'restart', node });
 }
 
-function wipe(script: Script): void {
+function wipe(script: EpisodeBuilder): void {
   if (script.victims.length === 0) return;
   const node = script.rng.pick(script.victims);
-  script.do({ type: 'wipe', node });
+  script.add({ type: 'wipe', node });
   script.wait(script.rng.skewed(1, 3_000));
-  script.do({ type: 'restart', node });
+  script.add({ type: 'restart', node });
 }
 
 /** Network partitions and link failures. */
@@ -186,59 +186,59 @@ export const NETWORK_EPISODES: readonly Episode[] = [
   { weight: 1, needs: ['swizzle'], write: swizzle },
 ];
 
-function isolateAndHeal(script: Script): void {
-  script.do({ type: 'isolate', node: script.target() });
+function isolateAndHeal(script: EpisodeBuilder): void {
+  script.add({ type: 'isolate', node: script.target() });
   script.waitElections(0.3, 8);
-  script.do({ type: 'heal' });
+  script.add({ type: 'heal' });
 }
 
-function splitAndHeal(script: Script): void {
-  script.do({ type: 'split', mask: script.rng.whole(1, 2 ** script.machineCount - 2) });
+function splitAndHeal(script: EpisodeBuilder): void {
+  script.add({ type: 'split', mask: script.rng.whole(1, 2 ** script.machineCount - 2) });
   script.waitElections(0.5, 10);
-  script.do({ type: 'heal' });
+  script.add({ type: 'heal' });
 }
 
 /** A partitioned leader keeps running, and meets its successor after the repair. */
-function staleLeader(script: Script): void {
-  script.do({ type: 'isolate', node: 'leader' });
+function staleLeader(script: EpisodeBuilder): void {
+  script.add({ type: 'isolate', node: 'leader' });
   script.waitElections(1, 3);
   if (script.rng.percent(50)) {
-    script.do({ type: 'isolate', node: 'leader' });
+    script.add({ type: 'isolate', node: 'leader' });
     script.waitElections(1, 3);
   }
-  script.do({ type: 'heal' });
+  script.add({ type: 'heal' });
 }
 
 /** Cuts a node's links in one direction only, as a firewall rule or a failing switch can. */
-function silence(script: Script): void {
+function silence(script: EpisodeBuilder): void {
   const node = script.target();
-  if (script.rng.percent(50)) script.do({ type: 'mute', node });
-  else script.do({ type: 'deafen', node });
+  if (script.rng.percent(50)) script.add({ type: 'mute', node });
+  else script.add({ type: 'deafen', node });
   script.waitElections(0.5, 8);
-  script.do({ type: 'heal' });
+  script.add({ type: 'heal' });
 }
 
 /** The leader reaches only one follower, so its entries lack a majority (Raft paper, Figure 8). */
-function fewFollowers(script: Script): void {
+function fewFollowers(script: EpisodeBuilder): void {
   const spared = script.anyNode();
   for (let node = 0; node < script.machineCount; node += 1) {
-    if (node !== spared) script.do({ type: 'cut-one-way', from: 'leader', to: node });
+    if (node !== spared) script.add({ type: 'cut-one-way', from: 'leader', to: node });
   }
   script.waitElections(0.1, 1.5);
   if (script.has('crash') && script.rng.percent(60)) {
-    script.do({ type: 'crash', node: 'leader', landed: 'nothing' });
+    script.add({ type: 'crash', node: 'leader', landed: 'nothing' });
     script.waitElections(0.5, 3);
-    script.do({ type: 'restart-all' });
+    script.add({ type: 'restart-all' });
   }
-  script.do({ type: 'heal' });
+  script.add({ type: 'heal' });
 }
 
 /** Isolates nodes one by one and reconnects them in another order (FoundationDB's swizzle). */
-function swizzle(script: Script): void {
+function swizzle(script: EpisodeBuilder): void {
   const { machineCount } = script;
   const clogged = script.rng.shuffled(machineCount).slice(0, script.rng.whole(1, machineCount));
   for (const node of clogged) {
-    script.do({ type: 'isolate', node });
+    script.add({ type: 'isolate', node });
     script.wait(script.rng.between(50, 1_000));
   }
   for (const at of script.rng.shuffled(clogged.length)) {
@@ -250,7 +250,7 @@ function swizzle(script: Script): void {
   }
 }
 
-function mendBothWays(script: Script, one: NodeTarget, other: NodeTarget): void {
-  script.do({ type: 'mend', from: one, to: other });
-  script.do({ type: 'mend', from: other, to: one });
+function mendBothWays(script: EpisodeBuilder, one: NodeTarget, other: NodeTarget): void {
+  script.add({ type: 'mend', from: one, to: other });
+  script.add({ type: 'mend', from: other, to: one });
 }

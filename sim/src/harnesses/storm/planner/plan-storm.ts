@@ -1,10 +1,10 @@
 import { Rng } from '../../../kernel/random.js';
 import {
   type ClientOperation,
-  type LastingBreakage,
+  type LastingFault,
   type LivenessPlan,
   machineCountOf,
-  SICKNESSES,
+  DEGRADATIONS,
   type StormPlan,
   type StormProfile,
   type TimedCommand,
@@ -22,7 +22,7 @@ import {
 } from './draw-operations.js';
 import { drawFeatures } from './draw-features.js';
 import { drawProfile, type PlanOptions } from './draw-profile.js';
-import { type Episode, Script } from './episode.js';
+import { type Episode, EpisodeBuilder } from './episode.js';
 import { MEMBERSHIP_EPISODES } from './membership-episodes.js';
 
 /** Generates a plan deterministically from an unsigned 32-bit seed. */
@@ -81,8 +81,8 @@ function drawFaults(
 ): readonly TimedCommand[] {
   const rng = new Rng(seed, 'episodes');
   const possible = EPISODES.filter(
-    ({ needs, suits }) =>
-      needs.every((kind) => profile.faults.includes(kind)) && (suits?.(profile) ?? true),
+    ({ needs, appliesTo }) =>
+      needs.every((kind) => profile.faults.includes(kind)) && (appliesTo?.(profile) ?? true),
   );
   if (possible.length === 0) return [];
   const choices = possible.map((episode) => [episode.weight, episode] as const);
@@ -91,7 +91,7 @@ function drawFaults(
   for (let atMs = CALM_START_MS; ; ) {
     atMs += rng.between(0, 2 * meanGapMs);
     if (atMs >= profile.stormMs) return commands;
-    const script = new Script(rng, profile, victims, atMs);
+    const script = new EpisodeBuilder(rng, profile, victims, atMs);
     rng.weighted(choices).write(script);
     for (const command of script.commands) {
       if (command.atMs < profile.stormMs) commands.push(command);
@@ -101,7 +101,7 @@ function drawFaults(
   }
 }
 
-const BREAKAGES: readonly LastingBreakage[] = ['down', 'frozen', 'isolated', 'mute', 'deaf'];
+const BREAKAGES: readonly LastingFault[] = ['down', 'frozen', 'isolated', 'mute', 'deaf'];
 const SICK_PERCENT = 60;
 
 /**
@@ -121,9 +121,9 @@ function drawLiveness(
   const size = rng.percent(35) ? healthy.length : rng.whole(quorum, healthy.length);
   const core = healthy.slice(0, size).toSorted((one, other) => one - other);
   const sick = new Rng(seed, 'sickness');
-  const draw = (): LastingBreakage => {
+  const draw = (): LastingFault => {
     const breakage = rng.pick(BREAKAGES);
-    return sick.percent(SICK_PERCENT) ? sick.pick(SICKNESSES) : breakage;
+    return sick.percent(SICK_PERCENT) ? sick.pick(DEGRADATIONS) : breakage;
   };
   const broken = Array.from({ length: machineCount }, (_, node) => node)
     .filter((node) => !core.includes(node))

@@ -1,6 +1,6 @@
 import { byteString, type ChangeEvent, commandCodec } from '@raftd/protocol';
 import type { NodeId } from '@raftd/raft';
-import { isOnceOnly, wasRejected } from '../../../checkers/history/canonical-log.js';
+import { needsDeduplication, wasRejected } from '../../../checkers/history/canonical-log.js';
 import { becameLeader } from '../../../checkers/invariants/invariant.js';
 import { isQuorumOf } from '../../../kernel/quorums.js';
 import type { StormProbe } from '../cluster.js';
@@ -31,12 +31,12 @@ export class ClientSometimes implements StormObserver {
   /** Tokens that an operator ended without waiting. */
   readonly #forced = new Set<bigint>();
   /** The executed requests, by session and sequence. */
-  readonly #ran = new Set<string>();
+  readonly #executedRequests = new Set<string>();
   /** Leases that are in their grace period. */
-  readonly #graces = new Set<string>();
+  readonly #leasesInGrace = new Set<string>();
   readonly #values = new Set<string>();
   readonly #pending = new Map<number, string>();
-  readonly #doubted: string[] = [];
+  readonly #indeterminateValues: string[] = [];
   /** The plan command that is running, if any. */
   #command: StormCommand | undefined;
 
@@ -108,7 +108,7 @@ export class ClientSometimes implements StormObserver {
 
   /** Counts how the unknown outcomes turned out. */
   finish(): void {
-    for (const value of this.#doubted) {
+    for (const value of this.#indeterminateValues) {
       const there = this.#values.has(value);
       this.#tally.count(
         there ? 'unknown outcome, write applied' : 'unknown outcome, write not applied',
@@ -147,7 +147,8 @@ export class ClientSometimes implements StormObserver {
     if (outcome.code === 'UNAVAILABLE' && !isMajorityInTouch(this.#cluster)) {
       this.#tally.count('request fails without a quorum');
     }
-    if (outcome.class === 'indeterminate' && value !== undefined) this.#doubted.push(value);
+    if (outcome.class === 'indeterminate' && value !== undefined)
+      this.#indeterminateValues.push(value);
   }
 
   #onWon(won: LeadershipWon): void {
@@ -175,7 +176,8 @@ export class ClientSometimes implements StormObserver {
       if (isLate) this.#tally.count('renewal arrives after the lease ended');
       const saved = result.renewals.filter((one) => one.outcome === 'renewed' && one.applied);
       for (const { lease } of saved) {
-        if (this.#graces.delete(lease)) this.#tally.count('lease renewed within its grace period');
+        if (this.#leasesInGrace.delete(lease))
+          this.#tally.count('lease renewed within its grace period');
       }
     }
     if (payload.length > 0) this.#onRequest(event);
@@ -211,15 +213,15 @@ export class ClientSometimes implements StormObserver {
     const { stamp, command } = logged;
     if (command.type === 'shorten-leases') {
       this.#tally.count('lease grace period starts after a disconnect');
-      for (const { lease } of command.leases) this.#graces.add(lease);
+      for (const { lease } of command.leases) this.#leasesInGrace.add(lease);
     }
     if ('now' in command && command.now && command.expectToken !== undefined) {
       this.#forced.add(command.expectToken);
     }
-    if (stamp === undefined || !isOnceOnly(logged) || wasRejected(result)) return;
+    if (stamp === undefined || !needsDeduplication(logged) || wasRejected(result)) return;
     const name = `${stamp.session}/${stamp.sequence}`;
-    if (this.#ran.has(name)) this.#tally.count('retry answered from the reply cache');
-    this.#ran.add(name);
+    if (this.#executedRequests.has(name)) this.#tally.count('retry answered from the reply cache');
+    this.#executedRequests.add(name);
   }
 }
 

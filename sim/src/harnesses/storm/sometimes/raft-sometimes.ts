@@ -2,10 +2,10 @@ import type { LogIndex, LogWrite, Message, NodeId, Term, VoteRequest } from '@ra
 import { becameLeader } from '../../../checkers/invariants/invariant.js';
 import type { ClusterProbe } from '../../../kernel/cluster-probe.js';
 import type { Crashed, ReadAnswered, Stepped } from '../../../kernel/events.js';
-import { halvesOf, isJoint, isVoterOf } from '../../../kernel/quorums.js';
+import { voterSetsOf, isJoint, isVoterOf } from '../../../kernel/quorums.js';
 import type { StormProbe } from '../cluster.js';
 import type {
-  Administered,
+  AdminRequestEnded,
   MachineApplied,
   NodeEnded,
   SnapshotFetched,
@@ -32,7 +32,7 @@ export class CoreSometimes implements StormObserver {
   readonly #tally: SometimesTally;
   readonly #down = new Set<NodeId>();
   /** Terms in which a node refused a vote because it had voted for another candidate. */
-  readonly #shared = new Set<Term>();
+  readonly #contestedTerms = new Set<Term>();
   readonly #won = new Set<Term>();
   #highestCommit = 0;
 
@@ -75,7 +75,8 @@ export class CoreSometimes implements StormObserver {
 
   /** Counts split votes at the end, when it is known that the term had no winner. */
   finish(): void {
-    for (const term of this.#shared) if (!this.#won.has(term)) this.#tally.count('split vote');
+    for (const term of this.#contestedTerms)
+      if (!this.#won.has(term)) this.#tally.count('split vote');
   }
 
   #onStepped(event: Stepped): void {
@@ -94,7 +95,7 @@ export class CoreSometimes implements StormObserver {
     }
     this.#onCommit(event);
     if (before === undefined || before.role === after.role) return;
-    if (becameLeader(event)) this.#onVictory(event);
+    if (becameLeader(event)) this.#onElected(event);
     if (before.term !== after.term) return;
     if (before.role === 'leader') this.#tally.count('leader steps down without a quorum');
   }
@@ -123,10 +124,10 @@ export class CoreSometimes implements StormObserver {
           : request.lastTerm < lastTerm;
       // A node may also refuse an up-to-date candidate, so the logs must be compared.
       if (isBehind) this.#tally.count('vote refused because the candidate log is behind');
-    } else if (after.votedFor !== request.from) this.#shared.add(after.term);
+    } else if (after.votedFor !== request.from) this.#contestedTerms.add(after.term);
   }
 
-  #onVictory({ node, after }: Stepped): void {
+  #onElected({ node, after }: Stepped): void {
     this.#won.add(after.term);
     const { nodes } = this.#cluster;
     if (nodes.some(({ id, view }) => id !== node && view?.role === 'leader')) {
@@ -153,7 +154,7 @@ export class CoreSometimes implements StormObserver {
   #holders(node: NodeId, index: LogIndex): { readonly holders: number; readonly quorum: number } {
     const { log } = this.#cluster.node(node);
     const term = log.termAt(index);
-    const [voters = []] = halvesOf(log.configuration.configuration);
+    const [voters = []] = voterSetsOf(log.configuration.configuration);
     const holders = voters.filter(
       (id) => this.#cluster.node(id).disk.entryAt(index)?.term === term,
     );
@@ -171,7 +172,7 @@ export class CoreSometimes implements StormObserver {
     if (landedWrites > 0) this.#tally.count('crash between persist and send');
     // Track crashes explicitly, because a running node also has no view until it joins a cluster.
     this.#down.add(node);
-    const [voters = []] = halvesOf(this.#cluster.node(node).log.configuration.configuration);
+    const [voters = []] = voterSetsOf(this.#cluster.node(node).log.configuration.configuration);
     if (voters.every((id) => this.#down.has(id))) this.#tally.count('all nodes down at once');
   }
 
@@ -219,7 +220,7 @@ export class MemberSometimes implements StormObserver {
         this.#tally.count('node rejoins with an empty disk');
         return;
       case 'administered':
-        this.#onAdministered(event);
+        this.#onAdminRequestEnded(event);
         return;
       default:
     }
@@ -250,8 +251,8 @@ export class MemberSometimes implements StormObserver {
     const { log } = this.#cluster.node(node);
     const [former] = log.configurationsFrom(view.configurationIndex - 1);
     if (former === undefined) return;
-    const [before = []] = halvesOf(former.configuration);
-    const [after = []] = halvesOf(view.configuration);
+    const [before = []] = voterSetsOf(former.configuration);
+    const [after = []] = voterSetsOf(view.configuration);
     const isEnd = isJoint(former.configuration) && !isJoint(view.configuration);
     if (isEnd) {
       this.#tally.count('voter replaced in a joint change');
@@ -282,7 +283,7 @@ export class MemberSometimes implements StormObserver {
     }
   }
 
-  #onAdministered({ request, outcome }: Administered): void {
+  #onAdminRequestEnded({ request, outcome }: AdminRequestEnded): void {
     if (request === 'check of states' && outcome === 'done')
       this.#tally.count('replica states compared');
     if (!request.startsWith('transfer')) return;

@@ -10,7 +10,7 @@ import {
 import type { Answer, SeenRecord } from '../../storm/events.js';
 import type { ClientOperation } from '../../storm/plan.js';
 import {
-  ALL_KEYS,
+  PLAIN_KEYS,
   keyName,
   keysBetween,
   namedLease,
@@ -18,8 +18,8 @@ import {
   UPLOAD_BYTES,
   UPLOAD_KEY,
 } from '../names.js';
-import { callOptions, NOTHING, sawRevision, type Worker } from '../worker.js';
-import { getNamed, putPlainly, recordPut } from './keys.js';
+import { callOptions, EMPTY_ANSWER, sawRevision, type Worker } from '../worker.js';
+import { getNamed, putNamed, recordPut } from './keys.js';
 
 type Of<T extends ClientOperation['type']> = Extract<ClientOperation, { readonly type: T }>;
 
@@ -94,7 +94,7 @@ export async function etcdTransact(worker: Worker, asked: Of<'etcd-transact'>): 
 
 const PAST_KEYS = [0, 1, 2, 3, 4, 5];
 
-export async function readPast(worker: Worker, { back }: Of<'read-past'>): Promise<void> {
+export async function readPastRevision(worker: Worker, { back }: Of<'read-past'>): Promise<void> {
   const revision = ((await enableEtcd(worker)) ?? 0) - back;
   if (revision < 1) return;
   const read = (keys: NamedRange): Promise<unknown> => {
@@ -116,11 +116,11 @@ export async function readPast(worker: Worker, { back }: Of<'read-past'>): Promi
   };
   const reads = Promise.all(PAST_KEYS.map((key) => read(keysBetween(key, key))));
   // The reads queue for the disk, while these writes push their revision out of the history.
-  for (const key of PAST_KEYS) await putPlainly(worker, keyName(key));
+  for (const key of PAST_KEYS) await putNamed(worker, keyName(key));
   await reads;
 }
 
-export async function holdNamed(worker: Worker, operation: Of<'hold-named'>): Promise<void> {
+export async function holdNamedLease(worker: Worker, operation: Of<'hold-named'>): Promise<void> {
   const { client, callLog } = worker;
   const { ttlMs, graceMs, holdMs, takesOver } = operation;
   const id = namedLease(operation.lease);
@@ -129,12 +129,12 @@ export async function holdNamed(worker: Worker, operation: Of<'hold-named'>): Pr
   const granted = await callLog.other('named-lease', () => client.lease({ id, ttlMs, graceMs }));
   if (!granted.ok) return;
   const lease = granted.value;
-  await worker.rest(holdMs);
+  await worker.sleep(holdMs);
   if (lease.held) {
     await callLog.record(
       () => ({ type: 'rely-on-lease', lease: id, ttlMs }),
       () => Promise.resolve(),
-      () => NOTHING,
+      () => EMPTY_ANSWER,
     );
   }
   // A careless holder uses its lease although it may have ended.
@@ -156,7 +156,7 @@ export async function fill(worker: Worker, { holdMs }: Of<'fill'>): Promise<void
       client.put(`fill${operation}`, FILLING, { lease, timeoutMs: 500 });
     if (!(await callLog.other('fill', put)).ok) break;
   }
-  await worker.rest(holdMs);
+  await worker.sleep(holdMs);
   await callLog.other('lease-revoke', () => lease.revoke());
 }
 
@@ -167,7 +167,7 @@ export function upload(worker: Worker, { count }: Of<'upload'>): Promise<unknown
   const puts = Array.from({ length: count }, () => callLog.other('upload', put));
   const { requests, router } = coreOf(client);
   if (requests.waiting && router.leader() !== undefined)
-    callLog.reached('write waits in its client');
+    callLog.protectionUsed('write waits in its client');
   return Promise.all(puts);
 }
 
@@ -206,8 +206,8 @@ export async function enableUsers(
 }
 
 export async function deny(worker: Worker, { access, forMs }: Of<'deny'>): Promise<void> {
-  const permissions = [{ access, prefix: ALL_KEYS.start }];
+  const permissions = [{ access, prefix: PLAIN_KEYS.start }];
   await change(worker, 'role-revoke', { permissions });
-  await worker.rest(forMs);
+  await worker.sleep(forMs);
   await change(worker, 'role-grant', { permissions });
 }

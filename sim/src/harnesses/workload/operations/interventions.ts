@@ -1,7 +1,7 @@
 import type { Election } from '@raftd/client';
 import type { ClientOperation } from '../../storm/plan.js';
 import { electionName, resourceName } from '../names.js';
-import { NOTHING, type Worker } from '../worker.js';
+import { EMPTY_ANSWER, type Worker } from '../worker.js';
 import { queryElection } from './queries.js';
 
 type Intervene = Extract<ClientOperation, { readonly type: 'intervene' }>;
@@ -17,7 +17,7 @@ export async function intervene(worker: Worker, operation: Intervene): Promise<v
   switch (operation.by) {
     case 'pause':
       await callLog.other('pause', () => election.pause({ reason: 'an incident' }));
-      await worker.rest(operation.forMs);
+      await worker.sleep(operation.forMs);
       return resume(worker, election);
     case 'lock-delay':
       await callLog.other('configure', () => election.configure({ lockDelayMs: operation.forMs }));
@@ -41,7 +41,7 @@ async function resume(worker: Worker, election: Election): Promise<void> {
   for (;;) {
     const resumed = await worker.callLog.other('resume', () => election.resume());
     if (resumed.ok) return;
-    await worker.rest(worker.rng.between(50, 500));
+    await worker.sleep(worker.rng.between(50, 500));
   }
 }
 
@@ -52,7 +52,7 @@ async function end(worker: Worker, election: Election, operation: Intervene): Pr
   const expectToken = record?.holders[0]?.token;
   if (record === undefined || expectToken === undefined) return;
   // The holder may change during this delay.
-  if (worker.rng.percent(50)) await worker.rest(worker.rng.between(...THINKING_MS));
+  if (worker.rng.percent(50)) await worker.sleep(worker.rng.between(...THINKING_MS));
   const how = { expectToken, now: operation.now, reason: 'an operator wants it so' };
   if (operation.by === 'evict') {
     await worker.callLog.other('evict', () => election.evict(how));
@@ -98,7 +98,7 @@ export async function fenceAdvance(worker: Worker, operation: FenceAdvance): Pro
   await callLog.record(
     () => ({ type: 'fence-advance', resource, guarded: { election: name, token } }),
     () => client.fenceAdvance(resource, name, token),
-    () => NOTHING,
+    () => EMPTY_ANSWER,
   );
 }
 

@@ -7,7 +7,7 @@ import type {
 } from '@raftd/client';
 import type { Answer, GuardSeen } from '../../storm/events.js';
 import type { ClientOperation } from '../../storm/plan.js';
-import { ALL_KEYS, keyName, keysBetween, leasedKeyName, type NamedRange } from '../names.js';
+import { PLAIN_KEYS, keyName, keysBetween, leasedKeyName, type NamedRange } from '../names.js';
 import { callOptions, type Outcome, sawRevision, seenRecord, type Worker } from '../worker.js';
 
 type Get = Extract<ClientOperation, { readonly type: 'get' }>;
@@ -39,10 +39,10 @@ type Delete = Extract<ClientOperation, { readonly type: 'delete' }>;
 type DeleteRange = Extract<ClientOperation, { readonly type: 'delete-range' }>;
 
 export function put(worker: Worker, { key }: Put): Promise<Outcome<PutResult>> {
-  return putPlainly(worker, keyName(key));
+  return putNamed(worker, keyName(key));
 }
 
-export function putPlainly(worker: Worker, key: string): Promise<Outcome<PutResult>> {
+export function putNamed(worker: Worker, key: string): Promise<Outcome<PutResult>> {
   return recordPut(worker, { key }, (value) => worker.client.put(key, value, callOptions(worker)));
 }
 
@@ -106,8 +106,8 @@ const SMALL_PAGE = 3;
 export function range(worker: Worker): Promise<Outcome<RangePage>> {
   const limit = worker.rng.percent(SMALL_PAGES_PERCENT) ? SMALL_PAGE : undefined;
   return worker.callLog.record(
-    () => ({ type: 'range', ...ALL_KEYS }),
-    () => worker.client.rangeAll(ALL_KEYS, { ...callOptions(worker), limit }),
+    () => ({ type: 'range', ...PLAIN_KEYS }),
+    () => worker.client.rangeAll(PLAIN_KEYS, { ...callOptions(worker), limit }),
     ({ revision, records }) => {
       sawRevision(worker, revision);
       return { type: 'page', revision, records: records.map(seenRecord) };

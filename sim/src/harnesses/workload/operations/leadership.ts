@@ -9,7 +9,7 @@ import {
 import type { CheckpointSeen } from '../../storm/events.js';
 import type { ClientOperation } from '../../storm/plan.js';
 import { electionName, keyName } from '../names.js';
-import { callOptions, type Holding, NOTHING, Stopped, type Worker } from '../worker.js';
+import { callOptions, type Holding, EMPTY_ANSWER, Stopped, type Worker } from '../worker.js';
 import { recordPut } from './keys.js';
 
 type Lead = Extract<ClientOperation, { readonly type: 'lead' }>;
@@ -73,7 +73,7 @@ const RECLAIM_PERCENT = 50;
 export async function runElection(worker: Worker, operation: Run): Promise<void> {
   const election = worker.client.election(electionName(operation.election));
   const stop = new AbortController();
-  const cancel = worker.afterRest(operation.holdMs + PATIENCE_MS, () => {
+  const cancel = worker.afterSleep(operation.holdMs + PATIENCE_MS, () => {
     stop.abort(new Stopped('the operation timed out'));
   });
   const stuckAfterMs = worker.rng.pick(STUCK_AFTER_MS);
@@ -180,10 +180,10 @@ async function work(worker: Worker, holding: Holding, task: Work): Promise<void>
     if (answer !== 'in doubt') {
       guarded.write();
       checkpoints?.write();
-      await worker.rest(worker.rng.between(...COMPUTING_MS));
+      await worker.sleep(worker.rng.between(...COMPUTING_MS));
       if (resource) holding.write(answer === 'held');
     }
-    await worker.rest(Math.max(task.workEveryMs, ASK_AGAIN_MS));
+    await worker.sleep(Math.max(task.workEveryMs, ASK_AGAIN_MS));
   }
   await guarded.settled;
   await checkpoints?.settled;
@@ -286,7 +286,7 @@ class Checkpoints {
     const written = await this.#worker.callLog.record(
       (step) => ({ type: 'checkpoint', value: { step, after }, guarded }),
       (step) => progress.checkpoint({ step, after }, callOptions(this.#worker)),
-      () => NOTHING,
+      () => EMPTY_ANSWER,
     );
     return written.ok ? undefined : written.code;
   }

@@ -2,7 +2,7 @@ import type { Lease } from '@raftd/client';
 import type { ClientOperation } from '../../storm/plan.js';
 import { leasedKeyName, leasedKeysFrom } from '../names.js';
 import type { Worker } from '../worker.js';
-import { deleteBetween, deleteNamed, putPlainly, recordPut } from './keys.js';
+import { deleteBetween, deleteNamed, putNamed, recordPut } from './keys.js';
 import { queryLease } from './queries.js';
 import { recordTransaction } from './transactions.js';
 
@@ -23,7 +23,7 @@ async function holdAndRevoke(worker: Worker, operation: PutLeased): Promise<void
   if (!granted.ok) return;
   const lease: Lease = granted.value;
   await put(worker, operation.key, lease.id);
-  await worker.rest(holdMs);
+  await worker.sleep(holdMs);
   await worker.callLog.other('lease-revoke', () => lease.revoke());
 }
 
@@ -36,7 +36,7 @@ async function renewByHand(worker: Worker, operation: PutLeased): Promise<void> 
   await put(worker, operation.key, id);
   const endsMs = worker.nowMs() + holdMs;
   while (worker.nowMs() < endsMs && !worker.isWindingDown) {
-    await worker.rest(ttlMs / 3);
+    await worker.sleep(ttlMs / 3);
     const renewed = await callLog.other('lease-renew', () => client.renewLease(id));
     if (!renewed.ok && renewed.code === 'LEASE_NOT_FOUND') return;
     if (worker.rng.percent(LOOK_PERCENT)) await queryLease(worker, id, { stale: false });
@@ -57,7 +57,7 @@ export async function unbind(worker: Worker, { key, by }: Unbind): Promise<void>
   const name = leasedKeyName(key);
   switch (by) {
     case 'put':
-      await putPlainly(worker, name);
+      await putNamed(worker, name);
       return;
     case 'delete':
       await deleteNamed(worker, name);

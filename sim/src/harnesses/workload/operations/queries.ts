@@ -2,7 +2,7 @@ import type { CallOptions, ReadOptions } from '@raftd/client';
 import { byteString } from '@raftd/protocol';
 import type { Answer, SeenElection, SeenLease } from '../../storm/events.js';
 import type { ClientOperation } from '../../storm/plan.js';
-import { electionName, oddKeyName } from '../names.js';
+import { electionName, uncheckedKeyName } from '../names.js';
 import { callOptions, type Outcome, type Worker } from '../worker.js';
 
 type ShowElection = Extract<ClientOperation, { readonly type: 'show-election' }>;
@@ -136,7 +136,7 @@ async function visit(worker: Worker): Promise<void> {
   if (!connected.ok) return;
   const visitor = connected.value;
   await callLog.other('visit', async (operation) => {
-    await visitor.put(oddKeyName(0), String(operation), { timeoutMs: 2_000 });
+    await visitor.put(uncheckedKeyName(0), String(operation), { timeoutMs: 2_000 });
   });
   await visitor.close();
 }

@@ -1,6 +1,6 @@
 import { RaftdError, type WatchEvent } from '@raftd/client';
 import type { ClientOperation, SubscriptionType } from '../../storm/plan.js';
-import { electionName, EVERYTHING, keysBetween } from '../names.js';
+import { electionName, PLAIN_AND_LEASED_KEYS, keysBetween } from '../names.js';
 import { sawRevision, seenRecord, Stopped, type WatchEventSeen, type Worker } from '../worker.js';
 
 type Watch = Extract<ClientOperation, { readonly type: 'watch' }>;
@@ -13,12 +13,12 @@ const PAST_REVISIONS = 60;
 export async function watch(worker: Worker, operation: Watch): Promise<void> {
   const { client, callLog, rng } = worker;
   const everything = rng.percent(EVERYTHING_PERCENT);
-  const keys = everything ? EVERYTHING : keysBetween(operation.from, operation.to);
+  const keys = everything ? PLAIN_AND_LEASED_KEYS : keysBetween(operation.from, operation.to);
   const isFromPast = rng.percent(FROM_THE_PAST_PERCENT) && worker.revisionSeen > 0;
   const past = worker.revisionSeen - Math.floor(rng.next() * PAST_REVISIONS);
   const fromRevision = isFromPast ? Math.max(1, past) : undefined;
   const number = callLog.watchOpened({ type: 'keys', ...keys, fromRevision });
-  const onOpened = (from: number): void => callLog.watchStands(number, from);
+  const onOpened = (from: number): void => callLog.watchEstablished(number, from);
   await follow(worker, number, operation, async (signal, see) => {
     for await (const event of client.watch(keys, { signal, fromRevision, onOpened })) {
       sawRevision(worker, event.revision);
@@ -58,7 +58,9 @@ async function follow(
 ): Promise<void> {
   const { callLog } = worker;
   const stop = new AbortController();
-  const cancel = worker.afterWatching(type, forMs, () => stop.abort(new Stopped('unsubscribed')));
+  const cancel = worker.onSubscriptionEnd(type, forMs, () =>
+    stop.abort(new Stopped('unsubscribed')),
+  );
   let code: string | undefined;
   try {
     await read(stop.signal, (event) => callLog.watchEvent(watch, event));

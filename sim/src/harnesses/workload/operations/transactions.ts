@@ -10,14 +10,14 @@ import type {
 import type { RandomStream } from '../../../kernel/random.js';
 import type {
   Answer,
-  AskedCompare,
-  AskedStep,
+  RecordedCompare,
+  TxnStep,
   GuardSeen,
   SeenRecord,
-  SeenStep,
+  TxnStepResult,
 } from '../../storm/events.js';
 import type { ClientOperation } from '../../storm/plan.js';
-import { keyName, oddKeyName } from '../names.js';
+import { keyName, uncheckedKeyName } from '../names.js';
 import { callOptions, sawRevision, seenRecord, type Worker } from '../worker.js';
 import { get, getNamed } from './keys.js';
 
@@ -136,7 +136,7 @@ function grantOf({ election, token }: Leadership): GuardSeen {
 }
 
 function named({ compares, then, otherwise }: OddTxn, value: string): OddTxn {
-  const name = (step: AskedStep): AskedStep => (step.type === 'put' ? { ...step, value } : step);
+  const name = (step: TxnStep): TxnStep => (step.type === 'put' ? { ...step, value } : step);
   return { compares, then: then.map(name), otherwise: otherwise.map(name) };
 }
 
@@ -144,7 +144,7 @@ function toTxn({ compares, then, otherwise }: OddTxn): Txn {
   return { compare: compares, then: then.map(toOperation), else: otherwise.map(toOperation) };
 }
 
-function toOperation(step: AskedStep): TxnOperation {
+function toOperation(step: TxnStep): TxnOperation {
   if (step.type !== 'put') return step;
   const { type, key, value, lease } = step;
   return { type, key, value, ...(lease === undefined ? {} : { lease }) };
@@ -155,16 +155,16 @@ function answerOf(worker: Worker, { revision, succeeded, results }: TxnResult): 
   return { type: 'steps', revision, succeeded, steps: results.map(seenStep) };
 }
 
-function seenStep(result: TxnOperationResult): SeenStep {
+function seenStep(result: TxnOperationResult): TxnStepResult {
   if (result.type !== 'get') return result;
   return { type: 'get', record: result.record && seenRecord(result.record) };
 }
 
 /** An arbitrary transaction. The values of its puts are filled in later. */
 interface OddTxn {
-  readonly compares: readonly AskedCompare[];
-  readonly then: readonly AskedStep[];
-  readonly otherwise: readonly AskedStep[];
+  readonly compares: readonly RecordedCompare[];
+  readonly then: readonly TxnStep[];
+  readonly otherwise: readonly TxnStep[];
 }
 
 /** The information available when a transaction is generated. */
@@ -196,12 +196,12 @@ function drawComparedKey(rng: RandomStream): string {
 }
 
 function drawOddKey(rng: RandomStream): string {
-  return oddKeyName(rng.whole(0, KEYS - 1));
+  return uncheckedKeyName(rng.whole(0, KEYS - 1));
 }
 
 /** Generates an arbitrary transaction. It may read ordinary keys, but writes only its own set. */
 function drawOddTxn(rng: RandomStream, known: Known): OddTxn {
-  const arm = (): readonly AskedStep[] =>
+  const arm = (): readonly TxnStep[] =>
     Array.from({ length: rng.whole(0, STEPS_MAX) }, () => drawStep(rng, known));
   return {
     compares: Array.from({ length: rng.pick(COMPARES) }, () => drawCompare(rng, known)),
@@ -210,7 +210,7 @@ function drawOddTxn(rng: RandomStream, known: Known): OddTxn {
   };
 }
 
-function drawCompare(rng: RandomStream, known: Known): AskedCompare {
+function drawCompare(rng: RandomStream, known: Known): RecordedCompare {
   const target = rng.pick(TARGETS);
   const operator = rng.pick(OPERATORS);
   const isOfKnown = rng.percent(OF_KNOWN_PERCENT);
@@ -231,10 +231,10 @@ function drawCompare(rng: RandomStream, known: Known): AskedCompare {
   return { target, key, operator, operand: isOfKnown ? near : rng.whole(0, NUMBER_MAX - 1) };
 }
 
-function drawStep(rng: RandomStream, { lease }: Known): AskedStep {
+function drawStep(rng: RandomStream, { lease }: Known): TxnStep {
   const type = rng.pick(STEPS);
   const key = type === 'get' ? drawComparedKey(rng) : drawOddKey(rng);
-  if (type === 'delete-range') return { type, start: key, end: oddKeyName(KEYS) };
+  if (type === 'delete-range') return { type, start: key, end: uncheckedKeyName(KEYS) };
   if (type !== 'put') return { type, key };
   return { type, key, value: '', lease: rng.percent(LEASED_PERCENT) ? lease : undefined };
 }

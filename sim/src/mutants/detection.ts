@@ -1,5 +1,5 @@
 import type { FaultKind } from '../harnesses/storm/plan.js';
-import type { BugWorld, Detector, Mutant } from './bug.js';
+import type { MutantPlanOptions, Detector, Mutant } from './bug.js';
 
 /** Seeds from `first` on, at most `count` of them. */
 export interface SeedRange {
@@ -16,7 +16,7 @@ export interface DetectionRequest {
   readonly by: readonly Detector[];
   /** The seed ranges to try. `explore` uses no seeds. */
   readonly ranges: readonly SeedRange[];
-  readonly world: BugWorld;
+  readonly world: MutantPlanOptions;
   readonly directed?: Mutant['directed'];
   readonly faults?: readonly FaultKind[] | undefined;
   /** The checkers to disable. */
@@ -27,7 +27,7 @@ export interface DetectionRequest {
 
 /** The result of one detection attempt. */
 export interface DetectionResult {
-  readonly hunt: Detector;
+  readonly detector: Detector;
   readonly found: boolean;
   /** The number of seeds tried, including the failing one, or of states that `explore` visited. */
   readonly tried: number;
@@ -39,7 +39,7 @@ export interface DetectionResult {
   readonly sentence: string | undefined;
   readonly cpuSeconds: number;
   /** Checkers outside `caughtBy` that failed. */
-  readonly others: Readonly<Record<string, OtherCatch>>;
+  readonly others: Readonly<Record<string, OtherFailure>>;
   /** Whether three runs of the first range's failure were identical. */
   readonly isRepeatable?: boolean | undefined;
   /** The shortest counterexample of a search, or the end of a schedule's trace. */
@@ -47,7 +47,7 @@ export interface DetectionResult {
 }
 
 /** Failures of an unexpected checker, with the first seed and message. */
-export interface OtherCatch {
+export interface OtherFailure {
   readonly times: number;
   readonly seed: number | undefined;
   readonly sentence: string;
@@ -59,6 +59,6 @@ export type DetectionMessage =
   { readonly type: 'progress' } | { readonly type: 'result'; readonly result: DetectionResult };
 
 /** Whether the harness tries seeds instead of searching exhaustively. */
-export function usesSeeds(hunt: Detector): boolean {
-  return !hunt.startsWith('explore:');
+export function usesSeeds(detector: Detector): boolean {
+  return !detector.startsWith('explore:');
 }

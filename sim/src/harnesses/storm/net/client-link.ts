@@ -9,9 +9,9 @@ import {
   type Listeners,
   ServerEnd,
   type Streams,
-  type Up,
+  type UpstreamItem,
 } from './connection-ends.js';
-import { Latency, OneWay, type Parcel, type Reader, type Way } from './stream.js';
+import { Latency, OneWayStream, type Segment, type Reader, type LinkState } from './stream.js';
 
 interface DuplexOptions {
   readonly client: string;
@@ -24,18 +24,18 @@ interface DuplexOptions {
 }
 
 /** The link between one client and one node, with its connections. */
-export class Duplex implements Link {
+export class ClientLink implements Link {
   readonly eventQueue: EventQueue;
   readonly up: Latency;
   readonly down: Latency;
   readonly listeners: Listeners;
   readonly remote: Remote;
   readonly encoded: boolean;
-  readonly fate: RandomStream;
+  readonly closeRandom: RandomStream;
   readonly connections: Set<Connection> = new Set();
   #isCut = false;
   #cuts = 0;
-  #isCalm = false;
+  #faultsStopped = false;
 
   constructor({ client, certificate, address, plan, eventQueue, listeners }: DuplexOptions) {
     const { profile, seed } = plan;
@@ -45,7 +45,7 @@ export class Duplex implements Link {
     this.encoded = profile.encoded;
     this.up = new Latency(profile, new RandomStream(seed, `cable/${client}/${address}/up`));
     this.down = new Latency(profile, new RandomStream(seed, `cable/${client}/${address}/down`));
-    this.fate = new RandomStream(seed, `cable/${client}/${address}/fate`);
+    this.closeRandom = new RandomStream(seed, `cable/${client}/${address}/fate`);
   }
 
   get isCut(): boolean {
@@ -64,17 +64,18 @@ export class Duplex implements Link {
     this.#isCut = true;
     this.#cuts += 1;
     const cuts = this.#cuts;
-    const missedMs = this.fate.between(...PINGS_MISSED_MS);
+    const missedMs = this.closeRandom.between(...PINGS_MISSED_MS);
     this.eventQueue.at(this.eventQueue.nowMs + missedMs, () => {
       if (this.#isCut && this.#cuts === cuts) this.timeOut();
     });
     return true;
   }
 
-  mend(): void {
+  repair(): void {
     if (!this.#isCut) return;
     this.#isCut = false;
-    for (const connection of [...this.connections]) connection.mended({ isCalm: this.#isCalm });
+    for (const connection of [...this.connections])
+      connection.onRepaired({ faultsStopped: this.#faultsStopped });
   }
 
   /** Resets all connections. Returns false if there were none. */
@@ -92,14 +93,14 @@ export class Duplex implements Link {
     for (const connection of [...this.connections]) connection.closeAtServer();
   }
 
-  clientVanished(): void {
-    for (const connection of [...this.connections]) connection.clientVanished();
+  onClientKilled(): void {
+    for (const connection of [...this.connections]) connection.onClientKilled();
   }
 
-  becomeCalm(): void {
-    this.#isCalm = true;
-    this.up.becomeCalm();
-    this.down.becomeCalm();
+  stopFaults(): void {
+    this.#faultsStopped = true;
+    this.up.stopFaults();
+    this.down.stopFaults();
   }
 }
 
@@ -116,17 +117,17 @@ const DEATH_UNNOTICED_PERCENT = 25;
 
 /** TCP's retransmission delay after a repair, which grows with the length of the cut. */
 const RESENT_AFTER_MS = 400;
-const RESET_AT_MEND_PERCENT = 30;
+const RESET_AT_REPAIR_PERCENT = 30;
 
 /** The state of a link that its connections share. */
-interface Link extends Way {
+interface Link extends LinkState {
   readonly up: Latency;
   readonly down: Latency;
   readonly listeners: Listeners;
   readonly remote: Remote;
   readonly encoded: boolean;
   /** The random stream that decides how connections end. */
-  readonly fate: RandomStream;
+  readonly closeRandom: RandomStream;
   /** A connection removes itself once both of its ends have closed. */
   readonly connections: Set<Connection>;
 }
@@ -143,8 +144,8 @@ class Connection {
     this.#link = link;
     this.#address = dial.address;
     this.#streams = {
-      up: new OneWay(link, link.up, (parcel) => this.#onArrivalUp(parcel)),
-      down: new OneWay(link, link.down, (parcel) => this.client.arrive(parcel)),
+      up: new OneWayStream(link, link.up, (segment) => this.#onArrivalUp(segment)),
+      down: new OneWayStream(link, link.down, (segment) => this.client.arrive(segment)),
       encoded: link.encoded,
       onClosed: () => this.#onEndClosed(),
     };
@@ -154,21 +155,21 @@ class Connection {
   }
 
   /** Called when the client is killed. The server sees a close, unless the whole host failed. */
-  clientVanished(): void {
-    const { fate, eventQueue } = this.#link;
-    const isSilent = fate.percent(DEATH_UNNOTICED_PERCENT);
-    const silenceMs = fate.between(...PINGS_MISSED_MS);
-    this.client.vanish();
+  onClientKilled(): void {
+    const { closeRandom, eventQueue } = this.#link;
+    const isSilent = closeRandom.percent(DEATH_UNNOTICED_PERCENT);
+    const silenceMs = closeRandom.between(...PINGS_MISSED_MS);
+    this.client.kill();
     this.#onEndClosed();
     if (isSilent) eventQueue.at(eventQueue.nowMs + silenceMs, () => this.#server?.fail());
     else this.#streams.up.send(END, 0);
   }
 
   /** Called when the link is repaired. Held data is delivered unless one side has timed out. */
-  mended({ isCalm }: { readonly isCalm: boolean }): void {
-    const { fate } = this.#link;
-    const isReset = fate.percent(RESET_AT_MEND_PERCENT) && !isCalm;
-    const resentAfterMs = fate.between(0, RESENT_AFTER_MS);
+  onRepaired({ faultsStopped }: { readonly faultsStopped: boolean }): void {
+    const { closeRandom } = this.#link;
+    const isReset = closeRandom.percent(RESET_AT_REPAIR_PERCENT) && !faultsStopped;
+    const resentAfterMs = closeRandom.between(0, RESENT_AFTER_MS);
     if (isReset) {
       this.reset();
       return;
@@ -197,22 +198,22 @@ class Connection {
     this.#server?.fail();
   }
 
-  #onArrivalUp(parcel: Parcel<Up>): void {
+  #onArrivalUp(segment: Segment<UpstreamItem>): void {
     if (this.#server === undefined && !this.#connect()) return;
     if (this.#server?.isClosed === false) {
-      this.#server.arrive(parcel);
+      this.#server.arrive(segment);
       return;
     }
     // A running host answers with a reset. A failed host does not answer.
     const isThere = this.#link.listeners.listenerAt(this.#address) !== undefined;
-    if (isThere && parcel.item !== END) this.#tellClient('ECONNRESET');
+    if (isThere && segment.item !== END) this.#failClientEnd('ECONNRESET');
   }
 
   #connect(): boolean {
     const listener = this.#link.listeners.listenerAt(this.#address);
     if (listener === undefined) {
       this.#streams.up.break();
-      this.#tellClient('ECONNREFUSED');
+      this.#failClientEnd('ECONNREFUSED');
       return false;
     }
     const onDown = (): void => this.#onNodeDown();
@@ -220,7 +221,7 @@ class Connection {
     return true;
   }
 
-  #tellClient(reason: string): void {
+  #failClientEnd(reason: string): void {
     const { eventQueue, down } = this.#link;
     eventQueue.at(eventQueue.nowMs + down.nextMs(), () => {
       if (!this.#link.isCut) this.client.fail(reason);
@@ -229,9 +230,9 @@ class Connection {
 
   /** Data in flight still arrives, followed by a close or by silence. */
   #onNodeDown(): void {
-    const { fate } = this.#link;
-    const isSilent = fate.percent(DOWN_UNNOTICED_PERCENT);
-    const silenceMs = fate.between(0, DOWN_UNNOTICED_MS);
+    const { closeRandom } = this.#link;
+    const isSilent = closeRandom.percent(DOWN_UNNOTICED_PERCENT);
+    const silenceMs = closeRandom.between(0, DOWN_UNNOTICED_MS);
     this.#streams.down.send(END, 0, isSilent ? silenceMs : 0);
     this.#onEndClosed();
   }
