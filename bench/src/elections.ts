@@ -15,9 +15,9 @@ export const ELECTIONS = {
 } as const;
 
 /**
- * Holds elections, each on its own lease, kills the Raft leader and waits longer than the TTL. Once
- * a campaign is refused, it starts as many again at once, up to `count` in all. Throws if a grant
- * is lost.
+ * Wins up to `count` elections, each on its own lease, kills the Raft leader and waits longer than
+ * the TTL. If the cluster refuses a campaign, this doubles the number of campaigns in one burst, up
+ * to `count`, to overload it. Throws if a grant is lost.
  */
 export async function measureElections(
   { figures, printProgress }: Context,
@@ -51,7 +51,7 @@ export async function measureElections(
       `${given} of ${started} elections won, ${countLost()} lost; killing the Raft leader`,
     );
     process.kill(pid, 'SIGKILL');
-    // A client renews its leases together, so one grant stands for each client.
+    // A client renews all its leases together, so it is enough to watch one grant per client.
     const leftMs = await leastTimeLeftMs(grants.slice(0, CLIENTS), 1.2 * ttlMs);
     printProgress(`the grants had at least ${Math.floor(leftMs)} ms left`);
     const haveEnded = await parallel(started, 100, async (index) => {

@@ -17,10 +17,13 @@ export interface Fault {
 export const KILL: Fault = { title: 'kill -9', signal: 'SIGKILL' };
 const STOP: Fault = { title: 'SIGSTOP', signal: 'SIGSTOP' };
 
-/** The name of etcd's results with raftd's heartbeat interval and election timeout. */
+/**
+ * The name under which results are reported for etcd with raftd's heartbeat interval and election
+ * timeout.
+ */
 export const TUNED_ETCD = 'etcd, raftd timeouts';
 
-/** The rows that every system has come first. */
+/** The faults to measure. Those that are measured for every system come first in the table. */
 export const FAULTS: Readonly<Record<string, Fault>> = {
   kill: KILL,
   stop: STOP,

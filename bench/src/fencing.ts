@@ -31,8 +31,9 @@ interface SqlConnection {
 
 interface SqlStore {
   readonly name: string;
-  /** The parameter's placeholder, and a table of 10,000 rows. */
+  /** The SQL placeholder for a statement's parameter. */
   readonly placeholder: string;
+  /** An SQL expression for a table of 10,000 rows. */
   readonly seriesTable: string;
   connect(): Promise<SqlConnection & { release(): void }>;
   readonly fence: {
@@ -116,7 +117,7 @@ async function measureMariaDb(compare: Compare): Promise<void> {
   }
 }
 
-/** The plain writes go to a table without triggers. */
+/** Measures plain and guarded SQL writes. The plain writes go to a table without triggers. */
 async function measureSql(compare: Compare, store: SqlStore): Promise<void> {
   const { name, placeholder, seriesTable, fence } = store;
   const transact = async (sql: string, values?: string[]): Promise<void> => {

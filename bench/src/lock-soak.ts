@@ -44,7 +44,10 @@ export async function soakLocks({ printProgress }: Context, minutes: number): Pr
   return { operations, perSecond, memory };
 }
 
-/** The peaks of the middle and the last third. In the first, the log and the histories fill up. */
+/**
+ * Returns the highest samples of the middle and the last third of the run. The first third is
+ * ignored, because the log and the histories are still growing to their limits.
+ */
 function peaksOf(samples: readonly number[]): [middle: number, last: number] {
   const third = Math.ceil(samples.length / 3);
   return [Math.max(...samples.slice(-2 * third, -third)), Math.max(...samples.slice(-third))];

@@ -50,10 +50,16 @@ const TARGETS = {
   workloads: 'memory,put-1000,connections-256,put-1,get-1,lock,handover,lock-new-names',
 };
 
-/** `memory` is sustained writes, which also warm up the servers for the other workloads. */
+/**
+ * The workloads by name. `memory` runs sustained writes, which also warm up the servers for the
+ * other workloads.
+ */
 const LOADS = { memory: 'memory' as const, ...WORKLOADS };
 
-/** A part adds to `context.figures`, or returns its own result for `--json`. */
+/**
+ * The parts of the benchmark, by name. Each adds to `context.figures`, or returns its own result
+ * for `--json`.
+ */
 const PARTS: Readonly<Record<string, () => Promise<unknown>>> = {
   idle,
   throughput,
@@ -235,7 +241,10 @@ function throughput(): Promise<void> {
   });
 }
 
-/** Figures under the reference's name are judged by its targets. */
+/**
+ * Returns the name under which the other checkout's results are recorded. Results under the name
+ * `REFERENCE` are checked against the performance targets.
+ */
 function comparedName(): string {
   return (flags.baseline ?? REFERENCE).startsWith(REFERENCE) ? REFERENCE : BASELINE;
 }
@@ -259,7 +268,7 @@ async function failover(): Promise<void> {
   for (const start of starts.includes(startEtcd) ? [...starts, tuned] : starts) {
     await using cluster = await start();
     const { protocol } = await cluster.target();
-    // ZooKeeper waits ten seconds for a frozen leader.
+    // Freeze ZooKeeper's leader less often, because each failover then takes ten seconds.
     const stops = protocol === 'zookeeper' ? Math.ceil(kills / 5) : kills;
     for (const fault of faults) {
       if (fault.keepsClient === true && protocol !== 'raftd') continue;

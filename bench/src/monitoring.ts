@@ -11,7 +11,10 @@ import { LoadGenerator } from './load/generator.js';
 import { startRaftd } from './systems/raftd.js';
 import { type NamedWorkload, PUT_MANY, PUT_ONE } from './throughput.js';
 
-/** Many short turns, so that a change in the machine's speed affects both clusters alike. */
+/**
+ * The number of times that the two clusters take turns. Many short runs ensure that a change in the
+ * machine's speed affects both alike.
+ */
 const PAIRS = 20;
 
 async function download(url: string): Promise<number> {

@@ -14,11 +14,17 @@ import type { Cluster } from './systems/system.js';
 import { PUT_CONNECTIONS } from './throughput.js';
 
 const RESTART_MAX_MS = 180_000;
-/** As in go/fill.go. */
+/** The number of keys that one transaction creates. go/fill.go uses the same number. */
 const KEYS_PER_TRANSACTION = 40;
-/** Fewer than make a raftd node with a large state take its next snapshot. */
+/**
+ * The most puts that a raftd node replays at the restart. It is too few to make a node with a large
+ * state take its next snapshot.
+ */
 const REPLAYED_PUTS_MAX = 500_000;
-/** etcd and ZooKeeper take a snapshot after at most 100,000 entries. */
+/**
+ * The most puts that overwrite keys in etcd and ZooKeeper. It is enough to cause a snapshot, which
+ * they take after at most 100,000 entries.
+ */
 const PEER_PUTS_MAX = 135_000;
 const IDLE_CPU_MS_PER_SECOND = 200;
 const IDLE_WAIT_SECONDS = 30;

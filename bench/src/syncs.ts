@@ -15,7 +15,7 @@ export async function countSyncs(
   const directory = mkdtempSync(join(tmpdir(), 'raftd-bench-'));
   const calls = 'trace=fsync,fdatasync,sync_file_range,msync';
   const strace = ['strace', '-f', '--seccomp-bpf', '-qq', '-e', calls, '-o'];
-  // An interrupted call takes two lines, and only the second has the result.
+  // strace prints an interrupted call on two lines, and only the second has the result.
   const count = (): number =>
     readdirSync(directory).flatMap(
       (name) => readFileSync(join(directory, name), 'utf8').match(/sync.*= 0$/gm) ?? [],

@@ -6,7 +6,7 @@ import type { ClientLanguage, StartCluster, System } from './systems/system.js';
 
 export interface NamedWorkload extends Workload {
   readonly title: string;
-  /** The workload runs on raftd alone, on a new cluster with these flags. */
+  /** If set, the workload runs only on raftd, on a new cluster with these flags. */
   readonly flags?: readonly string[];
 }
 
@@ -40,7 +40,10 @@ export const LOCK_NEW_NAMES: NamedWorkload = workload(
 export const HANDOVER: NamedWorkload = workload('Lock handover', 'handover', 8, 8, 0);
 export const RENEW: NamedWorkload = workload('Lease renewal, 64 in flight', 'renew', 64, 1, 0);
 
-/** New lock names come last, because they leave state behind. */
+/**
+ * The workloads in running order. The one with new lock names is last, because it leaves state
+ * behind.
+ */
 export const WORKLOADS: Readonly<Record<string, NamedWorkload>> = {
   'put-1000': PUT_MANY,
   'connections-256': PUT_CONNECTIONS,
@@ -92,8 +95,8 @@ export function warmupMs({ measureMs }: Context, one: NamedWorkload): number {
 }
 
 /**
- * The operations after which raftd drops an old record for each new one. It keeps 1,000 holder
- * changes per lock, 100,000 events, and at most 75,000 unused locks.
+ * For each kind of operation, how many must run until raftd drops an old record for each new one.
+ * It keeps 1,000 holder changes per lock, 100,000 events, and at most 75,000 unused locks.
  */
 const RETAINED: Partial<Record<Workload['operation'], number>> = {
   lock: 50_000,
@@ -110,7 +113,10 @@ async function passRetention(load: LoadGenerator, one: Workload): Promise<void> 
   }
 }
 
-/** `own` starts the raftd clusters for a workload that has flags. */
+/**
+ * Measures each workload on each system. `own` starts the raftd clusters for a workload that has
+ * flags.
+ */
 export async function measureThroughput(
   context: Context,
   systems: readonly System[],

@@ -149,7 +149,7 @@ function update(locked: Locked, count: number): Promise<unknown> {
   );
 }
 
-/** The sides take turns in every round, so that machine noise affects all. */
+/** The variants take turns in every round, so that machine noise affects them all. */
 async function compare(
   { figures, rounds, measureMs, printProgress }: Context,
   sides: Readonly<Record<string, Locked>>,

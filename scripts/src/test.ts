@@ -30,7 +30,7 @@ const SUITES: Readonly<Record<'quick' | 'gated' | 'full', readonly Run[]>> = {
     { args: QUICK },
     { args: [...projects('core'), '--mode=core-coverage'], workers: 1, nice: 0 },
   ],
-  // Tests of real processes often wait, and the others use the time that they leave.
+  // Tests of real processes often wait, so the other tests run beside them at a lower priority.
   full: [
     { args: projects('processes'), workers: 3 },
     { args: projects('slow', 'slow-mocks', 'sim'), workers: 1, nice: 5 },
@@ -53,7 +53,7 @@ async function run({ args, workers, nice }: Run, index: number): Promise<Counts>
   const words = [...given, ...args];
   const has = (pattern: RegExp): boolean => words.some((word) => pattern.test(word));
   const isCovered = has(/^--(coverage|mode=\w+-coverage)/);
-  // The required percentages apply to the tests' own seeds.
+  // Ignore RAFTD_SEED, because the coverage thresholds hold only for the tests' default seeds.
   const seed = isCovered && { RAFTD_SEED: undefined };
   const report = join(directory, `${index}.json`);
   if (!isCovered) words.push('--mode=build');

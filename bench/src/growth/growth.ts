@@ -30,8 +30,9 @@ export interface GrowthSummary {
   /** The peak over all nodes. */
   readonly diskMaxMiB: number;
   readonly memoryMaxMiB: number;
-  /** From the start of a stopped node's process until it serves, and until it has caught up. */
+  /** The time from the start of a stopped node's process until it serves requests. */
   readonly restartMs: number;
+  /** The time from the same start until the node has caught up with the leader. */
   readonly caughtUpMs: number;
   /**
    * The leader's delays under light load, while it takes a snapshot and sends one to a new node.
@@ -72,6 +73,7 @@ export async function measureGrowth(options: GrowthOptions): Promise<GrowthSumma
   }
 }
 
+/** Returns the command prefix that starts a node with the event loop monitor. */
 export function delaysWrapper(id: string): readonly string[] {
   const file = `BENCH_LOOP_DELAYS=${delaysFile(id)}`;
   return ['env', `NODE_OPTIONS=--import=${LOOP_DELAYS}`, file];

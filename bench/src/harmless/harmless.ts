@@ -36,7 +36,10 @@ const SLOW_DISK = [
   `inject=${SYNCS}:delay_exit=250000`,
 ];
 
-/** The worker asks for the free lock after both times. An outage fills the second. */
+/**
+ * The worker asks for the free lock after `BEFORE_MS` plus `OUTAGE_MS`. In a case with an outage,
+ * the nodes are frozen during `OUTAGE_MS`.
+ */
 const BEFORE_MS = 2_000;
 const OUTAGE_MS = 2_000;
 
@@ -94,7 +97,7 @@ async function runCase(cluster: Cluster, has: (one: Condition) => boolean): Prom
     await nextMessage(worker);
     for (const neighbor of neighbors) upload(neighbor, ended.signal);
     await sleep(BEFORE_MS);
-    // A node under strace has a process group.
+    // A node under strace has its own process group, which a negative pid signals as a whole.
     const pids = has('outage') ? cluster.pids().map((pid) => (has('fsync') ? -pid : pid)) : [];
     for (const pid of pids) process.kill(pid, 'SIGSTOP');
     await sleep(OUTAGE_MS);
@@ -108,7 +111,7 @@ async function runCase(cluster: Cluster, has: (one: Condition) => boolean): Prom
   }
 }
 
-/** Keeps eight values of 512 KiB unanswered, whether or not they succeed. */
+/** Keeps eight puts of 512 KiB in flight, and ignores whether they succeed. */
 function upload(client: Client, signal: AbortSignal): void {
   const value = new Uint8Array(2 ** 19);
   const next = (): void => {

@@ -3,7 +3,7 @@ interface Status {
   readonly problems?: readonly { readonly cause: string }[];
 }
 
-/** Reads the nodes' `/status` every second, for what would raise an alert. */
+/** Reads the nodes' `/status` every second, and records problems and new Raft terms. */
 export class NodeWatch implements Disposable {
   readonly problems: Set<string> = new Set();
   readonly #terms = new Set<number>();

@@ -13,7 +13,7 @@ export interface Usage {
   readonly cpuSeconds: number;
   /** The elections that were won, or the jobs that ran. */
   readonly started: number;
-  /** The longest time from a tick to the start of its run. */
+  /** The longest delay from a job's scheduled time to the start of its run. */
   readonly lateSeconds: number;
   /** Lost leaderships. */
   readonly lost: number;
@@ -22,7 +22,10 @@ export interface Usage {
 const DUE_AFTER_MS = 20_000;
 const RUN_MS_MIN = 30_000;
 const RUN_MS_MAX = 90_000;
-/** Whole hours from UTC, so that the local time of the tick needs no formatter here. */
+/**
+ * Time zone offsets from UTC. They are whole hours, so that the local time at which a job is due
+ * can be computed without a date formatter.
+ */
 const OFFSETS = Array.from({ length: 24 }, (_, at) => at - 11);
 
 const [kind, count, ...addresses] = process.argv.slice(2);
@@ -32,7 +35,10 @@ const started = new Set<number>();
 let lateMs = 0;
 let lost = 0;
 
-/** The first 2,016 numbers give different pairs of expression and zone for the same ticks. */
+/**
+ * Returns a schedule for the job with this number. All schedules are due at the same moment, but
+ * the first 2,016 differ in their cron expression or time zone.
+ */
 function scheduleOf(number: number): { cron: string; timezone: string } {
   const offset = OFFSETS[number % OFFSETS.length] ?? 0;
   const local = new Date(dueMs + offset * 3_600_000);

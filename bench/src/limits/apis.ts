@@ -16,7 +16,10 @@ export interface WatchOptions {
   readonly fromRevision?: number;
 }
 
-/** One connection, or for JSON one for each call. */
+/**
+ * A client of one of raftd's APIs. It uses one connection, except that the JSON API uses one per
+ * call.
+ */
 export interface Api {
   /** The most keys that one command deletes, and that one lease may have. */
   readonly keysMax: number;
@@ -153,7 +156,7 @@ function openJson(address: string): Api {
     if (response.statusCode === 200) return response;
     throw new Error(`${route}: ${Buffer.concat(await response.toArray()).toString()}`);
   };
-  /** A request may have 50,000 names and values. */
+  /** A JSON request may contain at most 50,000 names and values, which limits the watches in it. */
   const watchesPerRequest = 2_500;
   return etcdApi({
     call: async (method, message) => {

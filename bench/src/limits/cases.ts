@@ -48,7 +48,7 @@ const times = <T>(count: number, item: (at: number) => T): T[] =>
 interface Filling {
   readonly valueBytes?: number;
   readonly keyBytes?: number;
-  /** Gives each key another value. */
+  /** Whether each key gets its own random value. */
   readonly isRandom?: boolean;
 }
 
@@ -74,7 +74,7 @@ async function fill(
 interface Watching extends WatchOptions {
   readonly count: number;
   readonly connections: number;
-  /** Default: all keys. */
+  /** Returns the key range of the watch with this index. Default: all keys. */
   readonly keys?: (at: number) => Keys;
 }
 
@@ -151,7 +151,10 @@ function transactions(connections: number): Case {
   };
 }
 
-/** Each documented limit at its maximum, and the products of two limits. */
+/**
+ * The cases to measure: each documented limit at its maximum, and pairs of limits whose costs
+ * multiply.
+ */
 export const CASES: Readonly<Record<string, Case>> = {
   delete: deletion({}),
   'delete-5kb-values': deletion({ valueBytes: 5_000 }),

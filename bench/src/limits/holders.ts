@@ -6,12 +6,14 @@ import type { ClientMetrics } from '@raftd/client';
 export interface HoldersTask {
   readonly addresses: readonly string[];
   readonly name: string;
-  /** One candidate holds the lock, and the others wait. Each has its own lease. */
+  /** The number of candidates. One holds the lock, and the others wait. Each has its own lease. */
   readonly count: number;
   readonly ttlMs: number;
 }
 
-/** Disposing it stops the renewals, so that the leases expire. */
+/**
+ * Running candidates for one lock. Disposing them stops the renewals, so that the leases expire.
+ */
 export interface Holders extends AsyncDisposable {
   metrics(): Promise<ClientMetrics>;
 }

@@ -104,7 +104,7 @@ async function termOf(client: Client): Promise<number> {
   return Math.max(...nodes.map((node) => (node.reachable ? node.term : 0)));
 }
 
-/** The CPU time of each node's longest turn since the last call. */
+/** Returns the CPU time of each node's longest event loop iteration since the last call. */
 function longestTurns(cluster: Cluster, directory: string): Promise<readonly number[]> {
   const read = async (pid: number, node: number): Promise<number> => {
     const file = join(directory, `n${node + 1}`);

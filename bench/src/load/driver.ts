@@ -1,4 +1,7 @@
-/** One connected client. etcd and ZooKeeper run the optional methods from Go. */
+/**
+ * One connected client of a system under test. The drivers for etcd and ZooKeeper lack the optional
+ * methods, because the Go load generator runs those workloads.
+ */
 export interface Driver {
   put(key: string, value: Uint8Array): Promise<unknown>;
   /** Resolves to undefined if the key is missing. */

@@ -3,7 +3,10 @@ import WebSocket from 'ws';
 
 import type { Driver } from './driver.js';
 
-/** The client of the floor system. Like raftd's, it sends the requests of one turn in one frame. */
+/**
+ * Connects to the floor system, which replicates writes without consensus (see systems/floor.ts).
+ * Like raftd's client, it sends the requests of one event loop iteration in one frame.
+ */
 export async function connectFloor(addresses: readonly string[]): Promise<Driver> {
   const socket = new WebSocket(`ws://${addresses[0]}`, { perMessageDeflate: false });
   await new Promise((resolve, reject) => socket.once('open', resolve).once('error', reject));

@@ -14,9 +14,9 @@ let isGoBuilt = false;
 
 /** CPU time per operation. */
 export interface Cost {
-  /** All servers together. */
+  /** The CPU time of all servers together. */
   readonly cpuMicros: number;
-  /** NaN if the system has no elections. */
+  /** The CPU time of the leader, or NaN if the system has no elections. */
   readonly leaderCpuMicros: number;
   readonly clientCpuMicros: number;
 }

@@ -22,7 +22,10 @@ export interface Workload {
     | 'renew'
     | 'watch';
   readonly connections: number;
-  /** Workers with one request each, spread over the connections. */
+  /**
+   * The number of concurrent workers. Each has one request in flight, and they are spread over the
+   * connections.
+   */
   readonly inFlight: number;
   /** Keys that are written before the warm-up. */
   readonly keys: number;

@@ -33,7 +33,8 @@ async function run(job: Job): Promise<JobResult> {
       }
     }),
   ]);
-  // The servers' CPU time is read first, because PostgreSQL's processes end with the connections.
+  // Give the parent time to read the servers' CPU time, because PostgreSQL's processes exit when
+  // their connections close.
   await sleep(50);
   await Promise.all(drivers.map((driver) => driver.close()));
   return {

@@ -3,7 +3,10 @@ import * as own from '@raftd/client';
 import type { Driver } from './driver.js';
 import type { Target } from './job.js';
 
-/** Below the cluster's limit of campaigns per lease. */
+/**
+ * The number of lock acquisitions that share one lease. It is below the cluster's limit of
+ * campaigns per lease.
+ */
 const ACQUIRES_PER_LEASE = 5_000;
 
 export async function connectRaftd(

@@ -10,14 +10,17 @@ import { WORKLOADS } from '../throughput.js';
 const RUNNER = fileURLToPath(new URL('./runner-main.js', import.meta.url));
 const SLOW_CLOCK = new URL('./slow-clock-main.js', import.meta.url).href;
 
-/** `size` is the operations of one slice. `warmupCount` and `measuredCount` count slices. */
+/**
+ * How a workload is divided into slices of work. `size` is the number of operations in a slice. The
+ * other fields are the numbers of slices for the warm-up and for the measurement.
+ */
 export interface Slices {
   readonly size: number;
   readonly warmupCount: number;
   readonly measuredCount: number;
 }
 
-/** By workload. */
+/** The slices of each workload, by its name. */
 export const SLICES: Readonly<Record<string, Slices>> = {
   'put-1000': { size: 1_000, warmupCount: 40, measuredCount: 120 },
   'connections-256': { size: 256, warmupCount: 30, measuredCount: 200 },

@@ -40,7 +40,7 @@ async function ratioOf(clusters: readonly Cluster[], name: string): Promise<numb
   const loads = await Promise.all(clusters.map((it) => startLoad(it, WORKLOADS[name] as Workload)));
   /** Returns the CPU time of each cluster so far. */
   const run = async (slices: number): Promise<readonly number[]> => {
-    // Neither cluster always starts first.
+    // The clusters take turns in starting first, so that the order favors neither.
     for (let slice = 0; slice < slices; slice += 1)
       await Promise.all(loads.reverse().map((load) => load.runSlice(size)));
     return clusters.map((cluster) => cpuMs(cluster.pids()));

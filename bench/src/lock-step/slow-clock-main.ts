@@ -1,5 +1,6 @@
-// Loaded with --import. Makes a process's clocks and timers run ten times slower. With several
-// clusters on the same cores, timers would otherwise weigh too much and fire in other orders.
+// Loaded with --import. Makes a process's clocks and timers run ten times slower. Clusters that
+// share cores do their work more slowly. At normal speed, their timers would take a larger share of
+// the CPU time, and fire in a different order, than on a machine of their own.
 
 import { syncBuiltinESMExports } from 'node:module';
 import timers from 'node:timers';

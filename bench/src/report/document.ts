@@ -13,7 +13,7 @@ import { baselineRows, targetRows } from './targets.js';
 
 const DOCS = new URL('../../../docs/', import.meta.url);
 
-/** The leader's CPU time is shown in the cells of `cpu`. */
+/** The tables that are printed separately. The leader's CPU time appears in the cells of `cpu`. */
 type OwnTable = Exclude<Table, 'leader'>;
 
 const TITLES: Readonly<Record<OwnTable, string>> = {

@@ -3,7 +3,9 @@ export interface Figure {
   readonly table: Table;
   readonly row: string;
   readonly system: string;
-  /** The client, if several are compared. The best one counts. */
+  /**
+   * The client that produced the samples. If a system has several, the table shows the best result.
+   */
   readonly client: string;
   readonly samples: number[];
 }

@@ -7,7 +7,10 @@ interface Samples {
   readonly parts: Readonly<Record<string, readonly Figure[]>>;
 }
 
-/** The samples behind docs/benchmarks.md. A part includes its peers, so it can run alone. */
+/**
+ * The stored samples from which docs/benchmarks.md is generated. Each part of the benchmark is
+ * stored with its results for the other systems, so it can be measured again on its own.
+ */
 export class Published {
   readonly #file: string | URL;
   readonly #machine: string;

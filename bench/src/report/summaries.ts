@@ -6,10 +6,16 @@ import { type Figures, format, type Table } from './figures.js';
 
 export const COMPARED_PEERS: readonly string[] = ['etcd', 'ZooKeeper'];
 
-/** A smaller difference is within the noise of one run. */
+/**
+ * The ratio by which another system must beat raftd to be listed. A smaller difference is within
+ * the noise of one run.
+ */
 const LOSS_MIN = 1.1;
 
-/** A figure with other settings, shown in the cell of the system `beside`. */
+/**
+ * A result of `system`, which has non-default settings. It is shown with `label` in the table cell
+ * of the system that `beside` names.
+ */
 type Variant = Readonly<Record<'beside' | 'system' | 'label', string>>;
 
 const EQUAL: Variant = { beside: 'etcd', system: TUNED_ETCD, label: "with raftd's timeouts" };

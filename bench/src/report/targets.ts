@@ -42,10 +42,16 @@ export function targetRows(figures: Figures): string[][] {
   ]);
 }
 
-/** Measured in turns, these vary too much to compare. The lock-step comparison replaces them. */
+/**
+ * The tables of CPU times. They vary too much between consecutive runs to compare with a baseline,
+ * so the lock-step benchmark, which runs both clusters at once, is used instead.
+ */
 const CPU_TABLES: readonly Table[] = ['cpu', 'leader', 'client', 'flat'];
 
-/** Compares each figure with the baseline's. None may be a tenth worse, or 5% in lock step. */
+/**
+ * Compares each figure with the baseline's. A figure may be at most 10% worse, or 5% in the
+ * lock-step benchmark.
+ */
 export function baselineRows(figures: Figures): string[][] {
   return rowsOf(
     figures.all

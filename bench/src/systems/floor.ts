@@ -8,7 +8,10 @@ import { awaitLeader, type System } from './system.js';
 
 const SERVER = fileURLToPath(new URL('./floor-server.js', import.meta.url));
 
-/** Three processes that replicate and sync with raftd's libraries, but without consensus. */
+/**
+ * Starts the floor system: three processes that replicate and sync with raftd's libraries, but
+ * without consensus. It shows the lowest cost that raftd could reach.
+ */
 export async function startFloor(): Promise<System> {
   const processes = new Processes({});
   const ports = (await allocatePorts(3)).map(String);

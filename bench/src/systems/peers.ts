@@ -9,8 +9,9 @@ import { startFloor } from './floor.js';
 import type { StartCluster, System } from './system.js';
 import { startZooKeeper, ZOOKEEPER_JAR } from './zookeeper.js';
 
+/** Another product with which the benchmark compares raftd. */
 export interface Peer {
-  /** Starts a cluster, which runs every part. */
+  /** Starts a cluster with elections, on which every part of the benchmark can run. */
   readonly start?: StartCluster;
   /** Starts a system without elections, which runs only some workloads. */
   readonly startWithoutElections?: () => Promise<System>;

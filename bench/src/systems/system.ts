@@ -7,11 +7,14 @@ export type ClientLanguage = 'Node.js' | 'Go';
 /** The server processes of one product. Disposing it kills them and deletes their data. */
 export interface System extends AsyncDisposable {
   readonly name: string;
-  /** The first client runs every workload. Others run puts on one connection. */
+  /**
+   * The languages of the system's load generators. The first runs every workload, and the others
+   * run only puts on one connection.
+   */
   readonly clients: readonly [ClientLanguage, ...ClientLanguage[]];
   target(): Promise<Target>;
   pids(): readonly number[];
-  /** See `Cluster`. */
+  /** Returns the leader's node number. Only a `Cluster` has this method. */
   leader?(): Promise<number>;
 }
 

@@ -17,7 +17,7 @@ export const WORKER_FAULTS = {
 
 type Fault = keyof typeof WORKER_FAULTS;
 
-/** raftd's default. */
+/** The TTL of the workers' leases, which is raftd's default. */
 export const WORKER_TTL_MS = 10_000;
 export const WITH_TLS = 'raftd, TLS';
 const WITH_GRACE = 'raftd, `graceMs: 2000`';
@@ -76,9 +76,11 @@ async function measure(
     const samples = pairs.map(async ({ leader, electedAt, successor }, index) => {
       const kind = Math.floor(index / trials);
       const fault = faults[kind] as Fault;
-      // Each kind of fault has its own renewal period, and the slow kinds come first.
+      // Each kind of fault is injected in a different renewal period. The kinds with a slow
+      // failover come first.
       const earliest = readyAt + (faults.length - 1 - kind) * renewalMs;
-      // The trials divide the period equally, so that a few of them give a stable median.
+      // Spread the faults evenly over the renewal period, so that a few trials give a stable
+      // median.
       const phase = electedAt + (((index % trials) + Math.random()) / trials) * renewalMs;
       const dueAt = phase + Math.ceil((earliest - phase) / renewalMs) * renewalMs;
       const [from, to] = await Promise.all([

@@ -3,13 +3,16 @@
 interface Page {
   readonly file: string;
   readonly title: string;
-  /** The page's own declarations. Every other one goes to the last page that uses it. */
+  /**
+   * Matches the declarations that belong on this page. Any other declaration goes to the last page
+   * that uses it.
+   */
   readonly own: RegExp;
 }
 
 const CLIENT = 'client.md';
 
-/** In the order in which the index lists them. */
+/** The pages, in the order in which the index lists them. */
 const PAGES: readonly Page[] = [
   { file: CLIENT, title: 'Client', own: /^(connect|Client|(Connect|Call|Shard)Options|Logger)$/ },
   { file: 'lock.md', title: 'Lock', own: /^(Lock|HeldLock|Semaphore)/ },

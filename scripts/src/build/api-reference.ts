@@ -18,7 +18,10 @@ import { publicEntries, readPackages } from './manifests.js';
 
 const DEPRECATED = /@deprecated .*\*\/\s*(?:type )?(?:\w+ as )?(\w+)/g;
 const CALLED = ReflectionKind.Function | ReflectionKind.Method | ReflectionKind.Accessor;
-/** A section that only repeats the signature's return type. It is useful if it has a link. */
+/**
+ * Matches a "Returns" section that only repeats the signature's return type. Such a section is
+ * useful only if it has a link.
+ */
 const RETURNS = /^#+ Returns\n\n(.+)\n(?:\n(?=[#<*])|(?![^]))/gm;
 const NOTICE =
   '<!-- Generated from the doc comments in the sources by `npm run api-reference`. -->';

@@ -30,7 +30,7 @@ export function assemblePackage(root: string): void {
   const deploy = join(root, 'packages/cli/deploy');
   cpSync(deploy, join(root, 'dist/cli/deploy'), {
     recursive: true,
-    // Certificates and archives that a user has put beside the Dockerfile.
+    // Leave out certificates and archives that a user has put beside the Dockerfile.
     filter: (path) =>
       !/[\\/]tls$|\.(tgz|key)$/.test(path) && !withSlashes(path).endsWith(CHART_ALERTS),
   });
@@ -63,7 +63,7 @@ export function relocate(text: string, path: string, packages: Packages): string
     .join('\n');
 }
 
-/** tsc does not remove the output of a deleted source. */
+/** Whether a compiled file has no source any more. tsc does not remove such files. */
 function isStale(directory: string, file: string): boolean {
   const isCompiled = existsSync(join(directory, 'dist', `${file}.map`));
   return isCompiled && !existsSync(join(directory, 'src', file.replace(MODULE, '.ts')));

@@ -79,8 +79,8 @@ function separateBundles(root: string): Plugin {
     name: 'separate-bundles',
     setup(plugin) {
       plugin.onResolve({ filter: /./ }, ({ path, resolveDir }) => {
-        // Except for the snapshot commands, the commands import only the coordinator's limits. Any
-        // other name that they import from it fails the build.
+        // Commands other than the snapshot commands need only the coordinator's limits, so bundle
+        // only that module. Importing any other name from the coordinator fails the build.
         const topic = relative(join(root, DIRECTORY), resolveDir);
         if (path === '@raftd/coordinator' && !topic.startsWith('..') && topic !== 'snapshot') {
           return { path: join(root, 'packages/coordinator/dist/settings.js') };

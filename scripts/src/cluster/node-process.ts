@@ -58,7 +58,7 @@ export class NodeProcess {
       this.#exit = { code: code as number | null, signal: signal as NodeJS.Signals | null };
       return this.#exit;
     });
-    // For test/suites/node-crashes.ts.
+    // Announce the process to test/suites/node-crashes.ts, which watches for nodes that crash.
     channel('raftd:node-process').publish(this);
   }
 

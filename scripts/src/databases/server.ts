@@ -12,13 +12,19 @@ type CommandLine = readonly [program: string, ...args: string[]];
 export interface ServerSpec {
   /** Creates the folder `data`. */
   readonly initialize?: (directory: string) => CommandLine;
-  /** The servers of one test run that have the same template start from copies of one `data`. */
+  /**
+   * The name of a cached `data` folder. In one test run, servers with the same name start from
+   * copies of it.
+   */
   readonly template?: string;
   readonly run: (directory: string, port: number) => CommandLine;
   readonly url: (port: number) => string;
   /** Variables in addition to this process's own. */
   readonly environment?: Readonly<Record<string, string>>;
-  /** Set for a server that can run as root, whose program may be in a private directory. */
+  /**
+   * Runs the server as the current user, even if that is root. Another user might not be able to
+   * read the directory of its program.
+   */
   readonly keepsUser?: boolean;
   /** Runs after each start. */
   readonly prepare?: (url: string) => Promise<void>;
@@ -121,7 +127,7 @@ export class DatabaseServer {
     if (!saved) return;
     const copy = `${saved}-${basename(this.directory)}`;
     await execute('cp', ['-a', data, copy]);
-    // Another server may have been first.
+    // The rename fails if another server has already saved the template, which is harmless.
     await rename(copy, saved).catch(() => undefined);
   }
 
@@ -146,7 +152,10 @@ export class DatabaseServer {
   }
 }
 
-/** PostgreSQL and MariaDB refuse to run as root. */
+/**
+ * Returns the user to run a server as if this process is root, because PostgreSQL and MariaDB
+ * refuse to run as root.
+ */
 export function unprivilegedUser(): { uid: number; gid: number } | undefined {
   if (process.getuid?.() !== 0) return undefined;
   const id = (flag: string): number => Number(execFileSync('id', [flag, 'nobody']).toString());

@@ -7,7 +7,7 @@ import { DatabaseServer } from './server.js';
 
 const DEBIAN_POSTGRES = '/usr/lib/postgresql';
 
-/** .ci/run installs the servers that Debian lacks here, from conda-forge. */
+/** The directory in which .ci/run installs, from conda-forge, the servers that Debian lacks. */
 const CONDA_SERVERS = join(homedir(), '.cache/raftd/servers/bin');
 
 /** Searches PATH and the directories where Debian and .ci/run install database servers. */

@@ -11,7 +11,10 @@ const SIM = ['--single-threaded', 'sim/dist/cli/main.js'];
 const IS_LARGE = process.env['RAFTD_LARGE_SCOPES'] === '1';
 const TEST = 'scripts/dist/test.js';
 
-/** Choose sizes for ten minutes on two cores, or thirty for storms, the explorer and mutants. */
+/**
+ * The jobs by name. Each should take about ten minutes on two cores, or thirty for storms, the
+ * model checker and mutants.
+ */
 export const JOBS: Readonly<Record<string, SoakJob>> = {
   storm: {
     description: 'simulated clusters, in which every expected situation must occur',

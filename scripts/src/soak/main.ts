@@ -50,7 +50,7 @@ async function run(name: string, { args, environment }: SoakJob, seed: string): 
     ...environment,
     ...process.env,
     RAFTD_SEED: seed,
-    // For test/suites/samples.ts, and for verbose output.
+    // test/suites/samples.ts reads this variable. It also makes the test output verbose.
     RAFTD_SOAK: '1',
   };
   const expanded = args.map((arg) => (arg.startsWith('$') ? (env[arg.slice(1)] ?? '') : arg));

@@ -48,7 +48,10 @@ function wholeNumber(flag: string, text: string, min: number, max: number): numb
   return end(EXIT_USAGE, `${flag} must be a whole number from ${min} to ${max}, not '${text}'`);
 }
 
-/** Exits with the node's own code, which is 10 if its port or data directory is in use. */
+/**
+ * Handles a node that failed to start. Exits with the node's own code, which is 10 if its port or
+ * data directory is in use.
+ */
 function endUnstarted(error: unknown): never {
   if (!(error instanceof NodeExited)) throw error;
   return end(error.exit.code ?? 1, error.reason);

@@ -25,7 +25,10 @@ function report(message: WorkerReport): void {
   process.send?.(message);
 }
 
-/** A leader stops itself, so that the pause always falls between its check and its write. */
+/**
+ * A leader freezes its own process, so that the pause always falls between its leadership check and
+ * its write.
+ */
 function freezeIfAsked(): void {
   if (!mustFreeze) return;
   mustFreeze = false;

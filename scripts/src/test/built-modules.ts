@@ -6,7 +6,7 @@ import { withSlashes } from '../platform.js';
 const ROOT = withSlashes(fileURLToPath(new URL('../../../', import.meta.url)));
 const SOURCE = /^((?:packages\/[^/]+|sim|bench|test|scripts)\/)src\/(.+)\.ts$/;
 
-/** Node.js loads these itself, instead of vitest. */
+/** Matches the built files, which Node.js loads directly instead of through vitest. */
 export const BUILT: RegExp = /\/dist\/.*\.js$/;
 
 /**

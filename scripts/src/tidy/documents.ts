@@ -45,13 +45,16 @@ export function checkErrorCodes(tree: Tree): readonly Finding[] {
 }
 
 const LINK = /\]\((?![a-z]+:)([^\s)#]*)(?:#([^\s)]+))?\)/g;
-/** A path into the manual, with a fragment or after `"Heading" in`, unless it is part of a URL. */
+/**
+ * Matches a path in docs/ that is not part of a URL. The path may have a fragment, or follow
+ * `"Heading" in`.
+ */
 const MENTION =
   /(?:"([^"]+)" in )?(?<![\w/.-])(?:\.*\/)*(docs\/[\w/-]+(?:\.[a-z]+)?)(?:#([\w-]+))?/g;
 /** A call with which a test reads a page, or the part under a heading. */
 const READ =
   /\b(?:docsPage|docsChapter|exampleOf|howTo\.follow)\('([\w/-]+)(?:\.md)?'(?:, '([^']+)')?/g;
-/** These tests make up pages. */
+/** The tests in this folder refer to pages that do not exist, on purpose. */
 const OWN_TESTS = 'scripts/test/tidy/';
 
 interface Link {

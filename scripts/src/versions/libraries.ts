@@ -19,7 +19,8 @@ interface Manifest {
 const readManifest = (path: string): Manifest => JSON.parse(readFileSync(path, 'utf8')) as Manifest;
 
 function dependenciesFor(main: string, version: string): (readonly [string, string])[] {
-  // Version 3 has its own name in the tests, because it hangs in those that bypass its patch.
+  // The tests install version 3 under the alias `postgres-3`, because it hangs in the tests that
+  // bypass its patch.
   if (main === 'postgres' && version.startsWith('3.'))
     return [['postgres-3', `npm:postgres@${version}`]];
   return [main, ...(COMPANIONS[main] ?? [])].map((name) => [name, version]);

@@ -13,9 +13,15 @@ const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const MANUAL = readFileSync(join(ROOT, 'docs/guides/install.md'), 'utf8');
 const inProcesses = (...names: string[]): string[] => names.map((it) => `test/processes/${it}`);
 const STORES = ['postgres', 'mysql', 'sqlite', 'redis', 'mongodb', 's3', 'grants'];
-/** These tests depend on the database, or on an earlier release, instead of the libraries. */
+/**
+ * Matches the tests that depend on the database or on an earlier release, and not on the libraries'
+ * versions.
+ */
 const OTHER_TESTS = 'the life of a database|released fence|workers of 0';
-/** The manual's examples use the calls of current drivers. */
+/**
+ * The tests to skip. The manual's examples need current drivers, so they do not run with the oldest
+ * ones.
+ */
 const LEFT_OUT = { newest: OTHER_TESTS, oldest: `${OTHER_TESTS}|example.* in the manual` };
 
 const results: { readonly text: string; readonly hasPassed: boolean }[] = [];

@@ -28,6 +28,7 @@ export function firstSeed(seed: number | undefined, { environment }: Dependencie
 
 export interface RunSeed {
   readonly seed: number;
+  /** Where the seed came from, for the output. */
   readonly origin: string;
 }
 

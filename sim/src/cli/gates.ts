@@ -24,7 +24,10 @@ export interface GateVerdict {
   readonly holds: boolean;
 }
 
-/** Measured with 2,000 seeds from 0x73d35d17 on the reference core. A 20% slowdown fails. */
+/**
+ * The expected speed, measured with 2,000 seeds from 0x73d35d17 on the reference core. A run that
+ * is 20% slower fails.
+ */
 const BASELINE = { timesRealTime: 75, cpuSeconds: 1_586 };
 const SPEED_SHARE = 0.8;
 
@@ -97,7 +100,7 @@ export function evaluateGates(totals: StormTotals): readonly GateVerdict[] {
   });
 }
 
-/** `Leader changes: 41 per simulated hour, expected at least 60.` */
+/** Formats a verdict, such as `Leader changes: 41 per simulated hour, expected at least 60.` */
 export function describeGate({ gate, measured }: GateVerdict): string {
   const limit =
     gate.atLeast !== undefined ? `at least ${gate.atLeast}` : `at most ${gate.atMost ?? Infinity}`;

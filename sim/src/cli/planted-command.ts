@@ -52,8 +52,8 @@ interface PlantedRequest {
   readonly cores: number;
   readonly json: boolean;
   /**
-   * A time limit. With it, `startOffset`, which comes from the default seed, selects the first
-   * mutant.
+   * A time limit. If it is set, the run begins with the mutant at `startOffset`, which comes from
+   * the default seed.
    */
   readonly minutes: number | undefined;
   readonly startOffset: number;
@@ -89,7 +89,10 @@ async function runMutants(request: PlantedRequest, terminal: Terminal): Promise<
   return report.missed.length === 0 ? EXIT.ok : EXIT.gate;
 }
 
-/** Throws if no mutant matches, so that an empty run cannot pass. */
+/**
+ * Returns the mutants that the flags select. Throws if there are none, so that an empty run cannot
+ * pass.
+ */
 function chosenBugs({
   class: bugClass,
   bug,

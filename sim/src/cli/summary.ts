@@ -25,7 +25,10 @@ export function describeTotals(totals: StormTotals, paint: Colors): string {
   ].join('\n');
 }
 
-/** One sentence for each requirement that the run did not meet. Timed gates count on request. */
+/**
+ * Returns one sentence for each requirement that the run did not meet. Gates on speed count only if
+ * `speedGates` is set.
+ */
 export function unmetRequirements(totals: StormTotals, speedGates = false): readonly string[] {
   const broken = evaluateGates(totals)
     .filter(({ gate }) => speedGates || gate.isTimed !== true)

@@ -28,7 +28,7 @@ const TIMER_GRAIN_MS = 1 / 1024;
 const EPOCH_MS = 1_767_225_600_000;
 
 interface ProcessClockOptions {
-  /** 1.01 runs 1% fast. It applies to both clocks of the host. */
+  /** The speed of both of the host's clocks relative to true time. 1.01 runs 1% fast. */
   readonly rate: number;
   /** The value of the monotonic clock at the start of the simulation. */
   readonly bootOffsetMs: number;

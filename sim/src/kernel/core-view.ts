@@ -208,7 +208,8 @@ class RaftView implements CoreView {
     if (at >= unloadedTerms.length) return entries[at - unloadedTerms.length];
     const entry = at < 0 ? undefined : this.#stored?.entryAt(index);
     if (entry === undefined) return undefined;
-    // Show the term and time that the core remembers, so that the checkers detect wrong ones.
+    // Use the term and time that the Raft node holds in memory, and not those on disk, so that the
+    // checkers detect wrong ones.
     const [term = entry.term, clusterTimeMs = 0] = [unloadedTerms[at], unloadedTimesMs[at]];
     const isSame = term === entry.term && clusterTimeMs === entry.clusterTimeMs;
     return isSame ? entry : { ...entry, term, clusterTimeMs };

@@ -18,7 +18,10 @@ import type { Cause, ReadKind, ReadOutcome, Requested, WorldEvent } from './even
 
 export interface CoreDependencies {
   readonly node: NodeId;
-  /** Kept across restarts, to detect entries that a restart lost. */
+  /**
+   * The checkers' copy of the node's log. It is kept across restarts, to detect entries that a
+   * restart lost.
+   */
   readonly log: LogMirror;
   readonly stored?: StoredEntries;
   /** The highest commit index that any node has reached. A new read must include it. */

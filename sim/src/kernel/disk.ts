@@ -73,7 +73,7 @@ const LYING_CACHE_WRITES = 3;
 export class SimulatedDisk {
   #hardState: HardState = EMPTY_HARD_STATE;
   #identity: ClusterIdentity | undefined;
-  /** Refers to the snapshot that covers the compacted entries. */
+  /** The start of the log. It refers to the snapshot that covers the compacted entries. */
   #start: LogStart | undefined;
   readonly #entries: Entry[] = [];
   #files: readonly SnapshotFile[] = [];

@@ -48,8 +48,8 @@ export interface Delivered {
 }
 
 /**
- * `stale-connection`: the receiver has restarted. `not-connected`: the sender had no connection.
- * `not-admitted`: an identity check failed.
+ * Why a message was lost. `stale-connection` means that the receiver has restarted, `not-connected`
+ * that the sender had no connection, and `not-admitted` that an identity check failed.
  */
 export type LostReason =
   | 'chance'

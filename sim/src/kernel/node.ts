@@ -231,7 +231,7 @@ export class RaftNode implements NodeProbe {
       return;
     }
     this.#handle(this.#core, input);
-    // A lease read has no output.
+    // A lease read produces no `Ready`, so there is nothing to process after it.
     if (input.type !== 'read' || input.kind !== 'lease') this.#drain(this.#core);
   }
 
@@ -265,7 +265,10 @@ export class RaftNode implements NodeProbe {
     }
   }
 
-  /** `CoreWatch` reports the answer. With a driver fault, a leader answers without asking Raft. */
+  /**
+   * Starts a read, whose answer `CoreWatch` reports. With a deliberate driver bug, a leader answers
+   * without asking Raft.
+   */
   #read(core: Raft, kind: ReadKind, nowMs: number): void {
     const { view } = this;
     const fault = kind === 'lease' ? 'lease-unchecked' : 'read-unconfirmed';

@@ -265,7 +265,10 @@ export class World implements ClusterProbe {
     return this.nodes.find((node) => node.id === id);
   }
 
-  /** `disks` is the number of disks that the node has had, including the current one. */
+  /**
+   * Returns a node's identity. `disks` is the number of disks that the node has had, including the
+   * current one.
+   */
   #identityOf(id: NodeId, disks: number): NodeIdentity {
     const log = new LogMirror(this.#initialConfiguration, this.#committed);
     return { incarnation: incarnationOf(id, disks), log };

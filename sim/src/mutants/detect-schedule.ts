@@ -33,8 +33,8 @@ function collectDetails(
 }
 
 /**
- * Runs one schedule of bare cores or of permission changes. Checks liveness only for liveness bugs,
- * because it doubles the run time.
+ * Runs one schedule of Raft nodes without servers, or of permission changes. Checks liveness only
+ * for liveness bugs, because that doubles the run time.
  */
 export function trySchedule(seed: number, request: DetectionRequest): Detection | undefined {
   const { caughtBy, except } = request;

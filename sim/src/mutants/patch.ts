@@ -63,7 +63,7 @@ function buildUrlOf(file: string): string {
 }
 
 /**
- * Skips type checks, because a mutant may leave an import unused.
+ * Compiles a mutated source file. Skips type checks, because a mutant may leave an import unused.
  *
  * @throws {SyntaxError} naming the file.
  */

@@ -125,7 +125,10 @@ export function detectionRequestFor(bug: Mutant, options: PlantedOptions): Detec
   };
 }
 
-/** A failure counts only if two more runs reproduce it exactly. */
+/**
+ * Whether the attempt detected the mutant. A failure does not count if repeating the run gave a
+ * different result.
+ */
 export function isConfirmed({ found, isRepeatable }: DetectionResult): boolean {
   return found && isRepeatable !== false;
 }

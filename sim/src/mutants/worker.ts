@@ -24,7 +24,10 @@ async function detect(request: DetectionRequest): Promise<void> {
   }
 }
 
-/** Loads only the harness that it needs, which shortens the start of each process. */
+/**
+ * Runs one detector and yields its results. Loads only the harness that it needs, which shortens
+ * the start of each process.
+ */
 async function* resultsOf(
   by: Detector,
   request: DetectionRequest,

@@ -3,7 +3,9 @@ type ShowNumber = (field: string, value: number) => string;
 /** Fields that are printed without their name. */
 const NAMELESS: ReadonlySet<string> = new Set(['node', 'client', 'key', 'election']);
 
-/** Other fields are omitted if they are false or undefined. These are printed with a negation. */
+/**
+ * The text to print for these fields if they are false or undefined. Other such fields are omitted.
+ */
 const NEGATED: Readonly<Record<string, string>> = {
   accepted: 'refused',
   asked: 'without checking its leadership',

@@ -16,7 +16,7 @@ import { describeFields } from './describe-fields.js';
  */
 export type ClusterSize = Pick<StormProfile, 'nodeCount' | 'spareCount' | 'clientCount'>;
 
-/** Prints positions unchanged when the cluster size is unknown. */
+/** The size to use if the cluster size is unknown. With it, positions are printed unchanged. */
 const UNBOUNDED: ClusterSize = { nodeCount: Infinity, clientCount: Infinity };
 
 const NODE_FIELDS: ReadonlySet<string> = new Set(['node', 'from', 'to', 'replaces']);
@@ -99,7 +99,7 @@ const HARMLESS: ReadonlySet<StormCommand['type']> = new Set([
   'check-states',
 ]);
 
-/** `3 nodes, 1 client`. */
+/** Formats the size, such as `3 nodes, 1 client`. */
 export function describeSize({ nodeCount, spareCount = 0, clientCount }: ClusterSize): string {
   const nodes = spareCount === 0 ? [] : [countOf(spareCount, 'spare machine')];
   return [countOf(nodeCount, 'node'), ...nodes, countOf(clientCount, 'client')].join(', ');
@@ -119,7 +119,7 @@ export function describeFaults(plan: StormPlan): string {
   return parts.length === 0 ? 'no faults' : parts.join('; ');
 }
 
-/** `healthy nodes n1 n2 n3; permanent faults: n4 down`. */
+/** Formats a liveness plan, such as `healthy nodes n1 n2 n3; permanent faults: n4 down`. */
 export function describeLiveness({ core, broken }: LivenessPlan): string {
   const lasting = broken.map(({ node, how }) => `${nameOfNode(node)} ${how}`);
   const rest = lasting.length === 0 ? '' : `; permanent faults: ${lasting.join(', ')}`;

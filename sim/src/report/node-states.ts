@@ -54,6 +54,7 @@ export const LEGEND: readonly string[] = [
 
 /** The node state shown in a trace line or tooltip. */
 export interface NodeState {
+  /** One character that stands for the node's role or fault, as `LEGEND` explains. */
   readonly mark: string;
   /** The Raft role, or `down`. */
   readonly role: string;

@@ -163,7 +163,7 @@ function drawLaneNames({ nodes, clients }: Diagram, layout: Layout): string {
   return tag('div', { id: 'lanes' }, [time, ...names].join('\n'));
 }
 
-/** Follows the system's light or dark theme. */
+/** The page's CSS, which follows the system's light or dark theme. */
 export const PAGE_STYLE = `
 :root { color-scheme: light dark; --page: #fbfbfa; --ink: #1c1c1a; --faint: #8a8a84;
   --line: #dcdcd6; --card: #ffffff; --bad: #c42b2b; --cold: #3c78c8; --gold: #c99a16;

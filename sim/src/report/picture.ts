@@ -56,7 +56,7 @@ export interface Span {
   /** Undefined if it lasts until the end of the run. */
   readonly toIndex: number | undefined;
   readonly term: number;
-  /** For an operation, such as `answered`, `rejected` or `indeterminate`. */
+  /** For a client operation, how it ended, such as `answered`, `rejected` or `indeterminate`. */
   readonly outcome: string;
   readonly description: string;
 }

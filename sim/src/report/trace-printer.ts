@@ -14,7 +14,9 @@ const ROLE_WIDTH = 14;
 const NO_STATE = ' '.repeat(49);
 
 interface TracePrinterOptions {
-  /** Resolves the positions in commands to names. */
+  /**
+   * The numbers of nodes and clients, which are needed to print the positions in commands as names.
+   */
   readonly size: ClusterSize;
   /** Whether to print heartbeats. Default true. */
   readonly heartbeats?: boolean;

@@ -7,8 +7,9 @@ import { asNative, isKeyCommand } from './key-commands.js';
 const isPlain = (key: string): boolean => key.startsWith(PLAIN_KEYS.start);
 
 /**
- * A1, A2 and A4 for the permissions that storms change: those of the workers for the plain keys. A
- * command needs them at its position in the log, and a read at some position during the call.
+ * Checks invariants A1, A2 and A4 for the only permissions that storms change: the `worker` role's
+ * access to the keys without leases. A command must be permitted at its position in the log, and a
+ * read at some position during the call.
  */
 export function permissionsEnforced({ broken }: HistoryContext): StormChecker {
   let isEnabled = false;

@@ -45,7 +45,7 @@ export class CanonicalLog implements StormChecker {
     this.#broken = broken;
   }
 
-  /** Readers are called in registration order. */
+  /** Registers a checker that receives each entry. Checkers are called in registration order. */
   read(reader: StormChecker): void {
     this.#readers.push(reader);
   }
@@ -189,7 +189,10 @@ export function wasRejected(result: CommandResult): boolean {
   return hasNoSession || NOT_RUN.has(refusal.code);
 }
 
-/** Renewals are never deduplicated, and closing twice is harmless. */
+/**
+ * Whether the command must take effect at most once. Renewals are never deduplicated, and closing a
+ * session twice is harmless.
+ */
 export function needsDeduplication({ command }: LoggedCommand): boolean {
   return command.type !== 'lease-renew' && command.type !== 'session-close';
 }

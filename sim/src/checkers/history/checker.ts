@@ -52,7 +52,10 @@ export interface ClientCall {
 
 export type Outcome = OperationReturned['outcome'];
 
-/** A checker has the handlers that it needs, and throws `InvariantBroken` at a violation. */
+/**
+ * A checker of client histories. It implements only the handlers that it needs, and throws
+ * `InvariantBroken` at a violation.
+ */
 export interface StormChecker {
   /** The invariants that it checks. */
   readonly ids: readonly InvariantId[];

@@ -62,7 +62,10 @@ export class CheckpointsPreserved implements StormChecker {
     this.#broken(`${told} that ${election} has reached step ${step}, which no node has applied`);
   }
 
-  /** The result must be the checkpoint at the time of the call, or a later one. */
+  /**
+   * Checks the checkpoint that a leader has read. It must be the one that was current at the time
+   * of the call, or a later one.
+   */
   #onResumed({ client, floorIndex }: ClientCall, election: string, step: number): void {
     const versions = this.#versionsOf(election);
     const stood = versions.findLast(({ index }) => index <= floorIndex);

@@ -68,7 +68,10 @@ export interface ElectionState {
   isPaused: boolean;
   /** The cluster time at which the current lock delay began. */
   delayedSinceMs: number | undefined;
-  /** The index of the last entry that had to grant any free slot to a waiting candidate. */
+  /**
+   * The index of the last entry that had to give a free slot, if there was one, to a waiting
+   * candidate.
+   */
   promotionDueIndex: number;
 }
 
@@ -85,7 +88,7 @@ export class ElectionTable {
   readonly #grants = new Map<bigint, GrantState>();
   readonly #candidacies = new Map<CampaignId, Candidacy>();
   #backOrdinal = 0;
-  /** A counter for positions ahead of all normally queued candidates. */
+  /** The last ordinal given to a candidate at the front of a queue. It counts down from 0. */
   #frontOrdinal = 0;
 
   constructor(leases: LeaseTable) {
@@ -235,7 +238,9 @@ export class ElectionTable {
     settle(entry, election);
   }
 
-  /** A reclaim goes ahead of all waiting candidates. */
+  /**
+   * Returns the queue ordinal of a new candidate. A reclaim goes ahead of all waiting candidates.
+   */
   #nextOrdinal({ logged }: CanonicalEntry): number {
     if (logged?.command.type === 'reclaim') {
       this.#frontOrdinal -= 1;
@@ -297,7 +302,10 @@ function isForced({ logged }: CanonicalEntry): boolean {
   return command !== undefined && 'now' in command && command.now;
 }
 
-/** An elapsed lock delay ends only when an entry touches the election. */
+/**
+ * Records that this entry must fill any free slot of the election, and ends the lock delay if it
+ * has elapsed. A lock delay ends only at an entry that touches the election.
+ */
 function settle({ index, clusterTimeMs }: CanonicalEntry, election: ElectionState): void {
   election.promotionDueIndex = index;
   const { delayedSinceMs: sinceMs, lockDelayMs } = election;

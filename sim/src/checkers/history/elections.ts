@@ -291,7 +291,7 @@ export function reclaimAffectsOnlySender({ log, broken }: HistoryContext): Storm
  * the withdrawal.
  */
 export function withdrawnNeverElected({ broken }: HistoryContext): StormChecker {
-  /** By lease and campaign. */
+  /** The withdrawn campaigns, each as its lease id and campaign id. */
   const withdrawn = new Set<string>();
 
   const checkGhost = (entry: CanonicalEntry): void => {

@@ -24,7 +24,7 @@ type FenceAdvance = Extract<Command, { readonly type: 'fence-advance' }>;
 export class GuardedWrites implements StormChecker {
   readonly ids = ['C3'] as const;
   readonly #context: HistoryContext;
-  /** Keyed by the key and value written. */
+  /** The client call behind each write, by the key and value that it writes. */
   readonly #writes = new Map<string, ClientCall>();
   /** The election to which each resource is bound. */
   readonly #fences = new Map<string, string>();
@@ -49,7 +49,10 @@ export class GuardedWrites implements StormChecker {
     if (command.type === 'fence-advance' && !entry.isRepeat) this.#checkFence(entry, command);
   }
 
-  /** An ended grant never becomes current again, so FENCED is wrong if it is still current. */
+  /**
+   * Checks a call that failed with FENCED. An ended grant never becomes current again, so the error
+   * is wrong if all the call's grants are still current.
+   */
   onReturned(asked: ClientCall, outcome: Outcome): void {
     const guards = guardsOf(asked.call);
     if (guards.length === 0 || asked.call.type === 'fence-advance') return;

@@ -119,7 +119,10 @@ export class MutualExclusion implements StormChecker {
     if (won.permits !== undefined) this.#checkHolderCount(won, won.permits);
   }
 
-  /** Checks the number of permits that clients expect, regardless of the stored setting. */
+  /**
+   * Checks that no more clients hold the election than the permits that the clients expect,
+   * regardless of the setting in the state machine.
+   */
   #checkHolderCount({ election, token, client }: LeadershipWon, permits: number): void {
     const holders = [...this.#handles.values()].filter(({ won, end }) => {
       const isOther = won.election !== election || end !== undefined;

@@ -42,7 +42,10 @@ export function isKeyCommand(command: Command): command is KeyCommand {
   return type === 'put' || type === 'delete' || type === 'delete-range' || type === 'txn';
 }
 
-/** Translates the etcd transactions of the workload, which compare versions, get and put. */
+/**
+ * Converts an etcd transaction to raftd's own command. It handles only what the workload sends:
+ * version comparisons, gets and puts.
+ */
 export function asNative({ compares, success }: EtcdTxn): KeyCommand {
   return {
     type: 'txn',
@@ -154,7 +157,9 @@ class Draft {
   }
 }
 
-/** A missing key has version and revisions 0, and differs from every value. */
+/**
+ * Evaluates a comparison. A missing key has version and revisions 0, and differs from every value.
+ */
 function isTrue(table: KeyTable, compare: Compare): boolean {
   const record = table.current(compare.key)?.record;
   switch (compare.target) {
@@ -298,7 +303,9 @@ export function keyCommandsMatchModel({ log, broken }: HistoryContext): StormChe
     wrong(entry, `${told}; expected ${describeResult(due.result)}`);
   };
 
-  /** The checkers of reads and replies cover the result. */
+  /**
+   * Checks the changes of an etcd transaction. The checkers of reads and replies cover its result.
+   */
   const checkEtcd = (entry: CanonicalEntry, txn: EtcdTxn): void => {
     const { events } = keyEffects(log.keys, asNative(txn), Number.POSITIVE_INFINITY);
     const due = entry.result.type === 'refused' ? [] : events;

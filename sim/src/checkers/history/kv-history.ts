@@ -25,7 +25,10 @@ interface Returned {
   readonly answer: Answer;
 }
 
-/** Part n of a split call has the id n * PART + the call's id, which no other call has. */
+/**
+ * A call may be split into several operations. Part n gets the id n * PART + the call's id, which
+ * no other call has.
+ */
 const PART = 1_000_000;
 
 /** Returns the id of the client call that a history operation came from. */
@@ -34,11 +37,11 @@ export function callOf(id: number): number {
 }
 
 /**
- * The key history as clients saw it, without rejected calls and failed or stale reads.
- * As in etcd's robustness tests, the log shortens the search: a write with an unknown outcome took
- * effect by its first apply, or never if no entry has its value. Deletes with unknown outcomes are
- * matched to unclaimed deletes in the log; the rest had no effect. A range becomes one read per key
- * at the returned revision, so keys can be searched separately.
+ * The key history as clients saw it, without rejected calls and failed or stale reads. As in etcd's
+ * robustness tests, the log shortens the search. A write with an unknown outcome took effect by the
+ * time that a node first applied it, or never if no entry has its value. A delete with an unknown
+ * outcome is matched to a delete in the log that no reply accounts for, or else had no effect. A
+ * range becomes one read per key at the returned revision, so keys can be searched separately.
  */
 export class KvHistory {
   readonly #context: HistoryContext;
@@ -304,7 +307,10 @@ function lastOf(keys: readonly string[]): string | undefined {
   return keys.toSorted(compareText).at(-1);
 }
 
-/** A transaction's reads come first. Its puts have no recorded result. */
+/**
+ * Returns the results of a transaction's steps. Its reads come first, and its puts have no recorded
+ * result.
+ */
 function resultsOf(
   input: KvInput,
   records: readonly (SeenRecord | undefined)[],
@@ -344,9 +350,10 @@ interface LoggedDelete {
 }
 
 /**
- * The log does not identify the call behind a delete. Each call with an unknown outcome takes the
- * first matching delete that no reply accounts for; such calls are interchangeable. A leftover
- * delete ran twice, or ran although it was reported as rejected.
+ * Matches the deletes in the log to calls, because the log does not identify the call behind a
+ * delete. Each call with an unknown outcome takes the first matching delete that no reply accounts
+ * for; such calls are interchangeable. A delete that is left over ran twice, or ran although it was
+ * reported as rejected.
  */
 export class UnclaimedDeletes {
   readonly #logged: LoggedDelete[] = [];

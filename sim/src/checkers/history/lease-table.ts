@@ -10,7 +10,9 @@ import type {
 
 export interface LeaseState {
   readonly id: LeaseId;
-  /** Set if the client that chose the id named one. */
+  /**
+   * Tells apart leases that reuse one id. Set only if the client chose the id and gave an instance.
+   */
   readonly instance: string | undefined;
   readonly ttlMs: number;
   readonly graceMs: number | undefined;
@@ -72,7 +74,10 @@ export class LeaseTable {
     return this.#live.get(id);
   }
 
-  /** The lease with this id, unless the command means an earlier one. */
+  /**
+   * Returns the live lease with this id, or undefined if the command names another instance of the
+   * id.
+   */
   targetOf({ instances }: Pick<ClientCommand, 'instances'>, id: LeaseId): LeaseState | undefined {
     const lease = this.#live.get(id);
     const named = instances?.find((one) => one.lease === id);
@@ -157,7 +162,9 @@ export class LeaseTable {
     });
   }
 
-  /** An overdue lease can be renewed until an entry expires it. */
+  /**
+   * Applies a renewal. A lease that is past its deadline can be renewed until an entry expires it.
+   */
   #renew(
     entry: CanonicalEntry,
     lease: LeaseState | undefined,
@@ -175,7 +182,10 @@ export class LeaseTable {
     return { id, attempt, isAlive: true, isApplied };
   }
 
-  /** Skips leases that were renewed or created after the connection closed. */
+  /**
+   * Shortens the leases of a closed connection to their grace period. Skips leases that were
+   * renewed or created after the connection closed.
+   */
   #shorten({ clusterTimeMs }: CanonicalEntry, named: readonly CarriedLease[]): void {
     for (const { lease: id, renewals, instance } of named) {
       const lease = this.#live.get(id);

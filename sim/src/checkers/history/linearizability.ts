@@ -59,7 +59,10 @@ export class Linearizability implements StormChecker {
     this.#checkHistory(fencedLockModel, this.#locks.operations());
   }
 
-  /** Checked separately, because an extra delete between two puts is invisible in the history. */
+  /**
+   * Checks that every delete in the log matches a call. The linearizability search cannot see an
+   * extra delete between two puts.
+   */
   #assertNoUnmatchedDelete(): void {
     const left = this.#keys.unmatchedDelete();
     if (left === undefined) return;

@@ -40,10 +40,11 @@ interface Moment {
 const STRANGER = 'stranger';
 
 /**
- * The election history, modeled as fenced locks. Clients report wins, observed holders, and
- * accepted or rejected writes. The log adds grant ends and unreported grants at their entry's first
- * apply: by then every earlier operation was called and no later one has returned. Abandoned
- * campaigns are omitted, because they may never have reached a leader.
+ * The election history, modeled as fenced locks. Clients report their wins, the holders that they
+ * observe, and their accepted or rejected writes. The ends of grants, and grants that no client
+ * reported, come from the log. Each is placed at the time when a node first applied its entry: by
+ * then every earlier operation has been called, and no later one has returned. Abandoned campaigns
+ * are omitted, because they may never have reached a leader.
  */
 export class LockHistory {
   readonly #context: HistoryContext;
@@ -99,7 +100,10 @@ export class LockHistory {
     return history.filter(({ input }) => !shared.has(input.lock));
   }
 
-  /** The model allows only one holder, so shared elections are left to L2. */
+  /**
+   * Returns the elections that had shared grants. The model allows only one holder, so only the
+   * checker for L2 covers them.
+   */
   #sharedElections(): ReadonlySet<string> {
     const names = new Set<string>();
     for (const { election, shared } of this.#context.log.elections.grants()) {
@@ -138,10 +142,12 @@ export class LockHistory {
     if (this.#campaigns.get(client)?.delete(operation) === true) this.#noteAnswered(client, callMs);
     const times = { callMs, returnMs: this.#context.probe.trueMs };
     if ('guarded' in call && call.guarded !== undefined) {
-      // A refused fence does not prove that the grant has ended: it may belong to another election.
+      // A refused `fence-advance` does not prove that the grant has ended, because the resource may
+      // belong to another election.
       const isRefused =
         call.type !== 'fence-advance' && outcome.type === 'failed' && outcome.code === 'FENCED';
-      // The refusal of several locks does not show which has ended. C3 checks that one has.
+      // If a write under several locks is refused, it is unknown which lock has ended. C3 checks
+      // that one has.
       const { set = [call.guarded] } = call.guarded;
       if (outcome.type === 'answered')
         for (const it of set) this.#addWrite(client, times, it, true);
@@ -152,7 +158,10 @@ export class LockHistory {
     }
   }
 
-  /** A reconnect may answer several campaigns before any win is reported. */
+  /**
+   * Records the earliest call time of the campaigns that were answered at this moment. A reconnect
+   * may answer several campaigns before any win is reported.
+   */
   #noteAnswered(client: string, calledMs: number): void {
     const atMs = this.#context.probe.trueMs;
     const others = this.#answered.get(client);

@@ -37,7 +37,10 @@ export function writesOrdered({ broken }: HistoryContext): StormChecker {
   };
 }
 
-/** A client may count a lease for longer than its TTL, because its clock may be slow. */
+/**
+ * For how many TTLs a client may still believe that it holds a lease. It is more than one, because
+ * the client's clock may be slow.
+ */
 const KEPT_TTLS = 1.5;
 
 /** C28: a new lease is delayed or refused only while the existing ones are costly to renew. */
@@ -87,12 +90,19 @@ export function leasesAdmitted({ broken, probe, profile }: HistoryContext): Stor
   };
 }
 
-/** A command may wait for a few rounds, and for its own client's abandoned commands. */
+/**
+ * The most uploaded values that may enter the log between a command's arrival at a node and its own
+ * entry. Clients take turns, so a command may wait for a few turns, and for commands that its own
+ * client has abandoned.
+ */
 const UPLOADS_AHEAD_MAX = 5;
 
-/** C29: a client's small command waits for only a few of the values that another has queued. */
+/**
+ * C29: a client's small command waits for only a few of the large values that another client has
+ * queued.
+ */
 export function servedFairly({ broken }: HistoryContext): StormChecker {
-  /** The end of the log when each command last arrived at a node. */
+  /** For each command, the highest index at which a log ended when the command arrived there. */
   const arrivals = new Map<string, number>();
   const uploads: number[] = [];
   const uploaders = new Set<string>();

@@ -53,7 +53,10 @@ export class ReadsFresh implements StormChecker {
     }
   }
 
-  /** A transaction's reads precede its writes, which create the revision in the reply. */
+  /**
+   * Checks the reads of a transaction. They precede its writes, which create the revision in the
+   * reply.
+   */
   #checkTransactionReads(
     asked: ClientCall,
     call: Extract<Call, { readonly type: 'transact' }>,
@@ -195,7 +198,10 @@ interface PastLease extends Omit<SeenLease, 'remainingMs'> {
   readonly expiresAtMs: number;
 }
 
-/** The log does not distinguish a missing election from one without holders or candidates. */
+/**
+ * Stands for an election that is missing or has no holders and candidates. The log does not
+ * distinguish the two.
+ */
 const VACANT = '';
 
 /**

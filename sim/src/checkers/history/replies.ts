@@ -145,7 +145,10 @@ export class ExactlyOnce implements StormChecker {
     this.#broken(`the write ${describeCaller(asked)} ${told}; ${log}`);
   }
 
-  /** The linearizability checker covers deletes that found nothing. */
+  /**
+   * Checks a delete that removed a key. The linearizability checker covers deletes that found
+   * nothing.
+   */
   #expectDeleted(asked: ClientCall, answer: Extract<Answer, { readonly type: 'deleted' }>): void {
     const { revision, deleted } = answer;
     if (deleted === 0) return;
@@ -363,10 +366,16 @@ const SURELY_NOT: ReadonlySet<ErrorCode> = new Set(['SESSION_EXPIRED', 'TIMEOUT'
 /** Codes that may be indeterminate: a call during `close()`, or a checkpoint on a lost grant. */
 const MAYBE: ReadonlySet<ErrorCode> = new Set(['CLIENT_CLOSED', 'LEADERSHIP_LOST']);
 
-/** The workload sends only valid requests, but a watch may fall behind the event window. */
+/**
+ * The `invalid` errors that are allowed. The workload sends only valid requests, but a watch may
+ * ask for events that were already discarded.
+ */
 const INVALID_ALLOWED: ReadonlySet<ErrorCode> = new Set(['COMPACTED']);
 
-/** By call: the revision is compacted, the id is taken, or the permission is already revoked. */
+/**
+ * The error that is expected for certain calls, by call name. In order, the causes are a compacted
+ * revision, a lease id that is in use, and a permission that is already revoked.
+ */
 const EXPECTED: Readonly<Partial<Record<string, ErrorCode>>> = {
   'past-range': 'INVALID_ARGUMENT',
   'named-lease': 'LEASE_EXISTS',

@@ -19,6 +19,7 @@ interface KeyWatch {
   fromRevision: number | undefined;
   /** The last delivered revision, or the start revision. */
   revision: number;
+  /** The number of changes of `revision` that the watch has delivered. */
   deliveredCount: number;
 }
 
@@ -217,9 +218,15 @@ interface LeaderAtRevision {
 interface Observation {
   readonly client: string;
   readonly election: string;
-  /** The position of the state when the observer opened. Its first item must not be older. */
+  /**
+   * The position in the election's history of leaders when the observer opened. Its first item must
+   * not be older.
+   */
   readonly openedAt: number;
-  /** The observer's possible positions in the list of states. Undefined before its first item. */
+  /**
+   * The observer's possible positions in the election's history of leaders. Undefined before its
+   * first item.
+   */
   positions: readonly number[] | undefined;
   /** The observer may skip ahead from positions up to this one, because it got COMPACTED. */
   maySkipUpTo: number;
@@ -329,7 +336,10 @@ export class ObserversGapless implements StormChecker {
     return last;
   }
 
-  /** The event does not identify which of the client's watches was compacted. */
+  /**
+   * Lets all of a client's observers skip ahead, because the event does not identify which one got
+   * COMPACTED.
+   */
   #onCompacted(client: string): void {
     for (const one of this.#observations.values()) {
       if (one.client === client) one.maySkipUpTo = this.#leaderHistoryOf(one.election).length - 1;
@@ -403,7 +413,10 @@ function positionsFrom(
   return positions;
 }
 
-/** An observer that restarts and finds the same state emits nothing. */
+/**
+ * Whether the state at `place` occurs again at `due` or later. An observer that restarts and finds
+ * the same state emits nothing, so it is not behind.
+ */
 function isSameStateAgain(
   leaderHistory: readonly LeaderAtRevision[],
   place: number,

@@ -6,7 +6,10 @@ import { type Invariant, InvariantBroken } from './invariant.js';
 export interface Bounds {
   readonly inflightMessagesMax: number;
   readonly inflightBytesMax: number;
-  /** One message may exceed the window. Otherwise a large entry could never be sent. */
+  /**
+   * The size limit of one append. In-flight bytes may exceed their limit by one such message, or
+   * else a large entry could never be sent.
+   */
   readonly appendBytesMax: number;
   readonly pendingReadsMax: number;
   readonly logTailBytesMax: number;

@@ -85,7 +85,7 @@ export function allInvariants(history: History, bounds: Bounds): readonly Invari
 }
 
 export interface CheckerOptions {
-  /** Ids to leave out. */
+  /** The ids of the invariants to skip. */
   readonly except?: readonly string[] | undefined;
   /** Whether clocks stay within the drift bound (default). If not, lease invariants are skipped. */
   readonly isDriftBounded?: boolean;

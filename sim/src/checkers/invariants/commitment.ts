@@ -236,7 +236,9 @@ function textOf(snapshot: Snapshot): string {
   return `${place}, members of ${configurationIndex}: ${bytesOf(configuration)}`;
 }
 
-/** A cache, because many snapshots share one immutable configuration. */
+/**
+ * Caches the text of each configuration, because many snapshots share one immutable configuration.
+ */
 const KNOWN = new WeakMap<Configuration, string>();
 
 function bytesOf(configuration: Configuration): string {

@@ -56,7 +56,8 @@ export function durableBeforeSent(): Invariant {
         );
       }
       const votedFor = votedForIn(message);
-      // A later term on disk replaces the vote. S2 and S16 check the earlier one.
+      // If the disk has a later term, it no longer holds this vote. S2 and S16 check the vote in
+      // that case.
       if (votedFor !== undefined && hardState.term === term && hardState.votedFor !== votedFor) {
         const durable = hardState.votedFor ?? 'no vote';
         throw new InvariantBroken(

@@ -45,7 +45,7 @@ export interface CommittedEntry {
 
 /** History that several checkers share. It survives node restarts. */
 export interface History {
-  /** Position i holds index i + 1. */
+  /** The committed entries. Element i is the entry at log index i + 1. */
   readonly committed: CommittedEntry[];
   readonly leaders: Map<Term, NodeId>;
 }

@@ -186,7 +186,10 @@ const ROUNDING_MS = 0.01;
 /** Inputs that do not update the Raft node's time. */
 const TIMELESS: ReadonlySet<Cause['type']> = new Set(['compact', 'restored', 'ready']);
 
-/** The promises of one leadership term. Times are on the leader's clock. */
+/**
+ * The promises not to vote that one leader has received in its term. Times are on the leader's
+ * clock.
+ */
 interface LeasePromises {
   /** For each voter, the earliest end of its promise under worst-case drift. */
   readonly promisedUntilMs: Map<NodeId, number>;
@@ -228,7 +231,8 @@ export function leaseCovered(clockRateBound: number = CLOCK_RATE_BOUND): Invaria
           extend(cover, node, message, sentMs + message.promiseMs * worst);
         }
       }
-      // Counted from the last input that updated the time.
+      // The lease time left counts from the last input that updated the node's time, so skip other
+      // inputs.
       const leaseLeftMs = TIMELESS.has(cause.type) ? undefined : view.leaseLeftMs;
       assertCovered(event, cover, leaseLeftMs, cluster);
     },

@@ -238,7 +238,10 @@ export const progressAccurate: CreateInvariant = (history) => {
   };
 };
 
-/** Resets the progress of peers with a new incarnation, which requires a new configuration. */
+/**
+ * Forgets the match index of each peer that has a new incarnation. An incarnation changes only with
+ * a new configuration.
+ */
 function forgetStrangers(known: Known, { node }: Stepped, cluster: ClusterProbe): void {
   const { index, configuration } = cluster.node(node).log.configuration;
   if (known.configurationIndex === index) return;
@@ -275,7 +278,8 @@ interface Peer {
 function assertDurable(event: Stepped, cluster: ClusterProbe, peer: Peer): void {
   const { match } = peer.progress;
   const disk = cluster.node(peer.id).diskOf(peer.incarnation);
-  // A later leader may overwrite entries while their acknowledgement is on its way. S7 checked it.
+  // A later leader may overwrite entries while their acknowledgement is in flight. S7 checked the
+  // acknowledgement when it was sent.
   if (match <= peer.acked && disk.hardState.term > event.after.term) return;
   const durable = durableTermAt(disk, match, peer.history);
   const own = cluster.node(event.node).log.termAt(match);

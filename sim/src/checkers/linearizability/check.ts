@@ -66,9 +66,10 @@ function betweenParts<Input, Output>(
 }
 
 /**
- * Repeats a failed search to record its longest prefixes. Without ranks, the search reaches the
- * faulty operation instead of one that waits for it, but may run out of steps. Operations are shown
- * as recorded, except an unplaceable one whose outcome was inferred from other replies.
+ * Repeats a failed search to record the longest valid orders for the report. The repeat ignores the
+ * ordering hints (ranks), so that it stops at the faulty operation and not at one that waits for
+ * it, but it may run out of steps. Operations are shown as recorded, except that the one that
+ * cannot be placed shows any outcome that was inferred from other replies.
  */
 function explain<State extends object | string | number, Input, Output, Added>(
   model: Model<State, Input, Output, Added>,

@@ -9,9 +9,9 @@ export interface Configuration<State> {
   readonly placedHash: number;
   /** Bit n is set if the n-th operation with a known outcome, in call order, is linearized. */
   readonly placed: Int32Array;
-  /** All words below this one are fully set. */
+  /** All words of `placed` below this index have every bit set. */
   readonly lowWord: number;
-  /** All words above this one are zero. */
+  /** All words of `placed` above this index are zero. */
   readonly highWord: number;
   /** Bit n is set if the n-th operation with an unknown outcome has taken effect. */
   readonly taken: Int32Array;
@@ -20,7 +20,7 @@ export interface Configuration<State> {
 
 const NONE = -1;
 
-/** Fields of one configuration in `#index`. */
+/** The offsets of one configuration's fields in `#index`. */
 const NEXT = 0;
 const HASH = 1;
 const OFFSET = 2;

@@ -68,7 +68,10 @@ export type LockOperation = Operation<LockInput, LockOutput>;
  */
 interface LockGrant {
   readonly acquire: Acquire;
-  /** Undefined after an acquire with an unknown outcome. It is then at least `lastToken`. */
+  /**
+   * The fencing token. It is undefined after an acquire with an unknown outcome, and is then at
+   * least `lastToken`.
+   */
   readonly token: number | undefined;
   /** Whether another client asked to end the grant. */
   readonly ending: boolean;
@@ -79,15 +82,18 @@ interface LockState {
   /** The highest token granted, or a lower bound if that is unknown. 0 before the first grant. */
   readonly lastToken: number;
   /**
-   * Set after an expiry, when a release of that grant may still report success. Its token is
-   * `lastToken` (`last`), or at least that (`unknown`).
+   * Whether a grant has just expired, so that its release may still report success. With `last`,
+   * that grant's token is `lastToken`. With `unknown`, it is at least `lastToken`.
    */
   readonly expiredGrant: 'no' | 'last' | 'unknown';
 }
 
 const FREE: LockState = { grant: undefined, lastToken: 0, expiredGrant: 'no' };
 
-/** A lock state covers another if it differs only by a lower token. */
+/**
+ * Whether `state` allows everything that `other` allows, which is so if it differs only by a lower
+ * token.
+ */
 function coversLock(state: LockState, other: LockState): boolean {
   const { grant, expiredGrant, lastToken } = state;
   if (expiredGrant !== other.expiredGrant || lastToken > other.lastToken) return false;
@@ -156,7 +162,10 @@ function partition(history: readonly LockOperation[]): readonly Partition<LockIn
   }));
 }
 
-/** Returns undefined for an unknown outcome that changes nothing. */
+/**
+ * Prepares an operation for the search. Returns undefined if its outcome is unknown and it cannot
+ * change the lock.
+ */
 function settled(operation: LockOperation): LockOperation | undefined {
   const { input, output } = operation;
   if (output !== undefined || input.type === 'release') return operation;
@@ -164,7 +173,7 @@ function settled(operation: LockOperation): LockOperation | undefined {
   return { ...operation, input: { ...input, heldUntilMs: undefined } };
 }
 
-/** Grants are ordered by their tokens. */
+/** Returns the ordering hint for the search: grants are ordered by their tokens. */
 function hintOf({ input, output }: LockOperation): Hint | undefined {
   if (output === undefined) return { equivalenceKey: JSON.stringify(input) };
   return output.type === 'acquire' ? { rank: output.token } : undefined;

@@ -314,7 +314,7 @@ class Fields {
     throw new HistoryFileError(this.line, `${this.#path}${field}`, reason);
   }
 
-  /** Null counts as absent. */
+  /** Whether the field is present. Null counts as absent. */
   has(field: string): boolean {
     return (this.#fields.get(field) ?? undefined) !== undefined;
   }
@@ -378,7 +378,7 @@ class Fields {
     return this.has(field) ? this.object(field) : this.#skip(field);
   }
 
-  /** A missing field counts as an empty list. */
+  /** Reads a list of objects. A missing field counts as an empty list. */
   list(field: string): readonly Fields[] {
     const value = this.#take(field) ?? [];
     if (!Array.isArray(value)) this.fail(field, 'is not a list');

@@ -174,9 +174,9 @@ class Evidence {
   }
 
   /**
-   * Infers an unknown outcome from other replies. A unique value was written, at the revision shown
-   * with it, before the first reply that shows it. Values that are never read or compared are
-   * treated as equal.
+   * Infers an unknown outcome from other replies. If only this operation writes a value and a reply
+   * shows that value, the operation took effect before that reply, at the revision in it. Values
+   * that are never read or compared are treated as equal.
    */
   withInferredOutcome(operation: KvOperation): KvOperation {
     const { input, output } = operation;
@@ -327,7 +327,9 @@ function conflictBetween(history: readonly KvOperation[]): Conflict<KvInput, KvO
 }
 
 interface Step {
-  /** If its outcome is unknown, the operation has the return that other replies imply, if any. */
+  /**
+   * The operation. If its outcome is unknown, it has the return that other replies imply, if any.
+   */
   readonly operation: KvOperation;
   /** The index of its group of keys. */
   readonly part: number;

@@ -23,7 +23,10 @@ export type KvAction = KvPut | KvGet | KvDelete;
 
 export type KvOperator = '=' | '!=' | '<' | '>';
 
-/** A missing key has version and revisions 0. Of the value comparisons, only `!=` holds for it. */
+/**
+ * A comparison in a transaction. A missing key has version and revisions 0. Of the value
+ * comparisons, only `!=` holds for a missing key.
+ */
 export type KvCompare =
   | {
       readonly key: string;
@@ -67,7 +70,10 @@ export type KvActionOutput =
   | { readonly type: 'get'; readonly record: KvReplyRecord | undefined }
   | { readonly type: 'delete'; readonly deleted?: number | undefined };
 
-/** `revision` is the revision of the change, or the revision that was read if nothing changed. */
+/**
+ * The reply to an operation. `revision` is the revision of the change, or the revision that was
+ * read if nothing changed.
+ */
 export type KvOutput = (
   | KvActionOutput
   | {

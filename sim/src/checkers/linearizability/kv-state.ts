@@ -6,10 +6,13 @@ import { describeValue, hashValue, mix, UNSEEN, type Value } from './value.js';
  * exactly one.
  */
 export interface RevisionRange {
-  /** The one-based position of the change in the order, or 0 if it is not tracked. */
+  /**
+   * The one-based position of this write among all changes in the order being tried, or 0 if it is
+   * not tracked.
+   */
   readonly change: number;
   readonly min: number;
-  /** Inclusive. */
+  /** The highest possible revision, inclusive. */
   readonly max: number;
   /** Revisions in the range that are ruled out. */
   readonly excluded: readonly number[];
@@ -49,8 +52,9 @@ function coversRange(range: RevisionRange, other: RevisionRange): boolean {
 }
 
 /**
- * Narrows a range by another, given that each change adds at least one. Returns the same object if
- * nothing changes, and undefined on a contradiction.
+ * Narrows one write's range by that of another write, given that each change between them raises
+ * the revision by at least one. Returns the same object if nothing changes, and undefined on a
+ * contradiction.
  */
 export function boundedBy(range: RevisionRange, by: RevisionRange): RevisionRange | undefined {
   if (range.change === 0) return range;
@@ -191,7 +195,7 @@ type KvSlots = ReadonlyMap<string, number>;
 
 export interface KvState {
   readonly slots: KvSlots;
-  /** One per key. */
+  /** One record per key. */
   readonly records: readonly KvRecord[];
   /** A lower bound on the store's revision. */
   readonly revision: number;
@@ -215,7 +219,10 @@ export function emptyState(
   };
 }
 
-/** A state covers another if it differs only by a lower revision or wider ranges. */
+/**
+ * Whether `state` allows everything that `other` allows, which is so if it differs only by a lower
+ * revision or wider ranges.
+ */
 export function coversState(state: KvState, other: KvState): boolean {
   if (state === other) return true;
   if (state.revision > other.revision) return false;
@@ -226,8 +233,9 @@ export function coversState(state: KvState, other: KvState): boolean {
 }
 
 /**
- * Compares the constraints between uncertain revisions, which follow from the number of changes
- * between them. Exact revisions have already been applied as bounds.
+ * Whether `state` constrains its uncertain revisions relative to each other no more than `other`
+ * does. These constraints follow from the number of changes between two writes. Exact revisions
+ * have already been applied as bounds.
  */
 function isTiedNoMore(state: KvState, other: KvState): boolean {
   let least = 0;

@@ -155,7 +155,10 @@ export function choicesOfKv(input: KvInput, output: KvOutput | undefined): numbe
   return 1 + failuresOf(input);
 }
 
-/** The first failing comparison matters only if it constrains a revision. */
+/**
+ * Returns the number of ways in which a transaction can fail that the search must try. It matters
+ * which comparison fails first only if several of them constrain a revision.
+ */
 function failuresOf({ compare }: KvTxn): number {
   if (compare.length < 2) return 1;
   let telling = 0;
@@ -196,7 +199,10 @@ function isAnswerTo(actions: readonly KvAction[], results: Reply['results']): bo
   return true;
 }
 
-/** Checks deletes against the state before the step. An earlier put is already a change. */
+/**
+ * Whether the actions change a key. It is enough to check each delete against the state before the
+ * step, because an earlier put in the same step is already a change.
+ */
 function isChange(draft: KvDraft, actions: readonly KvAction[]): boolean {
   for (const action of actions) {
     if (action.type === 'put') return true;
@@ -257,7 +263,10 @@ function allHold(draft: KvDraft, { compare }: KvTxn): boolean {
   return true;
 }
 
-/** If the failing comparison is unknown, assumes that the chosen one is the first to fail. */
+/**
+ * Narrows the state, given that one comparison failed. If it is unknown which, assumes that the one
+ * that `choice` selects is the first to fail.
+ */
 function oneFails(draft: KvDraft, { compare }: KvTxn, choice: number): boolean {
   const outcomes = compare.map((it) => holds(draft.recordOf(it.key), it));
   if (outcomes.includes(false)) return choice === 0;

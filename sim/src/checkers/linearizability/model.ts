@@ -84,7 +84,7 @@ export interface Spontaneous<State, Added> {
   readonly state: State;
   /** The earliest true time at which the operation may happen. */
   readonly fromMs: number;
-  /** Shown in failure reports. */
+  /** The operation, as failure reports show it. */
   readonly input: Added;
 }
 
@@ -98,7 +98,10 @@ export interface Partition<Input, Output> {
 }
 
 export interface Hint {
-  /** An operation is placed only after all known outcomes of lower rank. */
+  /**
+   * The operation's order relative to others. It is placed only after all operations of lower rank
+   * whose outcome is known.
+   */
   readonly rank?: number | undefined;
   /**
    * Unknown outcomes with the same value here are interchangeable, so they are tried in call order.

@@ -65,8 +65,9 @@ function step(
 export type RegisterOperation = Operation<RegisterInput, RegisterOutput>;
 
 /**
- * Infers unknown outcomes from replies. A unique value was written before the first reply that
- * shows it. Values that are never read are treated as equal.
+ * Returns the whole history as one partition, with unknown outcomes inferred from replies. A unique
+ * value was written before the first reply that shows it. Values that are never read are treated as
+ * equal.
  */
 function onlyPartition(
   history: History<RegisterInput, RegisterOutput>,

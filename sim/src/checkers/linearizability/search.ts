@@ -29,14 +29,20 @@ interface SearchProgress {
 }
 
 interface Prefix<State, Input, Output> {
-  /** Includes spontaneous operations. */
+  /** The operations of the prefix in order, including spontaneous ones. */
   readonly operations: History<Input, Output>;
   readonly state: State;
 }
 
-/** Marks spontaneous operations, which are tried before the first unknown outcome. */
+/**
+ * The value of `#candidate` while spontaneous operations are tried, which happens before the first
+ * unknown outcome.
+ */
 const SPONTANEOUS = -1;
-/** Marks a spontaneous operation in a path. It is below every ~n. */
+/**
+ * Stands for a spontaneous operation in `#path`. It is lower than any value that stands for an
+ * unknown outcome.
+ */
 const SPONTANEOUS_STEP = -(2 ** 30);
 
 /** This many words read or entries skipped count as one step. */
@@ -82,12 +88,15 @@ export class Search<State extends object | string | number, Input, Output, Added
   /** Whether no move has been tried from this state. */
   #isFresh = true;
 
-  /** The current path. Unknown outcome n is ~n, and a spontaneous operation is UNASKED_STEP. */
+  /**
+   * The operations placed so far. The n-th operation with an unknown outcome is stored as ~n, and a
+   * spontaneous operation as `SPONTANEOUS_STEP`.
+   */
   readonly #path: number[] = [];
   readonly #choices: number[] = [];
   readonly #highWords: number[] = [];
   readonly #states: State[] = [];
-  /** Steps that need no backtracking. */
+  /** For each step of the path, whether it has no alternative that is worth trying. */
   readonly #needsNoBacktracking: boolean[] = [];
 
   constructor(
@@ -145,7 +154,10 @@ export class Search<State extends object | string | number, Input, Output, Added
     return this.work >= stepsMax || this.#seen.wordsUsed > cacheWordsMax;
   }
 
-  /** Without this, a write that is placed too early is found out only after all its successors. */
+  /**
+   * Places a read that matches the current state, if there is one. Otherwise a write that is placed
+   * too early would be detected only after trying everything that can follow it.
+   */
   #placeRead(): boolean {
     if (!this.#isFresh) return false;
     this.#isFresh = false;
@@ -252,7 +264,7 @@ export class Search<State extends object | string | number, Input, Output, Added
     return true;
   }
 
-  /** Whether the next ranked operation can still follow. */
+  /** Whether the model allows the lowest-ranked unplaced operation to follow the current state. */
   #allowsNextRank(): boolean {
     const { lowestRank } = this.#ranks;
     return lowestRank === undefined || (this.#model.allowsRank?.(this.#state, lowestRank) ?? true);
@@ -365,12 +377,12 @@ const UNRANKED = -1;
  * checker places operations of lower rank first. Operations without a rank belong to no group.
  */
 class Ranks {
-  /** Operation → group. */
+  /** The group of each operation, by the operation's number. */
   readonly #groupOf: Int32Array;
   /** The number of unplaced operations in each group. */
   readonly #waiting: Int32Array;
   readonly #lastCallMs: Float64Array;
-  /** Group → rank. */
+  /** The rank of each group. */
   readonly #ranks: Float64Array;
   readonly #groups: number;
   #lowestGroup = 0;
@@ -435,7 +447,7 @@ class Unknowns {
   readonly callMs: Float64Array;
   /** One bit per operation, set if it has taken effect. */
   readonly taken: Int32Array;
-  /** The previous interchangeable operation, which must be taken first. */
+  /** For each operation, the previous interchangeable one, which must take effect first. */
   readonly #before: Int32Array;
 
   constructor(operations: History<unknown, unknown>, hints: readonly (Hint | undefined)[]) {

@@ -10,15 +10,15 @@ export const HEAD = 0;
  */
 export class Timeline {
   readonly size: number;
-  /** Entry → number of its operation. */
+  /** For each entry, the number of its operation. */
   readonly owner: Int32Array;
-  /** Entry → 1 for a call. */
+  /** For each entry, 1 if it is a call and 0 if it is a return. */
   readonly isCall: Uint8Array;
-  /** Entry → ms. */
+  /** The time of each entry. */
   readonly atMs: Float64Array;
   readonly next: Int32Array;
   readonly #previous: Int32Array;
-  /** Operation → entry. */
+  /** For each operation, the entry of its call. */
   readonly callOf: Int32Array;
   readonly #returnOf: Int32Array;
 
@@ -39,7 +39,10 @@ export class Timeline {
     );
   }
 
-  /** A return and a call at the same time are concurrent: calls come first. */
+  /**
+   * Merges the calls and returns in time order. At equal times, calls come first, so that the
+   * operations count as concurrent.
+   */
   #merge(callMs: Float64Array, returnMs: Float64Array): void {
     const byReturn = Uint32Array.from(callMs, (_, number) => number).sort(
       (a, b) => (returnMs[a] as number) - (returnMs[b] as number) || a - b,

@@ -28,7 +28,10 @@ export const DIRECTED_STORMS: Readonly<Record<DirectedStorm, (seed: number) => S
 
 type Step = readonly [atMs: number, command: StormCommand];
 
-/** Holds the election almost without working, and continues while its leadership is suspect. */
+/**
+ * A client operation that holds the election, writes almost nothing, and keeps working while its
+ * renewals go unanswered.
+ */
 const LEAD = {
   type: 'lead',
   election: 0,
@@ -125,8 +128,9 @@ function reclaimAfterSuccessor(seed: number): StormPlan {
 }
 
 /**
- * At a feature level with separate commands for the lease and the campaign, a campaign is held up
- * on a broken link. It arrives while the disks still write its withdrawal, which took another way.
+ * The cluster runs at a feature level with separate commands for the lease and the campaign. A
+ * campaign is delayed on a broken link, and its withdrawal reaches the cluster over another link.
+ * The campaign arrives while the disks are still writing the withdrawal.
  */
 function campaignAfterWithdrawal(seed: number): StormPlan {
   const random = new RandomStream(seed, 'directed');

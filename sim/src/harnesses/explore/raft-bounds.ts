@@ -21,7 +21,10 @@ const CRASHES: ClusterBounds = {
   mayDeliver: carriesGrants,
 };
 
-/** Four nodes expose a vote that is counted twice. With three, one peer already gives a quorum. */
+/**
+ * Bounds with four nodes, which expose a vote that is counted twice. With three nodes, one peer
+ * already gives a quorum.
+ */
 const FOUR: ClusterBounds = {
   ...CRASHES,
   name: 'four nodes in one term',
@@ -34,7 +37,7 @@ const FOUR: ClusterBounds = {
   mayDeliver: (message) => carriesGrants(message) || message.type === 'vote-response',
 };
 
-/** Enough terms for the log with the later last term to be the shorter one. */
+/** Bounds with enough terms that the log with the later last term can be the shorter one. */
 const LOGS: ClusterBounds = {
   ...CRASHES,
   name: 'three nodes with logs that differ',
@@ -87,7 +90,7 @@ const CONTACT: ClusterBounds = {
   symmetric: false,
 };
 
-/** Long enough for a leader to notice that no quorum answers it. */
+/** Bounds with enough heartbeat rounds for a leader to notice that no quorum answers it. */
 const BEATS: ClusterBounds = {
   ...CONTACT,
   name: 'a leader checks its quorum',

@@ -329,7 +329,7 @@ export class FuzzClient {
   }
 }
 
-/** Larger than every granted token, and beyond the safe integer range. */
+/** A token that is larger than every granted one, and beyond the safe integer range. */
 const NEVER_GRANTED = 1n << 60n;
 
 const ODD_TTLS: readonly number[] = [0, -5, 1.5, 1e9, Number.NaN];

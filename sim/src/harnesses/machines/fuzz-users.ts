@@ -56,9 +56,10 @@ export class FuzzUsers {
         change('role-add', role, { permissions: PERMISSIONS.filter(() => rng.percent(45)) }),
       ),
       ...USERS.map((user) => change('user-add', user, { roles: [rng.pick(ROLES)] })),
-      // The empty key allows nothing, but as a prefix it would allow everything.
+      // A range that ends at the empty key must allow nothing, although an empty prefix would allow
+      // everything.
       change('role-set-keys', 'r1', { permissions: [{ access: 'write', prefix: '', end: '' }] }),
-      // The second change takes `write` away again.
+      // The second of these changes replaces the `write` permission with `read`.
       ...(['write', 'read'] as const).map((access) =>
         change('role-set-keys', 'r2', { permissions: [{ access, prefix: 'ab', end: 'b' }] }),
       ),
@@ -164,7 +165,10 @@ export class FuzzUsers {
   }
 }
 
-/** Its cached reply contains values, which a repeat must not reveal after a revocation. */
+/**
+ * A transaction that only reads. Its cached reply contains values, which a retry must not reveal
+ * after the user has lost the permission.
+ */
 const READ: ClientCommand = {
   type: 'txn',
   compares: [],

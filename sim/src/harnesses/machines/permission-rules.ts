@@ -23,7 +23,10 @@ export class PermissionRules {
   readonly #model = new PermissionModel();
   /** The users of sessions, leases and grants, by id or token. */
   readonly #owners = new Map<string | bigint, string | undefined>();
-  /** Sessions stay with a user's name when the user is removed. Leases and grants do not. */
+  /**
+   * The ids in `#owners` that are sessions. When a user is removed, its sessions still belong to
+   * its name, but its leases and grants do not.
+   */
   readonly #sessions = new Set<string | bigint>();
   /** The requests that have run. */
   readonly #executedRequests = new Set<string>();
@@ -59,7 +62,10 @@ export class PermissionRules {
     }
   }
 
-  /** `machine` must have applied exactly the entries that were judged. */
+  /**
+   * Runs a query and checks what it reveals. `machine` must have applied exactly the entries that
+   * were passed to `check`.
+   */
   checkQuery(machine: Coordinator, query: Query, principal: Principal | undefined): void {
     this.#context = `${query.type} after entry ${machine.appliedIndex}`;
     if (machine.queryRefusal(query, principal) !== undefined) return;
@@ -101,7 +107,7 @@ export class PermissionRules {
     this.#checkRevealed(user, result);
   }
 
-  /** Finds keys and elections anywhere in a result, whatever its type. */
+  /** Checks that the user may see every key and election that appears anywhere in a result. */
   #checkRevealed(user: string, result: CommandResult | QueryResult): void {
     const visit = (value: unknown): void => {
       if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return;
@@ -167,7 +173,10 @@ export class PermissionRules {
     throw new InvariantBroken(rule, `${this.#context}: ${user} lacks ${access} for '${name}'`);
   }
 
-  /** Besides its owner, a user who may write all its keys may renew and show an etcd lease. */
+  /**
+   * Checks that the user may renew or show a lease. Besides its owner, any user who may write all
+   * the keys of an etcd lease may do so.
+   */
   #requireLeaseAccess(user: string, lease: string | undefined): void {
     const isShared = lease !== undefined && isEtcd(lease) && this.#owners.get(lease) !== REMOVED;
     const mayWrite = [...this.#keyLeases].every(

@@ -55,7 +55,9 @@ export function runPermissions(seed: number): MachineCluster {
   return cluster;
 }
 
-/** Snapshots can hold only the replies to commands that pass the codec. */
+/**
+ * Whether the real codec accepts the command. Snapshots can hold only the replies to such commands.
+ */
 function isValid(logged: LoggedCommand): boolean {
   try {
     return decodeCommand(encodeCommand(logged)).ok;

@@ -176,7 +176,7 @@ const CLIENTS_MAX = 8;
 const percent = number(0, 100);
 const bytes = whole(1, Number.MAX_SAFE_INTEGER);
 const moment = number(0, TIME_MAX_MS);
-/** With longer delays, a run would make no progress. */
+/** The largest latency that a plan may have. With longer delays, a run would make no progress. */
 const LATENCY_MAX_MS = 10_000;
 const skew = number(-100, 100);
 
@@ -315,7 +315,10 @@ function demandTimes({ profile }: StormPlan): void {
   }
 }
 
-/** Unlike in commands, these positions are not taken modulo the node count. */
+/**
+ * Checks the node positions of the liveness plan. Unlike in commands, they are not taken modulo the
+ * node count.
+ */
 function demandCore({ core, broken }: LivenessPlan, profile: StormProfile): void {
   const { nodeCount } = profile;
   const machineCount = machineCountOf(profile);

@@ -11,7 +11,7 @@ export class PlanInvalid extends Error {
   }
 }
 
-/** The schemas below have messages that state the expected value. */
+/** A schema whose error messages state the expected value. */
 export type Shape = z.ZodType;
 export type Fields = Readonly<Record<string, Shape>>;
 

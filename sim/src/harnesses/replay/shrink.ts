@@ -15,7 +15,7 @@ interface ShrinkBudget {
   readonly eventsMax: number;
 }
 
-/** Bisects to about a hundredth of the run's length. */
+/** The most bisection steps on the run's length. They find it to about a hundredth. */
 const HALVES_MAX = 7;
 
 /** A plan with this few commands is short enough to read. */
@@ -23,7 +23,7 @@ const FEW_COMMANDS = 4;
 const SHARES_KEPT_PERCENT: readonly number[] = [50, 70, 85, 95];
 const DRAWS_MAX = 20;
 
-/** This takes about half a minute on one CPU core. */
+/** The default limits, which take about half a minute on one CPU core. */
 const DEFAULT_SHRINK_BUDGET: ShrinkBudget = { runsMax: 3_000, eventsMax: 3_000_000 };
 
 export interface Shrunk {
@@ -38,8 +38,8 @@ export interface Shrunk {
 }
 
 /**
- * Shrinks a failing plan while the same checker still fails (delta debugging). Random streams are
- * keyed, so the remaining commands tend to behave as before.
+ * Shrinks a failing plan while the same checker still fails (delta debugging). Each use of
+ * randomness has its own stream, so the remaining commands tend to behave as before.
  */
 export async function shrinkPlan(
   plan: StormPlan,
@@ -252,7 +252,10 @@ function fewerNodes(plan: StormPlan): readonly StormPlan[] {
     );
 }
 
-/** The liveness plan keeps its majority only if none of its nodes is removed. */
+/**
+ * Whether all nodes that the liveness phase repairs still exist with `nodeCount` nodes. Otherwise
+ * they might not be a majority.
+ */
 function isWhole({ liveness }: StormPlan, nodeCount: number): boolean {
   if (liveness === undefined) return true;
   const positions = [...liveness.core, ...liveness.broken.map(({ node }) => node)];

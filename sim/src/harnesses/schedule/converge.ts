@@ -150,7 +150,7 @@ function isLevel(core: readonly RaftNode[]): boolean {
   });
 }
 
-/** L2: a cluster without faults stays stable. S32: its queues drain. */
+/** Checks that a cluster without faults stays stable (L2), and that its queues drain (S32). */
 function expectCalm(world: World, core: readonly RaftNode[], ms: number): void {
   const leader = leaderOf(core);
   if (leader === undefined) throw new Stalled(`the leader is gone: ${describe(core)}`);

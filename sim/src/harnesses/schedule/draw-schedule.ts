@@ -80,7 +80,7 @@ const THEMES = [
 
 type Theme = (typeof THEMES)[number];
 
-/** Positions are taken modulo the node count. */
+/** The number of node positions that commands use. Positions are taken modulo the node count. */
 const POSITIONS = 7;
 
 /** Generates the next command, or a sequence that would rarely occur by chance. */
@@ -296,7 +296,7 @@ class CommandGenerator {
     return { type: 'isolate', node, mode: this.#rng.pick(['drop', 'hold']) };
   }
 
-  /** Each change in one command targets a different member. */
+  /** Generates a membership command with `count` changes, each for a different member. */
   #change(to: Target, count: number): Command {
     const nodes = this.#rng.shuffled(POSITIONS).slice(0, count);
     const members = nodes.map((node): WantedMember => {

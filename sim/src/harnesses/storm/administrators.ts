@@ -19,7 +19,7 @@ export type AdminRequest = Unnumbered<
   Extract<ClientRequest, { readonly type: 'member-change' | 'transfer' | 'state-check' }>
 >;
 
-/** After a TIMEOUT error, the outcome is unknown. */
+/** The reply to an admin request. After a TIMEOUT error, the outcome is unknown. */
 type AdminAnswer = Reply['body'];
 
 /** A host that sends admin requests. It may lose connections or crash. */
@@ -166,7 +166,8 @@ export class Administrators {
     const known = this.#linksByHost.get(client);
     if (known !== undefined) return known;
     const { plan, eventQueue, addresses } = this.#dependencies;
-    // A node sends its own request to join.
+    // Operators authenticate as the administrator. A node that asks to join uses its own
+    // certificate.
     const certificate = client === this.#process.name ? { user: ADMINISTRATOR } : { node: client };
     const linkTo = (address: string): ClientLink =>
       new ClientLink({
@@ -252,7 +253,8 @@ class AdminCall {
       },
     });
     this.#wire = wire;
-    // Retrying a slow change is safe, because the retry waits for the same change.
+    // Retry if no reply arrives. That is safe for a slow membership change, because the retry waits
+    // for the same change.
     process.after(SILENT_MS, () => {
       if (isCurrent()) this.#retryLater();
     });

@@ -78,7 +78,7 @@ export class StormCluster implements StormProbe, Listeners {
   #highestCommit: LogIndex = NO_INDEX;
   /** A crash to inject when a leader next starts a joint change. */
   #crashRequest: CrashRequest | undefined;
-  /** The crashes that such a change has already scheduled. */
+  /** The crashes that `crashMidChange` has already scheduled. */
   readonly #crashes: ScheduledEvent[] = [];
   #isBootstrapped = false;
 
@@ -282,7 +282,10 @@ function isIntact(cluster: StormCluster, { id, incarnation }: ConfigurationMembe
   return node !== undefined && node.incarnation === incarnation && !node.isLost;
 }
 
-/** The voters that lost their disks. Operators handle these first. */
+/**
+ * Returns the voters that lost their disks. Operators remove or replace these before any other
+ * member.
+ */
 export function lostVoters(cluster: StormCluster): readonly NodeId[] {
   const lost = possibleConfigurations(cluster).flatMap(({ members }) =>
     members.filter((one) => one.role !== 'learner' && !isIntact(cluster, one)),

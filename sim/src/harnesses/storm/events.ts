@@ -65,11 +65,11 @@ export interface ClientProcessChanged {
   readonly client: string;
 }
 
-/** A fault took effect. Commands without a target do not count. */
+/** A fault took effect. A plan command whose target does not exist causes no such event. */
 export interface FaultInjected {
   readonly type: 'fault-injected';
   readonly kind: FaultKind;
-  /** The target, unless another event names it. */
+  /** The node or client that the fault affected, unless another event names it. */
   readonly of?: string;
 }
 
@@ -196,14 +196,14 @@ export type StateQuery =
 export interface GuardSeen {
   readonly election: string;
   readonly token: bigint;
-  /** For one of several locks, all of them. The write needs each. */
+  /** If several locks were acquired together, all of their grants. The write needs each of them. */
   readonly set?: readonly GuardSeen[] | undefined;
 }
 
 /** A checkpoint. It is identified by its operation id, and refers to the previous checkpoint. */
 export interface CheckpointSeen {
   readonly step: number;
-  /** 0 for the first checkpoint. */
+  /** The id of the previous checkpoint, or 0 for the first one. */
   readonly after: number;
 }
 
@@ -344,8 +344,12 @@ export interface WatchCompacted {
 export interface OverloadProtectionUsed {
   readonly type: 'protected';
   readonly by: string;
+  /** The limit, queue or budget that took effect. */
   readonly what: Protection;
-  /** If it holds back a lease: what a node's leases, or a client's requested ones, need at most. */
+  /**
+   * Set if a new lease was delayed or refused. It is an upper bound on the renewals per second that
+   * the node's leases, or the leases that the client has requested, need.
+   */
   readonly renewalsPerSecond?: number;
 }
 

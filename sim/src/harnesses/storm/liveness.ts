@@ -14,16 +14,22 @@ import { type LastingFault, type LivenessPlan, DEGRADATIONS, type StormProfile }
  * leader within this many times `electionTimeoutMs`.
  */
 const ELECTIONS_MAX = 10;
-/** New work must succeed within this time, which lets the leases of dead clients expire. */
+/**
+ * A new write or lock must succeed within this time, which is long enough for the leases of dead
+ * clients to expire.
+ */
 const NEW_WORK_MS = 60_000;
 const NEW_WORK_RETRY_MS = 500;
-/** A leader that is short of space has this long to notice it, and to find a successor. */
+/** A leader that is low on disk space has this long to notice it and transfer leadership. */
 const HAND_OVER_MS = 10_000;
 /** All calls must return within this time after the repair. */
 const SETTLE_MS = 180_000;
 /** Once writes stop, the healthy nodes must converge within this time. */
 const CONVERGE_MS = 10_000;
-/** All watches must then catch up within this time, which allows for probing a silent node. */
+/**
+ * After the nodes have converged, all watches must catch up within this time. It allows a client to
+ * detect a node that has stopped answering.
+ */
 const SHOWN_MS = 60_000;
 /** The polling interval for these conditions. */
 const LOOK_EVERY_MS = 20;
@@ -59,7 +65,7 @@ export async function checkLiveness(run: LivenessRun): Promise<void> {
   }
   healCore(run, core);
   const sick = sicknessesOf(run, core);
-  // A sick node may lead until a write shows its fault.
+  // A node with a disk or link fault may stay leader until a write reveals the fault.
   if (sick.length > 0 && !(await demandWork(run, newWrite, 'a write'))) return;
   const healedMs = faultsEndMs(cluster, core) + (sick.includes('low-disk') ? HAND_OVER_MS : 0);
   const electionMs = profile.electionTimeoutMs;
@@ -129,8 +135,9 @@ function waitForCalls(
 }
 
 /**
- * Whether only campaigns are pending, and configured elections, which are never removed, use up
- * `electionsMax`. A campaign that lost its queue position then retries until there is room.
+ * Whether the only pending calls are campaigns that cannot succeed, because the number of elections
+ * has reached `electionsMax`. Configured elections are never removed, so they can use up that
+ * limit. A campaign that lost its queue position then retries until there is room.
  */
 function waitsForRoom({ cluster, clientPool }: LivenessRun, core: readonly StormNode[]): boolean {
   const state = votersOf(cluster, core)[0]?.machine?.state;
@@ -188,8 +195,9 @@ function healCore({ cluster, clientPool, plan }: LivenessRun, core: readonly Sto
 }
 
 /**
- * A fault lasts until what it has delayed is done. For example, each late heartbeat of a dead
- * leader restarts an election timer.
+ * Returns the time at which the faults stop affecting the repaired nodes, which is when their
+ * delayed messages and stalled writes are done. For example, each late heartbeat of a dead leader
+ * restarts an election timer.
  */
 function faultsEndMs({ network, trueMs }: StormCluster, core: readonly StormNode[]): number {
   const endsMs = core.flatMap((node) => [network.emptyAtMs(node), node.disk.stalledUntilMs]);

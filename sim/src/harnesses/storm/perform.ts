@@ -99,7 +99,10 @@ type DiskCommandType =
   | 'wipe';
 type DiskCommand = Extract<StormCommand, { readonly type: DiskCommandType }>;
 
-/** The disk itself reports failed, slow and ENOSPC writes as faults when they occur. */
+/**
+ * Executes a disk command. The disk itself reports failed, slow and ENOSPC writes as faults when
+ * they occur.
+ */
 function performOnDisk(cluster: StormCluster, command: DiskCommand): void {
   const node = cluster.resolve(command.node);
   if (node === undefined) return;
@@ -132,6 +135,7 @@ function performOnDisk(cluster: StormCluster, command: DiskCommand): void {
   }
 }
 
+/** Gives a node a lasting disk or link fault with which it keeps running. */
 export function injectDegradation(cluster: StormCluster, node: StormNode, how: Degradation): void {
   switch (how) {
     case 'low-disk':
@@ -258,7 +262,7 @@ function cut(cluster: StormCluster, kind: FaultKind, links: readonly Cut[]): voi
   if (cutLinks(cluster, links)) cluster.onFault(kind);
 }
 
-/** Repairing some links while others stay cut counts as the `swizzle` fault. */
+/** Repairs a link. Repairing some links while others stay cut counts as the `swizzle` fault. */
 function repairLink(cluster: StormCluster, from: StormNode, to: StormNode): void {
   const { links } = cluster.network;
   if (!links.repair(from.position, to.position)) return;
@@ -322,7 +326,10 @@ function join(cluster: StormCluster, { node: target, replaces }: JoinCommand): v
   });
 }
 
-/** Removes a member that lost its disk first, because removing another could cost the quorum. */
+/**
+ * Removes a member. If a member has lost its disk, that one is removed first, because removing
+ * another could cost the quorum.
+ */
 function remove(cluster: StormCluster, node: StormNode | undefined): void {
   const [lost] = lostVoters(cluster);
   const id = lost ?? node?.id;

@@ -22,8 +22,8 @@ export interface LivenessPlan {
 }
 
 /**
- * A storm as data, which fully determines the run. Latencies, losses and timeouts come from keyed
- * streams of `seed`, so shrinking can remove a command without changing the others.
+ * A storm as data, which fully determines the run. Latencies, losses and timeouts come from
+ * separate random streams of `seed`, so shrinking can remove a command without changing the others.
  */
 export interface StormPlan {
   readonly version: 1;
@@ -78,7 +78,7 @@ export interface StormProfile {
   readonly nodeCount: number;
   /** Additional hosts for new members. Default: 0. */
   readonly spareCount?: number;
-  /** 1 to 8. */
+  /** The number of clients, from 1 to 8. */
   readonly clientCount: number;
   /** How many clients, from the first, reach the nodes only through a load balancer. Default: 0. */
   readonly balancedCount?: number;
@@ -103,7 +103,10 @@ export interface StormProfile {
   readonly duplicatePercent: number;
   /** How long a synced write takes. */
   readonly writeMs: readonly [low: number, high: number];
-  /** The delay of deferred callbacks, during which batches form. */
+  /**
+   * The delay of callbacks that are deferred to the next event loop iteration. Requests that arrive
+   * meanwhile form a batch.
+   */
   readonly turnMs: readonly [low: number, high: number];
   /**
    * Each clock's drift as a fraction of the 1% bound, normally from −1 to 1, and 0 without
@@ -128,11 +131,17 @@ export interface StormProfile {
   readonly load?: LoadProfile;
 }
 
-/** The time that work takes, and limits against overload that a storm's few clients reach. */
+/**
+ * The simulated time that work takes, and limits against overload that are low enough for a storm's
+ * few clients to reach.
+ */
 export interface LoadProfile {
   /** The time of one step, such as applying an entry or answering a query. */
   readonly stepMs: number;
-  /** The renewals per second from which a node, or a client, may refuse new leases. */
+  /**
+   * The rate of renewals per second above which a node may refuse new leases. `clientRenewalsMax`
+   * is the same for a client.
+   */
   readonly nodeRenewalsMax: number;
   readonly clientRenewalsMax: number;
   readonly server: Pick<
@@ -416,7 +425,7 @@ export type ClientOperation =
       readonly by: 'evict' | 'transfer' | 'pause' | 'lock-delay' | 'permits';
       readonly now: boolean;
       readonly forMs: number;
-      /** 0 means no limit. */
+      /** The most shared holders, or 0 for no limit. */
       readonly permits: number;
     }
   | { readonly type: 'resume-election'; readonly election: number }

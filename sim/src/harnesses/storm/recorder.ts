@@ -123,7 +123,7 @@ export class Recorder {
   }
 }
 
-/** Includes the source location, because an assertion's message may be ambiguous. */
+/** Formats an error with its source location, because an assertion's message may be ambiguous. */
 function sentenceOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const place = error.stack?.split('\n').find((line) => line.trimStart().startsWith('at '));

@@ -28,14 +28,17 @@ type ClientCommandType =
 export type ClientCommand = Extract<StormCommand, { readonly type: ClientCommandType }>;
 
 export interface PoolDependencies extends Listeners {
-  /** `seed` determines the clients' random choices, and `profile` their number and network. */
+  /**
+   * The storm's plan. Its `seed` determines the clients' random choices, and its `profile` their
+   * number and network.
+   */
   readonly plan: StormPlan;
   readonly eventQueue: EventQueue;
   /** The node addresses, by position. */
   readonly addresses: readonly string[];
   /** The address of a command's current target, if there is one. */
   addressOf(target: NodeTarget): string | undefined;
-  /** Counts, checks and records; never throws. */
+  /** Passes an event to the counters, the checkers and the trace. Never throws. */
   observe(event: StormEvent): void;
   /** Call this after client code has run, so that its promises settle before the next event. */
   onClientCodeRun(): void;

@@ -41,12 +41,15 @@ interface HostServices {
   crash(error: unknown): void;
 }
 
-/** Concurrent operations per client. Further ones are skipped. */
+/** The most concurrent operations per client. Further ones are skipped. */
 export const OPERATIONS_MAX = 12;
 
 const RECONNECT_MS: readonly [low: number, high: number] = [50, 500];
 
-/** Most clients use the default. Shorter timeouts cause unknown outcomes. */
+/**
+ * The call timeouts from which a client picks one. Most clients use the default, and the shorter
+ * ones cause unknown outcomes.
+ */
 const CALL_TIMEOUTS_MS: readonly number[] = [10_000, 10_000, 2_500];
 
 /** An inert connection for a process that was killed. */
@@ -205,12 +208,16 @@ export class ClientIncarnation implements Worker {
   }
 
   connect(): Promise<Client> {
-    // Its ids get a name of their own, because the order of writes holds for each client object.
+    // The second client gets ids with a name of their own, because the order of writes is
+    // guaranteed only within one client object.
     const ports = this.#createPorts(`${this.#run}x${(this.#otherClients += 1)}`);
     return connectWith(ports, this.#host.addresses, { timeoutMs: 3_000 });
   }
 
-  /** The simulated dependencies of the real client, keyed by client and incarnation. */
+  /**
+   * Creates the simulated dependencies of the real client. Their random streams are named after the
+   * client and its process.
+   */
   #createPorts(life: string): ClientPorts {
     const host = this.#host;
     const jitter = new RandomStream(host.plan.seed, `client/${life}/jitter`);
@@ -261,7 +268,10 @@ export class ClientIncarnation implements Worker {
     }
   }
 
-  /** The renewals that the leases would need which the running operations may have requested. */
+  /**
+   * Returns the renewals per second that would be needed if every running operation got the leases
+   * that it may have requested.
+   */
   #requestedPerSecond(): number {
     let perSecond = 0;
     for (const { operation } of this.#running) {
@@ -272,7 +282,9 @@ export class ClientIncarnation implements Worker {
     return perSecond;
   }
 
-  /** Watches count as pending only after they were told to end. */
+  /**
+   * Whether a running operation counts as pending. A watch does so only after it was told to end.
+   */
   #countsAsPending(operation: ClientOperation): boolean {
     return this.#subscriptions.isEnded || !isSubscription(operation);
   }

@@ -91,7 +91,10 @@ export class ClientPool {
     this.#resumePausedElections();
   }
 
-  /** Resumes elections, because the client that paused one may be dead, or its request late. */
+  /**
+   * Resumes the elections that the plan pauses. The client that paused one may have been killed, or
+   * its pause request may arrive late.
+   */
   #resumePausedElections(): void {
     const { eventQueue, plan } = this.#dependencies;
     const paused = new Set(plan.commands.flatMap(({ command }) => pausedBy(command)));
@@ -114,7 +117,10 @@ export class ClientPool {
     for (const host of this.#hosts) host.endWatches();
   }
 
-  /** No live client has an operation that is not settled; watches count once they are ended. */
+  /**
+   * Whether no live client has a pending operation. A watch counts as pending only after it was
+   * told to end.
+   */
   get isIdle(): boolean {
     return this.#hosts.every(({ running }) => running?.isIdle ?? true);
   }
@@ -125,7 +131,8 @@ export class ClientPool {
   }
 
   /**
-   * Positions wrap around. `holder` is the latest winner that still considers itself the holder.
+   * Returns the host that a command targets. Positions are taken modulo the client count. `holder`
+   * is the latest winner that still considers itself the holder.
    */
   #hostOf(target: ClientTarget): ClientHost | undefined {
     if (target !== 'holder') return this.#hosts[target % this.#hosts.length];

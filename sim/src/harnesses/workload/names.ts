@@ -3,7 +3,10 @@ export function keyName(key: number): string {
   return `k${key}`;
 }
 
-/** Leased keys have their own names, which keeps the histories of other keys simple. */
+/**
+ * Returns the name of a key that is put with a lease. Separate names keep the histories of the
+ * other keys simple.
+ */
 export function leasedKeyName(key: number): string {
   return `l${key}`;
 }
@@ -13,12 +16,15 @@ export function uncheckedKeyName(key: number): string {
   return `x${key}`;
 }
 
-/** A chosen lease id, which is also the name of the lease's key. */
+/** Returns a lease id that a client chooses itself. It is also the name of the lease's key. */
 export function namedLease(lease: number): string {
   return `named${lease}`;
 }
 
-/** Each client's certificate has the client's name. The operators use that of the first client. */
+/**
+ * The user who administers the cluster. Each client's certificate has the client's name, and the
+ * operators use the certificate of the first client.
+ */
 export const ADMINISTRATOR = 'c1';
 
 export function electionName(election: number): string {
@@ -34,10 +40,10 @@ export interface NamedRange {
   readonly end: string;
 }
 
-/** Every plain key. */
+/** The range of all keys that `keyName` returns. */
 export const PLAIN_KEYS: NamedRange = { start: 'k', end: 'l' };
 
-/** Plain and leased keys. */
+/** The range of all keys that `keyName` and `leasedKeyName` return. */
 export const PLAIN_AND_LEASED_KEYS: NamedRange = { start: 'k', end: 'm' };
 
 export function leasedKeysFrom(key: number): NamedRange {

@@ -22,7 +22,7 @@ import type { Protection } from '../storm/sometimes/sometimes.js';
  * outside the cluster, which checks fencing tokens.
  */
 export interface Holding {
-  /** For one of several locks, all of them. */
+  /** If several locks were acquired together, all of their grants. */
   set?: readonly GuardSeen[];
   readonly leadership: Leadership;
   /** Whether the external resource has refused the token, which stops even a careless worker. */
@@ -51,8 +51,9 @@ export interface Worker {
   /** The callback form of `sleep`. Returns a function that cancels it. */
   afterSleep(ms: number, callback: () => void): () => void;
   /**
-   * Calls back when a subscription should end, and returns a function that cancels this. One of
-   * each kind, and all that are open in the liveness phase, last until the end of the run.
+   * Calls back when a subscription should end, and returns a function that cancels this. One
+   * subscription of each kind, and all that are open in the liveness phase, last until the end of
+   * the run.
    */
   onSubscriptionEnd(kind: SubscriptionType, ms: number, callback: () => void): () => void;
   /** Records a won leadership or permit, and later its end. */
@@ -168,7 +169,7 @@ export class CallLog {
   }
 }
 
-/** An aborted call has an unknown outcome. */
+/** Classifies the error of a failed call. An aborted call has an unknown outcome. */
 function failureOf(error: unknown): {
   readonly class: 'rejected' | 'indeterminate' | 'invalid';
   readonly code: string;

@@ -183,7 +183,8 @@ export const SERVER_MEMBER_BUGS: readonly Mutant[] = [
     file: BUILDER,
     anchor: '    return this.#state;\n  }\n\n  #begin(',
     replacement: '    this.#state.token = 1n as never;\n    return this.#state;\n  }\n\n  #begin(',
-    // I17: a leader above all tokens makes the next snapshot unusable.
+    // I17 can fail too: a leader whose token is above the token counter makes the next snapshot
+    // unusable.
     caughtBy: ['L5', 'L1', 'I17'],
     quickSeed: 2,
     faults: ['crash'],

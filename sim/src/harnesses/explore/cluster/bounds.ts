@@ -24,7 +24,8 @@ export interface ClusterBounds {
   readonly crashesMax: number;
   readonly crashesPerNodeMax: number;
   /**
-   * Writes that may be interleaved with other inputs and crashes. The rest complete immediately.
+   * The number of writes that may be interleaved with other inputs and crashes. The rest complete
+   * immediately.
    */
   readonly slowWritesMax: number;
   /** The total number of proposed client values. Each is one entry. */
@@ -36,16 +37,17 @@ export interface ClusterBounds {
   readonly snapshotsMax: number;
   /** At this log length, a node no longer campaigns or proposes. */
   readonly entriesMax: number;
-  /** Unacknowledged appends per peer. Each has one entry. */
+  /** The most unacknowledged appends per peer. Each append has one entry. */
   readonly pipelineMax: number;
   /** The total number of heartbeat rounds, not counting each leader's first round. */
   readonly heartbeatsMax: number;
   /**
-   * `free`: any timer may fire at any time, leader contact never blocks a vote, and pre-votes
-   * succeed immediately. `kept`: losing contact is a separate step, and pre-votes are sent.
+   * How contact with the leader is modeled. With `free`, any timer may fire at any time, leader
+   * contact never blocks a vote, and pre-votes succeed immediately. With `kept`, losing contact is
+   * a separate step, and pre-votes are sent.
    */
   readonly contact: 'free' | 'kept';
-  /** With `kept`, how often a follower may lose contact. */
+  /** How often a follower may lose contact with its leader, if `contact` is `kept`. */
   readonly contactLossesMax: number;
   /** How a follower loses contact. Default: `silence`. */
   readonly loss?: 'silence' | 'leader-down';
@@ -90,7 +92,10 @@ export const BASE_BOUNDS: Omit<ClusterBounds, 'name' | 'termsMax' | 'campaignsMa
     fault: undefined,
   };
 
-/** Drops all messages but those of log replication. Transfers are modeled as ordinary elections. */
+/**
+ * Whether the message is part of log replication. Scopes that deliver only these model a leadership
+ * transfer as an ordinary election.
+ */
 export function isReplicationMessage({ type }: Message): boolean {
   return type === 'append-request' || type === 'append-accepted' || type === 'append-rejected';
 }

@@ -20,9 +20,12 @@ export interface ClusterState {
   readonly nodes: readonly number[];
   /** Messages that may still arrive, in the order of sending. */
   readonly sent: readonly number[];
-  /** At `term · nodes + position`: the position of the node voted for plus 1, or 0. */
+  /**
+   * The vote of each node in each term, at index `term · node count + position`. The value is the
+   * candidate's position plus 1, or 0 for no vote.
+   */
   readonly votes: readonly number[];
-  /** By term: the leader's position plus 1, or 0. */
+  /** For each term, the leader's position plus 1, or 0 if it has no leader. */
   readonly leaders: readonly number[];
   /** The entries that any node has reported as committed, from index 1 on. */
   readonly committed: readonly CommittedEntry[];
@@ -40,7 +43,7 @@ export interface ClusterState {
 
 interface CommittedEntry {
   readonly code: number;
-  /** The term of the node that reported it first. */
+  /** The term of the node that first reported the entry as committed. */
   readonly committedIn: number;
 }
 

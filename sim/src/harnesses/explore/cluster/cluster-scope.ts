@@ -13,7 +13,7 @@ import { type InternedNode, NodeSpace, type Transition } from './node-space.js';
  */
 const ENDS_WRITES: ReadonlySet<Input['type']> = new Set(['land', 'crash', 'elect']);
 
-/** The counters that an input increases toward their bounds. */
+/** New values for the state's counters, such as the number of crashes, which the bounds limit. */
 type Spent = Partial<Omit<ClusterState, 'nodes' | 'sent' | 'votes' | 'leaders' | 'committed'>>;
 
 /** The cause of a step at one node: a message id or another input. */
@@ -107,8 +107,9 @@ export class ClusterScope implements Scope<ClusterState> {
   }
 
   /**
-   * If elections take one step, only the newest leader gets proposals. A proposal to an older
-   * leader is equivalent to one made before the election.
+   * Whether a client may propose a value to this leader. If elections take one step, only the
+   * newest leader gets proposals, because a proposal to an older leader is equivalent to one made
+   * before the election.
    */
   #mayPropose({ leaders }: ClusterState, { facts }: InternedNode): boolean {
     return this.#bounds.votes === 'messages' || facts.term + 1 === leaders.length;
@@ -237,7 +238,10 @@ export class ClusterScope implements Scope<ClusterState> {
     this.#visitWrite(state, { ...next, ...spent }, { position, input }, visit);
   }
 
-  /** A write completes immediately or, if the bounds allow, in a later step. */
+  /**
+   * Visits the successors in which a write completes immediately or, if the bounds allow, in a
+   * later step.
+   */
   #visitWrite(
     state: ClusterState,
     next: ClusterState,
@@ -270,7 +274,9 @@ export class ClusterScope implements Scope<ClusterState> {
     return landed;
   }
 
-  /** Returns the cluster state after one node's turn, or undefined if nothing changed. */
+  /**
+   * Returns the cluster state after one node has handled an input, or undefined if nothing changed.
+   */
   #after(state: ClusterState, position: number, turn: Transition): ClusterState | undefined {
     const isSame = turn.next === state.nodes[position] && turn.broken === undefined;
     if (isSame && holdsAll(state.sent, turn.deliverable)) return undefined;
@@ -312,7 +318,7 @@ export class ClusterScope implements Scope<ClusterState> {
     }
     const links = newlySent.map((message) => this.space.linkOf(message));
     const kept = sent.filter((message) => !links.includes(this.space.linkOf(message)));
-    // If one step sends several, keep the last.
+    // If one step sends several messages of one kind on one link, keep only the last.
     const latest = newlySent.filter((_, at) => links.lastIndexOf(links[at] as number) === at);
     return [...kept, ...latest].filter((message) => !this.#isStale(message, nodes));
   }

@@ -51,7 +51,10 @@ export function isConfiguration(code: EntryCode): boolean {
   return content >= CONFIGURATION && content !== ANYTHING;
 }
 
-/** An entry's code as seen from one node, independent of the other nodes' positions. */
+/**
+ * Returns an entry's code relative to the node at `position`, so that it stays the same if the
+ * other nodes are renamed.
+ */
 export function shapeOf(code: EntryCode, position: number): number {
   if (!isConfiguration(code)) return code;
   const content = (code % CODES_A_TERM) - CONFIGURATION;

@@ -61,7 +61,10 @@ export function describeInput(input: Input, id: NodeId): string {
   }
 }
 
-/** An input to the Raft node. The driver handles disk events. */
+/**
+ * An input that goes to the `Raft` instance. Disk events are excluded, because the driver handles
+ * them.
+ */
 export type CoreInput = Exclude<Input, { readonly type: 'land' | 'crash' | 'elect' | 'install' }>;
 
 /** Any input to one node. */
@@ -109,8 +112,9 @@ export function applyInput(core: Raft, input: CoreInput, bounds: ClusterBounds):
 }
 
 /**
- * With `free` contact, first lets an election timeout pass before a vote request, because an
- * ignored request is equivalent to a lost one. A leader then fails its quorum check.
+ * Delivers a message. If `contact` is `free`, an election timeout passes before each vote request,
+ * because a request that is ignored is equivalent to a lost one. A leader then fails its quorum
+ * check.
  */
 function deliver(core: Raft, message: Message, { contact }: ClusterBounds): void {
   const { nowMs, hardState } = core.state;
@@ -120,7 +124,10 @@ function deliver(core: Raft, message: Message, { contact }: ClusterBounds): void
   core.step(message, atMs);
 }
 
-/** Grants the pre-votes immediately, which is always possible without leader contact. */
+/**
+ * Starts an election and grants its pre-votes immediately, which is always possible if no node has
+ * contact with a leader.
+ */
 function campaign(core: Raft): void {
   const { nowMs, options, membership } = core.state;
   const atMs = nowMs + options.electionTimeoutMs;

@@ -266,7 +266,7 @@ function isGrant(message: Message): boolean {
   return message.type === 'pre-vote-response' && message.granted;
 }
 
-/** Ordered so that the most informative rule fails first. */
+/** All rules for one node, ordered so that the most informative one fails first. */
 const NODE_RULES: readonly Rule[] = [
   voteKept,
   voteUpToDate,

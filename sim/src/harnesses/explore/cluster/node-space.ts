@@ -75,7 +75,10 @@ const NOTHING = {
 const NODES_MAX = 16;
 const LINKS_A_TERM = NODES_MAX * NODES_MAX;
 
-/** A later message supersedes an earlier one of the same kind. */
+/**
+ * The kind of each message type. If only the latest messages are kept, a message replaces an
+ * earlier one of the same kind.
+ */
 const KIND_OF: Record<Message['type'], number> = {
   'pre-vote-request': 0,
   'pre-vote-response': 1,
@@ -277,7 +280,10 @@ export class NodeSpace {
     return number;
   }
 
-  /** A cheap summary that no renaming changes. Renamings are compared only for equal shapes. */
+  /**
+   * Returns a cheap summary of a node's state that does not depend on node names. Only nodes with
+   * equal summaries need to be tried in both orders.
+   */
   #shapeOf(facts: NodeFacts, position: number): number {
     const vote = facts.votedFor === this.ids[position] ? 'self' : typeof facts.votedFor;
     const matches = facts.matches.map((match) => match ?? -1).sort((a, b) => a - b);
@@ -340,7 +346,10 @@ class Interner<Thing> {
   readonly #textOf: (value: Thing, renaming: Renaming) => string;
   readonly #idsByKey = new Map<string, number>();
   readonly #values: (Thing | undefined)[] = [];
-  /** By renaming, then by id. −1 if not computed yet. */
+  /**
+   * The id of each renamed value, indexed by renaming and then by the original id. −1 if not
+   * computed yet.
+   */
   readonly #renamed: Int32Array[];
 
   constructor(

@@ -131,7 +131,10 @@ export class Driver {
     return { node: { ...node, pending, requestedSnapshot }, sent, restoredIndex, applied };
   }
 
-  /** Uses one entry per append and minimal timeouts. Only the search advances the clock. */
+  /**
+   * Returns the node's Raft options: one entry per append and minimal timeouts. Only the search
+   * advances the clock.
+   */
   #optionsOf(position: number): RaftOptions {
     const { pipelineMax } = this.#bounds;
     return {

@@ -4,7 +4,10 @@ export interface KeyContext {
   readonly names: ReadonlyMap<string, string>;
   /** The node's current time. Other times are written relative to it. */
   readonly nowMs: number;
-  /** Contact ages are capped at this value. 0 ignores contact times. */
+  /**
+   * The time since the last contact with another node is capped at this value. With 0, contact
+   * times are ignored.
+   */
   readonly contactAgeMaxMs: number;
 }
 
@@ -108,7 +111,10 @@ class KeyWriter {
     return `[${texts.join(',')}]`;
   }
 
-  /** Omits field names, because each kind of object has a fixed field order and a type. */
+  /**
+   * Encodes the values of an object's fields. Their names are omitted, because each kind of object
+   * has a fixed field order and a type.
+   */
   #writeFields(value: object): string {
     let text = '{';
     const fields = value as Readonly<Record<string, unknown>>;

@@ -42,6 +42,7 @@ export interface ClientFacts {
   /** The number of steps for which the client has been suspended so far. */
   readonly suspendedSteps: number;
   readonly phase: ClientPhase;
+  /** The client's lease, once the cluster has acknowledged it. */
   readonly held: Held | undefined;
   readonly grant: Sent | undefined;
   readonly campaign: Sent | undefined;

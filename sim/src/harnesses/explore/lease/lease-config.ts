@@ -46,9 +46,15 @@ export interface LeaseConfig {
    * Those that may resign may then also give up before they have a reply.
    */
   readonly acquires: boolean;
-  /** With `beyond`, client clocks run at half speed and L4 does not apply. */
+  /**
+   * Whether the clocks stay within the drift bound. With `beyond`, client clocks run at half speed,
+   * and invariant L4 does not apply.
+   */
   readonly clocks: 'within-bound' | 'beyond';
-  /** With `neither`, no clock shows a suspension and L4 does not apply. */
+  /**
+   * Which of a client's clocks keeps running while it is suspended. With `neither`, the client
+   * cannot notice a suspension, and invariant L4 does not apply.
+   */
   readonly pauseShowsOn: 'wall-clock' | 'neither';
   readonly plantedBug: PlantedLeaseBug | undefined;
   /** Creates the state machine. Default: the real coordinator. */
@@ -104,7 +110,7 @@ export const LOCK_VARIANTS: readonly Partial<LeaseConfig>[] = [
   { acquires: true, foreignEndsMax: 1, lastRequestStep: 1, resigners: 1, lastStep: 3 },
 ];
 
-/** These take hours. */
+/** Variants that combine all faults. They take hours. */
 export const LEASE_VARIANTS_LARGE: readonly Partial<LeaseConfig>[] = [
   { leaderChangesMax: 1, pausesMax: 1, writers: 1, lastStep: 6 },
   { leaderChangesMax: 1, foreignEndsMax: 1, renewers: 2, resigners: 1, lastStep: 5 },
@@ -138,7 +144,9 @@ export function marginMs(ttlMs: number): number {
   return Math.max(20, 0.02 * ttlMs);
 }
 
-/** Whether L4 applies. L1 and L3 always do. */
+/**
+ * Whether invariant L4 (no two clients act as the holder at once) applies. L1 and L3 always apply.
+ */
 export function promisesExclusion(config: LeaseConfig): boolean {
   return config.clocks === 'within-bound' && config.pauseShowsOn === 'wall-clock';
 }

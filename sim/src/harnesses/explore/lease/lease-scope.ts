@@ -109,7 +109,10 @@ class BoundedLeaseScope implements LeaseScope {
   }
 }
 
-/** By symmetry, the first client can request its lease at time 0. */
+/**
+ * Returns a variant's initial state, in which the first client requests its lease at time 0. This
+ * loses no behavior, because the clients are symmetric.
+ */
 function firstState({ machine, clients }: LeaseParts, variant: number): LeaseState {
   return {
     variant,

@@ -167,7 +167,10 @@ function acceptedToken(
   return guard === undefined ? undefined : Number(guard.token);
 }
 
-/** Renewals are never answered from the reply cache. */
+/**
+ * Returns the requests whose replies are cached after this step. Renewals are never answered from
+ * the reply cache.
+ */
 function answeredAfter({ past, command }: Step): readonly string[] {
   if (command?.stamp === undefined || command.command.type === 'lease-renew') return past.answered;
   const { session, sequence } = command.stamp;
@@ -237,7 +240,8 @@ function endViolation(
       return broken('L6', sentence);
     }
   }
-  // This includes a revoked lease, which ends together with its last grant.
+  // Any other lease must be past its deadline. That includes a revoked lease, which ends together
+  // with its last grant.
   return endsAtMs <= afterMs ? undefined : early;
 }
 

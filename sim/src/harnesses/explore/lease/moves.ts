@@ -40,8 +40,9 @@ function time(parts: LeaseParts, state: LeaseState, visit: Visit<LeaseState>): v
 }
 
 /**
- * A partitioned leader may make one more decision from its own clock and state. That command may be
- * logged at any later time, even before cluster time has reached it.
+ * Visits the leader changes. A partitioned leader may decide on one more command from its own clock
+ * and state. That command may be logged at any later time, even before cluster time has reached the
+ * time of the decision.
  */
 function leadership(parts: LeaseParts, state: LeaseState, visit: Visit<LeaseState>): void {
   const { leader, machine, step, leaderChanges } = state;
@@ -68,8 +69,9 @@ function leadership(parts: LeaseParts, state: LeaseState, visit: Visit<LeaseStat
 }
 
 /**
- * A leader decides from its applied state. The command may be logged at any later time, even under
- * the next leader, which is more permissive than the real server.
+ * Visits the steps in which a leader decides on a command, such as an expiry, from its applied
+ * state. The command may be logged at any later time, even under the next leader, which is more
+ * permissive than the real server.
  */
 function decisions(parts: LeaseParts, state: LeaseState, visit: Visit<LeaseState>): void {
   if (state.decided !== undefined) {

@@ -128,7 +128,7 @@ interface Link extends LinkState {
   readonly encoded: boolean;
   /** The random stream that decides how connections end. */
   readonly closeRandom: RandomStream;
-  /** A connection removes itself once both of its ends have closed. */
+  /** The open connections. A connection removes itself once both of its ends have closed. */
   readonly connections: Set<Connection>;
 }
 
@@ -228,7 +228,10 @@ class Connection {
     });
   }
 
-  /** Data in flight still arrives, followed by a close or by silence. */
+  /**
+   * Called when the node exits. Data in flight still arrives, and then the connection either closes
+   * or goes silent.
+   */
   #onNodeDown(): void {
     const { closeRandom } = this.#link;
     const isSilent = closeRandom.percent(DOWN_UNNOTICED_PERCENT);

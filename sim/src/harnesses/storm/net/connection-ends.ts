@@ -72,7 +72,7 @@ export class ClientEnd implements Wire {
     return this.#state === 'closed';
   }
 
-  /** The TCP handshake and HTTP upgrade delay the hello by a few round trips. */
+  /** Sends the hello, after the few round trips that the TCP handshake and HTTP upgrade take. */
   open(hello: ClientHello, extraMs: number): void {
     this.#send(hello, extraMs);
   }
@@ -270,7 +270,10 @@ export class ServerEnd implements ClientConnection {
 /** A frame in flight: encoded bytes as in production, or the object itself. */
 type Carried<Frame> = Frame | Uint8Array;
 
-/** Unless frames are `encoded`, they are passed by reference, which is faster. */
+/**
+ * Prepares a client's frame for sending. Unless frames are `encoded`, they are passed by reference,
+ * which is faster.
+ */
 function carryUp(encoded: boolean, frame: ClientToServerFrame): Carried<ClientToServerFrame> {
   return encoded ? fitting(encodeClientFrame(frame)) : frame;
 }

@@ -64,7 +64,10 @@ export class PeerConnection {
     });
   };
 
-  /** The hello arrives at a closed port, or at a process that answers when it next runs. */
+  /**
+   * Called when the hello arrives at the remote host. Either its port is closed, or its process
+   * answers when it next runs.
+   */
   #onHelloArrived(hello: PeerHello): void {
     const { process, peerProcess } = this.#options.outboundWire.to;
     const { runNumber } = process;
@@ -156,9 +159,15 @@ export class PeerConnection {
 const REDIAL_FLOOR_MS = 50;
 const REDIAL_CAP_MS = 1_000;
 
-/** How often a peer's crash closes the connection. Otherwise it is silent, like a power failure. */
+/**
+ * The percentage of a peer's crashes that close the connection. The others leave it silent, like a
+ * power failure.
+ */
 const CLOSED_PERCENT = 50;
-/** How often a cut link is taken for a crash, as behind a firewall that rejects packets. */
+/**
+ * The percentage of cut links that look like a crash of the peer, as behind a firewall that rejects
+ * packets.
+ */
 const REJECTED_PERCENT = 25;
 
 interface DialOptions {

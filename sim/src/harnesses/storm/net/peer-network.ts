@@ -81,7 +81,10 @@ interface IncarnationDependencies extends PeerNetworkOptions {
   readonly faultsStopped: () => boolean;
 }
 
-/** The production value. A profile's smaller window slows downloads, and ends with the faults. */
+/**
+ * The flow control window for snapshot downloads in production. A profile may set a smaller one to
+ * slow downloads until the faults stop.
+ */
 const WINDOW_BYTES = 1024 * 1024;
 
 interface Peer {
@@ -141,7 +144,7 @@ export class OutboundConnections implements Omit<PeerTransport, 'dialClient'> {
     const { lossPercent, encoded, snapshots, faults } = plan.profile;
     const tell = (outcome: SnapshotFetched['outcome']): void => {
       const { from, position, fromPart } = fetch;
-      // Term 0 asks for history, not for a snapshot.
+      // A request with term 0 downloads history files and not a snapshot, so it is not reported.
       if (position.term === 0) return;
       const fetched = { node: this.#from.id, from: from.id, index: position.index, fromPart };
       this.#dependencies.observe({ type: 'snapshot-fetched', ...fetched, outcome });

@@ -133,7 +133,10 @@ export class SnapshotConnection implements PartChannel {
     this.#finishIfWritten();
   };
 
-  /** Once all parts have arrived, writing them can finish without the connection. */
+  /**
+   * Completes the download once all parts are written. After the last part has arrived, this no
+   * longer needs the connection.
+   */
   #finishIfWritten(): void {
     const whole = this.#summary;
     if (whole === undefined || this.#writtenParts < whole.parts) return;
@@ -188,7 +191,10 @@ interface PartChannel {
   sendFailure(error: ErrorBody): void;
 }
 
-/** The sending end of a snapshot download. It sends one part per turn, within a window. */
+/**
+ * The sending end of a snapshot download. It sends one part per event loop iteration, within the
+ * flow control window.
+ */
 class SnapshotSender implements SnapshotStream {
   readonly #process: SimProcess;
   readonly #runNumber: number;

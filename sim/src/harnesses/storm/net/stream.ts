@@ -57,7 +57,9 @@ export class OneWayStream<Item> {
     eventQueue.at(arrivesMs, () => this.#onArrival(segment));
   }
 
-  /** Buffers data that has arrived. The reader gets all buffered data in one turn. */
+  /**
+   * Buffers data that has arrived. The reader gets all buffered data in one event loop iteration.
+   */
   receive(segment: Segment<Item>, reader: Reader, read: (item: Item) => void): void {
     this.#received.push(segment);
     // Queue only one wake-up, because a frozen process's inbox is bounded.
@@ -127,7 +129,10 @@ export class Latency {
     this.#faultsStopped = true;
   }
 
-  /** Always draws both numbers, so that the k-th message gets the same ones in every run. */
+  /**
+   * Draws the next latency. It always uses two random numbers, so that the k-th message gets the
+   * same ones in every run.
+   */
   nextMs(): number {
     const { latencyMs, slowPercent, slowMs } = this.#profile;
     const [low, high] = latencyMs;

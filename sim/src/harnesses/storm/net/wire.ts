@@ -44,7 +44,10 @@ export interface InboundHandler {
   readonly onClosed: (error: ErrorBody | undefined) => void;
 }
 
-/** The inbound connections of one process. The newest connection per peer and lane wins. */
+/**
+ * The inbound connections of one process. A new connection replaces the previous one from the same
+ * peer on the same lane.
+ */
 export class InboundHandlers {
   readonly #handlers: PeerHandlers;
   readonly #byPeer = new Map<string, InboundHandler>();
@@ -88,7 +91,10 @@ interface WireDependencies {
   onFault(kind: FaultKind): void;
 }
 
-/** Appends have their own lane, because large ones must not delay other messages (R-085). */
+/**
+ * One of the two connections to a peer. Appends have their own, because large ones must not delay
+ * other messages (R-085).
+ */
 type Lane = 0 | 1;
 
 /** The messages that one simulation event sends to one peer on one lane. They travel together. */
@@ -101,9 +107,14 @@ interface Frame {
   readonly onReset: (inbound: InboundHandler) => void;
 }
 
-/** A narrow link passes at most this many bytes of entries in one frame. */
+/**
+ * A link that passes only small messages accepts at most this many bytes of entries in one frame.
+ */
 const NARROW_BYTES = 1_000;
-/** A larger frame blocks its connection until the transport replaces that. */
+/**
+ * A frame above `NARROW_BYTES` blocks its connection for this long, until the transport replaces
+ * the connection.
+ */
 const BLOCKED_MS = 10_000;
 
 type Copy = 'original' | 'duplicate';
@@ -113,7 +124,10 @@ export class Wire {
   readonly to: PeerHost;
   readonly #from: PeerHost;
   readonly #dependencies: WireDependencies;
-  /** Every frame consumes the same draws, so the k-th frame is independent of other links. */
+  /**
+   * The link's random stream. Every frame uses the same amount of numbers, so what happens to the
+   * k-th frame does not depend on other links.
+   */
   readonly #draws: RandomStream;
   readonly #latency: Latency;
   #faultsStopped = false;

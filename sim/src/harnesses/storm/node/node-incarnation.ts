@@ -93,7 +93,7 @@ export interface NodeDependencies {
 /** The simulated host on which a node's server process runs. */
 export interface IncarnationHost extends PeerHost {
   readonly disk: StormDisk;
-  /** Kept across restarts. */
+  /** The checkers' copy of the node's log, which is kept across restarts. */
   readonly log: LogMirror;
   /** Called from inside the server on a fatal error. */
   onFatal(error: Error): void;
@@ -240,7 +240,10 @@ export class NodeIncarnation implements NodeListener {
     };
   }
 
-  /** With `equalTimeouts`, all nodes share a random stream, which causes split votes. */
+  /**
+   * Returns the name of the node's random stream. With `equalTimeouts`, all nodes use the same
+   * name, which causes split votes.
+   */
   #randomStreamName(): string {
     const { runNumber } = this.process;
     return this.#dependencies.profile.equalTimeouts
@@ -260,7 +263,7 @@ export class NodeIncarnation implements NodeListener {
     return core;
   }
 
-  /** The state after an entry is identified by the log up to that entry. */
+  /** Returns the hash of the log up to `index`, which identifies the state after that entry. */
   #stateAt(index: number): ChainHash {
     return this.#host.log.chainAt(index as LogIndex) ?? UNKNOWN_CHAIN;
   }
@@ -312,7 +315,10 @@ export class NodeIncarnation implements NodeListener {
     });
   };
 
-  /** Delivers a disk completion to this process, unless it has exited. */
+  /**
+   * Returns a function that delivers a disk completion to this process, unless the process has
+   * exited.
+   */
   #completionDeliverer(): (input: () => void) => void {
     const { process } = this;
     const { runNumber } = process;
@@ -339,7 +345,10 @@ export class NodeIncarnation implements NodeListener {
   }
 }
 
-/** So few events stay in memory that most replays read the history on disk. */
+/**
+ * The number of events that a node keeps in memory. It is so low that most watches from a past
+ * revision read the history on disk.
+ */
 const RECENT_EVENTS_MAX = 16;
 
 function summaryOf(entries: readonly Entry[]): UnloadedEntries {

@@ -7,7 +7,10 @@ import type { StormEvent } from '../events.js';
 import type { LoadProfile } from '../plan.js';
 import type { Protection } from '../sometimes/sometimes.js';
 
-/** The refusals, by the field in their details or else by a part of their message. */
+/**
+ * Maps each overload refusal to its counter. A refusal is recognized by a field in its details, or
+ * else by a part of its message.
+ */
 const REFUSALS: readonly (readonly [string, Protection])[] = [
   ['renewalShare', 'leader refuses a new lease'],
   ['heldCommands', 'leader queue full during a leader change'],
@@ -21,10 +24,16 @@ const REFUSALS: readonly (readonly [string, Protection])[] = [
   ['a later write', 'late write refused after a later one'],
 ];
 
-/** The longest delay of one turn. More would only repeat what freezing a node does. */
+/**
+ * The longest time by which work may delay the next event loop iteration. Longer delays are already
+ * tested by freezing nodes.
+ */
 const TURN_DELAY_MAX_MS = 10;
 
-/** A refusal is sent at the end of its turn, when the leases that caused it may have ended. */
+/**
+ * How long past renewal rates are kept. A refusal is sent at the end of its event loop iteration,
+ * when the leases that caused it may already have ended.
+ */
 const RECENT_MS = 100;
 
 export function serverLimitsUnder(load: LoadProfile | undefined): Partial<ServerLimits> {
@@ -40,7 +49,10 @@ interface LoadedNode {
   readonly view: CoreView | undefined;
 }
 
-/** Charges one node time for its work, and reports the protections that it uses. */
+/**
+ * Makes one node's work take simulated time, and reports each protection against overload that the
+ * node uses.
+ */
 export class NodeLoad {
   readonly log: Logger;
   readonly #node: LoadedNode;
@@ -65,7 +77,10 @@ export class NodeLoad {
     this.log = { ...SILENT, warn };
   }
 
-  /** A clock on which each step of work, between two readings, takes `stepMs`. */
+  /**
+   * Returns the clock with which the server measures one kind of work. It advances by `stepMs` at
+   * each reading, so each step of work appears to take that long.
+   */
   readonly stopwatch = (work: 'entries' | 'renewals' | 'replies' | 'watches'): TurnClock => {
     const stepMs = this.#load?.stepMs ?? 0;
     let readings = 0;
@@ -78,7 +93,10 @@ export class NodeLoad {
     return { monotonicMs, onSpent };
   };
 
-  /** How much later the next turn starts, because a budget was spent. */
+  /**
+   * Returns and resets the delay of the next event loop iteration. The delay grows whenever work
+   * uses up its time budget.
+   */
   takeDelayMs(): number {
     const delayMs = Math.min(this.#pendingDelayMs, TURN_DELAY_MAX_MS);
     this.#pendingDelayMs = 0;

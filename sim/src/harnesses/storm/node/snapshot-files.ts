@@ -102,7 +102,10 @@ export interface FileOperation {
 
 /** Runs the file operations of one simulated node process. */
 interface FileWork {
-  /** Calls `commit` on success, and `done` later unless the process has exited. */
+  /**
+   * Runs a file operation. Calls its `commit` on success, and `done` later unless the process has
+   * exited.
+   */
   run(work: FileOperation, done: Done): void;
   /** Called when a local snapshot is complete and durable. */
   onCreated(snapshot: Snapshot, file: SnapshotFile): void;
@@ -221,7 +224,10 @@ class Writer implements SnapshotWriter {
     this.#isOver = true;
   }
 
-  /** Deletes the file after a failure, because its contents are unknown (R-073). */
+  /**
+   * Runs one operation on the file. Deletes the file after a failure, because its contents are then
+   * unknown (R-073).
+   */
   #call(
     { synced, done }: { readonly synced: boolean; readonly done: Done },
     act: () => void,

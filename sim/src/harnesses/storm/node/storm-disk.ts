@@ -57,7 +57,10 @@ const FAILED_YET_LANDED_PERCENT = 50;
 /** The percentage of log reads that fail while the next write is set to fail. */
 const FAILED_READ_PERCENT = 50;
 
-/** How many crashes corrupt a history file, and how many unsynced changes a crash undoes. */
+/**
+ * The percentage of crashes that corrupt a history file, and the percentage of unsynced changes
+ * that a crash undoes.
+ */
 const HISTORY_DAMAGED_PERCENT = 20;
 const HISTORY_UNDONE_PERCENT = 30;
 
@@ -221,7 +224,7 @@ export class StormDisk implements DiskProbe {
     this.#fileOperations.add(completion);
   }
 
-  /** Schedules the end of an operation. On a hung disk, its time starts with the repair. */
+  /** Schedules the end of an operation. On a hung disk, `tookMs` counts from the repair. */
   #scheduleCompletion(tookMs: number, canHang: boolean, end: () => void): ScheduledEvent {
     const { eventQueue } = this.#options;
     const hung = canHang ? this.#waitingWhileHung : undefined;

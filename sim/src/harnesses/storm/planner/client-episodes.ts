@@ -17,7 +17,10 @@ export const CLIENT_EPISODES: readonly Episode[] = [
   { weight: 2, needs: ['clock-jump'], write: jumpClock },
 ];
 
-/** Prefers holders, because faults there are most likely to expose bugs. */
+/**
+ * Picks the client for a fault. Prefers holders, because faults there are most likely to expose
+ * bugs.
+ */
 function target(script: EpisodeBuilder): ClientTarget {
   return script.rng.percent(60) ? 'holder' : script.anyClient();
 }

@@ -11,10 +11,13 @@ type Drawn =
   | 'acquire-all';
 export type FeatureKind = Drawn | 'enable-users';
 
-/** The client that administers users, and that uploads. */
+/** The position of the client that administers users and uploads large values. */
 const ADMINISTRATOR = 0;
 
-/** The locks that are taken several at a time follow the elections of the other operations. */
+/**
+ * The election number of the first lock that is acquired in a group. Other operations use the lower
+ * numbers.
+ */
 const FIRST_GROUPED_LOCK = 5;
 
 /** The percentage of seeds that use each feature. */
@@ -24,7 +27,7 @@ interface Feature {
   /** The mean time between two operations. */
   readonly gapMs: number;
   appliesTo(profile: StormProfile): boolean;
-  /** `count` numbers the feature's operations. */
+  /** Generates one operation. `count` is its sequence number among the feature's operations. */
   draw(rng: Rng, count: number): ClientOperation;
 }
 
@@ -37,7 +40,7 @@ const FEATURES: Readonly<Record<Drawn, Feature>> = {
   'read-past': {
     gapMs: 3_000,
     appliesTo: () => true,
-    // The shortest history has 20 events, so these revisions are about to leave it.
+    // The smallest event history of a storm has 20 events, and is about to drop these revisions.
     draw: (rng) => ({ type: 'read-past', back: rng.whole(14, 22) }),
   },
   'hold-named': {

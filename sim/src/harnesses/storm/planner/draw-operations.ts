@@ -9,7 +9,7 @@ import type { FeatureKind } from './draw-features.js';
  */
 const STRANGERS_PERCENT = 25;
 
-/** Few keys and elections, to cause contention. */
+/** The number of keys. There are few keys and elections, to cause contention. */
 const KEYS = 8;
 /** Transactions use only this many keys, because their histories must be searched together. */
 const TXN_KEYS = 3;
@@ -20,7 +20,10 @@ const BUSY_GAP_MS = 60;
 /** The maximum length of a period. Each period has its own random rate and operation mix. */
 const STRETCH_MS = 9_000;
 
-/** Reads of leased keys, locks, operator commands and features are generated separately. */
+/**
+ * The kinds of operation that `drawOperations` generates. Reads of leased keys, locks, operator
+ * commands and features are generated separately.
+ */
 type Kind = Exclude<
   ClientOperation['type'],
   FeatureKind | 'get-leased' | 'unbind' | 'acquire' | 'intervene' | 'resume-election'
@@ -156,7 +159,10 @@ function txnKeys(rng: Rng): readonly number[] {
   return rng.shuffled(TXN_KEYS).slice(0, rng.whole(1, TXN_KEYS));
 }
 
-/** Starts at the minimum TTL, because short leases expose renewal races. */
+/**
+ * Draws a lease TTL. The range starts at the minimum TTL, because short leases expose renewal
+ * races.
+ */
 function ttl(rng: Rng): number {
   return Math.round(rng.skewed(500, 14_000));
 }

@@ -73,7 +73,10 @@ const SPARES_MAX = 2;
 /** The percentage of seeds without faults, which check stability. */
 const CALM_PERCENT = 3;
 
-/** The percentage of seeds with a state quota. Only `fill` exceeds it, but history gets trimmed. */
+/**
+ * The percentage of seeds with a state quota. Only the `fill` operation exceeds the quota, but
+ * other runs still trim their history to stay below it.
+ */
 const QUOTA_PERCENT = 15;
 const QUOTA_BYTES = 96 * 1024;
 
@@ -98,7 +101,8 @@ export function drawProfile(seed: number, options: PlanOptions): StormProfile {
   const balancer = new Rng(seed, 'balancer');
   const spareCount = has('member-change') ? new Rng(seed, 'spares').whole(0, SPARES_MAX) : 0;
   const upgrade = new Rng(seed, 'upgrade');
-  // A spare that still announced the older level could not join an upgraded cluster.
+  // Only clusters without spare hosts start at the older feature level, because a spare at that
+  // level could not join after the upgrade.
   const isOld = spareCount === 0 && upgrade.percent(30);
   const hasQuota = options.features !== false && new Rng(seed, 'quota').percent(QUOTA_PERCENT);
   const hasLoad = options.features !== false && new Rng(seed, 'has-load').percent(LOAD_PERCENT);
@@ -185,7 +189,10 @@ function drawTightLimits(seed: number, hasLoad: boolean): { readonly tight?: Tig
   return { tight: { settings, core: hasSmallCores ? drawCore(rng) : queueing } };
 }
 
-/** Each limit is low in some seeds only, so that it does not hide the others. */
+/**
+ * Draws the load settings. Each limit is low in only some seeds, so that it does not keep the
+ * others from being reached.
+ */
 function drawLoad(seed: number): LoadProfile {
   const rng = new Rng(seed, 'load');
   const lowOrNot = (low: number): number => (rng.percent(30) ? low : 10_000_000);
@@ -209,8 +216,9 @@ function drawLoad(seed: number): LoadProfile {
 }
 
 /**
- * Sessions are not limited, because a slot frees up only after ten minutes, which is longer than a
- * storm. `test/storm/odd-configurations` and `test/machines` cover that limit.
+ * Draws low limits for the state machine. Sessions are not limited, because a slot frees up only
+ * after ten minutes, which is longer than a storm. `test/storm/odd-configurations` and
+ * `test/machines` cover that limit.
  */
 function drawSettings(rng: Rng): Partial<Settings> {
   return {
@@ -222,7 +230,10 @@ function drawSettings(rng: Rng): Partial<Settings> {
   };
 }
 
-/** An entry must allow at least one key, so that expiries and plain writes still work. */
+/**
+ * Draws the limit on keys per entry. It is at least one, so that expiries and plain writes still
+ * work.
+ */
 function drawEntry(seed: number): Partial<Settings> {
   return { keysPerEntryMax: new Rng(seed, 'entries').pick([1, 2, 3, 10_000]) };
 }
@@ -236,7 +247,10 @@ function drawCore(rng: Rng): Partial<RaftLimits> {
   };
 }
 
-/** From one snapshot every few seconds to one per storm. A storm's log is about 60 KiB. */
+/**
+ * Draws snapshot sizes that give from one snapshot every few seconds to one per storm. A storm's
+ * log is about 60 KiB.
+ */
 function drawSnapshots(seed: number): SnapshotProfile {
   const rng = new Rng(seed, 'snapshots');
   const logBytesMin = rng.weighted([

@@ -52,7 +52,7 @@ export class EpisodeBuilder {
     this.wait(this.profile.electionTimeoutMs * this.rng.between(low, high));
   }
 
-  /** Includes spare hosts. */
+  /** The number of hosts, including spare ones. */
   get machineCount(): number {
     return machineCountOf(this.profile);
   }
@@ -65,7 +65,10 @@ export class EpisodeBuilder {
     return this.rng.whole(0, this.profile.clientCount - 1);
   }
 
-  /** Prefers leaders, because faults there are most likely to expose bugs. */
+  /**
+   * Picks the node for a fault. Prefers leaders, because faults there are most likely to expose
+   * bugs.
+   */
   target(): NodeTarget {
     return this.rng.weighted<NodeTarget>([
       [5, 'leader'],

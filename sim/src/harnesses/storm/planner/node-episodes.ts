@@ -85,8 +85,8 @@ function frozenWhileOthersRestart(script: EpisodeBuilder): void {
 }
 
 /**
- * Stalls a leader through two elections, so that its next message is two terms ahead. Clients are
- * disconnected too, because a call would make it read the clock.
+ * Stalls a leader through two elections, so that the next message that it receives is two terms
+ * ahead. Clients are disconnected too, because a call would make the leader read its clock.
  */
 function overtakenTwice(script: EpisodeBuilder): void {
   script.addForClients((client) => ({ type: 'cut-client', client, node: 'leader' }));

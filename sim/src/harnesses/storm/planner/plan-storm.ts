@@ -57,7 +57,10 @@ function drawVictims(seed: number, { nodeCount, faults }: StormProfile): readonl
   return rng.shuffled(nodeCount).slice(0, Math.floor((nodeCount - 1) / 2));
 }
 
-/** The sort is stable, so commands with equal times run in the order in which they were planned. */
+/**
+ * Sorts commands by time. The sort is stable, so commands with equal times run in the order in
+ * which they were planned.
+ */
 function inOrderOfTime(commands: readonly TimedCommand[]): readonly TimedCommand[] {
   return commands.toSorted((one, other) => one.atMs - other.atMs);
 }

@@ -106,7 +106,7 @@ export class ClientSometimes implements StormObserver {
     }
   }
 
-  /** Counts how the unknown outcomes turned out. */
+  /** Counts whether the writes with unknown outcomes took effect. */
   finish(): void {
     for (const value of this.#indeterminateValues) {
       const there = this.#values.has(value);
@@ -123,7 +123,10 @@ export class ClientSometimes implements StormObserver {
     this.#tally.count(isFull ? 'node exits on a full disk' : 'node exits after a failed write');
   }
 
-  /** A command without a target causes no fault event. */
+  /**
+   * Counts the situations that an injected fault causes. A command whose target does not exist
+   * injects no fault.
+   */
   #onFault(kind: FaultKind): void {
     const command = this.#command;
     if (kind === 'clock-jump' && command !== undefined && 'byMs' in command) {

@@ -10,10 +10,13 @@ import type {
 import type { StormProfile } from '../plan.js';
 import type { Sometimes, SometimesTally } from './sometimes.js';
 
-/** No node keeps more revisions in memory. */
+/** The most revisions that a node keeps in memory. Older ones are read from disk. */
 const RECENT_MAX = 16;
 
-/** Counts what permissions, the quota, the etcd API, lease ids, semaphores and load have done. */
+/**
+ * Counts the situations that involve permissions, the quota, the etcd API, reused lease ids,
+ * semaphores and load.
+ */
 export class FeatureSometimes implements StormObserver {
   readonly wants = [
     'machine-applied',
@@ -53,7 +56,8 @@ export class FeatureSometimes implements StormObserver {
     const { call, revision = 0 } = this.#calls.get(operation) ?? {};
     this.#calls.delete(operation);
     const code = outcome.type === 'failed' ? outcome.code : undefined;
-    // A nearly full disk has the same error code.
+    // Count only the `fill` operation, because a nearly full disk causes the same error code as the
+    // quota.
     const isFill = call?.type === 'other' && call.name === 'fill';
     this.#count('state quota reached', isFill && this.#hasSpace && code === 'QUOTA_EXCEEDED');
     if (call?.type === 'past-range') {

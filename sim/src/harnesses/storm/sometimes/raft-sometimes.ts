@@ -369,7 +369,10 @@ export class SnapshotSometimes implements StormObserver {
     );
   }
 
-  /** The first node to apply an entry counts as issuing its token. */
+  /**
+   * Counts tokens that a node issues after it has restored a snapshot. The first node to apply an
+   * entry counts as issuing its token.
+   */
   #onApplied({ node, index, changes }: MachineApplied): void {
     if (index <= this.#appliedIndex) return;
     this.#appliedIndex = index;

@@ -23,7 +23,9 @@ import { getNamed, putNamed, recordPut } from './keys.js';
 
 type Of<T extends ClientOperation['type']> = Extract<ClientOperation, { readonly type: T }>;
 
-/** Succeeds only once the cluster has left its first feature level. */
+/**
+ * Enables the etcd API. This succeeds only once the cluster has moved past its first feature level.
+ */
 async function enableEtcd({ callLog, client }: Worker): Promise<number | undefined> {
   const asked = controlCommand({ type: 'etcd-enable' });
   const { requests } = coreOf(client);
@@ -115,7 +117,8 @@ export async function readPastRevision(worker: Worker, { back }: Of<'read-past'>
     );
   };
   const reads = Promise.all(PAST_KEYS.map((key) => read(keysBetween(key, key))));
-  // The reads queue for the disk, while these writes push their revision out of the history.
+  // While the reads wait for the disk, these writes push the revision that they ask for out of the
+  // history.
   for (const key of PAST_KEYS) await putNamed(worker, keyName(key));
   await reads;
 }
@@ -137,7 +140,7 @@ export async function holdNamedLease(worker: Worker, operation: Of<'hold-named'>
       () => EMPTY_ANSWER,
     );
   }
-  // A careless holder uses its lease although it may have ended.
+  // Use the lease without checking whether it has ended, as a careless holder would.
   await recordPut(worker, { key: id, lease: id }, (value) => client.put(id, value, { lease }));
   await callLog.other('lease-revoke', () => lease.revoke());
 }

@@ -31,12 +31,15 @@ export async function intervene(worker: Worker, operation: Intervene): Promise<v
   }
 }
 
-/** Also used to end a pause whose operator was killed. */
+/**
+ * Resumes a paused election. The liveness phase also uses this, in case the client that paused it
+ * was killed.
+ */
 export function resumeElection(worker: Worker, operation: Resume): Promise<void> {
   return resume(worker, worker.client.election(electionName(operation.election)));
 }
 
-/** Retries until it succeeds, because a paused election has no leader. */
+/** Resumes an election and retries until that succeeds, because a paused election has no leader. */
 async function resume(worker: Worker, election: Election): Promise<void> {
   for (;;) {
     const resumed = await worker.callLog.other('resume', () => election.resume());

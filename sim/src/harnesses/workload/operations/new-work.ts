@@ -6,7 +6,7 @@ export type LivenessCall = (worker: Worker) => Promise<Outcome<unknown>>;
 
 const TIMEOUT_MS = 5_000;
 
-/** The value is too large for a link that passes only small messages. */
+/** Writes a value that is too large for a link that passes only small messages. */
 export const newWrite: LivenessCall = ({ callLog, client }) =>
   callLog.other('upload', (operation) =>
     client.put(UPLOAD_KEY, String(operation).padEnd(UPLOAD_BYTES), { timeoutMs: TIMEOUT_MS }),

@@ -181,9 +181,12 @@ const STEPS_MAX = 3;
 const COMPARES = [0, 1, 1, 2] as const;
 const TARGETS = ['value', 'version', 'create-revision', 'mod-revision'] as const;
 const OPERATORS = ['=', '!=', '<', '>'] as const;
-/** Mostly puts, so that versions and revisions diverge. */
+/**
+ * The step types from which a transaction is drawn. Most are puts, so that versions and revisions
+ * diverge.
+ */
 const STEPS = ['put', 'put', 'put', 'put', 'get', 'get', 'delete', 'delete-range'] as const;
-/** Operands are at or next to the actual value, to expose off-by-one errors. */
+/** The offsets of a comparison's operand from the actual value, to expose off-by-one errors. */
 const OFF_BY = [-1, 0, 0, 0, 1] as const;
 const OF_KNOWN_PERCENT = 75;
 const LEASED_PERCENT = 30;
@@ -199,7 +202,10 @@ function drawOddKey(rng: RandomStream): string {
   return uncheckedKeyName(rng.whole(0, KEYS - 1));
 }
 
-/** Generates an arbitrary transaction. It may read ordinary keys, but writes only its own set. */
+/**
+ * Generates an arbitrary transaction. It may read ordinary keys, but writes only keys that are not
+ * checked for linearizability.
+ */
 function drawOddTxn(rng: RandomStream, known: Known): OddTxn {
   const arm = (): readonly TxnStep[] =>
     Array.from({ length: rng.whole(0, STEPS_MAX) }, () => drawStep(rng, known));
