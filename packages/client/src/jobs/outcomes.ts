@@ -128,9 +128,15 @@ export function upToDate(
   const total = completed + failed;
   if (Math.min(completed, failed) !== 0 || total === 0 || total > DERIVED_TICKS_MAX)
     return outcomes;
-  const open = withoutOutcome(outcomes, ticks, { ...now, afterMs: seen.doneMs, limit: total + 1 });
+  // Those workers know no requests, so they may also have run a tick that a request has run.
+  const bySchedule = entries
+    .filter((entry) => entry.type === 'run' && entry.cause === 'schedule')
+    .reduce<Outcomes>((all, entry) => withEntry(all, ticks, entry), { ...outcomes, scheduled: [] });
+  const span = { ...now, afterMs: seen.doneMs, limit: total + 1 };
+  const open = withoutOutcome(outcomes, ticks, span);
   // With more ticks than runs, some ticks were skipped, and nothing says which.
-  if (open.length !== total) return outcomes;
+  if (open.length !== total || withoutOutcome(bySchedule, ticks, span).length !== total)
+    return outcomes;
   for (const tickMs of open)
     outcomes = withEnding(outcomes, ticks, tickMs, failed > 0 ? 'failed' : 'succeeded');
   return outcomes;

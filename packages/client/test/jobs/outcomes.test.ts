@@ -81,6 +81,20 @@ test.each([
   expect(endings).toEqual(['succeeded', skip, 'failed', 'succeeded']);
 });
 
+test.each([
+  ['no other run', [], [], 1, 'succeeded'],
+  ['a later scheduled run', [], [{ ...run(2, 'succeeded'), cause: 'schedule' }], 2, 'succeeded'],
+  ['a later backfill', [], [{ ...run(2, 'succeeded'), cause: 'backfill' }], 2, undefined],
+  ['an earlier backfill', [{ ...run(2, 'succeeded'), cause: 'backfill' }], [], 2, undefined],
+])('with one success in the totals and %s, it is derived if it can be', (_, ...given) => {
+  const [earlier, later, last, ending] = given;
+  const before = earlier.reduce((outcomes, one) => withEntry(outcomes, timeline, one), NONE);
+  const totals = { nextId: later.length, completed: 1 + later.length };
+  const record = { ...seen, ...totals, tick: new Date(tick(last)).toISOString(), attempt: 0 };
+  const history = later.map((one, id) => ({ ...one, id }));
+  expect(endingOf(upToDate(before, record, history, timeline), tick(1))).toBe(ending);
+});
+
 test.each(['null', '{', '{"sinceMs":0}', JSON.stringify({ ...NONE, scheduled: [[1, -1, 'ok']] })])(
   'the value %s holds no outcomes',
   (text) => expect(parseOutcomes(Buffer.from(text))).toBeUndefined(),
