@@ -20,9 +20,11 @@ const used = useServer('mongod', startMongoDb);
 let db: Db;
 
 function connect(options: MongoClientOptions = {}) {
-  const client = new MongoClient(used.proxy.url, options);
+  // Driver 5 cannot read its own handshake if the client has `raw`, so there the database has it.
+  const isRawDb = options.raw === true && version.startsWith('5.');
+  const client = new MongoClient(used.proxy.url, isRawDb ? {} : options);
   onTestFinished(() => client.close());
-  return client.db();
+  return isRawDb ? client.db(undefined, options) : client.db();
 }
 
 const append = (tx: GuardedDb, value: string) => tx.collection('log').insertOne({ value });
