@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism, cpus } from 'node:os';
 import { resolve } from 'node:path';
 import { inspect, parseArgs } from 'node:util';
@@ -313,7 +313,9 @@ async function startup(): Promise<unknown> {
 }
 
 function describeMachine(): string {
+  const manifest = readFileSync(new URL('../../package.json', import.meta.url), 'utf8');
   const versions = [
+    `raftd ${(JSON.parse(manifest) as { version: string }).version}`,
     `Node.js ${process.versions.node}`,
     ...peers.flatMap((peer) => peer.version?.() ?? []),
   ];
