@@ -171,7 +171,7 @@ const LIBRARIES = {
   },
   async MikroORM(dialect, clientUrl, { hooks, ...options }) {
     const driver = dialect === 'mysql' ? '@mikro-orm/mysql' : '@mikro-orm/postgresql';
-    const { MikroORM, EntitySchema } = await import(driver);
+    const { MikroORM, EntitySchema, Utils } = await import(driver);
     const Charge = new EntitySchema({
       name: 'Charge',
       tableName: 'charges',
@@ -182,11 +182,11 @@ const LIBRARIES = {
     });
     const subscribers = [{ beforeCreate: ({ entity }) => hook(entity) }];
     const settings = { clientUrl, entities: [Charge], subscribers, allowGlobalContext: true };
+    // Version 6 passes these options to Knex, and later ones to the driver.
     if (hooks)
-      settings.driverOptions = {
-        postProcessResponse: hooks.onResult,
-        connection: typeCastOf(hooks),
-      };
+      settings.driverOptions = Utils.getORMVersion().startsWith('6.')
+        ? { postProcessResponse: hooks.onResult, connection: typeCastOf(hooks) }
+        : typeCastOf(hooks);
     const orm = await MikroORM.init({ ...settings, ...options });
     return {
       names: { orm, Charge },
