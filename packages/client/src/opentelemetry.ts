@@ -79,10 +79,13 @@ function wrap(message: Message, name: string, options?: SpanOptions): void {
  */
 class Hold implements Context {
   readonly #message: Message;
+  /** The context that was active when this one was created. */
   readonly #outer = context.active();
+  /** `#outer` with the current span set. */
   #inner = this.#outer;
   #span: Span | undefined;
   #timer: NodeJS.Timeout | undefined;
+  /** Whether the next use of the context starts a span. */
   #needsSpan = true;
 
   constructor(message: Message) {

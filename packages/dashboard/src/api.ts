@@ -17,6 +17,7 @@ export interface NodeRow {
    */
   readonly role: string;
   readonly term?: number;
+  /** The number of committed entries that the node has not applied. */
   readonly lag?: number;
   readonly version?: string;
 }
@@ -73,6 +74,7 @@ export interface RefusedWrite {
   readonly token: string;
   readonly candidate: string | undefined;
   readonly currentToken: string | undefined;
+  /** The number of refused writes. */
   readonly count: number;
 }
 
@@ -154,6 +156,7 @@ export interface JobStatus {
   readonly lastSuccessAtMs: number | undefined;
   readonly completed: number;
   readonly failed: number;
+  /** The number of failed ticks that nobody has retried with success or skipped. */
   readonly unrepaired: number;
   /** The latest dates that the schedule left without a tick. */
   readonly missingDates: readonly string[];

@@ -89,6 +89,7 @@ export abstract class BaseFence {
   protected readonly countChanges: CountChanges = new CountChanges(this);
   readonly #options: FenceOptions;
   readonly #counters = new Counters();
+  /** The object that each grant was parsed from, if that object knows whether it is held. */
   readonly #sources = new WeakMap<Grant, GrantSource>();
 
   constructor(options: FenceOptions) {
@@ -104,6 +105,7 @@ export abstract class BaseFence {
    */
   abstract maximum(lock: string): Promise<Maximum | undefined> | Maximum | undefined;
 
+  /** Stores the source's token as the highest of its lock, without writing any data. */
   abstract raise(source: GrantSource): Promise<void> | void;
 
   /**
@@ -123,12 +125,14 @@ export abstract class BaseFence {
     this.admitAll(grants, await this.maxima(grants));
   }
 
+  /** The highest stored token of each grant's lock, in the same order. */
   protected async maxima(grants: readonly Grant[]): Promise<(Maximum | undefined)[]> {
     const maxima = [];
     for (const { lock } of grants) maxima.push(await this.maximum(lock));
     return maxima;
   }
 
+  /** Tells each leadership in `source` that its work uses a guard. */
   protected noteUse(source: GrantSource): void {
     for (const part of partsOf(source)) noteGuarded(part);
   }
@@ -309,6 +313,7 @@ export abstract class BaseFence {
     }
   }
 
+  /** Counts and publishes the error if it is a refusal, and returns it. */
   #report<E>(error: E): E {
     if (isRefusal(error)) {
       this.#counters.add([error.lock], error.code);

@@ -9,7 +9,9 @@ import type { CountChange } from './grant-view.js';
 import { warnOnce } from './warnings.js';
 
 interface Store {
+  /** Returns the highest token stored for a lock, and that token's holder. */
   maximum(lock: string): Promise<Maximum | undefined> | Maximum | undefined;
+  /** Stores the grant's token as the highest of its lock. */
   raise(grant: Grant): Promise<void> | void;
 }
 

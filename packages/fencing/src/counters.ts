@@ -14,6 +14,7 @@ export interface FenceCounts {
   readonly refused: Readonly<Record<RefusalCode, number>>;
 }
 
+/** The result of a check: the token rose, stayed the same, was absent, or was refused. */
 export type Outcome = 'raised' | 'held' | 'unfenced' | RefusalCode;
 
 /** Locks beyond this number are counted only in the total. */

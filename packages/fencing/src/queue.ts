@@ -5,6 +5,7 @@ export const MAX_WAITING = 10_000;
 
 interface Queue {
   waiting: number;
+  /** Resolves when the work that was queued last has settled. */
   tail: Promise<unknown>;
 }
 

@@ -4,6 +4,7 @@ import { FenceError } from './fence-error.js';
 import { enqueue } from './queue.js';
 
 interface Queue {
+  /** The number of writes that are running or waiting. */
   users: number;
   /** The last FENCE_BUSY. It also fails the writes that were waiting, so waits do not add up. */
   busy?: FenceError;
@@ -16,6 +17,7 @@ interface Queue {
 export class WriteQueues {
   readonly #queues = new Map<string, Queue>();
 
+  /** Runs `write` after the earlier writes with the same lock and token. */
   async take<T>({ lock, grant }: ParsedSource, write: () => Promise<T>): Promise<T> {
     const key = JSON.stringify([lock, grant?.token.toString()]);
     const queue: Queue = this.#queues.get(key) ?? { users: 0 };

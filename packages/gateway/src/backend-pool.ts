@@ -9,7 +9,9 @@ const IDLE_MS = 60_000;
 
 interface Pooled {
   readonly backend: Backend;
+  /** The number of calls in progress. */
   calls: number;
+  /** Whether the backend was opened or finished a call since the last `#closeIdle`. */
   wasUsed: boolean;
 }
 
@@ -62,6 +64,7 @@ export class BackendPool {
     return backend;
   }
 
+  /** Removes the backend from the pool, and closes its client. */
   #retire(backend: Backend): void {
     const { key } = backend.caller;
     if (this.#pooled.get(key)?.backend !== backend) return;

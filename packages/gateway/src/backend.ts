@@ -187,6 +187,7 @@ export class Backend {
     }
   }
 
+  /** Raises the node's `seenRevision` to the result's revision, and returns the result. */
   #seen<R extends CommandResult | QueryResult>(result: R): R {
     if ('revision' in result)
       this.node.seenRevision = Math.max(this.node.seenRevision, result.revision);

@@ -30,6 +30,7 @@ export class Feed {
   readonly #options: FeedOptions;
   #stream: WatchStream;
   #connection: Connection | undefined;
+  /** The latest revision that the feed has reached. A new watch starts after it. */
   #revision: number;
   /**
    * The number of connection attempts since changes were last delivered. It selects the cluster

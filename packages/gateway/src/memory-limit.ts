@@ -37,6 +37,7 @@ export class MemoryLimit {
     this.#log = log;
   }
 
+  /** Whether more than a quarter of the limit is in use. */
   get isLow(): boolean {
     return this.#bytes > this.#bytesMax / 4;
   }

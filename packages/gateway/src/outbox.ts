@@ -30,11 +30,14 @@ export class Outbox {
   readonly #sink: Sink;
   #queue: Queued[] = [];
   #task: Steps | undefined;
+  /** Whether sending is paused until the sink has written more. */
   #isWaiting = false;
   #unsentBytes = 0;
+  /** The bytes that were passed to the sink and that it has not finished writing. */
   #writtenBytes = 0;
   #drained: Promise<void> | undefined;
   #onDrained: (() => void) | undefined;
+  /** The callback of `end`, which runs once all responses have been sent. */
   #end: (() => void) | undefined;
   #isReleased = false;
 
@@ -140,6 +143,7 @@ export class Outbox {
     });
   }
 
+  /** Adds to the unsent bytes and to the call's memory. `bytes` may be negative. */
   #count(bytes: number): void {
     this.#unsentBytes += bytes;
     this.#memory.add(bytes);

@@ -9,6 +9,7 @@ type Line = Readonly<Record<string, unknown>> & { readonly event: string };
 /** Logs warnings. Repeats are logged as a periodic count, so that they cannot fill the disk. */
 export class RepeatLog {
   readonly #log: Logger;
+  /** The warnings of this period by their fields, and how often each was repeated. */
   readonly #repeats = new Map<string, { line: Line; message: string; count: number }>();
 
   constructor(log: Logger) {

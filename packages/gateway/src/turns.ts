@@ -8,8 +8,10 @@ const SMALL_REQUEST_BYTES = 4 * 1024;
 /** Spreads the gateway's work over event loop iterations, so that heartbeats run in between. */
 export class Turns {
   readonly #callsPerTurn: number;
+  /** The calls that wait for a later iteration to start. */
   readonly #waiting: (() => void)[] = [];
   readonly #tasks = new TurnQueue({ monotonicMs: () => performance.now() });
+  /** The number of calls that have started in this iteration. */
   #calls = 0;
   #isScheduled = false;
 

@@ -5,6 +5,7 @@
  * storing the values in an array and only their positions in the hash table.
  */
 export class TransientMap<Value> {
+  /** For each key, the index of its value in `#values`. */
   readonly #slots = new Map<number, number>();
   #values: (Value | undefined)[] = [];
   #freeSlots: number[] = [];

@@ -26,7 +26,9 @@ export class TurnBudget {
   readonly #clock: TurnClock;
   readonly #bytesMax: number;
   readonly #msMax: number;
+  /** The bytes that the steps of this turn have used. */
   #bytes = 0;
+  /** The time that the steps of this turn have taken. */
   #ms = 0;
   #sinceMs = 0;
 
@@ -73,6 +75,7 @@ export class TurnQueue {
   readonly #unstarted: Steps[] = [];
   /** The position of the next task in `#unstarted`. */
   #nextAt = 0;
+  /** How many more tasks may be active at once. */
   #room: number;
 
   constructor(clock: TurnClock, activeMax: number = Number.POSITIVE_INFINITY) {

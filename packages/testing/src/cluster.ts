@@ -49,6 +49,7 @@ export class TestCluster {
   readonly #byId = new Map<string, TestNode>();
   readonly #workers = new Map<Client, WorkerProcess>();
   readonly #random: (name: string) => () => number;
+  /** The number of calls of `connect`, which numbers the clients. */
   #connects = 0;
   /** The nodes' wall time at virtual time 0. */
   #originMs: number;

@@ -43,6 +43,7 @@ export class TestNode {
   readonly #dependencies: NodeDependencies;
   readonly #address: string;
   #store: MemoryStore;
+  /** How often the node has been started. */
   #starts = 0;
   #running: { readonly server: Server; readonly peers: VirtualPeers } | undefined;
 

@@ -25,6 +25,7 @@ export class WorkerProcess {
   readonly process: VirtualProcess;
   clockOffsetMs = 0;
   readonly #dependencies: WorkerDependencies;
+  /** Returns the random number that decides whether a reply is lost. */
   readonly #drawLoss: () => number;
   /** How many of the next replies to drop. */
   #repliesToLose = 0;

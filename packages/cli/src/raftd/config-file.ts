@@ -9,6 +9,7 @@ import { suggestion } from './suggestion.js';
 export interface ConfigFile {
   readonly path: string;
   readonly values: RawSettings;
+  /** The keys that occur more than once in the file. */
   readonly repeated: readonly RepeatedKey[];
 }
 

@@ -101,7 +101,9 @@ export class Client {
   readonly auth: Auth;
   /** Resolves once the client is closed; never rejects. */
   readonly closed: Promise<void>;
+  /** Resolves `closed`. */
   readonly #onClosed: () => void;
+  /** The result of the first call of `close`, which later calls return too. */
   #closing: Promise<void> | undefined;
   #shuttingDown: Promise<void> | undefined;
 

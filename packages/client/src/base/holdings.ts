@@ -43,6 +43,7 @@ export class Holdings {
   endsAtExit = false;
   readonly memberLeases: Map<LeaseId, MemberLease> = new Map();
   readonly #all = new Set<Holding>();
+  /** How the process is exiting, once an exit or shutdown has begun. */
   #exit: EndingFacts['exit'];
 
   /** How the process ends, as far as that is known. */
@@ -64,6 +65,7 @@ export class Holdings {
     return () => this.#all.delete(holding);
   }
 
+  /** Ends the campaigns that can be left, by calling `leave` on each holding that has it. */
   leave(): void {
     for (const holding of this.#all) holding.leave?.();
   }

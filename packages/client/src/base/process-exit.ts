@@ -22,7 +22,9 @@ export interface ExitingClient {
 
 /** Members of `process` that Node.js does not document. Without them, the TTL applies. */
 interface Internals {
+  /** True once the process has begun to exit. */
   readonly _exiting?: boolean;
+  /** The function that `process.exit()` calls last, to end the process. */
   reallyExit?: (() => void) | undefined;
 }
 

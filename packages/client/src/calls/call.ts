@@ -90,6 +90,7 @@ export class Call implements ReplySink {
   readonly body: CallBody;
   /** Total size of the keys and values. */
   readonly bytes: number;
+  /** Whether the call is a lease renewal. */
   readonly renews: boolean;
   readonly createsLease: boolean;
   readonly endsSession: boolean;
@@ -99,9 +100,13 @@ export class Call implements ReplySink {
   deadlineMs: number;
   // See `SubmitOptions`.
   readonly single: boolean;
+  /** If set, the only connection that the call may use. */
   readonly via: Connection | undefined;
+  /** If set, the only session that the command may use. */
   readonly inSession: LaneSession | undefined;
+  /** Whether the call is exempt from queue limits. */
   readonly urgent: boolean;
+  /** Whether the pending call keeps the process alive. */
   readonly keepsAlive: boolean;
   readonly resolve: (answer: Answer) => void;
   readonly reject: (error: unknown) => void;
@@ -126,7 +131,9 @@ export class Call implements ReplySink {
   attempts: readonly Attempt[] = [];
   /** Why the lease that this call creates is being delayed, if it is. */
   delayedFor: string | undefined;
+  /** Whether the call has succeeded or failed. */
   settled = false;
+  /** Removes the call's abort listener. */
   unlisten: (() => void) | undefined;
 
   constructor(
@@ -184,6 +191,7 @@ export class Call implements ReplySink {
     return { type: 'query', requestId, consistency: body.consistency, query: body.query };
   }
 
+  /** Adds an attempt to `attempts`, which keeps only the latest ones. */
   note(attempt: Attempt): void {
     this.attempts = [...this.attempts.slice(1 - ATTEMPTS_KEPT), attempt];
   }

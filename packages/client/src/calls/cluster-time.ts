@@ -37,6 +37,7 @@ const AGE_MAX_MS = 60_000;
 export class ClusterTime {
   readonly #ports: CorePorts;
   readonly #source: WelcomeSource;
+  /** The cluster time from a node's welcome, and when it arrived. */
   #reported: TimeSample | undefined;
   /**
    * The start time of the latest expired session. A new session must start at a later cluster time,
@@ -69,12 +70,14 @@ export class ClusterTime {
     return undefined;
   }
 
+  /** Records that samples up to cluster time `timeMs` are too old to use. */
   markExpired(timeMs: number): void {
     this.#expiredMs = Math.max(this.#expiredMs, timeMs);
     if (this.#reported !== undefined && this.#reported.timeMs <= this.#expiredMs)
       this.#reported = undefined;
   }
 
+  /** Asks one node after another for the time, with back-off, while it is wanted. */
   #ask(): void {
     if (this.#cancelPause !== undefined) return;
     const pauseMs = backOffMs(this.#nextNodeIndex, this.#ports.random);

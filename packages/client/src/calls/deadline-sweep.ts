@@ -21,8 +21,10 @@ export class DeadlineSweep {
   readonly #clock: Clock;
   readonly #timers: Timers;
   readonly #options: SweepOptions;
+  /** The number of watched calls that have not settled. */
   #count = 0;
   #cancel: Cancel | undefined;
+  /** The monotonic time that the timer is set to, or infinity if it is not set. */
   #atMs = Number.POSITIVE_INFINITY;
 
   constructor(ports: { readonly clock: Clock; readonly timers: Timers }, options: SweepOptions) {
@@ -31,6 +33,7 @@ export class DeadlineSweep {
     this.#options = options;
   }
 
+  /** Makes sure that the timer fires by the call's deadline. */
   watch(call: Call): void {
     this.#count += 1;
     if (call.deadlineMs < this.#atMs) this.#arm(call.deadlineMs);
@@ -63,6 +66,7 @@ export class DeadlineSweep {
     this.#cancel = timeoutAfterReading(this.#timers, delayMs, () => this.#sweep(), { ref });
   }
 
+  /** Expires the calls whose deadline has passed, and sets the timer for the next one. */
   #sweep(): void {
     this.#disarm();
     const nowMs = this.#clock.monotonicMs();

@@ -62,6 +62,7 @@ interface Reached {
 
 /** Tracks the node addresses and the leader. Leader hints from older terms are ignored (K-077). */
 export class Endpoints {
+  /** The addresses that the client was created with. */
   readonly #seeds: readonly string[];
   #members: readonly MemberAddress[] = [];
   /** The address at which each node answered. It takes precedence over the advertised one. */
@@ -75,7 +76,9 @@ export class Endpoints {
    * the same leader and term are then ignored.
    */
   #leaderFailed = false;
+  /** The address that failed last, which the next call of `next` skips. */
   #lastFailed: string | undefined;
+  /** The round-robin index into `addresses`: where the next call of `next` starts. */
   #position: number;
 
   constructor(seeds: readonly string[], random: () => number) {
@@ -163,6 +166,7 @@ export class Endpoints {
     this.#leaderFailed = false;
   }
 
+  /** Records the node, members and leader that a welcome from `address` names. */
   welcomed(address: string, welcome: Welcome): void {
     this.learned(welcome.members);
     this.#proven.add(address);

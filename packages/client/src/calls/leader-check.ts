@@ -26,9 +26,13 @@ export class LeaderCheck {
   readonly #ports: CorePorts;
   readonly #endpoints: Endpoints;
   readonly #host: LeaderCheckHost;
+  /** The connection whose reply is late. */
   readonly #late: Connection;
+  /** The number of frames that `#late` had received when the check began. */
   readonly #framesBefore: number;
+  /** The connection to the other node that is asked who the leader is. */
   #asked: Connection | undefined;
+  /** The addresses that `#askAnother` no longer chooses. */
   readonly #tried = new Set<string>();
   #cancelTimer: Cancel | undefined;
   #isOver = false;
@@ -69,6 +73,7 @@ export class LeaderCheck {
     this.#cancelTimer = timeoutAfterReading(timers, timerDelayMs(delayMs), run, { ref: false });
   }
 
+  /** Asks the same node again if it is connected, and otherwise another one. */
   #ask(): void {
     if (this.#asked?.ready !== true) return this.#askAnother();
     this.#send(this.#asked);

@@ -15,11 +15,14 @@ const TOO_MANY_LEASES =
  * call, and then twice as many each time.
  */
 export class LeaseThrottle {
+  /** The calls that wait to be tried again because they would create a lease. */
   readonly delayed: QueueSet<Call> = new QueueSet();
   readonly #ports: ClientPorts;
   readonly #retry: (call: Call) => void;
+  /** Twice the number of calls that a recheck retries. Each recheck first doubles it. */
   #tries = 1;
   #cancelRecheck: Cancel | undefined;
+  /** The time and message of the latest refusal. */
   #refusal = { atMs: Number.NEGATIVE_INFINITY, message: TOO_MANY_LEASES };
 
   constructor(ports: ClientPorts, retry: (call: Call) => void) {

@@ -16,6 +16,7 @@ export class RenewalConnections {
   readonly #open: (address: string, node: NodeId) => Connection;
   readonly #hasGrace: (connection: Connection) => boolean;
   readonly #byNode = new Map<NodeId, Connection>();
+  /** The connection that renewals use at present. */
   #current: Connection | undefined;
 
   constructor(

@@ -26,6 +26,7 @@ export interface KnownAddresses {
  * if one former member does and no node of the original cluster has answered for a long time.
  */
 export class ReplacementDetector {
+  /** By address, when another cluster began to answer there, and when it last did. */
   readonly #foreign = new Map<string, { readonly sinceMs: number; readonly lastMs: number }>();
   #ownClusterAtMs = Number.NEGATIVE_INFINITY;
 

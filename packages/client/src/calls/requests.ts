@@ -61,7 +61,9 @@ export class Requests implements CallOwner, Caller {
   readonly #options: RequestsOptions;
   readonly #sessions: Sessions;
   readonly #sweep: DeadlineSweep;
+  /** Like `#sweep`, for the calls that do not keep the process alive. */
   readonly #idleSweep: DeadlineSweep;
+  /** The calls that have not settled, by request id. */
   readonly #live = new TransientMap<Call>();
   #liveBytes = 0;
   /** The calls that wait for a connection, apart from writes. */
@@ -105,10 +107,12 @@ export class Requests implements CallOwner, Caller {
     this.#idleSweep = sweep(false);
   }
 
+  /** Whether any call is waiting to be sent. */
   get waiting(): boolean {
     return this.#writes.hasUnsent || this.#othersWaiting > 0;
   }
 
+  /** The number of calls that wait to be sent, apart from those in `#writes`. */
   get #othersWaiting(): number {
     const { renewal, leader, any } = this.#waiting;
     return renewal.size + leader.size + any.size;
@@ -289,6 +293,7 @@ export class Requests implements CallOwner, Caller {
     return { operation: operationOf(body), ...serverOf(this.#router.leader()?.address) };
   }
 
+  /** Why a new call must fail without being sent, if it must. */
   #refusal(
     call: Call,
     signal: AbortSignal | undefined,
@@ -333,6 +338,7 @@ export class Requests implements CallOwner, Caller {
     if (this.#router.leader() === undefined) this.#router.ensureConnected();
   }
 
+  /** Sends the calls of a queue in order, until one cannot be sent. */
   #drain(line: QueueSet<Call>): void {
     for (const call of line) {
       if (!this.#sendUnordered(call)) return;
@@ -544,6 +550,7 @@ export class Requests implements CallOwner, Caller {
     call.reject(error);
   }
 
+  /** Marks the call as settled, and removes it from all queues and connections. */
   #settle(call: Call): void {
     call.settled = true;
     call.unlisten?.();

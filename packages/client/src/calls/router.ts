@@ -78,15 +78,19 @@ export class Router {
   readonly #connections = new Map<string, Connection>();
   readonly #all = new Set<Connection>();
   readonly #renewals: RenewalConnections;
+  /** The connection to the leader, or to the node that is being tried as the leader. */
   #target: Connection | undefined;
   /**
    * The last follower that told the client who the leader is. If the leader is unreachable, the
    * client asks this follower to relay a connection, and clears this field.
    */
   #referral: { readonly address: string; readonly leader: LeaderHint } | undefined;
+  /** The leader's term and the time at which a relay was last tried. */
   #lastRelay: { readonly term: number; readonly atMs: number } | undefined;
   #phase: Phase = 'idle';
+  /** The number of back-offs since a leader was last found. */
   #failures = 0;
+  /** The number of redirects since the last back-off, or since a leader was found. */
   #redirects = 0;
   #cancelBackOff: Cancel | undefined;
   #membersAtMs = 0;
@@ -290,6 +294,7 @@ export class Router {
     return welcome !== undefined && this.#endpoints.isLeader(welcome.nodeId);
   }
 
+  /** Moves on to another node if the target connection is still not ready after the delay. */
   #skipAfter(connection: Connection, delayMs: number): void {
     const skip = (): void => {
       if (connection !== this.#target || connection.ready || this.#closed) return;
@@ -303,6 +308,7 @@ export class Router {
     });
   }
 
+  /** Sets `#referral` if the node names another node as the leader of the latest term. */
   #noteReferral({ address, welcome }: Connection, leader: LeaderHint | undefined): void {
     if (leader === undefined || leader.term !== this.#endpoints.leader?.term) return;
     if (leader.id !== welcome?.nodeId) this.#referral = { address, leader };
@@ -504,7 +510,7 @@ export class Router {
     const wasTarget = this.#target === connection;
     if (wasTarget) this.#target = undefined;
     const error: ErrorBody = { code: 'UNAVAILABLE', message, details: {} };
-    // Retire it first, so that the renewal that the error causes goes elsewhere.
+    // The error triggers a lease renewal. Retire the connection first, so that another one is used.
     if (connection.isForRenewals) connection.retire();
     if (!connection.ready) connection.close(error);
     else this.#events.onConnectionError(connection, error);

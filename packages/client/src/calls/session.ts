@@ -38,6 +38,7 @@ export class LaneSession {
     return elapsedMs(this.#acknowledgedAt, now) >= SESSION_STALE_MS;
   }
 
+  /** Whether the session has been unused long enough to need a `session-touch`. */
   idle(now: Instant): boolean {
     return elapsedMs(this.#acknowledgedAt, now) >= SESSION_TOUCH_MS / 2;
   }

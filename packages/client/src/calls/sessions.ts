@@ -82,6 +82,7 @@ export class Sessions {
     return [...this.#byLane].filter(([, session]) => session.opened);
   }
 
+  /** Sends `session-touch` for each idle session, so that the cluster keeps it. */
   #touch(): void {
     this.#cancelTouch = undefined;
     if (this.#opened.length === 0) return;

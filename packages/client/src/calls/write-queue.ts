@@ -24,9 +24,13 @@ export class WriteQueue {
   readonly #bytesMax: number;
   /** The writes that have no sequence number yet. */
   readonly #waiting = new QueueMap<Call, Call>();
+  /** The unanswered writes that have a sequence number, in that order. */
   readonly #numbered = new QueueMap<Call, Call>();
+  /** The total size of the writes in `#numbered`. */
   #bytes = 0;
+  /** The sequence number that the next write gets. */
   #next = 1;
+  /** The sequence number of the write that was sent last. */
   #lastSent = 0;
   /** The connection that has all numbered writes, unless one of them has to be sent again. */
   #sentTo: Connection | undefined;

@@ -5,7 +5,9 @@ export interface CoreOptions {
   /** The default timeout of a call. */
   readonly timeoutMs: number;
   readonly connectTimeoutMs: number;
+  /** How long to wait for any reply before trying another node. */
   readonly silenceMs: number;
+  /** The ping interval of a connection that carries only watches. */
   readonly probeMs: number;
   readonly releaseTimeoutMs: number;
   /** The limit on calls that wait for a connection, or for earlier commands to be answered. */
@@ -28,6 +30,7 @@ export interface CoreOptions {
   readonly requestedLeases: { readonly min: number; readonly perMsMax: number };
   readonly blockedMaxMs: number;
   readonly label: string;
+  /** Whether `connect` returns without waiting for a connection. */
   readonly background?: boolean | undefined;
 }
 

@@ -37,6 +37,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
   readonly load: LeaseLoad;
   readonly loop: LoopWatch;
   readonly metrics: Metrics;
+  /** Whether the open connections keep the process alive. `unref` clears it. */
   readonly idle = { ref: true };
   readonly shutdown: Shutdown = new Shutdown();
   readonly holdings: Holdings = new Holdings();
@@ -44,8 +45,11 @@ export class ClientCore implements LeaseContext, OperatorContext {
   readonly resumes: ResumeQueue;
   readonly renewalsById: RenewalsById;
   acquireFromMs: number = Number.NEGATIVE_INFINITY;
+  /** The callbacks of `whenReady` that wait for a connection. */
   readonly #waiters = new Set<() => void>();
+  /** The resources to close when the client closes. */
   readonly #tracked = new Set<Closable>();
+  /** The clean-up work that `close` waits for. */
   readonly #background = new Set<Promise<void>>();
   readonly #closing = new AbortController();
   readonly #onHandshakeRefused = new Set<(error: RaftdError) => void>();
@@ -157,6 +161,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
     return () => this.#connectionErrorListeners.delete(listener);
   }
 
+  /** Stops using the connection. */
   leave(connection: Connection): void {
     this.router.leave(connection);
   }

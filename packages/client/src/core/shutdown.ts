@@ -4,8 +4,11 @@ import { pause } from '../time/waiting.js';
 
 /** The state of `Client.shutdown()`: tells running work to stop, and waits until it has. */
 export class Shutdown {
+  /** Aborts when the shutdown begins. */
   readonly #started = new AbortController();
+  /** Aborts when the last running work ends after the shutdown has begun. */
   readonly #idle = new AbortController();
+  /** The work that the shutdown waits for. */
   readonly #running = new Set<{ readonly name: string }>();
 
   /** Aborts with CLIENT_CLOSED when the shutdown starts. */

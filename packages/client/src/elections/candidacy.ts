@@ -24,6 +24,7 @@ export interface CandidacyFacts {
   readonly metadata: Uint8Array;
   readonly shared: boolean;
   readonly onSuspect: SuspectPolicy;
+  /** See `CampaignOptions.calmMs`. */
   readonly calmMs: number;
 }
 
@@ -61,6 +62,7 @@ export class Candidacy {
     this.#reject = reject;
   });
   #stream: WatchStream | undefined;
+  /** How often the campaign's watch has opened. */
   #opened = 0;
   /** Consecutive watch failures. */
   #failures = 0;
@@ -146,11 +148,13 @@ export class Candidacy {
     this.#cancelPause = ports.timers.after(delayMs, () => this.#ask(), idle);
   }
 
+  /** Closes the campaign's watch, and cancels its timer. */
   #unfollow(): void {
     this.#cancelPause?.();
     this.#stream?.close();
   }
 
+  /** Queries the state of the campaign. */
   #ask(): void {
     // If the campaign has already won, only reopen the watch. No query is needed, because lease
     // renewal replies report whether the leadership is still held.
@@ -216,6 +220,7 @@ export class Candidacy {
     this.fail(new RaftdError('LEASE_LOST', message, { details: { election, reason } }));
   }
 
+  /** Resolves `outcome` with a new `Grant`, unless it is too late to start work. */
   #win(token: FencingToken, revision: Revision | undefined, ending: boolean): void {
     if (this.#isOver) return;
     // The campaign won, but it is too late to start work if the leadership is already being revoked

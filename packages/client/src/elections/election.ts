@@ -229,6 +229,7 @@ export class Election {
     return checkName('election', this.name);
   }
 
+  /** Binds a key prefix to the election, or unbinds it if `bound` is false. */
   async #bind(given: Bytes, bound: boolean, options: CallOptions): Promise<void> {
     checkOptions(this.#core, shapes.CALL, options);
     const election = this.#name;

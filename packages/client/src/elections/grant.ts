@@ -58,17 +58,20 @@ export class Grant {
   readonly #knownAtAttempt: number;
   /** Created on first use, because an `AbortController` is expensive to allocate. */
   #controller: AbortController | undefined;
+  /** The callback of `whenEnded`. */
   #onEnd: (() => void) | undefined;
   /**
    * Aborts pending writes that carry this grant's fencing token. Created on first use, because most
    * holders make no such writes.
    */
   #writing: AbortController | undefined;
+  /** True until `#stopRenewing` is called. */
   #isRenewing = true;
   /** The array is replaced, never modified, so it is safe to iterate while listeners change. */
   #listeners: readonly (() => void)[] = [];
   readonly #stopWatch: () => void;
   readonly #unlisten: Cancel;
+  /** Whether and how the leadership or lock has ended on this client. */
   #end: 'none' | 'resigning' | 'resigned' | 'lost' = 'none';
   #lossReason: LossReason | undefined;
   /** Set if the grant was lost while its work was already stopping. */
@@ -76,7 +79,9 @@ export class Grant {
   #lossCause: unknown;
   #createdLoss: LeadershipLostError | undefined;
   #resigning: Promise<void> | undefined;
+  /** Whether the cluster has confirmed the release, or it has begun in the background. */
   #released = false;
+  /** Whether `bind` currently keeps `resign()` from releasing the leadership or lock. */
   #isBound = false;
   #cancelCalm: Cancel | undefined;
   /** Set by `limitHold()`. `untilMs` is on the monotonic clock. */
@@ -347,6 +352,7 @@ export class Grant {
     this.lease.whole.lose('stuck');
   }
 
+  /** Releases the leadership or lock in the cluster, and then marks it as resigned. */
   async #confirm(options: CallOptions): Promise<void> {
     await this.#claim.end(options);
     this.#end = 'resigned';
@@ -419,6 +425,7 @@ export class Grant {
     return (this.#createdLoss ??= this.#lossError(this.#lossReason, this.#lossCause));
   }
 
+  /** Records why the leadership or lock ended, and aborts its signal. */
   #finish(reason: LossReason, cause: unknown): void {
     this.#lossReason = reason;
     this.#lossCause = cause;

@@ -47,6 +47,7 @@ class ObservedElection implements Observed<LeaderRecord | undefined> {
   readonly #election: string;
   readonly #sink: Sink<ElectionView>;
   #leader: LeaderRecord | undefined;
+  /** Whether the first view has been emitted. */
   #reported = false;
 
   constructor(core: WatchContext, election: string, sink: Sink<ElectionView>) {
@@ -148,6 +149,7 @@ class ObservedElections implements Observed<readonly Page[]> {
   readonly #prefix: string;
   readonly #sink: Sink<ElectionView>;
   readonly #leaders = new Map<string, LeaderRecord>();
+  /** The last name and the revision of each page of the latest listing. */
   #pages: readonly Omit<Page, 'elections'>[] = [];
 
   constructor(core: WatchContext, prefix: string, sink: Sink<ElectionView>) {
@@ -200,6 +202,7 @@ class ObservedElections implements Observed<readonly Page[]> {
     this.#sink.end({ error });
   }
 
+  /** The revision at which the page that covers this election was read. */
   #listedAt(election: string): Revision {
     const page = this.#pages.find(({ lastName }) => lastName === undefined || election <= lastName);
     if (page === undefined) throw new Error('assertion failed: no listed page covers the election');

@@ -14,6 +14,7 @@ const VACANT_MAX_MS = 300_000;
  * revocation or by expiry, and an orderly end is a resignation.
  */
 export class Predecessor {
+  /** The latest read of how the previous leadership ended. */
   reading: Promise<void>;
   wasQueued = false;
   readonly #core: LeaseContext;

@@ -38,7 +38,9 @@ const OPERATIONS_MAX: number = DEFAULT_WIRE_LIMITS.txnOperationsMax - 2;
 /** An election's checkpoint, which is stored as JSON in the key `checkpoint/ELECTION`. */
 export class Progress<T> {
   readonly #ports: ProgressPorts;
+  /** The value of the latest checkpoint. */
   #last: T | undefined;
+  /** The revision at which the checkpoint's key was last written. */
   #revision: Revision;
 
   constructor(ports: ProgressPorts, record: KeyValue | undefined) {

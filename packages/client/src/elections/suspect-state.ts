@@ -14,7 +14,9 @@ export class SuspectState {
   /** When each of the latest periods without acknowledged renewals began, oldest first. */
   #startedAtMs: readonly number[] = [];
   #endedAtMs = Number.NEGATIVE_INFINITY;
+  /** Whether there is a reason to be suspect at present, as passed to `refresh`. */
   #hasCause = false;
+  /** Whether the grant stays suspect without a cause, because it was suspect too often. */
   #isDamped = false;
 
   /**

@@ -33,6 +33,7 @@ export class Attempts {
   readonly #leadership: Leadership;
   /** The latest attempt's controller. It aborts with the leadership, even after the job returns. */
   #controller: AbortController | undefined;
+  /** Ends the running attempt early, as timed out or skipped. */
   #cutShort: ((type: 'timed-out' | 'skipped', error: Error) => void) | undefined;
 
   constructor(host: RecipeHost, plan: Plan, leadership: Leadership) {
@@ -120,6 +121,7 @@ export class Attempts {
     return end;
   }
 
+  /** Runs the job once the leadership is held, and returns how the attempt ended. */
   async #call(tick: Tick, onStart: () => void): Promise<AttemptEnd> {
     try {
       await this.#leadership.untilHeld();

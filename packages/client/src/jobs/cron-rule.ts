@@ -15,6 +15,7 @@ const collected = new FinalizationRegistry<string>((key) => {
  */
 export class CronRule {
   readonly #cron: Cron;
+  /** A cache of the times that searches of the cron expression have found. */
   readonly #answers = new Map<string, number | undefined>();
 
   private constructor(cron: Cron) {

@@ -254,6 +254,7 @@ export class JobHandle {
     );
   }
 
+  /** Validates the job's name and the options, and returns the signal and timeout. */
   #check<Options extends CallOptions>(
     shape: Shape<keyof NoInfer<Options>>,
     options: Options,
@@ -288,6 +289,7 @@ export class JobHandle {
     return keys && new JobView(this.name, keys, election, nowMs);
   }
 
+  /** Reads the job, and finds the user and reason to record with a request. */
   async #prepare(
     { reason }: JobRequestOptions,
     call: CallOptions,
@@ -298,6 +300,7 @@ export class JobHandle {
     return { view, origin: { user, reason: reason || undefined } };
   }
 
+  /** Builds the operation that stores a request. Throws if too many are waiting. */
   #put(view: JobView, request: NewRequest, needsOutcomes: boolean): TxnOperation {
     if (view.requests.length >= REQUESTS_MAX)
       throw limitExceeded('job', REQUESTS_MAX, 'waiting requests');

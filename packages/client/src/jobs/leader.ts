@@ -80,6 +80,7 @@ class JobLeader {
   #running: Unfinished | undefined;
   /** Frees this leader's slot (see `pacing.ts`). Called before it sleeps or runs the job. */
   #freeSlot: FreeSlot | undefined;
+  /** What `chooseTick` needs to let the schedule and operators' requests take turns. */
   #fairness: Fairness = { prefersRequest: false, failedRequestId: 0 };
   /** By unfinished tick, its attempts in this leadership and the monotonic time of its next one. */
   readonly #retries = new Map<number, { readonly count: number; readonly atMs: number }>();
@@ -181,6 +182,7 @@ class JobLeader {
     return skipOf(tick, requests, this.#store.timeline);
   }
 
+  /** The change to the record that moves the schedule or request past this tick. */
   #finished(tick: Unfinished, total?: 'completed' | 'failed'): Change {
     return finished(this.#store.record, tick, this.#requests, total);
   }
@@ -192,6 +194,7 @@ class JobLeader {
     return retry.atMs - this.#host.ports.clock.monotonicMs();
   }
 
+  /** Sleeps until the next tick or retry is due. Returns false if there is none. */
   async #idle(wake: AbortSignal, nowMs: number): Promise<boolean> {
     const { record } = this.#store;
     const times = openTicks(record).map((tick) => nowMs + this.#waitMs(tick));
@@ -233,6 +236,10 @@ class JobLeader {
     return false;
   }
 
+  /**
+   * Marks the failed ticks of a skip request as skipped, or deletes the request if nothing is left
+   * to skip. Returns false if the request has to wait and nothing was changed.
+   */
   async #tidySkip(skip: StoredRequest, nowMs: number): Promise<boolean> {
     const store = this.#store;
     const {
@@ -268,6 +275,7 @@ class JobLeader {
     return choice.type === 'retry' ? choice.tick : undefined;
   }
 
+  /** The tick to run for a request, with its earlier attempts counted. */
   async #requested(request: StoredRequest, scheduledAtMs: number): Promise<Unfinished> {
     const host = this.#host;
     const { signal } = this.#leadership;
@@ -298,6 +306,7 @@ class JobLeader {
     return tick;
   }
 
+  /** Builds the part of a history entry that is known when an attempt starts. */
   #start(tick: Unfinished, request: JobRequest | undefined, startedAtMs: number): RunStart {
     const { scheduledAtMs, attempt } = tick;
     const { candidate: worker, holder, token } = this.#leadership;
@@ -412,6 +421,7 @@ class JobLeader {
     return end;
   }
 
+  /** Saves the result of an attempt, and sets the earliest time for a retry. */
   async #record(
     tick: Unfinished,
     end: AttemptEnd,

@@ -6,6 +6,7 @@ import { dateTickOf, type Day, DAY_MS, dayIn, dayOf, dayOfDateTick, startIn } fr
 import { type LostPeriod, lostPeriods } from './lost-periods.js';
 import type { Period, Timeline } from './timeline.js';
 
+/** The range of dates on which one schedule was in force. */
 interface Reign {
   readonly period: Period;
   readonly first: Day;
@@ -70,7 +71,10 @@ export function missingAround(timeline: Timeline, timeMs: number): readonly numb
   return missingBetween(timeline, timeline.latest(timeMs), timeline.after(timeMs));
 }
 
-/** The day, week or longer period without a scheduled tick that this time lies in, if any. */
+/**
+ * Returns the day, week or longer period that contains `timeMs`, if the job should have run in that
+ * period but has no scheduled tick in it.
+ */
 export function missingPeriodAt(timeline: Timeline, timeMs: number): LostPeriod | undefined {
   const day = dayOf(timeline.schedules, timeMs);
   const [previousMs, nextMs] = [timeline.latest(timeMs), timeline.after(timeMs)];

@@ -79,6 +79,7 @@ export class OutageWatch {
     for (const unlisten of this.#unlisten) unlisten();
   }
 
+  /** Checks whether the process has stalled, once per period. */
   #tick(): void {
     const { clock, timers } = this.#host.ports;
     this.#checkForStall();

@@ -22,9 +22,11 @@ import {
   type Unrepaired,
 } from './records.js';
 
+/** Which ticks of a job succeeded, failed or were skipped, as ranges of tick times. */
 export interface Outcomes {
   /** The record's `tick` when the first outcome could be stored. */
   readonly sinceMs: number;
+  /** The ranges of the schedule's ticks. */
   readonly scheduled: readonly Range[];
   /** One range for each tick of a trigger. */
   readonly triggered: readonly Range[];
@@ -33,6 +35,7 @@ export interface Outcomes {
 }
 
 interface Seen extends Pick<JobRecord, 'completed' | 'failed'> {
+  /** The id of the first history entry that the outcomes do not cover. */
   readonly nextId: number;
   /** The schedule had finished all ticks up to this time. */
   readonly doneMs: number;

@@ -10,6 +10,7 @@ const SLOT_MS_MAX = 500;
 export type FreeSlot = () => void;
 
 interface Slots {
+  /** The slots in use, each as the function that frees it. */
   readonly active: Set<FreeSlot>;
   readonly waiting: QueueSet<() => void>;
 }

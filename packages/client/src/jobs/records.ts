@@ -99,7 +99,9 @@ export type JobHistoryEntry = JobRun | JobNote;
 /** A tick that has been started, but has not succeeded, failed or been skipped yet. */
 export interface Unfinished {
   readonly scheduledAtMs: number;
+  /** The number of the latest attempt, or 0 before the first. */
   readonly attempt: number;
+  /** The number of failed attempts, which count toward `retries`. */
   readonly failures: number;
   /** Consecutive interrupted attempts that count toward `maxCrashes`. */
   readonly crashes: number;
@@ -148,7 +150,9 @@ export interface JobRecord extends ScheduleState {
 
 /** The failed ticks after `clearedMs` that nobody has retried with success or skipped. */
 export interface Unrepaired {
+  /** The number of these ticks. */
   readonly ticks: number;
+  /** The time of the latest one. */
   readonly lastMs?: number | undefined;
 }
 

@@ -28,12 +28,14 @@ export class JobReporter {
   readonly #host: RecipeHost;
   readonly #plan: Plan;
   readonly #end = new AbortController();
+  /** Aborted to end the pause before the next check. */
   #wake = new AbortController();
   /** The cluster's time at the first check. */
   #startedAtMs: number | undefined;
   /** The last election leader that was seen leading without having started the job. */
   #leaderWithoutJob: { readonly token: bigint; isReported: boolean } | undefined;
   #hasLed = false;
+  /** The problem that was last reported, and when. */
   #reported: { readonly problem: string; readonly atMs: number } | undefined;
 
   constructor(host: RecipeHost, plan: Plan) {

@@ -17,6 +17,7 @@ const SKIPS_FOLLOWED = 31;
 
 export interface LeaderState {
   readonly record: JobRecord;
+  /** Which ticks succeeded, failed or were skipped. */
   readonly outcomes: Outcomes;
   readonly timeline: Timeline;
 }

@@ -136,7 +136,9 @@ type Facts = Omit<JobStatus, 'name' | 'state' | 'problem'>;
 
 interface Situation {
   readonly nowMs: number;
+  /** Whether the leader has not written the record in the current format. */
   readonly isOlder: boolean;
+  /** Whether a tick is running. */
   readonly isBusy: boolean;
   /** Whether the job has never been led, although its election has a leader. */
   readonly isNameTaken: boolean;

@@ -62,8 +62,10 @@ export class JobStore {
   readonly #plan: Plan;
   readonly #leadership: Leadership;
   readonly #key: string;
+  /** The record's key as last read or written. The next write compares against it. */
   #stored: Pick<KeyValue, 'modRevision' | 'value'> | undefined;
   #record: JobRecord = { tick: '', ...NO_COUNTS };
+  /** Which of the job's ticks succeeded, failed or were skipped. */
   #outcomes: Outcomes = { sinceMs: 0, scheduled: [], triggered: [], seen: undefined };
   /** Whether the stored outcomes are behind `#outcomes`. */
   #hasNewOutcomes = false;
@@ -89,6 +91,7 @@ export class JobStore {
     return this.#record;
   }
 
+  /** Which of the job's ticks succeeded, failed or were skipped. */
   get outcomes(): Outcomes {
     return this.#outcomes;
   }

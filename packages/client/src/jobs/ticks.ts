@@ -54,6 +54,7 @@ export interface JobTick {
 /** A job's keys, parsed. */
 export interface StoredKeys {
   readonly record: JobRecord;
+  /** Which ticks succeeded, failed or were skipped, if that is stored. */
   readonly outcomes: Outcomes | undefined;
   /** All of the job's schedules, of which the record lists the latest. */
   readonly schedules?: readonly StoredSchedule[] | undefined;
@@ -88,13 +89,16 @@ export class JobView {
   readonly record: JobRecord;
   readonly history: readonly JobHistoryEntry[];
   readonly timeline: Timeline;
+  /** Which ticks succeeded, failed or were skipped. */
   readonly outcomes: Outcomes;
   /** The requests that have ticks left, with only those ticks. */
   readonly requests: readonly JobRequest[];
   readonly name: string;
   readonly election: JobElection | undefined;
   readonly nowMs: number;
+  /** The times of the ticks that are running or waiting to run. */
   readonly #pending: ReadonlySet<number>;
+  /** The operators' requests, as they are stored. */
   readonly #stored: readonly StoredRequest[];
 
   constructor(name: string, keys: StoredKeys, election: JobElection | undefined, nowMs: number) {

@@ -28,12 +28,14 @@ export interface Reading {
   readonly wallMs: number;
   /** The local monotonic time after the last answer. */
   readonly atMs: number;
+  /** Aborts when the nodes' clocks jump, which makes this reading wrong. */
   readonly outdated: AbortSignal;
 }
 
 interface SharedRead {
   readonly result: Promise<Reading>;
   readonly cancel: AbortController;
+  /** The number of callers that wait for the result. The read is cancelled at 0. */
   callers: number;
 }
 

@@ -18,6 +18,7 @@ interface Accepted {
 }
 
 interface Triggers {
+  /** The time of the latest trigger's tick. The next one gets a later time. */
   readonly lastMs: number;
   /**
    * The latest triggers with a key, oldest first. The request id is 0 if it equals the revision at

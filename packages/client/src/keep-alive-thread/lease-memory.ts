@@ -54,6 +54,7 @@ export class LeaseMemory {
       for (const cell of ['sentAt', 'token', 'exitAfter'] as const) this.#set(cell, NOTHING);
   }
 
+  /** The number of the latest renewal attempt. */
   get attempt(): number {
     return Number(this.#get('attempt'));
   }
@@ -89,6 +90,7 @@ export class LeaseMemory {
     return token === NOTHING ? undefined : token;
   }
 
+  /** Tells the keep-alive thread which fencing token the lease must still hold. */
   relyOn(token: bigint): void {
     this.#set('token', token);
   }
@@ -99,6 +101,7 @@ export class LeaseMemory {
     this.#set('exitAfter', toMicroseconds(exitAfterMs));
   }
 
+  /** Disables `onStuck: 'exit'` for this lease. */
   settle(): void {
     this.#set('exitAfter', NOTHING);
   }

@@ -8,6 +8,7 @@
  */
 export class MainClock {
   readonly #ownMs: () => number;
+  /** The main thread's clock minus this thread's clock. */
   #offsetMs: number;
 
   constructor(ownMs: () => number, firstReadingMs: number) {

@@ -12,6 +12,7 @@ export interface WorkerTask {
   readonly security?: Security;
   /** Renewals stop when the main thread's last heartbeat is older than this. */
   readonly blockedMaxMs: number;
+  /** The shared memory of the main thread's `Heartbeat`. */
   readonly pulse: SharedArrayBuffer;
 }
 

@@ -33,6 +33,7 @@ export interface RemoteOptions {
  */
 export class RemoteKeepAlive implements Renewals {
   readonly #ports: CorePorts;
+  /** Renews leases on this thread if the keep-alive thread has ended. */
   readonly #own: Renewals;
   readonly #metrics: Metrics;
   readonly #load: LeaseLoad;
@@ -43,6 +44,7 @@ export class RemoteKeepAlive implements Renewals {
   #cancelBeat: Cancel | undefined;
   /** Callbacks that wait for the thread. Undefined once it is ready. */
   #onceReady: (() => void)[] | undefined = [];
+  /** Whether the keep-alive thread can kill the process. */
   #canKill = true;
 
   constructor(ports: CorePorts, own: Renewals, options: RemoteOptions) {
@@ -84,6 +86,7 @@ export class RemoteKeepAlive implements Renewals {
     worker.post({ type: 'keep', lease: id, instance, ttlMs, sentAtMs, memory: memory.buffer });
   }
 
+  /** Marks an earlier lease with this id as lost. */
   loseBefore(id: LeaseId): void {
     this.#leases.get(id)?.lose('revoked');
     this.#own.loseBefore(id);
@@ -102,6 +105,7 @@ export class RemoteKeepAlive implements Renewals {
     this.#own.connectionFailed(connection);
   }
 
+  /** Enables `onStuck: 'exit'` for the lease until the returned function is called. */
   guard(lease: HeldLease, exitAfterMs: number): Cancel {
     const { id, memory } = lease;
     if (memory === undefined) return () => undefined;
@@ -135,11 +139,13 @@ export class RemoteKeepAlive implements Renewals {
     this.#cancelBeat = undefined;
   }
 
+  /** Shows the keep-alive thread, every `#beatMs`, that this thread is running. */
   #beat(): void {
     this.#heartbeat.beat(this.#ports.time.now());
     this.#cancelBeat = this.#ports.timers.after(this.#beatMs, () => this.#beat(), { ref: false });
   }
 
+  /** Runs the callbacks that waited for the thread to be ready. */
   #ready(): void {
     const waiting = this.#onceReady ?? [];
     this.#onceReady = undefined;

@@ -71,6 +71,7 @@ export class KeepAliveWorker {
     }
   }
 
+  /** Starts renewing a lease that the main thread has handed over. */
   #keep(order: WorkerCommand & { type: 'keep' }): void {
     const { lease: id, instance, ttlMs, sentAtMs, memory } = order;
     const { ports } = this.#core;
@@ -130,6 +131,7 @@ interface MainThread {
   asleepMs(): number;
   isAlive(): boolean;
   onRenewed(result: RenewalResult, sentAt: Instant): void;
+  /** Tells the main thread that the renewals of the lease were interrupted. */
   onShaken(): void;
 }
 
@@ -142,6 +144,7 @@ interface KeptLeaseFacts {
 
 /** A lease that the keep-alive thread renews on behalf of the main thread. */
 class KeptLease extends HeldLease {
+  /** The lease's state in memory that both threads can read. */
   readonly shared: LeaseMemory;
   readonly #main: MainThread;
   /**

@@ -41,6 +41,7 @@ export function checkSpan(field: 'ttlMs' | 'graceMs', spanMs: number): void {
  */
 export class Deadline {
   readonly #ttlMs: number;
+  /** When the latest acknowledged grant or renewal was sent. */
   #sent: Instant;
 
   /**
@@ -60,6 +61,7 @@ export class Deadline {
     return this.#sent.monotonicMs;
   }
 
+  /** Extends the deadline for a renewal sent at `sent`. False if that is not newer. */
   acknowledge(sent: Instant): boolean {
     if (sent.monotonicMs <= this.#sent.monotonicMs) return false;
     this.#sent = sent;

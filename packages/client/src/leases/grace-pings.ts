@@ -47,6 +47,7 @@ export class GracePings {
     if (this.#leases.size === 0) this.close();
   }
 
+  /** Pings the leases' connections, renews if one is gone, and schedules the next round. */
   #ask(): void {
     this.#cancelTimer?.();
     const graces = [...this.#leases].flatMap(({ grace }) => grace ?? []);

@@ -51,6 +51,7 @@ export class HeldLease {
   readonly #deadline: Deadline;
   /** The array is replaced, never modified, so it is safe to iterate while listeners change. */
   #listeners: readonly LeaseListener[] = [];
+  /** The number of the last renewal attempt that this object sent or heard of. */
   #attempt = 0;
   #lost: LossReason | undefined;
   /** Whether a lost connection or an event-loop stall has occurred since the last renewal. */
@@ -162,6 +163,7 @@ export class HeldLease {
     this.#memory?.relyOn(token);
   }
 
+  /** Returns the attempt number for a new renewal. */
   nextAttempt(): number {
     this.#attempt = this.attempt + 1;
     return this.#attempt;
@@ -201,6 +203,7 @@ export class HeldLease {
     return superseded;
   }
 
+  /** Records that renewals were interrupted, by a lost connection or an event-loop stall. */
   shake(): void {
     if (this.#isInterrupted || !this.check()) return;
     this.#isInterrupted = true;
@@ -227,6 +230,7 @@ export class HeldLease {
     for (const listener of listeners) listener.onLost?.(reason, cause, this);
   }
 
+  /** Marks the lease as lost, and returns false for the caller to pass on. */
   #lostBy(reason: LossReason): false {
     this.lose(reason);
     return false;
@@ -285,6 +289,7 @@ export class HeldLease {
  * others on the lease continue.
  */
 export class LeaseShare extends HeldLease {
+  /** The lease that this is a view of. */
   readonly #whole: HeldLease;
 
   constructor(ports: CorePorts, whole: HeldLease) {
@@ -302,6 +307,7 @@ export class LeaseShare extends HeldLease {
     return this.#whole;
   }
 
+  /** The number of the last renewal attempt of the underlying lease. */
   override get attempt(): number {
     return this.whole.attempt;
   }

@@ -59,6 +59,7 @@ export type Granted = Pick<Call, 'answeredBy' | 'firstSentAt'>;
  */
 interface Round {
   readonly calls: Call[];
+  /** The number of the round's calls that have neither succeeded nor failed yet. */
   unanswered: number;
   failed: boolean;
   /** Leases whose renewal was ignored because another client had used a higher attempt number. */
@@ -88,7 +89,9 @@ export class KeepAlive implements Renewals {
   readonly #ttls = new TtlCounts();
   readonly #listener: LeaseListener = { onLost: (_reason, _cause, lease) => this.remove(lease) };
   readonly #pings: GracePings;
+  /** The latest round of renewals. */
   #latest: Round | undefined;
+  /** The number of consecutive failures, which sets the back-off. */
   #failures = 0;
   /**
    * How many consecutive renewal rounds had to be repeated because another client had renewed one
@@ -138,6 +141,7 @@ export class KeepAlive implements Renewals {
     if (lease.grace !== undefined) this.#pings.add(lease);
   }
 
+  /** Marks an earlier lease with this id as lost. */
   loseBefore(id: LeaseId): void {
     this.#leases.get(id)?.lose('revoked');
   }
@@ -194,6 +198,7 @@ export class KeepAlive implements Renewals {
     this.#rest();
   }
 
+  /** Stops the timer, and resets the state of the renewals. */
   #rest(): void {
     this.#cancelTimer?.();
     this.#cancelTimer = undefined;

@@ -26,10 +26,13 @@ export class LeaseLoad {
   remoteRatio = 0;
   readonly #ports: ClientPorts;
   readonly #shared: Shared;
+  /** The limits on leases that have been requested but not granted yet. */
   readonly #burst: LeaseLimits['requestedLeases'];
+  /** The TTL of each requested lease, by the call that requests it. */
   readonly #requested = new Map<object, number>();
   /** This client's part of `ttlsPerMs`. */
   #own = 0;
+  /** Whether it has been logged that requests wait, since `#requested` was last empty. */
   #hasWaited = false;
 
   constructor(ports: ClientPorts, { renewals, requestedLeases }: LeaseLimits) {
@@ -77,6 +80,7 @@ export class LeaseLoad {
     this.change(ttlMs, -1);
   }
 
+  /** Adds a lease with this TTL to the renewal load, or removes one. */
   change(ttlMs: number, by: 1 | -1): void {
     this.#shared.ttlsPerMs += by / ttlMs;
     this.#own += by / ttlMs;

@@ -51,6 +51,7 @@ export class LoopWatch {
     lease.stoodStill(lateMs);
   }
 
+  /** Stops the timer. */
   #rest(): void {
     this.#cancelTimer?.();
     this.#cancelTimer = undefined;

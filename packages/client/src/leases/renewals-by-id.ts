@@ -57,6 +57,7 @@ export class RenewalsById {
     return { id: lease, ttlMs, ending, grants };
   }
 
+  /** Renews the lease with the attempt number that follows `lastAttempt`. */
   async #after(
     lease: LeaseId,
     lastAttempt: number,

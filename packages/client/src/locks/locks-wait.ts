@@ -29,7 +29,9 @@ export class LocksWait {
   readonly #core: LeaseContext;
   readonly #names: readonly string[];
   readonly #options: GrantOptions;
+  /** The function that acquires one lock. */
   readonly #take: typeof campaign;
+  /** The monotonic time at which `timeoutMs` runs out, if that option is set. */
   readonly #endMs: number;
   /** The requests for the first names, in their order. */
   readonly #requests: LockRequest[] = [];
@@ -72,6 +74,7 @@ export class LocksWait {
     }
   }
 
+  /** Tries once to acquire all the locks, in the order of `#names`. */
   async #attempt(): Promise<Grant[]> {
     const requests = this.#requests;
     const grants: Grant[] = [];

@@ -132,6 +132,7 @@ export class Semaphore {
     unlimited.emit(this.#core.ports.log, name, fields, message);
   }
 
+  /** Stores the number of permits in the cluster. */
   async #store(permits: number, signal: AbortSignal): Promise<void> {
     const asked = controlCommand({ type: 'semaphore-configure', election: this.name, permits });
     try {

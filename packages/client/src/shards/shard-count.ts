@@ -36,6 +36,7 @@ export class ShardCount {
   /** The names of the count's key and lock. They cannot collide with those of members or shards. */
   readonly #key: string;
   readonly #lock: string;
+  /** Whether `settle` has completed, so that later calls return at once. */
   #isSettled = false;
 
   constructor(host: RecipeHost, name: string, count: number, membership: Membership) {
@@ -81,6 +82,7 @@ export class ShardCount {
     unfenced.emit(this.#host.ports.log, name, { event: 'shard_count_unfenced', name }, message);
   }
 
+  /** Stores this worker's count, if the key is unchanged and the worker is still a member. */
   async #record(stored: KeyValue | undefined, signal: AbortSignal): Promise<void> {
     const [key, count] = [this.#key, this.#count];
     const last = stored?.json<CountRecord>();

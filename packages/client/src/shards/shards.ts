@@ -54,9 +54,13 @@ interface WorkerInfo {
 
 /** The running workers, and the features that all of them have. */
 interface Workers {
+  /** The revisions at which the workers joined, which serve as their ids. */
   readonly workers: readonly number[];
+  /** Whether all workers have `WorkerInfo.ranks`. */
   readonly isRanked: boolean;
+  /** Whether all workers have `WorkerInfo.leasesPlan`. */
   readonly isLeased: boolean;
+  /** Whether all workers have `WorkerInfo.fences`. */
   readonly isFenced: boolean;
   /** False while a worker with another count has yet to leave. */
   readonly isAgreed: boolean;
@@ -106,6 +110,7 @@ class ShardWorker {
   readonly #membership: Membership;
   readonly #prefix: string;
   readonly #count: ShardCount;
+  /** The shards assigned to this worker, each with the controller that stops its work. */
   readonly #assigned = new Map<number, AbortController>();
   readonly #running = new Set<Promise<void>>();
   readonly #end = new AbortController();
@@ -159,6 +164,7 @@ class ShardWorker {
     await Promise.race([leaving.catch(() => undefined), Promise.all(this.#running)]);
   }
 
+  /** Observes the workers, and updates this worker's shards after each change. */
   async #follow(signal: AbortSignal): Promise<void> {
     try {
       for await (const records of this.#host.client.observe({ prefix: this.#prefix }, { signal })) {
@@ -261,6 +267,7 @@ class ShardWorker {
     }
   }
 
+  /** Campaigns for a shard and runs its work, until the signal aborts. */
   async #own(shard: number, signal: AbortSignal): Promise<void> {
     const { name, work } = this.#task;
     const { id: candidate, lease: onLease } = this.#membership;

@@ -75,6 +75,7 @@ export class Metrics {
   readonly #clock: Clock;
   readonly #held = new Set<Grant>();
   readonly #waiting = new Set<WaitingCampaign>();
+  /** The number of leaderships and locks that have ended, by reason. */
   readonly #ended: Partial<Record<LossReason, number>> = {};
   /** The renewal metrics. With `keepAlive: 'worker'`, they come from the keep-alive thread. */
   renewals: RenewalMetrics = {
@@ -85,8 +86,10 @@ export class Metrics {
   };
   fencedWrites = 0;
   duplicateJobAttempts = 0;
+  /** The number of leaderships and locks acquired. */
   #acquired = 0;
   #acquireMs: number | undefined;
+  /** How often a leadership or lock has become suspect. */
   #suspects = 0;
   #suspectMs = 0;
 
@@ -101,6 +104,7 @@ export class Metrics {
     this.renewals = { ...renewals, acknowledged, roundTripMs, roundTripMaxMs };
   }
 
+  /** Counts a renewal that failed or got no reply before the next one. */
   missed(): void {
     this.renewals = { ...this.renewals, missed: this.renewals.missed + 1 };
   }
@@ -113,6 +117,7 @@ export class Metrics {
     return waiting;
   }
 
+  /** Stops tracking a campaign that no longer waits. */
   waited(waiting: WaitingCampaign): void {
     this.#waiting.delete(waiting);
   }

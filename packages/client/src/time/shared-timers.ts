@@ -5,11 +5,13 @@ import type { Cancel } from '../base/ports.js';
 interface Group {
   readonly timer: NodeJS.Timeout;
   readonly callbacks: ((() => void) | undefined)[];
+  /** The number of callbacks that have not been cancelled. */
   waiting: number;
 }
 
 /** Uses one Node.js timer for all callbacks that are due in the same millisecond. */
 export class SharedTimers {
+  /** The groups, by the millisecond in which they are due. */
   readonly #groups = new Map<number, Group>();
 
   after(delayMs: number, callback: () => void): Cancel {

@@ -25,6 +25,7 @@ export class Timekeeper {
    * jumped.
    */
   #offsetMs: number;
+  /** The total time that the machine is taken to have been suspended. */
   #asleepMs = 0;
 
   constructor(clock: Clock) {

@@ -106,6 +106,7 @@ const ORDERS_MAX = 1_000;
 /** By lock, the locks that were requested inside its body. */
 interface Orders {
   readonly after: Map<string, Set<string>>;
+  /** The number of pairs of locks in `after`. */
   size: number;
 }
 

@@ -9,6 +9,7 @@ export const RESUMING_MAX = 128;
  */
 export class ResumeQueue {
   readonly #timers: Timers;
+  /** The watches that have begun to resume and have not finished yet. */
   readonly #resuming = new Set<object>();
   readonly #waiters = new QueueSet<() => void>();
   #isDrainQueued = false;

@@ -37,7 +37,9 @@ export class StateStream<T> implements Source {
   readonly #observed: Observed<T>;
   readonly #startedAtMs: number;
   #hasListed = false;
+  /** Whether a watch has ever opened. */
   #hasFollowed = false;
+  /** The number of consecutive failed listings, which sets the back-off. */
   #failures = 0;
   #stream: WatchStream | undefined;
   #paused = false;

@@ -25,11 +25,13 @@ const BUFFER_ITEMS = 1_000;
 /** An async iterator that ends on `return()`, disposal, abort or client shutdown. */
 export class Subscription<T> implements AsyncIterableIterator<T> {
   readonly #source: Source;
+  /** Removes the subscription's listeners once it has ended. */
   readonly #release: () => void;
   readonly #items: T[] = [];
   /** The index of the first item that has not been read. */
   #head = 0;
   #isFull = false;
+  /** The calls of `next` that wait for an item. */
   readonly #readers: Reader<T>[] = [];
   #ended: { readonly error: unknown } | 'done' | undefined;
 

@@ -72,9 +72,11 @@ export class WatchStream {
   readonly #handlers: WatchHandlers;
   /** The next revision to deliver. It may be unknown until the watch first opens. */
   #from: Revision | undefined;
+  /** The events so far of a revision that arrives in several frames. */
   #parts: ChangeEvent[] = [];
   #connection: Connection | undefined;
   #watchId = 0;
+  /** The number of failures since the watch last opened, which sets the back-off. */
   #failures = 0;
   readonly #startedAtMs: number;
   #hasOpened = false;

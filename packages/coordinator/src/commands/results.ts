@@ -183,6 +183,7 @@ export interface LeaseRecord {
   /** The `attempt` number in the last renewal that was applied, or 0 if there was none. */
   readonly attempt: number;
   readonly ending: boolean;
+  /** The number of keys attached to the lease. */
   readonly keys: number;
   readonly grants: readonly LiveGrant[];
 }

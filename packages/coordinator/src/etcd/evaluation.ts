@@ -88,6 +88,7 @@ export class Evaluation {
   #state: State;
   readonly #settings: Settings;
   readonly #mode: Mode;
+  /** For each transaction visited, nested ones included, whether its compares succeeded. */
   readonly #branches: boolean[] = [];
   readonly #outputs: EtcdOutput[] = [];
   readonly #attachedKeyCounts = new Map<LeaseId | undefined, number>();
@@ -98,7 +99,9 @@ export class Evaluation {
   #draft: KeyTable | undefined;
   /** For each range of a past revision that the history reaches, the changes since then. */
   #changesSince: Map<Step, readonly Changes[] | 'too-many'> | undefined;
+  /** The number of keys scanned so far, which `SCANNED_KEYS_MAX` limits. */
   #scanned = 0;
+  /** The number of events undone so far to read past revisions. */
   #undone = 0;
   #replyBytes = 0;
   #replyRecords = 0;
@@ -198,6 +201,7 @@ export class Evaluation {
     );
   }
 
+  /** Converts an etcd put to a native one, filling in a value or lease that it keeps. */
   #resolve({ key, value, lease, keepLease }: EtcdPut): PutOperation {
     const old = this.#state.keys.get(key);
     return {

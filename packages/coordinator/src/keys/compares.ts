@@ -24,6 +24,7 @@ export function holds(state: State, compare: Compare): boolean {
   }
 }
 
+/** Whether `a operator b` holds, given a `difference` with the sign of `a - b`. */
 export function isOrdered(difference: number, operator: CompareOperator): boolean {
   switch (operator) {
     case '=':

@@ -66,6 +66,7 @@ export class Cursors {
     }
   }
 
+  /** Stores the pin as the most recently used one. */
   #use(revision: Revision, pin: Pin): void {
     this.#pins.delete(revision);
     this.#pins.set(revision, pin);

@@ -34,6 +34,7 @@ export const SNAPSHOT_FORMAT = 1;
 export interface SnapshotHead extends Readonly<Counters> {
   readonly type: 'head';
   readonly format: typeof SNAPSHOT_FORMAT;
+  /** This and the following fields count the snapshot's records of each kind. */
   readonly sessions: number;
   readonly leases: number;
   readonly elections: number;

@@ -61,9 +61,11 @@ export class StateBuilder {
    * The number of unread records of each kind, counted down from the totals in the snapshot header.
    */
   readonly #missing: Record<Kind, number>;
+  /** The kind of the latest record that `#begin` has accepted. */
   #kind: Kind = 'session';
   /** How many more records belong to the current session, lease or election. */
   #following = 0;
+  /** The session that the following reply records belong to. */
   #session: Session | undefined;
   #lease: Lease | undefined;
   #election: Election | undefined;

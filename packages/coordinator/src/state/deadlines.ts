@@ -98,6 +98,7 @@ export class Deadlines<T extends HeapItem> {
     }
   }
 
+  /** Moves the item down the heap until no child is due earlier. */
   #sink(item: T): void {
     for (;;) {
       const left = this.#heap[2 * item.heapPosition + 1];

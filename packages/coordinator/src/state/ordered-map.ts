@@ -22,6 +22,7 @@ export interface OrderedMap<K extends string, V> {
   readonly size: number;
   get(key: K): V | undefined;
   has(key: K): boolean;
+  /** Returns true if the key is new. */
   set(key: K, value: V): boolean;
   delete(key: K): boolean;
   /** Takes constant time. */
@@ -33,7 +34,9 @@ export interface OrderedMap<K extends string, V> {
   values(first?: K): IterableIterator<V>;
   entries(first?: K): IterableIterator<[K, V]>;
   entriesReversed(last?: K): IterableIterator<[K, V]>;
+  /** Visits the entries from `low` to `high` in key order. */
   forRange<R>(low: K, high: K, includesHigh: boolean, visit: Visit<K, V, R>): R | number;
+  /** Like `forRange`, but `visit` may change or delete the entry. */
   editRange<R>(low: K, high: K, includesHigh: boolean, visit: Visit<K, V, R>): R | number;
   deleteRange(low: K, high: K, includesHigh: boolean): number;
 }

@@ -21,6 +21,7 @@ class CompactRecord implements KeyRecord {
     },
   };
 
+  /** The value as a Latin-1 string, one character per byte. */
   readonly #text: string;
   readonly key: ByteString;
   declare readonly value: Uint8Array;

@@ -40,9 +40,12 @@ export class Table<K extends string, R extends TableRecord> {
   readonly #copy: (record: R) => R;
   readonly #records = new Map<K, R>();
   readonly #views = new Set<TableView<R>>();
+  /** The number of views taken so far. It is the clock for `savedAt`, `goneAt` and `takenAt`. */
   #viewsTaken = 0;
+  /** The head of the linked list of records, which may be a deleted one. */
   #first: R | undefined;
   #last: R | undefined;
+  /** The first record in the list that has not been deleted. */
   #oldest: R | undefined;
   /**
    * Deleted records that stay in the linked list until all point-in-time views are released,
@@ -170,6 +173,7 @@ export class Table<K extends string, R extends TableRecord> {
 }
 
 interface TableState<R> {
+  /** The number of views that the table had taken, including this one. */
   readonly takenAt: number;
   readonly size: number;
   readonly first: R | undefined;

@@ -74,6 +74,10 @@ export class Fence extends BaseFence {
     }
   }
 
+  /**
+   * Returns the highest token stored for a lock, together with that token's holder, or `undefined`
+   * for a new lock.
+   */
   maximum(lock: string): Promise<Maximum | undefined> {
     return new LockFolder(this.#directory, lock).maximum();
   }

@@ -26,6 +26,7 @@ import type { Target } from './target.js';
 export interface FolderEntry {
   readonly path: string;
   readonly token: bigint;
+  /** Whether the entry records an accepted token. Otherwise it is staged content. */
   readonly isRecord: boolean;
 }
 
@@ -36,6 +37,7 @@ export interface Staged {
 }
 
 export class LockFolder {
+  /** The path of the hidden folder that contains the folders of all locks. */
   readonly #hidden: string;
   readonly #lock: string;
   readonly #path: string;
@@ -72,6 +74,7 @@ export class LockFolder {
     return text === undefined ? undefined : parseMaximum(this.#lock, token, holderIn(text));
   }
 
+  /** Returns the lock's highest recorded token, and that token's holder. */
   async maximum(): Promise<Maximum | undefined> {
     for (let missing: bigint | undefined; ; ) {
       const token = highestOf(await this.list());
@@ -169,6 +172,7 @@ export class LockFolder {
     await ignoringCodes(unlink(path), 'ENOENT').catch(this.#explain);
   }
 
+  /** Rethrows a file system error, with advice if there is any. */
   readonly #explain = async (error: unknown): Promise<never> => {
     throw await withRemedy(error, this.#hidden);
   };

@@ -15,6 +15,7 @@ export function createFence(db: LevelLike, options: FenceOptions = {}): Fence {
 
 export class Fence extends BaseFence {
   readonly #db: LevelLike;
+  /** The database that `#db` is a sublevel of, or else `#db`. Writes are queued per root. */
   readonly #root: object;
 
   constructor(db: LevelLike, options: FenceOptions = {}) {
@@ -55,6 +56,10 @@ export class Fence extends BaseFence {
     });
   }
 
+  /**
+   * Returns the highest token stored for a lock, together with that token's holder, or `undefined`
+   * for a new lock.
+   */
   async maximum(lock: string): Promise<Maximum | undefined> {
     return await readMaximum(this.#db, lock);
   }

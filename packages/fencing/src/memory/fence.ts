@@ -7,6 +7,7 @@ import { handleExpired, refuseNested, runWork, WriteQueues } from '../write-queu
 import { Transaction } from './transaction.js';
 
 interface State {
+  /** The highest token and its holder, by lock. */
   readonly maxima: Map<string, Maximum>;
   readonly queues: WriteQueues;
 }
@@ -88,6 +89,10 @@ export class Fence<Key = string, Value = unknown> extends BaseFence {
     });
   }
 
+  /**
+   * Returns the highest token stored for a lock, together with that token's holder, or `undefined`
+   * for a new lock.
+   */
   async maximum(lock: string): Promise<Maximum | undefined> {
     const maximum = this.#state.maxima.get(lock);
     return maximum && { ...maximum };

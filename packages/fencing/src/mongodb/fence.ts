@@ -99,6 +99,10 @@ export class Fence extends BaseFence {
     });
   }
 
+  /**
+   * Returns the highest token stored for a lock, together with that token's holder, or `undefined`
+   * for a new lock.
+   */
   async maximum(lock: string): Promise<Maximum | undefined> {
     return maximumOf(await this.#records.read(lock));
   }
@@ -159,10 +163,12 @@ export class Fence extends BaseFence {
     }
   }
 
+  /** Locks the lock's document in the transaction. Returns false if the claim is outdated. */
   #hold(grant: Grant, id: TransactionId, session: ClientSession): Promise<boolean> {
     return withDriverCheck(this.#db, session, (lent) => this.#records.hold(grant, id, lent));
   }
 
+  /** Checks the token and claims the lock's document. `lost` means that no claim was made. */
   async #claim(grant: Grant, id: TransactionId, waitMs: number): Promise<Claim> {
     const claimed = await this.#records.claim(grant, id, waitMs);
     const record = claimed ?? (await this.#records.read(grant.lock));
@@ -178,6 +184,7 @@ export class Fence extends BaseFence {
     return await endTransactions(this.#db, record.claims).catch((error: unknown) => error);
   }
 
+  /** Builds the FENCE_BUSY error, which names the holder that blocks the lock. */
   async #busy(grant: Grant, cause: unknown): Promise<FenceError> {
     const { token: current, holder: currentHolder } = (await this.maximum(grant.lock)) ?? {};
     const remedy =

@@ -49,6 +49,7 @@ export interface GuardedDb {
 
 /** Tracks the operations of one write, so that it commits only if all of them succeeded. */
 export class Operations {
+  /** The number of operations that have not settled. */
   #pending = 0;
   #failure: { readonly cause: unknown } | undefined;
 

@@ -12,6 +12,7 @@ import { type Maximum, parseMaximum } from '../rule.js';
 /** Identifies one transaction on the server. */
 export interface TransactionId {
   readonly session: Binary;
+  /** The transaction's number within the session. */
   readonly number: number;
 }
 
@@ -28,6 +29,7 @@ export interface FenceRecord {
   readonly holder: string;
   /** The latest claims. At most one of these transactions holds the document. */
   readonly claims: TransactionId[];
+  /** A counter that transactions increment in order to lock the document. */
   readonly writes?: number;
 }
 

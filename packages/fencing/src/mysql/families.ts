@@ -10,6 +10,7 @@ interface FamilyTest {
   readonly declarations: string;
   /** Runs for each checked lock, until it sets `accepted`. */
   readonly accept: string;
+  /** Raises the TOKEN_REQUIRED error. */
   readonly refuse: string;
 }
 

@@ -41,6 +41,7 @@ const PRIVILEGES =
 interface Wait {
   /** A comment that identifies the statements in the server's process list. */
   readonly marker: string;
+  /** The number of statements that are waiting. */
   count: number;
   isOver: boolean;
   timer?: NodeJS.Timeout;
@@ -94,6 +95,7 @@ export class Takeover {
     return wait;
   }
 
+  /** Kills older holders' connections, and ends the wait if it stays blocked for too long. */
   async #intervene(wait: Wait, grant: Grant): Promise<void> {
     const giveUpAtMs = performance.now() + (BUSY_FACTOR - 1) * this.#afterMs;
     // The application's pool cannot supply a connection, because all of them may be waiting.

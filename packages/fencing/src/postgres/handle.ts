@@ -8,8 +8,10 @@ type Callback = (error: unknown, result?: unknown) => void;
 
 /** A cursor, a COPY stream or a `pg.Query`. The client calls one of these methods at its end. */
 interface Stream extends Submittable {
+  /** Called by `pg` when the statement fails. */
   handleError(error: unknown, ...rest: unknown[]): void;
   handleReadyForQuery(...args: unknown[]): void;
+  /** The callback that a `pg.Query` may have been created with. */
   callback?: Callback | undefined;
 }
 

@@ -105,6 +105,10 @@ export class Fence extends BaseFence {
     throw new FenceError(applied === 0 ? 'INVALID_OPERATION' : 'PARTIAL_WRITE', message, grant);
   }
 
+  /**
+   * Returns the highest token stored for a lock, together with that token's holder, or `undefined`
+   * for a new lock.
+   */
   async maximum(lock: string): Promise<Maximum | undefined> {
     const record = await this.#redis.get(RECORD_PREFIX + lock);
     return record === null ? undefined : decode(lock, String(record));

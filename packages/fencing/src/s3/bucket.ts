@@ -14,6 +14,7 @@ export class Bucket {
   readonly #client: S3Client;
   readonly #name: string;
   readonly #prefix: string;
+  /** The result of `#probe`. It is cleared after a failure, so that the probe is repeated. */
   #verified: Promise<void> | undefined;
 
   constructor(client: S3Client, name: string, prefix: string) {
@@ -53,6 +54,7 @@ export class Bucket {
     return this.#verified;
   }
 
+  /** Throws UNSAFE_STORE unless the server enforces conditional writes. */
   async #probe(): Promise<void> {
     const isRefused = (condition: Condition): Promise<boolean> =>
       this.put('probe', '', condition).then(
@@ -67,6 +69,7 @@ export class Bucket {
     throw new FenceError('UNSAFE_STORE', message);
   }
 
+  /** The bucket and key of an object, as the S3 commands take them. */
   #at(path: string): { Bucket: string; Key: string } {
     return { Bucket: this.#name, Key: this.#prefix + path };
   }

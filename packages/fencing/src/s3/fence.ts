@@ -99,6 +99,10 @@ export class Fence extends BaseFence {
     return [...(await readManifest(this.#bucket, lock)).objects.keys()];
   }
 
+  /**
+   * Returns the highest token stored for a lock, together with that token's holder, or `undefined`
+   * for a new lock.
+   */
   async maximum(lock: string): Promise<Maximum | undefined> {
     return (await readManifest(this.#bucket, lock)).maximum;
   }
@@ -129,6 +133,7 @@ export class Fence extends BaseFence {
     }
   }
 
+  /** Checks the token and replaces the manifest. Returns whether the token was raised. */
   async #publish(
     lock: string,
     grant: Grant | undefined,

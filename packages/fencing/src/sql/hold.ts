@@ -22,6 +22,7 @@ export class StatementDelay implements Patch {
   /** The statements of the checks, which do not wait. */
   readonly own: Set<string> = new Set();
   readonly #onEnd: (() => void)[] = [];
+  /** The number of checks in progress. */
   #checks = 0;
 
   /** Starts delaying the sender's statements. Each call needs a matching call of `release`. */
@@ -58,6 +59,7 @@ export class StatementDelay implements Patch {
     }
   }
 
+  /** Ends one check. After the last one, the delayed statements are sent. */
   release(): void {
     this.#checks -= 1;
     if (this.#checks === 0) for (const call of this.#onEnd) call();

@@ -42,6 +42,7 @@ export class OpenWrites {
   readonly #writes = new Set<OpenWrite>();
   /** The writes that have a connection. */
   readonly #running = new Set<OpenWrite>();
+  /** The number of calls of `noteChecked`. An increase shows that the pool makes progress. */
   #checks = 0;
   /** By lock, the last token that passed the check. */
   readonly #checked = new Map<string, bigint>();
@@ -116,6 +117,7 @@ export class OpenWrites {
     );
   }
 
+  /** Whether `outer` has the same lock in this database, with at least this token. */
   #blocks(outer: Exclusive, { lock, token }: Grant): boolean {
     return outer.db === this.#db && outer.grant.lock === lock && outer.grant.token >= token;
   }

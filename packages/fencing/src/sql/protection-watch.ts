@@ -31,6 +31,7 @@ export interface Inspector {
 type Caller = 'write' | 'check';
 
 interface Watched {
+  /** The tables that should have triggers, according to the last inspection. */
   expected: readonly string[];
   /**
    * When the next inspection is due. `write` and `check` each have one, as their users may differ.
@@ -111,6 +112,7 @@ export class ProtectionWatch {
     return false;
   }
 
+  /** Whether it is time to inspect the lock's tables again. */
   #isDue(lock: string, caller: Caller): boolean {
     return this.#dueTimesOf(lock).some((dueAtMs) => performance.now() >= dueAtMs[caller]);
   }

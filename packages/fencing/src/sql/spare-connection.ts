@@ -40,8 +40,10 @@ export class SpareConnection<P extends Closable, C extends Queryable> {
   readonly #pool: P;
   readonly #driver: PoolDriver<P, C>;
   readonly #poolWaitMs: number;
+  /** A second pool with the settings of the application's pool, opened when needed. */
   #own: Promise<P> | undefined;
   #ownConnection: C | undefined;
+  /** The number of calls that are using `#own`. */
   #ownUsers = 0;
   /** Why the guard's own connection could not be opened. */
   #ownError: unknown;

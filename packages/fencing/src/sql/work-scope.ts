@@ -38,7 +38,9 @@ export class WorkScope {
   #failure: { readonly error: unknown } | undefined;
   #innerTransactions = 0;
   #isStreaming = false;
+  /** The number of statements that are running or waiting for their turn. */
   #pending = 0;
+  /** Resolves when the statement that was queued last has finished. */
   #tail: Promise<void> = Promise.resolve();
   /** Called when the last pending statement finishes or the write fails. */
   #onDone: (() => void) | undefined;
@@ -171,6 +173,7 @@ export class WorkScope {
     this.#streamTimer = setTimeout(abandon, idleTimeoutMs || STREAM_WAIT_MS);
   }
 
+  /** Throws if the statement would commit or end the write's transaction. Tracks inner ones. */
   #admit(sql: string): TransactionControl | undefined {
     const control = transactionControlOf(sql, this.#options.dialect);
     if (control === 'ends' || control === 'commits') throw this.#refuse(control);

@@ -23,6 +23,7 @@ export function createFence<Db extends SqliteLike>(db: Db, options: FenceOptions
 
 export class Fence<Db extends SqliteLike = SqliteLike> extends BaseFence {
   readonly #db: Db;
+  /** The database as `write` callbacks get it, which works only during a write. */
   readonly #handle: Db;
   #openWrites = 0;
 
@@ -85,6 +86,10 @@ export class Fence<Db extends SqliteLike = SqliteLike> extends BaseFence {
     }
   }
 
+  /**
+   * Returns the highest token stored for a lock, together with that token's holder, or `undefined`
+   * for a new lock.
+   */
   maximum(lock: string): Maximum | undefined {
     const row = this.#db.prepare(SELECT).get(lock) as Record<string, unknown> | undefined;
     return row && parseMaximum(lock, row['token'], row['holder']);

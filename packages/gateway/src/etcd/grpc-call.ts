@@ -120,6 +120,7 @@ class GrpcCall implements Incoming {
   readonly #reader: MessageReader;
   /** The memory that the chunks in `#reader` keep in use. */
   #readerBytes = 0;
+  /** The buffer behind the last chunk, so that chunks that share it count it only once. */
   #lastRead: ArrayBufferLike | undefined;
   #isPaused = false;
   #hasAllRequests = false;
@@ -131,6 +132,7 @@ class GrpcCall implements Incoming {
   #openParts = 2;
   #deadline: NodeJS.Timeout | undefined;
   #ended: AbortController | undefined;
+  /** Wakes the reader that waits for more request data. */
   #onInput: (() => void) | undefined;
 
   constructor(
@@ -326,12 +328,14 @@ class GrpcCall implements Incoming {
     else void turn.then(this.#connection.guard(() => this.#wake()));
   }
 
+  /** Aborts the call's signal, wakes a waiting reader, and releases the outbox. */
   #wake(): void {
     this.#ended?.abort(ENDED);
     this.#onInput?.();
     this.#outbox.release();
   }
 
+  /** Counts down `#openParts`, and releases the call's memory at 0. */
   #closePart(): void {
     this.#openParts -= 1;
     if (this.#openParts === 0) this.memory.release();

@@ -50,6 +50,7 @@ export type ResetAction = 'keep' | 'remove' | 'wait';
 export class Http2Filter {
   /** The bytes that pass unread before the next frame starts. */
   #skip = PREFACE_BYTES;
+  /** Input that has not been passed on yet, and is processed before the next chunk. */
   #held: Buffer = NOTHING;
   readonly #onReset: (streamId: number) => ResetAction;
 

@@ -107,6 +107,7 @@ export class Pager {
     return { ...first, records, truncated: page.truncated };
   }
 
+  /** Adds the size of the records to the size of the response. */
   #count({ records }: EtcdOutput): void {
     this.#size.add(records.reduce((sum, record) => sum + recordBytes(record), 0));
   }

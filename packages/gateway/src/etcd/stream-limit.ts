@@ -19,7 +19,9 @@ const LASTING_CALLS_MAX = 5_000;
  */
 export class StreamLimit {
   readonly #session: ServerHttp2Session;
+  /** The number of open streams and waiting calls. */
   #longCalls = 0;
+  /** The connection's current `maxConcurrentStreams`. */
   #limit = SHORT_CALLS_MAX;
 
   constructor(session: ServerHttp2Session) {

@@ -1,7 +1,10 @@
 import { constants, type ServerHttp2Stream } from 'node:http2';
 import { goawayCode, type ResetAction } from './http2-filter.js';
 
-/** Before 22.10, Node.js allows a connection this many resets at once, and then 33 a second. */
+/**
+ * Before 22.10, Node.js accepts a burst of this many HTTP/2 stream resets (RST_STREAM frames) on
+ * one connection, and then 33 per second.
+ */
 const FIXED_BURST = 1_000;
 
 /**
@@ -20,9 +23,13 @@ export const NO_RESET_LIMIT = { streamResetBurst: 1e9, streamResetRate: 1e9 } as
 /** Decides which of a connection's resets reach Node.js, and reports if they exceed its limit. */
 export class StreamResets {
   readonly #onLimit: (reason: string) => void;
+  /** The ids of the open streams. */
   readonly #open = new Set<number>();
+  /** The id of the stream that was opened last. */
   #lastId = 0;
+  /** The number of resets that have been passed on to Node.js. */
   #kept = 0;
+  /** How many of those were passed on in this event loop iteration. */
   #turnResets = 0;
 
   constructor(onLimit: (reason: string) => void) {
@@ -45,6 +52,7 @@ export class StreamResets {
     this.#turnResets = 0;
   }
 
+  /** Decides whether the client's reset of a stream is passed on, removed or delayed. */
   received(streamId: number): ResetAction {
     // Stream ids only rise, so this stream is closed.
     if (streamId > 0 && streamId <= this.#lastId && !this.#open.has(streamId)) return 'remove';

@@ -38,6 +38,7 @@ interface Watch {
   readonly selection: Selection;
   /** The first revision to deliver. */
   readonly from: number;
+  /** The memory that is counted for the watch itself. */
   readonly bytes: number;
   /**
    * True if the watch has sent no event in the current `progress_notify` interval. Only idle
@@ -70,6 +71,7 @@ class WatchSet {
   readonly #end: () => void;
   readonly #fail: (error: unknown) => void;
   readonly #watches = new Map<Int64, Watch>();
+  /** The timer for progress notifications. */
   readonly #notifier: NodeJS.Timeout;
   #batch: Batch | undefined;
   #nextId = 0;
@@ -197,10 +199,12 @@ class WatchSet {
     return toEtcdError(error);
   }
 
+  /** Wraps `action`, so that an exception in it fails the stream with an internal error. */
   #guard(action: () => void): () => void {
     return this.#call.backend.node.guard(action, () => this.#fail(INTERNAL_ERROR));
   }
 
+  /** Returns `bytes`, or `LOW_MEMORY_BYTES` while memory is low. */
   #limit(bytes: number): number {
     return this.#call.memory.isLow ? LOW_MEMORY_BYTES : bytes;
   }

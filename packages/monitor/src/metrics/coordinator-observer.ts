@@ -22,10 +22,15 @@ export class CoordinatorObserver implements CommandObserver {
   readonly refused: QueueMap<string, RefusedWrite> = new QueueMap();
   /** Entries up to this index are replayed at start-up, and are left out of the metrics. */
   replayedIndex = 0;
+  /** Counts the leaderships and locks granted. */
   readonly #granted: Counter;
+  /** Counts the leaderships and locks that ended, by reason. */
   readonly #ended: Counter;
+  /** Counts the leases that expired. */
   readonly #expiries: Counter;
+  /** Counts the writes that were refused because of a stale fencing token. */
   readonly #rejections: Counter;
+  /** The time from an expired holder's last renewal until a waiting candidate took over. */
   readonly #failover: Histogram;
   /** For each lease that the entry being applied may expire, the time of its last renewal. */
   readonly #expiring = new Map<Lease['id'], number>();

@@ -19,7 +19,9 @@ export interface RecentLatency {
 export class Latency {
   readonly #histogram: Histogram;
   readonly #recentMs = new Float64Array(SAMPLES);
+  /** The number of samples ever observed. */
   #count = 0;
+  /** How many of those have been passed to the histogram. */
   #flushed = 0;
 
   constructor(histogram: Histogram) {

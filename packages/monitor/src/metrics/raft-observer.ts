@@ -26,10 +26,14 @@ export class RaftObserver {
   raft: Raft | undefined;
   /** The recent leader changes, oldest first. */
   readonly leaderChanges: ActivityEvent[] = [];
+  /** Counts the leader changes. */
   readonly #changes: Counter;
+  /** The time from the last contact with a leader until a new one was known. */
   readonly #duration: Histogram;
   readonly #roundTrip: Histogram;
+  /** By peer, the latest message whose round trip is being timed. */
   readonly #probes = new Map<NodeId, Probe>();
+  /** The latest term in which a leader was known. */
   #leaderTerm = 0;
   #leaderContactMs: number | undefined;
 

@@ -13,10 +13,12 @@ const DIGEST_BYTES = 32;
 
 export class BackupReader {
   readonly header: BackupHeader;
+  /** The size of the file. */
   readonly bytes: number;
   readonly #file: string;
   readonly #handle: FileHandle;
   #position: number;
+  /** The CRC-32 of the parts read so far. */
   #checksum = 0;
 
   private constructor(

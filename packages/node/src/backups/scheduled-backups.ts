@@ -36,10 +36,12 @@ export class ScheduledBackups {
   readonly #log: Logger;
   readonly #stopping = new AbortController();
   #process: BackupProcess | undefined;
+  /** Whether the directory has been searched for the backups of earlier runs. */
   #hasListed = false;
   #newest: StoredBackup | undefined;
   /** When the newest backup was taken, or else when the node started, on the monotonic clock. */
   #sinceMs = performance.now();
+  /** The number of attempts that have failed. */
   #failures = 0;
   #error: string | undefined;
 
@@ -141,6 +143,7 @@ export class ScheduledBackups {
     return this.#process;
   }
 
+  /** Records and logs a failed attempt, and returns the delay before the next one. */
   #failed({ message: reason }: Error): number {
     if (this.#stopping.signal.aborted) return 0;
     this.#process?.kill();

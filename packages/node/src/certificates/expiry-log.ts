@@ -5,6 +5,7 @@ const REPEAT_MS = 24 * 3_600_000;
 
 /** Logs when a certificate is about to expire and when it has expired, and repeats that daily. */
 export class ExpiryLog {
+  /** The message that was logged last, and when. */
   #last: { readonly text: string; readonly atMs: number } | undefined;
 
   observe(validity: Validity | undefined, nowMs: number, log: Logger): void {

@@ -14,6 +14,7 @@ export interface StartRecord {
   readonly cluster: string;
   readonly id: string;
   readonly incarnation: string;
+  /** The number of these starts. */
   readonly count: number;
   /** A random id for each of the last starts, newest first. */
   readonly recent: readonly string[];

@@ -20,6 +20,7 @@ const FLUSH_TIMEOUT_MS = 1_000;
 export class LogOutput {
   readonly #stream: ReturnType<typeof destination>;
   #onLost: (lines: number) => void = () => undefined;
+  /** The number of lines that were dropped and have not been reported yet. */
   #lost = 0;
   /** The error code of the last write, if it was incomplete. */
   #fault: string | undefined;

@@ -18,7 +18,9 @@ export class StoredAuth {
    * matters once the node has caught up with the leader.
    */
   #knownFrom: number;
+  /** The entries of the stored log that change the authentication state. */
   #changes: readonly Entry[];
+  /** The authentication state as it will be once `#changes` have been applied. */
   #preview: AuthTable | undefined;
 
   constructor(

@@ -2,6 +2,7 @@ import type { LogIndex, Snapshot, Term } from '@raftd/raft';
 import { natural, row } from '../wire/fields.js';
 import { packConfiguration, readConfiguration } from './members.js';
 
+/** Validates a decoded value as a log index. */
 export function index(value: unknown, field: string): LogIndex {
   return natural(value, field) as LogIndex;
 }

@@ -34,7 +34,9 @@ export function readKeyPart(bytes: Uint8Array): Records | undefined {
 class Reader {
   readonly #bytes: Buffer;
   readonly #buffer: ArrayBufferLike;
+  /** Where `#bytes` starts in `#buffer`. */
   readonly #offset: number;
+  /** The offset in `#bytes` of the next byte to read. */
   #at = 0;
 
   constructor({ buffer, byteOffset, length }: Uint8Array) {
@@ -47,16 +49,19 @@ class Reader {
     return this.#at === this.#bytes.length;
   }
 
+  /** Reads one byte, and returns whether it is MessagePack's nil. */
   nil(): boolean {
     return this.#unsigned(1) === 0xc0;
   }
 
+  /** Reads an array header and returns the length, or `OTHER` for any other encoding. */
   array(): number {
     const token = this.#unsigned(1);
     if (token >= 0x90 && token < 0xa0) return token - 0x90;
     return token === 0xdc ? this.#unsigned(2) : OTHER;
   }
 
+  /** Reads a non-negative integer, or returns `OTHER` for any other encoding. */
   natural(): number {
     const token = this.#unsigned(1);
     if (token < 0x80) return token;

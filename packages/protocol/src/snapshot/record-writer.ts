@@ -19,6 +19,7 @@ let scratch: Buffer | undefined;
  */
 export class RecordWriter {
   #buffer: Buffer;
+  /** The offset of the next byte to write. */
   #at = 0;
 
   /** With `expectedBytes`, the writer has a buffer of its own, which starts at that size. */

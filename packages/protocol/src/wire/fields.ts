@@ -15,6 +15,7 @@ export function natural(value: unknown, field: string): number {
   return value === 0 ? 0 : value;
 }
 
+/** Validates a decoded value as an integer above 0. */
 export function positive(value: unknown, field: string): number {
   const number = natural(value, field);
   if (number === 0) throw invalid(field, 'must be above 0');
@@ -36,6 +37,7 @@ export function atMost(value: unknown, field: string, max: number): number {
   return number;
 }
 
+/** Validates a decoded value as a boolean. */
 export function flag(value: unknown, field: string): boolean {
   if (typeof value !== 'boolean') throw invalid(field, 'must be true or false');
   return value;
@@ -71,6 +73,7 @@ export function bound(value: unknown, field: string, bytesMax: number): ByteStri
   return byteString(bytes(value, field, bytesMax));
 }
 
+/** Validates a decoded value as a key: at most `bytesMax` bytes, and not empty. */
 export function key(value: unknown, field: string, bytesMax: number): ByteString {
   const result = byteString(bytes(value, field, bytesMax));
   if (result.length === 0) throw invalid(field, 'must not be empty');

@@ -33,7 +33,9 @@ interface Check {
 export class Passwords {
   readonly #hashes: Hashes;
   readonly #clock: Clock;
+  /** Limits the password attempts per address and user. */
   readonly #guesses = new RateLimit(5, 2_000);
+  /** Limits the password hashes computed per address. */
   readonly #hashing = new RateLimit(20, 1_000);
   /** Caches each user's last successful check, because HTTP clients log in on every request. */
   readonly #verified = new Map<string, { readonly fingerprint: string; readonly key: string }>();

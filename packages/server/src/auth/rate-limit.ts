@@ -20,6 +20,7 @@ export class RateLimit {
     return restoredAtMs - nowMs <= (this.#burst - 1) * this.#intervalMs;
   }
 
+  /** Counts one attempt against the key. */
   count(key: string, nowMs: number): void {
     const fromMs = Math.max(nowMs, this.#restoredAtMs.get(key) ?? nowMs);
     this.#restoredAtMs.delete(key);

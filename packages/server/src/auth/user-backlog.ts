@@ -15,6 +15,7 @@ interface Backlog {
  */
 export class UserBacklog {
   readonly #users = new Map<string, Backlog>();
+  /** The proposals that count toward a user's backlog until they are applied. */
   readonly #proposed = new Unapplied<{ index: number; bytes: number; user: string }>(
     ({ user, bytes }) => this.change(user, -1, -bytes),
   );
@@ -38,6 +39,7 @@ export class UserBacklog {
     return limitReached('OVERLOADED', 'pendingBytesPerUser', this.#bytesMax);
   }
 
+  /** Adds to a user's backlog. Negative amounts subtract. */
   change(user: string, commands: number, bytes: number): void {
     const backlog = this.#users.get(user) ?? { commands: 0, bytes: 0 };
     this.#users.set(user, backlog);
@@ -51,6 +53,7 @@ export class UserBacklog {
     this.#proposed.add({ index, bytes, user });
   }
 
+  /** Stops counting the proposals up to `appliedIndex`. */
   settle(appliedIndex: number): void {
     this.#proposed.settle(appliedIndex);
   }

@@ -94,14 +94,18 @@ export class NodeHealth {
   #previousConditionsSinceMs = new Map<unknown, number>();
   readonly #downAtMs = new Map<NodeId, number>();
   #nowMs = 0;
+  /** How long this node's pending write has taken so far. */
   #writingMs = 0;
   #slowAtMs = Number.NEGATIVE_INFINITY;
   #suspectMs = SUSPECT_MS;
   #suspectUntilMs = 0;
+  /** The free disk space that each member needs. */
   #neededBytes = 0;
   #hasCaughtUp = false;
   #usedAtRefusalBytes = 0;
+  /** The messages of the members' current problems, which explain a refusal. */
   #causes: readonly string[] = [];
+  /** The term and commit index at which commits were found to be stalled. */
   #blockedAt: { readonly term: number; readonly commitIndex: number } | undefined;
   #spaceRefusal: ErrorBody | undefined;
   #progressRefusal: ErrorBody | undefined;

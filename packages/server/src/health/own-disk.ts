@@ -4,9 +4,11 @@ import { WriteTime } from './write-time.js';
 /** Measures this node's log writes. One that starts and ends between two ticks takes 0 ms. */
 export class OwnDisk {
   readonly time: WriteTime;
+  /** The write that was pending at the last `observe`. */
   #write: object | undefined;
   #durableIndex = 0;
   #startedAtMs = 0;
+  /** How long that write had taken by then. */
   #writingMs = 0;
 
   constructor(riseMaxMs: number) {

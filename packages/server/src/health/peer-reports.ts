@@ -32,12 +32,15 @@ export class PeerReports {
     NodeId,
     { readonly logEnd: string; readonly bytes: number }
   >();
+  /** The incarnation of each member. When it changes, the member's last report is dropped. */
   #disks = new Map<NodeId, string>();
   #own: OwnHealth = { writingMs: 0, isHealthy: true };
   /** Undefined until the disk has answered. */
   #freeBytes: number | undefined;
+  /** This node's latest state checksum, which its reports include. */
   #checked: StateCheck | undefined;
   #nowMs = 0;
+  /** When the next periodic report is due. */
   #dueMs = 0;
   #sentAtMs = 0;
   #isQuerying = false;

@@ -2,6 +2,7 @@ import { lastIndex, type NodeId, type RaftState } from '@raftd/raft';
 import type { WriteTime } from './write-time.js';
 
 interface Track {
+  /** The highest index that the member is known to have stored. */
   match: number;
   /**
    * The lowest index that was probed. Searching for a peer's last matching entry counts as
@@ -18,6 +19,7 @@ export class ReplicationProgress {
   /** Keyed by Raft's record of the member, which a new term or a rejoin replaces. */
   readonly #tracks = new WeakMap<object, Track>();
   readonly #byId = new Map<NodeId, Track>();
+  /** The leader's last index at earlier times, oldest first, until that index commits. */
   #uncommitted: { readonly lastIndex: number; readonly atMs: number }[] = [];
   #nowMs = 0;
   readonly #newWriteTime: () => WriteTime;
@@ -68,6 +70,7 @@ export class ReplicationProgress {
     for (const progress of role.progress) this.#follow(progress, progress, last);
   }
 
+  /** Updates a member's `Track` from its match index and next index. */
   #follow(
     key: object,
     { id, match, next }: { readonly id: NodeId; readonly match: number; readonly next: number },

@@ -4,6 +4,7 @@
  * halves with each write, so that it covers a disk whose speed varies.
  */
 export class WriteTime {
+  /** The usual duration of a write. A single write changes it only by a limited amount. */
   usualMs = 0;
   lastMs: number;
   readonly #riseMaxMs: number;

@@ -128,6 +128,7 @@ export class BlockFiles {
     this.#release();
   }
 
+  /** Logs a failed write, and suspends writing until a retry is due. */
   #pause(error: Error): void {
     if (this.#cancelRetry !== undefined || this.#isStopped) return;
     this.#ports.log.warn(
@@ -140,6 +141,7 @@ export class BlockFiles {
     });
   }
 
+  /** Syncs and calls back the waiters whose blocks are written, or all if writing is paused. */
   #release(): void {
     const isPaused = this.#cancelRetry !== undefined;
     const waiters = this.#waiters;

@@ -87,6 +87,7 @@ export class PastReads {
     this.#cancelExpiry?.();
   }
 
+  /** Keeps the scan in `#last` for `KEPT_MS`. */
   #keep(scan: Scan): void {
     this.#last = scan;
     this.#cancelExpiry?.();

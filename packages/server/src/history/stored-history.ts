@@ -43,6 +43,7 @@ export class StoredHistory {
   #bytes = 0;
   /** The revision at which the blocks end and `#open` begins. */
   #through = 0;
+  /** The newest changes, which are not in a block yet. */
   #open: Changes[] = [];
   #openEvents = 0;
   #openBytes = 0;

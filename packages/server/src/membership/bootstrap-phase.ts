@@ -124,6 +124,7 @@ export class BootstrapPhase {
     this.#refuse(`${error.message}: ${help}. ${EMPTY_ADVICE}`);
   }
 
+  /** Acts on the outcome of the bootstrap: refuses to start, or saves or adopts an identity. */
   #follow(outcome: BootstrapOutcome): void {
     if (this.#stopped) return;
     if (outcome.type === 'refused') this.#refuse(`${outcome.reason}. ${EMPTY_ADVICE}`);

@@ -46,7 +46,9 @@ export class Members {
   readonly #identity: ClusterIdentity;
   readonly #parts: MembersParts;
   readonly #ahead = new PeersAhead();
+  /** The latest configuration, which may not be committed. */
   #latest: Membership;
+  /** The latest committed configuration. */
   #settled: Membership;
   /** The log positions of the latest and the committed configuration. */
   #configuredAt: LogPosition;
@@ -102,6 +104,7 @@ export class Members {
     return this.#ahead.addressOf(id) ?? (member.address || this.#announced.get(id));
   }
 
+  /** The node with its address as a list of one, or an empty list if that is unknown. */
   #named(id: NodeId): readonly MemberAddress[] {
     const address = this.addressOf(id);
     return address === undefined ? [] : [{ id, address }];

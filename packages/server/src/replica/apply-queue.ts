@@ -30,6 +30,7 @@ export class ApplyQueue {
    * of the batch each time.
    */
   #taken = 0;
+  /** How many more entries may be applied in this turn. */
   #left = PER_TURN_MAX;
   #eventsLeft = PER_TURN_EVENTS_MAX;
   readonly #budget: TurnBudget;

@@ -50,6 +50,7 @@ export class Leadership {
   /** Highest term among the entries applied here. */
   #appliedTerm = 0;
   #appliedIndex = 0;
+  /** The latest term whose leader `#logLeader` has handled. */
   #followedTerm = 0;
   /**
    * The log index of the last entry that this leader proposed on its own, such as a lease expiry,
@@ -204,6 +205,7 @@ export class Leadership {
     if (this.#announcements.haveSameLevel()) this.proposeCheck(replica);
   }
 
+  /** The command that raises the feature level, if all members support a higher one. */
   #raise(): Uint8Array | undefined {
     const level = this.#announcements.supportedByAll();
     if (level === undefined || level <= this.#machine.featureLevel) return undefined;

@@ -22,6 +22,7 @@ export class StateChecks {
   readonly #timers: Timers;
   readonly #checksum: Checksum;
   readonly #handlers: CheckHandlers;
+  /** This node's latest checksums, oldest first. */
   readonly #own: StateCheck[] = [];
   /** The latest checksum reported by each peer. */
   readonly #others = new Map<NodeId, StateCheck>();
@@ -70,6 +71,7 @@ export class StateChecks {
     this.#state = undefined;
   }
 
+  /** Adds the state's next part to the checksum `before`. After the last, reports the result. */
   #add(index: LogIndex, state: StateSnapshot, before: number): void {
     if (this.#state !== state) return;
     const part = state.next();

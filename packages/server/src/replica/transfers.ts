@@ -23,7 +23,10 @@ export type TransferStart = { readonly timeoutMs: number } | { readonly refusal:
 
 export type StartTransfer = (reason: TransferReason, to?: NodeId) => TransferStart;
 
-/** The wait for a result, as a multiple of the transfer's timeout. It allows for an election. */
+/**
+ * How long to wait for a transfer's result, as a multiple of its timeout. That timeout covers only
+ * the start of the target's election, so the wait is longer to let the election finish.
+ */
 const RESULT_TIMEOUTS = 3;
 
 /** A shutdown waits less, because process managers often kill a process after ten seconds. */

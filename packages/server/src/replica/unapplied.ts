@@ -17,6 +17,7 @@ export class Unapplied<Item extends { readonly index: number }> {
     this.#items.push(item);
   }
 
+  /** Removes the items up to `appliedIndex`, and calls `#onApplied` for each. */
   settle(appliedIndex: number): void {
     let count = 0;
     for (const item of this.#items) {

@@ -232,6 +232,7 @@ export class Connections implements ConnectionListener {
   readonly onRefusal: (error: ErrorBody) => void;
   readonly #all = new Set<Connection>();
   readonly #limits: ServerLimits;
+  /** The connections that have replies to flush. */
   #dirty: Connection[] = [];
   /**
    * An estimate of the unsent bytes of all connections. It can be too high, because the transport

@@ -58,6 +58,7 @@ function clientOf({ connection, request, user }: HeldCommand): unknown {
  * whose next command is urgent, such as a release, go first.
  */
 export class HeldCommands {
+  /** The line of each client. Renewals share the line with the key `undefined`. */
   readonly #lines = new Map<unknown, Line>();
   /** Each client's line is in one of these three queues. */
   readonly #freeing = new QueueMap<Line, Line>();
@@ -65,10 +66,12 @@ export class HeldCommands {
   readonly #withoutCredit = new QueueMap<Line, Line>();
   /** The lines that hold more than a round's bytes. */
   readonly #long = new QueueSet<Line>();
+  /** The held commands by `keyOf`, so that `join` can find the original of a retry. */
   readonly #byKey = new Map<string | undefined, HeldCommand>();
   readonly #backlog: UserBacklog;
   readonly #roundBytes: number;
   #bytesSinceCredit = 0;
+  /** The number of held commands. */
   size = 0;
   /** The size that the commands will have in the log. */
   bytes = 0;
@@ -164,6 +167,7 @@ export class HeldCommands {
     return [held, ...others];
   }
 
+  /** Adds a command to the totals of its line, its user and the queue, or subtracts it. */
   #count(line: Line, { request, user }: HeldCommand, by: 1 | -1): void {
     this.size += by;
     this.bytes += by * entryBytes(request.payload);

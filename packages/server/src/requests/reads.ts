@@ -34,9 +34,12 @@ const NOT_CONFIRMED: ErrorBody = errorBody(
  */
 export class Reads {
   readonly #answers: ReplyQueue;
+  /** Whether reads may be served under the leader's lease, without a quorum round. */
   readonly #lease: boolean;
   readonly #timeoutMs: number;
+  /** The reads that have not been assigned to a round yet. */
   #waiting: Read[] = [];
+  /** The rounds that wait for Raft's confirmation, by read id. */
   readonly #rounds = new QueueMap<number, Round>();
 
   constructor(answers: ReplyQueue, reads: 'quorum' | 'lease', timeoutMs: number) {

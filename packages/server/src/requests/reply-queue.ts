@@ -53,6 +53,7 @@ export class ReplyQueue {
   /** What this loop iteration may spend on new queries, and on deferred replies. */
   readonly #newBudget: TurnBudget;
   readonly #deferredBudget: TurnBudget;
+  /** The queries and results of each connection that will be answered later, in order. */
   readonly #waiting = new Map<Connection, (PendingQuery | Result)[]>();
   /** Connections with queries or command results that still await a reply, in round-robin order. */
   readonly #next = new QueueSet<Connection>();
@@ -211,6 +212,7 @@ export class ReplyQueue {
     }
   }
 
+  /** Sends a result that was held back, and stops counting its bytes as held. */
   #release({ connection, requestId, body, bytes }: Result): void {
     connection.hold(-bytes);
     connection.reply(requestId, body);

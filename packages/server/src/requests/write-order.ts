@@ -66,12 +66,14 @@ export class WriteOrder {
     this.#unapplied.set(place.otherSession, progress);
   }
 
+  /** Forgets the sessions whose proposed writes have all been applied. */
   settle(appliedIndex: number): void {
     for (const [session, { index }] of this.#unapplied) {
       if (index <= appliedIndex) this.#unapplied.delete(session);
     }
   }
 
+  /** The client's last write in the log, whether or not it has been applied. */
   #progress(stamp: Stamp, place: WritePlace): LoggedWrites {
     const known = this.#unapplied.get(stamp.session) ?? this.#unapplied.get(place.otherSession);
     return known ?? { sequence: this.#lastApplied(stamp, place), index: 0 };

@@ -123,6 +123,7 @@ export class Backups {
     return backup;
   }
 
+  /** Moves the backup on to its next part, and updates the checksum. */
   #advance(backup: Backup): void {
     backup.part += 1;
     backup.bytes = backup.next ?? new Uint8Array(0);

@@ -16,6 +16,7 @@ interface Fetching {
  */
 interface Arrived {
   readonly bytes: Uint8Array;
+  /** Tells the transport that the part has been handled, so that the peer can send more. */
   readonly taken: () => void;
 }
 

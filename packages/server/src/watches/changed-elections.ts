@@ -6,7 +6,9 @@ const NAMES_MAX = 25_000;
 
 /** The latest revision of each election that has changed recently. */
 export class ChangedElections {
+  /** By election, the revision of its latest change. When full, it replaces `#older`. */
   #newer = new Map<string, number>();
+  /** The previous contents of `#newer`. */
   #older = new Map<string, number>();
   /** The revisions after which the two maps begin. */
   #newerAfter = 0;

@@ -49,11 +49,13 @@ export class WatchGroups<W extends Selector> {
   readonly #limits: ServerLimits;
   readonly #onBacklog: (group: WatchGroup<W>) => void;
   readonly #index = new WatchIndex<WatchGroup<W>>();
+  /** The number of groups. */
   #count = 0;
   /** The revisions that are not fully matched yet, and how many events of the first are matched. */
   readonly #unmatched: Changes[] = [];
   #matchedEvents = 0;
   #unmatchedEvents = 0;
+  /** The groups that have matched an event in the current call of `match`. */
   readonly #touched: WatchGroup<W>[] = [];
   /** The size of all backlogs. An event counts once for each of its groups. */
   #bytes = 0;

@@ -56,6 +56,7 @@ export interface Watch {
 interface Batch {
   readonly batch: readonly Changes[];
   readonly bytes: number;
+  /** The work of selecting them, in the units of the turn's byte budget. */
   readonly cost: number;
 }
 
@@ -103,8 +104,11 @@ export class Watches {
   readonly #groups: WatchGroups<Watch>;
   /** The groups that have a task in `#live` or `#large`. */
   readonly #delivering = new Set<WatchGroup<Watch>>();
+  /** The tasks that match and deliver new events. */
   readonly #live: TurnQueue;
+  /** The tasks that send past events to watches that are behind. */
   readonly #replays: TurnQueue;
+  /** The deliveries and replays that are large. Only a few run at once. */
   readonly #large: TurnQueue;
   readonly #queues: readonly TurnQueue[];
   readonly #catchingUp = new Set<Watch>();
@@ -433,6 +437,7 @@ export class Watches {
     return bytes <= Math.min(this.#limits.frameBytesTarget, this.#readers.shareBytes);
   }
 
+  /** Sets the watch aside until its replay can continue. */
   #stall(watch: Watch): void {
     const { owner } = watch;
     this.#stalled.set(owner, (this.#stalled.get(owner) ?? new Set<Watch>()).add(watch));

@@ -22,6 +22,7 @@ export class Ballast {
    * time, because an idle node rarely runs garbage collection.
    */
   readonly #buffer = Buffer.allocUnsafeSlow(STEP_BYTES);
+  /** The step that is growing the file, if any. */
   #step: Promise<void> | undefined = undefined;
 
   /** `bytes` is the disk space to reserve, and may be 0. */

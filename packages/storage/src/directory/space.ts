@@ -31,6 +31,7 @@ export class Space {
     return this.#ballast.close();
   }
 
+  /** Calls `reclaim` if the free `bytes` are low, and grows the ballast if they are ample. */
   #adapt(bytes: number, reclaim: () => void): void {
     if (bytes < LOW_SPACE_BYTES) reclaim();
     else if (bytes >= LOW_SPACE_BYTES + this.#ballast.bytes) this.#ballast.grow();

@@ -32,7 +32,9 @@ export class HistoryDirectory {
   /** Why the last write failed, if it did. */
   problem: string | undefined;
   readonly #path: string;
+  /** A checksum of the node's incarnation, which starts the names of its files. */
   readonly #owner: string;
+  /** The file operations in progress, which `close` waits for. */
   readonly #running = new Set<Promise<unknown>>();
   /** Writes wait for earlier removals, because they may use the same name. */
   #removals: Promise<unknown> = Promise.resolve();
@@ -81,6 +83,7 @@ export class HistoryDirectory {
     await this.#removals;
   }
 
+  /** Adds a history file to `found`, or deletes it if it is unfinished or another owner's. */
   async #find(name: string): Promise<void> {
     const [, owner, after, through, events, part] = NAME.exec(name) ?? [];
     if (owner === undefined) return;

@@ -23,8 +23,11 @@ const NO_LINKS: ReadonlySet<unknown> = new Set(['EPERM', 'ENOTSUP', 'ENOSYS', 'E
  * after a failed start. `take`, `restore` and `discard` need the data directory's lock.
  */
 export class Checkpoint {
+  /** The path of the LevelDB directory. */
   readonly #log: string;
+  /** The path of the mark file. */
   readonly #mark: string;
+  /** The path of the checkpoint once it is complete. */
   readonly #complete: string;
   /** The checkpoint's path while it is being created or removed. */
   readonly #partial: string;

@@ -58,6 +58,7 @@ function isListed(manifest: Buffer, number: number, size: number): boolean {
 }
 
 interface Handle {
+  /** The offset of a block in the table file. */
   readonly at: number;
   readonly length: number;
 }
@@ -103,6 +104,7 @@ function handlesIn(block: Buffer): readonly Handle[] {
 /** Reads little-endian base-128 varints. */
 class Reader {
   readonly #bytes: Buffer;
+  /** The offset of the next byte to read. */
   at: number;
 
   constructor(bytes: Buffer, at: number) {
@@ -120,6 +122,7 @@ class Reader {
     }
   }
 
+  /** Reads a LevelDB block handle: an offset and a length. */
   handle(): Handle {
     return { at: this.varint(), length: this.varint() };
   }

@@ -5,9 +5,11 @@ const WINDOW_BYTES = 512 * 1024;
 
 /** Reads table files sequentially through one reused buffer. */
 export class TableFile {
+  /** The file descriptor. */
   #file = -1;
   #size = 0;
   #buffer: Buffer = Buffer.allocUnsafeSlow(WINDOW_BYTES);
+  /** The file offset of the first byte in `#buffer`. */
   #startsAt = 0;
   #endsAt = 0;
 

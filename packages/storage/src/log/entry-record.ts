@@ -25,6 +25,7 @@ const KINDS: readonly EntryKind[] = ['no-op', 'command', 'configuration'];
 
 export interface EntryRecord {
   readonly entry: Entry;
+  /** The entry's checksum, which also covers the previous entry's checksum. */
   readonly chain: number;
   /** The buffer offset just after this entry, where the next entry starts. */
   readonly endsAt: number;

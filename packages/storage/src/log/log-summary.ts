@@ -5,6 +5,7 @@ export class LogSummary implements UnloadedEntries {
   readonly terms: Term[] = [];
   readonly clusterTimesMs: number[] = [];
   readonly payloadBytes: number[] = [];
+  /** The entries that are kept in full. */
   readonly selected: Entry[] = [];
 
   add(entry: Entry, isSelected: boolean): void {

@@ -36,6 +36,7 @@ export interface MarkContent {
  */
 export class MarkFile {
   readonly #descriptor: number;
+  /** The slot that holds the latest seal. The next write goes to the other one. */
   #slot: 0 | 1;
 
   private constructor(descriptor: number, slot: 0 | 1) {

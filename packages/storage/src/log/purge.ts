@@ -31,7 +31,9 @@ export class Purge {
    */
   #removed = 0;
   #isRunning = false;
+  /** The scheduled start of the next batch of deletions. */
   #next: NodeJS.Immediate | undefined = undefined;
+  /** The batch of deletions that is being written. */
   #batch: Promise<void> | undefined = undefined;
 
   constructor(database: Pick<Database, 'write' | 'compact'>, runs: readonly number[]) {
@@ -88,6 +90,7 @@ export class Purge {
     this.#database.compact(LOG_RANGE.gte, logKey(end)).catch(() => undefined);
   }
 
+  /** Removes up to `count` runs from `#runs`, and adds their deletions to `operations`. */
   #take(count: number, operations: Operation[]): void {
     if (this.#runs.length === 0) return;
     for (const firstIndex of this.#runs.splice(-count).reverse()) {

@@ -18,6 +18,7 @@ interface Window {
 export class FileWindow {
   readonly #handle: FileHandle;
   #window: Window = { startsAt: 0, bytes: Buffer.alloc(0) };
+  /** The read of the following window, which starts ahead of its use. */
   #next: Promise<Window> | undefined;
 
   constructor(handle: FileHandle) {

@@ -27,6 +27,7 @@ export class SnapshotFileWriter implements SnapshotWriter {
   #parts = 0;
   #checksum = 0;
   #isBusy = false;
+  /** Whether the writer has been finished, aborted or left, and accepts no more calls. */
   #isOver = false;
   #failure: StorageError | undefined = undefined;
 
@@ -83,6 +84,7 @@ export class SnapshotFileWriter implements SnapshotWriter {
     return this.#target.queue.take(() => this.#close());
   }
 
+  /** Runs one operation on the open file. Only one may be in progress. */
   #call(done: Done, operation: (file: UnfinishedFile) => Promise<void>): void {
     assert(!this.#isOver, 'snapshot writer is closed');
     assert(!this.#isBusy, 'snapshot writer already has a call in flight');
@@ -116,6 +118,7 @@ export class SnapshotFileWriter implements SnapshotWriter {
     });
   }
 
+  /** Closes and deletes the unfinished file. */
   async #drop(): Promise<void> {
     await this.#close();
     // Ignore errors: the next start deletes leftover files.

@@ -160,6 +160,7 @@ class OutboundClient implements ClientDial {
     return hasProgress;
   }
 
+  /** Tells the keep-alive check that something has arrived, and sets `#hasProgress`. */
   #heard(hasProgress: boolean): void {
     this.#hasProgress = hasProgress;
     this.#keepAlive?.heard();

@@ -82,6 +82,7 @@ export class ClientInbox implements WaitingFrames, Sender {
     this.#options.source.refuse(error);
   }
 
+  /** Adds to the buffered bytes, and reports the total. `bytes` may be negative. */
   #count(bytes: number): void {
     this.#bytes += bytes;
     this.#options.unfinished.update(this, this.#bytes);

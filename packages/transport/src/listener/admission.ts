@@ -9,8 +9,10 @@ import type { TransportSettings } from '../settings.js';
 export class Admission {
   readonly #settings: TransportSettings;
   readonly #clock: Clock;
+  /** The number of handshakes in progress. */
   #pending = 0;
   #windowStartMs = 0;
+  /** The number of client handshakes in the current rate limit window. */
   #windowHandshakes = 0;
 
   constructor(settings: TransportSettings, clock: Clock) {

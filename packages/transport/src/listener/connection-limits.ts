@@ -20,6 +20,7 @@ interface Slot {
 export class ConnectionLimits {
   readonly #settings: TransportSettings;
   readonly #log: InboundLog;
+  /** The open connections, by their socket addresses. */
   readonly #slots = new Map<string, Slot>();
   readonly #bySocket = new WeakMap<Socket, Slot>();
   /** The sockets that are neither clients nor peers, oldest first. */
@@ -107,6 +108,7 @@ export class ConnectionLimits {
     return undefined;
   }
 
+  /** How many more client connections fit under the limit. It may be negative. */
   get #room(): number {
     return this.#settings.clientConnectionsMax - this.#clients - this.#forRenewals.size;
   }

@@ -14,7 +14,9 @@ export class InboundLog {
   readonly #clock: Clock;
   readonly #log: Logger;
   #windowStartMs = 0;
+  /** The number of lines logged in the current rate limit window. */
   #lines = 0;
+  /** The number of lines left out since the last logged one. */
   #suppressed = 0;
 
   constructor(settings: TransportSettings, clock: Clock, log: Logger) {
@@ -43,6 +45,7 @@ export class InboundLog {
     );
   }
 
+  /** Logs that a connection limit has been reached. */
   limited(user: string | undefined, address: string | undefined, reason: string): void {
     const unsaid = this.#takeLine();
     if (unsaid === undefined) return;

@@ -3,6 +3,7 @@ export class BackOff {
   readonly #floorMs: number;
   readonly #capMs: number;
   readonly #random: () => number;
+  /** The upper bound of the latest delay. It doubles with each delay, up to `#capMs`. */
   #boundMs: number;
 
   /** @param random returns a number in [0, 1) */

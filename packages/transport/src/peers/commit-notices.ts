@@ -15,7 +15,9 @@ const HOLD_MS = 3;
 export class CommitNotices {
   readonly #timers: Timers;
   readonly #send: (message: Message) => void;
+  /** The commit notice that is being held back. */
   #held: Message | undefined;
+  /** Whether the next commit notice will be held back. */
   #isHolding = false;
   #cancel: (() => void) | undefined;
 

@@ -40,11 +40,15 @@ export class PeerLink {
   readonly #bytesMax: number;
   #state: LinkState = { type: 'idle' };
   #lastWarning: string | undefined;
+  /** The number of messages that were dropped. */
   #dropped = 0;
   /** Alternative addresses, tried in rotation with the main one. */
   #also: readonly string[];
+  /** The number of dials that did not reach the peer. It selects the next address. */
   #misses = 0;
+  /** The address of the latest dial. */
   #dialled: string;
+  /** Whether the latest dial led to an open connection. */
   #isReached = false;
   /**
    * The number of quick reconnect attempts (`PROBE_DELAYS_MS`) since the connection closed.

@@ -13,6 +13,7 @@ interface Name {
    * The callbacks that wait for the DNS lookup in flight, or undefined if no lookup is in flight.
    */
   waiters: Set<Waiter> | undefined;
+  /** The number of lookups answered so far, by which the addresses are rotated. */
   dials: number;
 }
 

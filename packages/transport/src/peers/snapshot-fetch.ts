@@ -18,7 +18,9 @@ const WINDOWS_MAX = 16;
 export class SnapshotFetch {
   readonly #options: SnapshotFetchOptions;
   readonly #dial: PeerDial | undefined;
+  /** The number of the next part to receive. */
   #received: number;
+  /** The number of parts that the receiver has finished with, including those before `fromPart`. */
   #taken: number;
   /** Bytes received but not written yet. */
   #unwrittenBytes = 0;

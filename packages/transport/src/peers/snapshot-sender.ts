@@ -26,6 +26,7 @@ export class SnapshotSender implements SnapshotStream {
   #inFlightBytes = 0;
   /** The number of parts that the peer has acknowledged. */
   #taken: number;
+  /** The callback that asks for the next part, once the window has room. */
   #next: (() => void) | undefined;
   #isClosed = false;
   #onClosed: (() => void) | undefined;

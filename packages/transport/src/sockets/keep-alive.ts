@@ -10,6 +10,7 @@ interface KeepAliveOptions {
    * nothing.
    */
   readonly ping: () => void;
+  /** Called when the connection has been silent for `missesMax` intervals. */
   readonly dead: () => void;
 }
 
@@ -19,6 +20,7 @@ interface KeepAliveOptions {
  */
 export class KeepAlive {
   readonly #options: KeepAliveOptions;
+  /** The number of intervals since anything was last heard. */
   #misses = 0;
   #cancel: (() => void) | undefined;
 

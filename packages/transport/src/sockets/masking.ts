@@ -2,6 +2,7 @@ import * as ws from 'ws';
 
 /** A part of `ws` that its published types lack. Bun replaces `ws`, and does not implement it. */
 interface Framing {
+  /** The class with which `ws` builds frames. `frame` masks the data if asked to. */
   readonly Sender?: { frame(data: Buffer, options: object): unknown };
 }
 

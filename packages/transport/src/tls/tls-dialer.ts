@@ -22,6 +22,7 @@ export interface TlsDialerOptions {
 export class TlsDialer {
   readonly isOptional: boolean;
   readonly #options: TlsDialerOptions;
+  /** The addresses that answered without TLS, and are dialled without it next. */
   readonly #plain = new Set<string>();
 
   constructor(options: TlsDialerOptions) {

@@ -9,6 +9,7 @@ const LARGE_REQUESTS = 500;
 /** The result of testing one connection between nodes. Empty if the connection works. */
 interface Outcome {
   readonly failure?: string;
+  /** Why the connection could not be tested. */
   readonly unchecked?: string;
 }
 

@@ -33,6 +33,7 @@ const DELAY_MAX_MS = 60_000;
 export class RestartDelay {
   #nextMs = DELAY_MIN_MS;
 
+  /** Returns the delay before the next restart, for a command that ran for `ranMs`. */
   after({ lost }: CommandEnd, ranMs: number): number {
     if (lost) return 0;
     const delayMs = ranMs > DELAY_MAX_MS ? DELAY_MIN_MS : this.#nextMs;

@@ -119,6 +119,7 @@ function processIds(): readonly string[] {
 }
 
 interface Stat {
+  /** The id of the process group. */
   readonly group: number;
   readonly session: number;
   /** False for a zombie. */

@@ -21,6 +21,7 @@ export class StderrTail {
   readonly fd: number;
   readonly #reader: Socket;
   #tail: Buffer = Buffer.alloc(0);
+  /** Whether a call of `take` is in progress. */
   #isTaking = false;
 
   constructor() {

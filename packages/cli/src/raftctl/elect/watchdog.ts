@@ -20,6 +20,7 @@ interface Run {
   readonly environment: Readonly<Record<string, string>>;
   readonly resolve: (end: ChildEnd) => void;
   readonly reject: (error: Error) => void;
+  /** The id of the command's Unix session, once the watchdog has reported it. */
   session?: number;
 }
 
@@ -32,7 +33,9 @@ const POLL_MS = 10;
  */
 export class Watchdog {
   #process: ChildProcess | undefined;
+  /** The call of `run` whose command has not ended yet. */
   #run: Run | undefined;
+  /** The stderr of the watchdog process: a file descriptor, or that of this process. */
   readonly #stderr: number | 'inherit';
 
   /** `stderr` is the descriptor that commands get as their stderr. */
@@ -92,6 +95,7 @@ export class Watchdog {
     this.#send({ type: 'deadline', deadline });
   }
 
+  /** Asks the watchdog to pass the signal on to the command. */
   forward(signal: NodeJS.Signals): void {
     this.#send({ type: 'signal', signal });
   }

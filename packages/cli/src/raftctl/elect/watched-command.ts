@@ -10,11 +10,13 @@ const PAUSE_FACTOR = 4;
 export interface WatchedEnd {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
+  /** Whether the command was stopped because its deadline had passed. */
   readonly overdue: boolean;
 }
 
 export interface CommandListener {
   readonly onFailed: (message: string) => void;
+  /** Called once for each process group that could not be signalled. */
   readonly onRefused: (processGroup: number) => void;
   /** Called when all of the command's processes have exited. */
   readonly onEnded: (end: WatchedEnd) => void;
@@ -24,11 +26,13 @@ export interface CommandListener {
 export class WatchedCommand {
   readonly #child: ChildProcess;
   readonly #listener: CommandListener;
+  /** The process groups that have been reported to `onRefused`. */
   readonly #refused = new Set<number>();
   #deadline: ChildDeadline;
   /** Whether SIGTERM or SIGKILL has been sent. */
   #isEnding = false;
   #killAtMs = Number.POSITIVE_INFINITY;
+  /** Whether the command is being stopped because its deadline has passed. */
   #overdue = false;
   #exit: Omit<WatchedEnd, 'overdue'> | undefined;
 
@@ -54,6 +58,7 @@ export class WatchedCommand {
     if (this.session !== undefined) this.#watch();
   }
 
+  /** The id of the command's Unix session, which equals its process id. */
   get session(): number | undefined {
     return this.#child.pid;
   }
@@ -98,6 +103,7 @@ export class WatchedCommand {
     signalSession(session, 'SIGCONT');
   }
 
+  /** Polls until the command's session has ended, and then calls `onEnded`. */
   #watch(): void {
     const beganAtMs = monotonicMs();
     if (this.#isOver()) {
@@ -110,6 +116,7 @@ export class WatchedCommand {
     setTimeout(() => this.#watch(), leftMs > 0 ? Math.min(pauseMs, leftMs) : pauseMs);
   }
 
+  /** Enforces the deadline, and returns whether the command and its session have ended. */
   #isOver(): boolean {
     const { session } = this;
     if (session === undefined) return true;

@@ -8,6 +8,7 @@ export class LongList {
   readonly #sink: Sink;
   readonly #format: OutputFormat;
   readonly #table: GrowingTable;
+  /** The text that precedes the next JSON records: the start of the document, or a comma. */
   #before = BEGIN;
 
   constructor(sink: Sink, format: OutputFormat, headings: readonly string[]) {

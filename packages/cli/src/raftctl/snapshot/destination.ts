@@ -15,6 +15,7 @@ import type { GlobalOptions } from '../session/session.js';
 
 export interface Saved extends BackupSummary {
   readonly header: BackupHeader;
+  /** Whether the file existed and was replaced. */
   readonly replaced?: boolean;
 }
 
@@ -26,6 +27,7 @@ const STDERR: Sink = {
 export class Destination {
   readonly #file: string;
   readonly #globals: GlobalOptions;
+  /** Whether writing to stdout has begun, after which the save cannot start again. */
   #hasStreamed = false;
 
   constructor(file: string, globals: GlobalOptions) {

@@ -30,6 +30,7 @@ const ignore = (): void => undefined;
 /** Follows the statements of one transaction, and refuses those that come after its end. */
 export class EndCheck implements Patch {
   wasUsed = false;
+  /** How the transaction ended, in lower case. Undefined while it is open. */
   #end: string | undefined;
 
   get hasEnded(): boolean {
@@ -41,6 +42,7 @@ export class EndCheck implements Patch {
     this.#end = 'rollback';
   }
 
+  /** Notes a statement that is about to be sent. Throws if the transaction has ended. */
   check(query: unknown): void {
     this.wasUsed ||= textOf(query) !== '';
     const end = END.exec(textOf(query))?.[1]?.toLowerCase();

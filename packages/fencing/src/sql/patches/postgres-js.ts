@@ -1,14 +1,18 @@
 import { hasMethods, NOT_PATCHED, type Patch, patches, EndCheck } from './patch.js';
 
 interface PostgresJsQuery extends PromiseLike<unknown> {
+  /** The SQL text, split at the query's parameters. */
   readonly strings: readonly string[];
   /** Sends the query. Each transaction and savepoint has its own function. */
   handler: (query: PostgresJsQuery) => void;
+  /** The library's method that starts the query, by passing it to `handler`. */
   handle(): unknown;
+  /** Fails the query with this error. */
   reject(error: unknown): void;
 }
 
 interface PostgresJs {
+  /** Creates a query from SQL text. It is sent only once it is awaited. */
   unsafe(sql: string, values?: [], options?: object): PostgresJsQuery;
   savepoint(...args: unknown[]): unknown;
 }
