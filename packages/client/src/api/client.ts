@@ -330,7 +330,10 @@ export class Client {
     return { elections: serializable(answer.elections), more: answer.more };
   }
 
-  /** Yields the leaders of all elections with a name prefix, and then every change. */
+  /**
+   * Yields the leaders of all elections with a name prefix, and then their changes. If it falls too
+   * far behind, it lists them again, and so can skip changes.
+   */
   observeElections(options: ObserveManyOptions = {}): Subscription<ElectionView> {
     checkArgumentCount(this.#core, 'observeElections(options)', arguments, 1);
     checkOptions(this.#core, shapes.OBSERVE_MANY, options);
