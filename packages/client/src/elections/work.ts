@@ -25,7 +25,7 @@ export interface WorkOptions extends KillSwitchOptions {
   /**
    * How long the callback may take to stop after its signal aborts. If it takes longer, the call
    * rejects with LEADERSHIP_LOST (reason `stuck`) and its lease is left to expire. This also
-   * applies after `maxHoldMs`. Default: 30,000, or as long as `shutdown()` waits.
+   * applies after `maxHoldMs`. Default: 30,000, or longer if `shutdown()` waits longer.
    */
   readonly stuckAfterMs?: number | undefined;
 }
