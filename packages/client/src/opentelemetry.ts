@@ -92,6 +92,7 @@ class Hold implements Context {
     this.#message = message;
   }
 
+  /** Runs `work` in this context, and ends the last span when `work` settles. */
   async around<T>(work: () => Promise<T>): Promise<T> {
     let failure: { readonly error: unknown } | undefined;
     this.#current();
@@ -120,6 +121,7 @@ class Hold implements Context {
     return this.#current().deleteValue(key);
   }
 
+  /** Returns the context with the current span. Starts a new span first if one is needed. */
   #current(): Context {
     if (!this.#needsSpan) return this.#inner;
     this.#needsSpan = false;

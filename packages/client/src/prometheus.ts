@@ -7,8 +7,11 @@ import type { ClientMetrics } from './telemetry/metrics.js';
  */
 export interface CountingGuard {
   counts(): {
+    /** The number of accepted calls, including those without a token. */
     readonly admitted: number;
+    /** The number of calls that were accepted without a fencing token. */
     readonly unfenced: number;
+    /** The number of refused calls, by error code. */
     readonly refused: Readonly<Record<string, number>>;
   };
 }

@@ -12,6 +12,7 @@ const SAMPLE_EVERY_MS = 60_000;
 export class ClusterClock {
   readonly #host: RecipeHost;
   readonly #signal: AbortSignal;
+  /** The reading of the nodes' time from which this clock counts. */
   #sample: Reading | undefined;
 
   constructor(host: RecipeHost, signal: AbortSignal) {
@@ -19,6 +20,7 @@ export class ClusterClock {
     this.#signal = signal;
   }
 
+  /** Returns the time in ms since 1970. Takes a new reading if the last one is a minute old. */
   async now(): Promise<number> {
     const host = this.#host;
     const readings = TimeReadings.of(host);

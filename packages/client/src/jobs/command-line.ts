@@ -1,4 +1,7 @@
-/** A command of `raftctl job` for a POSIX shell. `rest` are flags or ticks, and not quoted. */
+/**
+ * Builds a `raftctl job` command line for a POSIX shell. `rest` holds flags or ticks, which are
+ * added without quoting.
+ */
 export function jobCommand(action: string, name: string, ...rest: readonly string[]): string {
   const quoted = /^[\w./:@-]+$/.test(name) ? name : `'${name.replaceAll("'", `'\\''`)}'`;
   const isFlag = (word: string): boolean => word.startsWith('--');

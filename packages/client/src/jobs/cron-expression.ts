@@ -9,6 +9,7 @@ export interface Expression {
   readonly timezone: string;
 }
 
+/** Matches a leading `TZ=ZONE` or `CRON_TZ=ZONE`, and captures the zone. */
 export const ZONE_PREFIX: RegExp = /^(?:CRON_)?TZ=(\S+) /;
 const ABBREVIATION = /^[a-z]{2}T$/i;
 const EVERY = /^@every\b ?(.*)$/i;
@@ -25,7 +26,10 @@ const LONG_NAME = new RegExp(
 /** A weekday given as a number, as opposed to a step or the N of `#N`. */
 const WEEKDAY_NUMBER = /(?<![#/\d])\d/g;
 
-/** Throws INVALID_ARGUMENT for a wrong type, an unknown zone, two zones or the form of AWS. */
+/**
+ * Normalizes a cron expression and determines its time zone. Throws INVALID_ARGUMENT for a wrong
+ * type, an unknown zone, two different zones or an expression in the format of AWS.
+ */
 export function readExpression(text: string, zone: string | undefined): Expression {
   // Reject colons, because the Croner library would read such a string as a single date.
   if (typeof text !== 'string' || text.includes(':')) {
@@ -98,7 +102,7 @@ export function describe({ cron, timezone }: Expression): string {
   try {
     return `${inWords(cron)} (${timezone})`;
   } catch {
-    // The two libraries do not accept quite the same syntax.
+    // The cronstrue library rejects some expressions that Croner accepts.
     return `${cron} (${timezone})`;
   }
 }

@@ -10,8 +10,9 @@ const collected = new FinalizationRegistry<string>((key) => {
 });
 
 /**
- * A parsed cron expression in a time zone, shared by all calendars that have both in common. It
- * keeps its last answers, because a search is slow and those calendars ask about the same times.
+ * A parsed cron expression in a time zone, shared by all calendars with the same expression and
+ * zone. It caches its last results, because a search is slow and those calendars ask about the same
+ * times.
  */
 export class CronRule {
   readonly #cron: Cron;
@@ -22,7 +23,7 @@ export class CronRule {
     this.#cron = cron;
   }
 
-  /** Throws INVALID_ARGUMENT if the expression is invalid. */
+  /** Returns the shared rule. Throws INVALID_ARGUMENT if the expression is invalid. */
   static of(cron: string, timezone: string): CronRule {
     const key = `${timezone} ${cron}`;
     const known = inUse.get(key)?.deref();
@@ -67,8 +68,9 @@ function parse(cron: string, timezone: string): Cron {
 let everyYear: CronPattern['year'] | undefined;
 
 /**
- * Croner gives each expression a table of 10,000 years, which takes 80 kB, and only reads it after
- * parsing. Expressions that name no year get the same table. There is no public way to reach it.
+ * Saves memory by making all expressions that name no year share one table of years. Croner builds
+ * a table of 10,000 years (80 kB) for each expression, and does not change it after parsing. The
+ * table has no public API, so this uses Croner's private state.
  */
 function withSharedYears(cron: Cron): Cron {
   const { pattern } = (cron as unknown as { _states: { pattern: CronPattern } })._states;

@@ -5,6 +5,7 @@ import { iso, type StoredSchedule } from './records.js';
 /** A calendar date, as the number of days since 1970-01-01. */
 export type Day = number;
 
+/** The time zones of a job's schedules, oldest first, each with the time after which it applies. */
 export type Zones = readonly Pick<StoredSchedule, 'timezone' | 'sinceMs'>[];
 
 export const DAY_MS = 86_400_000;
@@ -33,6 +34,7 @@ function offsetMs(timeZone: string, timeMs: number): number {
   }
 }
 
+/** The date of a moment in a time zone. An infinite time is returned unchanged. */
 export function dayIn(timeZone: string, timeMs: number): Day {
   return Number.isFinite(timeMs)
     ? Math.floor((timeMs + offsetMs(timeZone, timeMs)) / DAY_MS)
@@ -96,11 +98,12 @@ export function dayOfDateTick(zones: Zones, tickMs: number): Day | undefined {
   return [day, day - 1, day + 1].find((it) => dateTickOf(zones, it) === tickMs);
 }
 
+/** The date that a tick belongs to, in the zone of the schedule that was then in force. */
 export function dayOf(zones: Zones, tickMs: number): Day {
   return dayOfDateTick(zones, tickMs) ?? dayIn(zoneAt(zones, tickMs), tickMs);
 }
 
-/** YYYY-MM-DD. */
+/** Formats a date as YYYY-MM-DD. */
 export const dateText = (day: Day): string => iso(day * DAY_MS).replace(/T.*/, '');
 
 /** A time in ISO 8601 with the offset of the job's zone, or the date of a tick of `dateTickOf`. */

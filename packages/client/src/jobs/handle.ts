@@ -33,6 +33,7 @@ import { type JobTick, JobView } from './ticks.js';
 import { type TimeInput, toSpan, toWhen, type When } from './time-input.js';
 import { storeTrigger } from './triggers.js';
 
+/** The result of `JobHandle.show()`: the job's status with its requests and schedules. */
 export interface JobDetail extends JobStatus {
   /** The requests that are waiting or in progress, oldest first, with their remaining ticks. */
   readonly requests: readonly JobRequest[];
@@ -60,7 +61,7 @@ export interface JobRequestOptions extends CallOptions {
 }
 
 export interface TriggerOptions extends JobRequestOptions {
-  /** A trigger does nothing if one of the job's last 1,000 triggers with a key had this one. */
+  /** Prevents duplicates: the call does nothing if this key is among the job's last 1,000 keys. */
   readonly key?: string | undefined;
 }
 
@@ -212,7 +213,10 @@ export class JobHandle {
     );
   }
 
-  /** Withdraws a request. An attempt in progress continues. Returns false if there is none. */
+  /**
+   * Withdraws a request. An attempt in progress continues. Returns false if no waiting or running
+   * request has this id.
+   */
   async cancel(id: number, options: CallOptions = {}): Promise<boolean> {
     const call = this.#check(shapes.CALL, options);
     if (!Number.isSafeInteger(id)) throw invalidArgument('id', 'must be the id of a request');
@@ -280,6 +284,7 @@ export class JobHandle {
     return '; it was canceled or its outcome is not stored, so use another key to run the job';
   }
 
+  /** Reads the job's keys, its election and the cluster's time. Undefined for an unknown job. */
   async #read(call: CallOptions): Promise<JobView | undefined> {
     const nowMs = Math.floor(await readClusterTime(this.#host, call));
     const [keys, election] = await Promise.all([
@@ -308,6 +313,7 @@ export class JobHandle {
     return { type: 'put', key, value: encodeRequest({ ...request, needsOutcomes }) };
   }
 
+  /** Stores a request for the ticks that `choose` returns, unless `dryRun` is set. */
   async #request(
     action: JobRequest['action'],
     options: JobRequestOptions & Pick<BackfillOptions, 'force' | 'dryRun'>,

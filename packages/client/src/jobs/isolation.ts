@@ -11,6 +11,7 @@ import type { JobRun, Unfinished } from './records.js';
 
 interface Attempt {
   readonly job: string;
+  /** Whether the attempt waits until no other attempt in `Isolation` is running. */
   readonly runsAlone: boolean;
   /** The longest time that this attempt waits for other attempts to end. */
   readonly waitMs: number;
@@ -18,7 +19,10 @@ interface Attempt {
 
 const WAIT_MIN_MS = 60_000;
 
-/** Returns undefined if the tick has seen too few crashes to be kept apart from others. */
+/**
+ * Returns how the tick's next attempt is kept apart from those of other interrupted ticks, or
+ * undefined if the tick has had too few crashes for that.
+ */
 export function isolationOf(
   { name: job, maxCrashes }: Pick<Plan, 'name' | 'maxCrashes'>,
   tick: Unfinished,
@@ -37,8 +41,10 @@ const byProcess = new WeakMap<object, Isolation>();
 /** The running attempts of interrupted ticks in one process. */
 export class Isolation {
   readonly #running = new QueueSet<Attempt>();
+  /** For each waiting attempt, a function that starts the attempt if it may run now. */
   readonly #waiting = new Set<() => void>();
 
+  /** Returns the instance that all clients in the process share. */
   static of({ ports, client }: RecipeHost): Isolation {
     const key = ports.process ?? client;
     const isolation = byProcess.get(key) ?? new Isolation();

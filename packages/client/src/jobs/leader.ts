@@ -77,6 +77,7 @@ class JobLeader {
   #watched: readonly StoredRequest[] = [];
   /** Aborts when the requests change. */
   #wake = new AbortController();
+  /** The tick whose job function is running now. */
   #running: Unfinished | undefined;
   /** Frees this leader's slot (see `pacing.ts`). Called before it sleeps or runs the job. */
   #freeSlot: FreeSlot | undefined;
@@ -126,7 +127,7 @@ class JobLeader {
     this.#store.save({ record: { running: { ...running, stopping } } }).catch(() => undefined);
   }
 
-  /** This leader's attempt, until its result is stored. */
+  /** The record's entry for this leader's attempt. Undefined once the result is stored. */
   get #recorded(): JobRecord['running'] {
     const { running } = this.#store.record;
     return running?.token === String(this.#leadership.token) ? running : undefined;
@@ -398,6 +399,7 @@ class JobLeader {
     if (end.type === 'stopped') throw end.error;
   }
 
+  /** Calls the job's function for one attempt, and returns how the attempt ended. */
   async #run(tick: Unfinished, running: RunStart): Promise<AttemptEnd> {
     const leadership = this.#leadership;
     let marking: Promise<void> | undefined;
@@ -447,10 +449,12 @@ class JobLeader {
     };
   }
 
+  /** Decides how an unfinished attempt counts if it was stopped for the reason `stop`. */
   #interruption(stop: EndingFacts['stop']): Ending {
     return howWorkEnds({ kind: 'job', body: 'unfinished', stop, exit: this.#host.holdings.exit });
   }
 
+  /** The change to the record that follows from the verdict on an attempt. */
   #changeAfter(tick: Unfinished, verdict: Verdict, endedAtMs: number | undefined): Change {
     if (verdict.type === 'open')
       return { record: withRetryPending(this.#store.record, verdict.tick) };
@@ -476,6 +480,7 @@ function skipped(start: RunStart, { user, reason }: Origin): Omit<JobRun, 'id'> 
   return { type: 'run', ...start, user, reason, result: 'skipped', endedAtMs: start.startedAtMs };
 }
 
+/** Implements `client.schedule()`: campaigns for the job, and runs its ticks while leading. */
 export async function schedule(
   host: RecipeHost,
   name: string,

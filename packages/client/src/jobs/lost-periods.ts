@@ -13,9 +13,11 @@ import { monthStartsOf } from './cron-expression.js';
 import { type Day, DAY_MS, dayIn, dayOf } from './dates.js';
 import type { Timeline } from './timeline.js';
 
+/** A date, week or longer calendar period in which the job should have run, but has no tick. */
 export interface LostPeriod {
   /** The date that is reported as missing. */
   readonly day: Day;
+  /** Whether the date is in the period. */
   has(day: Day): boolean;
 }
 
@@ -67,7 +69,10 @@ function lengthOf({ cron }: Calendar): number {
   return LENGTHS.findLast((length) => gap % length === 0) ?? 12;
 }
 
-/** Steps 1 and 2 above: the period that has both the dropped tick and the passed one, if any. */
+/**
+ * Returns the calendar period, if any, that contains both the old schedule's first tick after the
+ * change and the new schedule's last tick up to the change.
+ */
 function periodAtRisk(old: Calendar, current: Calendar, changeMs: number): LostPeriod | undefined {
   const [droppedMs, passedMs] = [old.after(changeMs), current.latest(changeMs)];
   if (droppedMs === undefined || passedMs === undefined) return undefined;
@@ -90,7 +95,7 @@ export function lostPeriods(timeline: Timeline, previousMs: number, nextMs: numb
     if (old === undefined || afterMs < previousMs || afterMs >= nextMs) continue;
     const period = periodAtRisk(old, calendar, afterMs);
     if (period === undefined) continue;
-    // Step 3. A period that several changes lose is reported once.
+    // Skip a period that has one of the two ticks, or that an earlier change has already lost.
     const covered = [previousMs, nextMs].map((ms) => dayOf(schedules, ms));
     covered.push(...lost.map((it) => it.day));
     if (!covered.some((day) => period.has(day))) lost.push(period);

@@ -22,6 +22,7 @@ export interface Fairness {
   readonly failedRequestId: number;
 }
 
+/** The inputs of `chooseTick`. */
 export interface ScheduleSituation extends Fairness {
   readonly record: JobRecord;
   readonly requests: readonly StoredRequest[];
@@ -30,6 +31,7 @@ export interface ScheduleSituation extends Fairness {
   readonly mayRetry: (tick: Unfinished) => boolean;
 }
 
+/** What to do next: wait, retry an unfinished tick, or start a requested or scheduled tick. */
 export type Choice =
   | { readonly type: 'idle' }
   | { readonly type: 'retry'; readonly tick: Unfinished }
@@ -67,10 +69,12 @@ function openTickOf(record: JobRecord, requestId: number | undefined): Unfinishe
   return openTicks(record).find(({ request }) => request === requestId);
 }
 
+/** The state of a tick with no failures or crashes. `attempt` counts its earlier attempts. */
 export function newTick(scheduledAtMs: number, attempt = 0): Unfinished {
   return { scheduledAtMs, attempt, failures: 0, crashes: 0 };
 }
 
+/** Which of the due ticks to run, and which to skip. */
 export interface DueTicks {
   /** The tick to run. Undefined if even the latest one is too late. */
   readonly tick?: Unfinished;

@@ -23,7 +23,10 @@ const NOTE_TIMEOUT_MS = 3_600_000;
  */
 const PERIODS_PER_LEASE = 10;
 
-/** Watches one attempt, and sends the note if an outage may have ended its leadership. */
+/**
+ * Watches one attempt. If an outage of the cluster may have ended the leadership, writes the
+ * leader's token to `outageKey`, so that the next leader does not count the attempt as a crash.
+ */
 export class OutageWatch {
   readonly #host: RecipeHost;
   readonly #leadership: Leadership;
@@ -34,8 +37,11 @@ export class OutageWatch {
    */
   readonly #periodMs: number;
   #cancelTimer: Cancel | undefined;
+  /** The monotonic time at which the timer that detects stalls should next fire. */
   #dueAtMs = Number.POSITIVE_INFINITY;
+  /** The monotonic time at which a stall of this process was last detected. */
   #stalledAtMs = Number.NEGATIVE_INFINITY;
+  /** Whether the leadership's last reported state was `suspect`. */
   #isSuspect: boolean;
   /** Whether the worker was cut off when the leadership last became suspect. */
   #wasCutOff = false;
@@ -103,7 +109,7 @@ export class OutageWatch {
   }
 }
 
-/** Whether the leader with this token has left the note. */
+/** Whether the leader with this token wrote it to `outageKey` to report an outage. */
 export async function hadOutage(
   host: RecipeHost,
   { election, signal }: Leadership,

@@ -34,6 +34,7 @@ export interface Outcomes {
   readonly seen: Seen | undefined;
 }
 
+/** The progress and totals that a job's record had when its outcomes were stored. */
 interface Seen extends Pick<JobRecord, 'completed' | 'failed'> {
   /** The id of the first history entry that the outcomes do not cover. */
   readonly nextId: number;
@@ -45,13 +46,15 @@ interface Seen extends Pick<JobRecord, 'completed' | 'failed'> {
 const DERIVED_TICKS_MAX = 1_000;
 const NO_TICKS: Ticks = { after: () => undefined };
 
-/** Scheduled ticks are whole seconds, and those of triggers never are. */
+/** Whether an operator added the tick. Scheduled ticks are whole seconds; added ones never are. */
 export const isTriggered = (tickMs: number): boolean => tickMs % 1_000 !== 0;
 
+/** The range of outcomes that contains the tick, if any. */
 export function rangeOf(outcomes: Outcomes, tickMs: number): Range | undefined {
   return rangeAt(isTriggered(tickMs) ? outcomes.triggered : outcomes.scheduled, tickMs);
 }
 
+/** Whether the tick succeeded, failed or was skipped. Undefined if it has no outcome. */
 export function endingOf(outcomes: Outcomes, tickMs: number): Ending | undefined {
   return rangeOf(outcomes, tickMs)?.ending;
 }
@@ -68,6 +71,7 @@ function withEnding(outcomes: Outcomes, ticks: Ticks, tickMs: number, ending: En
       };
 }
 
+/** Returns the outcomes, updated with the result that one history entry reports. */
 export function withEntry(outcomes: Outcomes, ticks: Ticks, entry: JobHistoryEntry): Outcomes {
   if (entry.type !== 'run') return outcomes;
   const { result, scheduledAtMs: tickMs, skippedFromMs, willRetry, cause } = entry;
@@ -91,6 +95,7 @@ export function rewound(outcomes: Outcomes, ticks: Ticks, timeMs: number): Outco
   return { ...outcomes, scheduled };
 }
 
+/** The record's progress and totals, in the form that is stored as `Outcomes.seen`. */
 export function coveredStateOf({ nextId = 0, tick, attempt, completed, failed }: JobRecord): Seen {
   return { nextId, doneMs: Date.parse(tick) - Number(attempt > 0), completed, failed };
 }
@@ -178,6 +183,7 @@ export function* failedTicks(outcomes: Outcomes, ticks: Ticks, clearedMs = -1): 
     yield* failedIn(range, ticks);
 }
 
+/** Counts the failed ticks in the ranges that end after `clearedMs`, and finds the latest. */
 export function unrepairedOf(outcomes: Outcomes, clearedMs = -1): Unrepaired {
   const ranges = failedRanges(outcomes, clearedMs);
   const ticks = ranges.reduce((sum, { failed }) => sum + failed, 0);

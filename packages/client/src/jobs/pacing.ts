@@ -12,6 +12,7 @@ export type FreeSlot = () => void;
 interface Slots {
   /** The slots in use, each as the function that frees it. */
   readonly active: Set<FreeSlot>;
+  /** For each job that waits for a slot, the function that gives it one. */
   readonly waiting: QueueSet<() => void>;
 }
 

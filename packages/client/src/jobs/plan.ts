@@ -10,6 +10,7 @@ import { ambiguities } from './cron-expression.js';
 import { ownZoneWarnings } from './own-zone.js';
 import type { RunCause } from './records.js';
 
+/** What to do with ticks that were missed. See `ScheduleOptions.missed`. */
 export type MissedPolicy = 'skip' | 'latest' | 'all';
 
 export interface ScheduleOptions extends Omit<RunOptions, 'onError'> {
@@ -62,6 +63,7 @@ export interface ScheduleOptions extends Omit<RunOptions, 'onError'> {
   readonly onNotice?: ((notice: JobNotice) => void) | undefined;
 }
 
+/** A log message about a job, as passed to `onNotice`. */
 export interface JobNotice {
   readonly level: 'info' | 'warn';
   /** The name of the log event, such as `job_overdue`. */
@@ -70,6 +72,7 @@ export interface JobNotice {
   readonly message: string;
 }
 
+/** The argument of a job's function: one attempt at the run for one scheduled or triggered time. */
 export interface Tick {
   readonly scheduledAt: Date;
   /** The date of `scheduledAt` in the job's time zone, as YYYY-MM-DD. */
@@ -77,14 +80,16 @@ export interface Tick {
   /** Why this attempt runs: for the schedule, or for one of an operator's requests. */
   readonly cause: RunCause;
   /**
-   * `NAME@TIME`. The same for every attempt of this tick, on every worker. A trigger is another
-   * tick, so key work that must happen once per period by that period, for example by `date`.
+   * `NAME@TIME`. The same for every attempt of this tick, on every worker. A trigger creates
+   * another tick with another key. So if work must happen once per period, use the period as its
+   * key instead, for example `date`.
    */
   readonly idempotencyKey: string;
   /**
    * The attempt number, from 1. Above 1, an earlier attempt may have done some or all of the work.
    */
   readonly attempt: number;
+  /** The fencing token of `leadership`. */
   readonly token: Leadership['token'];
   /** The leadership under which the job runs. Pass it to a fencing guard to protect writes. */
   readonly leadership: Leadership;
@@ -116,12 +121,15 @@ export interface Plan {
   readonly job: Job;
   /** The options for the election. */
   readonly run: RunOptions;
+  /** Logs a failed attempt, and calls the user's `onError`. */
   onError(error: unknown, tick: Tick): void;
+  /** Logs a message about the job, and calls the user's `onNotice`. */
   notify(level: JobNotice['level'], event: string, text: string): void;
 }
 
 const CRASHES_DEFAULT = 10;
 
+/** Builds the plan from the arguments of `schedule()`, with the defaults filled in. */
 export function makePlan(host: RecipeHost, name: string, options: ScheduleOptions, job: Job): Plan {
   const {
     cron,

@@ -11,6 +11,7 @@ import {
 
 /** One atomic write of a leader. */
 export interface Change {
+  /** The fields of the job's record to change. */
   readonly record?: Partial<JobRecord> | undefined;
   /** A request with the ticks that it has left. */
   readonly request?: StoredRequest | undefined;
@@ -19,8 +20,8 @@ export interface Change {
 }
 
 /**
- * Stores the unfinished ticks in a record. The scheduled one goes first, because older workers read
- * only `unfinished` and expect it there.
+ * Returns the record fields that hold these unfinished ticks. The schedule's tick goes into
+ * `unfinished`, because older workers read only that field and expect the tick there.
  */
 export function withOpenTicks(ticks: readonly Unfinished[]): Partial<JobRecord> {
   const [unfinished, ...others] = ticks.toSorted((a, b) => (a.request ?? 0) - (b.request ?? 0));

@@ -5,6 +5,7 @@ import type { Timeline } from './timeline.js';
 /** The outcome of a tick that gets no further attempt unless an operator asks for one. */
 export type Ending = 'succeeded' | 'failed' | 'skipped';
 
+/** Consecutive ticks that have the same outcome. */
 export interface Range {
   /** The first tick. */
   readonly fromMs: number;
@@ -18,11 +19,13 @@ export interface Range {
 /** What ranges need to know about the ticks between their ends. */
 export type Ticks = Pick<Timeline, 'after'> & Partial<Pick<Timeline, 'following'>>;
 
+/** The most ranges that one list keeps. See `withinRangeLimit`. */
 export const RANGES_MAX = 1_000;
 const FAILED_RANGES_MAX = 500;
 /** The most ticks in one failed range, which limits the time that it takes to split the range. */
 const FAILED_TICKS_MAX = 1_000;
 
+/** The range that contains the tick, if any. */
 export function rangeAt(ranges: readonly Range[], tickMs: number): Range | undefined {
   const range = ranges.findLast(({ fromMs }) => fromMs <= tickMs);
   return range !== undefined && tickMs <= range.toMs ? range : undefined;

@@ -22,7 +22,7 @@ import { parseSchedules } from './schedules.js';
 import { type JobElection, jobStatus, type JobStatus } from './status.js';
 import { type StoredKeys, withCurrentSummary } from './ticks.js';
 
-/** Throws INVALID_ARGUMENT if the value is not a job's record. */
+/** Parses a job's record. Throws INVALID_ARGUMENT if the value is not one. */
 export function recordOf(stored: KeyValue): JobRecord {
   const record = parseRecord(stored.value);
   if (record !== undefined) return record;
@@ -54,8 +54,8 @@ export async function readHistory(
 }
 
 /**
- * Reads the keys in the order in which a tick passes through them, so that a tick that moves on in
- * the meantime is not missed.
+ * Reads a job's requests, then its record, then its history. A tick moves through these keys in the
+ * same order, so it is not missed if it moves between the reads. Undefined for an unknown job.
  */
 export async function readKeys(
   host: RecipeHost,
@@ -84,7 +84,7 @@ export function requestsIn(records: readonly KeyValue[]): readonly StoredRequest
   return requests.sort((one, other) => one.id - other.id);
 }
 
-/** Returns undefined if the user may not observe the job's election. */
+/** Reads the job's election. Returns undefined if the user may not observe it. */
 export async function readElection(
   { client }: RecipeHost,
   name: string,

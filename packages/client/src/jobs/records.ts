@@ -13,13 +13,14 @@ export const requestPrefix = (name: string): string => `${recordKey(name)}#reque
  * election, or deleting it, covers this key too.
  */
 export const outcomesKey = (name: string): string => `${historyPrefix(name)}outcomes`;
+/** The key that lists all schedules that the job has had. */
 export const schedulesKey = (name: string): string => `${historyPrefix(name)}schedules`;
 /** Holds the token of the last leader whose attempt an outage of the cluster interrupted. */
 export const outageKey = (name: string): string => `${historyPrefix(name)}outage`;
 /** The key of the latest triggers. It has the requests' prefix, so the same users may write it. */
 export const triggersKey = (name: string): string => `${requestPrefix(name)}triggers`;
 
-/** Entries reuse keys in turn, so a new entry replaces the oldest. */
+/** The key of a history entry. Entries reuse keys in turn, so a new one replaces the oldest. */
 export function historyKey(name: string, id: number): string {
   return `${historyPrefix(name)}${String(id % HISTORY_SIZE).padStart(2, '0')}`;
 }
@@ -35,6 +36,7 @@ export interface ScheduleState {
   /** Totals since the schedule was created. */
   readonly completed: number;
   readonly failed: number;
+  /** The number of attempts that were not the first attempt of their tick. */
   readonly duplicateAttempts: number;
 }
 
@@ -51,8 +53,9 @@ export interface StoredSchedule {
 export type RunCause = 'schedule' | 'trigger' | 'retry' | 'backfill';
 export type RunResult = 'succeeded' | 'failed' | 'interrupted' | 'timed-out' | 'skipped';
 
+/** The fields of a history entry that are known when an attempt starts. */
 export interface RunStart {
-  /** The tick. */
+  /** The time of the tick, in milliseconds since 1970. */
   readonly scheduledAtMs: number;
   /** 0 for a tick that was skipped before any attempt. */
   readonly attempt: number;
@@ -118,6 +121,7 @@ export interface Unfinished {
 export interface JobRecord extends ScheduleState {
   /** Oldest first. The last one is in force. */
   readonly schedules?: readonly StoredSchedule[] | undefined;
+  /** The schedule in words. */
   readonly description?: string | undefined;
   /** The first tick after `tick`, or null if there is none. */
   readonly nextMs?: number | null | undefined;
@@ -125,10 +129,11 @@ export interface JobRecord extends ScheduleState {
   readonly written?: Written | undefined;
   /** The id of the next history entry. */
   readonly nextId?: number | undefined;
+  /** An unfinished tick: that of the schedule if it has one, or else that of a request. */
   readonly unfinished?: Unfinished | undefined;
   /** Further unfinished ticks. The schedule and each request can have one. */
   readonly alsoUnfinished?: readonly Unfinished[] | undefined;
-  /** A summary of the outcomes, so that lists and metrics need not read them. */
+  /** A summary of the failed ticks, so that lists and metrics need not read the outcomes. */
   readonly unrepaired?: Unrepaired | undefined;
   /** The ticks of the latest missing dates that nobody has run or skipped. */
   readonly missingMs?: readonly number[] | undefined;
@@ -141,6 +146,7 @@ export interface JobRecord extends ScheduleState {
     | undefined;
   /** The last run that ended, with a shortened error. */
   readonly last?: JobRun | undefined;
+  /** When the last successful run ended. */
   readonly succeededAtMs?: number | undefined;
   /** The latest tick that succeeded with `clearOnSuccess`. Earlier failures need no repair. */
   readonly clearedMs?: number | undefined;
@@ -156,6 +162,7 @@ export interface Unrepaired {
   readonly lastMs?: number | undefined;
 }
 
+/** The token of the last leader that wrote the full record, and the totals at that write. */
 interface Written {
   /** Set by workers that keep outcomes. */
   readonly outcomes?: boolean | undefined;
@@ -169,7 +176,7 @@ export interface JobRequest {
   /** The revision at which the request was made. */
   readonly id: number;
   readonly action: Exclude<RunCause, 'schedule'> | 'skip';
-  /** In ascending order. */
+  /** The times of the ticks to run or skip, in ascending order. */
   readonly ticksMs: readonly number[];
   readonly user?: string | undefined;
   readonly reason?: string | undefined;
@@ -178,6 +185,7 @@ export interface JobRequest {
 }
 
 export interface StoredRequest extends JobRequest {
+  /** The key under which the request is stored. */
   readonly key: string;
   /**
    * Set if only workers that keep outcomes may carry out the request. Its ticks are then stored
@@ -256,6 +264,7 @@ const isUnfinished = having({
   exits: optional(isCount),
   request: optional(isCount),
 });
+/** Checks the fields `sinceMs` and `seen` of the JSON under `outcomesKey`. */
 export const isOutcomesHeader: Check = having({
   sinceMs: isTime,
   seen: having({ nextId: isCount, doneMs: isTime, completed: isCount, failed: isCount }),
@@ -264,6 +273,7 @@ export const isSchedules: Check = listOf(
   having({ cron: isText, timezone: isText, sinceMs: optional(isTime), untilMs: optional(isTime) }),
 );
 const isTriggerKey = having({ 0: isText, 1: isTime, 2: isCount });
+/** Checks the JSON under `triggersKey`. */
 export const isTriggers: Check = having({
   lastMs: isTime,
   keys: (keys) => Array.isArray(keys) && keys.every((it) => Array.isArray(it) && isTriggerKey(it)),
@@ -294,6 +304,7 @@ const RECORD_FIELDS: readonly (readonly [string, Check])[] = Object.entries({
   served: having({ request: isCount, throughMs: isTime }),
 } satisfies Record<Exclude<keyof JobRecord, 'tick'>, Check>);
 
+/** The attempt number and totals of a job that has never run. */
 export const NO_COUNTS: Omit<ScheduleState, 'tick'> = {
   attempt: 0,
   completed: 0,
@@ -310,6 +321,7 @@ export const iso = (timeMs: number): string => new Date(timeMs).toISOString();
 
 const decoder = new TextDecoder();
 
+/** Parses UTF-8 JSON. Returns undefined if it is invalid. */
 export function parseJson(value: Uint8Array): unknown {
   try {
     return JSON.parse(decoder.decode(value));

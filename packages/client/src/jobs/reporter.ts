@@ -27,6 +27,7 @@ const LOSSES: Partial<Record<LeadershipLostError['reason'], string>> = {
 export class JobReporter {
   readonly #host: RecipeHost;
   readonly #plan: Plan;
+  /** Aborted to stop the reporter. */
   readonly #end = new AbortController();
   /** Aborted to end the pause before the next check. */
   #wake = new AbortController();
@@ -34,6 +35,7 @@ export class JobReporter {
   #startedAtMs: number | undefined;
   /** The last election leader that was seen leading without having started the job. */
   #leaderWithoutJob: { readonly token: bigint; isReported: boolean } | undefined;
+  /** Whether this worker has ever led the job. */
   #hasLed = false;
   /** The problem that was last reported, and when. */
   #reported: { readonly problem: string; readonly atMs: number } | undefined;
@@ -77,7 +79,7 @@ export class JobReporter {
     }
   }
 
-  /** Returns the time until the next check. */
+  /** Reads the job's status and logs any problem. Returns the time until the next check. */
   async #check(): Promise<number> {
     const { name, calendar } = this.#plan;
     const options = { signal: this.#end.signal, timeoutMs: TIMEOUT_MS };
@@ -133,6 +135,7 @@ export class JobReporter {
       .catch(() => undefined);
   }
 
+  /** Reports the job if it is overdue. Returns the time until the next check. */
   #onStatus({ state, problem, overdueMs, nextRunAtMs }: JobStatus, nowMs: number): number {
     if (problem !== undefined && overdueMs >= OVERDUE_AFTER_MS) {
       this.#report(state, 'job_overdue', problem);
@@ -143,6 +146,7 @@ export class JobReporter {
     return Math.min(Math.max(untilDueMs + OVERDUE_AFTER_MS, 1_000), REPEAT_MS);
   }
 
+  /** Reports that the cluster did not answer a check. Returns the time until the next check. */
   #onFailure(error: unknown): number {
     if (this.#end.signal.aborted || !(error instanceof RaftdError)) return SETTLE_MS;
     if (error.code === 'CLIENT_CLOSED') return SETTLE_MS;
@@ -153,6 +157,7 @@ export class JobReporter {
     return SETTLE_MS;
   }
 
+  /** Logs a warning, unless the last one was for the same problem and less than `REPEAT_MS` ago. */
   #report(problem: string, event: string, text: string): void {
     const atMs = this.#host.ports.clock.monotonicMs();
     if (this.#reported?.problem === problem && atMs - this.#reported.atMs < REPEAT_MS) return;

@@ -14,12 +14,14 @@ import { Timeline } from './timeline.js';
 /** The ticks of a request, and what the operator should know about them. */
 export interface Choice {
   readonly ticksMs: readonly number[];
-  /** Whether an older worker would get the request wrong, so that it must not see it. */
+  /** Whether to hide the request from older workers, which would carry it out incorrectly. */
   readonly needsOutcomes?: boolean;
+  /** Those of `ticksMs` whose outcome is unknown, so that they may have run before. */
   readonly unknownMs?: readonly number[];
   readonly leftOut?: readonly LeftOut[];
+  /** Messages for the operator. Entries that are false are ignored. */
   readonly warnings?: readonly (string | false)[];
-  /** Set if the tick may not be the one that the operator means. */
+  /** A warning, if the tick may not be the one that the operator means. */
   readonly doubt?: string | false;
 }
 
@@ -173,6 +175,7 @@ function isUnscheduledDate(view: JobView, tickMs: number): boolean {
   return view.outcomeOf(tickMs) === 'unknown' && timeline.ticksOn(day).next().done === true;
 }
 
+/** Chooses the tick to retry: the given one, or else the one that failed last. */
 export function retryTick(view: JobView, given: When | undefined, force: boolean): Choice {
   const tickMs = given === undefined ? lastFailure(view) : tickAt(view, given, true);
   if (tickMs === undefined) throw noFailure(view, 'retry');
@@ -217,6 +220,7 @@ function currentOrNext(view: JobView): number {
   return tickMs;
 }
 
+/** Chooses the tick to skip: the given one, or else the one in progress, or else the next one. */
 export function skipTick(view: JobView, given: When | undefined): Choice {
   const tickMs = given === undefined ? currentOrNext(view) : tickAt(view, given);
   const ticksMs = [tickMs];
@@ -235,6 +239,7 @@ export function skipTick(view: JobView, given: When | undefined): Choice {
   return { ticksMs, doubt };
 }
 
+/** The parsed options of `JobHandle.backfill()`. */
 export interface Backfill {
   readonly from: When;
   readonly to: When | undefined;
@@ -242,6 +247,7 @@ export interface Backfill {
   readonly dryRun: boolean;
 }
 
+/** Chooses the ticks and missing dates to run in a past period. */
 export function backfillTicks(view: JobView, backfill: Backfill): Choice {
   const { force, dryRun } = backfill;
   const timeline = timelineOf(view);

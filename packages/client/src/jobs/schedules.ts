@@ -1,5 +1,6 @@
-// The schedules that a job has had. The record lists the latest, because it is written at every
-// tick. A key of its own lists them all, and outlasts older workers and edits of the record.
+// The schedules that a job has had. The record is written at every tick, so it lists only the
+// latest ones to stay small. `schedulesKey` lists them all, and is not affected when an older
+// worker or an operator rewrites the record.
 
 import { isSchedules, type JobRecord, parseJson, type StoredSchedule } from './records.js';
 import { Timeline } from './timeline.js';
@@ -23,7 +24,7 @@ export function parseSchedules(value: Uint8Array): Schedules | undefined {
 const before = (schedules: Schedules, timeMs: number): Schedules =>
   schedules.filter(({ sinceMs = -Infinity }) => sinceMs < timeMs);
 
-/** The record with all of the job's schedules, given the value of their key. */
+/** Returns the record with all of the job's schedules. `all` is the list under `schedulesKey`. */
 export function withAllSchedules(record: JobRecord, all: Schedules | undefined): JobRecord {
   if (all === undefined) return record;
   const [first, ...later] = record.schedules ?? [];

@@ -15,6 +15,7 @@ import { readableTimeline, type Timeline } from './timeline.js';
 /** Limits the searches of the cron expression for a job's status, because a node must not stall. */
 const SKIPS_FOLLOWED = 31;
 
+/** The state of a job as its leader knows it. */
 export interface LeaderState {
   readonly record: JobRecord;
   /** Which ticks succeeded, failed or were skipped. */
@@ -78,8 +79,9 @@ export function firstUnskipped(
   return tickMs;
 }
 
+/** What the leader has to do about one skip request. */
 export interface SkipState {
-  /** Failed ticks and missing dates that the skip gives up now. */
+  /** The failed ticks and missing dates to mark as skipped now. */
   readonly failedMs: readonly number[];
   /** Whether one of the ticks to skip has yet to come up. */
   readonly isWaiting: boolean;

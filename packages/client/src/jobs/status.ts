@@ -15,7 +15,7 @@ import { firstUnskipped } from './skips.js';
 /** A job counts as overdue once a tick has waited this long, which allows for a failover. */
 export const OVERDUE_AFTER_MS = 30_000;
 
-/** The first of these that applies. The first five come with a `problem`. */
+/** A job has the first of these states that applies. The first five come with a `problem`. */
 export type JobState =
   | 'paused'
   | 'no-worker'
@@ -28,7 +28,7 @@ export type JobState =
   | 'finished'
   | 'idle';
 
-/** Fields whose value is unknown are undefined. */
+/** The status of a scheduled job. Fields whose value is unknown are undefined. */
 export interface JobStatus {
   readonly name: string;
   readonly state: JobState;
@@ -55,30 +55,36 @@ export interface JobStatus {
    * a tick, and that nobody has run with `retry` or given up with `skip`.
    */
   readonly missingDates: readonly string[];
+  /** Whether the schedule has no future tick and no tick is unfinished. */
   readonly finished: boolean;
   readonly paused: boolean;
   /** The leading worker. Null if there is none, undefined if the user may not observe it. */
   readonly worker: string | null | undefined;
-  /** The leader and the candidates. */
+  /** The number of workers that lead or campaign for the job. */
   readonly workers: number | undefined;
+  /** The attempt in progress. */
   readonly running: JobRun | undefined;
   /** The last run that ended. Its error is shortened; the history has all of it. */
   readonly lastRun: JobRun | undefined;
   readonly lastResult: RunResult | undefined;
   readonly lastSuccessAtMs: number | undefined;
+  /** How many times a tick has succeeded since the job was created. */
   readonly completed: number;
+  /** How many times a tick has failed with no retries left, since the job was created. */
   readonly failed: number;
+  /** The number of attempts that were not the first attempt of their tick. */
   readonly duplicateAttempts: number;
 }
 
 /** The part of a job's election that its status depends on. */
 export interface JobElection {
   readonly leader: { readonly candidate: string; readonly token: bigint } | undefined;
+  /** The number of workers that lead or campaign for the job. */
   readonly workers: number;
   readonly paused: boolean;
 }
 
-/** `election` is undefined if the user may not observe it. */
+/** Computes a job's status. `election` is undefined if the user may not observe it. */
 export function jobStatus(
   name: string,
   record: JobRecord,
@@ -142,6 +148,7 @@ interface Situation {
   readonly isBusy: boolean;
   /** Whether the job has never been led, although its election has a leader. */
   readonly isNameTaken: boolean;
+  /** Formats a tick for a message. */
   text(tickMs: number): string;
 }
 
@@ -153,6 +160,7 @@ function hasStarted({ schedules, attempt, completed, failed }: JobRecord): boole
   return schedules === undefined || attempt + completed + failed > 0;
 }
 
+/** A warning if the schedule has ended although the job has never run. */
 export function neverRanText(record: JobRecord): string | undefined {
   const { nextMs, completed, failed, last, schedules } = record;
   const attempts = completed + failed + (last?.attempt ?? 0) + openTicks(record).length;
@@ -163,6 +171,7 @@ export function neverRanText(record: JobRecord): string | undefined {
   );
 }
 
+/** The message for a job whose election is held by a process that does not run the job. */
 export function nameTakenText(leader: string): string {
   return (
     `the election of this name is held by ${leader}, which does not run the job; a job uses the ` +
@@ -170,6 +179,7 @@ export function nameTakenText(leader: string): string {
   );
 }
 
+/** The message for dates without a tick, with the commands that run or skip them. */
 export function missingText(name: string, dates: readonly string[]): string {
   const date = (dates.length === 1 && dates[0]) || 'DATE';
   return (

@@ -41,6 +41,7 @@ import { Timeline } from './timeline.js';
 /** Thrown by `save()` if someone else has changed or deleted the record. */
 export class RecordChanged extends Error {}
 
+/** A history entry before `save()` gives it an id. */
 export type NewEntry = Omit<JobRun, 'id'> | Omit<JobNote, 'id'>;
 
 /**
@@ -101,6 +102,7 @@ export class JobStore {
     return this.timelineOf(this.#record);
   }
 
+  /** The timeline of these schedules. The last result is cached. */
   timelineOf({ schedules = [] }: Pick<JobRecord, 'schedules'>): Timeline {
     if (this.#timeline?.schedules !== schedules)
       this.#timeline = new Timeline(this.#key, schedules);
@@ -143,7 +145,10 @@ export class JobStore {
     this.#hasNewOutcomes = true;
   }
 
-  /** How much later this tick was due according to the previous leader's time zone data. */
+  /**
+   * How much later than `tickMs` the same tick was due according to the previous leader's time zone
+   * data. Returns 0 if it was not later.
+   */
   inheritedDelayMs(tickMs: number): number {
     const { nextMs } = this.#inherited ?? {};
     const isSame = typeof nextMs === 'number' && this.timeline.inOwnZoneData(nextMs) === tickMs;
@@ -259,7 +264,10 @@ export class JobStore {
     }
   }
 
-  /** Returns false if the storage quota leaves no room for the write. */
+  /**
+   * Writes the record, padded to at least `bytes`, in one transaction with `operations`. Returns
+   * false if the storage quota leaves no room for the write.
+   */
   async #write(
     json: string,
     bytes: number,
@@ -294,6 +302,7 @@ export class JobStore {
     return true;
   }
 
+  /** Warns of a write that was refused with QUOTA_EXCEEDED. Throws any other error again. */
   #onRefusal(error: unknown): undefined {
     if (!(error instanceof RaftdError) || error.code !== 'QUOTA_EXCEEDED') throw error;
     // The error names a node if disks are short of space.

@@ -13,6 +13,7 @@ import { OVERDUE_AFTER_MS } from './status.js';
 import type { JobStore, NewEntry } from './store.js';
 import { verdictOn } from './verdict.js';
 
+/** The new leader of a job. */
 export interface Successor {
   readonly host: RecipeHost;
   readonly plan: Plan;

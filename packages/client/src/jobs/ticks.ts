@@ -40,6 +40,7 @@ export type TickOutcome =
   | 'unknown'
   | 'missing';
 
+/** One tick and its outcome, as `JobHandle.ticks()` returns it. */
 export interface JobTick {
   readonly scheduledAtMs: number;
   /** The tick's date in the job's time zone, as YYYY-MM-DD. The job gets it as `tick.date`. */
@@ -142,6 +143,7 @@ export class JobView {
     return stored.find(isSame) ?? tickMs;
   }
 
+  /** Whether the tick succeeded, failed or was skipped. Undefined if it has no stored outcome. */
   endingOf(tickMs: number): Ending | undefined {
     return endingOf(this.outcomes, tickMs);
   }
@@ -167,6 +169,7 @@ export class JobView {
     return !isTriggered(tickMs) && tickMs > Date.parse(this.record.tick);
   }
 
+  /** The state of a tick. Unlike `endingOf`, it also covers ticks that have not ended. */
   outcomeOf(tickMs: number): TickOutcome {
     const { running } = this.record;
     const { leader } = this.election ?? { leader: running };
@@ -186,7 +189,10 @@ export class JobView {
     return jobStatus(name, { ...record, unrepaired, missingMs }, election, nowMs, requests);
   }
 
-  /** The ticks of a past period, newest first. By default, it starts with the stored outcomes. */
+  /**
+   * The ticks of a past period, newest first. By default, the period starts where the stored
+   * outcomes start.
+   */
   *ticks(fromMs?: number, toMs: number = Number.POSITIVE_INFINITY): Generator<JobTick> {
     const { sinceMs, scheduled, triggered } = this.outcomes;
     const known = [...triggered.map((range) => range.fromMs), ...this.#pending];

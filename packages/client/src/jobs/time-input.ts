@@ -32,12 +32,14 @@ function parse(time: unknown): number {
   return isDate(text.slice(0, 10)) ? parseTime(text.replace(SPACED, '$1T$2$3')) : Number.NaN;
 }
 
+/** Parses a time to ms since 1970. Throws INVALID_ARGUMENT for `field` if it is invalid. */
 export function toTimeMs(field: string, time: unknown): number {
   const timeMs = parse(time);
   if (timeMs >= 0) return timeMs;
   throw invalidArgument(field, `must be ${EXAMPLE}`);
 }
 
+/** Parses a time or a date. Throws INVALID_ARGUMENT for `field` if it is invalid. */
 export function toWhen(field: string, time: unknown): When {
   const text = typeof time === 'string' ? time.trim() : '';
   const isDay = DATE.test(text) && isDate(text);
@@ -50,13 +52,17 @@ export function toWhen(field: string, time: unknown): When {
 export interface Span {
   readonly fromMs: number | undefined;
   readonly toMs: number | undefined;
-  /** Whether a tick between the ends belongs to it. Dates can overlap after a change of zone. */
+  /**
+   * Whether a tick between `fromMs` and `toMs` also has one of the span's dates. The times alone do
+   * not decide this, because dates can overlap after a change of zone.
+   */
   has(tickMs: number): boolean;
 }
 
 /** The tick of a missing date can lie this much after the date's last moment. */
 const DATE_TICK_MS = 1_003;
 
+/** Converts the ends of a period to moments. Throws INVALID_ARGUMENT if `from` is after `to`. */
 export function toSpan(zones: Zones, from: When | undefined, to: When | undefined): Span {
   const [first, last] = [from, to].map((it) => (typeof it === 'object' ? it.day : undefined));
   const fromMs = typeof from === 'object' ? firstMsOf(zones, from.day) : from;

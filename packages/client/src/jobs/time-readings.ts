@@ -23,6 +23,7 @@ export function onNodeClocksJumped(clock: Clock): void {
   controller?.abort();
 }
 
+/** The nodes' time, as read at one moment. */
 export interface Reading {
   /** The median of the nodes' wall clocks. */
   readonly wallMs: number;
@@ -32,6 +33,7 @@ export interface Reading {
   readonly outdated: AbortSignal;
 }
 
+/** One read of the nodes' time, whose result several callers wait for. */
 interface SharedRead {
   readonly result: Promise<Reading>;
   readonly cancel: AbortController;
@@ -44,7 +46,10 @@ export class TimeReadings {
   static readonly #byClient = new WeakMap<RecipeHost['client'], TimeReadings>();
 
   readonly #host: RecipeHost;
-  /** By time limit, the read that callers can still join because it has not asked for the time. */
+  /**
+   * The reads that have not asked the nodes for their time yet, so that further callers can share
+   * them. The key is the read's `timeoutMs`.
+   */
   readonly #joinable = new Map<number | undefined, SharedRead>();
   #latest: { readonly reading: Reading; readonly askedAtWallMs: number } | undefined;
 

@@ -19,7 +19,9 @@ export function mayBeSameTick(oneMs: number, otherMs: number): boolean {
 /** The time in which one schedule applies. */
 export interface Period {
   readonly calendar: Calendar;
+  /** The start, exclusive. */
   readonly afterMs: number;
+  /** The end, inclusive. */
   readonly throughMs: number;
 }
 
@@ -70,6 +72,7 @@ export class Timeline {
     return undefined;
   }
 
+  /** Whether a tick is scheduled at exactly this time. */
   has(timeMs: number): boolean {
     return this.after(timeMs - 1) === timeMs;
   }
@@ -89,7 +92,7 @@ export class Timeline {
     return mayBeSameTick(tickMs, nearestMs) && this.has(nearestMs) ? nearestMs : tickMs;
   }
 
-  /** The tick after a stored one. */
+  /** The tick after `tickMs`, which a process with other time zone data may have stored. */
   following(tickMs: number): number | undefined {
     return this.after(Math.max(tickMs, this.inOwnZoneData(tickMs)));
   }
@@ -113,8 +116,9 @@ export class Timeline {
   }
 
   /**
-   * For a time that was the only tick of its day until the schedule changed, the tick that is now
-   * the only one of that day. For a tick from other zone data, its time in this process.
+   * Returns the tick that has replaced `timeMs`. If `timeMs` was the only tick of its day until the
+   * schedule changed, that is the new schedule's only tick on that day. If no stored schedule has
+   * `timeMs`, it is the result of `inOwnZoneData`. Otherwise returns undefined.
    */
   moved(timeMs: number): number | undefined {
     if (this.has(timeMs)) return undefined;

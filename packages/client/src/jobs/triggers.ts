@@ -28,6 +28,7 @@ interface Triggers {
 }
 
 export interface NewTrigger {
+  /** The caller's key for preventing duplicates (`TriggerOptions.key`). */
   readonly key: string | undefined;
   /** Returns the write of the request, or throws if there is no room for one. */
   put(tickMs: number): TxnOperation;

@@ -21,6 +21,7 @@ export type Verdict = { readonly details: Partial<JobRun> } & (
   | { readonly type: 'open'; readonly tick: Unfinished }
 );
 
+/** Decides whether the tick is finished after this attempt, or gets another one. */
 export function verdictOn(
   tick: Unfinished,
   end: EndedAttempt,

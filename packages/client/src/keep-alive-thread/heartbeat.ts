@@ -24,6 +24,7 @@ export class Heartbeat {
     return Number(Atomics.load(this.#cells, 0)) / 1_000;
   }
 
+  /** The total time that the machine had been suspended at the last heartbeat. */
   get asleepMs(): number {
     return Number(Atomics.load(this.#cells, 1)) / 1_000;
   }

@@ -7,6 +7,7 @@
  * delay of any reading, and never goes back.
  */
 export class MainClock {
+  /** Reads the keep-alive thread's own monotonic clock. */
   readonly #ownMs: () => number;
   /** The main thread's clock minus this thread's clock. */
   #offsetMs: number;
@@ -20,6 +21,7 @@ export class MainClock {
     return this.#ownMs() + this.#offsetMs;
   }
 
+  /** Improves the estimate with a time that the main thread has sent. */
   onReading(readingMs: number): void {
     this.#offsetMs = Math.max(this.#offsetMs, readingMs - this.#ownMs());
   }

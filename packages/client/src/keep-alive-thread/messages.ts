@@ -6,7 +6,7 @@ import type { Security } from '../security/options.js';
 
 /** The start-up data of the keep-alive thread. It must be cloneable. */
 export interface WorkerTask {
-  /** HOST:PORT */
+  /** The addresses of the nodes, as HOST:PORT. */
   readonly addresses: readonly string[];
   readonly options: CoreOptions;
   readonly security?: Security;
@@ -25,6 +25,7 @@ export type WorkerCommand =
       readonly ttlMs: number;
       /** When the command that created the lease was first sent, on the main thread's clock. */
       readonly sentAtMs: number;
+      /** The buffer of the lease's `LeaseMemory`. */
       readonly memory: SharedArrayBuffer;
     }
   | { readonly type: 'drop'; readonly lease: LeaseId }
@@ -43,7 +44,7 @@ export type WorkerReport =
       readonly result: RenewalResult;
       readonly instance?: string | undefined;
       readonly sentAt: Instant;
-      /** See `LeaseLoad`. */
+      /** The thread's `LeaseLoad.unitRatio`, which says how costly its renewals are. */
       readonly unitRatio: number;
       readonly renewals: RenewalMetrics;
     }
@@ -66,4 +67,5 @@ export interface ToThread {
   readonly command: WorkerCommand | undefined;
 }
 
+/** A message to the main thread. `read-clock` asks for a reading of its monotonic clock. */
 export type FromThread = WorkerReport | 'read-clock';

@@ -19,6 +19,7 @@ import type { WorkerReport, WorkerTask } from './messages.js';
 const BEATS = 4;
 
 export interface RemoteOptions {
+  /** Starts the keep-alive thread. */
   readonly start: StartKeeper;
   readonly task: Omit<WorkerTask, 'pulse'>;
   readonly metrics: Metrics;
@@ -130,6 +131,7 @@ export class RemoteKeepAlive implements Renewals {
     this.#own.close();
   }
 
+  /** Tells the keep-alive thread to stop renewing a lease that is lost. */
   #drop({ id, ttlMs }: HeldLease): void {
     this.#leases.delete(id);
     this.#load.changeRemote(ttlMs, -1);

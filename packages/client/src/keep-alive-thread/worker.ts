@@ -12,6 +12,7 @@ import { LeaseMemory } from './lease-memory.js';
 import type { WorkerCommand, WorkerReport, WorkerTask } from './messages.js';
 
 export interface WorkerPorts extends ClientPorts {
+  /** Sends a message to the main thread. */
   report(report: WorkerReport): void;
   /**
    * Ends the process even if the main thread is blocked. Undefined if the runtime cannot do that.
@@ -103,6 +104,7 @@ export class KeepAliveWorker {
     this.#core.keepAlive.add(lease, { answeredBy: undefined, firstSentAt: sentAt });
   }
 
+  /** Whether the main thread's last heartbeat is at most `blockedMaxMs` old. */
   #isAlive(): boolean {
     const silentMs = this.#ports.clock.monotonicMs() - this.#heartbeat.atMs;
     return silentMs <= this.#task.blockedMaxMs;
@@ -123,12 +125,14 @@ export class KeepAliveWorker {
   }
 }
 
+/** What a `KeptLease` needs to know from the main thread, and reports to it. */
 interface MainThread {
   /**
    * The total time that the machine had been suspended (see `Instant`) when the main thread last
    * reported that it was running.
    */
   asleepMs(): number;
+  /** Whether the main thread's last heartbeat is at most `blockedMaxMs` old. */
   isAlive(): boolean;
   onRenewed(result: RenewalResult, sentAt: Instant): void;
   /** Tells the main thread that the renewals of the lease were interrupted. */

@@ -26,14 +26,16 @@ export type GuardSource =
   | { readonly leadership: GuardInput }
   | (Iterable<GuardSource> & object);
 
-/** The member of a `Leadership` that has its `GrantView`. `@raftd/fencing` uses it too. */
+/**
+ * The key of the `Leadership` property that holds its `GrantView`. `@raftd/fencing` uses it too.
+ */
 export const GRANT_VIEW: symbol = Symbol.for('raftd.standing');
 
 export interface Guarded {
   /**
    * Fencing tokens that must all be current, or the call fails with FENCED. If a call has guards in
    * several places, such as its options and a transaction's operations, all of them are checked.
-   * One lock of `locks()` stands for all of them.
+   * Passing one lock from `locks()` checks every lock of that call.
    */
   readonly guard?: GuardSource | undefined;
   /** The same as `guard`. */

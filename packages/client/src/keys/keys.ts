@@ -17,6 +17,7 @@ export type KeyRange =
   | { readonly prefix: Bytes }
   | { readonly start: Bytes; readonly end?: Bytes | undefined };
 
+/** Encoded keys from `start` (inclusive) to `end` (exclusive, or undefined for no limit). */
 export interface ByteRange {
   readonly start: ByteString;
   readonly end: ByteString | undefined;
@@ -42,6 +43,7 @@ function toByteString(key: Bytes): ByteString {
   return typeof key === 'string' ? utf8ByteString(key) : byteString(key);
 }
 
+/** Validates a value and copies it to bytes. Throws INVALID_ARGUMENT or LIMIT_EXCEEDED. */
 export function toValue(value: Bytes): Uint8Array {
   checkBytes('value', value);
   // Copy the value, because the caller may change its buffer later. `Buffer.from()` is fast for
@@ -74,6 +76,7 @@ export function keyBytes(key: ByteString): Uint8Array {
   return bytesOf(key);
 }
 
+/** Decodes bytes as UTF-8. */
 export function textOf(bytes: Uint8Array): string {
   const { buffer, byteOffset, byteLength } = bytes;
   return Buffer.from(buffer, byteOffset, byteLength).toString('utf8');

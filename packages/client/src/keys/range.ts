@@ -57,6 +57,7 @@ export async function* range(
   }
 }
 
+/** Reads all pages of a range as one. Starts again up to `RESTARTS_MAX` times on CURSOR_EXPIRED. */
 export async function rangeAll(
   caller: TracedCaller,
   keys: KeyRange,

@@ -65,7 +65,10 @@ export class GracePings {
     if (isGone || this.#isBehindValues()) this.#options.renew();
   }
 
-  /** Whether a ping is overdue on the main connection while a renewal connection is available. */
+  /**
+   * Whether a lease should move to the connection that is reserved for renewals, because a ping is
+   * overdue on the connection that the lease uses now.
+   */
   #isBehindValues(): boolean {
     const own = this.#options.connection();
     if (own?.isForRenewals !== true) return false;

@@ -36,6 +36,7 @@ export function checkGrace(
  * open.
  */
 export class Grace {
+  /** The length of the grace period (`graceMs`). */
   readonly ms: number;
   /** The last acknowledged renewal attempt and all later attempts. */
   #sendRecords: readonly { readonly attempt: number; readonly sending: SendRecord }[];

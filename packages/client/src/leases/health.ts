@@ -27,6 +27,7 @@ export interface HealthCheckTarget {
   readonly ttlMs: number;
   /** Aborts when the lease, leadership or lock ends. */
   readonly signal: AbortSignal;
+  /** Ends the lease, leadership or lock. `failure` is the error of the health check. */
   giveUp(failure: unknown): void;
 }
 

@@ -27,6 +27,7 @@ export interface LeaseListener {
 
 const SHORT_TTL_MS = 3_000;
 
+/** Logs a warning if a lease with this TTL may expire during a Raft failover. */
 export function warnIfShort(ttlMs: number, log: Logger): void {
   if (ttlMs < SHORT_TTL_MS)
     log.warn(
@@ -77,6 +78,7 @@ export class HeldLease {
     return this;
   }
 
+  /** Why the lease was lost, or undefined if it has not been marked as lost. */
   get lost(): LossReason | undefined {
     return this.#lost;
   }
@@ -137,11 +139,13 @@ export class HeldLease {
     return this.isSuspectAt(this.#now());
   }
 
+  /** Like `suspect`, for a time that the caller has already read. */
   isSuspectAt(now: Instant): boolean {
     const sinceMs = this.#currentDeadline().sinceAcknowledgedMs(now);
     return this.#isInterrupted || sinceMs >= this.ttlMs / 2;
   }
 
+  /** Adds a listener, and returns a function that removes it. */
   listen(listener: LeaseListener): Cancel {
     this.#listeners = this.#listeners.concat(listener);
     return () => {
@@ -221,6 +225,7 @@ export class HeldLease {
     if (sinceMs >= ms) this.shake();
   }
 
+  /** Marks the lease as lost and notifies the listeners. Sends nothing to the cluster. */
   lose(reason: LossReason, cause?: unknown): void {
     if (this.#lost !== undefined) return;
     this.#lost = reason;

@@ -1,7 +1,8 @@
 import type { ClientCommand, LeaseId, LeaseInstance } from '@raftd/protocol';
 
-// An id that the caller chose may be used again after its lease has ended. Such a lease has a
-// random instance, and commands that name it cannot affect a later lease with the same id.
+// A lease id that the caller chose may be used again after its lease has ended. So each such lease
+// also gets a random string, called its instance. A command that names the instance cannot affect a
+// later lease with the same id.
 
 const instancesOfHandles = new WeakMap<object, LeaseInstance>();
 
@@ -10,6 +11,7 @@ export function setInstance(handle: { readonly id: LeaseId }, instance: string |
   if (instance !== undefined) instancesOfHandles.set(handle, { lease: handle.id, instance });
 }
 
+/** The instance that `setInstance` gave to this handle, if any. */
 export function instanceOf(handle: object): string | undefined {
   return instancesOfHandles.get(handle)?.instance;
 }

@@ -16,6 +16,7 @@ import type { HeldLease, LeaseListener } from './held-lease.js';
 import { forLeases } from './instances.js';
 import type { LeaseLoad } from './lease-load.js';
 
+/** The parts of the client that `KeepAlive` uses to send and measure renewals. */
 interface RenewalPath {
   start(body: CallBody, options: StartOptions): Call;
   /** Tries another node if the current one has not answered for `silenceMs`. */
@@ -52,6 +53,7 @@ export interface Renewals {
   close(): void;
 }
 
+/** Which connection answered the request that created a lease, and when it was first sent. */
 export type Granted = Pick<Call, 'answeredBy' | 'firstSentAt'>;
 
 /**
@@ -98,12 +100,14 @@ export class KeepAlive implements Renewals {
    * of the leases with a higher attempt number.
    */
   #conflicts = 0;
+  /** The connection that answered the last renewal or, before that, the request for a lease. */
   #renewalConnection: Connection | undefined;
   /**
    * A connection that timed out although its node still answered pings. Cleared when a renewal is
    * answered or that node fails.
    */
   #slowConnection: Connection | undefined;
+  /** The monotonic time at which the renewal timer fires. Infinity if it is not set. */
   #dueAtMs = Number.POSITIVE_INFINITY;
   #cancelTimer: Cancel | undefined;
 
@@ -117,10 +121,12 @@ export class KeepAlive implements Renewals {
     });
   }
 
+  /** The number of leases that are being renewed. */
   get count(): number {
     return this.#leases.size;
   }
 
+  /** Whether a lease with a grace period needs this connection to stay open. */
   hasGrace(connection: Connection): boolean {
     return [...this.#leases.values()].some(({ grace }) => grace?.connections.has(connection));
   }
@@ -150,6 +156,7 @@ export class KeepAlive implements Renewals {
     for (const lease of [...this.#leases.values()]) lease.lose('revoked', cause);
   }
 
+  /** Stops renewing the lease, without marking it as lost. */
   remove(lease: HeldLease): void {
     if (this.#leases.get(lease.id) !== lease) return;
     this.#leases.delete(lease.id);
@@ -367,6 +374,7 @@ export class TtlCounts {
     return shortestMs;
   }
 
+  /** Counts one more or one fewer lease with this TTL. */
   change(ttlMs: number, by: 1 | -1): void {
     const count = (this.#counts.get(ttlMs) ?? 0) + by;
     if (count === 0) this.#counts.delete(ttlMs);

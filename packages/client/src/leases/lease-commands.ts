@@ -18,6 +18,7 @@ export interface GrantedLease {
   readonly ttlMs: number;
 }
 
+/** Creates a lease that the client does not renew by itself. */
 export async function grant(core: CallContext, options: GrantOptions): Promise<GrantedLease> {
   const { id: name = core.ports.randomId(), ttlMs: askedMs } = options;
   // Check only for a positive integer here, because the cluster enforces its configured TTL range.
@@ -28,6 +29,7 @@ export async function grant(core: CallContext, options: GrantOptions): Promise<G
   return { id: lease, ttlMs };
 }
 
+/** Identifies one campaign in an election. */
 export interface CandidacyName {
   readonly election: string;
   readonly lease: LeaseId;

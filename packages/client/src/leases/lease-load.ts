@@ -19,7 +19,7 @@ const shared = new WeakMap<object, Shared>();
 
 /**
  * Decides whether this thread has the time to renew another lease. A lease counts from the moment
- * that it is requested, or a burst would be sent whole before its first lease was granted.
+ * that it is requested. Otherwise all requests of a burst would be sent before any of them counted.
  */
 export class LeaseLoad {
   /** The keep-alive thread's `unitRatio` from its last report, if there is such a thread. */
@@ -30,7 +30,7 @@ export class LeaseLoad {
   readonly #burst: LeaseLimits['requestedLeases'];
   /** The TTL of each requested lease, by the call that requests it. */
   readonly #requested = new Map<object, number>();
-  /** This client's part of `ttlsPerMs`. */
+  /** The sum of 1 / TTL over this client's leases, including those on the keep-alive thread. */
   #own = 0;
   /** Whether it has been logged that requests wait, since `#requested` was last empty. */
   #hasWaited = false;
@@ -61,7 +61,10 @@ export class LeaseLoad {
     return true;
   }
 
-  /** Counts the lease that `call` requests, unless renewals already take too much time. */
+  /**
+   * Counts the lease that `call` requests. Returns false instead if renewals already take too much
+   * time.
+   */
   reserve(call: object, command: ClientCommand): boolean {
     if (this.#requested.has(call) || !('ttlMs' in command)) return true;
     const ratio = Math.max(this.unitRatio * this.#shared.ttlsPerMs, this.remoteRatio * this.#own);
@@ -72,6 +75,7 @@ export class LeaseLoad {
     return true;
   }
 
+  /** Undoes `reserve` for this call. */
   unreserve(call: object): void {
     const ttlMs = this.#requested.get(call);
     if (ttlMs === undefined) return;

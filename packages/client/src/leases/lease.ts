@@ -45,6 +45,7 @@ export class Lease {
   readonly #core: LeaseContext;
   readonly #held: HeldLease;
   readonly #controller = new AbortController();
+  /** Removes the lease from the things that the client ends when it closes. */
   readonly #untrack: () => void;
   readonly #revokedMessage: string | undefined;
   #revoking: Promise<void> | undefined;
@@ -118,6 +119,7 @@ export class Lease {
   }
 }
 
+/** Implements `client.lease()`. `revokedMessage` is passed to the constructor of `Lease`. */
 export function lease(
   core: LeaseContext,
   options: LeaseOptions,

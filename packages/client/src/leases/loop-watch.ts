@@ -19,6 +19,7 @@ export class LoopWatch {
       if (this.#leases.size === 0) this.#rest();
     },
   };
+  /** The monotonic time at which the timer should fire. Infinity if it is not set. */
   #dueAtMs = Number.POSITIVE_INFINITY;
   #cancelTimer: Cancel | undefined;
   #lagMaxMs = 0;

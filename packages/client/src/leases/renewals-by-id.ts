@@ -14,6 +14,7 @@ import type { GrantedLease } from './lease-commands.js';
 export interface RenewedLease extends GrantedLease {
   /** True if another client revoked the lease, so that this renewal had no effect. */
   readonly ending: boolean;
+  /** The leaderships and locks that the lease holds. */
   readonly grants: readonly LiveGrant[];
 }
 

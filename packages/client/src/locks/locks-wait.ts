@@ -13,8 +13,10 @@ import { isInvoluntary } from '../base/endings.js';
 
 /** The request for one of the locks. */
 interface LockRequest {
+  /** Aborted to end the wait for this lock. */
   readonly stop: AbortController;
   readonly granted: Promise<Grant>;
+  /** Functions that remove the listeners that were added when the lock was granted. */
   readonly unlinks: Cancel[];
   grant?: Grant;
 }
@@ -35,6 +37,7 @@ export class LocksWait {
   readonly #endMs: number;
   /** The requests for the first names, in their order. */
   readonly #requests: LockRequest[] = [];
+  /** Whether any request of this call has had to wait in a lock's queue. */
   #wasQueued = false;
 
   /** `names` must be sorted. */
@@ -51,7 +54,7 @@ export class LocksWait {
     this.#endMs = core.ports.clock.monotonicMs() + (options.timeoutMs ?? 0);
   }
 
-  /** Starts again if a lock is lost during the wait for another. */
+  /** Waits until all of the locks are held. Starts again if one is lost during the wait. */
   async untilGranted(): Promise<readonly Grant[]> {
     const { waitSignal, timeoutMs, maxHoldMs } = this.#options;
     if (timeoutMs !== 0) noteOrder(this.#core, this.#names);
@@ -124,6 +127,7 @@ export class LocksWait {
     return request;
   }
 
+  /** Aborts all requests when `signal` aborts. Returns a function that cancels this. */
   #stopWith(signal: AbortSignal | undefined): Cancel {
     return whenAborted(signal, () => {
       for (const { stop } of this.#requests) stop.abort(signal?.reason);

@@ -168,8 +168,8 @@ function runAsHolderOfAll<T>(
 }
 
 /**
- * Returns a signal that aborts when the first of the locks ends, and then stops the others. With
- * `renew`, they stay taken until the work has stopped.
+ * Returns a signal that aborts when the first of the locks ends. The other locks are then stopped.
+ * With `renew`, their leases are still renewed until the work has stopped.
  */
 function endTogether(grants: readonly Grant[], renew: boolean): AbortSignal {
   const ended = new AbortController();

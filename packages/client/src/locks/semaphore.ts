@@ -24,9 +24,10 @@ import { type RunArguments, startRun } from '../elections/run-call.js';
 
 export interface SemaphoreOptions {
   /**
-   * The maximum number of holders. The first acquire on this handle stores it in the cluster, where
-   * it applies to all clients. It is removed with the semaphore once that is unused, and stored
-   * again by the next acquire. Default: the stored value, which then stays for good.
+   * The maximum number of holders. The first acquire on this handle stores the number in the
+   * cluster, where it applies to all clients. The cluster removes the number together with an
+   * unused semaphore, and the next acquire stores it again. Default: the number that is already
+   * stored, which the cluster then keeps permanently.
    */
   readonly permits?: number | undefined;
 }

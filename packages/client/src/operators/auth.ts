@@ -40,6 +40,7 @@ export interface RolePermission {
 }
 
 export interface AuthStatus {
+  /** Whether authentication is on. */
   readonly enabled: boolean;
   /** The user of this client, unless it is anonymous. */
   readonly user: string | undefined;

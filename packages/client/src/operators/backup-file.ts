@@ -8,11 +8,13 @@ import type { SnapshotSource } from './snapshot.js';
 export const BACKUP_TITLE = 'raftd snapshot 1\n';
 
 export interface BackupHeader {
+  /** The cluster id. */
   readonly cluster: string;
   /** The node that served the backup. */
   readonly node: string;
   /** The last log index that the state includes. */
   readonly index: number;
+  /** The term of the log entry at `index`. */
   readonly term: number;
   readonly members: readonly { readonly id: string; readonly address: string }[];
   /** When the backup was taken, in ISO 8601 format. */

@@ -16,6 +16,7 @@ import { invalidArgument, RaftdError } from '../base/errors.js';
 
 /** The cluster's membership according to its leader. */
 export interface MemberList {
+  /** The cluster id. */
   readonly cluster: string;
   /** The initial members. With the cluster id, they form the identity that a new node stores. */
   readonly founders: ClusterIdentity['members'];

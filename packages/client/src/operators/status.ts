@@ -52,6 +52,7 @@ export interface UnreachableNode {
 
 /** The status that each node reports about itself. */
 export interface ClusterStatus {
+  /** The cluster id, if the client knows it. */
   readonly cluster: string | undefined;
   /** The reachable leader with the highest term, if any. */
   readonly leader: NodeId | undefined;
@@ -64,6 +65,7 @@ type Answer =
   | { readonly reachable: true; readonly address: string; readonly status: NodeStatus }
   | UnreachableNode;
 
+/** Asks every known node for its status. A node that does not answer is listed as unreachable. */
 export async function clusterStatus(
   core: OperatorContext,
   options: CallOptions,

@@ -22,7 +22,10 @@ export type AuthOptions =
 export interface SecurityOptions {
   /** Encrypts all connections. Default: RAFTD_TLS_CA, RAFTD_TLS_CERT and RAFTD_TLS_KEY. */
   readonly tls?: TlsOptions | undefined;
-  /** Default: RAFTD_API_TOKEN, or RAFTD_USER and RAFTD_PASSWORD, or the client certificate. */
+  /**
+   * The credentials. Default: RAFTD_API_TOKEN, or RAFTD_USER and RAFTD_PASSWORD, or the client
+   * certificate.
+   */
   readonly auth?: AuthOptions | undefined;
 }
 

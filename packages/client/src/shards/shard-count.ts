@@ -25,9 +25,12 @@ interface CountRecord {
 
 const unfenced = new OnceWarning('RAFTD_SHARD_COUNT_CHANGED');
 
-/** The count of one set, for one membership of a worker. */
+/**
+ * Records the shard count of one set of shards in the cluster, and fences changes of that count. A
+ * worker creates a new instance each time that it joins the group.
+ */
 export class ShardCount {
-  /** The last change. It is known once `settle` has returned true. */
+  /** The last fenced change of the count, if any. It is known once `settle` has returned true. */
   change: CountChange | undefined;
   readonly #host: RecipeHost;
   readonly #name: string;
@@ -73,6 +76,7 @@ export class ShardCount {
     return true;
   }
 
+  /** Warns that an older worker does not fence the holders of shards of an earlier count. */
   warnOfOlderWorker(): void {
     const name = this.#name;
     const message =

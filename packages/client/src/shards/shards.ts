@@ -69,10 +69,10 @@ interface Workers {
 /** A worker that is stopping moves its key from `ID` to `ID` plus this suffix. */
 const LEAVING = '/leaving';
 /**
- * The key suffix of the shard assignment. That key has the lease of the worker that wrote it, so
- * that it ends with the last worker. Older workers store the assignment without a lease, under the
- * group's prefix alone, and would take that key for a member's if it had a lease. Neither key can
- * collide with a member's.
+ * The key suffix of the shard assignment. This key has the lease of the worker that wrote it, so
+ * that no assignment remains after the last worker. Older workers store the assignment without a
+ * lease, under a key that is just the group's prefix. That old key cannot be given a lease, because
+ * they would then mistake it for a member's key. Neither key can collide with a member's.
  */
 const LEASED_PLAN = '/plan/';
 
@@ -113,6 +113,7 @@ class ShardWorker {
   /** The shards assigned to this worker, each with the controller that stops its work. */
   readonly #assigned = new Map<number, AbortController>();
   readonly #running = new Set<Promise<void>>();
+  /** Aborted when the campaign or work for a shard fails, which ends `run`. */
   readonly #end = new AbortController();
   readonly #errors: unknown[] = [];
   /** The last stored assignment, kept in case its key is deleted with another worker's lease. */
@@ -249,6 +250,7 @@ class ShardWorker {
     return owners;
   }
 
+  /** Starts and stops this worker's shards to match `owners`, which has a worker id per shard. */
   #assign(owners: readonly number[], reason?: unknown): void {
     const { joinedAt } = this.#membership;
     for (const [shard, controller] of this.#assigned) {
