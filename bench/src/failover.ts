@@ -23,7 +23,10 @@ const STOP: Fault = { title: 'SIGSTOP', signal: 'SIGSTOP' };
  */
 export const TUNED_ETCD = 'etcd, raftd timeouts';
 
-/** The faults to measure. Those that are measured for every system come first in the table. */
+/**
+ * The faults to measure. Those that are measured for every system are listed before those for raftd
+ * only.
+ */
 export const FAULTS: Readonly<Record<string, Fault>> = {
   kill: KILL,
   stop: STOP,

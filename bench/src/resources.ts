@@ -6,6 +6,7 @@ import { LoadGenerator } from './load/generator.js';
 import type { StartCluster, System } from './systems/system.js';
 import { PUT_MANY } from './throughput.js';
 
+/** The row titles of the `resources` result table. */
 export const RESOURCES = {
   idleMemory: 'Idle memory, MB',
   idleCpu: 'Idle CPU of three nodes, % of a core',
@@ -33,7 +34,7 @@ export async function measureIdle(context: Context, systems: readonly System[]):
   }
 }
 
-/** Sustained writes, which also warm up the servers for later measurements. */
+/** Records the peak memory under sustained writes, which also warm up the servers. */
 export async function measureLoaded(
   { figures, measureMs }: Context,
   system: System,

@@ -70,6 +70,7 @@ const OPERATIONS = {
   postgres: [...LOCKS, 'handover'],
 };
 
+/** Adds a sample's rate, latencies and CPU times to the figures, and prints a progress line. */
 export function record(
   { figures, printProgress }: Context,
   row: string,

@@ -6,10 +6,11 @@ export interface FillOptions {
   readonly keys: number;
   readonly valueBytes: number;
   readonly inFlight: number;
-  /** If undefined, the process writes until it is told to stop. */
+  /** The total number of puts. If undefined, the process writes until it is told to stop. */
   readonly puts: number | undefined;
 }
 
+/** The message that this process sends to its parent every second, and when it is done. */
 export interface FillProgress {
   readonly acknowledged: number;
   readonly done: boolean;

@@ -35,7 +35,8 @@ export interface GrowthSummary {
   /** The time from the same start until the node has caught up with the leader. */
   readonly caughtUpMs: number;
   /**
-   * The leader's delays under light load, while it takes a snapshot and sends one to a new node.
+   * The leader's event loop delays under light load, while it takes a snapshot and sends one to a
+   * new node.
    */
   readonly snapshotLoop: LoopDelays;
   /** The delays of an idle process during the same time, which show the machine's own noise. */

@@ -7,6 +7,7 @@ export interface CandidatesOptions {
   /** The queue length, which stays constant. */
   readonly waiting: number;
   readonly handOvers: number;
+  /** How many times to let a leader's lease expire, as if its process had died. */
   readonly deaths: number;
 }
 
@@ -23,7 +24,7 @@ export interface CandidatesAnswer {
 const TTL_MS = 60_000;
 const DYING_TTL_MS = 1_000;
 const AT_ONCE = 500;
-/** The cluster refuses further candidates with CAPACITY_REACHED. */
+/** The longest queue. The cluster refuses further candidates with CAPACITY_REACHED. */
 const QUEUE_MAX = 10_000;
 /** How long to wait after a grant, to see whether other candidates were woken by mistake. */
 const LISTEN_MS = 20;

@@ -10,6 +10,7 @@ import { Link } from './link.js';
 import { NodeWatch } from './node-watch.js';
 import type { WorkerResult, WorkerTask } from './worker-main.js';
 
+/** The titles of the adverse conditions under which a worker must still get and keep a lock. */
 export const CONDITIONS = {
   distance: '300 ms round trip',
   link: '20 Mbit/s link',

@@ -17,6 +17,7 @@ export class NodeWatch implements Disposable {
     this.#timer = setInterval(readAll, 1_000);
   }
 
+  /** The number of Raft terms that have started since the first status was read. */
   get elections(): number {
     return Math.max(...this.#terms) - Math.min(...this.#terms);
   }

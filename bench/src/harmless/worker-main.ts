@@ -16,6 +16,7 @@ export interface WorkerTask {
 }
 
 export interface WorkerResult {
+  /** How long the attempt to acquire the free lock took. */
   readonly grantMs: number;
   readonly failure: string | undefined;
 }

@@ -46,10 +46,12 @@ const ROUTES = {
   leaseLeases: 'lease/leases',
 } as const;
 
+/** The id of the lease that `Api.grant` creates through the etcd APIs. */
 export const ETCD_LEASE = 1;
 const TTL_SECONDS = 3_600;
 const ignore = (): void => undefined;
 
+/** For each API, the function that opens a client for a node's address. */
 export const OPEN: Readonly<Record<ApiName, (address: string) => Api | Promise<Api>>> = {
   native: openNative,
   gRPC: openGrpc,

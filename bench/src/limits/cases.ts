@@ -38,7 +38,7 @@ const NATIVE: readonly ApiName[] = ['native'];
 const KEYS: Keys = { start: 'k/', end: 'k0' };
 const MIB = 1024 * 1024;
 
-/** A delivery that is too large to finish is observed for this long. */
+/** The longest wait for the remaining watch events, once the first has arrived. */
 const DELIVERY_MS = 4_000;
 
 const keyAt = (at: number): string => `k/${String(at).padStart(6, '0')}`;

@@ -21,6 +21,7 @@ export interface Cost {
   readonly clientCpuMicros: number;
 }
 
+/** The result of one `LoadGenerator.run`: rate, latency and CPU time. */
 export interface Sample extends JobResult, Cost {
   readonly perSecond: number;
   /** The cost in each of `Timing.parts`. */

@@ -27,7 +27,7 @@ export interface Workload {
    * connections.
    */
   readonly inFlight: number;
-  /** Keys that are written before the warm-up. */
+  /** The number of keys that are written before the warm-up. */
   readonly keys: number;
   /** Only for the Go generator: creates the keys, does this many puts, and measures nothing. */
   readonly overwrites?: number;

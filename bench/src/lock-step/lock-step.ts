@@ -33,7 +33,8 @@ export const SLICES: Readonly<Record<string, Slices>> = {
 
 /**
  * Compares the servers' CPU time with that of another checkout. The speed of a shared machine keeps
- * changing, so both clusters run at once: each does a slice of the work and waits for the other.
+ * changing, so both clusters run in lock step: each does a slice of the work and waits for the
+ * other.
  */
 export async function measureLockStep(
   { figures, rounds, printProgress }: Context,

@@ -10,6 +10,7 @@ export interface Figure {
   readonly samples: number[];
 }
 
+/** The name of a result table. `TITLES` in document.ts says what the tables show. */
 export type Table =
   | 'rate'
   | 'p50'
@@ -33,10 +34,12 @@ export function median(samples: readonly number[]): number {
   return ((sorted[Math.floor(middle)] ?? NaN) + (sorted[Math.ceil(middle)] ?? NaN)) / 2;
 }
 
+/** Formats a number with at most three significant digits. */
 export function format(value: number): string {
   return value.toLocaleString('en', { maximumSignificantDigits: 3 });
 }
 
+/** The samples of a benchmark run, grouped by table, row, system and client. */
 export class Figures {
   readonly all: Figure[] = [];
 

@@ -27,6 +27,7 @@ export class Published {
     this.#parts = new Map(names.map((name) => [name, parts[name]]));
   }
 
+  /** The names of the benchmark parts that have no stored samples. */
   get missing(): string[] {
     return [...this.#parts.keys()].filter((name) => this.#parts.get(name) === undefined);
   }
@@ -37,6 +38,7 @@ export class Published {
     return figures;
   }
 
+  /** Replaces the samples of the part `name`, and rewrites the file. */
   replace(name: string, figures: readonly Figure[]): void {
     this.#parts.set(name, figures);
     const samples = { machine: this.#machine, parts: Object.fromEntries(this.#parts) };

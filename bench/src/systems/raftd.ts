@@ -8,7 +8,7 @@ import { awaitLeader, type Cluster, leaderFirst, type SystemOptions } from './sy
 
 const BIN = fileURLToPath(new URL('../bin/raftd.js', import.meta.resolve('@raftd/cli')));
 
-/** The name of another commit's results. */
+/** The system name under which the results of the `--baseline` build are reported. */
 export const BASELINE = 'baseline';
 
 /** A failover probe gives up this soon, so that waiting clients do not add load. */

@@ -12,6 +12,7 @@ export interface System extends AsyncDisposable {
    * run only puts on one connection.
    */
   readonly clients: readonly [ClientLanguage, ...ClientLanguage[]];
+  /** Returns what a load generator needs to connect to the system. */
   target(): Promise<Target>;
   pids(): readonly number[];
   /** Returns the leader's node number. Only a `Cluster` has this method. */

@@ -19,6 +19,7 @@ type Fault = keyof typeof WORKER_FAULTS;
 
 /** The TTL of the workers' leases, which is raftd's default. */
 export const WORKER_TTL_MS = 10_000;
+/** The system name under which the results of a raftd cluster with TLS are reported. */
 export const WITH_TLS = 'raftd, TLS';
 const WITH_GRACE = 'raftd, `graceMs: 2000`';
 

@@ -8,6 +8,7 @@ import type { Target } from '../load/job.js';
 
 const MAIN = fileURLToPath(new URL('./worker-main.js', import.meta.url));
 
+/** The election in which a `Worker` campaigns, its lease settings, and how it connects. */
 export interface Candidacy extends Target {
   readonly election: string;
   readonly ttlMs: number;
@@ -33,7 +34,10 @@ export class Worker {
     this.#errors = text(this.#child.stderr);
   }
 
-  /** Resolves to the time at which the line was read. Rejects if the process ends first. */
+  /**
+   * Waits until the worker prints `state`, and resolves to the time at which that line was read.
+   * Rejects if the process ends first.
+   */
   async until(state: 'connected' | 'leading'): Promise<number> {
     for (;;) {
       const line = await this.#lines.next();

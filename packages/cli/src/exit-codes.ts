@@ -28,6 +28,7 @@ export interface ExitCodes {
   readonly refused: number;
   /** The request had no effect because the cluster is unavailable. */
   readonly unavailable: number;
+  /** The request may or may not have taken effect. */
   readonly outcomeUnknown: number;
   /** A login, a certificate or a permission check failed. */
   readonly notPermitted: number;
@@ -41,6 +42,8 @@ export interface ExitCodes {
   readonly wrongIdentity: number;
   /** `elect`, `lock`: the leadership or lock was lost, and the command was stopped. */
   readonly grantLost: number;
+  /** `elect`, `lock`: `--wait` expired before the leadership or lock was acquired. */
   readonly waitLimitPassed: number;
+  /** `elect`, `lock`, `cron`: the cluster could not be reached. */
   readonly unreachable: number;
 }

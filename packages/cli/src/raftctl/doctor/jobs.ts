@@ -5,7 +5,10 @@ import type { Finding } from './checks.js';
 
 const UNREAD_REMEDY = 'To check jobs, the user needs --read schedule/ and a cluster that answers.';
 
-/** Problems of jobs are warnings, because the exit code of `doctor` is about the cluster. */
+/**
+ * Checks the scheduled jobs. Their problems are only warnings, because the exit code of `doctor` is
+ * about the cluster.
+ */
 export async function jobFindings(client: Client): Promise<readonly Finding[]> {
   const warning = { node: null, result: 'warning' } as const;
   let jobs: readonly JobStatus[];
@@ -31,7 +34,10 @@ export async function jobFindings(client: Client): Promise<readonly Finding[]> {
   return [{ check: 'jobs', node: null, result: 'ok', detail, remedy: null }];
 }
 
-/** All jobs share one remedy. It names a single job, unless a shell would need quotes for that. */
+/**
+ * Returns the one remedy for all job problems. It names the job if only one job has problems and
+ * its name needs no shell quoting.
+ */
 function remedyFor([job = '', ...others]: readonly string[]): string {
   const name = others.every((it) => it === job) && /^\w[\w./:-]*$/.test(job) ? job : 'NAME';
   return `Run raftctl job runs ${name}, and see the job alerts in docs/runbook.md.`;

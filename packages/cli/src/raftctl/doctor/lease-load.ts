@@ -5,7 +5,10 @@ const WARN_RATIO = 0.5;
 
 const REMEDY = 'Use longer TTLs, share leases with onLease, or give the nodes faster CPUs.';
 
-/** Every node is checked, because any may lead next. Older nodes do not report the load. */
+/**
+ * Checks how close lease renewals are to their load limit. Every node is checked, because any may
+ * lead next. Nodes of older releases do not report the load and are skipped.
+ */
 export function leaseLoadFindings(nodes: readonly ProbedNode[]): readonly Finding[] {
   return nodes.flatMap(({ node, probe }): Finding[] => {
     const ratio = probe.type === 'status' ? probe.status.renewalLoadRatio : undefined;

@@ -9,7 +9,10 @@ const LIMIT = [
   'Reduce the load, or free or raise the limit. See docs/runbook.md.',
 ] as const;
 
-/** By problem, the check that it fails and the remedy. The `ready` check covers the others. */
+/**
+ * For each problem cause, the check that it fails and the remedy. Causes that map to undefined are
+ * covered by the `ready` check.
+ */
 const CHECKS: Readonly<Record<Cause, readonly [check: string, remedy: string] | undefined>> = {
   disk_low: ['disk', 'Free up disk space, and start the node if it has exited.'],
   disk_stalled: [

@@ -9,6 +9,7 @@ const RETRY_MS = 1_000;
 
 export interface AcquireOptions {
   readonly candidate: string;
+  /** The lease's TTL (`--ttl`). It is in milliseconds, as are `grace` and `wait`. */
   readonly ttl: number;
   readonly grace?: number | undefined;
   readonly wait?: number | undefined;

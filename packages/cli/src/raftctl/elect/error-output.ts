@@ -12,9 +12,9 @@ let waitingBytes = 0;
 let written = Promise.resolve();
 
 /**
- * Writes to stderr from the thread pool. Once a command shares the descriptor, `process.stderr`
- * blocks on a full pipe, which would stop renewals and signal handlers. Returns false if the
- * caller should wait for `stderrDrained`.
+ * Writes to stderr from the thread pool. Once the user's command shares the descriptor,
+ * `process.stderr` blocks on a full pipe, which would stop renewals and signal handlers. Returns
+ * false if the caller should wait for `stderrDrained`.
  */
 export function writeStderr(bytes: Buffer): boolean {
   waitingBytes += bytes.length;

@@ -7,7 +7,9 @@ import type { AcquireOptions } from './acquire.js';
 import { RESTART_POLICIES, type RestartPolicy } from './restart.js';
 import type { LostPolicy } from './run-while-held.js';
 
+/** The parsed flags of `raftctl elect` and `raftctl lock`. */
 export interface HoldOptions extends Omit<AcquireOptions, 'candidate'> {
+  /** The candidate name (`--id`). */
   readonly id?: string;
   readonly passCredentials?: boolean;
   readonly restart: RestartPolicy;

@@ -32,7 +32,9 @@ export type LostPolicy = 'term' | 'kill';
 
 export interface RunOptions {
   readonly watchdog: Watchdog;
+  /** Aborting it stops the command with SIGTERM, and with SIGKILL after `STOP_GRACE_MS`. */
   readonly stop: AbortSignal;
+  /** The lease's `--grace` period, if it has one. */
   readonly graceMs: number | undefined;
   readonly onLost: LostPolicy;
   /** Further environment variables for the command. */

@@ -9,7 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 /** Limits the scans of /proc, in case a process keeps creating new process groups. */
 const SCANS_MAX = 100;
 
-/** How often, and how far apart, /proc is scanned for a command by its environment. */
+/** How many times, and how far apart, `sessionStartedWith` scans /proc. */
 const SEARCHES = 50;
 const SEARCH_PAUSE_MS = 20;
 

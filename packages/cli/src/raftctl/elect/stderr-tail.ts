@@ -10,12 +10,12 @@ import { ExitError } from '../exit.js';
 import { stderrDrained, writeStderr } from './error-output.js';
 
 /**
- * How much of stderr is kept. With the message and escapes, it fits the 1,000 bytes of a history
- * entry's error.
+ * How much of stderr is kept. It leaves room for the error message and for escapes within the 1,000
+ * bytes that the job history stores for an error.
  */
 const TAIL_BYTES = 700;
 
-/** Passes a command's stderr on to that of raftctl, and remembers how it ends. */
+/** Passes a command's stderr on to that of raftctl, and keeps the last `TAIL_BYTES` of it. */
 export class StderrTail {
   /** The descriptor that the command writes to. */
   readonly fd: number;

@@ -91,6 +91,7 @@ export class Watchdog {
     });
   }
 
+  /** Replaces the deadline at which the watchdog stops the running command. */
   moveDeadline(deadline: ChildDeadline): void {
     this.#send({ type: 'deadline', deadline });
   }

@@ -15,6 +15,7 @@ export interface WatchedEnd {
 }
 
 export interface CommandListener {
+  /** Called if the command could not be started. */
   readonly onFailed: (message: string) => void;
   /** Called once for each process group that could not be signalled. */
   readonly onRefused: (processGroup: number) => void;
@@ -34,6 +35,7 @@ export class WatchedCommand {
   #killAtMs = Number.POSITIVE_INFINITY;
   /** Whether the command is being stopped because its deadline has passed. */
   #overdue = false;
+  /** How the command's main process exited, or undefined while it runs. */
   #exit: Omit<WatchedEnd, 'overdue'> | undefined;
 
   constructor(command: ChildCommand, deadline: ChildDeadline, listener: CommandListener) {

@@ -12,6 +12,7 @@ export interface RequestOptions {
   readonly reason?: string;
 }
 
+/** The flag and the help text of `--reason`, as arguments for Commander's `option`. */
 export const REASON = [
   '--reason <TEXT>',
   'text to record in the history and the audit log',
@@ -31,6 +32,7 @@ export function time(text: string): string {
   }
 }
 
+/** Connects and calls `use` with the job's handle. An unknown job gives `EXIT.notFound`. */
 export function withJob(
   name: string,
   globals: GlobalOptions,

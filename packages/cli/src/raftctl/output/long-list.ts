@@ -17,6 +17,7 @@ export class LongList {
     this.#table = new GrowingTable(headings);
   }
 
+  /** Writes one page: `records` in the JSON format, or `rows` in the table format. */
   async add(records: readonly object[], rows: readonly (readonly Cell[])[]): Promise<void> {
     if (this.#format === 'table') return this.#sink.write(await this.#table.draw(rows));
     if (records.length === 0) return;

@@ -10,11 +10,13 @@ export type { OutputFormat, Sink };
 export interface Output {
   /** Prints one JSON document or one line of text. */
   value(json: unknown, line: string): Promise<void>;
+  /** Prints `json`, or one table. */
   rows(
     json: unknown,
     headings: readonly string[],
     rows: readonly (readonly Cell[])[],
   ): Promise<void>;
+  /** Prints `json`, or the tables with a blank line between them. */
   tables(json: unknown, tables: readonly Table[]): Promise<void>;
   /** Prints JSON or several lines of text. Escapes control characters only on a terminal. */
   text(json: unknown, text: string): Promise<void>;

@@ -96,7 +96,8 @@ export function makeProgram(stdout: StandardOutput, version: () => string): Comm
 }
 
 /**
- * Help for the global options. It lists only their names, so a command's own help stays in view.
+ * Help for the global options. It lists only their names, so that a command's own help is not
+ * scrolled off the screen.
  */
 function globalOptionsHelp(program: Command): string {
   const flags = program.options.flatMap(({ short, long }) => (short ? [short, long] : [long]));

@@ -12,9 +12,10 @@ export interface KeyPair {
   readonly key: string;
 }
 
+/** The node or user for which a certificate is issued. */
 export interface Subject {
   readonly name: string;
-  /** Set only for node certificates. */
+  /** The DNS names and IP addresses of a node. Undefined for a client certificate. */
   readonly hosts?: readonly string[];
 }
 

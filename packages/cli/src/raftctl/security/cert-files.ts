@@ -23,6 +23,7 @@ import { ExitError } from '../exit.js';
 import { Authority, createAuthority, type KeyPair, type Subject } from './authority.js';
 
 export interface IssueOptions {
+  /** The directory for the new files. */
   readonly out: string;
   readonly days: number;
   readonly caDir?: string;
@@ -37,6 +38,7 @@ export interface InitOptions extends IssueOptions {
 /** Every node certificate also names these hosts, for health checks and port forwarding. */
 const LOOPBACK = ['localhost', '127.0.0.1', '::1'];
 
+/** Creates a CA and certificates for each node and the user `admin`. Returns the file paths. */
 export async function init(options: InitOptions): Promise<string[]> {
   const { peers, host = [], days } = options;
   const nodes = parsePeers(peers).map(({ id, address }) => node(id, [address, ...host]));
@@ -51,7 +53,8 @@ export async function init(options: InitOptions): Promise<string[]> {
 }
 
 /**
- * Whether an `init` was killed here, leaving the certificate of `ca.key` under a temporary name.
+ * Whether an interrupted `raftctl cert init` left `ca.key` in the directory, with the matching
+ * certificate still under its temporary name.
  */
 function isUnfinished(directory: string): boolean {
   const read = (file: string): Buffer => readFileSync(join(directory, file));

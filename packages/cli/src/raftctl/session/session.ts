@@ -9,6 +9,7 @@ import type { StandardOutput } from '../output/standard-output.js';
 
 /** The options that all commands share. */
 export interface GlobalOptions extends ConnectionOptions {
+  /** The format of the results (`--output`). */
   readonly output: OutputFormat;
   readonly stdout: StandardOutput;
 }

@@ -13,6 +13,7 @@ import { formatChecksum } from '../output/bytes.js';
 import { outputTo, type Sink } from '../output/output.js';
 import type { GlobalOptions } from '../session/session.js';
 
+/** Describes a backup that has been written. */
 export interface Saved extends BackupSummary {
   readonly header: BackupHeader;
   /** Whether the file existed and was replaced. */
@@ -42,6 +43,7 @@ export class Destination {
     return !this.#hasStreamed;
   }
 
+  /** Encodes the backup and writes it. `mode` sets the permissions of a file. */
   async write(
     header: BackupHeader,
     parts: Iterable<BackupPart> | AsyncIterable<BackupPart>,
@@ -62,6 +64,7 @@ export class Destination {
     });
   }
 
+  /** Prints a summary of the saved backup. It goes to stderr if the backup went to stdout. */
   async report(saved: Saved): Promise<void> {
     const file = this.#file;
     const { header, parts, bytes, replaced = false } = saved;

@@ -6,13 +6,17 @@ interface Owner {
   readonly gid: number;
 }
 
-/** What a recovery creates in a data directory. It may have other files, such as `lost+found`. */
+/**
+ * Matches the names that a recovery creates in a data directory. Other entries, such as
+ * `lost+found`, keep their owner.
+ */
 const CREATED =
   /^(log|snapshots|history|mark|seeding|seeded|retired-\d+|(begun|force|join|known)\.json)$/;
 
 /**
- * Runs `work`. Under root, then gives the files that it created to the user that will run raftd:
- * the owner of the old data, or else of the directory, or else of its nearest parent.
+ * Runs `work`. If this process runs as root, then gives the files that `work` created to the user
+ * that will run raftd: the owner of the old data, or else of the directory, or else of its nearest
+ * parent.
  */
 export async function keepingOwner(directory: string, work: () => Promise<void>): Promise<void> {
   if (process.geteuid?.() !== 0) return work();
