@@ -31,7 +31,10 @@ export function watchRepeatedFlags(command: Command, onRepeated: (name: string) 
   }
 }
 
-/** `source` is the setting as the user wrote it, such as `--peers`. */
+/**
+ * Returns the warning for a repeated setting. `source` is the setting as the user wrote it, such as
+ * `--peers`.
+ */
 export function repeatedWarning(name: string, source: string = `--${name}`): string {
   const isList = ['peers', 'join', 'endpoints'].includes(name);
   const advice = isList ? '; write one list, separated by commas' : '';

@@ -13,8 +13,8 @@ export const STORAGE_EXITS: Readonly<Record<StorageErrorCode, number>> = {
 };
 
 /**
- * Compares `error.name`, because importing `StorageError` for `instanceof` would load LevelDB in
- * every command.
+ * Whether the error is a `StorageError`. It compares `error.name`, because importing `StorageError`
+ * for `instanceof` would load LevelDB in every command.
  */
 export function isStorageError(error: unknown): error is StorageError {
   return error instanceof Error && error.name === 'StorageError';

@@ -11,7 +11,7 @@ import { dirname, join } from 'node:path';
 import { UsageError } from '@raftd/node/internal/values';
 import { isHeldOpen } from '@raftd/storage/internal/platform';
 
-/** What a node opens in its data directory, besides the JSON files, which it only reads. */
+/** The entries of a data directory that must be writable. The JSON files need only be readable. */
 const WRITTEN: readonly string[] = ['log', 'snapshots', 'history', 'mark'];
 
 /** @throws {UsageError} unless this user can create or write the directory. */

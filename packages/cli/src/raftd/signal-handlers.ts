@@ -5,6 +5,7 @@ import { onSignals, STOP_SIGNALS, USER_SIGNALS } from '../signals.js';
 /** The actions for signals. The caller replaces them as start-up proceeds. */
 export interface SignalHandlers {
   onStop: (signal: NodeJS.Signals) => void;
+  /** Called for SIGUSR1 and SIGUSR2, and for a SIGHUP that causes neither a reload nor a stop. */
   onIgnored: (signal: NodeJS.Signals) => void;
   /** Called on SIGHUP, unless the signal was caused by the terminal closing. */
   onReload?: () => void;

@@ -331,8 +331,8 @@ export class Client {
   }
 
   /**
-   * Yields the leaders of all elections with a name prefix, and then their changes. If it falls too
-   * far behind, it lists them again, and so can skip changes.
+   * Yields the leaders of all elections with a name prefix, and then their changes. If the
+   * subscription falls too far behind, it lists the elections again, and so can skip changes.
    */
   observeElections(options: ObserveManyOptions = {}): Subscription<ElectionView> {
     checkArgumentCount(this.#core, 'observeElections(options)', arguments, 1);
@@ -377,8 +377,8 @@ export class Client {
   }
 
   /**
-   * Ends a lease, even if another client created it. Its keys and grants end with it. If it holds a
-   * lock or leadership, its id stays in use for up to its TTL.
+   * Ends a lease, even if another client created it. Its keys and grants end with it. If the lease
+   * holds a lock or leadership, the lease id stays in use for up to its TTL.
    */
   async revokeLease(id: string, options: CallOptions = {}): Promise<RevokedLease> {
     checkOptions(this.#core, shapes.CALL, options);
@@ -434,7 +434,10 @@ export class Client {
     return transferLeadership(this.#core, options);
   }
 
-  /** Streams a backup that includes every write acknowledged before this call, unless stale. */
+  /**
+   * Streams a backup that includes every write acknowledged before this call, unless `consistency`
+   * is `stale`.
+   */
   snapshot(options: SnapshotOptions = {}): AsyncIterable<SnapshotPart> {
     checkOptions(this.#core, shapes.READ, options);
     return snapshot(this.#core, options);

@@ -1,12 +1,15 @@
 import { isTransient } from './error-classes.js';
 import { RaftdError, someCause } from './errors.js';
 
-/** The fields by which libraries describe an error. Classes differ between realms, as in Jest. */
+/**
+ * The fields by which libraries describe an error. They are read instead of using `instanceof`,
+ * because error classes differ between JavaScript realms, as in Jest.
+ */
 interface Described {
   readonly name?: unknown;
   readonly code?: unknown;
   readonly cause?: unknown;
-  /** The request of axios, which does not give the signal's reason as a cause. */
+  /** The request options in an axios error, which does not give the abort reason as its `cause`. */
   readonly config?: { readonly signal?: Partial<AbortSignal> };
 }
 
@@ -28,8 +31,8 @@ const REFUSED: readonly unknown[] = [
 const LOSSES: readonly unknown[] = ['expired', 'suspect', 'revoked', 'fenced', 'unhealthy'];
 
 /**
- * Whether work threw this because its signal aborted. `reason` is the signal's, and so is undefined
- * unless that has aborted.
+ * Whether the user's work threw `error` because its signal aborted. `reason` is the signal's abort
+ * reason, which is undefined if the signal has not aborted.
  */
 export function isCausedByAbort(error: unknown, reason: unknown): boolean {
   if (reason === undefined) return false;

@@ -16,7 +16,7 @@ export function cleanEnvironment(environment: Environment): Environment {
   const entries = Object.entries(environment).map(([given, value]) => {
     const name = NAME.exec(given)?.[1];
     if (name === undefined) return [given, value];
-    // A variable that is set properly takes precedence, as it does over the rest of the file.
+    // If a variable with the clean name also exists, its value takes precedence.
     const text = (environment[name] ?? value)?.replace(/\r$/, '');
     return [name, FILE.test(name) ? text?.replace(/^\s*(["'])(.+)\1\s*$/, '$2') : text];
   });

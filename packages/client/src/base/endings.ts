@@ -8,6 +8,7 @@ import { hasCode, type LossReason, RaftdError, someCause } from './errors.js';
 /** An abort error, LEADERSHIP_SUSPECT, a guard's refusal, a temporary failure, or another error. */
 type Thrown = 'aborted' | 'in-doubt' | 'blocked' | 'unavailable' | 'threw';
 
+/** What is known when a body ends. `howWorkEnds` decides from it what happens next. */
 export interface EndingFacts {
   readonly kind: 'election' | 'lock' | 'group' | 'shard' | 'job';
   /**
@@ -15,13 +16,13 @@ export interface EndingFacts {
    * job's attempt was interrupted.
    */
   readonly body: 'returned' | Thrown | 'stuck' | 'unfinished';
-  /** Why the body was told to stop, if it was. Only jobs tell outages and operators apart. */
+  /** Why the body was told to stop, if it was. Only jobs use `outage` and `operator`. */
   readonly stop?: LossReason | 'outage' | 'operator' | undefined;
   /** How the process ends, if it does. That may start with `shutdown()` or `close()`. */
   readonly exit?: 'orderly' | 'crash' | undefined;
   /**
-   * Whether the previous holder crashed, and this one took over less than a TTL ago. A member of a
-   * group has no previous holder, but its shards have.
+   * Whether the previous holder crashed, and this one took over less than a TTL ago. For a group
+   * member, which has no previous holder, this refers to the previous holders of its shards.
    */
   readonly followsCrash?: boolean | undefined;
   readonly hasOnError?: boolean;
@@ -87,7 +88,7 @@ function nextStep({ kind, body, stop, hasOnError, isUnhandled }: EndingFacts): E
   return body === 'blocked' || (mayBeOutage && isUnhandled) ? 'warn' : 'reject';
 }
 
-/** Classifies what a body threw. `reason` is that of its signal. */
+/** Classifies what a body threw. `reason` is the abort reason of the body's signal. */
 export function thrown(error: unknown, reason: unknown, isOutage?: typeof isTransient): Thrown {
   if (isCausedByAbort(error, reason)) return 'aborted';
   if (error instanceof RaftdError && error.code === 'LEADERSHIP_SUSPECT') return 'in-doubt';
@@ -95,7 +96,9 @@ export function thrown(error: unknown, reason: unknown, isOutage?: typeof isTran
   return someCause(error, isOutage ?? isTransient) ? 'unavailable' : 'threw';
 }
 
-/** The exit codes for success, SIGINT and SIGTERM are orderly. */
+/**
+ * Classifies an exit code: 0, 130 (SIGINT) and 143 (SIGTERM) are orderly, and others are crashes.
+ */
 export const exitOf = (code: number): EndingFacts['exit'] =>
   [0, 130, 143].includes(code) ? 'orderly' : 'crash';
 

@@ -27,7 +27,7 @@ export function framesOf(error: unknown): string | undefined {
   return typeof stack === 'string' ? stack.match(/^ +at .*/gm)?.join('\n') : undefined;
 }
 
-/** The first of those lines that names a file of the program itself. */
+/** The first stack frame of the error that is neither in Node.js nor in `node_modules`. */
 export function ownFrameOf(error: unknown): string | undefined {
   const isOwn = (frame: string): boolean =>
     /:\d+:\d+\)?$/.test(frame) && !/[ (]node:|[\\/]node_modules[\\/]/.test(frame);
@@ -38,7 +38,10 @@ export function ownFrameOf(error: unknown): string | undefined {
     .slice(-FRAME_CHARS_MAX);
 }
 
-/** Does not use `instanceof`, because errors of another realm, as in Jest, would fail it. */
+/**
+ * Returns the message and code of one error. It does not test `instanceof Error`, which is false
+ * for errors of another JavaScript realm, as in Jest.
+ */
 function textOf(error: unknown): string | undefined {
   if (!isObject(error)) return String(error);
   const [message, code] = ['message', 'code'].map((name) => field(error, name));

@@ -97,8 +97,8 @@ export class LeadershipLostError extends RaftdError {
 export type BodyState = 'not-started' | 'running' | 'threw' | 'returned';
 
 /**
- * Marks an error of `run()` whose callback has started, and so may have had effects. It stays the
- * same object, so that it still equals `signal.reason` or what the callback threw.
+ * Records in an error of `run()` that the callback has started, and so may have had effects. The
+ * error is changed in place, so that it still equals `signal.reason` or what the callback threw.
  */
 export function afterBody(error: RaftdError, body: BodyState): RaftdError {
   const kind = error.class === 'rejected' ? 'indeterminate' : error.class;
@@ -119,6 +119,7 @@ export class LeaseLostError extends RaftdError {
   }
 }
 
+/** Converts an error in the protocol's format to a `RaftdError`. */
 export function fromBody(body: ErrorBody, options: RaftdErrorOptions = {}): RaftdError {
   const { code, message, details } = body;
   // Waiting frees no room on a lease: the caller has to use another one.
@@ -142,6 +143,7 @@ export function limitExceeded(field: string, limit: number, unit = 'characters')
   });
 }
 
+/** The CLIENT_CLOSED error. `inDoubt` means that the call may have taken effect. */
 export function clientClosed(inDoubt: boolean): RaftdError {
   return new RaftdError('CLIENT_CLOSED', 'the client is closed', {
     class: inDoubt ? 'indeterminate' : 'rejected',

@@ -14,7 +14,8 @@ const RESIGNATIONS_MAX = 500;
 
 /**
  * A grant, membership or wait that ends with the process. Its lease keeps the event loop alive, so
- * the exit is a forced one, after which no promise settles.
+ * the process can exit only through `process.exit()` or an uncaught error. No promise settles after
+ * that, so these methods are synchronous.
  */
 interface Holding {
   /** The campaign that `leave` ends. */
@@ -41,6 +42,7 @@ export interface MemberLease {
 export class Holdings {
   /** Whether grants are released at exit. If not, they end with their TTL. */
   endsAtExit = false;
+  /** The leases of the running `group.run()` callbacks, by lease id. */
   readonly memberLeases: Map<LeaseId, MemberLease> = new Map();
   readonly #all = new Set<Holding>();
   /** How the process is exiting, once an exit or shutdown has begun. */
@@ -60,6 +62,7 @@ export class Holdings {
     return this.#all.size === 0;
   }
 
+  /** Registers a holding, and returns a function that removes it. */
   add(holding: Holding): Cancel {
     this.#all.add(holding);
     return () => this.#all.delete(holding);

@@ -29,8 +29,9 @@ export interface ClientPorts {
   /** Starts the keep-alive thread. If undefined, `keepAlive: 'worker'` is refused. */
   readonly startKeeper?: StartKeeper | undefined;
   /**
-   * Clients with the same object here warn when they wait for each other, and share the limit on
-   * the time that renewals take. Default: each client counts as a process of its own.
+   * Identifies the process. Clients that are given the same object warn when they wait for each
+   * other, and share the limit on the time that renewals take. Default: each client counts as a
+   * process of its own.
    */
   readonly process?: object | undefined;
 }

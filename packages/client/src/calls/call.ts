@@ -27,6 +27,7 @@ export type CallBody =
   | { readonly type: 'query'; readonly consistency: Consistency; readonly query: Query }
   | { readonly type: 'administration'; readonly request: AdministrationRequest };
 
+/** A request without its `requestId`. */
 export type Unnumbered<T extends ClientRequest> = T extends unknown ? Omit<T, 'requestId'> : never;
 
 /** An administrative request. It has no session, so retries are not deduplicated. */
@@ -77,6 +78,7 @@ export interface StartOptions extends SubmitOptions {
   readonly reject: (error: unknown) => void;
 }
 
+/** Handles the reply to each attempt of a call, or the loss of the attempt's connection. */
 export interface CallOwner {
   onReply(call: Call, body: ReplyBody, from: Connection): void;
   onLost(call: Call, error: ErrorBody, from: Connection): void;
@@ -98,7 +100,7 @@ export class Call implements ReplySink {
   readonly isOrdered: boolean;
   readonly startedAtMs: number;
   deadlineMs: number;
-  // See `SubmitOptions`.
+  /** Whether the call gets only one attempt. */
   readonly single: boolean;
   /** If set, the only connection that the call may use. */
   readonly via: Connection | undefined;
@@ -119,7 +121,10 @@ export class Call implements ReplySink {
   sequence = 0;
   /** When the earliest attempt that the cluster has not rejected was about to be sent. */
   firstSentAt: Instant | undefined;
-  /** The connection of that attempt. Cleared when another attempt follows. */
+  /**
+   * The connection of the attempt that `firstSentAt` refers to. Cleared when another attempt
+   * follows.
+   */
   sentOver: Connection | undefined;
   /** The connection of the latest attempt, or undefined while the call is queued. */
   at: Connection | undefined;

@@ -26,10 +26,12 @@ export type CommandBody = Extract<CallBody, { readonly type: 'command' }>;
 
 type Of<Answers extends Answer, T> = Extract<Answers, { readonly type: T }>;
 
+/** Wraps a command for the `data` session, which carries key writes. */
 export function dataCommand(asked: ClientCommand): CommandBody {
   return { type: 'command', lane: 'data', command: asked };
 }
 
+/** Wraps a command for the `control` session, which carries lease and election commands. */
 export function controlCommand(asked: ClientCommand): CommandBody {
   return { type: 'command', lane: 'control', command: asked };
 }
@@ -59,6 +61,7 @@ function traceIfRefused(asked: ClientCommand, error: unknown): void {
   traceRefusal(error, election, asked.guards.find((it) => it.election === election)?.token);
 }
 
+/** Sends a read, and throws unless its result has the expected type. */
 export async function query<T extends QueryResult['type']>(
   caller: Caller,
   type: T,
@@ -71,6 +74,7 @@ export async function query<T extends QueryResult['type']>(
   return answer as Of<QueryResult, T>;
 }
 
+/** Sends an administrative request, and throws unless its answer has the expected type. */
 export async function administer<T extends AdministrationAnswer['type']>(
   caller: Caller,
   type: T,

@@ -23,6 +23,7 @@ export class DeadlineSweep {
   readonly #options: SweepOptions;
   /** The number of watched calls that have not settled. */
   #count = 0;
+  /** Cancels the timer, if it is set. */
   #cancel: Cancel | undefined;
   /** The monotonic time that the timer is set to, or infinity if it is not set. */
   #atMs = Number.POSITIVE_INFINITY;

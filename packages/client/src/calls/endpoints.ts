@@ -91,6 +91,7 @@ export class Endpoints {
     return this.#members;
   }
 
+  /** The leader of the highest term that a node has reported. It may have failed since. */
   get leader(): LeaderHint | undefined {
     return this.#leader;
   }

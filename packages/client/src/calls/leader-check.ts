@@ -19,8 +19,8 @@ const ANSWER_WAIT_MS = 250;
 /**
  * Finds out whether a leader whose reply is late has been replaced. It pings the leader first,
  * because one that is only waiting for its disk still answers. If nothing arrives, it asks another
- * node until that names a newer leader, or the check is no longer needed. The connection to that
- * node stays open, so a later check opens none.
+ * node until that node names a newer leader, or the check is no longer needed. The connection to
+ * that node stays open, so a later check opens none.
  */
 export class LeaderCheck {
   readonly #ports: CorePorts;

@@ -11,8 +11,8 @@ const TOO_MANY_LEASES =
 
 /**
  * Delays the calls that create a lease while this process or the leader has no time for more
- * renewals, so that they do not hold up the client's other writes. After a refusal it retries one
- * call, and then twice as many each time.
+ * renewals, so that those calls do not hold up the client's other writes. After a refusal it
+ * retries one call, and then twice as many each time.
  */
 export class LeaseThrottle {
   /** The calls that wait to be tried again because they would create a lease. */
@@ -30,7 +30,7 @@ export class LeaseThrottle {
     this.#retry = retry;
   }
 
-  /** Why new leases have had to wait since that time, or undefined if none has. */
+  /** Why new leases have had to wait since `sinceMs`, or undefined if none has. */
   reasonSince(sinceMs: number): string | undefined {
     const { atMs, message } = this.#refusal;
     return this.delayed.size > 0 || atMs >= sinceMs ? message : undefined;
@@ -46,6 +46,7 @@ export class LeaseThrottle {
     this.add(call);
   }
 
+  /** Delays a call until a recheck retries it. Unlike `refused`, this records no new refusal. */
   add(call: Call): void {
     call.delayedFor = this.#refusal.message;
     this.delayed.add(call);

@@ -82,8 +82,8 @@ export function timeoutError(
 }
 
 /**
- * The error for a command above the size limit, if it is. The client checks this itself, because a
- * node may close the connection that sends such a command.
+ * Returns an error if a command of `actual` bytes exceeds the size limit. The client checks this
+ * itself, because a node may close the connection that sends such a command.
  */
 export function sizeError(actual: number): RaftdError | undefined {
   const limit = DEFAULT_WIRE_LIMITS.txnBytesMax;

@@ -8,8 +8,9 @@ const REDIAL_MS = 2_000;
 /**
  * Gives lease renewals a connection of their own, because a renewal cannot overtake data that is
  * already written to a socket. A renewal connection is opened only if the main connection carries
- * large requests, and renewals use the main one while theirs is not ready. A renewal connection to
- * a former leader stays open only while the grace period of a lease depends on it.
+ * large requests, and renewals use the main one while the renewal connection is not ready. A
+ * renewal connection to a former leader stays open only while the grace period of a lease depends
+ * on it.
  */
 export class RenewalConnections {
   readonly #clock: Clock;

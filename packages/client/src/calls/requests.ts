@@ -38,6 +38,7 @@ import { WriteQueue } from './write-queue.js';
 export interface RequestsOptions extends CoreOptions {
   readonly nextRequestId: () => number;
   readonly clusterTime: ClusterTime;
+  /** Decides whether this thread has the time to renew another lease. */
   readonly load: LeaseLoad;
   /** The error for calls that are interrupted by, or made after, client shutdown. */
   readonly ended: (inDoubt: boolean) => RaftdError;
@@ -75,6 +76,7 @@ export class Requests implements CallOwner, Caller {
   readonly #writes: WriteQueue;
   /** Set during the back-off after a leader has refused a write. */
   #areWritesPaused = false;
+  /** Delays the calls that create a lease while there is no capacity for more renewals. */
   readonly #throttle: LeaseThrottle;
   #connectionErrors: readonly Attempt[] = [];
   #refusedAtLimit: { readonly message: string; readonly atMs: number } | undefined;
@@ -129,7 +131,9 @@ export class Requests implements CallOwner, Caller {
     return this.#ports.clock.monotonicMs() - atMs < REFUSAL_LASTS_MS ? message : undefined;
   }
 
-  /** Why new leases have had to wait since that time, if some have and a leader is known. */
+  /**
+   * Why new leases have had to wait since `sinceMs`. Undefined if none has, or without a leader.
+   */
   overload(sinceMs: number): string | undefined {
     return this.#router.leader() && this.#throttle.reasonSince(sinceMs);
   }
@@ -526,8 +530,8 @@ export class Requests implements CallOwner, Caller {
   }
 
   /**
-   * Rejects a call. A release that waits behind earlier writes is rejected but stays queued, or its
-   * lock would stay taken for its TTL.
+   * Rejects a call. A release that waits behind earlier writes is rejected but stays queued,
+   * because its lock would otherwise stay taken until the lease expires.
    */
   #giveUp(call: Call, reason: () => unknown): void {
     // The writes before this call may just have ended, so try to send it first.

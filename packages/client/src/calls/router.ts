@@ -101,6 +101,7 @@ export class Router {
   #clusterId: string | undefined;
   #hasSeenLeader = false;
   readonly #replacement = new ReplacementDetector();
+  /** The latest check of whether a leader whose reply is late has been replaced. */
   #check: LeaderCheck | undefined;
   #closed = false;
 

@@ -10,7 +10,10 @@ type Send = (lane: Lane, command: ClientCommand, timeoutMs?: number) => Promise<
 
 /** Opens the client's sessions, keeps them alive while idle, and closes them with the client. */
 export class Sessions {
-  /** The id of each lane's current or next session. A write names both, even an unopened one. */
+  /**
+   * The id of each lane's current or next session. Every write carries both ids, even if the
+   * cluster has not opened one of the sessions yet.
+   */
   readonly ids: Record<Lane, SessionId>;
   readonly #ports: CorePorts;
   readonly #clusterTime: ClusterTime;
@@ -61,6 +64,7 @@ export class Sessions {
     this.#cancelTouch = this.#ports.timers.after(SESSION_TOUCH_MS, touch, { ref: false });
   }
 
+  /** Stops keeping idle sessions open. It does not close them; `closeAll` does. */
   end(): void {
     this.#ended = true;
     this.#cancelTouch?.();

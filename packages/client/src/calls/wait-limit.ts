@@ -14,6 +14,7 @@ export interface WaitLimit {
    * which means "do not wait".
    */
   onQueued(): void;
+  /** Cancels the timer and removes the abort listeners. Call it when the wait is over. */
   unlink(): void;
 }
 

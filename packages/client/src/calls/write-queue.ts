@@ -16,8 +16,9 @@ interface WriteHost {
 }
 
 /**
- * A client's writes, in the order of its calls. Each names the one before it, and the leader
- * accepts it only in that order. After a failure, all unanswered writes are sent again.
+ * A client's writes, in the order of its calls. Each write carries the sequence number of the
+ * previous one, and the leader accepts writes only in that order. After a failure, all unanswered
+ * writes are sent again.
  */
 export class WriteQueue {
   readonly #host: WriteHost;
@@ -75,7 +76,7 @@ export class WriteQueue {
     if (this.#numbered.delete(call)) this.#bytes -= call.bytes;
   }
 
-  /** Notes that an attempt has failed. */
+  /** Records that an attempt has failed, so that the next `flush` sends the failed writes again. */
   failed(): void {
     this.#sentTo = undefined;
   }

@@ -28,8 +28,10 @@ export interface CallContext {
     Requests,
     'submit' | 'submitTraced' | 'start' | 'connectionErrors' | 'connectionLimit' | 'overload'
   >;
+  /** Aborts when the client starts closing. */
   readonly closing: AbortSignal;
   assertOpen(): void;
+  /** Makes `close()` wait for clean-up work. A failure is only logged. */
   background(work: Promise<unknown>): void;
 }
 
@@ -37,24 +39,31 @@ export interface OperatorContext extends CallContext {
   readonly endpoints: Endpoints;
   readonly router: Pick<Router, 'clusterId' | 'connectionTo' | 'relayTo'>;
   nextRequestId(): number;
+  /** Stops using the connection, so that the next request goes to another node. */
   leave(connection: Connection): void;
 }
 
 export interface WatchContext extends CallContext, Omit<WatchHost, keyof CallContext> {
+  /** Registers a resource to close with the client. Returns a function that unregisters it. */
   track(closable: Closable): Cancel;
   onConnectionError(listener: () => void): Cancel;
 }
 
 export interface LeaseContext extends WatchContext {
   readonly keepAlive: Renewals;
+  /** The keep-alive thread. Defined only with `keepAlive: 'worker'`. */
   readonly worker: { readonly canKill: boolean } | undefined;
+  /** Detects event-loop stalls. */
   readonly loop: LoopWatch;
   readonly shutdown: Shutdown;
   readonly holdings: Holdings;
+  /** Identifies the client's process and cluster. */
   readonly origin: Origin;
   readonly metrics: Metrics;
   /** When the `acquire` command may be tried again, on the monotonic clock. */
   acquireFromMs: number;
+  /** The error for a call on a closed client. `inDoubt` means that it may have taken effect. */
   ended(inDoubt: boolean): RaftdError;
+  /** Makes `close()` wait for the promise, and returns the same promise. */
   untilClosed<T>(asking: Promise<T>): Promise<T>;
 }

@@ -34,16 +34,21 @@ export class ClientCore implements LeaseContext, OperatorContext {
   readonly keepAlive: Renewals;
   /** Controls the keep-alive thread. Defined only with `keepAlive: 'worker'`. */
   readonly worker: RemoteKeepAlive | undefined;
+  /** Decides whether this thread has the time to renew another lease. */
   readonly load: LeaseLoad;
+  /** Detects event-loop stalls. */
   readonly loop: LoopWatch;
   readonly metrics: Metrics;
   /** Whether the open connections keep the process alive. `unref` clears it. */
   readonly idle = { ref: true };
   readonly shutdown: Shutdown = new Shutdown();
   readonly holdings: Holdings = new Holdings();
+  /** Identifies the client's process and cluster. */
   readonly origin: Origin;
+  /** Limits how many watches reopen at once after a failover. */
   readonly resumes: ResumeQueue;
   readonly renewalsById: RenewalsById;
+  /** When the `acquire` command may be tried again after the cluster refused it as unsupported. */
   acquireFromMs: number = Number.NEGATIVE_INFINITY;
   /** The callbacks of `whenReady` that wait for a connection. */
   readonly #waiters = new Set<() => void>();
@@ -145,10 +150,15 @@ export class ClientCore implements LeaseContext, OperatorContext {
     return this.#lastWatchId;
   }
 
+  /** Any ready connection, preferably the leader's. */
   connection(): Connection | undefined {
     return this.router.any();
   }
 
+  /**
+   * Calls `waiter` once, when a connection next becomes ready. Returns a function that cancels
+   * this.
+   */
   whenReady(waiter: () => void): Cancel {
     this.#waiters.add(waiter);
     this.router.ensureConnected();

@@ -16,6 +16,7 @@ export function newCampaignId(ports: Pick<ClientPorts, 'process' | 'randomId'>):
   return `${processId}${id.slice(PROCESS_CHARS)}` as CampaignId;
 }
 
+/** Returns the start of a campaign id, which all campaigns of one process share. */
 export function workerIdOf(campaignId: string): string {
   return campaignId.slice(0, PROCESS_CHARS);
 }

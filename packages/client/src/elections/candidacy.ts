@@ -57,6 +57,7 @@ export class Candidacy {
   #unlisten: Cancel | undefined;
   #resolve!: (grant: Grant) => void;
   #reject!: (error: unknown) => void;
+  /** Resolves when the campaign wins, and rejects if it fails first. */
   readonly outcome: Promise<Grant> = new Promise((resolve, reject) => {
     this.#resolve = resolve;
     this.#reject = reject;
@@ -95,6 +96,7 @@ export class Candidacy {
     }
   }
 
+  /** Stops tracking the campaign and rejects `outcome`, unless that has already settled. */
   fail(error: unknown): void {
     if (this.#isOver) return;
     this.#isOver = true;

@@ -11,6 +11,7 @@ export interface CampaignStatus {
   readonly state: CampaignState;
 }
 
+/** A campaign's claim in the cluster, and the lease that it depends on. */
 export interface Claimed {
   readonly claim: Claim;
   readonly lease: HeldLease;
@@ -22,6 +23,7 @@ export interface Claimed {
  * remove them. Call it only after the work has stopped, because the next holder starts at once.
  */
 export abstract class Claim {
+  /** The election, lease id and campaign id that identify the campaign. */
   readonly name: CandidacyName;
   protected readonly core: LeaseContext;
   #isCleaningUp = false;
@@ -46,6 +48,8 @@ export abstract class Claim {
     return ending;
   }
 
+  /** Sends the command that ends the campaign. */
   protected abstract withdraw(options: SubmitOptions): Promise<unknown>;
+  /** Removes whatever the withdrawal leaves in the cluster, whether it succeeds or fails. */
   protected abstract cleanUp(withdrawal: Promise<unknown>): Promise<unknown>;
 }

@@ -68,6 +68,7 @@ export interface MoveOptions extends Omit<EvictOptions, 'expectToken'> {
   readonly expectToken?: bigint | undefined;
 }
 
+/** The result of `evict()`, `transfer()` or `pause()`. */
 export interface Intervened {
   /** The longest time until the old holder has stopped and a successor can lead. */
   readonly waitMs: number;

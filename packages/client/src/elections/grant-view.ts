@@ -17,14 +17,17 @@ export interface CountChange extends Successor {
   readonly shards: readonly string[];
 }
 
-/** What a guard must know of a grant besides its token. */
+/** What a fencing guard must know of a grant besides its token. */
 export interface GrantView {
   readonly isShared: boolean;
   /** If this lock was acquired together with others, all locks of that set. */
   set?: readonly WriteGuard[];
   countChange?: CountChange | undefined;
   isLost(): boolean;
-  /** Asks the cluster, and ends the grant if it is no longer held there. */
+  /**
+   * Asks the cluster for the holders. If this grant is not among them, marks it as lost and returns
+   * the newest holder with a higher token, if there is one.
+   */
   successor(): Promise<Successor | undefined>;
 }
 

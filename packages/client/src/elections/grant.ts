@@ -74,7 +74,7 @@ export class Grant {
   /** Whether and how the leadership or lock has ended on this client. */
   #end: 'none' | 'resigning' | 'resigned' | 'lost' = 'none';
   #lossReason: LossReason | undefined;
-  /** Set if the grant was lost while its work was already stopping. */
+  /** Why the grant was lost, if that happened while its work was already stopping. */
   #laterReason: LossReason | undefined;
   #lossCause: unknown;
   #createdLoss: LeadershipLostError | undefined;

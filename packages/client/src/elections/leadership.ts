@@ -24,7 +24,8 @@ export interface LeadershipEvents {
 }
 
 /**
- * The member by which `@raftd/fencing`, which does not import this package, reports a guard's use.
+ * The key of the method that `@raftd/fencing` calls when a leadership is passed to one of its
+ * guards. It is a global symbol, because that package does not import this one.
  */
 const GUARDED = Symbol.for('raftd.guarded');
 
@@ -32,6 +33,7 @@ const GUARDED = Symbol.for('raftd.guarded');
 export class Leadership {
   readonly #core: LeaseContext;
   readonly #grant: Grant;
+  /** Key writes that commit only while this leadership is current. */
   readonly guard: LeadershipGuard;
 
   constructor(core: LeaseContext, grant: Grant) {

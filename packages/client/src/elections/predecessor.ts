@@ -16,6 +16,7 @@ const VACANT_MAX_MS = 300_000;
 export class Predecessor {
   /** The latest read of how the previous leadership ended. */
   reading: Promise<void>;
+  /** Whether the campaign had to wait, in which case the first read of the history is outdated. */
   wasQueued = false;
   readonly #core: LeaseContext;
   readonly #election: string;
@@ -55,7 +56,7 @@ export class Predecessor {
       const isRecent = ports.clock.wallMs() - atWallMs < VACANT_MAX_MS;
       this.#hasCrashed = isRecent && (cause === 'lease-expired' || cause === 'lease-revoked');
     } catch {
-      // Without an answer, an early crash waits for the TTL.
+      // The result stays unknown, which `hasJustCrashed` treats as a possible crash.
     }
   }
 }

@@ -123,7 +123,10 @@ export async function run(
   }
 }
 
-/** Pauses before the next campaign. It logs the pause, because the worker is in no queue then. */
+/**
+ * Pauses before the next campaign. The pause is logged, because the worker is missing from the
+ * election's queue during it.
+ */
 async function pauseAfterError(
   { ports, closing }: LeaseContext,
   election: string,
@@ -186,7 +189,7 @@ async function untilElected(
 
 /**
  * Runs the body. A store can refuse the token before this client learns that it was replaced, so
- * after FENCED it asks the cluster.
+ * after a FENCED error this function asks the cluster whether the leadership is still held.
  */
 async function lead(core: LeaseContext, grant: Grant, body: RunBody): Promise<void> {
   try {

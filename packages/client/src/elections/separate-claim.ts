@@ -48,7 +48,8 @@ export class SeparateClaim extends Claim {
   }
 
   /**
-   * Revokes the lease after the withdrawal, which alone can cancel a campaign that is in flight.
+   * Revokes the lease once the withdrawal has settled. The withdrawal comes first, because only a
+   * withdrawal can cancel a campaign that is still in flight.
    */
   protected cleanUp(withdrawal: Promise<unknown>): Promise<unknown> {
     return withdrawal.finally(() => revoke(this.core, this.lease));
@@ -78,7 +79,7 @@ export class SeparateClaim extends Claim {
   }
 }
 
-/** A campaign on the caller's lease (`onLease`), which outlives it. */
+/** A campaign on the caller's lease (`onLease`), which stays in use after the campaign ends. */
 export class SharedLeaseClaim extends SeparateClaim {
   /**
    * Retries the withdrawal until it succeeds or the lease ends, because the lease would otherwise

@@ -51,7 +51,9 @@ type Settled<T> =
  */
 export type WorkEnd<T> = Settled<T> & {
   readonly loss: LeadershipLostError | undefined;
+  /** How the callback ended. */
   readonly body: EndingFacts['body'];
+  /** What `run()` does next, as decided by `howWorkEnds`. */
   readonly next: Ending['next'];
   /**
    * Set if the `reclaim` option is on and the client gave up the leadership because renewals were

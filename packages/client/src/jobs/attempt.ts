@@ -11,7 +11,10 @@ import type { Plan, Tick } from './plan.js';
 import { iso, type RunStart } from './records.js';
 
 const STUCK_AFTER_MS = 30_000;
-/** A job that outlasts its leadership is abandoned this long before the election's own limit. */
+/**
+ * A job that keeps running after its leadership is lost is abandoned this long before
+ * `stuckAfterMs` has passed. After `stuckAfterMs`, `election.run()` would fail and end the worker.
+ */
 const ABANDON_EARLIER_MS = 50;
 
 export interface AttemptEnd {
@@ -106,7 +109,7 @@ export class Attempts {
         timeouts.push(timers.after(runTimeoutMs, timeOut, { ref: false }));
       };
       const working = this.#call(tick, limit).then((called) => resolve(cut ?? called));
-      // Abandon a stuck job before the election does, because its error would end the worker.
+      // Abandon a stuck job before `election.run()` fails as stuck, which would end the worker.
       const onLost = (): void => {
         if (isRequested(leadership.loss?.reason) || onStuck === 'exit') return;
         const error: unknown = leadership.signal.reason;

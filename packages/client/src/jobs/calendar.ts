@@ -45,7 +45,10 @@ export class Calendar implements Expression {
     return rule.latest(timeMs);
   }
 
-  /** The first date from `day` on that the expression names, in days since 1970, or Infinity. */
+  /**
+   * The first date on or after `day` that matches the expression, or Infinity if there is none.
+   * Dates are in days since 1970.
+   */
   firstDayFrom(day: number): number {
     if (typeof this.#rule === 'number') return this.#rule <= DAY_MS ? day : Infinity;
     this.#plain ??= CronRule.of(this.cron, 'UTC');

@@ -30,6 +30,7 @@ export async function verify(file: string, output: Output): Promise<void> {
   );
 }
 
+/** Loads the backup into a new state machine, and shows the progress on a terminal. */
 export async function readState(reader: BackupReader, file: string): Promise<Coordinator> {
   const machine = new Coordinator({ codec: commandCodec, snapshotCodec });
   const state = machine.beginRestore();
