@@ -17,12 +17,15 @@ import type { ElectionSettings, HistoryLimits, Settings } from './types.js';
 export const FEATURE_LEVEL = 9;
 
 /**
- * The feature level (the version of the state machine's behavior) at which each feature becomes
- * available.
+ * Each `_FROM_LEVEL` constant is the feature level at which a feature becomes available. This one
+ * is for the `check-state` command.
  */
 export const CHECKS_FROM_LEVEL = 2;
+/** Enables the evict, transfer, pause and resume commands, and the election history. */
 export const INTERVENTIONS_FROM_LEVEL = 3;
+/** Enables shared holders, priorities, election settings and `reclaim`. */
 export const SHARING_FROM_LEVEL = 3;
+/** Enables leases with a grace period (`graceMs`). */
 export const GRACE_FROM_LEVEL = 3;
 export const TRIM_FROM_LEVEL = 4;
 export const AUTH_FROM_LEVEL = 5;
@@ -32,16 +35,27 @@ export const AUTH_FROM_LEVEL = 5;
  * result of `apply`, so it requires raising `FEATURE_LEVEL`.
  */
 export const AUTH_BYTES_MAX: number = 1024 * 1024;
+/** Enables the commands of the etcd and HTTP APIs. */
 export const GATEWAY_FROM_LEVEL = 6;
+/** From this level, removing a user also ends that user name's ownership of its leases. */
 export const DISOWN_FROM_LEVEL = 7;
+/** From this level, a reply above `LARGE_REPLY_BYTES` need not stay cached. */
 export const LARGE_REPLIES_FROM_LEVEL = 7;
+/** Enables the `acquire` and `release` commands. */
 export const ACQUIRE_FROM_LEVEL = 8;
+/** From this level, unused elections are removed at once above 3/4 of `electionsMax`. */
 export const EARLY_REMOVAL_FROM_LEVEL = 8;
+/** From this level, a lease is told apart from earlier leases with the same id. */
 export const LEASE_INSTANCES_FROM_LEVEL = 9;
+/** Enables `semaphore-configure`, and campaigns that carry a semaphore's permits. */
 export const SEMAPHORES_FROM_LEVEL = 9;
+/** From this level, the keys of an etcd lease decide who may renew and revoke it. */
 export const ETCD_LEASE_KEYS_FROM_LEVEL = 9;
 
-/** A larger reply need not stay cached. Changing this requires a new feature level. */
+/**
+ * A reply of more than this many bytes need not stay in its session's reply cache. Changing this
+ * limit requires a new feature level.
+ */
 export const LARGE_REPLY_BYTES = 4_096;
 
 /**

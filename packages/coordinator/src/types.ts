@@ -45,9 +45,11 @@ export interface KeyRecord {
 /** A current holder of an election. */
 export interface HolderRecord {
   readonly candidate: string;
+  /** The id of the campaign that won. */
   readonly holder: CampaignId;
   readonly lease: LeaseId;
   readonly token: FencingToken;
+  /** When the holder won, in cluster time. */
   readonly grantedAtMs: number;
   /** When the holder won, in Unix milliseconds. For display only. */
   readonly grantedAtWallMs: number;
@@ -101,6 +103,7 @@ export interface QueuedCandidate {
  * the same ones.
  */
 export interface Settings {
+  /** The maximum number of keys that one log entry may write or delete. */
   readonly keysPerEntryMax: number;
   readonly keysPerLeaseMax: number;
   readonly leasesMax: number;
@@ -108,6 +111,7 @@ export interface Settings {
   readonly leaseTtlMaxMs: number;
   readonly electionsMax: number;
   readonly candidatesPerElectionMax: number;
+  /** The maximum number of external resources for which a fencing token is stored. */
   readonly fencesMax: number;
   readonly sessionsMax: number;
   readonly sessionTtlMs: number;
@@ -121,6 +125,10 @@ export interface Settings {
    * the cache records only that the command succeeded, and a retry gets REPLY_DROPPED.
    */
   readonly sessionReplyBytesMax: number;
+  /**
+   * The maximum number of campaign ids, used or withdrawn, that one lease remembers. A lease that
+   * has reached it accepts no new campaign.
+   */
   readonly withdrawalsPerLeaseMax: number;
   /**
    * The maximum total size of a transaction's `get` results. It is well below the frame limit, so
@@ -188,14 +196,17 @@ export interface HandOver {
   readonly user?: string | undefined;
   /** The operator's reason, or an empty string. */
   readonly reason: string;
+  /** When the change happened, in cluster time. */
   readonly atMs: number;
   /** Unix time in milliseconds, for display only. */
   readonly atWallMs: number;
 }
 
-/** No candidate is promoted until an operator resumes the election. */
+/** An election's pause. No candidate is promoted until an operator resumes the election. */
 export interface Pause {
   readonly reason: string;
+  /** When the pause began, in cluster time. */
   readonly sinceMs: number;
+  /** When the pause began, in Unix milliseconds. For display only. */
   readonly sinceWallMs: number;
 }

@@ -43,9 +43,12 @@ export interface Holder {
   readonly candidate: string;
   readonly workerId: string;
   readonly token: string;
+  /** When the holder won. */
   readonly sinceMs: number;
   readonly ttlMs: number;
+  /** The time left on the holder's lease. */
   readonly remainingMs: number;
+  /** Whether the holder is being removed, so that writes with its token already fail. */
   readonly ending: boolean;
 }
 
@@ -162,10 +165,14 @@ export interface JobStatus {
   readonly missingDates: readonly string[];
 }
 
+/** One time at which a job was due or was triggered, with its outcome. */
 export interface JobTick {
   readonly scheduledAtMs: number;
   readonly date: string;
-  /** ISO 8601 with the offset of the job's zone, or only the date if the schedule lacks it. */
+  /**
+   * ISO 8601 with the offset of the job's zone, or only the date if the schedule left that date
+   * without a tick.
+   */
   readonly localTime: string;
   readonly outcome: 'succeeded' | 'failed' | 'skipped' | 'running' | 'owed' | 'unknown' | 'missing';
   readonly triggered: boolean;
@@ -190,7 +197,7 @@ export interface JobDetail extends JobStatus {
   readonly failedTicksMs: readonly number[];
   /** `failedTicksMs` in the format of `localTime`. */
   readonly failedTicks: readonly string[];
-  /** The commands that retry and skip the failed ticks. */
+  /** The `raftctl` command lines that retry and skip the failed ticks. */
   readonly failedCommands: readonly string[];
   /** The commands that retry and skip the oldest missing date. */
   readonly missingCommands: readonly string[];
@@ -221,6 +228,7 @@ export interface KeyRow {
 
 export type ProcessState = 'running' | 'frozen' | 'partitioned' | 'killed';
 
+/** One attempt by a playground worker to charge an invoice. */
 export interface LedgerRow {
   readonly invoice: number;
   readonly worker: string;
@@ -228,6 +236,7 @@ export interface LedgerRow {
   readonly outcome: 'charged' | 'refused' | 'duplicate';
 }
 
+/** The state of the playground, a demonstration cluster in which the user can cause faults. */
 export interface PlaygroundView {
   readonly nodes: readonly { readonly id: string; readonly state: ProcessState }[];
   readonly workers: readonly {
@@ -235,6 +244,7 @@ export interface PlaygroundView {
     readonly state: ProcessState;
     readonly leads: boolean;
   }[];
+  /** Whether the ledger checks the workers' fencing tokens. */
   readonly fencing: boolean;
   /** Newest first. */
   readonly ledger: readonly LedgerRow[];

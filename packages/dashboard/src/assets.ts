@@ -8,6 +8,7 @@ const TYPES: Readonly<Record<string, string>> = {
   '/icon.svg': 'image/svg+xml',
 };
 
+/** The URL paths of the page's static files. */
 export const ASSET_PATHS: readonly string[] = Object.keys(TYPES);
 
 const POLICY = [

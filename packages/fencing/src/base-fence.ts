@@ -28,15 +28,17 @@ export interface FenceOptions {
   readonly mode?: FenceMode;
   /**
    * Accepts only tokens of this election or lock. Set it if tokens come from other programs,
-   * because by default a token of any lock is accepted. Several locks must include this one.
+   * because by default a token of any lock is accepted. A write that passes the tokens of several
+   * locks must include a token of this lock.
    */
   readonly lock?: string;
   /** Called for each refused write, before the error reaches the writer. It must not throw. */
   readonly onRefused?: (refusal: FenceError) => void;
 }
 
-/** The validated tokens of a write. There is none only if the `mode` option is `observe`. */
+/** The validated tokens of a write. A write can lack tokens only in the mode `observe`. */
 export interface ParsedSource {
+  /** The `lock` option if it is set, and otherwise the lock that the write names first. */
   readonly lock: string | undefined;
   /** The first token that the caller passed. Errors that concern the whole write name it. */
   readonly grant: Grant | undefined;
@@ -49,6 +51,7 @@ export interface ParsedSource {
 /** For each grant, the holder that has replaced it according to the cluster. */
 type Successors = ReadonlyMap<Grant, Promise<Maximum | undefined>>;
 
+/** Thrown by `abortIfLost` to cause a rollback. `failWrite` replaces it with a `FenceError`. */
 class LostDuringWork extends Error {}
 
 const refusals = channel('raftd:refusal');
@@ -86,6 +89,7 @@ export function checkDriver(db: unknown, method: string, expected: string): void
  * writes.
  */
 export abstract class BaseFence {
+  /** Applies changes of a shard count to this guard's store. */
   protected readonly countChanges: CountChanges = new CountChanges(this);
   readonly #options: FenceOptions;
   readonly #counters = new Counters();
@@ -142,6 +146,9 @@ export abstract class BaseFence {
     return withLocksAcquiredTogether(partsOf(source));
   }
 
+  /**
+   * Reads and validates the tokens in `source`. Throws if one is invalid, or required but missing.
+   */
   protected parse(source: GrantSource): ParsedSource {
     if (source instanceof CountChangeGrant) {
       return { lock: source.lock, grant: source, grants: [source], changes: [] };
@@ -192,8 +199,9 @@ export abstract class BaseFence {
   }
 
   /**
-   * Compares each token with its stored maximum, and returns the grants to store. A lost grant is
-   * refused only after that, because the comparison's error also names the successor.
+   * Compares each token with its stored maximum, and returns the grants whose tokens must be
+   * stored. A grant that the client knows to be lost is refused only after the comparisons, because
+   * a comparison's error is more useful: it also names the successor.
    */
   protected admitAll(grants: readonly Grant[], maxima: readonly (Maximum | undefined)[]): Grant[] {
     const raised = grants.filter((grant, at) => this.compare(grant, maxima[at]));
@@ -201,6 +209,7 @@ export abstract class BaseFence {
     return raised;
   }
 
+  /** Whether the client knows that the leadership or lock behind this grant is lost. */
   protected isLost(grant: Grant): boolean {
     return viewOf(this.#sources.get(grant))?.isLost() === true;
   }
@@ -299,12 +308,14 @@ export abstract class BaseFence {
     return await this.failWrite(isHeld(source) === false ? this.parse(source).grants : [], error);
   }
 
+  /** Counts an accepted write. `raised` says whether it stored a new highest token. */
   protected countAccepted({ lock, grant, grants }: ParsedSource, raised: boolean): void {
     if (grant instanceof CountChangeGrant) return;
     const locks = grant === undefined ? [lock] : grants.map((it) => it.lock);
     this.#counters.add(locks, grant === undefined ? 'unfenced' : raised ? 'raised' : 'held');
   }
 
+  /** Runs `check`. If it throws a refusal, counts and publishes the refusal, and rethrows it. */
   protected reportRefusal<T>(check: () => T): T {
     try {
       return check();

@@ -15,7 +15,10 @@ interface Store {
   raise(grant: Grant): Promise<void> | void;
 }
 
-/** A token that a guard stores by itself. Options, counters and `onRefused` do not apply to it. */
+/**
+ * A token that a guard stores for a change of the shard count, not for a caller's write. The
+ * guard's options, counters and `onRefused` do not apply to it.
+ */
 export class CountChangeGrant implements Grant {
   readonly lock: string;
   readonly token: bigint;
@@ -33,24 +36,30 @@ export function grantsOf(change: CountChange): Grant[] {
   return [...change.shards, change.lock].map((lock) => new CountChangeGrant(lock, change));
 }
 
+/** Whether no token is stored, or the stored token is lower than `token`. */
 export function isBelow(stored: Maximum | undefined, { token }: Maximum): boolean {
   return stored === undefined || stored.token < token;
 }
 
-/** Applies each change to one store once. */
+/** Stores the tokens of each change of a shard count in one store, once per change. */
 export class CountChanges {
   readonly #store: Store;
-  /** The value is undefined once the change is applied. */
+  /** For each change that was started, the promise of its work, or undefined once it is applied. */
   readonly #applying = new WeakMap<CountChange, Promise<void> | undefined>();
 
   constructor(store: Store) {
     this.#store = store;
   }
 
+  /** Whether the change has not been applied completely yet. */
   isPending(change: CountChange): boolean {
     return !this.#applying.has(change) || this.#applying.get(change) !== undefined;
   }
 
+  /**
+   * Applies the changes in order. Concurrent calls share the work, and a later call retries a
+   * change that failed.
+   */
   async apply(changes: readonly CountChange[]): Promise<void> {
     for (const change of changes) {
       if (!this.#applying.has(change)) {
@@ -79,7 +88,10 @@ export class CountChanges {
   }
 }
 
-/** For a `caller` that cannot apply the change. */
+/**
+ * Warns once that the shard count has changed and that `caller`, which the message names, cannot
+ * apply the change.
+ */
 export function warnOfCountChange({ lock, shards }: CountChange, caller: string): void {
   warnOnce(
     'RAFTD_SHARD_COUNT_CHANGED',

@@ -10,6 +10,7 @@ export interface LeadershipMetrics {
   readonly candidate: string;
   readonly token: FencingToken;
   readonly state: LeadershipState;
+  /** How much longer the holder may act without another acknowledged renewal. */
   readonly remainingMs: number;
 }
 
@@ -28,7 +29,9 @@ export interface CampaignMetrics {
 export interface WaitingCampaign {
   readonly election: string;
   readonly candidate: string;
+  /** When the campaign began to wait, on the monotonic clock. */
   readonly sinceMs: number;
+  /** The campaign's last known place in the queue. Undefined until the campaign is queued. */
   place:
     | {
         readonly campaignId: CampaignId;
@@ -43,15 +46,16 @@ export interface ClientMetrics {
   readonly leaderships: readonly LeadershipMetrics[];
   readonly campaigns: readonly CampaignMetrics[];
   readonly renewals: RenewalMetrics;
-  /** The number of leaderships and locks acquired. `acquireMs` is how long the last one took. */
+  /** The number of leaderships and locks acquired. */
   readonly acquired: number;
+  /** How long the latest acquisition took. Undefined before the first one. */
   readonly acquireMs: number | undefined;
   /**
    * The number of times that a leadership or lock became `suspect` because its renewals were not
-   * acknowledged. `suspectMs` is the total time in that state, without periods that are still in
-   * progress.
+   * acknowledged.
    */
   readonly suspects: number;
+  /** The total time spent in the state `suspect`, without periods that are still in progress. */
   readonly suspectMs: number;
   /** The number of leaderships and locks that ended, by reason, including `resigned`. */
   readonly ended: Readonly<Partial<Record<LossReason, number>>>;
@@ -63,6 +67,7 @@ export interface ClientMetrics {
   readonly loopLagMaxMs: number;
 }
 
+/** The part of a leadership or lock that `Metrics` reads. */
 interface Grant extends Pick<LeadershipMetrics, 'state' | 'remainingMs'> {
   readonly facts: Pick<LeadershipMetrics, 'election' | 'candidate' | 'token'>;
   readonly lossReason: LossReason | undefined;
@@ -71,6 +76,7 @@ interface Grant extends Pick<LeadershipMetrics, 'state' | 'remainingMs'> {
 
 const HELD: readonly LeadershipState[] = ['leading', 'suspect'];
 
+/** Collects one client's counters, and tracks its held leaderships and waiting campaigns. */
 export class Metrics {
   readonly #clock: Clock;
   readonly #held = new Set<Grant>();
@@ -97,6 +103,7 @@ export class Metrics {
     this.#clock = clock;
   }
 
+  /** Counts an acknowledged renewal and records its round-trip time. */
   renewed(roundTripMs: number): void {
     const { renewals } = this;
     const acknowledged = renewals.acknowledged + 1;
@@ -128,6 +135,7 @@ export class Metrics {
     return new Set(queued.map(({ election }) => election));
   }
 
+  /** Updates the positions of this client's waiting campaigns from the election's current queue. */
   onQueue(election: string, queue: readonly QueuedCandidate[]): void {
     for (const waiting of this.#waiting) {
       const { place } = waiting;
@@ -164,6 +172,7 @@ export class Metrics {
     refresh();
   }
 
+  /** Returns the current values. The caller measures `loopLagMaxMs`. */
   snapshot(loopLagMaxMs: number): ClientMetrics {
     const leaderships = [...this.#held].map((grant) => {
       const { election, candidate, token } = grant.facts;

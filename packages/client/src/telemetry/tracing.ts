@@ -39,9 +39,10 @@ const refusals = channel('raftd:refusal');
  */
 export const AROUND: unique symbol = Symbol.for('raftd.around');
 
-/** Must call `work` once, and settle as it does. */
+/** Wraps a traced operation. It must call `work` once, and settle with the result of `work`. */
 export type Around = <T>(work: () => Promise<T>) => Promise<T>;
 
+/** Whether the tracing channel of `part` has subscribers. */
 export function isTraced(part: TracedPart): boolean {
   return CHANNELS[part].hasSubscribers;
 }

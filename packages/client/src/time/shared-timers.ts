@@ -2,8 +2,10 @@ import { performance } from 'node:perf_hooks';
 import { clearTimeout, setTimeout } from 'node:timers';
 import type { Cancel } from '../base/ports.js';
 
+/** The callbacks that are due in one millisecond, and the timer that runs them. */
 interface Group {
   readonly timer: NodeJS.Timeout;
+  /** A callback is replaced by undefined when it runs or is cancelled. */
   readonly callbacks: ((() => void) | undefined)[];
   /** The number of callbacks that have not been cancelled. */
   waiting: number;
@@ -14,6 +16,7 @@ export class SharedTimers {
   /** The groups, by the millisecond in which they are due. */
   readonly #groups = new Map<number, Group>();
 
+  /** Calls `callback` after the delay, and returns a function that cancels the call. */
   after(delayMs: number, callback: () => void): Cancel {
     const atMs = Math.ceil(performance.now() + delayMs);
     const group = this.#groups.get(atMs) ?? this.#open(atMs, delayMs);

@@ -2,6 +2,7 @@ import type { Timers } from '../base/ports.js';
 
 type Callback = () => void;
 
+/** The callbacks that wait for one signal, and the abort listener that calls them. */
 interface Waiting {
   readonly callbacks: Set<Callback>;
   readonly onAbort: Callback;

@@ -4,7 +4,10 @@ import type { Clock } from '../base/ports.js';
 
 const REPEAT_MS = 60_000;
 
-/** When the next warning may be emitted. It is per process, which may have thousands of jobs. */
+/**
+ * When the next warning may be emitted. All clients and jobs in the process share this time,
+ * because a process may have thousands of jobs.
+ */
 let nextWarningAtMs = Number.NEGATIVE_INFINITY;
 
 /**

@@ -11,11 +11,13 @@ import { OnceWarning } from './warn-once.js';
 
 /** The process of a client, and the cluster that it uses. */
 export interface Origin {
+  /** An object whose identity stands for the process. The shared state is stored on it. */
   readonly process: object;
   readonly addresses: readonly string[];
   clusterId(): string | undefined;
 }
 
+/** The part of a client that these warnings need. */
 interface Host {
   readonly origin: Origin;
   readonly ports: Pick<ClientPorts, 'log' | 'timers'>;
@@ -23,12 +25,13 @@ interface Host {
   readonly shutdown: { readonly signal: AbortSignal };
 }
 
+/** A leadership or lock. `held` is false once it has ended. */
 interface Holder {
   readonly election: string;
   readonly held: boolean;
 }
 
-/** A `run()` body. */
+/** A running `run()` body, with the leadership or lock that it runs under. */
 interface Scope {
   readonly holder: Holder;
   readonly origin: Origin;
@@ -41,12 +44,14 @@ interface Loop {
 }
 
 /**
- * The delay of the warning, because a callback may start a call without awaiting it, and then end.
+ * How long a nested campaign may stay queued before the warning. The delay allows for a body that
+ * starts the campaign without awaiting it and then returns, which frees the name.
  */
 const NESTED_WAIT_MS = 1_000;
 
 const warning = new OnceWarning('RAFTD_WAITS_FOR_ITSELF');
 
+/** Returns the value stored on `owner` under the global symbol `name`, creating it on first use. */
 function shared<T>(owner: object, name: string, create: () => T): T {
   return ((owner as Record<symbol, T | undefined>)[Symbol.for(name)] ??= create());
 }
@@ -65,6 +70,7 @@ export function runAsHolder<H extends Holder, T>(
   return scopes.run(chain, body, holder);
 }
 
+/** The leadership or lock of the innermost `run()` body around the caller, if any. */
 export function currentHolder(): Holder | undefined {
   return scopes.getStore()?.at(-1)?.holder;
 }
@@ -76,11 +82,16 @@ export function isInside(holder: Holder): boolean {
 
 /** Watches one campaign that started inside a body of the same name. */
 export interface NestedWait {
+  /** Starts the timer that warns if the enclosing body still holds the name. */
   onQueued(): void;
+  /** Cancels the warning, because the campaign no longer waits. */
   end(): void;
 }
 
-/** Returns undefined unless the caller is inside a body of this name. */
+/**
+ * Starts watching a campaign for `name`. Returns undefined unless the caller is inside a `run()`
+ * body of the election or lock with that name.
+ */
 export function nestedWait(host: Host, name: string): NestedWait | undefined {
   const outer = scopes.getStore()?.filter(({ holder }) => holder.election === name);
   if (outer === undefined || outer.length === 0) return undefined;
@@ -103,8 +114,9 @@ export function nestedWait(host: Host, name: string): NestedWait | undefined {
 /** How many pairs of nested locks a process remembers. */
 const ORDERS_MAX = 1_000;
 
-/** By lock, the locks that were requested inside its body. */
+/** The orders in which this process has nested its locks. */
 interface Orders {
+  /** For each lock, the locks that were requested inside its body. */
   readonly after: Map<string, Set<string>>;
   /** The number of pairs of locks in `after`. */
   size: number;
@@ -112,7 +124,10 @@ interface Orders {
 
 const orderWarning = new OnceWarning('RAFTD_LOCK_ORDER');
 
-/** Warns if this lock is requested inside another that, elsewhere, is requested inside this one. */
+/**
+ * Warns if the lock `name` is requested while another lock is held, and this process has also
+ * requested the two in the opposite order, directly or through further locks.
+ */
 export function checkLockOrder({ origin, ports }: Host, name: string): void {
   for (const scope of scopes.getStore() ?? []) {
     const { election: outer } = scope.holder;
@@ -140,6 +155,7 @@ function leadsTo({ after }: Orders, start: string, goal: string): boolean {
   return reached.has(goal);
 }
 
+/** Describes a long-running call, so that `enterLoop` can detect a duplicate of it. */
 export interface LoopCall {
   readonly method: 'schedule' | 'shards' | 'election.run' | 'group.run';
   readonly name: string;
@@ -170,7 +186,10 @@ export function enterLoop(host: Host, { method, name, worker, signal }: LoopCall
   };
 }
 
-/** Whether two clients share a process and a cluster. Before they connect, addresses decide. */
+/**
+ * Whether two clients share a process and a cluster. Until both know their cluster's id, a common
+ * address counts as the same cluster.
+ */
 function isSame(one: Origin, other: Origin): boolean {
   if (one.process !== other.process) return false;
   const [id, otherId] = [one.clusterId(), other.clusterId()];

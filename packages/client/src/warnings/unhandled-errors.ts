@@ -21,7 +21,7 @@ export function reportError({ clock, log }: Ports, what: string, error: unknown)
   warnOfError(clock, what, error);
 }
 
-/** Emits the warning alone, for an error that has a log event of its own. */
+/** Like `reportError`, but does not log. Use it for an error that the caller logs itself. */
 export function warnOfError(clock: Clock, what: string, error: unknown): void {
   warnLimited(clock, CODE, `${what}: ${errorFields(error).error}`, framesOf(error));
 }
@@ -41,7 +41,10 @@ export function warnLimited(clock: Clock, code: string, message: string, detail?
   else warnProcess(CODE, "too many errors; for up to a minute, only the client's logger gets them");
 }
 
-/** Reports the error of work whose result no longer counts, unless its signal caused it. */
+/**
+ * Reports the error of work that failed after `signal` had aborted, unless the abort caused the
+ * error. `who` names the work in the message.
+ */
 export function reportLateError(
   ports: Ports,
   who: string,
@@ -53,8 +56,8 @@ export function reportLateError(
 }
 
 /**
- * Calls a user's listener and reports its errors, so that it cannot disrupt the client. `onFailure`
- * can then report what the listener was told.
+ * Calls a user's listener and reports its errors, so that the listener cannot disrupt the client.
+ * `who` names the listener in the warning. `onFailure` is then called with the listener's error.
  */
 export function callListener(
   { clock, log }: Ports,
@@ -69,7 +72,10 @@ export function callListener(
   });
 }
 
-/** Gives the error of a body to `onError`. If that throws another, both are reported. */
+/**
+ * Passes the error of a body to the user's `onError`. If `onError` throws a different error, both
+ * errors are reported.
+ */
 export function callOnError(
   ports: Ports,
   name: string,

@@ -22,6 +22,7 @@ class States implements Source {
   readonly #core: WatchContext;
   readonly #sink: Sink<ConnectionState>;
   readonly #unlisten: Cancel;
+  /** The state that was last pushed to the subscription. */
   #reported: ConnectionState | undefined;
   #paused = false;
   #closed = false;

@@ -6,6 +6,7 @@ import { rangeAll } from '../keys/range.js';
 import { type Listed, type Observed, StateStream } from './state-stream.js';
 import { type Sink, Subscription } from './subscription.js';
 
+/** A key range to observe, and how to turn its records into the values that are yielded. */
 export interface KeyView<T> {
   readonly range: KeyRange;
   /** A key is treated as absent if this returns false for its record. */
@@ -35,6 +36,9 @@ export function observeView<T>(
   });
 }
 
+/**
+ * Yields the key's record, or undefined while the key is absent, initially and after each change.
+ */
 export function observeKey(
   core: WatchContext,
   key: Bytes,
@@ -46,6 +50,7 @@ export function observeKey(
   return observeView(core, { range, show: ([record]) => record, keepsAlive: false }, options);
 }
 
+/** Yields all records of the range in key order, initially and after each change. */
 export function observeRange(
   core: WatchContext,
   range: KeyRange,
@@ -56,6 +61,7 @@ export function observeRange(
   return observeView(core, { range, show, keepsAlive: false }, options);
 }
 
+/** Keeps a copy of a key range, and pushes `view.show()` of that copy whenever it changes. */
 class ObservedKeys<T> implements Observed<readonly KeyValue[]> {
   readonly target: WatchTarget;
   readonly #core: WatchContext;

@@ -31,6 +31,7 @@ export class ResumeQueue {
     return () => this.#waiters.delete(waiter);
   }
 
+  /** Frees the slot that `begin` reserved for the watch, if any, and wakes the waiting watches. */
   end(watch: object): void {
     if (!this.#resuming.delete(watch) || this.#waiters.size === 0 || this.#isDrainQueued) return;
     this.#isDrainQueued = true;

@@ -6,6 +6,7 @@ import type { Cancel } from '../base/ports.js';
 import type { Source } from './subscription.js';
 import { WatchStream } from './watch-stream.js';
 
+/** The result of reading the full state that a `StateStream` follows. */
 export interface Listed<T> {
   readonly state: T;
   /**
@@ -19,6 +20,7 @@ export interface Listed<T> {
 export interface Observed<T> {
   /** What to watch for changes after the initial listing. */
   readonly target: WatchTarget;
+  /** Reads the full state. */
   list(): Promise<Listed<T>>;
   /** Receives the full state at the start, and again if changes were missed. */
   onListed(listed: Listed<T>): void;

@@ -8,6 +8,7 @@ export interface Source {
   close(): void;
 }
 
+/** Receives the items that a `Source` produces for a subscription. */
 export interface Sink<T> {
   push(item: T): void;
   /** Ends the iteration after the buffered items, optionally with an error. */
@@ -30,9 +31,11 @@ export class Subscription<T> implements AsyncIterableIterator<T> {
   readonly #items: T[] = [];
   /** The index of the first item that has not been read. */
   #head = 0;
+  /** Whether the source is paused because the buffer filled up. It resumes at half of the limit. */
   #isFull = false;
   /** The calls of `next` that wait for an item. */
   readonly #readers: Reader<T>[] = [];
+  /** Undefined while the subscription is open. An error becomes `done` once a reader has got it. */
   #ended: { readonly error: unknown } | 'done' | undefined;
 
   constructor(
@@ -107,7 +110,7 @@ export class Subscription<T> implements AsyncIterableIterator<T> {
     return item;
   }
 
-  /** Items that are already buffered are still delivered. */
+  /** Closes the source and ends the subscription. Buffered items are still delivered. */
   #end(error?: { readonly error: unknown }): void {
     this.#source.close();
     this.#ended ??= error ?? 'done';

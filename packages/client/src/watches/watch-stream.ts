@@ -15,13 +15,17 @@ import { fromBody, type RaftdError } from '../base/errors.js';
 import type { Cancel, ClientPorts } from '../base/ports.js';
 import type { ResumeQueue } from './resume-queue.js';
 
+/** The part of the client that a `WatchStream` needs. */
 export interface WatchHost {
   readonly ports: ClientPorts;
   readonly options: { readonly timeoutMs: number };
+  /** The options for retry timers, which decide whether they keep the process alive. */
   readonly idle: Idle;
+  /** Limits how many watches reopen at once. Without it, there is no limit. */
   readonly resumes?: ResumeQueue;
   nextRequestId(): number;
   nextWatchId(): number;
+  /** Returns a connection that is ready, or undefined if there is none. */
   connection(): Connection | undefined;
   /** Calls `waiter` once, when a connection is ready. */
   whenReady(waiter: () => void): Cancel;
@@ -29,6 +33,7 @@ export interface WatchHost {
   leave(connection: Connection): void;
 }
 
+/** The callbacks through which a `WatchStream` reports to its owner. */
 export interface WatchHandlers {
   /** Receives whole revisions in order. A revision without events is a progress notification. */
   onChanges(changes: Changes): void;
@@ -68,6 +73,7 @@ const ELSEWHERE: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
 export class WatchStream {
   readonly #host: WatchHost;
   readonly #target: WatchTarget;
+  /** The options that make the node filter events or include previous records. */
   readonly #view: WatchView | undefined;
   readonly #handlers: WatchHandlers;
   /** The next revision to deliver. It may be unknown until the watch first opens. */
@@ -75,6 +81,7 @@ export class WatchStream {
   /** The events so far of a revision that arrives in several frames. */
   #parts: ChangeEvent[] = [];
   #connection: Connection | undefined;
+  /** The id of the watch on `#connection`, or 0 while no watch is requested. */
   #watchId = 0;
   /** The number of failures since the watch last opened, which sets the back-off. */
   #failures = 0;

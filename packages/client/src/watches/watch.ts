@@ -14,6 +14,7 @@ import { callListener } from '../warnings/unhandled-errors.js';
 import { Subscription } from './subscription.js';
 import { type WatchHandlers, WatchStream } from './watch-stream.js';
 
+/** What to watch: one key, or a range of keys. */
 export type WatchScope = { readonly key: Bytes } | { readonly range: KeyRange } | KeyRange;
 
 export interface WatchOptions {
@@ -114,6 +115,7 @@ function toEvents({ revision, events }: Changes): readonly WatchEvent[] {
   );
 }
 
+/** A `WatchEvent` whose `last` field is not set yet. */
 type UnplacedEvent =
   | Omit<Extract<WatchEvent, { readonly type: 'put' }>, 'last'>
   | Omit<Extract<WatchEvent, { readonly type: 'delete' }>, 'last'>;

@@ -14,7 +14,9 @@ export class AuthTable {
   readonly roles: ReadonlyMap<string, RoleRecord>;
   /** Keyed by the id of the password or API token. */
   readonly secrets: ReadonlyMap<string, Secret & { readonly user: string }>;
+  /** The approximate size of the users and roles in a snapshot. */
   readonly bytes: number;
+  /** Caches the result of `rightsOf` by user name. */
   readonly #rights = new Map<string, Rights>();
 
   constructor(record: AuthRecord) {

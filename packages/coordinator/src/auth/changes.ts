@@ -19,6 +19,10 @@ export function isAuthName(name: string): boolean {
   return NAME.test(name);
 }
 
+/**
+ * Applies a change of users, roles or the authentication switch. Refuses a change that would leave
+ * authentication on without an administrator.
+ */
 export function onAuthChange(state: State, entry: Entry, change: AuthChange): CommandResult {
   const changed = levelRefusal(state, change) ?? changeOf(state.auth, entry.user, change);
   if ('code' in changed) return refused(changed);
@@ -38,6 +42,7 @@ export function onAuthChange(state: State, entry: Entry, change: AuthChange): Co
   return { type: 'done' };
 }
 
+/** The fields of the `AuthRecord` that a change replaces, or the reason why it is refused. */
 type Changed = Partial<AuthRecord> | Refusal;
 
 function changeOf(table: AuthTable, sender: string | undefined, change: AuthChange): Changed {
@@ -107,7 +112,10 @@ function giveToUser(table: AuthTable, user: UserRecord, change: AuthChange): Use
   return { ...user, roles, secrets: [...kept, secret] };
 }
 
-/** Revoking what was not granted is an error, so that a typo cannot leave access in place. */
+/**
+ * Removes roles or a secret from a user. Revoking what was not granted is an error, so that a typo
+ * cannot leave access in place.
+ */
 function takeFromUser(user: UserRecord, change: AuthChange): UserRecord | Refusal {
   const missing = change.roles.find((role) => !user.roles.includes(role));
   if (missing !== undefined) {

@@ -34,8 +34,9 @@ export function checkLease(
 }
 
 /**
- * Revoking a lease deletes its keys, so the owner of an etcd lease must be allowed to write them.
- * The owner of a native lease need not be, because it must always be able to give up its grants.
+ * Checks that the user may revoke the lease. Revoking deletes the lease's keys, so the owner of an
+ * etcd lease must be allowed to write them. The owner of a native lease needs no such permission,
+ * because that owner must always be able to give up its leaderships and locks.
  */
 export function checkRevoke(rights: Rights, state: State, id: LeaseId): Refusal | undefined {
   const lease = state.leases.get(id);
@@ -92,6 +93,7 @@ function hasEtcdRules({ featureLevel }: State, { id }: Lease): boolean {
   return featureLevel >= ETCD_LEASE_KEYS_FROM_LEVEL && isEtcdLease(id);
 }
 
+/** Whether a user with `rights` could write all of a lease's keys at `revision`. */
 interface KeyCheck {
   readonly rights: Rights;
   readonly revision: number;

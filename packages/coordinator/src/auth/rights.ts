@@ -17,6 +17,7 @@ interface Span {
 export class Rights {
   readonly user: string;
   readonly isAdmin: boolean;
+  /** For each access, the granted prefixes, sorted and without overlaps. */
   readonly #prefixes = new Map<Access, string[]>();
   /** The keys that may be read or written, as sorted ranges that neither overlap nor touch. */
   readonly #keys: Partial<Record<Access, readonly Span[]>>;
@@ -50,8 +51,8 @@ export class Rights {
   }
 
   /**
-   * Whether the user has this access to `name`. For an election, that includes all names that start
-   * with it. For a key it does not: use `checkRange`.
+   * Whether the user has this access to `name`. Access to an election name implies access to all
+   * names that start with it. Access to a key does not, so use `checkRange` for several keys.
    */
   has(access: Access, name = ''): boolean {
     if (this.#keys[access] !== undefined)
@@ -59,6 +60,7 @@ export class Rights {
     return this.prefixes(access).some((prefix) => name.startsWith(prefix));
   }
 
+  /** Returns a refusal unless the user has this access to `name`. */
   check(access: Access, name = ''): Refusal | undefined {
     return this.has(access, name) ? undefined : this.denied(access, name);
   }
@@ -90,6 +92,7 @@ export class Rights {
     return span !== undefined && (span.end === undefined || key < span.end) ? span : undefined;
   }
 
+  /** Builds the PERMISSION_DENIED refusal for the key, election or lease `name`. */
   denied(lacking: Lacking, name: string): Refusal {
     const isKey = lacking === 'read' || lacking === 'write';
     const quoted = isKey ? name.slice(0, QUOTED_KEY_BYTES) : name;

@@ -12,6 +12,7 @@ import { endOfPrefix, type Rights } from './rights.js';
 // Permission rules. Changing a command's rule changes how log entries are applied, so it requires
 // raising `FEATURE_LEVEL`, the version of the state machine's behavior.
 
+/** Returns a refusal if a user with `rights` may not send the request. */
 type Rule<R> = (rights: Rights, request: R, state: State) => Refusal | undefined;
 type Rules<R extends { readonly type: string }> = { readonly [T in R as T['type']]: Rule<T> };
 
@@ -37,7 +38,10 @@ const setPermits: Rule<{ election: string; permits: number | undefined }> = (
   return mayResize ? undefined : operate(rights, command, state);
 };
 
-/** From `ETCD_LIMITS_FROM_LEVEL`, a range may span several permissions that leave no gap. */
+/**
+ * Checks access to a key range. From feature level `ETCD_LIMITS_FROM_LEVEL`, the range may span
+ * several permissions that leave no gap. Below that level, it must lie within one granted prefix.
+ */
 function checkKeys(
   rights: Rights,
   { featureLevel }: State,
@@ -120,6 +124,7 @@ const COMMANDS: Rules<ClientCommand> = {
   'etcd-advance': (rights) => rights.check('admin'),
 };
 
+/** Returns a refusal unless the user may read the details of the lease. */
 function checkShown(rights: Rights, state: State, id: LeaseId): Refusal | undefined {
   const lease = state.leases.get(id);
   return lease && mayUseForeignLease(rights, state, lease)
@@ -155,6 +160,7 @@ const QUERIES: Rules<Query> = {
   },
 };
 
+/** Returns a refusal if the user may not send the command or use one of its fencing tokens. */
 export function checkCommand(
   rights: Rights,
   command: ClientCommand,
@@ -167,6 +173,7 @@ export function checkCommand(
   );
 }
 
+/** Returns a refusal if the user may not run the query. */
 export function checkQuery(rights: Rights, query: Query, state: State): Refusal | undefined {
   return run(QUERIES, rights, query, state);
 }

@@ -115,6 +115,7 @@ export interface CarriedLease {
   readonly instance?: string | undefined;
 }
 
+/** The id and the time limits of a lease to create. */
 export interface LeaseTerms {
   readonly lease: LeaseId;
   readonly ttlMs: number;
@@ -125,12 +126,14 @@ export interface LeaseTerms {
   readonly graceMs?: number | undefined;
 }
 
+/** The fields that identify one campaign. */
 export interface CampaignName {
   readonly election: string;
   readonly lease: LeaseId;
   readonly campaignId: CampaignId;
 }
 
+/** The fields of a request to campaign. */
 export interface CampaignTerms extends CampaignName {
   readonly candidate: string;
   readonly metadata: Uint8Array;
@@ -138,7 +141,10 @@ export interface CampaignTerms extends CampaignName {
   readonly shared: boolean;
   /** Higher priorities go first in the queue, but never preempt a holder. The minimum is 0. */
   readonly priority: number;
-  /** A semaphore's permits. They are stored only if the election has none, as after its removal. */
+  /**
+   * A semaphore's limit on shared holders. It is stored only if the election has no such limit, for
+   * example because the election was removed as unused and is now created again.
+   */
   readonly permits?: number | undefined;
 }
 
@@ -240,7 +246,10 @@ type ClientAction =
       readonly permits: number | undefined;
       readonly lockDelayMs: number | undefined;
     }
-  /** Sets the permits like `election-configure`, but does not keep the election from removal. */
+  /**
+   * Sets the permits like `election-configure`. Unlike that command, it still lets the election be
+   * removed when it is unused.
+   */
   | { readonly type: 'semaphore-configure'; readonly election: string; readonly permits: number }
   | {
       /**

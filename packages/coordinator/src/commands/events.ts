@@ -11,6 +11,7 @@ import type {
 /** Why a key was deleted, a holder was removed or a candidate left the queue. */
 export type EndReason = 'user' | 'lease-expired' | 'lease-revoked';
 
+/** One change to a key or an election, as delivered to watches. */
 export type ChangeEvent =
   | {
       readonly type: 'put';

@@ -24,6 +24,10 @@ const PAGE_ITEMS_MAX = 10_000;
  */
 const PAGE_BYTES_MAX = 1024 * 1024;
 
+/**
+ * Answers a query from `state`. `changes` is needed to read past revisions. `principal` only
+ * filters the results of listings; the caller must check that the query is permitted.
+ */
 export function answerQuery(
   state: State,
   cursors: Cursors,

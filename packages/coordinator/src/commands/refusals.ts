@@ -1,6 +1,7 @@
 import type { NumericSetting, Settings } from '../types.js';
 import type { CommandResult, Refusal } from './results.js';
 
+/** Wraps a refusal as the result of a command. */
 export function refused(refusal: Refusal): CommandResult {
   return { type: 'refused', refusal };
 }
@@ -14,6 +15,7 @@ export function invalidArgument(field: string, reason: string): Refusal {
   return { code: 'INVALID_ARGUMENT', field, reason };
 }
 
+/** Returns a refusal unless `value` is an integer from 0 to `max`. */
 export function outOfRange(field: string, value: number, max: number): Refusal | undefined {
   if (Number.isSafeInteger(value) && value >= 0 && value <= max) return undefined;
   return invalidArgument(field, `must be an integer from 0 to ${max}, not ${value}`);
@@ -29,6 +31,7 @@ export function capacityReached(what: NumericSetting, settings: Settings): Refus
   return { code: 'CAPACITY_REACHED', what, limit: settings[what] };
 }
 
+/** Returns a refusal for the first of `fields` that is an empty string, if any. */
 export function emptyName(fields: Readonly<Record<string, string>>): Refusal | undefined {
   for (const field in fields) {
     if (fields[field] === '') return invalidArgument(field, 'must not be empty');

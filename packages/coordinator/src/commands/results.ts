@@ -70,6 +70,7 @@ export type Refusal =
 
 export type RefusalCode = Refusal['code'];
 
+/** The result of one operation in a transaction. */
 export type OperationResult =
   | { readonly type: 'put'; readonly version: number }
   | { readonly type: 'delete'; readonly deleted: number }
@@ -182,6 +183,7 @@ export interface LeaseRecord {
   readonly remainingMs: number;
   /** The `attempt` number in the last renewal that was applied, or 0 if there was none. */
   readonly attempt: number;
+  /** Whether a client session other than the lease's creator revoked the lease. */
   readonly ending: boolean;
   /** The number of keys attached to the lease. */
   readonly keys: number;

@@ -25,8 +25,9 @@ export function onAcquire(
 }
 
 /**
- * Withdraws a campaign and revokes its lease. No lease remains to remember the campaign id, so the
- * session refuses an `acquire` that this command has overtaken (K-050).
+ * Withdraws a campaign and revokes its lease. This command can arrive before the `acquire` that it
+ * cancels, and then no lease exists to record the withdrawn campaign id. A refusal for that
+ * `acquire` is therefore stored in the session's reply cache (K-050).
  */
 export function onRelease(
   state: State,

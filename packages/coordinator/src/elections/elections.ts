@@ -104,9 +104,9 @@ function enqueue(state: State, entry: Entry, lease: Lease, command: Campaign): v
 }
 
 /**
- * Stores a shared candidate's permits if the election has none. A candidate without permits relies
- * on the stored ones and could not store them again. After such a candidate, they are therefore
- * kept as if an operator had set them.
+ * Stores a shared candidate's permits if the election has none. A candidate that sends no permits
+ * relies on the stored ones, and could not store them again if the election were removed. Once such
+ * a candidate has campaigned, the permits are therefore kept as if an operator had set them.
  */
 function adoptPermits(state: State, election: Election, permits: number | undefined): void {
   const { settings, permitsFrom } = election;
@@ -130,6 +130,7 @@ export function electionNamed(
   return state.elections.size < settings.electionsMax ? createElection(state, name) : undefined;
 }
 
+/** Adds an empty election to the state. The caller checks `electionsMax`. */
 export function createElection(state: State, name: string): Election {
   const election: Election = {
     name,
@@ -171,6 +172,7 @@ function orderByPriority(state: State, election: Election, { priority }: Candida
   }
 }
 
+/** Records the campaign id on the lease, so that the id cannot be used on that lease again. */
 export function addCampaignId(state: State, lease: Lease, campaignId: CampaignId): void {
   const { campaignIds } = state.leases.edit(lease);
   if (campaignIds.has(campaignId)) return;
@@ -287,6 +289,7 @@ export function onRemoveElections(
   removeVacant(state, entry, command.elections, removedAfterMs(state));
 }
 
+/** Removes those of the named elections that have been unused for at least `vacantMs`. */
 export function removeVacant(
   state: State,
   entry: Entry,
@@ -313,6 +316,7 @@ export function removedAfterMs({ elections, settings, featureLevel }: State): nu
   return isCrowded && isKnown ? ELECTION_VACANT_CROWDED_MS : ELECTION_VACANT_MS;
 }
 
+/** Returns whether the campaign has won, is queued (with its position) or is unknown. */
 export function campaignState(
   election: Election | undefined,
   campaignId: CampaignId,

@@ -52,6 +52,7 @@ export function onFenceAdvance(
   return { type: 'fence-advance', token };
 }
 
+/** Builds the FENCED refusal, with the token of the election's oldest holder if it has one. */
 export function fencedBy(state: State, election: string): Refusal {
   const current = oldestGrant(state.elections.get(election))?.leader.token;
   return { code: 'FENCED', election, current };

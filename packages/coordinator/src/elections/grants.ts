@@ -56,6 +56,7 @@ export function settleElections(state: State, entry: Entry): void {
   entry.touched = undefined;
 }
 
+/** Why and how a holder is removed. */
 export interface Ending {
   readonly reason: EndReason;
   /**

@@ -27,6 +27,7 @@ export type InterventionCommand = CommandOf<
   'election-evict' | 'election-transfer' | 'election-pause' | 'election-resume'
 >;
 
+/** Applies an operator's evict, transfer, pause or resume command. */
 export function onIntervention(
   state: State,
   entry: Entry,

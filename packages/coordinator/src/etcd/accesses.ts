@@ -1,6 +1,7 @@
 import type { ByteString } from '../types.js';
 import type { EtcdOperation, EtcdTxn, KeyRange } from './types.js';
 
+/** A key range that a transaction may access, and whether it may read or write the range. */
 export interface KeyAccess extends KeyRange {
   readonly reads: boolean;
   readonly writes: boolean;

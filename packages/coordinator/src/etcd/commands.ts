@@ -11,6 +11,7 @@ import { etcdSettings } from './limits.js';
 import { finish } from './pausable.js';
 import type { EtcdCommand, EtcdTxn } from './types.js';
 
+/** Applies a command of the etcd API. */
 export function onEtcdCommand(
   state: State,
   entry: Entry,
@@ -36,7 +37,10 @@ export function onEtcdCommand(
   return raiseRevisions(state, revision, Math.max(compacted, revision));
 }
 
-/** Sets the compaction revision, and raises the store's revision without emitting an event. */
+/**
+ * Sets the compaction revision to `compacted`, and raises the store's revision to `atLeast` if it
+ * is lower. Emits no event.
+ */
 export function raiseRevisions(state: State, atLeast: number, compacted: number): CommandResult {
   const revision = Math.max(state.revision, atLeast, 1) as Revision;
   const lastChanges =

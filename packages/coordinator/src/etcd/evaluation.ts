@@ -58,14 +58,16 @@ const BYTES_PER_SCANNED_KEY = 128;
  */
 const VISITED_KEY = 1 / 4;
 
+/** A budget that never runs out. */
 const NO_BUDGET: Budget = { visit: () => true, keep: () => true };
 
 /** A past revision is read by undoing later events. One request may undo at most this many. */
 const UNDONE_EVENTS_MAX = 500_000;
 
 /**
- * A query's reply ends after this many records, so that it is quick to encode and decode. A range
- * that is sorted or rolled back far keeps larger pages, because each page repeats that work.
+ * A query's reply ends after this many records, so that it is quick to encode and decode. The limit
+ * does not apply to a range that is filtered or sorted, or once this many events have been undone
+ * to read past revisions, because each page would repeat that work.
  */
 const PAGE_RECORDS_MAX = 4_000;
 
@@ -83,6 +85,7 @@ type Mode =
 
 /** Computes the result and the writes of one transaction, without changing the state. */
 export class Evaluation {
+  /** The writes that the caller must apply, in order, if `run` returns no refusal. */
   readonly writes: (PutOperation | EtcdDelete)[] = [];
   #writtenKeys = 0;
   #state: State;
@@ -91,6 +94,7 @@ export class Evaluation {
   /** For each transaction visited, nested ones included, whether its compares succeeded. */
   readonly #branches: boolean[] = [];
   readonly #outputs: EtcdOutput[] = [];
+  /** For each lease, the number of puts with that lease that have been validated so far. */
   readonly #attachedKeyCounts = new Map<LeaseId | undefined, number>();
   /**
    * A copy-on-write clone of the keys that includes the transaction's writes so far. Undefined for
@@ -112,7 +116,10 @@ export class Evaluation {
     this.#mode = mode;
   }
 
-  /** A query may be paused while the state changes. A command must be run without a pause. */
+  /**
+   * Evaluates the transaction. The caller may pause a query and change the state meanwhile, but
+   * must run a command to its end without a pause.
+   */
   *run(txn: EtcdTxn): Pausable<EtcdResult | Refusal> {
     const steps = this.#chooseSteps(txn);
     if (this.#scanned > SCANNED_KEYS_MAX) return SCAN_TOO_LARGE;
@@ -153,6 +160,7 @@ export class Evaluation {
     return (this.#state.revision + Math.sign(this.#writtenKeys)) as Revision;
   }
 
+  /** Evaluates the compares, and returns the operations of the chosen branches as a flat list. */
   #chooseSteps(txn: EtcdTxn): readonly Step[] {
     const succeeded = txn.compares.every((compare) => {
       const weight = compare.target === 'value' ? weightOf(compare.operand.length) : 0;
@@ -165,7 +173,10 @@ export class Evaluation {
     );
   }
 
-  /** Keeps the keys and the history that the ranges read, as they are now. */
+  /**
+   * Keeps the current keys and the history that the ranges need, so that log entries applied during
+   * a pause do not change the result.
+   */
   #freeze(ranges: readonly EtcdRange[], history: ChangeHistory | undefined): void {
     const { keys, revision } = this.#state;
     this.#state = { ...this.#state, keys: keys.clone() };
@@ -181,6 +192,7 @@ export class Evaluation {
     }
   }
 
+  /** Counts `keys` more scanned keys, and returns whether the total is within the limit. */
   #mayScan(keys: number): boolean {
     this.#scanned += keys;
     return this.#scanned <= SCANNED_KEYS_MAX;
@@ -295,6 +307,7 @@ export class Evaluation {
     return isFirst || this.#replyBytes <= this.#settings.txnReplyBytesMax;
   }
 
+  /** Returns the keys as they were at the range's revision, or a refusal if that is impossible. */
   *#keysAt(range: EtcdRange): Pausable<KeyTable | Refusal> {
     const { keys, revision, etcd } = this.#state;
     if (range.revision === revision) return keys;

@@ -7,7 +7,10 @@ import type { EtcdTxn } from './types.js';
 
 // `apply` depends on these limits, so changing one requires raising `FEATURE_LEVEL`.
 
-/** The feature level of the limits below, of permissions for key ranges and of their commands. */
+/**
+ * The feature level that enables `ETCD_LIMITS`, permissions for key ranges, and the commands that
+ * set those permissions.
+ */
 export const ETCD_LIMITS_FROM_LEVEL = 8;
 
 /** The limits that are higher for etcd's transactions and leases than for native ones. */
@@ -25,6 +28,7 @@ export const ETCD_LIMITS = {
 const NATIVE_KEY_BYTES = 4 * 1024;
 const NATIVE_VALUE_BYTES = 1024 * 1024;
 
+/** Caches the results of `etcdSettings`. */
 const raised = new WeakMap<Settings, Settings>();
 
 /** Returns the settings with `ETCD_LIMITS` in place of each limit that has its default value. */

@@ -29,6 +29,7 @@ export function answerEtcdQuery(
   }
 }
 
+/** Runs a read-only etcd transaction, with pauses in which other work can run. */
 export function* readEtcd(
   state: State,
   txn: EtcdTxn,

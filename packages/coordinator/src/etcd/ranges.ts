@@ -48,6 +48,7 @@ export function* visitInSteps(
   }
 }
 
+/** The number of keys in the range. Takes logarithmic time. */
 export function countIn(keys: KeyTable, { start, end }: KeyRange): number {
   const below = end === undefined ? keys.size : countBelow(keys, end);
   return Math.max(0, below - countBelow(keys, start));

@@ -3,7 +3,7 @@ import { type Pausable, STEP_RECORDS } from './pausable.js';
 /** A list that is no longer than this is sorted by comparisons. */
 const SHORT = 16;
 
-/** The number of characters in one digit of a string. */
+/** The number of a string's characters that are packed into one number (a digit) for sorting. */
 const DIGIT_CHARS = 4;
 
 /** Strings that still tie after this many digits are sorted by comparisons. */

@@ -29,7 +29,10 @@ export interface EtcdRange extends KeyRange {
   readonly sortBy: 'key' | 'version' | 'createRevision' | 'modRevision' | 'value';
   readonly descending: boolean;
   readonly returns: 'records' | 'keys' | 'count';
-  /** This and the next three fields bound the keys' `modRevision` and `createRevision`. */
+  /**
+   * This and the next three fields are inclusive bounds on the keys' `modRevision` and
+   * `createRevision`.
+   */
   readonly minMod: number;
   readonly maxMod: number;
   readonly minCreate: number;

@@ -22,6 +22,7 @@ export interface Position {
   readonly limit: number;
 }
 
+/** The keys as of one revision, and the cluster time at which a read last used them. */
 interface Pin {
   readonly keys: KeyTable;
   usedAtMs: number;
@@ -40,6 +41,7 @@ export class Cursors {
    */
   readonly #pins = new QueueMap<Revision, Pin>();
 
+  /** Keeps `keys` as the content of `revision`. This may drop the least recently used revision. */
   pin(revision: Revision, keys: KeyTable, nowMs: number): void {
     const pinned = this.#pins.get(revision);
     this.#use(revision, { keys: pinned?.keys ?? keys.clone(), usedAtMs: nowMs });
@@ -86,7 +88,7 @@ export function formatCursor({ revision, start, end, limit }: Position): string 
   return end === undefined ? head : `${head}-${end}`;
 }
 
-/** Returns undefined if the cursor is malformed. */
+/** Decodes the result of `formatCursor`. Returns undefined if the cursor is malformed. */
 export function parseCursor(cursor: string): Position | undefined {
   const match = /^(\d{1,16})\.(\d{1,16})\.(\d{1,16})\./.exec(cursor);
   if (match === null) return undefined;

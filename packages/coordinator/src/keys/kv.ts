@@ -92,6 +92,7 @@ export function putKey(state: State, entry: Entry, operation: PutOperation): Key
   return record;
 }
 
+/** Deletes a key, and returns whether it existed. */
 export function deleteKey(state: State, entry: Entry, key: ByteString, reason: EndReason): boolean {
   const found = state.keys.editRange(key, key, true, (_, record) => {
     noteDeleted(state, entry, record, reason);

@@ -21,6 +21,7 @@ export function isRepeatableRead(
   return command.success.every(isGet) && command.failure.every(isGet) && isLarge(result);
 }
 
+/** Whether any session has a cached reply that `dropLargeReplies` would drop. */
 export function hasLargeReplies(state: State): boolean {
   return largeReplies(state).next().done !== true;
 }

@@ -7,6 +7,7 @@ import { StateBuilder } from './state-builder.js';
 export class StateRestore {
   readonly #codec: SnapshotCodec;
   readonly #featureLevelMax: number;
+  /** Installs the restored state in the state machine. */
   readonly #replace: (state: State) => void;
   #builder: StateBuilder | undefined;
   /** The snapshot's last applied log index. Every part after the header must carry this index. */

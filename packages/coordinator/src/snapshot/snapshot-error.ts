@@ -3,6 +3,7 @@ export class SnapshotError extends Error {
   override readonly name = 'SnapshotError';
 }
 
+/** Throws a `SnapshotError` with the message `fault` unless `condition` is true. */
 export function expectValid(condition: boolean, fault: string): asserts condition {
   if (!condition) throw new SnapshotError(fault);
 }

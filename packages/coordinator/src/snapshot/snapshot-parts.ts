@@ -100,6 +100,7 @@ export type SnapshotRecord =
        * the records of the queued candidates.
        */
       readonly sharing: number;
+      /** The number of queued candidates. */
       readonly queue: number;
     }
   | {

@@ -94,7 +94,7 @@ export class StateBuilder {
     };
   }
 
-  /** @throws {SnapshotError} */
+  /** Adds the next record, in snapshot order. ¶ @throws {SnapshotError} */
   add(record: SnapshotRecord): void {
     switch (record.type) {
       case 'auth':
@@ -138,7 +138,7 @@ export class StateBuilder {
     }
   }
 
-  /** @throws {SnapshotError} */
+  /** Checks that no record is missing, and returns the state. ¶ @throws {SnapshotError} */
   finish(): State {
     for (const kind of KINDS) {
       expectValid(this.#missing[kind] === 0, `${this.#missing[kind]} ${kind} records are missing`);

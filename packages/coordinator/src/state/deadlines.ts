@@ -5,6 +5,7 @@ import { assert } from '../assert.js';
  * never affect the result of `apply`.
  */
 export interface HeapItem {
+  /** When the item is due, in cluster time. */
   dueAtMs: number;
   /** Index in the heap, or −1 if absent. */
   heapPosition: number;
@@ -27,6 +28,7 @@ export class Deadlines<T extends HeapItem> {
     return this.#heap.length;
   }
 
+  /** Adds the item with the due time `atMs`, or changes its due time if it is in the heap. */
   set(item: T, atMs: number): void {
     const before = item.dueAtMs;
     item.dueAtMs = atMs;
@@ -38,6 +40,7 @@ export class Deadlines<T extends HeapItem> {
     else this.#sink(item);
   }
 
+  /** Removes the item from the heap, if it is there. */
   clear(item: T): void {
     if (item.heapPosition === -1) return;
     const last = this.#heap.pop();

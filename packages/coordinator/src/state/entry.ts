@@ -29,6 +29,7 @@ export interface Entry {
   user: string | undefined;
   /** The sender's permissions. Undefined if they are not checked, as when authentication is off. */
   rights: Rights | undefined;
+  /** The audit log record, if the command is administrative. */
   audited: Audited | undefined;
 }
 
@@ -50,6 +51,7 @@ export interface EndedGrant {
   readonly reason: EndReason;
 }
 
+/** Creates the `Entry` for the log entry that is about to be applied. */
 export function beginEntry(state: State): Entry {
   return {
     timeMs: state.clusterTimeMs,
@@ -65,6 +67,7 @@ export function beginEntry(state: State): Entry {
   };
 }
 
+/** Adds a lease to `entry.carried`. See `Carried` for the meaning of `renewals`. */
 export function noteGraceLease(entry: Entry, lease: Lease, renewals: number | undefined): void {
   entry.carried ??= [];
   entry.carried.push({ lease: lease.id, renewals, instance: lease.instance });

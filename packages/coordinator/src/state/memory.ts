@@ -12,6 +12,7 @@ import type { State } from './state.js';
 
 const KEY_BYTES = 352;
 const LEASE_BYTES = 1_024;
+/** The estimated memory of an election without holders, candidates or history. */
 export const ELECTION_BYTES = 1_280;
 const FENCE_BYTES = 1_024;
 const SESSION_BYTES = 512;
@@ -32,7 +33,9 @@ export interface MemoryUse {
   readonly total: number;
   /** The memory used by leases, election holders and queued candidates. */
   readonly leadership: number;
+  /** The memory used by sessions and their cached replies. */
   readonly sessions: number;
+  /** The memory used by the history of all elections. */
   readonly history: number;
 }
 

@@ -25,10 +25,11 @@ export interface OrderedMap<K extends string, V> {
   /** Returns true if the key is new. */
   set(key: K, value: V): boolean;
   delete(key: K): boolean;
-  /** Takes constant time. */
+  /** Returns a copy-on-write clone. Takes constant time. */
   clone(): OrderedMap<K, V>;
   maxKey(): K | undefined;
   nextHigherKey(key: K): K | undefined;
+  /** Returns the entry for `key`, or else the entry with the next lower key. */
   getPairOrNextLower(key: K): [K, V] | undefined;
   keys(first?: K): IterableIterator<K>;
   values(first?: K): IterableIterator<V>;

@@ -33,6 +33,7 @@ function operationBytes(result: OperationResult): number {
   return OVERHEAD_BYTES + recordBytes(result.record);
 }
 
+/** The approximate size of a key with its value. */
 export function recordBytes(record: Pick<KeyRecord, 'key' | 'value' | 'valueBytes'>): number {
   return OVERHEAD_BYTES + record.key.length + (record.valueBytes ?? record.value.byteLength);
 }
@@ -47,6 +48,7 @@ export function reasonBytes(action: { readonly reason: string } | undefined): nu
   return action === undefined ? 0 : OVERHEAD_BYTES + action.reason.length;
 }
 
+/** The total length of the key prefixes that are bound to an election. */
 export function prefixBytes({ prefixes }: ElectionSettings): number {
   return prefixes.reduce((sum, prefix) => sum + prefix.length, 0);
 }

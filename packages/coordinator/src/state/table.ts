@@ -172,6 +172,7 @@ export class Table<K extends string, R extends TableRecord> {
   }
 }
 
+/** The extent of a table at the moment when a view of it was opened. */
 interface TableState<R> {
   /** The number of views that the table had taken, including this one. */
   readonly takenAt: number;
@@ -191,6 +192,7 @@ export class TableView<R extends TableRecord> {
     this.#state = state;
   }
 
+  /** The number of views that the table had opened, including this one. */
   get takenAt(): number {
     return this.#state.takenAt;
   }

@@ -36,6 +36,7 @@ const ELECTIONS_SHARE = 1 / 8;
 /** Large cached replies cause a trim if the sessions use more than this fraction of the quota. */
 const SESSIONS_SHARE = 1 / 8;
 
+/** Returns the `trim` command that the leader should propose now, or undefined if none is due. */
 export function trimCommand(
   state: State,
   clusterTimeMs: number,
@@ -57,6 +58,7 @@ export function trimCommand(
   return isDue ? { type: 'trim', elections, handOvers } : undefined;
 }
 
+/** Deletes old history records, large cached replies, and the listed elections if still unused. */
 export function onTrim(state: State, entry: Entry, { elections, handOvers }: Trim): void {
   dropOldestHandOvers(state, handOvers);
   dropLargeReplies(state);

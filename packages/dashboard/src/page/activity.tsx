@@ -146,6 +146,7 @@ export function Activity(): VNode {
   );
 }
 
+/** The events of one election, as a chart of its holders and as a list. */
 export function Timeline({ election }: { election: string }): VNode {
   return (
     <Card title="Timeline">

@@ -29,6 +29,7 @@ function summarize({ data, error, atMs = 0 }: Live<ClusterView>, jobs: number): 
   return summaries[data.health];
 }
 
+/** The card that summarizes the health of the cluster and of its jobs. */
 export function Health(props: { live: Live<ClusterView>; problems: JobPage | undefined }): VNode {
   const { live, problems } = props;
   const [tone, title, text] = summarize(live, problems?.total ?? 0);

@@ -1,3 +1,4 @@
+/** Formats a number with thousands separators. */
 export function count(value: number): string {
   return value.toLocaleString('en');
 }
@@ -9,6 +10,7 @@ export function duration(ms: number): string {
   return minutes < 60 ? `${minutes} min` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }
 
+/** Formats a number of bytes in B, KiB, MiB or GiB. */
 export function size(bytes: number): string {
   const power = Math.min(3, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
   return `${Number((bytes / 1_024 ** power).toFixed(1))} ${['B', 'KiB', 'MiB', 'GiB'][power]}`;
@@ -17,12 +19,16 @@ export function size(bytes: number): string {
 const CLOCK = new Intl.DateTimeFormat('en', { timeStyle: 'medium', hourCycle: 'h23' });
 const DAY = new Intl.DateTimeFormat('en', { dateStyle: 'medium' });
 
-/** Local time, with the date unless it is today. */
+/**
+ * Formats a time in the browser's zone, with the date unless it is today. A time without a date
+ * gets the prefix `today`.
+ */
 export function time(atMs: number, today = ''): string {
   const day = DAY.format(atMs);
   return day === DAY.format() ? today + CLOCK.format(atMs) : `${day} ${CLOCK.format(atMs)}`;
 }
 
+/** Functions that format a Unix time in the zone `zone`: as a month, as a date, or in full. */
 export interface ZoneClock
   extends Readonly<Record<'month' | 'date' | 'full', (atMs: number) => string>> {
   readonly zone: string;
@@ -30,7 +36,10 @@ export interface ZoneClock
 
 const zoneClocks = new Map<string, ZoneClock>();
 
-/** Formats times in a zone, or in UTC if the browser does not know it. `full` names the zone. */
+/**
+ * Returns the formatters for a time zone, or for UTC if the browser does not know that zone. The
+ * result of `full` ends with the zone's offset, or with "UTC".
+ */
 export function zoneClock(timeZone = 'UTC'): ZoneClock {
   const known = zoneClocks.get(timeZone);
   if (known !== undefined) return known;

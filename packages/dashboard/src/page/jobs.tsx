@@ -43,7 +43,7 @@ function when(atMs: number | undefined, zone: string | undefined): VNode | undef
   );
 }
 
-/** The recent runs, oldest first. Height tells them apart as well as color. */
+/** Draws a bar for each recent run, oldest first. Both height and color show the run's result. */
 function strip({ recent, timezone }: JobRow): VNode | undefined {
   if (recent.length === 0) return undefined;
   const runs = recent.toReversed();

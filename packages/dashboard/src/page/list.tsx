@@ -5,6 +5,7 @@ import { count } from './format.js';
 import { useLive } from './live.js';
 import { Card, Loaded } from './parts.js';
 
+/** Maps each column's heading to the function that renders that column's cell for a row. */
 export type Columns<Row> = Readonly<Record<string, (row: Row) => ComponentChildren>>;
 
 interface TableProps<Row> {

@@ -5,10 +5,13 @@ const TIMEOUT_MS = 4_000;
 /** Delays the first request, so that typing does not start a search for each character. */
 const DEBOUNCE_MS = 120;
 
+/** The state of a route that `useLive` polls. */
 export interface Live<Data> {
   /** The latest successful response. It is kept if later requests fail. */
   readonly data?: Data;
+  /** When `data` was received, in Unix milliseconds. */
   readonly atMs?: number;
+  /** Why the latest request failed. Undefined if it succeeded. */
   readonly error?: string;
 }
 

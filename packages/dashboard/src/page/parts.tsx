@@ -2,6 +2,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { time } from './format.js';
 import type { Live } from './live.js';
 
+/** The color of a badge, bar or notice. Each value is a CSS class. */
 export type Tone = 'good' | 'warn' | 'bad' | 'accent' | 'plain';
 
 export function Badge(props: { tone: Tone; children: ComponentChildren }): VNode {
@@ -37,7 +38,10 @@ export function Token({ value }: { value: string }): VNode {
   );
 }
 
-/** `today` is put before a time that is shown without a date. */
+/**
+ * Shows a time in the browser's zone. The text `today` is put before a time on the current day,
+ * which is shown without a date.
+ */
 export function Time({ atMs, today }: { atMs: number; today?: string }): VNode {
   const iso = new Date(atMs).toISOString();
   return (
@@ -47,6 +51,7 @@ export function Time({ atMs, today }: { atMs: number; today?: string }): VNode {
   );
 }
 
+/** A horizontal bar that is filled to `share`, a fraction from 0 to 1. */
 export function Bar({ share, tone }: { share: number; tone: Tone }): VNode {
   return (
     <span class={`bar ${tone}`}>
@@ -55,6 +60,7 @@ export function Bar({ share, tone }: { share: number; tone: Tone }): VNode {
   );
 }
 
+/** Shows labelled values as a description list. The keys of `of` are the labels. */
 export function Facts({ of }: { of: Readonly<Record<string, ComponentChildren>> }): VNode {
   return (
     <dl class="facts">

@@ -14,7 +14,8 @@ const OUTCOMES: Record<LedgerRow['outcome'], Tone> = {
 const RESTORE = { frozen: 'Wake', partitioned: 'Reconnect', killed: 'Restart' };
 
 /**
- * False if the page has one column (see style.css), where the full controls would hide the rest.
+ * Whether the window is wide enough for more than one column (see style.css). With one column, the
+ * "More faults" section starts closed, because it would hide the rest of the page.
  */
 const IS_WIDE: boolean = !matchMedia('(max-width: 1200px)').matches;
 
