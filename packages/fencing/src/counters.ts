@@ -25,11 +25,13 @@ export class Counters {
   readonly #total = new Counter();
   readonly #locks = new Map<string, Counter>();
 
+  /** Counts one call with this outcome, once in the total and once for each of its locks. */
   add(locks: readonly (string | undefined)[], outcome: Outcome): void {
     this.#total.add(outcome);
     for (const lock of locks) if (lock !== undefined) this.#counterOf(lock)?.add(outcome);
   }
 
+  /** Returns the counts of one lock, or the totals if `lock` is undefined. */
   counts(lock?: string): FenceCounts {
     const counter = lock === undefined ? this.#total : this.#locks.get(lock);
     return (counter ?? new Counter()).counts();

@@ -20,9 +20,11 @@ export interface FenceErrorDetails {
   readonly lock?: string | undefined;
   /** The token of the write. */
   readonly token?: bigint | undefined;
+  /** The holder that made the write. */
   readonly holder?: string | undefined;
-  /** The highest token seen, and its holder. */
+  /** The highest token that the store has seen. */
   readonly current?: bigint | undefined;
+  /** The holder of the token `current`. */
   readonly currentHolder?: string | undefined;
   readonly foreignToken?: boolean | undefined;
   readonly cause?: unknown;
@@ -38,8 +40,10 @@ export class FenceError extends Error {
   /** True if nothing was written and the same call may succeed later. */
   readonly retryable: boolean;
   readonly lock: string | undefined;
+  /** The token of the write that failed. */
   readonly token: bigint | undefined;
   readonly holder: string | undefined;
+  /** The highest token that the store has seen, if known. `currentHolder` is its holder. */
   readonly current: bigint | undefined;
   readonly currentHolder: string | undefined;
   /**
@@ -70,10 +74,12 @@ export class FenceError extends Error {
 
 const REFUSALS = new Set(['FENCED', 'TOKEN_CONFLICT', 'TOKEN_REQUIRED', 'INVALID_GRANT']);
 
+/** Whether the error refuses a write because of a missing or unacceptable fencing token. */
 export function isRefusal(error: unknown): error is FenceError & { readonly code: RefusalCode } {
   return error instanceof FenceError && REFUSALS.has(error.code);
 }
 
+/** Builds the OUTCOME_UNKNOWN error for a write that may or may not have been applied. */
 export function outcomeUnknown(grant: FenceErrorDetails | undefined, cause: unknown): FenceError {
   const reason = cause instanceof Error ? cause.message : String(cause);
   const message = `the write may or may not have been applied: ${reason}`;

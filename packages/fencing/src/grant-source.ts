@@ -20,11 +20,12 @@ export type GrantSource =
   | ReadonlySet<GrantSource>
   | Readonly<Record<string, unknown>>;
 
+/** The headers or message fields that carry a fencing token. */
 export type GrantHeaders = Record<'fencing-lock' | 'fencing-token' | 'fencing-holder', string>;
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Splits a source into those that carry one token each. Returns at least one. */
+/** Splits a source into sources that carry one token each. */
 export function partsOf(source: GrantSource): readonly GrantSource[] {
   if (typeof source !== 'object' || source === null) return [source];
   const { leadership } = source as { leadership?: GrantSource };
@@ -60,6 +61,7 @@ export function onlyPart(source: GrantSource, limit: string): GrantSource {
   return part;
 }
 
+/** Warns once per lock if `part` is a read lock or a semaphore's permit. */
 export function warnIfShared(part: GrantSource, lock: string): void {
   if (viewOf(part)?.isShared !== true) return;
   warnOnce('RAFTD_SHARED_GRANT', lock, `a guard was given a shared grant of ${lock}. ${SHARED}`);

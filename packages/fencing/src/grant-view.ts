@@ -1,4 +1,5 @@
-// What the client's grants tell a guard. They use symbols, because guards do not import the client.
+// The information that a client's leadership or lock gives to a guard. It is stored under global
+// symbols, because the guards do not import the client package.
 
 import type { Maximum } from './rule.js';
 
@@ -10,16 +11,23 @@ export interface CountChange extends Maximum {
   readonly shards: readonly string[];
 }
 
-/** Clients of earlier releases lack the optional members. */
+/**
+ * What a guard can learn from a leadership or lock, besides its token. Clients of earlier releases
+ * lack the optional members.
+ */
 export interface GrantView {
   /** True if the leadership expired or was taken away, rather than given up. */
   isLost(): boolean;
-  /** Asks the cluster, which also updates `isLost`. Returns a holder that has replaced this one. */
+  /**
+   * Asks the cluster for the current holder, and returns that holder if it has replaced this one.
+   * The answer also updates `isLost`.
+   */
   successor(): Promise<Maximum | undefined>;
   /** True for a read lock and for a semaphore's permit. */
   readonly isShared?: boolean;
   /** If this lock was acquired together with others, all locks of that set. */
   readonly set?: readonly object[] | undefined;
+  /** For the lock of a shard, the last change of the shard count, if there was one. */
   readonly countChange?: CountChange | undefined;
 }
 
@@ -27,6 +35,7 @@ export interface GrantView {
 const GRANT_VIEW = Symbol.for('raftd.standing');
 const GUARDED = Symbol.for('raftd.guarded');
 
+/** Returns the `GrantView` of a client's leadership or lock, or undefined for other sources. */
 export function viewOf(source: unknown): GrantView | undefined {
   return Reflect.get(Object(source) as object, GRANT_VIEW) as GrantView | undefined;
 }

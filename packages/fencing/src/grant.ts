@@ -77,6 +77,7 @@ function inRange(value: bigint): bigint | undefined {
 // different lock names would share one stored token.
 const LONE_SURROGATE = /\p{Surrogate}/u;
 
+/** Whether `name` is valid as a lock name or a holder. */
 export function isName(name: unknown): name is string {
   if (typeof name !== 'string' || name.length === 0) return false;
   return name.length <= MAX_NAME_LENGTH && !LONE_SURROGATE.test(name);

@@ -12,6 +12,7 @@ type Guard = Pick<BaseFence, 'precheck'>;
 type Request = Pick<IncomingMessage, 'headers'>;
 type Next = (error?: unknown) => void;
 
+/** The HTTP response for a write that was refused because of its fencing token. */
 export interface RefusalResponse {
   readonly status: number;
   readonly headers: Record<string, string>;
@@ -40,7 +41,9 @@ interface FastifyReply {
 }
 
 export interface FastifyFence {
+  /** Refuses a stale fencing token before the route's handler runs. */
   readonly preHandler: (request: Request) => Promise<void>;
+  /** Responds to a refused fencing token, and rethrows any other error. */
   readonly errorHandler: (error: unknown, request: unknown, reply: FastifyReply) => void;
 }
 
@@ -136,7 +139,10 @@ async function precheckPaused(fence: Guard, request: Request): Promise<void> {
   if (!hadEnded && body.readableEnded && !body.readableDidRead) repeatEnd(body);
 }
 
-/** Calls each `end` listener that is added from now on. */
+/**
+ * Calls each `end` listener that is added from now on, because the body has already emitted `end`
+ * and the handler would otherwise wait for it forever.
+ */
 function repeatEnd(body: Readable): void {
   body.on('newListener', (event: unknown, listener: () => void) => {
     if (event !== 'end') return;

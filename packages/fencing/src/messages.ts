@@ -29,8 +29,9 @@ export function streamFields(list: readonly string[]): Record<string, string> {
 }
 
 /**
- * `stale` is true if a newer leader has replaced the sender, so that redelivery cannot help. A
- * message that was refused for another reason, such as a missing stamp, must not be discarded.
+ * The result of `consume`. `stale` is true if a newer leader has replaced the sender, so that
+ * redelivery cannot help. A message that was refused for another reason, such as a missing fencing
+ * token, must not be discarded.
  */
 export type Consumed =
   | { readonly accepted: true; readonly stale: false; readonly result: unknown }

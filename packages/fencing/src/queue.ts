@@ -4,6 +4,7 @@ import { FenceError } from './fence-error.js';
 export const MAX_WAITING = 10_000;
 
 interface Queue {
+  /** The number of calls that are queued or running. */
   waiting: number;
   /** Resolves when the work that was queued last has settled. */
   tail: Promise<unknown>;

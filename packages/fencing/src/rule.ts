@@ -17,6 +17,7 @@ const FOREIGN =
   'Unless this worker was evicted just now, a worker of another raftd cluster wrote to the ' +
   'store: see "Tokens from another cluster" in docs/reference/fencing.md';
 
+/** The advice for a writer that uses the token of a shared lock. */
 export const SHARED: string =
   'The holders of a semaphore or read lock have different tokens, and a guard accepts only the ' +
   'newest that it has seen. Write under an exclusive lock or a shard';
@@ -40,6 +41,7 @@ export function admit(grant: Grant, maximum: Maximum | undefined, held?: Held): 
   return { type: 'hold' };
 }
 
+/** Builds the FENCED error for a token that is lower than the stored `maximum`. */
 export function staleToken(grant: Grant, maximum: Maximum, held?: Held): FenceError {
   const [presented, current] = [describe(grant), describe(maximum)];
   const foreignToken = held === 'exclusive';
@@ -50,6 +52,7 @@ export function staleToken(grant: Grant, maximum: Maximum, held?: Held): FenceEr
   return new FenceError('FENCED', message, { ...detailsOf(grant, maximum), foreignToken });
 }
 
+/** Builds the FENCED error for a leadership or lock that the client knows to be lost. */
 export function lostToken(grant: Grant): FenceError {
   const message = `token ${grant.token} of lock ${grant.lock} was lost, so it can no longer write`;
   return new FenceError('FENCED', message, grant);

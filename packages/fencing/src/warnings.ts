@@ -8,7 +8,7 @@ export function warn(code: `RAFTD_${string}`, message: string): void {
   process.emitWarning(`${message}.`, { type: 'RaftdWarning', code });
 }
 
-/** Warns at the first use of a lock name in this process. */
+/** Warns once per code and name in this process, for at most `MAX_WARNED_NAMES` names per code. */
 export function warnOnce(code: `RAFTD_${string}`, name: string, message: string): void {
   const names = warned.get(code) ?? new Set();
   if (names.has(name) || names.size >= MAX_WARNED_NAMES) return;

@@ -6,7 +6,10 @@ import { enqueue } from './queue.js';
 interface Queue {
   /** The number of writes that are running or waiting. */
   users: number;
-  /** The last FENCE_BUSY. It also fails the writes that were waiting, so waits do not add up. */
+  /**
+   * The last FENCE_BUSY error. The writes that were waiting when it occurred fail with it too, so
+   * that they do not each wait for the full time limit in turn.
+   */
   busy?: FenceError;
 }
 
@@ -39,6 +42,7 @@ export class WriteQueues {
   }
 }
 
+/** A write whose callback is running, or has run, in the current asynchronous context. */
 interface Scope {
   readonly store: object;
   readonly lock: string | undefined;

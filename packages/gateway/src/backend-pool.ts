@@ -35,6 +35,7 @@ export class BackendPool {
     connection.user = user;
   }
 
+  /** Runs `work` with the caller's backend, which is created if the caller has none. */
   async use<T>(caller: Caller, work: (backend: Backend) => Promise<T>): Promise<T> {
     await this.node.turns.take();
     if (this.#isClosed) throw new RaftdError('SHUTTING_DOWN', 'this node is shutting down');

@@ -52,6 +52,7 @@ export function hasCode(error: unknown, code: ErrorCode): error is RaftdError {
 export class Backend {
   readonly node: LocalNode;
   readonly caller: Caller;
+  /** The raftd client through which the requests are sent. */
   readonly core: ClientCore;
   /**
    * For each lease, the highest attempt number among its pending renewals. The cluster applies a
@@ -82,7 +83,10 @@ export class Backend {
     });
   }
 
-  /** If the signal of `untilSent` aborts while the command is queued, it is dropped. */
+  /**
+   * Sends a command and returns its result, which must have the type `type`. If the signal that
+   * `untilSent` returns aborts while the command is still queued, the command is dropped.
+   */
   async command<T extends CommandResult['type']>(
     type: T,
     asked: ClientCommand,
@@ -134,7 +138,10 @@ export class Backend {
     throw new Error(`unexpected reply to ${asked.type}`);
   }
 
-  /** Waits a few seconds at most until this node has applied all that the leader has. */
+  /**
+   * Waits, for a few seconds at most, until this node has applied all entries that the leader has
+   * applied.
+   */
   async catchUp(): Promise<void> {
     const { node, core } = this;
     const { leader } = node.status();

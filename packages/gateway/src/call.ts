@@ -4,6 +4,7 @@ import type { CallMemory } from './memory-limit.js';
 /** One request, over gRPC or HTTP. */
 export interface Call {
   readonly backend: Backend;
+  /** Counts the call's bytes against the gateway's memory limit. */
   readonly memory: CallMemory;
   /** Aborts when the client cancels or disconnects, and when the call ends. */
   signal(): AbortSignal;
@@ -14,7 +15,9 @@ export interface StreamCall extends Call {
   readonly output: Output;
 }
 
+/** The response stream of a call. */
 export interface Output {
+  /** The number of response bytes that are still waiting to be sent. */
   readonly unsentBytes: number;
   /**
    * Sends one response message. Returns false if the caller should wait for `drained()` before it
@@ -30,7 +33,9 @@ export interface Incoming extends Output {
   readonly memory: CallMemory;
   /** Returns the call's abort signal. It is created on demand, because few unary calls need one. */
   readonly signal: () => AbortSignal;
+  /** Reads the request message of a unary call. */
   request(): Promise<object>;
+  /** Reads the request messages of a streaming call. */
   requests(): AsyncIterable<object>;
 }
 

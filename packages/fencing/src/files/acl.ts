@@ -8,6 +8,7 @@ import { promisify } from 'node:util';
 
 const TIMEOUT_MS = 5_000;
 
+/** The directory in which a hidden folder is created, and whose writers that folder gets. */
 export interface Parent {
   readonly path: string;
   readonly stats: Stats;
@@ -18,14 +19,19 @@ export interface Parent {
  * many folders in a row, all in one parent.
  */
 const NO_ACL_MS = 1_000;
+/** The last parent folder that needed no ACL, and when that finding expires. */
 let withoutAcl: { readonly key: string; readonly untilMs: number } | undefined;
 
-/** The programs run one at a time, so that many first writes stay within the process's limits. */
+/**
+ * The end of the queue of ACL copies. They run one at a time, so that the first writes of many
+ * locks do not start more programs than the process's limits allow.
+ */
 let queue: Promise<unknown> = Promise.resolve();
 
 /**
- * Gives `folder` an ACL with the same writers as its parent. Returns false if its mode can express
- * them, if the programs cannot run, or if the folder is no longer needed when its turn comes.
+ * Gives `folder` an ACL with the same writers as its parent. Returns false, and sets no ACL, if
+ * plain mode bits can express those writers, if the ACL programs cannot run, or if `isNeeded`
+ * returns false when the queued copy is about to start.
  */
 export async function copyAcl(
   folder: FileHandle,

@@ -1,5 +1,6 @@
-// Starts to read the content in the call of `write`, as a plain write does. The guard stores
-// it only after several file operations, and a stream with other listeners would not wait for them.
+// Starts reading a file's content as soon as `write` is called, as a plain file write does. The
+// guard stores the content only after several file operations, and meanwhile a stream with other
+// listeners would emit data that the guard would miss.
 
 import { Readable } from 'node:stream';
 import { isAnyArrayBuffer } from 'node:util/types';
@@ -9,9 +10,11 @@ import { copyOf } from './node-stream.js';
 /** Text, which is written as UTF-8, bytes, or a stream or async generator of these. */
 export type FileContent = string | Uint8Array | AsyncIterable<string | Uint8Array>;
 
+/** Content that `startReading` has begun to read. */
 export interface Reading {
-  /** The whole content, or an error. */
+  /** Yields the whole content, or fails with an error. It never ends early without one. */
   readonly content: FileContent;
+  /** Stops reading the source. Call it once the write has settled. */
   stop(): void;
 }
 
@@ -20,6 +23,7 @@ const usedGenerators = new WeakSet<object>();
 
 const ignore = (): void => undefined;
 
+/** Begins to read `content`. Throws for an unsupported type, or a stream that was already used. */
 export function startReading(content: FileContent): Reading {
   if (typeof content === 'string' || ArrayBuffer.isView(content)) return { content, stop: ignore };
   if (!isStream(content)) throw invalid('content must be a string, bytes or a stream');
@@ -32,8 +36,8 @@ export function startReading(content: FileContent): Reading {
 }
 
 /**
- * Takes charge of a Node.js stream. Its error then fails the write instead of the process. The
- * returned function closes the stream.
+ * Adds an `error` listener to a Node.js stream, so that an error of the stream fails the write
+ * instead of ending the process. Returns a function that closes the stream.
  */
 export function adopt(content: unknown): () => void {
   const stream = Object(content) as Partial<Readable>;

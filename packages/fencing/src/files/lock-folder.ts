@@ -23,6 +23,7 @@ import { ignoringCodes, copyModeAndOwner, syncDirectory } from './disk.js';
 import { createFolder, HIDDEN_FOLDER, temporaryPathIn, withRemedy } from './sharing.js';
 import type { Target } from './target.js';
 
+/** A token's record or a staged file in a lock's folder. */
 export interface FolderEntry {
   readonly path: string;
   readonly token: bigint;
@@ -30,12 +31,14 @@ export interface FolderEntry {
   readonly isRecord: boolean;
 }
 
+/** A file whose content is complete, but which has not been renamed into place yet. */
 export interface Staged {
   readonly path: string;
   /** The id of the file's owner. */
   readonly uid: number;
 }
 
+/** Reads and changes the token records and the staged files in the hidden folder of one lock. */
 export class LockFolder {
   /** The path of the hidden folder that contains the folders of all locks. */
   readonly #hidden: string;
@@ -58,7 +61,7 @@ export class LockFolder {
     }
   }
 
-  /** Ignores the files of other programs, such as `.DS_Store`. */
+  /** Lists the records and staged files. Ignores files of other programs, such as `.DS_Store`. */
   async list(): Promise<readonly FolderEntry[]> {
     const names = (await ignoringCodes(readdir(this.#path), 'ENOENT').catch(this.#explain)) ?? [];
     return names.flatMap((name) => {
@@ -68,6 +71,7 @@ export class LockFolder {
     });
   }
 
+  /** Reads the record of this token. Returns undefined if the token has none. */
   async read(token: bigint): Promise<Maximum | undefined> {
     const reading = readFile(this.#recordPath(token), 'utf8');
     const text = await ignoringCodes(reading, 'ENOENT').catch(this.#explain);
@@ -130,8 +134,8 @@ export class LockFolder {
   }
 
   /**
-   * Creates a record, whole or not at all. Returns false if the token has one already, or a newer
-   * holder has interfered.
+   * Creates a token's record atomically. Returns false if the token already has one, or if a newer
+   * holder deleted the staged record before it was linked into place.
    */
   async addRecord({ token, holder }: Maximum): Promise<boolean> {
     const path = this.#stagedPath(token);
@@ -163,6 +167,7 @@ export class LockFolder {
     for (const { path } of inOrder) await this.#delete(path);
   }
 
+  /** Deletes the staged files of all tokens that are lower than `below`. */
   async discardStaged(below: bigint): Promise<void> {
     for (const { path, token, isRecord } of await this.list())
       if (!isRecord && token < below) await this.#delete(path);
@@ -186,7 +191,7 @@ export class LockFolder {
   }
 }
 
-/** If this fails, the next holder deletes the staged file. */
+/** Deletes a temporary file and ignores errors. The next holder deletes a leftover staged file. */
 function discard(path: string): Promise<void> {
   return unlink(path).catch(() => undefined);
 }

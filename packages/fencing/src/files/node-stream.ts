@@ -4,9 +4,9 @@ import { finished, Readable } from 'node:stream';
 import { setImmediate } from 'node:timers';
 
 /**
- * Returns a stream of all of the source's data. That comes from `data` events, which carry every
- * chunk whoever has read it. A `readable` listener keeps the source from flowing, so that it
- * advances only as the copy is read, or as somebody else reads it.
+ * Returns a new stream with all of the source's data. The data comes from the source's `data`
+ * events, which carry every chunk no matter who has read it. A `readable` listener keeps the source
+ * from flowing, so the source advances only when the copy or another consumer reads.
  */
 export function copyOf(source: Readable, bytesOf: (chunk: unknown) => Uint8Array): Readable {
   let [isWanted, isReading] = [false, false];

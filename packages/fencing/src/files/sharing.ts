@@ -22,14 +22,15 @@ const ONE_USER_PER_LOCK =
 
 const ignore = (): void => undefined;
 
-/** A name for something that the guard moves away at once. */
+/** Returns a unique path for a file or folder that the guard creates and then renames. */
 export function temporaryPathIn(directory: string): string {
   return join(directory, `${HIDDEN_FOLDER}.${randomUUID()}.tmp`);
 }
 
 /**
- * Creates a hidden folder, unless it exists. It appears with its final access, so that a creator
- * that freezes or is killed locks nobody out.
+ * Creates a hidden folder, unless it exists. The folder is prepared under a temporary name and
+ * renamed once it has its final permissions, so that a creator that freezes or is killed does not
+ * leave a folder that other users cannot write in.
  */
 export async function createFolder(path: string): Promise<void> {
   const isMissing = async (): Promise<boolean> => !(await ignoringCodes(stat(path), 'ENOENT'));
@@ -57,6 +58,7 @@ export async function createFolder(path: string): Promise<void> {
   }
 }
 
+/** Gives the folder at `path` the owner and the writers of `parent`, as far as is permitted. */
 async function share(
   path: string,
   parent: Parent,
@@ -81,14 +83,21 @@ async function share(
   }
 }
 
-/** Full access for the owner, and for the group and others if they can write in `parent`. */
+/**
+ * Returns the mode for a hidden folder, given its parent's stats. The owner gets full access. The
+ * group gets it if the parent's mode has a bit of `groupIf`, and others if they can write in the
+ * parent.
+ */
 function modeFor({ mode }: Stats, groupIf: number = WRITE.group | WRITE.others): number {
   const group = mode & groupIf ? ALL.group : 0;
   const others = mode & WRITE.others ? ALL.others : 0;
   return (mode & (SET_GROUP | STICKY)) | ALL.owner | group | others;
 }
 
-/** Adds the remedy to an error of access to the hidden folders, and keeps its code. */
+/**
+ * Appends advice to the message of an EACCES or EPERM error for the folder `hidden`. Returns the
+ * same error object, so its code is unchanged.
+ */
 export async function withRemedy(error: unknown, hidden: string): Promise<unknown> {
   const denied = Object(error) as NodeJS.ErrnoException;
   if (denied.code !== 'EACCES' && denied.code !== 'EPERM') return error;

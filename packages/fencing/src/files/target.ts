@@ -7,6 +7,7 @@ import { FenceError } from '../fence-error.js';
 import { ignoringCodes } from './disk.js';
 import { HIDDEN_FOLDER } from './sharing.js';
 
+/** The file that a write creates or replaces. */
 export interface Target {
   /** Absolute, and without links. */
   readonly path: string;
@@ -14,6 +15,10 @@ export interface Target {
   readonly stats: Stats | undefined;
 }
 
+/**
+ * Resolves the path `given` against the guard's `directory`. Throws INVALID_OPERATION if it leaves
+ * the directory, enters the hidden folder, or names anything but an ordinary or new file.
+ */
 export async function targetOf(directory: string, given: unknown): Promise<Target> {
   if (typeof given !== 'string' || !/^[^\0]*[^\0/]$/.test(given))
     throw new FenceError('INVALID_OPERATION', "path must name a file, such as 'report.csv'");

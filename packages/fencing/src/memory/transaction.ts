@@ -4,8 +4,9 @@
  */
 export class Transaction<Key, Value> {
   readonly #data: ReadonlyMap<Key, Value>;
-  /** `undefined` marks a deleted key. */
+  /** The write's uncommitted changes, by key. The value `undefined` marks a deleted key. */
   readonly #changes: Map<Key, { value: Value } | undefined>;
+  /** Throws if the write's callback has settled or a newer token has been stored. */
   readonly #assertUsable: () => void;
 
   constructor(

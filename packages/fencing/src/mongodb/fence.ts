@@ -13,6 +13,10 @@ import { abandon, begin, commit, endTransactions, isAborted } from './transactio
 
 export interface MongoFenceOptions extends FenceOptions, TakeoverOptions {}
 
+/**
+ * The result of claiming a lock's document: the claim stored a higher token (`raised`), found its
+ * token already stored (`held`), or was not made because another writer came first (`lost`).
+ */
 type Claim = 'raised' | 'held' | 'lost';
 
 /** The shortest time for which a blocked write keeps trying after its first takeover. */
@@ -205,7 +209,10 @@ function wasEnded(error: unknown): boolean {
   return code === NO_SUCH_TRANSACTION || code === INTERRUPTED;
 }
 
-/** The driver replaces the server's error with advice that does not help. */
+/**
+ * Whether the server refused a transaction because it is not in a replica set. This reads
+ * `originalError`, because the driver replaces the server's error with advice that does not help.
+ */
 function isStandalone(error: unknown): boolean {
   const { code, message } = (Object(error).originalError ?? Object(error)) as MongoError;
   return code === ILLEGAL_OPERATION && message.startsWith('Transaction numbers');

@@ -53,6 +53,7 @@ export class Operations {
   #pending = 0;
   #failure: { readonly cause: unknown } | undefined;
 
+  /** Counts the operation as pending until it succeeds, and remembers the first failure. */
   track(operation: Promise<unknown>): void {
     this.#pending += 1;
     operation.then(
@@ -61,6 +62,7 @@ export class Operations {
     );
   }
 
+  /** Throws if an operation has failed or is still pending. */
   assertSucceeded(): void {
     if (this.#failure !== undefined) {
       const message = 'an operation failed, so MongoDB rolled back the whole transaction';
@@ -72,6 +74,10 @@ export class Operations {
   }
 }
 
+/**
+ * Returns the database that a `write` callback gets. Its operations run in the transaction of the
+ * session `owned`, and fail once `isOpen` returns false.
+ */
 export function guardedDb(
   db: Db,
   owned: ClientSession,
@@ -137,7 +143,10 @@ function lend(db: Db, session: ClientSession, isOpen: () => boolean): ClientSess
   });
 }
 
-/** Before version 6.5, an error that is thrown while the driver sends a command is uncaught. */
+/**
+ * Whether the driver is older than version 6.5. In those versions, an error that is thrown while
+ * the driver sends a command becomes an uncaught exception.
+ */
 function sendsFromCallbacks({ client }: Db): boolean {
   const { metadata } = client.options as { metadata?: { driver?: { version?: string } } };
   return /^([0-5]|6\.[0-4])\./.test(metadata?.driver?.version ?? '');

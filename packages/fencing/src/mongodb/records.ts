@@ -44,6 +44,7 @@ export const PLAIN_DOCUMENTS: BSONSerializeOptions = {
 const MAX_CLAIMS = 16;
 const DUPLICATE_KEY = 11_000;
 
+/** Reads and updates the locks' documents (see `FenceRecord`) in the collection `raftd_fence`. */
 export class Records {
   readonly #collection: Collection<FenceRecord>;
 
@@ -107,6 +108,7 @@ export class Records {
   }
 }
 
+/** Returns the token and holder in a lock's document. Throws FENCE_DAMAGED if they are invalid. */
 export function maximumOf(record: FenceRecord | undefined): Maximum | undefined {
   if (record === undefined) return undefined;
   // A string would never match the numeric comparison in `claim`.

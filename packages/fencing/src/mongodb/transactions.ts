@@ -19,7 +19,10 @@ export function begin(db: Db): { session: ClientSession; id: TransactionId } {
   return { session, id: { session: id.id, number: txnNumber + 1 } };
 }
 
-/** The driver repeats a commit whose reply was lost. The server applies it only once. */
+/**
+ * Commits the transaction. Throws ROLLED_BACK if it was aborted, and otherwise OUTCOME_UNKNOWN on
+ * failure. The driver repeats a commit whose reply was lost, and the server applies it only once.
+ */
 export async function commit(session: ClientSession, grant: Grant | undefined): Promise<void> {
   try {
     await session.commitTransaction();
@@ -36,7 +39,10 @@ export function isAborted(error: unknown): boolean {
   return failure?.hasErrorLabel?.('TransientTransactionError') === true;
 }
 
-/** Ends a transaction that ran no work. Its id may be in a claim, so it must never be reused. */
+/**
+ * Ends a transaction that ran no work. The transaction's id may be stored in a claim, so this also
+ * marks its number as used, and no later transaction of the session gets the same id.
+ */
 export async function abandon(session: ClientSession, id: TransactionId): Promise<void> {
   session.serverSession.txnNumber = id.number;
   await session.endSession();

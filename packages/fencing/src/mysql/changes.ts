@@ -22,7 +22,10 @@ export function changeLock(table: string): string {
   return `CONCAT('raftd protect ', LEFT(SHA2(CONCAT(HEX(DATABASE()), ${hex(table)}), 256), 40))`;
 }
 
-/** The SQL mode for creating triggers. A trigger keeps it, and some modes change its meaning. */
+/**
+ * The SQL mode for creating triggers. It is fixed, because a trigger runs in the mode in which it
+ * was created, and some modes change the meaning of its body.
+ */
 export const SQL_MODE = "'STRICT_ALL_TABLES'";
 
 /** Limits the session's waits for locks, because other writers queue behind a change that waits. */
@@ -31,10 +34,11 @@ export function limitWaits(seconds: number): string {
     lock_wait_timeout = ${seconds}, innodb_lock_wait_timeout = ${seconds}`;
 }
 
+/** The assignments for a SET statement that undo `limitWaits`. */
 export const RESTORE_WAITS =
   'lock_wait_timeout = @raftd_table_wait, innodb_lock_wait_timeout = @raftd_row_wait';
 
-/** A table in the list of a lock. */
+/** The SQL literal that stands for a table in a lock's list of protected tables. */
 const entryOf = (table: string): string => `'/${hexDigits(table)}/'`;
 
 /** Matches the rows of the fence table that list a table. */

@@ -32,6 +32,7 @@ interface PoolConfig {
   readonly connectionConfig: PoolOptions;
 }
 
+/** Returns the promise API of a pool or connection of either API. */
 export function promiseApi<T extends Connection>(db: EitherApi<T>): T {
   return 'promise' in db ? db.promise() : db;
 }
@@ -45,6 +46,7 @@ export function isPool(db: Pool | Connection): db is Pool {
   return 'getConnection' in db;
 }
 
+/** Adapts a pool or connection to a function that runs a statement and returns its first value. */
 export function sessionOf(db: Pool | Connection): SqlSession {
   // `firstValue` reads rows of any shape.
   return async (sql) => firstValue(await queryWithout(['typeCast'], db, sql));
@@ -109,15 +111,17 @@ export async function readOnlyVariable(session: SqlSession): Promise<string> {
   return (await session("SHOW VARIABLES LIKE 'transaction_read_only'")) ?? 'tx_read_only';
 }
 
+/** The settings and callbacks of one call of `transact`. */
 interface Steps<T> {
   readonly grant: Grant | undefined;
   readonly isolation: string | undefined;
   readonly idleTimeoutMs: number;
   /** The result of `readOnlyVariable`. */
   readonly readOnly: string;
+  /** Checks the fencing tokens. It runs first in the transaction. */
   check(): Promise<void>;
   work(): Promise<T>;
-  /** Must call `commit`, or throw. */
+  /** Runs after `work`. It must call `commit`, or throw. */
   finish(commit: () => Promise<void>): Promise<void>;
 }
 

@@ -26,15 +26,18 @@ export function counterIdFrom(id: string): string {
   return `CONCAT(LEFT(${id}, ${SHARED_ID_BYTES}), UNHEX('${suffixOf(0)}'))`;
 }
 
+/** The SQL literals of the row ids of all counters of a lock. */
 export function allCounterIdsOf(lock: string): string[] {
   return Array.from({ length: COUNTERS }, (_, counter) => counterIdOf(lock, counter));
 }
 
+/** The statement that changes each of the counters with these row ids, creating missing ones. */
 export function countTransaction(ids: readonly string[]): string {
   return `INSERT INTO raftd_fence VALUES ${ids.map((id) => `(${id}, '', -1, '')`)}
     ON DUPLICATE KEY UPDATE token = token - 1`;
 }
 
+/** Changes a lock's counters for each transaction, and gives concurrent commits different ones. */
 export class TransactionCounter {
   /** The locks and counters of the writes that are committing. */
   readonly #committing = new Set<{ readonly lock: string; readonly counter: number }>();
@@ -51,8 +54,9 @@ export class TransactionCounter {
   }
 
   /**
-   * Changes a counter of each lock. A counter stays locked until the transaction ends, so a
-   * transaction that shares its locks calls this last, and passes its `commit`.
+   * Changes one counter of each lock, and then calls `commit` if it is given. The counter's row
+   * stays locked until the transaction ends. A transaction that runs alongside others of the same
+   * token should therefore call this last and pass `commit`, so that it blocks them only briefly.
    */
   async count(
     session: SqlSession,

@@ -14,7 +14,10 @@ interface FamilyTest {
   readonly refuse: string;
 }
 
-/** Matches the rows of `information_schema.columns` whose values have the same text everywhere. */
+/**
+ * Matches the rows of `information_schema.columns` for columns that can be part of a lock's name:
+ * integer, text and UUID columns, whose values have the same text in SQL and in a program.
+ */
 export const IS_NAME_COLUMN = `data_type IN ('tinyint', 'smallint', 'mediumint', 'int', 'bigint',
     'char', 'varchar', 'tinytext', 'text', 'mediumtext', 'longtext', 'uuid')
     AND NOT LOCATE('zerofill', column_type)`;
@@ -23,11 +26,15 @@ export const IS_NAME_COLUMN = `data_type IN ('tinyint', 'smallint', 'mediumint',
 export const IS_INEXACT_COLUMN = `data_type <> 'uuid' AND collation_name
     NOT REGEXP IF(data_type = 'char', '_bin$', '(nopad|0900)_bin$')`;
 
+/** The error message for a table that lacks the column, or whose column has an unsupported type. */
 export function unsuitableColumn(table: string, column: string): string {
   return `table ${table} needs a column ${column} of an integer or text or UUID type`;
 }
 
-/** The name of a lock or family. The server ignores the case of a column's name. */
+/**
+ * The name under which a lock or family is stored. A family's column is put in lower case, because
+ * the server ignores the case of a column's name.
+ */
 export function storedNameOf(lock: string | LockFamily): string {
   if (typeof lock === 'string' || lock.column === undefined) return nameOf(lock);
   const column = lock.column.replace(/^`(.+)`$/, '$1').toLowerCase();

@@ -116,7 +116,10 @@ function refuse(): never {
   throw usageError('ends');
 }
 
-/** The driver cannot create a prepared statement's stream without starting it. */
+/**
+ * Starts the stream of a prepared statement. Throws if the statement would have to wait for earlier
+ * ones, because the driver cannot create such a stream without starting it.
+ */
 function streamPrepared(scope: WorkScope, sql: string, start: () => EventEmitter): EventEmitter {
   let command: EventEmitter | undefined;
   scope.assertOpen();

@@ -3,6 +3,7 @@ import type { Connection, RowDataPacket } from 'mysql2/promise';
 import { queryWithout } from '../sql/mysql2-rows.js';
 import { sessionOf } from './connection.js';
 
+/** A connection whose statement is waiting for a lock. */
 export interface Waiter {
   readonly id: number;
   readonly database: string;

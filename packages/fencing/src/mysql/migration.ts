@@ -50,6 +50,7 @@ import {
 } from './triggers.js';
 import { NEWER_MARIADB, NEWER_MYSQL, onMySql, onOlderMariaDb, onOlderMySql } from './versions.js';
 
+/** The validated tables, locks and users of a migration. */
 interface Plan {
   readonly tables: readonly string[];
   readonly locks: readonly string[];
@@ -334,7 +335,11 @@ function replaceTriggers(server: Server, { tables, locks, rule }: Plan): string[
   ];
 }
 
-/** MySQL has no conditional SIGNAL outside a routine, but its error quotes an unknown SQL mode. */
+/**
+ * Returns a statement that fails with `message` unless the SQL `condition` holds. MySQL has no
+ * conditional SIGNAL outside a routine, so the statement sets the message as the SQL mode, and the
+ * server's error for that unknown mode quotes it.
+ */
 function assert(condition: string, message: string): string {
   const text = `raftd: ${message}`.replace(/[^\p{L}\p{N}_ :.()-]/gu, '_');
   return `SET sql_mode = IF(${condition},\n  @@sql_mode, '${text}')`;
@@ -364,7 +369,10 @@ function isBody(column: string, body = 'body'): string {
   return `CAST(${column} AS BINARY) = CAST(${body} AS BINARY)`;
 }
 
-/** The text must have no backslash, whose meaning depends on the SQL mode. */
+/**
+ * Returns an SQL string literal. `text` must have no backslash, because the meaning of a backslash
+ * depends on the SQL mode.
+ */
 function literal(text: string): string {
   return `'${text.replaceAll("'", "''")}'`;
 }

@@ -8,6 +8,7 @@ function calledIn(sql: string): string[] {
   return [...sql.matchAll(CALLS)].map(([, quoted, plain]) => quoted ?? plain ?? '');
 }
 
+/** Whether the SQL text may contain a CALL statement. */
 export function mayCall(sql: string): boolean {
   return /(^|;|\*\/)\s*CALL\s/im.test(sql);
 }

@@ -22,11 +22,15 @@ export interface Claim {
   readonly token: string;
 }
 
-/** Values are written in hexadecimal instead of bound, because libraries bind differently. */
+/**
+ * Converts a grant to SQL literals. The lock is written in hexadecimal instead of being bound as a
+ * parameter, because each library binds parameters differently.
+ */
 export function claimOf({ lock, token }: Grant): Claim {
   return { id: idOf(lock), lock: hex(lock), token: String(token) };
 }
 
+/** Reads a lock's stored token and holder. Returns undefined for a new lock. */
 export async function readMaximum(
   session: SqlSession,
   lock: string,
@@ -59,8 +63,9 @@ function parseRow(lock: string, row: string | undefined): Maximum | undefined {
 }
 
 /**
- * The name of a user-level lock that a connection takes before it locks a stored token. By it, a
- * successor tells a guard's transaction from any other that reads the table.
+ * The name of a user-level lock that a connection takes before it locks a stored token. A successor
+ * checks this user-level lock to tell a guard's transaction from any other transaction that reads
+ * the fence table.
  */
 export function guardMark(connectionId = 'CONNECTION_ID()'): string {
   return `CONCAT('raftd guard ', ${connectionId})`;
@@ -98,21 +103,25 @@ export function lockShared(claim: Claim): string {
 }
 
 /**
- * The id of a lock's notes: a second row in the fence table, with an empty name. Its `holder` lists
- * the protected tables. Its `token` is the negated last token whose transactions take the
- * `guardMark`. Those of earlier releases do not take it.
+ * The id of a lock's metadata row, also called its notes: a second row in the fence table, with an
+ * empty name. The row's `holder` lists the protected tables. The row's `token` is the negative of
+ * the last token whose transactions take the `guardMark`. Transactions of earlier releases do not
+ * take that mark.
  */
 export function metadataRowIdOf(lock: string): string {
   return `X'${digest(lock).reverse().toString('hex')}'`;
 }
 
 /**
- * Marks the session as a guard's. Otherwise the fence table's trigger would treat the notes and
- * counters that it inserts as rows of a dump (see `fenceTriggerBody`).
+ * Marks the session as a guard's. Otherwise the fence table's trigger would treat the metadata rows
+ * and counters that the session inserts as rows of a dump (see `fenceTriggerBody`).
  */
 export const MARK_OWN_ROWS = "SET @raftd_tables = '[]'";
 
-/** Stores the holders and notes of new tokens. The session must be marked as by `MARK_OWN_ROWS`. */
+/**
+ * Stores the holders of new tokens, and updates their locks' metadata rows. The session must have
+ * run `MARK_OWN_ROWS`.
+ */
 export async function storeHolders(session: SqlSession, grants: readonly Grant[]): Promise<void> {
   if (grants.length === 0) return;
   const holders = grants.map(({ lock, holder }) => `WHEN ${idOf(lock)} THEN ${hex(holder)}`);
@@ -133,19 +142,22 @@ function newRow({ id, lock, token }: Claim): string {
   return `raftd_fence VALUES (${id}, ${lock}, ${token}, IF(CONCAT(${mark}, ${unmark}), '', ''))`;
 }
 
+/** The SQL literal of the id of the row that stores a lock's token. */
 export function idOf(lock: string): string {
   return `X'${digest(lock).toString('hex')}'`;
 }
 
+/** The SHA-256 hash of the text. */
 export function digest(text: string): Buffer {
   return createHash('sha256').update(text).digest();
 }
 
+/** Returns the text as a hexadecimal SQL literal. */
 export function hex(text: string): string {
   return `X'${hexDigits(text)}'`;
 }
 
-/** The same as the server's HEX(). */
+/** Returns upper-case hexadecimal digits, as the server's HEX() does. */
 export function hexDigits(text: string | Buffer): string {
   return Buffer.from(text).toString('hex').toUpperCase();
 }

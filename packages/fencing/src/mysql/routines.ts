@@ -12,7 +12,10 @@ export interface Routine {
   readonly body: string;
 }
 
-/** The check for other languages. It takes the same locks as the guard, but ends no transaction. */
+/**
+ * The procedure with which programs in other languages check a token. It takes the same locks as
+ * the guard, but never ends the transaction of an older holder.
+ */
 export const CHECK: Routine = {
   name: 'raftd_fence_check',
   head: `(

@@ -57,9 +57,9 @@ export async function findTableUse({
 
 /**
  * Throws if the snapshot misses a transaction of an earlier holder. Call it when the tokens are
- * locked, and before this transaction changes their notes or counters. `raised` are the new tokens
- * among them. `prefix` is that of `TransactionCounter`. Returns the first grant whose token the
- * snapshot lacks.
+ * locked, and before this transaction changes their metadata rows or counters. `raised` are the
+ * grants with new tokens. `prefix` is the result of `TransactionCounter.prefix`. Returns the first
+ * grant whose token is not known to be in the snapshot.
  */
 export async function assertFreshSnapshot(
   session: SqlSession,
@@ -101,7 +101,8 @@ async function compareReads(session: SqlSession, grant: Grant): Promise<Freshnes
 
 /**
  * Like `compareReads`, but fixes no snapshot: MariaDB itself refuses to lock a row that has changed
- * since the snapshot. Use it only for a new token. Otherwise the change may be the holder's own.
+ * since the snapshot. Use it only for a new token, because with a stored token the change may come
+ * from another transaction of the same holder.
  */
 function compareOnServer(session: SqlSession, { lock }: Grant): Promise<Freshness> {
   const strict: SqlSession = (sql) =>
@@ -162,6 +163,7 @@ async function isRepeatableRead(session: SqlSession): Promise<boolean> {
  * earlier change no counter, so the guard cannot detect that the snapshot misses their writes.
  */
 export class EarlyReadWarning {
+  /** The earliest `performance.now()` at which `warn` reads the isolation level again. */
   #askAtMs = 0;
 
   async warn(session: SqlSession, { lock }: Grant): Promise<void> {

@@ -71,6 +71,10 @@ export class ProtectedTables {
     this.#waitSeconds = Math.ceil(waitMs / 1000);
   }
 
+  /**
+   * Adds the triggers for `lock` to the tables, and records the tables in the lock's list. `lock`
+   * is the stored name of a lock or family. If `users` is undefined, all users need a token.
+   */
   async protect(
     targets: Targets,
     lock: string,
@@ -139,6 +143,7 @@ export class ProtectedTables {
     if (inexact.length > 0) warnOfSpellings(table, family, `the collation ${collation}`);
   }
 
+  /** Drops the tables' triggers, and removes the tables from the lists of all locks. */
   async unprotect(targets: Targets): Promise<void> {
     const tables = await this.#resolve(targets);
     await this.#withSettings(async () => {
@@ -153,7 +158,10 @@ export class ProtectedTables {
     });
   }
 
-  /** Installs the override procedure. A user who may not do that can still protect tables. */
+  /**
+   * Installs the override procedure. If the user lacks the privilege, this does not fail, so that
+   * the user can still protect tables. It then emits a warning if `warns` is true.
+   */
   async #installOverride(server: Server, warns: boolean): Promise<void> {
     const routine = overrideRoutine(server);
     const [[body] = []] = await this.#rows(`SELECT COALESCE(routine_definition, '')
@@ -180,7 +188,10 @@ export class ProtectedTables {
     return (await this.#triggers()).length > 0;
   }
 
-  /** Only a user that can read the accounts is told of a misspelled name. */
+  /**
+   * Throws if one of the users does not exist. Does nothing if the session may not read
+   * `mysql.user`.
+   */
   async #assertUsersExist(users: readonly string[]): Promise<void> {
     const known = await this.#rows('SELECT HEX(user) FROM mysql.user').catch((error: unknown) => {
       if (!hasCode(error, ...ACCESS_DENIED)) throw error;
@@ -244,6 +255,7 @@ export class ProtectedTables {
     }));
   }
 
+  /** Runs `change` with `SQL_MODE` and limited lock waits, and then restores the session. */
   async #withSettings(change: () => Promise<void>): Promise<void> {
     await this.#db.query(`SET @raftd_sql_mode = @@sql_mode, sql_mode = ${SQL_MODE},
       ${limitWaits(this.#waitSeconds)}`);
@@ -260,6 +272,7 @@ export class ProtectedTables {
     }
   }
 
+  /** Takes the table's change lock, and runs the statements that `plan` returns at that point. */
   async #whileLocked(table: string, plan: Plan): Promise<void> {
     const lock = changeLock(table);
     // Commit first. With autocommit off, the earlier reads would block another session's change,

@@ -43,15 +43,21 @@ interface Wait {
   readonly marker: string;
   /** The number of statements that are waiting. */
   count: number;
+  /** True once the statements have finished or the guard has given up on the takeover. */
   isOver: boolean;
   timer?: NodeJS.Timeout;
-  /** Set before the statements are cancelled. */
+  /**
+   * Describes what blocks the statements, for the FENCE_BUSY error. It is set before they are
+   * cancelled.
+   */
   blocker?: string;
 }
 
+/** Runs the statements that lock stored tokens, and ends older transactions that block them. */
 export class Takeover {
   readonly #db: Pool | Connection;
   readonly #afterMs: number;
+  /** The current waits, by token and lock name. */
   readonly #waits = new Map<string, Wait>();
 
   constructor(db: Pool | Connection, afterMs: number) {

@@ -21,7 +21,9 @@ export interface Rule {
   readonly users: readonly string[] | undefined;
 }
 
+/** The name of the trigger on the fence table. */
 export const FENCE_TRIGGER = 'raftd_fence';
+/** The SQL condition that matches the triggers of protected tables by their names. */
 export const IS_TABLE_TRIGGER = "LEFT(trigger_name, 12) = 'raftd_fence_'";
 export const EVENTS = ['INSERT', 'UPDATE', 'DELETE'] as const;
 
@@ -29,10 +31,11 @@ export const EVENTS = ['INSERT', 'UPDATE', 'DELETE'] as const;
 export const OVERRIDE = 'override';
 
 /**
- * Sets `transaction_id`. MariaDB has no current id, but counts the statements that begin and end
- * transactions. In MySQL the id stays NULL if the performance schema is off, or if the definer
- * cannot read it. The thread is in a variable, or MySQL would keep the function's first value for
- * all sessions.
+ * The SQL that sets the variable `transaction_id`. MariaDB does not expose the current
+ * transaction's id, so the count of statements that begin and end transactions is used instead. In
+ * MySQL the id stays NULL if the performance schema is off, or if the definer cannot read it. The
+ * thread id is first stored in a variable, because otherwise MySQL would reuse the first result of
+ * PS_CURRENT_THREAD_ID() for all sessions.
  */
 export const READ_TRANSACTION_ID: Readonly<Record<Server, string>> = {
   mariadb: `SELECT IF(@@in_transaction, SUM(variable_value), RAND()) INTO transaction_id
@@ -123,6 +126,7 @@ export function ruleOf(names: readonly string[], users: readonly string[] | unde
   return { locks: entries.map(hexDigits), users: users?.map(hexDigits) };
 }
 
+/** Returns the families of locks that a rule names. */
 export function familiesIn({ locks }: Rule): LockFamily[] {
   const names = [...new Set(locks)].sort().map((it) => Buffer.from(it, 'hex').toString());
   return names.flatMap((name) => familyOf(name) ?? []);
@@ -133,6 +137,7 @@ export function timingOf(rule: Rule): 'BEFORE' | 'AFTER' {
   return familiesIn(rule).some(({ column }) => column !== undefined) ? 'AFTER' : 'BEFORE';
 }
 
+/** Reads the locks and users from the body of an installed trigger. */
 export function parseRule(body: string): Rule {
   const list = (name: string): string[] | undefined =>
     new RegExp(`'${name}=,([0-9A-F,]+),'`).exec(body)?.[1]?.split(',');
@@ -152,8 +157,9 @@ export function triggerNames(seed: string): string[] {
 }
 
 /**
- * The body of a trigger of a protected table. Without families it must stay as it is, like that of
- * the fence table: the `protect` of an earlier release replaces a trigger that differs.
+ * The body of a trigger of a protected table. For a rule without families, this text must not
+ * change between releases, and neither may that of `fenceTriggerBody`: the `protect` of an earlier
+ * release replaces a trigger that differs from its own.
  */
 export function tableTriggerBody(server: Server, rule: Rule, event: TriggerEvent): string {
   const { locks, users } = rule;

@@ -4,17 +4,23 @@
 /** Opens a comment that only MariaDB runs, from the first version that can prepare all DDL. */
 export const NEWER_MARIADB = '/*M!100602';
 
-/** The same for MySQL, from the first version that has `IF NOT EXISTS` for procedures. */
+/**
+ * Opens a comment that only MySQL runs, from the first version that has `IF NOT EXISTS` for
+ * procedures.
+ */
 export const NEWER_MYSQL = '/*!80029';
 
+/** Wraps a statement so that only MySQL 8.0.16 and later run it. */
 export function onMySql(statement: string): string {
   return `/*M! DO 0 */ /*!80016 ${statement} */`;
 }
 
+/** Wraps a statement so that only MySQL from 8.0.16 to before `NEWER_MYSQL` runs it. */
 export function onOlderMySql(statement: string): string {
   return `/*M! DO 0 */ ${unless(NEWER_MYSQL, '/*!80016', statement)}`;
 }
 
+/** Wraps a statement so that only MariaDB before `NEWER_MARIADB` runs it. */
 export function onOlderMariaDb(statement: string): string {
   return `/*!80016 DO 0 */ ${unless(NEWER_MARIADB, '/*M!', statement)}`;
 }

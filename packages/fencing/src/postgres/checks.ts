@@ -5,6 +5,7 @@ import { unwrap } from '../sql/errors.js';
 import { resultChanged } from '../sql/results.js';
 import { quote } from './quote.js';
 
+/** The parsed result of `checkQuery`. */
 export interface Checked {
   readonly isolation: string;
   /** The value of each condition. */
@@ -36,7 +37,10 @@ export function parseChecked(value = ''): Checked {
   return { isolation, results: results.map((it) => it.startsWith('t')) };
 }
 
-/** The grant that an error of the check names, or else the first. A timeout names none. */
+/**
+ * Returns the grant that an error of the check names. If the error names none, as for a timeout,
+ * returns the first grant.
+ */
 export function failedGrant(grants: readonly Grant[], error: unknown): Grant {
   const text = unwrap(error)
     .map((it) => String(it['message']))
@@ -47,7 +51,10 @@ export function failedGrant(grants: readonly Grant[], error: unknown): Grant {
   return (named.at(-1) ?? withToken[0] ?? grants[0]) as Grant;
 }
 
-/** Prisma 6 reports the DETAIL field only as a line of the message. */
+/**
+ * Returns the DETAIL field of a PostgreSQL error. It also searches the message, because Prisma 6
+ * reports the field only as a line there.
+ */
 export function detailOf(error: unknown): string | undefined {
   return unwrap(error)
     .map((it) => it['detail'] ?? /^DETAIL: (.*?)`?$/m.exec(String(it['message']))?.[1])

@@ -16,8 +16,9 @@ export function isPool(db: Pool | ClientBase): db is Pool {
 }
 
 /**
- * Kysely leaves the `error` event of its clients unhandled, which ends the process when a successor
- * closes the connection. It does not expose the clients, so they are taken from the pool's event.
+ * Keeps `error` events of the pool's clients from ending the process. Kysely leaves them unhandled,
+ * and one occurs when a successor closes the connection. Kysely does not expose its clients, so
+ * they are taken from the pool's `acquire` event.
  */
 export function handleClientErrors(pool: Pool): void {
   pool.off('acquire', ignoreErrorEvents).on('acquire', ignoreErrorEvents);
@@ -86,10 +87,15 @@ export async function withConnection<T>(
   });
 }
 
+/** The error for a callback that ended the transaction itself, so that the outcome is unknown. */
 export function endedEarly(grant: FenceErrorDetails | undefined): FenceError {
   return outcomeUnknown(grant, 'the callback ended the guarded transaction');
 }
 
+/**
+ * Commits the transaction. Throws ROLLED_BACK if a failed statement had aborted it, and
+ * OUTCOME_UNKNOWN if the server neither confirmed nor rejected the commit.
+ */
 export async function commit(
   client: ClientBase,
   grant: FenceErrorDetails | undefined,

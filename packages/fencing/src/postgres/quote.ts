@@ -10,6 +10,7 @@ export function quote(text: string): string {
   return `E'${text.replace(/[^\w ./-]/gu, escape)}'`;
 }
 
+/** Returns a schema's name as a quoted identifier. Throws if the name is invalid. */
 export function quoteSchema(name: unknown): string {
   const isName = typeof name === 'string' && /^[^\0?]+$/.test(name);
   if (isName && Buffer.byteLength(name) <= MAX_IDENTIFIER_BYTES) {

@@ -1,8 +1,9 @@
 import { FAMILIES } from '../sql/families.js';
 
 /**
- * The start of a lock's entry in `raftd.checked_locks`, which ends with a parenthesis. It includes
- * the fence table, so that a check against another one does not count.
+ * The SQL for the start of a lock's entry in the setting `raftd.checked_locks`. The caller appends
+ * the closing parenthesis. The entry includes the fence table's OID, so that a check against
+ * another fence table does not count.
  */
 export const entryOf = (name: string, fence = 'fence'): string =>
   `concat('(', ${fence}, ' ', encode(convert_to(${name}, 'UTF8'), 'hex'))`;
@@ -13,8 +14,9 @@ const fieldOf = (
 ): string => `(CASE WHEN starts_with(${name}, '${FAMILIES}')
       THEN substr(${name}, ${FAMILIES.length + 1})::jsonb ->> ${at} END)`;
 
-/** The prefix of a trigger's argument, or NULL if that names one lock. */
+/** The SQL for the prefix of the family that a trigger's argument names, or NULL for one lock. */
 const prefixOf = (name: string): string => fieldOf(name, 0);
+/** The SQL for the column of the family that a trigger's argument names, or NULL if it has none. */
 export const columnOf = (name: string): string => fieldOf(name, 1);
 
 /** The part of the schema that refuses writes that did not pass a check. */

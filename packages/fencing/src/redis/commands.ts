@@ -33,14 +33,19 @@ const KEY_POSITIONS = new Map(
   GROUPS.flatMap(([names, isKey]) => names.split(/\s+/).map((name) => [name, isKey] as const)),
 );
 
+/** The prefix of the keys in which the guard stores its own data, such as each lock's token. */
 export const RECORD_PREFIX = 'raftd-fence:';
 
+/** The KEYS and ARGV of one call of the Lua script. */
 export interface ScriptInput {
   readonly keys: Bytes[];
   readonly args: Bytes[];
 }
 
-/** Validates a command, and appends its length, name and arguments, and its keys. */
+/**
+ * Validates a command. Appends its length, name and arguments to `args`, and its keys to `keys`.
+ * Each key gets the prefix `keyPrefix`.
+ */
 export function appendCommand(
   { keys, args }: ScriptInput,
   command: RedisCommand,

@@ -2,7 +2,10 @@ export type Bytes = string | Buffer;
 
 /** What the guard needs from a Redis driver. */
 export interface Connection {
-  /** What the driver puts before every key. `key` is one that the user's ACL allows. */
+  /**
+   * Returns the prefix that the driver puts before every key. `key` must be a key that the user's
+   * ACL allows, because a node-redis pool finds its prefix by sending that key to the server.
+   */
   keyPrefix(key: string): Bytes | Promise<Bytes>;
   /**
    * Sends a command at most once, and never after the returned promise has been rejected. Does not

@@ -35,8 +35,9 @@ export class Fence extends BaseFence {
   readonly #redis: RedisClient;
   readonly #connection: Connection;
   /**
-   * Whether the script declares all of its keys. False once an ACL has refused that: a declared key
-   * needs full access, whereas its command may need less.
+   * Whether the script declares all of its keys. It becomes false once an ACL has refused such a
+   * call, and then only the keys of the tokens are declared. A declared key needs full access,
+   * whereas the command that uses it may need less.
    */
   #declaresAllKeys = true;
 
@@ -115,7 +116,8 @@ export class Fence extends BaseFence {
   }
 
   /**
-   * Runs the script with EVAL. If EVALSHA were refused, later commands would overtake the retry.
+   * Runs the script with EVAL. EVALSHA is not used: it fails if the server has not cached the
+   * script, and the client's later commands would then overtake the retry.
    */
   #run(input: ScriptInput, parsed: ParsedSource): Promise<unknown> {
     const declaresAll = this.#declaresAllKeys;

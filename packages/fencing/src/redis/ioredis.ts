@@ -4,7 +4,10 @@ import type { Bytes, Connection } from './connection.js';
 
 /** The commands of each client that were sent and have no reply yet. */
 const unanswered = new WeakMap<Redis, Set<Command>>();
-/** The clients that have sent a command without `toWritable`, which ioredis does not document. */
+/**
+ * The clients that have sent a command without calling its `toWritable`. `sendOnce` relies on that
+ * undocumented call to prevent resending, so further writes through these clients are refused.
+ */
 const mayResend = new WeakSet<Redis>();
 
 export function ioredisConnection(client: object): Connection {

@@ -18,7 +18,10 @@ const AS_BUFFERS = { returnBuffers: true, typeMapping: { [BULK_STRING]: Buffer }
  */
 const DEFINITE = /^(?:[A-Z]+ |The client is (?:closed|offline)$)/;
 
-/** A node-redis client rejects its unanswered commands when the connection closes. */
+/**
+ * Adapts a node-redis client or pool. Nothing has to prevent resending, because node-redis rejects
+ * its unanswered commands when the connection closes.
+ */
 export function nodeRedisConnection(redis: object): Connection {
   const client = redis as Client;
   if (client.options?.legacyMode === true) {

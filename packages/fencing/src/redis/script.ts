@@ -1,10 +1,14 @@
 import { randomUUID } from 'node:crypto';
 
+/** How long after its last use Redis keeps a key that records which writes have run. */
 const REMEMBER_SECONDS = 600;
 const WRITES_PER_KEY = 65_536;
 let series = { name: '', used: WRITES_PER_KEY };
 
-/** Returns the name of a key and a bit of it, which identify one write. */
+/**
+ * Returns a key name and a bit offset that identify one write. `SCRIPT` sets that bit to detect a
+ * repetition of the write.
+ */
 export function nextWriteId(): [name: string, bit: string] {
   if (series.used === WRITES_PER_KEY) series = { name: `writes:${randomUUID()}`, used: 0 };
   series.used += 1;

@@ -7,6 +7,7 @@ import {
 } from '@aws-sdk/client-s3';
 import { FenceError } from '../fence-error.js';
 
+/** The condition of a put: the object must have this ETag, or must not exist. */
 export type Condition = { readonly IfMatch: string } | { readonly IfNoneMatch: '*' };
 
 /** The objects under one prefix of a bucket. */
@@ -81,7 +82,10 @@ export function isConflict(error: unknown): boolean {
   return status === 412 || status === 409;
 }
 
-/** Whether the server refused the only try that the SDK made. A proxy may have made another. */
+/**
+ * Whether the server answered with a 4xx status and the SDK sent the request only once. A proxy may
+ * still have sent it more often.
+ */
 export function wasRejected(error: unknown): boolean {
   const { httpStatusCode = 0, attempts = 1 } = (error as S3ServiceException).$metadata ?? {};
   return httpStatusCode >= 400 && httpStatusCode < 500 && attempts === 1;

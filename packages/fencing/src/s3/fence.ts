@@ -28,7 +28,10 @@ const GIVE_UP_AFTER_MS = 10_000;
 /** The longest random pause after losing. */
 const BACKOFF_MS = 50;
 
-/** Whether the manifest refers to a write's uploads, or may do so once a pending put is applied. */
+/**
+ * Whether the manifest refers to a write's uploads, or may do so once a pending put is applied. If
+ * so, the uploads must not be deleted when the write fails.
+ */
 interface UploadState {
   mayBeNamed: boolean;
 }
@@ -169,8 +172,8 @@ export class Fence extends BaseFence {
   }
 
   /**
-   * Puts the manifest. No error proves that the put was not applied, because the SDK or a proxy may
-   * have repeated it. Only the stored manifest can tell.
+   * Puts the manifest, and returns what became of the put. After an error, it reads the stored
+   * manifest to find out, because the SDK or a proxy may have repeated a put that was applied.
    */
   async #replace(
     lock: string,

@@ -3,7 +3,7 @@ import { FenceError } from '../fence-error.js';
 import { type Maximum, parseMaximum } from '../rule.js';
 import type { Bucket, Condition } from './bucket.js';
 
-/** One object per lock holds its highest token and its keys, so one put replaces both. */
+/** The S3 object that holds a lock's highest token and its keys, so that one put replaces both. */
 export interface Manifest {
   /**
    * Random ids of the last writes, oldest first. They give each version its own ETag, and tell a
@@ -47,6 +47,10 @@ export async function readManifest(
 const HISTORY_LENGTH = 64;
 const TAKEOVERS_LENGTH = 16;
 
+/**
+ * Returns the `history` and `takeovers` of the next manifest, with a new random id for this write.
+ * `raises` says whether the write raises the token.
+ */
 export function withNewWrite(
   { history, takeovers }: Manifest,
   raises: boolean,
@@ -56,7 +60,11 @@ export function withNewWrite(
   return { history: ids, takeovers: [...takeovers, ...added].slice(-TAKEOVERS_LENGTH) };
 }
 
-/** What became of the put of `sent`. It is `pending` while it could still be applied. */
+/**
+ * What became of the put of `sent`, judging by the `stored` manifest. The put is `pending` while it
+ * could still be applied, `lost` if another put replaced the same version, and `unknown` if the
+ * stored history no longer reaches back far enough.
+ */
 export function fateOf(
   sent: Manifest,
   stored: Manifest,

@@ -1,4 +1,5 @@
-// Triggers and records name a family of locks as they name one lock, with a reserved name.
+// Triggers and the fence table identify a family of locks by a name with the reserved prefix
+// `FAMILIES`, so that they can store it like the name of one lock.
 
 import { isName, MAX_NAME_LENGTH } from '../grant.js';
 
@@ -19,11 +20,12 @@ export interface LockFamily {
  */
 export const FAMILIES = 'raftd family ';
 
+/** Returns a lock's name unchanged, or the reserved name that stands for a family. */
 export function nameOf(lock: string | LockFamily): string {
   return typeof lock === 'string' ? lock : FAMILIES + JSON.stringify([lock.prefix, lock.column]);
 }
 
-/** Returns undefined for the name of a lock. */
+/** Parses the result of `nameOf`. Returns undefined if `name` is not that of a family. */
 export function familyOf(name: string): LockFamily | undefined {
   if (!name.startsWith(FAMILIES)) return undefined;
   try {
@@ -34,6 +36,7 @@ export function familyOf(name: string): LockFamily | undefined {
   }
 }
 
+/** Validates a family that a user gave. Throws a `TypeError` if it is invalid. */
 export function parseFamily(given: LockFamily): LockFamily {
   const { prefix, column, ...others } = given;
   const [unknown] = Object.keys(others);
@@ -53,7 +56,10 @@ export function parseFamily(given: LockFamily): LockFamily {
   return { prefix, column };
 }
 
-/** Whether a lock or family, by its name, opens all rows of a table whose rows need `rowPrefix`. */
+/**
+ * Whether the lock or family called `name` may write every row of a table in which each row needs
+ * its own lock with the prefix `rowPrefix`. That is so if `name` lies outside that prefix.
+ */
 export function opensAllRows(name: string, rowPrefix: string): boolean {
   return !(familyOf(name)?.prefix ?? name).startsWith(rowPrefix);
 }

@@ -10,7 +10,7 @@ export interface Sender {
   readonly object: unknown;
   /** The position of the statement among the arguments. Default: 0. */
   readonly index?: number;
-  /** Statements that must not wait. */
+  /** Matches the statements that are sent at once, without waiting for the check. */
   readonly except?: RegExp;
 }
 
@@ -18,9 +18,11 @@ const holds = new WeakMap<object, StatementDelay>();
 
 /** Delays the caller's statements until all checks on one transaction have settled. */
 export class StatementDelay implements Patch {
+  /** Whether a statement of a check has passed through the replaced `query` or `execute`. */
   wasUsed = false;
   /** The statements of the checks, which do not wait. */
   readonly own: Set<string> = new Set();
+  /** The functions that restore the sender's methods and then send the delayed statements. */
   readonly #onEnd: (() => void)[] = [];
   /** The number of checks in progress. */
   #checks = 0;
@@ -66,7 +68,10 @@ export class StatementDelay implements Patch {
   }
 }
 
-/** A call with a callback or a cursor does not return a promise, so it cannot be delayed. */
+/**
+ * Whether a call's argument is neither a callback nor a cursor, and contains no callback. A call
+ * with one of those does not return a promise, so it cannot be delayed.
+ */
 function isData(argument: unknown): boolean {
   const { submit, callback } = Object(argument) as Record<string, unknown>;
   return ![argument, submit, callback].some((it) => typeof it === 'function');

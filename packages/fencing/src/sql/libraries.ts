@@ -35,15 +35,25 @@ export interface Members {
   readonly client?: unknown;
 }
 
+/** How to recognize and use the transaction object of one library. */
 interface Library {
   /** The members that identify the library. */
   readonly has: readonly string[];
-  /** False for the library's main object, which runs each statement on any connection. */
+  /**
+   * Whether `it` is a transaction. False for the library's main object, which runs each statement
+   * on any connection.
+   */
   isTransaction(it: Members): boolean;
   run(it: Members, sql: string): PromiseLike<unknown>;
-  /** Makes up for what the library does not do when a transaction ends: see `patches/patch.ts`. */
+  /**
+   * Makes the transaction object refuse statements after its end, and handles its connection's
+   * `error` event, if the library does not. See `patches/patch.ts`.
+   */
   patch?(it: Members): Promise<Patch | undefined> | void;
-  /** Where the caller's statements can wait for a `check` that it did not await. */
+  /**
+   * Returns the object at which the caller's statements can be delayed until an unawaited `check`
+   * has settled.
+   */
   sender?(it: Members): Sender | undefined;
 }
 
@@ -132,8 +142,10 @@ function driverSender(object: unknown): Sender | undefined {
   return 'on' in it && !('promise' in it) ? { object } : undefined;
 }
 
+/** The transaction that the caller passed to `check`, behind an interface for all libraries. */
 export interface CallerTransaction {
   readonly session: SqlSession;
+  /** The library's name, which is a key of `LIBRARIES`. */
   readonly library: string;
   /** Whether the statements of `session` have passed through all of the library's patches. */
   readonly isPatched: () => boolean;
@@ -141,6 +153,10 @@ export interface CallerTransaction {
   readonly release: () => void;
 }
 
+/**
+ * Recognizes the library of a transaction object, patches it, and starts delaying the caller's
+ * statements until `release` is called. Throws if the object is not a supported transaction.
+ */
 export async function adapt(transaction: object): Promise<CallerTransaction> {
   const it = Object(transaction) as Members;
   if (['orm', 'sql', 'query'].every((member) => member in it)) throw usageError('prisma8');

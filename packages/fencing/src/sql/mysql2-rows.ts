@@ -4,6 +4,7 @@ import type { Connection, PoolOptions, QueryOptions, RowDataPacket } from 'mysql
 
 const ROW_DEFAULTS = { rowsAsArray: false, nestTables: false, typeCast: true } as const;
 
+/** The query options that override an application's settings for the shape and types of rows. */
 export const PLAIN_ROWS: Omit<QueryOptions, 'sql'> = {
   rowsAsArray: false,
   nestTables: false,

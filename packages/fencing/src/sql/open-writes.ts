@@ -7,7 +7,10 @@ import type { Grant } from '../grant.js';
 import { BUSY_FACTOR, fenceBusy, waitAtMost } from '../takeover.js';
 import type { WorkScope } from './work-scope.js';
 
-/** Runs a write's callback. Its transaction blocks all other writes of the `exclusive` grants. */
+/**
+ * Runs a write's callback. `exclusive` lists the grants whose stored tokens the write's transaction
+ * has locked exclusively, so that it blocks all other writes of those locks.
+ */
 export type RunWork = <T>(
   scope: WorkScope,
   exclusive: readonly Grant[],
@@ -22,6 +25,7 @@ interface OpenWrite {
   scope?: WorkScope;
 }
 
+/** A grant whose stored token an enclosing write has locked exclusively until `ended` settles. */
 interface Exclusive {
   readonly db: object;
   readonly grant: Grant;
@@ -30,7 +34,10 @@ interface Exclusive {
 
 const exclusives = new AsyncLocalStorage<readonly Exclusive[]>();
 
-/** A nested write waits this long, because the enclosing callback may not be awaiting it. */
+/**
+ * How long a nested write waits for the enclosing write to end before it fails. The wait can
+ * succeed, because the enclosing callback may not be awaiting the nested write.
+ */
 const NESTED_WAIT_MS = 1_000;
 const MAX_REMEMBERED_LOCKS = 10_000;
 
@@ -57,12 +64,14 @@ export class OpenWrites {
     this.#refusal = refusal;
   }
 
+  /** Records that this token has passed the check in the database. */
   noteChecked({ lock, token }: Grant): void {
     if (this.#checked.size >= MAX_REMEMBERED_LOCKS) this.#checked.clear();
     this.#checked.set(lock, token);
     this.#checks += 1;
   }
 
+  /** Whether this token is the last one of its lock that passed the check. */
   wasChecked({ lock, token }: Grant): boolean {
     return this.#checked.get(lock) === token;
   }

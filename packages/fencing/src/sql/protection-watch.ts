@@ -28,13 +28,15 @@ export interface Inspector {
   readonly readFamilies: () => Promise<readonly string[]>;
 }
 
+/** The guard's method in whose transaction an inspection runs. */
 type Caller = 'write' | 'check';
 
 interface Watched {
   /** The tables that should have triggers, according to the last inspection. */
   expected: readonly string[];
   /**
-   * When the next inspection is due. `write` and `check` each have one, as their users may differ.
+   * When the next inspection is due. `write` and `check` each have their own time, because they may
+   * connect as different database users.
    */
   readonly dueAtMs: Record<Caller, number>;
 }
@@ -52,19 +54,24 @@ export class ProtectionWatch {
   readonly #prefixes = new Map<string, string>();
   readonly #warned = new Set<string>();
   readonly #allowUnprotected: boolean;
+  /** The earliest `performance.now()` at which `listFamilies` reads the database again. */
   #listDueAtMs = 0;
 
   constructor(allowUnprotected: boolean) {
     this.#allowUnprotected = allowUnprotected;
   }
 
-  /** Makes the next call of `verify` inspect each lock. `forget` also drops what it remembers. */
+  /**
+   * Makes the next call of `verify` inspect each lock. If `forget` is true, also drops the tables
+   * that earlier inspections found.
+   */
   reset(forget: boolean): void {
     if (forget) this.#watched.clear();
     for (const { dueAtMs } of this.#watched.values()) dueAtMs.write = dueAtMs.check = 0;
     this.#listDueAtMs = 0;
   }
 
+  /** Remembers the families among `names`, so that their locks share inspections. */
   noteFamilies(names: readonly string[]): void {
     for (const name of names) {
       const family = familyOf(name);
@@ -82,7 +89,7 @@ export class ProtectionWatch {
     this.#entryOf(lock).dueAtMs.write = performance.now() + INSPECT_EVERY_MS;
   }
 
-  /** Learns of the families that other processes have added. Most calls read nothing. */
+  /** Calls `read` at most once per second, to learn of families that other processes have added. */
   async listFamilies(read: () => Promise<readonly string[]>): Promise<void> {
     if (performance.now() < this.#listDueAtMs) return;
     this.#listDueAtMs = performance.now() + INSPECT_EVERY_MS;
@@ -117,6 +124,10 @@ export class ProtectionWatch {
     return this.#dueTimesOf(lock).some((dueAtMs) => performance.now() >= dueAtMs[caller]);
   }
 
+  /**
+   * The due times that decide when the lock is inspected: those of its families, and its own unless
+   * it has a family and protects no table itself.
+   */
   #dueTimesOf(lock: string): Watched['dueAtMs'][] {
     const families = this.#familiesOf(lock);
     const hasOwnTables = (this.#watched.get(lock)?.expected.length ?? 0) > 0;

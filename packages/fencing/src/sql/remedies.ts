@@ -54,7 +54,10 @@ const HAS_REMEDY = ['P0001', '42804', '42809'];
 
 const explained = new WeakSet<object>();
 
-/** For an error of the guard's own statements. Returns the same error. */
+/**
+ * Appends advice to the message of an error from one of the guard's own statements, if there is any
+ * for its code. Returns the same error object.
+ */
 export function withRemedy(error: unknown, step: Step): unknown {
   if (hasCode(error, ...HAS_REMEDY)) return error;
   const remedy = remedyFor(error, step);

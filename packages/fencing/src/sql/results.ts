@@ -1,10 +1,13 @@
-// Most libraries let the application change results, and have no way to exempt one statement. So
-// the guard reads each result as one text that looks like neither JSON nor a date, and refuses a
-// text that has another form than its statement gives.
+// Most libraries let the application transform results, and cannot exempt one statement from that.
+// So each of the guard's statements returns one text value that looks like neither JSON nor a date,
+// and the guard throws if that text does not have the expected form.
 
 import { FenceError } from '../fence-error.js';
 
-/** Accepts `{ rows }`, `[rows, fields]` or the rows alone, with each row an object or an array. */
+/**
+ * Returns the first value of a result's first row as text. Accepts `{ rows }`, `[rows, fields]` or
+ * the rows alone, with each row an object or an array.
+ */
 export function firstValue(result: unknown): string | undefined {
   if (result instanceof Uint8Array) return new TextDecoder().decode(result);
   if (typeof result !== 'object' || result === null) return result?.toString();
@@ -12,7 +15,10 @@ export function firstValue(result: unknown): string | undefined {
   return firstValue('rows' in result ? result.rows : Object.values(result)[0]);
 }
 
-/** Removes the `#` that a statement has put before JSON, to keep others from parsing it. */
+/**
+ * Removes the `#` that a statement has put before JSON so that no driver or library parses it.
+ * Throws if the `#` is missing.
+ */
 export function withoutJsonPrefix(value: string | undefined): string {
   if (value?.startsWith('#') !== true) throw resultChanged();
   return value.slice(1);

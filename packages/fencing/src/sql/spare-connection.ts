@@ -14,6 +14,9 @@ interface Queryable {
   query(sql: string): Promise<unknown>;
 }
 
+/**
+ * The driver-specific functions that `SpareConnection` needs, for pools `P` and connections `C`.
+ */
 export interface PoolDriver<P, C> {
   /** Creates a pool of one connection, with the settings and listeners of `pool`. */
   openLike(pool: P): Promise<P>;
@@ -23,8 +26,9 @@ export interface PoolDriver<P, C> {
 /** The time that the application's pool gets before the guard opens a connection. */
 const OPEN_AFTER_MS = 20;
 /**
- * How long the guard's own connection stays open after use, for the pool's `release` listeners. A
- * guard has no `close`, so its connection must not outlast the application's pool for long.
+ * How long the guard's own connection stays open after use, so that the pool's `release` listeners
+ * can still use it. The time is short, because a guard has no `close` method, and its connection
+ * would keep the process alive after the application has closed its pool.
  */
 export const CLOSE_AFTER_MS = 200;
 
@@ -36,9 +40,13 @@ export function forwardEvents(own: EventEmitter, pool: EventEmitter): void {
     pool.listenerCount(name) > 0 && pool.emit(name, ...args);
 }
 
+/**
+ * Provides a second connection, from the application's pool or from a pool that the guard opens.
+ */
 export class SpareConnection<P extends Closable, C extends Queryable> {
   readonly #pool: P;
   readonly #driver: PoolDriver<P, C>;
+  /** The interval at which `run` checks whether its call is making progress. */
   readonly #poolWaitMs: number;
   /** A second pool with the settings of the application's pool, opened when needed. */
   #own: Promise<P> | undefined;
@@ -48,8 +56,9 @@ export class SpareConnection<P extends Closable, C extends Queryable> {
   /** Why the guard's own connection could not be opened. */
   #ownError: unknown;
   #closeTimer: NodeJS.Timeout | undefined;
-  /** The calls of `run` that the server has answered, and those of them that have ended. */
+  /** The number of calls of `run` whose `begin` the server has answered. */
   #started = 0;
+  /** The number of those calls counted in `#started` whose work has ended. */
   #ended = 0;
 
   constructor(pool: P, driver: PoolDriver<P, C>, takeoverAfterMs: number) {
@@ -64,8 +73,8 @@ export class SpareConnection<P extends Closable, C extends Queryable> {
   }
 
   /**
-   * Implements `borrow`. A full pool can be configured to refuse callers. With `insists`, the guard
-   * then tries its own connection.
+   * Implements `borrow`. A full pool can be configured to refuse callers. If `insists` is true, the
+   * guard tries its own connection after such a refusal.
    */
   #borrow<T>(use: (connection: C) => Promise<T>, insists: boolean): Promise<T> {
     return new Promise((resolve, reject) => {
@@ -92,8 +101,9 @@ export class SpareConnection<P extends Closable, C extends Queryable> {
   }
 
   /**
-   * Like `borrow`, with a time limit, after which the work goes on in the background. A full pooler
-   * accepts connections but runs no statement, so a connection counts once `begin` is answered.
+   * Like `borrow`, but rejects with FENCE_BUSY after a time limit. The work then continues in the
+   * background. A full connection pooler accepts connections but runs no statement, so a connection
+   * counts as obtained only once the server has answered `begin`.
    */
   async run<T>(
     grant: FenceErrorDetails | undefined,

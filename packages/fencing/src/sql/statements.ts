@@ -39,6 +39,7 @@ const IMPLICIT_COMMIT = new RegExp(
 const BLOCK = { sqlite: /^CREATE( \w+)? TRIGGER\b/, other: /^CREATE .* BEGIN ATOMIC\b/ };
 const WORDS_TO_CLASSIFY = 6;
 
+/** Returns how the SQL text begins or ends a transaction, or undefined if it does neither. */
 export function transactionControlOf(
   sql: string,
   dialect: Dialect,
@@ -85,7 +86,7 @@ function split(sql: string, dialect: Dialect): string[] {
   return statements.filter((it) => it.length > 0).map((it) => it.join(' '));
 }
 
-/** `from` is the position after the opening quote. */
+/** Returns the position after a string's closing quote. `from` is that after its opening quote. */
 function endOfString(sql: string, from: number): number {
   const quote = sql[from - 1];
   for (let at = from; at < sql.length; at += 1) {

@@ -3,6 +3,7 @@
 
 import { unwrap } from './errors.js';
 
+/** Marks the listener of each copy of this module, to tell it from the application's listeners. */
 const OWN = Symbol.for('raftd.unhandled');
 Object.assign(onRejection, { [OWN]: true });
 

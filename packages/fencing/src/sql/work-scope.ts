@@ -34,8 +34,10 @@ const current = new AsyncLocalStorage<WorkScope>();
  */
 export class WorkScope {
   readonly #options: ScopeOptions;
+  /** Whether the callback has returned or thrown. No new statement is accepted afterwards. */
   #isSettled = false;
   #failure: { readonly error: unknown } | undefined;
+  /** The number of transactions that the callback has begun and not yet ended. */
   #innerTransactions = 0;
   #isStreaming = false;
   /** The number of statements that are running or waiting for their turn. */
@@ -44,6 +46,7 @@ export class WorkScope {
   #tail: Promise<void> = Promise.resolve();
   /** Called when the last pending statement finishes or the write fails. */
   #onDone: (() => void) | undefined;
+  /** Fails the write if a stream stays open too long after the callback has settled. */
   #streamTimer: NodeJS.Timeout | undefined;
   /** For each failed statement, the function that stops watching its error. */
   readonly #watched: (() => void)[] = [];
@@ -103,6 +106,7 @@ export class WorkScope {
     if (this.#options.pooled) this.#options.destroy();
   };
 
+  /** Fails the write and throws if the callback has already settled. */
   readonly assertOpen = (): void => {
     if (!this.#isSettled) return;
     const error = usageError('ended', this.#options.grant);
@@ -111,7 +115,7 @@ export class WorkScope {
     throw error;
   };
 
-  /** Throws if a statement whose turn has come must not be sent. */
+  /** Throws if the write has failed, so that a queued statement is not sent. */
   assertNotFailed(): void {
     if (this.#failure === undefined) return;
     this.assertOpen();
@@ -166,6 +170,7 @@ export class WorkScope {
     this.#tail.then(action).catch(this.fail);
   }
 
+  /** Starts `#streamTimer` if a stream is open although the callback has settled. */
   #limitStream(): void {
     if (!this.#isSettled || !this.#isStreaming) return;
     const { grant, idleTimeoutMs } = this.#options;

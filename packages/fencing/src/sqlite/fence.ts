@@ -109,8 +109,9 @@ export class Fence<Db extends SqliteLike = SqliteLike> extends BaseFence {
   }
 
   /**
-   * Returns FENCE_BUSY if a new leader is locked out, because SQLite cannot end another process's
-   * transaction. For an established leader, the driver's error stays.
+   * Handles SQLITE_BUSY. Returns FENCE_BUSY if the grant's token is new, because SQLite cannot end
+   * the other process's transaction for a new leader. Returns undefined if the token is already
+   * stored, so that the caller throws the driver's error.
    */
   #blocked(grant: Grant, error: unknown): FenceError | undefined {
     let stored: Maximum | undefined;

@@ -39,6 +39,7 @@ const ALREADY_REVOKED = [etcdError('roleNotGranted').message, etcdError('userNot
 /** Sent in place of an empty role name, which the state machine refuses. No role can have it. */
 const NO_ROLE = '(none)';
 
+/** Handles etcd's AuthEnable call, which requires a user `root` with the role `root`. */
 export async function enable({ backend }: Call): Promise<object> {
   const response = await change(
     backend,
@@ -58,6 +59,7 @@ export function disable({ backend }: Call): Promise<object> {
   return change(backend, 'auth-disable', {});
 }
 
+/** Handles etcd's AuthStatus call, which reports whether authentication is on. */
 export async function status({ backend }: Call): Promise<object> {
   const { enabled } = await show(backend);
   return { header: header(backend.node), enabled };
@@ -195,7 +197,10 @@ export async function revokePermission({ backend }: Call, request: OfRole & Keys
   return change(backend, 'role-unset-keys', { name: nativeRole(request.role), permissions });
 }
 
-/** Throws unless the caller is an administrator by this node's state, or authentication is off. */
+/**
+ * Throws unless authentication is off or the caller is an administrator. It reads this node's local
+ * state, so it needs no quorum.
+ */
 export async function requireLocalAdmin(backend: Backend): Promise<void> {
   requireAdmin((await backend.queryLocally('auth-show', { type: 'auth-show' })).auth);
 }
@@ -215,13 +220,17 @@ function requireAdmin(shown: AuthRecord): AuthRecord {
   throw etcdError('permissionDenied');
 }
 
+/** Throws unless authentication is off. Returns the users and roles. */
 async function refuseWhileEnabled(backend: Backend): Promise<AuthRecord> {
   const shown = requireAdmin(await show(backend));
   if (shown.enabled) throw etcdError('invalidAuthChange');
   return shown;
 }
 
-/** Applies a change. As in etcd, it is in effect on this node when the call returns. */
+/**
+ * Applies a change of users or roles. As in etcd, the change is in effect on this node when the
+ * call returns. `errors` adds to or overrides the translations in `ERRORS`.
+ */
 async function change(
   backend: Backend,
   action: AuthAction,

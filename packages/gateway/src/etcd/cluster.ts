@@ -12,7 +12,10 @@ const LEARNERS_TIMEOUT_MS = 500;
 const ALARM_GET = 0;
 const ALARM_NOSPACE = 1;
 
-/** The quota counts as full from this share, because the write that would exceed it is refused. */
+/**
+ * The quota counts as full once this fraction is used. Use may never reach the whole quota, because
+ * the write that would exceed it is refused.
+ */
 const QUOTA_FULL_SHARE = 0.99;
 
 export async function memberList(
@@ -38,6 +41,7 @@ export async function memberList(
   return { header: header(node), members };
 }
 
+/** Handles etcd's Status call, which describes this node. */
 export async function status(call: Call): Promise<object> {
   const { node } = call.backend;
   const learners = await learnerIds(call);
@@ -83,8 +87,9 @@ export async function defragment({ backend }: Call): Promise<object> {
 }
 
 /**
- * Handles etcd's Alarm call. It lists NOSPACE, but disarms nothing, because writes resume
- * automatically as soon as there is space. As in etcd, activating no alarm type does nothing.
+ * Handles etcd's Alarm call. Listing reports NOSPACE for nodes that are out of space. Disarming
+ * does nothing, because writes resume automatically as soon as there is space. Activating fails,
+ * except for the alarm type NONE, which does nothing, as in etcd.
  */
 export async function alarm(
   { backend }: Call,
@@ -115,6 +120,7 @@ function alarmsOf(node: LocalNode): { memberID: ReturnType<typeof numericId>; al
   return [...ids].map((one) => ({ memberID: numericId(one), alarm: ALARM_NOSPACE }));
 }
 
+/** Handles etcd's Authenticate call, which exchanges a user's name and password for a token. */
 export async function authenticate(
   incoming: Incoming,
   pool: BackendPool,
@@ -138,8 +144,9 @@ export async function authenticate(
 }
 
 /**
- * Asks the leader whether authentication is on, and if so waits until this node knows it too. A
- * client that is told that it is off sends no credentials afterwards.
+ * Asks the leader whether authentication is on, and if so waits until this node knows it too. This
+ * node's state alone could be stale, and a client that is told that authentication is off sends no
+ * credentials afterwards.
  */
 async function isEnabledAtLeader(pool: BackendPool, address: string): Promise<boolean> {
   const { node } = pool;

@@ -58,6 +58,7 @@ export async function dispatch(
   }
 }
 
+/** Rejects once the node has had no leader for `LEADERLESS_TIMEOUTS` election timeouts. */
 function rejectWithoutLeader({ backend: { node }, signal }: StreamCall): Promise<never> {
   return untilAborted(signal(), (_, reject) => {
     let timeouts = 0;

@@ -27,6 +27,7 @@ interface Candidate extends Named {
   readonly value?: Buffer;
 }
 
+/** etcd's proof of leadership: the winner's key, its create revision (`rev`) and its lease. */
 interface LeaderKey extends Named {
   readonly key: Buffer;
   readonly rev: Int64;
@@ -65,6 +66,7 @@ function joinWaiters(node: LocalNode, own: KeyRecord): () => KeyRecord | undefin
   };
 }
 
+/** Handles etcd's Campaign call: creates the candidate's key, and waits until it is the oldest. */
 export async function campaign(
   call: Call,
   request: Candidate,
@@ -129,6 +131,7 @@ async function withdraw(backend: Backend, own: KeyRecord, ahead?: KeyRecord): Pr
   await write(backend, { ...txnOf(deleteOf(own.key)), compares }).catch(() => undefined);
 }
 
+/** Handles etcd's Proclaim call, with which the leader changes its value. */
 export async function proclaim(
   { backend }: Call,
   request: LeaderRequest & { readonly value: Buffer },
@@ -143,6 +146,7 @@ export async function resign({ backend }: Call, request: LeaderRequest): Promise
   return { header: header(backend.node, revision) };
 }
 
+/** Handles etcd's Leader call, which returns the key and value of an election's leader. */
 export async function leader({ backend }: Call, request: Named): Promise<object> {
   const { revision, record } = await leaderAt(backend, candidatesOf(request), 0);
   if (record === undefined) throw new EtcdError('Unknown', 'election: no leader');
@@ -201,6 +205,7 @@ async function leaderAt(
   }
 }
 
+/** Runs the operation only if the key in `request.leader` still has its create revision. */
 function asLeader(
   backend: Backend,
   request: LeaderRequest,

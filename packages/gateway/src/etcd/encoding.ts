@@ -4,11 +4,15 @@ import { toJson, valueJson } from './json.js';
 import { Rows, rowsBytes } from './rows.js';
 import { encode } from './schema.js';
 
-// Encodes responses that may contain `Rows`, one slice in each step.
+// Encodes responses that may contain `Rows`, which are lists of messages divided into slices. The
+// generators yield after each slice that they encode, so that other work can run.
 
 const DELIMITED = 2;
 
-/** The parts of a protobuf message. Its fields may come in any order, so `Rows` go last. */
+/**
+ * Encodes a protobuf message as a list of buffers. Protobuf allows fields in any order, so the
+ * fields that contain `Rows` go last.
+ */
 export function* protobufParts(type: protobuf.Type, message: object): Steps<Buffer[]> {
   const rest: Record<string, unknown> = { ...message };
   const parts: Buffer[] = [];

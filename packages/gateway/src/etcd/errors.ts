@@ -19,8 +19,10 @@ const STATUSES = {
   Unauthenticated: [16, 401],
 } as const;
 
+/** An error for an etcd client, with its gRPC status and the matching HTTP status. */
 export class EtcdError extends Error {
   readonly status: keyof typeof STATUSES;
+  /** The number of the gRPC status. */
   readonly code: number;
   readonly httpStatus: number;
 
@@ -73,6 +75,7 @@ const KNOWN = {
 
 export type KnownError = keyof typeof KNOWN;
 
+/** Builds one of etcd's own errors, with the exact text that etcd clients recognize. */
 export function etcdError(name: KnownError): EtcdError {
   const [status, text] = KNOWN[name];
   return new EtcdError(status, `etcdserver: ${text}`);
@@ -126,6 +129,7 @@ const CANCELED = new EtcdError('Canceled', 'context canceled');
 
 export const INTERNAL_ERROR: EtcdError = new EtcdError('Internal', 'raftd: internal error');
 
+/** Converts any error to the one that an etcd client should get. */
 export function toEtcdError(error: unknown): EtcdError {
   if (error instanceof EtcdError) return error;
   if (!(error instanceof RaftdError)) {

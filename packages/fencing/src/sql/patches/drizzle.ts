@@ -1,6 +1,7 @@
 import { patchPostgresJs } from './postgres-js.js';
 import { ignoreErrorEvents, NOT_PATCHED, type Patch, patches, EndCheck } from './patch.js';
 
+/** Makes a Drizzle transaction refuse statements after its end. */
 export async function patchDrizzle(transaction: {
   session: { client?: unknown };
 }): Promise<Patch | undefined> {

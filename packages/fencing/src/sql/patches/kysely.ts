@@ -11,6 +11,7 @@ interface KyselyExecutor {
 /** The methods that return another executor for the same transaction. */
 const DERIVING = ['withPlugin', 'withPluginAtFront', 'withoutPlugins'];
 
+/** Makes a Kysely transaction refuse statements after its end. */
 export async function patchKysely(transaction: object): Promise<Patch | undefined> {
   const executor = (transaction as { getExecutor(): KyselyExecutor }).getExecutor();
   if (patches.has(executor)) return patches.get(executor);

@@ -18,12 +18,14 @@ const END = /^\s*(commit|rollback)\s*;?\s*$/i;
  * counts only once a statement of the check has passed through it.
  */
 export interface Patch {
+  /** Whether a statement of the check has passed through the patch. */
   readonly wasUsed: boolean;
 }
 
 /** The result of patching a library that lacks the expected members. */
 export const NOT_PATCHED: Patch = { wasUsed: false };
 
+/** The patch of each library object that has been patched. */
 export const patches: WeakMap<object, Patch> = new WeakMap();
 const ignore = (): void => undefined;
 
@@ -37,7 +39,7 @@ export class EndCheck implements Patch {
     return this.#end !== undefined;
   }
 
-  /** Ends the transaction without a statement. */
+  /** Records that the transaction has ended without a statement, as when its connection closes. */
   close(): void {
     this.#end = 'rollback';
   }
