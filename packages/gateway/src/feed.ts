@@ -6,6 +6,7 @@ import { type Call, untilAborted } from './call.js';
 
 export interface FeedOptions {
   readonly target: WatchTarget;
+  /** The first revision to deliver. */
   readonly from: number;
   readonly view?: WatchView;
   /**
@@ -13,6 +14,7 @@ export interface FeedOptions {
    * reports that the watch has reached that revision.
    */
   onChanges(changes: Changes): void;
+  /** Called when the watch ends with an error. */
   onFailed(error: RaftdError): void;
   /**
    * Returns a promise if the receiver cannot take more events now. The watch pauses until the
@@ -51,6 +53,7 @@ export class Feed {
     return this.#revision;
   }
 
+  /** The connection that the watch last chose. */
   get connection(): Connection | undefined {
     return this.#connection;
   }

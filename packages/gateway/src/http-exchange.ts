@@ -99,6 +99,7 @@ export class HttpExchange implements Output {
     throw new RaftdError('LIMIT_EXCEEDED', `the body must be at most ${bytesMax} bytes`);
   }
 
+  /** Writes `message` as one JSON line. Returns false if the caller should wait for `drained()`. */
   send(message: object): boolean {
     return this.sendLine(lineOf(message));
   }
@@ -113,6 +114,7 @@ export class HttpExchange implements Output {
     this.endWith(status, lineOf(message));
   }
 
+  /** Like `end`, for a body that is encoded in steps. `listBytes` is as for `Outbox.send`. */
   endWith(status: number, body: Steps<readonly Buffer[]>, listBytes = 0): void {
     this.#outbox.send(this.#withHeaders(status, body, false), listBytes);
     this.#outbox.end(() => this.#response.end());

@@ -6,6 +6,7 @@ import type { GatewayOptions } from './options.js';
 export type { GatewayOptions };
 
 export interface Apis {
+  /** Serves an HTTP request for one of the APIs. Returns false for any other path. */
   readonly route: HttpRoute;
   /** Serves gRPC on an HTTP/2 connection. Undefined if the etcd API is disabled. */
   readonly http2: ((socket: Socket) => void) | undefined;

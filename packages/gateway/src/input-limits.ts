@@ -14,7 +14,10 @@ export interface ShapeLimits {
   readonly itemsMax: number;
 }
 
-/** For the etcd API, as JSON and as protobuf. A transaction of 16 levels has about 50 in JSON. */
+/**
+ * The limits for the etcd API, as JSON and as protobuf. A transaction that is nested 16 deep has
+ * about 50 levels in JSON.
+ */
 export const ETCD_SHAPE: ShapeLimits = { depthMax: 64, itemsMax: 50_000 };
 
 /** For `/v1`. The largest valid request has 4 levels and about 2,000 items. */

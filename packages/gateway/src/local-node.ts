@@ -16,6 +16,7 @@ const CATCH_UP_POLL_MS = 5;
 /** State that all callers share: the node's status and the newest revision in any response. */
 export class LocalNode {
   readonly options: GatewayOptions;
+  /** The log for requests that were refused because of a limit. */
   readonly refusals: RepeatLog;
   readonly turns: Turns = new Turns();
   /**

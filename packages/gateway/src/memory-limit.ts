@@ -47,6 +47,7 @@ export class MemoryLimit {
     return new CallMemory(this, this.#connections.get(socket) ?? this.#track(socket));
   }
 
+  /** Adds `bytes`, which may be negative, and closes connections if the limit is then exceeded. */
   add(connection: ConnectionMemory, bytes: number): void {
     if (connection.socket.destroyed) return;
     connection.bytes += bytes;
@@ -126,6 +127,7 @@ export class CallMemory {
     this.#limit.add(this.connection, bytes);
   }
 
+  /** Stops counting this call's memory. Later calls of `add` are ignored. */
   release(): void {
     this.add(-this.#bytes);
     this.#isReleased = true;

@@ -15,9 +15,12 @@ export interface GatewayOptions extends Gateway {
   /** The memory limit for all open calls, requests and unsent responses. */
   readonly memoryBytesMax: number;
   status(): NodeStatus;
-  /** The members whose lack of disk space or quota this node reports as an alarm. */
+  /** The members for which this node reports an alarm, because they lack disk space or quota. */
   shortOfSpace(): readonly string[];
-  /** Called when the leader refuses a write for space, so that this node lists the alarm too. */
+  /**
+   * Called when the leader refuses a write for lack of space, so that this node lists the alarm
+   * too.
+   */
   onQuotaRefusal(error: ErrorBody): void;
   /** Counts the socket as a connection of `user`, or returns an error if a limit is reached. */
   admit(socket: Socket, user: string | undefined): ErrorBody | undefined;

@@ -5,12 +5,16 @@ import type { Turns } from './turns.js';
 /** Above this many unsent bytes, a sender should wait for `drained`. */
 const READY_BYTES_MAX = 64 * 1024;
 
-/** Writing pauses while the stream buffers this much, because it would send it all in one turn. */
+/**
+ * Writing pauses while the sink buffers more than this many bytes, because the sink would otherwise
+ * send them all in one event loop iteration.
+ */
 const WRITTEN_BYTES_MAX = 4 * STEP_BYTES;
 
-/** What a write costs besides its size, in bytes of a turn's budget. */
+/** The fixed cost of one write. It is charged in bytes against the work budget of `Turns`. */
 const WRITE_COST = 4 * 1024;
 
+/** The HTTP response or HTTP/2 stream to which an `Outbox` writes. */
 export interface Sink {
   isOpen(): boolean;
   write(part: Buffer, done: () => void): void;
@@ -26,9 +30,13 @@ interface Queued {
 /** Encodes and writes the responses of one call, in order and in steps. */
 export class Outbox {
   readonly #turns: Turns;
+  /** Counts the call's unsent bytes against the gateway's memory limit. */
   readonly #memory: CallMemory;
   readonly #sink: Sink;
   #queue: Queued[] = [];
+  /**
+   * The task that encodes and writes `#queue`. It is undefined when there is nothing left to do.
+   */
   #task: Steps | undefined;
   /** Whether sending is paused until the sink has written more. */
   #isWaiting = false;
@@ -47,14 +55,15 @@ export class Outbox {
     this.#sink = sink;
   }
 
+  /** The estimated size of the responses that are queued or still being written. */
   get unsentBytes(): number {
     return this.#unsentBytes;
   }
 
   /**
-   * Sends a response. `listBytes` estimates the size of its long lists. A response without any,
-   * such as that to a renewal, does not wait for other calls. Returns false if the caller should
-   * wait for `drained()`.
+   * Sends a response. `listBytes` estimates the size of its long lists. A response without long
+   * lists, such as the answer to a lease renewal, is encoded at once unless earlier responses of
+   * this call are still queued. Returns false if the caller should wait for `drained()`.
    */
   send(encoding: Steps<readonly Buffer[]>, listBytes = 0): boolean {
     if (this.#end !== undefined || !this.#sink.isOpen()) return true;

@@ -18,17 +18,22 @@ import {
 import type { ByteString, KeyRecord, State } from '@raftd/coordinator';
 import { scan } from './scan.js';
 
-/** Larger values are not parsed, because any user with write permission can store one. */
+/**
+ * The size limit of a job's stored value. Larger values are not parsed, because any user with write
+ * permission can store one.
+ */
 export const VALUE_BYTES_MAX: number = 64 * 1024;
 const NAME_CHARS_MAX = 256;
 const HISTORY_KEY = /#history\/(\d\d|outcomes|schedules)$/;
 
+/** A job's parsed record, and the key under which it is stored. */
 export interface StoredJob {
   readonly name: string;
   readonly key: ByteString;
   readonly record: JobRecord;
 }
 
+/** Converts text to a key of the store, which has one character per UTF-8 byte. */
 export const toKey = (text: string): ByteString =>
   Buffer.from(text).toString('latin1') as ByteString;
 
@@ -68,6 +73,7 @@ export function storedEntries(state: State, job: StoredJob, count: number): JobH
   return entries.sort((one, other) => other.id - one.id);
 }
 
+/** Reads a job's record, history, outcomes and schedules from the store. */
 export function storedKeys(state: State, job: StoredJob): Omit<StoredKeys, 'requests'> {
   const value = valueOf(state, outcomesKey(job.name));
   const history = storedEntries(state, job, HISTORY_SIZE);
@@ -90,6 +96,7 @@ export function scanJobs<Row>(
   });
 }
 
+/** Reads the leader, the number of workers and the pause state of a job's election. */
 export function jobElection(state: State, name: string): JobElection {
   const election = state.elections.get(name);
   return {

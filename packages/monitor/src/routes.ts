@@ -19,6 +19,7 @@ import { keyDetail, listKeys } from './views/keys.js';
 import type { ListQuery } from './views/list-query.js';
 import { statusDocument } from './views/status.js';
 
+/** What the monitoring routes need to authorize a request and to log a failure. */
 export interface Access {
   readonly gateway: Gateway;
   readonly isKnownHost: (host: string) => boolean;
@@ -48,6 +49,7 @@ class HttpError extends Error {
   }
 }
 
+/** Returns the route that serves `/metrics`, `/status`, the dashboard and its `/api` paths. */
 export function createRoute(sources: Sources, access: Access): HttpRoute {
   const routes = new Map(
     Object.entries(handlersOf(sources)).map(([path, it]) => [path, limited(it)]),

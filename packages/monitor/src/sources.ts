@@ -10,6 +10,7 @@ export interface BackupStatus {
   readonly intervalMs: number;
   /** The age of the newest backup. If there is none, the time since the node started. */
   readonly ageMs: number;
+  /** The path of the newest backup. Null if there is none. */
   readonly file: string | null;
   readonly sizeBytes: number | null;
   /** Failed attempts since the node started. */
@@ -41,20 +42,26 @@ export interface NodeSources {
   historyProblem?(): string | undefined;
   /** Settings that are risky or have no effect. */
   settingWarnings?(): readonly string[];
-  /** The processes of other clusters or copies whose traffic the node refuses. */
+  /** One message for each process of another cluster or copy whose traffic the node refuses. */
   conflicts?(): readonly string[];
   /** The connections that count as clients, and their limit. */
   clients?(): { readonly count: number; readonly limit: number };
-  /** The highest feature level that this node offers, and the highest of the previous release. */
+  /**
+   * `offered` is the highest feature level that this node offers. `previousRelease` is the highest
+   * level of the previous release.
+   */
   readonly featureLevels?: { readonly offered: number; readonly previousRelease: number };
 }
 
 /** The data sources that the monitoring HTTP routes read. */
 export interface Sources extends NodeSources {
+  /** The metrics that are recorded as events happen, not computed for each scrape. */
   readonly recorded: Instruments;
   readonly machine: Coordinator;
   readonly commands: CoordinatorObserver;
   readonly consensus: RaftObserver;
+  /** The time to write and sync a log batch. */
   readonly fsync: Latency;
+  /** How late the server's timers run. */
   readonly loopDelay: Latency;
 }

@@ -17,13 +17,16 @@ import { decode, encode } from './schema.js';
 import type { StreamLimit } from './stream-limit.js';
 import type { WriteBatch } from './write-batch.js';
 
+/** The state that all gRPC calls on one HTTP/2 connection share. */
 export interface GrpcConnection extends Omit<Presented, 'authorization'> {
   readonly socket: Socket;
+  /** Joins the connection's output into fewer socket writes. */
   readonly batch: WriteBatch;
   /** Wraps a callback, so that an exception closes this connection instead of stopping the node. */
   readonly guard: <A extends unknown[]>(action: (...args: A) => void) => (...args: A) => void;
 }
 
+/** The size limit of the headers of one gRPC request. */
 export const HEADER_BYTES_MAX = 65_535;
 const MESSAGE_BYTES_MAX = 2 * 1024 * 1024;
 
@@ -131,6 +134,7 @@ class GrpcCall implements Incoming {
    */
   #openParts = 2;
   #deadline: NodeJS.Timeout | undefined;
+  /** The controller behind `signal()`. It is created at the first call of `signal()`. */
   #ended: AbortController | undefined;
   /** Wakes the reader that waits for more request data. */
   #onInput: (() => void) | undefined;
@@ -164,6 +168,7 @@ class GrpcCall implements Incoming {
     return this.#outbox.unsentBytes;
   }
 
+  /** Runs the call's handler. `bytes` is the size of the request headers. */
   start(headers: IncomingHttpHeaders, bytes: number, timeoutMs: number | undefined): void {
     const { address, certificate, guard } = this.#connection;
     this.memory.add(CALL_BYTES + bytes);

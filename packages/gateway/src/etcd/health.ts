@@ -12,6 +12,7 @@ async function statusOf(incoming: Incoming): Promise<number> {
   return service === '' ? SERVING : SERVICE_UNKNOWN;
 }
 
+/** Serves `Health/Check`. Fails with NotFound for any service name but the empty one. */
 export async function check(incoming: Incoming): Promise<object> {
   const status = await statusOf(incoming);
   if (status === SERVICE_UNKNOWN) throw new EtcdError('NotFound', 'unknown service');

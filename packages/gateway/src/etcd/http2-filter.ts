@@ -40,7 +40,10 @@ const REPLACEMENT = Buffer.from('\x01-');
 
 const NOTHING = Buffer.alloc(0);
 
-/** `wait` holds back the reset and all that follows, until the next `write`. */
+/**
+ * What happens to a client's RST_STREAM frame. `keep` passes it on and `remove` drops it. `wait`
+ * holds back the frame and all later input until the next `Http2Filter.write`.
+ */
 export type ResetAction = 'keep' | 'remove' | 'wait';
 
 /**
@@ -48,7 +51,7 @@ export type ResetAction = 'keep' | 'remove' | 'wait';
  * Everything else passes unchanged, also if it is invalid.
  */
 export class Http2Filter {
-  /** The bytes that pass unread before the next frame starts. */
+  /** How many more bytes are passed on without inspection before the next frame starts. */
   #skip = PREFACE_BYTES;
   /** Input that has not been passed on yet, and is processed before the next chunk. */
   #held: Buffer = NOTHING;

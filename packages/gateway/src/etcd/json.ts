@@ -105,6 +105,7 @@ function invalid(field: string, reason: string): EtcdError {
   return new EtcdError('InvalidArgument', `raftd: ${field} ${reason}`);
 }
 
+/** Converts a message to etcd's JSON form, without the fields that have their default value. */
 export function toJson(type: protobuf.Type, message: object): object {
   const json: Record<string, unknown> = {};
   for (const field of type.fieldsArray) {
@@ -118,6 +119,7 @@ export function toJson(type: protobuf.Type, message: object): object {
   return json;
 }
 
+/** Converts one value of a field, or one item of a repeated field, to etcd's JSON form. */
 export function valueJson({ long, resolvedType }: protobuf.Field, value: unknown): unknown {
   if (resolvedType instanceof protobuf.Type) return toJson(resolvedType, value as object);
   if (resolvedType instanceof protobuf.Enum) return resolvedType.valuesById[value as number];

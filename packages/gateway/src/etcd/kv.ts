@@ -35,10 +35,12 @@ const RESPONSE_FIELDS = {
   txn: 'response_txn',
 } as const;
 
+/** Serves `KV/Range`. */
 export function range(call: Call, request: RangeRequest): Promise<object> {
   return run(call, toRange(request), request.serializable);
 }
 
+/** Serves `KV/Put`. */
 export async function put(call: Call, request: PutRequest): Promise<object> {
   const { backend } = call;
   const operation = toPut(request);
@@ -58,6 +60,7 @@ export async function put(call: Call, request: PutRequest): Promise<object> {
   return { header: header(backend.node, revision) };
 }
 
+/** Serves `KV/DeleteRange`. A deletion that exceeds a limit of one command takes several steps. */
 export async function deleteRange(call: Call, request: DeleteRangeRequest): Promise<object> {
   const operation = toDelete(request);
   try {
@@ -122,12 +125,14 @@ async function keyAfterBatch(backend: Backend, range: KeyRange): Promise<ByteStr
   return output.records.at(-1)?.key;
 }
 
+/** Serves `KV/Txn`. It counts as serializable only if all its operations are serializable reads. */
 export function txn(call: Call, request: TxnRequest): Promise<object> {
   const operations: readonly RequestOp[] = [...request.success, ...request.failure];
   const serializable = operations.every((operation) => operation.request_range?.serializable);
   return run(call, toTxn(request), serializable && operations.length > 0);
 }
 
+/** Serves `KV/Compact`. */
 export async function compact(
   { backend }: Call,
   request: { readonly revision: Int64 },

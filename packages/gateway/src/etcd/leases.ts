@@ -27,6 +27,7 @@ interface LeaseRequest {
   readonly ID: Int64;
 }
 
+/** Serves `Lease/LeaseGrant`. An `ID` of 0 asks for a random id. `TTL` is in seconds. */
 export async function grant(
   { backend }: Call,
   request: LeaseRequest & { readonly TTL: Int64 },
@@ -42,6 +43,7 @@ export async function grant(
   return { header: header(backend.node), ID: id.toString(), TTL };
 }
 
+/** Serves `Lease/LeaseRevoke`. */
 export async function revoke({ backend }: Call, { ID }: LeaseRequest): Promise<object> {
   await backend.command('lease-revoke', { type: 'lease-revoke', lease: etcdLeaseId(BigInt(ID)) });
   // Read the revision for the response header. The revoke has succeeded even if this read fails.
@@ -97,6 +99,7 @@ async function renew(backend: Backend, lease: LeaseId): Promise<number | 'denied
   }
 }
 
+/** Serves `Lease/LeaseTimeToLive`. A lease that does not exist is reported with a TTL of -1. */
 export async function timeToLive(
   call: Call,
   { ID, keys }: LeaseRequest & { readonly keys: boolean },
@@ -120,6 +123,7 @@ export async function timeToLive(
   };
 }
 
+/** Serves `Lease/LeaseLeases`, which lists the ids of the leases. */
 export async function list(call: Call): Promise<object> {
   const { backend } = call;
   const names = await allNames(call, (after) => ({ type: 'etcd-leases', after }));

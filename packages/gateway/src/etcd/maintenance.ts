@@ -28,7 +28,10 @@ const HASHED_KEYS = 2_000;
 
 const ALL_KEYS = { start: '' as ByteString, end: undefined };
 
-/** Streams a backup in the format of `raftctl snapshot save`, with the ending that etcd's has. */
+/**
+ * Streams a backup in the format of `raftctl snapshot save`. Like an etcd snapshot, it is padded to
+ * a multiple of `BLOCK_BYTES` and followed by its SHA-256.
+ */
 export async function snapshot(call: StreamCall, requests: AsyncIterable<object>): Promise<void> {
   await requests[Symbol.asyncIterator]().next();
   const { node, caller } = call.backend;
@@ -127,7 +130,10 @@ function addRecord(hash: number, record: KeyRecord): number {
   return crc32(Buffer.concat([Buffer.from(`${fields.join()};`), keyBytes(key), value]), hash);
 }
 
-/** As in etcd, only the leader accepts this call. `etcdctl` finds it among its endpoints. */
+/**
+ * Transfers the Raft leadership to the member `targetID`. As in etcd, only the leader accepts this
+ * call, and `etcdctl` looks for the leader among its endpoints.
+ */
 export async function moveLeader(
   { backend }: Call,
   { targetID }: { readonly targetID: Int64 },

@@ -4,12 +4,15 @@
 /** A 64-bit integer in decimal. */
 export type Int64 = string;
 
+/** One key or a range of keys, as the etcd API writes it. */
 export interface Keys {
   readonly key: Buffer;
+  /** The exclusive end. It is empty for a single key, and one zero byte for a range without end. */
   readonly range_end: Buffer;
 }
 
 export interface EtcdPermission extends Keys {
+  /** 0 for read, 1 for write, and 2 for both. */
   readonly permType: number;
 }
 
@@ -41,7 +44,9 @@ export interface DeleteRangeRequest extends Keys {
 }
 
 export interface Compare extends Keys {
+  /** The operator: 0 for equal, 1 for greater, 2 for less, and 3 for not equal. */
   readonly result: number;
+  /** Which of the five fields below is compared, counted from 0. */
   readonly target: number;
   readonly version?: Int64;
   readonly create_revision?: Int64;

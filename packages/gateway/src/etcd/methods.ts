@@ -32,6 +32,7 @@ type Handler =
       ) => Promise<object | undefined>;
     };
 
+/** One method of the etcd API: its handler, its paths and its message types. */
 export type Method = Handler & {
   readonly grpcPath: string;
   /** The JSON route, without `/v3/`. It is empty if there is none. */

@@ -43,16 +43,19 @@ export function toNumber(value: Int64 = '0'): number {
   return Math.max(Number.MIN_SAFE_INTEGER, Math.min(Number(value), Number.MAX_SAFE_INTEGER));
 }
 
+/** Converts an etcd lease id to a raftd lease id. Returns undefined for 0, which means no lease. */
 export function toLease(id: Int64 = '0'): LeaseId | undefined {
   return id === '0' ? undefined : etcdLeaseId(BigInt(id));
 }
 
+/** Converts a request's key. Throws `EtcdError` if it is empty or too long. */
 export function toKey(key: Uint8Array): ByteString {
   if (key.length === 0) throw etcdError('emptyKey');
   if (key.length > ETCD_KEY_BYTES_MAX) throw etcdError('tooLarge');
   return byteString(key);
 }
 
+/** Returns a request's value unchanged. Throws `EtcdError` if it is too large. */
 export function toValue(value: Uint8Array): Uint8Array {
   if (value.length > txnBytesMax) throw etcdError('tooLarge');
   return value;
@@ -70,6 +73,7 @@ export function toKeyRange({ key, range_end }: Keys): KeyRange {
   return { start, end: end === '\0' ? undefined : end };
 }
 
+/** Builds a range read. By default it returns all current records in ascending key order. */
 export function rangeOf(keys: KeyRange, options: Partial<EtcdRange> = {}): EtcdRange {
   const filters = { minMod: 0, maxMod: 0, minCreate: 0, maxCreate: 0 };
   const view = { sortBy: 'key', descending: false, returns: 'records' } as const;

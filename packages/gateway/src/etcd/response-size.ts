@@ -9,6 +9,7 @@ const MIB = 1024 * 1024;
 /** The response size limit. It is needed because a whole response is kept in memory. */
 const RESPONSE_MIB_MAX = 64;
 
+/** Estimates the memory that a record takes: its key, its value and a fixed overhead. */
 export function recordBytes(record: Pick<KeyRecord, 'key'> & Partial<KeyRecord>): number {
   return ITEM_BYTES + record.key.length + (record.valueBytes ?? record.value?.length ?? 0);
 }
@@ -23,6 +24,7 @@ export function sizeRefusal(node: LocalNode, bytes: number, advice: string): Etc
 /** Tracks the size of an etcd response that is assembled from several raftd replies. */
 export class ResponseSize {
   readonly #call: Call;
+  /** What the error for an oversized response tells the client to do instead. */
   readonly #advice: string;
   #bytes = 0;
 
@@ -41,6 +43,7 @@ export class ResponseSize {
     if (refusal !== undefined) throw refusal;
   }
 
+  /** Stops counting the added bytes against the call's memory. */
   release(): void {
     this.#call.memory.add(-this.#bytes);
   }

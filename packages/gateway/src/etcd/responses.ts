@@ -30,10 +30,12 @@ export function header(node: LocalNode, revision?: number): object {
   };
 }
 
+/** Converts a key from its stored form, which has one character per byte, to a buffer. */
 export function keyBytes(key: string): Buffer {
   return Buffer.from(key, 'latin1');
 }
 
+/** Converts a record to etcd's `KeyValue` message. */
 export function keyValue(record: KeyRecord): object {
   const { value } = record;
   return {

@@ -6,6 +6,7 @@ import { keyBytes } from './responses.js';
 
 // Converts between etcd's roles and permissions and raftd's.
 
+/** The name of etcd's role that allows everything. */
 export const ROOT = 'root';
 
 // The role that allows everything is `root` in etcd and `admin` in raftd. Each of these names is an
@@ -19,6 +20,7 @@ export function nativeRole(name: string): string {
   return name.replace(/^raftd\.(?=(raftd\.)*root$)/, '');
 }
 
+/** Converts a raftd role name to its name in the etcd API. It is the inverse of `nativeRole`. */
 export function etcdRole(name: string): string {
   if (name === 'admin') return ROOT;
   if (/^(raftd\.)*root$/.test(name)) return `raftd.${name}`;
@@ -29,8 +31,9 @@ export function etcdRole(name: string): string {
 const TYPES = [['read'], ['write'], ['read', 'write']] as const;
 
 /**
- * Returns no permissions if the type is unknown or the range has no keys. That includes an empty
- * first key, which grants nothing in etcd 3.4 and is refused by 3.5.
+ * Converts an etcd permission to raftd's permissions. Returns none if the type is unknown or the
+ * range has no keys. A range whose first key is empty counts as having no keys, because it grants
+ * nothing in etcd 3.4 and is refused by 3.5.
  */
 export function nativePermissions(permission: EtcdPermission): readonly Permission[] {
   const [start, end] = [byteString(permission.key), byteString(permission.range_end)];

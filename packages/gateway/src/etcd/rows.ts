@@ -1,16 +1,20 @@
 import { STEP_BYTES } from '@raftd/protocol';
 import { ITEM_BYTES } from '../memory-limit.js';
 
-/** About what a record takes on the wire, without its key and value. */
+/** The approximate encoded size of a record, without its key and value. */
 const WIRE_ITEM_BYTES = 32;
 
 /** The items of a list that one step encodes. Responses that share a slice share its encoding. */
 export interface Slice {
-  /** The size by `recordBytes`. */
+  /** The estimated memory use of the items, as `recordBytes` calculates it. */
   readonly bytes: number;
+  /** The number of items. */
   readonly length: number;
+  /** Converts the items to etcd messages. */
   messages(): readonly unknown[];
+  /** The cached protobuf encoding of the items. */
   protobuf?: Buffer;
+  /** The cached JSON encoding of the items. */
   json?: Buffer;
 }
 
@@ -23,6 +27,7 @@ export class Rows {
   }
 }
 
+/** Splits a list into slices of about `STEP_BYTES` each. */
 export function slicesOf<T>(
   items: readonly T[],
   bytesOf: (item: T) => number,

@@ -28,6 +28,7 @@ export async function enableEtcd(backend: Backend): Promise<void> {
   backend.node.isEtcdEnabled = true;
 }
 
+/** Commits a transaction through the Raft log. Throws `EtcdError` if it is too large. */
 export function write(
   backend: Backend,
   txn: EtcdTxn,
@@ -37,6 +38,7 @@ export function write(
   return backend.command('etcd-result', { type: 'etcd-txn', txn }, signal);
 }
 
+/** Runs a read-only transaction. With `serializable`, this node's own state is tried first. */
 export async function read(
   backend: Backend,
   txn: EtcdTxn,
@@ -78,6 +80,7 @@ export class Pager {
     this.#uncounted = outputs;
   }
 
+  /** Stops counting the pages that were read against the call's memory. */
   release(): void {
     this.#size.release();
   }

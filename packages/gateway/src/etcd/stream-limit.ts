@@ -19,7 +19,7 @@ const LASTING_CALLS_MAX = 5_000;
  */
 export class StreamLimit {
   readonly #session: ServerHttp2Session;
-  /** The number of open streams and waiting calls. */
+  /** The number of open lasting calls: streaming calls and calls that wait, such as for a lock. */
   #longCalls = 0;
   /** The connection's current `maxConcurrentStreams`. */
   #limit = SHORT_CALLS_MAX;

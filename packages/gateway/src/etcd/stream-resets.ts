@@ -17,10 +17,16 @@ const REASON =
   `the client canceled more than ${FIXED_BURST} calls in a short time, so its connection is ` +
   'closed; Node.js 22.10 and later have no such limit';
 
-/** Options for the HTTP/2 server that lift the limit. Older versions ignore them. */
+/**
+ * HTTP/2 server options that lift Node.js's limit on stream resets. Node.js versions before 22.10
+ * ignore them.
+ */
 export const NO_RESET_LIMIT = { streamResetBurst: 1e9, streamResetRate: 1e9 } as const;
 
-/** Decides which of a connection's resets reach Node.js, and reports if they exceed its limit. */
+/**
+ * Decides which of a connection's stream resets reach Node.js. Calls `onLimit` if Node.js closes
+ * the connection because of too many resets.
+ */
 export class StreamResets {
   readonly #onLimit: (reason: string) => void;
   /** The ids of the open streams. */
@@ -29,13 +35,14 @@ export class StreamResets {
   #lastId = 0;
   /** The number of resets that have been passed on to Node.js. */
   #kept = 0;
-  /** How many of those were passed on in this event loop iteration. */
+  /** The number of resets that were passed on to Node.js in this event loop iteration. */
   #turnResets = 0;
 
   constructor(onLimit: (reason: string) => void) {
     this.#onLimit = onLimit;
   }
 
+  /** Records that the client has opened a stream. */
   opened(stream: ServerHttp2Stream): void {
     const { id = 0 } = stream;
     this.#lastId = id;
@@ -48,6 +55,7 @@ export class StreamResets {
     return this.#turnResets === TURN_RESETS;
   }
 
+  /** Starts the count of resets for a new event loop iteration. */
   nextTurn(): void {
     this.#turnResets = 0;
   }
@@ -62,7 +70,10 @@ export class StreamResets {
     return 'keep';
   }
 
-  /** Reads the server's output, because Node.js has no event for the GOAWAY frame that it sends. */
+  /**
+   * Inspects the frames that the server sends, to detect that Node.js is closing the connection
+   * because of too many resets. Node.js has no event for the GOAWAY frame that it then sends.
+   */
   sent(frames: Buffer): void {
     if (this.#kept > FIXED_BURST && goawayCode(frames) === constants.NGHTTP2_INTERNAL_ERROR)
       this.#onLimit(REASON);

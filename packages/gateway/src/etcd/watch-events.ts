@@ -12,7 +12,9 @@ export const EVENT_TYPES: readonly ChangeEvent['type'][] = ['put', 'delete'];
 
 /** Decides which events of a revision a watch gets, and in what form. */
 export interface Selection extends KeyRange {
+  /** The event types to leave out, as indexes into `EVENT_TYPES`. */
   readonly filters: readonly number[];
+  /** Whether each event includes the key's previous record. */
   readonly previous: boolean;
 }
 
@@ -28,7 +30,10 @@ const SHARED_BYTES_MIN = 16 * 1024;
 /** Caches each node's last large converted revision, until garbage collection frees it. */
 const lastConverted = new WeakMap<LocalNode, WeakRef<Converted>>();
 
-/** Converts a revision's events. For a large revision, watches with equal selections share them. */
+/**
+ * Converts a revision's events to slices of etcd events. For a large revision, watches with equal
+ * selections share the slices.
+ */
 export function eventSlices(
   node: LocalNode,
   selection: Selection,

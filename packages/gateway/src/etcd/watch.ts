@@ -68,7 +68,9 @@ export function watch(call: StreamCall, requests: AsyncIterable<WatchRequest>): 
 /** The watches that an etcd client has created on one Watch stream. */
 class WatchSet {
   readonly #call: StreamCall;
+  /** Ends the stream without an error. */
   readonly #end: () => void;
+  /** Ends the stream with an error. */
   readonly #fail: (error: unknown) => void;
   readonly #watches = new Map<Int64, Watch>();
   /** The timer for progress notifications. */
@@ -172,6 +174,7 @@ class WatchSet {
     memory.add(bytes);
   }
 
+  /** Validates a request for a new watch and returns its key range. Throws if it is refused. */
   async #admit(request: WatchCreateRequest): Promise<KeyRange> {
     const { key, range_end, watch_id, start_revision } = request;
     const { backend } = this.#call;
@@ -240,6 +243,7 @@ class WatchSet {
     this.#answerProgress();
   }
 
+  /** Sends `#batch`. `fragment` tells the client that more events of the same revision follow. */
   #flush(fragment = false): void {
     if (this.#batch === undefined) return;
     const { id, watch, revision, slices } = this.#batch;
@@ -303,6 +307,7 @@ class WatchSet {
     this.#answerProgress();
   }
 
+  /** Answers a pending progress request once every watch has reached `#progressRevision`. */
   #answerProgress(): void {
     if (this.#progressPoll === undefined) return;
     const watches = [...this.#watches.values()];
@@ -315,6 +320,7 @@ class WatchSet {
     this.#send(NO_WATCH, this.#progressRevision, {});
   }
 
+  /** Sends a progress notification for each idle watch that was created with `progress_notify`. */
   #notifyIdle(): void {
     const { revision } = this.#call.backend.node.status();
     for (const [id, watch] of [...this.#watches]) {

@@ -22,8 +22,9 @@ export class WriteBatch {
   #response: Buffer | undefined;
   /** Whether `BANDWIDTH_ACK` waits for the next output. */
   #owesAck = false;
-  /** The last message of a call, until the next output. */
+  /** The message that was passed to `expectTrailers`. The next `write` clears it. */
   #last: Buffer | undefined;
+  /** Flushes output that has been held for `HOLD_MS`. */
   #timer: NodeJS.Timeout | undefined;
 
   constructor(socket: Pick<Socket, 'write'>) {

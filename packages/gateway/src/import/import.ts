@@ -23,6 +23,7 @@ const { keyBytesMax, valueBytesMax, txnBytesMax } = DEFAULT_WIRE_LIMITS;
 export type ImportPhase = 'checking' | 'copying' | 'verifying';
 
 export interface ImportOptions extends SourceOptions {
+  /** Only the keys that start with this text are imported. */
   readonly prefix: string;
   /**
    * Whether to replace keys that have a different value in raftd. If false, such a key makes the
@@ -38,6 +39,7 @@ export interface ImportOptions extends SourceOptions {
 }
 
 export interface ImportResult {
+  /** The number of keys that were copied, or that would be copied in a dry run. */
   readonly keys: number;
   /** Keys that were not copied because they have a lease. */
   readonly skipped: readonly Uint8Array[];
@@ -45,8 +47,9 @@ export interface ImportResult {
   readonly extra: readonly Uint8Array[];
   /** Keys that did not have etcd's value when they were read back. */
   readonly mismatched: readonly Uint8Array[];
-  /** The etcd revision that was copied. `etcdRevisionAfter` is etcd's revision after the import. */
+  /** The etcd revision that was copied. */
   readonly etcdRevision: number;
+  /** etcd's revision after the import. In a dry run, it equals `etcdRevision`. */
   readonly etcdRevisionAfter: number;
   /** raftd's revision after the import. Except in a dry run, it is above both etcd revisions. */
   readonly revision: number;

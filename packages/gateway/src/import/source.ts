@@ -7,17 +7,20 @@ import { etcdError } from '../etcd/errors.js';
 import type { EtcdPermission } from '../etcd/messages.js';
 import { decode, encode, messageType } from '../etcd/schema.js';
 
+/** How to connect to the etcd cluster that is imported. */
 export interface SourceOptions {
   /** HOST:PORT of each etcd member. */
   readonly addresses: readonly string[];
   readonly tls: { readonly [File in 'ca' | 'cert' | 'key']: Buffer | undefined } | undefined;
   readonly user: { readonly name: string; readonly password: string } | undefined;
+  /** The time limit of each call to etcd. */
   readonly timeoutMs: number;
 }
 
 export interface SourceKey {
   readonly key: Buffer;
   readonly value: Buffer;
+  /** The key's lease id in decimal. It is `'0'` if the key has no lease. */
   readonly lease: string;
 }
 
@@ -43,6 +46,7 @@ export class Source {
   /** The etcd endpoints. The first is in use, and one that fails moves to the end. */
   readonly #clients: Client[];
   readonly #metadata = new Metadata();
+  /** The number of keys to ask for in one read. It is lowered if a response is too large. */
   #pageKeys = PAGE_KEYS;
 
   constructor(options: SourceOptions, { start, end }: KeyRange) {
@@ -55,10 +59,12 @@ export class Source {
     this.#clients = addresses.map((address) => createClient(address, tls));
   }
 
+  /** Reads etcd's current revision. */
   async revision(): Promise<number> {
     return Number((await this.#read({ count_only: true })).header.revision);
   }
 
+  /** Yields the keys of the range as they were at `revision`, one page at a time. */
   async *pages(revision: number): AsyncGenerator<readonly SourceKey[], void> {
     for (let { key } = this.#range; ; ) {
       const { kvs, more } = await this.#read({ key, revision });

@@ -5,6 +5,7 @@ import { DEFAULT_WIRE_LIMITS } from '@raftd/protocol';
 import { nativePermissions, nativeRole, ROOT } from '../etcd/roles.js';
 import type { SourceAuth } from './source.js';
 
+/** Which of etcd's roles and users an import copies, and which it skips. */
 export interface CopiedAuth {
   /** The roles and users that are the same in raftd as in etcd, by their names in raftd. */
   readonly roles: string[];
@@ -14,6 +15,7 @@ export interface CopiedAuth {
   readonly skipped: { readonly kind: 'role' | 'user'; name: string; reason: string }[];
 }
 
+/** The `changes` that copy etcd's roles and users, and the `result` to report for them. */
 export interface AuthPlan {
   readonly result: CopiedAuth;
   readonly changes: AuthChange[];
@@ -36,6 +38,7 @@ export async function planAuth(client: Client, source: SourceAuth): Promise<Auth
   return plan;
 }
 
+/** Applies the changes that `planAuth` has planned, in order. */
 export async function copyAuth(client: Client, { changes }: AuthPlan): Promise<void> {
   for (const change of changes)
     await command(coreOf(client).requests, 'done', controlCommand(change), {});

@@ -21,6 +21,7 @@ import type { Bytes, Requests } from './schemas.js';
  */
 const OBSERVE_REPEAT_MS = 10_000;
 
+/** The handler of each `/v1` route. */
 export const HANDLERS: {
   readonly [Route in keyof Requests]: (
     call: StreamCall,

@@ -4,8 +4,10 @@ import { z } from 'zod';
 
 // These schemas validate requests and generate docs/openapi.json.
 
+/** A key, value or metadata in JSON: UTF-8 text, or any bytes in base64. */
 export type Bytes = string | { readonly base64: string };
 
+/** The request body of each `/v1` route, after validation and with the defaults filled in. */
 export interface Requests {
   campaign: {
     election: string;
@@ -27,6 +29,7 @@ export interface Requests {
   read: { key: Bytes };
 }
 
+/** The schemas of one `/v1` route. `summary` describes the route in the OpenAPI document. */
 export interface RouteSchema<T> {
   readonly summary: string;
   readonly request: z.ZodType<T>;

@@ -3,7 +3,10 @@ import type { Instruments } from './instruments.js';
 
 const EVENTS: readonly unknown[] = ['gateway_failed', 'http_failed'];
 
-/** Counts the HTTP and gRPC requests that an unexpected error ended, as they are logged. */
+/**
+ * Returns a logger that wraps `log` and counts the HTTP and gRPC requests that are logged as ended
+ * by an unexpected error.
+ */
 export function countFailures(log: Logger, metrics: Instruments): Logger {
   const failures = metrics.counter(
     'request_failures_total',

@@ -2,13 +2,14 @@ import type { Histogram } from 'prom-client';
 
 const SAMPLES = 256;
 /**
- * Only the latest samples that add up to this time are recent. On a slow disk, all samples together
- * cover minutes.
+ * `Latency.recent` uses only the newest samples, until their durations add up to this time. On a
+ * slow disk, all `SAMPLES` samples would cover minutes.
  */
 const RECENT_MS = 15_000;
 /** At least this many samples count as recent, so that one outage does not become the median. */
 const RECENT_MIN = 16;
 
+/** The number of recent samples, and their median and 99th percentile. */
 export interface RecentLatency {
   readonly samples: number;
   readonly p50Ms: number;
@@ -21,7 +22,7 @@ export class Latency {
   readonly #recentMs = new Float64Array(SAMPLES);
   /** The number of samples ever observed. */
   #count = 0;
-  /** How many of those have been passed to the histogram. */
+  /** The number of samples that have been passed to the histogram. */
   #flushed = 0;
 
   constructor(histogram: Histogram) {

@@ -35,6 +35,7 @@ export class RaftObserver {
   readonly #probes = new Map<NodeId, Probe>();
   /** The latest term in which a leader was known. */
   #leaderTerm = 0;
+  /** When this node last had contact with a leader, on Raft's clock. */
   #leaderContactMs: number | undefined;
 
   constructor(metrics: Instruments) {
@@ -54,6 +55,7 @@ export class RaftObserver {
     );
   }
 
+  /** Inspects an outgoing Raft message, to detect a new leader and to start timing a heartbeat. */
   onSend(message: Message): void {
     if (this.raft === undefined) return;
     const { nowMs, hardState } = this.raft.state;
@@ -68,6 +70,9 @@ export class RaftObserver {
     this.#probes.set(to, { term, round, sentMs: performance.now(), nextAtMs, isAnswered: false });
   }
 
+  /**
+   * Inspects an incoming Raft message, and records the round trip if it answers a timed heartbeat.
+   */
   onReceive(message: Message): void {
     if (message.type !== 'heartbeat-response') return;
     const probe = this.#probes.get(message.from);

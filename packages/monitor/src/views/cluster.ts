@@ -19,6 +19,7 @@ export class ClusterViews {
     this.#sources = sources;
   }
 
+  /** Returns the cluster's status. A result is reused for `REUSE_MS`. */
   get(dial: Dial): Promise<ClusterView> {
     this.#view ??= this.#collect(dial).finally(() => {
       setTimeout(() => (this.#view = undefined), REUSE_MS).unref();

@@ -11,7 +11,10 @@ const IN_USE = 'used:';
 
 const isInUse = ({ grants, queue }: Election): boolean => grants.size + queue.size > 0;
 
-/** The elections with a holder or candidate. They are found through leases, to skip vacant ones. */
+/**
+ * Returns the elections that have a holder or candidate. They are found through the leases, so that
+ * vacant elections are never visited.
+ */
 export async function electionsInUse(state: State): Promise<readonly Election[]> {
   const found = new Set<Election | undefined>();
   const names = (function* () {
@@ -73,6 +76,7 @@ async function firstByName(
   return sorted;
 }
 
+/** The dashboard's view of one election. Null if it does not exist or the viewer may not see it. */
 export function electionDetail({ state, viewer }: ListQuery, name: string): ElectionDetail | null {
   const election = state.elections.get(name);
   if (election === undefined || !mayObserve(viewer, name)) return null;
@@ -93,6 +97,7 @@ export function withNames(all: readonly Worker[]): <It extends Worker>(worker: I
   return (it) => ({ ...it, candidate: nameOf(it.candidate, it.workerId) });
 }
 
+/** Summarizes an election for a list, with its oldest `holdersMax` holders. */
 export function electionRow(state: State, election: Election, holdersMax = 1): ElectionRow {
   const { name, grants, queue, pause, refusedWrites } = election;
   return {

@@ -68,6 +68,7 @@ export async function listJobs(query: ListQuery, problemsOnly = false): Promise<
   };
 }
 
+/** The dashboard's view of one job. Null if it does not exist or the viewer may not read it. */
 export async function jobDetail(query: ListQuery, name: string): Promise<JobDetail | null> {
   const { state, viewer } = query;
   const key = toKey(recordKey(name));
@@ -106,7 +107,8 @@ export async function jobDetail(query: ListQuery, name: string): Promise<JobDeta
 }
 
 /**
- * Reads a job's requests. Permissions are prefixes, so that for the record covers these keys too.
+ * Reads a job's requests without checking permissions. A permission applies to a key prefix, so one
+ * that covers the job's record also covers the keys of its requests.
  */
 async function requestsOf({ state }: ListQuery, name: string): Promise<StoredKeys['requests']> {
   const range = { prefix: toKey(requestPrefix(name)), from: '', limit: PAGE_ROWS };

@@ -7,7 +7,9 @@ import { type ListQuery, PAGE_ROWS } from './list-query.js';
 const PREVIEW_BYTES = 120;
 const DETAIL_BYTES = 64 * 1024;
 
+/** Encodes a key in base64url, which is how the dashboard's URLs identify it. */
 export const idOf = (key: string): string => Buffer.from(key, 'latin1').toString('base64url');
+/** Decodes an id from `idOf` back to its key. */
 export const keyOf = (id: string): ByteString =>
   Buffer.from(id, 'base64url').toString('latin1') as ByteString;
 
@@ -23,6 +25,7 @@ export async function listKeys(query: ListQuery): Promise<Page<KeyRow>> {
   return { rows, next: next && idOf(next), total: seesAll ? state.keys.size : undefined };
 }
 
+/** The dashboard's view of one key. Null if it does not exist or the viewer may not read it. */
 export function keyDetail(query: ListQuery, id: string): KeyRow | null {
   const key = keyOf(id);
   const record = query.viewer.may({ type: 'get', key }) ? query.state.keys.get(key) : undefined;

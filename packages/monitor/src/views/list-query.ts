@@ -3,6 +3,7 @@ import type { Viewer } from '../viewer.js';
 
 export const PAGE_ROWS = 50;
 
+/** A dashboard request for one page of a list. */
 export interface ListQuery {
   readonly state: State;
   readonly viewer: Viewer;

@@ -4,7 +4,7 @@ import { freeBytesOf } from '@raftd/storage/internal/platform';
 import { formatSize } from '../settings/size.js';
 import { writeBackupFile } from './file-writer.js';
 
-/** The files of one node of one cluster. Other files in the directory are never touched. */
+/** The backup files of one node of one cluster. Other files in the directory are never touched. */
 export interface BackupSeries {
   readonly directory: string;
   readonly cluster: string;
@@ -13,6 +13,7 @@ export interface BackupSeries {
 
 export interface NewBackup {
   readonly takenAtMs: number;
+  /** The index of the last log entry that the backup includes. */
   readonly index: number;
   /** How many files of the series to keep, including this one. */
   readonly keep: number;

@@ -4,12 +4,16 @@ import { fileURLToPath } from 'node:url';
 import { loaderFlags } from '../host/plug-n-play.js';
 import type { BackupSeries, NewBackup, StoredBackup } from './backup-directory.js';
 
-/** Stores the backup that arrives on stdin. Without `backup`, finds the newest one. */
+/**
+ * The work of one backup process. With `backup`, the process stores the backup that arrives on
+ * stdin. Without it, the process finds the newest backup of `series`.
+ */
 export interface BackupTask {
   readonly series: BackupSeries;
   readonly backup?: NewBackup;
 }
 
+/** The result that the backup process prints to stdout as JSON. */
 export interface BackupReport {
   readonly stored?: StoredBackup | undefined;
   readonly error?: string;
@@ -73,6 +77,7 @@ export class BackupProcess {
     throw new Error('the backup process ended early');
   }
 
+  /** Tells the process that all chunks of the backup have been written. */
   end(): void {
     this.#child.stdin.end();
   }

@@ -40,6 +40,7 @@ export function decodeHeader(bytes: Buffer, file: string): FoundHeader {
   return { header, endsAt };
 }
 
+/** Creates the error for a damaged backup file. `where` names the damaged part. */
 export function damaged(file: string, where: string): BackupError {
   const fact = `${file} is damaged: ${where} is corrupted or truncated`;
   return new BackupError('damaged', `${fact}; copy the file again or use another backup`);

@@ -11,6 +11,7 @@ const LEAD_BYTES = 8;
 const BLOCK_BYTES = 512;
 const DIGEST_BYTES = 32;
 
+/** Reads a backup file and verifies its checksums. */
 export class BackupReader {
   readonly header: BackupHeader;
   /** The size of the file. */

@@ -9,12 +9,14 @@ import { BackupReader } from './file-reader.js';
 
 export interface BackupPart {
   readonly bytes: Uint8Array;
-  /** The CRC-32 of all parts so far, if they came over the network. */
+  /** The sender's CRC-32 of all parts up to this one. It is set only for parts from the network. */
   readonly checksum?: number;
 }
 
 export interface BackupSummary {
+  /** The number of parts that were written. */
   readonly parts: number;
+  /** The size of the file. */
   readonly bytes: number;
   /** The checksum of the whole state. */
   readonly checksum: number;

@@ -19,7 +19,7 @@ const SLOWEST_BYTES_PER_MS = 1_000;
 const SPARE_BYTES = 512 * 1024 * 1024;
 const LOG_MAX_IN_SNAPSHOT_LOGS = 8;
 
-/** Undefined without `--backup-dir`. */
+/** Creates the node's backup schedule. Returns undefined without `--backup-dir`. */
 export function scheduledBackups(
   node: RaftdSettings,
   server: Server,
@@ -43,6 +43,7 @@ export class ScheduledBackups {
   #sinceMs = performance.now();
   /** The number of attempts that have failed. */
   #failures = 0;
+  /** Why the last attempt failed. A successful backup clears it. */
   #error: string | undefined;
 
   constructor(
@@ -108,6 +109,7 @@ export class ScheduledBackups {
     return (await this.#save(series)) ? 0 : READY_POLL_MS;
   }
 
+  /** Saves one backup. Returns false if the server cannot provide a snapshot of its state now. */
   async #save(series: BackupSeries): Promise<boolean> {
     const frozen = this.#server.freeze();
     if (frozen === undefined) return false;

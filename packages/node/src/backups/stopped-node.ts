@@ -9,6 +9,7 @@ import { closeStorage } from '../host/storage.js';
 import { drawIncarnation } from '../host/system.js';
 import { UsageError } from '../settings/usage-error.js';
 
+/** A stopped node's state machine, and the header for a backup of it. */
 export interface StoredState {
   readonly header: BackupHeader;
   readonly machine: Coordinator;

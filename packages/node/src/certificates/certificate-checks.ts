@@ -56,7 +56,7 @@ export async function areCompatible(
   );
 }
 
-/** Whether a client that dials `host` accepts the name in the certificate. */
+/** Whether a client that dials `host` accepts the name in the node's certificate. */
 export function namesHost({ chain: [own] }: LoadedCertificates, host: string): boolean {
   if (own === undefined) return false;
   if (isIP(host) !== 0) return own.checkIP(host) !== undefined;

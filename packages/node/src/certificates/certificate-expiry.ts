@@ -6,15 +6,15 @@ const WARN_MS_MAX = 30 * 24 * 3_600_000;
 /** Warn with this share of the lifetime left. Renewal tools usually act when a third is left. */
 const WARN_SHARE = 1 / 5;
 
-/** Times in Unix ms. */
+/** The period in which a certificate is valid, in Unix ms. */
 export interface Validity {
   readonly fromMs: number;
   readonly expiryMs: number;
 }
 
 /**
- * Returns the validity that ends first: that of a certificate in the chain, or of the last trusted
- * CA that issued it.
+ * Returns the validity period that ends first among the certificates in the chain and their issuing
+ * CA. If several trusted CAs match as the issuer, the one that expires last counts.
  */
 export function certificateValidity({
   chain,

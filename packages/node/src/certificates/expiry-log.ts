@@ -8,6 +8,7 @@ export class ExpiryLog {
   /** The message that was logged last, and when. */
   #last: { readonly text: string; readonly atMs: number } | undefined;
 
+  /** Logs a warning if the certificate expires soon, or an error if it has expired. */
   observe(validity: Validity | undefined, nowMs: number, log: Logger): void {
     if (validity === undefined || !expiresSoon(validity, nowMs)) return;
     const isExpired = validity.expiryMs < nowMs;

@@ -24,6 +24,7 @@ export class Conflicts {
     this.#log = log;
   }
 
+  /** Returns the message of each conflict that was reported in the last `KEPT_MS`. */
   list(): readonly string[] {
     for (const [message, atMs] of this.#seenMs) {
       if (performance.now() - atMs > KEPT_MS) this.#seenMs.delete(message);

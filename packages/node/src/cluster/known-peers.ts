@@ -21,7 +21,7 @@ export function includesPeer(peers: readonly Peer[], node: Peer): boolean {
   return peers.some(({ id, address }) => id === node.id && address === node.address);
 }
 
-/** `current`, followed by the `former` peers whose ids it does not have. */
+/** Returns `current`, followed by the `former` peers whose ids are not in `current`. */
 export function withFormerPeers(
   current: readonly KnownPeer[],
   former: readonly KnownPeer[],
@@ -30,6 +30,7 @@ export function withFormerPeers(
   return all.filter((one, at) => !includesPeer(all.slice(0, at), one)).slice(0, PEERS_KEPT);
 }
 
+/** Marks these peers as members of `cluster`. */
 export function asMembers(cluster: string, members: readonly Peer[]): readonly KnownPeer[] {
   return members.map(({ id, address }) => ({ id, address, memberOf: cluster }));
 }
@@ -42,7 +43,7 @@ export function withoutRemoved(peers: readonly KnownPeer[]): readonly KnownPeer[
   return peers.filter(({ isRemoved }) => !isRemoved);
 }
 
-/** The peers of a directory whose `cluster` has these `members` now. */
+/** Updates `peers` to the present `members` of `cluster`. Former members are marked as removed. */
 export function withMembers(
   peers: readonly KnownPeer[],
   cluster: string,
@@ -79,6 +80,7 @@ export function afterJoin(
   return withMembers(afterRecovery(peers, listed), joined.cluster, joined.members);
 }
 
+/** The addresses that a data directory remembers for its peers. */
 export interface KnownAddresses {
   readonly peers: readonly KnownPeer[];
   /** The members' addresses before this directory was moved or copied. They are never dialed. */

@@ -21,7 +21,10 @@ export async function assertOlderPeersIdle(
     throw faultOf({ type: 'late', other: list.cluster }, undefined, settings);
 }
 
-/** Adds the detail `superseded` if the peer is an older release of a cluster that must exit. */
+/**
+ * Returns `refusal`, with the detail `superseded` added if the peer runs an older release and its
+ * cluster was replaced by this node's cluster.
+ */
 export function supersededRefusal(
   refusal: ErrorBody,
   { from: { id }, address, cluster }: PeerHello,

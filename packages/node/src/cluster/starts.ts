@@ -24,6 +24,7 @@ export interface StartRecord {
   readonly atMs: number;
 }
 
+/** The part of a node's status that is needed to compare start records. */
 export interface Member {
   /** Undefined for a node without data. */
   readonly cluster?: string | undefined;
@@ -33,7 +34,7 @@ export interface Member {
   readonly starts?: readonly StartRecord[] | undefined;
 }
 
-/** The record that `witness` keeps of `node`, if it has a start that `node` itself lacks. */
+/** Returns the record that `witness` keeps of `node`, if it lists a start that `node` lacks. */
 export function lostStart(node: Member, witness: Member): StartRecord | undefined {
   const isOwn = ({ incarnation }: StartRecord): boolean => incarnation === node.incarnation;
   const [own, seen] = [startsOf(node).find(isOwn), startsWithAddress(witness).find(isOwn)];
@@ -80,8 +81,9 @@ export function withStarts(self: Member, others: readonly StartRecord[]): readon
 }
 
 /**
- * The record of a member that has a leader for the first time since it started. It must be on disk
- * before a peer hears of it. Otherwise a crash would look like a rollback.
+ * Returns a member's start record with this start added. It is called once the member has a leader
+ * for the first time since it started. The record must be on disk before a peer hears of it,
+ * because a crash would otherwise look like a rollback.
  */
 export function nextStart(
   self: Member & Pick<StartRecord, 'cluster' | 'id' | 'incarnation' | 'address'>,

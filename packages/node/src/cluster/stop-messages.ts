@@ -55,7 +55,9 @@ export function describeSuccessor({ id: peer, address, cluster }: PeerStatus, id
   );
 }
 
-/** What a node reports about a process whose traffic it refuses. `cluster` is that process's. */
+/**
+ * The message about a process whose traffic this node refuses. `cluster` is that process's cluster.
+ */
 export function describeConflict(
   conflict: ConflictKind,
   { id: peer, address, cluster }: Peer & { readonly cluster?: string | undefined },

@@ -22,6 +22,7 @@ export async function stateOf({ store, loaded }: OpenStorage): Promise<Coordinat
 type Position = Parameters<LogStore['snapshots']['open']>[0];
 type Reader = NonNullable<Parameters<Parameters<LogStore['snapshots']['open']>[1]>[1]>;
 
+/** Yields the parts of the stored snapshot at `position`. */
 export async function* partsOf(
   store: LogStore,
   position: Position,
@@ -45,10 +46,12 @@ export async function* partsOf(
   }
 }
 
+/** The term of the last log entry, or else of the snapshot, or else the stored current term. */
 export function lastTerm({ loaded }: OpenStorage): Term {
   return loaded.entries.at(-1)?.term ?? loaded.start?.snapshot.term ?? loaded.hardState.term;
 }
 
+/** Whether the snapshot or the log includes a configuration entry. */
 export function haveMembersChanged({ start, entries, unloaded }: LoadedStore): boolean {
   const isNamed = start !== undefined && start.snapshot.configurationIndex > 0;
   return isNamed || (unloaded?.selected ?? entries).some(({ kind }) => kind === 'configuration');

@@ -1,8 +1,8 @@
 // How far the tokens of a cluster and its predecessors got, and where a recovery starts. No IO.
 
 /**
- * A cluster's record may be this far behind its tokens. Of two clusters whose records are closer,
- * neither is certain to be ahead, so both stop.
+ * How far a cluster's recorded token may lag behind the tokens that it has issued. If the records
+ * of two clusters differ by less, neither is certain to be ahead, so both stop.
  */
 export const TOKEN_MARGIN: number = 2 ** 20;
 
@@ -40,6 +40,7 @@ export function mergeTokenRecords(
   return all.slice(0, CLUSTERS_KEPT);
 }
 
+/** The input of `chooseBase`. */
 export interface BaseInputs {
   readonly clusters: readonly TokenRecord[];
   /** The last token in the state that is recovered. */

@@ -13,7 +13,8 @@ const STEP_MS = 10;
 
 /**
  * Exits after `steps` short timers. The node needs several event loop iterations to pass on the
- * releases of the application's client. On a busy host, one long timer could fire before those.
+ * lock releases that the application's client has sent. On a busy host, one long timer could fire
+ * before those iterations have run.
  */
 function exitAfter(steps: number): void {
   if (steps === 0) process.exit(0);

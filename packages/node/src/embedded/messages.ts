@@ -5,13 +5,17 @@ import type { RawSettings } from '../settings/settings-sources.js';
  * passed on the command line, where other users could read a key that is given as PEM text.
  */
 export interface Launch {
+  /** The node's settings, as the text that their flags take. */
   readonly values: RawSettings;
   readonly rejoin: boolean | string;
   readonly forceNewCluster: boolean;
   readonly fenceAbove: string | undefined;
 }
 
-/** A node that waits for its cluster sends this again once it has joined. */
+/**
+ * Reports that the node has started. A node that waits for its cluster sends this message again
+ * once it has joined.
+ */
 export interface Ready {
   readonly type: 'ready';
   readonly id: string;

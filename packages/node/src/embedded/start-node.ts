@@ -72,10 +72,13 @@ function warn(error: NodeError | undefined, thrown?: unknown): void {
 
 /** The application's side of the node's process. */
 class NodeProcess {
-  /** Resolves with an error only after the process has exited. */
+  /**
+   * Resolves when the node is ready, or with the error of a failed start once its process exits.
+   */
   readonly started: Promise<Ready | NodeError>;
   readonly closed: Promise<NodeError | undefined>;
   readonly #child: ChildProcess;
+  /** The first error that the process reported, or the error from starting the process. */
   #failure: NodeError | undefined;
   #isClosing = false;
   #hasTimedOut = false;
