@@ -84,7 +84,7 @@ export interface ClientConnection {
   readonly remote?: Remote | undefined;
   /**
    * Counts the connection after its login, or returns an error if a connection limit is reached.
-   * Absent if the connection takes no socket.
+   * Absent for a connection that has no socket of its own.
    */
   admit?(
     user: string | undefined,
@@ -130,7 +130,10 @@ export type SnapshotResult =
   | { readonly type: 'complete'; readonly parts: number; readonly checksum: number }
   | { readonly type: 'failed'; readonly error: ErrorBody };
 
-/** Connection events. `onClose` is called once, last and asynchronously. */
+/**
+ * Callbacks for a client connection that this side has dialed. `onClose` is called once, last and
+ * asynchronously.
+ */
 export interface ClientDialHandlers {
   onWelcome(welcome: Welcome): void;
   onReplies(replies: readonly Reply[]): void;

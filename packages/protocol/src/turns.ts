@@ -30,6 +30,7 @@ export class TurnBudget {
   #bytes = 0;
   /** The time that the steps of this turn have taken. */
   #ms = 0;
+  /** When the current step began. */
   #sinceMs = 0;
 
   constructor(clock: TurnClock, bytesMax: number = TURN_BYTES, msMax: number = TURN_MS) {
@@ -38,19 +39,23 @@ export class TurnBudget {
     this.#msMax = msMax;
   }
 
+  /** Whether this turn's bytes or time are used up. */
   get isSpent(): boolean {
     return this.#bytes >= this.#bytesMax || this.#ms >= this.#msMax;
   }
 
+  /** Resets the budget for a new event loop iteration. */
   beginTurn(): void {
     this.#bytes = 0;
     this.#ms = 0;
   }
 
+  /** Starts timing a step. */
   beginStep(): void {
     this.#sinceMs = this.#clock.monotonicMs();
   }
 
+  /** Charges the step's `bytes`, and the time since `beginStep`, to the budget. */
   endStep(bytes: number): void {
     this.#bytes += bytes;
     this.#ms += this.#clock.monotonicMs() - this.#sinceMs;
@@ -69,9 +74,11 @@ interface Task {
  */
 export class TurnQueue {
   readonly #budget: TurnBudget;
+  /** The head of the linked list of active tasks. It takes the next step. */
   #first: Task | undefined;
   #last: Task | undefined;
   #isRunning = false;
+  /** The tasks that wait until fewer than `activeMax` are active. */
   readonly #unstarted: Steps[] = [];
   /** The position of the next task in `#unstarted`. */
   #nextAt = 0;
@@ -87,12 +94,14 @@ export class TurnQueue {
     return this.#first === undefined;
   }
 
+  /** Queues a task. It takes no step until `run` is called. */
   add(steps: Steps): void {
     if (this.#room === 0) return void this.#unstarted.push(steps);
     this.#room -= 1;
     this.#append({ steps, next: undefined });
   }
 
+  /** Resets the budget for a new event loop iteration. */
   beginTurn(): void {
     this.#budget.beginTurn();
   }

@@ -85,7 +85,7 @@ export class QueueMap<K, V> {
     }
   }
 
-  /** The link that follows `visited`, even if that one has been deleted meanwhile. */
+  /** The link that follows `visited`, even if `visited` has been deleted meanwhile. */
   #after(visited: Link<K, V>): Link<K, V> | undefined {
     for (let link: Link<K, V> | undefined = visited; link !== undefined; link = link.previous) {
       if (link.next !== null) return link.next;

@@ -26,6 +26,7 @@ export class NodeFault extends Error {
   }
 }
 
+/** Whether the fault was caused by a full disk. */
 export function isDiskFull({ cause }: NodeFault): boolean {
   return cause instanceof Error && 'code' in cause && cause.code === 'DISK_FULL';
 }

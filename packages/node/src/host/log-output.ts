@@ -51,6 +51,7 @@ export class LogOutput {
     this.#onLost = report;
   }
 
+  /** Writes `text`, or buffers it and schedules a retry. */
   write(text: string): void {
     if (this.#attempt(text) !== undefined) {
       this.#retry ??= setTimeout(() => this.#tryAgain(), RETRY_MS).unref();

@@ -18,12 +18,15 @@ const LARGEST_LOG = 4;
 
 /** The limits that the operating system and V8 put on this process. */
 export interface Resources {
+  /** The limit on V8's heap: `--max-old-space-size` if it is set. */
   readonly heapBytes: number;
   /** The cgroup's memory limit, or the machine's memory. */
   readonly memoryBytes: number;
+  /** The soft limit on open files. Infinity if it is unknown or unlimited. */
   readonly openFiles: number;
 }
 
+/** The limits of a node's server, transport and gateway, as `limitsFor` derives them. */
 export interface NodeLimits {
   readonly server: ServerLimits;
   readonly transport: TransportSettings;
@@ -31,6 +34,7 @@ export interface NodeLimits {
   readonly gatewayBytesMax: number;
 }
 
+/** Reads this process's limits on heap, memory and open files. */
 export function readResources(): Resources {
   // Prefer --max-old-space-size to `heap_size_limit`. The latter includes the young generation,
   // which cannot hold long-lived state.

@@ -5,12 +5,15 @@ import { drawIncarnation } from './system.js';
 import { writeBufferBytes } from './resources.js';
 import type { RaftdSettings } from '../settings/settings.js';
 
-/** Whether the entry changes users or roles. A node needs those before it replays its log. */
+/**
+ * Whether the entry changes users or roles. A node needs its users and roles before it replays its
+ * log.
+ */
 export function changesAuth({ kind, payload }: Entry): boolean {
   return kind === 'command' && isAuthChange(payload);
 }
 
-/** Opens the data directory. With `select`, the other entries of the log stay on disk. */
+/** Opens the data directory. With `select`, only the log entries that it accepts are loaded now. */
 export function openStorage(
   { dataDirectory, id }: RaftdSettings,
   select?: (entry: Entry) => boolean,

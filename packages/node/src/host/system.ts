@@ -27,10 +27,12 @@ export function systemRandom(): number {
   return randomInt(DRAWS) / DRAWS;
 }
 
+/** Returns a random id that distinguishes a node's new data from any data that it had before. */
 export function drawIncarnation(): string {
   return randomBytes(16).toString('hex');
 }
 
+/** The hash from which a cluster id is made: the first 128 bits of SHA-256, in hexadecimal. */
 export function clusterHash(text: string): string {
   return createHash('sha256').update(text).digest('hex').slice(0, 32);
 }

@@ -6,11 +6,15 @@ import { UsageError } from './usage-error.js';
 export interface BackupSettings {
   readonly directory: string;
   readonly intervalMs: number;
-  /** How many of its files each node keeps. */
+  /** How many of its own backup files each node keeps. */
   readonly keep: number;
 }
 
-/** @throws {UsageError} if backups are configured, but no directory is named. */
+/**
+ * Returns the backup settings, or undefined without `--backup-dir`.
+ *
+ * @throws {UsageError} if backups are configured, but no directory is named.
+ */
 export function backupSettings(
   sourced: SourcedSettings,
   intervalMs = 3_600_000,

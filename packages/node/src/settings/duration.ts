@@ -10,6 +10,7 @@ const PART = /(\d+(?:\.\d+)?|\.\d+)\s*(ms|s|m|h|d)\s*/gy;
 /** The longest delay of a Node.js timer, a little over 596h. */
 export const DURATION_MAX_MS: number = 2 ** 31 - 1;
 
+/** The advice in the error message for an invalid duration. */
 export const DURATION_RULE = 'use the units ms, s, m, h or d, as in 500ms or 1m30s';
 
 /**

@@ -9,9 +9,9 @@ const SWITCH = /^(true|false|yes|no|on|off|none|null|undefined|disabled)$/i;
 const UNEXPANDED = /\$(\{[^}]*\}|\(\w+\)|[A-Za-z_]\w*)|^~\w+/;
 
 /**
- * Does what a shell would, and what `docker --env-file`, a config file or a systemd unit does not:
- * removes spaces and quotes around a path, and expands a leading `~`. A path that exists without
- * these changes keeps its meaning, because a node's data may be stored there.
+ * Removes spaces and quotes around a path, and expands a leading `~`. A shell would do this, but
+ * `docker --env-file`, a config file and a systemd unit do not. A path that exists without these
+ * changes keeps its meaning, because a node's data may be stored there.
  */
 export function intendedPath(path: string): string {
   return [path, expandHome(path)].find((one) => existsSync(one)) ?? expandHome(unquoted(path));

@@ -24,7 +24,11 @@ export const NO_REPAIR: Repair = {
 
 export const CLUSTER_ID: RegExp = /^[0-9a-f]{32}$/i;
 
-/** @throws {UsageError} */
+/**
+ * Validates the recovery flags. `rejoin` is a string if `--rejoin` was given a cluster id.
+ *
+ * @throws {UsageError}
+ */
 export function checkRepair(
   rejoin: boolean | string,
   forceNewCluster: boolean,

@@ -1,5 +1,6 @@
 const UNITS: readonly string[] = ['KiB', 'MiB', 'GiB', 'TiB'];
 
+/** The advice in the error message for an invalid size. */
 export const SIZE_RULE = 'use the units B, KiB, MiB, GiB, TiB, kB, MB, GB or TB, as in 64MiB';
 
 /**

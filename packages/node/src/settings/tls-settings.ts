@@ -19,7 +19,11 @@ export interface TlsSettings {
 
 const TLS_KEYS: readonly Key[] = ['tls-cert', 'tls-key', 'tls-ca', 'tls-mode'];
 
-/** @throws {UsageError} if TLS is asked for, but one of its files is not named. */
+/**
+ * Returns the TLS settings, or undefined if no setting asks for TLS.
+ *
+ * @throws {UsageError} if TLS is asked for, but one of its files is not named.
+ */
 export function tlsSettings(
   sourced: SourcedSettings,
   optional: boolean,

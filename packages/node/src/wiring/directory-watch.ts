@@ -22,7 +22,8 @@ const GONE = new Set(['ENOENT', 'ENOTDIR']);
 
 /**
  * Calls `onLost` once if the open data directory is deleted, replaced or unmounted. Writes to open
- * files still succeed then, but no restart would find them. Returns a function that stops this.
+ * files still succeed then, but no restart would find them. Returns a function that stops the
+ * checks.
  */
 export function watchDirectory(
   directory: string,

@@ -1,5 +1,5 @@
 // The log keeps the addresses that the members had when they were added. In a copy of a cluster,
-// those lead to the original, so neither peers nor clients get them.
+// those addresses lead to the original cluster, so they are neither dialed nor given to clients.
 
 import type {
   ClientConnection,
@@ -16,7 +16,10 @@ import type { PeerWatch } from '../cluster/peer-watch.js';
 /** A placeholder address. Connecting to it fails at once. */
 const NO_ADDRESS = 'an unknown address';
 
-/** The server's way to its peers. `onPeers` is called after the peers have changed. */
+/**
+ * Returns the transport through which the server reaches its peers at their present addresses.
+ * `onPeers` is called after the peers have changed.
+ */
 export function peerTransport(
   watch: PeerWatch,
   network: () => PeerNetwork,
@@ -38,7 +41,10 @@ export function peerTransport(
   };
 }
 
-/** Replaces each address that the directory has left, and omits a member that has no other. */
+/**
+ * Replaces each member's address from before the data directory was moved or copied with its
+ * present address. Omits a member whose present address is unknown.
+ */
 export function presentAddresses(
   members: readonly PeerAddress[],
   watch: PeerWatch,

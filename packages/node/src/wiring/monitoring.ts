@@ -18,11 +18,14 @@ import type { RaftdSettings } from '../settings/settings.js';
 import { formatSize } from '../settings/size.js';
 import { levelWarnings, offeredLevel, PREVIOUS_RELEASE_LEVEL } from './feature-level.js';
 
+/** The parts of a running node that the readiness and monitoring routes read. */
 export interface MonitoredNode {
   readonly settings: RaftdSettings;
   readonly server: Server;
   readonly gateway: Gateway;
+  /** Returns why the node is not ready, or undefined if it is ready. */
   readonly notReady: () => string | undefined;
+  /** Returns the number of client connections and their limit. */
   readonly clients: Listener['clients'];
   readonly log: Logger;
   readonly certificates?: NodeCertificates | undefined;

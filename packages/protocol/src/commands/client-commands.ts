@@ -349,6 +349,7 @@ export function packClientCommand(stamp: Stamp, command: ClientCommand): readonl
 
 const STAMP_END = 5;
 
+/** Decodes the array that `packClientCommand` produces. */
 export function readClientCommand(
   fields: readonly unknown[],
   limits: WireLimits,

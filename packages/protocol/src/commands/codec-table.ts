@@ -25,6 +25,7 @@ export class CodecTable<C extends { readonly type: string }> {
     this.#codecs = codecs;
   }
 
+  /** Encodes a command's own fields, without its tag. */
   pack(command: C): readonly unknown[] {
     const type: C['type'] = command.type;
     return this.#codecs[type].pack(command);

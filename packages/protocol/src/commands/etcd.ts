@@ -54,7 +54,7 @@ export function readEtcdTxn(value: unknown, limits: WireLimits): EtcdTxn {
   return txn;
 }
 
-/** An upper bound on the encoded size. */
+/** An upper bound on the encoded size of an etcd operation or comparison. */
 export function etcdBytes(item: EtcdOperation | EtcdCompare): number {
   const rowBytes = 96;
   if ('compares' in item) {

@@ -67,10 +67,12 @@ export function readOperation(value: unknown, limits: WireLimits): Operation {
   }
 }
 
+/** Validates a decoded value as a lease id. */
 export function leaseId(value: unknown, limits: WireLimits): LeaseId {
   return name<LeaseId>(value, 'lease', limits.nameCharsMax);
 }
 
+/** Validates a decoded value as a lease id. Returns undefined for nil. */
 export function optionalLease(value: unknown, limits: WireLimits): LeaseId | undefined {
   return value === null ? undefined : leaseId(value, limits);
 }

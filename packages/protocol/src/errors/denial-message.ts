@@ -1,5 +1,6 @@
 import type { Refusal } from '@raftd/coordinator';
 
+/** The error message for a PERMISSION_DENIED refusal. */
 export function denialMessage(refusal: Extract<Refusal, { code: 'PERMISSION_DENIED' }>): string {
   const { user, lacking, name } = refusal;
   const missing = `user ${user} lacks the ${lacking} permission`;

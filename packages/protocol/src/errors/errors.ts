@@ -54,6 +54,7 @@ export type SystemErrorCode =
 
 export type ErrorCode = RefusalCode | SystemErrorCode;
 
+/** The description of one error code in the `ERRORS` table. */
 export interface ErrorRow {
   readonly class: ErrorClass;
   /** Whether a retry can succeed. */

@@ -9,6 +9,7 @@ const LIMITS: ReadonlyMap<string, (limit: number) => string> = new Map([
   ['users and roles', (limit) => `users and roles can take at most ${limit} bytes: remove some`],
 ]);
 
+/** The error message for a LIMIT_EXCEEDED refusal. */
 export function limitMessage(field: string, limit: number): string {
   return LIMITS.get(field)?.(limit) ?? `${field} exceeds its limit of ${limit}`;
 }
@@ -23,6 +24,7 @@ const CAPACITIES: ReadonlyMap<string, string> = new Map([
   ['sessionsMax', 'sessions: close some clients or wait for idle sessions to expire'],
 ]);
 
+/** The error message for a CAPACITY_REACHED refusal. `what` is the name of the limit. */
 export function capacityMessage(what: string, limit: number): string {
   const many = CAPACITIES.get(what);
   if (many === undefined) return `${what} has reached its limit of ${limit}`;

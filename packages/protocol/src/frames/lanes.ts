@@ -52,15 +52,19 @@ export interface PeerReport {
   readonly health?: PeerHealth;
 }
 
+/** The health information in a `PeerReport`. */
 export interface PeerHealth {
   /** The age of the sender's pending disk write, or 0. */
   readonly writingMs: number;
   /** The peers from which a part of a large frame or snapshot arrived since the last report. */
   readonly receivingFrom: readonly NodeId[];
-  /** The nodes that can store entries promptly, among the sender and those that it hears. */
+  /**
+   * The nodes that can store entries promptly, among the sender and the peers that report to it.
+   */
   readonly healthy: readonly NodeId[];
 }
 
+/** Asks a peer to send the snapshot at `position`. */
 export interface SnapshotRequest {
   readonly type: 'snapshot-request';
   readonly position: LogPosition;

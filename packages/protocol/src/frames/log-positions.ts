@@ -7,6 +7,7 @@ export function index(value: unknown, field: string): LogIndex {
   return natural(value, field) as LogIndex;
 }
 
+/** Validates a decoded value as a Raft term. */
 export function termOf(value: unknown, field: string): Term {
   return natural(value, field) as Term;
 }

@@ -14,10 +14,12 @@ import type { LeaderHint, MemberAddress } from './frames.js';
 export const NAME_CHARS_MAX = 512;
 const MEMBERS_MAX = 1024;
 
+/** Validates a decoded value as a node id. */
 export function nodeId(value: unknown, field: string): NodeId {
   return name<NodeId>(value, field, NAME_CHARS_MAX);
 }
 
+/** Validates a decoded value as a cluster name or id, which may be empty. */
 export function clusterName(value: unknown, field: string): string {
   return text(value, field, NAME_CHARS_MAX);
 }

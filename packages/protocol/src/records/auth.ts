@@ -24,6 +24,7 @@ export const ACCESSES: readonly Access[] = [
   'admin',
   'backup',
 ];
+/** What a PERMISSION_DENIED refusal can name as missing: ownership, or one of `ACCESSES`. */
 export const LACKING: readonly Lacking[] = ['lease', 'session', 'grant', ...ACCESSES];
 const KINDS: readonly Secret['kind'][] = ['password', 'token'];
 const ACTIONS: readonly AuthAction[] = [
@@ -77,7 +78,10 @@ export function packAuth({ enabled, users, roles }: AuthRecord): readonly unknow
   ];
 }
 
-/** Leaves out key ranges and `backup`, which protocol versions before 5 cannot carry. */
+/**
+ * Returns `auth` without the permissions for key ranges and for `backup`, which protocol versions
+ * before 5 cannot carry.
+ */
 export function withOlderPermissions(auth: AuthRecord): AuthRecord {
   const roles = auth.roles.map(({ name: role, permissions }) => ({
     name: role,
@@ -116,6 +120,7 @@ export function packUser(user: string | undefined): readonly unknown[] {
   return user === undefined ? [] : [user];
 }
 
+/** Reads the optional user name that `packUser` has put at position `at`. */
 export function readUser(fields: readonly unknown[], at: number): { readonly user?: string } {
   return fields.length > at ? { user: name(fields[at], 'user', ANY) } : {};
 }

@@ -25,6 +25,7 @@ import { CHANGE_EVENT } from '../wire/tags.js';
 import { packKeyRecord, packLeader, readKeyRecord, readLeader, revision } from './records.js';
 
 const ANY = Number.MAX_SAFE_INTEGER;
+/** Why a key, campaign or grant ended. Each reason is encoded as its position in this list. */
 export const REASONS: readonly EndReason[] = ['user', 'lease-expired', 'lease-revoked'];
 
 /**

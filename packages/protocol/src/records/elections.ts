@@ -58,6 +58,7 @@ export function readCampaignOptions(
 /** The settings of an unconfigured election. */
 export const PLAIN_ELECTION: ElectionSettings = { permits: 0, lockDelayMs: 0, prefixes: [] };
 
+/** Whether the settings equal `PLAIN_ELECTION`, those of an unconfigured election. */
 export function isPlainElection({ permits, lockDelayMs, prefixes }: ElectionSettings): boolean {
   return permits === 0 && lockDelayMs === 0 && prefixes.length === 0;
 }

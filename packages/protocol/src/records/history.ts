@@ -102,10 +102,12 @@ export function readPause(value: unknown): Pause {
   };
 }
 
+/** Encodes an operator's action on an election as `[cause, reason]`, plus the user if known. */
 export function packIntervened({ cause, reason, user }: Intervention): readonly unknown[] {
   return [INTERVENTION_CAUSES.indexOf(cause), reason, ...packUser(user)];
 }
 
+/** Decodes the array that `packIntervened` produces. */
 export function readIntervened(value: unknown): Intervention {
   const fields = rowWithUser(value, 'intervention', 2);
   return {

@@ -33,6 +33,7 @@ import { retain } from '../wire/pack.js';
  */
 const ANY = Number.MAX_SAFE_INTEGER;
 
+/** Validates a decoded value as a revision. */
 export function revision(value: unknown): Revision {
   return natural(value, 'revision') as Revision;
 }

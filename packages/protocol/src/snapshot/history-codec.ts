@@ -71,6 +71,7 @@ function recordBytes(record: KeyRecord): number {
   return FIELDS_BYTES + record.key.length + valueBytes + (record.lease?.length ?? 0);
 }
 
+/** Decodes a block of history that `encodeHistory` has encoded. */
 export function decodeHistory(bytes: Uint8Array): Decoded<readonly Changes[]> {
   return decoding(() => {
     const rows = unpack(bytes, 'history', { depthMax: DEPTH_MAX, valuesMax: bytes.length });

@@ -3,7 +3,7 @@ import { SNAPSHOT_PART, SNAPSHOT_RECORD } from '../wire/tags.js';
 
 type Records = Extract<SnapshotPart, { readonly type: 'records' }>;
 
-/** What a read returns for anything unexpected. */
+/** What `Reader` returns in place of a number or length if the input has an unexpected encoding. */
 const OTHER = -1;
 
 /**
@@ -31,6 +31,7 @@ export function readKeyPart(bytes: Uint8Array): Records | undefined {
   return reader.isAtEnd ? { type: 'records', appliedIndex, part, records } : undefined;
 }
 
+/** Reads the few MessagePack types that occur in a snapshot part of keys. */
 class Reader {
   readonly #bytes: Buffer;
   readonly #buffer: ArrayBufferLike;
@@ -72,12 +73,14 @@ class Reader {
     return Number.isSafeInteger(value) && value > 0 ? value : OTHER;
   }
 
+  /** Reads a key. Returns undefined if it is empty or is not encoded as bytes. */
   key(): ByteString | undefined {
     const length = this.#skipBytes();
     if (length <= 0) return undefined;
     return this.#bytes.toString('latin1', this.#at - length, this.#at) as ByteString;
   }
 
+  /** Reads bytes without copying them. Returns undefined for any other encoding. */
   value(): Uint8Array | undefined {
     const length = this.#skipBytes();
     if (length === OTHER) return undefined;

@@ -14,8 +14,9 @@ let scratch: Buffer | undefined;
 
 /**
  * Writes MessagePack that consists mostly of key records, with the same bytes as `pack`. It is
- * several times faster for those, because it copies keys and values without making an array of
- * each. Small outputs share one buffer, so finish one before starting the next.
+ * several times faster than `pack` for key records, because it copies keys and values without
+ * building an array for each record. Writers that are created without `expectedBytes` share one
+ * buffer, so finish with one of them before using the next.
  */
 export class RecordWriter {
   #buffer: Buffer;
@@ -30,6 +31,7 @@ export class RecordWriter {
         : (scratch ??= Buffer.allocUnsafeSlow(SCRATCH_BYTES));
   }
 
+  /** The number of bytes written so far. */
   get length(): number {
     return this.#at;
   }
@@ -53,6 +55,7 @@ export class RecordWriter {
     else this.#writeSized(0xdd, length, 4);
   }
 
+  /** Writes one raw byte. */
   byte(value: number): void {
     this.#reserve(1);
     this.#buffer[this.#at] = value;

@@ -31,7 +31,7 @@ const FORMAT: SnapshotHead['format'] = 1;
  */
 const PART_DEPTH_MAX = 8;
 
-/** The encoding is deterministic, because replicas compare the bytes. */
+/** Encodes a snapshot part. The encoding is deterministic, because replicas compare the bytes. */
 export function encodeSnapshotPart(part: SnapshotPart): Uint8Array {
   if (part.type === 'head') return retain(pack(packHead(part)));
   const tag = SNAPSHOT_PART.records;

@@ -27,17 +27,22 @@ export class DecodeFault {
     return new DecodeFault(this.code, `${outer}.${this.field}`, this.message, this.details);
   }
 
+  /** Converts the fault to an error that can be sent to the other side. */
   body(): ErrorBody {
     const details = { field: this.field, ...this.details };
     return { code: this.code, message: `${this.field} ${this.message}`, details };
   }
 }
 
+/** Creates the INVALID_ARGUMENT fault for a field. `reason` follows its name in the message. */
 export function invalid(field: string, reason: string): DecodeFault {
   return new DecodeFault('INVALID_ARGUMENT', field, reason, { reason });
 }
 
-/** `unit` names what the limit counts. Omit it if the field is a number. */
+/**
+ * Creates the LIMIT_EXCEEDED fault for a field. `unit` names what the limit counts. Omit it if the
+ * field is a number.
+ */
 export function exceeded(field: string, limit: number, actual: number, unit?: string): DecodeFault {
   const found = unit === undefined ? `is ${actual}` : `has ${actual} ${unit}`;
   const message = `${found}, above its limit of ${limit}`;

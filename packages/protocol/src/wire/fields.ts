@@ -90,6 +90,7 @@ export function token(value: unknown, field: string): FencingToken {
   return value as FencingToken;
 }
 
+/** Returns the token unchanged, after asserting that it fits in 63 bits. */
 export function packToken(value: FencingToken): bigint {
   assert(value >= 0n && value <= TOKEN_MAX, `token ${value} does not fit in 63 bits`);
   return value;
@@ -124,6 +125,7 @@ export function taggedRow(value: unknown, field: string): readonly unknown[] {
   return value;
 }
 
+/** Throws a `DecodeFault` unless the array has exactly `length` fields. */
 export function expectLength(value: readonly unknown[], field: string, length: number): void {
   if (value.length !== length) {
     throw invalid(field, `must have ${length} fields, not ${value.length}`);
@@ -154,6 +156,7 @@ export function list<T>(
   }
 }
 
+/** Creates the INVALID_ARGUMENT fault for an unknown type tag. */
 export function unknownTag(field: string, tag: unknown): DecodeFault {
   return invalid(field, `has an unknown type tag (${typeof tag === 'number' ? tag : typeof tag})`);
 }

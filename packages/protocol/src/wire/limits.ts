@@ -4,12 +4,16 @@ export interface WireLimits {
   readonly keyBytesMax: number;
   readonly valueBytesMax: number;
   readonly txnOperationsMax: number;
+  /** The maximum encoded size of a transaction, and of any other command. */
   readonly txnBytesMax: number;
   readonly nameCharsMax: number;
   /** The maximum length of the reason for an eviction, transfer, pause or resume. */
   readonly reasonCharsMax: number;
+  /** The maximum size of a candidate's metadata. */
   readonly metadataBytesMax: number;
+  /** The highest `limit` that a range, list or history query may ask for. */
   readonly rangeLimitMax: number;
+  /** The maximum number of lease renewals in one command. */
   readonly renewalsMax: number;
   readonly requestsPerFrameMax: number;
 }
@@ -54,7 +58,10 @@ export const UNLIMITED: WireLimits = {
  */
 export const ETCD_KEY_BYTES_MAX = 16_000;
 
-/** The limit on a position among the keys, such as the end of a range of one etcd key. */
+/**
+ * The maximum length of the start or end of a key range. It allows one byte more than the longest
+ * etcd key, because the range of a single key ends at that key plus a zero byte.
+ */
 export function boundBytesMax({ keyBytesMax }: WireLimits): number {
   return Math.max(keyBytesMax, ETCD_KEY_BYTES_MAX + 1);
 }

@@ -15,6 +15,7 @@ const packr = new Packr({
   copyBuffers: false,
 });
 
+/** Encodes an array as MessagePack. */
 export function pack(value: readonly unknown[]): Uint8Array {
   return packr.pack(value);
 }

@@ -129,6 +129,7 @@ export const CLIENT_COMMAND: Tags<ClientCommand> = {
  */
 export const WITH_INSTANCES = 63;
 
+/** The lowest tag of the commands that only the leader proposes. */
 export const SYSTEM_COMMAND_FIRST = 64;
 export const SYSTEM_COMMAND: Tags<SystemCommand> = {
   initialize: 64,
@@ -260,6 +261,7 @@ export const SNAPSHOT_RECORD: Tags<SnapshotRecord> = {
   etcd: 48,
 };
 
+/** The tags of Raft messages. */
 export const MESSAGE: Tags<Message> = {
   'pre-vote-request': 1,
   'pre-vote-response': 2,

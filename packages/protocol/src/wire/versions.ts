@@ -24,6 +24,7 @@ export function chooseSubprotocol(offered: readonly string[]): string | undefine
   return SUBPROTOCOLS.find((subprotocol) => offered.includes(subprotocol));
 }
 
+/** The protocol version of a subprotocol name. An unknown name gives the newest version. */
 export function versionOf(subprotocol: string): ProtocolVersion {
   if (subprotocol === 'raftd.v1') return 1;
   if (subprotocol === 'raftd.v2') return 2;

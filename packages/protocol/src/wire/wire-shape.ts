@@ -71,7 +71,10 @@ const SCALAR_FAULTS: readonly string[] = [
   'holds text that is not UTF-8',
 ];
 
-/** The offset after the value at `start`. If the value is invalid, so are the bytes up to there. */
+/**
+ * Returns the offset after the value at `start`. It reports no errors: if the value is invalid,
+ * decoding the bytes up to the returned offset fails.
+ */
 export function valueEnd(bytes: Uint8Array, start: number): number {
   let position = start;
   for (let expected = 1; expected > 0 && position < bytes.length; expected -= 1) {
@@ -107,6 +110,7 @@ function bomAt(bytes: Uint8Array, position: number): number | undefined {
   return bytes[at] === 0xef && bytes[at + 1] === 0xbb && bytes[at + 2] === 0xbf ? at : undefined;
 }
 
+/** The size of a MessagePack array header whose first byte is `token`. */
 export function arrayHeaderBytes(token: number | undefined): number {
   return token === 0xdc ? 3 : token === 0xdd ? 5 : 1;
 }

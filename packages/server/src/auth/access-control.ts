@@ -67,6 +67,7 @@ export class AccessControl {
     return { type: 'refused', refusal };
   }
 
+  /** Whether the connection's user may run the query. A denial is not logged. */
   mayQuery({ principal }: Connection, query: Query): boolean {
     return this.#ports.machine.queryRefusal(query, principal) === undefined;
   }
@@ -96,6 +97,7 @@ export class AccessControl {
     this.reviewWatches();
   }
 
+  /** If the users or roles have changed, ends the watches that are no longer permitted. */
   reviewWatches(): void {
     const { auth } = this.#ports.machine;
     if (auth === this.#reviewed) return;

@@ -14,10 +14,12 @@ import { RefusalLog } from './refusal-log.js';
 
 /**
  * After a failed login, the node waits this long. If the users have changed meanwhile, it checks
- * the credentials again, because a follower may not have applied a newly created user at first.
+ * the credentials again, because a follower may not yet have applied a newly created user at the
+ * first check.
  */
 const REFUSAL_DELAY_MS = 250;
 
+/** The result of a successful login. */
 export interface Login {
   /**
    * The authenticated user. Undefined if the client is another node, or if it is anonymous while

@@ -11,16 +11,18 @@ const QUEUED_PER_ADDRESS_MAX = 64;
 const USER_CHARS_MAX = 64;
 
 export interface PasswordAttempt {
+  /** The client's IP address. */
   readonly address: string;
   readonly user: string;
   readonly password: string;
   /**
-   * Undefined if the user does not exist or has no password. A hash is computed anyway, so that
-   * timing does not reveal this.
+   * The user's stored password digest. Undefined if the user does not exist or has no password. A
+   * hash is computed anyway, so that timing does not reveal this.
    */
   readonly secret: Secret | undefined;
 }
 
+/** The key derived from a correct password, or why the attempt failed. */
 export type PasswordResult = { readonly key: string } | 'wrong' | 'throttled';
 type Done = (result: PasswordResult) => void;
 
@@ -51,6 +53,7 @@ export class Passwords {
     this.#clock = clock;
   }
 
+  /** Checks a password, subject to the rate limits. Calls `done` once, possibly synchronously. */
   verify(attempt: PasswordAttempt, done: Done): void {
     const { address, user, password, secret } = attempt;
     // The name is too long to be valid. Reject it before the rate limiter stores it.

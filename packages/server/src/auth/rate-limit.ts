@@ -15,6 +15,7 @@ export class RateLimit {
     this.#intervalMs = intervalMs;
   }
 
+  /** Whether the key may make another attempt now. This does not count as an attempt. */
   allows(key: string, nowMs: number): boolean {
     const restoredAtMs = this.#restoredAtMs.get(key) ?? nowMs;
     return restoredAtMs - nowMs <= (this.#burst - 1) * this.#intervalMs;

@@ -9,6 +9,7 @@ const WINDOW_MS = 10_000;
 const LINES_MAX = 200;
 const USER_CHARS_MAX = 64;
 
+/** A refused login or a denied request, as it is logged. */
 export interface Refused {
   readonly event: 'login_refused' | 'request_denied';
   readonly user: string | undefined;
@@ -23,6 +24,7 @@ export interface Refused {
 export class RefusalLog {
   readonly #log: Logger;
   readonly #timers: Timers;
+  /** The lines logged in the current `WINDOW_MS`, and how often each has been repeated since. */
   readonly #repeats = new Map<string, { readonly line: Refused; count: number }>();
 
   constructor(log: Logger, timers: Timers) {
@@ -30,6 +32,7 @@ export class RefusalLog {
     this.#timers = timers;
   }
 
+  /** Logs a refusal, or only counts it if the same line was logged in the current `WINDOW_MS`. */
   add(refused: Refused): void {
     if (this.#repeats.size === 0) this.#timers.after(WINDOW_MS, () => this.#flush());
     let line: Refused = { ...refused, user: refused.user?.slice(0, USER_CHARS_MAX) };

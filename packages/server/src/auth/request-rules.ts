@@ -22,10 +22,12 @@ const RULES: { readonly [R in ClientRequest as R['type']]: Rule<R> } = {
   'state-check': (rights, { begin }) => rights.check(begin ? 'admin' : 'monitor'),
 };
 
+/** Returns a refusal if `rights` do not allow the request to be accepted. */
 export function checkRequest(rights: Rights, request: ClientRequest): Refusal | undefined {
   return (RULES[request.type] as Rule<ClientRequest>)(rights, request);
 }
 
+/** Returns a refusal if `rights` do not allow a watch of `target`. */
 export function checkWatch(rights: Rights, target: WatchTarget): Refusal | undefined {
   switch (target.type) {
     case 'range':

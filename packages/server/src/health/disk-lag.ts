@@ -7,7 +7,10 @@ import { RunningClock } from './running-clock.js';
  */
 const SLOWER_BY = 3;
 
-/** A leader runs at every heartbeat, so a gap of this many heartbeats is a pause of the process. */
+/**
+ * A leader's loop runs at every heartbeat, so a gap of more than this many heartbeats counts as a
+ * pause of the process.
+ */
 const PAUSE_HEARTBEATS = 2;
 
 /** Entries that were appended together, and are not on this node's disk yet. */
@@ -29,8 +32,8 @@ export class DiskLag {
 
   /**
    * Returns how long ago the followers committed the oldest entry that this leader has not stored,
-   * if its disk is much slower than theirs. The followers' time may include an outage, so it
-   * justifies a lag of at most `excusedMaxMs`.
+   * if its disk is much slower than theirs, and otherwise 0. Slow followers make a longer lag
+   * acceptable, but only up to `excusedMaxMs`, because their time may include an outage.
    */
   observe(state: Readonly<RaftState>, nowMs: number, excusedMaxMs: number): number {
     const { role, log, commitIndex, persistence, options } = state;

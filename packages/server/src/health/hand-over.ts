@@ -7,8 +7,8 @@ import type { NodeHealth } from './node-health.js';
 import { REACHABLE_MS } from './peer-reports.js';
 
 /**
- * After a stalled leader steps down, it does not campaign for this many election timeouts plus
- * write times. It has the longest log, and would otherwise win again.
+ * After a stalled leader steps down, it does not campaign for this many times the sum of the
+ * election timeout and the usual write time. It has the longest log, and would otherwise win again.
  */
 const ABSTAIN_ELECTIONS = 4;
 
@@ -25,10 +25,11 @@ const CATCH_UP_PATIENCE = 1.25;
 const SHORT_WAIT_MS = REACHABLE_MS / 2;
 
 /**
- * The timeout of a transfer, in write times of its target. A transfer takes four writes: the one in
- * flight, the last entries, and two for the vote. If the leader gave up sooner and appended again,
- * the target would depose it and then lose the election. So the timeout is twice that. It is
- * capped, because a target that hangs holds up all writes.
+ * The timeout of a leadership transfer, as a multiple of the target's usual write time. A transfer
+ * takes four writes: the one in flight, the last entries, and two for the vote. If the leader gave
+ * up sooner and appended again, the target would depose it and then lose the election. So the
+ * timeout allows twice those four writes. `TRANSFER_WRITES_MAX_MS` caps it, because a target that
+ * hangs holds up all writes.
  */
 const TRANSFER_WRITES = 8;
 const TRANSFER_WRITES_MAX_MS = 15_000;
@@ -56,7 +57,9 @@ export class HandOver {
   readonly #health: NodeHealth;
   readonly #log: Logger;
   readonly #diskLag = new DiskLag();
+  /** Since when this leader, or too many of its voters, have been short of disk space. */
   #shortSinceMs: number | undefined;
+  /** The earliest time at which this node may start another transfer by itself. */
   #retryAtMs = Number.NEGATIVE_INFINITY;
   /** The transfers that this node has started by itself since another node last led. */
   #attempts = 0;
@@ -92,8 +95,8 @@ export class HandOver {
   }
 
   /**
-   * Drops pre-vote requests while this node's disk write is overdue. Its pre-votes could start two
-   * candidates, and it could then store a vote for neither.
+   * Drops pre-vote requests while this node's disk write is overdue. If the node granted them, two
+   * candidates could start an election, and the node could then store a vote for neither.
    */
   filterPreVotes(messages: readonly Message[]): readonly Message[] {
     if (!this.#health.isWriteOverdue) return messages;
@@ -125,6 +128,7 @@ export class HandOver {
     else this.#attempt('no_space', best, nowMs);
   }
 
+  /** Tries to transfer leadership to a healthy voter, because this node cannot write snapshots. */
   onSnapshotsFailing(nowMs: number): void {
     const targets = this.#replica.membership.voters.filter((id) => !this.#faultOf(id));
     this.#attempt('snapshot_failed', targets, nowMs);

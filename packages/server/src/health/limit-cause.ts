@@ -6,7 +6,10 @@ import type { Problem } from './problems.js';
  */
 const OF_ONE = /Per[A-Z]/;
 
-/** The problem that an error shows, if it is about a limit that all callers share. */
+/**
+ * The cause of the problem that an error shows. Undefined unless the error is about a limit that
+ * all callers share.
+ */
 export function limitCause({ code, details }: ErrorBody): Problem['cause'] | undefined {
   const limit = details['field'] ?? details['what'];
   if (typeof limit === 'string' && OF_ONE.test(limit)) return undefined;

@@ -15,8 +15,8 @@ import { WriteTime } from './write-time.js';
 const SPARE_BYTES = 256 * 1024 * 1024;
 
 /**
- * The *stall time* is how long work may wait before it counts as stalled. It is at least this many
- * election timeouts, the longest election timer, plus `REDIAL_MS`.
+ * The *stall time* is how long work may wait before it counts as stalled. It is at least
+ * `REDIAL_MS` plus this many election timeouts, which is the longest that an election timer runs.
  */
 const STALL_ELECTIONS = 2;
 const REDIAL_MS = 1_000;
@@ -38,8 +38,9 @@ const STALL_WRITES = 3;
 /**
  * A leader that stepped down because its entries reached no quorum counts as unhealthy for this
  * long, so that the next leader does not hand leadership back at once. Two such periods outlast the
- * 10 s for which a client retries a write. The time doubles with each such step-down until a term
- * lasts, but only twice, because it also delays the recovery.
+ * 10 s for which a client retries a write. The period doubles with each such step-down, and is
+ * reset once a term has lasted long enough. It doubles at most twice (`SUSPECT_MAX_MS`), because a
+ * longer period also delays the recovery.
  */
 const SUSPECT_MS = 5_500;
 const SUSPECT_MAX_MS = 4 * SUSPECT_MS;
@@ -50,7 +51,10 @@ const SUSPECT_MAX_MS = 4 * SUSPECT_MS;
  */
 const TARGET_SLOWER_BY = 1.5;
 
-/** The state has shrunk if it falls below this share of its size. Sessions vary it a little. */
+/**
+ * The state counts as having shrunk if it falls below this share of its size at the last quota
+ * refusal. The share is below 1, because sessions change the size a little.
+ */
 const SHRUNK_SHARE = 0.99;
 
 /** A node ticks at least four times a second, so a longer gap is a pause of the process. */
@@ -85,6 +89,7 @@ export class NodeHealth {
   readonly #snapshots: Snapshots;
   /** The stall time of a cluster with fast disks. */
   readonly #stallMinMs: number;
+  /** The usual write time of the slowest voter that this leader's commits depend on. */
   #quorumWriteMs = 0;
   /** While this node's disk is stalled, the last committed entry that it had stored by then. */
   #commitAtStall: number | undefined;
@@ -92,16 +97,22 @@ export class NodeHealth {
   /** When each current condition was first seen. The key of a pending write is the write itself. */
   #conditionsSinceMs = new Map<unknown, number>();
   #previousConditionsSinceMs = new Map<unknown, number>();
+  /** By peer, when it was last found to be down, on Raft's clock. */
   readonly #downAtMs = new Map<NodeId, number>();
+  /** The time of the last tick on `#clock`, which leaves out pauses of the process. */
   #nowMs = 0;
   /** How long this node's pending write has taken so far. */
   #writingMs = 0;
+  /** When this node's disk was last slow, or its log was last full. */
   #slowAtMs = Number.NEGATIVE_INFINITY;
+  /** How long this node will count as unhealthy after its next `onLinksStalled`. */
   #suspectMs = SUSPECT_MS;
+  /** Until this time, this node reports itself as unhealthy because of `onLinksStalled`. */
   #suspectUntilMs = 0;
   /** The free disk space that each member needs. */
   #neededBytes = 0;
   #hasCaughtUp = false;
+  /** The state's memory use when a request was last refused because of the quota. */
   #usedAtRefusalBytes = 0;
   /** The messages of the members' current problems, which explain a refusal. */
   #causes: readonly string[] = [];
@@ -173,6 +184,7 @@ export class NodeHealth {
     return this.reports.freeBytesOf(id) < this.#neededBytes;
   }
 
+  /** Whether the member's pending write, or its wait for entries, has reached the stall time. */
   isStalled(id: NodeId): boolean {
     return Math.max(this.progress.waitingMs(id), this.#writingMsOf(id)) >= this.#stallMs;
   }
@@ -187,6 +199,7 @@ export class NodeHealth {
     return timeOf(id) > limitMs && this.reports.isHealthy(id) === false;
   }
 
+  /** Whether a recent report from the peer is known. */
   hasReported(id: NodeId): boolean {
     return this.reports.recent(id) !== undefined;
   }
@@ -215,8 +228,8 @@ export class NodeHealth {
   }
 
   /**
-   * Why this node cannot finish writes. Undefined if the other nodes cannot either, because this
-   * node is then still needed for reads.
+   * Why this node cannot finish writes. Undefined if it can. Also undefined if the other nodes
+   * cannot finish writes either, because this node is then still needed for reads.
    */
   notReady(): string | undefined {
     const isDiskStalled = this.#commitAtStall !== undefined;
@@ -259,6 +272,7 @@ export class NodeHealth {
     return { ...error, message: this.#withCauses(error.message) };
   }
 
+  /** Returns the current problems and the measurements that monitoring shows. */
   summary(): Health {
     const alarming = this.#spaceRefusal === undefined ? [this.#self] : this.#members();
     const problems = this.problems.list();
@@ -285,6 +299,7 @@ export class NodeHealth {
     this.#downAtMs.set(id, this.#replica.state.nowMs);
   }
 
+  /** Records that `bytes` of an unfinished frame have arrived from a peer. */
   onReceiving(from: NodeId, bytes: number): void {
     const { term, state } = this.#replica;
     this.reports.onReceiving(from, bytes, `${term} ${lastIndex(state.log)}`);
@@ -307,7 +322,7 @@ export class NodeHealth {
     this.problems.recordEvent({ cause, member: this.#self, message });
   }
 
-  /** Called on every tick. */
+  /** Updates the measurements and the list of problems. Called on every tick. */
   observe(monotonicMs: number): void {
     this.#nowMs = this.#clock.advance(monotonicMs, TICK_MAX_MS);
     this.#previousConditionsSinceMs = this.#conditionsSinceMs;
@@ -447,6 +462,7 @@ export class NodeHealth {
     return this.#silentMs(id) <= Math.max(REACHABLE_MS, this.#stallMs);
   }
 
+  /** How long this leader has not heard from the peer. Infinity if this node does not lead. */
   #silentMs(id: NodeId): number {
     const { role, nowMs } = this.#replica.state;
     const peer = role.type === 'leader' ? role.progress.find((one) => one.id === id) : undefined;

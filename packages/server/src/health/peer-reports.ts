@@ -26,6 +26,7 @@ export class PeerReports {
   readonly #ports: Pick<Ports, 'storage' | 'peers'>;
   /** Each member's last report. It is kept, because it may explain why the member has exited. */
   readonly #lastReports = new Map<NodeId, { readonly report: PeerReport; readonly atMs: number }>();
+  /** The peers from which part of a frame or snapshot has arrived since the last report. */
   readonly #receivingFrom = new Set<NodeId>();
   /** The most bytes received of an unfinished frame from each peer, since the log last changed. */
   readonly #receivedFrameBytes = new Map<
@@ -34,6 +35,7 @@ export class PeerReports {
   >();
   /** The incarnation of each member. When it changes, the member's last report is dropped. */
   #disks = new Map<NodeId, string>();
+  /** This node's own health, as last measured. */
   #own: OwnHealth = { writingMs: 0, isHealthy: true };
   /** Undefined until the disk has answered. */
   #freeBytes: number | undefined;
@@ -43,6 +45,7 @@ export class PeerReports {
   /** When the next periodic report is due. */
   #dueMs = 0;
   #sentAtMs = 0;
+  /** Whether a query for the disk's free space is in progress. */
   #isQuerying = false;
   #stopped = false;
 
@@ -75,7 +78,10 @@ export class PeerReports {
     return this.recent(id)?.health?.healthy.includes(id);
   }
 
-  /** Reports once a second, and sooner if the leader could otherwise take a delay for a stall. */
+  /**
+   * Sends this node's report once a second. Sends it sooner if the node's health has changed, or if
+   * the leader could otherwise mistake a delay for a stall.
+   */
   observe(nowMs: number, { configuration, voters }: Membership, own: OwnHealth): void {
     // Forget the report of a member that was removed, or has rejoined with a new disk.
     const disks = new Map(configuration.members.map(({ id, incarnation }) => [id, incarnation]));
@@ -105,14 +111,17 @@ export class PeerReports {
     this.#send();
   }
 
-  /** Tells the peers why this node is about to exit. */
+  /** Reports to the peers that this node's disk is full. Called just before the node exits. */
   diskFilled(): void {
     this.#freeBytes = 0;
     this.#own = { writingMs: 0, isHealthy: false };
     this.#send();
   }
 
-  /** Records that `bytes` of a frame have arrived. Bytes resent after a redial are no progress. */
+  /**
+   * Records that `bytes` of an unfinished frame have arrived. Bytes that are sent again after a
+   * reconnection do not count as progress. `logEnd` identifies this node's term and last log index.
+   */
   onReceiving(from: NodeId, bytes: number, logEnd: string): void {
     const receivedFrameBytes = this.#receivedFrameBytes.get(from);
     if (receivedFrameBytes?.logEnd === logEnd && bytes <= receivedFrameBytes.bytes) return;
@@ -120,6 +129,7 @@ export class PeerReports {
     this.#receivingFrom.add(from);
   }
 
+  /** Records that a snapshot part has arrived, which the next report shows as progress. */
   onSnapshotPart(from: NodeId): void {
     this.#receivedFrameBytes.delete(from);
     this.#receivingFrom.add(from);

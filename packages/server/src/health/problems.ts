@@ -20,7 +20,10 @@ export interface Problem {
   readonly message: string;
 }
 
-/** A problem that shows only in events lasts this long after the last, so that a scrape sees it. */
+/**
+ * A problem that is known only from events, such as refused requests, stays listed for this long
+ * after the last event, so that a metrics scrape sees it.
+ */
 const EVENT_LASTS_MS = 15_000;
 
 /** Keeps a node's current problems, and logs the start and end of each. */

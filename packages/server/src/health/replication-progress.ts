@@ -1,6 +1,7 @@
 import { lastIndex, type NodeId, type RaftState } from '@raftd/raft';
 import type { WriteTime } from './write-time.js';
 
+/** The leader's measurements of one member's progress in storing entries. */
 interface Track {
   /** The highest index that the member is known to have stored. */
   match: number;
@@ -9,7 +10,7 @@ interface Track {
    * progress.
    */
   probed: number;
-  /** When the member last had every entry, or came closer to that. */
+  /** When the member last had every entry, or last made progress toward having them. */
   movedAtMs: number;
   readonly writeTime: WriteTime;
 }
@@ -43,18 +44,19 @@ export class ReplicationProgress {
     return this.#byId.get(id)?.writeTime.usualMs ?? 0;
   }
 
-  /** The longest of the member's usual, last and pending write. */
+  /** The longest of the member's usual write time, its last write time and its current wait. */
   longestMs(id: NodeId): number {
     const lastMs = this.#byId.get(id)?.writeTime.lastMs ?? 0;
     return Math.max(this.writeMs(id), lastMs, this.waitingMs(id));
   }
 
-  /** The member has received more of a large frame or a snapshot. */
+  /** Records that the member has received more of a large frame or a snapshot. */
   noteProgress(id: NodeId): void {
     const track = this.#byId.get(id);
     if (track !== undefined) track.movedAtMs = this.#nowMs;
   }
 
+  /** Updates the measurements from Raft's state. Called on every tick. */
   observe(state: Readonly<RaftState>, nowMs: number): void {
     const { role, log, commitIndex, options, persistence } = state;
     this.#nowMs = nowMs;

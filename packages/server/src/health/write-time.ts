@@ -6,6 +6,7 @@
 export class WriteTime {
   /** The usual duration of a write. A single write changes it only by a limited amount. */
   usualMs = 0;
+  /** The duration of the most recent write. */
   lastMs: number;
   readonly #riseMaxMs: number;
 
@@ -15,6 +16,7 @@ export class WriteTime {
     this.lastMs = expectedMs;
   }
 
+  /** Updates the estimate with the duration of a finished write. */
   add(tookMs: number): void {
     const { usualMs } = this;
     const mostMs = Math.min(Math.max(usualMs, this.lastMs), usualMs + this.#riseMaxMs);

@@ -37,10 +37,12 @@ export class BlockFiles {
     this.#ports = ports;
   }
 
+  /** The total size of the blocks that are only in memory so far. */
   get unwrittenBytes(): number {
     return this.#unwrittenBytes;
   }
 
+  /** Queues a block for writing. If it is not encoded yet, it is encoded in steps first. */
   add(block: HistoryBlock, content: BlockContent): void {
     this.#unwritten.set(block, content);
     this.#unwrittenBytes += block.bytes;
@@ -48,12 +50,15 @@ export class BlockFiles {
     else if (!this.#isEncoding) this.#encodeLater();
   }
 
+  /** Deletes a block, from the write queue or from the disk. */
   remove(block: HistoryBlock): void {
     if (this.#forget(block)) this.#release();
     else this.#store.remove(block);
   }
 
-  /** Calls `done` asynchronously, unless the node stops first. */
+  /**
+   * Reads a block from memory or disk. Calls `done` asynchronously, unless the node stops first.
+   */
   read(
     block: HistoryBlock,
     done: (error: Error | undefined, bytes: Uint8Array | undefined) => void,

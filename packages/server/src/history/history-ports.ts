@@ -2,6 +2,7 @@
 export interface HistoryBlock {
   readonly after: number;
   readonly through: number;
+  /** The number of events in the block. */
   readonly events: number;
   /** The encoded size. */
   readonly bytes: number;
@@ -11,9 +12,9 @@ export interface HistoryBlock {
 export interface HistoryStore {
   /** The blocks that existed at startup. A crash may have left gaps between them. */
   readonly found: readonly HistoryBlock[];
-  /** After a crash, a block is either whole or missing. */
+  /** Stores a block. After a crash, the block is either whole or missing. */
   write(block: HistoryBlock, bytes: Uint8Array, done: (error: Error | undefined) => void): void;
-  /** A damaged block is an error. */
+  /** Reads a block. Passes an error to `done` if the block is damaged. */
   read(
     block: HistoryBlock,
     done: (error: Error | undefined, bytes: Uint8Array | undefined) => void,

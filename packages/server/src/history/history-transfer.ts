@@ -20,6 +20,7 @@ const RETRY_MS = 500;
 
 type TransferPorts = Pick<Ports, 'peers' | 'timers' | 'checksum'>;
 
+/** Whether a snapshot request asks for a block of history, which it marks with term 0. */
 export function isHistoryRequest({ position }: SnapshotRequest): boolean {
   return position.term === NO_TERM;
 }
@@ -68,6 +69,7 @@ export class HistoryFetcher {
   #failures: number | undefined;
   /** Selects the peer to ask. */
   #rotation = 0;
+  /** Cancels the request in progress or the retry timer. No request starts while it is set. */
   #cancel: (() => void) | undefined;
 
   /** `peers` returns the other members, or none while this node is catching up. */

@@ -19,10 +19,11 @@ interface CachedSpan extends Span {
 export class History implements ChangeHistory {
   /** The number of events that the history keeps. */
   readonly eventsMax: number;
+  /** The recent changes, which are kept in memory. */
   readonly #window: EventWindow;
   readonly #stored: StoredHistory | undefined;
   readonly #onRead: () => void;
-  /** Oldest read first. */
+  /** The blocks that were read from disk, in the order in which they were read. */
   #cached: CachedSpan[] = [];
   #isReading = false;
 
@@ -48,6 +49,7 @@ export class History implements ChangeHistory {
     return Math.min(lowestRevision, this.#stored.after + 1);
   }
 
+  /** Appends the changes of the next revision. */
   push(changes: Changes): void {
     const bytes = keptBytes(changes.events);
     this.#window.push(changes, bytes);
