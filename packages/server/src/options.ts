@@ -75,7 +75,10 @@ export interface ServerLimits {
    * count as one range, because one lookup covers them all.
    */
   readonly watchedRangesMax: number;
-  /** The limit on past events in memory. If storage keeps no history, there are no others. */
+  /**
+   * The limit on past events in memory. Older events are available only if storage keeps a history
+   * on disk.
+   */
   readonly windowEventsMax: number;
   /**
    * The limit on the size of the past events in memory. It also applies to history that waits to be
@@ -143,7 +146,9 @@ export interface ServerLimits {
   readonly readTimeoutElections: number;
 }
 
+/** The default of `ServerLimits.historyEventsMax`. */
 export const HISTORY_EVENTS: number = 100_000;
+/** The default of `ServerLimits.historyBytesMax`. */
 export const HISTORY_BYTES: number = 128 * 1024 * 1024;
 
 export const DEFAULT_SERVER_LIMITS: ServerLimits = {

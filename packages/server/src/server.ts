@@ -28,8 +28,10 @@ export class Server {
   readonly #bootstrap: BootstrapPhase;
   readonly #announcements: PeerAnnouncements;
   readonly #connections: Connections;
+  /** The running replica and its services. Undefined until the cluster identity is durable. */
   #node: ClusterNode | undefined;
   readonly #relays = new Map<Connection, Relay>();
+  /** The relayed connections that carry only renewals, oldest first. */
   readonly #renewalRelays = new QueueSet<Connection>();
   #stopping = false;
 
@@ -196,6 +198,7 @@ export class Server {
     else this.#node?.onRequests(connection, requests);
   }
 
+  /** Starts the `ClusterNode` once the cluster identity is known. */
   #join(identity: ClusterIdentity): void {
     this.#ports.log.info(
       { event: 'member_started', clusterId: identity.clusterId },
@@ -303,6 +306,7 @@ export class Server {
   }
 }
 
+/** Whether the connection is open. Closes it first if its handshake has not been accepted. */
 function takesRequests(connection: Connection): boolean {
   if (!connection.welcomed) {
     connection.close(errorBody('MALFORMED_FRAME', 'received requests before the handshake'));

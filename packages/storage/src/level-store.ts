@@ -28,6 +28,7 @@ export interface LevelStoreParts {
   readonly snapshots: SnapshotStore & Pick<SnapshotDirectory, 'finished' | 'keep' | 'close'>;
   readonly space: Pick<Space, 'freeBytes' | 'close'>;
   readonly history?: HistoryDirectory;
+  /** The first entry index of each LevelDB record of the log. */
   readonly runs: RunIndex;
   /**
    * The LevelDB records that hold only compacted entries and have not been deleted yet. Each is
@@ -51,6 +52,7 @@ export class LevelStore implements LogStore {
   #isClosed = false;
   /** Finishes closing the store after the write in flight, if `close` was called during it. */
   #whenIdle: (() => void) | undefined = undefined;
+  /** The first write error. Every later write fails with it. */
   #failure: StorageError | undefined = undefined;
 
   constructor(parts: LevelStoreParts) {
@@ -197,6 +199,7 @@ export class LevelStore implements LogStore {
     });
   }
 
+  /** Closes the store's files and its database. */
   #release(done: () => void): void {
     const { database, mark, snapshots, space } = this.#parts;
     const release = (): void => {

@@ -87,6 +87,7 @@ export class MemoryStore implements LogStore {
     else queueMicrotask(done);
   }
 
+  /** Compacts the log up to `start.base`. `before` is the previous last compacted index. */
   #begin(start: LogStart, before: number): void {
     this.#start = start;
     this.#entries.splice(0, start.base.index - before);

@@ -224,6 +224,7 @@ async function isUninitialized(database: LevelDatabase, paths: StorePaths): Prom
   return isEmpty && readMark(paths.mark).seal.sequence === 0;
 }
 
+/** Initializes a new data directory: creates the file `mark` and writes the first batch. */
 async function make(database: LevelDatabase, paths: StorePaths): Promise<void> {
   const { nodeId } = paths.options;
   if (nodeId === undefined) throw damaged('the log is empty');

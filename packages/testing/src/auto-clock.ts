@@ -14,6 +14,7 @@ interface Wait {
 }
 
 export interface AutoClockOptions {
+  /** The virtual time after which the test fails with `limitError`. */
   readonly limitMs: number;
   readonly limitError: () => Error;
   /**
@@ -32,6 +33,7 @@ export class AutoClock {
   readonly #options: AutoClockOptions;
   readonly scheduler: Scheduler = new Scheduler();
   readonly #waits = new Set<Wait>();
+  /** Whether the previous event loop turn ran no event and settled no wait. */
   #isIdle = false;
   /** Set once the clock has stopped. */
   #ended: Error | undefined;
@@ -72,6 +74,7 @@ export class AutoClock {
     });
   }
 
+  /** Resolves once `ms` of virtual time have passed. Rejects if `signal` aborts first. */
   advance(ms: number, signal?: AbortSignal): Promise<void> {
     if (!(ms >= 0)) throw new RangeError(`ms must be at least 0, not ${ms}`);
     const endMs = this.nowMs + Math.ceil(ms);
@@ -132,6 +135,9 @@ export class AutoClock {
     }
   };
 
+  /**
+   * Settles the `until()` calls whose condition holds or throws. Returns true if there were any.
+   */
   #resolveWaits(): boolean {
     const before = this.#waits.size;
     for (const wait of this.#waits) {

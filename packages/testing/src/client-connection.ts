@@ -21,8 +21,11 @@ export interface Listener {
 }
 
 export interface VirtualConnectionOptions {
+  /** The client's name on the virtual network. */
   readonly client: string;
+  /** The client's process. */
   readonly process: VirtualProcess;
+  /** The node's name on the virtual network. */
   readonly node: string;
   /** Returns the node's client endpoint, or undefined while the node is down. */
   readonly listener: () => Listener | undefined;

@@ -15,6 +15,7 @@ export interface HistoryHandlers {
 
 /** Connects the parts of a node's history. */
 export class NodeHistory {
+  /** The recent changes in memory and the older ones on disk, from which watches resume. */
   readonly changes: History;
   readonly pastReads: PastReads;
   readonly #ports: Ports;

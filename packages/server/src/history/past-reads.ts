@@ -26,16 +26,19 @@ interface Undo {
   readonly events: Map<string, ChangeEvent>;
 }
 
+/** The progress of one pass over the history, which collects old records for a query's ranges. */
 interface Scan {
   readonly undos: readonly Undo[];
   /** The last revision that was scanned. */
   through: number;
+  /** The size of the events collected in `undos`. */
   bytes: number;
 }
 
 /** A query that waits for the history on disk. */
 export interface PastRead {
   readonly query: Query;
+  /** Whether the client still waits for the reply. If not, the scan stops. */
   isWanted(): boolean;
   /**
    * Must start the query before it returns, and call `done` later. `history` is undefined if the
@@ -49,6 +52,7 @@ export interface PastRead {
  * one block per loop iteration, so that a long history does not stall the node.
  */
 export class PastReads {
+  /** The limit on the size of the old records that one scan collects. */
   readonly bytesMax: number;
   readonly #history: History;
   readonly #stored: StoredHistory;
@@ -114,6 +118,7 @@ export class PastReads {
     this.#serve();
   };
 
+  /** Returns the scan for a query: `#last` if that can be continued, or else a new one. */
   #begin(query: Query): Scan {
     // Include the ranges that are still in memory, because they may leave it during the scan.
     const asked = query.type === 'etcd-read' ? pastRanges(query.txn) : [];
@@ -122,8 +127,8 @@ export class PastReads {
     const isCovered = (range: Range): boolean =>
       last?.undos.some((undo) => covers(undo.range, range)) === true;
     // Reuse the last scan only if it covers every range, even those that have left the history,
-    // because it is looked up by revision alone. Do not reuse one that is over the size limit,
-    // because a narrower scan may fit.
+    // because `#changesAfter` picks a scan's events by revision and does not check the keys. Do not
+    // reuse a scan that is over the size limit, because a narrower scan may fit.
     if (last !== undefined && last.bytes <= this.bytesMax && asked.every(isCovered)) return last;
     const undos = ranges.map((range) => ({ range, events: new Map<string, ChangeEvent>() }));
     return { undos, through: Math.min(...ranges.map(({ revision }) => revision)), bytes: 0 };
@@ -175,6 +180,7 @@ function covers(outer: Range, inner: Range): boolean {
   return outer.revision === inner.revision && outer.start <= inner.start && endsWithin;
 }
 
+/** Adds the revisions of `block` that `scan` has not seen yet to the scan. */
 function collect(scan: Scan, block: readonly Changes[]): void {
   for (const { revision, events } of block) {
     if (revision <= scan.through) continue;

@@ -11,7 +11,8 @@ import { type BlockContent, BlockFiles } from './block-files.js';
 import type { HistoryBlock, HistoryStore } from './history-ports.js';
 
 /**
- * A block is complete at this many events, at `BLOCK_BYTES`, or at `1 / BLOCKS_MIN` of the limit.
+ * A block is complete at this many events, at `BLOCK_BYTES`, or once it holds `1 / BLOCKS_MIN` of
+ * the history's limit on events or on bytes.
  */
 const BLOCK_EVENTS = 2_000;
 const BLOCK_BYTES = 1024 * 1024;
@@ -39,6 +40,7 @@ export class StoredHistory {
   /** The blocks from before the restart, until the node knows the revision at which it starts. */
   #found: readonly HistoryBlock[] | undefined;
   #blocks: HistoryBlock[] = [];
+  /** The number of events in `#blocks`. A revision without events counts as one. */
   #events = 0;
   #bytes = 0;
   /** The revision at which the blocks end and `#open` begins. */
@@ -47,7 +49,7 @@ export class StoredHistory {
   #open: Changes[] = [];
   #openEvents = 0;
   #openBytes = 0;
-  /** Called when history within the bound is missing, after a restore or damage. */
+  /** Called after a start, a restore or a damaged block, when older changes may be missing. */
   onShortened: () => void = () => undefined;
 
   constructor(store: HistoryStore, limits: ServerLimits, ports: Pick<Ports, 'timers' | 'log'>) {
@@ -125,7 +127,8 @@ export class StoredHistory {
 
   /**
    * Adds the changes of an encoded older span that precede the history. Returns false if the span
-   * is invalid or does not reach the history's start, or if the bound has no room for it.
+   * is invalid or does not reach the history's start, or if the history's size limits leave no room
+   * for it.
    */
   *prepend(after: number, encoded: Uint8Array): Generator<void, boolean> {
     const through = this.after;
@@ -143,7 +146,10 @@ export class StoredHistory {
     return true;
   }
 
-  /** Takes the first step now, and one in each later loop iteration until the history stops. */
+  /**
+   * Runs the generator `steps`, one step now and one in each later loop iteration, and passes its
+   * result to `done`. After `stop`, it runs no more steps and does not call `done`.
+   */
   run<Result>(steps: Generator<void, Result>, done: (result: Result) => void): void {
     if (this.#isStopped) return;
     const step = steps.next();
@@ -213,6 +219,7 @@ export class StoredHistory {
     this.#files.add(block, content);
   }
 
+  /** Drops the oldest blocks while the history exceeds its limits or the disk does not keep up. */
   #trim(): void {
     for (let [first] = this.#blocks; first !== undefined; [first] = this.#blocks) {
       if (this.#events - first.events < this.eventsMax && this.#bytes <= this.#bytesMax) break;

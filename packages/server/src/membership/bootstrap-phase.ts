@@ -19,6 +19,7 @@ const EMPTY_ADVICE =
 
 /** The membership from the log, which takes precedence over `--peers`. */
 export interface KnownMembers {
+  /** The log position of the latest configuration. */
   readonly configuredAt: LogPosition;
   /** Returns an error if the peer must not connect. */
   refuse(hello: PeerHello): ErrorBody | undefined;
@@ -83,6 +84,7 @@ export class BootstrapPhase {
     this.#stopped = true;
   }
 
+  /** Builds the handshake that this node sends to the peer `to`. */
   hello(to: NodeId, lane: PeerHello['lane']): PeerHello {
     const { id, incarnation, clusterName, featureLevel, members, address } = this.#options;
     return {
@@ -100,6 +102,7 @@ export class BootstrapPhase {
     };
   }
 
+  /** Handles a peer's handshake. Returns an error if the peer must not connect. */
   onHello(hello: PeerHello): ErrorBody | undefined {
     const refusal = refuseHello(hello, this.#rules);
     if (refusal !== undefined) return refusal;

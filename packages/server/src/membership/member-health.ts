@@ -12,11 +12,14 @@ export type Liveness = 'alive' | 'silent' | 'unheard';
 
 /** The faults that a member can have although it is alive. */
 export interface MemberFaults {
-  /** Whether the member stores no entries. */
+  /** Whether the member's pending write, or its wait for entries, has reached the stall time. */
   isStalled(id: NodeId): boolean;
   /** Whether the member is short of disk space although the leader is not. */
   hasLessRoom(id: NodeId): boolean;
-  /** Whether the member's free space is known from a recent report. Every release sends those. */
+  /**
+   * Whether the member's free space is known from a recent report. Every raftd release sends such
+   * reports.
+   */
   hasReported(id: NodeId): boolean;
 }
 

@@ -13,6 +13,7 @@ import { OUTCOME_UNKNOWN } from '../requests/error-bodies.js';
 import type { MemberHealth } from './member-health.js';
 import { planChange, planPromotion } from './member-plan.js';
 
+/** The part of `Replica` that `MemberRequests` uses to read and change the configuration. */
 export interface ChangedMembership {
   readonly role: Role;
   readonly term: Term;
@@ -26,8 +27,11 @@ export interface MemberRequestsParts {
   readonly identity: ClusterIdentity;
   readonly replica: ChangedMembership;
   readonly health: () => MemberHealth;
+  /** The cluster's current feature level (state machine version). */
   readonly featureLevel: () => number;
-  /** The highest level that a member supports, if it has connected since this node started. */
+  /**
+   * The highest feature level that a member supports, if it has connected since this node started.
+   */
   readonly announcedLevel: (id: NodeId) => number | undefined;
   /** Transfers leadership and reports whether that succeeded. */
   readonly handOver: (done: (handedOver: boolean) => void) => void;
@@ -58,6 +62,7 @@ export class MemberRequests {
     this.#parts = parts;
   }
 
+  /** Builds the reply that lists the members of the latest configuration. */
   list(): ReplyBody {
     const { membership } = this.#parts.replica;
     return {
@@ -121,7 +126,7 @@ export class MemberRequests {
 
   /**
    * Whether the members support membership changes. The cluster's feature level rises only once
-   * every member has connected. An initial member that was lost before then never will, and
+   * every member has connected. An initial member that was lost before then will never connect, and
    * replacing it needs a membership change. So members that have not connected are ignored.
    */
   #isSupported(): boolean {

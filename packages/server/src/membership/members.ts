@@ -104,7 +104,7 @@ export class Members {
     return this.#ahead.addressOf(id) ?? (member.address || this.#announced.get(id));
   }
 
-  /** The node with its address as a list of one, or an empty list if that is unknown. */
+  /** A list with just the node's id and address, or an empty list if the address is unknown. */
   #named(id: NodeId): readonly MemberAddress[] {
     const address = this.addressOf(id);
     return address === undefined ? [] : [{ id, address }];
@@ -122,6 +122,7 @@ export class Members {
     return [...members, ...leaving];
   }
 
+  /** The log position of the latest configuration. */
   get configuredAt(): LogPosition {
     return this.#configuredAt;
   }
@@ -236,6 +237,7 @@ export class Members {
     return [...new Set(others)].filter((one) => one !== address);
   }
 
+  /** Reports this node's removal at log index `index`, once, and only if it has been a member. */
   #leave(index: number): void {
     if (!this.#wasMember || this.#isRemoved) return;
     this.#isRemoved = true;

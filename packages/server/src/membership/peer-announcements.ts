@@ -20,10 +20,12 @@ export class PeerAnnouncements {
     this.#members = members;
   }
 
+  /** Records what the node `id` announced in a handshake. */
   heard(id: NodeId, announced: Announced): void {
     this.#announced.set(id, announced);
   }
 
+  /** What the node `id` last announced, or undefined if it has sent no handshake. */
   of(id: NodeId): Announced | undefined {
     return this.#announced.get(id);
   }

@@ -3,8 +3,10 @@ import type { NodeId } from '@raftd/raft';
 
 /** What every peer handshake must match, whether or not a cluster has formed. */
 export interface HelloRules {
+  /** This node's id. */
   readonly id: NodeId;
   readonly clusterName: string;
+  /** The ids of the nodes in `--peers`. */
   readonly members: readonly NodeId[];
 }
 

@@ -19,7 +19,10 @@ const PER_TURN_BYTES_MAX = 256 * 1024;
  */
 const PER_TURN_EVENTS_MAX = 5_000;
 
-/** The limit on the time, because a small entry without events can compare thousands of keys. */
+/**
+ * The maximum time spent applying entries per loop iteration, because a small entry without events
+ * can compare thousands of keys.
+ */
 const PER_TURN_MS_MAX = 15;
 
 /** Committed entries that are waiting to be applied. */
@@ -45,6 +48,7 @@ export class ApplyQueue {
     return this.#batches.length === 0;
   }
 
+  /** Resets the limits at the start of a loop iteration. */
   beginTurn(): void {
     this.#left = PER_TURN_MAX;
     this.#budget.beginTurn();

@@ -11,7 +11,7 @@ import {
 import type { ServerLimits, ServerOptions } from '../options.js';
 import type { Ports } from '../ports.js';
 
-/** The `createRaft` port of a server that nobody observes. */
+/** The default `Ports.createRaft`, for a server whose Raft instance is not monitored. */
 export const newRaft: Ports['createRaft'] = (options, loaded, nowMs) =>
   new Raft(options, loaded, nowMs);
 

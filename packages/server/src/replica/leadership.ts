@@ -57,6 +57,7 @@ export class Leadership {
    * or 0.
    */
   #dueIndex = 0;
+  /** When this leader last proposed an entry, or else when it was elected. */
   #proposedAtMs = 0;
   readonly #stateCheckEveryMs: number;
   /** When this leader last proposed a state checksum comparison, or else when it was elected. */
@@ -83,6 +84,7 @@ export class Leadership {
     return this.#serving;
   }
 
+  /** Records the index and term of the last applied entry. */
   applied(index: LogIndex, term: Term): void {
     this.#appliedIndex = index;
     this.#appliedTerm = term;

@@ -13,7 +13,9 @@ const BATCH_MAX = 1000;
  * that this leader proposed in its current term. Other leases expire by their TTL.
  */
 export class LeaseConnections {
+  /** The connection that last created or renewed each lease. */
   readonly #connections = new Map<LeaseId, Connection>();
+  /** The reverse of `#connections`: the leases of each connection. */
   readonly #leases = new Map<Connection, Map<LeaseId, CarriedLease>>();
   /** Leases whose connection closed, and whose grace period the leader has yet to start. */
   readonly #lost = new QueueMap<LeaseId, CarriedLease>();

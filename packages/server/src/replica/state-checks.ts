@@ -8,7 +8,9 @@ import type { StateSnapshot } from '../snapshots/snapshot-ports.js';
 const CHECKS_MAX = 16;
 
 export interface CheckHandlers {
+  /** Called when this node has computed a checksum of its state. */
   readonly onChecked: (check: StateCheck) => void;
+  /** Called when this node's checksum differs from that of a quorum. */
   readonly onFault: (fault: NodeFault) => void;
 }
 
@@ -26,6 +28,7 @@ export class StateChecks {
   readonly #own: StateCheck[] = [];
   /** The latest checksum reported by each peer. */
   readonly #others = new Map<NodeId, StateCheck>();
+  /** The snapshot whose checksum is being computed. */
   #state: StateSnapshot | undefined;
 
   constructor(ports: Pick<Ports, 'machine' | 'timers' | 'checksum'>, handlers: CheckHandlers) {
@@ -35,6 +38,7 @@ export class StateChecks {
     this.#handlers = handlers;
   }
 
+  /** This node's latest checksums, oldest first. */
   get checks(): readonly StateCheck[] {
     return this.#own;
   }

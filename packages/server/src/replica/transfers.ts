@@ -3,6 +3,7 @@ import type { NodeId, Term } from '@raftd/raft';
 import type { Timers } from '../ports.js';
 import type { Connection } from '../requests/connections.js';
 
+/** The part of `Replica` from which `Transfers` learns the result of a transfer. */
 export interface TransferredLeadership {
   readonly term: Term;
   readonly leader: NodeId | undefined;
@@ -21,6 +22,7 @@ export type TransferReason =
 /** How long the target has to start its election, or why no transfer has started. */
 export type TransferStart = { readonly timeoutMs: number } | { readonly refusal: string };
 
+/** Starts a leadership transfer to `to`, or by default to the healthiest voter. */
 export type StartTransfer = (reason: TransferReason, to?: NodeId) => TransferStart;
 
 /**
@@ -36,6 +38,7 @@ const SHUTDOWN_WAIT_MAX_MS = 5_000;
 type Successor = { readonly id: NodeId; readonly term: Term } | undefined;
 
 interface Waiting {
+  /** The term in which the wait began. */
   readonly fromTerm: Term;
   readonly done: (successor: Successor) => void;
   readonly cancelTimer: () => void;

@@ -1,4 +1,7 @@
-/** What a leader counts for each entry that it has proposed, until that entry is applied. */
+/**
+ * A queue of items that each belong to a proposed entry, such as the entry's size. An item is kept
+ * until its entry is applied.
+ */
 export class Unapplied<Item extends { readonly index: number }> {
   /** In log order. */
   readonly #items: Item[] = [];
@@ -8,7 +11,7 @@ export class Unapplied<Item extends { readonly index: number }> {
     this.#onApplied = onApplied;
   }
 
-  /** Infinity if there is no item. */
+  /** The log index of the oldest item, or Infinity if there is no item. */
   get firstIndex(): number {
     return this.#items[0]?.index ?? Number.POSITIVE_INFINITY;
   }

@@ -37,6 +37,7 @@ export interface AdministrationParts {
    * Proposes that all members compare state checksums. Returns an error if that is not possible.
    */
   readonly proposeCheck: () => ErrorBody | undefined;
+  /** The leader, if one is known and it is not this node. */
   readonly otherLeader: () => LeaderHint | undefined;
 }
 
@@ -124,6 +125,7 @@ export class Administration {
     this.#members.abandon();
   }
 
+  /** Releases the backup of a connection that has closed. */
   forget(connection: Connection): void {
     this.#backups.forget(connection);
   }

@@ -41,6 +41,7 @@ const POLICIES: Readonly<Record<ClientCommand['type'], Policy>> = {
   'session-close': { urgent: true, needsSpace: false },
 };
 
+/** Whether the command may exceed overload limits (see `Policy.urgent`). */
 export function isUrgent(command: ClientCommand): boolean {
   return POLICIES[command.type].urgent;
 }

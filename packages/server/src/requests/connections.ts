@@ -28,7 +28,10 @@ interface ConnectionListener {
   onRefusal(error: ErrorBody): void;
 }
 
-/** The server's error in a reply, or the state machine's if the cluster is at a limit. */
+/**
+ * Returns the error that a reply carries: any error from the server, or the state machine's
+ * CAPACITY_REACHED refusal.
+ */
 function refusalIn(body: ReplyBody): ErrorBody | undefined {
   if (body.type === 'error') return body.error;
   if (body.type !== 'command' || body.result.type !== 'refused') return undefined;
@@ -46,15 +49,16 @@ export class Connection implements WatchOwner {
   welcomed = false;
   /** For a relayed connection, this is the address of the original client. */
   remote: Remote | undefined;
+  /** The authenticated user, if any. */
   principal: Principal | undefined;
   /**
    * If the client logged in with a password, the login token that is returned to it in the
    * handshake reply.
    */
   issuedToken: string | undefined;
-  /** See `ClientHello`. */
+  /** Whether the client opened this connection only for lease renewals and status requests. */
   isForRenewals = false;
-  /** Identifies the client in the leader's queue, from its first queued command on. */
+  /** The key of this client's commands in `HeldCommands`. Set when its first command is queued. */
   client: unknown;
   /** The number of requests that have no reply yet. */
   pending = 0;
@@ -98,6 +102,7 @@ export class Connection implements WatchOwner {
     return refusal;
   }
 
+  /** Measures the send buffer, and remembers the result for `isReading`. */
   bufferedBytes(): number {
     this.#unreadBytes = this.#client.bufferedBytes();
     return this.#unreadBytes;
@@ -132,7 +137,10 @@ export class Connection implements WatchOwner {
     if (bytes > this.#limits.connectionBufferedBytesMax) this.close(slowConsumer(bytes));
   }
 
-  /** Keeps the commands that wait for the close, and returns the other requests. */
+  /**
+   * Stores in `atClose` the commands that must run only when the client closes the connection.
+   * Returns the other requests.
+   */
   keepAtClose(requests: readonly ClientRequest[]): readonly ClientRequest[] {
     if (!requests.some(isAtClose)) return requests;
     const kept = requests.filter((request) => request.type === 'command').filter(isAtClose);

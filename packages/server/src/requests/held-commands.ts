@@ -60,16 +60,23 @@ function clientOf({ connection, request, user }: HeldCommand): unknown {
 export class HeldCommands {
   /** The line of each client. Renewals share the line with the key `undefined`. */
   readonly #lines = new Map<unknown, Line>();
-  /** Each client's line is in one of these three queues. */
+  /**
+   * The lines with credit whose next command is urgent. Each client's line is in this queue, in
+   * `#ready` or in `#withoutCredit`.
+   */
   readonly #freeing = new QueueMap<Line, Line>();
+  /** The lines with credit whose next command is not urgent. */
   readonly #ready = new QueueMap<Line, Line>();
+  /** The lines whose next command is larger than their credit. */
   readonly #withoutCredit = new QueueMap<Line, Line>();
   /** The lines that hold more than a round's bytes. */
   readonly #long = new QueueSet<Line>();
   /** The held commands by `keyOf`, so that `join` can find the original of a retry. */
   readonly #byKey = new Map<string | undefined, HeldCommand>();
   readonly #backlog: UserBacklog;
+  /** The credit that a client gets per round. */
   readonly #roundBytes: number;
+  /** The bytes taken since a line in `#withoutCredit` last got credit. */
   #bytesSinceCredit = 0;
   /** The number of held commands. */
   size = 0;
@@ -112,10 +119,11 @@ export class HeldCommands {
   }
 
   /**
-   * Makes room for `held`, and returns the attempts of the removed command. That is the last
-   * command of a client with more queued bytes than one round allows, and than the client of `held`
-   * would have. If `user` is given, only that user's commands qualify. The displaced client keeps
-   * its credit and its position, or repeated refusals would hold back its first command forever.
+   * Makes room for `held`, and returns the attempts of the removed command. The removed command is
+   * the last one of a client whose queued bytes exceed both one round's credit and what the client
+   * of `held` would have queued. If `user` is given, only that user's commands qualify. The
+   * displaced client keeps its credit and its position, or repeated refusals would hold back its
+   * first command forever.
    */
   displace(held: HeldCommand, user: string | undefined): readonly HeldCommand[] {
     const bytes = (this.#lines.get(clientOf(held))?.bytes ?? 0) + entryBytes(held.request.payload);

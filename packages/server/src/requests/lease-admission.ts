@@ -10,7 +10,8 @@ import type { Ports } from '../ports.js';
 
 /**
  * The share of time that applying renewals may take. It is low, because receiving, replicating and
- * answering them takes several times as long, and after a failover all are repeated at once.
+ * answering them takes several times as long as applying them, and after a failover all renewals
+ * are repeated at once.
  */
 const LIMIT: RenewalLimit = { shareMax: 0.07 };
 
@@ -24,7 +25,7 @@ const TOO_COSTLY: ErrorBody = errorBody(
 
 /**
  * Refuses new leases while those that exist take too much of the node's time, so that overload
- * fails the newcomers and not the holders.
+ * fails requests for new leases and does not expire existing ones.
  */
 export class LeaseAdmission {
   readonly #ports: Pick<Ports, 'machine' | 'log'>;
@@ -41,6 +42,7 @@ export class LeaseAdmission {
     return this.#cost.ratio(this.#ports.machine.ttlsPerMs, nowMs);
   }
 
+  /** Returns an error if the command creates a lease while `loadRatio` is above 1. */
   refusal(command: ClientCommand, nowMs: number): ErrorBody | undefined {
     if (!createsLease(command) || this.loadRatio(nowMs) <= 1) return undefined;
     if (nowMs - this.#warnedAtMs >= WARN_EVERY_MS) {
@@ -52,7 +54,10 @@ export class LeaseAdmission {
     return TOO_COSTLY;
   }
 
-  /** Counts the time that renewals took to apply. Followers do too, because they may lead next. */
+  /**
+   * Counts the time that renewals took to apply. Followers count it too, because one of them may
+   * become the leader.
+   */
   renewed(renewals: number, spentMs: number, nowMs: number): void {
     this.#cost.add(spentMs, renewals, nowMs);
   }

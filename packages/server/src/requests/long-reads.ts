@@ -23,6 +23,7 @@ export interface PendingQuery {
 /** Builds a reply from the state at its first step. */
 export type ReplySteps = Generator<void, ReplyBody, void>;
 
+/** The methods of `ReplyQueue` that build, send and defer the reply to a query. */
 interface Replies {
   steps(pending: PendingQuery, history?: ChangeHistory): ReplySteps;
   settle(pending: PendingQuery, body: ReplyBody): void;
@@ -46,11 +47,13 @@ export class LongReads {
     this.#tasks = new TurnQueue(clock, AT_ONCE);
   }
 
+  /** Queues a query that takes several steps. */
   add(pending: PendingQuery): void {
     this.#unanswered.add(pending);
     this.#tasks.add(this.#start(pending));
   }
 
+  /** Queues a query that needs history from disk. */
   addFromDisk(pending: PendingQuery): void {
     this.#unanswered.add(pending);
     this.#pastReads.add({

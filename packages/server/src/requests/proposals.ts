@@ -123,6 +123,7 @@ export class Proposals {
     for (const pending of this.#byIndex.values()) this.#settle(pending, body);
   }
 
+  /** Fails the proposals that have timed out. `explain` may add the cause to the error. */
   sweep(nowMs: number, explain: (error: ErrorBody) => ErrorBody): void {
     for (const pending of this.#byIndex.values()) {
       if (pending.deadlineMs > nowMs) return;

@@ -13,8 +13,10 @@ interface Round {
   readonly reads: readonly Read[];
 }
 
+/** The part of `Replica` that confirms reads. */
 export interface ReadSource {
   readonly appliedIndex: LogIndex;
+  /** Asks for a round of heartbeats. Returns its read id, or the code of the refusal. */
   readIndex(): number | 'NOT_LEADER' | 'NOT_READY' | 'OVERLOADED';
   /** The read index, or undefined if the leader lease cannot serve reads now. */
   leaseReadIndex(): LogIndex | undefined;
@@ -55,6 +57,7 @@ export class Reads {
     return count;
   }
 
+  /** Queues a linearizable read for the next round of heartbeats. */
   add(pending: PendingQuery, nowMs: number): void {
     if (!this.#answers.take(pending)) return;
     const { connection, requestId, query } = pending;
@@ -129,6 +132,7 @@ export class Reads {
     this.#answers.rejectAll(error);
   }
 
+  /** Fails the reads that were not confirmed in time, and retries replies to slow clients. */
   sweep(nowMs: number): void {
     this.#answers.retrySlow();
     for (const [readId, round] of this.#rounds) {

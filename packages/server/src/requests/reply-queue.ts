@@ -108,7 +108,10 @@ export class ReplyQueue {
     return body ?? undefined;
   }
 
-  /** Sends a command result, queueing it if it is large. A renewal waits only for its client. */
+  /**
+   * Sends a command result, queueing it if it is large. The result of a lease renewal is queued
+   * only if the client's send buffer is full.
+   */
   sendResult(connection: Connection, requestId: number, body: ReplyBody): void {
     const bytes = replyBytes(body);
     // An oversized result becomes a small REPLY_DROPPED error, so it need not be queued.
@@ -193,13 +196,14 @@ export class ReplyQueue {
       this.#long.addFromDisk(pending);
       return 0;
     }
-    // A long read begins again later, so that only a few hold memory at a time.
+    // If one step is not enough, `#long` restarts the query, so that few hold memory at a time.
     const body = this.steps(pending).next().value;
     if (body) this.settle(pending, body);
     else this.#long.add(pending);
     return body ? replyBytes(body) : STEP_BYTES;
   }
 
+  /** Empties a connection's queue: sends its command results and fails its queries with `error`. */
   #drop(connection: Connection, error: ErrorBody): void {
     const waiting = this.#waiting.get(connection) ?? [];
     this.#waiting.delete(connection);
@@ -218,6 +222,7 @@ export class ReplyQueue {
     connection.reply(requestId, body);
   }
 
+  /** Runs a query in steps and returns its reply. */
   *steps({ connection, query }: PendingQuery, history?: ChangeHistory): ReplySteps {
     const result = yield* this.#source.query(connection, query, history);
     if (result.type === 'refused') return { type: 'error', error: refusalBody(result.refusal) };

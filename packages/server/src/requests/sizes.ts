@@ -232,6 +232,7 @@ function memberBytes({ id, incarnation, address, replaces }: ConfigurationMember
   return ROW_BYTES + textBytes(id, incarnation, address, replaces);
 }
 
+/** An upper bound on the encoded size of a reply. */
 export function replyBytes(body: ReplyBody): number {
   switch (body.type) {
     case 'command':

@@ -28,9 +28,9 @@ interface LoggedWrites {
 }
 
 /**
- * Keeps each client's writes in order: a write enters the log only after the write that it names,
- * and never after a later one. A serving leader knows its whole log, because the entries of earlier
- * terms are applied, and it has proposed the others.
+ * Keeps each client's writes in order: a write enters the log only after the write in its
+ * `WritePlace.after`, and never after a later one. A serving leader knows its whole log, because
+ * the entries of earlier terms are applied, and it has proposed the others.
  */
 export class WriteOrder {
   readonly #machine: Pick<StateMachine, 'state'>;
@@ -46,6 +46,7 @@ export class WriteOrder {
     return this.#machine.state.sessions.get(session)?.replies.has(sequence) === true;
   }
 
+  /** Returns an error if proposing the write now would break the order of its client's writes. */
   refusal(stamp: Stamp, command: ClientCommand, place: WritePlace): ErrorBody | undefined {
     // A closed session no longer shows how far its client got.
     if (this.#machine.state.sessions.get(place.otherSession)?.closed === true) return CLOSED;
@@ -57,6 +58,7 @@ export class WriteOrder {
     return stamp.sequence > this.#lastApplied(stamp, place) ? OUT_OF_ORDER : OVERTAKEN;
   }
 
+  /** Records that a client's write was proposed at log index `index`. */
   proposed(stamp: Stamp, place: WritePlace, user: string | undefined, index: number): void {
     if (this.#isForeign(stamp.session, user) || this.#isForeign(place.otherSession, user)) return;
     const progress = this.#progress(stamp, place);

@@ -15,7 +15,9 @@ interface Backup {
   readonly snapshot: Snapshot;
   /** Number of the part that was read last. */
   part: number;
+  /** The content of the part that was read last. */
   bytes: Uint8Array;
+  /** The running checksum of all parts up to `part`. */
   checksum: number;
   /** The next part, read ahead so that the last part can be flagged. */
   next: Uint8Array | undefined;
@@ -51,6 +53,7 @@ export class Backups {
     this.#snapshotPoint = snapshotPoint;
   }
 
+  /** Replies with one part of a backup. A request without an id starts a new backup. */
   answer(connection: Connection, request: BackupRequest, nowMs: number): void {
     const { requestId, id, part } = request;
     const backup = id === undefined ? this.#begin(connection, nowMs) : this.#find(connection, id);
@@ -77,6 +80,7 @@ export class Backups {
     });
   }
 
+  /** Releases the connection's backup, if it has one. */
   forget(connection: Connection): void {
     this.#open.get(connection)?.state.release();
     this.#open.delete(connection);

@@ -56,6 +56,7 @@ export class SnapshotFetcher {
     this.#onPart = onPart;
   }
 
+  /** Identifies the disk operation that the download waits for, if any. */
   get pendingWrite(): object | undefined {
     return this.#fetching?.writing;
   }

@@ -6,6 +6,7 @@ import type { Clock, Logger, Ports, StateMachine, Storage, Timers } from '../por
 import { freezeState } from './frozen-state.js';
 import type { SnapshotWriter, StateSnapshot } from './snapshot-ports.js';
 
+/** The part of `Replica` that `SnapshotMaker` uses to measure and compact the log. */
 export interface CompactedLog {
   /** Log bytes applied since the last snapshot. Only these can be compacted. */
   readonly appliedLogBytes: number;
@@ -16,6 +17,7 @@ export interface CompactedLog {
   /** Metadata for a snapshot of the applied state, or undefined if nothing is applied. */
   snapshotPoint(): Snapshot | undefined;
   compact(snapshot: Snapshot): void;
+  /** Sets the log size at which the leader rejects commands. */
   limitLog(bytes: number): void;
 }
 
@@ -66,7 +68,7 @@ interface PendingSnapshot {
   /** The size of the applied log when the snapshot began. */
   readonly logBytes: number;
   writtenBytes: number;
-  /** The pause that is owed for the parts so far (see `PAUSE_FACTOR`). */
+  /** The pause that the parts so far require and that has not been taken yet (`PAUSE_FACTOR`). */
   pauseMs: number;
 }
 
@@ -83,6 +85,7 @@ export class SnapshotMaker {
   readonly #limits: ServerLimits;
   readonly #replica: CompactedLog;
   readonly #history: Pick<NodeHistory, 'flush'>;
+  /** Called when a snapshot fails while the log is near its size limit. */
   readonly #onFailing: () => void;
   readonly #budget: TurnBudget;
   #pending: PendingSnapshot | undefined;
@@ -186,13 +189,14 @@ export class SnapshotMaker {
     else this.#timers.after(Math.min(pauseMs, PAUSE_FACTOR * STEP_MS_MAX), next);
   }
 
+  /** Whether the snapshot must speed up because the log has grown (`GROWTH_WHILE_WRITING`). */
   #isOverdue({ logBytes, writtenBytes }: PendingSnapshot): boolean {
     const grown = this.#replica.appliedLogBytes - logBytes;
     const dueShare = grown / (GROWTH_WHILE_WRITING * this.thresholdBytes) - 1;
     return writtenBytes < dueShare * this.#machine.sizeBytes;
   }
 
-  /** Takes as many further parts as the growth of the log calls for. */
+  /** Yields further parts while `#isOverdue` holds and this loop iteration's budget lasts. */
   *#overdueParts(pending: PendingSnapshot): Generator<Uint8Array, void> {
     while (this.#isOverdue(pending) && !this.#budget.isSpent) {
       const part = this.#nextPart(pending);

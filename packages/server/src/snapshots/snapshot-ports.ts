@@ -20,6 +20,7 @@ export interface SnapshotStore {
 }
 
 export interface SnapshotWriter {
+  /** The number of parts written so far. */
   readonly parts: number;
   /** A running checksum that covers all parts so far. */
   readonly checksum: number;
@@ -32,6 +33,7 @@ export interface SnapshotWriter {
 }
 
 export interface SnapshotReader {
+  /** The total number of parts. */
   readonly parts: number;
   readonly checksum: number;
   skipTo(part: number): void;
@@ -45,6 +47,7 @@ export interface StateSnapshot {
   readonly index: number;
   /** Returns the next part, or undefined after the last. */
   next(): Uint8Array | undefined;
+  /** Frees the old record versions that this snapshot keeps in memory. */
   release(): void;
 }
 

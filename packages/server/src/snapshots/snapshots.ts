@@ -63,6 +63,7 @@ export class Snapshots {
     this.#fetcher.fetch(fetch);
   }
 
+  /** Answers a peer's request for a snapshot or for event history. */
   serve(request: SnapshotRequest, stream: SnapshotStream): void {
     if (this.#history.serve(request, stream)) return;
     serveSnapshot(this.#ports.storage, request, stream, (error) => {

@@ -1,7 +1,7 @@
 import type { Changes } from '@raftd/protocol';
 import { electionOf } from './watch-index.js';
 
-/** The number of names after which the older half of them is forgotten. */
+/** When `#newer` holds this many elections, it replaces `#older`, whose names are forgotten. */
 const NAMES_MAX = 25_000;
 
 /** The latest revision of each election that has changed recently. */

@@ -2,11 +2,15 @@ import type { ChangeEvent, Changes, WatchTarget, WatchView } from '@raftd/protoc
 import { eventBytes } from '../requests/sizes.js';
 import { matchesTarget } from './watch-index.js';
 
+/** Which events a watch gets (`target`), and in which form (`view`). */
 export interface Selector {
   readonly target: WatchTarget;
   readonly view: WatchView;
 }
 
+/**
+ * A revision's events for one watch. `more` means that the revision continues in the next frame.
+ */
 export type WatchedChanges = Changes & { readonly more: boolean };
 
 /** The content of one frame. Watches that are sent the same `changes` share its encoding. */

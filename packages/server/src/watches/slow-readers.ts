@@ -11,6 +11,7 @@ interface Reader {
   bufferedBytes(): number;
 }
 
+/** The unsent bytes that each connection may have if `readers` connections are slow. */
 export function shareAmong(readers: number): number {
   return Math.max(SLOW_BYTES, SHARED_BYTES / Math.max(1, readers));
 }
@@ -19,6 +20,7 @@ export function shareAmong(readers: number): number {
 export class SlowReaders {
   readonly #slow = new Set<Reader>();
 
+  /** The unsent bytes that each slow connection may have now. */
   get shareBytes(): number {
     return shareAmong(this.#slow.size);
   }

@@ -71,6 +71,7 @@ export class WatchGroups<W extends Selector> {
     return this.#unmatched[0]?.revision;
   }
 
+  /** Adds the watch to the group with its target and view, which is created if necessary. */
   join(watch: W): WatchGroup<W> {
     const { target, view } = watch;
     let group = this.#index.find(
@@ -92,7 +93,7 @@ export class WatchGroups<W extends Selector> {
     this.#count -= 1;
   }
 
-  /** Adds a revision and takes one step, or more if too many events are waiting. */
+  /** Queues a revision and calls `match` once, or repeatedly while too many events are waiting. */
   push(changes: Changes, ranges: number): void {
     if (this.#count === 0) return;
     this.#unmatched.push(changes);
@@ -101,7 +102,10 @@ export class WatchGroups<W extends Selector> {
     while (this.#unmatchedEvents > this.#limits.windowEventsMax);
   }
 
-  /** Takes one step. `ranges` is the number of ranges that each event is checked against. */
+  /**
+   * Matches queued events to groups, up to a cost of `STEP_BYTES`. `ranges` is the number of ranges
+   * that each event is checked against.
+   */
   match(ranges: number): void {
     let cost = 0;
     for (let [changes] = this.#unmatched; changes !== undefined; [changes] = this.#unmatched) {

@@ -116,6 +116,7 @@ export class WatchIndex<W extends Targeted> {
     );
   }
 
+  /** Calls `visit` for each watch whose target matches the event. */
   forEach(event: ChangeEvent, visit: (watch: W) => void): void {
     const subject = subjectOf(event);
     if (subject.type === 'key') {

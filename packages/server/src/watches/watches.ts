@@ -44,7 +44,10 @@ export interface Watch {
   readonly target: WatchTarget;
   readonly view: WatchView;
   readonly fromRevision: number;
-  /** Earlier revisions are not delivered, even if this node is lagging (K-038, K-043). */
+  /**
+   * The next revision to deliver. Earlier ones are never sent, even if this node is lagging (K-038,
+   * K-043).
+   */
   position: number;
   /** Undefined while the watch replays the history. */
   group: WatchGroup<Watch> | undefined;
@@ -129,6 +132,7 @@ export class Watches {
   #progress = { atMs: 0, revision: 0 };
   /** The collections of watches that are being sent progress notifications. */
   readonly #notifying = new Set<object>();
+  /** Whether `#live` has a task that matches new events to groups. */
   #isMatching = false;
   #review: Review | undefined;
 
@@ -154,7 +158,7 @@ export class Watches {
     return this.#history;
   }
 
-  /** Returns the watch's first revision, or an error. */
+  /** Starts a watch. Returns its first revision, or an error. */
   subscribe(
     owner: WatchOwner,
     { watchId, target, view = PLAIN, fromRevision: from }: WatchRequest,
@@ -294,7 +298,7 @@ export class Watches {
     while (this.#review === review && this.#reviewSome(review)) yield STEP_BYTES;
   }
 
-  /** Returns true if watches remain. */
+  /** Checks up to `REVIEWED_PER_STEP` watches. Returns true if some may remain unchecked. */
   #reviewSome({ rest }: Review): boolean {
     for (let count = 0; count < REVIEWED_PER_STEP; count += 1) {
       const { done, value: watch } = rest.next();
@@ -471,7 +475,9 @@ export class Watches {
     return framesOf(revisions, this.#frameBytes);
   }
 
-  /** Returns the cost of the step. If the client has too much unread data, ends the watch. */
+  /**
+   * Sends a frame and returns its cost. Ends the watch instead if its client has too much unread.
+   */
   #send(watch: Watch, { changes, bytes }: EventFrame): number {
     if (!this.#isOpen(watch)) return FRAME_COST;
     const unread = watch.owner.bufferedBytes();
@@ -483,7 +489,7 @@ export class Watches {
     return bytes + this.#sendFrame(watch, changes);
   }
 
-  /** Returns the cost of the frame without its events. */
+  /** Sends `changes` to the watch's client. Returns the cost, excluding the size of the events. */
   #sendFrame({ owner, watchId }: Watch, changes: readonly WatchedChanges[]): number {
     owner.sendEvents(watchId, changes);
     if (this.#written.has(owner)) return FRAME_COST;

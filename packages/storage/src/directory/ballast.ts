@@ -32,6 +32,7 @@ export class Ballast {
     this.#isFullSize = bytes === 0;
   }
 
+  /** The size that the file should reach. */
   get bytes(): number {
     return this.#bytes;
   }

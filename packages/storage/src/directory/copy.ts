@@ -29,7 +29,7 @@ export async function copyContent(directory: string, target: string): Promise<vo
         filter: (path) => basename(path) !== 'LOCK',
       });
     }
-    // If a killed command has left no `mark`, only this file shows that the log is raftd's.
+    // If `mark` is missing, only `LOCK` shows `assertOwn` that the log is raftd's, so recreate it.
     if (existsSync(join(directory, 'log', 'LOCK'))) writeFileSync(join(target, 'log', 'LOCK'), '');
   };
   try {
@@ -51,6 +51,7 @@ function whileUnchanged(directory: string, work: () => void): void {
   );
 }
 
+/** The sizes and modification times of the directory's files, as text for comparison. */
 function listing(directory: string): string {
   const log = join(directory, 'log');
   const files = existsSync(log) ? readdirSync(log).map((name) => join(log, name)) : [];

@@ -38,6 +38,7 @@ export class HistoryDirectory {
   readonly #running = new Set<Promise<unknown>>();
   /** Writes wait for earlier removals, because they may use the same name. */
   #removals: Promise<unknown> = Promise.resolve();
+  /** Whether the last write has created or found the folder, and has not failed. */
   #exists = false;
 
   private constructor(path: string, incarnation: string) {
@@ -141,6 +142,7 @@ export class HistoryDirectory {
     return `${this.#owner}-${after}-${through}-${events}`;
   }
 
+  /** Tracks `work` in `#running`, and passes its result or its error to `done`. */
   #run<T>(
     work: Promise<T>,
     doing: string,
@@ -155,7 +157,7 @@ export class HistoryDirectory {
   }
 }
 
-/** Checks a large block over several event loop iterations. */
+/** The CRC-32 of a file's name and content. Yields to the event loop every `STEP_BYTES`. */
 async function checksumOf(name: string, bytes: Uint8Array): Promise<number> {
   let sum = crc32(name);
   for (let at = 0; at < bytes.length; at += STEP_BYTES) {

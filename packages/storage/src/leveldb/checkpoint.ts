@@ -31,6 +31,7 @@ export class Checkpoint {
   readonly #complete: string;
   /** The checkpoint's path while it is being created or removed. */
   readonly #partial: string;
+  /** The number of the newest write-ahead log that `take` found, or 0 if there was none. */
   #lastLogNumber = 0;
 
   constructor(log: string, mark: string) {

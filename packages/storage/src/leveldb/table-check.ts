@@ -63,6 +63,7 @@ interface Handle {
   readonly length: number;
 }
 
+/** Whether the table's index blocks, and all blocks that they list, have valid checksums. */
 function isWhole(table: TableFile): boolean {
   const footer = table.read(table.size - FOOTER_BYTES, FOOTER_BYTES);
   if (footer === undefined) return false;

@@ -8,8 +8,11 @@ const LOG_PREFIX = 1;
  * overlap all older files, and every LevelDB compaction would rewrite the whole log.
  */
 export const META_KEY: Uint8Array = Uint8Array.of(2);
+/** The key of the cluster identity. */
 export const IDENTITY_KEY: Uint8Array = Uint8Array.of(3);
+/** The key of the store summary (`Seal`). */
 export const SEAL_KEY: Uint8Array = Uint8Array.of(4);
+/** The key of the `StartRecord`, which describes the snapshot and where the log begins. */
 export const START_KEY: Uint8Array = Uint8Array.of(5);
 
 /** The range of LevelDB keys that hold log entries. */

@@ -41,6 +41,7 @@ export class Purge {
     this.#runs = runs.toReversed();
   }
 
+  /** Queues LevelDB records for deletion. `runs` holds their first entry indexes, ascending. */
   add(runs: readonly number[]): void {
     if (runs.length === 0) return;
     this.#runs = [...runs.toReversed(), ...this.#runs];

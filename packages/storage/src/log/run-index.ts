@@ -15,6 +15,7 @@ export class RunIndex {
   readonly #chainsBefore: number[] = [];
   readonly #termsBefore: number[] = [];
 
+  /** Records a new run. `before` is the term and checksum of the entry that precedes it. */
   add(firstIndex: number, before: TermAndChain): void {
     this.#firstIndexes.push(firstIndex);
     this.#chainsBefore.push(before.chain);

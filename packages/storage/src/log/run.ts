@@ -24,6 +24,7 @@ export interface ChainedPosition extends TermAndChain {
 /** Consecutive entries of one batch, stored as one LevelDB record keyed by the first index. */
 export interface Run {
   readonly firstIndex: number;
+  /** The term and running checksum of the entry just before `firstIndex`. */
   readonly before: TermAndChain;
   readonly bytes: Buffer;
 }

@@ -11,6 +11,7 @@ import type { StartRecord } from './start-record.js';
 import { encodeStart } from './start-record.js';
 import { assertContinues, assertTermContinues } from './write-check.js';
 
+/** The LevelDB batch for one `LogWrite`, and the store summary (`seal`) after it. */
 export interface LogChange {
   readonly operations: Operation[];
   readonly seal: Seal;

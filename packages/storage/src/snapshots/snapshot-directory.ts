@@ -29,7 +29,9 @@ export class SnapshotDirectory implements SnapshotStore {
   readonly #queue: SerialQueue = new SerialQueue();
   readonly #ownQueue: SerialQueue = new SerialQueue();
   readonly #receivedQueue: SerialQueue = new SerialQueue();
+  /** The writer of the latest snapshot of the local state. */
   #ownWriter: SnapshotFileWriter | undefined = undefined;
+  /** The writer of the latest download. */
   #receivedWriter: SnapshotFileWriter | undefined = undefined;
 
   private constructor(path: string) {

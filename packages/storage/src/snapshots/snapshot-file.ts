@@ -12,6 +12,7 @@ import { PART_BYTES_MAX } from './snapshot-store.js';
  */
 const MAGIC = 'raftsnp';
 export const SNAPSHOT_FORMAT = 1;
+/** The offset of a part's bytes in its record, after the length and the checksum. */
 const PART_AT = 8;
 /** The file offset of the first part, just after the header. */
 export const PARTS_AT = 8;
@@ -72,6 +73,7 @@ export async function writeParts(
 export interface PartHeader {
   readonly length: number;
   readonly checksum: number;
+  /** The file offset just after the part, where the next part's header starts. */
   readonly endsAt: number;
 }
 

@@ -13,7 +13,9 @@ type Done = (error: StorageError | undefined) => void;
 
 export interface WriterTarget {
   readonly position: LogPosition;
+  /** The path of the file while it is unfinished. */
   readonly path: string;
+  /** Orders the file operations of this writer after those of the writer that it replaces. */
   readonly queue: SerialQueue;
   /** Renames the synced and closed file to its final name. */
   readonly publish: (file: SnapshotFile) => Promise<void>;
@@ -27,7 +29,9 @@ export class SnapshotFileWriter implements SnapshotWriter {
   #parts = 0;
   #checksum = 0;
   #isBusy = false;
-  /** Whether the writer has been finished, aborted or left, and accepts no more calls. */
+  /**
+   * Whether the writer has been closed by `finish`, `abort` or `leave`, and accepts no more calls.
+   */
   #isOver = false;
   #failure: StorageError | undefined = undefined;
 
