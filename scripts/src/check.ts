@@ -8,6 +8,7 @@ interface Step {
   readonly name: string;
   /** Commands to run in order: a script path relative to the root, then its arguments. */
   readonly commands: readonly (readonly string[])[];
+  /** Printed beside the step's name if it fails. */
   readonly hint: string;
 }
 

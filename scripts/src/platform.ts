@@ -22,6 +22,7 @@ export function freezeSelf(): void {
   else process.kill(process.pid, 'SIGSTOP');
 }
 
+/** Resumes a child process that has called `freezeSelf`. */
 export function thaw(child: ChildProcess): void {
   if (IS_WINDOWS) child.stdin?.write('\n');
   else child.kill('SIGCONT');
@@ -32,6 +33,7 @@ interface Shell {
   readonly name: string;
   readonly addBinToPath: string;
   readonly electCommand: string;
+  /** Returns the command that sets an environment variable. */
   set(variable: string, value: string): string;
   kill(pid: number): string;
 }

@@ -15,7 +15,7 @@ interface Run {
   readonly args: readonly string[];
   /** The number of files at a time. Default: one per core. */
   readonly workers?: number;
-  /** If set, it runs beside the suite's first run with this niceness, and prints after it. */
+  /** If set, this run gets this niceness, and its output is printed after all runs have ended. */
   readonly nice?: number;
 }
 

@@ -36,7 +36,10 @@ const PORT = 7400;
 const ROUND_TRIP_MAX_MS = 5;
 /** The default start time. Fencing tokens derive from it, so they are the same in every run. */
 const START_TIME = Date.UTC(2026, 0, 1);
-/** The virtual time that passes around a jump: enough to win an election or to record a run. */
+/**
+ * The virtual time that passes before and after a `jump`: enough for a worker to win an election or
+ * to record a job's run.
+ */
 const SETTLE_MS = 250;
 
 /** Runs real servers and clients in this process, with virtual time and a virtual network. */
@@ -90,7 +93,7 @@ export class TestCluster {
     return new Date(this.#originMs + this.nowMs);
   }
 
-  /** Virtual time since the cluster started. Jumps do not count. */
+  /** Virtual time since the cluster started. Time skipped by `jump` or `jumpTo` does not count. */
   get nowMs(): number {
     return this.#time.nowMs;
   }
@@ -146,8 +149,9 @@ export class TestCluster {
 
   /**
    * Moves `date` forward by `ms` without simulating the time in between, so that scheduled jobs
-   * become due. Timers and leases do not notice. A quarter of a second of virtual time passes
-   * before and after the jump, in which workers can start and run a short job.
+   * become due. Timers do not fire earlier, and leases do not expire earlier. A quarter of a second
+   * of virtual time passes before and after the jump, so that workers can start and run a short
+   * job.
    */
   async jump(ms: number): Promise<void> {
     if (typeof ms !== 'number' || !(ms >= 0) || Number.isNaN(new Date(+this.date + ms).getTime()))
@@ -210,6 +214,7 @@ export class TestCluster {
     this.#network.partition(sides.map((side) => side.map((party) => this.#nameOf(party))));
   }
 
+  /** Ends the partition, so that all nodes and clients can communicate again. */
   heal(): void {
     this.#network.heal();
   }

@@ -29,7 +29,9 @@ export interface NodeDependencies {
   readonly originMs: () => number;
   readonly network: Network;
   readonly members: readonly MemberAddress[];
+  /** Returns the seeded random number generator with this name. */
   readonly random: (name: string) => () => number;
+  /** Looks up a node of the same cluster. */
   readonly find: (id: NodeId) => TestNode | undefined;
 }
 
@@ -67,6 +69,7 @@ export class TestNode {
     return this.#running?.server;
   }
 
+  /** The endpoint to which clients connect, or undefined while the node is down. */
   get listener(): Listener | undefined {
     const running = this.#running;
     if (running === undefined) return undefined;

@@ -11,6 +11,7 @@ export interface WorkerDependencies {
   /** The wall time at virtual time 0. */
   readonly originMs: number;
   readonly network: Network;
+  /** Returns the seeded random number generator with this name. */
   readonly random: (name: string) => () => number;
   /** Resolves an address. `listener` is undefined while the node is down. */
   readonly nodeAt: (address: string) => {
@@ -23,6 +24,7 @@ export interface WorkerDependencies {
 export class WorkerProcess {
   readonly name: string;
   readonly process: VirtualProcess;
+  /** How far the client's wall clock has been stepped by `TestCluster.stepClock`. */
   clockOffsetMs = 0;
   readonly #dependencies: WorkerDependencies;
   /** Returns the random number that decides whether a reply is lost. */
@@ -52,6 +54,7 @@ export class WorkerProcess {
     this.#lossShare = share;
   }
 
+  /** Builds the client's clock, timers, random numbers and dialer, all of them virtual. */
   ports(log: Logger = SILENT): ClientPorts {
     const { process } = this;
     const { time, random, originMs } = this.#dependencies;

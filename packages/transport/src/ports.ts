@@ -28,13 +28,20 @@ export const RUN_HEADER = 'raftd-run';
 export interface PeerProcess {
   /** The random id of that process. Undefined for a release before 0.4.0. */
   readonly run: string | undefined;
+  /** Whether the peer opened the connection. */
   readonly isInbound: boolean;
 }
 
 export interface PeerHandlers extends HelloHandlers {
-  /** A random id of this process. It tells a node from a copy of its data directory. */
+  /**
+   * A random id of this process. It lets peers distinguish a node from a second process that runs
+   * on a copy of the node's data directory.
+   */
   readonly run?: string;
-  /** `process` is given only for a new connection. */
+  /**
+   * Returns an error if the peer must not connect. `process` is given for a new connection, and not
+   * when an open connection is checked again.
+   */
   onHello(hello: PeerHello, process?: PeerProcess): ErrorBody | undefined;
   /** Called with the `run` of the process at a peer's address, even if it refuses the hello. */
   onDialled?(peer: NodeId, run: string | undefined): void;

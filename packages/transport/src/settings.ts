@@ -11,7 +11,10 @@ export interface TransportSettings {
   readonly clientConnectionsMax: number;
   /** The part of `clientConnectionsMax` that one user may take. */
   readonly connectionsPerUserMax: number;
-  /** WebSocket connections that administrators may open beyond both limits. */
+  /**
+   * WebSocket connections that administrators may open beyond `clientConnectionsMax` and
+   * `connectionsPerUserMax`.
+   */
   readonly adminConnections: number;
   /**
    * Sockets allowed beyond the client limit: for peers, administrators, health probes, monitoring
@@ -34,7 +37,10 @@ export interface TransportSettings {
   /** Ping interval for clients. `pingMissesMax` consecutive misses close the connection. */
   readonly clientPingMs: number;
   readonly pingMissesMax: number;
-  /** While parts of a client's frame arrive, the node tells it so at this interval. */
+  /**
+   * While parts of a client's frame arrive, the node confirms that with a pong (a "receipt") at
+   * this interval.
+   */
   readonly clientReceiptMs: number;
   /**
    * The ping intervals of outbound peer connections, and the number of unanswered intervals after
@@ -55,6 +61,7 @@ export interface TransportSettings {
   /** The limit on unsent bytes per peer connection. Messages over the limit are dropped. */
   readonly controlBytesMax: number;
   readonly bulkBytesMax: number;
+  /** The limit on messages queued for one peer connection. Further messages are dropped. */
   readonly laneMessagesMax: number;
   /**
    * The limit on snapshot bytes that are sent but not yet acknowledged. A snapshot is sent in

@@ -1,4 +1,4 @@
-// Splits the client's API reference into one page for each common class and its relatives.
+// Splits the client's API reference into one page for each main class and its related types.
 
 interface Page {
   readonly file: string;
@@ -73,6 +73,7 @@ export function splitClientPage(pages: ReadonlyMap<string, string>): Map<string,
   return result.set('README.md', index.replace(`[raftd](${CLIENT})`, `raftd\n${list}`));
 }
 
+/** Decides which declarations go on each page, and in which order. */
 function assign(sections: ReadonlyMap<string, string>): ReadonlyMap<Page, readonly string[]> {
   const rest = new Set(sections.keys());
   const owned = new Map(

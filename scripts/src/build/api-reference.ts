@@ -151,7 +151,10 @@ function removeInternals(project: ProjectReflection, files: readonly string[]): 
   }
 }
 
-/** Inherited members are listed in full, and many base classes are not exported. */
+/**
+ * Removes the notes on inheritance. They add nothing, because inherited members are listed in full,
+ * and many base classes are not exported.
+ */
 function removeInheritanceNotes(project: ProjectReflection): void {
   for (const member of Object.values(project.reflections) as DeclarationReflection[]) {
     delete member.inheritedFrom;

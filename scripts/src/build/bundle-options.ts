@@ -1,5 +1,6 @@
 import type { BuildOptions } from 'esbuild';
 
+/** The native addons that msgpackr and ws use if they are installed. Bundles leave them out. */
 export const OPTIONAL_ADDONS: string[] = ['msgpackr-extract', 'bufferutil', 'utf-8-validate'];
 
 /** Options for a CommonJS bundle in which ws and msgpackr do not load their optional addons. */

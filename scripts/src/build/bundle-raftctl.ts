@@ -25,7 +25,9 @@ const EXTERNAL = [
 const RARELY_USED =
   /^(node:)?(child_process|dns|fs\/promises|https|readline|tls|worker_threads|zlib)$/;
 
-/** Large modules that few commands need. Each has its own bundle, which the others do not read. */
+/**
+ * Large modules that few commands need. Each has its own bundle, which other commands do not load.
+ */
 const SEPARATE = [
   { name: 'coordinator', specifier: '@raftd/coordinator', entry: 'coordinator/dist/index.js' },
   { name: 'storage', specifier: '@raftd/storage', entry: 'storage/dist/index.js' },
@@ -74,6 +76,7 @@ async function bundle(root: string, entry: string, name: string): Promise<readon
   return Object.keys(metafile.inputs);
 }
 
+/** Makes the imports of the modules in `SEPARATE` load those modules' own bundles. */
 function separateBundles(root: string): Plugin {
   return {
     name: 'separate-bundles',
@@ -93,8 +96,8 @@ function separateBundles(root: string): Plugin {
 }
 
 /**
- * ASCII loads faster and takes half the memory. esbuild escapes other characters, except in
- * comments and regular expressions.
+ * Escapes all non-ASCII characters, because ASCII source loads faster and takes half the memory.
+ * esbuild escapes them too, but not in comments and regular expressions.
  */
 export function toAscii(source: string): string {
   const escape = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;

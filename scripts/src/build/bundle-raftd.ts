@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { build, type Plugin } from 'esbuild';
 import { keepModuleUrls, toAscii } from './bundle-raftctl.js';
 
+/** Leaves every package other than `@raftd/*` out of the bundle. */
 const EXTERNAL_LIBRARIES: Plugin = {
   name: 'external-libraries',
   setup(plugin) {

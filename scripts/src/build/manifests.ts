@@ -35,11 +35,15 @@ export function readPackages(root: string): Packages {
 export interface Entry {
   /** The directory in packages/. */
   readonly name: string;
+  /** The key in the `exports` of `raftd`, such as `./fencing`. */
   readonly subpath: string;
+  /** The path of the declaration file. */
   readonly types: string;
+  /** The path of the ES module. */
   readonly module: string;
 }
 
+/** Lists the modules that the `raftd` package exports. */
 export function publicEntries(packages: Packages): readonly Entry[] {
   return Object.entries(PUBLIC).flatMap(([name, prefix]) =>
     Object.entries(packages.get(name)?.exports ?? {}).flatMap(([subpath, target]) => {
@@ -115,6 +119,7 @@ function objectOf(entries: readonly (readonly unknown[])[]): unknown {
   return entries.length === 0 ? undefined : Object.fromEntries(entries);
 }
 
+/** The sorted third-party dependencies of all packages. Throws if two versions of one differ. */
 function thirdParty(
   packages: Packages,
   list: 'dependencies' | 'optionalDependencies' | 'peerDependencies',

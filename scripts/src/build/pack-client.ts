@@ -57,7 +57,10 @@ function declarationsOf(entries: readonly Entry[]): ReadonlySet<string> {
   return files;
 }
 
-/** Bundles the other dependencies: their packages are large, and one has a native addon. */
+/**
+ * Bundles the entries with all dependencies that are not in `external`. Those are bundled because
+ * their packages are large, and one has a native addon.
+ */
 async function bundle(entries: readonly Entry[], external: readonly string[]): Promise<void> {
   const options = {
     define: BUNDLE_OPTIONS.define ?? {},

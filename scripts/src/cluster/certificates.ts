@@ -24,6 +24,7 @@ export class Certificates {
     ]);
   }
 
+  /** The path of the CA's certificate. */
   get ca(): string {
     return join(this.directory, 'ca.crt');
   }

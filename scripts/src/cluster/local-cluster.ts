@@ -21,7 +21,8 @@ export interface ClusterOptions {
   readonly flags?: readonly string[];
   /**
    * Keeps the election timeout that `raftd` ships with. Otherwise a cluster of several nodes has a
-   * longer one, so that a busy machine causes no elections. `flags` can override either.
+   * longer timeout, so that a busy machine causes no elections. `flags` can override the timeout in
+   * both cases.
    */
   readonly shippedTiming?: boolean;
   /** The parent of the data directories. Default: a temporary directory that `stop` removes. */
@@ -54,6 +55,7 @@ export async function startCluster(options: ClusterOptions): Promise<LocalCluste
   }
 }
 
+/** A cluster of `raftd` child processes on loopback ports. */
 export class LocalCluster {
   readonly directory: string;
   readonly certificates: Certificates;
@@ -138,6 +140,9 @@ export class LocalCluster {
     this.#nodes.delete(id);
   }
 
+  /**
+   * Starts all nodes. For a secure cluster, also creates certificates and enables authentication.
+   */
   async start(): Promise<void> {
     const { secure } = this.#options;
     if (secure && !existsSync(this.certificates.ca))

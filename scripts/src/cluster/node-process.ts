@@ -75,7 +75,7 @@ export class NodeProcess {
     return this.#exit === undefined;
   }
 
-  /** The last 64 KiB of its log. */
+  /** The last 64 KiB of the node's log. */
   get stderr(): string {
     return this.#stderr;
   }
@@ -115,7 +115,7 @@ function killGroup(pid: number, signal: NodeJS.Signals): void {
 /** A node exited before it was ready. */
 export class NodeExited extends Error {
   readonly exit: Exit;
-  /** The last line of its log. */
+  /** The last line of the node's log. */
   readonly reason: string;
 
   constructor(id: string, exit: Exit, stderr: string) {

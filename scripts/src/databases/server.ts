@@ -9,14 +9,16 @@ import { allocatePorts } from '../cluster/ports.js';
 
 type CommandLine = readonly [program: string, ...args: string[]];
 
+/** How to initialize, start and kill one kind of database server. */
 export interface ServerSpec {
-  /** Creates the folder `data`. */
+  /** Returns the command line that creates the folder `data` in `directory`. */
   readonly initialize?: (directory: string) => CommandLine;
   /**
    * The name of a cached `data` folder. In one test run, servers with the same name start from
    * copies of it.
    */
   readonly template?: string;
+  /** Returns the command line that starts the server. */
   readonly run: (directory: string, port: number) => CommandLine;
   readonly url: (port: number) => string;
   /** Variables in addition to this process's own. */
@@ -93,6 +95,9 @@ export class DatabaseServer {
     await this.stop();
   }
 
+  /**
+   * Kills the server and deletes its directory synchronously, so that it can run at process exit.
+   */
   readonly #remove = (): void => {
     this.#child?.kill(this.#spec.killSignal);
     rmSync(this.directory, { recursive: true, force: true, maxRetries: 5 });

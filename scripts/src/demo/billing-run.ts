@@ -10,6 +10,7 @@ export const CUSTOMERS = 40;
 const FROZEN_AFTER_CHARGES = 3;
 const TIMEOUT_MS = 60_000;
 
+/** Whether the ledger accepts every write (`open`) or checks fencing tokens (`fenced`). */
 export type LedgerMode = 'open' | 'fenced';
 
 export interface RunResult {
@@ -41,6 +42,7 @@ export async function runBilling(
 interface Run {
   readonly endpoints: string;
   readonly mode: LedgerMode;
+  /** Where the ledger stores its data: a PostgreSQL URL or a LevelDB directory. */
   readonly location: string;
   readonly processes: DemoProcess[];
 }

@@ -14,7 +14,7 @@ export interface LedgerSummary {
   readonly rejectedStaleWrites: number;
 }
 
-/** The ledger refused a token that is not the highest it has seen. */
+/** The ledger refused a token that is lower than the highest one that it has seen. */
 export class StaleToken extends Error {}
 
 export class LedgerClient {
@@ -28,10 +28,12 @@ export class LedgerClient {
     return this.#post('/charge', entry);
   }
 
+  /** Raises the ledger's fence to this token, so that a fenced ledger refuses older leaders. */
   fence(entry: Pick<Charge, 'token' | 'holder'>): Promise<void> {
     return this.#post('/fence', entry);
   }
 
+  /** The customers who have no charge in the ledger yet. */
   async uncharged(): Promise<readonly string[]> {
     return (await (await fetch(`${this.#url}/uncharged`)).json()) as string[];
   }

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 
+/** One JSON line that a worker or the ledger prints to report its progress. */
 export interface BillingEvent {
   readonly type: string;
   readonly worker?: string;

@@ -5,7 +5,9 @@ import pg from 'pg';
 
 import type { Charge } from './ledger-api.js';
 
+/** The ledger's database, with its fencing guard. */
 export interface Store {
+  /** Raises the fence to the grant's token without writing a charge. */
   raise(grant: GrantSource): Promise<void>;
   /** Without a grant, the write bypasses the guard. */
   insert(charge: Charge, grant: GrantSource | undefined): Promise<unknown>;

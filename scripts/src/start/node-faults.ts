@@ -17,6 +17,7 @@ export function prepareNodes(scratch: string): string {
 /** Kills, freezes, partitions and restores the nodes of a local cluster. */
 export class NodeFaults {
   readonly #cluster: LocalCluster;
+  /** The JSON file from which each node reads the peers that it must not connect to. */
   readonly #file: string;
   readonly #states = new Map<string, ProcessState>();
 
@@ -33,6 +34,7 @@ export class NodeFaults {
     }));
   }
 
+  /** Kills, freezes, partitions or restores the node, so that it is in `state`. */
   async set(id: string, state: ProcessState): Promise<void> {
     if (state === 'frozen' && FREEZE_UNSUPPORTED_REASON !== undefined)
       throw new Error(FREEZE_UNSUPPORTED_REASON);

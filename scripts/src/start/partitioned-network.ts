@@ -3,7 +3,7 @@ import type { RaftdSettings } from '@raftd/node/internal';
 import type { ClientDial, PeerNetwork } from '@raftd/transport';
 
 /**
- * Closes a node's outgoing connections to the peers that the launcher lists for it, and keeps them
+ * Closes a node's outgoing connections to the peers that `NodeFaults` lists for it, and keeps them
  * closed. That needs no firewall or root access, and works with TLS.
  */
 export function partitioned(network: PeerNetwork, { id, peers }: RaftdSettings): PeerNetwork {

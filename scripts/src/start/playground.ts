@@ -73,7 +73,10 @@ function actionsOf({ nodes, workers }: PlaygroundParts): ReadonlyMap<string, () 
   return actions;
 }
 
-/** Asks the first node that answers, so that the page survives the loss of any node. */
+/**
+ * Forwards an API request to the nodes in turn until one answers, so that the page survives the
+ * loss of any node.
+ */
 async function forward(
   nodes: NodeFaults,
   agent: Agent | undefined,

@@ -1,5 +1,6 @@
 import type { ConnectOptions } from '@raftd/client';
 
+/** The first message to a sample worker: its name, and how to connect to the cluster. */
 export interface WorkerTask {
   readonly id: string;
   readonly endpoints: string;

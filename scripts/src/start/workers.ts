@@ -15,6 +15,7 @@ interface Worker {
   readonly child: ChildProcess;
   state: ProcessState;
   leads: boolean;
+  /** How many charges other workers have reported while this one was frozen as the leader. */
   chargesWhileFrozen: number;
 }
 
@@ -24,6 +25,7 @@ export class Workers {
   readonly #workers = new Map<string, Worker>();
   readonly #totals = { charged: 0, refused: 0, duplicate: 0 };
   #ledger: readonly LedgerRow[] = [];
+  /** The first refused or duplicate charge since the last `freeze`. */
   #incident: LedgerRow | undefined;
   #lastInvoice = 0;
   #fencing = true;
@@ -53,6 +55,7 @@ export class Workers {
     if (this.#workers.get(id)?.state === 'running') this.#send(id, 'freeze');
   }
 
+  /** Resumes a frozen worker, or starts a killed one again. */
   restore(id: string): void {
     const worker = this.#workers.get(id);
     if (worker === undefined || worker.state === 'killed') return this.#start(id);

@@ -16,6 +16,7 @@ export function checkVersions(tree: Tree): readonly Finding[] {
   );
 }
 
+/** Every workspace has a README. */
 export function checkReadmes(tree: Tree): readonly Finding[] {
   return tree.workspaces
     .filter((workspace) => !hasReadme(tree, workspace))

@@ -41,6 +41,7 @@ export interface Workspace {
   readonly manifest: Manifest;
 }
 
+/** The files that git tracks, which are the input of every rule. */
 export interface Tree {
   readonly files: readonly TidyFile[];
   readonly sources: readonly SourceFile[];

@@ -19,13 +19,14 @@ interface Manifest {
 const readManifest = (path: string): Manifest => JSON.parse(readFileSync(path, 'utf8')) as Manifest;
 
 function dependenciesFor(main: string, version: string): (readonly [string, string])[] {
-  // The tests install version 3 under the alias `postgres-3`, because it hangs in the tests that
-  // bypass its patch.
+  // The tests install version 3 under the alias `postgres-3`, because version 3 hangs in the tests
+  // that bypass its patch.
   if (main === 'postgres' && version.startsWith('3.'))
     return [['postgres-3', `npm:postgres@${version}`]];
   return [main, ...(COMPANIONS[main] ?? [])].map((name) => [name, version]);
 }
 
+/** Copies the checkout `root` to `copy`, and installs the given library versions there. */
 export function copyWith(root: string, copy: string, versions: ReadonlyMap<string, string>): void {
   const filter = (path: string): boolean => basename(path) !== 'node_modules';
   cpSync(root, copy, { recursive: true, filter });

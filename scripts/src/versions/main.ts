@@ -49,7 +49,9 @@ function test(text: string, node: string, args: string[], cwd = ROOT, more: obje
   results.push({ text, hasPassed: run.status === 0 });
 }
 
-/** Fails if a version is outside the series that the manual names, such as 8 or 0.29. */
+/**
+ * Records a failure if a version is outside the series that the manual names, such as 8 or 0.29.
+ */
 function compareWithManual(name: string, version: string, series: string | undefined): void {
   if (version.startsWith(`${series}.`)) return;
   results.push({ text: `the manual names ${name} ${series}, not ${version}`, hasPassed: false });

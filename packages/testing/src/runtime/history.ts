@@ -1,7 +1,7 @@
 import type { HistoryStore } from '@raftd/server';
 import type { VirtualProcess } from './process.js';
 
-/** An event history that lasts as long as its process. */
+/** An in-memory `HistoryStore`. Its blocks are lost when the virtual process is killed. */
 export function volatileHistory(process: VirtualProcess): HistoryStore {
   const blocks = new Map<number, Uint8Array>();
   return {

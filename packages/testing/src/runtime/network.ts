@@ -11,6 +11,7 @@ export class Network {
   readonly #sides = new Map<string, number>();
   /** The blocked directions. For example, `n1>n2` blocks messages from `n1` to `n2`. */
   readonly #cuts = new Set<string>();
+  /** The latest arrival time for each direction, so that no message overtakes an earlier one. */
   readonly #lastArrivalMs = new Map<string, number>();
 
   constructor(scheduler: Scheduler, latencyMs: () => number = () => 1) {
@@ -22,6 +23,7 @@ export class Network {
     return this.#sides.size > 0 || this.#cuts.size > 0;
   }
 
+  /** Replaces all partitions and cuts. Only hosts in the same list can then reach each other. */
   partition(sides: readonly (readonly string[])[]): void {
     this.heal();
     for (const [side, names] of sides.entries()) {
@@ -34,11 +36,13 @@ export class Network {
     this.#cuts.add(`${from}>${to}`);
   }
 
+  /** Removes the partition and all cuts. */
   heal(): void {
     this.#sides.clear();
     this.#cuts.clear();
   }
 
+  /** Whether a message from `from` would now arrive at `to`. */
   reaches(from: string, to: string): boolean {
     return this.#sides.get(from) === this.#sides.get(to) && !this.#cuts.has(`${from}>${to}`);
   }

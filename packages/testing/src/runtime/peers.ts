@@ -40,6 +40,7 @@ export class VirtualPeers implements PeerTransport {
   readonly fetchSnapshot: PeerTransport['fetchSnapshot'];
   readonly #options: VirtualPeersOptions;
   readonly #links = new Map<NodeId, Link>();
+  /** The accepted connections from peers: each one's hello and the peer's transport. */
   readonly #inbound = new Map<NodeId, { readonly hello: PeerHello; readonly from: VirtualPeers }>();
 
   constructor(options: VirtualPeersOptions) {
@@ -87,12 +88,14 @@ export class VirtualPeers implements PeerTransport {
     }
   }
 
-  /** Calls `onArrived` if the peer is reachable. It is kept only because 0.7.0 exports it. */
+  /**
+   * Calls `onArrived` if the peer is reachable. It is kept only because release 0.7.0 exports it.
+   */
   probe(to: NodeId, onArrived: () => void): void {
     this.#deliver(to, () => this.process.run(onArrived));
   }
 
-  /** Fails, so that a partition between a client and a node cannot be bypassed. */
+  /** Always fails, because a relay would let a client bypass its partition from a node. */
   readonly dialClient: PeerTransport['dialClient'] = ({ id }, _hello, handlers) => {
     const error = errorBody('UNAVAILABLE', `cannot relay to ${id} in a test cluster`, { id });
     this.process.defer(() => handlers.onClose(error));
@@ -134,6 +137,9 @@ export class VirtualPeers implements PeerTransport {
     link.cancelRedial = this.process.after(this.#options.redialMs, () => this.#dial(link));
   }
 
+  /**
+   * Handles an inbound handshake. Returns this node's hello, or the error that refuses the peer.
+   */
   #accept(hello: PeerHello, from: VirtualPeers): PeerHello | ErrorBody {
     const refusal = this.handlers.onHello(hello);
     if (refusal !== undefined) return refusal;

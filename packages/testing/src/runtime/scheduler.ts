@@ -34,10 +34,12 @@ export class Scheduler implements Timers {
     };
   }
 
+  /** Queues a callback for the next `runDeferred`. */
   defer(run: () => void): void {
     this.#deferred.push(run);
   }
 
+  /** The number of events that are due at or before the current virtual time. */
   countDue(): number {
     const firstLater = this.events.findIndex(({ dueMs }) => dueMs > this.nowMs);
     return firstLater < 0 ? this.events.length : firstLater;

@@ -38,6 +38,7 @@ export interface ClientDialOptions extends DialSecurity {
   readonly timers: Timers;
 }
 
+/** An outbound connection to a node's `/client` path. */
 export interface ClientDial {
   /** Sends one frame. Call it only after `onWelcome`. Does nothing once closed. */
   send(requests: readonly ClientRequest[]): void;
@@ -50,7 +51,10 @@ export interface ClientDial {
   setPaused(isPaused: boolean): void;
   /** Why the connection is not up yet, if the transport knows. */
   waitingFor(): string | undefined;
-  /** Whether more of an unfinished frame has arrived, here or at the node, since the last call. */
+  /**
+   * Whether a large frame has made progress since the last call: either more of the node's frame
+   * has arrived here, or the node has confirmed that more of this side's frame has arrived.
+   */
   isReceiving(): boolean;
 }
 
@@ -76,8 +80,9 @@ export function dialClient(options: ClientDialOptions): ClientDial {
 }
 
 /**
- * After frames of this total size, a node reads more only in its next event loop iteration. One
- * iteration can otherwise read 2 MiB from a socket, and decoding that would delay heartbeats.
+ * A node that relays a client pauses reading until its next event loop iteration once it has
+ * received this many bytes. One iteration can otherwise read 2 MiB from a socket, and decoding that
+ * would delay heartbeats.
  */
 const BYTES_PER_TURN = 64 * 1024;
 
@@ -90,7 +95,10 @@ class OutboundClient implements ClientDial {
   #goodbye: ErrorBody | undefined;
   /** The underlying TCP socket, once connected. */
   #stream: Pick<Socket, 'unref'> | undefined;
-  /** Whether a part of a frame or a receipt has arrived since the last frame or `isReceiving`. */
+  /**
+   * Whether part of a frame, or a pong from `FrameSocket.sendReceipt`, has arrived since the last
+   * complete frame and the last call of `isReceiving`.
+   */
   #hasProgress = false;
   #isUnref = false;
   /** Reading stops while the caller, or `BYTES_PER_TURN`, has paused it. */

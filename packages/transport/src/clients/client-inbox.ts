@@ -2,6 +2,7 @@ import type { ErrorBody } from '@raftd/protocol';
 import type { ClientScheduler, WaitingFrames } from './client-scheduler.js';
 import type { Sender, UnfinishedFrames } from '../sockets/unfinished-frames.js';
 
+/** The socket from which a `ClientInbox` gets its frames. */
 interface InboxSource {
   /** The connection is closing, so its input is ignored. */
   readonly isEnding: boolean;
@@ -15,6 +16,7 @@ export type FramePart = () => FramePart | undefined;
 
 interface WaitingFrame {
   readonly bytes: number;
+  /** The next step in processing the frame. */
   part: FramePart;
 }
 
@@ -42,6 +44,7 @@ export class ClientInbox implements WaitingFrames, Sender {
     this.#options = options;
   }
 
+  /** Processes a frame now if this event loop iteration has time left. Otherwise queues it. */
   add(frame: Uint8Array): void {
     const { source, scheduler, take } = this.#options;
     let part: FramePart | undefined = () => take(frame);

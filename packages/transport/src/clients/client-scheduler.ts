@@ -46,7 +46,7 @@ export class ClientScheduler {
     this.#waiting.add(frames);
   }
 
-  /** Lets the waiting clients handle frames in turn, until this turn's time is used up. */
+  /** Processes the waiting clients' frames round-robin, until this iteration's time is used up. */
   readonly #next = (): void => {
     this.#endsAtMs = undefined;
     for (const frames of this.#waiting) {

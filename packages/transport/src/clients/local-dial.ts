@@ -13,6 +13,7 @@ import type { ClientConnection, ClientHandlers } from '../ports.js';
 import type { ClientDial } from './client-dial.js';
 
 interface LocalDialOptions {
+  /** Registers a connection with the server, and returns the handlers for its frames. */
   readonly accept: (connection: ClientConnection) => ClientHandlers;
   readonly remote: Remote;
   /** True if the server forwards the requests to another member, which then validates them. */

@@ -45,6 +45,7 @@ export class Admission {
     return this.#beginHandshake(2 * this.#settings.pendingHandshakesMax);
   }
 
+  /** Ends a handshake that `enterClient` or `enterPeer` started, whether or not it succeeded. */
   handshakeDone(): void {
     this.#pending -= 1;
   }

@@ -35,6 +35,7 @@ export class ConnectionLimits {
     this.#log = log;
   }
 
+  /** The number of sockets that count as clients, excluding connections for renewals. */
   get clients(): number {
     return this.#clients;
   }
@@ -59,7 +60,7 @@ export class ConnectionLimits {
     return !socket.destroyed;
   }
 
-  /** Links a TLS socket to the TCP socket below it. Returns false if that one has closed. */
+  /** Links a TLS socket to the TCP socket below it. Returns false if the TCP socket has closed. */
   secured(socket: Socket): boolean {
     const slot = this.#slots.get(idOf(socket));
     if (slot !== undefined) this.#bySocket.set(socket, slot);
@@ -71,6 +72,7 @@ export class ConnectionLimits {
     return this.#refusal(socket, undefined, this.#settings.adminConnections, this.#clients);
   }
 
+  /** Marks the socket as a peer's, so that it is not closed to make room for a new socket. */
   admitPeer(socket: Socket): void {
     const slot = this.#bySocket.get(socket);
     if (slot !== undefined) this.#unidentified.delete(slot);
@@ -130,6 +132,7 @@ export class ConnectionLimits {
     return errorBody('TOO_MANY_CONNECTIONS', message, { field, limit });
   }
 
+  /** Adds `change` to the client totals of the node and of the slot's user, if it is a client. */
   #count({ client }: Slot, change: number): void {
     if (client === undefined) return;
     this.#clients += change;

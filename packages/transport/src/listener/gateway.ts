@@ -50,13 +50,14 @@ export interface Caller {
   }) => { send(requests: readonly ClientRequest[]): void; close(): void };
 }
 
+/** The node's authentication, as the HTTP and gRPC APIs use it. */
 export interface Gateway {
   /**
    * Whether authentication is enabled. While the node has not loaded its users and roles yet, this
    * returns true.
    */
   isAuthEnabled(): boolean;
-  /** Whether this node has stored a password with this salt and hash. */
+  /** Whether this node has stored a password with this salt (`id`) and hash (`digest`). */
   hasSecret(secret: { readonly id: string; readonly digest: string }): boolean;
   /**
    * Authenticates the sender of a request. Rejects with a `RaftdError`: UNAUTHENTICATED,
@@ -65,6 +66,7 @@ export interface Gateway {
   identify(presented: Presented): Promise<Caller>;
 }
 
+/** Collects the address, `Authorization` header and verified certificate of an HTTP request. */
 export function presentedBy({ socket, headers }: IncomingMessage): Presented {
   const { authorization } = headers;
   return {

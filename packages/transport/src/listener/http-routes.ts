@@ -9,6 +9,7 @@ export function pathOf(request: IncomingMessage): string {
   return query < 0 ? url : url.slice(0, query);
 }
 
+/** The paths of the health probes. */
 export const PROBES: readonly string[] = ['/livez', '/readyz', '/health'];
 const SUPPORTED_SUBPROTOCOLS = SUBPROTOCOLS.join(' or ');
 
@@ -25,6 +26,7 @@ interface HttpRefusal {
   readonly text: string;
 }
 
+/** Returns the HTTP error for an upgrade with a wrong path, origin or subprotocol, if any. */
 export function upgradeRefusal(request: IncomingMessage, path: string): HttpRefusal | undefined {
   if (!isUpgradePath(path))
     return { status: 404, text: 'not found: the WebSocket paths are /peer and /client' };
@@ -103,6 +105,7 @@ const STATUS_TEXTS: Readonly<Record<number, string>> = {
 
 const END_TIMEOUT_MS = 3_000;
 
+/** Writes a plain-text HTTP response directly to the socket, and closes it. */
 export function endWith(
   socket: Duplex,
   status: number,

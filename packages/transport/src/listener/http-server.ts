@@ -15,7 +15,10 @@ const HEADER_BYTES_MAX = 16 * 1024;
 /** A connection with more unanswered requests is closed. One read can hold thousands of them. */
 const PIPELINED_MAX = 256;
 
-/** Longer than most clients and proxies keep an idle connection, so that they close it first. */
+/**
+ * How long an idle connection stays open. It is longer than the idle timeout of most clients and
+ * proxies, so that they close the connection before the node does.
+ */
 const IDLE_MS = 120_000;
 
 /**
@@ -83,8 +86,8 @@ function hasBody({ headers }: IncomingMessage): boolean {
 }
 
 /**
- * Closes the connection if no part of the body arrives for `stallMs`. It takes two checks in a row,
- * because after a pause of this process the timer runs before the socket is read.
+ * Closes the connection if no part of the body arrives for `stallMs`. Two checks in a row must find
+ * no progress, because after a pause of this process the timer runs before the socket is read.
  */
 function closeOnStall(request: IncomingMessage, response: ServerResponse, stallMs: number): void {
   const { socket } = request;

@@ -25,8 +25,9 @@ export class InboundLog {
     this.#log = log;
   }
 
+  /** Logs that a peer's connection was rejected. */
   refused(peer: string | undefined, error: ErrorBody): void {
-    // UNCHECKED is temporary. The peer connects again, and a refusal is logged then.
+    // UNCHECKED is temporary. The peer connects again, and is logged if it is then still refused.
     if (error.details['reason'] === 'UNCHECKED') return;
     const unsaid = this.#takeLine();
     if (unsaid === undefined) return;
@@ -55,6 +56,7 @@ export class InboundLog {
     );
   }
 
+  /** Logs the error that a peer sent when it closed its connection. */
   goodbye(peer: string, error: ErrorBody): void {
     const unsaid = this.#takeLine();
     if (unsaid === undefined) return;

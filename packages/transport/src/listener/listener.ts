@@ -111,6 +111,7 @@ const NOT_A_NODE = errorBody(
 
 const NO_CERTIFICATE = errorBody('TLS_FAILED', 'this node requires a client certificate');
 
+/** An accepted WebSocket connection of a client or a peer. */
 interface Inbound {
   refuse(error: ErrorBody): void;
 }
@@ -122,6 +123,7 @@ class NodeListener implements Listener {
   readonly #upgrades: UpgradeServer<typeof NamedCloseSocket>;
   readonly #admission: Admission;
   readonly #limits: ConnectionLimits;
+  /** Counts the bytes of incomplete and queued frames against `unfinishedBytesMax`. */
   readonly #unfinished: UnfinishedFrames;
   readonly #largeReads: LargeReads;
   readonly #inboundLog: InboundLog;
@@ -261,6 +263,7 @@ class NodeListener implements Listener {
     return true;
   }
 
+  /** Logs and returns an error if the client's certificate is invalid, or required but missing. */
   #checkCertificate(socket: Socket, isProbe = false): ErrorBody | undefined {
     const isRequired = this.#options.tls?.requiresCertificate === true && !isProbe;
     const isMissing = isRequired && !(isEncrypted(socket) && socket.authorized);
@@ -301,6 +304,7 @@ class NodeListener implements Listener {
     this.#upgrade(request, socket, head, isPeer);
   }
 
+  /** Returns an error while the node is starting or shutting down. */
   #unavailable(): ErrorBody | undefined {
     if (this.#closing) return errorBody('SHUTTING_DOWN', 'this node is shutting down');
     return this.#options.isStarting?.()

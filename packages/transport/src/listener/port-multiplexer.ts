@@ -12,6 +12,7 @@ export interface ListenerTls {
   readonly optional: boolean;
   /** Whether a client without a certificate is refused, except for health probes. */
   readonly requiresCertificate?: boolean;
+  /** Whether `id`, the common name of a certificate, is the id of a cluster member. */
   isMember(id: string): boolean;
 }
 
@@ -19,11 +20,13 @@ interface MultiplexerOptions {
   readonly tls: ListenerTls | undefined;
   /** The time limit for the first bytes to arrive, and again for the TLS handshake. */
   readonly timeoutMs: number;
-  /** How long the last output may take to leave after the remote side has closed its half. */
+  /** How long pending writes may take after the remote side has half-closed the connection. */
   readonly lingerMs: number;
   /** Called after a TLS handshake. Returns false if the connection must be closed. */
   readonly onSecured: (socket: Socket) => boolean;
+  /** Receives each socket that carries HTTP/1, including WebSocket upgrades. */
   readonly http1: (socket: Socket) => void;
+  /** Receives each socket that carries HTTP/2. Undefined if the node does not serve HTTP/2. */
   readonly http2: ((socket: Socket) => void) | undefined;
 }
 
@@ -48,6 +51,7 @@ export class PortMultiplexer {
     this.#options = options;
   }
 
+  /** Reads the first bytes of a new socket, and passes the socket on according to its protocol. */
   accept(socket: Socket): void {
     const id = idOf(socket);
     const drop = (): void => void socket.destroy();

@@ -8,9 +8,10 @@ const HOLD_MS = 3;
 
 /**
  * Reduces the commit notices sent to one peer. A commit notice is a heartbeat that only updates the
- * commit index (its `round` is 0). The first is sent at once. If an append follows it closely, the
- * next is held back, and dropped if an append follows again, because appends carry the commit index
- * too. During a series of writes, no timer fires, however long each write takes.
+ * commit index (its `round` is 0). The first notice is sent at once. If an append follows within
+ * `HOLD_MS`, the next notice is held back. A held notice is dropped if another append follows,
+ * because appends carry the commit index too. Each append cancels the timer, so holding continues
+ * however long the append takes to commit.
  */
 export class CommitNotices {
   readonly #timers: Timers;
@@ -43,6 +44,7 @@ export class CommitNotices {
     this.#send(message);
   }
 
+  /** Sends any held notice and stops holding, once no append has followed for `HOLD_MS`. */
   readonly #onQuiet = (): void => {
     this.#cancel = undefined;
     this.#isHolding = false;

@@ -39,6 +39,7 @@ export class PeerLink {
   readonly #queue: PeerQueue;
   readonly #bytesMax: number;
   #state: LinkState = { type: 'idle' };
+  /** The code of the last connection error, so that each kind is logged once per outage. */
   #lastWarning: string | undefined;
   /** The number of messages that were dropped. */
   #dropped = 0;
@@ -132,6 +133,7 @@ export class PeerLink {
     return state.type === 'dialled' && state.dial.isOpen ? state.dial : undefined;
   }
 
+  /** Sends the queued messages. Drops those that exceed the frame or send buffer limit. */
   readonly #flush = (): void => {
     const dial = this.#openDial();
     if (dial === undefined) {
@@ -190,6 +192,7 @@ export class PeerLink {
     else this.#redialLater(error);
   }
 
+  /** Schedules the next dial and logs the error. Reports the peer as down if its port is closed. */
   #redialLater(error: ErrorBody): void {
     const { peer, lane, timers, log, handlers } = this.#options;
     const probes = lane === 'control' ? PROBE_DELAYS_MS : [];

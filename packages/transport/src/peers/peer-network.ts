@@ -66,9 +66,11 @@ interface Peer {
   readonly address: string;
   readonly control: PeerLink;
   readonly bulk: PeerLink;
+  /** Passes each message to `control` or `bulk`, and holds back redundant commit notices. */
   readonly notices: CommitNotices;
 }
 
+/** A `PeerNetwork` with two connections ("lanes") to each peer: `control` and `bulk`. */
 class LanedNetwork implements PeerNetwork {
   readonly #options: PeerNetworkOptions;
   readonly #peers = new Map<NodeId, Peer>();

@@ -6,6 +6,7 @@ const REFRESH_WAIT_MS = 200;
 
 type Waiter = (error: NodeJS.ErrnoException | null) => void;
 
+/** The DNS state of one host name. */
 interface Name {
   /** The last DNS answer. Empty before the first answer, and after DNS reports ENOTFOUND. */
   addresses: readonly LookupAddress[];

@@ -25,7 +25,9 @@ export class SnapshotFetch {
   /** Bytes received but not written yet. */
   #unwrittenBytes = 0;
   readonly #unwrittenBytesMax: number;
+  /** The peer's final frame, once all parts have arrived. */
   #end: SnapshotEnd | undefined;
+  /** Whether the result has been reported or the download was canceled. */
   #isOver = false;
 
   /** @param onClosed called once, when the connection has closed */

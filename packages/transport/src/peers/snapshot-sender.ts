@@ -71,13 +71,17 @@ export class SnapshotSender implements SnapshotStream {
     this.#askForNext();
   }
 
+  /** Called when the connection has closed. Stops sending and runs the `onClosed` callback. */
   closed(): void {
     this.#isClosed = true;
     this.#next = undefined;
     this.#onClosed?.();
   }
 
-  /** Sends one part per event loop iteration, so that other work can run. */
+  /**
+   * Asks for the next part if the window has room. The request is deferred to the next event loop
+   * iteration, so that other work can run between parts.
+   */
   #askForNext(): void {
     const { settings, timers } = this.#options;
     const next = this.#next;

@@ -3,7 +3,8 @@ import type { WebSocket } from 'ws';
 
 /**
  * Calls `onProgress` for each read that completes no frame, with the bytes of such reads since the
- * last frame. The socket must be open, so that `ws` parses each read before this sees it.
+ * last frame. The socket must be open, so that `ws` parses each read before this function's `data`
+ * listener runs.
  */
 export function watchFrameProgress(
   socket: WebSocket,

@@ -6,6 +6,7 @@ import type { Timers } from '../ports.js';
 import { tlsError } from '../tls/problems.js';
 import { type NamedCloseSocket, receivedBytes, wholeMessage } from './web-socket.js';
 
+/** Encodes the frame that tells the other side why the connection is being closed. */
 export type Goodbye = (error: ErrorBody, version: ProtocolVersion) => Uint8Array;
 
 interface FrameSocketOptions {
@@ -20,6 +21,7 @@ interface FrameSocketOptions {
   readonly goodbye: Goodbye | undefined;
   /** Called when an outbound connection is established. */
   readonly onOpen: () => void;
+  /** Called with each binary message, which holds one protocol frame. */
   readonly onBytes: (bytes: Uint8Array) => void;
   /** Called for each ping or pong. Only the pong of `sendReceipt` has a payload. */
   readonly onBeat: (payload: Uint8Array) => void;
@@ -41,6 +43,7 @@ export interface SocketEnd {
  */
 const COPIED_BYTES_MAX = 4_000;
 
+/** The payload that distinguishes the pong of `sendReceipt` from the answer to a ping. */
 const RECEIPT = Uint8Array.of(1);
 
 /** A WebSocket that carries one protocol frame per message. */
@@ -49,7 +52,9 @@ export class FrameSocket {
   readonly #socket: NamedCloseSocket;
   /** Undefined if messages are masked, because `ws` then joins header and payload itself. */
   #stream: Duplex | undefined;
+  /** The error with which this side closed the connection, if it did. */
   #refusal: ErrorBody | undefined;
+  /** The first error that the socket reported. */
   #failure: Error | undefined;
   #closing = false;
   #cancelClose: (() => void) | undefined;

@@ -26,6 +26,10 @@ interface InboundSocketOptions {
   readonly onClosed: (end: SocketEnd) => void;
 }
 
+/**
+ * Why reading is paused: frames wait in the `ClientInbox`, the member to which the client is
+ * relayed reads slowly, or `LargeReads` lets another connection read first.
+ */
 type PauseReason = 'inbox' | 'relay' | 'large';
 
 const BATCH_BYTES_MAX = 32 * 1024;
@@ -140,11 +144,12 @@ export class InboundSocket {
     this.#frames.terminate(error);
   }
 
-  /** Lifts the small limit on input that applies until the other side has logged in. */
+  /** Lifts the limit `helloBytesMax`, which applies until the other side has logged in. */
   accepted(): void {
     this.#helloBytes = undefined;
   }
 
+  /** Cancels the handshake timeout and calls `onHandshakeDone`. Later calls do nothing. */
   handshakeDone(): void {
     if (this.#cancelHandshake === undefined) return;
     this.#cancelHandshake();

@@ -16,6 +16,7 @@ interface Reader {
 export class LargeReads {
   readonly #timers: Pick<Timers, 'defer'>;
   readonly #waiting = new QueueSet<Reader>();
+  /** The connection that may read large frames in this event loop iteration. */
   #current: Reader | undefined;
 
   constructor(timers: Pick<Timers, 'defer'>) {

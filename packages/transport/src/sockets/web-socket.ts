@@ -19,6 +19,7 @@ interface SocketLimits {
 const BUFFERED_CHUNKS_MAX = 64 * 1024;
 const PENDING_PONGS_MAX = 16;
 
+/** The `ws` options that turn compression off and limit a connection's buffers. */
 export function socketLimits(frameBytesMax: number, closeTimeoutMs: number): SocketLimits {
   return {
     perMessageDeflate: false,
@@ -35,6 +36,7 @@ export function socketLimits(frameBytesMax: number, closeTimeoutMs: number): Soc
  * through `refuse`, so that the remote side gets a full error.
  */
 export class NamedCloseSocket extends WebSocket {
+  /** Sends the error and closes the connection. `FrameSocket` sets it. */
   refuse: ((error: ErrorBody) => void) | undefined;
 
   override close(code?: number, data?: string | Buffer): void {
@@ -46,6 +48,7 @@ export class NamedCloseSocket extends WebSocket {
   }
 }
 
+/** The error for a close code that `ws` uses for an invalid or oversized message. */
 function named(code: number | undefined): ErrorBody | undefined {
   switch (code) {
     case 1009:

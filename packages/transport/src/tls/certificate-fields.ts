@@ -19,6 +19,7 @@ const FIXED_IN: Readonly<Record<number, readonly [minor: number, patch: number]>
   26: [12, 1],
 };
 
+/** Whether the runtime with these `process.versions` may crash when it converts a certificate. */
 export function mayCrashOnCurves({ node = '', bun, deno }: NodeJS.Dict<string>): boolean {
   if (bun !== undefined || deno !== undefined) return false;
   const [major = 0, minor = 0, patch = 0] = node.split('.').map((it) => Number.parseInt(it, 10));
@@ -85,7 +86,10 @@ export function peerCertificate(socket: TLSSocket): PeerCertificate | undefined 
   return readingOf(socket).certificate;
 }
 
-/** Reads each socket once, after its handshake. A node's port does not allow a second handshake. */
+/**
+ * Returns the certificate that the other side presented, or why it cannot be read. Call it after
+ * the handshake. The result is cached, because a node's port does not allow a second handshake.
+ */
 export function readingOf(socket: TLSSocket): Reading {
   const reading = readings.get(socket) ?? read(socket);
   readings.set(socket, reading);
@@ -108,8 +112,9 @@ function read(socket: TLSSocket): Reading {
 }
 
 /**
- * Call this on an outbound socket before its handshake ends. Node.js then converts the server's
- * whole chain for `checkServerIdentity`, with the method that this replaces.
+ * On versions of Node.js that may crash, replaces the socket's `getPeerCertificate` with a safe
+ * version. Call it on an outbound socket before its handshake ends, because Node.js then calls that
+ * method to convert the server's whole chain for `checkServerIdentity`.
  */
 export function readCertificateSafely(socket: Socket): void {
   if (!MAY_CRASH || !(socket instanceof TLSSocket)) return;

@@ -11,7 +11,9 @@ export type PemSource = string | Uint8Array;
 
 type Field = 'ca' | 'cert' | 'key';
 
+/** The CA, certificate and private key, each as PEM data or a path. */
 export type TlsSources = { readonly [F in Field]?: PemSource | undefined };
+/** The CA, certificate and private key as PEM text. */
 export type Pems = { readonly [F in Field]?: string };
 
 export interface LoadedCertificates {
@@ -22,6 +24,7 @@ export interface LoadedCertificates {
   readonly context: SecureContext;
   /** This side's certificate, followed by any intermediate CAs. */
   readonly chain: readonly X509Certificate[];
+  /** The trusted CAs, from `ca`. */
   readonly authorities: readonly X509Certificate[];
 }
 
@@ -115,6 +118,7 @@ function parseCertificates(
   return { text: blocks.join(''), certificates };
 }
 
+/** Runs `action`, and turns any exception into a `CertificateError` that states `problem`. */
 function attempt<T>(field: Field, problem: string, action: () => T): T {
   try {
     return action();

@@ -15,6 +15,10 @@ export function commonName({ subject }: Partial<PeerCertificate>): string | unde
   return typeof name === 'string' && name !== '' ? name : undefined;
 }
 
+/**
+ * Whether the extended key usage includes `serverAuth`. A certificate without that extension counts
+ * if it has a DNS name or an IP address as a subject alternative name.
+ */
 export function isServerCertificate(certificate: PeerCertificate): boolean {
   const namesHost = /(^|, )(DNS|IP Address):/.test(certificate.subjectaltname ?? '');
   return certificate.ext_key_usage?.includes(SERVER_AUTH) ?? namesHost;

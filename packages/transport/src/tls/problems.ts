@@ -20,6 +20,7 @@ const PROBLEMS: Readonly<Record<string, string>> = {
   CERT_SIGNATURE_FAILURE: UNTRUSTED,
 };
 
+/** Explains an OpenSSL verification code. An unknown code is returned as it is. */
 export function certificateProblem(code: string): string {
   return PROBLEMS[code] ?? code;
 }
@@ -44,6 +45,7 @@ export function tlsError(failure: NodeJS.ErrnoException, address: string): Error
   return errorBody('TLS_FAILED', message, { address, reason });
 }
 
+/** The error for an unencrypted connection to a node that requires TLS. */
 export function tlsRequired(address: string): ErrorBody {
   const message = `${address} requires TLS; use wss:// and --tls-ca, or set RAFTD_TLS_CA`;
   return errorBody('TLS_FAILED', message, { address, reason: 'TLS_REQUIRED' });

@@ -1,5 +1,6 @@
 // Node.js does not document the result of `getSession()`. This module accepts exactly the two forms
-// that it has in the versions of `mayCrashOnCurves`, which are all released and cannot change.
+// that the result has in the versions for which `mayCrashOnCurves` is true. Those versions are all
+// released and cannot change.
 
 /** Newer versions put this before an outbound session, then a length and the host name. */
 const HEADER = '\0nodejs:tls:session:1\0';

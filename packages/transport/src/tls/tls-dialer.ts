@@ -20,6 +20,7 @@ export interface TlsDialerOptions {
 
 /** Chooses the TLS options of outbound connections. */
 export class TlsDialer {
+  /** Whether a connection falls back to plain text at an address that does not use TLS. */
   readonly isOptional: boolean;
   readonly #options: TlsDialerOptions;
   /** The addresses that answered without TLS, and are dialled without it next. */

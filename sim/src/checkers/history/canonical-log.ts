@@ -21,8 +21,8 @@ import { LeaseTable } from './lease-table.js';
 import { isSameBytes, isSameContent } from './same-content.js';
 
 /**
- * The sequence that all nodes apply. Detects a node that applies different bytes (I7), or the same
- * bytes with a different outcome (L5).
+ * The sequence of entries that all nodes must apply. Detects a node that applies different bytes
+ * (I7), or the same bytes with a different outcome (L5).
  */
 export class CanonicalLog implements StormChecker {
   readonly ids = ['I7', 'L5', 'C25'] as const;
@@ -33,7 +33,9 @@ export class CanonicalLog implements StormChecker {
   readonly #probe: HistoryProbe;
   readonly #broken: ReportViolation;
   readonly #entries: CanonicalEntry[] = [];
+  /** The checkers that receive each entry. */
   readonly #readers: StormChecker[] = [];
+  /** The first state checksum that any node reported for each log index. */
   readonly #states = new Map<number, StateSeen>();
   /** The results of executed requests, by session and sequence. */
   readonly #executedResults = new Map<string, Map<number, CommandResult>>();
@@ -72,6 +74,7 @@ export class CanonicalLog implements StormChecker {
     else this.#compare(known, event);
   }
 
+  /** Appends an entry that no node has applied before, and passes it to the checkers and tables. */
   #extend(event: MachineApplied): void {
     const { index, node } = event;
     if (index !== this.#entries.length + 1) {
@@ -115,6 +118,7 @@ export class CanonicalLog implements StormChecker {
     };
   }
 
+  /** Returns the first result if the request has run before. Otherwise records `result`. */
   #firstResult(
     logged: LoggedCommand | undefined,
     result: CommandResult,
@@ -155,6 +159,7 @@ export class CanonicalLog implements StormChecker {
     this.#broken('C25', `entry ${index} moved ${jump}; revisions must increase by one`);
   }
 
+  /** Checks that a node applied the same entry, with the same outcome, as the first node did. */
   #compare(known: CanonicalEntry, event: MachineApplied): void {
     const { node, index } = event;
     if (!isSameBytes(known.payload, event.payload) || known.stampMs !== event.clusterTimeMs) {

@@ -26,6 +26,7 @@ export interface CanonicalEntry {
   readonly changes: Changes | undefined;
   /** The events of `changes`, or none. */
   readonly events: readonly ChangeEvent[];
+  /** For an expiry entry, the leases that it named and that no longer exist. */
   readonly leasesGone: readonly LeaseId[];
 }
 
@@ -35,12 +36,14 @@ export function isFenced({ result }: CanonicalEntry): boolean {
 
 /** The simulator state that checkers may read. */
 export interface HistoryProbe {
+  /** The time on the simulator's own clock, which has no skew. */
   readonly trueMs: number;
 }
 
 /** A client's call, with the position of the log when the call began. */
 export interface ClientCall {
   readonly client: string;
+  /** The id that links the call to its outcome. */
   readonly operation: number;
   readonly call: Call;
   readonly callMs: number;
@@ -69,7 +72,9 @@ export interface StormChecker {
   onEntry?(entry: CanonicalEntry): void;
   /** Like `onEntry`, but called after the tables are updated. */
   afterEntry?(entry: CanonicalEntry): void;
+  /** Called when a client begins a call. */
   onCalled?(asked: ClientCall): void;
+  /** Called when a client's call ends, with its answer or its error. */
   onReturned?(asked: ClientCall, outcome: Outcome): void;
   /** Whether a watch still lacks events after the healthy nodes have converged. */
   hasUndeliveredEvents?(): boolean;
@@ -77,8 +82,10 @@ export interface StormChecker {
   finish?(): void;
 }
 
+/** Reports that the invariant `id` is broken. `sentence` says what happened. */
 export type ReportViolation = (id: InvariantId, sentence: string) => void;
 
+/** Returns a reporter that throws `InvariantBroken`, except for the invariants in `except`. */
 export function violationReporter(except: readonly string[]): ReportViolation {
   return (id, sentence) => {
     if (!except.includes(id)) throw new InvariantBroken(id, sentence);

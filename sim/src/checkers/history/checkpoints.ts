@@ -16,7 +16,7 @@ const PREFIX = 'checkpoint/';
 /** The step number that stands for "no checkpoint yet". */
 const BEGINNING = 0;
 
-/** The key that stores an election's checkpoint. */
+/** The key of an election's checkpoint: the progress that its leader saves for the next leader. */
 export function checkpointKey(election: string): string {
   return `${PREFIX}${election}`;
 }
@@ -56,6 +56,7 @@ export class CheckpointsPreserved implements StormChecker {
     }
   }
 
+  /** Checks that a checkpoint whose write was acknowledged is in the log. */
   #onWritten(client: string, election: string, { step }: CheckpointSeen): void {
     if (this.#versionsOf(election).some((version) => stepOf(version) === step)) return;
     const told = `${client} was told at ${formatTime(this.#context.probe.trueMs)}`;

@@ -25,8 +25,8 @@ function leaderAppends(event: StormEvent): readonly Entry[] {
 const ROUNDING_MS = 1.001;
 
 /**
- * Cluster time skips stalls of over 200 ms. A leader that proposes more often than this has not
- * stalled, whatever its clock rate.
+ * Cluster time skips stalls of over 200 ms. A leader that proposes at intervals of at most this
+ * length has not stalled, whatever its clock rate.
  */
 const STEADY_MS = 150;
 

@@ -21,6 +21,7 @@ interface Candidacy {
 /** The fallback for a change that no campaign command preceded, which happens only in tests. */
 const UNKNOWN: Candidacy = { candidate: '', metadata: '' as ByteString, shared: false };
 
+/** One grant: a campaign's tenure as a holder of an election, identified by its token. */
 export interface GrantState extends Candidacy {
   readonly election: string;
   readonly token: bigint;
@@ -46,10 +47,12 @@ export interface GrantEnd {
   readonly overlapMs: number;
 }
 
+/** A candidate in an election's queue. */
 export interface WaitingState {
   readonly campaignId: CampaignId;
   /** Undefined if the entry that queued the candidate was not its own campaign command. */
   readonly lease: LeaseId | undefined;
+  /** The candidate's rank in the queue. The lowest goes first. */
   readonly ordinal: number;
   readonly shared: boolean;
 }
@@ -69,13 +72,13 @@ export interface ElectionState {
   /** The cluster time at which the current lock delay began. */
   delayedSinceMs: number | undefined;
   /**
-   * The index of the last entry that had to give a free slot, if there was one, to a waiting
-   * candidate.
+   * The index of the last entry that touched the election (see `settle`). That entry had to give
+   * any free slot to a waiting candidate.
    */
   promotionDueIndex: number;
 }
 
-/** A shared election has no leader. */
+/** The election's exclusive grant. Undefined if the election is vacant or held in shared mode. */
 export function leaderOf(election: ElectionState | undefined): GrantState | undefined {
   const [oldest] = election?.grants.values() ?? [];
   return oldest?.shared === true ? undefined : oldest;
@@ -87,6 +90,7 @@ export class ElectionTable {
   readonly #elections = new Map<string, ElectionState>();
   readonly #grants = new Map<bigint, GrantState>();
   readonly #candidacies = new Map<CampaignId, Candidacy>();
+  /** The last ordinal given to a candidate at the back of a queue. It counts up from 0. */
   #backOrdinal = 0;
   /** The last ordinal given to a candidate at the front of a queue. It counts down from 0. */
   #frontOrdinal = 0;
@@ -113,7 +117,7 @@ export class ElectionTable {
     return this.#grants.values();
   }
 
-  /** Call this after the lease table has processed the same entry. */
+  /** Applies an entry to this table. Call it after `LeaseTable.follow` for the same entry. */
   follow(entry: CanonicalEntry): void {
     const { logged, result, isRepeat } = entry;
     if (logged !== undefined && result.type !== 'refused' && !isRepeat) {
@@ -163,6 +167,7 @@ export class ElectionTable {
     }
   }
 
+  /** Moves the candidate with the campaign id or the name `to` to the front of the queue. */
   #putFirst({ queue }: ElectionState, to: string): void {
     const named = (id: CampaignId): boolean =>
       id === to || (!queue.has(to as CampaignId) && this.#candidacies.get(id)?.candidate === to);

@@ -18,8 +18,9 @@ type FenceAdvance = Extract<Command, { readonly type: 'fence-advance' }>;
 
 /**
  * C3: a guarded write takes effect only if its grant is current and not ending, and fails with
- * FENCED only otherwise. The logged guard equals the client's. A resource's fence advances exactly
- * for such grants of the election that it was first bound to.
+ * FENCED only otherwise. The logged guard equals the client's. A resource's fence advances if and
+ * only if the grant is current, not ending, exclusive, and of the election to which the resource
+ * was first bound.
  */
 export class GuardedWrites implements StormChecker {
   readonly ids = ['C3'] as const;
@@ -66,6 +67,7 @@ export class GuardedWrites implements StormChecker {
     );
   }
 
+  /** Checks that the entry carries exactly the guards that the client's call had. */
   #checkLoggedGuards(entry: CanonicalEntry, command: Command, guards: readonly Guard[]): void {
     const asked = this.#writerOf(command);
     if (asked === undefined) return;
@@ -90,6 +92,7 @@ export class GuardedWrites implements StormChecker {
     return undefined;
   }
 
+  /** Checks that the entry was refused if a guard is invalid, and was not FENCED otherwise. */
   #checkGuards(entry: CanonicalEntry, guards: readonly Guard[]): void {
     const failing = guards.find((guard) => !this.#isCurrentGrant(guard));
     if (failing === undefined ? !isFenced(entry) : entry.result.type === 'refused') return;

@@ -41,6 +41,7 @@ class ClientIncarnations {
     }
   }
 
+  /** Whether the client is running and not frozen. */
   canAct(client: string): boolean {
     return !this.#dead.has(client) && !this.#frozen.has(client);
   }
@@ -50,6 +51,7 @@ class ClientIncarnations {
   }
 }
 
+/** A client's `Leadership` object for one grant, as the checker tracks it. */
 interface Handle {
   readonly won: LeadershipWon;
   readonly wonAtMs: number;
@@ -175,6 +177,7 @@ export class MutualExclusion implements StormChecker {
     return this.#mayOverlap(token) ? undefined : newest;
   }
 
+  /** Whether the grant was evicted by force so recently that its holder may still be working. */
   #mayOverlap(token: bigint): boolean {
     const ended = this.#context.log.elections.grantOf(token)?.ended;
     return ended !== undefined && this.#nowMs < ended.endedAtMs + ended.overlapMs;
@@ -230,6 +233,7 @@ export class StopBudget implements StormChecker {
   readonly wants: readonly StormEvent['type'][] = HOLDER_EVENTS;
   readonly #context: HistoryContext;
   readonly #clients = new ClientIncarnations();
+  /** The held grants by token, each with how often its client had been frozen when it won. */
   readonly #leading = new Map<bigint, { readonly won: LeadershipWon; readonly freezes: number }>();
   /** The last expired handle of each election. */
   readonly #expired = new Map<string, Expired>();

@@ -90,6 +90,7 @@ class Draft {
   readonly events: ChangeEvent[] = [];
   readonly #table: KeyTable;
   readonly #entryMax: number;
+  /** The revision that the entry gets if it changes a key. */
   readonly #next: Revision;
   /** The keys that this entry has changed. Undefined marks a deletion. */
   readonly #changed = new Map<ByteString, KeyRecord | undefined>();
@@ -254,6 +255,7 @@ function putRefusal(
   return keys.keyCountOfLease(id) + boundBefore >= keysPerLeaseMax ? 'CAPACITY_REACHED' : undefined;
 }
 
+/** The number of keys that a step counts towards `keysPerEntryMax`. */
 function weightOf({ keys }: Tables, step: Operation): number {
   if (step.type !== 'delete-range') return 1;
   const there = keys.keysIn(step.start, step.end);
