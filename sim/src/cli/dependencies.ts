@@ -18,14 +18,17 @@ export interface Dependencies {
 /** The environment variable that holds the id of the mutant loaded in this process, if any. */
 export const BUG_VARIABLE = 'RAFTD_SIM_BUG';
 
+/** Returns the id of the mutant that is loaded in this process, if any. */
 export function plantedBug({ environment }: Dependencies): string | undefined {
   return environment[BUG_VARIABLE];
 }
 
+/** Returns the seed from `--seed`, or else the result of `defaultSeed`. */
 export function firstSeed(seed: number | undefined, { environment }: Dependencies): RunSeed {
   return seed === undefined ? defaultSeed(environment) : { seed, origin: '--seed' };
 }
 
+/** The first seed of a run. */
 export interface RunSeed {
   readonly seed: number;
   /** Where the seed came from, for the output. */

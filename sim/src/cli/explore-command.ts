@@ -67,7 +67,7 @@ async function runExplore(request: ExploreRequest, terminal: Terminal): Promise<
   return isWhole && changed.length === 0 ? EXIT.ok : EXIT.gate;
 }
 
-/** Compares the state counts with those in scopes.ts. */
+/** Returns a message for each scope whose counts differ from those expected in scopes.ts. */
 function unlikeAllGolden(
   scopes: readonly ScopeName[],
   explorations: readonly Exploration[],

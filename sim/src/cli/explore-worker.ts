@@ -3,9 +3,11 @@ import { exploreScope, type ScopeName } from '../harnesses/explore/scopes.js';
 
 export interface ExploreJob {
   readonly scope: ScopeName;
+  /** The search bounds: `large` with `--large`, and `ci` otherwise. */
   readonly size: 'ci' | 'large';
 }
 
+/** The result of searching one scope, and how long the search took. */
 export interface Explored {
   readonly exploration: Exploration;
   readonly wallMs: number;

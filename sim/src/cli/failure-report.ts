@@ -83,6 +83,7 @@ function writePlan(seed: number, text: string, out: string | undefined): string 
 
 const COMMANDS_SHOWN = 40;
 
+/** A failure with the plan that reproduces it, after any shrinking. */
 interface Investigated {
   readonly seed: number;
   readonly failure: StormFailure;
@@ -91,7 +92,9 @@ interface Investigated {
   readonly plan: StormPlan;
   /** Where the plan was written. */
   readonly file: string | undefined;
+  /** The lines to print above `lastLines`. */
   readonly heading: readonly string[];
+  /** The last events of the failing run, formatted for the report. */
   readonly lastLines: readonly string[];
 }
 

@@ -48,6 +48,7 @@ export function looksLikeSeed(text: string): boolean {
   return SEED.test(text);
 }
 
+/** Returns a commander argument parser that accepts only one of `choices`. */
 export function oneOf<Name extends string>(
   name: string,
   choices: readonly Name[],
@@ -59,6 +60,7 @@ export function oneOf<Name extends string>(
   };
 }
 
+/** Formats a seed as `0x` and eight hexadecimal digits. */
 export function showSeed(seed: number): string {
   return `0x${seed.toString(16).padStart(8, '0')}`;
 }
@@ -106,6 +108,7 @@ export function bugOption(): Option {
   return new Option('--bug <ID>', 'run with this mutant loaded');
 }
 
+/** Returns an option that takes `none` or a comma-separated list of fault kinds. */
 export function faultsOption(name: string, description: string): Option {
   const kind = oneOf(name, FAULT_KINDS);
   const parse = (text: string): readonly FaultKind[] => {

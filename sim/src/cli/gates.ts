@@ -10,6 +10,7 @@ export interface Gate {
   readonly name: string;
   /** The gate applies only to runs with at least this many seeds. */
   readonly fromSeeds: number;
+  /** Computes the statistic that `atLeast` and `atMost` limit. */
   readonly measure: (totals: StormTotals) => number;
   readonly unit: string;
   /** Whether the result depends on the machine. Only the benchmark enforces such a gate. */
@@ -21,6 +22,7 @@ export interface Gate {
 export interface GateVerdict {
   readonly gate: Gate;
   readonly measured: number;
+  /** Whether `measured` is within the gate's limits. */
   readonly holds: boolean;
 }
 
@@ -29,6 +31,7 @@ export interface GateVerdict {
  * is 20% slower fails.
  */
 const BASELINE = { timesRealTime: 75, cpuSeconds: 1_586 };
+/** The fraction of the baseline speed that a run must reach. */
 const SPEED_SHARE = 0.8;
 
 export const GATES: readonly Gate[] = [
@@ -88,7 +91,10 @@ export function onReferenceCore({ clusterHours, cpuSeconds, calibrationMs }: Sto
   return { cpuSeconds: seconds, speed: (clusterHours * 3600) / seconds };
 }
 
-/** In a run with this many seeds, each expected situation must occur. */
+/**
+ * From this many seeds on, a run fails unless every fault kind and every situation in `SOMETIMES`
+ * has occurred.
+ */
 export const SOMETIMES_FROM_SEEDS = 2000;
 
 /** Measures and evaluates the gates that apply to a run of this size. */

@@ -46,6 +46,7 @@ export function addPlanted(program: Command, dependencies: Dependencies): void {
 interface PlantedRequest {
   readonly class: BugClass | undefined;
   readonly bug: string | undefined;
+  /** Whether to detect each mutant in only one seed range, without repeating the failure. */
   readonly once: boolean;
   /** Print a Markdown table. */
   readonly table: boolean;

@@ -128,6 +128,7 @@ function describeVerdict({ seed }: StormPlan, { failure, result }: TracedRun): s
   ].join('\n');
 }
 
+/** Reruns the plan as `--times` asks, and resolves to whether all runs equal the first. */
 async function repeats(
   { times, trace }: ReplayRequest,
   plan: StormPlan,

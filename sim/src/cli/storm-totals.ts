@@ -41,6 +41,7 @@ export interface StormTotals {
   readonly seeds: number;
   readonly failed: readonly FailedSeed[];
   readonly simulatedMs: number;
+  /** `simulatedMs` in hours. */
   readonly clusterHours: number;
   readonly cpuSeconds: number;
   /** The median CPU time of the calibration workload, if measured. */
@@ -52,10 +53,12 @@ export interface StormTotals {
   readonly slowestRecovery: number;
   readonly faults: number;
   readonly faultsByKind: Readonly<Record<FaultKind, number>>;
+  /** How often each situation in `SOMETIMES` occurred, by name. */
   readonly sometimes: Readonly<Record<string, number>>;
   /** Seed counts, indexed by the number of nodes or clients. */
   readonly nodeCounts: readonly number[];
   readonly clientCounts: readonly number[];
+  /** The seeds that took the most wall-clock time, slowest first. */
   readonly slowest: readonly SlowSeed[];
 }
 

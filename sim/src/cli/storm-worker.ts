@@ -20,6 +20,7 @@ export interface StormJob {
   readonly options: PlanOptions;
 }
 
+/** Plans and runs the storm of one seed in a worker thread. */
 export async function work({ seed, options }: StormJob): Promise<SeedReport> {
   const calibrationMs = seeds % CALIBRATE_EVERY === 0 ? measureCalibration() : undefined;
   seeds += 1;

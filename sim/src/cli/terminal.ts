@@ -2,10 +2,12 @@
 export interface Colors {
   bad(text: string): string;
   good(text: string): string;
+  /** Makes the text bold. */
   strong(text: string): string;
   faint(text: string): string;
 }
 
+/** Leaves all text unchanged. */
 export const PLAIN: Colors = {
   bad: (text) => text,
   good: (text) => text,
@@ -36,6 +38,7 @@ export interface Terminal {
   printToStderr(text: string): void;
 }
 
+/** Returns a `Terminal` that writes to this process's stdout and stderr. */
 export function processTerminal(): Terminal {
   const { stdout, stderr } = process;
   const isWatched = stderr.isTTY;

@@ -8,6 +8,7 @@ import { UsageError } from './exit-codes.js';
 
 const MAIN = fileURLToPath(new URL('./main.js', import.meta.url));
 
+/** Returns the mutant with this id. Throws a `UsageError` if there is none. */
 export function bugNamed(id: string): Mutant {
   const bug = CATALOGUE.find((candidate) => candidate.id === id);
   if (bug !== undefined) return bug;

@@ -10,9 +10,11 @@ export interface PoolOptions<Job, Result> {
   readonly cores: number;
   /** Called if a job's thread crashes or times out. The pool replaces the thread. */
   readonly onLost: (job: Job, loss: Loss) => Result;
+  /** How long one job may run before it counts as lost. */
   readonly limitMs: number;
 }
 
+/** Why a job has no result: it threw or its thread crashed (`died`), or it timed out (`silent`). */
 interface Loss {
   readonly type: 'died' | 'silent';
   readonly reason: string;

@@ -27,8 +27,11 @@ export interface KeyVersion {
 /** Every version that any key ever had, and the changes by revision. */
 export class KeyTable {
   readonly #versions = new Map<ByteString, KeyVersion[]>();
+  /** For each key and value, the first version of the key that had that value. */
   readonly #written = new Map<ByteString, Map<string, KeyVersion>>();
+  /** The changes of each revision. Element i belongs to revision i + 1. */
   readonly #changes: Changes[] = [];
+  /** Every key that has ever existed, in byte order. */
   readonly #keys: ByteString[] = [];
 
   /** The latest revision, or 0 before the first change. */
@@ -45,6 +48,7 @@ export class KeyTable {
     return this.#versions.get(key) ?? NO_VERSIONS;
   }
 
+  /** Returns the latest version of a key, which may be a deletion. */
   current(key: ByteString): KeyVersion | undefined {
     return this.#versions.get(key)?.at(-1);
   }
@@ -78,6 +82,7 @@ export class KeyTable {
     return count;
   }
 
+  /** Records the key changes of a newly applied entry. */
   follow(entry: CanonicalEntry): void {
     const { changes } = entry;
     if (changes === undefined) return;

@@ -46,7 +46,9 @@ export function callOf(id: number): number {
 export class KvHistory {
   readonly #context: HistoryContext;
   readonly #calls = new Map<number, KvCall>();
+  /** Every key that a get, put, delete or transaction of the workload has named. */
   readonly #keys = new Set<string>();
+  /** The deletes in the log, which are matched to calls at the end of the run. */
   readonly #unclaimed = new UnclaimedDeletes();
 
   constructor(context: HistoryContext) {
@@ -71,7 +73,11 @@ export class KvHistory {
     this.#unclaimed.follow(entry);
   }
 
-  /** Call this once, at the end. It matches deletes with unknown outcomes to log entries. */
+  /**
+   * Returns the history for the linearizability checker. Call it once, at the end of the run,
+   * because it matches deletes with unknown outcomes to log entries and each entry matches only
+   * once.
+   */
   operations(): readonly KvOperation[] {
     const operations: KvOperation[] = [];
     const claimed = this.#claimedRevisions();
@@ -89,6 +95,7 @@ export class KvHistory {
     return this.#unclaimed.firstUnmatched(this.#claimedRevisions());
   }
 
+  /** Returns the revisions that replies to deletes report as having deleted a key. */
   #claimedRevisions(): ReadonlySet<number> {
     const claimed = new Set<number>();
     for (const { returned } of this.#calls.values()) {
@@ -127,6 +134,7 @@ export class KvHistory {
     }
   }
 
+  /** Adds a write with an unknown outcome, if the log shows that it took effect. */
   #addUnknown(operations: KvOperation[], made: KvCall): void {
     const { call } = made;
     const input = this.#inputOf(call);
@@ -156,8 +164,9 @@ export class KvHistory {
   }
 
   /**
-   * Returns undefined if the call touches no key or is split into parts. `last` is where a range
-   * delete stopped at the limit per entry.
+   * Converts a call to the model's input. Returns undefined if the call touches no key or is split
+   * into parts. `last` is the last deleted key of a range delete that stopped at the limit on keys
+   * per log entry.
    */
   #inputOf(call: Call, last?: string): KvInput | undefined {
     switch (call.type) {
@@ -188,7 +197,10 @@ export class KvHistory {
     }
   }
 
-  /** Uses the log to find the key's lease and the earliest time at which it could end. */
+  /**
+   * Converts a write to the model's put. If the log shows that the end of a lease deleted the
+   * written value, the put also has the time of that deletion.
+   */
   #put(write: Write): KvPut {
     const { key, value } = write;
     const version = this.#versionOf(write);
@@ -222,7 +234,10 @@ export class KvHistory {
     }
   }
 
-  /** Uses the log to find which keys of the range existed. */
+  /**
+   * Converts a delete's reply to the model's output. For a range, the log shows which keys were
+   * deleted.
+   */
   #deletedOutput(
     input: KvInput,
     { revision, deleted }: { readonly revision: number; readonly deleted: number },
@@ -340,12 +355,12 @@ export interface DeletedKeys {
 /** A log entry in which a client's command deleted keys. */
 interface LoggedDelete {
   readonly revision: number;
-  /** True time of the first apply. */
+  /** When a node first applied the entry, on the simulator's clock. */
   readonly appliedAtMs: number;
   readonly target: DeletedKeys;
-  /** The deleted keys, up to the limit per entry. */
+  /** The deleted keys. One entry deletes at most `keysPerEntryMax` keys. */
   readonly keys: readonly ByteString[];
-  /** Whether keys remained because of that limit. */
+  /** Whether keys remained in the range because of `keysPerEntryMax`. */
   readonly more: boolean;
 }
 
@@ -357,8 +372,10 @@ interface LoggedDelete {
  */
 export class UnclaimedDeletes {
   readonly #logged: LoggedDelete[] = [];
+  /** The logged deletes that `take` has matched to a call. */
   readonly #taken = new Set<LoggedDelete>();
 
+  /** Records the entry if its command is a delete that removed keys. */
   follow({ logged, result, changes, appliedAtMs }: CanonicalEntry): void {
     const target = logged === undefined ? undefined : keysOfCommand(logged.command);
     if (target === undefined || changes === undefined) return;

@@ -8,6 +8,7 @@ import type {
   SessionId,
 } from '@raftd/protocol';
 
+/** A lease as the log says it should be. */
 export interface LeaseState {
   readonly id: LeaseId;
   /**
@@ -23,7 +24,9 @@ export interface LeaseState {
    * that is earlier.
    */
   expiresAtMs: number;
+  /** The number of renewals that have extended the lease. */
   renewals: number;
+  /** The attempt number of the last renewal that extended the lease, or 0. */
   attempt: number;
   /** Revoked by another session, so it cannot be renewed. */
   isEnding: boolean;
@@ -35,16 +38,20 @@ export interface LeaseState {
   expirySetAtMs: number;
 }
 
+/** A lease that no longer exists, with the cause and time of its end. */
 export interface EndedLease {
   readonly lease: LeaseState;
+  /** `released` means that another session revoked the lease and its last grant then ended. */
   readonly reason: 'expired' | 'revoked' | 'released';
   /** Index and true time of the entry that ended it. */
   readonly index: number;
   readonly endedAtMs: number;
 }
 
+/** The result that the state machine must return for one renewal. */
 export interface ExpectedRenewal {
   readonly id: LeaseId;
+  /** The number that the client gave the renewal. Only a higher number extends a lease again. */
   readonly attempt: number;
   /** Whether the lease exists. */
   readonly isAlive: boolean;
@@ -60,6 +67,7 @@ export class LeaseTable {
   readonly #ended = new Map<LeaseId, EndedLease>();
   /** The leases that the last entry ended. */
   endedByLastEntry: readonly EndedLease[] = [];
+  /** The expected result of each renewal in the last entry, in the command's order. */
   renewedByLastEntry: readonly ExpectedRenewal[] = [];
   /** Counts a lease's keys and campaigns before the entry. */
   readonly #attachedCount: (lease: LeaseId) => number;
@@ -84,6 +92,7 @@ export class LeaseTable {
     return named === undefined || named.instance === lease?.instance ? lease : undefined;
   }
 
+  /** Returns how the last lease with this id ended, or undefined if none has ended. */
   ended(id: LeaseId): EndedLease | undefined {
     return this.#ended.get(id);
   }
@@ -97,6 +106,7 @@ export class LeaseTable {
     return this.#live.get(id) ?? this.#ended.get(id)?.lease;
   }
 
+  /** Updates the table with a newly applied entry. */
   follow(entry: CanonicalEntry): void {
     this.endedByLastEntry = [];
     this.renewedByLastEntry = [];

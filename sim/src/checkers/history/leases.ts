@@ -81,6 +81,7 @@ function checkExpiry({ log, broken }: HistoryContext, entry: CanonicalEntry, id:
   }
 }
 
+/** The state machine's result for one renewal. */
 type Told = Extract<CanonicalEntry['result'], { readonly type: 'lease-renew' }>['renewals'][number];
 
 function checkRenewal(
@@ -109,6 +110,7 @@ function checkRenewal(
   }
 }
 
+/** Checks that a renewal's result lists exactly the grants that the lease holds. */
 function checkNamed({ log, broken }: HistoryContext, entry: CanonicalEntry, told: Told): void {
   const lease = told.outcome === 'renewed' ? log.leases.get(told.lease) : undefined;
   if (told.outcome !== 'renewed' || lease === undefined) return;
@@ -167,6 +169,7 @@ export function leaseInstancesIsolated({
   };
 }
 
+/** The start of the liveness phase, in cluster time and on the simulator's clock. */
 interface Since {
   readonly clusterTimeMs: number;
   readonly trueMs: number;

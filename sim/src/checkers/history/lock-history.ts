@@ -9,6 +9,7 @@ import type {
 import type { HistoryContext } from './canonical-log.js';
 import type { GrantState } from './election-table.js';
 
+/** A win that a client reported, with the earliest time at which it may have campaigned. */
 interface Won {
   readonly won: LeadershipWon;
   readonly callMs: number;
@@ -32,11 +33,13 @@ interface Acquired {
   readonly holder: string;
 }
 
+/** A grant, and the time at which it was released or asked to end. */
 interface Moment {
   readonly grant: GrantState;
   readonly atMs: number;
 }
 
+/** The owner name in the model for a client that does not hold the grant. */
 const STRANGER = 'stranger';
 
 /**
@@ -53,6 +56,7 @@ export class LockHistory {
   /** Each client's most recently answered campaigns. Their wins are reported right afterwards. */
   readonly #answered = new Map<string, Answered>();
   readonly #won: Won[] = [];
+  /** The guarded writes and leader queries so far. `operations()` adds acquires and releases. */
   readonly #operations: LockOperation[] = [];
   /** Grants that another session asked to end, and grants that their holders released. */
   readonly #endRequested: Moment[] = [];
@@ -62,6 +66,7 @@ export class LockHistory {
     this.#context = context;
   }
 
+  /** Records a client's win, or a write that the protected resource rejected. */
   follow(event: StormEvent): void {
     if (event.type === 'leadership-won') this.#onWon(event);
     else if (event.type === 'resource-write' && !event.accepted) {
@@ -69,7 +74,10 @@ export class LockHistory {
     }
   }
 
-  /** Called after the tables are updated. */
+  /**
+   * Records the grants that an entry released or asked to end. Call it after the election table has
+   * processed the entry.
+   */
   followEntry({ events, appliedAtMs: atMs }: CanonicalEntry): void {
     const { elections } = this.#context.log;
     for (const event of events) {
@@ -83,6 +91,7 @@ export class LockHistory {
     }
   }
 
+  /** Returns the history for the linearizability checker, without elections with shared grants. */
   operations(): readonly LockOperation[] {
     const history = [...this.#operations];
     const told = new Set(this.#won.map(({ won }) => won.token));
@@ -186,7 +195,10 @@ export class LockHistory {
 /** The names of the calls that may result in a grant. */
 const CAMPAIGNS: ReadonlySet<string> = new Set(['campaign', 'run', 'acquire']);
 
-/** Whether the grant counts as released by its holder: it neither was `ending` nor expired. */
+/**
+ * Whether the holder released the grant: the grant has ended, no other session asked it to end, and
+ * its lease did not expire.
+ */
 function isOwnWord({ isEnding, ended }: GrantState): boolean {
   return ended !== undefined && !isEnding && ended.reason !== 'lease-expired';
 }

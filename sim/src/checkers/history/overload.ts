@@ -43,7 +43,10 @@ export function writesOrdered({ broken }: HistoryContext): StormChecker {
  */
 const KEPT_TTLS = 1.5;
 
-/** C28: a new lease is delayed or refused only while the existing ones are costly to renew. */
+/**
+ * C28: a client delays a new lease, or a leader refuses one, only while its rate of lease renewals
+ * is at its limit.
+ */
 export function leasesAdmitted({ broken, probe, profile }: HistoryContext): StormChecker {
   /** The leases that each client may believe it holds. A frozen client notices no expiry. */
   const held = new Map<string, Map<string, { readonly ttlMs: number; seenAtMs: number }>>();

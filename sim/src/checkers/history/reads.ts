@@ -72,6 +72,7 @@ export class ReadsFresh implements StormChecker {
     });
   }
 
+  /** Fails if `revision` is older than the last revision applied before the call began. */
   #checkRevision(asked: ClientCall, told: string, revision: number): void {
     if (revision >= asked.floorRevision) return;
     const floor = `revision ${asked.floorRevision} was applied before the request began`;
@@ -156,6 +157,7 @@ export class ReadsFresh implements StormChecker {
   }
 }
 
+/** Whether the record that a client saw equals this version of the key. */
 export function isSameVersion(version: KeyVersion | undefined, seen: SeenRecord): boolean {
   const record = version?.record;
   if (version === undefined || record === undefined) return false;
@@ -169,6 +171,7 @@ export function isSameVersion(version: KeyVersion | undefined, seen: SeenRecord)
   );
 }
 
+/** Formats a record that a client saw, for a failure message. */
 export function describeSeen({ key, value, version, modRevision, lease }: SeenRecord): string {
   return `${key} = ${value} (version ${version}, revision ${modRevision}${onLease(lease)})`;
 }

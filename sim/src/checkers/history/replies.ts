@@ -51,6 +51,7 @@ export class ExactlyOnce implements StormChecker {
   readonly #writers = new Map<string, ClientCall>();
   /** The rejections that clients received. */
   readonly #rejections = new Map<ClientCall, string>();
+  /** The key version that each write created, by `writeName`. */
   readonly #written = new Map<string, KeyVersion>();
 
   constructor(context: HistoryContext) {
@@ -215,6 +216,7 @@ function isInScope(call: Call, key: string): boolean {
   return key >= utf8ByteString(call.start) && key < utf8ByteString(call.end);
 }
 
+/** The calls whose replies `RepliesMatchLog` compares with the log. */
 type Judged = Extract<Call, { readonly type: 'odd-transaction' | 'delete-range' }>;
 type Command = LoggedCommand['command'];
 type Txn = Extract<Command, { readonly type: 'txn' }>;
@@ -227,7 +229,7 @@ type Txn = Extract<Command, { readonly type: 'txn' }>;
 export class RepliesMatchLog implements StormChecker {
   readonly ids = ['I14'] as const;
   readonly #context: HistoryContext;
-  /** The entries that may belong to such a call. */
+  /** The applied transactions and range deletes, without duplicate requests. */
   readonly #candidateEntries: CanonicalEntry[] = [];
 
   constructor(context: HistoryContext) {
@@ -262,6 +264,7 @@ export class RepliesMatchLog implements StormChecker {
   }
 }
 
+/** Whether a logged command has the same content as the client's call. */
 function isAskedBy(command: Command | undefined, call: Judged): boolean {
   if (call.type === 'delete-range') {
     return command?.type === 'delete-range' && isSameRange(command, call);
@@ -298,6 +301,7 @@ function isSameRange(
   return one.start === utf8ByteString(asked.start) && one.end === utf8ByteString(asked.end);
 }
 
+/** Whether the reply that the client got equals the entry's result. */
 function isToldBy(result: CommandResult, answer: Answer): boolean {
   if (result.type === 'delete-range' && answer.type === 'deleted') {
     const { revision, deleted, more } = answer;
@@ -382,7 +386,10 @@ const EXPECTED: Readonly<Partial<Record<string, ErrorCode>>> = {
   'auth-change': 'INVALID_ARGUMENT',
 };
 
-/** With tight limits, a transaction may be too large for one entry. */
+/**
+ * The error for a transaction that is too large for one entry. It is allowed only in runs that
+ * lower `keysPerEntryMax`.
+ */
 const TOO_MUCH = 'LIMIT_EXCEEDED';
 
 /** Codes for abandoned requests, which a pending call must never get. */

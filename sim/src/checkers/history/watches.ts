@@ -39,7 +39,7 @@ export class WatchGapless implements StormChecker {
   ] as const;
   readonly #context: HistoryContext;
   readonly #watches = new Map<number, KeyWatch>();
-  /** The revision that every open watch must reach, or 0. */
+  /** The revision that every open watch must reach. It is 0 until the cluster has converged. */
   #dueRevision = 0;
 
   constructor(context: HistoryContext) {
@@ -157,6 +157,7 @@ export class WatchGapless implements StormChecker {
     return version?.record !== event.record || isSameVersion(version, seen.record);
   }
 
+  /** Whether an open watch has yet to deliver a change from before the cluster converged. */
   hasUndeliveredEvents(): boolean {
     for (const watch of this.#watches.values()) if (this.#isBehind(watch)) return true;
     return false;
@@ -215,6 +216,7 @@ interface LeaderAtRevision {
   readonly isEnding: boolean;
 }
 
+/** A client's open observer of one election. */
 interface Observation {
   readonly client: string;
   readonly election: string;
@@ -248,6 +250,7 @@ export class ObserversGapless implements StormChecker {
     'phase',
   ] as const;
   readonly #context: HistoryContext;
+  /** For each election, its successive leaders and vacancies, oldest first. */
   readonly #leaderHistory = new Map<string, LeaderAtRevision[]>();
   readonly #observations = new Map<number, Observation>();
   /** For each election, the position that every open observer must reach. */
@@ -283,6 +286,7 @@ export class ObserversGapless implements StormChecker {
     }
   }
 
+  /** Whether an open observer has yet to reach the state at which the cluster converged. */
   hasUndeliveredEvents(): boolean {
     for (const one of this.#observations.values()) if (this.#isBehind(one)) return true;
     return false;

@@ -3,6 +3,7 @@ import type { ClusterProbe } from '../../kernel/cluster-probe.js';
 import type { CoreView, ProgressView } from '../../kernel/core-view.js';
 import { type Invariant, InvariantBroken } from './invariant.js';
 
+/** The limits that the nodes were configured with, which the invariant checkers need. */
 export interface Bounds {
   readonly inflightMessagesMax: number;
   readonly inflightBytesMax: number;

@@ -98,7 +98,10 @@ export class Checkers implements WorldObserver {
   readonly #cluster: ClusterProbe;
   /** The invariants that handle each event type. */
   readonly #byEventType: Readonly<Record<Handled, readonly Invariant[]>>;
-  /** The handlers of the most frequent event, which saves a lookup for each. */
+  /**
+   * The `onStepped` handlers. `stepped` is the most frequent event, so its handlers are collected
+   * once to avoid a lookup per event.
+   */
   readonly #stepChecks: readonly NonNullable<Invariant['onStepped']>[];
 
   constructor(cluster: ClusterProbe, bounds: Bounds, options: CheckerOptions = {}) {

@@ -215,6 +215,7 @@ export function snapshotMatchesLog(): Invariant {
   };
 }
 
+/** Describes how a snapshot contradicts the node's log, or returns undefined if it does not. */
 function untrue(node: NodeId, snapshot: Snapshot, cluster: ClusterProbe): string | undefined {
   const { index, term, configuration, configurationIndex } = snapshot;
   const { log, view } = cluster.node(node);

@@ -222,6 +222,7 @@ export function preVoteHarmless(): Invariant {
   };
 }
 
+/** A leadership transfer in progress: its target, and the leader's last read id at its start. */
 interface Handover {
   readonly to: NodeId;
   readonly lastReadId: number;

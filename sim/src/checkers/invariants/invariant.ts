@@ -38,6 +38,7 @@ export class InvariantBroken extends Error {
 export interface CommittedEntry {
   readonly index: LogIndex;
   readonly term: Term;
+  /** A hash of this entry and all entries before it. */
   readonly chain: ChainHash;
   /** The term in which the entry was committed: that of the first node to report it. */
   readonly committedIn: Term;
@@ -47,6 +48,7 @@ export interface CommittedEntry {
 export interface History {
   /** The committed entries. Element i is the entry at log index i + 1. */
   readonly committed: CommittedEntry[];
+  /** The leader of each term that has had one. */
   readonly leaders: Map<Term, NodeId>;
 }
 
@@ -62,6 +64,7 @@ export interface Invariant {
   readonly id: InvariantId;
   /** Whether the invariant holds only while clocks stay within the drift bound. */
   readonly needsBoundedDrift?: true;
+  /** Called after a node has handled one input, such as a message or a timer. */
   onStepped?(this: void, event: Stepped, cluster: ClusterProbe): void;
   onSent?(event: Sent, cluster: ClusterProbe): void;
   onWriteStarted?(event: WriteStarted, cluster: ClusterProbe): void;
@@ -75,6 +78,7 @@ export interface Invariant {
   onDiskWiped?(event: DiskWiped, cluster: ClusterProbe): void;
 }
 
+/** Creates a checker that reads or extends the shared `History`. */
 export type CreateInvariant = (history: History) => Invariant;
 
 export function becameLeader(event: Stepped): boolean {

@@ -36,7 +36,7 @@ export function configurationFollowsLog(): Invariant {
   };
 }
 
-/** Checks each configuration at the moment that the leader appends it. */
+/** Checks the second and third rules of S20 when a leader appends a configuration. */
 function assertInTurn(event: Stepped, added: ConfigurationAt, cluster: ClusterProbe): void {
   const { before, after } = event;
   const isOwn = before?.role === 'leader' && before.term === after.term;
@@ -59,6 +59,7 @@ function assertInTurn(event: Stepped, added: ConfigurationAt, cluster: ClusterPr
   }
 }
 
+/** Whether `end` is the C_new that completes the joint configuration. */
 function isEndOf(joint: Configuration, end: Configuration): boolean {
   const [, incoming = []] = voterSetsOf(joint);
   const [voters = []] = voterSetsOf(end);

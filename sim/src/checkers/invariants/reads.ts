@@ -20,6 +20,7 @@ import {
  */
 const ROUNDS_MAX = 4096;
 
+/** One leader's term, with the send time of each heartbeat round by round number. */
 interface Leadership {
   readonly term: Term;
   readonly sentAt: Map<number, number>;
@@ -60,7 +61,7 @@ class RoundsSent {
  */
 export const readFresh: CreateInvariant = (history) => freshness(history, 'quorum');
 
-/** The same check for lease reads, which depend on bounded clock drift. */
+/** S23 for lease reads: the check of `readFresh`, valid only under bounded clock drift. */
 export const leaseReadFresh: CreateInvariant = (history) => ({
   ...freshness(history, 'lease'),
   needsBoundedDrift: true,
@@ -246,6 +247,7 @@ export function leaseCovered(clockRateBound: number = CLOCK_RATE_BOUND): Invaria
   };
 }
 
+/** Returns the promises that the leader has received, updated for its current configurations. */
 function coverOf(
   byLeader: Map<NodeId, LeasePromises>,
   event: Stepped,
@@ -356,6 +358,7 @@ function assertNoOlderLease({ node, after }: Stepped, other: NodeProbe): void {
   );
 }
 
+/** The last TimeoutNow message that a leader sent to a transfer target. */
 interface Call {
   readonly term: Term;
   /** The last log index with which the transfer target could win. */
@@ -392,6 +395,7 @@ export function leaseGivenUp(): Invariant {
 
 type Round = Pick<Heartbeat, 'term' | 'round'>;
 
+/** A promise not to vote: the leader's term, and the end of the promise on the voter's clock. */
 interface Promised {
   readonly term: Term;
   readonly untilMs: number;

@@ -39,12 +39,16 @@ const FIELDS = 5;
 export class Configurations<State extends object | string | number> {
   readonly #covers: (state: State, other: State) => boolean;
   readonly #hash: (state: State) => number;
+  /** The hash table: the first configuration of each bucket, or `NONE`. */
   #heads: Int32Array = new Int32Array(64).fill(NONE);
+  /** `FIELDS` integers for each cached configuration. */
   #index: Int32Array = new Int32Array(64 * FIELDS);
+  /** The `placed` and `taken` bit sets of all cached configurations, one after another. */
   #words: Int32Array = new Int32Array(256);
   #wordsUsed = 0;
   /** The number of words compared, which dominates the cost of an undecided search. */
   compared = 0;
+  /** The approximate size of one model state, in 32-bit words. */
   readonly #stateWords: number;
   readonly #states: State[] = [];
 
@@ -60,6 +64,7 @@ export class Configurations<State extends object | string | number> {
     this.#stateWords = stateWords;
   }
 
+  /** The approximate size of the cache, in 32-bit words. */
   get wordsUsed(): number {
     return this.#wordsUsed + this.#states.length * (FIELDS + this.#stateWords);
   }

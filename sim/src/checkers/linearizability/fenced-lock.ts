@@ -91,8 +91,8 @@ interface LockState {
 const FREE: LockState = { grant: undefined, lastToken: 0, expiredGrant: 'no' };
 
 /**
- * Whether `state` allows everything that `other` allows, which is so if it differs only by a lower
- * token.
+ * Whether `state` allows everything that `other` allows. That is so if `state` differs only by a
+ * lower `lastToken` or an earlier possible expiry.
  */
 function coversLock(state: LockState, other: LockState): boolean {
   const { grant, expiredGrant, lastToken } = state;
@@ -310,6 +310,7 @@ function expiryOf(
   };
 }
 
+/** Whether a request may refer to this grant: by its token, or by its owner if it has no token. */
 function isMeant(
   state: LockState,
   grant: LockGrant,
@@ -320,6 +321,7 @@ function isMeant(
   return mayBe(state, grant, token);
 }
 
+/** Whether the grant has this token, or could have it if its token is unknown. */
 function mayBe({ lastToken }: LockState, grant: LockGrant, token: number): boolean {
   return grant.token === undefined ? token >= lastToken : grant.token === token;
 }

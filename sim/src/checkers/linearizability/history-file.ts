@@ -12,11 +12,12 @@ import type { RegisterInput, RegisterOperation, RegisterOutput } from './registe
 import type { Value } from './value.js';
 
 /**
- * Types and limits of history files. docs/internals/simulator.md describes the format. Empty lines
- * are skipped, and operations may come in any order.
+ * The value of `format` in the first line of a history file. docs/internals/simulator.md describes
+ * the format. Empty lines are skipped, and operations may come in any order.
  */
 
 export const HISTORY_FORMAT = 'raftd-history';
+/** The only value of `version` in the first line that `readHistory` accepts. */
 export const HISTORY_VERSION = 1;
 
 /** A parsed history file. Each operation's id is its line number. */
@@ -28,6 +29,7 @@ export type HistoryFile =
     }
   | { readonly model: 'key-value'; readonly history: readonly KvOperation[] };
 
+/** The largest sizes that `readHistory` accepts. */
 export interface HistoryFileLimits {
   readonly operationsMax: number;
   readonly lineCharsMax: number;
@@ -270,6 +272,7 @@ export class HistoryFileError extends Error {
 class ValuePool {
   readonly #objects = new Map<string, object>();
 
+  /** Returns the one shared instance of this JSON value. */
   of(json: unknown): Value {
     if (typeof json !== 'object' || json === null) return json as Value;
     const text = canonical(json);
@@ -291,8 +294,10 @@ function canonical(json: unknown): string {
 class Fields {
   readonly line: number;
   readonly limits: HistoryFileLimits;
+  /** The prefix for field names in errors, such as `result.`. Empty at the top level. */
   readonly #path: string;
   readonly #values: ValuePool;
+  /** The fields that have not been read yet. */
   readonly #fields: Map<string, unknown>;
 
   constructor(
@@ -319,6 +324,7 @@ class Fields {
     return (this.#fields.get(field) ?? undefined) !== undefined;
   }
 
+  /** Reads a non-empty string of at most `nameCharsMax` characters. */
   name(field: string): string {
     const value = this.#take(field);
     if (typeof value !== 'string' || value === '') this.fail(field, 'is not a string');
@@ -338,6 +344,7 @@ class Fields {
     return typeof value === 'boolean' ? value : this.fail(field, 'is not true or false');
   }
 
+  /** Reads a finite number of milliseconds. */
   time(field: string): number {
     const value = this.#take(field);
     if (typeof value === 'number' && Number.isFinite(value)) return value;
@@ -348,6 +355,7 @@ class Fields {
     return this.has(field) ? this.time(field) : this.#skip(field);
   }
 
+  /** Reads a non-negative integer. */
   count(field: string): number {
     const value = this.#take(field);
     if (typeof value === 'number' && Number.isSafeInteger(value) && value >= 0) return value;
@@ -387,6 +395,7 @@ class Fields {
     return value.map((item, at) => this.#nestedFields(item, `${field}[${at}]`));
   }
 
+  /** Throws if the object has a field that was not read. */
   end(): void {
     for (const field of this.#fields.keys()) this.fail(field, 'is an unknown field');
   }

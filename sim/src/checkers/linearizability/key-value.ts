@@ -72,6 +72,7 @@ function keysOf(operations: readonly KvOperation[]): readonly string[] {
   return [...keys];
 }
 
+/** Whether any reply or comparison contains a version or a revision. */
 function showsCounts(operations: readonly KvOperation[]): boolean {
   return operations.some(hasCounts);
 }
@@ -88,6 +89,7 @@ function hasCounts(operation: KvOperation): boolean {
   });
 }
 
+/** A group of keys that can be checked on its own, with the operations on those keys. */
 interface Component {
   readonly keys: readonly string[];
   readonly operations: readonly KvOperation[];
@@ -157,9 +159,11 @@ interface Observation {
 }
 
 interface ValueEvidence {
+  /** The number of puts that may have written the value. */
   writers: number;
   /** Whether a comparison uses the value. */
   isCompared: boolean;
+  /** The earliest reply that shows the value. */
   firstRead: Observation | undefined;
 }
 
@@ -247,6 +251,7 @@ class Evidence {
     return evidence;
   }
 
+  /** Returns the reply that proves that this put took effect, if there is one. */
   #readThatProves({ callMs }: KvOperation, { key, value }: KvPut): Observation | undefined {
     const { writers, firstRead } = this.#of(key, value);
     const isProof = writers === 1 && firstRead !== undefined && firstRead.returnMs >= callMs;
@@ -401,6 +406,7 @@ function sharedRevision(steps: readonly Step[]): Conflict<KvInput, KvOutput> | u
   return undefined;
 }
 
+/** Finds a reply with a revision that is too low, given the replies before its call. */
 function revisionThatFell(steps: readonly Step[]): Conflict<KvInput, KvOutput> | undefined {
   const byCall = steps.toSorted((a, b) => a.operation.callMs - b.operation.callMs);
   const floors = new Map<Step, Floor>();

@@ -19,6 +19,7 @@ export interface KvDelete {
   readonly key: string;
 }
 
+/** An operation on one key, either on its own or as a step of a transaction. */
 export type KvAction = KvPut | KvGet | KvDelete;
 
 export type KvOperator = '=' | '!=' | '<' | '>';

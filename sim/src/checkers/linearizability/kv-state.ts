@@ -27,6 +27,7 @@ export function rangeOf(change: number, min: number, max: number): RevisionRange
   return { change, min, max, excluded: NOTHING };
 }
 
+/** Returns the range of a write whose revision is known. `change` is as in `RevisionRange`. */
 export function exactly(change: number, revision: number): RevisionRange {
   return rangeOf(change, revision, revision);
 }
@@ -81,12 +82,15 @@ function within(revisions: readonly number[], min: number, max: number): readonl
 export interface KvRecord {
   readonly value: Value;
   readonly version: number;
+  /** The possible revisions of the put that created the key. */
   readonly created: RevisionRange;
+  /** The possible revisions of the last put. */
   readonly modified: RevisionRange;
   /** The last put, if it attached a lease. */
   readonly leased: KvPut | undefined;
 }
 
+/** The record of a key that does not exist. */
 export const ABSENT: KvRecord = {
   value: UNSEEN,
   version: 0,
@@ -193,6 +197,7 @@ export function narrowedBy(record: KvRecord, compare: KvCompare, held: boolean):
 /** Maps each key that is being checked to its index in the `KvState.records` array. */
 type KvSlots = ReadonlyMap<string, number>;
 
+/** The key-value model's state for the keys of one partition. */
 export interface KvState {
   readonly slots: KvSlots;
   /** One record per key. */

@@ -28,7 +28,9 @@ import type { Spontaneous } from './model.js';
  * revisions that they may have.
  */
 class KvDraft {
+  /** The state before the operation. */
   readonly #from: KvState;
+  /** A copy of the records, made at the first modification. */
   #records: KvRecord[] | undefined;
   #revision: number;
   #changes: number;
@@ -100,6 +102,7 @@ class KvDraft {
     return true;
   }
 
+  /** Returns the state after the operation, or the original object if nothing changed. */
   state(): KvState {
     const from = this.#from;
     const isSame = this.#records === undefined && this.#changes === from.changes;
@@ -128,6 +131,7 @@ class KvDraft {
  */
 const THEN = 0;
 
+/** Implements `Model.step` for the key-value model. */
 export function stepKv(
   state: KvState,
   input: KvInput,
@@ -149,6 +153,7 @@ export function stepKv(
   return act(draft, actions, { results: txn?.results, isKnown: txn !== undefined, output });
 }
 
+/** Implements `Model.choices`: returns the number of outcomes that the search must try. */
 export function choicesOfKv(input: KvInput, output: KvOutput | undefined): number {
   if (input.type !== 'txn') return 1;
   if (output?.type === 'txn') return output.succeeded ? 1 : failuresOf(input);
@@ -170,6 +175,7 @@ function failuresOf({ compare }: KvTxn): number {
 
 interface Reply {
   readonly results: readonly (KvActionOutput | undefined)[] | undefined;
+  /** Whether the client received a reply. */
   readonly isKnown: boolean;
   readonly output: KvOutput | undefined;
 }

@@ -2,6 +2,7 @@
 export interface Operation<Input, Output> {
   /** Unique in its history. */
   readonly id: number;
+  /** The client that made the call. */
   readonly process: string;
   readonly callMs: number;
   /**
@@ -18,6 +19,7 @@ export type History<Input, Output> = readonly Operation<Input, Output>[];
 /** The process name for spontaneous operations, such as a lease expiry. */
 export const CLUSTER_PROCESS = 'cluster';
 
+/** Whether the operation's outcome is unknown, because it never returned. */
 export function isUnknown({ returnMs }: Operation<unknown, unknown>): boolean {
   return returnMs === undefined;
 }
@@ -39,6 +41,7 @@ export interface Model<State extends object | string | number, Input, Output, Ad
    * not report false ones.
    */
   conflict?(history: History<Input, Output>): Conflict<Input, Output> | undefined;
+  /** Returns the state before the partition's first operation. */
   init(partition: Partition<Input, Output>): State;
   /**
    * The state after `input`, or undefined if the output is impossible. For an unknown outcome,
@@ -68,19 +71,23 @@ export interface Model<State extends object | string | number, Input, Output, Ad
   words?(state: State): number;
   /** A 32-bit hash, which must be equal for a state and any state that it covers. */
   hash(state: State): number;
+  /** Formats an operation and its result for a failure report. */
   describe(input: Input | Added, output: Output | undefined): string;
   describeState(state: State): string;
 }
 
+/** Two operations in different partitions that contradict each other. */
 export interface Conflict<Input, Output> {
-  /** The operation that must follow the other one but cannot. */
+  /** The operation that must follow `after` but cannot. */
   readonly operation: Operation<Input, Output>;
   readonly after: Operation<Input, Output>;
-  /** A description of what the other operation observed. */
+  /** A description of the state that `after` proves. */
   readonly state: string;
 }
 
+/** An operation that happens without a client request, such as a lease expiry. */
 export interface Spontaneous<State, Added> {
+  /** The state after the operation. */
   readonly state: State;
   /** The earliest true time at which the operation may happen. */
   readonly fromMs: number;
@@ -97,6 +104,7 @@ export interface Partition<Input, Output> {
   readonly hints?: readonly (Hint | undefined)[] | undefined;
 }
 
+/** What a model knows about an operation's place in the order, used to speed up the search. */
 export interface Hint {
   /**
    * The operation's order relative to others. It is placed only after all operations of lower rank
@@ -146,6 +154,7 @@ export interface CheckLimits {
   readonly stepsMax: number;
   /** The cache size per partition, in 32-bit words, above which the verdict is `undecided`. */
   readonly cacheWordsMax: number;
+  /** The most valid orders that a `not-linearizable` verdict includes. */
   readonly prefixesMax: number;
 }
 

@@ -13,6 +13,7 @@ import {
 import { byCall, HEAD, Timeline } from './timeline.js';
 import { bitKey } from './value.js';
 
+/** The result of a search: a valid order exists, none exists, or a limit was reached first. */
 export type SearchEnd = 'found' | 'none' | 'spent';
 
 /**
@@ -58,18 +59,24 @@ const NOWHERE: SearchProgress = { entry: HEAD, placed: -1, taken: 0 };
  * are optional.
  */
 export class Search<State extends object | string | number, Input, Output, Added> {
+  /** The number of model steps tried so far. */
   steps = 0;
   /** The furthest dead end so far. */
   furthestDeadEnd: SearchProgress = NOWHERE;
+  /** The failed paths that `run` saved for the report. */
   readonly prefixes: Prefix<State, Input | Added, Output>[] = [];
 
   readonly #model: Model<State, Input, Output, Added>;
   readonly #limits: CheckLimits;
+  /** The operations with known outcomes, sorted by call time. */
   readonly #known: History<Input, Output>;
+  /** The operations with unknown outcomes, sorted by call time. */
   readonly #unknown: History<Input, Output>;
   readonly #timeline: Timeline;
+  /** Tracks which operations of `#unknown` have taken effect. */
   readonly #unknowns: Unknowns;
   readonly #ranks: Ranks;
+  /** The configurations that the search has already visited. */
   readonly #seen: Configurations<State>;
   /** The size of one state, which each step reads. */
   readonly #stateWords: number;
@@ -77,9 +84,11 @@ export class Search<State extends object | string | number, Input, Output, Added
   #scanCount = 0;
 
   #state: State;
+  /** Bit n is set if operation n of `#known` is placed. */
   readonly #placed: Int32Array;
   #placedHash = 0;
   #placedCount = 0;
+  /** All words of `#placed` above this index are zero. */
   #highWord = 0;
   /** The next move to try: a timeline entry or an unknown outcome, and one of its model choices. */
   #entry: number;
@@ -93,8 +102,10 @@ export class Search<State extends object | string | number, Input, Output, Added
    * spontaneous operation as `SPONTANEOUS_STEP`.
    */
   readonly #path: number[] = [];
+  /** For each step of `#path`, the model choice that it used. */
   readonly #choices: number[] = [];
   readonly #highWords: number[] = [];
+  /** For each step of `#path`, the state before it. */
   readonly #states: State[] = [];
   /** For each step of the path, whether it has no alternative that is worth trying. */
   readonly #needsNoBacktracking: boolean[] = [];
@@ -240,6 +251,7 @@ export class Search<State extends object | string | number, Input, Output, Added
     return false;
   }
 
+  /** Adds a step to the path. Returns false if the result was visited or violates the ranks. */
   #enter(step: number, state: State, { isFree }: { readonly isFree: boolean }): boolean {
     const before = this.#state;
     const highWord = this.#highWord;
@@ -381,6 +393,7 @@ class Ranks {
   readonly #groupOf: Int32Array;
   /** The number of unplaced operations in each group. */
   readonly #waiting: Int32Array;
+  /** The latest call time in each group. */
   readonly #lastCallMs: Float64Array;
   /** The rank of each group. */
   readonly #ranks: Float64Array;
@@ -467,11 +480,13 @@ class Unknowns {
     return (((this.taken[number >>> 5] as number) >>> (number & 31)) & 1) === 1;
   }
 
+  /** Toggles whether the operation has taken effect. */
   flip(number: number): void {
     const word = number >>> 5;
     this.taken[word] = (this.taken[word] as number) ^ (1 << (number & 31));
   }
 
+  /** Whether the operation may take effect now: it has not yet, and its `#before` has, if any. */
   isNext(number: number): boolean {
     const before = this.#before[number] as number;
     return !this.isTaken(number) && (before === NONE || this.isTaken(before));

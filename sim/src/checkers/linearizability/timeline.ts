@@ -9,6 +9,7 @@ export const HEAD = 0;
  * Operations are numbered by call time. Based on G. Lowe, "Testing for linearizability" (2017).
  */
 export class Timeline {
+  /** The number of operations. The list has two entries for each. */
   readonly size: number;
   /** For each entry, the number of its operation. */
   readonly owner: Int32Array;
@@ -16,6 +17,7 @@ export class Timeline {
   readonly isCall: Uint8Array;
   /** The time of each entry. */
   readonly atMs: Float64Array;
+  /** For each entry, the entry after it in the list. */
   readonly next: Int32Array;
   readonly #previous: Int32Array;
   /** For each operation, the entry of its call. */
@@ -71,6 +73,7 @@ export class Timeline {
     return entry;
   }
 
+  /** Removes the call and the return of the operation with this number. */
   unlink(number: number): void {
     this.#remove(this.callOf[number] as number);
     this.#remove(this.#returnOf[number] as number);
@@ -97,6 +100,7 @@ export class Timeline {
   }
 }
 
+/** Orders operations by call time, and then by id. */
 export function byCall(a: Operation<unknown, unknown>, b: Operation<unknown, unknown>): number {
   return a.callMs - b.callMs || a.id - b.id;
 }

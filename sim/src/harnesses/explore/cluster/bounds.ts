@@ -66,6 +66,7 @@ export interface ClusterBounds {
   readonly mayDeliver: (message: Message) => boolean;
   /** Whether states that differ only in node names count as one. */
   readonly symmetric: boolean;
+  /** The deliberate bug to enable, if any. */
   readonly fault: PlantedDriverFault | undefined;
 }
 

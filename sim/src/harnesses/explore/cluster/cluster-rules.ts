@@ -31,6 +31,7 @@ export interface ClusterState {
   readonly committed: readonly CommittedEntry[];
   /** The number of crashes of each node, by position. */
   readonly crashes: readonly number[];
+  /** This field and the six after it count the steps so far that `ClusterBounds` limits. */
   readonly slowWrites: number;
   readonly campaigns: number;
   readonly values: number;
@@ -38,10 +39,12 @@ export interface ClusterState {
   readonly snapshots: number;
   readonly heartbeats: number;
   readonly contactLosses: number;
+  /** The invariant violation in the step that led to this state, if any. */
   readonly broken: Violation | undefined;
 }
 
 interface CommittedEntry {
+  /** The entry's term and content, as `codeOf` encodes them. */
   readonly code: number;
   /** The term of the node that first reported the entry as committed. */
   readonly committedIn: number;
@@ -83,6 +86,7 @@ export class ClusterRules {
     this.#ids = space.ids;
   }
 
+  /** Checks the cluster invariants after one node has handled one input. */
   check(turn: ClusterStep): CheckResult {
     const { state, position, nodes } = turn;
     const before = this.#factsOf(state.nodes, position);

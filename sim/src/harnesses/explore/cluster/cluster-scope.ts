@@ -32,6 +32,7 @@ interface Actor {
 /** A cluster of real cores with every event order that the bounds allow. */
 export class ClusterScope implements Scope<ClusterState> {
   readonly name: string;
+  /** The interned node states and messages that a `ClusterState` refers to by id. */
   readonly space: NodeSpace;
   readonly #bounds: ClusterBounds;
   readonly #rules: ClusterRules;
@@ -115,6 +116,7 @@ export class ClusterScope implements Scope<ClusterState> {
     return this.#bounds.votes === 'messages' || facts.term + 1 === leaders.length;
   }
 
+  /** Whether the node's log is shorter than `entriesMax`. */
   #hasRoom({ facts }: InternedNode): boolean {
     return facts.log.length < this.#bounds.entriesMax;
   }
@@ -205,6 +207,7 @@ export class ClusterScope implements Scope<ClusterState> {
     return next === state ? undefined : next;
   }
 
+  /** Delivers a vote request and its reply. Returns undefined if the voter refuses. */
   #granted(
     state: ClusterState,
     { position, voter, request }: Record<'position' | 'voter' | 'request', number>,
@@ -262,6 +265,7 @@ export class ClusterScope implements Scope<ClusterState> {
     visit(() => `${this.#describe(cause)}; its write is delayed`, slow);
   }
 
+  /** Completes all pending writes of a node, and adds the messages that it then sends to `sent`. */
   #afterWrite(state: ClusterState, position: number, sent: number[] = []): ClusterState {
     let landed = state;
     while (landed.broken === undefined) {
@@ -308,6 +312,7 @@ export class ClusterScope implements Scope<ClusterState> {
     };
   }
 
+  /** Returns the messages that may still arrive after `newlySent` were sent. */
   #withSent(
     { sent }: ClusterState,
     newlySent: readonly number[],

@@ -17,6 +17,7 @@ const NO_OP = 0;
 const ANYTHING = CODES_A_TERM - 1;
 /** A configuration is encoded as bit sets of its old and new voters. */
 const CONFIGURATION = 1 << 15;
+/** The number of bits in an encoded voter set, one per node. */
 const POSITIONS = 7;
 
 /** A compacted entry. It is committed, but its content is unknown. */
@@ -28,6 +29,7 @@ export type NodeSet = number;
 /** The voters: one set, or two in a joint configuration. */
 type VoterSets = readonly NodeSet[];
 
+/** Encodes an entry's term and content as one number. `ids` lists the nodes by position. */
 export function codeOf(entry: Entry, ids: readonly NodeId[]): EntryCode {
   return entry.term * CODES_A_TERM + contentOf(entry, ids);
 }

@@ -73,6 +73,7 @@ export type NodeInput = Exclude<Input, { readonly type: 'elect' }>;
 /** An input to one node other than a message. */
 export type LocalInput = Exclude<Input, { readonly type: 'message' | 'elect' }>;
 
+/** Calls the methods of the Raft core that correspond to the input. */
 export function applyInput(core: Raft, input: CoreInput, bounds: ClusterBounds): void {
   const { nowMs, role } = core.state;
   switch (input.type) {

@@ -13,6 +13,7 @@ import type { Input } from './input.js';
 
 /** One input to one node, with the node's state before and after it. */
 export interface NodeStep {
+  /** The node that handled the input. */
   readonly id: string;
   readonly input: Input;
   readonly before: NodeFacts;

@@ -45,10 +45,14 @@ export interface InternedNode extends ExploredNode {
   readonly facts: NodeFacts;
   /** Equal for node states that differ only by a renaming, and usually different otherwise. */
   readonly shape: number;
+  /** The cached result of each input, keyed by message id or by a `LOCAL_TURNS` slot. */
   readonly transitions: Map<number, Transition>;
 }
 
-/** The cache slots for inputs other than messages. */
+/**
+ * The keys in `InternedNode.transitions` for inputs other than messages. They are negative, so they
+ * never equal a message id. `placeOf` uses the gaps for inputs with an argument.
+ */
 const LOCAL_TURNS: Record<LocalInput['type'], number> = {
   land: -1,
   crash: -2,
@@ -100,12 +104,15 @@ const KINDS = 10;
  */
 export class NodeSpace {
   readonly ids: readonly NodeId[];
+  /** The permutations of the nodes under which two states count as equal. The identity is first. */
   readonly renamings: readonly Renaming[];
   readonly #bounds: ClusterBounds;
   readonly #driver: Driver;
   readonly #nodes: Interner<InternedNode>;
   readonly #messages: Interner<Message>;
+  /** The receiver's position, by message id. */
   readonly #receivers: number[] = [];
+  /** The result of `linkOf`, by message id. */
   readonly #links: number[] = [];
   readonly #shapes = new Map<string, number>();
   #transitionsRun = 0;
@@ -152,10 +159,12 @@ export class NodeSpace {
     return this.#links[message] as number;
   }
 
+  /** Returns the position of the node that a message is addressed to. */
   receiverOf(message: number): number {
     return this.#receivers[message] as number;
   }
 
+  /** Returns the id of a node state after applying `renamings[renaming]`. */
   renamedNode(node: number, renaming: number): number {
     return this.#nodes.renamed(node, renaming);
   }
@@ -171,6 +180,7 @@ export class NodeSpace {
     );
   }
 
+  /** Returns the result of delivering a message to the node state with the id `number`. */
   deliver(number: number, message: number): Transition {
     const { transitions } = this.node(number);
     const known = transitions.get(message);
@@ -180,6 +190,7 @@ export class NodeSpace {
     return turn;
   }
 
+  /** Like `deliver`, for an input that is not a message. */
   applyLocalInput(number: number, input: LocalInput): Transition {
     const { transitions } = this.node(number);
     const place = placeOf(input);
