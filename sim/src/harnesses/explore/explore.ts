@@ -32,6 +32,7 @@ class Search<State> {
   /** The states found at the next depth. Their numbers are consecutive. */
   #found: (State | undefined)[] = [];
   #transitions = 0;
+  /** The largest number of states at one depth so far. */
   #frontierMax = 0;
 
   constructor(scope: Scope<State>, limits: ExploreLimits) {
@@ -64,6 +65,7 @@ class Search<State> {
     };
   }
 
+  /** Whether the search has reached its limit on states or violations. */
   #isOver(): boolean {
     if (this.#violations.length >= this.#limits.violationsMax) return true;
     return this.#seen.size >= this.#limits.statesMax;
@@ -137,7 +139,10 @@ class Search<State> {
   }
 }
 
-/** Simulator invariants carry their id. Other errors come from the code under test. */
+/**
+ * Converts an exception to a violation. An error from a simulator checker names its invariant. Any
+ * other error comes from the code under test, and counts as `assertion` or `crash`.
+ */
 function violationOf(thrown: unknown): Violation {
   if (!(thrown instanceof Error)) return { invariant: 'crash', sentence: String(thrown) };
   const invariant = 'invariant' in thrown ? String(thrown.invariant) : invariantOf(thrown);
@@ -165,6 +170,7 @@ export class FingerprintTable {
     return this.#size;
   }
 
+  /** The memory that the table occupies. */
   get bytes(): number {
     return this.#slots.byteLength;
   }
@@ -229,6 +235,7 @@ const SUCCESSORS_MAX = 1 << 16;
 /** The parent of each state. The search is breadth-first, so parents form a shortest path. */
 class Ancestry {
   #parents = new Uint32Array(STATES_AT_FIRST);
+  /** For each state, its position among its parent's successors. */
   #ordinals = new Uint16Array(STATES_AT_FIRST);
   #size = 0;
 

@@ -66,7 +66,10 @@ export function electionBounds(size: ScopeSize): readonly ClusterBounds[] {
   }
 }
 
-/** Drops vote refusals, because they only make a candidate give up sooner. */
+/**
+ * Lets only vote requests, granted votes and heartbeats through. Refusals are dropped, because they
+ * only make a candidate give up sooner.
+ */
 function carriesGrants(message: Message): boolean {
   if (message.type === 'vote-response') return message.granted;
   return message.type === 'vote-request' || message.type === 'heartbeat';
@@ -124,6 +127,7 @@ export function preVoteBounds(size: ScopeSize): readonly ClusterBounds[] {
   }
 }
 
+/** Lets all messages through except appends, their replies, refused votes and the `DEAF` link. */
 function carriesElections(message: Message): boolean {
   if (message.from === DEAF.from && message.to === DEAF.to) return false;
   switch (message.type) {

@@ -25,6 +25,7 @@ export interface Scope<State> {
   violation(state: State): Violation | undefined;
 }
 
+/** Receives one successor state, and a function that describes the step to it. */
 export type Visit<State> = (label: () => string, next: State) => void;
 
 /** The limits of a search. `explore` has a default for each. */
@@ -41,7 +42,9 @@ export interface FoundViolation extends Violation {
   readonly trace: readonly string[];
 }
 
+/** The result of searching one scope. */
 export interface Exploration {
+  /** The name of the scope. */
   readonly scope: string;
   /** The number of distinct state encodings. */
   readonly states: number;
@@ -81,6 +84,7 @@ export class StateWriter {
     this.#length += 1;
   }
 
+  /** Writes a boolean as one word. */
   flag(value: boolean): void {
     this.word(value ? 1 : 0);
   }
@@ -97,6 +101,7 @@ export class StateWriter {
     if (value !== undefined) this.word(value);
   }
 
+  /** Returns the word at this position of the encoding. */
   at(position: number): number {
     return this.#words[position] ?? 0;
   }

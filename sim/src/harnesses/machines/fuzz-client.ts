@@ -22,6 +22,7 @@ interface Dependencies {
 interface OpenSession {
   readonly id: SessionId;
   readonly openedAtMs: number;
+  /** The sequence number of the session's next request. */
   next: number;
   usedAtMs: number;
 }
@@ -77,7 +78,9 @@ export class FuzzClient {
   readonly #rng: Rng;
   readonly #dependencies: Dependencies;
   readonly #sessions: OpenSession[] = [];
+  /** The last `REMEMBERED` client commands, which may be sent again as duplicates. */
   readonly #recent: LoggedCommand[] = [];
+  /** The number of sessions opened so far. */
   #opened = 0;
 
   constructor(rng: Rng, dependencies: Dependencies) {
@@ -85,6 +88,7 @@ export class FuzzClient {
     this.#dependencies = dependencies;
   }
 
+  /** Returns a new client command, a duplicate of a recent one, or a system command. */
   next(): LoggedCommand {
     const rng = this.#rng;
     if (this.#recent.length > 0 && rng.percent(REPEAT_PERCENT)) return rng.pick(this.#recent);
@@ -293,6 +297,7 @@ export class FuzzClient {
     });
   }
 
+  /** Decides at random whether the next argument is an invalid one. */
   #drawIsInvalid(): boolean {
     return this.#rng.percent(ODD_ARGUMENT_PERCENT);
   }

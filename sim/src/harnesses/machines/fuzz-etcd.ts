@@ -13,6 +13,7 @@ import {
 import type { Rng } from '../../kernel/random.js';
 
 const KEYS = ['a', 'aa', 'ab', 'b', 'c', 'd', 'e'] as ByteString[];
+/** The lease ids that the generated commands use: two of the etcd API and two others. */
 export const FUZZED_LEASES: readonly LeaseId[] = [
   etcdLeaseId(1n),
   etcdLeaseId(-2n),
@@ -25,7 +26,7 @@ export class FuzzEtcd {
   readonly #rng: Rng;
   readonly #revision: number;
 
-  /** Generated revisions are near `revision`. */
+  /** `revision` is the store's revision. The revisions in generated commands are close to it. */
   constructor(rng: Rng, revision: number) {
     this.#rng = rng;
     this.#revision = revision;
@@ -67,6 +68,7 @@ export class FuzzEtcd {
     ]);
   }
 
+  /** Generates a transaction in which about `writePercent` percent of the operations write. */
   txn(writePercent: number): EtcdTxn {
     const some = <T>(max: number, make: () => T): T[] =>
       Array.from({ length: this.#rng.whole(0, max) }, make);

@@ -42,6 +42,7 @@ const RANGES = [
  */
 export class FuzzUsers {
   readonly #rng: Rng;
+  /** Every command generated so far, except repeats. */
   readonly #sent: LoggedCommand[] = [];
 
   constructor(rng: Rng) {
@@ -73,7 +74,10 @@ export class FuzzUsers {
     ];
   }
 
-  /** Usually sends `command`. Otherwise sends a permission change, an etcd call or a repeat. */
+  /**
+   * Returns the next command to log: either `command` from a random user, or in its place a
+   * permission change, an etcd call, a transaction or a repeat of an earlier request.
+   */
   next(command: ClientCommand): LoggedCommand {
     const rng = this.#rng;
     if (rng.percent(15)) return this.#log(this.#change(), rng.percent(85) ? ROOT : this.sender());
@@ -87,6 +91,7 @@ export class FuzzUsers {
     return earlier.stamp && rng.percent(25) ? { ...earlier, principal: this.sender() } : earlier;
   }
 
+  /** Picks the user who sends a request. Undefined means that it has no credentials. */
   sender(): Principal | undefined {
     const rng = this.#rng;
     if (rng.percent(10)) return rng.percent(70) ? ROOT : undefined;
@@ -115,7 +120,10 @@ export class FuzzUsers {
     ]);
   }
 
-  /** The administrator attaches keys that the lease's other users may not be allowed to write. */
+  /**
+   * Generates a command for a shared etcd lease. Puts come from `root`, so the lease can have keys
+   * that its other users are not allowed to write.
+   */
   #etcdLeaseCommand(): LoggedCommand {
     const rng = this.#rng;
     const lease = ETCD_LEASE;

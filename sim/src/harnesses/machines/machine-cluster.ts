@@ -21,7 +21,7 @@ export interface MachineClusterOptions {
   readonly profile: Partial<WorldProfile>;
   /** The settings with which the test initializes the cluster. The rules check these limits. */
   readonly settings: Settings;
-  /** The state quota that leaders trim for. Default: none. */
+  /** The state quota in bytes, which the leader passes to `Coordinator.due`. Default: none. */
   readonly quotaBytes?: number;
   /** Replaces the state machine, to test the checkers with a faulty one. */
   readonly createMachine?: CreateMachine;
@@ -43,6 +43,7 @@ export class MachineCluster implements WorldObserver {
   readonly #registry = new CommandRegistry();
   readonly #options: MachineClusterOptions;
   readonly #machines = new Map<NodeId, Coordinator>();
+  /** The result and state hash of each entry, from the first node that applied it. */
   readonly #outcomes: Outcome[] = [];
 
   constructor(options: MachineClusterOptions) {
@@ -138,6 +139,7 @@ export class MachineCluster implements WorldObserver {
   }
 }
 
+/** Crashes a random node, or partitions it from the others. */
 export function injectFault(rng: Rng, { world }: MachineCluster): void {
   const node = rng.pick(world.nodes);
   const upCount = world.nodes.filter(({ isUp }) => isUp).length;
@@ -145,6 +147,7 @@ export function injectFault(rng: Rng, { world }: MachineCluster): void {
   else world.partition((other) => other === node, 'drop');
 }
 
+/** Heals the network, restarts all nodes and advances time until there is a leader. */
 export function recover(cluster: MachineCluster): void {
   const { world } = cluster;
   world.heal();
@@ -153,6 +156,7 @@ export function recover(cluster: MachineCluster): void {
   cluster.advanceUntilLeader();
 }
 
+/** Returns the state machine of a random running node. */
 export function randomMachine(rng: Rng, cluster: MachineCluster): Coordinator {
   const up = cluster.world.nodes.filter((node) => node.isUp);
   return cluster.machineOf(rng.pick(up));

@@ -11,8 +11,10 @@ import type {
 import { InvariantBroken } from '../../checkers/invariants/invariant.js';
 import type { MachineEntry } from './machine-rules.js';
 
+/** The owner that is recorded for the leases and grants of a user who was removed. */
 const REMOVED = 'a removed user';
 
+/** The ids of the invariants that `PermissionRules` checks. */
 export const PERMISSION_RULES: readonly string[] = ['A1', 'A2', 'A3', 'A4'];
 
 /**
@@ -34,8 +36,10 @@ export class PermissionRules {
   readonly #liveUntilMs = new Map<string, number>();
   /** The lease of each key that has one. */
   readonly #keyLeases = new Map<string, string>();
+  /** Names the entry or query that is being checked, for failure messages. */
   #context = '';
 
+  /** Checks one applied entry and updates the model. Call it for every entry, in log order. */
   check(entry: MachineEntry): void {
     const { index, logged, result, changes } = entry;
     this.#context = `entry ${index} (${logged?.command.type})`;
@@ -157,6 +161,7 @@ export class PermissionRules {
     if ('reason' in command) this.#require('A1', user, 'operate', command.election);
   }
 
+  /** A4: fails if the model is certain that the denied command was allowed. */
   #checkDenial(command: ClientCommand, session: string, principal: Principal | undefined): void {
     const model = this.#model;
     if (model.isEnabled) {
@@ -205,7 +210,7 @@ function isCached(result: CommandResult): boolean {
     : refusal.code !== 'UNAUTHENTICATED';
 }
 
-/** Stands for the missing end of a permission for a prefix. */
+/** Stored in place of `end` for a permission that covers a prefix and not a range. */
 const PREFIX = '(prefix)';
 
 /**
@@ -213,6 +218,7 @@ const PREFIX = '(prefix)';
  * coordinator's tables.
  */
 class PermissionModel {
+  /** Whether authentication is on. */
   isEnabled = false;
   /** `[kind, subject, …]`, such as `['member', user, role]`. */
   #facts: (readonly string[])[] = [['allows', 'admin', 'admin', '']];

@@ -7,6 +7,7 @@ import type { StormEngine } from './engine.js';
 /** The number of events to show around the first difference between runs of the same plan. */
 const LINES_AROUND = 5;
 
+/** Whether all runs of one plan produced the same trace. */
 export type Determinism =
   | { readonly type: 'same'; readonly traceHash: number; readonly events: number }
   | {

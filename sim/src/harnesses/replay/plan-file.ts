@@ -12,6 +12,7 @@ export interface PlanFile {
   readonly plan: StormPlan;
   /** The checker that failed. */
   readonly checker?: string;
+  /** The failure message of that checker. */
   readonly sentence?: string;
   /** The id of the mutant with which the plan fails. */
   readonly bug?: string;

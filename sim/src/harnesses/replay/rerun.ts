@@ -21,6 +21,7 @@ export interface TracedRun {
   /** Undefined if the run threw. See `failure`. */
   readonly result: StormResult | undefined;
   readonly failure: StormFailure | undefined;
+  /** The lines to print above the trace. */
   readonly heading: readonly string[];
   readonly lastLines: readonly string[];
   /** The total number of trace lines. */
@@ -32,6 +33,7 @@ interface TracePlanOptions {
   readonly last: number;
   /** Receives the heading, then each line. */
   readonly onLine?: (line: string) => void;
+  /** Whether the trace includes heartbeat messages. */
   readonly heartbeats: boolean;
 }
 

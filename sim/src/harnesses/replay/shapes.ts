@@ -2,6 +2,7 @@ import { z } from 'zod';
 
 /** An invalid plan. The message names the field and the expected value. */
 export class PlanInvalid extends Error {
+  /** The location of the invalid field, such as `commands[3].atMs`. Empty for the whole file. */
   readonly path: string;
 
   constructor(path: string, message: string) {
@@ -23,11 +24,13 @@ export function check(shape: Shape, value: unknown): void {
   throw new PlanInvalid(z.core.toDotPath([...issue.path, ...unknown]), issue.message);
 }
 
+/** Accepts a number from `min` to `max`, inclusive. */
 export function number(min: number, max: number): z.ZodNumber {
   const error = `expected a number from ${min} to ${max}`;
   return z.number(error).min(min, error).max(max, error);
 }
 
+/** Accepts an integer from `min` to `max`, inclusive. */
 export function whole(min: number, max: number): Shape {
   const error = `expected a whole number from ${min} to ${max}`;
   return z.number(error).min(min, error).max(max, error).int(error);
@@ -35,6 +38,7 @@ export function whole(min: number, max: number): Shape {
 
 export const trueOrFalse: Shape = z.boolean('expected true or false');
 
+/** Accepts one of these strings. */
 export function word(...choices: readonly string[]): Shape {
   return z.enum(choices, `expected one of ${choices.join(', ')}`);
 }

@@ -15,23 +15,31 @@ interface ShrinkBudget {
   readonly eventsMax: number;
 }
 
-/** The most bisection steps on the run's length. They find it to about a hundredth. */
+/**
+ * The most bisection steps in the search for the shortest failing run. Seven steps find its length
+ * to about 1% of the original length.
+ */
 const HALVES_MAX = 7;
 
 /** A plan with this few commands is short enough to read. */
 const FEW_COMMANDS = 4;
+/** The sizes of the random subsets of commands to try, in percent of the plan. */
 const SHARES_KEPT_PERCENT: readonly number[] = [50, 70, 85, 95];
+/** The number of random subsets to try for each size. */
 const DRAWS_MAX = 20;
 
 /** The default limits, which take about half a minute on one CPU core. */
 const DEFAULT_SHRINK_BUDGET: ShrinkBudget = { runsMax: 3_000, eventsMax: 3_000_000 };
 
+/** The smallest failing plan that the shrinker found, and the effort that it took. */
 export interface Shrunk {
   readonly plan: StormPlan;
   readonly failure: StormFailure;
   readonly commandsBefore: number;
   readonly commandsAfter: number;
+  /** The number of candidate plans that were run. */
   readonly runs: number;
+  /** The total number of events in those runs. */
   readonly events: number;
   /** True if no single command can be removed. False if the budget ran out first. */
   readonly isMinimal: boolean;
@@ -133,7 +141,7 @@ class Shrinker {
     }
   }
 
-  /** Removes whole groups of commands, since most are unrelated to the failure. */
+  /** Tries to remove each group of `groupsOf`, because most commands do not affect the failure. */
   async #leaveOutGroups(): Promise<void> {
     for (const group of new Set(this.#plan.commands.flatMap(groupsOf))) {
       const rest = this.#plan.commands.filter((command) => !groupsOf(command).includes(group));

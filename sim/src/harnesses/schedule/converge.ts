@@ -130,6 +130,7 @@ function commitOf(core: readonly RaftNode[]): number {
   return Math.max(...core.map(({ view }) => view?.commitIndex ?? 0));
 }
 
+/** Advances time until the repaired members have the same applied log, or throws `Stalled`. */
 function demandLevel(world: World, core: readonly RaftNode[], limitMs: number): void {
   advanceUntil(world, limitMs, () => isLevel(core));
   if (!isLevel(core)) throw new Stalled(`the logs do not converge: ${describe(core)}`);
@@ -150,7 +151,9 @@ function isLevel(core: readonly RaftNode[]): boolean {
   });
 }
 
-/** Checks that a cluster without faults stays stable (L2), and that its queues drain (S32). */
+/**
+ * Checks that no repaired member changes its term during `ms`, and that their queues drain (S32).
+ */
 function expectCalm(world: World, core: readonly RaftNode[], ms: number): void {
   const leader = leaderOf(core);
   if (leader === undefined) throw new Stalled(`the leader is gone: ${describe(core)}`);

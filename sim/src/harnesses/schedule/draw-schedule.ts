@@ -277,6 +277,7 @@ class CommandGenerator {
     ];
   }
 
+  /** Generates `times` proposals to a node, each followed by a short wait. */
   #busy(to: Target, times: number): readonly Command[] {
     return Array.from({ length: times }, () => [this.#propose(to), this.#wait(1, 40)]).flat();
   }

@@ -49,6 +49,7 @@ const LINGERING_MS = 3_000;
 /** The links from one host to all nodes. */
 interface HostLinks {
   readonly links: ReadonlyMap<string, ClientLink>;
+  /** The host's random stream, for timeouts, resets and the choice of node. */
   readonly draws: RandomStream;
 }
 
@@ -57,7 +58,9 @@ export class Administrators {
   readonly #dependencies: AdminDependencies;
   readonly #process: SimProcess;
   readonly #linksByHost = new Map<string, HostLinks>();
+  /** The operator requests that have no answer yet. */
   readonly #open = new Set<AdminCall>();
+  /** The time after which no request that was in flight at the last reset can arrive. */
   #quietFromMs = 0;
   #isClosed = false;
   #faultsStopped = false;
@@ -198,13 +201,16 @@ interface AdminCallOptions {
   readonly onAnswer: (answer: AdminAnswer) => void;
 }
 
+/** The range of the random delay before a retry. */
 const PAUSE_MS: readonly [low: number, high: number] = [50, 500];
+/** A request is sent again if it has no reply after this long. */
 const SILENT_MS = 3_000;
 const REQUEST_ID = 1;
 
 /** One admin request to the leader, retried when a connection closes. */
 class AdminCall {
   readonly #options: AdminCallOptions;
+  /** Selects the node to try, as an index into `addresses` modulo their number. */
   #position: number;
   #wire: Wire | undefined;
   /** Numbers the connections, so that events from earlier ones are ignored. */
@@ -224,6 +230,7 @@ class AdminCall {
     this.#send(undefined);
   }
 
+  /** Stops retrying and closes the connection, without calling `onAnswer`. */
   abandon(): void {
     this.#isOver = true;
     this.#wire?.close();

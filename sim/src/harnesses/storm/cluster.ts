@@ -71,6 +71,7 @@ export class StormCluster implements StormProbe, Listeners {
   readonly nodes: readonly StormNode[];
   readonly network: PeerNetwork;
   readonly initialConfiguration: Configuration;
+  /** The entries that any node has committed, including compacted ones. */
   readonly committed: CommittedLog = new CommittedLog();
   readonly administrators: Administrators;
   readonly #byId = new Map<NodeId, StormNode>();
@@ -134,8 +135,8 @@ export class StormCluster implements StormProbe, Listeners {
   }
 
   /**
-   * Whether all initial members have stored the cluster identity. Losing one earlier would prevent
-   * the bootstrap, which is a documented limit.
+   * Whether all initial members have stored the cluster identity. The loss of a member before then
+   * would prevent the bootstrap, which is a documented limit.
    */
   get isBootstrapped(): boolean {
     this.#isBootstrapped ||= this.nodes.every(
@@ -155,6 +156,7 @@ export class StormCluster implements StormProbe, Listeners {
     return found;
   }
 
+  /** Like `node`, but returns undefined for an unknown id. */
   find(id: NodeId): StormNode | undefined {
     return this.#byId.get(id);
   }
@@ -224,6 +226,7 @@ export class StormCluster implements StormProbe, Listeners {
     for (const booking of this.#crashes.splice(0)) booking.cancel();
   }
 
+  /** Passes an event to the observers, after noting commits and scheduling a requested crash. */
   readonly observe = (event: StormEvent): void => {
     if (event.type === 'stepped') {
       if (event.after.commitIndex > this.#highestCommit) {
@@ -244,6 +247,7 @@ export class StormCluster implements StormProbe, Listeners {
     this.#crashes.push(this.eventQueue.at(this.trueMs + afterMs, crash));
   }
 
+  /** Reports that an injected fault took effect. */
   readonly onFault = (kind: FaultKind): void => {
     this.#observe({ type: 'fault-injected', kind });
   };

@@ -16,7 +16,7 @@ export interface MachineApplied {
   readonly payload: Uint8Array;
   readonly result: CommandResult;
   readonly changes: Changes | undefined;
-  /** The leases that this expiry entry named and that no longer exist. */
+  /** The leases that this expiry or release entry named and that no longer exist. */
   readonly leasesGone: readonly LeaseId[];
 }
 
@@ -35,6 +35,7 @@ export interface SnapshotFetched {
   readonly node: NodeId;
   readonly from: NodeId;
   readonly index: number;
+  /** The first part that was requested. It is above 0 if the download resumes. */
   readonly fromPart: number;
   readonly outcome: 'begun' | 'complete' | 'failed';
 }
@@ -77,9 +78,11 @@ export interface FaultInjected {
 export interface AdminRequestEnded {
   readonly type: 'administered';
   readonly request: string;
+  /** `done`, or the error code. */
   readonly outcome: string;
 }
 
+/** The simulator is about to execute a command of the plan. */
 export interface PlanCommandRun {
   readonly type: 'commanded';
   readonly command: StormCommand;
@@ -127,7 +130,10 @@ export type Call =
       readonly end: string;
       readonly revision: number;
     }
-  /** The holder of a lease with a chosen id sees that it is `held`. Its TTL identifies it. */
+  /**
+   * A client sees that its lease is still `held`. The client chose the id, which other leases may
+   * reuse, so the unique `ttlMs` identifies the lease.
+   */
   | { readonly type: 'rely-on-lease'; readonly lease: string; readonly ttlMs: number }
   | { readonly type: 'delete-range'; readonly start: string; readonly end: string }
   /** An arbitrary transaction, which may use any comparison and any step. */
@@ -154,6 +160,7 @@ export type Call =
 
 export type CompareOperator = '=' | '!=' | '<' | '>';
 
+/** One comparison of a transaction, as the client sent it. */
 export type RecordedCompare =
   | {
       readonly target: 'value';
@@ -186,6 +193,7 @@ export type TxnStepResult =
   | { readonly type: 'delete'; readonly deleted: number }
   | { readonly type: 'delete-range'; readonly deleted: number; readonly more: boolean };
 
+/** The subject of a `look` call: one election or lease, or the list of all of them. */
 export type StateQuery =
   | { readonly type: 'election'; readonly election: string }
   | { readonly type: 'elections' }
@@ -200,13 +208,15 @@ export interface GuardSeen {
   readonly set?: readonly GuardSeen[] | undefined;
 }
 
-/** A checkpoint. It is identified by its operation id, and refers to the previous checkpoint. */
+/** The progress that an election's leader saves, so that the next leader can continue from it. */
 export interface CheckpointSeen {
+  /** The id of the operation that wrote the checkpoint. It identifies the checkpoint. */
   readonly step: number;
-  /** The id of the previous checkpoint, or 0 for the first one. */
+  /** The `step` of the previous checkpoint, or 0 for the first one. */
   readonly after: number;
 }
 
+/** A key's record, as a client received it. */
 export interface SeenRecord {
   readonly key: string;
   readonly value: string;
@@ -217,6 +227,7 @@ export interface SeenRecord {
   readonly lease?: string | undefined;
 }
 
+/** An election's state, as a client received it. */
 export interface SeenElection {
   readonly election: string;
   readonly leader:
@@ -238,12 +249,15 @@ export interface SeenElection {
   readonly paused: boolean;
 }
 
+/** A lease's state, as a client received it. */
 export interface SeenLease {
   readonly lease: string;
   readonly ttlMs: number;
   /** The remaining TTL, in cluster time. */
   readonly remainingMs: number;
+  /** The number of the last renewal that extended the lease. */
   readonly attempt: number;
+  /** Whether another session has revoked the lease, so that it cannot be renewed. */
   readonly ending: boolean;
   /** The ids of the campaigns that hold a grant under this lease. */
   readonly grants: readonly string[];
@@ -257,7 +271,7 @@ export type Answer =
       readonly type: 'deleted';
       readonly revision: number;
       readonly deleted: number;
-      /** Whether a range delete reached the limit per entry. */
+      /** Whether a range delete stopped at the limit on keys per log entry. */
       readonly more?: boolean | undefined;
     }
   | {
@@ -306,6 +320,7 @@ export interface LeadershipWon {
   readonly client: string;
   readonly election: string;
   readonly token: bigint;
+  /** The id of the winning campaign. */
   readonly holder: string;
   readonly lease: string;
   readonly ttlMs: number;
@@ -343,6 +358,7 @@ export interface WatchCompacted {
 /** A node or client has used a protection against overload. */
 export interface OverloadProtectionUsed {
   readonly type: 'protected';
+  /** The name of the node or client. */
   readonly by: string;
   /** The limit, queue or budget that took effect. */
   readonly what: Protection;

@@ -31,7 +31,7 @@ const CONVERGE_MS = 10_000;
  * detect a node that has stopped answering.
  */
 const SHOWN_MS = 60_000;
-/** The polling interval for these conditions. */
+/** How often the liveness check tests a condition that it is waiting for. */
 const LOOK_EVERY_MS = 20;
 
 /** Runs until the given true time. Returns false if the storm failed meanwhile. */
@@ -98,6 +98,7 @@ export async function checkLiveness(run: LivenessRun): Promise<void> {
   run.fail('liveness', 'the healthy nodes changed their leader without a fault');
 }
 
+/** Returns the kinds of degradation that the nodes outside `core` keep. */
 function sicknessesOf({ plan }: LivenessRun, core: readonly StormNode[]): LastingFault[] {
   const left = plan.broken.filter(({ node }) => !core.some(({ position }) => position === node));
   return DEGRADATIONS.filter((sickness) => left.some(({ how }) => how === sickness));
@@ -174,6 +175,7 @@ async function endAdministration(run: LivenessRun): Promise<boolean> {
   });
 }
 
+/** Ends all faults on the `core` nodes, and gives the other nodes their permanent faults. */
 function healCore({ cluster, clientPool, plan }: LivenessRun, core: readonly StormNode[]): void {
   cluster.observe({ type: 'phase', phase: 'liveness', core: core.map(({ id }) => id) });
   for (const node of cluster.nodes) {
@@ -381,6 +383,7 @@ interface QuorumProgress {
   readonly term: number;
 }
 
+/** Returns the highest commit index and the highest term among the repaired nodes. */
 export function progressOf(core: readonly RepairedMember[]): QuorumProgress {
   return {
     commitIndex: Math.max(...core.map(({ view }) => view?.commitIndex ?? 0)),

@@ -149,6 +149,7 @@ export function injectDegradation(cluster: StormCluster, node: StormNode, how: D
   }
 }
 
+/** Ends a node's temporary disk faults and its `small-messages` link fault. */
 export function removeDegradation(cluster: StormCluster, node: StormNode): void {
   node.disk.heal();
   cluster.network.links.smallMessagesOnly.delete(node.position);

@@ -80,7 +80,10 @@ export interface StormProfile {
   readonly spareCount?: number;
   /** The number of clients, from 1 to 8. */
   readonly clientCount: number;
-  /** How many clients, from the first, reach the nodes only through a load balancer. Default: 0. */
+  /**
+   * The number of clients, starting with client 0, that reach the nodes only through a load
+   * balancer. Default: 0.
+   */
   readonly balancedCount?: number;
   /**
    * Nodes that start before this time announce feature level 7, so clients use the older commands
@@ -174,6 +177,7 @@ export interface TightLimits {
   readonly core: Partial<RaftLimits>;
 }
 
+/** Returns the number of hosts: the initial members and the spare ones. */
 export function machineCountOf({
   nodeCount,
   spareCount = 0,
@@ -188,6 +192,7 @@ export function coreLimitsOf({ tight, snapshots }: StormProfile): RaftLimits {
   return { ...DEFAULT_LIMITS, logTailBytesMax, ...tight?.core };
 }
 
+/** Returns the server limits that a snapshot profile overrides. */
 export function serverLimitsOf(snapshots: SnapshotProfile | undefined): Partial<ServerLimits> {
   if (snapshots === undefined) return {};
   const { logBytesMin, logBytesMax } = snapshots;
@@ -349,9 +354,12 @@ export type ClientOperation =
   | { readonly type: 'fill'; readonly holdMs: number }
   /** Writes `count` large values to one key, without waiting for the replies in between. */
   | { readonly type: 'upload'; readonly count: number }
-  /** Makes this client an administrator and the others workers, and turns authentication on. */
+  /**
+   * Makes this client an administrator, gives the other clients (the workers) ordinary users, and
+   * turns authentication on.
+   */
   | { readonly type: 'enable-users'; readonly clientCount: number }
-  /** Takes an access to the plain keys away from the workers for `forMs`. */
+  /** Revokes the workers' read or write permission on the plain keys for `forMs`. */
   | { readonly type: 'deny'; readonly access: 'read' | 'write'; readonly forMs: number }
   | { readonly type: 'range' }
   | { readonly type: 'delete-range'; readonly from: number; readonly to: number }

@@ -22,6 +22,7 @@ import type { ClusterBounds, PlantedDriverFault } from './bounds.js';
  * flight.
  */
 export interface ExploredNode {
+  /** The node's index in the cluster's list of node ids. */
   readonly position: number;
   readonly core: Raft;
   readonly disk: DurableDisk;
@@ -36,6 +37,7 @@ export interface InputResult {
   readonly sent: readonly SentMessage[];
   /** The index of the snapshot, if any, that was restored before `applied` was applied. */
   readonly restoredIndex: LogIndex | undefined;
+  /** The committed entries that the node applied as a result of the input. */
   readonly applied: readonly Entry[];
 }
 
@@ -92,7 +94,10 @@ export class Driver {
     return this.#handleReady({ ...node, core, disk, pending: undefined }, sent);
   }
 
-  /** Discards memory, and the write in flight unless it had already reached the disk. */
+  /**
+   * Crashes and restarts the node. `write` is the write in flight if it reached the disk before the
+   * crash. Otherwise it is undefined, and that write is lost.
+   */
   crash(node: ExploredNode, write: LogWrite | undefined): InputResult {
     const disk = write === undefined ? node.disk : landed(node.disk, write);
     return this.boot(node.position, found(disk, this.#bounds.fault));
@@ -164,6 +169,7 @@ export interface DurableDisk {
 /** A write in flight, and the messages that wait for it. */
 interface PendingWrite {
   readonly write: LogWrite;
+  /** The messages to send once the write is durable. */
   readonly held: readonly Message[];
 }
 

@@ -54,8 +54,8 @@ const BY_IDENTITY: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Encodes plain data as a string. It includes every field that is not listed above, so new fields
- * of the core are covered. States with equal keys behave the same for every input.
+ * Encodes plain data as a string. It includes every field that is not in `LEFT_OUT`, so new fields
+ * of the Raft core are covered. States with equal keys behave the same for every input.
  */
 export function keyOf(value: unknown, context: KeyContext): string {
   return new KeyWriter(context).write(value, '');
@@ -63,6 +63,7 @@ export function keyOf(value: unknown, context: KeyContext): string {
 
 class KeyWriter {
   readonly #context: KeyContext;
+  /** The objects seen so far in `BY_IDENTITY` fields. The key contains an object's index here. */
   readonly #identities: object[] = [];
 
   constructor(context: KeyContext) {
@@ -127,7 +128,7 @@ class KeyWriter {
     return `${text}}`;
   }
 
-  /** Encodes members as a set, regardless of their order. */
+  /** Encodes a configuration entry's payload with renamed members, regardless of their order. */
   #writeNames(payload: unknown): string {
     const text = String.fromCharCode(...(payload as Uint8Array));
     const rows = text.replace(/"(n\d+)"/g, (_, id: string) => this.write(id, '')).split('],[');

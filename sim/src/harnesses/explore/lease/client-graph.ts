@@ -31,7 +31,9 @@ export class ClientGraph {
   readonly #client: number;
   readonly #ttlMs: number;
   readonly #clock: ClientClock;
+  /** Whether the planted bug `deadline-from-receipt` is enabled. */
   readonly #countsFromReceipt: boolean;
+  /** Whether the client sends one `acquire` in place of a lease request and a campaign. */
   readonly #acquires: boolean;
   readonly #nodes = new Map<string, ClientNode>();
   readonly #transitions = new Map<number, Map<number, ClientNode>>();
@@ -44,6 +46,7 @@ export class ClientGraph {
     this.#acquires = config.acquires;
   }
 
+  /** Returns the state of a client that has not sent anything yet. */
   first(): ClientNode {
     return this.#intern(NEW_CLIENT);
   }
@@ -66,6 +69,7 @@ export class ClientGraph {
     return this.#intern({ ...this.#afterLeaseCheck(client, now), isSuspended: false });
   }
 
+  /** Sends the client's first request: `acquire`, or else `lease-grant`. */
   askForLease(client: ClientNode, step: number): ClientNode {
     const asked = sent(momentOf(client, step));
     const request = this.#acquires ? { campaign: asked } : { grant: asked };
@@ -103,6 +107,7 @@ export class ClientGraph {
     return waits ? this.#intern({ ...client, pushedToken: token }) : client;
   }
 
+  /** Delivers the grant notification. The client wins only if its lease is still valid. */
   pushReceived(client: ClientNode, step: number): ClientNode {
     return this.#cachedTransition(client, 2, step, () => {
       const now = momentOf(client, step);
@@ -120,6 +125,7 @@ export class ClientGraph {
     return this.#intern(withSent(client, request, now));
   }
 
+  /** Delivers the reply to `request`, if one is in flight. */
   answerReceived(client: ClientNode, request: Request, step: number): ClientNode {
     const kind = request.type === 'renew' ? 4 + request.attempt : 3;
     return this.#cachedTransition(client, kind, step, () => {
@@ -198,6 +204,7 @@ export class ClientGraph {
     return lease;
   }
 
+  /** Creates a real `HeldLease` whose TTL counts from `sentAt`. */
   #held(now: Moment, ttlMs: number, sentAt: Instant): HeldLease {
     return new HeldLease(this.#clock.portsAt(now), leaseOf(this.#client), ttlMs, sentAt);
   }
@@ -216,7 +223,10 @@ export class ClientGraph {
     return { ...facts, held: { acknowledgedAt, attempt: lease.attempt } };
   }
 
-  /** Derives the acknowledged send time from `remainingMs`, as the lease does not expose it. */
+  /**
+   * Returns the send time from which the lease counts its TTL. `HeldLease` does not expose that
+   * time, so it is derived from `remainingMs`.
+   */
   #acknowledgedAt(
     before: Held,
     lease: HeldLease,

@@ -14,12 +14,16 @@ export type Sent =
   /** The client no longer waits for a reply, but the request can still reach the log. */
   | { readonly type: 'unheeded' };
 
+/** The state of a request for which nothing is in flight. */
 export const DONE: Sent = { type: 'done' };
+/** The state of a request that may still arrive, although no client waits for its reply. */
 export const ABANDONED: Sent = { type: 'unheeded' };
 
 /** The client's view of its lease, from which a real `HeldLease` is rebuilt. */
 export interface Held {
+  /** When the client sent the request from which the lease's TTL counts. */
   readonly acknowledgedAt: Instant;
+  /** The number of the last renewal that the client sent, or 0. */
   readonly attempt: number;
 }
 
@@ -44,6 +48,7 @@ export interface ClientFacts {
   readonly phase: ClientPhase;
   /** The client's lease, once the cluster has acknowledged it. */
   readonly held: Held | undefined;
+  /** The `lease-grant` request, once it is sent. */
   readonly grant: Sent | undefined;
   readonly campaign: Sent | undefined;
   /** The renewals in order of attempt. The first is attempt 1. */
@@ -51,6 +56,7 @@ export interface ClientFacts {
   readonly withdrawal: Sent | undefined;
   /** The token of a grant notification in flight to the client, or 0. */
   readonly pushedToken: number;
+  /** The progress of the client's only guarded write. */
   readonly write: Write;
 }
 
@@ -102,6 +108,7 @@ function unheeded<S extends Sent | undefined>(sent: S): S | Sent {
   return sent?.type === 'answered' ? DONE : sent;
 }
 
+/** Returns the state of a request, or undefined if the client has not sent it. */
 export function sentOf(client: ClientFacts, request: Request): Sent | undefined {
   switch (request.type) {
     case 'lease-grant':
@@ -117,6 +124,7 @@ export function sentOf(client: ClientFacts, request: Request): Sent | undefined 
   }
 }
 
+/** Returns a copy of the client in which `request` has the state `sent`. */
 export function withSent(client: ClientFacts, request: Request, sent: Sent): ClientFacts {
   switch (request.type) {
     case 'lease-grant':
@@ -197,6 +205,7 @@ const IDLE_PORTS: Omit<ClientPorts, 'clock'> = {
 /** The real client's clock dependencies at a fixed time. */
 export class ClientClock {
   readonly #stepMs: number;
+  /** Whether the wall clock also stops while the client is suspended. */
   readonly #wallStops: boolean;
   readonly #ports: CorePorts[] = [];
 
@@ -205,12 +214,14 @@ export class ClientClock {
     this.#wallStops = config.pauseShowsOn === 'neither';
   }
 
+  /** Returns the client library's dependencies, with clocks that are fixed at `moment`. */
   portsAt(moment: Moment): CorePorts {
     const at = moment.step * 64 + moment.suspendedSteps;
     this.#ports[at] ??= this.#portsOf(moment);
     return this.#ports[at];
   }
 
+  /** Returns what the client's clocks read at `moment`. */
   at(moment: Moment): Instant {
     return this.portsAt(moment).time.now();
   }

@@ -11,9 +11,11 @@ import type {
 import { DEFAULT_SETTINGS, FEATURE_LEVEL } from '@raftd/coordinator';
 import { type LeaseConfig, STEP_MS } from './lease-config.js';
 
+/** The name of the only election in the lease scopes. */
 export const ELECTION = 'billing';
 const RESOURCE = 'ledger';
 const KEY = 'cursor' as ByteString;
+/** The session that ends other clients' leases and campaigns. */
 const STRANGER = 'stranger' as SessionId;
 /**
  * A sequence number above all others that the model checker uses. A request with this `mark`
@@ -35,6 +37,7 @@ const REQUESTS: readonly Request['type'][] = ['lease-grant', 'campaign', 'withdr
 /** The target of a guarded write. */
 export type WriteTarget = 'key' | 'fence';
 
+/** Returns `A` for client 0, `B` for client 1, and so on. */
 export function clientName(client: number): string {
   return String.fromCharCode(65 + client);
 }
@@ -123,7 +126,7 @@ function stamped(session: SessionId, sequence: number, command: ClientCommand): 
   return { stamp: { session, openedAtMs: 0, sequence, mark: 1 }, command };
 }
 
-/** Caches the commands that owners and non-owners send. */
+/** Builds and caches the commands that the clients and the `STRANGER` session send. */
 export class LeaseCommands {
   readonly #config: LeaseConfig;
   readonly #cache = new Map<number, LoggedCommand>();
@@ -142,6 +145,7 @@ export class LeaseCommands {
     return this.#cached(client, kind, () => writeOf(client, token, target));
   }
 
+  /** Returns the command by which another session ends the client's lease or campaign. */
   foreignEnd(client: number, what: 'lease' | 'campaign'): LoggedCommand {
     return this.#cached(client, what === 'lease' ? 4 : 5, () => foreignEndOf(client, what));
   }
@@ -190,6 +194,7 @@ export class CommandTable implements CommandCodec {
     return command;
   }
 
+  /** Returns the id of the command that a payload encodes. */
   numberOf(payload: Uint8Array): number {
     return new DataView(payload.buffer, payload.byteOffset).getUint16(0);
   }

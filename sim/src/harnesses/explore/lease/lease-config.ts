@@ -26,20 +26,23 @@ export interface LeaseConfig {
   readonly lastStep: number;
   /** Clients request no leases after this step. */
   readonly lastRequestStep: number;
-  /** How many clients, from the first, renew their lease. */
+  /** The number of clients that renew their lease, starting with client 0. */
   readonly renewers: number;
   /** Renewals per renewing client. */
   readonly renewalsMax: number;
-  /** How many clients, from the first, write. Each writes once, to any target. */
+  /** The number of clients that write, starting with client 0. Each writes once, to any target. */
   readonly writers: number;
-  /** How many clients, from the first, may resign. */
+  /** The number of clients that may resign, starting with client 0. */
   readonly resigners: number;
-  /** Requests that reach the log a second time. */
+  /** The most requests that may reach the log a second time. */
   readonly duplicatesMax: number;
-  /** Suspensions of any length. Clients are symmetric, so only the first is suspended. */
+  /**
+   * The most suspensions, each of any length. Clients are symmetric, so only the first client is
+   * suspended.
+   */
   readonly pausesMax: number;
   readonly leaderChangesMax: number;
-  /** Revocations and withdrawals by another session. */
+  /** The most lease revocations and campaign withdrawals by a session other than the owner. */
   readonly foreignEndsMax: number;
   /**
    * Whether clients send `acquire` and `release` in place of separate lease and campaign commands.
@@ -122,7 +125,8 @@ export const LEASE_VARIANTS_LARGE: readonly Partial<LeaseConfig>[] = [
 export const STEP_MS = 500;
 
 /**
- * The documented drift bound ρ. It is not imported, so that a wrong value in the code is detected.
+ * The documented clock drift bound ρ. It is not imported from the code under test, so that the
+ * search detects a wrong value there.
  */
 const PROMISED_RATE_BOUND = 0.01;
 

@@ -24,6 +24,7 @@ import { broken, overlap } from './machine-rules.js';
 import { ReplicatedMachine } from './replicated-machine.js';
 
 export interface LeaseScope extends Scope<LeaseState> {
+  /** How often the search has reached each expected situation. */
   readonly observations: Observations;
 }
 

@@ -15,7 +15,7 @@ type Leader =
   | { readonly type: 'first' }
   /** There is no leader: nothing is logged, and cluster time does not advance. */
   | { readonly type: 'none' }
-  /** Its cluster time is `behind` steps behind the first leader's clock. */
+  /** The next leader. Its cluster time is `behind` steps behind the first leader's clock. */
   | { readonly type: 'second'; readonly behind: number };
 
 /** Commands that a leader has decided on but not yet logged. */
@@ -25,6 +25,7 @@ export interface Decided {
   readonly text: string;
 }
 
+/** One state of the lease scope: the time, the state machine, the leader and all clients. */
 export interface LeaseState {
   /** The variant whose bounds apply. */
   readonly variant: number;
@@ -34,12 +35,14 @@ export interface LeaseState {
   readonly step: number;
   readonly machine: MachineNode;
   readonly leader: Leader;
+  /** The commands that a leader has decided to propose and that are not in the log yet. */
   readonly decided: Decided | undefined;
   readonly clients: readonly ClientNode[];
   /** For each lease, the true time of the entry that last moved its deadline, or −1. */
   readonly extendedAt: readonly number[];
   /** The highest token that the external resource has seen. */
   readonly resource: number;
+  /** This field and the three after it count the faults so far that `LeaseConfig` limits. */
   readonly duplicates: number;
   readonly pauses: number;
   readonly leaderChanges: number;
@@ -48,6 +51,7 @@ export interface LeaseState {
   readonly broken: Violation | undefined;
 }
 
+/** Implements `Scope.encode` for the lease scope. */
 export function encodeLeaseState(state: LeaseState, into: StateWriter): void {
   const { leader, broken } = state;
   into.word(state.variant);
@@ -152,6 +156,7 @@ export function appendDecided(parts: LeaseParts, state: LeaseState): LeaseState 
   return next;
 }
 
+/** Returns the state after an entry was applied, with any grant notification sent. */
 function entered(
   parts: LeaseParts,
   state: LeaseState,

@@ -40,8 +40,10 @@ export interface LogSummary {
 /** The state machine's query results after one entry. */
 export interface MachineView {
   readonly revision: number;
+  /** Each client's lease, or undefined if it does not exist. */
   readonly leases: readonly (LeaseRecord | undefined)[];
   readonly election: ElectionRecord | undefined;
+  /** Whether the state machine needs entries that only advance cluster time. */
   readonly needsTime: boolean;
 }
 
@@ -49,7 +51,9 @@ export interface MachineView {
 export interface MachineNode {
   readonly id: number;
   readonly log: readonly LogEntry[];
+  /** The cluster time of the last entry, in steps. */
   readonly atStep: number;
+  /** What the log implies, for comparison with `view`. */
   readonly past: LogSummary;
   readonly view: MachineView;
   readonly violation: Violation | undefined;
@@ -61,6 +65,7 @@ export interface Reply {
   readonly result: CommandResult;
 }
 
+/** The result of applying one entry: the new state machine state, and the reply. */
 export interface Applied {
   readonly node: MachineNode;
   readonly reply: Reply;
@@ -288,6 +293,7 @@ export function overlap(first: number, second: number, step: number): Violation 
   );
 }
 
+/** Creates a `Violation` from an invariant id and a description. */
 export function broken(invariant: string, sentence: string): Violation {
   return { invariant, sentence };
 }

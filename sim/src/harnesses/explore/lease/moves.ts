@@ -92,6 +92,7 @@ function decide({ machine }: LeaseParts, node: MachineNode, atStep: number): Dec
   return { payloads, text: payloads.map((payload) => machine.describe(payload)).join(', ') };
 }
 
+/** Visits the steps in which another session ends a client's lease or campaign. */
 function strangers(parts: LeaseParts, state: LeaseState, visit: Visit<LeaseState>): void {
   if (state.foreignEnds >= parts.config.foreignEndsMax) return;
   for (const client of state.clients.keys()) {
@@ -225,6 +226,7 @@ export function clientMoves(actor: Actor): void {
 
 type Go = (label: () => string, next: ClientNode) => void;
 
+/** Visits the steps in which the client sends a request or a write. */
 function act({ parts, state, client, node, graph }: Actor, go: Go): void {
   const { config } = parts;
   const name = clientName(client);
@@ -250,6 +252,7 @@ function act({ parts, state, client, node, graph }: Actor, go: Go): void {
   }
 }
 
+/** Visits the steps in which a reply or a grant notification reaches the client. */
 function hear({ parts, state, client, node, graph }: Actor, go: Go): void {
   const answer = (request: Request): void => {
     const sent = sentOf(node, request);

@@ -40,7 +40,9 @@ export class ReplicatedMachine {
   readonly #table = new CommandTable();
   readonly #acknowledgeAllPayloads: readonly Uint8Array[];
   readonly #nodes = new Map<string, MachineNode>();
+  /** The cached results of `applyPayload`, by state id and then by command and time. */
   readonly #applied = new Map<number, Map<number, Applied>>();
+  /** The cached results of `due`, by state id and then by time. */
   readonly #due = new Map<number, Map<number, readonly Uint8Array[]>>();
   readonly #replies = new Map<string, Reply>();
 
@@ -51,6 +53,7 @@ export class ReplicatedMachine {
     );
   }
 
+  /** Returns the state after the `initialize` entry. */
   first(): MachineNode {
     const machine = this.#replay([]);
     const payload = this.#table.encode(initialize(this.#config));
@@ -76,6 +79,7 @@ export class ReplicatedMachine {
     return this.applyPayload(node, atStep, TIME_ONLY).node;
   }
 
+  /** Like `apply`, for an encoded command. An empty payload only advances the time. */
   applyPayload(node: MachineNode, atStep: number, payload: Uint8Array): Applied {
     const command = payload.length === 0 ? 0 : this.#table.numberOf(payload) + 1;
     const known = remembered(this.#applied, node.id);

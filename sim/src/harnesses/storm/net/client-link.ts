@@ -26,14 +26,17 @@ interface DuplexOptions {
 /** The link between one client and one node, with its connections. */
 export class ClientLink implements Link {
   readonly eventQueue: EventQueue;
+  /** The latencies from the client to the node. `down` is the opposite direction. */
   readonly up: Latency;
   readonly down: Latency;
   readonly listeners: Listeners;
+  /** The client's address and certificate, as the node sees them. */
   readonly remote: Remote;
   readonly encoded: boolean;
   readonly closeRandom: RandomStream;
   readonly connections: Set<Connection> = new Set();
   #isCut = false;
+  /** The number of cuts so far. A cut's timeout uses it to detect that a later cut has begun. */
   #cuts = 0;
   #faultsStopped = false;
 
@@ -89,6 +92,7 @@ export class ClientLink implements Link {
     for (const connection of [...this.connections]) connection.timeOut();
   }
 
+  /** Closes only the server's end of each connection, which leaves it half-open. */
   closeAtServer(): void {
     for (const connection of [...this.connections]) connection.closeAtServer();
   }

@@ -45,8 +45,10 @@ type DownstreamItem = Carried<ServerToClientFrame> | typeof END;
 
 /** What the two ends of a connection share. */
 export interface Streams {
+  /** The stream from the client to the server. `down` is the opposite direction. */
   readonly up: OneWayStream<UpstreamItem>;
   readonly down: OneWayStream<DownstreamItem>;
+  /** Whether frames are encoded as in production, and not passed as objects. */
   readonly encoded: boolean;
   /** Called when either end has closed. */
   readonly onClosed: () => void;
@@ -62,6 +64,7 @@ interface ClientEndOptions extends Streams, DialOptions {
 export class ClientEnd implements Wire {
   readonly #options: ClientEndOptions;
   #state: 'open' | 'closing' | 'closed' = 'open';
+  /** The error from the server's `goodbye` frame, which is reported when the stream ends. */
   #closeError: ErrorBody | undefined;
 
   constructor(options: ClientEndOptions) {
@@ -93,6 +96,7 @@ export class ClientEnd implements Wire {
     this.#finish(errorBody('CLIENT_CLOSED', 'the connection was closed by this side'));
   }
 
+  /** Buffers a segment from the server until the client's process reads it. */
   arrive(segment: Segment<DownstreamItem>): void {
     const { down, reader } = this.#options;
     if (this.#state !== 'closed') down.receive(segment, reader, (item) => this.#read(item));
@@ -210,6 +214,7 @@ export class ServerEnd implements ClientConnection {
     this.#options.listener.process.after(CLOSE_TIMEOUT_MS, () => this.#finish());
   }
 
+  /** Buffers a segment from the client until the node's process reads it. */
   arrive(segment: Segment<UpstreamItem>): void {
     const { up, listener } = this.#options;
     if (this.#state !== 'closed') up.receive(segment, listener.process, (item) => this.#read(item));

@@ -26,6 +26,7 @@ export interface PeerConnectionOptions {
 /** One outbound peer connection, from the handshake until it closes. */
 export class PeerConnection {
   readonly #options: PeerConnectionOptions;
+  /** The run of the dialling process that opened the connection. A later run gets no replies. */
   readonly #runNumber: number;
   readonly #cancelTimeout: () => void;
   #inbound: InboundHandler | undefined;
@@ -129,6 +130,7 @@ export class PeerConnection {
     }
   }
 
+  /** Sends a packet back to the dialling process, which runs `handle` when it arrives. */
   #answer(handle: () => void): void {
     const { returnWire, from } = this.#options;
     returnWire.sendHandshake(() => {
@@ -192,7 +194,9 @@ export class Dial {
   #inbound: InboundHandler | undefined;
   #redialDelayMaxMs = REDIAL_FLOOR_MS;
   #isClosed = false;
+  /** Whether the link was cut at the previous `send`. */
   #wasCut = false;
+  /** Cancels the callback that waits for the peer's process to exit. */
   #stopWatching: (() => void) | undefined;
 
   constructor(options: DialOptions) {

@@ -22,7 +22,9 @@ interface PeerNetworkOptions {
 
 /** The simulated network between nodes. Each pair of nodes has one `Wire` for each direction. */
 export class PeerNetwork {
+  /** Records which links between nodes are cut. */
   readonly links: Links;
+  /** The connections over which nodes relay client requests to other nodes. */
   readonly relays: RelayNetwork;
   readonly #options: PeerNetworkOptions;
   readonly #ends: readonly PeerHost[];
@@ -95,6 +97,7 @@ interface Peer {
 /** The outbound peer connections of one process, added and removed by its server. */
 export class OutboundConnections implements Omit<PeerTransport, 'dialClient'> {
   readonly #from: PeerHost;
+  /** The handlers and inbound connections of the same process. */
   readonly #side: PeerProcess;
   readonly #dependencies: IncarnationDependencies;
   readonly #redialRandom: RandomStream;
@@ -190,6 +193,7 @@ export class OutboundConnections implements Omit<PeerTransport, 'dialClient'> {
   }
 }
 
+/** With the `altered-part` fault, the percentage of snapshot parts that get a flipped bit. */
 const ALTERED_PERCENT = 10;
 
 /**
@@ -227,6 +231,7 @@ class RelayNetwork {
     };
   }
 
+  /** Returns the function with which this node opens relay connections. */
   dialerOf(from: PeerHost): DialClient {
     return ({ address }, hello, handlers) => {
       const { link } = this.#route(from, address);

@@ -202,6 +202,7 @@ class SnapshotSender implements SnapshotStream {
   readonly #channel: PartChannel;
   /** The sizes of the unacknowledged parts, oldest first. */
   readonly #inFlight: number[] = [];
+  /** The callback that asks the server for the next part, once the window has room. */
   #next: (() => void) | undefined;
   #isClosed = false;
   #onClosed: (() => void) | undefined;
@@ -279,6 +280,7 @@ class Pipe {
   readonly #eventQueue: EventQueue;
   readonly #onBroken: () => void;
   #inFlight: (() => void)[] = [];
+  /** The latest arrival time of the data sent so far. */
   #latestMs = 0;
   #silentSinceMs: number | undefined;
   #isBroken = false;

@@ -11,6 +11,7 @@ export interface LinkState {
 /** The process that reads from a socket. */
 export interface Reader {
   readonly isFrozen: boolean;
+  /** Runs `input` inside the process. A frozen process runs it after it resumes. */
   deliver(input: () => void): void;
 }
 
@@ -28,9 +29,12 @@ export class OneWayStream<Item> {
   readonly #link: LinkState;
   readonly #latency: Latency;
   readonly #arrive: (segment: Segment<Item>) => void;
+  /** The segments that wait for the repair of a cut link. */
   #held: Segment<Item>[] = [];
+  /** The segments that have arrived and that the process has not read yet. */
   #received: Segment<Item>[] = [];
   #isReaderNotified = false;
+  /** The arrival time of the last segment sent. No later segment arrives before it. */
   #latestMs = 0;
   #unreadBytes = 0;
   #isBroken = false;

@@ -20,6 +20,7 @@ import { Latency } from './stream.js';
 /** A node's process from one start to its exit, as seen by its peers. */
 export interface PeerProcess {
   readonly handlers: PeerHandlers;
+  /** The connections that peers have opened to this process. */
   readonly accepted: InboundHandlers;
   /** Calls back when the process exits. Returns a function that cancels this. */
   onDown(callback: () => void): () => void;
@@ -56,6 +57,7 @@ export class InboundHandlers {
     this.#handlers = handlers;
   }
 
+  /** Registers a connection, and closes the previous one from the same peer on the same lane. */
   admit(inbound: InboundHandler): void {
     const { from, lane } = inbound.hello;
     const name = `${from.id} ${lane === 'snapshot' ? lane : 'messages'}`;
@@ -125,8 +127,8 @@ export class Wire {
   readonly #from: PeerHost;
   readonly #dependencies: WireDependencies;
   /**
-   * The link's random stream. Every frame uses the same amount of numbers, so what happens to the
-   * k-th frame does not depend on other links.
+   * The link's own random stream, so that what happens to a frame does not depend on other links.
+   * Every frame draws equally many numbers from it, whether or not a fault hits the frame.
    */
   readonly #draws: RandomStream;
   readonly #latency: Latency;
@@ -270,6 +272,7 @@ export class Wire {
     });
   }
 
+  /** Whether a link that passes only small messages drops this frame. */
   #blocks({ messages }: Frame): boolean {
     if (!this.passesOnlySmallMessages || messages[0]?.type !== 'append-request') return false;
     const { nowMs } = this.#dependencies.eventQueue;
@@ -295,6 +298,7 @@ export class Wire {
 
 /** Records which directed links between nodes are cut. Nodes are identified by their index. */
 export class Links {
+  /** Called after a link is cut or repaired. */
   onChange: (() => void) | undefined;
   /** The nodes whose links pass only small messages. */
   readonly smallMessagesOnly: Set<number> = new Set();
@@ -326,6 +330,7 @@ export class Links {
     return this.#set(from, to, 0);
   }
 
+  /** Repairs all cut links. */
   heal(): void {
     this.#cuts.fill(0);
     this.onChange?.();

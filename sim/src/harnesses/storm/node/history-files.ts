@@ -13,6 +13,7 @@ type Run = (work: FileOperation, done: (error: Error | undefined) => void) => vo
 /** The history files on a host's disk. Until a sync, a crash may undo any write or removal. */
 export class HistoryDirectory {
   readonly #files = new Map<string, HistoryFile>();
+  /** The files that were removed since the last sync. A crash may bring them back. */
   #removed: HistoryFile[] = [];
 
   /** Simulates a power failure. `isUndone` decides for each change that is not synced. */

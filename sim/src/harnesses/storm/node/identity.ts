@@ -19,6 +19,7 @@ export function initialConfigurationOf(ids: readonly NodeId[]): Configuration {
   };
 }
 
+/** Whether the configuration includes this incarnation of the node, in any role. */
 export function isMember(
   configuration: Configuration,
   { id, incarnation }: Pick<ConfigurationMember, 'id' | 'incarnation'>,

@@ -70,6 +70,7 @@ export interface NodeDependencies {
   readonly profile: StormProfile;
   /** The initial members, by position. */
   readonly initialConfiguration: Configuration;
+  /** Deliberate bugs outside the Raft core, for testing the checkers. */
   readonly driverFaults: ReadonlySet<DriverFault>;
   readonly createCore: CreateCore;
   readonly nodeOptions: ChangeOptions | undefined;
@@ -110,8 +111,10 @@ export class NodeIncarnation implements NodeListener {
   readonly #server: Server;
   readonly #outbound: OutboundConnections;
   readonly #deferRandom: RandomStream;
+  /** Simulates the time that the server's work takes. */
   readonly #load: NodeLoad;
   readonly #onDown: Set<() => void> = new Set();
+  /** Reports the Raft core's steps to the checkers. Undefined until the core exists. */
   #watch: CoreWatch | undefined;
 
   constructor(
@@ -156,6 +159,7 @@ export class NodeIncarnation implements NodeListener {
     return this.#watch?.view;
   }
 
+  /** Whether the node is a leader that would serve a lease read now. */
   leaseHeld(): boolean {
     return this.#watch?.leaseReadIndex(this.process.clock.monotonicMs()) !== undefined;
   }

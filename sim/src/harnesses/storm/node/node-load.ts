@@ -36,6 +36,7 @@ const TURN_DELAY_MAX_MS = 10;
  */
 const RECENT_MS = 100;
 
+/** Returns the server limits that a load profile overrides. */
 export function serverLimitsUnder(load: LoadProfile | undefined): Partial<ServerLimits> {
   if (load === undefined) return {};
   const shareMax = (load.stepMs * load.nodeRenewalsMax) / 1_000;
@@ -54,6 +55,7 @@ interface LoadedNode {
  * node uses.
  */
 export class NodeLoad {
+  /** The server's logger. It prints nothing, but reports the `disk_stalled` warning as an event. */
   readonly log: Logger;
   readonly #node: LoadedNode;
   readonly #load: LoadProfile | undefined;
@@ -103,6 +105,7 @@ export class NodeLoad {
     return delayMs;
   }
 
+  /** Records the current renewal rate. Call it before the state machine applies a command. */
   beforeEntry(): void {
     if (this.#load === undefined) return;
     const atMs = this.#node.process.clock.elapsedMs;
@@ -112,6 +115,7 @@ export class NodeLoad {
     this.#recentRenewalRates.push({ atMs, perSecond: this.#renewalsPerSecond() });
   }
 
+  /** Passes a connection to the server, and watches its requests and replies for overload. */
   accept(server: Server, connection: ClientConnection): ClientHandlers {
     const handlers = server.acceptClient({
       remote: connection.remote,

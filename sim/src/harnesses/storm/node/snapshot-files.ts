@@ -27,6 +27,7 @@ function withPart(file: SnapshotFile, part: Uint8Array): SnapshotFile {
 
 /** A host's snapshot directory, which survives restarts. */
 export class SnapshotDirectory {
+  /** The complete snapshots. */
   #finished: readonly SnapshotFile[] = [];
   /** A partial download, which the next attempt resumes. */
   #received: SnapshotFile | undefined;
@@ -47,16 +48,18 @@ export class SnapshotDirectory {
     this.#finished = this.#finished.filter((file) => file.index >= index);
   }
 
+  /** Replaces the partial download. Undefined deletes it. */
   receive(file: SnapshotFile | undefined): void {
     this.#received = file;
   }
 
+  /** Returns the partial download if it belongs to the snapshot at `position`. */
   received(position: LogPosition): SnapshotFile | undefined {
     const file = this.#received;
     return file !== undefined && isSame(file, position) ? file : undefined;
   }
 
-  /** Simulates a power failure, which may lose the last unsynced parts. */
+  /** Simulates a power failure, which keeps only the fraction `share` of a partial download. */
   powerFail(share: number): void {
     const file = this.#received;
     if (file === undefined) return;
@@ -73,6 +76,7 @@ export class SnapshotDirectory {
     if (this.#received !== undefined && this.#received.index <= index) this.#received = undefined;
   }
 
+  /** Corrupts one part of a snapshot. Returns false if the snapshot does not exist. */
   damage(position: LogPosition, part: number): boolean {
     const file = this.find(position);
     if (file === undefined) return false;
@@ -97,6 +101,7 @@ type Done = (error: Error | undefined) => void;
 export interface FileOperation {
   /** Whether the operation waits for the disk, and not only for the page cache. */
   readonly synced: boolean;
+  /** Applies the operation's effect. The disk calls it only if the operation succeeds. */
   readonly commit: () => void;
 }
 
@@ -115,7 +120,9 @@ interface FileWork {
 export class SnapshotFiles implements SnapshotStore {
   readonly #directory: SnapshotDirectory;
   readonly #work: FileWork;
+  /** The writer of the last snapshot that this node took itself. */
   #own: Writer | undefined;
+  /** The writer of the last snapshot download. */
   #received: Writer | undefined;
 
   constructor(directory: SnapshotDirectory, work: FileWork) {

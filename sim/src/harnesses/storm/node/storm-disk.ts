@@ -78,8 +78,11 @@ export class StormDisk implements DiskProbe {
   #formerContent: SimulatedDisk | undefined;
   /** The number of disks that this host has had. Each wipe adds one. */
   #generation = 1;
+  /** The number of the last batch in the log. */
   #sealedBatch = 0;
+  /** The number of the last acknowledged batch. A log that ends before it has lost data. */
   #markedBatch = 0;
+  /** The batch that a crash left partly written. */
   #torn: DiskWrite | undefined;
   /** The index of the first entry of the last batch. */
   #lastBatchFrom: LogIndex = NO_INDEX;
@@ -88,6 +91,7 @@ export class StormDisk implements DiskProbe {
   readonly #fileOperations = new Set<ScheduledEvent>();
   /** While the disk hangs, the functions that start its waiting operations. */
   #waitingWhileHung: Set<() => void> | undefined;
+  /** The stall that is added to each synced write and log read. */
   #extraMs = 0;
   #stalledUntilMs = 0;
   #isFull = false;
@@ -274,6 +278,7 @@ export class StormDisk implements DiskProbe {
     this.#failsNext = true;
   }
 
+  /** Adds `extraMs` to every later synced write and log read. 0 ends the stall. */
   stall(extraMs: number): void {
     this.#extraMs = extraMs;
   }
@@ -295,6 +300,7 @@ export class StormDisk implements DiskProbe {
     this.#waitingWhileHung ??= new Set();
   }
 
+  /** Makes the disk full, so that writes fail with ENOSPC. */
   fill(): void {
     this.#isFull = true;
   }
@@ -304,6 +310,7 @@ export class StormDisk implements DiskProbe {
     this.#isLowOnSpace = true;
   }
 
+  /** Undoes `fill` and `makeLowOnSpace`. */
   free(): void {
     this.#isFull = false;
     this.#isLowOnSpace = false;
@@ -459,6 +466,7 @@ const MESSAGES: Readonly<Record<DiskFaultCode, string>> = {
   DISK_FULL: 'ENOSPC: no space left on device',
 };
 
+/** The error of a simulated disk operation that failed. */
 export class DiskFault extends Error {
   readonly code: DiskFaultCode;
 
@@ -481,6 +489,7 @@ interface DiskImage extends DiskContent {
   readonly damagedIndex: number | undefined;
 }
 
+/** The data that a node loads from its disk at startup. */
 export interface DiskContent {
   readonly incarnation: string;
   readonly cluster: ClusterIdentity | undefined;
@@ -494,8 +503,8 @@ type Recovered =
 
 /**
  * Models the recovery of `openLevelStorage`. A torn batch is lost whole, because LevelDB drops its
- * write-ahead record. Entries beyond the watermark were never acknowledged and are kept. A log that
- * ends before it, or a bad checksum, means lost data: the node must not vote (I13).
+ * write-ahead record. Batches after `markedBatch` were never acknowledged and are kept. A log that
+ * ends before `markedBatch`, or a bad checksum, means lost data: the node must not vote (I13).
  */
 function recover(image: DiskImage): Recovered {
   const { damagedIndex, sealedBatch, markedBatch } = image;

@@ -60,11 +60,14 @@ export class StormNode implements NodeProbe, IncarnationHost {
   #startMode: StartMode;
   /** The members on the command line. A joining node lists only itself. */
   #members: readonly MemberAddress[];
+  /** The server that is currently running, if any. */
   #running: NodeIncarnation | undefined;
+  /** The pending request to join the cluster, if any. */
   #joining: { kill(): void } | undefined;
   #isStopping = false;
   /** Whether a start was requested during shutdown. */
   #startsAfterStop = false;
+  /** Whether the last run ended in a power failure, so that the next start reboots the clock. */
   #wasPoweredOff = false;
   /** The previous incarnation, if the disk was wiped since the last run. */
   #wiped: string | undefined;
@@ -270,6 +273,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
     return true;
   }
 
+  /** Crashes the node and corrupts the record at `fraction` of its log. */
   corrupt(fraction: number): boolean {
     this.crash('nothing');
     return !this.cannotRestart && this.disk.corrupt(fraction);
@@ -281,6 +285,7 @@ export class StormNode implements NodeProbe, IncarnationHost {
     return true;
   }
 
+  /** Crashes the node and erases its disk. */
   wipe(): void {
     this.crash('nothing');
     this.#wiped ??= this.incarnation;

@@ -18,8 +18,8 @@ export const CLIENT_EPISODES: readonly Episode[] = [
 ];
 
 /**
- * Picks the client for a fault. Prefers holders, because faults there are most likely to expose
- * bugs.
+ * Picks the client for a fault. It prefers a client that holds a leadership or lock, because a
+ * fault in such a client is most likely to expose a bug.
  */
 function target(script: EpisodeBuilder): ClientTarget {
   return script.rng.percent(60) ? 'holder' : script.anyClient();
@@ -45,7 +45,10 @@ function cutClient(script: EpisodeBuilder): void {
   script.addForClients((client) => ({ type: 'mend-client', client }));
 }
 
-/** Isolates a holder until long after another has won, so that only its own clock can stop it. */
+/**
+ * Cuts a holder off from all nodes for 2 to 8 seconds. If its lease expires meanwhile, only its own
+ * clock can tell it to stop.
+ */
 function outlastLease(script: EpisodeBuilder): void {
   script.add({ type: 'cut-client', client: 'holder', node: 'all' });
   script.wait(script.rng.between(2_000, 8_000));

@@ -9,6 +9,7 @@ type Drawn =
   | 'upload'
   | 'deny'
   | 'acquire-all';
+/** The operations that `drawFeatures` generates. */
 export type FeatureKind = Drawn | 'enable-users';
 
 /** The position of the client that administers users and uploads large values. */

@@ -211,6 +211,7 @@ const PERMITS = 2;
 
 /** The mean time between bursts of lock requests. */
 const LOCK_GAP_MS = 14_000;
+/** The range of the number of lock requests in one burst. */
 const CROWD: readonly [least: number, most: number] = [3, 5];
 /** The percentage of requests for the shared lock that are exclusive. */
 const ALONE_PERCENT = 30;
@@ -269,6 +270,7 @@ const LOCK_DELAY_MS: readonly [low: number, high: number] = [100, 3_000];
 
 /** The percentage of storms that set a lock delay at the start. */
 const SETTLED_PERCENT = 35;
+/** The initial lock delay is set within this time after the start. */
 const SETTLED_MS = 2_000;
 
 /** Operators target elections that had a campaign within this time. */
