@@ -105,7 +105,7 @@ function ignoredVariables(environment: Environment, given: readonly string[]): r
     const mayStartNewCluster = meant !== undefined && !given.includes(meant);
     return {
       message: `unknown environment variable ${variable}${hint}`,
-      mayStartNewCluster: mayStartNewCluster,
+      mayStartNewCluster,
     };
   });
   const misread = Object.entries(environment).flatMap(([variable, value = '']) => {

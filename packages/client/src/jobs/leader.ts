@@ -243,11 +243,7 @@ class JobLeader {
    */
   async #tidySkip(skip: StoredRequest, nowMs: number): Promise<boolean> {
     const store = this.#store;
-    const {
-      failedMs,
-      isWaiting,
-      whyIneffective: whyIneffective,
-    } = skipState(skip, this.#requests, store);
+    const { failedMs, isWaiting, whyIneffective } = skipState(skip, this.#requests, store);
     if (failedMs.length > 0) {
       const entries = failedMs
         .slice(0, BATCH_MAX)

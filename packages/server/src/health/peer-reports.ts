@@ -67,10 +67,8 @@ export class PeerReports {
 
   /** The peer's last report, if that is recent. */
   recent(id: NodeId): PeerReport | undefined {
-    const lastReports = this.#lastReports.get(id);
-    return lastReports && this.#nowMs - lastReports.atMs <= REACHABLE_MS
-      ? lastReports.report
-      : undefined;
+    const last = this.#lastReports.get(id);
+    return last && this.#nowMs - last.atMs <= REACHABLE_MS ? last.report : undefined;
   }
 
   /** Whether the peer says that it can store entries promptly. Undefined if it says nothing. */
