@@ -1,6 +1,6 @@
 /**
- * ρ: the maximum clock drift rate. It is not imported from the client, so that a wrong value there
- * cannot weaken the checkers.
+ * ρ: the maximum clock drift rate. It is not imported from the client library, so that a wrong
+ * value in that library cannot weaken the checkers.
  */
 export const CLOCK_RATE_BOUND = 0.01;
 
@@ -32,6 +32,7 @@ interface ProcessClockOptions {
   readonly rate: number;
   /** The value of the monotonic clock at the start of the simulation. */
   readonly bootOffsetMs: number;
+  /** How far the wall clock is ahead of the correct time at the start of the simulation. */
   readonly wallOffsetMs: number;
 }
 
@@ -63,12 +64,18 @@ export class ProcessClock {
     return this.#time.nowMs * this.#rate;
   }
 
-  /** Returns the true time at which `delayMs` has passed on this host, rounded up to a tick. */
+  /**
+   * Returns the true time at which `delayMs` has passed on this host, rounded up to a multiple of
+   * `TIMER_GRAIN_MS`.
+   */
   trueMsAfter(delayMs: number): number {
     return nextTickMs(this.#time.nowMs + Math.max(0, delayMs) / this.#rate);
   }
 
-  /** Returns the true time at which the monotonic clock shows `localMs`, rounded up to a tick. */
+  /**
+   * Returns the true time at which the monotonic clock shows `localMs`, rounded up to a multiple of
+   * `TIMER_GRAIN_MS`.
+   */
   trueMsAt(localMs: number): number {
     return nextTickMs((localMs - this.#monotonicOffsetMs) / this.#rate);
   }

@@ -5,7 +5,7 @@ import type { LogMirror } from './log-mirror.js';
 /** A node's durable state. It can be read while the node is down. */
 export interface DiskProbe {
   readonly hardState: HardState;
-  /** Undefined if the log was never compacted. */
+  /** Where the log starts after compaction, or undefined if it was never compacted. */
   readonly start: LogStart | undefined;
   readonly lastIndex: number;
   entryAt(index: LogIndex): Entry | undefined;
@@ -15,9 +15,12 @@ export interface DiskProbe {
 export interface NodeProbe {
   readonly id: NodeId;
   readonly disk: DiskProbe;
-  /** The disk of this incarnation, even if it was wiped since. Default: the current disk. */
+  /**
+   * Returns the disk that the node had in `incarnation`, even if it was wiped since. Returns the
+   * current disk for an unknown incarnation.
+   */
   diskOf(incarnation: string): DiskProbe;
-  /** Undefined while the node is down; a frozen node still has its state. */
+  /** The node's live Raft state, or undefined while it is down. A frozen node still has a view. */
   readonly view: CoreView | undefined;
   /** The last observed in-memory log. It is kept while the node is down. */
   readonly log: LogMirror;
@@ -29,6 +32,7 @@ export interface NodeProbe {
 
 /** A global view of the cluster for checkers. */
 export interface ClusterProbe {
+  /** The simulator's global time, which no clock drift affects. */
   readonly trueMs: number;
   readonly nodes: readonly NodeProbe[];
   node(id: NodeId): NodeProbe;

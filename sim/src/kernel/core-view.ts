@@ -48,10 +48,13 @@ export interface CoreView {
   readonly tailBytes: number;
   /** The current limit on the log size. */
   readonly logBytesMax: number;
-  /** The deadline on the node's own clock, or undefined if no election timer is running. */
+  /**
+   * The election deadline on the node's own clock, or undefined if no election timer is running.
+   */
   readonly electionDeadlineMs: number | undefined;
   /** The target of the leadership transfer in progress, if any. */
   readonly transferTo: NodeId | undefined;
+  /** The number of reads that wait for a quorum to confirm the leadership. */
   readonly pendingReads: number;
   /** The id of this process's last registered read, or 0. */
   readonly lastReadId: number;
@@ -78,6 +81,7 @@ export interface CoreSnapshot {
   readonly electionDeadlineMs: number | undefined;
 }
 
+/** Copies the compared fields of a live view. The copy is unrelated to Raft's log snapshots. */
 export function snapshotOf(view: CoreView): CoreSnapshot {
   return {
     term: view.term,
@@ -233,6 +237,7 @@ class RaftView implements CoreView {
   }
 }
 
+/** Returns a live view of `raft`. `stored` supplies the entries that are no longer in memory. */
 export function viewOf(raft: Raft, stored?: StoredEntries): CoreView {
   return new RaftView(raft, stored);
 }

@@ -16,6 +16,7 @@ import {
 } from './core-view.js';
 import type { Cause, ReadKind, ReadOutcome, Requested, WorldEvent } from './events.js';
 
+/** What a `CoreWatch` needs from the simulated node and cluster. */
 export interface CoreDependencies {
   readonly node: NodeId;
   /**
@@ -23,6 +24,7 @@ export interface CoreDependencies {
    * restart lost.
    */
   readonly log: LogMirror;
+  /** The node's disk, from which entries that are no longer in memory are read. */
   readonly stored?: StoredEntries;
   /** The highest commit index that any node has reached. A new read must include it. */
   highestCommit(): LogIndex;
@@ -43,9 +45,11 @@ export class CoreWatch {
   readonly #dependencies: CoreDependencies;
   /** For each pending read, the highest commit index when it was registered. */
   readonly #minReadIndexes = new Map<number, LogIndex>();
+  /** The reads that a quorum has confirmed and that have not been reported as served yet. */
   #confirmed: ConfirmedRead[] = [];
   /** The snapshot that is being restored. */
   #restoring: Snapshot | undefined;
+  /** The latest copy of the state that `#captureState` made. */
   #last: CoreSnapshot;
 
   constructor(core: Raft, dependencies: CoreDependencies) {

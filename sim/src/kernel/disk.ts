@@ -78,6 +78,7 @@ export class SimulatedDisk {
   readonly #entries: Entry[] = [];
   #files: readonly SnapshotFile[] = [];
   readonly #pending: PendingWrite[] = [];
+  /** With `skipsSync`, the writes that were acknowledged but are not durable yet. */
   readonly #cache: DiskWrite[] = [];
   readonly #skipsSync: boolean;
 
@@ -128,14 +129,17 @@ export class SimulatedDisk {
     return this.#files.find((file) => isSamePlace(file.snapshot, snapshot));
   }
 
+  /** The number of writes that have started and not completed. */
   get pendingCount(): number {
     return this.#pending.length;
   }
 
+  /** The true time at which the oldest pending write completes, if there is one. */
   get nextDueMs(): number | undefined {
     return this.#pending[0]?.dueMs;
   }
 
+  /** Queues a write that is due at the true time `dueMs`. `completeNext` later calls `done`. */
   append(content: DiskWrite, dueMs: number, done: () => void): void {
     this.#pending.push({ content, dueMs, done });
   }
@@ -171,7 +175,7 @@ export class SimulatedDisk {
     return copy;
   }
 
-  /** Wipes the disk. */
+  /** Erases all durable state, snapshots and pending writes. */
   wipe(): void {
     this.#hardState = EMPTY_HARD_STATE;
     this.#identity = undefined;

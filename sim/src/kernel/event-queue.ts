@@ -9,7 +9,9 @@ export interface ScheduledEvent {
 
 class Planned implements ScheduledEvent {
   readonly dueMs: number;
+  /** The insertion number, which orders events that are due at the same time. */
   readonly order: number;
+  /** The event's callback, or undefined once the event is cancelled. */
   run: (() => void) | undefined;
 
   constructor(dueMs: number, order: number, run: () => void) {

@@ -23,7 +23,10 @@ export type Cause =
   | { readonly type: 'install'; readonly snapshot: Snapshot }
   | { readonly type: 'restored'; readonly snapshot: Snapshot };
 
-/** One input was handled. `before` is undefined at boot. */
+/**
+ * A Raft node handled one input. `before` and `after` are copies of its state, and `view` is its
+ * live state. `before` is undefined at boot.
+ */
 export interface Stepped {
   readonly type: 'stepped';
   readonly node: NodeId;
@@ -41,6 +44,7 @@ export interface Sent {
   readonly message: Message;
 }
 
+/** A message arrived at its receiver. */
 export interface Delivered {
   readonly type: 'delivered';
   readonly message: Message;
@@ -60,6 +64,7 @@ export type LostReason =
   | 'not-admitted'
   | 'not-connected';
 
+/** A message will never reach its receiver. */
 export interface Lost {
   readonly type: 'lost';
   readonly message: Message;
@@ -79,12 +84,14 @@ export interface WriteDone {
   readonly write: LogWrite;
 }
 
+/** A node applied a committed entry to its state machine. */
 export interface Applied {
   readonly type: 'applied';
   readonly node: NodeId;
   readonly entry: Entry;
 }
 
+/** A Raft node accepted or rejected a proposed entry. */
 export interface Proposed {
   readonly type: 'proposed';
   readonly node: NodeId;
@@ -120,6 +127,7 @@ export interface Restored {
   readonly type: 'restored';
   readonly node: NodeId;
   readonly snapshot: Snapshot;
+  /** The hash of the state machine after the restore. */
   readonly state: ChainHash;
 }
 
@@ -127,9 +135,11 @@ export interface Restored {
 export interface DiskWiped {
   readonly type: 'emptied';
   readonly node: NodeId;
+  /** The incarnation that the node has with its empty disk. */
   readonly incarnation: string;
 }
 
+/** Whether a read is confirmed by a round of heartbeats or relies on the leader lease. */
 export type ReadKind = 'quorum' | 'lease';
 
 /** A node answered or rejected a read. */
@@ -143,6 +153,10 @@ export interface ReadAnswered {
   readonly outcome: ReadOutcome;
 }
 
+/**
+ * How a read ended. A `refused` read was not accepted. An `aborted` read was accepted, but the
+ * leader gave it up before a quorum confirmed it.
+ */
 export type ReadOutcome =
   | { readonly type: 'served'; readonly appliedIndex: LogIndex; readonly readIndex: LogIndex }
   | { readonly type: 'refused' }
@@ -151,7 +165,9 @@ export type ReadOutcome =
 export interface Crashed {
   readonly type: 'crashed';
   readonly node: NodeId;
+  /** The number of writes that the crash kept from reaching the disk. */
   readonly lostWrites: number;
+  /** The number of writes in flight that reached the disk although the node was never told so. */
   readonly landedWrites: number;
 }
 
@@ -174,9 +190,11 @@ export interface Thawed {
 /** Links were cut or repaired. */
 export interface LinksChanged {
   readonly type: 'rewired';
+  /** The links that this change cut, each in a form such as `n1>n2`. Empty for a repair. */
   readonly cuts: readonly string[];
 }
 
+/** An event of the simulated Raft nodes, their disks or the network between them. */
 export type WorldEvent =
   | Stepped
   | Sent

@@ -13,6 +13,7 @@ import type { CoreView } from './core-view.js';
  */
 export type ChainHash = number;
 
+/** The hash of an empty log. */
 export const EMPTY_CHAIN: ChainHash = 0x811c9dc5;
 
 /** The hash for a position at which nothing was committed. */
@@ -43,6 +44,7 @@ export class CommittedLog {
     return this.#terms[index - 1];
   }
 
+  /** The hash of the committed log up to `index`, or `UNKNOWN_CHAIN` past its end. */
   chainAt(index: number): ChainHash {
     return index === 0 ? EMPTY_CHAIN : (this.#chains[index - 1] ?? UNKNOWN_CHAIN);
   }
@@ -52,6 +54,7 @@ export class CommittedLog {
     return this.#configurations;
   }
 
+  /** Appends the next committed entry. `configuration` is undefined unless the entry sets one. */
   add(term: number, chain: ChainHash, configuration: ConfigurationAt | undefined): void {
     this.#terms.push(term);
     this.#chains.push(chain);
@@ -61,6 +64,7 @@ export class CommittedLog {
 
 const MIX = 0x01000193;
 
+/** Returns the hash of the log that results from appending `entry` to a log with hash `chain`. */
 export function extendChain(chain: ChainHash, entry: Entry): ChainHash {
   let hash = Math.imul(chain ^ entry.term, MIX);
   hash = Math.imul(hash ^ (entry.kind === 'command' ? 1 : 2), MIX);
@@ -107,7 +111,7 @@ export class LogMirror {
     this.#configurations = [{ index: 0 as LogIndex, configuration: founding }];
   }
 
-  /** Sets the initial configuration. */
+  /** Replaces the configuration that applies before the log's first configuration entry. */
   setInitialConfiguration(configuration: Configuration): void {
     this.#configurations[0] = { index: 0 as LogIndex, configuration };
   }
@@ -194,6 +198,7 @@ export class LogMirror {
     return common;
   }
 
+  /** Whether the mirror has an entry with this index and term. Index 0 always matches. */
   #has({ index, term }: LogView['base']): boolean {
     return index === 0 || this.#terms[index - 1] === term;
   }
@@ -211,7 +216,7 @@ export class LogMirror {
     while (this.configuration.index > index) this.#configurations.pop();
   }
 
-  /** Copies an entry that arrived in a snapshot from the committed log. */
+  /** Copies an entry from the committed log, because the node received it only in a snapshot. */
   #copyCommittedEntry(index: number, base: LogView['base']): void {
     const term = this.#committed.termAt(index) ?? base.term;
     const isTrue = index < base.index || term === base.term;

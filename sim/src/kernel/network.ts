@@ -10,7 +10,7 @@ export interface Packet<Body> {
   readonly body: Body;
   /** The true time of arrival, unless a schedule command delivers the packet earlier. */
   readonly dueMs: number;
-  /** The kind of copy. A replayed packet may date from before a restart. */
+  /** Whether this is the original, a duplicate or a replay. A replay may predate a restart. */
   readonly copy: PacketCopy;
 }
 
@@ -27,7 +27,9 @@ const REPLAY_MAX = 64;
 /** Messages in flight, ordered by arrival. The caller supplies latency, loss and duplication. */
 export class Network<Body> {
   readonly #inFlight: Packet<Body>[] = [];
+  /** The packets that wait at a link cut in `hold` mode. */
   readonly #held: Packet<Body>[] = [];
+  /** The latest original packets, which `replay` can resend. */
   readonly #sent: Packet<Body>[] = [];
   readonly #cuts = new Map<string, CutMode>();
   #nextId = 0;
@@ -44,6 +46,7 @@ export class Network<Body> {
     return this.#inFlight[0]?.dueMs;
   }
 
+  /** Puts a packet in flight that arrives at the true time `dueMs`. */
   send(from: string, to: string, body: Body, dueMs: number, copy: PacketCopy = 'original'): void {
     const packet: Packet<Body> = { id: this.#nextId, from, to, body, dueMs, copy };
     this.#nextId += 1;
@@ -86,6 +89,7 @@ export class Network<Body> {
     this.#cuts.set(`${from}>${to}`, mode);
   }
 
+  /** Returns how the link from `from` to `to` is cut, or undefined if it is not cut. */
   cutOf(from: string, to: string): CutMode | undefined {
     return this.#cuts.get(`${from}>${to}`);
   }
@@ -119,8 +123,8 @@ interface Delivery {
 }
 
 /**
- * Random network and disk behavior, with one stream per link and disk. Calm mode keeps latencies
- * but stops losses, for liveness checks.
+ * Random network and disk behavior, with one random stream per link and disk. After `stopFaults`,
+ * which liveness checks use, messages keep their usual latency but are no longer lost.
  */
 export class NetworkConditions {
   readonly #profile: WorldProfile;
@@ -152,21 +156,25 @@ export class NetworkConditions {
     return { lost: isLost, arrivesMs, copyArrivesMs: isDoubled ? copyMs : undefined };
   }
 
+  /** Draws the duration of a node's next disk write. */
   writeMs(node: string): number {
     const [low, high] = this.#profile.writeMs;
     return this.stream(`disk/${node}`).between(low, high);
   }
 
+  /** Draws the time that a node needs to write, fetch or restore a snapshot. */
   snapshotMs(node: string): number {
     const [low, high] = this.#profile.snapshotMs;
     return this.stream(`snapshot/${node}`).between(low, high);
   }
 
+  /** Draws whether the snapshot that a node has fetched is delivered to it a second time. */
   isFetchedTwice(node: string): boolean {
     const isDoubled = this.stream(`fetch/${node}`).percent(this.#profile.duplicatePercent);
     return isDoubled && !this.#faultsStopped;
   }
 
+  /** Returns the random stream with this name, which is created on first use. */
   stream(name: string): RandomStream {
     const known = this.#streams.get(name);
     if (known !== undefined) return known;

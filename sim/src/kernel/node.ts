@@ -46,12 +46,14 @@ interface NodeDependencies extends Omit<SnapshotDependencies, 'node' | 'deliver'
   /** Returns the true time at which a write started now completes. */
   writeDueMs(): number;
   send(message: Message): void;
+  /** Creates the Raft instance. `life` counts the node's boots, starting at 1. */
   createCore(loaded: LoadedState, life: number): Raft;
 }
 
 /** A node's identity, which changes when its disk is wiped. */
 export interface NodeIdentity {
   readonly incarnation: string;
+  /** The checkers' copy of this incarnation's log. */
   readonly log: LogMirror;
 }
 
@@ -72,9 +74,11 @@ export class RaftNode implements NodeProbe {
   #watch: CoreWatch | undefined;
   #runNumber = 0;
   #frozenAtMs: number | undefined;
+  /** The inputs that arrived while the node was frozen. */
   #inbox: Input[] = [];
   readonly #snapshots: NodeSnapshots;
   #wakeDueMs: number | undefined;
+  /** The true time of the last call to `wake`. */
   #wokenAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(id: NodeId, identity: NodeIdentity, dependencies: NodeDependencies) {
@@ -133,7 +137,7 @@ export class RaftNode implements NodeProbe {
     return this.isFrozen ? undefined : this.#wakeDueMs;
   }
 
-  /** The true time at which the next file operation completes. */
+  /** The true time at which the next snapshot write, fetch or restore completes. */
   get fileDueMs(): number | undefined {
     return this.isFrozen ? undefined : this.#snapshots.dueMs;
   }
@@ -156,7 +160,9 @@ export class RaftNode implements NodeProbe {
     this.#drain(this.#core);
   }
 
-  /** Simulates a power failure, which loses memory and incomplete writes. */
+  /**
+   * Simulates a power failure, which loses memory and all but the oldest `landed` pending writes.
+   */
   crash(landed: number): void {
     if (this.#core === undefined) return;
     this.#core = undefined;
@@ -206,6 +212,7 @@ export class RaftNode implements NodeProbe {
     if (!options.timersFirst) this.wake();
   }
 
+  /** Fires the node's timer: ticks the Raft instance and processes its output. */
   wake(): void {
     this.#wokenAtMs = this.#dependencies.trueMs();
     if (this.#core === undefined) return;
@@ -213,10 +220,12 @@ export class RaftNode implements NodeProbe {
     this.#drain(this.#core);
   }
 
+  /** Completes the snapshot write, fetch or restore that is due first. */
   finishFile(): void {
     this.#snapshots.finishNext();
   }
 
+  /** Starts writing a snapshot, unless the node is down, is frozen or has no snapshot point. */
   takeSnapshot(): void {
     const snapshot = this.#core?.snapshotPoint();
     if (snapshot !== undefined && !this.isFrozen) this.#snapshots.take(snapshot);
@@ -392,6 +401,7 @@ class NodeSnapshots {
     this.#dependencies = dependencies;
   }
 
+  /** The hash of all entries that the state machine has applied. */
   get state(): ChainHash {
     return this.#state;
   }
@@ -438,6 +448,7 @@ class NodeSnapshots {
     });
   }
 
+  /** Starts loading a snapshot from the disk into the state machine. */
   restore(snapshot: Snapshot): void {
     const { node, disk, deliver } = this.#dependencies;
     const file = disk.fileOf(snapshot);
@@ -456,6 +467,7 @@ class NodeSnapshots {
     return true;
   }
 
+  /** Discards the state and all pending file operations, as a crash does. */
   clear(): void {
     this.#tasks = [];
     this.#state = EMPTY_CHAIN;

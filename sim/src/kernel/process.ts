@@ -7,7 +7,8 @@ const INBOX_MAX = 4_096;
 
 /**
  * A simulated process. Inputs wait while it is frozen (SIGSTOP), and are dropped with its timers
- * when it is killed. All work goes through `run`, so an old incarnation cannot affect a new one.
+ * when it is killed. Each timer is tied to the `runNumber` under which it was set, so the timers of
+ * a killed process never fire after a restart.
  */
 export class SimProcess {
   readonly name: string;
@@ -18,7 +19,9 @@ export class SimProcess {
   #runNumber = 0;
   #isUp = false;
   #frozenAtMs: number | undefined;
+  /** The callbacks of the timers that became due while the process was frozen. */
   #timersDue: (() => void)[] = [];
+  /** The inputs that arrived while the process was frozen. */
   #inbox: (() => void)[] = [];
 
   constructor(name: string, eventQueue: EventQueue, clock: ProcessClock, afterRun?: () => void) {
@@ -81,6 +84,7 @@ export class SimProcess {
     this.#schedule(this.#eventQueue.nowMs + laterMs, callback);
   }
 
+  /** Simulates SIGSTOP: inputs and timers wait until `thaw`, while the clock keeps running. */
   freeze(): void {
     if (this.#isUp) this.#frozenAtMs ??= this.#eventQueue.nowMs;
   }

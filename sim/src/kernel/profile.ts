@@ -26,6 +26,7 @@ export interface WorldProfile {
   readonly inOrder: boolean;
   readonly lossPercent: number;
   readonly duplicatePercent: number;
+  /** The range of the time that one disk write takes. */
   readonly writeMs: readonly [low: number, high: number];
   /** The maximum clock drift rate, as a fraction. The cores are configured with the same bound. */
   readonly clockRateBound: number;
@@ -83,7 +84,7 @@ export function raftOptionsOf(
   return { ...DEFAULT_OPTIONS, ...times, id, incarnation, random, limits };
 }
 
-/** The configured limits, which S32 and S24 check. */
+/** Returns the configured limits, which invariant S32 checks, and the drift bound for S24. */
 export function boundsOf(profile: WorldProfile): RaftLimits & { readonly clockRateBound: number } {
   const { clockRateBound } = profile;
   return { ...limitsOf(profile), clockRateBound };

@@ -25,6 +25,7 @@ export function isJoint({ members }: Configuration): boolean {
   return members.some(({ role }) => role === 'joining' || role === 'leaving');
 }
 
+/** Whether the node is in either voter set of the configuration. */
 export function isVoterOf(configuration: Configuration, id: NodeId): boolean {
   return voterSetsOf(configuration).some((half) => half.includes(id));
 }

@@ -68,12 +68,14 @@ export class RandomStream {
     return low + (high - low) * drawn * drawn * drawn;
   }
 
+  /** Picks one choice, each with equal probability. Throws if there is none. */
   pick<Choice>(choices: readonly Choice[]): Choice {
     const picked = choices[Math.floor(this.next() * choices.length)];
     if (picked === undefined) throw new Error('nothing to pick from');
     return picked;
   }
 
+  /** Picks one choice with a probability that is proportional to its weight. */
   weighted<Choice>(choices: readonly Weighted<Choice>[]): Choice {
     const total = choices.reduce((sum, [weight]) => sum + weight, 0);
     let left = this.next() * total;

@@ -27,6 +27,7 @@ import { voterSetsOf, isQuorumOf } from './quorums.js';
 
 export interface WorldOptions {
   readonly profile: WorldProfile;
+  /** Deliberate bugs in the code that drives each Raft instance, to test the checkers. */
   readonly faults?: readonly DriverFault[];
   /** Replaces the Raft instance, to test the checkers with a faulty one. */
   readonly createCore?: (options: RaftOptions, loaded: LoadedState, nowMs: number) => Raft;
@@ -55,6 +56,7 @@ export class World implements ClusterProbe {
   readonly #initialConfiguration: Configuration;
   readonly #committed = new CommittedLog();
   #highestCommit: LogIndex = NO_INDEX;
+  /** The number of proposals so far, which makes each payload unique. */
   #proposals = 0;
 
   constructor(options: WorldOptions) {
@@ -132,6 +134,7 @@ export class World implements ClusterProbe {
     for (const node of this.nodes.slice(0, this.profile.nodeCount)) node.boot();
   }
 
+  /** Moves true time forward by `ms`, and runs every event that becomes due. */
   advance(ms: number): void {
     runUntil(this.#clock, this.#sources, this.trueMs + ms);
   }
@@ -142,15 +145,18 @@ export class World implements ClusterProbe {
     if (packet !== undefined) this.#arrive(packet);
   }
 
+  /** Drops the n-th message in flight. */
   drop(nth: number): void {
     const packet = this.network.take(nth);
     if (packet !== undefined) this.#observeLost(packet.body.message, 'command');
   }
 
+  /** Sends a second copy of the n-th message in flight, which arrives after `delayMs`. */
   duplicate(nth: number, delayMs: number): void {
     this.network.duplicate(nth, this.trueMs + delayMs);
   }
 
+  /** Resends the n-th of the recently sent messages, which arrives after `delayMs`. */
   replay(nth: number, delayMs: number): void {
     this.network.replay(nth, this.trueMs + delayMs);
   }
@@ -169,7 +175,8 @@ export class World implements ClusterProbe {
 
   /**
    * Asks a leader to change the membership. Skipped if the members with intact disks would not be a
-   * quorum (R-048), or if the node is frozen, since that could change before it resumes.
+   * quorum (R-048). Also skipped if the leader is frozen, because more disks could be wiped before
+   * it handles the request.
    */
   change(node: RaftNode, changes: readonly Omit<MemberChange, 'incarnation'>[]): void {
     const configuration = node.view?.configuration;
@@ -191,6 +198,7 @@ export class World implements ClusterProbe {
     node.deliver({ type: 'step-down' });
   }
 
+  /** Makes a node start writing a snapshot. */
   snapshot(node: RaftNode): void {
     node.takeSnapshot();
   }
@@ -210,14 +218,19 @@ export class World implements ClusterProbe {
     });
   }
 
+  /** Completes a node's oldest pending write now, even if it is not due yet. */
   completeWrite(node: RaftNode): void {
     node.disk.completeNext();
   }
 
+  /**
+   * Simulates a power failure in which the node's oldest `landed` pending writes reach the disk.
+   */
   crash(node: RaftNode, landed: number): void {
     node.crash(landed);
   }
 
+  /** Boots a node from its disk. Does nothing if the node is running. */
   restart(node: RaftNode): void {
     if (node.isUp) return;
     node.clock.reboot(this.#bootOffsetMs(node.id));
@@ -225,6 +238,7 @@ export class World implements ClusterProbe {
     node.boot();
   }
 
+  /** Cuts the link from `from` to `to`, in that direction only. */
   cut(from: RaftNode, to: RaftNode, mode: CutMode): void {
     this.network.cut(from.id, to.id, mode);
     this.#observe({ type: 'rewired', cuts: [`${from.id}>${to.id} ${mode}`] });
@@ -243,6 +257,7 @@ export class World implements ClusterProbe {
     this.#observe({ type: 'rewired', cuts });
   }
 
+  /** Repairs all links. Messages that a cut link held become due now. */
   heal(): void {
     this.network.heal(this.trueMs);
     this.#observe({ type: 'rewired', cuts: [] });
@@ -382,6 +397,7 @@ function incarnationOf(id: NodeId, life: number): string {
 export interface TimedSource {
   /** Returns the true time of this source's next event, or undefined if it has none. */
   nextDueMs(): number | undefined;
+  /** Runs this source's next event. */
   runDue(): void;
 }
 

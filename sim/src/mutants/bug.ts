@@ -9,6 +9,7 @@ import type { PlanOptions } from '../harnesses/storm/planner/draw-profile.js';
  */
 export type BugClass = 'a' | 'b' | 'c';
 
+/** The number of seeds within which a mutant of each class must be detected. */
 export const SEED_BUDGET: Readonly<Record<BugClass, number>> = { a: 100, b: 2_000, c: 20_000 };
 
 /** A text replacement in a source file. */
@@ -49,9 +50,9 @@ export interface Mutant {
   readonly quickSeed?: number;
   /** A fixed scenario to run instead of random ones. The seed only varies its timing. */
   readonly directed?: { readonly storm?: DirectedStorm; readonly schedule?: DirectedSchedule };
-  /** The only fault kinds in its storms. Default: chosen by the seed. */
+  /** The only fault kinds in the mutant's storms. Default: chosen by the seed. */
   readonly faults?: readonly FaultKind[];
-  /** Other fixed settings of its storms. */
+  /** Other fixed settings of the mutant's storms, such as the number of nodes. */
   readonly world?: MutantPlanOptions;
 }
 

@@ -9,6 +9,7 @@ export interface Detection {
   readonly collectDetails: () => Promise<DetectionDetails> | DetectionDetails;
 }
 
+/** Whether a failure repeats, and the trace that leads to it. */
 export type DetectionDetails = Pick<DetectionResult, 'isRepeatable' | 'trace'>;
 
 /** Tries one seed after another, until one of the checkers in `request.caughtBy` fails. */

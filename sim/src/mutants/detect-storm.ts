@@ -5,7 +5,10 @@ import type { StormFailure } from '../harnesses/storm/recorder.js';
 import type { DetectionDetails, Detection } from './detect-seeds.js';
 import type { DetectionRequest, SeedRange } from './detection.js';
 
-/** Runs one storm. Only a failure in the first range of seeds is repeated. */
+/**
+ * Runs one storm and returns its failure, if any. The result's `collectDetails` reruns the storm to
+ * check that the failure repeats, but only if `range` is the request's first range.
+ */
 export async function tryStorm(
   seed: number,
   request: DetectionRequest,
@@ -38,13 +41,16 @@ const CRASH = 'crash';
 /** The number of extra runs that must reproduce a failure. */
 const MORE_TIMES = 2;
 
+/** How one storm ended. */
 export interface StormOutcome {
   readonly failure: StormFailure | undefined;
-  /** Undefined after a crash. */
+  /** The hash of the run's events, or undefined if the run threw an exception. */
   readonly traceHash: number | undefined;
+  /** The number of events run, or 0 if the run threw an exception. */
   readonly events: number;
 }
 
+/** Runs a plan without the checkers in `except`. An exception is returned as a `crash` failure. */
 export async function runForFailure(
   engine: StormEngine,
   plan: StormPlan,

@@ -13,10 +13,13 @@ export interface DetectionRequest {
   readonly urls: readonly string[];
   /** The checkers whose failure counts as detection. */
   readonly caughtBy: readonly string[];
+  /** The harnesses to run. */
   readonly by: readonly Detector[];
   /** The seed ranges to try. `explore` uses no seeds. */
   readonly ranges: readonly SeedRange[];
+  /** The fixed settings of the storms, such as their duration and the number of nodes. */
   readonly world: MutantPlanOptions;
+  /** A fixed scenario to run instead of random ones. */
   readonly directed?: Mutant['directed'];
   readonly faults?: readonly FaultKind[] | undefined;
   /** The checkers to disable. */
@@ -28,19 +31,22 @@ export interface DetectionRequest {
 /** The result of one detection attempt. */
 export interface DetectionResult {
   readonly detector: Detector;
+  /** Whether one of the checkers in the request's `caughtBy` failed. */
   readonly found: boolean;
   /** The number of seeds tried, including the failing one, or of states that `explore` visited. */
   readonly tried: number;
-  /** The first seed of the range; undefined for a search. */
+  /** The first seed of the range, or undefined for `explore`, which uses no seeds. */
   readonly first: number | undefined;
   /** The seed that detected the mutant. */
   readonly seed: number | undefined;
+  /** The checker that detected the mutant. */
   readonly checker: string | undefined;
+  /** The failure message. */
   readonly sentence: string | undefined;
   readonly cpuSeconds: number;
   /** Checkers outside `caughtBy` that failed. */
   readonly others: Readonly<Record<string, OtherFailure>>;
-  /** Whether three runs of the first range's failure were identical. */
+  /** Whether two reruns of the failing seed failed identically. Undefined if it was not rerun. */
   readonly isRepeatable?: boolean | undefined;
   /** The shortest counterexample of a search, or the end of a schedule's trace. */
   readonly trace?: readonly string[] | undefined;

@@ -9,10 +9,12 @@ export type Patch = readonly (readonly [url: string, source: string])[];
  */
 let sources: ReadonlyMap<string, string> = new Map();
 
+/** The Node.js loader hook that receives the mutated modules from `register`. */
 export const initialize: InitializeHook<Patch> = (patch) => {
   sources = new Map(patch);
 };
 
+/** The Node.js loader hook that returns a module's mutated source in place of its file. */
 export const load: LoadHook = async (url, context, nextLoad) => {
   const source = sources.get(url);
   if (source === undefined) return nextLoad(url, context);

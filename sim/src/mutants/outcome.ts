@@ -8,8 +8,9 @@ export interface BugOutcome {
   readonly class: BugClass;
   /** The source files that the mutant changes. */
   readonly files: readonly string[];
-  /** Whether every attempt detected it. */
+  /** Whether every attempt detected the mutant. */
   readonly found: boolean;
+  /** One result for each harness and seed range, or one for each `explore` harness. */
   readonly attempts: readonly DetectionResult[];
   /** Why the child process did not finish, which counts as a miss. */
   readonly processError: string | undefined;
@@ -38,7 +39,7 @@ const HEAD = ['bug', 'class', 'the code …', 'found by', 'seeds', 'CPU s'];
 
 /**
  * The output of `planted --table`. The `seeds` column shows how many seeds were run until the bug
- * was detected. If several kinds of simulation detected it, the column shows the median.
+ * was detected. If several seed ranges or harnesses detected it, the column shows the median.
  */
 export function markdownTable(outcomes: readonly BugOutcome[]): string {
   const rows = outcomes.map((outcome) => [

@@ -14,6 +14,7 @@ import type { BugOutcome } from './outcome.js';
 import { isUnplantable, type Launch, withPatch } from './patch.js';
 import pMap from 'p-map';
 
+/** Which mutants `runPlanted` runs, and how long it searches for each. */
 export interface PlantedOptions {
   /** The mutant classes to run. Default: all. */
   readonly classes?: readonly BugClass[] | undefined;
@@ -47,6 +48,7 @@ export interface PlantedOptions {
 export interface PlantedReport {
   /** The number of mutants that ran. */
   readonly bugs: number;
+  /** The number of mutants that were detected. */
   readonly found: number;
   /** The ids of the undetected mutants, in catalogue order starting at `startOffset`. */
   readonly missed: readonly string[];
@@ -106,6 +108,7 @@ async function plantAndDetect(bug: Mutant, request: DetectionTask): Promise<Chil
   }
 }
 
+/** Returns the harnesses, seed ranges and storm settings with which to search for a mutant. */
 export function detectionRequestFor(bug: Mutant, options: PlantedOptions): DetectionTask {
   const { once = false, ranges = bug.class === 'a' && !once ? 3 : 1 } = options;
   const firstSeed = once ? (bug.quickSeed ?? 1) : 1;
@@ -133,6 +136,7 @@ export function isConfirmed({ found, isRepeatable }: DetectionResult): boolean {
   return found && isRepeatable !== false;
 }
 
+/** Loads a mutant in a child process, runs the request there, and returns the outcome. */
 export async function detectMutant(bug: Mutant, request: DetectionTask): Promise<BugOutcome> {
   const { results, processError } = await plantAndDetect(bug, request);
   const resultsOf = (by: Detector): number => (usesSeeds(by) ? request.ranges.length : 1);

@@ -80,6 +80,7 @@ const WORLD: Where = { type: 'world' };
 
 /** Maps each event to its node or client, and tracks the owner of each watch. */
 export class Locator {
+  /** The name of the client that opened each watch, by watch id. */
   readonly #watchers = new Map<number, string>();
 
   locate(event: StormEvent): Where {

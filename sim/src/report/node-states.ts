@@ -40,6 +40,7 @@ export function eventMark(event: StormEvent): string | undefined {
   }
 }
 
+/** The lines at the top of a trace that explain its symbols and columns. */
 export const LEGEND: readonly string[] = [
   'marks: * leader, % candidate, ? pre-candidate, . follower, ~ frozen, blank down',
   '       ! crash, ^ restart, X exits or refuses to start, > sends, < receives, x dropped,',
@@ -59,9 +60,12 @@ export interface NodeState {
   /** The Raft role, or `down`. */
   readonly role: string;
   readonly term: number;
+  /** The index of the first entry that has not been compacted, but at most `logLast`. */
   readonly logFirst: number;
   readonly logLast: number;
+  /** The commit index, or 0 while the node is down. */
   readonly commit: number;
+  /** The applied index, or 0 while the node is down. */
   readonly applied: number;
   /** Last index that the disk holds. */
   readonly synced: number;
@@ -82,6 +86,7 @@ export class NodeStates {
     if (isAwake || event.type === 'restarted') this.#frozen.delete(event.node);
   }
 
+  /** Returns the character that shows the node's role, or that it is frozen or down. */
   mark(node: NodeProbe): string {
     if (node.view === undefined) return DOWN_MARK;
     return this.#frozen.has(node.id) ? FROZEN_MARK : ROLE_MARKS[node.view.role];

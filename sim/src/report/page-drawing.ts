@@ -44,8 +44,12 @@ export interface Layout {
   readonly height: number;
   /** Where the labels begin, right of all lanes. */
   readonly labelsX: number;
+  /** Returns the horizontal center of a node's or client's column. */
   x(lane: string): number;
-  /** Events before or after the drawn range are placed at the top or bottom edge. */
+  /**
+   * Returns the vertical position of the event with this index. Events before or after the drawn
+   * range are placed at the top or bottom edge.
+   */
   y(index: number): number;
 }
 
@@ -241,6 +245,7 @@ function labelOf({ kind, description }: DrawnEvent): string {
   return kind === 'state' ? (description.split(',')[0] ?? description) : description;
 }
 
+/** Whether the event gets a text label in the diagram. */
 function isTold({ kind, changes, description }: DrawnEvent): boolean {
   if (kind === 'life' || kind === 'told') return true;
   if (kind === 'client') return /^(leads |stops leading |writes to)/.test(description);

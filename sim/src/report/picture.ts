@@ -1,6 +1,10 @@
 import type { NodeId } from '@raftd/raft';
 
-/** The categories by which the user can filter the events in the diagram of a run. */
+/**
+ * The categories of the events in the diagram of a run, some of which the user can hide. `state` is
+ * a Raft step or request, `life` a change in a node's process such as a crash or freeze, and `told`
+ * an action of the simulator such as a fault command or a new phase.
+ */
 export type Kind =
   | 'message'
   | 'heartbeat'
@@ -28,7 +32,9 @@ export interface DrawnEvent {
 export interface Arrow {
   readonly from: NodeId;
   readonly to: NodeId;
+  /** The `index` of the event that sent the message. */
   readonly sentIndex: number;
+  /** The `index` of the event that delivered or lost the message. */
   readonly endIndex: number;
   readonly term: number;
   readonly kind: 'message' | 'heartbeat';
@@ -37,6 +43,10 @@ export interface Arrow {
   readonly description: string;
 }
 
+/**
+ * What a span shows: a Raft role, a process that is down or frozen, a network cut, a client call
+ * (`operation`), or a client's leadership of an election (`leads`).
+ */
 export type SpanType =
   | 'follower'
   | 'pre-candidate'
@@ -55,6 +65,7 @@ export interface Span {
   readonly fromIndex: number;
   /** Undefined if it lasts until the end of the run. */
   readonly toIndex: number | undefined;
+  /** For a Raft role, its term. Otherwise 0. */
   readonly term: number;
   /** For a client operation, how it ended, such as `answered`, `rejected` or `indeterminate`. */
   readonly outcome: string;

@@ -34,10 +34,12 @@ export class Recording implements StormObserver {
   readonly #arrows = new Arrows();
   readonly #spans = new Spans();
   readonly #clients = new Set<string>();
+  /** Each node's state at its previous recorded event. */
   readonly #known = new Map<NodeId, NodeState>();
   #events: DrawnEvent[] = [];
   /** The number of events that were not filtered out. */
   #count = 0;
+  /** The number of all events, including those that were filtered out. */
   #seen = 0;
 
   constructor(cluster: ClusterProbe, options: RecordingOptions, size: ClusterSize) {
@@ -59,6 +61,7 @@ export class Recording implements StormObserver {
     this.#keep(event, index);
   }
 
+  /** Returns the diagram of the last recorded events. */
   picture(): Diagram {
     this.#cut();
     const first = this.#events[0]?.index ?? 0;
@@ -89,6 +92,7 @@ export class Recording implements StormObserver {
     if (this.#events.length >= this.#options.events * 2) this.#cut();
   }
 
+  /** Discards all but the last `options.events` events. */
   #cut(): void {
     this.#events = this.#events.slice(-this.#options.events);
   }
@@ -109,6 +113,7 @@ export class Recording implements StormObserver {
  * delivered messages are matched by content and order, because decoding creates a new object.
  */
 class Arrows {
+  /** The indexes of the send events that have no arrow yet, by message description. */
   readonly #inFlight = new Map<string, number[]>();
   /** The last send of each message, which is the origin of any duplicates. */
   readonly #lastSent = new Map<string, number>();

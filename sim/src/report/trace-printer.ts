@@ -103,6 +103,7 @@ export class LastLines {
     this.#count += 1;
   }
 
+  /** Returns the kept lines, oldest first. */
   lines(): readonly string[] {
     const start = this.#count % this.#limit;
     if (this.#count <= this.#limit) return this.#ring;

@@ -27,7 +27,9 @@ export interface StormResult {
   readonly leaderChanges: number;
   /** The time from the repair until the repaired quorum had a leader, in election timeouts. */
   readonly recoveryElections: number | undefined;
+  /** The number of calls that clients started. */
   readonly operations: number;
+  /** The number of injected faults of each kind. */
   readonly faults: Readonly<Record<FaultKind, number>>;
   /** How often each counted situation occurred, by name. */
   readonly sometimes: Readonly<Record<string, number>>;
@@ -55,6 +57,7 @@ export class Recorder {
     this.#nowMs = nowMs;
   }
 
+  /** The first failure of the run, if there was one. */
   get failure(): StormFailure | undefined {
     return this.#failure;
   }
@@ -64,6 +67,7 @@ export class Recorder {
     return Math.max(0, this.#electionsWon - 1);
   }
 
+  /** The number of calls that clients have started. */
   get operations(): number {
     return this.#operations;
   }
@@ -72,11 +76,13 @@ export class Recorder {
     return this.#hash.value;
   }
 
+  /** Adds an observer. Observers receive each event in the order in which they were attached. */
   attach(observer: StormObserver): void {
     this.#observers.push(observer);
     this.#byEventType.clear();
   }
 
+  /** Records one event. Events after the first failure are ignored. */
   readonly observe = (event: StormEvent): void => {
     if (this.#failure !== undefined) return;
     this.#hash.add(event, this.#nowMs());
@@ -106,6 +112,7 @@ export class Recorder {
     else this.fail('assertion', sentenceOf(error));
   }
 
+  /** Records a failure at the current time, unless the run has already failed. */
   fail(checker: string, sentence: string): void {
     this.#failure ??= { checker, sentence, atMs: this.#nowMs() };
   }

@@ -21,14 +21,15 @@ export interface StormOptions {
   readonly observers?: ((cluster: StormProbe) => readonly StormObserver[]) | undefined;
   /** Checkers to leave out, by id. */
   readonly except?: readonly string[] | undefined;
-  /** Deliberate bugs in the driver or the Raft core, for testing the checkers. */
+  /** Deliberate bugs in the code that drives Raft, for testing the checkers. */
   readonly driverFaults?: readonly DriverFault[] | undefined;
+  /** Replaces the nodes' Raft instances, to test the checkers with faulty ones. */
   readonly createCore?: CreateCore | undefined;
   /** Changes a node's options at each start. */
   readonly nodeOptions?: ChangeOptions | undefined;
 }
 
-/** Invariants that each simulated node checks itself. */
+/** The ids of the invariants that each simulated node checks on its own. */
 export const NODE_RULES: readonly NodeRule[] = ['I13', 'I16', 'I17'];
 
 /** Runs one storm. The same plan always gives the same result. */
@@ -45,9 +46,11 @@ class Storm {
   readonly #recorder: Recorder;
   readonly #history: HistoryObserver;
   readonly #tally = new SometimesTally();
+  /** Waits until the pending promises of client code have settled. */
   readonly #drain = createDrain();
   /** Whether client code has run since promises last settled. */
   #hasClientCodeRun = false;
+  /** The time from the repair until the repaired quorum had a leader, in election timeouts. */
   #recoveryElections: number | undefined;
 
   constructor(plan: StormPlan, options: StormOptions) {
@@ -183,7 +186,7 @@ class Storm {
     }
   }
 
-  /** Runs the next event. Returns false if none is due by that time. */
+  /** Runs the next event. Returns false if none is due by `toMs`. */
   #step(toMs: number): boolean {
     try {
       return this.#cluster.eventQueue.step(toMs);

@@ -27,6 +27,7 @@ type ClientCommandType =
 /** The simulation commands that act on clients. All other commands act on the simulated cluster. */
 export type ClientCommand = Extract<StormCommand, { readonly type: ClientCommandType }>;
 
+/** What the simulated clients need from the storm that runs them. */
 export interface PoolDependencies extends Listeners {
   /**
    * The storm's plan. Its `seed` determines the clients' random choices, and its `profile` their
@@ -60,11 +61,15 @@ interface ClientHostOptions {
 export class ClientHost {
   readonly name: string;
   readonly plan: StormPlan;
+  /** The addresses that the client is given: those of all nodes, or only the load balancer's. */
   readonly addresses: readonly string[];
   readonly idGenerator: IdGenerator;
+  /** The external resources that all clients write to with their fencing tokens. */
   readonly resources: Resources;
   readonly process: SimProcess;
+  /** Opens a simulated connection, through `balancer` if there is one. */
   readonly dial: Dial;
+  /** The load balancer in front of the nodes, or undefined if this client dials them directly. */
   readonly balancer: Balancer | undefined;
   readonly #eventQueue: EventQueue;
   readonly #dependencies: PoolDependencies;
@@ -74,6 +79,7 @@ export class ClientHost {
   readonly #hostRandom: RandomStream;
   #running: ClientIncarnation | undefined;
   #isThawing = false;
+  /** The number of freezes so far, so that the timer of an earlier freeze can be ignored. */
   #freezes = 0;
 
   constructor(options: ClientHostOptions) {
@@ -127,11 +133,12 @@ export class ClientHost {
     return this.#eventQueue.nowMs;
   }
 
-  /** Undefined while no process is running. */
+  /** The current run of the client process, or undefined while the process is down. */
   get running(): ClientIncarnation | undefined {
     return this.#running;
   }
 
+  /** Returns the network link from this client to the node at `address`. */
   link(address: string): ClientLink {
     const link = this.#links.get(address);
     if (link === undefined) throw new Error(`assertion failed: ${address} is not a node address`);
@@ -177,16 +184,19 @@ export class ClientHost {
     this.#isThawing = false;
   }
 
+  /** Passes an operation of the plan to the client process. Does nothing if the process is down. */
   operate(operation: ClientOperation): void {
     const life = this.#running;
     if (life !== undefined) this.#deliver(() => life.perform(operation));
   }
 
+  /** Runs work that is not in the plan. Starts the process first if it is down. */
   attempt(work: (worker: Worker) => Promise<void>): void {
     if (!this.process.isUp) this.start();
     this.#deliver(() => this.#running?.attempt(work));
   }
 
+  /** Tells the process that the fault phase is over, so that its operations finish. */
   windDown(): void {
     const life = this.#running;
     if (life !== undefined) this.#deliver(() => life.windDown());
@@ -197,11 +207,13 @@ export class ClientHost {
     if (life !== undefined) this.#deliver(() => life.endWatches());
   }
 
+  /** Stops the random network faults on the links to the nodes and to the external resources. */
   stopFaults(): void {
     this.#resourceLatency.stopFaults();
     for (const link of this.links) link.stopFaults();
   }
 
+  /** Sets a timer on the client's clock. Returns a function that cancels the timer. */
   after(delayMs: number, callback: () => void): () => void {
     let isCancelled = false;
     const run = (): void => {
@@ -214,6 +226,7 @@ export class ClientHost {
     };
   }
 
+  /** Runs `callback` in a later event, after a random delay within the profile's `turnMs`. */
   defer(callback: () => void): void {
     const [low, high] = this.plan.profile.turnMs;
     const laterMs = high > 0 ? this.#deferRandom.between(low, high) : 0;
@@ -255,7 +268,8 @@ export class ClientHost {
   }
 
   /**
-   * Runs queued inputs one at a time after a thaw, settling promises between them as Node.js does.
+   * Runs `act` now, or as a separate event while the process is thawing. The promises of each
+   * queued input then settle before the next input runs, as they do in Node.js.
    */
   #turn(act: () => void): void {
     if (this.#isThawing) this.process.defer(act);

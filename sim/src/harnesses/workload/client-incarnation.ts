@@ -32,12 +32,16 @@ interface HostServices {
   readonly resources: Resources;
   readonly process: SimProcess;
   readonly dial: Dial;
+  /** The simulator's global time, which no clock drift affects. */
   readonly trueNowMs: number;
+  /** Sets a timer on the client's clock. Returns a function that cancels the timer. */
   after(delayMs: number, callback: () => void): () => void;
+  /** Runs `callback` in a later event. */
   defer(callback: () => void): void;
   afterResourceLatency(callback: () => void): void;
   observe(event: StormEvent): void;
   onClientCodeRun(): void;
+  /** Fails the run because of an unexpected error. */
   crash(error: unknown): void;
 }
 
@@ -55,6 +59,7 @@ const CALL_TIMEOUTS_MS: readonly number[] = [10_000, 10_000, 2_500];
 /** An inert connection for a process that was killed. */
 const NO_WIRE: Wire = { send: () => undefined, close: () => undefined };
 
+/** An operation in progress, and the true time at which it started. */
 interface Running {
   readonly operation: ClientOperation;
   readonly sinceMs: number;
@@ -70,14 +75,18 @@ export class ClientIncarnation implements Worker {
   readonly rng: RandomStream;
   revisionSeen = 0;
   readonly #host: HostServices;
+  /** The client's name and the number of this run of its process, such as `c1.2`. */
   readonly #run: string;
   readonly #ports: ClientPorts;
+  /** The number of extra client objects that `connect` has created. */
   #otherClients = 0;
   readonly #running = new Set<Running>();
+  /** For each sleep in progress, a function that ends it early. */
   readonly #sleepers = new Set<() => void>();
   readonly #subscriptions: SubscriptionTimer;
   #holdings: GrantHeld[] = [];
   #client: Client | undefined;
+  /** Resolves once `#client` has connected. */
   #connected: Promise<void> = Promise.resolve();
   #isOver = false;
   #isWindingDown = false;
@@ -99,6 +108,7 @@ export class ClientIncarnation implements Worker {
     });
   }
 
+  /** Starts connecting to the cluster, and retries until that succeeds. */
   begin(): void {
     this.#connected = this.#connect();
     this.#connected.catch((error: unknown) => this.#host.crash(error));
@@ -113,6 +123,10 @@ export class ClientIncarnation implements Worker {
     this.#holdings = [];
   }
 
+  /**
+   * Runs an operation once the client has connected. In the fault phase, the operation is skipped
+   * if `OPERATIONS_MAX` others are running.
+   */
   perform(operation: ClientOperation): void {
     if (this.#running.size >= OPERATIONS_MAX && !this.#isWindingDown) return;
     const running = { operation, sinceMs: this.#host.trueNowMs };
@@ -130,6 +144,7 @@ export class ClientIncarnation implements Worker {
     this.#connected.then(() => work(this)).catch((error: unknown) => this.#host.crash(error));
   }
 
+  /** Ends all sleeps so that operations finish, and keeps subscriptions open until `endWatches`. */
   windDown(): void {
     this.#isWindingDown = true;
     for (const wake of [...this.#sleepers]) wake();
@@ -150,11 +165,13 @@ export class ClientIncarnation implements Worker {
     });
   }
 
+  /** Whether no operation is pending. Subscriptions count only after `endWatches`. */
   get isIdle(): boolean {
     for (const { operation } of this.#running) if (this.#countsAsPending(operation)) return false;
     return true;
   }
 
+  /** Whether the process has been killed. */
   get isOver(): boolean {
     return this.#isOver;
   }
@@ -375,6 +392,7 @@ class GrantHeld implements Holding {
   }
 }
 
+/** An open subscription. `callback` ends it. */
 interface Watching {
   readonly kind: SubscriptionType;
   readonly callback: () => void;
@@ -390,9 +408,7 @@ class SubscriptionTimer {
   #isKeepingAll = false;
   #isEnded = false;
 
-  /**
-   * With `keepsOneOfEachKind`, one subscription of each kind stays open until the end of the run.
-   */
+  /** With `isKept`, one subscription of each kind stays open until the end of the run. */
   constructor(
     after: (delayMs: number, callback: () => void) => () => void,
     { isKept }: { readonly isKept: boolean },
@@ -405,6 +421,7 @@ class SubscriptionTimer {
     return this.#isEnded;
   }
 
+  /** Calls back when the subscription should end. Returns a function that cancels this. */
   after(kind: SubscriptionType, ms: number, callback: () => void): () => void {
     const one: Watching = { kind, callback, cancelTimer: undefined };
     if (this.#isEnded || !this.#staysOpen(kind)) {

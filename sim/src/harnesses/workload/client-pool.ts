@@ -13,6 +13,7 @@ const LIFT_PAUSES_AFTER_MS: readonly number[] = [1, 5_000, 15_000, 45_000];
 
 /** All clients of a storm. They run the real library, and can be frozen, killed or cut off. */
 export class ClientPool {
+  /** The external resources that the clients write to with their fencing tokens. */
   readonly resources: Resources = new Resources();
   readonly #dependencies: PoolDependencies;
   readonly #hosts: readonly ClientHost[];
@@ -35,6 +36,7 @@ export class ClientPool {
     for (const host of this.#hosts) host.start();
   }
 
+  /** Runs a plan command on the client that it targets, if there is such a client. */
   perform(command: ClientCommand): void {
     const host = this.#hostOf(command.client);
     if (host === undefined) return;
@@ -92,8 +94,8 @@ export class ClientPool {
   }
 
   /**
-   * Resumes the elections that the plan pauses. The client that paused one may have been killed, or
-   * its pause request may arrive late.
+   * Resumes the elections that the plan pauses. The client that paused an election normally resumes
+   * it, but that client may have been killed, or its pause request may arrive after its resume.
    */
   #resumePausedElections(): void {
     const { eventQueue, plan } = this.#dependencies;

@@ -11,7 +11,10 @@ export function leasedKeyName(key: number): string {
   return `l${key}`;
 }
 
-/** Keys for arbitrary transactions and short-lived clients, not checked for linearizability. */
+/**
+ * Returns the name of a key that random transactions and short-lived clients write. These keys are
+ * not checked for linearizability.
+ */
 export function uncheckedKeyName(key: number): string {
   return `x${key}`;
 }
@@ -35,6 +38,7 @@ export function resourceName(resource: number): string {
   return `r${resource}`;
 }
 
+/** The key names from `start` up to but excluding `end`. */
 export interface NamedRange {
   readonly start: string;
   readonly end: string;
@@ -46,6 +50,7 @@ export const PLAIN_KEYS: NamedRange = { start: 'k', end: 'l' };
 /** The range of all keys that `keyName` and `leasedKeyName` return. */
 export const PLAIN_AND_LEASED_KEYS: NamedRange = { start: 'k', end: 'm' };
 
+/** Returns the range of the leased keys from number `key` on. */
 export function leasedKeysFrom(key: number): NamedRange {
   return { start: leasedKeyName(key), end: PLAIN_AND_LEASED_KEYS.end };
 }
@@ -57,5 +62,6 @@ export function keysBetween(from: number, to: number): NamedRange {
   return { start: keyName(low), end: high > 9 ? PLAIN_KEYS.end : keyName(high) };
 }
 
+/** The key to which clients write values of `UPLOAD_BYTES` bytes. */
 export const UPLOAD_KEY = 'upload';
 export const UPLOAD_BYTES = 1_024;

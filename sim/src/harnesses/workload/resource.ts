@@ -8,7 +8,10 @@ interface Maximum {
 export class Resources {
   readonly #maxima = new Map<string, Maximum>();
 
-  /** Whether the write was accepted. */
+  /**
+   * Writes to an election's resource and returns whether the write was accepted. A token equal to
+   * the highest one is accepted only from the holder that first used it.
+   */
   write(election: string, token: bigint, holder: string): boolean {
     const maximum = this.#maxima.get(election);
     if (maximum === undefined || token > maximum.token) {

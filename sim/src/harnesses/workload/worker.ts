@@ -36,8 +36,10 @@ export interface Holding {
 
 /** The client process state that operations use. */
 export interface Worker {
+  /** The name of the client, such as `c1`. */
   readonly name: string;
   readonly client: Client;
+  /** Records this process's calls and their outcomes for the checkers. */
   readonly callLog: CallLog;
   readonly rng: RandomStream;
   /** The highest revision that this process has seen. */
@@ -89,6 +91,7 @@ export class IdGenerator {
   }
 }
 
+/** The value that a recorded call returned, or its error code. */
 export type Outcome<Value> =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly code: string };
@@ -96,6 +99,7 @@ export type Outcome<Value> =
 type WatchScopeSeen = Extract<WatchSeen, { readonly type: 'watch-opened' }>['scope'];
 export type WatchEventSeen = Extract<WatchSeen, { readonly type: 'watch-event' }>['event'];
 
+/** The answer that is recorded for a call whose returned value is not checked. */
 export const EMPTY_ANSWER: Answer = { type: 'nothing' };
 
 /** Records the calls of one client process until it exits. */
@@ -110,7 +114,10 @@ export class CallLog {
     this.#observe = tell;
   }
 
-  /** Records one call. Throws if it ends with an unexpected error. */
+  /**
+   * Runs `act` and records its start and outcome. `describe` and `answerOf` convert the call and
+   * its result for the checkers. Throws if the call ends with an unexpected error.
+   */
   async record<Value>(
     describe: (operation: number) => Call,
     act: (operation: number) => Promise<Value>,
@@ -145,17 +152,21 @@ export class CallLog {
     );
   }
 
+  /** Records that an overload protection took effect in this client. */
   protectionUsed(what: Protection, renewalsPerSecond = 0): void {
     this.#observe({ type: 'protected', by: this.#client, what, renewalsPerSecond });
   }
 
-  /** Returns the watch's number. */
+  /** Records that the client started a watch, and returns the new watch's id. */
   watchOpened(scope: WatchScopeSeen): number {
     const watch = this.#idGenerator.nextWatch();
     this.#observe({ type: 'watch-opened', client: this.#client, watch, scope });
     return watch;
   }
 
+  /**
+   * Records that the cluster accepted the watch, and the revision from which it delivers events.
+   */
   watchEstablished(watch: number, fromRevision: number): void {
     this.#observe({ type: 'watch-stands', watch, fromRevision });
   }
@@ -164,6 +175,7 @@ export class CallLog {
     this.#observe({ type: 'watch-event', watch, event });
   }
 
+  /** Records the end of a watch. `code` is its error code, or undefined if it did not fail. */
   watchClosed(watch: number, code: string | undefined): void {
     this.#observe({ type: 'watch-closed', watch, code });
   }
@@ -200,6 +212,7 @@ export function callOptions(worker: Worker): CallOptions {
   return { signal: controller.signal };
 }
 
+/** Converts a key's record from the client library to the form that the checkers read. */
 export function seenRecord(record: KeyValue): SeenRecord {
   return {
     key: record.keyText,

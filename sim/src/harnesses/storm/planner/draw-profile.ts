@@ -25,7 +25,8 @@ export interface PlanOptions {
 }
 
 /**
- * The percentage of seeds that enable each kind. Permanent faults are rare, as they limit a run.
+ * The percentage of seeds that enable each fault kind. Faults that damage a node permanently are
+ * rare, because they limit what the rest of the run can test.
  */
 const PRESENCE: Readonly<Record<FaultKind, number>> = {
   drop: 50,
@@ -83,6 +84,7 @@ const QUOTA_BYTES = 96 * 1024;
 /** The percentage of seeds in which work takes time and one client uploads. */
 const LOAD_PERCENT = 20;
 
+/** Draws a storm's cluster size, timing, limits and fault kinds from the seed. */
 export function drawProfile(seed: number, options: PlanOptions): StormProfile {
   const rng = new Rng(seed, 'profile');
   const nodeCount = options.nodeCount ?? rng.weighted(SIZES);
@@ -190,8 +192,8 @@ function drawTightLimits(seed: number, hasLoad: boolean): { readonly tight?: Tig
 }
 
 /**
- * Draws the load settings. Each limit is low in only some seeds, so that it does not keep the
- * others from being reached.
+ * Draws the load settings. Each limit is low in only some seeds, because a run that always reaches
+ * one limit first would never reach the others.
  */
 function drawLoad(seed: number): LoadProfile {
   const rng = new Rng(seed, 'load');

@@ -29,6 +29,7 @@ export class EpisodeBuilder {
     return this.#atMs;
   }
 
+  /** Schedules a command at `atMs`. */
   add(command: StormCommand): void {
     this.commands.push({ atMs: this.#atMs, command });
   }
@@ -38,11 +39,13 @@ export class EpisodeBuilder {
     for (let node = 0; node < this.machineCount; node += 1) this.add(commandFor(node));
   }
 
+  /** Adds one command for each client. */
   addForClients(commandFor: (client: number) => StormCommand): void {
     for (let client = 0; client < this.profile.clientCount; client += 1)
       this.add(commandFor(client));
   }
 
+  /** Advances `atMs`, so that the commands added next run `ms` later. */
   wait(ms: number): void {
     this.#atMs += ms;
   }
@@ -57,6 +60,7 @@ export class EpisodeBuilder {
     return machineCountOf(this.profile);
   }
 
+  /** Picks the position of a random host, which may be a spare one. */
   anyNode(): number {
     return this.rng.whole(0, this.machineCount - 1);
   }
@@ -77,6 +81,7 @@ export class EpisodeBuilder {
     ]);
   }
 
+  /** Whether the storm's profile enables this fault kind. */
   has(kind: FaultKind): boolean {
     return this.profile.faults.includes(kind);
   }
@@ -84,9 +89,11 @@ export class EpisodeBuilder {
 
 /** A fault scenario and the fault kinds that it needs. */
 export interface Episode {
+  /** How often the episode is chosen, relative to the other episodes that the profile allows. */
   readonly weight: number;
   readonly needs: readonly FaultKind[];
   /** Further requirements on the profile. Default: none. */
   readonly appliesTo?: (profile: StormProfile) => boolean;
+  /** Adds the episode's commands to `script`. */
   readonly write: (script: EpisodeBuilder) => void;
 }

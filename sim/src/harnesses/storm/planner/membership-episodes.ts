@@ -74,8 +74,8 @@ function hasSpare({ spareCount = 0 }: StormProfile): boolean {
 }
 
 /**
- * The leader crashes during joint consensus. A successor that has the entry must finish the change
- * (R-038).
+ * The leader crashes during joint consensus. A successor whose log has the joint configuration must
+ * finish the membership change (R-038).
  */
 function leaderFallsMidChange(script: EpisodeBuilder): void {
   const [low, high] = script.profile.latencyMs;
@@ -87,7 +87,10 @@ function leaderFallsMidChange(script: EpisodeBuilder): void {
   script.add({ type: 'restart-all' });
 }
 
-/** Stalled disks prevent a transfer, so the leader commits its own removal (§4.2.2). */
+/**
+ * Removes the leader while the other nodes' disks are stalled. The stall prevents a leadership
+ * transfer, so the leader commits its own removal (§4.2.2).
+ */
 function leaderRemovesItself(script: EpisodeBuilder): void {
   const extraMs = Math.round(script.profile.electionTimeoutMs * script.rng.between(1.2, 3));
   stallDisks(script, extraMs);

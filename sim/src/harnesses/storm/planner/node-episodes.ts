@@ -13,6 +13,7 @@ export const NODE_EPISODES: readonly Episode[] = [
   { weight: 1, needs: ['clock-jump'], write: jump },
 ];
 
+/** Draws how much of the write in flight reaches the disk when a node crashes. */
 export function drawPersistedPart(script: EpisodeBuilder): PersistedPart {
   if (script.has('torn-write')) return script.rng.pick(['nothing', 'torn', 'whole']);
   return script.rng.pick(['nothing', 'whole']);
@@ -85,8 +86,9 @@ function frozenWhileOthersRestart(script: EpisodeBuilder): void {
 }
 
 /**
- * Stalls a leader through two elections, so that the next message that it receives is two terms
- * ahead. Clients are disconnected too, because a call would make the leader read its clock.
+ * Freezes a leader through two elections, so that the next message that it receives is two terms
+ * ahead. Clients are disconnected too, because a call would make the leader read its clock and step
+ * down before that message arrives.
  */
 function overtakenTwice(script: EpisodeBuilder): void {
   script.addForClients((client) => ({ type: 'cut-client', client, node: 'leader' }));

@@ -110,7 +110,7 @@ const SICK_PERCENT = 60;
 /**
  * Chooses a majority of the nodes to repair before the liveness check, excluding permanently
  * damaged ones. The other nodes stay faulty, to test that they cannot disrupt that majority. During
- * the run, `chooseCore` adjusts this set of nodes if the membership has changed.
+ * the run, `chooseCore` adjusts the set of nodes to repair if the membership has changed.
  */
 function drawLiveness(
   seed: number,

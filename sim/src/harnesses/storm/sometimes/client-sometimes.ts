@@ -21,21 +21,29 @@ import type { Sometimes, SometimesTally } from './sometimes.js';
 export class ClientSometimes implements StormObserver {
   readonly #cluster: StormProbe;
   readonly #tally: SometimesTally;
+  /** The names of the clients that are frozen. */
   readonly #frozen = new Set<string>();
   /** The winner of each token that has not been reported as ended. */
   readonly #won = new Map<bigint, LeadershipWon>();
+  /** The highest index that any node has applied, so that each entry is counted once. */
   #appliedIndex = 0;
+  /** The latest token granted in each election. It is removed when a grant there ends. */
   readonly #current = new Map<string, bigint>();
   /** The tokens of shared grants. */
   readonly #shared = new Set<bigint>();
-  /** Tokens that an operator ended without waiting. */
+  /**
+   * The tokens of grants that an operator asked to end without waiting for the holder (`--now`).
+   */
   readonly #forced = new Set<bigint>();
   /** The executed requests, by session and sequence. */
   readonly #executedRequests = new Set<string>();
   /** Leases that are in their grace period. */
   readonly #leasesInGrace = new Set<string>();
+  /** The values of all puts that were applied. */
   readonly #values = new Set<string>();
+  /** The value of each put that has not returned yet, by operation id. */
   readonly #pending = new Map<number, string>();
+  /** The values of the puts that failed with an unknown outcome. */
   readonly #indeterminateValues: string[] = [];
   /** The plan command that is running, if any. */
   #command: StormCommand | undefined;
@@ -246,7 +254,7 @@ export class ElectionSometimes implements StormObserver {
   /** The tokens of the current shared grants, by election. */
   readonly #sharing = new Map<string, Set<bigint>>();
   #appliedIndex = 0;
-  /** The token under which each checkpoint was written. */
+  /** The token under which each checkpoint was written, by the checkpoint's `step`. */
   readonly #steps = new Map<number, bigint>();
   /** The tokens of pending checkpoint reads, by operation. */
   readonly #resuming = new Map<number, bigint>();

@@ -28,10 +28,14 @@ export class FeatureSometimes implements StormObserver {
   readonly #tally: SometimesTally;
   /** The pending calls, with the revision at their start. */
   readonly #calls = new Map<number, { readonly call: Call; readonly revision: number }>();
+  /** The instance id with which each lease id was last granted. */
   readonly #instances = new Map<string, string>();
+  /** The names of the configured semaphores that have not been removed. */
   readonly #semaphores = new Set<string>();
+  /** Whether the storm never fills a disk. */
   readonly #hasSpace: boolean;
   #appliedIndex = 0;
+  /** The latest revision that any node has applied. */
   #revision = 0;
 
   constructor(cluster: StormProbe, tally: SometimesTally, { faults }: StormProfile) {

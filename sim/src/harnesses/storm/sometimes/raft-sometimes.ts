@@ -30,9 +30,11 @@ export class CoreSometimes implements StormObserver {
   ] as const;
   readonly #cluster: ClusterProbe;
   readonly #tally: SometimesTally;
+  /** The nodes that have crashed and not restarted. */
   readonly #down = new Set<NodeId>();
   /** Terms in which a node refused a vote because it had voted for another candidate. */
   readonly #contestedTerms = new Set<Term>();
+  /** The terms in which a node became leader. */
   readonly #won = new Set<Term>();
   #highestCommit = 0;
 
@@ -150,7 +152,7 @@ export class CoreSometimes implements StormObserver {
     if (quorum > 1 && holders === quorum) this.#tally.count('commit by the smallest quorum');
   }
 
-  /** How many voters have this node's entry on disk, and the quorum size. */
+  /** Returns how many voters have `node`'s entry at `index` on disk, and the quorum size. */
   #holders(node: NodeId, index: LogIndex): { readonly holders: number; readonly quorum: number } {
     const { log } = this.#cluster.node(node);
     const term = log.termAt(index);
@@ -306,7 +308,7 @@ export class SnapshotSometimes implements StormObserver {
     'machine-applied',
   ] as const;
   readonly #tally: SometimesTally;
-  /** The downloads in progress, from receiver to sender. */
+  /** The sending node of each snapshot download in progress, by receiving node. */
   readonly #fetching = new Map<NodeId, NodeId>();
   /** Nodes that restored a snapshot and have issued no grant since. */
   readonly #restored = new Set<NodeId>();

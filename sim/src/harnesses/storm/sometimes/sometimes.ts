@@ -22,6 +22,7 @@ const PROTECTIONS = [
   'leader hands over for its slow disk',
 ] as const;
 
+/** The name of a situation in which an overload protection took effect. */
 export type Protection = (typeof PROTECTIONS)[number];
 
 /**
@@ -129,14 +130,17 @@ const SITUATIONS = [
   'cluster of even size',
 ] as const;
 
+/** The name of a situation that the coverage report counts. */
 export type Sometimes = (typeof SITUATIONS)[number] | Protection;
 
+/** All situations that the coverage report counts. */
 export const SOMETIMES: readonly Sometimes[] = [...SITUATIONS, ...PROTECTIONS];
 
 /** The number of times that each situation occurred. */
 export class SometimesTally {
   readonly counts: Record<Sometimes, number> = zeroCounts(SOMETIMES);
 
+  /** Counts one occurrence of a situation. */
   count(name: Sometimes): void {
     this.counts[name] += 1;
   }

@@ -53,6 +53,7 @@ const only = (key: string): { start: ByteString; end: ByteString } => ({
   end: `${key}\0` as ByteString,
 });
 
+/** Reads a key, then runs an etcd transaction that requires the key's version to be unchanged. */
 export async function etcdTransact(worker: Worker, asked: Of<'etcd-transact'>): Promise<void> {
   const [reads, writes] = [asked.reads.map(keyName), [...new Set(asked.writes)].map(keyName)];
   const [key = keyName(0)] = reads;
@@ -96,6 +97,7 @@ export async function etcdTransact(worker: Worker, asked: Of<'etcd-transact'>): 
 
 const PAST_KEYS = [0, 1, 2, 3, 4, 5];
 
+/** Reads several keys through the etcd API as they were `back` revisions ago. */
 export async function readPastRevision(worker: Worker, { back }: Of<'read-past'>): Promise<void> {
   const revision = ((await enableEtcd(worker)) ?? 0) - back;
   if (revision < 1) return;
@@ -123,6 +125,7 @@ export async function readPastRevision(worker: Worker, { back }: Of<'read-past'>
   await reads;
 }
 
+/** Holds a lease with a chosen id for `holdMs`, puts a key with the lease, and revokes it. */
 export async function holdNamedLease(worker: Worker, operation: Of<'hold-named'>): Promise<void> {
   const { client, callLog } = worker;
   const { ttlMs, graceMs, holdMs, takesOver } = operation;
@@ -146,9 +149,11 @@ export async function holdNamedLease(worker: Worker, operation: Of<'hold-named'>
 }
 
 const FILL_KEYS_MAX = 48;
+/** The TTL of the lease to which `fill` attaches its keys. */
 export const FILL_TTL_MS = 3_000;
 const FILLING = '.'.repeat(2_500);
 
+/** Puts large leased values to reach the state quota, and revokes the lease after `holdMs`. */
 export async function fill(worker: Worker, { holdMs }: Of<'fill'>): Promise<void> {
   const { client, callLog } = worker;
   const granted = await callLog.other('lease', () => client.lease({ ttlMs: FILL_TTL_MS }));
@@ -163,6 +168,7 @@ export async function fill(worker: Worker, { holdMs }: Of<'fill'>): Promise<void
   await callLog.other('lease-revoke', () => lease.revoke());
 }
 
+/** Starts `count` puts of `UPLOAD_BYTES` bytes at once, to put the cluster under load. */
 export function upload(worker: Worker, { count }: Of<'upload'>): Promise<unknown> {
   const { client, callLog } = worker;
   const put = (operation: number): Promise<unknown> =>
@@ -191,6 +197,7 @@ async function change(
 /** The prefixes of all keys that clients use. */
 const KEY_PREFIXES = ['k', 'l', 'x', 'named', 'fill', UPLOAD_KEY, 'checkpoint/'];
 
+/** Creates a user for every client but the administrator, then enables authentication. */
 export async function enableUsers(
   worker: Worker,
   { clientCount }: Of<'enable-users'>,
@@ -208,6 +215,7 @@ export async function enableUsers(
   await change(worker, 'auth-enable', { name: '' });
 }
 
+/** Revokes the `WORKER` role's permission on the plain keys, and grants it again after `forMs`. */
 export async function deny(worker: Worker, { access, forMs }: Of<'deny'>): Promise<void> {
   const permissions = [{ access, prefix: PLAIN_KEYS.start }];
   await change(worker, 'role-revoke', { permissions });

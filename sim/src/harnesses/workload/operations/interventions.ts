@@ -48,7 +48,10 @@ async function resume(worker: Worker, election: Election): Promise<void> {
   }
 }
 
-/** Ends the observed grant in favor of the first or last candidate. */
+/**
+ * Reads who holds the election, then evicts that holder or transfers its grant to the last
+ * candidate in the queue.
+ */
 async function end(worker: Worker, election: Election, operation: Intervene): Promise<void> {
   const shown = await queryElection(worker, operation.election, { stale: false });
   const record = shown.ok ? shown.value : undefined;

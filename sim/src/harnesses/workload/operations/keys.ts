@@ -14,14 +14,17 @@ type Get = Extract<ClientOperation, { readonly type: 'get' }>;
 
 type Read = Promise<Outcome<KeyValue | undefined>>;
 
+/** Reads and records the plain key with this number. */
 export function get(worker: Worker, { key, stale }: Omit<Get, 'type'>): Read {
   return getNamed(worker, keyName(key), stale);
 }
 
+/** Reads and records the leased key with this number. */
 export function getLeased(worker: Worker, { key, stale }: Omit<Get, 'type'>): Read {
   return getNamed(worker, leasedKeyName(key), stale);
 }
 
+/** Reads and records a key by its name. The read is linearizable unless `stale` is true. */
 export function getNamed(worker: Worker, name: string, stale: boolean): Read {
   const consistency = stale ? 'stale' : 'linearizable';
   return worker.callLog.record(
@@ -38,22 +41,25 @@ type Put = Extract<ClientOperation, { readonly type: 'put' }>;
 type Delete = Extract<ClientOperation, { readonly type: 'delete' }>;
 type DeleteRange = Extract<ClientOperation, { readonly type: 'delete-range' }>;
 
+/** Puts the plain key with this number, and records the call. */
 export function put(worker: Worker, { key }: Put): Promise<Outcome<PutResult>> {
   return putNamed(worker, keyName(key));
 }
 
+/** Puts a key by its name, without a lease or guard, and records the call. */
 export function putNamed(worker: Worker, key: string): Promise<Outcome<PutResult>> {
   return recordPut(worker, { key }, (value) => worker.client.put(key, value, callOptions(worker)));
 }
 
 interface PutTerms {
   readonly key: string;
+  /** The election and fencing token that guard the put. */
   readonly guarded?: GuardSeen;
   /** The id of the lease to attach the key to. */
   readonly lease?: string;
 }
 
-/** Records one put. Its value is the operation number. */
+/** Records the put that `write` makes. The value to write is the operation id, which is unique. */
 export function recordPut(
   worker: Worker,
   { key, guarded, lease }: PutTerms,
@@ -88,6 +94,7 @@ export function deleteRange(
   return deleteBetween(worker, keysBetween(from, to));
 }
 
+/** Deletes a range of keys that is given by names, and records the call. */
 export function deleteBetween(
   worker: Worker,
   keys: NamedRange,
@@ -103,6 +110,7 @@ export function deleteBetween(
 const SMALL_PAGES_PERCENT = 40;
 const SMALL_PAGE = 3;
 
+/** Reads all plain keys, sometimes in small pages, and records them as one answer. */
 export function range(worker: Worker): Promise<Outcome<RangePage>> {
   const limit = worker.rng.percent(SMALL_PAGES_PERCENT) ? SMALL_PAGE : undefined;
   return worker.callLog.record(

@@ -148,7 +148,7 @@ interface Work {
   readonly election: number;
   readonly holdMs: number;
   readonly workEveryMs: number;
-  /** Writes to the external resource without checking the leadership. */
+  /** Whether to write to the cluster and the external resource without checking the leadership. */
   readonly careless?: boolean;
   /** Whether to also write to the external resource. Default: true. */
   readonly resource?: boolean;
@@ -201,6 +201,7 @@ function ask({ leadership }: Holding): 'held' | 'in doubt' | 'lost' {
 
 /** Allows one guarded write at a time, so that writes do not pile up during an outage. */
 class GuardedWrites {
+  /** Resolves when the latest write has finished. */
   settled: Promise<void> = Promise.resolve();
   readonly #worker: Worker;
   readonly #holding: Holding;
@@ -215,6 +216,7 @@ class GuardedWrites {
     this.#careless = careless;
   }
 
+  /** Starts a guarded put, unless one is already in progress. */
   write(): void {
     if (this.#isBusy) return;
     this.#isBusy = true;
@@ -238,10 +240,11 @@ class GuardedWrites {
 type Step = Progress<CheckpointSeen>;
 
 /**
- * Writes checkpoints for a client that leads an election. The client continues from the previous
- * leader's last checkpoint.
+ * Writes checkpoints, which are records of a job's progress, for a client that leads an election.
+ * The client continues from the previous leader's last checkpoint.
  */
 class Checkpoints {
+  /** Resolves when the latest checkpoint write has finished. */
   settled: Promise<void> = Promise.resolve();
   readonly #worker: Worker;
   readonly #holding: Holding;

@@ -12,6 +12,7 @@ export const newWrite: LivenessCall = ({ callLog, client }) =>
     client.put(UPLOAD_KEY, String(operation).padEnd(UPLOAD_BYTES), { timeoutMs: TIMEOUT_MS }),
   );
 
+/** Acquires and releases a lock that no operation of the plan uses. */
 export const newLock: LivenessCall = async (worker) => {
   const { callLog, client, name } = worker;
   const acquired = await callLog.other('acquire', () =>

@@ -10,7 +10,10 @@ type ShowElection = Extract<ClientOperation, { readonly type: 'show-election' }>
 /** The percentage of queries that are sent as stale (not linearizable) reads. */
 const STALE_PERCENT = 15;
 
-/** Queries one election, or sometimes other election or lease state. */
+/**
+ * Usually queries one election. Sometimes it lists elections or leases, asks for the status, or
+ * connects a short-lived client instead.
+ */
 export async function showElection(worker: Worker, operation: ShowElection): Promise<void> {
   const { client, callLog, rng } = worker;
   const drawn = Math.floor(rng.next() * 10);
@@ -43,13 +46,14 @@ type Elections = Awaited<ReturnType<Client['listElections']>>;
 type Leases = Awaited<ReturnType<Client['listLeases']>>;
 
 interface QueryOptions extends CallOptions {
-  /** Reads any node's local state. */
+  /** Whether any node may answer from its local state, which may be out of date. */
   readonly stale: boolean;
 }
 
 /** A small page size, so that lists span several pages. */
 const LIMIT = 2;
 
+/** Queries the election with this number, and records the call. */
 export function queryElection(
   worker: Worker,
   number: number,

@@ -24,12 +24,14 @@ import { get, getNamed } from './keys.js';
 type Transact = Extract<ClientOperation, { readonly type: 'transact' }>;
 type CompareAndPut = Extract<ClientOperation, { readonly type: 'compare-and-put' }>;
 
+/** A transaction: the key versions that it requires, and the keys that it reads and writes. */
 interface Asked {
   readonly compares: readonly { readonly key: string; readonly version: number }[];
   readonly reads: readonly string[];
   readonly writes: readonly string[];
 }
 
+/** The percentage of `transact` operations that run a random transaction instead. */
 const ODD_PERCENT = 30;
 
 /**
@@ -188,6 +190,7 @@ const OPERATORS = ['=', '!=', '<', '>'] as const;
 const STEPS = ['put', 'put', 'put', 'put', 'get', 'get', 'delete', 'delete-range'] as const;
 /** The offsets of a comparison's operand from the actual value, to expose off-by-one errors. */
 const OFF_BY = [-1, 0, 0, 0, 1] as const;
+/** The percentage of comparisons that use the recently read key, `Known.key`. */
 const OF_KNOWN_PERCENT = 75;
 const LEASED_PERCENT = 30;
 const PLAIN_PERCENT = 60;
