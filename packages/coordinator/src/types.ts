@@ -66,6 +66,7 @@ export interface HolderRecord {
  */
 export interface LeaderRecord extends HolderRecord {
   readonly election: string;
+  /** The application's data that the candidate gave with its campaign, such as its address. */
   readonly metadata: Uint8Array;
   /** Whether other candidates may hold the election at the same time. */
   readonly shared: boolean;

@@ -57,6 +57,7 @@ export class HeldLease {
   #lost: LossReason | undefined;
   /** Whether a lost connection or an event-loop stall has occurred since the last renewal. */
   #isInterrupted = false;
+  /** Cancels the timer that fires when the lease becomes `suspect` or is lost. */
   #cancelTimer: Cancel | undefined;
   /**
    * The lease state that is shared with the keep-alive thread. Set only if that thread renews this

@@ -65,7 +65,8 @@ export class BlockFiles {
   ): void {
     const tell: typeof done = (error, bytes) => {
       if (this.#isStopped) return;
-      // The file is intact if the process only lacks a descriptor, so it must not be dropped.
+      // If the process is out of file descriptors, read again later. Reporting the error would
+      // make the caller drop this block and all older ones.
       if (error === undefined || !NO_DESCRIPTOR.test(error.message)) return done(error, bytes);
       this.#ports.timers.after(READ_AGAIN_MS, () => {
         if (!this.#isStopped) this.read(block, done);
