@@ -70,7 +70,7 @@ class Operator {
   #last = new Map();
   #asked = [];
   #skipped = new Set();
-  #skippedAtMs = Number.NEGATIVE_INFINITY;
+  #skippedAtMs = new Map();
   #forced = new Set();
   #triggered = new Set();
   #keyed;
@@ -136,7 +136,7 @@ class Operator {
       if (version === 'subject' || !isUnaware) this.fault('a succeeded tick repeats', tickMs);
     }
     // An attempt that was already starting cannot know of a skip. The tick must get no further one.
-    const wasStarting = !ok && this.cluster.nowMs - this.#skippedAtMs <= STARTING_MS;
+    const wasStarting = !ok && this.cluster.nowMs - this.#skippedAtMs.get(tickMs) <= STARTING_MS;
     if (
       !wasStarting &&
       this.#skipped.delete(tickMs) &&
@@ -334,7 +334,7 @@ class Operator {
     ];
     const { ticksMs = [] } = (await this.#ask('skip', options)) ?? {};
     for (const tickMs of ticksMs) this.#skipped.add(tickMs);
-    this.#skippedAtMs = this.cluster.nowMs;
+    for (const tickMs of ticksMs) this.#skippedAtMs.set(tickMs, this.cluster.nowMs);
     this.#asked = this.#asked.filter(({ tickMs }) => !ticksMs.includes(tickMs));
     // Each skip also takes an entry of the history.
     this.calls.push(...ticksMs.map(() => ({})));
