@@ -108,9 +108,8 @@ export async function run(
       await pause(core.ports.timers, delayMs, [signal, core.closing]);
     }
   } catch (error) {
-    // An unhandled error must not end the process if the program is stopping, or if an outage has
-    // cost the lease. With `onError`, the second case stays fatal, because the service would
-    // otherwise stay up without campaigning.
+    // The error must not end the process if the program is stopping or an outage cost the lease.
+    // With `onError`, the latter stays fatal, or the service would stay up without campaigning.
     const isLost = onError === undefined && (isStuck(error) || options.onLease?.held === false);
     if (signal.aborted || core.closing.aborted || isLost) call.isFatal = false;
     throw error;
