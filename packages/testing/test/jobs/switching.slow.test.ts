@@ -100,7 +100,7 @@ test("a failed attempt records the first frame of the program's own code", () =>
     const { client } = await worker(cluster, () => new URL('no address'));
     await cluster.advance(6_000);
     const [{ frame }] = await client.job('job').runs();
-    expect(frame).toMatch(/switching\.isolated\.test\.ts:\d+:\d+\)?$/);
+    expect(frame).toMatch(/switching\.slow\.test\.ts:\d+:\d+\)?$/);
   }));
 
 test.each([
