@@ -5,7 +5,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
-import { getPriority, setPriority, tmpdir } from 'node:os';
+import { availableParallelism, getPriority, setPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Counts, describeCounts, readCounts } from './test/counts.js';
@@ -25,7 +25,8 @@ const projects = (...names: readonly string[]): readonly string[] => [
 ];
 const QUICK = [...projects('smoke', 'unit', 'isolated', 'mocks'), '--reporter=minimal'];
 const SUITES: Readonly<Record<'quick' | 'gated' | 'full', readonly Run[]>> = {
-  quick: [{ args: [...QUICK, '--project=core'] }],
+  // One more worker uses the time in which tests wait for real processes.
+  quick: [{ args: [...QUICK, '--project=core'], workers: availableParallelism() + 1 }],
   gated: [
     { args: QUICK },
     { args: [...projects('core'), '--mode=core-coverage'], workers: 1, nice: 0 },
