@@ -128,6 +128,7 @@ test('a successor aborts a frozen transaction in any state, and no other', async
       console.log('open');
       await woken;
     }).then(() => lock + ' ok', (error) => lock + ' ' + error.code);
+    // The test reads these outcomes.
     console.log(String(await Promise.all([
       ${writes},
       write('other', () => undefined),

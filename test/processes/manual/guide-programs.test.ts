@@ -96,6 +96,7 @@ function usedFiles(page) {
 
 test('a block counts as a complete program unless it uses an undefined name', () => {
   const start = "import { connect } from 'raftd';\nconst client = await connect();\n";
+  // This program is input for `isComplete`, and prints as the manual's examples do.
   expect(isComplete(`${start}console.log(await client.get(process.argv[2]));`)).toBe(true);
   expect(isComplete(`${start}await client.get(key);`)).toBe(false);
   expect(isComplete(`${start}await client.lock('a').acquire({ signal });`)).toBe(false);
@@ -142,6 +143,7 @@ test.for([
   ['an error that is none', '$ echo Error: a\nError: a', 'exited with 0'],
   [
     'late stderr of a background command',
+    // The transcript expects the line that this command prints.
     `$ node -e "process.on('SIGTERM', () => { console.error('late'); process.exit(); }); \
       setInterval(() => {}, 1000); console.log('up')" &\nup`,
     'exit printed:\nlate',
