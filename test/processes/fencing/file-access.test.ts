@@ -1,13 +1,14 @@
 // The file guard beside a plain write and rename. These tests change this process's user.
 
 import { execFileSync, spawnSync } from 'node:child_process';
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import * as fs from 'node:fs';
 import { rename, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { createFence } from '@raftd/fencing/files';
 import fc from 'fast-check';
-import { beforeEach, expect, test, vi } from 'vitest';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { BUILD_MS, buildRelease } from '../../src/releases.js';
 import { requireProgram } from '../../src/require-program.js';
 import { KINDS, LISTENERS } from '../../suites/fencing/file-contents.js';
@@ -299,6 +300,22 @@ test.for([
   const writing = as('owner', 0o022, () => Promise.all([...'abcdef'].map(write)));
   expect(await writing.finally(vi.unstubAllEnvs)).toBe('ok');
   expect(fs.readFileSync(`${program}.log`, 'utf8')).toMatch(runs);
+});
+
+test('a missing getfacl is looked for once a second, not for each new lock', async () => {
+  const fence = createFence(makeDirectory(join(scratch, 'files'), { mode: 0o775 }));
+  const onStart = vi.fn();
+  subscribe('child_process', onStart);
+  onTestFinished(() => void unsubscribe('child_process', onStart));
+  using now = vi.spyOn(performance, 'now').mockReturnValue(1);
+  const write = (lock) => withoutAclPrograms(() => fence.write(nextGrant(lock), lock, ''));
+  await write('first');
+  onStart.mockClear();
+  for (const lock of 'abcdef') await write(lock);
+  expect(onStart).not.toHaveBeenCalled();
+  now.mockReturnValue(2_000);
+  await write('later');
+  expect(onStart).toHaveBeenCalledOnce();
 });
 
 /** Each changes the content that is staged at `$0`, as a program of another user could. */

@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import type { Stats } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
 import { promisify } from 'node:util';
+import { ignoringCodes } from './disk.js';
 
 const TIMEOUT_MS = 5_000;
 
@@ -19,7 +20,7 @@ export interface Parent {
  * many folders in a row, all in one parent.
  */
 const NO_ACL_MS = 1_000;
-/** The last parent folder that needed no ACL, and when that finding expires. */
+/** The last parent folder that had no ACL to copy, and when that finding expires. */
 let withoutAcl: { readonly key: string; readonly untilMs: number } | undefined;
 
 /**
@@ -52,11 +53,11 @@ async function copy(folder: FileHandle, { path, stats }: Parent): Promise<boolea
   const key = [path, stats.ino, stats.birthtimeMs, stats.mode, hasSameGroup].join();
   if (withoutAcl?.key === key && performance.now() < withoutAcl.untilMs) return false;
   const signal = AbortSignal.timeout(TIMEOUT_MS);
-  const { stdout } = await promisify(execFile)('getfacl', ['--numeric', path], { signal });
+  const stdout = await readAcl(path, signal);
+  if (stdout === undefined) return rememberNoAcl(key);
   const others = /^other::(...)/m.exec(stdout)?.[1] ?? '---';
   if (!/^(mask|default):/m.test(stdout) && (hasSameGroup || others.includes('w'))) {
-    withoutAcl = { key, untilMs: performance.now() + NO_ACL_MS };
-    return false;
+    return rememberNoAcl(key);
   }
   const entries = (stdout.match(/^(user|group|other):\d*:.../gm) ?? []).map((entry) =>
     entry
@@ -70,4 +71,16 @@ async function copy(folder: FileHandle, { path, stats }: Parent): Promise<boolea
     stdio: ['ignore', 'ignore', 'ignore', folder.fd],
   });
   return (await once(child, 'exit'))[0] === 0;
+}
+
+/** Returns the output of `getfacl`, or undefined if that program is not installed. */
+async function readAcl(path: string, signal: AbortSignal): Promise<string | undefined> {
+  const reading = promisify(execFile)('getfacl', ['--numeric', path], { signal });
+  // The search reports EACCES instead of ENOENT if PATH has a directory that this user cannot open.
+  return (await ignoringCodes(reading, 'ENOENT', 'EACCES'))?.stdout;
+}
+
+function rememberNoAcl(key: string): false {
+  withoutAcl = { key, untilMs: performance.now() + NO_ACL_MS };
+  return false;
 }
