@@ -154,6 +154,36 @@ export function testFamilies(sql: SqlAdapter) {
     await write(['account/2'], text, fence);
   });
 
+  test.for(Object.keys(INSTALLERS))(
+    '%s takes a generated column that triggers can read',
+    async (name) => {
+      const create = (kind: string) =>
+        run(`CREATE TABLE ${kind}_ids (n int, id int GENERATED ALWAYS AS (n + 1) ${kind})`);
+      for (const kind of isMySql ? ['stored', 'virtual'] : ['stored']) {
+        await create(kind);
+        await INSTALLERS[name](`${kind}_ids`, BY_ID);
+        const text = `INSERT INTO ${kind}_ids (n) VALUES (1)`;
+        expect(await attempt(write(['account/1'], text))).toBe('refused');
+        await write(['account/2'], text);
+      }
+      if (isMySql) return;
+      const [version] = await sql.values("SELECT current_setting('server_version_num') AS value");
+      // Earlier versions have no virtual columns, so imitate one in the catalog.
+      if (Number(version) >= 180_000) await create('virtual');
+      else
+        await run(
+          'CREATE TABLE virtual_ids (n int, id int GENERATED ALWAYS AS (n + 1) STORED)',
+          `UPDATE pg_attribute SET attgenerated = 'v'
+          WHERE attrelid = 'virtual_ids'::regclass AND attname = 'id'`,
+        );
+      for (const column of ['id', 'ID'])
+        await expect(INSTALLERS[name]('virtual_ids', { ...BY_ID, column })).rejects.toThrow(
+          'STORED',
+        );
+      await INSTALLERS[name]('virtual_ids', { ...BY_ID, column: 'n' });
+    },
+  );
+
   test('a pattern or a misplaced field is reported', async () => {
     const [fence, warnings] = [sql.fence(), recordWarnings()];
     await expect(fence.protect('log', { prefix: 'a/*' })).rejects.toThrow('use "a/"');
