@@ -703,6 +703,9 @@ importers:
       kysely-0.27:
         specifier: npm:kysely@0.27.6
         version: kysely@0.27.6
+      kysely-0.28.14:
+        specifier: npm:kysely@0.28.14
+        version: kysely@0.28.14
       level:
         specifier: 10.0.0
         version: 10.0.0
@@ -3994,6 +3997,10 @@ packages:
   kysely@0.27.6:
     resolution: {integrity: sha512-FIyV/64EkKhJmjgC0g2hygpBv5RNWVPyNCqSAD7eTCv6eFWNIi4PN1UvdSJGicN/o35bnevgis4Y0UDC0qi8jQ==}
     engines: {node: '>=14.0.0'}
+
+  kysely@0.28.14:
+    resolution: {integrity: sha512-SU3lgh0rPvq7upc6vvdVrCsSMUG1h3ChvHVOY7wJ2fw4C9QEB7X3d5eyYEyULUX7UQtxZJtZXGuT6U2US72UYA==}
+    engines: {node: '>=20.0.0'}
 
   kysely@0.28.21:
     resolution: {integrity: sha512-W24mElsohe6sKcJrTXGynjRx/mMtRLTGS7FiIYJOue1ODSUmu/Wj8HaQmEo994VXRK+S7kaRBVKs7nfAtGBiXQ==}
@@ -8810,6 +8817,8 @@ snapshots:
       '@swc/helpers': 0.5.24
 
   kysely@0.27.6: {}
+
+  kysely@0.28.14: {}
 
   kysely@0.28.21: {}
 

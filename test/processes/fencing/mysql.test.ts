@@ -102,7 +102,7 @@ test('a write that waits for a newer token does not read the list of lock holder
       (query) => query.includes(text),
     );
   const write = outcome(createFence(pool, { takeoverAfterMs: 100 }).write(A, insert('of A')));
-  await expect.poll(async () => (await sent('SHOW PROCESSLIST')).length).toBeGreaterThan(2);
+  await expect.poll(async () => (await sent('SHOW FULL PROCESSLIST')).length).toBeGreaterThan(2);
   await pool.query('SET GLOBAL general_log = 0');
   expect([await resume(), await write]).toEqual(['ok', 'FENCED']);
   expect(await sent('lock_waits')).toEqual([]);

@@ -81,7 +81,7 @@ const hook = async ({ customer }) => void (await hookWaits.get(customer)?.());
  * time limit. The option `hooks` is installed wherever the library lets users change results.
  */
 const LIBRARIES = {
-  async Prisma(dialect, url, { hooks }) {
+  async Prisma(dialect, url, { hooks, ...options }) {
     const { PrismaClient } = await import(new URL('client.mjs', prismaDirectory(dialect)));
     const adapter =
       dialect === 'mysql'
@@ -90,7 +90,7 @@ const LIBRARIES = {
     // The limits leave room for a busy machine.
     const transactionOptions = { maxWait: 60_000, timeout: 60_000 };
     const create = ({ args, query }) => hook(args.data).then(() => query(args));
-    const prisma = new PrismaClient({ adapter, transactionOptions });
+    const prisma = new PrismaClient({ adapter, transactionOptions, ...options });
     const hooked = prisma.$extends({ query: { charge: { create } } });
     const $allOperations = ({ args, query }) => query(args).then(hooks.onResult);
     return {
@@ -117,6 +117,8 @@ const LIBRARIES = {
   },
   Kysely: async (...args) => openKysely(await import('kysely'), ...args),
   'Kysely 0.27': async (...args) => openKysely(await import('kysely-0.27'), ...args),
+  // Its transactions send statements in another way than those of 0.27 and of later 0.28 versions.
+  'Kysely 0.28.14': async (...args) => openKysely(await import('kysely-0.28.14'), ...args),
   async Knex(dialect, url, { hooks }) {
     const client = dialect === 'mysql' ? 'mysql2' : 'pg';
     const knex = (await import('knex')).default({
@@ -147,10 +149,11 @@ const LIBRARIES = {
       close: () => dataSource.destroy(),
     };
   },
-  async Sequelize(_, url, { hooks }) {
+  async Sequelize(_, url, { hooks, ...settings }) {
     const { Sequelize, DataTypes } = await import('sequelize');
     const sequelize = new Sequelize(url, {
       logging: false,
+      ...settings,
       ...(hooks && {
         dialectOptions: typeCastOf(hooks),
         query: { nest: true, plain: true, type: 'SELECT' },

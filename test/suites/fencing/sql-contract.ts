@@ -4,6 +4,7 @@ import { A, B } from './guard.js';
 import { insert, LOG, pausedWrite, type SqlAdapter, waiting } from './sql-adapter.js';
 import { testLife } from './life/tests.js';
 import { testAccounts } from './sql-accounts.js';
+import { testAdditions } from './sql-additions.js';
 import { testCarelessUse } from './sql-careless.js';
 import { testCarelessLibraries } from './sql-careless-libraries.js';
 import { testFamilies } from './sql-families.js';
@@ -57,6 +58,7 @@ export function testSqlContract(sql: SqlAdapter) {
   describe('grants in transactions', () => testGrants(sql));
   describe('the life of a database', () => testLife(sql.dialect));
   describe('libraries', () => testLibraries(sql));
+  describe('additions of applications', () => testAdditions(sql));
   describe('result hooks', () => testResultHooks(sql));
   describe('late statements', () => testLateStatements(sql));
   describe('careless use of libraries', () => testCarelessLibraries(sql));

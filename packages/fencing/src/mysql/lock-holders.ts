@@ -10,12 +10,13 @@ export interface Waiter {
 }
 
 /**
- * Returns the connections whose statement starts with `marker`. A user sees its own connections
+ * Returns the connections whose statement contains `marker`. A user sees its own connections
  * without any privilege. In MySQL, the lists in `information_schema` cannot replace this one: they
  * fail while any running statement contains binary data or an emoji.
  */
 export async function waiters(db: Connection, marker: string): Promise<Waiter[]> {
-  return (await rows(db, 'SHOW PROCESSLIST'))
+  // Without FULL, the list has only the first 100 characters, which a tracer's comment can fill.
+  return (await rows(db, 'SHOW FULL PROCESSLIST'))
     .filter((row) => String(row['Info']).includes(marker))
     .map((row) => ({ id: Number(row['Id']), database: String(row['db']) }));
 }

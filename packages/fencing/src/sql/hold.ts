@@ -1,6 +1,7 @@
 // `check` takes several statements. If the caller does not await it, the caller's writes and its
 // COMMIT could reach the database before the token is checked.
 
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { types } from 'node:util';
 import { textOf } from './handle.js';
 import type { Method, Patch } from './patches/patch.js';
@@ -15,13 +16,15 @@ export interface Sender {
 }
 
 const holds = new WeakMap<object, StatementDelay>();
+/** Set in the application's hooks that a statement of a check runs. */
+const sending = new AsyncLocalStorage<StatementDelay>();
 
 /** Delays the caller's statements until all checks on one transaction have settled. */
 export class StatementDelay implements Patch {
   /** Whether a statement of a check has passed through the replaced `query` or `execute`. */
   wasUsed = false;
   /** The statements of the checks, which do not wait. */
-  readonly own: Set<string> = new Set();
+  readonly #own = new Set<string>();
   /** The functions that restore the sender's methods and then send the delayed statements. */
   readonly #onEnd: (() => void)[] = [];
   /** The number of checks in progress. */
@@ -50,15 +53,24 @@ export class StatementDelay implements Patch {
       );
       Reflect.set(object, name, (...args: unknown[]): unknown => {
         const text = textOf(args[index]);
-        const isOwn = [...this.own].some((sql) => text.includes(sql));
+        const isOwn = [...this.#own].some((sql) => text.includes(sql));
         this.wasUsed ||= isOwn;
-        if (this.#checks === 0 || isOwn || except?.test(text) === true || !args.every(isData)) {
-          return send.apply(object, args);
-        }
+        const isExempt = isOwn || sending.getStore() === this || except?.test(text) === true;
+        if (this.#checks === 0 || isExempt || !args.every(isData)) return send.apply(object, args);
         const ended = new Promise<void>((resolve) => this.#onEnd.push(resolve));
         return ended.then(() => send.apply(object, args));
       });
     }
+  }
+
+  /**
+   * Sends a statement of a check at once. The statements that the application's hooks send for it
+   * are not delayed either, because the check waits for those hooks.
+   */
+  sendOwn(sql: string, send: () => PromiseLike<unknown>): Promise<unknown> {
+    this.#own.add(sql);
+    // Some libraries send a statement only when it is awaited.
+    return sending.run(this, async () => await send());
   }
 
   /** Ends one check. After the last one, the delayed statements are sent. */

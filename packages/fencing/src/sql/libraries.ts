@@ -6,7 +6,7 @@ import { StatementDelay, type Sender } from './hold.js';
 import { queryWithout } from './mysql2-rows.js';
 import { firstValue } from './results.js';
 import { drizzleClient, patchDrizzle } from './patches/drizzle.js';
-import { patchKysely } from './patches/kysely.js';
+import { patchKysely, withoutPlugins } from './patches/kysely.js';
 import { patchPostgresJs } from './patches/postgres-js.js';
 import { ignoreErrorEvents, type Patch } from './patches/patch.js';
 
@@ -24,6 +24,7 @@ export interface Members {
   readonly $queryRawUnsafe: Run;
   readonly executeQuery: (query: object) => PromiseLike<unknown>;
   readonly withoutPlugins: () => Members;
+  readonly getExecutor: () => Members;
   readonly promise: () => Members;
   readonly sequelize: Members;
   readonly queryRunner: Members | undefined;
@@ -57,8 +58,11 @@ interface Library {
   sender?(it: Members): Sender | undefined;
 }
 
-/** Overrides the application's defaults for queries. */
-const SEQUELIZE_RAW = { type: 'RAW', raw: true, nest: false, plain: false };
+/**
+ * Overrides the application's defaults for queries. A retry would hide the error that the guard
+ * needs, or run after that error has ended the transaction.
+ */
+const SEQUELIZE_RAW = { type: 'RAW', raw: true, nest: false, plain: false, retry: { max: 1 } };
 
 /** In order of precedence. The drivers are last, because most libraries also have `query`. */
 const LIBRARIES: Readonly<Record<string, Library>> = {
@@ -78,7 +82,7 @@ const LIBRARIES: Readonly<Record<string, Library>> = {
     has: ['getExecutor', 'executeQuery'],
     isTransaction: (it) => it.isTransaction === true,
     run: (it, sql) =>
-      it.withoutPlugins().executeQuery({
+      withoutPlugins(it).executeQuery({
         sql,
         parameters: [],
         query: { kind: 'RawNode', sqlFragments: [sql], parameters: [] },
@@ -117,7 +121,8 @@ const LIBRARIES: Readonly<Record<string, Library>> = {
   },
   'postgres.js': {
     has: ['unsafe', 'typed'],
-    isTransaction: (it) => 'savepoint' in it,
+    // A reserved connection has `release`. The server tells whether it is in a transaction.
+    isTransaction: (it) => 'savepoint' in it || 'release' in it,
     run: (it, sql) => it.unsafe(sql).raw(),
     patch: patchPostgresJs,
   },
@@ -181,8 +186,8 @@ export async function adapt(transaction: object): Promise<CallerTransaction> {
   }
   return {
     async session(sql) {
-      hold?.own.add(sql);
-      return firstValue(await library.run(it, sql));
+      const send = (): PromiseLike<unknown> => library.run(it, sql);
+      return firstValue(await (hold?.sendOwn(sql, send) ?? send()));
     },
     library: name,
     isPatched: () => [hold, endPatch].every((one) => one?.wasUsed !== false),

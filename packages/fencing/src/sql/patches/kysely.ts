@@ -6,16 +6,30 @@ interface KyselyConnection {
 
 interface KyselyExecutor {
   provideConnection(use: (it: KyselyConnection) => unknown, ...rest: unknown[]): Promise<unknown>;
+  withConnectionProvider(provider: KyselyExecutor): Record<string, Method>;
 }
 
 /** The methods that return another executor for the same transaction. */
 const DERIVING = ['withPlugin', 'withPluginAtFront', 'withoutPlugins'];
+const SENDING = ['executeQuery', 'stream'];
+
+/**
+ * Returns an object whose `executeQuery` passes through the patch, but through no plugin. The
+ * `withoutPlugins` of a transaction from `startTransaction()` would drop the patched executor.
+ */
+export function withoutPlugins<T extends { getExecutor(): T; withoutPlugins(): T }>(
+  transaction: T,
+): T {
+  const executor = transaction.getExecutor();
+  return (patches.has(executor) ? executor : transaction).withoutPlugins();
+}
 
 /** Makes a Kysely transaction refuse statements after its end. */
 export async function patchKysely(transaction: object): Promise<Patch | undefined> {
   const executor = (transaction as { getExecutor(): KyselyExecutor }).getExecutor();
   if (patches.has(executor)) return patches.get(executor);
-  if (!hasMethods(executor, 'provideConnection', ...DERIVING)) return NOT_PATCHED;
+  const needed = ['provideConnection', 'withConnectionProvider', ...DERIVING, ...SENDING];
+  if (!hasMethods(executor, ...needed)) return NOT_PATCHED;
   const endCheck = new EndCheck();
   await executor.provideConnection(async (connection) => {
     // The connection outlives the transaction, and Kysely sends COMMIT directly to it.
@@ -40,6 +54,9 @@ export async function patchKysely(transaction: object): Promise<Patch | undefine
         },
         ...rest,
       );
+    // In some versions of 0.28, these methods do not call the executor's own `provideConnection`.
+    const sender = it.withConnectionProvider(it);
+    for (const name of SENDING) methods[name] = (...args) => sender[name]?.(...args);
     for (const name of DERIVING) {
       const derive = methods[name];
       methods[name] = (...args) => patchExecutor(derive?.apply(it, args) as never);
