@@ -2,11 +2,11 @@
 // send statements, comments and automatic retries.
 
 import { createRequire } from 'node:module';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { A, B } from './guard.js';
 import { insertCharge, librariesOf } from './libraries.mjs';
 import { CHARGES, open, prepareCharges } from './library-setup.js';
-import { pausedWrite, type SqlAdapter } from './sql-adapter.js';
+import { pausedWrite, recordWarnings, type SqlAdapter } from './sql-adapter.js';
 import { outcome } from './store-contract.js';
 
 const COMMENT = `/* traceparent='${'0'.repeat(775)}' */`;
@@ -144,10 +144,15 @@ export function testAdditions(sql: SqlAdapter) {
     const ways = Object.entries(BEGINNINGS[name.split(' ')[0]]).filter(
       ([way]) => name !== 'Kysely 0.27' || !way.startsWith('controlled'),
     );
+    // Kysely has a pool of its own here, of which the PostgreSQL guard warns.
+    if (name.startsWith('Kysely')) beforeEach(() => void recordWarnings());
 
-    test.each(ways)('check works in a transaction of the kind: %s', async (_, begin) => {
+    test.each(ways)('check works in a transaction of the kind: %s', async (way, begin) => {
       const { main, send } = await open(sql, name);
-      await expectFencing((body) => begin(main, body), send);
+      // The manual states this limit: TypeORM leaves the refused transaction open in its pool.
+      const staysOpen = isMySql && name === 'TypeORM' && way === 'nested';
+      const run = (body) => begin(main, body).finally(() => staysOpen && main.query('ROLLBACK'));
+      await expectFencing(run, send);
     });
 
     test('each attempt of a repeated transaction is checked', async () => {
