@@ -30,7 +30,7 @@ export function diskError(cause: unknown, doing: string): StorageError {
     return new StorageError(
       'DATA_LOCKED',
       `${doing}: another process has locked this data directory. Stop that process, ` +
-        'or choose another directory',
+        'or choose another directory for a separate node',
       { cause },
     );
   }
@@ -44,7 +44,8 @@ export function diskError(cause: unknown, doing: string): StorageError {
   if (UNWRITABLE_CODES.has(code) || UNWRITABLE_TEXT.test(text)) {
     return new StorageError(
       'DATA_UNWRITABLE',
-      `${problem}. Make the data directory writable for this process, or choose another one`,
+      `${problem}. Make the data directory writable for this process. If another user has ` +
+        'written to it, give all its files back with chown -R',
       { cause },
     );
   }

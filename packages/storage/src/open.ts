@@ -5,6 +5,7 @@ import type { Entry, NodeId } from '@raftd/raft';
 import { Ballast, withDiskSpace } from './directory/ballast.js';
 import { settleContent } from './directory/content.js';
 import { makeDirectory } from './directory/directory.js';
+import { discardUnfinishedLog, hasRecords } from './directory/first-start.js';
 import { Space } from './directory/space.js';
 import { diskError } from './disk-error.js';
 import { HistoryDirectory } from './history/history-directory.js';
@@ -117,7 +118,10 @@ async function openPaths(paths: StorePaths): Promise<OpenStorage> {
 
 async function takeCheckpoint(directory: string, checkpoint: Checkpoint): Promise<void> {
   try {
-    await whileLocked(directory, () => checkpoint.take());
+    await whileLocked(directory, () => {
+      checkpoint.take();
+      discardUnfinishedLog(directory);
+    });
   } catch (error) {
     // `whileLocked` needs symbolic links. If the file system lacks them, continue without a
     // checkpoint. LevelDB's files then cannot be restored after a failed start.
@@ -131,6 +135,8 @@ async function openDatabase(paths: StorePaths, checkpoint: Checkpoint): Promise<
   // The file `mark` records the log's last write, so if it exists, this directory has had a log.
   // Fail if that log is now missing, instead of creating an empty one.
   const create = !existsSync(paths.mark);
+  if (create && hasRecords(paths.options.directory))
+    throw damaged(`the file ${paths.mark}, which records the log's last write, is missing`);
   const database = await LevelDatabase.open({ path: paths.log, create, writeBufferBytes });
   try {
     return await openLocked(database, paths, checkpoint);
@@ -216,12 +222,8 @@ async function upgradeFormat(database: LevelDatabase, meta: Meta, found: Seal): 
  * and then writes the first batch.
  */
 async function isUninitialized(database: LevelDatabase, paths: StorePaths): Promise<boolean> {
-  const isEmpty = await database.isEmpty();
-  if (!existsSync(paths.mark)) {
-    if (isEmpty) return true;
-    throw damaged(`the file ${paths.mark}, which records the log's last write, is missing`);
-  }
-  return isEmpty && readMark(paths.mark).seal.sequence === 0;
+  if (!(await database.isEmpty())) return false;
+  return !existsSync(paths.mark) || readMark(paths.mark).seal.sequence === 0;
 }
 
 /** Initializes a new data directory: creates the file `mark` and writes the first batch. */

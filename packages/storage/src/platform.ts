@@ -4,6 +4,7 @@
 import { closeSync, constants, fsyncSync, openSync, type StatsFs } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { platform } from 'node:os';
+import { dirname, resolve } from 'node:path';
 
 /** libuv's `UV_FS_O_EXLOCK` on Windows, which Node.js accepts but does not export. */
 const O_UNSHARED = 0x1000_0000;
@@ -21,6 +22,23 @@ export function syncDirectory(path: string): void {
     fsyncSync(descriptor);
   } finally {
     closeSync(descriptor);
+  }
+}
+
+/**
+ * Syncs an output directory, and the parents that a recursive `mkdir` has changed. `created` is the
+ * result of that call. Skips a directory that cannot be synced, as in a folder shared with a VM.
+ */
+export function syncOutputDirectory(path: string, created: string | undefined): void {
+  const top = created === undefined ? resolve(path) : dirname(resolve(created));
+  for (let at = resolve(path); ; at = dirname(at)) {
+    try {
+      syncDirectory(at);
+    } catch (error) {
+      const { code = '' } = error as NodeJS.ErrnoException;
+      if (!['EACCES', 'EINVAL', 'ENOTSUP'].includes(code)) throw error;
+    }
+    if (at === top || at === dirname(at)) return;
   }
 }
 

@@ -32,7 +32,8 @@ export class StorageError extends Error {
 export function damaged(problem: string, cause?: unknown): StorageError {
   return new StorageError(
     'DATA_DAMAGED',
-    `${problem}. This node cannot safely vote with damaged data: keep the other nodes ` +
+    `${problem}. This node cannot safely vote with damaged data. If it is the only node, ` +
+      'restore a backup with raftctl snapshot restore. Otherwise keep the other nodes ' +
       'running and start this one with raftd --rejoin to copy the data from them',
     cause === undefined ? {} : { cause },
   );

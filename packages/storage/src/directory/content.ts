@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, renameSync, rmdirSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, renameSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { diskError } from '../disk-error.js';
 import { whileLocked } from '../leveldb/lock.js';
@@ -19,6 +19,9 @@ export const CONTENT: readonly string[] = ['mark', 'snapshots', 'log'];
 const SEEDING = 'seeding';
 export const SEEDED = 'seeded';
 
+/** An archive has this file while `retireDirectory` moves data into it. */
+const UNFINISHED = 'unfinished';
+
 /** Whether the directory has data, even if a replacement of it was interrupted. */
 export function hasContent(directory: string): boolean {
   return ['mark', join('log', 'CURRENT'), SEEDED].some((name) => existsSync(join(directory, name)));
@@ -27,7 +30,7 @@ export function hasContent(directory: string): boolean {
 /**
  * Moves the data to the archive `retired-N`, so that the node is empty at its next start. Returns
  * the archive path, or undefined if there was no data. Archives are never deleted. If the move is
- * interrupted, the directory cannot be opened until this function is called again.
+ * interrupted, the next start moves the data back.
  */
 export function retireDirectory(directory: string): Promise<string | undefined> {
   const retire = (): string | undefined => {
@@ -70,6 +73,7 @@ async function changed<T>(directory: string, change: () => T): Promise<T> {
   try {
     assertOwn(directory);
     await assertUnused(directory);
+    undoRetirement(directory);
     settleSeeded(directory);
     return change();
   } catch (cause) {
@@ -94,6 +98,7 @@ function assertOwn(directory: string): void {
  */
 export function settleContent(directory: string): void {
   assertOwn(directory);
+  undoRetirement(directory);
   settleSeeded(directory);
   const path = join(directory, SEEDING);
   if (!existsSync(path)) return;
@@ -133,8 +138,26 @@ function retireContent(directory: string): string | undefined {
   const present = CONTENT.filter((name) => existsSync(join(directory, name)));
   if (present.length === 0) return undefined;
   const path = retiredPath(directory);
+  makeDirectory(path);
+  writeFileSync(join(path, UNFINISHED), '');
+  syncDirectory(path);
   for (const name of present) move(name, directory, path);
+  rmSync(join(path, UNFINISHED));
+  syncDirectory(path);
   return path;
+}
+
+/** Moves the data back if `retireContent` was interrupted before it moved the log. */
+function undoRetirement(directory: string): void {
+  if (!existsSync(directory)) return;
+  const path = retiredPath(directory);
+  if (!existsSync(join(path, UNFINISHED))) return;
+  for (const name of CONTENT.toReversed()) {
+    if (existsSync(join(path, name)) && !existsSync(join(directory, name)))
+      move(name, path, directory);
+  }
+  rmSync(join(path, UNFINISHED));
+  syncDirectory(path);
 }
 
 /**
