@@ -1,6 +1,6 @@
 import { mkdir, readdir, rm, stat, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
-import { freeBytesOf } from '@raftd/storage/internal/platform';
+import { freeBytesOf, syncOutputDirectory } from '@raftd/storage/internal/platform';
 import { formatSize } from '../settings/size.js';
 import { writeBackupFile } from './file-writer.js';
 
@@ -79,7 +79,8 @@ export async function storeBackup(
 
 /** Lists the series' files, newest first by log index, because the clock may have been wrong. */
 async function list({ directory, cluster, node }: BackupSeries): Promise<readonly Listed[]> {
-  await mkdir(directory, { recursive: true, mode: 0o700 });
+  const created = await mkdir(directory, { recursive: true, mode: 0o700 });
+  if (created !== undefined) syncOutputDirectory(directory, created);
   const files = (await readdir(directory)).flatMap((name) => {
     const [, time = '', ofCluster, index, ofNode, unfinished] = NAME.exec(name) ?? [];
     const takenAtMs = Date.parse(time.replace(/(....)(..)(..T..)(..)/, '$1-$2-$3:$4:'));

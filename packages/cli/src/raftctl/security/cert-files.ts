@@ -1,7 +1,12 @@
 import { createPrivateKey, randomUUID, X509Certificate } from 'node:crypto';
 import {
+  closeSync,
   existsSync,
+  fchownSync,
+  fsyncSync,
+  lstatSync,
   mkdirSync,
+  openSync,
   readdirSync,
   readFileSync,
   renameSync,
@@ -17,6 +22,7 @@ import {
   parseHostPort,
   parsePeers,
 } from '@raftd/node/internal/values';
+import { syncOutputDirectory } from '@raftd/storage/internal/platform';
 
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
@@ -146,18 +152,31 @@ function save(
   if (existing && options.force !== true) throw usage(`${existing.path} exists; ${advice}`);
   const suffix = `.${randomUUID()}.tmp`;
   try {
-    mkdirSync(directory, { recursive: true });
-    for (const { path, text, mode } of files)
-      writeFileSync(path + suffix, text, { mode, flag: 'wx', flush: true });
+    const created = mkdirSync(directory, { recursive: true });
+    for (const { path, text, mode } of files) writeReplacement(path, suffix, text, mode);
     // Write and rename, so that a running node never reads a partial file.
     // `ca.crt` comes last, because it marks `init` as complete.
     const rank = ({ path }: { path: string }): number => Number(path === join(directory, 'ca.crt'));
     for (const { path } of files.toSorted((one, other) => rank(one) - rank(other)))
       renameSync(path + suffix, path);
+    syncOutputDirectory(directory, created);
   } catch (error) {
     throw usage(`--out: cannot write to ${directory}: ${(error as Error).message}`);
   }
   return files.map(({ path }) => path);
+}
+
+/** Under root, the new file gets the owner of the old one, so that a node can read its key. */
+function writeReplacement(path: string, suffix: string, text: string, mode: number): void {
+  const old = lstatSync(path, { throwIfNoEntry: false });
+  const descriptor = openSync(path + suffix, 'wx', mode);
+  try {
+    writeFileSync(descriptor, text);
+    if (old?.uid && process.geteuid?.() === 0) fchownSync(descriptor, old.uid, old.gid);
+    fsyncSync(descriptor);
+  } finally {
+    closeSync(descriptor);
+  }
 }
 
 function usage(message: string): Error {
