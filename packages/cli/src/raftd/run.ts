@@ -1,4 +1,4 @@
-import { relative } from 'node:path';
+import { dirname, relative } from 'node:path';
 import {
   LogOutput,
   makeLogger,
@@ -58,8 +58,9 @@ async function run(version: string, signals: SignalHandlers): Promise<void> {
 function readyLine({ id, listen, advertise, dataDirectory }: RaftdSettings): string {
   const bound = `${listen.host}:${listen.port}`;
   const address = advertise === bound ? bound : `${bound} (as ${advertise})`;
-  const path = relative(process.cwd(), dataDirectory);
-  const directory = path.startsWith('..') ? dataDirectory : `./${path}`;
+  const cwd = process.cwd();
+  const path = relative(cwd, dataDirectory);
+  const directory = path.startsWith('..') || cwd === dirname(cwd) ? dataDirectory : `./${path}`;
   return `raftd ${id} ready on ${address}, data in ${directory}\n`;
 }
 

@@ -106,10 +106,13 @@ test('a leader that only doctor cannot reach is not reported as a lost majority'
 });
 
 test.each([
-  ['db:1', 'warning'],
-  ['127.0.0.1:1', 'ok'],
-])('a cluster at %s without backups gets the result %s', (address, result) => {
-  const findings = diagnose([examined('n1', { node: { address }, status: { backup: null } })], 0);
+  [['n1'], 'db:1', 'warning'],
+  [['n1'], '127.0.0.1:1', 'warning'],
+  [['n1', 'n2', 'n3'], 'db:1', 'warning'],
+  [['n1', 'n2', 'n3'], '127.0.0.1:1', 'ok'],
+])('%j at %s without backups get the result %s', (ids, address, result) => {
+  const nodes = ids.map((id) => examined(id, { node: { address }, status: { backup: null } }));
+  const findings = diagnose(nodes, 0);
   expect(findings.filter(({ check }) => check === 'backup')).toMatchObject([{ result }]);
 });
 

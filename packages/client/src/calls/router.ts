@@ -593,7 +593,7 @@ function foreign(connection: Connection, expected: string): void {
 
 function replaced({ address }: Connection, clusterId: string | undefined): ErrorBody {
   const message =
-    `this client's cluster was replaced, and ${address} belongs to the new one: ` +
-    'restart this process, or create a new client';
+    `${address} belongs to a new cluster. If the node started without its data, correct its ` +
+    'data directory first. Then, or after a restore, restart this process, or create a new client';
   return { code: 'WRONG_CLUSTER', message, details: { expected: clusterId ?? 'unknown', address } };
 }

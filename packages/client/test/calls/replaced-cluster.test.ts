@@ -68,6 +68,7 @@ describe('the client of a cluster that was replaced', () => {
     for (const { name, outcome } of [...outcomes, { name: 'call', outcome: call }]) {
       const { code, message } = errorOf<unknown>(outcome);
       expect({ name, code }).toEqual({ name, code: 'WRONG_CLUSTER' });
+      expect(message).toMatch(/started without its data.*restart/);
       expect(message).toContain('restart this process, or create a new client');
     }
     expect(errorOf(call).class).toBe('invalid');

@@ -20,7 +20,8 @@ export const REUSE_ADVICE: string =
 
 export const MOVE_NOTICE: string =
   'the data directory last ran at another address, so it may be a copy. This node dials the ' +
-  'earlier addresses of its peers only if --peers or --join leads to a member that uses them';
+  'earlier addresses of its peers only if --peers or --join leads to a member that uses them. ' +
+  'If it is not a copy, list all members in --peers';
 
 /** The error with which a node of `cluster` exits. It names the next command. */
 export function faultOf(stop: StopReason, cluster: string | undefined, node: LocalNode): NodeFault {

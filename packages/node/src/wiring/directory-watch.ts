@@ -59,7 +59,7 @@ export function watchDirectory(
       const message =
         `data directory ${directory} was deleted, replaced or unmounted while the node ran ` +
         `(${problem}). ${mild}If the volume was unmounted, mount it and start the node. If not, ` +
-        'start it with --rejoin, or run raftctl snapshot restore if all nodes have lost their data';
+        'start it with --rejoin if other nodes have the data, or else run raftctl snapshot restore';
       return onLost(new StorageError('DATA_DAMAGED', message));
     }
     failures = 0;

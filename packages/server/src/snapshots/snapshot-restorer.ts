@@ -87,7 +87,8 @@ export class SnapshotRestorer {
     this.stop();
     const message =
       `the snapshot at log index ${index} cannot be restored: ${cause.message}; if the error ` +
-      'persists, start this node with --rejoin to copy the data from the cluster';
+      'persists, start this node with --rejoin to copy the data from the cluster, or, if it is ' +
+      'the only node, restore a backup with raftctl snapshot restore';
     this.#handlers.onFault(new NodeFault('SNAPSHOT_UNUSABLE', message, cause));
   }
 }

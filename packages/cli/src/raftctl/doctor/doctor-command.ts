@@ -6,7 +6,7 @@ import type { Command } from 'commander';
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
 import { type GlobalOptions, withSession } from '../session/session.js';
-import { diagnose } from './checks.js';
+import { diagnose, unaddressedMembers } from './checks.js';
 import { jobFindings } from './jobs.js';
 import { leaseLoadFindings } from './lease-load.js';
 import { probePeers } from './peer-probe.js';
@@ -44,8 +44,14 @@ function doctor(globals: GlobalOptions): Promise<void> {
       throw new ExitError(EXIT.notPermitted, 'doctor needs the monitor permission');
     }
     const found = diagnose(examined, Date.now(), loaded && certificateValidity(loaded));
+    // If the leader cannot answer, the other checks say why.
+    const list =
+      leader === undefined
+        ? undefined
+        : await client.members.list({ timeoutMs: options.timeoutMs }).catch(() => undefined);
     const checks = [
       ...withProblems(found, examined),
+      ...unaddressedMembers(list?.members ?? [], nodes),
       ...leaseLoadFindings(examined),
       ...(leader === undefined ? [] : await jobFindings(client)),
     ];

@@ -17,16 +17,16 @@ const CHECKS: Readonly<Record<Cause, readonly [check: string, remedy: string] | 
   disk_low: ['disk', 'Free up disk space, and start the node if it has exited.'],
   disk_stalled: [
     'fsync',
-    'Read the kernel log. Repair the disk, or replace the node. If all disks are this slow, ' +
+    'Read the kernel log. Repair or replace the disk. If all disks are this slow, ' +
       'raise --election-timeout.',
   ],
   link_stalled: ['replication', 'Check the MTU, firewalls and proxies between the nodes.'],
   log_full: ['snapshot', "Look for snapshot_save_failed in the node's log, or reduce the writes."],
   no_space: [
     'quorum',
-    'Free up disk space on a majority of the nodes, and start those that are down.',
+    'Free up disk space on each node that is short of it, and start any that are down.',
   ],
-  no_progress: ['quorum', 'Repair the nodes whose checks fail, until a majority is healthy.'],
+  no_progress: ['quorum', 'Follow the remedies of the other checks that fail.'],
   no_leader: undefined,
   catching_up: undefined,
   quota_full: LIMIT,
