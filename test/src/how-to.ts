@@ -94,7 +94,10 @@ export class HowTo {
   }
 
   #configure(host: string): void {
-    const peers = 'n1=10.0.0.1:7400,n2=10.0.0.2:7400,n3=10.0.0.3:7400';
+    const peers = this.#cluster.ids
+      .slice(0, 3)
+      .map((id, at) => `${id}=10.0.0.${at + 1}:7400`)
+      .join();
     const config = `id: ${host}\npeers: ${peers}\ndata-dir: /var/lib/raftd\n${this.settings}`;
     writeFileSync(this.local('/etc/raftd/raftd.yaml', host), this.local(config, host));
   }

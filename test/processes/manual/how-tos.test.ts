@@ -30,6 +30,8 @@ const RUN = {
     'Recover from the loss of a majority',
     'Repair one node',
     'Replace a dead node',
+    'Recover a single node',
+    'After a start without the data',
   ],
 };
 
@@ -151,6 +153,25 @@ test('a cluster survives the loss of all its data under load, and then of a majo
   expect(recovered.records).toEqual(restored.records);
   expect(recovered.token).toBeGreaterThan(restored.token);
 }, 600_000);
+
+test('a single node is restored, and its tokens are raised', async () => {
+  await using cluster = await startCluster({ nodes: 1 });
+  const howTo = new HowTo(cluster);
+  const raftctl = (...args) => run('raftctl', ['--endpoints', cluster.endpoints, ...args]);
+  await raftctl('put', 'key', 'kept');
+  mkdirSync(howTo.local('/mnt/backups'));
+  await raftctl('snapshot', 'save', howTo.local('/mnt/backups/1.backup'));
+  let before = await inspect(cluster);
+  await cluster.killAll();
+  rmSync(cluster.dataDirectory('n1'), { recursive: true });
+  for (const heading of ['Recover a single node', 'After a start without the data']) {
+    await howTo.follow('operations/recovery', heading);
+    const after = await inspect(cluster);
+    expect(after.records.get('key').valueText).toBe('kept');
+    expect(after.token).toBeGreaterThan(before.token + 1n);
+    before = after;
+  }
+});
 
 test('a drill and a staging copy leave production alone, and a standby replaces it', async () => {
   const starting = [0, 1].map(() => startCluster({ nodes: 3, flags: PATIENT }));

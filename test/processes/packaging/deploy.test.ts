@@ -10,7 +10,7 @@ import { promisify } from 'node:util';
 import { allocatePorts } from '@raftd/scripts';
 import { validate } from 'dockerfile-utils';
 import { expect, onTestFinished, test } from 'vitest';
-import { parse } from 'yaml';
+import { parse, stringify } from 'yaml';
 import { httpGet } from '../../src/http-get.js';
 import { requireProgram } from '../../src/index.js';
 import { blocksOf, docsPage } from '../../src/page.js';
@@ -45,7 +45,7 @@ async function hosts(heading: string) {
         expect(documented).toContain(address);
         return addresses[documented.indexOf(address)];
       })
-      .replace(/\/(etc|var|opt)\//g, `${cwd}/${at}$&`)
+      .replace(/\/(etc|var|opt|mnt)\//g, `${cwd}/${at}$&`)
       .replaceAll('/usr/local/bin', BIN);
   return {
     cwd,
@@ -89,7 +89,7 @@ test('the systemd units are valid, and run a secure cluster and a worker', async
   for (const unit of [node, worker]) {
     // systemd counts a death by SIGHUP, which a reload causes just after a start, as no failure.
     expect(unit).toMatch(/^Restart=always$/m);
-    const file = join(site.cwd, 'raftd.service');
+    const file = join(site.cwd, unit === node ? 'raftd.service' : 'raftd-worker.service');
     writeFileSync(file, site.local(0, unit));
     expect((await execute(analyze, ['verify', file])).stderr).not.toContain('raftd');
   }
@@ -109,6 +109,56 @@ test('the systemd units are valid, and run a secure cluster and a worker', async
   writeFileSync(site.local(0, '/opt/billing/worker'), '#!/bin/sh\nexit 42\n', { mode: 0o755 });
   const environment = variables(all(worker, /^Environment=(.*)/gm));
   expect(await site.start(0, command(worker), environment).exit).toBe(42);
+});
+
+test('one node refuses to start empty, saves backups, turns on TLS and grows to three', async () => {
+  const site = await hosts('systemd');
+  const blocks = (heading: string, language: string) =>
+    blocksOf(docsPage('operations/deployment', heading), language);
+  const [alone, secure, second, peers] = [
+    'Start with one node',
+    'Turn on TLS',
+    'Grow to three nodes',
+  ]
+    .flatMap((heading) => blocks(heading, 'yaml'))
+    .map((text) => parse(text));
+  const [command] = all(read(DEPLOY, 'systemd/raftd.service'), /^ExecStart=(.*)/gm);
+  const start = (at: number, settings: object, ...flags: string[]) => {
+    site.mount(at, 'tls', '/etc/raftd/tls');
+    const config = stringify(settings).replace(/n2(?!=)/g, `n${at + 1}`);
+    writeFileSync(site.local(at, '/etc/raftd/raftd.yaml'), site.local(at, config));
+    // systemd starts a service in the root directory.
+    return site.start(at, ['env', '-C', '/', ...command.split(' '), ...flags]);
+  };
+  const stop = ({ child, exit }) => child.kill('SIGINT') && exit;
+  const printed = (script: string) =>
+    expect.poll(async () => (await site.shell(site.local(0, script))).stdout);
+  expect(await start(0, alone).exit).toBe(2);
+  let n1 = start(0, alone, '--bootstrap');
+  const ready = String(await once(n1.child.stdout, 'data'));
+  await stop(n1);
+  expect(ready).toContain(site.local(0, 'data in /var/lib/raftd'));
+  n1 = start(0, alone);
+  await printed(blocks('Start with one node', 'sh').at(-1)).toMatch(/n1 +backup +ok/);
+  await stop(n1);
+
+  n1 = start(0, { ...alone, ...secure });
+  const [, doctor] = blocks('Turn on TLS', 'sh');
+  start(1, { ...alone, ...secure, ...second });
+  start(2, { ...alone, ...secure, ...second, advertise: '10.0.0.3:7400' });
+  await printed(doctor.replace('doctor', 'member list')).toMatch(/( voter .*){3}/s);
+  await stop(n1);
+  start(0, { ...alone, ...secure, ...peers, advertise: undefined });
+  await printed(doctor).toMatch(/(tls +ok +required\n\S+ +authentication +ok +on.*){3}/s);
+});
+
+test('the units restart a node within a second, without a limit, and stop it after its workers', () => {
+  const [unit, service] = read(DEPLOY, 'systemd/raftd.service').split('[Service]');
+  expect(unit).toMatch(/^StartLimitIntervalSec=0$/m);
+  expect(service).toMatch(/^RestartSec=1$/m);
+  const [backups] = all(docsPage('operations/backups'), /^backup-dir: (.*)/gm);
+  expect(all(service, /^ReadWritePaths=-(.*)/gm)).toEqual([backups]);
+  expect(read(DEPLOY, 'systemd/raftd-worker@.service')).toMatch(/^After=.* raftd\.service$/m);
 });
 
 test('the Dockerfile and the Compose file are valid, and run a secure cluster', async (context) => {
