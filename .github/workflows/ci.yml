@@ -85,6 +85,8 @@ jobs:
       - run: bash .ci/install
       - if: matrix.name == 'windows'
         run: bash .ci/install-wine
+      - if: matrix.name == 'power'
+        run: bash .ci/install-qemu
       - if: matrix.name == 'kubernetes'
         run: >-
           micromamba install --yes --prefix "$HOME/.cache/raftd/kubernetes" --channel conda-forge

@@ -81,6 +81,11 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: [TEST, 'test/processes/storage/kills.test.ts'],
     environment: { RAFTD_KILLS: '60' },
   },
+  power: {
+    description: 'four power cuts in each round, of one node under QEMU; see .ci/install-qemu',
+    args: ['scripts/dist/soak/power.js'],
+    environment: { RAFTD_POWER_ROUNDS: '5' },
+  },
   'sick-nodes': {
     description:
       'low, full and hung disks and faulty links, on one and two nodes with default settings',
