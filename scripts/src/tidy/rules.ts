@@ -7,6 +7,7 @@ import {
 } from './documents.js';
 import { checkFaultTests, checkIds } from './ids.js';
 import { checkReadmes, checkVersions } from './manifests.js';
+import { checkReferences } from './references.js';
 import type { Rule } from './tree.js';
 import { checkCoverageIgnores, checkWords } from './words.js';
 
@@ -15,6 +16,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
   words: checkWords,
   'coverage-ignores': checkCoverageIgnores,
   versions: checkVersions,
+  references: checkReferences,
   readmes: checkReadmes,
   titles: checkTitles,
   'source-names': checkSourceNames,
