@@ -31,7 +31,7 @@ import { measureIdle, measureLargeState, measureLoaded } from './resources.js';
 import { measureRestart } from './restart.js';
 import { measureSecurity } from './security.js';
 import { measureSimulator } from './simulator.js';
-import { measureStartup } from './startup.js';
+import { measureImports, measureStartup } from './startup.js';
 import { countSyncs } from './syncs.js';
 import { startEtcd } from './systems/etcd.js';
 import { arePeersInstalled, INSTALL_PEERS, PEERS } from './systems/peers.js';
@@ -309,7 +309,10 @@ async function startup(): Promise<unknown> {
     `CPU time: raftctl get ${summary.raftctlMs.toFixed(0)} ms, ` +
       `node -e 0 ${summary.nodeMs.toFixed(0)} ms, ratio ${summary.ratio.toFixed(2)}`,
   );
-  return summary;
+  const imports = measureImports(context.rounds);
+  for (const [name, { cpuMs, memoryMb }] of Object.entries(imports))
+    say(`import '${name}': ${cpuMs.toFixed(0)} ms of CPU time, ${memoryMb.toFixed(1)} MB`);
+  return { ...summary, imports };
 }
 
 function describeMachine(): string {

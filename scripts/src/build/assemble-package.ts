@@ -8,7 +8,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { type Packages, readPackages } from './manifests.js';
+import { BUNDLED, type Packages, readPackages } from './manifests.js';
 import { withSlashes } from '../platform.js';
 
 /** A symbolic link to the alert rules. It becomes a copy, because npm does not pack links. */
@@ -21,8 +21,8 @@ const COMMENT = /^\s*(\/\/|\/\*|\* )/;
 
 /**
  * Fills dist/, the contents of the `raftd` package: one copy of each compiled package, with imports
- * of `@raftd/*` turned into relative paths. Each module exists once, so all subpaths share the same
- * classes, and each package keeps its layout, so paths relative to `import.meta.url` stay valid.
+ * of `@raftd/*` turned into relative paths. Each package keeps its layout, so paths relative to
+ * `import.meta.url` stay valid. The packages in `BUNDLED` get only their declarations here.
  */
 export function assemblePackage(root: string): void {
   const packages = readPackages(root);
@@ -43,6 +43,7 @@ export function assemblePackage(root: string): void {
     for (const file of readdirSync(join(from, 'dist'), { recursive: true, encoding: 'utf8' })) {
       if (BUNDLE.test(file)) cpSync(join(from, 'dist', file), join(to, 'dist', file));
       if (BUNDLE.test(file) || !MODULE.test(file) || isStale(from, file)) continue;
+      if (BUNDLED.includes(name) && file.endsWith('.js')) continue;
       const text = readFileSync(join(from, 'dist', file), 'utf8');
       write(join(to, 'dist', file), relocate(text, join(name, 'dist', file), packages));
     }

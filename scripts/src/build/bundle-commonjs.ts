@@ -1,16 +1,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { build, type BuildOptions, type Metafile } from 'esbuild';
-import { commonJsFiles, type Entry, publicEntries, readPackages } from './manifests.js';
+import { commonJsFiles, compiledFileOf, type Entry } from './manifests.js';
 import { withSlashes } from '../platform.js';
 
 const BUNDLE = 'dist/commonjs/bundle.cjs';
-
-/** Adds the CommonJS files to the `raftd` package in dist/. */
-export async function addCommonJs(root: string): Promise<void> {
-  const entries = publicEntries(readPackages(root));
-  await bundleCommonJs(root, root, entries, { packages: 'external' });
-}
 
 /**
  * Writes CommonJS versions of the entries into the package `to`, for loaders that cannot `require`
@@ -24,7 +18,7 @@ export async function bundleCommonJs(
   options: BuildOptions,
 ): Promise<Metafile> {
   const bundled = entries.filter(({ subpath }) => commonJsFiles(subpath) !== undefined);
-  const loaders = bundled.map(({ subpath, module }) => `'${subpath}': () => require('${module}'),`);
+  const loaders = bundled.map((it) => `'${it.subpath}': () => require('${compiledFileOf(it)}'),`);
   const { metafile } = await build({
     ...options,
     stdin: { contents: `module.exports = { ${loaders.join('\n')} };`, resolveDir: root },

@@ -2,8 +2,8 @@
 
 import { fileURLToPath } from 'node:url';
 import { assemblePackage } from './assemble-package.js';
-import { addCommonJs } from './bundle-commonjs.js';
 import { bundleDashboard } from './bundle-dashboard.js';
+import { addLibraries } from './bundle-library.js';
 import { bundleRaftctl } from './bundle-raftctl.js';
 import { bundleRaftd } from './bundle-raftd.js';
 import { inlineWorker } from './inline-worker.js';
@@ -16,7 +16,7 @@ const STEPS: readonly ((root: string) => Promise<void> | void)[] = [
   bundleRaftd,
   assemblePackage,
   addTracedFiles,
-  addCommonJs,
+  addLibraries,
 ];
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));

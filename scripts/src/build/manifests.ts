@@ -18,8 +18,11 @@ export type Packages = ReadonlyMap<string, PackageManifest>;
 /** The packages that `raftd` exports, each with the subpath that its exports go under. */
 const PUBLIC = { client: '.', fencing: './fencing', node: './node', testing: './testing' };
 
+/** The packages that `raftd` has as bundles. `node` is not one, because it finds files by path. */
+export const BUNDLED: readonly string[] = ['client', 'fencing', 'testing'];
+
 /** Subpaths that only other workspace packages use. */
-const INTERNAL = /^\.\/(internal|job-records)(\/|$)/;
+const INTERNAL = /\/(internal|job-records)(\/|$)/;
 
 export function readManifest(directory: string): PackageManifest {
   return JSON.parse(readFileSync(join(directory, 'package.json'), 'utf8')) as PackageManifest;
@@ -31,7 +34,7 @@ export function readPackages(root: string): Packages {
   return new Map(entries.map(({ name }) => [name, readManifest(join(directory, name))]));
 }
 
-/** A public module. Its paths are relative to the `raftd` package. */
+/** A module that a package exports. Its paths are relative to the `raftd` package. */
 export interface Entry {
   /** The directory in packages/. */
   readonly name: string;
@@ -45,18 +48,28 @@ export interface Entry {
 
 /** Lists the modules that the `raftd` package exports. */
 export function publicEntries(packages: Packages): readonly Entry[] {
+  return entriesOf(packages).filter(({ subpath }) => !INTERNAL.test(subpath));
+}
+
+/** Like `publicEntries`, but with the internal subpaths of the same packages. */
+export function entriesOf(packages: Packages): readonly Entry[] {
   return Object.entries(PUBLIC).flatMap(([name, prefix]) =>
     Object.entries(packages.get(name)?.exports ?? {}).flatMap(([subpath, target]) => {
-      if (typeof target === 'string' || INTERNAL.test(subpath)) return [];
+      if (typeof target === 'string') return [];
       const files = { types: copyOf(name, target.types), module: copyOf(name, target.default) };
       return [{ name, subpath: prefix + subpath.slice(1), ...files }];
     }),
   );
 }
 
-/** The CommonJS files of a subpath. `./node` has none, because it cannot be bundled. */
+/** The file that tsc writes for an entry, relative to the checkout. */
+export function compiledFileOf({ module }: Entry): string {
+  return module.replace('./dist/', './packages/');
+}
+
+/** The CommonJS files of a public subpath. `./node` has none, because it cannot be bundled. */
 export function commonJsFiles(subpath: string): { types: string; default: string } | undefined {
-  if (subpath === './node') return undefined;
+  if (subpath === './node' || INTERNAL.test(subpath)) return undefined;
   const path = `./dist/commonjs/${subpath.slice(2) || 'index'}`;
   return { types: `${path}.d.cts`, default: `${path}.cjs` };
 }

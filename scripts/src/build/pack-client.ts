@@ -7,11 +7,8 @@
 import { cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { build } from 'esbuild';
 import ts from 'typescript';
-import { bundleCommonJs } from './bundle-commonjs.js';
-import { BUNDLE_OPTIONS, OPTIONAL_ADDONS } from './bundle-options.js';
-import { licensesOf } from './licenses.js';
+import { bundleLibrary } from './bundle-library.js';
 import {
   type Entry,
   entryFields,
@@ -37,8 +34,7 @@ async function stage(): Promise<void> {
   const packages = readPackages(root);
   const entries = publicEntries(packages).filter(({ name }) => /^(client|fencing)$/.test(name));
   const manifest = manifestOf(packages, entries);
-  const { dependencies, peerDependencies } = manifest;
-  await bundle(entries, [...Object.keys({ ...dependencies, ...peerDependencies })]);
+  writeFileSync(join(STAGE, 'LICENSES.txt'), await bundleLibrary(root, resolve(STAGE), entries));
   for (const file of declarationsOf(entries)) cpSync(join(root, file), join(STAGE, file));
   cpSync(join(root, 'LICENSE'), join(STAGE, 'LICENSE'));
   cpSync('package.json', SAVED);
@@ -57,37 +53,7 @@ function declarationsOf(entries: readonly Entry[]): ReadonlySet<string> {
   return files;
 }
 
-/**
- * Bundles the entries with all dependencies that are not in `external`. Those are bundled because
- * their packages are large, and one has a native addon.
- */
-async function bundle(entries: readonly Entry[], external: readonly string[]): Promise<void> {
-  const options = {
-    define: BUNDLE_OPTIONS.define ?? {},
-    external: [...external, ...OPTIONAL_ADDONS],
-  };
-  const { inputs } = await bundleCommonJs(root, resolve(STAGE), entries, options);
-  await build({
-    ...BUNDLE_OPTIONS,
-    ...options,
-    absWorkingDir: root,
-    entryPoints: entries.map(({ module }) => module),
-    outbase: '.',
-    outdir: resolve(STAGE),
-    chunkNames: 'dist/chunks/[name]-[hash]',
-    format: 'esm',
-    splitting: true,
-    keepNames: true,
-  });
-  writeFileSync(join(STAGE, 'LICENSES.txt'), licensesOf(root, Object.keys(inputs)));
-}
-
-interface Manifest extends Record<string, unknown> {
-  readonly dependencies: Record<string, string | undefined>;
-  readonly peerDependencies: Record<string, string>;
-}
-
-function manifestOf(packages: Packages, entries: readonly Entry[]): Manifest {
+function manifestOf(packages: Packages, entries: readonly Entry[]): Record<string, unknown> {
   const own: Record<string, unknown> = { ...readManifest('.') };
   const kept = ['name', 'version', 'description', 'license', 'type', 'engines'];
   const peerDependencies = {

@@ -91,7 +91,7 @@ describe('the client package', () => {
     expect(files.filter((file) => file.endsWith('.node'))).toEqual([]);
     const sources = files
       .filter((file) => /\.c?js$/.test(file))
-      .flatMap((file) => read(modules, file).match(/(?<=^\/\/ dist\/)\w+/gm) ?? []);
+      .flatMap((file) => read(modules, file).match(/(?<=^\/\/ packages\/)\w+/gm) ?? []);
     const own = ['client', 'fencing', 'protocol', 'queues', 'transport'];
     expect(new Set(sources)).toEqual(new Set(own));
   });

@@ -121,6 +121,8 @@ describe('installed from npm pack', () => {
     for (const name of ['commander', 'msgpackr', 'ws']) {
       expect(licenses).toMatch(new RegExp(`^${name} \\d`, 'm'));
     }
+    const inlined = readFileSync(join(directory, 'dist/LICENSES.txt'), 'utf8');
+    expect(inlined.match(/^\w+(?= \d+\.\d+\.\d+$)/gm)).toEqual(['croner', 'cronstrue', 'msgpackr']);
   });
 
   test('three nodes start with TLS and authentication, and a frozen worker is fenced', async () => {
@@ -133,7 +135,7 @@ describe('installed from npm pack', () => {
     await evaluate(WITHOUT_DRIVERS.map((path) => `import '${path}';`).join(''));
   });
 
-  test('importing the client loads no server code', async () => {
+  test('importing the client loads few files, and no server code', async () => {
     const loaded = await evaluate(`
       import { Session } from 'node:inspector';
       await import('raftd');
@@ -142,9 +144,19 @@ describe('installed from npm pack', () => {
       // The test reads what is printed.
       session.on('Debugger.scriptParsed', ({ params }) => console.log(params.url));
       session.post('Debugger.enable');`);
-    const packages = new Set(loaded.match(/(?<=node_modules\/raftd\/dist\/)\w+/g));
+    const files = loaded.match(/^file:.*\/node_modules\/raftd\/dist\/.*/gm);
+    expect(files.length).toBeLessThan(10);
+    // A chunk has a comment with the path of each module in it.
+    const code = files.map((url) => readFileSync(new URL(url), 'utf8')).join('\n');
+    const packages = new Set(code.match(/(?<=^\/\/ packages\/)\w+/gm));
     expect(packages).toEqual(new Set(['client', 'protocol', 'queues', 'transport']));
     expect(loaded).not.toMatch(/node_modules\/(classic-level|pino)\//);
+  });
+
+  test("a stack trace names raftd's functions, and a job's frame is the program's", async () => {
+    const { stack, frame } = JSON.parse(await node('failing-job.mjs'));
+    expect(stack).toMatch(/at nextTicks .*node_modules\/raftd\//);
+    expect(frame).toMatch(/failing-job\.mjs:\d+/);
   });
 
   test.each(['cjs', 'esm'] as const)(
@@ -379,6 +391,8 @@ describe('installed from npm pack', () => {
       for (const subpath of ${JSON.stringify(SUBPATHS)}) {
         for (const [name, value] of Object.entries(await import(subpath))) {
           assert.equal(require(subpath)[name], value);
+          // The bundler renames a class that refers to itself, or whose name is taken.
+          if (typeof value === 'function') assert.doesNotMatch(value.name, /^_|[0-9]$/);
           if (value.prototype instanceof Error) assert.equal((errors[name] ??= value), value);
         }
       }
