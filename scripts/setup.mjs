@@ -5,6 +5,7 @@
 //
 //   node scripts/setup.mjs                 exits 1 when the sources do not compile
 //   node scripts/setup.mjs --types-later   leaves type errors to the caller (npm run check)
+//   node scripts/setup.mjs --start         in a fresh checkout, does only what npm start needs
 
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -18,6 +19,14 @@ const modules = join(root, 'node_modules');
 const stamps = join(modules, '.raftd');
 const typesLater = process.argv.includes('--types-later');
 const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+const projects = JSON.parse(readFileSync(join(root, 'tsconfig.json'), 'utf8')).references.map(
+  (reference) => join(root, reference.path),
+);
+/** The workspaces that `npm start` does not need. */
+const DEVELOPMENT = ['sim', 'bench', 'test'];
+// Once tsc has run, only tsc may write its output, because it would not notice a replaced file.
+const startOnly = process.argv.includes('--start') && !projects.some(wasBuiltByTsc);
+const skipped = startOnly ? DEVELOPMENT : [];
 
 // `npx raftctl` in a checkout runs `prepare`. It must not rebuild: after one failure there, npx
 // keeps a broken cache entry.
@@ -26,7 +35,7 @@ if (npmCommand === 'exec' && npmScript === 'prepare' && readStamp('built')) proc
 
 requireNode(manifest.engines.node);
 const installed = installPackages();
-compileSources(installed);
+await compileSources(installed);
 
 /** `range` has alternatives of the forms ^MAJOR.MINOR and >=MAJOR.MINOR. */
 function requireNode(range) {
@@ -41,6 +50,7 @@ function requireNode(range) {
 /** Installs what the lockfile says, unless that was done. Returns the stamp of the install. */
 function installPackages() {
   const hash = createHash('sha256').update(process.versions.node.split('.')[0]);
+  hash.update(skipped.join());
   for (const directory of workspaces()) hashFile(hash, join(directory, 'package.json'));
   hashFile(hash, join(root, 'pnpm-lock.yaml'));
   hashFile(hash, join(root, 'pnpm-workspace.yaml'));
@@ -56,7 +66,14 @@ function installPackages() {
   const outerFlag = /^npm_config_(dry_run|global|json|location|omit|prefix|production)$/i;
   const variables = Object.entries(process.env).filter(([name]) => !outerFlag.test(name));
   const command = `npx ${pnpm.join(' ')}`;
-  const run = spawnSync(`${command} --prod=false --config.confirmModulesPurge=false`, {
+  const filters = skipped.map((name) => `"--filter=!@raftd/${name}"`);
+  const flags = [
+    '--prod=false',
+    '--config.confirmModulesPurge=false',
+    '--loglevel=warn',
+    ...filters,
+  ];
+  const run = spawnSync([command, ...flags].join(' '), {
     // On Windows, npx is a batch file. A shell also says so if npx is missing.
     shell: true,
     cwd: root,
@@ -74,11 +91,8 @@ function installPackages() {
   return stamp;
 }
 
-/** Runs `tsc -b` and src/build, unless no source has changed since the last good build. */
-function compileSources(installStamp) {
-  const projects = JSON.parse(readFileSync(join(root, 'tsconfig.json'), 'utf8')).references.map(
-    (reference) => join(root, reference.path),
-  );
+/** Compiles and runs src/build, unless no source has changed since the last good build. */
+async function compileSources(installStamp) {
   const hash = createHash('sha256').update(installStamp);
   hashFile(hash, join(root, 'tsconfig.json'));
   hashFile(hash, join(root, 'tsconfig.base.json'));
@@ -88,16 +102,17 @@ function compileSources(installStamp) {
     hashTimes(hash, join(project, 'deploy'));
   }
   const stamp = hash.digest('hex');
-  const complete = projects.every((project) => existsSync(join(project, 'dist', '.tsbuildinfo')));
+  const wanted = projects.filter((project) =>
+    skipped.every((name) => project !== join(root, name)),
+  );
+  const complete = startOnly
+    ? wanted.every((project) => existsSync(join(project, 'dist')))
+    : projects.every(wasBuiltByTsc);
   if (complete && existsSync(join(root, 'dist')) && readStamp('built') === stamp) return;
 
   say('compiling …');
-  const tsc = join(modules, 'typescript', 'lib', 'tsc.js');
-  const stdio = ['ignore', typesLater ? 'ignore' : 2, 2];
-  // Checking the types takes most of the time. An install from git does not need it.
-  const noCheck = typesLater || npmScript === 'prepare' ? ['--noCheck'] : [];
-  const run = spawnSync(process.execPath, [tsc, '-b', ...noCheck], { cwd: root, stdio });
-  if (run.status !== 0) {
+  const isCompiled = startOnly ? await runEsbuild(wanted) : runTsc();
+  if (!isCompiled) {
     if (typesLater) return;
     fail('the sources do not compile; the errors are above.');
   }
@@ -107,9 +122,38 @@ function compileSources(installStamp) {
   writeStamp('built', stamp);
 }
 
+function runTsc() {
+  const tsc = join(modules, 'typescript', 'lib', 'tsc.js');
+  const stdio = ['ignore', typesLater ? 'ignore' : 2, 2];
+  // Checking the types takes most of the time. Packing and an install from git do not need it.
+  const noCheck = typesLater || ['prepare', 'prepack'].includes(npmScript) ? ['--noCheck'] : [];
+  return spawnSync(process.execPath, [tsc, '-b', ...noCheck], { cwd: root, stdio }).status === 0;
+}
+
+/** Writes the same modules as tsc, much faster, but checks no types and writes no declarations. */
+async function runEsbuild(directories) {
+  const { build } = await import('esbuild');
+  const builds = directories.map((directory) =>
+    build({
+      absWorkingDir: directory,
+      entryPoints: ['src/**/*.ts'],
+      outbase: 'src',
+      outdir: 'dist',
+      platform: 'node',
+      target: 'node20.19',
+      sourcemap: true,
+    }),
+  );
+  return (await Promise.allSettled(builds)).every(({ status }) => status === 'fulfilled');
+}
+
+function wasBuiltByTsc(project) {
+  return existsSync(join(project, 'dist', '.tsbuildinfo'));
+}
+
 function workspaces() {
   const packages = join(root, 'packages');
-  const names = ['.', 'sim', 'bench', 'test', 'scripts'];
+  const names = ['.', ...DEVELOPMENT, 'scripts'];
   return [
     ...names.map((name) => join(root, name)),
     ...readdirSync(packages).map((name) => join(packages, name)),
