@@ -36,11 +36,11 @@ export interface Ending {
   /** What happens to the grant. `revoke` is like `release`, but tells the successor of a crash. */
   readonly grant: 'keep' | 'release' | 'revoke' | 'expire';
   /**
-   * What the call does next. `again` runs the body again, unless the call was told to stop. `warn`
-   * and `report` do the same, after passing the error to a warning or to `onError`. `go-on` and
-   * `fail` complete a shard or tick.
+   * What the call does next. With `run-again`, a call that was told to stop ends instead. `warn`
+   * and `report` also run again, after passing the error to a warning or to `onError`. A job runs
+   * its next tick after `go-on`, and uses up a retry after `fail`.
    */
-  readonly next: 'resolve' | 'reject' | 'again' | 'warn' | 'report' | 'go-on' | 'fail';
+  readonly next: 'resolve' | 'reject' | 'run-again' | 'warn' | 'report' | 'go-on' | 'fail';
   readonly isCrash: boolean;
   /** Whether a job's attempt counts toward `maxCrashes`. */
   readonly usesMaxCrashes: boolean;
@@ -48,7 +48,7 @@ export interface Ending {
 
 export function howWorkEnds(facts: EndingFacts): Ending {
   const { kind, body, stop, exit } = facts;
-  const next = nextStep(facts);
+  const next = body === 'stuck' ? 'reject' : COLUMNS[kind](facts);
   if (body === 'stuck' || (kind === 'group' && stop === 'stuck'))
     return { grant: 'expire', next, isCrash: false, usesMaxCrashes: false };
   const isUnfinished = body === 'unfinished';
@@ -70,23 +70,44 @@ export function howWorkEnds(facts: EndingFacts): Ending {
   return { grant: isKept ? 'keep' : 'release', ...ending };
 }
 
-function nextStep({ kind, body, stop, hasOnError, isUnhandled }: EndingFacts): Ending['next'] {
-  const hasLeft = kind === 'group' && stop === 'resigned';
-  if (body === 'stuck') return 'reject';
-  if (body === 'returned' && (kind === 'job' || (kind === 'shard' && !stop))) return 'go-on';
-  if ((body === 'returned' && !stop) || (hasLeft && ['returned', 'aborted'].includes(body)))
-    return 'resolve';
-  if (kind === 'lock' || (kind === 'group' && (!stop || hasLeft))) return 'reject';
-  if (body === 'returned' || body === 'aborted' || body === 'unfinished') return 'again';
-  // From here on, the body has thrown an error that its signal did not cause.
-  if (stop && kind !== 'election') return 'warn';
-  if (body === 'in-doubt') return 'again';
-  if (kind === 'job') return body === 'threw' ? 'fail' : 'report';
+/** What the call does, for each column of the table. */
+const COLUMNS = { election, lock, group, shard, job };
+
+function election({ body, stop, hasOnError, isUnhandled }: EndingFacts): Ending['next'] {
+  if (body === 'returned' && !stop) return 'resolve';
+  if (!throwsAnotherError(body) || body === 'in-doubt') return 'run-again';
   if (hasOnError) return 'report';
-  // An unhandled rejection would end the process, although an outage may be the only cause.
+  // If nothing awaits the call, a rejection would end the process because of an outage.
   const mayBeOutage = isInvoluntary(stop) || body === 'unavailable';
   return body === 'blocked' || (mayBeOutage && isUnhandled) ? 'warn' : 'reject';
 }
+
+function lock({ body, stop }: EndingFacts): Ending['next'] {
+  return body === 'returned' && !stop ? 'resolve' : 'reject';
+}
+
+function group({ body, stop }: EndingFacts): Ending['next'] {
+  if (!stop) return body === 'returned' ? 'resolve' : 'reject';
+  // The body has left the group itself.
+  if (stop === 'resigned') return body === 'returned' || body === 'aborted' ? 'resolve' : 'reject';
+  return throwsAnotherError(body) ? 'warn' : 'run-again';
+}
+
+function shard(facts: EndingFacts): Ending['next'] {
+  if (!facts.stop) return facts.body === 'returned' ? 'go-on' : election(facts);
+  return throwsAnotherError(facts.body) ? 'warn' : 'run-again';
+}
+
+function job({ body, stop }: EndingFacts): Ending['next'] {
+  if (body === 'returned') return 'go-on';
+  if (!stop && body === 'threw') return 'fail';
+  if (!stop) return body === 'blocked' || body === 'unavailable' ? 'report' : 'run-again';
+  return throwsAnotherError(body) ? 'warn' : 'run-again';
+}
+
+/** Whether the body throws an error other than an abort error. */
+const throwsAnotherError = (body: EndingFacts['body']): boolean =>
+  body !== 'returned' && body !== 'aborted' && body !== 'unfinished';
 
 /** Classifies what a body threw. `reason` is the abort reason of the body's signal. */
 export function thrown(error: unknown, reason: unknown, isOutage?: typeof isTransient): Thrown {

@@ -105,17 +105,17 @@ export async function work<T>(
   const end = await traceHold(grant, !leader, () => settled(core, grant, options, body), check);
   unlink();
   const { loss } = grant;
-  let did = end === 'stuck' ? end : end.type === 'threw' ? thrown(end.error, loss) : end.type;
+  let bodyEnd = end === 'stuck' ? end : end.type === 'threw' ? thrown(end.error, loss) : end.type;
   // After a loss, a guarded store may have ended the old leader's transaction. Drivers and ORMs
   // report that with different errors, so treat any error as a refusal by the guard.
-  const isOwn = did === 'threw' || did === 'unavailable';
-  if (isOwn && grant.isGuarded && isInvoluntary(loss?.reason)) did = 'blocked';
-  const { grant: how, next } = ending(did, loss?.reason);
+  const isBodyError = bodyEnd === 'threw' || bodyEnd === 'unavailable';
+  if (isBodyError && grant.isGuarded && isInvoluntary(loss?.reason)) bodyEnd = 'blocked';
+  const { grant: grantEnd, next } = ending(bodyEnd, loss?.reason);
   const release = async (): Promise<void> => {
-    if (how === 'release' || leader?.predecessor === undefined) return grant.resign();
+    if (grantEnd === 'release' || leader?.predecessor === undefined) return grant.resign();
     grant.stop('resigned', { renew: false });
     await leader.predecessor.reading;
-    const expires = ending(did, loss?.reason).grant === 'expire';
+    const expires = ending(bodyEnd, loss?.reason).grant === 'expire';
     // A group member ends its shared lease itself, after its other shards have stopped too.
     if (member) member.followsCrash ||= expires;
     else if (!expires) await revoke(core, grant.lease);
@@ -127,14 +127,14 @@ export async function work<T>(
     }
     // The cluster may still consider this client the holder if renewals were not acknowledged.
     if (options.reclaim === true && (loss?.reason === 'expired' || loss?.reason === 'suspect'))
-      return { ...end, loss, body: did, next, reclaimable: grant };
+      return { ...end, loss, body: bodyEnd, next, reclaimable: grant };
     await release().catch((error: unknown) => {
       core.ports.log.warn(
         { event: 'resign_failed', err: error, election },
         'could not resign; the leadership or lock will expire with its lease',
       );
     });
-    return { ...end, loss, body: did, next, reclaimable: undefined };
+    return { ...end, loss, body: bodyEnd, next, reclaimable: undefined };
   } finally {
     unlistenExit();
   }

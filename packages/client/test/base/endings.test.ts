@@ -12,39 +12,45 @@ const TABLE = [
   [{ body: 'threw', isUnhandled: true }, 'reject revoke crash | - | - | - | -'],
   [{ body: 'threw', isUnhandled: true, followsCrash: true }, 'reject expire crash | - | - | - | -'],
   [{ body: 'threw', isUnhandled: true, sharesLease: true }, 'reject release crash | - | - | - | -'],
-  [{ body: 'in-doubt' }, 'again release | reject release | = | again release | ='],
+  [{ body: 'in-doubt' }, 'run-again release | reject release | = | run-again release | ='],
   [{ body: 'blocked' }, 'warn release | reject release | = | warn release | report keep'],
   [{ body: 'unavailable' }, 'reject release | = | = | = | report keep'],
   [{ body: 'unavailable', isUnhandled: true }, 'warn release | - | - | - | -'],
   [
     { body: 'returned', stop: 'expired' },
-    'again release | reject release | again release | = | go-on release',
+    'run-again release | reject release | run-again release | = | go-on release',
   ],
-  [{ body: 'aborted', stop: 'expired' }, 'again release | reject release | again release | = | ='],
+  [
+    { body: 'aborted', stop: 'expired' },
+    'run-again release | reject release | run-again release | = | =',
+  ],
   [{ body: 'threw', stop: 'expired' }, 'reject release | = | warn release | = | ='],
   [{ body: 'threw', stop: 'expired', isUnhandled: true }, 'warn release | - | - | - | -'],
   [
     { body: 'aborted', stop: 'resigned' },
-    'again release | reject release | resolve release | again release | =',
+    'run-again release | reject release | resolve release | run-again release | =',
   ],
-  [{ body: 'aborted', stop: 'aborted' }, 'again release | reject release | again release | = | ='],
+  [
+    { body: 'aborted', stop: 'aborted' },
+    'run-again release | reject release | run-again release | = | =',
+  ],
   [{ body: 'threw', stop: 'aborted' }, 'reject release | = | warn release | = | ='],
   [
     { body: 'aborted', stop: 'aborted', exit: 'orderly', followsCrash: true },
-    'again release | reject release | again release | = | =',
+    'run-again release | reject release | run-again release | = | =',
   ],
   [
     { body: 'aborted', stop: 'aborted', exit: 'crash' },
-    'again revoke crash | reject release crash | again revoke crash | = | =',
+    'run-again revoke crash | reject release crash | run-again revoke crash | = | =',
   ],
   [
     { body: 'aborted', stop: 'closed', exit: 'crash', followsCrash: true },
-    'again expire crash | reject release crash | again expire crash | = | =',
+    'run-again expire crash | reject release crash | run-again expire crash | = | =',
   ],
   // The process may yet survive its error, and the other work on the lease goes on.
   [
     { body: 'aborted', stop: 'aborted', exit: 'crash', followsCrash: true, sharesLease: true },
-    'again release crash | - | - | again release crash | =',
+    'run-again release crash | - | - | run-again release crash | =',
   ],
   [
     { body: 'returned', exit: 'crash', followsCrash: true },
@@ -53,7 +59,7 @@ const TABLE = [
   [{ body: 'stuck', stop: 'aborted' }, 'reject expire | = | = | = | ='],
   [
     { body: 'returned', stop: 'stuck' },
-    'again release | reject release | again expire | again release | go-on release',
+    'run-again release | reject release | run-again expire | run-again release | go-on release',
   ],
 ];
 
