@@ -68,7 +68,7 @@ export default tseslint.config(
       'prefer-const': 'error',
       eqeqeq: 'error',
       '@stylistic/max-len': ['error', { code: 100, ignorePattern: TEST_TITLE.source }],
-      'max-lines': ['error', 600],
+      'max-lines': ['error', { max: 600, skipComments: true }],
       'no-restricted-imports': ['error', ...UNPREFIXED],
       'no-restricted-syntax': ['error', ...SYNTAX],
       'vitest/no-focused-tests': 'error',
@@ -89,7 +89,7 @@ export default tseslint.config(
     files: ['**/src/**/*.ts'],
     rules: {
       '@typescript-eslint/no-import-type-side-effects': 'error',
-      'max-lines-per-function': ['error', 70],
+      'max-lines-per-function': ['error', { max: 70, skipComments: true }],
     },
   },
   {
