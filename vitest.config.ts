@@ -66,7 +66,7 @@ export default defineConfig(({ mode }) => ({
     expect: { poll: { timeout: 60_000, interval: 50 } },
     // The soak jobs of these names run the tests that have them.
     tags: [{ name: 'releases' }, { name: 'programs' }],
-    setupFiles: ['test/suites/property-seed.ts'],
+    setupFiles: ['test/suites/property-seed.ts', 'test/suites/expected-outages.ts'],
     server: { deps: { external: [BUILT] } },
     projects: Object.entries(PROJECTS).map(([name, test]) => ({
       extends: true,

@@ -264,9 +264,9 @@ export class Client {
   }
 
   #recipeHost(): RecipeHost {
-    const { requests, holdings, ports, metrics, router } = this.#core;
+    const { requests, holdings, outage, ports, metrics, router } = this.#core;
     const hasLeader = (): boolean => router.leader() !== undefined;
-    return { client: this, requests, holdings, ports, metrics, hasLeader };
+    return { client: this, requests, holdings, outage, ports, metrics, hasLeader };
   }
 
   /** Creates a lease that is renewed until it is revoked or lost, or the client closes. */

@@ -62,6 +62,8 @@ export interface SubmitOptions extends CallOptions {
   readonly inSession?: LaneSession | undefined;
   /** Exempts the call from queue limits. Set for lease renewals, releases and session upkeep. */
   readonly urgent?: boolean;
+  /** Set for a release that is sent again in the background if it gets no answer in time. */
+  readonly persists?: boolean;
   /** If true, the call gets one attempt only, and the caller decides whether to retry. */
   readonly single?: boolean;
   /**
@@ -108,6 +110,8 @@ export class Call implements ReplySink {
   readonly inSession: LaneSession | undefined;
   /** Whether the call is exempt from queue limits. */
   readonly urgent: boolean;
+  /** See `SubmitOptions.persists`. */
+  readonly persists: boolean;
   /** Whether the pending call keeps the process alive. */
   readonly keepsAlive: boolean;
   readonly resolve: (answer: Answer) => void;
@@ -162,6 +166,7 @@ export class Call implements ReplySink {
     this.single = options.single ?? false;
     this.via = options.via;
     this.inSession = options.inSession;
+    this.persists = options.persists === true;
     this.urgent = options.urgent ?? false;
     this.keepsAlive = options.keepsAlive ?? true;
     this.resolve = options.resolve;

@@ -7,6 +7,7 @@ import type { Holdings } from '../base/holdings.js';
 import type { Group } from '../groups/group.js';
 import type { KeyValue } from '../keys/key-value.js';
 import type { KeyRange } from '../keys/keys.js';
+import type { PutOptions } from '../keys/kv.js';
 import type { RangePage } from '../keys/range.js';
 import type { Txn, TxnResult } from '../keys/txn.js';
 import type { Auth } from '../operators/auth.js';
@@ -15,7 +16,7 @@ import type { ClusterStatus } from '../operators/status.js';
 import type { ClientPorts } from '../base/ports.js';
 import { pause } from '../time/waiting.js';
 import { warnIfNoSpace } from '../warnings/no-space.js';
-import type { ConnectionState } from '../watches/connection-states.js';
+import type { OutageWarning } from '../warnings/outage.js';
 
 /** What `schedule()` and `shards()` need: part of the public client API, a clock and a logger. */
 export interface RecipeHost {
@@ -29,7 +30,7 @@ export interface RecipeHost {
     range(range: KeyRange, options: CallOptions): AsyncIterable<RangePage>;
     rangeAll(range: KeyRange, options: CallOptions): Promise<RangePage>;
     txn(txn: Txn, options?: CallOptions): Promise<TxnResult>;
-    states(options: Pick<CallOptions, 'signal'>): AsyncIterable<ConnectionState>;
+    put(key: string, value: string, options: PutOptions): Promise<unknown>;
     observe(
       range: KeyRange,
       options: Pick<CallOptions, 'signal'>,
@@ -38,6 +39,7 @@ export interface RecipeHost {
   };
   readonly requests: Caller;
   readonly holdings: Holdings;
+  readonly outage: OutageWarning;
   readonly ports: Pick<ClientPorts, 'clock' | 'timers' | 'log' | 'random' | 'randomId' | 'process'>;
   /** Whether the client is connected to a Raft leader. */
   hasLeader(): boolean;

@@ -14,6 +14,7 @@ import { TIMER_MAX_MS } from '../base/ports.js';
 import type { CorePorts } from '../time/timekeeper.js';
 import { serverOf, traced, type TracedOperation } from '../telemetry/tracing.js';
 import { whenAborted } from '../time/waiting.js';
+import type { OutageWarning } from '../warnings/outage.js';
 import { backOffMs } from './back-off.js';
 import {
   type Answer,
@@ -31,6 +32,7 @@ import type { Connection } from './connection.js';
 import { DeadlineSweep } from './deadline-sweep.js';
 import { LeaseThrottle } from './lease-throttle.js';
 import { attemptError, finalError, leaderHintOf, sizeError, timeoutError } from './outcome.js';
+import { pendingReleases } from './pending-releases.js';
 import type { Router } from './router.js';
 import { Sessions } from './sessions.js';
 import { WriteQueue } from './write-queue.js';
@@ -40,6 +42,7 @@ export interface RequestsOptions extends CoreOptions {
   readonly clusterTime: ClusterTime;
   /** Decides whether this thread has the time to renew another lease. */
   readonly load: LeaseLoad;
+  readonly outage: OutageWarning;
   /** The error for calls that are interrupted by, or made after, client shutdown. */
   readonly ended: (inDoubt: boolean) => RaftdError;
 }
@@ -78,6 +81,7 @@ export class Requests implements CallOwner, Caller {
   #areWritesPaused = false;
   /** Delays the calls that create a lease while there is no capacity for more renewals. */
   readonly #throttle: LeaseThrottle;
+  readonly #whenClusterIsBack: (send: () => void) => void;
   #connectionErrors: readonly Attempt[] = [];
   #refusedAtLimit: { readonly message: string; readonly atMs: number } | undefined;
   #pumpScheduled = false;
@@ -96,6 +100,7 @@ export class Requests implements CallOwner, Caller {
       this.#giveUp(call, () =>
         timeoutError(call, this.#connectionErrors, !!router.leader(), this.connectionLimit),
       );
+    this.#whenClusterIsBack = pendingReleases(ports.timers, router);
     this.#throttle = new LeaseThrottle(ports, (call) => this.#enqueue(call));
     this.#writes = new WriteQueue(options.unansweredBytesMax, {
       prepare: (call, leader) => this.#prepare(call, leader),
@@ -118,6 +123,11 @@ export class Requests implements CallOwner, Caller {
   get #othersWaiting(): number {
     const { renewal, leader, any } = this.#waiting;
     return renewal.size + leader.size + any.size;
+  }
+
+  /** Whether any call is waiting for its answer. */
+  get hasCalls(): boolean {
+    return this.#live.size > 0;
   }
 
   get connectionErrors(): readonly Attempt[] {
@@ -214,6 +224,7 @@ export class Requests implements CallOwner, Caller {
     const { code, message } = error;
     const attempt = { address: connection.address, durationMs, code, message };
     this.#connectionErrors = [...this.#connectionErrors.slice(1 - CONNECTION_ERRORS_KEPT), attempt];
+    this.#options.outage.failed(connection.address, message);
     // Without `limit`, this code stands for HTTP status 503 from a proxy or a starting node.
     if (code === 'TOO_MANY_CONNECTIONS' && 'limit' in error.details) {
       const atMs = connection.startedAtMs + durationMs;
@@ -237,6 +248,9 @@ export class Requests implements CallOwner, Caller {
   onReply(call: Call, body: ReplyBody, from: Connection): void {
     if (call.settled) return;
     call.answeredBy = from;
+    if (body.type === 'error' && isRetried(body.error.code) && !isCongestion(body.error.code))
+      this.#options.outage.failed(from.address, body.error.message);
+    else if (!call.stale) this.#options.outage.end();
     switch (body.type) {
       case 'command':
         return this.#onResult(call, body, from);
@@ -536,7 +550,14 @@ export class Requests implements CallOwner, Caller {
   #giveUp(call: Call, reason: () => unknown): void {
     // The writes before this call may just have ended, so try to send it first.
     if (call.urgent) this.#flushWrites();
-    if (!call.urgent || !this.#writes.isBehindAnother(call)) return this.#fail(call, reason());
+    // Only the lease's own session hands over at once, and a long outage would replace it.
+    if (call.persists) call.session ??= call.inSession ?? this.#sessions.control;
+    if (!call.urgent || !this.#writes.isBehindAnother(call)) {
+      const again = { inSession: call.session, urgent: true, persists: true, keepsAlive: false };
+      if (call.persists)
+        this.#whenClusterIsBack(() => void this.submit(call.body, again).catch(() => undefined));
+      return this.#fail(call, reason());
+    }
     // The caller must learn that the release may still be applied.
     call.uncertainAttempts ||= 1;
     call.reject(reason());

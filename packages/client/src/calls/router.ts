@@ -150,6 +150,15 @@ export class Router {
     if (this.#phase === 'idle' && !this.#closed) this.#findLeader();
   }
 
+  /**
+   * Like `ensureConnected`, but not while a connection is being opened. That keeps the process
+   * alive, so overlapping attempts would do so for ever. Returns false if the router is closed.
+   */
+  tryOnce(): boolean {
+    if ([...this.#all].every(({ welcome }) => welcome !== undefined)) this.ensureConnected();
+    return !this.#closed;
+  }
+
   /** Refreshes the member list if a refresh is due. The client calls this for every request. */
   refreshMembersIfDue(nowMs: number): void {
     const leader = nowMs - this.#membersAtMs < MEMBERS_EVERY_MS ? undefined : this.leader();

@@ -47,6 +47,11 @@ export class Sessions {
     return session;
   }
 
+  /** The session in which the client has created its latest leases. */
+  get control(): LaneSession | undefined {
+    return this.#byLane.get('control');
+  }
+
   /** Discards an expired session, and ensures that the next session gets a later start time. */
   expired(session: LaneSession): void {
     this.#clusterTime.markExpired(session.openedAtMs);

@@ -10,6 +10,7 @@ import type { Renewals } from '../leases/keep-alive.js';
 import type { LoopWatch } from '../leases/loop-watch.js';
 import type { Metrics } from '../telemetry/metrics.js';
 import type { Cancel } from '../base/ports.js';
+import type { OutageWarning } from '../warnings/outage.js';
 import type { Origin } from '../warnings/self-wait.js';
 import type { Shutdown } from './shutdown.js';
 import type { CorePorts } from '../time/timekeeper.js';
@@ -57,6 +58,7 @@ export interface LeaseContext extends WatchContext {
   readonly loop: LoopWatch;
   readonly shutdown: Shutdown;
   readonly holdings: Holdings;
+  readonly outage: OutageWarning;
   /** Identifies the client's process and cluster. */
   readonly origin: Origin;
   readonly metrics: Metrics;

@@ -18,6 +18,7 @@ import { RenewalsById } from '../leases/renewals-by-id.js';
 import { Metrics } from '../telemetry/metrics.js';
 import { warnProcess } from '../base/own-process.js';
 import { timeoutAfterReading, type Cancel, type ClientPorts } from '../base/ports.js';
+import { OutageWarning } from '../warnings/outage.js';
 import type { Origin } from '../warnings/self-wait.js';
 import { Shutdown } from './shutdown.js';
 import { type CorePorts, Timekeeper } from '../time/timekeeper.js';
@@ -43,6 +44,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
   readonly idle = { ref: true };
   readonly shutdown: Shutdown = new Shutdown();
   readonly holdings: Holdings = new Holdings();
+  readonly outage: OutageWarning;
   /** Identifies the client's process and cluster. */
   readonly origin: Origin;
   /** Limits how many watches reopen at once after a failover. */
@@ -82,6 +84,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
     this.load = new LeaseLoad(ports, options);
     this.loop = new LoopWatch(ports);
     this.metrics = new Metrics(ports.clock);
+    this.outage = new OutageWarning(ports, () => this.requests.hasCalls || this.#waiters.size > 0);
     const clusterTime = new ClusterTime(ports, {
       ask: (rotation) => this.router.repeatHandshake(rotation),
       wanted: () => this.requests.waiting,
@@ -106,6 +109,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
       nextRequestId,
       clusterTime,
       load: this.load,
+      outage: this.outage,
       ended: (inDoubt) => this.ended(inDoubt),
     });
     this.renewalsById = new RenewalsById(this.requests);
@@ -240,7 +244,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
       const addresses = this.endpoints.addresses.join(', ');
       const message = `none of ${addresses} was available within ${timeoutMs} ms; still trying`;
       this.ports.log.warn({ event: 'connect_delayed' }, message);
-      warnProcess('RAFTD_CONNECT_DELAYED', message);
+      this.outage.warn('RAFTD_CONNECT_DELAYED', message);
     };
     const cancelWarning = timeoutAfterReading(this.ports.timers, timeoutMs, warn, { ref: false });
     const finish = (): void => {
@@ -333,6 +337,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
 
   #onReady(): void {
     this.requests.pump();
+    if (!this.requests.hasCalls && this.router.leader()) this.outage.end();
     if (this.router.any() === undefined) return;
     const waiters = [...this.#waiters];
     this.#waiters.clear();

@@ -38,10 +38,11 @@ export abstract class Claim {
 
   /**
    * Ends the campaign, and resolves once the cluster confirms. Whatever is left, even after a
-   * failure, is removed in the background. It is safe to call again.
+   * failure, is removed in the background. It is safe to call again. Leave out `options` if a
+   * failure does not reach the user: the client then tries again when the cluster is back.
    */
   end(options?: CallOptions): Promise<unknown> {
-    const ending = this.withdraw(own(this.core, options));
+    const ending = this.withdraw(own(this.core, options, options === undefined));
     if (this.#isCleaningUp) return ending;
     this.#isCleaningUp = true;
     this.core.background(this.cleanUp(ending));

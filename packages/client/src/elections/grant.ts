@@ -314,7 +314,7 @@ export class Grant {
   }
 
   /** Releases the grant and waits for the cluster to confirm. Safe to retry on failure (K-069). */
-  async resign(options: CallOptions = {}): Promise<void> {
+  async resign(options?: CallOptions): Promise<void> {
     this.#check();
     if (this.#end === 'resigned') return;
     // With `onStuck: 'exit'`, the leadership or lock must not be released while the user's callback
@@ -353,7 +353,7 @@ export class Grant {
   }
 
   /** Releases the leadership or lock in the cluster, and then marks it as resigned. */
-  async #confirm(options: CallOptions): Promise<void> {
+  async #confirm(options: CallOptions | undefined): Promise<void> {
     await this.#claim.end(options);
     this.#end = 'resigned';
     this.#released = true;

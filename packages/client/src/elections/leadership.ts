@@ -208,7 +208,7 @@ export class Leadership {
   /** Gives up the grant at the end of an `await using` block. */
   async [Symbol.asyncDispose](): Promise<void> {
     const { election } = this;
-    await this.resign().catch((error: unknown) => {
+    await this.#grant.resign().catch((error: unknown) => {
       this.#core.ports.log.warn(
         { event: 'resign_failed', err: error, election },
         'could not resign; the leadership or lock will expire with its lease',

@@ -65,6 +65,7 @@ export async function run(
   checkKillSwitch(core, options);
   core.shutdown.signal.throwIfAborted();
   const { signal, unlink } = eitherSignal(core.shutdown.signal, options.signal);
+  using _waits = core.outage.add({ name: election, ttlMs: options.ttlMs });
   const worker = options.candidate ?? core.options.label;
   const leave = enterLoop(core, { method: 'election.run', name: election, worker, signal });
   /**

@@ -43,9 +43,9 @@ export interface ScheduleOptions extends Omit<RunOptions, 'onError'> {
   readonly runTimeoutMs?: number | undefined;
   /**
    * A tick fails once this many attempts in a row were interrupted, as by a crash or a lost lease.
-   * An outage of the cluster, a transfer, an eviction and a pause do not count. Nor does a
-   * shutdown, unless an uncaught error led to it.
-   * Default: 10, or Infinity if `retries` is Infinity.
+   * An outage of the cluster, a transfer, an eviction and a pause do not count. Nor does an orderly
+   * shutdown or exit, unless the job itself exits. Default: 10, or 3 for a job that keeps returning
+   * after a blocked event loop has cost its lease. If `retries` is Infinity, so is the default.
    */
   readonly maxCrashes?: number | undefined;
   /**
@@ -117,6 +117,8 @@ export interface Plan {
   readonly retries: number;
   readonly runTimeoutMs: number | undefined;
   readonly maxCrashes: number;
+  /** Whether the rule of `blocking.ts` applies, because the user has not chosen a limit. */
+  readonly limitsBlocking: boolean;
   readonly clearOnSuccess: boolean;
   readonly job: Job;
   /** The options for the election. */
@@ -131,6 +133,11 @@ const CRASHES_DEFAULT = 10;
 
 /** Builds the plan from the arguments of `schedule()`, with the defaults filled in. */
 export function makePlan(host: RecipeHost, name: string, options: ScheduleOptions, job: Job): Plan {
+  const warnOfNotice = ({ level, event, message }: JobNotice): void => {
+    const code = `RAFTD_${event.toUpperCase()}`;
+    if (event === 'job_cluster_unreachable') host.outage.warn(code, message);
+    else if (level === 'warn') warnProcess(code, message);
+  };
   const {
     cron,
     timezone,
@@ -151,6 +158,7 @@ export function makePlan(host: RecipeHost, name: string, options: ScheduleOption
   return {
     ...{ name, calendar, missed, lateMs, retries, runTimeoutMs, maxCrashes, job, run },
     clearOnSuccess,
+    limitsBlocking: options.maxCrashes === undefined && maxCrashes === CRASHES_DEFAULT,
     warnings: [...ambiguities(calendar), ...ownZoneWarnings(cron, timezone)],
     onError: (error, tick) => {
       const { idempotencyKey, date, attempt } = tick;
@@ -186,8 +194,4 @@ function warnOfError(error: unknown, { idempotencyKey, date, attempt }: Tick): v
     // Such an error is a bug in the job, and its message does not say where.
     error instanceof TypeError || error instanceof ReferenceError ? framesOf(error) : undefined,
   );
-}
-
-function warnOfNotice({ level, event, message }: JobNotice): void {
-  if (level === 'warn') warnProcess(`RAFTD_${event.toUpperCase()}`, message);
 }

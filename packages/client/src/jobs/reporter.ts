@@ -1,3 +1,4 @@
+import { isUnanswered } from '../base/error-classes.js';
 import { type LeadershipLostError, RaftdError } from '../base/errors.js';
 import { pause } from '../time/waiting.js';
 import { describe } from './cron-expression.js';
@@ -40,15 +41,20 @@ export class JobReporter {
   /** The problem that was last reported, and when. */
   #reported: { readonly problem: string; readonly atMs: number } | undefined;
 
+  /** Whether the last check got no answer. */
+  #wasUnanswered = false;
+  readonly #waits: Disposable;
+
   constructor(host: RecipeHost, plan: Plan) {
     this.#host = host;
     this.#plan = plan;
     for (const text of plan.warnings) plan.notify('warn', 'job_ambiguous', text);
     void this.#checkRepeatedly();
-    // The subscription fails only when the client closes, which `schedule()` reports.
-    this.#followConnection()
-      .catch(() => undefined)
-      .finally(() => this.#end.abort());
+    const notify = (text?: string): void =>
+      text === undefined
+        ? plan.notify('info', 'job_cluster_reachable', 'the cluster answers again')
+        : plan.notify('warn', 'job_cluster_unreachable', text);
+    this.#waits = host.outage.add({ name: plan.name, ttlMs: plan.run.ttlMs, notify });
   }
 
   onElected(): void {
@@ -63,11 +69,7 @@ export class JobReporter {
 
   [Symbol.dispose](): void {
     this.#end.abort();
-  }
-
-  async #followConnection(): Promise<void> {
-    for await (const state of this.#host.client.states({ signal: this.#end.signal }))
-      if (state === 'reconnecting' && this.#reported?.problem !== 'unreachable') this.#wake.abort();
+    this.#waits[Symbol.dispose]();
   }
 
   async #checkRepeatedly(): Promise<void> {
@@ -95,9 +97,8 @@ export class JobReporter {
     const freeSlot = await takeSlot(this.#host, options.signal);
     const stored = await readRecord(this.#host, name, options).finally(freeSlot);
     const election = await readElection(this.#host, name, options);
-    if (this.#reported?.problem === 'unreachable') {
-      this.#reported = undefined;
-      this.#plan.notify('info', 'job_cluster_reachable', 'the cluster answers again');
+    if (this.#wasUnanswered) {
+      this.#wasUnanswered = false;
       return SETTLE_MS;
     }
     // Until a current worker has led the job, the record lacks the next tick or does not exist.
@@ -146,14 +147,13 @@ export class JobReporter {
     return Math.min(Math.max(untilDueMs + OVERDUE_AFTER_MS, 1_000), REPEAT_MS);
   }
 
-  /** Reports that the cluster did not answer a check. Returns the time until the next check. */
+  /** Reports that the cluster refused a check. Returns the time until the next check. */
   #onFailure(error: unknown): number {
     if (this.#end.signal.aborted || !(error instanceof RaftdError)) return SETTLE_MS;
-    if (error.code === 'CLIENT_CLOSED') return SETTLE_MS;
-    const reasons = [...new Set(error.attempts.map(({ message }) => message))];
-    const why = [error.message, ...reasons.filter((it) => !error.message.includes(it))].join('; ');
-    const text = `this worker cannot run the job until the cluster answers: ${why}`;
-    this.#report('unreachable', 'job_cluster_unreachable', text);
+    this.#wasUnanswered = isUnanswered(error);
+    if (error.code === 'CLIENT_CLOSED') this.#end.abort();
+    else if (!this.#wasUnanswered)
+      this.#report('refused', 'job_cluster_unreachable', `cannot be read: ${error.message}`);
     return SETTLE_MS;
   }
 

@@ -72,8 +72,9 @@ export interface RevokedLease {
  * Returns the options for a call that releases a lease or campaign. The call is exempt from the
  * client's queue limits, and its default timeout is `releaseTimeoutMs`.
  */
-export function own(core: CallContext, { signal, timeoutMs }: CallOptions = {}): SubmitOptions {
-  return { signal, timeoutMs: timeoutMs ?? core.options.releaseTimeoutMs, urgent: true };
+export function own(core: CallContext, options: CallOptions = {}, persists = false): SubmitOptions {
+  const { signal, timeoutMs } = options;
+  return { signal, timeoutMs: timeoutMs ?? core.options.releaseTimeoutMs, urgent: true, persists };
 }
 
 /**
@@ -113,9 +114,10 @@ export async function revoke(
   core: CallContext,
   lease: { readonly id: LeaseId },
   options: CallOptions = {},
+  persists = false,
 ): Promise<void> {
   try {
-    await revokeLease(core, lease, own(core, options));
+    await revokeLease(core, lease, own(core, options, persists));
   } catch (error) {
     if (!isGone(error)) throw error;
   }

@@ -51,7 +51,7 @@ export class Lease {
   #revoking: Promise<void> | undefined;
   #revoked = false;
 
-  /** `revokedMessage`: the message of `signal.reason` after `revoke()`. */
+  /** `revokedMessage`: for a membership, the message of `signal.reason` after `revoke()`. */
   constructor(core: LeaseContext, held: HeldLease, revokedMessage?: string) {
     this.#revokedMessage = revokedMessage;
     this.id = held.id;
@@ -107,7 +107,8 @@ export class Lease {
   }
 
   async #revoke(options: CallOptions): Promise<void> {
-    await revoke(this.#core, this, options);
+    // Repeat only the revocation of a membership. Other leases can have ids that are used again.
+    await revoke(this.#core, this, options, this.#revokedMessage !== undefined);
     this.#revoked = true;
   }
 

@@ -7,7 +7,7 @@ import {
   RaftdError,
   type Wire,
 } from '@raftd/client';
-import { connected } from '@raftd/client/internal';
+import { connected, coreOf } from '@raftd/client/internal';
 import { SILENT, type SimProcess } from '../../kernel/process.js';
 import { RandomStream } from '../../kernel/random.js';
 import type { StormEvent } from '../storm/events.js';
@@ -276,6 +276,8 @@ export class ClientIncarnation implements Worker {
     for (;;) {
       try {
         this.#client = await connected(this.#ports, addresses, { callTimeoutMs }, limits);
+        // A simulated outage is nothing to warn the real process of.
+        coreOf(this.#client).outage.warn = () => undefined;
         return;
       } catch (error) {
         if (!(error instanceof RaftdError)) throw error;

@@ -1,0 +1,121 @@
+// What each kind of work prints during an outage of the cluster, and how soon it resumes.
+
+import { once } from 'node:events';
+import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { withTestCluster } from '../src/index.js';
+
+const JOB = { cron: '@every 1s', timezone: 'UTC' };
+/** Each starts work that calls `body` with a signal. */
+const KINDS = {
+  election: (client, body) => client.election('e').run({ onError: Date }, (it) => body(it.signal)),
+  shards: (client, body) => client.shards('s', { count: 2 }, (_, it) => body(it.signal)),
+  group: (client, body, id) => client.group('g').run({ id }, (_, signal) => body(signal)),
+  'running job': (client, body) => client.schedule('j', JOB, (it) => body(it.signal)),
+  'idle job': (client, body) => client.schedule('i', JOB, (it) => void body(it.signal)),
+  lock: (client, body) => client.lock('l').run((it) => body(it.signal)),
+};
+
+let codes: string[];
+
+beforeEach(() => {
+  codes = [];
+  const spy = vi.spyOn(process, 'emitWarning').mockImplementation((_, { code }) => {
+    if (!/LEADERSHIP_LOST|OVERDUE/.test(code)) codes.push(code);
+  });
+  return () => spy.mockRestore();
+});
+
+/** Starts the work on two workers, and returns the times at which a body has started. */
+async function startWork(cluster, kinds) {
+  const starts = [];
+  const body = (signal) => (starts.push(cluster.nowMs), once(signal, 'abort'));
+  for (const id of ['a', 'b']) {
+    const client = await cluster.connect();
+    for (const kind of kinds) KINDS[kind](client, body, id).catch(Date);
+  }
+  await cluster.advance(3_000);
+  return starts;
+}
+
+async function outage(cluster, fault, nodes, ms) {
+  for (const node of nodes) cluster[fault](node);
+  await cluster.advance(ms);
+  for (const node of nodes) cluster[fault === 'stop' ? 'start' : 'thaw'](node);
+  await cluster.leader();
+}
+
+describe.each(Object.keys(KINDS))('%s', (kind) => {
+  test.for([
+    ['stop', ['n1'], 1, 30_000],
+    ['stop', ['n1'], 1, 900_000],
+    ['freeze', ['n1'], 1, 30_000],
+    ['stop', ['n1', 'n2'], 3, 30_000],
+  ])('%s %j of %i nodes for %i ms: warns once, and resumes', ([fault, down, nodes, ms]) =>
+    withTestCluster({ nodes, limitMs: 2 * ms }, async (cluster) => {
+      const starts = await startWork(cluster, [kind]);
+      await outage(cluster, fault, down, ms);
+      const code = `RAFTD_${kind.endsWith('job') ? 'JOB_' : ''}CLUSTER_UNREACHABLE`;
+      // The holder of the lock gets an error instead.
+      expect.soft(codes).toEqual(kind === 'lock' ? [code] : [code, code]);
+      starts.length = 0;
+      await cluster.advance(2_000);
+      expect(starts.length).toBeGreaterThanOrEqual(['shards', 'group'].includes(kind) ? 2 : 1);
+    }),
+  );
+});
+
+test('a client with all kinds of work warns once for each outage', () =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    await startWork(cluster, Object.keys(KINDS));
+    for (const count of [2, 4]) {
+      await outage(cluster, 'stop', ['n1'], 30_000);
+      await cluster.advance(5_000);
+      expect(codes).toEqual(Array(count).fill('RAFTD_JOB_CLUSTER_UNREACHABLE'));
+    }
+  }));
+
+test('a client that starts during an outage warns once', () =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    cluster.stop('n1');
+    const client = await cluster.connect({ background: true });
+    for (const start of Object.values(KINDS)) start(client, Date).catch(Date);
+    await cluster.advance(60_000);
+    expect(codes).toEqual(['RAFTD_CONNECT_DELAYED']);
+  }));
+
+test.for([
+  ['restart', 1, 'stop', 4_500],
+  ['failover', 3, 'stop', 20_000],
+  ['failover from a frozen node', 3, 'freeze', 20_000],
+])('a %s prints nothing', ([, nodes, fault, ms]) =>
+  withTestCluster({ nodes }, async (cluster) => {
+    await startWork(cluster, Object.keys(KINDS));
+    for (let round = 0; round < 3; round += 1) {
+      await outage(cluster, fault, [await cluster.leader()], ms);
+      await cluster.advance(3_000);
+    }
+    expect(codes).toEqual([]);
+  }),
+);
+
+test('an outage prints nothing for work that has ended, or for a job with onNotice', () =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    const [client, events] = [await cluster.connect(), []];
+    await client.election('e').run(() => cluster.advance(1_000));
+    const onNotice = ({ event }) => event.includes('cluster') && events.push(event);
+    client.schedule('j', { ...JOB, onNotice }, Date).catch(Date);
+    await outage(cluster, 'stop', ['n1'], 30_000);
+    await cluster.advance(2_000);
+    expect([codes, events]).toEqual([[], ['job_cluster_unreachable', 'job_cluster_reachable']]);
+  }));
+
+test('a body that is still running after an outage keeps its successor waiting', () =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    let starts = 0;
+    const body = () => ((starts += 1), new Promise(Date));
+    for (const label of 'ab') KINDS.election(await cluster.connect({ label }), body).catch(Date);
+    await cluster.advance(1_000);
+    await outage(cluster, 'stop', ['n1'], 20_000);
+    await cluster.advance(4_000);
+    expect(starts).toBe(1);
+  }));
