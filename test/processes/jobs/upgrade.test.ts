@@ -1,10 +1,12 @@
-// Workers of the last release and of this checkout share one job.
+// Workers of earlier releases and of this checkout share one job.
 
 import type * as ClientModule from '@raftd/client';
 import { startCluster } from '@raftd/scripts';
+import { withTestCluster } from '@raftd/testing';
 import { expect, test } from 'vitest';
 
 import * as current from '../../src/built-client.js';
+import { connectAs, CURRENT, libraryOf } from '../../src/jobs/libraries.js';
 import { BUILD_MS, buildRelease } from '../../src/releases.js';
 
 const EVENTUALLY = { timeout: 60_000 };
@@ -62,4 +64,65 @@ test('released and current workers alternate without a repeated or lost tick', {
   expect(succeeded.map(({ scheduledAtMs }) => scheduledAtMs)).toEqual(byCurrent);
   expect(byCurrent).toContain(triggered.ticksMs[0]);
   expect(history.filter(({ type }) => type === 'unrecorded-runs')).toHaveLength(3);
+});
+
+test('workers of 0.8.0 and current ones share a tick through exits, blocks and a failure', {
+  timeout: BUILD_MS,
+}, async (context) => {
+  const released = await libraryOf(context, '0.8.0');
+  await withTestCluster({ nodes: 1, limitMs: 600_000 }, async (cluster) => {
+    const job = (await cluster.connect()).job('job');
+    const options = { cron: '0 0 29 2 *', retries: 1, onNotice: Date, onError: Date };
+    const ACTIONS = {
+      async exit(library, client) {
+        library.coreOf(client).holdings.stop(0);
+        await cluster.advance(100);
+      },
+      async block(_library, _client, process) {
+        cluster.freeze(process);
+        await cluster.advance(11_000);
+        cluster.thaw(process);
+      },
+    };
+    // A worker of 0.8.0 counts each exit toward the default maxCrashes of 10.
+    const turns = [
+      ...Array(9).fill([released, 'exit']),
+      ...[released, CURRENT, CURRENT].map((library) => [library, 'block']),
+      [released, 'throw'],
+      [CURRENT, 'return'],
+    ];
+    for (const [turn, [library, action]] of turns.entries()) {
+      const { client, process } = await connectAs(library, cluster);
+      const stop = new AbortController();
+      let end;
+      const work = async () => {
+        await new Promise((resolve) => (end = resolve));
+        stop.abort();
+      };
+      const fail = () => {
+        end = Date;
+        throw new Error('declined');
+      };
+      client
+        .schedule('job', { ...options, signal: stop.signal }, action === 'throw' ? fail : work)
+        .catch(Date);
+      if (turn === 0) await cluster.advance(200).then(() => job.trigger());
+      await cluster.until(() => end !== undefined);
+      await ACTIONS[action]?.(library, client, process);
+      await cluster.advance(50);
+      if (action !== 'exit') end();
+      await cluster.advance(200);
+      cluster.stop(process);
+    }
+    const runs = await job.runs();
+    const results = ['succeeded', 'failed', ...Array(12).fill('interrupted')];
+    expect(runs.map(({ result }) => result)).toEqual(results);
+    expect(runs[1]).toMatchObject({
+      frame: expect.stringContaining('upgrade.test.ts'),
+      workerId: expect.any(String),
+    });
+    const { client } = await connectAs(released, cluster);
+    expect(await client.job('job').runs()).toEqual(runs);
+    expect(await client.job('job').show()).toEqual(await job.show());
+  });
 });

@@ -62,7 +62,7 @@ async function fill(client: ClientModule.Client) {
 describe.each(RELEASES)('%s', (release) => {
   let released: Checkout;
   /** CI checks the stored data of every release, but runs only recent ones beside this checkout. */
-  const mixed = { tags: releasesSince('0.5.0').includes(release) ? [] : ['releases'] };
+  const mixed = { tags: releasesSince('0.6.0').includes(release) ? [] : ['releases'] };
   beforeEach(async (context) => {
     released = await buildRelease(context, release);
   }, BUILD_MS);

@@ -7,6 +7,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 
+import { startCluster } from '@raftd/scripts';
 import { describe, expect, onTestFinished, test } from 'vitest';
 
 import {
@@ -15,7 +16,6 @@ import {
   newName,
   runWorker,
   shared,
-  startWorker,
   workerProgram,
 } from './exiting-worker.js';
 
@@ -135,7 +135,8 @@ describe('a deployment is no crash', () => {
     const name = newName();
     const election = name + KINDS[kind][1];
     for (let round = 0; round < 2; round += 1) {
-      await runWorker(listeners + working(kind, action), { name });
+      const { stderr } = await runWorker(listeners + working(kind, action), { name });
+      expect(stderr).not.toContain('RaftdWarning');
       await expectFree(election);
     }
     expect(await causesOf(election)).toEqual(['resigned', 'resigned']);
@@ -148,7 +149,7 @@ describe('a deployment is no crash', () => {
     expect(await causesOf(name)).toEqual(['resigned']);
   });
 
-  test('exit(0) counts toward maxCrashes, but makes no job wait for another', async () => {
+  test('exit(0) does not count toward maxCrashes, and makes no job wait for another', async () => {
     const name = newName();
     const source = `${onSigterm('exit(0)')}
       let started = 0;
@@ -164,11 +165,45 @@ describe('a deployment is no crash', () => {
       await shared.client.job(job).trigger();
     }
     expect((await first).code).toBe(0);
-    for (let round = 0; round < 3; round += 1)
+    for (let round = 0; round < 5; round += 1)
       expect((await runWorker(source, { name })).code).toBe(0);
-    startWorker(source, { name });
-    await expect.poll(() => resultsOf(name)).toEqual([...Array(3).fill('interrupted'), 'failed']);
+    expect(await resultsOf(name)).toEqual(Array(6).fill('interrupted'));
+    const report = await shared.raftctl(['doctor']);
+    expect(report.stdout).toMatch(new RegExp(`${name}: .* was interrupted 5 times`));
   });
+});
+
+describe('a stop that counts as a crash says why, once', () => {
+  const logError = `crash(); await once(process, 'uncaughtException')`;
+  const WAYS = [
+    [`${logError}; ${SHUT_DOWN}`, 'it follows an uncaught error (crash)'],
+    [`${logError}; exit(0)`, 'it follows an uncaught error (crash)'],
+    [`process.exitCode = 3; ${SHUT_DOWN}`, 'process.exitCode is 3'],
+    ['process.exitCode = 3; stop.abort(); await running; exit()', 'process.exitCode is 3'],
+  ];
+
+  test.for(Object.keys(KINDS).flatMap((kind) => WAYS.map((way) => [kind, ...way])))(
+    '%s, with %s',
+    async ([kind, handler, why]) => {
+      const { stderr } = await runWorker(
+        onUncaught('') + onSigterm(handler) + working(kind, SIGTERM),
+      );
+      expect(stderr.match(/RAFTD_STOP_COUNTS_AS_CRASH.*/g)).toEqual([expect.stringContaining(why)]);
+    },
+  );
+});
+
+test.for([
+  ['SIGKILL', ''],
+  ['SIGSTOP', 'client.unref()'],
+  ['SIGKILL', 'await client.shutdown()'],
+])('after %s of its node, a pending release lets a worker end: %s', async ([signal, ending]) => {
+  await using cluster = await startCluster({ nodes: 1 });
+  const source = `await client.lock(name).run({ ttlMs }, () => {
+      process.kill(${cluster.node('n1').pid}, '${signal}');
+    });
+    ${ending}`;
+  expect((await runWorker(source, { cluster, releaseTimeoutMs: 200 })).code).toBe(0);
 });
 
 describe('after a logged error, SIGTERM still ends a program', () => {

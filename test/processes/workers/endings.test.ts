@@ -56,7 +56,11 @@ const EVENTS = {
     body: 'stop.abort(); await forever',
     option: 'stuckAfterMs: 1',
   },
-  'The process exits with code 0, 130 or 143': { body: 'exit(0)' },
+  'The process exits with code 0, 130 or 143': {
+    body: "process.kill(process.pid, 'SIGTERM'); await forever",
+    setUp: "process.on('SIGTERM', () => exit(0));",
+  },
+  'The body itself exits with such a code': { body: 'exit(0)' },
   'The process exits with code 0, 130 or 143, soon after the previous holder crashed': {
     body: "process.kill(process.pid, 'SIGTERM'); await forever",
     setUp: "process.on('SIGTERM', () => exit(143));",
@@ -77,7 +81,10 @@ const EVENTS = {
     body: 'exit(2)',
     followsCrash: true,
   },
-  'The process exits while a child process of the body runs': { body: 'startChild(); exit(0)' },
+  'The process exits while a child process of the body runs': {
+    body: "startChild(); process.kill(process.pid, 'SIGTERM'); await forever",
+    setUp: "process.on('SIGTERM', () => exit(0));",
+  },
   'The process is killed, as by a signal without a handler': {
     body: 'process.kill(process.pid); await forever',
   },

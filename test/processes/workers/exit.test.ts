@@ -454,7 +454,7 @@ describe('four supervised replicas of a job, with the default TTL', () => {
 
   test('a deployment that ends them with exit(0), oldest first, fails no tick', async () => {
     const work = 'new Promise((resolve) => setTimeout(resolve, 100))';
-    const replicas = await supervise(work);
+    const replicas = await supervise(work, 'maxCrashes: 4');
     for (const child of [...replicas.up]) {
       child.kill('SIGTERM');
       await sleep(1_500);

@@ -41,16 +41,15 @@ export interface Ending {
    * its next tick after `go-on`, and uses up a retry after `fail`.
    */
   readonly next: 'resolve' | 'reject' | 'run-again' | 'warn' | 'report' | 'go-on' | 'fail';
+  /** Whether this counts as a crash, and so for a job's attempt toward `maxCrashes`. */
   readonly isCrash: boolean;
-  /** Whether a job's attempt counts toward `maxCrashes`. */
-  readonly usesMaxCrashes: boolean;
 }
 
 export function howWorkEnds(facts: EndingFacts): Ending {
   const { kind, body, stop, exit } = facts;
   const next = body === 'stuck' ? 'reject' : COLUMNS[kind](facts);
   if (body === 'stuck' || (kind === 'group' && stop === 'stuck'))
-    return { grant: 'expire', next, isCrash: false, usesMaxCrashes: false };
+    return { grant: 'expire', next, isCrash: false };
   const isUnfinished = body === 'unfinished';
   // Node.js ends the process for a rejection that nothing handles.
   const isFatal = next === 'reject' && facts.isUnhandled === true && !stop;
@@ -59,15 +58,12 @@ export function howWorkEnds(facts: EndingFacts): Ending {
   const isInterrupted = kind === 'job' && isUnfinished && !isExcused;
   const isCrash =
     isFatal || (exit === 'crash' && endsWithProcess) || (isInterrupted && exit !== 'orderly');
-  // An interrupted attempt counts toward `maxCrashes` even after an orderly exit, so that a job
-  // that ends its own process in that way fails eventually.
-  const ending = { next, isCrash, usesMaxCrashes: isInterrupted || (kind === 'job' && isCrash) };
   // After a second crash in a row, let the lease expire. If the work causes the crashes, handing
   // over at once would quickly crash one replica after another.
   if (isCrash && kind !== 'lock' && (isUnfinished || !facts.sharesLease))
-    return { grant: facts.followsCrash ? 'expire' : 'revoke', ...ending };
+    return { grant: facts.followsCrash ? 'expire' : 'revoke', next, isCrash };
   const isKept = kind !== 'election' && !stop && ['go-on', 'fail', 'report'].includes(next);
-  return { grant: isKept ? 'keep' : 'release', ...ending };
+  return { grant: isKept ? 'keep' : 'release', next, isCrash };
 }
 
 /** What the call does, for each column of the table. */

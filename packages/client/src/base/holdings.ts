@@ -1,7 +1,8 @@
 import type { ClientRequest, LeaseId } from '@raftd/protocol';
 import { exitOf, type EndingFacts } from './endings.js';
-import type { Cancel } from './ports.js';
-import { isProcessFailing } from './process-failure.js';
+import { warnProcessNow } from './own-process.js';
+import type { Cancel, Logger } from './ports.js';
+import { whyProcessFails } from './process-failure.js';
 
 /** The `cause` of a grant that ends because its process exits. */
 export const EXITING: Error = new Error('the process is exiting');
@@ -47,15 +48,29 @@ export class Holdings {
   readonly #all = new Set<Holding>();
   /** How the process is exiting, once an exit or shutdown has begun. */
   #exit: EndingFacts['exit'];
+  /** Why the stop is a crash. False if the user has been told, or needs no explanation. */
+  #whyCrash: string | false | undefined;
 
   /** How the process ends, as far as that is known. */
   get exit(): EndingFacts['exit'] {
-    return this.#exit ?? (this.endsAtExit && isProcessFailing() ? 'crash' : undefined);
+    return this.#exit ?? (this.endsAtExit && whyProcessFails() ? 'crash' : undefined);
   }
 
   /** Records that the client starts to shut down or close, so that a later error is no crash. */
   noteShutdown(): void {
     this.#exit = this.exit ?? 'orderly';
+    this.#whyCrash ??= whyProcessFails();
+  }
+
+  /** Says once why a stop that looks orderly counts as a crash of the work under this name. */
+  explainCrash(log: Logger, name: string): void {
+    const why = this.#whyCrash ?? whyProcessFails();
+    if (!why) return;
+    this.#whyCrash = false;
+    const effect = "repeated crashes delay the next leader by a TTL, and use up a job's maxCrashes";
+    const message = `this stop of "${name}" counts as a crash, because ${why}; ${effect}`;
+    log.warn({ event: 'stop_counts_as_crash', election: name }, message);
+    warnProcessNow('RAFTD_STOP_COUNTS_AS_CRASH', message);
   }
 
   get isEmpty(): boolean {
@@ -78,6 +93,8 @@ export class Holdings {
     const all = [...this.#all].reverse();
     const isCrash = this.exit === 'crash' || all.some((holding) => holding.causesExit?.());
     this.#exit = isCrash ? 'crash' : exitOf(exitCode);
+    if (exitOf(exitCode) === 'crash') this.#whyCrash ??= false;
+    else if (isCrash) this.#whyCrash ??= whyProcessFails() ?? 'a job called process.exit()';
     for (const holding of all) holding.stop?.();
   }
 

@@ -29,3 +29,8 @@ export function isInitProcess(): boolean {
 export function warnProcess(code: string, message: string, detail?: string): void {
   process.emitWarning(message, { type: 'RaftdWarning', code, ...(detail && { detail }) });
 }
+
+/** Like `warnProcess`, but does not wait for the next tick, which an exiting process lacks. */
+export function warnProcessNow(code: string, message: string): void {
+  process.emit('warning', Object.assign(new Error(message), { name: 'RaftdWarning', code }));
+}

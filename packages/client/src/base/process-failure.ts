@@ -4,6 +4,7 @@
 
 import { performance } from 'node:perf_hooks';
 import { exitOf } from './endings.js';
+import { errorFields } from './error-text.js';
 import type { Cancel } from './ports.js';
 
 /** A process that runs this long after an error has survived it. Shutdown libraries end sooner. */
@@ -16,7 +17,7 @@ const STOP_SIGNALS = ['SIGINT', 'SIGTERM'] as const;
  * The latest series of uncaught errors that are less than `SURVIVED_MS` apart. Time is counted from
  * the first, so a service that keeps logging errors counts as having survived them.
  */
-let errors = { firstMs: -Infinity, lastMs: -Infinity, isSurvived: true };
+let errors = { firstMs: -Infinity, lastMs: -Infinity, isSurvived: true, text: '' };
 
 export function watchUncaughtErrors(): Cancel {
   process.on('uncaughtExceptionMonitor', onError);
@@ -26,16 +27,19 @@ export function watchUncaughtErrors(): Cancel {
   };
 }
 
-/** Whether an uncaught error or the exit code shows that a stop at this moment is a crash. */
-export function isProcessFailing(): boolean {
-  const hasError = !errors.isSurvived && performance.now() - errors.firstMs < SURVIVED_MS;
-  return hasError || exitOf(Number(process.exitCode ?? 0)) === 'crash';
+/** Why a stop at this moment is a crash, if an uncaught error or the exit code makes it one. */
+export function whyProcessFails(): string | undefined {
+  if (!errors.isSurvived && performance.now() - errors.firstMs < SURVIVED_MS)
+    return `it follows an uncaught error (${errors.text})`;
+  const code = Number(process.exitCode ?? 0);
+  return exitOf(code) === 'crash' ? `process.exitCode is ${code}` : undefined;
 }
 
-function onError(): void {
+function onError(error: unknown): void {
   const nowMs = performance.now();
   if (nowMs - errors.lastMs < SURVIVED_MS) errors.lastMs = nowMs;
-  else errors = { firstMs: nowMs, lastMs: nowMs, isSurvived: false };
+  else
+    errors = { firstMs: nowMs, lastMs: nowMs, isSurvived: false, text: errorFields(error).error };
   // Listen only to signals that the program handles, because a listener disables the default
   // action. Use a one-time listener that runs first, because some libraries count the listeners.
   for (const signal of STOP_SIGNALS)

@@ -83,8 +83,8 @@ export async function work<T>(
   const { election, token } = grant.facts;
   const { holdings } = core;
   const member = leader && holdings.memberLeases.get(grant.lease.id);
-  const ending = (body: EndingFacts['body'], stop?: EndingFacts['stop']): Ending =>
-    howWorkEnds({
+  const ending = (body: EndingFacts['body'], stop?: EndingFacts['stop']): Ending => {
+    const found = howWorkEnds({
       kind: leader ? 'election' : 'lock',
       body,
       stop,
@@ -93,6 +93,9 @@ export async function work<T>(
       sharesLease: grant.lease.whole !== grant.lease && !member?.stop.aborted,
       ...leader?.facts(),
     });
+    if (found.isCrash && found.grant !== 'release') holdings.explainCrash(core.ports.log, election);
+    return found;
+  };
   const unlink = stopWith(core, grant, options.signal);
   const unlistenExit = grant.endAtExit(() => ending('unfinished').grant);
   const check = (result: Settled<T> | 'stuck'): void => {

@@ -25,8 +25,8 @@ export interface AttemptEnd {
   readonly type: 'succeeded' | 'failed' | 'timed-out' | 'skipped' | 'stopped' | 'busy';
   readonly error?: unknown;
   readonly tick: Tick;
-  /** Set if the job ignored its signal and is still running. Resolves when the job ends. */
-  readonly abandoned?: Promise<unknown>;
+  /** Set if the job ignored its signal and is still running. Resolves with the job's own end. */
+  readonly abandoned?: Promise<AttemptEnd>;
 }
 
 /** Calls the job of one leadership, one attempt at a time, and limits how long it runs. */
@@ -108,7 +108,8 @@ export class Attempts {
           this.#cutShort?.('timed-out', new RaftdError('TIMEOUT', message));
         timeouts.push(timers.after(runTimeoutMs, timeOut, { ref: false }));
       };
-      const working = this.#call(tick, limit).then((called) => resolve(cut ?? called));
+      const working = this.#call(tick, limit);
+      void working.then((called) => resolve(cut ?? called));
       // Abandon a stuck job before `election.run()` fails as stuck, which would end the worker.
       const onLost = (): void => {
         if (isRequested(leadership.loss?.reason) || onStuck === 'exit') return;

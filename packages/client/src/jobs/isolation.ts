@@ -25,10 +25,9 @@ const WAIT_MIN_MS = 60_000;
  */
 export function isolationOf(
   { name: job, maxCrashes }: Pick<Plan, 'name' | 'maxCrashes'>,
-  tick: Unfinished,
+  { crashes }: Unfinished,
   last: JobRun | undefined,
 ): Attempt | undefined {
-  const crashes = tick.crashes - (tick.exits ?? 0);
   const runsAlone = crashes >= maxCrashes / 2;
   if (!runsAlone && crashes <= 1) return undefined;
   // If the other job causes the crashes, the next one should come about as soon as the last did.

@@ -1,7 +1,13 @@
 import { workerIdOf } from '../elections/campaign-id.js';
 import type { Leadership } from '../elections/leadership.js';
 import { retryDelayMs } from '../calls/back-off.js';
-import { type Ending, type EndingFacts, howWorkEnds, isRequested } from '../base/endings.js';
+import {
+  type Ending,
+  type EndingFacts,
+  howWorkEnds,
+  isInvoluntary,
+  isRequested,
+} from '../base/endings.js';
 import { ownFrameOf } from '../base/error-text.js';
 import { hasCode } from '../base/errors.js';
 import { pause, whenAborted, withEitherSignal } from '../time/waiting.js';
@@ -9,6 +15,7 @@ import { isInside } from '../warnings/self-wait.js';
 import { ClusterClock } from './cluster-clock.js';
 import { type RecipeHost, retryTransient } from '../calls/recipe-host.js';
 import { type AttemptEnd, Attempts } from './attempt.js';
+import * as blocking from './blocking.js';
 import { Isolation, isolationOf } from './isolation.js';
 import {
   chooseTick,
@@ -38,7 +45,7 @@ import {
 } from './records.js';
 import { JobReporter } from './reporter.js';
 import { isDateSkipped, skipOf, skipState } from './skips.js';
-import { neverRanText } from './status.js';
+import { neverRanText, repeatingText } from './status.js';
 import { JobStore, type NewEntry, RecordChanged } from './store.js';
 import { takeOver } from './take-over.js';
 import { type Verdict, verdictOn } from './verdict.js';
@@ -175,8 +182,30 @@ class JobLeader {
     if (isSettled(this.#store, tick.scheduledAtMs, request))
       await this.#store.save(this.#finished(tick));
     else if (skip !== undefined) await this.#skip(tick, this.#start(tick, request, nowMs), skip);
-    else await this.#attemptWhenFree({ ...tick, attempt: tick.attempt + 1 }, request);
+    else await this.#attemptUnlessBlocking(tick, request, nowMs);
     return true;
+  }
+
+  /** Makes an attempt, unless the earlier ones blocked their workers (see `blocking.ts`). */
+  async #attemptUnlessBlocking(
+    tick: Unfinished,
+    request: JobRequest | undefined,
+    nowMs: number,
+  ): Promise<void> {
+    const [host, plan] = [this.#host, this.#plan];
+    const notes = await blocking.readNotes({ host, plan }, tick, this.#leadership.signal);
+    const maxCrashes = notes.length > 0 ? blocking.BLOCKED_ATTEMPTS_MAX : plan.maxCrashes;
+    if (tick.crashes < maxCrashes || notes.length < 2)
+      return this.#attemptWhenFree({ ...tick, attempt: tick.attempt + 1 }, request, maxCrashes);
+    const [name, error] = [this.#store.timeline.text(tick.scheduledAtMs), blocking.BLOCKED_TEXT];
+    if (notes.filter((note) => note === 'returned').length < 2) {
+      plan.notify('warn', 'job_blocked', `${name} waits for its earlier attempts: ${error}`);
+      this.#freeSlot?.();
+      return this.#clock.sleep(Infinity, this.#wake.signal);
+    }
+    const run = { type: 'run', ...this.#start(tick, request, nowMs), endedAtMs: nowMs } as const;
+    await this.#store.save(this.#finished(tick, 'failed'), [{ ...run, result: 'failed', error }]);
+    plan.notify('warn', 'job_crashed', `${name} has failed: ${error}`);
   }
 
   #skipOf(tick: Unfinished, requests = this.#requests): StoredRequest | undefined {
@@ -336,8 +365,16 @@ class JobLeader {
    * Makes an attempt. After a crash, it may first wait for other jobs (see `isolation.ts`). A
    * change of the requests ends that wait.
    */
-  async #attemptWhenFree(tick: Unfinished, request: JobRequest | undefined): Promise<void> {
-    const attempt = isolationOf(this.#plan, tick, this.#store.record.last);
+  async #attemptWhenFree(
+    tick: Unfinished,
+    request: JobRequest | undefined,
+    maxCrashes: number,
+  ): Promise<void> {
+    const attempt = isolationOf(
+      { name: this.#plan.name, maxCrashes },
+      tick,
+      this.#store.record.last,
+    );
     if (attempt === undefined || this.#retries.has(tick.scheduledAtMs))
       return this.#attempt(tick, request);
     this.#freeSlot?.();
@@ -362,6 +399,11 @@ class JobLeader {
     const { attempt } = tick;
     const running = this.#start(tick, request, Math.floor(await this.#clock.now()));
     const startMs = clock.monotonicMs();
+    const leader = { host: this.#host, plan: this.#plan };
+    const mayBlock = this.#plan.limitsBlocking && tick.crashes > 0;
+    using _connected = mayBlock ? await blocking.showConnection(leader, running) : undefined;
+    const repeating = repeatingText(store.record, tick);
+    if (repeating !== undefined) this.#plan.notify('warn', 'job_repeating', repeating);
     this.#leadership.signal.throwIfAborted();
     using outage = new OutageWatch(this.#host, this.#leadership);
     this.#fairness = { ...this.#fairness, prefersRequest: request === undefined };
@@ -372,6 +414,8 @@ class JobLeader {
     if (attempt > 1) this.#host.metrics.duplicateJobAttempts += 1;
     this.#freeSlot?.();
     const end = await this.#run(tick, running);
+    if (isInvoluntary(this.#leadership.loss?.reason) && (mayBlock || outage.wasBlocked))
+      void blocking.noteLateEnd(leader, running, end, outage.wasBlocked);
     if (end.type === 'stopped' && end.abandoned !== undefined) {
       await this.#abandon(end.tick.idempotencyKey, end.abandoned);
       throw end.error;
@@ -403,6 +447,7 @@ class JobLeader {
     const unlisten = whenAborted(leadership.signal, () => {
       if (!isRequested(leadership.loss?.reason)) return;
       const { isCrash } = this.#interruption(leadership.loss?.reason);
+      if (isCrash) this.#host.holdings.explainCrash(this.#host.ports.log, this.#plan.name);
       const stopping = { running: { ...running, stopping: isCrash ? 'crashed' : true } } as const;
       // A program that closes its client while it exits has still crashed.
       marking = new Promise<void>((resolve) => this.#host.ports.timers.defer(resolve))

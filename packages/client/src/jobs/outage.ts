@@ -45,6 +45,8 @@ export class OutageWatch {
   #isSuspect: boolean;
   /** Whether the worker was cut off when the leadership last became suspect. */
   #wasCutOff = false;
+  /** Whether the process had just stalled when the leadership ended. */
+  wasBlocked = false;
 
   constructor(host: RecipeHost, leadership: Leadership) {
     this.#host = host;
@@ -70,14 +72,15 @@ export class OutageWatch {
   /** Whether no Raft leader is reachable, or renewals fail although they could be sent. */
   #isCutOff(): boolean {
     if (!this.#host.hasLeader()) return true;
-    this.#checkForStall();
     const { state, loss } = this.#leadership;
     const isLost = loss?.reason === 'expired' || loss?.reason === 'suspect';
+    return (isLost || this.#isSuspect || state === 'suspect') && !this.#hasJustStalled();
+  }
+
+  #hasJustStalled(): boolean {
+    this.#checkForStall();
     const ranMs = this.#host.ports.clock.monotonicMs() - this.#stalledAtMs;
-    return (
-      (isLost || this.#isSuspect || state === 'suspect') &&
-      ranMs > PERIODS_PER_LEASE * this.#periodMs
-    );
+    return ranMs <= PERIODS_PER_LEASE * this.#periodMs;
   }
 
   [Symbol.dispose](): void {
@@ -99,6 +102,7 @@ export class OutageWatch {
   }
 
   #onEnd(): void {
+    this.wasBlocked = this.#hasJustStalled();
     if (isRequested(this.#leadership.loss?.reason) || !this.#isCutOff()) return;
     const { election, token } = this.#leadership;
     const put = { type: 'put', key: outageKey(election), value: String(token) } as const;

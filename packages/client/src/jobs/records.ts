@@ -108,8 +108,10 @@ export interface Unfinished {
   readonly failures: number;
   /** Consecutive interrupted attempts that count toward `maxCrashes`. */
   readonly crashes: number;
-  /** How many of those were ended by an orderly exit of the process, as in a deployment. */
+  /** The orderly exits that a worker of 0.8.0 has counted in `crashes`. */
   readonly exits?: number | undefined;
+  /** The interrupted attempts, for any reason. Workers before 0.9.0 do not count them. */
+  readonly interruptions?: number | undefined;
   /** The id of the request that the tick belongs to. Undefined for a scheduled tick. */
   readonly request?: number | undefined;
 }
@@ -262,6 +264,7 @@ const isUnfinished = having({
   failures: isCount,
   crashes: isCount,
   exits: optional(isCount),
+  interruptions: optional(isCount),
   request: optional(isCount),
 });
 /** Checks the fields `sinceMs` and `seen` of the JSON under `outcomesKey`. */
@@ -367,13 +370,13 @@ export function openTicks(record: JobRecord): readonly Unfinished[] {
   const stored = [
     ...(unfinished ? [unfinished] : []),
     ...(written?.outcomes ? alsoUnfinished : []),
-  ];
+  ].map(({ exits = 0, ...open }) => ({ ...open, crashes: Math.max(0, open.crashes - exits) }));
   const requested = stored.filter(({ request }) => request !== undefined);
   if (attempt === 0) return requested;
   const scheduledAtMs = Date.parse(tick);
   const isKnown = unfinished?.scheduledAtMs === scheduledAtMs && unfinished.request === undefined;
   return [
-    { failures: 0, crashes: 0, ...(isKnown && unfinished), scheduledAtMs, attempt },
+    { failures: 0, crashes: 0, ...(isKnown && stored[0]), scheduledAtMs, attempt },
     ...requested,
   ];
 }

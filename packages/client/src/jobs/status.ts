@@ -8,12 +8,16 @@ import {
   type JobRun,
   openTicks,
   type RunResult,
+  type Unfinished,
   unrecordedOf,
 } from './records.js';
 import { firstUnskipped } from './skips.js';
 
 /** A job counts as overdue once a tick has waited this long, which allows for a failover. */
 export const OVERDUE_AFTER_MS = 30_000;
+
+/** A tick is a problem once it has been interrupted this often. */
+const INTERRUPTIONS_REPORTED = 5;
 
 /** A job has the first of these states that applies. The first five come with a `problem`. */
 export type JobState =
@@ -132,10 +136,22 @@ export function jobStatus(
   const isBusy = running !== undefined || (isOlder && record.attempt > 0);
   const isNameTaken = isOlder && record.written === undefined && !hasStarted(record);
   const text = (tickMs: number): string => tickText(schedules, tickMs);
-  const [state, why] = diagnose(facts, { nowMs, isOlder, isBusy, isNameTaken, text });
+  const [found, why] = diagnose(facts, { nowMs, isOlder, isBusy, isNameTaken, text });
   const isOverdue = dueMs !== undefined && facts.overdueMs >= OVERDUE_AFTER_MS;
   const late = isOverdue ? `the tick ${text(dueMs)} is ${span(facts.overdueMs)} overdue: ` : '';
-  return { name, state, problem: why && `${late}${why}`, ...facts };
+  const repeats = started.flatMap((tick) => repeatingText(record, tick) ?? []);
+  const problem = [...(why ? [late + why] : []), ...repeats].join('; ') || undefined;
+  return { name, state: problem && !why ? 'overdue' : found, problem, ...facts };
+}
+
+/** The problem of a tick that keeps being interrupted, if it does. */
+export function repeatingText(record: JobRecord, tick: Unfinished): string | undefined {
+  const { scheduledAtMs, interruptions = 0 } = tick;
+  if (interruptions < INTERRUPTIONS_REPORTED) return undefined;
+  const { last, schedules = [] } = record;
+  const why = last?.scheduledAtMs === scheduledAtMs ? ` (last attempt: ${last.error})` : '';
+  const text = `${tickText(schedules, scheduledAtMs)} was interrupted ${interruptions} times`;
+  return `${text}${why}; unless you were deploying, find the cause, such as a memory limit`;
 }
 
 type Facts = Omit<JobStatus, 'name' | 'state' | 'problem'>;

@@ -1,6 +1,7 @@
 import type { HandOver } from '@raftd/protocol';
 import { type EndingFacts, howWorkEnds } from '../base/endings.js';
 import type { Leadership } from '../elections/leadership.js';
+import { writeNote } from './blocking.js';
 import { describe } from './cron-expression.js';
 import { type RecipeHost, retryTransient } from '../calls/recipe-host.js';
 import { hadOutage } from './outage.js';
@@ -101,6 +102,7 @@ async function endOpenRun(successor: Successor, update: Update): Promise<void> {
   const end = (await handOvers(successor)).find(({ from }) => String(from?.token) === start.token);
   const cause = end?.cause ?? 'lease-expired';
   const [error, stop, exit] = await interruptionOf(successor, start.token, stopping, cause);
+  if (stop === 'expired') await writeNote(successor, start, 'blocked');
   const ending = howWorkEnds({ kind: 'job', body: 'unfinished', stop, exit });
   const endedAtMs = Math.max(start.startedAtMs, Math.min(end?.atWallMs ?? nowMs, nowMs));
   // A worker of an older version may have continued the tick in the meantime.

@@ -6,9 +6,7 @@ import type { AttemptEnd } from './attempt.js';
 import type { Plan } from './plan.js';
 import type { JobRequest, JobRun, Unfinished } from './records.js';
 
-export interface EndedAttempt
-  extends Pick<AttemptEnd, 'type' | 'error'>,
-    Pick<Ending, 'isCrash' | 'usesMaxCrashes'> {
+export interface EndedAttempt extends Pick<AttemptEnd, 'type' | 'error'>, Pick<Ending, 'isCrash'> {
   /** Whether the worker is shutting down. */
   readonly isStopping: boolean;
   /** The request to skip the tick, if there is one. */
@@ -33,20 +31,18 @@ export function verdictOn(
   const details = errorFields(end.error);
   if (end.type === 'failed' || end.type === 'timed-out') {
     // The worker has survived this attempt, which ends a series of crashes.
-    const open = { ...tick, failures: tick.failures + 1, crashes: 0, exits: undefined };
+    const open = { ...tick, failures: tick.failures + 1, crashes: 0 };
     if (open.failures > retries) return { type: 'failed', details };
     return { type: 'open', tick: open, details: { ...details, willRetry: true } };
   }
   const wasStopped = end.type === 'stopped' && end.isStopping;
   const stopped = end.isCrash ? 'the worker shut down after an error' : 'the worker was stopped';
   const why = wasStopped ? { error: stopped } : details;
-  if (!end.usesMaxCrashes) return { type: 'open', tick, details: why };
-  const crashes = tick.crashes + 1;
-  if (crashes >= maxCrashes) {
+  const crashes = tick.crashes + Number(end.isCrash);
+  if (end.isCrash && crashes >= maxCrashes) {
     const error = `${why.error} in ${crashes} attempts in a row, so the tick has failed`;
     return { type: 'failed', details: { result: 'failed', error } };
   }
-  // Cap `exits`, because workers of older versions reset `crashes` but not `exits`.
-  const exits = Math.min(tick.exits ?? 0, tick.crashes) + Number(!end.isCrash);
-  return { type: 'open', tick: { ...tick, crashes, exits: exits || undefined }, details: why };
+  const interruptions = (tick.interruptions ?? 0) + 1;
+  return { type: 'open', tick: { ...tick, crashes, interruptions }, details: why };
 }

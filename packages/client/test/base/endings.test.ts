@@ -94,20 +94,20 @@ describe('how work ends', () => {
   });
 
   test.for([
-    [{}, true, true],
-    [{ stop: 'expired' }, true, true],
-    [{ stop: 'unhealthy' }, true, true],
-    [{ exit: 'crash' }, true, true],
-    [{ exit: 'orderly' }, false, true],
-    [{ stop: 'aborted', exit: 'crash' }, true, true],
-    [{ stop: 'aborted', exit: 'orderly' }, false, false],
-    [{ stop: 'closed' }, false, false],
-    [{ stop: 'outage' }, false, false],
-    [{ stop: 'outage', exit: 'crash' }, false, false],
-    [{ stop: 'operator' }, false, false],
-  ])('an interrupted attempt, given %j', ([facts, isCrash, usesMaxCrashes]) => {
+    [{}, true],
+    [{ stop: 'expired' }, true],
+    [{ stop: 'unhealthy' }, true],
+    [{ exit: 'crash' }, true],
+    [{ exit: 'orderly' }, false],
+    [{ stop: 'aborted', exit: 'crash' }, true],
+    [{ stop: 'aborted', exit: 'orderly' }, false],
+    [{ stop: 'closed' }, false],
+    [{ stop: 'outage' }, false],
+    [{ stop: 'outage', exit: 'crash' }, false],
+    [{ stop: 'operator' }, false],
+  ])('an interrupted attempt, given %j', ([facts, isCrash]) => {
     const ending = howWorkEnds({ kind: 'job', body: 'unfinished', ...facts });
-    expect(ending).toMatchObject({ isCrash, usesMaxCrashes });
+    expect(ending).toMatchObject({ isCrash });
   });
 });
 

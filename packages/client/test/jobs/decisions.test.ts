@@ -129,19 +129,21 @@ describe('with one retry and maxCrashes: 2', () => {
     [{ type: 'failed' }, { crashes: 1 }, open({ failures: 1 }, { error, willRetry: true })],
     [{ type: 'failed' }, { failures: 1 }, { type: 'failed', details: { error } }],
     [{ type: 'timed-out' }, { failures: 1 }, { type: 'failed', details: { error } }],
-    [{ type: 'stopped', isCrash: true }, { failures: 1 }, open({ failures: 1, crashes: 1 })],
-    [{ type: 'stopped', isCrash: true }, { crashes: 1 }, { type: 'failed', details: crashed }],
-    [{ type: 'stopped', isStopping: true }, { crashes: 1 }, open({ crashes: 1 }, stopped)],
-    [{ type: 'stopped', usesMaxCrashes: true }, {}, open({ crashes: 1, exits: 1 })],
-    [{ type: 'stopped', isCrash: true }, { exits: 1 }, open({ crashes: 1 })],
     [
-      { type: 'failed' },
-      { crashes: 1, exits: 1 },
-      open({ failures: 1 }, { error, willRetry: true }),
+      { type: 'stopped', isCrash: true },
+      { failures: 1 },
+      open({ failures: 1, crashes: 1, interruptions: 1 }),
     ],
-    [{ type: 'busy' }, { crashes: 2 }, open({ crashes: 2 })],
+    [{ type: 'stopped', isCrash: true }, { crashes: 1 }, { type: 'failed', details: crashed }],
+    [
+      { type: 'stopped', isStopping: true },
+      { crashes: 1 },
+      open({ crashes: 1, interruptions: 1 }, stopped),
+    ],
+    [{ type: 'stopped' }, { interruptions: 1 }, open({ interruptions: 2 })],
+    [{ type: 'busy' }, { crashes: 2 }, open({ crashes: 2, interruptions: 1 })],
   ])('the verdict on %j after %j', (end, counts, expected) => {
-    const ended = { error: new Error(error), usesMaxCrashes: end.isCrash, ...end };
+    const ended = { error: new Error(error), isCrash: false, ...end };
     expect(verdictOn(tickWith(counts), ended, { retries: 1, maxCrashes: 2 })).toEqual(expected);
   });
 });
