@@ -238,6 +238,55 @@ describe('from the packed package', { concurrent: true }, () => {
     await context.expect(followGuide(page, directory, prelude)).resolves.toBeUndefined();
   });
 
+  const CRON_FILES = filesOf(docsPage('guides/from-cron'));
+
+  test('the decorator of the cron guide calls the same methods as @Cron', async () => {
+    await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
+    const flags = { module: 'esnext', experimentalDecorators: true, emitDecoratorMetadata: true };
+    const directory = project({
+      'cluster-cron.mjs': ts.transpile(CRON_FILES.get('cluster-cron.mts'), flags),
+      'app.mjs': readFileSync(join(ROOT, 'test/processes/packaging/installed/nest-providers.mjs')),
+    });
+    const command = ['env', `RAFTD_ENDPOINTS=${cluster.endpoints}`, process.execPath, 'app.mjs'];
+    const { nest, guide } = JSON.parse(await execute(directory, ...command));
+    expect(nest.calls).toContain('factory true 30');
+    expect(guide).toEqual(nest);
+  });
+
+  test('a second job in the service of the cron guide runs once, although it blocks', async (context) => {
+    await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
+    await using client = await connect(cluster.endpoints);
+    const backup = `import { execSync } from 'node:child_process';
+      client.schedule('backup', options, () => execSync('sleep 11'));`;
+    const directory = project({ 'service.mjs': CRON_FILES.get('service.mjs') + backup });
+    start(context, directory, 'service.mjs', {
+      ...process.env,
+      RAFTD_ENDPOINTS: cluster.endpoints,
+    });
+    const job = client.job('backup');
+    await context.expect.poll(() => job.show()).toBeDefined();
+    await job.trigger();
+    await context.expect.poll(() => job.runs()).toMatchObject([{ result: 'succeeded' }]);
+  });
+
+  test('saving the admin page starts no second run beside a long one', {
+    tags: ['programs'],
+  }, async (context) => {
+    await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
+    await using client = await connect(cluster.endpoints);
+    await client.put('settings/sync', '0 0 29 2 *');
+    const long = '() => new Promise((resolve) => setTimeout(resolve, 42_000))';
+    const directory = project({ 'sync.mjs': CRON_FILES.get('sync.mjs').replace('() => {}', long) });
+    start(context, directory, 'sync.mjs', { RAFTD_ENDPOINTS: cluster.endpoints });
+    const job = client.job('sync');
+    await context.expect.poll(() => job.show()).toBeDefined();
+    await job.trigger();
+    await context.expect.poll(() => job.runs()).toHaveLength(1);
+    await client.put('settings/sync', '0 1 29 2 *');
+    await context.expect.poll(() => job.show()).toMatchObject({ cron: '0 1 29 2 *' });
+    expect(await job.show()).toMatchObject({ completed: 1, duplicateAttempts: 0 });
+  });
+
   test('the raftd reference starts a node and then a cluster, in one directory', async (context) => {
     const [own, ...ports] = await allocatePorts(4);
     const directory = project();

@@ -1,4 +1,5 @@
 import { checkInteger, checkObject } from '../arguments/values.js';
+import { invalidArgument } from '../base/errors.js';
 import { Calendar } from './calendar.js';
 import { type TimeInput, toSpan, toWhen } from './time-input.js';
 
@@ -21,6 +22,9 @@ const COUNT_MAX = 1_000;
 export function nextTicks(cron: string, options: NextTicksOptions = {}): Date[] {
   checkObject('options', options, "an object, such as { timezone: 'Europe/Berlin' }");
   const { timezone, count = 5 } = options;
+  const misspelled = Object.keys(options).find((name) => /^(tz|(time.?)?zone)$/i.test(name));
+  if (misspelled !== undefined && timezone === undefined && Reflect.get(options, misspelled))
+    throw invalidArgument(misspelled, 'is not supported here: did you mean timezone?');
   checkInteger('count', count, 1, COUNT_MAX);
   const calendar = new Calendar(cron, timezone);
   const from = toWhen('from', options.from ?? Date.now());

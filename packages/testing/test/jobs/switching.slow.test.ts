@@ -153,6 +153,8 @@ describe('nextTicks', () => {
 
   test.each([
     [{ count: 0 }, 'count must be a whole number from 1 to 1000'],
+    [{ timeZone: 'Europe/Berlin' }, 'did you mean timezone?'],
+    [{ tz: 'Europe/Berlin' }, 'did you mean timezone?'],
     [{ from: 'tomorrow' }, 'from must be'],
     ['Europe/Berlin', 'options must be an object'],
   ])('refuses the options %j', (options, message) => {
