@@ -267,17 +267,14 @@ export function testAdditions(sql: SqlAdapter) {
   }
 
   test.each(['postgres.js', 'postgres.js 3'])(
-    'a reserved connection of %s needs BEGIN and a protected table',
+    'a reserved connection of %s is refused, even with a protected table',
     async (name) => {
-      const { main, send } = await open(sql, name);
+      const { main } = await open(sql, name);
       const db = await main.reserve();
       onTestFinished(() => db.release());
       const begin = (body) => db`BEGIN`.then(() => manually(db, body, (how) => db.unsafe(how)));
-      const check = () => sql.fence().check(B, db);
-      await expect(check()).rejects.toThrow('an open transaction');
-      await expect(begin(check)).rejects.toThrow('Call protect()');
       await sql.fence().protect('charges', B.lock);
-      await expectFencing(begin, send);
+      await expect(begin(() => sql.fence().check(B, db))).rejects.toThrow('an open transaction');
     },
   );
 }

@@ -121,8 +121,8 @@ const LIBRARIES: Readonly<Record<string, Library>> = {
   },
   'postgres.js': {
     has: ['unsafe', 'typed'],
-    // A reserved connection has `release`. The server tells whether it is in a transaction.
-    isTransaction: (it) => 'savepoint' in it || 'release' in it,
+    // After a close, a connection from `reserve()` would send into another caller's transaction.
+    isTransaction: (it) => 'savepoint' in it,
     run: (it, sql) => it.unsafe(sql).raw(),
     patch: patchPostgresJs,
   },

@@ -22,11 +22,9 @@ const patchedHandlers = new WeakMap<object, PostgresJsQuery['handler']>();
 
 /**
  * Patches a transaction of postgres.js 3, which also throws an uncaught error if it is used after
- * its connection has closed. Version 4, which has `rollback`, needs no help. A reserved connection
- * is not patched, because it stays in use after its transaction.
+ * its connection has closed. Version 4, which has `rollback`, needs no help.
  */
 export async function patchPostgresJs(transaction: object): Promise<Patch | undefined> {
-  if (!('savepoint' in transaction)) return NOT_PATCHED;
   if ('rollback' in transaction) return undefined;
   if (patches.has(transaction)) return patches.get(transaction);
   const unsent = (transaction as PostgresJs).unsafe('');
