@@ -1,6 +1,8 @@
 // What each kind of work prints during an outage of the cluster, and how soon it resumes.
 
 import { once } from 'node:events';
+import { connectWith } from '@raftd/client';
+import { coreOf } from '@raftd/client/internal';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { withTestCluster } from '../src/index.js';
 
@@ -81,6 +83,18 @@ test('a client that starts during an outage warns once', () =>
     for (const start of Object.values(KINDS)) start(client, Date).catch(Date);
     await cluster.advance(60_000);
     expect(codes).toEqual(['RAFTD_CONNECT_DELAYED']);
+  }));
+
+test('a client warns if all nodes answer, but none leads', () =>
+  withTestCluster({}, async (cluster) => {
+    // Every address leads to the one node that runs, as behind a load balancer.
+    for (const node of ['n2', 'n3']) cluster.stop(node);
+    await cluster.advance(5_000);
+    const { ports } = coreOf(await cluster.connect());
+    const dial = (options) => ports.dial({ ...options, address: 'n1:7400' });
+    KINDS.election(await connectWith({ ...ports, dial }, ['n1:7400']), Date).catch(Date);
+    await cluster.advance(30_000);
+    expect(codes).toEqual(['RAFTD_CLUSTER_UNREACHABLE']);
   }));
 
 test.for([

@@ -26,6 +26,8 @@ export interface RouterEvents {
   onReady(): void;
   /** Called when a connection closes unexpectedly or stops answering. */
   onConnectionError(connection: Connection, error: ErrorBody): void;
+  /** Called when a node answers, but names no leader that the client can use. */
+  onLeaderless(connection: Connection): void;
   /** Called when another cluster has permanently replaced the client's cluster. */
   onReplaced(error: ErrorBody): void;
   /** Whether this thread renews leases. */
@@ -423,6 +425,7 @@ export class Router {
     if (this.#isToLeader(connection)) return this.#onLeaderFound();
     const address = this.#endpoints.leaderAddress();
     if (address !== undefined && address !== connection.address) return this.#redirect(address);
+    this.#events.onLeaderless(connection);
     this.#backOff();
   }
 

@@ -98,6 +98,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
         onWelcome: (welcome, at) => clusterTime.onWelcome(welcome, at),
         onReady: () => this.#onReady(),
         onConnectionError: (connection, error) => this.#onConnectionError(connection, error),
+        onLeaderless: ({ address }) => this.outage.failed(address, 'no Raft leader is reachable'),
         onReplaced: (error) => this.#onReplaced(error),
         hasLeases: () => keepAlive.count > 0,
         hasGrace: (connection) => keepAlive.hasGrace(connection),

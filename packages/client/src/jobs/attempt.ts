@@ -25,6 +25,8 @@ export interface AttemptEnd {
   readonly type: 'succeeded' | 'failed' | 'timed-out' | 'skipped' | 'stopped' | 'busy';
   readonly error?: unknown;
   readonly tick: Tick;
+  /** Whether a job that returned had found its signal aborted, and so has stopped early. */
+  readonly sawAbort?: boolean;
   /** Set if the job ignored its signal and is still running. Resolves with the job's own end. */
   readonly abandoned?: Promise<AttemptEnd>;
 }
@@ -127,12 +129,15 @@ export class Attempts {
 
   /** Runs the job once the leadership is held, and returns how the attempt ended. */
   async #call(tick: Tick, onStart: () => void): Promise<AttemptEnd> {
+    let sawAbort = false;
+    const get = (): boolean => (sawAbort = true);
+    whenAborted(tick.signal, () => Object.defineProperty(tick.signal, 'aborted', { get }));
     try {
       await this.#leadership.untilHeld();
       tick.signal.throwIfAborted();
       onStart();
       await this.#plan.job(tick);
-      return { type: 'succeeded', tick };
+      return { type: 'succeeded', tick, sawAbort };
     } catch (error) {
       const { loss } = this.#leadership;
       const { aborted, reason } = tick.signal;

@@ -23,12 +23,12 @@ export const BLOCKED_TEXT: string =
   "with keepAlive: 'worker' and a blockedMaxMs above its duration";
 
 /** The longest that a tick waits to learn how its blocked attempts end. */
-const WAIT_MS = 600_000;
+export const WAIT_MS = 300_000;
 /**
  * How long each note lasts. `blocked`: the worker was still connected when its lease ended.
- * `returned`: the function then returned. `other`: it threw, or the worker was only cut off.
+ * `returned`: the function then returned. `other`: it stopped, or the worker was only cut off.
  */
-const NOTE_TTL_MS = { blocked: WAIT_MS, returned: 86_400_000, other: WAIT_MS };
+const NOTE_TTL_MS = { blocked: 2 * WAIT_MS, returned: 86_400_000, other: 2 * WAIT_MS };
 const CONNECTION_LEASE = { type: 'lease-grant', ttlMs: 3_600_000, graceMs: 200 } as const;
 
 type Note = 'blocked' | 'returned' | 'other';
@@ -71,8 +71,8 @@ export async function noteLateEnd(
   end: AttemptEnd,
   wasBlocked: boolean,
 ): Promise<void> {
-  const { type, tick } = await (end.abandoned ?? end);
-  const hasReturned = wasBlocked && type === 'succeeded';
+  const { type, tick, sawAbort } = await (end.abandoned ?? end);
+  const hasReturned = wasBlocked && type === 'succeeded' && !sawAbort;
   const text = `${tick.idempotencyKey} returned too late to count as a success: ${BLOCKED_TEXT}`;
   if (hasReturned) leader.plan.notify('warn', 'job_blocked', text);
   await writeNote(leader, run, hasReturned ? 'returned' : 'other');

@@ -198,10 +198,11 @@ class JobLeader {
     if (tick.crashes < maxCrashes || notes.length < 2)
       return this.#attemptWhenFree({ ...tick, attempt: tick.attempt + 1 }, request, maxCrashes);
     const [name, error] = [this.#store.timeline.text(tick.scheduledAtMs), blocking.BLOCKED_TEXT];
-    if (notes.filter((note) => note === 'returned').length < 2) {
+    const untilMs = (this.#store.record.last?.endedAtMs ?? 0) + blocking.WAIT_MS;
+    if (nowMs < untilMs && notes.filter((note) => note === 'returned').length < 2) {
       plan.notify('warn', 'job_blocked', `${name} waits for its earlier attempts: ${error}`);
       this.#freeSlot?.();
-      return this.#clock.sleep(Infinity, this.#wake.signal);
+      return this.#clock.sleep(untilMs, this.#wake.signal);
     }
     const run = { type: 'run', ...this.#start(tick, request, nowMs), endedAtMs: nowMs } as const;
     await this.#store.save(this.#finished(tick, 'failed'), [{ ...run, result: 'failed', error }]);

@@ -97,6 +97,10 @@ export class JobReporter {
     const freeSlot = await takeSlot(this.#host, options.signal);
     const stored = await readRecord(this.#host, name, options).finally(freeSlot);
     const election = await readElection(this.#host, name, options);
+    if (this.#reported?.problem === 'refused') {
+      this.#reported = undefined;
+      this.#plan.notify('info', 'job_cluster_reachable', 'the cluster answers again');
+    }
     if (this.#wasUnanswered) {
       this.#wasUnanswered = false;
       return SETTLE_MS;

@@ -43,6 +43,7 @@ describe('a job that blocks its event loop', () => {
     [25_000, 4],
     [120_000, 1],
     [120_000, 10],
+    [700_000, 5],
   ])('for %i ms runs three times on %i replicas, and fails with the remedy', ([ms, count]) =>
     withTestCluster(ONE_NODE, async (cluster) => {
       let runs = 0;
@@ -101,6 +102,16 @@ describe('a job that blocks its event loop', () => {
     }),
   );
 
+  test('also continues if it returns because it has seen its signal abort', () =>
+    withTestCluster(ONE_NODE, async (cluster) => {
+      let checkpoint = 0;
+      const { untilEnded } = await replicas(cluster, 1, async ({ block, signal }) => {
+        for (; checkpoint < 6 && !signal.aborted; checkpoint += 1)
+          await block(11_000).then(() => cluster.advance(10));
+      });
+      expect((await untilEnded()).lastRun).toMatchObject({ attempt: 7, result: 'succeeded' });
+    }));
+
   test('fails no tick of another job in its process', () =>
     withTestCluster(ONE_NODE, async (cluster) => {
       const job = ({ block }) => cluster.advance(1_000).then(() => block(11_000));
@@ -130,7 +141,7 @@ test.for(['killed', 'cut off'])('one freeze, among workers that are %s, delays n
   }),
 );
 
-test.for(['goes on after ten minutes', 'can be skipped'])(
+test.for(['fails after five minutes', 'can be skipped'])(
   'a tick that waits for workers that never wake up %s',
   (what) =>
     withTestCluster(ONE_NODE, async (cluster) => {
@@ -139,8 +150,8 @@ test.for(['goes on after ten minutes', 'can be skipped'])(
       await cluster.until(() => logged('job_blocked').length > 0);
       const skips = what === 'can be skipped';
       if (skips) await handle.skip();
-      await cluster.advance(skips ? 1_000 : 600_000);
-      expect((await handle.show()).lastResult).toBe(skips ? 'skipped' : 'succeeded');
+      await cluster.advance(skips ? 1_000 : 301_000);
+      expect((await handle.show()).lastResult).toBe(skips ? 'skipped' : 'failed');
     }),
 );
 
