@@ -19,8 +19,8 @@ import { requestPrefix, type RunStart, type Unfinished } from './records.js';
 export const BLOCKED_ATTEMPTS_MAX = 3;
 /** It is short enough for the job's status. */
 export const BLOCKED_TEXT: string =
-  'the event loop was blocked until the lease ended; make the work asynchronous, or connect ' +
-  "with keepAlive: 'worker' and a blockedMaxMs above its duration";
+  'the event loop was blocked until the lease ended; avoid blocking this process, or connect ' +
+  "with keepAlive: 'worker' and a blockedMaxMs above the block time";
 
 /** The longest that a tick waits to learn how its blocked attempts end. */
 export const WAIT_MS = 300_000;

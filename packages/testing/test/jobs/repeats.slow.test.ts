@@ -6,7 +6,7 @@ import { HOUR, untilAborted, worker } from './worker.js';
 
 const DAILY = { cron: '0 2 * * *', ttlMs: 10_000 };
 const ONE_NODE = { nodes: 1, limitMs: HOUR };
-const REMEDY = /event loop was blocked.*keepAlive: 'worker' and a blockedMaxMs above its duration/;
+const REMEDY = /loop was blocked.*keepAlive: 'worker' and a blockedMaxMs above the block time/;
 
 /** Starts replicas whose job gets a function that blocks its process, and triggers one tick. */
 async function replicas(cluster, count, job, options = {}) {
