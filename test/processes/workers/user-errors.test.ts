@@ -231,7 +231,9 @@ test.each([
     await cluster.advance(30_000);
     cluster.start('n1');
     await cluster.until(() => latest.held);
-    expect(placesOf('')).toEqual(['warning']);
+    // One warning is for the body's error, and one for the outage.
+    expect(placesOf('')).toEqual(['warning', 'warning']);
+    expect(placesOf('until the raftd cluster answers')).toEqual(['warning']);
   }),
 );
 

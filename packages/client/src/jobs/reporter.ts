@@ -50,10 +50,11 @@ export class JobReporter {
     this.#plan = plan;
     for (const text of plan.warnings) plan.notify('warn', 'job_ambiguous', text);
     void this.#checkRepeatedly();
-    const notify = (text?: string): void =>
-      text === undefined
+    const text = 'this worker cannot run the job until the cluster answers';
+    const notify = (why?: string): void =>
+      why === undefined
         ? plan.notify('info', 'job_cluster_reachable', 'the cluster answers again')
-        : plan.notify('warn', 'job_cluster_unreachable', text);
+        : plan.notify('warn', 'job_cluster_unreachable', `${text}: ${why}`);
     this.#waits = host.outage.add({ name: plan.name, ttlMs: plan.run.ttlMs, notify });
   }
 

@@ -5,8 +5,8 @@ import type { Cancel, ClientPorts } from '../base/ports.js';
 interface Work {
   readonly name: string;
   readonly ttlMs: number | undefined;
-  /** Set for a job. Called with the message about an outage, and without one at its end. */
-  readonly notify?: (message?: string) => void;
+  /** Set for a job. Called with the reasons for an outage, and without them at its end. */
+  readonly notify?: (why?: string) => void;
 }
 
 /** An outage is reported after the shortest TTL of the work, but within these bounds. */
@@ -68,7 +68,7 @@ export class OutageWarning {
     const why = [...reasons.values()].join('; ');
     const message = `all work of this client waits until the raftd cluster answers: ${why}`;
     if (told.size === 0) this.#ports.log.warn({ event: 'cluster_unreachable' }, message);
-    for (const work of all) if (!told.has(work) && told.add(work)) work.notify?.(message);
+    for (const work of all) if (!told.has(work) && told.add(work)) work.notify?.(why);
     // A job has a warning of its own, which also stands for its election.
     const jobs = new Set(all.map(({ name, notify }) => notify && name));
     if (all.some(({ name }) => !jobs.has(name))) this.warn('RAFTD_CLUSTER_UNREACHABLE', message);
