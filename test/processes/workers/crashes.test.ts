@@ -167,6 +167,7 @@ describe('a deployment is no crash', () => {
     expect((await first).code).toBe(0);
     for (let round = 0; round < 5; round += 1)
       expect((await runWorker(source, { name })).code).toBe(0);
+    await expectFree(name);
     expect(await resultsOf(name)).toEqual(Array(6).fill('interrupted'));
     const report = await shared.raftctl(['doctor']);
     expect(report.stdout).toMatch(new RegExp(`${name}: .* was interrupted 5 times`));
