@@ -44,6 +44,20 @@ export function checkErrorCodes(tree: Tree): readonly Finding[] {
   return [{ path: ERROR_PAGE, line: 1, message }];
 }
 
+const WARNING_PAGE = 'docs/reference/warnings.md';
+
+/** The page of warnings has a row for each code that a package emits, and for no other. */
+export function checkWarningCodes(tree: Tree): readonly Finding[] {
+  const page = tree.files.find(({ path }) => path === WARNING_PAGE)?.text ?? '';
+  const listed: readonly string[] = page.match(/(?<=^\| `)RAFTD_\w+/gm) ?? [];
+  const sources = tree.sources.filter((file) => file.inSource && file.path.startsWith('packages/'));
+  const emitted = [...new Set(sources.flatMap(warningsOf))];
+  return [
+    ...emitted.filter((code) => !listed.includes(code)).map((code) => `add a row for ${code}`),
+    ...listed.filter((code) => !emitted.includes(code)).map((code) => `nothing emits ${code}`),
+  ].map((message) => ({ path: WARNING_PAGE, line: 1, message }));
+}
+
 const LINK = /\]\((?![a-z]+:)([^\s)#]*)(?:#([^\s)]+))?\)/g;
 /**
  * Matches a path in docs/ that is not part of a URL. The path may have a fragment, or follow
@@ -175,6 +189,29 @@ function codesOf(file: SourceFile): readonly string[] {
 
 function codeIn(text: string): readonly string[] {
   return CODE.test(text) ? [text] : [];
+}
+
+/**
+ * Unlike an environment variable, a warning's code is passed to a function with "warn" in its name,
+ * or is named `code`. A job's event becomes a warning too, unless its level is `info`.
+ */
+function warningsOf({ ast }: SourceFile): readonly string[] {
+  return [...nodesOf(ast)].flatMap((node) => {
+    if (ts.isPropertyAssignment(node) || ts.isVariableDeclaration(node)) {
+      return /code$/i.test(node.name.getText(ast)) ? stringsIn([node.initializer], 'RAFTD_') : [];
+    }
+    if (!ts.isCallExpression(node) && !ts.isNewExpression(node)) return [];
+    const args = node.arguments ?? [];
+    const events = args[0]?.getText(ast) === "'info'" ? [] : stringsIn(args.slice(1), 'job_');
+    const codes = /warn/i.test(node.expression.getText(ast)) ? stringsIn(args, 'RAFTD_') : [];
+    return [...codes, ...events.map((event) => `RAFTD_${event.toUpperCase()}`)];
+  });
+}
+
+function stringsIn(nodes: readonly (ts.Node | undefined)[], prefix: string): readonly string[] {
+  return nodes.flatMap((node) =>
+    node && ts.isStringLiteral(node) && node.text.startsWith(prefix) ? [node.text] : [],
+  );
 }
 
 /** The long flags in `.option('-o, --output <format>', …)` and `new Option('--ttl <duration>')`. */

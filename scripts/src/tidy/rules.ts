@@ -4,6 +4,7 @@ import {
   checkLinks,
   checkSourceNames,
   checkTitles,
+  checkWarningCodes,
 } from './documents.js';
 import { checkFaultTests, checkIds } from './ids.js';
 import { checkReadmes, checkVersions } from './manifests.js';
@@ -21,6 +22,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
   titles: checkTitles,
   'source-names': checkSourceNames,
   'error-codes': checkErrorCodes,
+  'warning-codes': checkWarningCodes,
   options: checkOptions,
   links: checkLinks,
   ids: checkIds,

@@ -5,6 +5,7 @@ import {
   checkLinks,
   checkSourceNames,
   checkTitles,
+  checkWarningCodes,
 } from '../../src/tidy/documents.js';
 import { checkFaultTests, checkIds } from '../../src/tidy/ids.js';
 import { checkReadmes, checkVersions } from '../../src/tidy/manifests.js';
@@ -42,6 +43,20 @@ test('every error code must be in the table of the protocol page', () => {
     'packages/protocol/README.md:1 the error table lacks NOT_LEADER, OVERLOADED: ' +
       'add class, meaning and remedy',
   ]);
+});
+
+test('the page of warnings lists exactly the codes that are emitted', () => {
+  const files = {
+    'packages/cli/src/a.ts': `
+      warnOnce('RAFTD_LISTED'); warnLimited(clock, 'RAFTD_A'); new OnceWarning('RAFTD_B');
+      const CODE = 'RAFTD_C'; process.emitWarning(text, { code: 'RAFTD_D' });
+      notify('warn', 'job_late'); notify('info', 'job_fine'); option.env('RAFTD_VARIABLE');`,
+    'docs/reference/warnings.md': '| `RAFTD_LISTED` | Unlike `RAFTD_A` |\n| `RAFTD_GONE` | |',
+  };
+  const missing = ['A', 'B', 'C', 'D', 'JOB_LATE'].map((name) => `add a row for RAFTD_${name}`);
+  expect(messages(checkWarningCodes, files).toSorted()).toEqual(
+    [...missing, 'nothing emits RAFTD_GONE'].map((text) => `docs/reference/warnings.md:1 ${text}`),
+  );
 });
 
 test('every command option must be documented', () => {

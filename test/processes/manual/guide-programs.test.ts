@@ -64,7 +64,7 @@ const codeOf = (page) => blocksOf(page, '(?:js|mjs|javascript|ts|typescript)');
 
 /** The programs that no `console` block runs. Each has its own test below. */
 const [TUTORIAL] = codeOf(docsPage('guides/tutorial'));
-const [EMBEDDED] = codeOf(docsPage('operations/embedding'));
+const [EMBEDDED, AUTO_REJOIN] = codeOf(docsPage('operations/embedding'));
 const [SERVICE, EVICT, HOT_RELOAD] = codeOf(docsPage('guides/develop-locally'));
 const [VITEST] = codeOf(docsPage('guides/testing', 'With Vitest'));
 const [MEMORY] = codeOf(docsPage('guides/fencing-stores', 'Memory'));
@@ -238,13 +238,12 @@ describe('from the packed package', { concurrent: true }, () => {
     await context.expect(followGuide(page, directory, prelude)).resolves.toBeUndefined();
   });
 
-  const CRON_FILES = filesOf(docsPage('guides/from-cron'));
-
-  test('the decorator of the cron guide calls the same methods as @Cron', async () => {
+  test('the decorator of the NestJS guide calls the same methods as @Cron', async () => {
     await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
     const flags = { module: 'esnext', experimentalDecorators: true, emitDecoratorMetadata: true };
+    const module = filesOf(docsPage('guides/frameworks')).get('raftd.module.ts');
     const directory = project({
-      'cluster-cron.mjs': ts.transpile(CRON_FILES.get('cluster-cron.mts'), flags),
+      'raftd.module.mjs': ts.transpile(module.replace('@raftd/client', 'raftd'), flags),
       'app.mjs': readFileSync(join(ROOT, 'test/processes/packaging/installed/nest-providers.mjs')),
     });
     const command = ['env', `RAFTD_ENDPOINTS=${cluster.endpoints}`, process.execPath, 'app.mjs'];
@@ -258,7 +257,8 @@ describe('from the packed package', { concurrent: true }, () => {
     await using client = await connect(cluster.endpoints);
     const backup = `import { execSync } from 'node:child_process';
       client.schedule('backup', options, () => execSync('sleep 11'));`;
-    const directory = project({ 'service.mjs': CRON_FILES.get('service.mjs') + backup });
+    const service = filesOf(docsPage('guides/from-cron')).get('service.mjs');
+    const directory = project({ 'service.mjs': service + backup });
     start(context, directory, 'service.mjs', {
       ...process.env,
       RAFTD_ENDPOINTS: cluster.endpoints,
@@ -276,7 +276,8 @@ describe('from the packed package', { concurrent: true }, () => {
     await using client = await connect(cluster.endpoints);
     await client.put('settings/sync', '0 0 29 2 *');
     const long = '() => new Promise((resolve) => setTimeout(resolve, 42_000))';
-    const directory = project({ 'sync.mjs': CRON_FILES.get('sync.mjs').replace('() => {}', long) });
+    const sync = filesOf(docsPage('guides/jobs')).get('sync.mjs');
+    const directory = project({ 'sync.mjs': sync.replace('() => {}', long) });
     start(context, directory, 'sync.mjs', { RAFTD_ENDPOINTS: cluster.endpoints });
     const job = client.job('sync');
     await context.expect.poll(() => job.show()).toBeDefined();
@@ -342,9 +343,7 @@ describe('from the packed package', { concurrent: true }, () => {
     const [standby, woken] = after.split('$ fg');
     expect(new Set(linesOf(first.output))).toEqual(new Set(linesOf(before + woken)));
     expect(linesOf(second.output)).toEqual(expect.arrayContaining(linesOf(standby)));
-    expect(await psql('SELECT customer FROM charges ORDER BY 1')).toBe(
-      '1\n2\n3\n4\n5\n6\n7\n8\n9\n',
-    );
+    expect(await psql('SELECT customer FROM bills ORDER BY 1')).toBe('1\n2\n3\n4\n5\n6\n7\n8\n9\n');
   });
 
   test('the programs of the accounts guide refuse wrong arguments', async (context) => {
@@ -371,24 +370,134 @@ describe('from the packed package', { concurrent: true }, () => {
     expect(await psql('SELECT DISTINCT balance, interest_day FROM accounts')).toBe('1000|\n');
   });
 
-  test('three instances of the embedding example form a cluster, and stop', async (context) => {
+  /** Runs the embedding example on free ports, with `work` appended and further `options`. */
+  async function embedding(context, work, options = '') {
     const ports = await allocatePorts(3);
-    const program = EMBEDDED.replace(/10\.0\.0\.(\d):7400/g, (_, n) => `127.0.0.1:${ports[n - 1]}`);
+    const local = (text) =>
+      text.replace(/10\.0\.0\.(\d):7400/g, (_, n) => `127.0.0.1:${ports[n - 1]}`);
+    const code = local(EMBEDDED).replace("'/var/lib/billing/raftd',", `'data', ${options}`) + work;
+    const instance = (NODE_ID, directory = project({ 'service.mjs': code })) =>
+      Object.assign(start(context, directory, 'service.mjs', { NODE_ID }), { directory });
+    const statusOf = async (at) => (await fetch(`http://127.0.0.1:${ports[at]}/readyz`)).status;
+    const untilReady = (at) => context.expect.poll(() => statusOf(at)).toBe(200);
+    return { local, instance, untilReady };
+  }
+
+  /** Kills a service together with its node. */
+  function powerOff({ child, exit }) {
+    process.kill(-child.pid, 'SIGKILL');
+    return exit;
+  }
+
+  test('three instances of the embedding example form a cluster, and stop', async (context) => {
     // The test waits for the line that this prints.
     const work = `await client.election(node.id).run(({ signal }) => {
       console.log('leads');
       return new Promise((resolve) => signal.addEventListener('abort', resolve));
     });`;
-    const file = { 'service.mjs': program.replace('/var/lib/billing/raftd', 'data') + work };
+    const { instance } = await embedding(context, work);
     const ids = ['n1', 'n2', 'n3'];
-    const instances = ids.map((NODE_ID) =>
-      start(context, project(file), 'service.mjs', { NODE_ID }),
-    );
+    const instances = ids.map((id) => instance(id));
     for (const [at, id] of ids.entries())
       await untilPrinted(instances[at], `${id} is connected\nleads`);
     for (const [at, { child }] of instances.entries()) child.kill(at ? 'SIGTERM' : 'SIGINT');
     for (const instance of instances)
       expect(await instance.exit, instance.errors).toEqual([0, null]);
+  });
+
+  test('with the third node of the embedding page, either of two machines can stop', async (context) => {
+    // The test waits for the line that this prints.
+    const work = `const options = { ttlMs: 3000, onError() {} };
+    await client.election('work').run(options, async ({ guard }) => {
+      for (;;) {
+        await guard.put('worker', node.id);
+        console.log('wrote');
+        await new Promise((resolve) => setTimeout(resolve, 200));
+      }
+    });`;
+    const { local, instance, untilReady } = await embedding(context, work);
+    const [third] = blocksOf(docsPage('operations/embedding'), 'sh');
+    start(context, project(), local(third).trim(), {});
+    const [first, second] = [instance('n1'), instance('n2')];
+    await Promise.all([0, 1, 2].map(untilReady));
+    const expectWork = (worker) => {
+      worker.output = '';
+      // The first write may be from before the stop.
+      return untilPrinted(worker, 'wrote\nwrote\nwrote');
+    };
+    await powerOff(first);
+    await expectWork(second);
+    const restarted = instance('n1', first.directory);
+    await untilReady(0);
+    await powerOff(second);
+    await expectWork(restarted);
+  });
+
+  test('embedded nodes without a volume keep the state if they are replaced in turn', async (context) => {
+    // The test waits for the line that this prints.
+    const work = `const options = { ifAbsent: true, timeoutMs: 100_000 };
+      const { succeeded } = await client.put(node.id, '', options);
+      console.log('state:', succeeded ? 'new' : 'kept');`;
+    const { local, instance, untilReady } = await embedding(context, work, AUTO_REJOIN);
+    const ids = ['n1', 'n2', 'n3'];
+    const instances = ids.map((id) => instance(id));
+    for (const it of instances) await untilPrinted(it, 'state: new');
+    await Promise.all([0, 1, 2].map(untilReady));
+    for (const [at, id] of ids.entries()) {
+      await powerOff(instances[at]);
+      instances[at] = instance(id);
+      await untilReady(at);
+      const list = [
+        'node_modules/.bin/raftctl',
+        'member',
+        'list',
+        '--endpoints',
+        local(`10.0.0.${at + 1}:7400`),
+      ];
+      await context.expect
+        .poll(() => execute(instances[at].directory, ...list))
+        .toMatch(/^NODE.*\n(.* voter .*\n){3}$/);
+    }
+    for (const it of instances) await untilPrinted(it, 'state: kept');
+    await Promise.all(instances.map(powerOff));
+    for (const it of ids.map((id) => instance(id))) await untilPrinted(it, 'state: new');
+  });
+
+  const [CONSUMER, SOCKET_WAIT] = codeOf(docsPage('guides/elections', 'Start and stop a service'));
+
+  test.for([
+    ['service', CONSUMER],
+    [
+      'socket',
+      CONSUMER.replace(/if \(!signal.*/, `const socket = new EventTarget();${SOCKET_WAIT}`),
+    ],
+  ])(
+    'the %s of the elections guide stops after an abort during its start',
+    async ([, code], context) => {
+      await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
+      await using client = await connect(cluster.endpoints);
+      // Each start lasts until the abort. The test waits for the line that this prints.
+      const slow = code
+        .replaceAll('startConsumer()', 'startConsumer(signal)')
+        .replace('await sleep(100)', "console.log('starting'); await once(signal, 'abort')");
+      const env = { RAFTD_ENDPOINTS: cluster.endpoints };
+      const worker = start(context, project({ 'slow.mjs': slow }), 'slow.mjs', env);
+      await untilPrinted(worker, 'starting');
+      const election = client.election('consumer');
+      await election.evict({ expectToken: (await election.show()).leader.token });
+      await untilPrinted(worker, 'stopped\nstarting');
+      worker.child.kill('SIGTERM');
+      expect(await worker.exit, worker.errors).toEqual([0, null]);
+      expect(worker.output + worker.errors).toBe('starting\nstarted\nstopped\n'.repeat(2));
+    },
+  );
+
+  test('the metadata example of the elections guide type-checks', async () => {
+    const directory = project({ 'url.mts': blocksOf(docsPage('guides/elections'), 'ts')[0] });
+    const flags = '--noEmit --strict --skipLibCheck --module nodenext --lib es2022 --types node';
+    expect(await execute(directory, 'node_modules/.bin/tsc', 'url.mts', ...flags.split(' '))).toBe(
+      '',
+    );
   });
 
   test.for([

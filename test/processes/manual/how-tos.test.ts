@@ -42,12 +42,14 @@ const FOLLOWED = [
     'operations/recovery',
     'operations/operations',
     'operations/upgrading',
+    'operations/troubleshooting',
     'operations/security',
     'operations/certificates',
   ],
   'guides/frameworks', // guides.test.ts
   ...PROGRAM_GUIDES,
   'guides/develop-locally', // guide-programs.test.ts
+  'operations/embedding', // guide-programs.test.ts
   'guides/fencing-sql', // fencing/postgres.test.ts
   'operations/monitoring', // deploy.test.ts
 ];
@@ -245,6 +247,31 @@ test('the commands of Operations, Upgrading and the Runbook work', async (contex
   await client.close();
   await howTo.follow('runbook');
 }, 600_000);
+
+test.for([1, 3])('the commands of Troubleshooting work on %i nodes', async (nodes) => {
+  await using cluster = await startCluster({ nodes, flags: PATIENT });
+  await using client = await connect(cluster.endpoints, SLOW);
+  const [election, job] = [client.election('billing'), client.job('invoices')];
+  await election.pause();
+  const elected = election.campaign({ ttlMs: 300_000 });
+  const options = { cron: '0 3 29 2 *', timezone: 'UTC', onError() {}, onNotice() {} };
+  const scheduled = client.schedule('invoices', options, ({ cause }) => {
+    if (cause !== 'retry') throw new Error('declined');
+  });
+  await vi.waitFor(() => job.trigger(), EVENTUALLY);
+  await expect.poll(() => job.ticks()).toMatchObject([{ outcome: 'failed' }]);
+  const [{ date }] = await job.ticks();
+  await job.pause();
+
+  await new HowTo(cluster).follow('operations/troubleshooting');
+  for (const remedy of docsPage('operations/troubleshooting').match(/(?<=`raftctl )[^`]+/g)) {
+    const args = ['--endpoints', cluster.endpoints, ...remedy.replace('DATE', date).split(' ')];
+    await execute(cluster.directory, join(BIN, 'raftctl'), ...args);
+  }
+  await (await elected).resign();
+  await expect.poll(() => job.ticks()).toMatchObject([{ outcome: 'succeeded' }]);
+  await Promise.all([client.shutdown(), scheduled]);
+});
 
 test('the commands of Security and Certificates work', async (context) => {
   requireProgram(context, 'openssl', ['version']);

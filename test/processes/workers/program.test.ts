@@ -10,7 +10,6 @@ import { leaderOf } from '../../src/index.js';
 import { blocksOf, docsPage } from '../../src/page.js';
 
 const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
-const PAGE = readFileSync(new URL('../../../docs/guides/client.md', import.meta.url), 'utf8');
 
 let cluster: LocalCluster;
 
@@ -117,11 +116,42 @@ test('a background connection that no node answers causes a warning, and goes on
   expect(printed).toContain(`RAFTD_CONNECT_DELAYED none of 127.0.0.1:${port} was available`);
 });
 
+/** The test reads what this program prints. */
+const STEPS = `
+  import { setTimeout as sleep } from 'node:timers/promises';
+  import { connect } from 'raftd';
+
+  const client = await connect();
+  try {
+    await client.put('greeting', 'hello');
+    const record = await client.get('greeting');
+    console.log(record.valueText);
+
+    await client.election('billing').run(async (leadership) => {
+      for (const row of ['row-1', 'row-2']) {
+        await leadership.untilHeld();
+        if (await client.get('paid/' + row)) continue;
+        await leadership.guard.put('paid/' + row, 'yes');
+        console.log(row, 'charged with token', String(leadership.token));
+        await sleep(100);
+      }
+    });
+
+    await client.lock('nightly').run({ waitMs: 60_000 }, async (lock) => {
+      for (const step of ['export', 'archive']) {
+        await lock.untilHeld();
+        console.log(step, 'done with token', String(lock.token));
+        await sleep(100);
+      }
+    });
+  } finally {
+    await client.close();
+  }
+`;
+
 test.each(['row-1', 'export'])(
-  "the first example of the client's page survives a kill of the Raft leader after %s",
+  'a program with an election and a lock survives a kill of the Raft leader after %s',
   async (step) => {
-    const [, program = ''] = /^```js\n(.*?)^```$/ms.exec(PAGE) ?? [];
-    expect(program).toContain('connect()');
     await using three = await startCluster({ nodes: 3 });
     const leader = three.node(await leaderOf(three));
     const killer = `
@@ -132,7 +162,7 @@ test.each(['row-1', 'export'])(
       };
     `;
     const connecting = `connect('${three.endpoints}')`;
-    const printed = await run(killer + program.replace('connect()', connecting));
+    const printed = await run(killer + STEPS.replace('connect()', connecting));
     // Each step runs once, and under the same token before and after the kill.
     expect(printed).toMatch(
       /^hello\nrow-1 (charged with token \d+\n)row-2 \1export (done with token \d+\n)archive \2$/,

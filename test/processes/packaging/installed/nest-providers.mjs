@@ -5,7 +5,7 @@ import { setTimeout } from 'node:timers/promises';
 import { Controller, Dependencies, Injectable, Module, Scope } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { Cron, ScheduleModule } from '@nestjs/schedule';
-import { ClusterCron, ClusterCronModule } from './cluster-cron.mjs';
+import { ClusterCron, RaftdModule } from './raftd.module.mjs';
 
 const cron = '* * * * * *';
 
@@ -49,5 +49,5 @@ async function callsWith(decorator, module) {
 }
 
 const nest = await callsWith(() => Cron(cron), ScheduleModule.forRoot());
-const guide = await callsWith((name) => ClusterCron(name, { cron }), ClusterCronModule);
+const guide = await callsWith((name) => ClusterCron(name, { cron }), RaftdModule);
 process.stdout.write(JSON.stringify({ nest, guide }));
