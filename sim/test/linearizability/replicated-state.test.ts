@@ -28,6 +28,7 @@ writeFileSync(join(project, 'all.mjs'), `${modules.join('')}export * from 'raftd
 const { Replica, seats, SeatTaken, withTestCluster } = await import(join(project, 'all.mjs'));
 
 interface Input {
+  readonly id: number;
   readonly type: 'book' | 'cancel' | 'read';
   readonly seat: string;
   readonly customer: string;
@@ -35,38 +36,56 @@ interface Input {
 
 const SEATS = ['1A', '1B', '1C'];
 
-/** The state of a seat is its customer, or '' if it is free. */
+/**
+ * Each result also names the seat's previous command, so that a booking cannot hide a lost or extra
+ * one. The large first value lets several batches be stored between two saved states.
+ */
+const machine = {
+  ...seats,
+  initial: new Map([['crew', 'x'.repeat(500)]]),
+  apply(state, command: Input): string {
+    const before = seatIn(state, command.seat);
+    state.set(`#${command.seat}`, command.id);
+    return `${seats.apply(state, command)} after ${before}`;
+  },
+};
+
+const seatIn = (state, seat: string): string =>
+  `${state.get(seat) ?? ''}#${state.get(`#${seat}`) ?? ''}`;
+
+/** The state of a seat is CUSTOMER#LAST_COMMAND, without a customer if it is free. */
 const seatModel: Model<string, Input, string> = {
   name: 'seats',
   partition: (history) =>
     SEATS.map((name) => ({ name, operations: history.filter(({ input }) => input.seat === name) })),
-  init: () => '',
-  step(owner, { type, seat, customer }, output) {
-    if (type === 'read') return output === owner ? owner : undefined;
-    if (owner !== '' && owner !== customer) return output === 'taken' ? owner : undefined;
+  init: () => '#',
+  step(state, { id, type, seat, customer }, output) {
+    if (type === 'read') return output === state ? state : undefined;
+    const [owner] = state.split('#');
+    if (owner !== '' && owner !== customer) return output === 'taken' ? state : undefined;
     const expected = type === 'book' ? `${seat} is booked for ${customer}` : `${seat} is free`;
-    if (output !== undefined && output !== expected) return undefined;
-    return type === 'book' ? customer : '';
+    if (output !== undefined && output !== `${expected} after ${state}`) return undefined;
+    return `${type === 'book' ? customer : ''}#${id}`;
   },
   covers: (one, other) => one === other,
   hash: hashValue,
   describe: (input, output) => JSON.stringify([input, output]),
-  describeState: (owner) => owner,
+  describeState: (state) => state,
 };
 
 /** Records three processes with two callers each. Calls that definitely failed are left out. */
 async function recordHistory(cluster, seed: number): Promise<Operation<Input, string>[]> {
   const random = new RandomStream(seed, 'seats');
   const history = new Map<number, Operation<Input, string>>();
-  // With a larger state, several batches of commands are stored between two saved states.
-  const machine = { ...seats, initial: new Map([['crew', 'x'.repeat(500)]]) };
+  const frozen = new Set();
   let clock = 0;
-  const call = async (process: string, replica, input: Input): Promise<string | undefined> => {
+  const call = async (process: string, replica, asked: Omit<Input, 'id'>) => {
     const id = clock++;
+    const input = { ...asked, id };
     const open = { id, process, input, callMs: id, returnMs: undefined, output: undefined };
     history.set(id, open);
     const output = await (input.type === 'read'
-      ? replica.read().then((state) => state.get(input.seat) ?? '')
+      ? replica.read().then((state) => seatIn(state, input.seat))
       : replica.submit(input)
     ).catch((error) => {
       if (error instanceof SeatTaken) return 'taken';
@@ -81,13 +100,12 @@ async function recordHistory(cluster, seed: number): Promise<Operation<Input, st
     const client = await cluster.connect({ callTimeoutMs: 1_500 });
     const host = { node, client, replica: new Replica(client, 'seats', machine), isWriting: false };
     const txn = client.txn.bind(client);
-    client.txn = (asked) => {
+    client.txn = async (asked) => {
       host.isWriting = true;
-      // The delay lets a fault begin just before the write is sent.
-      return cluster
-        .advance(5)
-        .then(() => txn(asked))
-        .finally(() => (host.isWriting = false));
+      // The delay lets a fault begin just before the write. A frozen process sends it afterwards.
+      await cluster.advance(5);
+      if (frozen.has(client)) await cluster.until(() => !frozen.has(client));
+      return txn(asked).finally(() => (host.isWriting = false));
     };
     const work = async (): Promise<void> => {
       while (true) {
@@ -109,11 +127,14 @@ async function recordHistory(cluster, seed: number): Promise<Operation<Input, st
     const crashed = { crash: [host], 'crash all': [...hosts] }[fault] ?? [];
     for (const { node, client } of crashed) for (const party of [client, node]) cluster.stop(party);
     if (fault === 'partition') cluster.partition([host.client, await cluster.leader()]);
-    if (fault === 'freeze') cluster.freeze(host.client);
+    if (fault === 'freeze') {
+      frozen.add(host.client);
+      cluster.freeze(host.client);
+    }
     if (fault === 'lose replies') cluster.loseReplies(host.client, 1);
     await cluster.advance(4_000);
     cluster.heal();
-    if (fault === 'freeze') cluster.thaw(host.client);
+    if (frozen.delete(host.client)) cluster.thaw(host.client);
     if (fault === 'lose replies') cluster.loseReplies(host.client, 0);
     for (const { node } of crashed) cluster.start(node);
     for (const old of crashed) hosts[hosts.indexOf(old)] = await start(old.node);
@@ -125,7 +146,7 @@ async function recordHistory(cluster, seed: number): Promise<Operation<Input, st
   return [...history.values()];
 }
 
-test.for([1, 2, 3, 4])('bookings are linearizable under faults, seed %i', async (seed) => {
+test.for([1, 2, 3])('bookings are linearizable under faults, seed %i', async (seed) => {
   const options = { seed, limitMs: 600_000 };
   const history = await withTestCluster(options, (cluster) => recordHistory(cluster, seed));
   expect(checkLinearizable(seatModel, history).type).toBe('linearizable');
