@@ -61,6 +61,8 @@ export const WORKLOADS: Readonly<Record<string, NamedWorkload>> = {
 };
 
 const LOCKS = ['lock', 'lock-new-names'];
+/** How much longer a cluster's round of `LOCKS` is, so that each includes garbage collections. */
+const LOCK_ROUND_FACTOR = 5;
 const OPERATIONS = {
   raftd: ['put', 'get', 'get-local', ...LOCKS, 'handover', 'handover-on-lease', 'renew', 'watch'],
   etcd: ['put', 'get', 'get-local', ...LOCKS, 'handover', 'renew', 'watch'],
@@ -161,9 +163,10 @@ class Runners {
         const isPlainPut = one.operation === 'put' && one.connections === 1;
         if (client !== system.clients[0] && !isPlainPut) continue;
         if (round === 0 && protocol === 'raftd') await passRetention(load, one);
+        const factor = LOCKS.includes(one.operation) && !isDatabase ? LOCK_ROUND_FACTOR : 1;
         const timing = {
           warmupMs: round === 0 ? (isDatabase ? measureMs : warmupMs(context, one)) : measureMs / 4,
-          measureMs: isLarge ? rounds * measureMs : measureMs,
+          measureMs: (isLarge ? rounds : factor) * measureMs,
         };
         record(context, one.title, system.name, await load.run(one, timing), client);
       }

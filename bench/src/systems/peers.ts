@@ -7,7 +7,7 @@ import { startPostgresSystem, startRedisSystem } from './databases.js';
 import { startEtcd } from './etcd.js';
 import { startFloor } from './floor.js';
 import type { StartCluster, System } from './system.js';
-import { startZooKeeper, ZOOKEEPER_JAR } from './zookeeper.js';
+import { CLASS_PATH, startZooKeeper, ZOOKEEPER_JAR } from './zookeeper.js';
 
 /** Another product with which the benchmark compares raftd. */
 export interface Peer {
@@ -31,7 +31,7 @@ export const PEERS: Readonly<Record<string, Peer>> = {
   zookeeper: {
     start: startZooKeeper,
     version: () => {
-      const own = versionOf('java', '-cp', ZOOKEEPER_JAR, 'org.apache.zookeeper.Version');
+      const own = versionOf('java', '-cp', CLASS_PATH, 'org.apache.zookeeper.Version');
       return `ZooKeeper ${own} on Java ${versionOf('java', '--version')}`;
     },
   },

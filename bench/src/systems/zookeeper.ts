@@ -10,6 +10,8 @@ import { NODES, Processes } from './processes.js';
 import { awaitLeader, type Cluster, leaderFirst, type SystemOptions } from './system.js';
 
 export const ZOOKEEPER_JAR = '/usr/share/java/zookeeper.jar';
+/** A ZooKeeper in `CLASSPATH` takes precedence over the installed one. */
+export const CLASS_PATH: string = [process.env['CLASSPATH'] || [], ZOOKEEPER_JAR].flat().join(':');
 const MAIN = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
 const CONNECTING_MAX = 2;
 
@@ -42,7 +44,7 @@ export async function startZooKeeper(options: SystemOptions = {}): Promise<Clust
     writeFileSync(`${data}.cfg`, lines.join('\n'));
   }
   const start = (node: number): Promise<void> =>
-    processes.start(node, ['java', '-cp', ZOOKEEPER_JAR, MAIN, `./z${node}.cfg`]);
+    processes.start(node, ['java', '-cp', CLASS_PATH, MAIN, `./z${node}.cfg`]);
   /** Rejects unless the node is serving. */
   const leads = async (node: number): Promise<boolean> => {
     const socket = connect(ports[node] as number, '127.0.0.1');
