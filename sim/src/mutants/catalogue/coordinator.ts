@@ -11,6 +11,7 @@ const PROGRESS = 'packages/client/src/elections/progress.ts';
 const RECLAIM = 'packages/coordinator/src/elections/reclaim.ts';
 const SEMAPHORE = 'packages/client/src/locks/semaphore.ts';
 const SESSIONS = 'packages/coordinator/src/leases/sessions.ts';
+const APPLY = 'packages/coordinator/src/commands/apply.ts';
 const STATE_MACHINE = 'packages/coordinator/src/state-machine.ts';
 
 /**
@@ -46,7 +47,7 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
     faults: ['delay'],
   }),
   mutant('P22', 'b', 'checks guards before it looks for the first outcome of a retry', {
-    file: STATE_MACHINE,
+    file: APPLY,
     anchor: 'const admission = admit(state, entry, settings, stamp);',
     replacement: `if ('guards' in command) {
       const refusal = guardRefusal(state, command.guards);
@@ -159,8 +160,8 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
     by: ['storm', 'explore:lease'],
   }),
   mutant('P29', 'b', 'checks the guard of a write when it is proposed, not when it is applied', {
-    file: STATE_MACHINE,
-    anchor: '        guardRefusal(state, command.guards) ??\n',
+    file: APPLY,
+    anchor: '      guardRefusal(state, command.guards) ??\n',
     replacement: '',
     moreEdits: [
       {
