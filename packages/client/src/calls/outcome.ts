@@ -93,3 +93,13 @@ export function sizeError(actual: number): RaftdError | undefined {
     details: { field: 'command', limit, actual },
   });
 }
+
+export function cursorLost({ address }: { readonly address: string }): RaftdError {
+  const message = `lost the connection to ${address} during a range read; repeat the read`;
+  return new RaftdError('CURSOR_EXPIRED', message);
+}
+
+export function tooMany(what: string, limit: number): RaftdError {
+  const message = `the client has reached its limit of ${limit} ${what}`;
+  return new RaftdError('TOO_MANY_REQUESTS', message, { details: { limit } });
+}

@@ -28,10 +28,19 @@ import {
 } from './call.js';
 import type { Caller } from './caller.js';
 import type { ClusterTime } from './cluster-time.js';
+import { ConnectionErrors } from './connection-errors.js';
 import type { Connection } from './connection.js';
 import { DeadlineSweep } from './deadline-sweep.js';
 import { LeaseThrottle } from './lease-throttle.js';
-import { attemptError, finalError, leaderHintOf, sizeError, timeoutError } from './outcome.js';
+import {
+  attemptError,
+  cursorLost,
+  finalError,
+  leaderHintOf,
+  sizeError,
+  timeoutError,
+  tooMany,
+} from './outcome.js';
 import { pendingReleases } from './pending-releases.js';
 import type { Router } from './router.js';
 import { Sessions } from './sessions.js';
@@ -46,14 +55,6 @@ export interface RequestsOptions extends CoreOptions {
   /** The error for calls that are interrupted by, or made after, client shutdown. */
   readonly ended: (inDoubt: boolean) => RaftdError;
 }
-
-const CONNECTION_ERRORS_KEPT = 8;
-
-/**
- * How long a refusal at a connection limit is reported. The leader search tries each node again
- * within this time, so an older refusal no longer applies.
- */
-const REFUSAL_LASTS_MS = 5_000;
 
 /** Renewals and session closes, which no session deduplicates, are numbered from this value. */
 const FIRST_UNORDERED_SEQUENCE = 2 ** 52;
@@ -82,8 +83,7 @@ export class Requests implements CallOwner, Caller {
   /** Delays the calls that create a lease while there is no capacity for more renewals. */
   readonly #throttle: LeaseThrottle;
   readonly #whenClusterIsBack: (send: () => void) => void;
-  #connectionErrors: readonly Attempt[] = [];
-  #refusedAtLimit: { readonly message: string; readonly atMs: number } | undefined;
+  readonly #connectionErrors: ConnectionErrors;
   #pumpScheduled = false;
   /** Set while the sessions are being closed. New calls are then refused. */
   #ending = false;
@@ -93,12 +93,13 @@ export class Requests implements CallOwner, Caller {
     this.#ports = ports;
     this.#router = router;
     this.#options = options;
+    this.#connectionErrors = new ConnectionErrors(ports.clock);
     this.#sessions = new Sessions(ports, options.clusterTime, (lane, command, timeoutMs) =>
       this.submit({ type: 'command', lane, command }, { timeoutMs, urgent: true }),
     );
     const expire = (call: Call): void =>
       this.#giveUp(call, () =>
-        timeoutError(call, this.#connectionErrors, !!router.leader(), this.connectionLimit),
+        timeoutError(call, this.connectionErrors, !!router.leader(), this.connectionLimit),
       );
     this.#whenClusterIsBack = pendingReleases(ports.timers, router);
     this.#throttle = new LeaseThrottle(ports, (call) => this.#enqueue(call));
@@ -131,14 +132,12 @@ export class Requests implements CallOwner, Caller {
   }
 
   get connectionErrors(): readonly Attempt[] {
-    return this.#connectionErrors;
+    return this.#connectionErrors.latest;
   }
 
   /** Names the node and its limit, if a limit on connections keeps this client from the leader. */
   get connectionLimit(): string | undefined {
-    if (this.#router.leader() !== undefined) return undefined;
-    const { message, atMs = 0 } = this.#refusedAtLimit ?? {};
-    return this.#ports.clock.monotonicMs() - atMs < REFUSAL_LASTS_MS ? message : undefined;
+    return this.#router.leader() === undefined ? this.#connectionErrors.limit : undefined;
   }
 
   /**
@@ -220,20 +219,9 @@ export class Requests implements CallOwner, Caller {
    * retries its calls on another connection.
    */
   connectionFailed(connection: Connection, error: ErrorBody): void {
-    const durationMs = this.#ports.clock.monotonicMs() - connection.startedAtMs;
-    const { code, message } = error;
-    const attempt = { address: connection.address, durationMs, code, message };
-    this.#connectionErrors = [...this.#connectionErrors.slice(1 - CONNECTION_ERRORS_KEPT), attempt];
-    this.#options.outage.failed(connection.address, message);
-    // Without `limit`, this code stands for HTTP status 503 from a proxy or a starting node.
-    if (code === 'TOO_MANY_CONNECTIONS' && 'limit' in error.details) {
-      const atMs = connection.startedAtMs + durationMs;
-      this.#refusedAtLimit = {
-        message: `${attempt.address} refused the connection: ${message}`,
-        atMs,
-      };
-    }
-    if (code === 'UNAUTHENTICATED' && this.#router.leader() === undefined) {
+    this.#connectionErrors.add(connection, error);
+    this.#options.outage.failed(connection.address, error.message);
+    if (error.code === 'UNAUTHENTICATED' && this.#router.leader() === undefined) {
       // Every node would refuse these credentials, so waiting for the deadline cannot help.
       for (const call of [...this.#live.values()]) this.#fail(call, attemptError(call, error));
     }
@@ -593,14 +581,4 @@ export class Requests implements CallOwner, Caller {
     }
     if (this.#writes.hasUnsent) this.#schedulePump();
   }
-}
-
-function cursorLost({ address }: Connection): RaftdError {
-  const message = `lost the connection to ${address} during a range read; repeat the read`;
-  return new RaftdError('CURSOR_EXPIRED', message);
-}
-
-function tooMany(what: string, limit: number): RaftdError {
-  const message = `the client has reached its limit of ${limit} ${what}`;
-  return new RaftdError('TOO_MANY_REQUESTS', message, { details: { limit } });
 }

@@ -4,11 +4,13 @@ import type { Instant } from '../time/instant.js';
 import { timeoutAfterReading, type Cancel } from '../base/ports.js';
 import type { CorePorts } from '../time/timekeeper.js';
 import { backOffMs, type BackOffOptions, DEFAULT_BACK_OFF } from './back-off.js';
+import { ConnectionPool } from './connection-pool.js';
 import { Connection, type ConnectionEvents } from './connection.js';
 import type { Endpoints, NodeId } from './endpoints.js';
 import { LeaderCheck, type LeaderCheckHost } from './leader-check.js';
+import { OwnCluster } from './own-cluster.js';
+import { Referrals } from './referrals.js';
 import { RenewalConnections } from './renewal-connections.js';
-import { ReplacementDetector } from './replacement.js';
 
 export interface RouterOptions extends CoreOptions {
   readonly nextRequestId: () => number;
@@ -56,9 +58,6 @@ const MEMBERS_EVERY_MS = 10_000;
 const UNVERIFIED_WAIT_MS = 100;
 const UNVERIFIED_WAIT_MIN_MS = 20;
 
-/** The minimum time between requests to relay a connection to the leader, within one term. */
-const RELAY_EVERY_MS = 250;
-
 /**
  * While no leader is found, the client reconnects to a load balancer this often, so that the
  * balancer can pick another node.
@@ -68,7 +67,7 @@ const REDIAL_EVERY_MS = 500;
 type Phase = 'idle' | 'seeking' | 'leader' | 'backing-off';
 
 /**
- * Finds the leader and keeps one connection per address. If a follower names a leader that the
+ * Finds the leader, and leaves a node that stops answering. If a follower names a leader that the
  * client cannot reach, the client asks that follower to relay a connection to the leader, and keeps
  * trying to connect directly.
  */
@@ -77,18 +76,12 @@ export class Router {
   readonly #endpoints: Endpoints;
   readonly #options: RouterOptions;
   readonly #events: RouterEvents;
-  readonly #connections = new Map<string, Connection>();
-  readonly #all = new Set<Connection>();
+  readonly #pool = new ConnectionPool();
+  readonly #cluster: OwnCluster;
+  readonly #referrals: Referrals;
   readonly #renewals: RenewalConnections;
   /** The connection to the leader, or to the node that is being tried as the leader. */
   #target: Connection | undefined;
-  /**
-   * The last follower that told the client who the leader is. If the leader is unreachable, the
-   * client asks this follower to relay a connection, and clears this field.
-   */
-  #referral: { readonly address: string; readonly leader: LeaderHint } | undefined;
-  /** The leader's term and the time at which a relay was last tried. */
-  #lastRelay: { readonly term: number; readonly atMs: number } | undefined;
   #phase: Phase = 'idle';
   /** The number of back-offs since a leader was last found. */
   #failures = 0;
@@ -96,13 +89,6 @@ export class Router {
   #redirects = 0;
   #cancelBackOff: Cancel | undefined;
   #membersAtMs = 0;
-  /**
-   * The id of the client's cluster. Once a node of this cluster has reported a leader, the client
-   * can no longer switch to another cluster.
-   */
-  #clusterId: string | undefined;
-  #hasSeenLeader = false;
-  readonly #replacement = new ReplacementDetector();
   /** The latest check of whether a leader whose reply is late has been replaced. */
   #check: LeaderCheck | undefined;
   #closed = false;
@@ -117,6 +103,8 @@ export class Router {
     this.#endpoints = endpoints;
     this.#options = options;
     this.#events = events;
+    this.#cluster = new OwnCluster(ports.clock, endpoints, this.#pool);
+    this.#referrals = new Referrals(ports.clock, endpoints);
     this.#renewals = new RenewalConnections(
       ports.clock,
       (address, id) => this.#open(address, id, 'renewals'),
@@ -125,7 +113,7 @@ export class Router {
   }
 
   get clusterId(): string | undefined {
-    return this.#clusterId;
+    return this.#cluster.id;
   }
 
   /**
@@ -145,7 +133,7 @@ export class Router {
   /** Any ready connection, preferably the leader's. Used for watches and stale reads. */
   any(): Connection | undefined {
     if (this.#target?.ready) return this.#target;
-    return [...this.#connections.values()].find((connection) => connection.ready);
+    return this.#pool.anyReady();
   }
 
   ensureConnected(): void {
@@ -157,7 +145,7 @@ export class Router {
    * alive, so overlapping attempts would do so for ever. Returns false if the router is closed.
    */
   tryOnce(): boolean {
-    if ([...this.#all].every(({ welcome }) => welcome !== undefined)) this.ensureConnected();
+    if (this.#pool.all.every(({ welcome }) => welcome !== undefined)) this.ensureConnected();
     return !this.#closed;
   }
 
@@ -171,7 +159,7 @@ export class Router {
 
   /** Returns a connection to this address, opening one if necessary. */
   connectionTo(address: string): Connection {
-    return this.#connections.get(address) ?? this.#open(address);
+    return this.#pool.at(address) ?? this.#open(address);
   }
 
   /**
@@ -188,7 +176,7 @@ export class Router {
     this.#renewals.refusedBy(sender);
     const from = this.#mainOf(sender);
     const news = hint !== undefined && this.#endpoints.noteLeader(hint, from.welcome?.nodeId);
-    this.#noteReferral(from, hint);
+    this.#referrals.note(from, hint);
     if (from !== this.#target) return;
     const address = news ? this.#endpoints.leaderAddress() : undefined;
     const isElsewhere = address !== from.address || from.relayTo !== undefined;
@@ -224,7 +212,7 @@ export class Router {
 
   /** Stops using this connection, so that the next request goes to another node. */
   leave(connection: Connection): void {
-    if (!this.#unlist(connection) && connection !== this.#target) return;
+    if (!this.#pool.unlist(connection) && connection !== this.#target) return;
     this.#endpoints.failed(connection.address);
     const wasTarget = this.#target === connection;
     if (wasTarget) this.#target = undefined;
@@ -246,14 +234,14 @@ export class Router {
     const order = reported ? [...first, ...others] : [...others, ...first];
     const address = order[rotation % order.length];
     if (address === undefined) return;
-    const known = this.#connections.get(address);
+    const known = this.#pool.at(address);
     if (known === undefined) this.#open(address);
     else if (known.ready) this.#replaceConnection(known);
   }
 
   /** Replaces a connection with a new one. The old one closes after its last reply. */
   #replaceConnection(connection: Connection): void {
-    this.#connections.delete(connection.address);
+    this.#pool.unlist(connection);
     if (this.#target === connection) this.#tryAddress(connection.address);
     else this.#open(connection.address);
     connection.retire();
@@ -264,13 +252,13 @@ export class Router {
    * `options.idle.ref` decides whether they do.
    */
   unref(): void {
-    for (const connection of this.#all) connection.unref();
+    for (const connection of this.#pool.all) connection.unref();
   }
 
   close(error: ErrorBody): void {
     this.#closed = true;
     this.#cancelBackOff?.();
-    for (const connection of [...this.#all]) connection.close(error);
+    this.#pool.close(error);
   }
 
   #findLeader(): void {
@@ -279,7 +267,7 @@ export class Router {
 
   #tryAddress(address: string): void {
     this.#phase = 'seeking';
-    const known = this.#connections.get(address);
+    const known = this.#pool.at(address);
     const target = known ?? this.#open(address);
     this.#setTarget(target);
     const ageMs = this.#ports.clock.monotonicMs() - target.startedAtMs;
@@ -320,21 +308,9 @@ export class Router {
     });
   }
 
-  /** Sets `#referral` if the node names another node as the leader of the latest term. */
-  #noteReferral({ address, welcome }: Connection, leader: LeaderHint | undefined): void {
-    if (leader === undefined || leader.term !== this.#endpoints.leader?.term) return;
-    if (leader.id !== welcome?.nodeId) this.#referral = { address, leader };
-  }
-
   #tryRelay(): void {
-    if (this.#referral === undefined) return;
-    const { address, leader } = this.#referral;
-    const atMs = this.#ports.clock.monotonicMs();
-    const last = this.#lastRelay;
-    if (last?.term === leader.term && atMs - last.atMs < RELAY_EVERY_MS) return;
-    this.#referral = undefined;
-    this.#lastRelay = { term: leader.term, atMs };
-    this.#open(address, leader.id, 'leader');
+    const referral = this.#referrals.take();
+    if (referral !== undefined) this.#open(referral.address, referral.leader.id, 'leader');
   }
 
   /**
@@ -352,12 +328,6 @@ export class Router {
     } else if (isRelay) connection.retire();
   }
 
-  /** Removes the connection from the address map. Returns false if it was not in the map. */
-  #unlist(connection: Connection): boolean {
-    const { address } = connection;
-    return this.#connections.get(address) === connection && this.#connections.delete(address);
-  }
-
   #open(address: string, relayTo?: NodeId, purpose?: 'leader' | 'renewals'): Connection {
     const events: ConnectionEvents = {
       onWelcome: (connection, welcome) => {
@@ -372,52 +342,30 @@ export class Router {
       onValues: () => void (this.#events.hasLeases() && this.forRenewals()),
     };
     const { connectTimeoutMs } = this.#options;
-    const clusterId = this.#hasSeenLeader ? this.#clusterId : undefined;
+    const clusterId = this.#cluster.requiredId;
     const isForRenewals = purpose === 'renewals';
     const options = { ...this.#options, address, clusterId, relayTo, isForRenewals };
     const connection = new Connection(this.#ports, options, events);
     if (!this.#options.idle.ref) connection.unref();
-    if (relayTo === undefined) this.#connections.set(address, connection);
-    this.#all.add(connection);
+    this.#pool.add(connection);
     const giveUp = (): void => connection.timeOut(connectTimeoutMs);
     timeoutAfterReading(this.#ports.timers, connectTimeoutMs, giveUp, { ref: false });
     return connection;
   }
 
   #onWelcome(connection: Connection, welcome: Welcome): void {
-    const { clusterId } = welcome;
-    const hasLeader = welcome.leader !== undefined;
-    if (this.#clusterId !== undefined && this.#clusterId !== clusterId) {
-      if (this.#hasSeenLeader || !hasLeader) return foreign(connection, this.#clusterId);
-      this.#leaveCluster(connection, clusterId);
-    }
-    this.#clusterId = clusterId;
-    this.#hasSeenLeader ||= hasLeader;
+    if (!this.#cluster.accept(connection, welcome)) return;
     this.#membersAtMs = this.#ports.clock.monotonicMs();
-    if (hasLeader) this.#replacement.noteOwnLeader(this.#membersAtMs);
-    else this.#replacement.noteOwnCluster(connection.address, this.#membersAtMs);
+    const hasLeader = welcome.leader !== undefined;
     const isDirect = connection.relayTo === undefined;
     const wasUnverified = this.#endpoints.isUnverified(connection.address);
     if (isDirect) this.#endpoints.welcomed(connection.address, welcome);
     else if (hasLeader) this.#endpoints.noteLeader(welcome.leader, welcome.nodeId);
-    this.#noteReferral(connection, welcome.leader);
+    this.#referrals.note(connection, welcome.leader);
     this.#events.onWelcome(welcome, connection.welcomedAt ?? this.#ports.time.now());
     if (connection === this.#target) this.#useOrRedirect(connection);
     else if (isDirect && wasUnverified) this.#adopt(connection);
     this.#events.onReady();
-  }
-
-  /**
-   * Switches to the cluster of `newcomer`. Called only if that cluster has a leader and the client
-   * has never seen a leader in its current cluster. The switch is safe because a cluster without a
-   * leader cannot have accepted any of the client's commands.
-   */
-  #leaveCluster(newcomer: Connection, clusterId: string): void {
-    this.#endpoints.forget();
-    for (const connection of [...this.#all]) {
-      const isOther = connection.welcome !== undefined && connection !== newcomer;
-      if (isOther && connection.welcome?.clusterId !== clusterId) foreign(connection, clusterId);
-    }
   }
 
   /** Uses the node if it is the leader. Otherwise follows its leader hint, or backs off. */
@@ -431,7 +379,7 @@ export class Router {
 
   #onLeaderFound(): void {
     this.#phase = 'leader';
-    this.#referral = undefined;
+    this.#referrals.clear();
     this.#failures = 0;
     this.#redirects = 0;
     this.#events.onReady();
@@ -451,7 +399,7 @@ export class Router {
     this.#askStatus(connection, (status) => {
       if (connection !== this.#target || this.#phase !== 'seeking') return;
       if (status?.leader !== undefined) this.#endpoints.noteLeader(status.leader, status.id);
-      this.#noteReferral(connection, status?.leader);
+      this.#referrals.note(connection, status?.leader);
       this.#useOrRedirect(connection);
     });
   }
@@ -494,7 +442,7 @@ export class Router {
     if (this.#mainOf(connection) !== connection) this.#target?.ping();
     const host: LeaderCheckHost = {
       nextRequestId: this.#options.nextRequestId,
-      isConnected: (address) => this.#connections.get(address)?.ready === true,
+      isConnected: (address) => this.#pool.at(address)?.ready === true,
       connectionTo: (address) => this.connectionTo(address),
       abandon: (late, message) => this.#abandon(late, message),
     };
@@ -518,7 +466,7 @@ export class Router {
       main !== connection && nowMs - main.receivedAtMs >= connection.silentMs(nowMs);
     if (isSilentToo) this.#abandon(main, message);
     else this.#ports.log.warn({ event: 'node_silent', address: connection.address }, message);
-    this.#unlist(connection);
+    this.#pool.unlist(connection);
     if (!connection.isForRenewals) this.#endpoints.failed(connection.address);
     const wasTarget = this.#target === connection;
     if (wasTarget) this.#target = undefined;
@@ -539,7 +487,7 @@ export class Router {
   #onLateCommit(connection: Connection): void {
     if (connection.isForRenewals) {
       this.#renewals.committedLate(connection);
-      for (const one of [...this.#all])
+      for (const one of this.#pool.all)
         if (one.abandoned && !one.isForRenewals) this.#onLateCommit(one);
       return;
     }
@@ -547,24 +495,24 @@ export class Router {
     const { leader } = this.#endpoints;
     if (!ready || this.leader() !== undefined) return;
     if (leader === undefined || leader.id !== welcome?.nodeId) return;
-    const newer = relayTo === undefined ? this.#connections.get(address) : undefined;
+    const newer = relayTo === undefined ? this.#pool.at(address) : undefined;
     this.#endpoints.noteLeader(leader, leader.id);
     connection.reinstate();
-    if (relayTo === undefined) this.#connections.set(address, connection);
+    this.#pool.add(connection);
     this.#adopt(connection);
     newer?.retire();
   }
 
   #onClosed(connection: Connection, error: ErrorBody): void {
-    this.#all.delete(connection);
+    this.#pool.delete(connection);
     if (connection.isForRenewals && connection.welcome === undefined) return;
     const isFailedDial = connection.welcome === undefined && connection.relayTo === undefined;
     if (isFailedDial && !connection.retired) this.#endpoints.dialFailed(connection.address);
-    this.#unlist(connection);
     if (!connection.retired) this.#events.onConnectionError(connection, error);
     if (this.#closed) return;
-    if (error.code === 'WRONG_CLUSTER' && this.#isReplacedBy(connection)) {
-      return this.#events.onReplaced(replaced(connection, this.#clusterId));
+    if (error.code === 'WRONG_CLUSTER') {
+      const replaced = this.#cluster.refusedBy(connection, this.any(), this.leader() !== undefined);
+      if (replaced !== undefined) return this.#events.onReplaced(replaced);
     }
     if (connection !== this.#target) return;
     this.#endpoints.failed(connection.address);
@@ -572,40 +520,9 @@ export class Router {
     if (this.#phase !== 'backing-off') this.#backOff();
   }
 
-  /**
-   * Records that a node reported a different cluster id (WRONG_CLUSTER). Returns whether the client
-   * now concludes that a new cluster has replaced its own.
-   */
-  #isReplacedBy({ address }: Connection): boolean {
-    if (!this.#hasSeenLeader) return false;
-    const nowMs = this.#ports.clock.monotonicMs();
-    if (this.leader() !== undefined) this.#replacement.noteOwnLeader(nowMs);
-    const ours = this.any();
-    if (ours !== undefined) this.#replacement.noteOwnCluster(ours.address, nowMs);
-    return this.#replacement.noteOtherCluster(address, nowMs, {
-      addresses: this.#endpoints.addresses,
-      isOurs: (one) => this.#endpoints.idAt(one) !== undefined,
-    });
-  }
-
   /** Continues the leader search immediately, without a backoff. */
   #retarget(): void {
     this.#phase = 'idle';
     if (this.#events.wanted() && !this.#closed) this.#findLeader();
   }
-}
-
-/** Closes a connection to a node of another cluster. */
-function foreign(connection: Connection, expected: string): void {
-  const { address, welcome } = connection;
-  const details = { expected, found: welcome?.clusterId ?? 'unknown' };
-  const message = `${address} belongs to another cluster`;
-  connection.close({ code: 'WRONG_CLUSTER', message, details });
-}
-
-function replaced({ address }: Connection, clusterId: string | undefined): ErrorBody {
-  const message =
-    `${address} belongs to a new cluster. If the node started without its data, correct its ` +
-    'data directory first. Then, or after a restore, restart this process, or create a new client';
-  return { code: 'WRONG_CLUSTER', message, details: { expected: clusterId ?? 'unknown', address } };
 }
