@@ -1,26 +1,17 @@
 import type { HandOver } from '@raftd/protocol';
 import { type EndingFacts, howWorkEnds } from '../base/endings.js';
-import type { Leadership } from '../elections/leadership.js';
 import { writeNote } from './blocking.js';
 import { describe } from './cron-expression.js';
-import { type RecipeHost, retryTransient } from '../calls/recipe-host.js';
+import { retryTransient } from '../calls/recipe-host.js';
+import type { Leading } from './leading.js';
 import { hadOutage } from './outage.js';
-import type { Plan } from './plan.js';
 import { type Change, finished, withRetryPending } from './progress.js';
 import { readRequests } from './read.js';
 import { iso, type JobRecord, openTicks, unrecordedOf } from './records.js';
 import { isSameSchedule, withSchedule } from './schedules.js';
 import { OVERDUE_AFTER_MS } from './status.js';
-import type { JobStore, NewEntry } from './store.js';
+import type { NewEntry } from './store.js';
 import { verdictOn } from './verdict.js';
-
-/** The new leader of a job. */
-export interface Successor {
-  readonly host: RecipeHost;
-  readonly plan: Plan;
-  readonly leadership: Leadership;
-  readonly store: JobStore;
-}
 
 /** The changes that a new leader makes to the record, and the history entries that go with them. */
 interface Update {
@@ -34,7 +25,7 @@ interface Update {
  * Brings the record up to date for a new leader: ends the attempt that the previous leader left
  * open, notes what workers of older versions did, and applies this worker's schedule.
  */
-export async function takeOver(successor: Successor, nowMs: number): Promise<void> {
+export async function takeOver(successor: Leading, nowMs: number): Promise<void> {
   const { plan, store } = successor;
   await store.load(nowMs);
   const update: Update = { record: store.record, entries: [], nowMs };
@@ -57,7 +48,7 @@ export async function takeOver(successor: Successor, nowMs: number): Promise<voi
  * Warns if `missed: 'all'` is about to run a backlog of ticks. The same work may have run under
  * another job name in the meantime.
  */
-function warnOfBacklog({ plan, store }: Successor, nowMs: number): void {
+function warnOfBacklog({ plan, store }: Leading, nowMs: number): void {
   const { nextMs, attempt } = store.record;
   if (plan.missed !== 'all' || attempt > 0 || typeof nextMs !== 'number') return;
   if ((store.timeline.after(nextMs) ?? nowMs) > nowMs - OVERDUE_AFTER_MS) return;
@@ -66,7 +57,7 @@ function warnOfBacklog({ plan, store }: Successor, nowMs: number): void {
   plan.notify('warn', 'job_catching_up', text);
 }
 
-async function handOvers({ host, plan, leadership }: Successor): Promise<readonly HandOver[]> {
+async function handOvers({ host, plan, leadership }: Leading): Promise<readonly HandOver[]> {
   const options = { limit: 100, signal: leadership.signal };
   const read = await retryTransient(host, () => host.client.election(plan.name).history(options));
   return read?.handOvers ?? [];
@@ -76,7 +67,7 @@ const BY_OPERATOR: readonly HandOver['cause'][] = ['evicted', 'transferred', 'pa
 
 /** Why an attempt has no result. */
 async function interruptionOf(
-  { host, leadership }: Successor,
+  { host, leadership }: Leading,
   token: string,
   stopping: NonNullable<JobRecord['running']>['stopping'],
   cause: HandOver['cause'],
@@ -94,7 +85,7 @@ async function interruptionOf(
   return cause === 'resigned' ? [lost + hint, cause] : [lost, 'revoked'];
 }
 
-async function endOpenRun(successor: Successor, update: Update): Promise<void> {
+async function endOpenRun(successor: Leading, update: Update): Promise<void> {
   const { host, plan, leadership } = successor;
   const { record, nowMs } = update;
   if (record.running === undefined) return;
@@ -125,7 +116,7 @@ async function endOpenRun(successor: Successor, update: Update): Promise<void> {
   update.record = { ...record, ...update.change.record, written };
 }
 
-async function noteUnrecorded(successor: Successor, update: Update): Promise<void> {
+async function noteUnrecorded(successor: Leading, update: Update): Promise<void> {
   const { record, nowMs } = update;
   const unrecorded = unrecordedOf(record);
   if (unrecorded === undefined) return;
@@ -156,7 +147,7 @@ async function noteUnrecorded(successor: Successor, update: Update): Promise<voi
   }
 }
 
-function applySchedule({ plan, leadership, store }: Successor, update: Update): void {
+function applySchedule({ plan, leadership, store }: Leading, update: Update): void {
   const { record, nowMs } = update;
   const { cron, timezone } = plan.calendar;
   const description = describe(plan.calendar);
