@@ -5,13 +5,14 @@ import type { Principal } from '../auth/records.js';
 import { checkCommand } from '../auth/rules.js';
 import { identifySender } from '../auth/sender.js';
 import type { ClientCommand, Stamp } from './commands.js';
+import { fencingRefusal } from './fencing.js';
 import { refused } from './refusals.js';
 import type { CommandResult } from './results.js';
 import { onAcquire, onRelease } from '../elections/acquire.js';
-import { guardMissing, onBind } from '../elections/binds.js';
+import { onBind } from '../elections/binds.js';
 import { onConfigure } from '../elections/configure.js';
 import { onCampaign, onWithdraw } from '../elections/elections.js';
-import { guardRefusal, onFenceAdvance } from '../elections/fences.js';
+import { onFenceAdvance } from '../elections/fences.js';
 import { noteRefusedWrite } from '../elections/history.js';
 import { onIntervention } from '../elections/interventions.js';
 import { onReclaim } from '../elections/reclaim.js';
@@ -67,13 +68,8 @@ function execute(
   const atWallMs = entry.timeMs + state.wallOffsetMs;
   entry.audited = act && { ...act, user: entry.user, atWallMs };
   const denial = entry.rights && checkCommand(entry.rights, command, state);
-  if (denial !== undefined) return refused(denial);
-  if ('guards' in command) {
-    const refusal =
-      guardRefusal(state, command.guards) ??
-      (command.type === 'txn' ? undefined : guardMissing(state, command.guards, command));
-    if (refusal !== undefined) return refused(refusal);
-  }
+  const refusal = denial ?? fencingRefusal(state, command);
+  if (refusal !== undefined) return refused(refusal);
   switch (command.type) {
     case 'put':
       return onPut(state, entry, settings, command);

@@ -1,4 +1,9 @@
-import type { ClientCommand, Guard, Operation } from '../commands/commands.js';
+import type {
+  ClientCommand,
+  DeleteRangeOperation,
+  GetOperation,
+  Guard,
+} from '../commands/commands.js';
 import { levelRefusal } from '../commands/feature-level.js';
 import { capacityReached, emptyName, invalidArgument, refused } from '../commands/refusals.js';
 import type { CommandResult, Refusal } from '../commands/results.js';
@@ -57,6 +62,11 @@ function overlapRefusal(state: State, election: string, prefix: ByteString): Ref
   return invalidArgument('prefix', `overlaps one that is bound to ${owner}`);
 }
 
+/** The key or the range that a write changes. */
+export type KeyWrite =
+  | { readonly type: 'put' | 'delete'; readonly key: ByteString }
+  | DeleteRangeOperation;
+
 /**
  * Rejects a write that lacks a required fencing token. An election can require its token for all
  * writes under a key prefix (see `onBind`).
@@ -64,7 +74,7 @@ function overlapRefusal(state: State, election: string, prefix: ByteString): Ref
 export function guardMissing(
   state: State,
   guards: readonly Guard[],
-  operation: Operation,
+  operation: KeyWrite | GetOperation,
 ): Refusal | undefined {
   if (state.boundPrefixes.size === 0 || operation.type === 'get') return undefined;
   const isGuarded = (election: string): boolean =>

@@ -49,10 +49,8 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
   mutant('P22', 'b', 'checks guards before it looks for the first outcome of a retry', {
     file: APPLY,
     anchor: 'const admission = admit(state, entry, settings, stamp);',
-    replacement: `if ('guards' in command) {
-      const refusal = guardRefusal(state, command.guards);
-      if (refusal !== undefined) return refused(refusal);
-    }
+    replacement: `const early = fencingRefusal(state, command);
+    if (early?.code === 'FENCED') return refused(early);
     const admission = admit(state, entry, settings, stamp);`,
     caughtBy: ['I14', 'linearizability', 'C20'],
   }),
@@ -160,8 +158,8 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
     by: ['storm', 'explore:lease'],
   }),
   mutant('P29', 'b', 'checks the guard of a write when it is proposed, not when it is applied', {
-    file: APPLY,
-    anchor: '      guardRefusal(state, command.guards) ??\n',
+    file: 'packages/coordinator/src/commands/fencing.ts',
+    anchor: '    guardRefusal(state, guards) ??\n',
     replacement: '',
     moreEdits: [
       {
