@@ -14,7 +14,11 @@ export type ReadonlyQueueMap<K, V> = Omit<QueueMap<K, V>, 'set' | 'delete' | 'cl
  * deleted before. As with `Map`, entries may be added and deleted during an iteration.
  */
 export class QueueMap<K, V> {
-  readonly #links = new Map<K, Link<K, V>>();
+  /**
+   * Undefined until there are two entries. Most locks have no more than one holder or candidate,
+   * and a `Map` allocates a new hash table whenever its only entry is deleted.
+   */
+  #links: Map<K, Link<K, V>> | undefined;
   #first: Link<K, V> | undefined;
   #last: Link<K, V> | undefined;
 
@@ -23,7 +27,7 @@ export class QueueMap<K, V> {
   }
 
   get size(): number {
-    return this.#links.size;
+    return this.#links?.size ?? (this.#first === undefined ? 0 : 1);
   }
 
   /** The value of the oldest entry. */
@@ -32,31 +36,34 @@ export class QueueMap<K, V> {
   }
 
   has(key: K): boolean {
-    return this.#links.has(key);
+    return this.#find(key) !== undefined;
   }
 
   get(key: K): V | undefined {
-    return this.#links.get(key)?.value;
+    return this.#find(key)?.value;
   }
 
   /** Appends an entry. A key that is already present keeps its place. */
   set(key: K, value: V): void {
-    const known = this.#links.get(key);
+    const known = this.#find(key);
     if (known !== undefined) {
       known.value = value;
       return;
     }
     const link: Link<K, V> = { key, value, previous: this.#last, next: undefined };
     if (this.#last === undefined) this.#first = link;
-    else this.#last.next = link;
+    else {
+      this.#last.next = link;
+      this.#links ??= new Map([[this.#last.key, this.#last]]);
+    }
     this.#last = link;
-    this.#links.set(key, link);
+    this.#links?.set(key, link);
   }
 
   delete(key: K): boolean {
-    const link = this.#links.get(key);
+    const link = this.#find(key);
     if (link === undefined) return false;
-    this.#links.delete(key);
+    this.#links?.delete(key);
     const { previous } = link;
     const next = link.next ?? undefined;
     if (previous === undefined) this.#first = next;
@@ -83,6 +90,11 @@ export class QueueMap<K, V> {
     for (let link = this.#first; link !== undefined; link = this.#after(link)) {
       yield [link.key, link.value];
     }
+  }
+
+  #find(key: K): Link<K, V> | undefined {
+    if (this.#links !== undefined) return this.#links.get(key);
+    return this.#first?.key === key ? this.#first : undefined;
   }
 
   /** The link that follows `visited`, even if `visited` has been deleted meanwhile. */
