@@ -82,11 +82,12 @@ function checkPromotion(state: State, election: Election): void {
 
 /** Checks that each history record is listed both globally and in its election. */
 function checkHistory(state: State): void {
+  const all = new Set(state.handOvers.values());
   let listed = 0;
   for (const { name, handOvers } of state.elections.values()) {
-    for (const { id, handOver } of handOvers) {
-      assert(handOver.election === name, `${name} lists another election's history`);
-      assert(state.handOvers.has(id), `a history record of ${name} is not in state.handOvers`);
+    for (const past of handOvers) {
+      assert(past.handOver.election === name, `${name} lists another election's history`);
+      assert(all.has(past), `a history record of ${name} is not in state.handOvers`);
     }
     listed += handOvers.length;
   }

@@ -1,17 +1,17 @@
 import type { QueueMap, ReadonlyQueueMap } from '@raftd/queues';
 
-/** Bookkeeping that a `Table` stores on each record. It is not replicated. */
+/** Bookkeeping that a `RecordList` stores on each record. It is not replicated. */
 export interface TableRecord {
   /** The approximate size of the record's variable-length data. */
   bytes: number;
   /**
-   * The number of views (`TableView`) that had been opened when this record was inserted or last
-   * copied. Before the record is edited, each view that was opened later must get a copy of it.
+   * The list's epoch when this record was inserted or last copied. Before the record is edited,
+   * each view (`TableView`) that was opened later must get a copy of it.
    */
   savedAt: number;
   /**
-   * The number of point-in-time views (`TableView`) that had been opened when this record was
-   * deleted, or 0 if it is not deleted. Those views still include the record.
+   * The list's epoch when this record was deleted, or 0 if it is not deleted. The views that were
+   * open by then still include the record.
    */
   goneAt: number;
   /** The neighbors in a doubly linked list of the table's records, in insertion order. */
@@ -31,17 +31,16 @@ export type Draft<R> = {
 };
 
 /**
- * An insertion-ordered map that can open a point-in-time view in constant time, for snapshots.
+ * An insertion-ordered list that can open a point-in-time view in constant time, for snapshots.
  * Records are read-only until passed to `edit`, which first gives each open view a copy. The
  * original object stays in the table, so references to it remain valid and `apply` behaves the same
  * whether or not a view is open.
  */
-export class Table<K extends string, R extends TableRecord> {
+export class RecordList<R extends TableRecord> {
   readonly #copy: (record: R) => R;
-  readonly #records = new Map<K, R>();
   readonly #views = new Set<TableView<R>>();
-  /** The number of views taken so far. It is the clock for `savedAt`, `goneAt` and `takenAt`. */
-  #viewsTaken = 0;
+  /** The clock for `savedAt`, `goneAt` and `takenAt`. Each view advances it. */
+  #epoch = 1;
   /** The head of the linked list of records, which may be a deleted one. */
   #first: R | undefined;
   #last: R | undefined;
@@ -52,6 +51,7 @@ export class Table<K extends string, R extends TableRecord> {
    * because an open view may still need them.
    */
   #gone: R[] = [];
+  #size = 0;
   #bytes = 0;
 
   /** `copy` must return a copy that later edits cannot affect. */
@@ -60,7 +60,7 @@ export class Table<K extends string, R extends TableRecord> {
   }
 
   get size(): number {
-    return this.#records.size;
+    return this.#size;
   }
 
   /** The sum of `bytes` over all records. */
@@ -73,36 +73,34 @@ export class Table<K extends string, R extends TableRecord> {
     return this.#oldest;
   }
 
-  has(name: K): boolean {
-    return this.#records.has(name);
+  /** The records, oldest first. The list must not change during the iteration. */
+  *values(): IterableIterator<R> {
+    for (let record = this.#oldest; record !== undefined; record = record.next)
+      if (record.goneAt === 0) yield record;
   }
 
-  get(name: K): R | undefined {
-    return this.#records.get(name);
+  /** Records may be added and removed during the iteration. Added ones are left out. */
+  *newestFirst(): Generator<R, undefined> {
+    for (let record = this.#last; record !== undefined; record = record.previous)
+      if (record.goneAt === 0) yield record;
   }
 
-  values(): IterableIterator<R> {
-    return this.#records.values();
-  }
-
-  /** Appends a record. `name` must not already be in the table. */
-  insert(name: K, record: R): void {
-    record.savedAt = this.#viewsTaken;
+  append(record: R): void {
+    record.savedAt = this.#epoch;
     record.previous = this.#last;
     if (this.#last === undefined) this.#first = record;
     else this.#last.next = record;
     this.#last = record;
     this.#oldest ??= record;
-    this.#records.set(name, record);
+    this.#size += 1;
     this.#bytes += record.bytes;
   }
 
-  delete(name: K): void {
-    const record = this.#records.get(name);
-    if (record === undefined) return;
-    this.#records.delete(name);
+  /** The record must be in the list. */
+  remove(record: R): void {
+    this.#size -= 1;
     this.#bytes -= record.bytes;
-    record.goneAt = this.#viewsTaken;
+    record.goneAt = this.#epoch;
     if (record === this.#oldest) {
       do this.#oldest = this.#oldest.next;
       while (this.#oldest !== undefined && this.#oldest.goneAt > 0);
@@ -116,7 +114,7 @@ export class Table<K extends string, R extends TableRecord> {
    * old version. Write to the record only while the current log entry is being applied.
    */
   edit(record: R): Draft<R> {
-    if (record.savedAt !== this.#viewsTaken) this.#save(record);
+    if (record.savedAt !== this.#epoch) this.#save(record);
     return record as Draft<R>;
   }
 
@@ -128,10 +126,10 @@ export class Table<K extends string, R extends TableRecord> {
 
   /** Opens a view of the current records. Iterate it to the end or release it. */
   view(): TableView<R> {
-    this.#viewsTaken += 1;
+    this.#epoch += 1;
     const view: TableView<R> = new TableView({
-      takenAt: this.#viewsTaken,
-      size: this.#records.size,
+      takenAt: this.#epoch,
+      size: this.#size,
       first: this.#first,
       last: this.#last,
       onRelease: () => this.#close(view),
@@ -158,7 +156,7 @@ export class Table<K extends string, R extends TableRecord> {
       saved ??= this.#copy(record);
       view.saved.set(record, saved);
     }
-    record.savedAt = this.#viewsTaken;
+    record.savedAt = this.#epoch;
   }
 
   #unlink(record: R): void {
@@ -167,14 +165,44 @@ export class Table<K extends string, R extends TableRecord> {
     else previous.next = next;
     if (next === undefined) this.#last = previous;
     else next.previous = previous;
-    record.previous = undefined;
+    // The record keeps `previous`, so that `newestFirst` can continue from it.
     record.next = undefined;
+  }
+}
+
+/** A `RecordList` whose records have names. Change it with `insert` and `delete` only. */
+export class Table<K extends string, R extends TableRecord> extends RecordList<R> {
+  readonly #records = new Map<K, R>();
+
+  has(name: K): boolean {
+    return this.#records.has(name);
+  }
+
+  get(name: K): R | undefined {
+    return this.#records.get(name);
+  }
+
+  override values(): IterableIterator<R> {
+    return this.#records.values();
+  }
+
+  /** Appends a record. `name` must not already be in the table. */
+  insert(name: K, record: R): void {
+    this.append(record);
+    this.#records.set(name, record);
+  }
+
+  delete(name: K): void {
+    const record = this.#records.get(name);
+    if (record === undefined) return;
+    this.#records.delete(name);
+    this.remove(record);
   }
 }
 
 /** The extent of a table at the moment when a view of it was opened. */
 interface TableState<R> {
-  /** The number of views that the table had taken, including this one. */
+  /** The epoch that began with this view. */
   readonly takenAt: number;
   readonly size: number;
   readonly first: R | undefined;
@@ -192,7 +220,7 @@ export class TableView<R extends TableRecord> {
     this.#state = state;
   }
 
-  /** The number of views that the table had opened, including this one. */
+  /** The epoch that began with this view. */
   get takenAt(): number {
     return this.#state.takenAt;
   }

@@ -1,5 +1,5 @@
 import { workerIdOf } from '@raftd/client/job-records';
-import type { HandOver, PastLeader, State } from '@raftd/coordinator';
+import type { HandOver, PastLeader } from '@raftd/coordinator';
 import type { ActivityEvent, Page } from '@raftd/dashboard';
 import { inSlices } from '../scan.js';
 import type { Sources } from '../sources.js';
@@ -28,10 +28,13 @@ export async function listActivity(
   const isShown = (name: string): boolean =>
     (election === '' || name === election) && mayObserve(viewer, name);
   const changes: ActivityEvent[] = [];
-  const history = election === '' ? clusterHistory(state) : electionHistory(state, election);
+  const history =
+    election === ''
+      ? state.handOvers.newestFirst()
+      : (state.elections.get(election)?.handOvers ?? []).toReversed().values();
   await inSlices(() => {
-    const { done, value: change } = history.next();
-    if (change === undefined) return done !== true;
+    const change = history.next().value?.handOver;
+    if (change === undefined) return false;
     const isNormal = change.cause === 'campaigned' || change.cause === 'resigned';
     if (change.atWallMs > untilMs || (incidentsOnly && isNormal)) return true;
     if (isShown(change.election)) changes.push(eventOf(change));
@@ -58,29 +61,6 @@ function withWorkerIds(events: readonly ActivityEvent[]): readonly ActivityEvent
     const writer = event.type === 'refused' && holders.find(({ token }) => token === event.token);
     return writer ? { ...event, candidate: named(writer).candidate } : event;
   });
-}
-
-type History = Iterator<HandOver | undefined, undefined>;
-
-/**
- * Yields the history of all elections, newest first. Records are looked up by their sequential ids,
- * because they can be deleted during iteration.
- */
-function* clusterHistory({ handOvers, handOversNoted }: State): History {
-  const oldestId = Number(handOvers.oldest?.id ?? Number.POSITIVE_INFINITY);
-  for (let id = handOversNoted; id >= oldestId; ) {
-    const record = handOvers.get(String(id));
-    id = record === undefined ? id - 1 : Number(record.previous?.id ?? 0);
-    yield record?.handOver;
-  }
-  return undefined;
-}
-
-function electionHistory(state: State, election: string): History {
-  const records = state.elections.get(election)?.handOvers ?? [];
-  return Array.from(records, ({ handOver }) => handOver)
-    .reverse()
-    .values();
 }
 
 function eventOf(change: HandOver): ActivityEvent {
