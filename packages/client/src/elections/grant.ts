@@ -118,9 +118,9 @@ export class Grant {
    * Sets a callback to run just before `signal` aborts, or at once if the leadership or lock has
    * already ended. It replaces any earlier callback.
    */
-  whenEnded(callback: () => void): void {
+  whenEnded(callback: (() => void) | undefined): void {
     if (this.#check()) this.#onEnd = callback;
-    else callback();
+    else callback?.();
   }
 
   get state(): LeadershipState {

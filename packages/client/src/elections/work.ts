@@ -201,14 +201,14 @@ function settled<T>(
     const finish = (end: Settled<T>): void => {
       disarm();
       endHold();
-      grant.signal.removeEventListener('abort', onAbort);
+      grant.whenEnded(undefined);
       cancel?.();
       resolve(end);
       if (isStuck && end.type === 'threw')
         reportLateError(core.ports, 'a stuck body of run()', end.error, grant.signal);
     };
-    if (grant.signal.aborted) onAbort();
-    else grant.signal.addEventListener('abort', onAbort, { once: true });
+    // Reading `grant.signal` here would make every release create an error as its abort reason.
+    grant.whenEnded(onAbort);
     const working = async (): Promise<T> => {
       // The leadership or lock may have ended since it was won.
       grant.assertAlive();
