@@ -106,7 +106,10 @@ export class Replica<State, Command, Result, Saved = State> {
         // The lock only makes the replicas take turns. The comparison in #append keeps them equal.
         const held = await this.#client.lock(this.#name).acquire(LOCK);
         try {
-          await this.#writeBatch(await this.#catchUp());
+          // A call that arrives during the read waits, or `apply` could refuse it on an old state.
+          const count = Math.min(this.#waiting.length, BATCH_MAX);
+          const base = await this.#catchUp();
+          await this.#writeBatch(base, this.#waiting.splice(0, count));
         } finally {
           held.release().catch(() => {}); // if this fails, the lock expires
         }
@@ -117,8 +120,7 @@ export class Replica<State, Command, Result, Saved = State> {
     this.#isWriting = false;
   }
 
-  async #writeBatch(base: Position): Promise<void> {
-    const calls = this.#waiting.splice(0, BATCH_MAX);
+  async #writeBatch(base: Position, calls: readonly Call<Result>[]): Promise<void> {
     const draft: Draft = { json: base.json, commands: [], replies: [] };
     try {
       this.#tryCommands(draft, calls);

@@ -298,3 +298,24 @@ test.for(['close', 'shutdown'])('%s at any moment of a call gives a true outcome
       if (outcome !== 'indeterminate') expect(state.includes(at)).toBe(outcome === 'applied');
   })(),
 );
+
+test('a command is not refused on a state that was read before its call', () =>
+  withTestCluster({ seed: 1 }, async (cluster) => {
+    const client = await cluster.connect();
+    const [a, b] = [client, await cluster.connect()].map((it) => new Replica(it, 'seats', seats));
+    const book = (customer) => a.submit({ type: 'book', seat: '1A', customer });
+    await book('ada');
+    const rangeAll = client.rangeAll.bind(client);
+    let later;
+    client.rangeAll = async (range) => {
+      client.rangeAll = rangeAll;
+      const read = await rangeAll(range);
+      const lock = client.election('seats');
+      await lock.evict({ expectToken: (await lock.show()).leader.token, now: true });
+      await b.submit({ type: 'cancel', seat: '1A', customer: 'ada' });
+      later = book('eve').catch((error) => error);
+      return read;
+    };
+    await expect(book('bob')).rejects.toThrow(SeatTaken);
+    expect(await later).toBe('1A is booked for eve');
+  }));
