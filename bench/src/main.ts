@@ -65,8 +65,7 @@ const PARTS: Readonly<Record<string, () => Promise<unknown>>> = {
   throughput,
   delay: () => eachSystem(measureDelay),
   failover,
-  'worker-failover': () =>
-    measureWorkerFailover(context, [startRaftd, ...peerStarts], positive('failover')),
+  'worker-failover': () => measureWorkerFailover(context, starts, positive('failover')),
   transfers: async () => {
     if (findDatabaseProgram('postgres') === undefined) say('skipped transfers: no PostgreSQL');
     else await measureTransfers(context, baseline);

@@ -162,7 +162,9 @@ class Runners {
         const isDatabase = protocol === 'redis' || protocol === 'postgres';
         const isPlainPut = one.operation === 'put' && one.connections === 1;
         if (client !== system.clients[0] && !isPlainPut) continue;
-        if (round === 0 && protocol === 'raftd') await passRetention(load, one);
+        // ZooKeeper's rate also keeps rising for that long, while Java compiles its code.
+        const startsSlowly = protocol === 'raftd' || (protocol === 'zookeeper' && one === LOCK);
+        if (round === 0 && startsSlowly) await passRetention(load, one);
         const factor = LOCKS.includes(one.operation) && !isDatabase ? LOCK_ROUND_FACTOR : 1;
         const timing = {
           warmupMs: round === 0 ? (isDatabase ? measureMs : warmupMs(context, one)) : measureMs / 4,

@@ -37,7 +37,7 @@ export async function measureWorkerFailover(
     await using cluster = await start();
     const target = await cluster.target();
     await measure(context, cluster.name, target, trials);
-    if (target.protocol === 'raftd')
+    if (cluster.name === 'raftd')
       await measure(context, WITH_GRACE, { ...target, graceMs: 2_000 }, trials);
   }
   await using secure = await startCluster({ nodes: 3, shippedTiming: true, secure: true });

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 
-import { connect } from '@raftd/client';
+import type * as library from '@raftd/client';
 
 import type { Candidacy } from './worker.js';
 
@@ -9,6 +9,7 @@ import type { Candidacy } from './worker.js';
 
 const candidacy = JSON.parse(process.argv[2] as string) as Candidacy;
 const { addresses, clientOptions, election, ttlMs, graceMs } = candidacy;
+const { connect } = (await import(candidacy.clientModule ?? '@raftd/client')) as typeof library;
 const input = createInterface(process.stdin)
   .on('close', () => process.exit())
   .on('line', (line) => {
