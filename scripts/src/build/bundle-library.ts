@@ -16,6 +16,12 @@ import {
 /** The client's dependencies that load faster from a bundle. Users must be able to update `ws`. */
 const INLINED = ['croner', 'cronstrue', 'msgpackr'];
 
+/**
+ * Modules of the client that are entries too, although the package does not export them. A process
+ * may import the thread's source after the package was updated, so its file name must not change.
+ */
+const SEPARATE = ['without-sockets', 'keep-alive-thread/worker-source'];
+
 /** Adds the libraries to the `raftd` package in dist/. */
 export async function addLibraries(root: string): Promise<void> {
   // The internal subpaths are entries too, because the other packages in dist/ import them.
@@ -45,14 +51,19 @@ export async function bundleLibrary(
     ...BUNDLE_OPTIONS,
     ...options,
     absWorkingDir: root,
-    entryPoints: entries.map((it) => ({
-      in: compiledFileOf(it),
-      out: it.module.replace(/\.js$/, ''),
-    })),
+    entryPoints: [
+      ...entries.map((it) => ({ in: compiledFileOf(it), out: it.module.replace(/\.js$/, '') })),
+      ...SEPARATE.map((it) => ({
+        in: `packages/client/dist/${it}.js`,
+        out: `dist/client/dist/${it}`,
+      })),
+    ],
     outdir: to,
     chunkNames: 'dist/chunks/[name]-[hash]',
     format: 'esm',
     splitting: true,
   });
+  const manifest = JSON.stringify({ type: 'module', sideEffects: false });
+  writeFileSync(join(to, 'dist/chunks/package.json'), `${manifest}\n`);
   return licensesOf(root, Object.keys(inputs));
 }

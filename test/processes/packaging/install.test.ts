@@ -180,6 +180,17 @@ describe('installed from npm pack', () => {
     },
   );
 
+  test('a bundle that does not connect runs as an ES module without the banner', async () => {
+    const list = `console.log(Object.keys(await import('raftd')).join())`;
+    const names = (await node('--input-type=module', '-e', list)).trim().split(',');
+    const contents = `export { ${names.filter((it) => !it.startsWith('connect'))} } from 'raftd';
+      console.log('loaded');`;
+    const outfile = join(scratch, 'unconnected.mjs');
+    const stdin = { contents, resolveDir: project };
+    await build({ stdin, outfile, format: 'esm', bundle: true, platform: 'node' });
+    expect(await execute(scratch, process.execPath, outfile)).toBe('loaded\n');
+  });
+
   test('the client works if a compiler turns class fields into assignments', async () => {
     const paths = WITHOUT_DRIVERS.filter((path) => !/(node|level|testing)$/.test(path));
     const contents = `${paths.map((path) => `require('${path}');`).join('')}
