@@ -1,6 +1,6 @@
 import type { Context } from './context.js';
 import { LoadGenerator, type Sample } from './load/generator.js';
-import type { Workload } from './load/job.js';
+import type { Timing, Workload } from './load/job.js';
 import { format } from './report/figures.js';
 import type { ClientLanguage, StartCluster, System } from './systems/system.js';
 
@@ -61,8 +61,6 @@ export const WORKLOADS: Readonly<Record<string, NamedWorkload>> = {
 };
 
 const LOCKS = ['lock', 'lock-new-names'];
-/** How much longer a cluster's round of `LOCKS` is, so that each includes garbage collections. */
-const LOCK_ROUND_FACTOR = 5;
 const OPERATIONS = {
   raftd: ['put', 'get', 'get-local', ...LOCKS, 'handover', 'handover-on-lease', 'renew', 'watch'],
   etcd: ['put', 'get', 'get-local', ...LOCKS, 'handover', 'renew', 'watch'],
@@ -95,6 +93,29 @@ export function record(
 export function warmupMs({ measureMs }: Context, one: NamedWorkload): number {
   // Puts do not warm up the lock code, or a new cluster.
   return (one === LOCK || one === HANDOVER || one.flags !== undefined ? 6 : 2) * measureMs;
+}
+
+/** Opening thousands of connections or watches takes longer than measuring them. */
+function isLarge({ connections, operation }: Workload): boolean {
+  return connections > 1_000 || operation === 'watch';
+}
+
+function timingOf(
+  context: Context,
+  one: NamedWorkload,
+  round: number,
+  isDatabase: boolean,
+): Timing {
+  const { rounds, measureMs } = context;
+  // A round of locks must include garbage collections. After the pause for the other systems, a
+  // Node.js client also needs some seconds to reach its rate again.
+  if (LOCKS.includes(one.operation) && !isDatabase)
+    return { warmupMs: 5 * measureMs, measureMs: 5 * measureMs };
+  if (round > 0) return { warmupMs: measureMs / 4, measureMs };
+  return {
+    warmupMs: isDatabase ? measureMs : warmupMs(context, one),
+    measureMs: isLarge(one) ? rounds * measureMs : measureMs,
+  };
 }
 
 /**
@@ -152,10 +173,7 @@ class Runners {
 
   /** Systems take turns in every round, so that machine noise affects them all. */
   async measure(context: Context, one: NamedWorkload): Promise<void> {
-    const { rounds, measureMs } = context;
-    // Opening thousands of connections or watches takes longer than measuring them.
-    const isLarge = one.connections > 1_000 || one.operation === 'watch';
-    for (let round = 0; round < (isLarge ? 1 : rounds); round += 1) {
+    for (let round = 0; round < (isLarge(one) ? 1 : context.rounds); round += 1) {
       for (const { system, client, load } of this.#all) {
         const { protocol } = await system.target();
         if (!OPERATIONS[protocol].includes(one.operation)) continue;
@@ -165,11 +183,7 @@ class Runners {
         // ZooKeeper's rate also keeps rising for that long, while Java compiles its code.
         const startsSlowly = protocol === 'raftd' || (protocol === 'zookeeper' && one === LOCK);
         if (round === 0 && startsSlowly) await passRetention(load, one);
-        const factor = LOCKS.includes(one.operation) && !isDatabase ? LOCK_ROUND_FACTOR : 1;
-        const timing = {
-          warmupMs: round === 0 ? (isDatabase ? measureMs : warmupMs(context, one)) : measureMs / 4,
-          measureMs: (isLarge ? rounds : factor) * measureMs,
-        };
+        const timing = timingOf(context, one, round, isDatabase);
         record(context, one.title, system.name, await load.run(one, timing), client);
       }
     }
