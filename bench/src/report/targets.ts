@@ -30,7 +30,12 @@ export function targetRows(figures: Figures): string[][] {
       return [`Worker failover after an uncaught error ÷ TTL (${system})`, measured, '≤', 0.02];
     }),
     [...ratio('resources', RESOURCES.restart, REFERENCE), '≤', 0.7],
-    [...ratio('workers', WORKER_FAULTS.resign, 'etcd'), '≤', 2],
+    [
+      'Worker failover after a resignation ÷ etcd',
+      ratio('workers', WORKER_FAULTS.resign, 'etcd')[1],
+      '≤',
+      2,
+    ],
     [...overBetter(LOCK.title), '≥', 1.3],
     [...overBetter(LOCK_NEW_NAMES.title), '≥', 1.3],
     [...ratio('rate', HANDOVER.title, 'ZooKeeper'), '≥', 1],
