@@ -107,8 +107,8 @@ function timingOf(
   isDatabase: boolean,
 ): Timing {
   const { rounds, measureMs } = context;
-  // A round of locks must include garbage collections. After the pause for the other systems, a
-  // Node.js client also needs some seconds to reach its rate again.
+  // A round of locks must include garbage collections. Each has a warm-up, because it follows a
+  // long pause in which the other systems run.
   if (LOCKS.includes(one.operation) && !isDatabase)
     return { warmupMs: 5 * measureMs, measureMs: 5 * measureMs };
   if (round > 0) return { warmupMs: measureMs / 4, measureMs };
