@@ -153,6 +153,12 @@ describe('installed from npm pack', () => {
     expect(loaded).not.toMatch(/node_modules\/(classic-level|pino)\//);
   });
 
+  test("the keep-alive thread's source keeps its path across updates", async () => {
+    const file = './node_modules/raftd/dist/client/dist/keep-alive-thread/worker-source.js';
+    const type = await evaluate(`console.log(typeof (await import('${file}')).WORKER_SOURCE)`);
+    expect(type).toBe('string\n');
+  });
+
   test("a stack trace names raftd's functions, and a job's frame is the program's", async () => {
     const { stack, frame } = JSON.parse(await node('failing-job.mjs'));
     expect(stack).toMatch(/at nextTicks .*node_modules\/raftd\//);
@@ -183,7 +189,7 @@ describe('installed from npm pack', () => {
   test('a bundle that does not connect runs as an ES module without the banner', async () => {
     const list = `console.log(Object.keys(await import('raftd')).join())`;
     const names = (await node('--input-type=module', '-e', list)).trim().split(',');
-    const contents = `export { ${names.filter((it) => !it.startsWith('connect'))} } from 'raftd';
+    const contents = `export { ${names.filter((it) => it !== 'connect')} } from 'raftd';
       console.log('loaded');`;
     const outfile = join(scratch, 'unconnected.mjs');
     const stdin = { contents, resolveDir: project };

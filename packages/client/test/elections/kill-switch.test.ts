@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Client } from '../../src/api/client.js';
-import { connectWith } from '../../src/api/connect.js';
+import { connectWith } from '../../src/api/connect-with.js';
 import { holdMs } from '../../src/leases/deadline.js';
 import type { RunOptions } from '../../src/elections/run.js';
 import { FakeCluster } from '../harness/cluster.js';

@@ -1,6 +1,6 @@
 import { captureWarnings } from '@raftd/test/expected-warnings';
 import { expect, it } from 'vitest';
-import { connectWith } from '../../src/api/connect.js';
+import { connectWith } from '../../src/api/connect-with.js';
 import { FakeCluster } from '../harness/cluster.js';
 import { TTL } from '../harness/lead.js';
 import { valueOf, watchOutcome } from '../harness/outcome.js';

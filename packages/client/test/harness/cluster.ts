@@ -10,7 +10,7 @@ import type {
 import { decodeClientFrame, DEFAULT_WIRE_LIMITS, encodeClientFrame } from '@raftd/protocol';
 import { VirtualProcess } from '@raftd/testing/internal';
 import type { Client } from '../../src/api/client.js';
-import { type ConnectOptions, connectWith } from '../../src/api/connect.js';
+import { type ConnectOptions, connectWith } from '../../src/api/connect-with.js';
 import type { DialOptions, Wire } from '../../src/base/ports.js';
 import { does, TestCoordinator } from './coordinator.js';
 import { CLIENT_HOST, type World } from './world.js';

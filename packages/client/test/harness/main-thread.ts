@@ -1,6 +1,6 @@
 import { VirtualProcess } from '@raftd/testing/internal';
 import type { Client } from '../../src/api/client.js';
-import { type ConnectOptions, connectWith } from '../../src/api/connect.js';
+import { type ConnectOptions, connectWith } from '../../src/api/connect-with.js';
 import { KeepAliveWorker } from '../../src/keep-alive-thread/worker.js';
 import type { ClientPorts, DialHandlers, StartKeeper } from '../../src/base/ports.js';
 import type { FakeCluster } from './cluster.js';

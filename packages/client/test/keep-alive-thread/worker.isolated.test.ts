@@ -1,6 +1,6 @@
 import { captureWarnings } from '@raftd/test/expected-warnings';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { connectWith } from '../../src/api/connect.js';
+import { connectWith } from '../../src/api/connect-with.js';
 import { MainClock } from '../../src/keep-alive-thread/main-clock.js';
 import { holdMs, stopBudgetMs } from '../../src/leases/deadline.js';
 import type { StartKeeper } from '../../src/base/ports.js';
