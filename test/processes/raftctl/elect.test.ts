@@ -223,7 +223,7 @@ test('elect kills the remaining children of its command before it resigns', asyn
 
 test('elect exits with code 121 when --wait expires, and leaves no candidate behind', async () => {
   const holder = await shared.client.lock('busy').acquire();
-  const { code } = await shared.raftctl(['elect', 'busy', '--wait', '300ms', '--', 'true']);
+  const { code } = await shared.raftctl(['elect', 'busy', '--wait', '5s', '--', 'true']);
   expect(code).toBe(EXIT_WAIT_PASSED);
   expect((await shared.client.election('busy').show())?.queue).toEqual([]);
   await holder.release();

@@ -61,7 +61,8 @@ test("lock passes on its job's exit code, and is free at once", async () => {
   expect(next.held).toBe(true);
 });
 
-test.each(['0', '300ms'])(
+// The wait must outlast a slow first answer from the node, or the exit code is 122.
+test.each(['0', '5s'])(
   'lock --wait %s exits with code 121 without running its job while another job runs',
   async (wait) => {
     await using lock = await shared.client.lock('busy').acquire();
