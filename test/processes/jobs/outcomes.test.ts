@@ -172,10 +172,13 @@ class Operator {
   }
 
   async check() {
-    const [failure] = this.#unrepaired();
+    const before = new Set(this.#unrepaired().map(({ tickMs }) => tickMs));
     const [listed] = (await this.client.listJobs()).jobs;
-    if (failure && !(listed.failing && (await this.job.show()).failing))
-      this.fault('a failure is hidden', failure.tickMs);
+    if (before.size > 0 && !(listed.failing && (await this.job.show()).failing)) {
+      // A retry can succeed while the status is being read.
+      const failure = this.#unrepaired().find(({ tickMs }) => before.has(tickMs));
+      if (failure) this.fault('a failure is hidden', failure.tickMs);
+    }
     if (this.#deployed.version !== 'subject') return;
     for (const { action, tickMs } of this.#asked)
       if (action === 'trigger' && !this.#last.has(tickMs))
