@@ -7,7 +7,7 @@ import { type NamedWorkload, PUT_MANY, warmupMs } from './throughput.js';
 const COSTS = { cpuMicros: 'servers', clientCpuMicros: 'client' } as const;
 
 /**
- * Runs a workload on a new cluster for ten times its usual length, and compares the CPU time per
+ * Runs a workload on a new cluster in one long run, and compares the CPU time per
  * operation in the last tenth with that in the second. The first tenth is the warm-up.
  */
 export async function measureFlatness(
@@ -19,8 +19,8 @@ export async function measureFlatness(
   await using cluster = await start({ flags: workload.flags ?? [] });
   await using load = new LoadGenerator(cluster);
   await load.run(PUT_MANY, { warmupMs: 0, measureMs: 12 * measureMs });
-  const usualMs = warmupMs(context, workload) + rounds * measureMs;
-  const timing = { warmupMs: usualMs, measureMs: 9 * usualMs, parts: 9 };
+  const tenthMs = warmupMs(context, workload) + rounds * measureMs;
+  const timing = { warmupMs: tenthMs, measureMs: 9 * tenthMs, parts: 9 };
   const { parts, operations } = await load.run(workload, timing);
   for (const cost of Object.keys(COSTS) as (keyof typeof COSTS)[]) {
     const row = `${workload.title}, ${COSTS[cost]}`;
