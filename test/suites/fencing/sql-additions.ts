@@ -2,6 +2,7 @@
 // send statements, comments and automatic retries.
 
 import { createRequire } from 'node:module';
+import { Kysely } from 'kysely';
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { A, B } from './guard.js';
 import { insertCharge, librariesOf } from './libraries.mjs';
@@ -141,8 +142,10 @@ export function testAdditions(sql: SqlAdapter) {
   }
 
   describe.each(librariesOf(sql.dialect))('%s', (name: string) => {
+    // Controlled transactions came with Kysely 0.28, and the soak installs 0.27 as `kysely` too.
+    const hasControlled = name !== 'Kysely 0.27' && 'startTransaction' in Kysely.prototype;
     const ways = Object.entries(BEGINNINGS[name.split(' ')[0]]).filter(
-      ([way]) => name !== 'Kysely 0.27' || !way.startsWith('controlled'),
+      ([way]) => hasControlled || !way.startsWith('controlled'),
     );
     // Kysely has a pool of its own here, of which the PostgreSQL guard warns.
     if (name.startsWith('Kysely')) beforeEach(() => void recordWarnings());
