@@ -155,6 +155,7 @@ describe('installed from npm pack', () => {
 
   test("the keep-alive thread's source keeps its path across updates", async () => {
     const file = './node_modules/raftd/dist/client/dist/keep-alive-thread/worker-source.js';
+    // The test reads what is printed.
     const type = await evaluate(`console.log(typeof (await import('${file}')).WORKER_SOURCE)`);
     expect(type).toBe('string\n');
   });
