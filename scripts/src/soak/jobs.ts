@@ -35,6 +35,10 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     args: [...SIM, 'planted', '--minutes', '$RAFTD_MUTANT_MINUTES'],
     environment: { RAFTD_MUTANT_MINUTES: '20' },
   },
+  stryker: {
+    description: "StrykerJS's mutants of raft, or of the paths in RAFTD_MUTATE; needs Node.js 22",
+    args: ['scripts/dist/stryker/main.js'],
+  },
   checkers: {
     description: 'each checker alone detects a planted bug, and so does each recorded storm',
     args: [TEST, '--project=checkers'],
