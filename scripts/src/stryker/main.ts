@@ -3,7 +3,15 @@
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { cpSync, existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -32,6 +40,7 @@ else {
   const copy = mkdtempSync(join(tmpdir(), 'raftd-stryker-'));
   try {
     copyCheckout(copy);
+    for (const target of targets) removeComparedCasts(join(copy, target.replace(/:.*/, '')));
     configure(copy);
     process.exitCode = run(copy);
   } finally {
@@ -51,6 +60,11 @@ function copyCheckout(copy: string): void {
   const filter = (path: string): boolean => !leftOut.includes(relative(ROOT, path));
   cpSync(ROOT, copy, { recursive: true, verbatimSymlinks: true, filter });
   symlinkSync(join(ROOT, PACKAGES), join(copy, PACKAGES));
+}
+
+/** Stryker prints `(a as T) < b` without its parentheses, which is a syntax error. */
+function removeComparedCasts(file: string): void {
+  writeFileSync(file, readFileSync(file, 'utf8').replace(/ as \w+(?=\) [<>])/g, ''));
 }
 
 function configure(copy: string): void {
