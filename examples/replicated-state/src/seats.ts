@@ -1,26 +1,23 @@
-import type { Machine } from './replica.js';
+// The rules of the service. Each booked seat is a record, whose value is the customer.
 
-/** The customer of each booked seat. */
-type Seats = Map<string, string>;
-
-export interface Command {
-  readonly type: 'book' | 'cancel';
-  readonly seat: string;
-  readonly customer: string;
-}
+import type { State } from './replica.js';
 
 /** The seat belongs to another customer. */
 export class SeatTaken extends Error {}
 
-export const seats: Machine<Seats, Command, string, [string, string][]> = {
-  initial: new Map(),
-  apply(state, { type, seat, customer }) {
-    // A customer can repeat a command, which makes it safe to retry after an unknown outcome.
-    if ((state.get(seat) ?? customer) !== customer) throw new SeatTaken(`${seat} is taken`);
-    if (type === 'book') state.set(seat, customer);
-    else state.delete(seat);
-    return type === 'book' ? `${seat} is booked for ${customer}` : `${seat} is free`;
-  },
-  save: (state) => [...state],
-  restore: (saved) => new Map(saved),
-};
+export function book(seats: State<string>, seat: string, customer: string): string {
+  checkOwner(seats, seat, customer);
+  seats.set(seat, customer);
+  return `${seat} is booked for ${customer}`;
+}
+
+export function cancel(seats: State<string>, seat: string, customer: string): string {
+  checkOwner(seats, seat, customer);
+  seats.delete(seat);
+  return `${seat} is free`;
+}
+
+/** A customer can repeat a request, so a retry after an unknown outcome needs no id. */
+function checkOwner(seats: State<string>, seat: string, customer: string): void {
+  if ((seats.get(seat) ?? customer) !== customer) throw new SeatTaken(`${seat} is taken`);
+}

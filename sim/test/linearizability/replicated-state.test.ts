@@ -24,8 +24,26 @@ const modules = ['replica', 'seats'].map((name) =>
     target: ts.ScriptTarget.ES2022,
   }),
 );
-writeFileSync(join(project, 'all.mjs'), `${modules.join('')}export * from 'raftd/testing';`);
-const { Replica, seats, SeatTaken, withTestCluster } = await import(join(project, 'all.mjs'));
+/** Gives the example the cluster's timers, and records what it prints and parses. */
+const HARNESS = `
+  import * as testing from 'raftd/testing';
+  let cluster;
+  export const [printed, copied] = [[], { length: 0 }];
+  const { parse: parseJson, stringify } = globalThis.JSON;
+  const JSON = { stringify, parse: (text) => ((copied.length += text.length), parseJson(text)) };
+  const console = { error: (...parts) => printed.push(parts.join(' ')) };
+  const clearTimeout = (timer) => (timer.callback = undefined);
+  function setTimeout(callback, ms) {
+    const timer = { callback };
+    cluster.advance(ms).then(() => timer.callback?.());
+    return timer;
+  }
+  export const withTestCluster = (options, body) =>
+    testing.withTestCluster(options, (started) => body((cluster = started)));`;
+writeFileSync(join(project, 'all.mjs'), modules.join('') + HARNESS);
+const { Replica, book, cancel, SeatTaken, copied, printed, withTestCluster } = await import(
+  join(project, 'all.mjs')
+);
 
 interface Input {
   readonly id: number;
@@ -36,19 +54,12 @@ interface Input {
 
 const SEATS = ['1A', '1B', '1C'];
 
-/**
- * Each result also names the seat's previous command, so that a booking cannot hide a lost or extra
- * one. The large first value lets several batches be stored between two saved states.
- */
-const machine = {
-  ...seats,
-  initial: new Map([['crew', 'x'.repeat(500)]]),
-  apply(state, command: Input): string {
-    const before = seatIn(state, command.seat);
-    state.set(`#${command.seat}`, command.id);
-    return `${seats.apply(state, command)} after ${before}`;
-  },
-};
+/** Each result names the seat's previous update, so that a lost or extra one cannot hide. */
+function change(state, { id, type, seat, customer }: Input): string {
+  const before = seatIn(state, seat);
+  state.set(`#${seat}`, id);
+  return `${{ book, cancel }[type](state, seat, customer)} after ${before}`;
+}
 
 const seatIn = (state, seat: string): string =>
   `${state.get(seat) ?? ''}#${state.get(`#${seat}`) ?? ''}`;
@@ -84,9 +95,19 @@ async function recordHistory(cluster, seed: number): Promise<Operation<Input, st
     const input = { ...asked, id };
     const open = { id, process, input, callMs: id, returnMs: undefined, output: undefined };
     history.set(id, open);
+    const update = () =>
+      replica.update((state) => change(state, input), id % 2 ? { id: `${id}` } : {});
+    // If the repeat fails too, the outcome remains unknown.
+    const repeat = (error) =>
+      id % 2 && error.class === 'indeterminate'
+        ? cluster
+            .advance(3_000)
+            .then(update)
+            .catch(() => Promise.reject(error))
+        : Promise.reject(error);
     const output = await (input.type === 'read'
-      ? replica.read().then((state) => seatIn(state, input.seat))
-      : replica.submit(input)
+      ? replica.read((state) => seatIn(state, input.seat))
+      : update().catch(repeat)
     ).catch((error) => {
       if (error instanceof SeatTaken) return 'taken';
       expect(error.name, error.stack).toMatch(/^(Raftd|Lea\w+Lost)Error$/);
@@ -98,10 +119,12 @@ async function recordHistory(cluster, seed: number): Promise<Operation<Input, st
   };
   const start = async (node: string) => {
     const client = await cluster.connect({ callTimeoutMs: 1_500 });
-    const host = { node, client, replica: new Replica(client, 'seats', machine), isWriting: false };
+    const replica = await Replica.open(client, 'seats', { timeoutMs: 60_000 });
+    const host = { node, client, replica, isWriting: false, hasId: false };
     const txn = client.txn.bind(client);
     client.txn = async (asked) => {
       host.isWriting = true;
+      host.hasId = asked.then.some(({ key }) => key?.startsWith('seats/ids/'));
       // The delay lets a fault begin just before the write. A frozen process sends it afterwards.
       await cluster.advance(5);
       if (frozen.has(client)) await cluster.until(() => !frozen.has(client));
@@ -124,6 +147,7 @@ async function recordHistory(cluster, seed: number): Promise<Operation<Input, st
     const host = random.pick(hosts);
     await cluster.until(() => host.isWriting);
     await cluster.advance(random.pick([0, 0, 6]));
+    if (fault === 'lose replies') await cluster.until(() => host.isWriting && host.hasId);
     const crashed = { crash: [host], 'crash all': [...hosts] }[fault] ?? [];
     for (const { node, client } of crashed) for (const party of [client, node]) cluster.stop(party);
     if (fault === 'partition') cluster.partition([host.client, await cluster.leader()]);
@@ -153,169 +177,296 @@ test.for([1, 2, 3])('bookings are linearizable under faults, seed %i', async (se
   expect(history.filter(({ output }) => output?.includes('booked')).length).toBeGreaterThan(30);
 });
 
-const list = {
-  initial: [],
-  apply(state, command) {
-    if (command === 'clear') state.length = 0;
-    else state.push(command === 'map' ? new Map() : command);
-    if (command === 'throw') throw new Error('refused');
-    if (command === 'async') return Promise.reject(new Error('late'));
-    return command === 'state' ? state : state.length;
-  },
-  save: (state) => state,
-  restore: (saved) => saved,
-};
+const all = (replica) => replica.read((state) => Object.fromEntries(state.entries()));
+const set = (key, value) => (state) => state.set(key, value);
+const times = (length: number, call) => Promise.all(Array.from({ length }, (_, at) => call(at)));
 
-/** Runs a test with three replicas of a list. `client` is that of `a`. */
-const withLists = (body) => () =>
-  withTestCluster({}, async (cluster) => {
-    const clients = await Promise.all(cluster.nodes.map(() => cluster.connect()));
-    const [a, b, c] = clients.map((client) => new Replica(client, 'list', list));
-    await body({ cluster, client: clients[0], a, b, c });
+function increment(state): number {
+  state.set('count', (state.get('count') ?? 0) + 1);
+  return state.get('count');
+}
+
+/** Delays each event of the client's new watches. */
+function lagging(cluster, client, ms: number) {
+  const watch = client.watch.bind(client);
+  client.watch = async function* (scope, options) {
+    for await (const event of watch(scope, options)) yield cluster.advance(ms, event);
+  };
+  return client;
+}
+
+/** Runs a test with two replicas. `client` is that of `a`, and `open` starts another process. */
+const withReplicas = (body) => () =>
+  withTestCluster({ limitMs: 600_000 }, async (cluster) => {
+    const open = async (client?) => Replica.open(client ?? (await cluster.connect()), 'app');
+    const client = await cluster.connect();
+    await body({ cluster, client, open, a: await open(client), b: await open() });
   });
 
 test(
-  'a failed command leaves no change, and the rest of its batch succeeds',
-  withLists(async ({ a, b }) => {
-    const commands = [
-      1,
-      'throw',
-      'async',
-      'map',
-      { at: new Date() },
-      [NaN],
-      undefined,
-      { b: undefined },
-    ];
-    expect(await Promise.all(commands.map((it) => a.submit(it).catch(String)))).toEqual([
-      1,
-      'Error: refused',
-      'TypeError: apply must be synchronous, but returned a promise',
-      'TypeError: the saved state must be JSON data; found Map at "1"',
-      'TypeError: the command must be JSON data; found Date at "at"',
-      'TypeError: the command must be JSON data; found NaN at "0"',
-      'TypeError: the command must be JSON data; found undefined',
-      2,
-    ]);
-    for (const replica of [a, b]) expect(await replica.read()).toStrictEqual([1, {}]);
-  }),
-);
-
-test(
-  'commands, results and reads are copies',
-  withLists(async ({ a }) => {
-    const command = [1];
-    const submitted = Promise.all([a.submit('state'), a.submit(command)]);
-    command.pop();
-    const [result] = await submitted;
-    expect(result.splice(0)).toEqual(['state']);
-    (await a.read()).pop();
-    expect(await a.read()).toEqual(['state', [1]]);
-  }),
-);
-
-test(
-  'a state can have exactly 1 MiB, and a full state can shrink',
-  withLists(async ({ a, b }) => {
-    const full = 'é'.repeat((2 ** 20 - '[""]'.length) / 2);
-    await expect(a.submit(`${full}x`)).rejects.toThrow('1048577 bytes; the limit is 1048576');
-    await a.submit(full);
-    await expect(b.submit(1)).rejects.toMatchObject({ code: 'LIMIT_EXCEEDED' });
-    expect(await b.read()).toEqual([full]);
-    await b.submit('clear');
-    expect(await a.submit(1)).toBe(1);
-  }),
-);
-
-test(
-  'stored commands are bounded in number and size',
-  withLists(async ({ client, a, b }) => {
-    const stored = async () => (await client.rangeAll({ prefix: 'list/log/' })).records.length;
-    await b.submit('x'.repeat(1_000));
-    for (let count = 1; count < 100; count++) await a.submit(count);
-    expect(await stored()).toBe(100);
-    await a.submit(100);
-    expect(await stored()).toBe(1);
-    expect(await b.submit(101)).toBe(102);
-    for (const state of await Promise.all([a.read(), a.read()])) expect(state).toHaveLength(102);
-    await Promise.all([a.submit('x'.repeat(2 ** 21)), a.submit('clear')]);
-    expect(await stored()).toBe(1);
-  }),
-);
-
-test(
-  'busy replicas take turns, also two on one client',
-  withLists(async ({ client, a, b, c }) => {
-    const results = await Promise.all(
-      [a, b, c, new Replica(client, 'list', list)].map((replica) =>
-        Promise.all(Array.from({ length: 500 }, () => replica.submit(0))),
-      ),
-    );
-    expect(new Set(results.flat()).size).toBe(2_000);
-    for (const own of results) expect(own[0]).toBeLessThanOrEqual(400);
-  }),
-);
-
-test(
-  'a replica that cannot replay a command says so',
-  withLists(async ({ client, a }) => {
-    for (const command of ['first', 2]) await a.submit(command);
-    const other = new Replica(client, 'list', { ...list, apply: (it) => list.apply(it, 'throw') });
-    await expect(other.read()).rejects.toThrow('cannot replay list/log/0000000000000002/commands');
-    await expect(other.submit(3)).rejects.toThrow('cannot replay');
-    expect(await a.submit(3)).toBe(3);
-  }),
-);
-
-test(
-  'a lost reply for the lock is a definite failure',
-  withLists(async ({ cluster, client, a, b }) => {
-    await a.submit(1);
-    cluster.loseReplies(client, 1);
-    await expect(a.submit(2)).rejects.toMatchObject({ class: 'rejected' });
-    expect(await b.read()).toEqual([1]);
-  }),
-);
-
-test.for(['close', 'shutdown'])('%s at any moment of a call gives a true outcome', (method) =>
-  withLists(async ({ cluster, b }) => {
-    const outcomes = [];
-    while (outcomes.at(-1) !== 'applied') {
-      const client = await cluster.connect();
-      const submitted = new Replica(client, 'list', list).submit(outcomes.length);
-      const outcome = submitted.then(
-        () => 'applied',
-        (error) => error.class,
-      );
-      await cluster.advance(outcomes.length);
-      await client[method]();
-      outcomes.push(await outcome);
-      await b.submit('next');
-    }
-    const state = await b.read();
-    expect(outcomes).toContain('rejected');
-    for (const [at, outcome] of outcomes.entries())
-      if (outcome !== 'indeterminate') expect(state.includes(at)).toBe(outcome === 'applied');
-  })(),
-);
-
-test('a command is not refused on a state that was read before its call', () =>
-  withTestCluster({ seed: 1 }, async (cluster) => {
-    const client = await cluster.connect();
-    const [a, b] = [client, await cluster.connect()].map((it) => new Replica(it, 'seats', seats));
-    const book = (customer) => a.submit({ type: 'book', seat: '1A', customer });
-    await book('ada');
-    const rangeAll = client.rangeAll.bind(client);
-    let later;
-    client.rangeAll = async (range) => {
-      client.rangeAll = rangeAll;
-      const read = await rangeAll(range);
-      const lock = client.election('seats');
-      await lock.evict({ expectToken: (await lock.show()).leader.token, now: true });
-      await b.submit({ type: 'cancel', seat: '1A', customer: 'ada' });
-      later = book('eve').catch((error) => error);
-      return read;
+  'acknowledged results survive a deployment and a rollback',
+  withReplicas(async ({ a, open }) => {
+    const pay = (fee: number) => (state) => {
+      const account = state.get('account');
+      account.balance -= 10 + fee;
+      account.receipts.push({ id: crypto.randomUUID(), at: Date.now() });
+      return account;
     };
-    await expect(book('bob')).rejects.toThrow(SeatTaken);
-    expect(await later).toBe('1A is booked for eve');
-  }));
+    let account = { balance: 1_000, receipts: [], notes: 'x'.repeat(2_000) };
+    await a.update(set('account', account));
+    for (const [fee, balance] of [
+      [1, 890],
+      [2, 770],
+      [1, 660],
+    ]) {
+      const replica = await open();
+      expect(await all(replica)).toEqual({ account });
+      for (let count = 0; count < 10; count++) account = await replica.update(pay(fee));
+      expect(account.balance).toBe(balance);
+      await replica.close();
+    }
+    expect(await all(a)).toEqual({ account });
+  }),
+);
+
+test(
+  'a request for one of 20,000 sold seats runs once, and copies only that seat',
+  withReplicas(async ({ a, b }) => {
+    const customer = 'x'.repeat(60); // more than 1 MiB in all
+    await times(200, (row) =>
+      a.update((state) => {
+        for (let at = 0; at < 100; at++) book(state, `${row}/${at}`, customer);
+      }),
+    );
+    expect(Object.keys(await all(b))).toHaveLength(20_000);
+    let runs = 0;
+    copied.length = 0;
+    const errors = await times(100, (at) =>
+      b.update((state) => book(state, `7/${at}`, `c${runs++}`)).catch((error) => error),
+    );
+    expect(errors.filter((error) => error instanceof SeatTaken)).toHaveLength(100);
+    expect([runs, copied.length]).toEqual([100, 100 * JSON.stringify(customer).length]);
+  }),
+);
+
+test(
+  'a careless update changes nothing, and the rest of its batch succeeds',
+  withReplicas(async ({ a, b }) => {
+    const cycle = [];
+    cycle.push(cycle);
+    const mistakes = [
+      [
+        () => {
+          throw new Error('refused');
+        },
+        'refused',
+      ],
+      [async (state) => state.set('late', await Promise.resolve(1)), 'must be synchronous'],
+      [(state) => ({ ...state, count: 7 }), 'must not return a state'],
+      [(state) => (state.count = 7), 'not extensible'],
+      [() => new Set(), 'the result must be JSON data; found Set'],
+      [set('k', new Map()), 'the record "k" must be JSON data; found Map'],
+      [set('k', { at: new Date() }), 'found Date at "at"'],
+      [set('k', [NaN]), 'found NaN at "0"'],
+      [set('k', [undefined]), 'found undefined at "0"'],
+      [set('k', 1n), 'found bigint'],
+      [set('k', cycle), 'circular'],
+      [set('k', undefined), 'cannot be undefined'],
+      ...[7, '', '\ud800'].map((key) => [set(key, 1), 'the key must be a non-empty string']),
+      [set('k'.repeat(1_001), 1), 'key is 1001; the limit is 1000'],
+    ];
+    await times(mistakes.length, async (at) => {
+      const [mistake, message] = mistakes[at];
+      const failed = a.update((state) => increment(state) && mistake(state));
+      await Promise.all([expect(failed).rejects.toThrow(message), a.update(increment)]);
+    });
+    await expect(a.update({ type: 'book' })).rejects.toThrow('must be a function');
+    await expect(a.update(increment, 'id')).rejects.toThrow('options must be an object');
+    await expect(a.update(increment, { id: 7 })).rejects.toThrow('the id must be');
+    await expect(a.read(increment)).rejects.toThrow('use update()');
+    await expect(a.read(async () => {})).rejects.toThrow('must be synchronous');
+    for (const replica of [a, b]) expect(await all(replica)).toEqual({ count: mistakes.length });
+  }),
+);
+
+test(
+  'values that a caller keeps are copies',
+  withReplicas(async ({ a }) => {
+    const list = [1];
+    let kept;
+    a.follow('', (changes) => changes.get('list')?.pop());
+    await a.update((state) => (kept = state).set('list', list));
+    list.pop();
+    (await a.update((state) => state.get('list'))).pop();
+    await a.read((state) => state.get('list').pop());
+    expect(() => kept.delete('list')).toThrow('after its function has returned');
+    expect(await all(a)).toEqual({ list: [1] });
+  }),
+);
+
+test(
+  'records and listeners agree with a Map, also for odd keys',
+  withReplicas(async ({ a, b, open }) => {
+    const random = new RandomStream(1, 'records');
+    const keys = ['__proto__', 'constructor', 'head', 'a', 'a/', 'a/b', '\0\n', '\ufeff', '😀'];
+    const values = [null, 0, '', false, JSON.parse('{"__proto__":[1]}'), '\ud800\n'];
+    const [model, followed] = [new Map(), new Map()];
+    const listed = (map, prefix: string) =>
+      [...map.keys()]
+        .sort((one, other) => (one < other ? -1 : 1))
+        .filter((key) => key.startsWith(prefix))
+        .map((key) => [key, map.get(key)]);
+    const write = (map, key, value) =>
+      value === undefined ? map.delete(key) : map.set(key, value);
+    b.follow('a', (changes) => changes.forEach((value, key) => write(followed, key, value)));
+    for (let round = 0; round < 40; round++) {
+      const replica = random.pick([a, b]);
+      await times(4, async () => {
+        const [key, prefix] = [random.pick(keys), random.pick(['', 'a', ...keys])];
+        const value = random.pick([true, false]) ? values.at(round % values.length) : undefined;
+        write(model, key, value);
+        const expected = listed(model, prefix);
+        expect(
+          await replica.update((state) => write(state, key, value) ?? state.entries(prefix)),
+        ).toEqual(expected);
+      });
+      expect(await b.read((state) => state.entries())).toEqual(listed(model, ''));
+      expect(listed(followed, '')).toEqual(listed(model, 'a'));
+    }
+    expect(await all(await open())).toEqual(Object.fromEntries(model));
+  }),
+);
+
+test(
+  'concurrent updates can each reach the limits',
+  withReplicas(async ({ a, b }) => {
+    const many = (count: number, value: number) => (state) => {
+      for (let at = 0; at < count; at++) state.set(`${value}/${at}`.padEnd(1_000), value);
+    };
+    const full = `${'é'.repeat(499_998)}x`;
+    await expect(a.update(many(121, 0))).rejects.toThrow('is 121; the limit is 120');
+    await expect(a.update(set('kk', full))).rejects.toThrow('is 1000001; the limit is 1000000');
+    await times(2, (at) => a.update(many(120, at), { id: `${at}` }));
+    await times(2, (at) => a.update(set(`${at}`, full)));
+    expect(Object.keys(await all(b))).toHaveLength(242);
+  }),
+);
+
+test(
+  'an id takes effect once, until 5 MB of later results are stored',
+  withReplicas(async ({ a, b, open }) => {
+    const repeat = (replica) => replica.update(increment, { id: '__proto__\n' });
+    const fill = (id) => a.update(() => 'x'.repeat(990_000), { id: `${id}` });
+    expect(await Promise.all([a, a, b, b].map(repeat))).toEqual([1, 1, 1, 1]);
+    await times(5, fill);
+    expect(await repeat(await open())).toBe(1);
+    await fill('last');
+    expect(await Promise.all([a, b].map(repeat))).toEqual([2, 2]);
+  }),
+);
+
+test(
+  'calls end in time, and only one that was sent has an unknown outcome',
+  withReplicas(async ({ cluster, b, open }) => {
+    const client = await cluster.connect({ callTimeoutMs: 60_000 });
+    const replica = await open(client);
+    await replica.update(increment);
+    cluster.loseReplies(client, 1);
+    const startMs = cluster.nowMs;
+    const sent = replica.update(increment, { id: 'sent' });
+    await cluster.advance(100);
+    cluster.partition([client]);
+    const calls = await Promise.allSettled([sent, replica.update(increment), all(replica)]);
+    expect(calls.map((it) => it.reason.class)).toEqual(['indeterminate', 'rejected', 'rejected']);
+    expect(cluster.nowMs - startMs).toBeCloseTo(10_100);
+    expect(await b.update(increment, { id: 'sent' })).toBe(2);
+    cluster.loseReplies(client, 0);
+    cluster.heal();
+    expect(await replica.update(increment)).toBe(3);
+  }),
+);
+
+test(
+  'a listener that fails disturbs nothing, and one that has stopped is not called',
+  withReplicas(async ({ a }) => {
+    const seen = [];
+    a.follow('', () => {
+      throw new Error('now');
+    });
+    a.follow('', () => Promise.reject(new Error('later')));
+    const unfollow = a.follow('', (changes) => seen.push([...changes]));
+    await a.update((state) => state.set('other', increment(state)));
+    await all(a);
+    unfollow();
+    await a.update(increment);
+    expect(await all(a)).toEqual({ count: 2, other: 1 });
+    expect(seen).toEqual([[], Object.entries({ count: 1, other: 1 })]);
+    expect(printed.filter((line) => /listener.*(now|later)/.test(line))).toHaveLength(6);
+  }),
+);
+
+test(
+  'busy replicas take turns, also a slow one and two on one client',
+  withReplicas(async ({ cluster, client, open }) => {
+    const [shared, slow] = [
+      lagging(cluster, client, 1),
+      lagging(cluster, await cluster.connect(), 5),
+    ];
+    const replicas = await Promise.all([shared, shared, slow].map(open));
+    const counts = await times(3, async (at) => {
+      let count = 0;
+      while ((await replicas[at].update(increment)) < 200) count++;
+      return count;
+    });
+    expect(Math.min(...counts)).toBeGreaterThan(40);
+  }),
+);
+
+test.for(['replica.close', 'client.close', 'client.shutdown'])(
+  '%s at any moment of a call gives a true outcome',
+  (name) =>
+    withReplicas(async ({ cluster, b, open }) => {
+      const [owner, method] = name.split('.');
+      const outcomes = [];
+      while (outcomes.length < 40) {
+        const client = await cluster.connect();
+        const replica = await open(lagging(cluster, client, 3));
+        await b.update(increment);
+        if (outcomes.length % 2) cluster.loseNextReply(client);
+        const conflict = b.update(increment);
+        const outcome = replica.update(set(`${outcomes.length}`, 1)).then(
+          () => 'applied',
+          (error) => error.class,
+        );
+        const read = all(replica).then(
+          () => 'done',
+          (error) => error.code,
+        );
+        await cluster.advance(outcomes.length);
+        await { replica, client }[owner][method]();
+        outcomes.push(await outcome);
+        expect(await read).toMatch(/done|CLIENT_CLOSED/);
+        expect(await replica.stopped).toBeUndefined();
+        await expect(replica.update(increment)).rejects.toMatchObject({ code: 'CLIENT_CLOSED' });
+        await Promise.all([conflict, client.close()]);
+      }
+      const state = await all(b);
+      expect(outcomes).toEqual(expect.arrayContaining(['rejected', 'applied']));
+      for (const [at, outcome] of outcomes.entries())
+        if (outcome !== 'indeterminate') expect(at in state).toBe(outcome === 'applied');
+    })(),
+);
+
+test(
+  'a replica whose watch lags neither refuses nor reads on its old state',
+  withReplicas(async ({ cluster, client, b, open }) => {
+    await b.update((state) => book(state, '1A', 'ada'));
+    const late = await open(lagging(cluster, client, 200));
+    await b.update((state) => cancel(state, '1A', 'ada'));
+    expect(await late.update((state) => book(state, '1A', 'eve'))).toBe('1A is booked for eve');
+    const earlier = all(late);
+    await b.update(increment);
+    expect(await all(late)).toEqual({ '1A': 'eve', count: 1 });
+    await earlier;
+  }),
+);

@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { execFile, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import {
   cpSync,
@@ -9,20 +9,25 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
+import { get } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 
-import { connect } from '@raftd/client';
 import { allocatePorts } from '@raftd/scripts';
+import ts from 'typescript';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
 import { userEnvironment } from '../../src/execute.js';
 import { followGuide } from '../../src/guide.js';
 import { isRunning } from '../../src/index.js';
 import { stepsOf } from '../../src/page.js';
+import { requireProgram } from '../../src/require-program.js';
 
 const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
+const RELEASE_0_9 = 'd3526bfd';
 const IDS = ['n1', 'n2', 'n3'];
 const PORTS = ['7400', '7401', '7402', '7403', '8081', '8082', '8083'];
 const project = mkdtempSync(join(tmpdir(), 'raftd-seats-'));
@@ -79,6 +84,28 @@ const book = (url: string, seat: string, customer: string): Promise<number> =>
     .catch(() => 504);
 
 const seatsOf = async (id: string) => (await fetch(`${serving.get(id).url}/seats`)).json();
+
+/** Imports a module with this text in the example's directory. */
+function load(name: string, source: string) {
+  const options = { module: ts.ModuleKind.ES2022, target: ts.ScriptTarget.ES2022 };
+  writeFileSync(join(project, `${name}.mjs`), ts.transpile(source, options));
+  return import(join(project, `${name}.mjs`));
+}
+
+const library = () => load('library', `export * from 'raftd'; export * from './dist/replica.js';`);
+const ENDPOINTS = withFreePorts('127.0.0.1:7401,127.0.0.1:7402,127.0.0.1:7403');
+const connect = async () => (await library()).connect(ENDPOINTS);
+
+/** Returns the seats that a process has pushed, and keeps them current until the process ends. */
+function pushedBy(id: string): Record<string, string> {
+  const seats = {};
+  get(`${serving.get(id).url}/changes`, (input) => {
+    createInterface({ input })
+      .on('error', () => {})
+      .on('line', (line) => Object.assign(seats, line && JSON.parse(line.replace('data: ', ''))));
+  });
+  return seats;
+}
 
 beforeAll(async () => {
   cpSync(join(ROOT, 'examples/replicated-state'), project, { recursive: true });
@@ -141,29 +168,80 @@ test('no seat is sold twice while each process is killed in turn', async () => {
   }
 });
 
-test('a process returns after the commands that it missed were compacted', async () => {
-  const before = await seatsOf('n3');
-  await kill('n3');
-  await using client = await connect(withFreePorts('127.0.0.1:7401,127.0.0.1:7402'));
-  const log = async () => (await client.rangeAll({ prefix: 'seats/log/' })).records;
-  const sell = async (seat: string): Promise<void> => {
-    await expect.poll(() => book(serving.get('n1').url, seat, 'eve')).toBe(200);
-    before[seat] = 'eve';
+test('a process that was frozen pushes what it missed', async () => {
+  const { url } = serving.get('n1');
+  const pushed = pushedBy('n3');
+  await expect.poll(() => book(url, 'freed', 'eve')).toBe(200);
+  await expect.poll(() => pushed.freed).toBe('eve');
+  process.kill(serving.get('n3').pid, 'SIGSTOP');
+  await expect.poll(() => book(url, 'missed', 'eve')).toBe(200);
+  const cancel = async () => (await fetch(`${url}/seats/freed/eve`, { method: 'DELETE' })).status;
+  await expect.poll(cancel).toBe(200);
+  process.kill(serving.get('n3').pid, 'SIGCONT');
+  await expect.poll(() => pushed).toEqual({ ...(await seatsOf('n1')), freed: null });
+});
+
+test('a replica follows changes after it was away for longer than the history lasts', async () => {
+  const { Replica } = await library();
+  await using client = await connect();
+  const writer = await Replica.open(client, 'away');
+  await writer.update((state) => ['same', 'changed', 'gone'].forEach((key) => state.set(key, 1)));
+  const watch = client.watch.bind(client);
+  const network = new EventTarget();
+  client.watch = async function* (scope, options) {
+    client.watch = watch;
+    await once(network, 'back');
+    yield* watch(scope, options);
   };
-  await sell('missed');
-  const missed = (await log()).at(-1);
-  for (let count = 0; count < 100; count++) await sell(`late${count}`);
-  expect((await log())[0].modRevision).toBeGreaterThan(missed.modRevision);
+  const away = await Replica.open(client, 'away');
+  const seen = [];
+  away.follow('', (changes) => seen.push(Object.fromEntries(changes)));
+  await writer.update((state) => state.delete('gone'), { id: 'once' });
+  await writer.update((state) => state.set('changed', 2));
+  const fromRevision = (await client.get('away/head')).modRevision;
   const then = Array.from({ length: 100 }, (_, at) => ({ type: 'put', key: `k${at}`, value: '' }));
   for (let count = 0; count < 120; count++) await client.txn({ then });
-  const watch = client.watch({ prefix: 'seats/' }, { fromRevision: missed.modRevision });
-  await expect(watch.next()).rejects.toMatchObject({ code: 'COMPACTED' });
+  const missed = watch({ prefix: 'away/' }, { fromRevision });
+  await expect(missed.next()).rejects.toMatchObject({ code: 'COMPACTED' });
 
-  await start('node dist/main.js n3');
-  expect(await seatsOf('n3')).toEqual(before);
-  await kill('n1'); // the majority now needs the node of n3
-  await expect.poll(() => book(serving.get('n3').url, 'missed', 'bob')).toBe(409);
-  await expect.poll(() => book(serving.get('n3').url, 'last', 'bob')).toBe(200);
+  network.dispatchEvent(new Event('back'));
+  await away.update((state) => state.set('twice', 1), { id: 'once' });
+  await writer.update((state) => state.set('new', 3));
+  await expect
+    .poll(() => seen.slice(1))
+    .toStrictEqual([{ changed: 2, gone: undefined }, { new: 3 }]);
+});
+
+test('the file of 0.9.0 works, and the upgrade page moves its data', async (context) => {
+  requireProgram(context, 'git', ['-C', ROOT, 'cat-file', '-t', RELEASE_0_9]);
+  const paths = ['replica', 'seats'].map(
+    (it) => `${RELEASE_0_9}:examples/replicated-state/src/${it}.ts`,
+  );
+  const released = await load('released', `${execFileSync('git', ['-C', ROOT, 'show', ...paths])}`);
+  const { Replica } = await library();
+  await using client = await connect();
+  const bookAsBefore = (name: string, seat: string) =>
+    new released.Replica(client, name, released.seats).submit({
+      type: 'book',
+      seat,
+      customer: 'ada',
+    });
+  const early = await Replica.open(client, 'old');
+  const seats = [...'abcdefghij'];
+  for (const seat of seats) await bookAsBefore('old', seat);
+  await expect(Replica.open(client, 'old')).rejects.toThrow("old/ has data of 0.9.0's replica");
+  await expect(early.read((state) => state.entries())).rejects.toThrow('0.9.0');
+
+  const page = readFileSync(join(ROOT, 'docs/operations/upgrading.md'), 'utf8');
+  const steps = /```js\n([^`]*OldReplica[^`]*)```/.exec(page)[1].replaceAll("'seats", "'old");
+  const { move } = await load(
+    'move',
+    `export async function move(client, Replica, OldReplica, machine) {${steps}}`,
+  );
+  for (let run = 0; run < 2; run++) await move(client, Replica, released.Replica, released.seats);
+  await expect(bookAsBefore('old-2', 'z')).rejects.toThrow('another replica wrote first');
+  const moved = await Replica.open(client, 'old-2');
+  expect(await moved.read((state) => state.entries())).toEqual(seats.map((it) => [it, 'ada']));
 });
 
 test('the bookings remain after Ctrl-C and a new start', async () => {
@@ -172,4 +250,32 @@ test('the bookings remain after Ctrl-C and a new start', async () => {
   await stopAll('SIGINT');
   await start('node dist/start.js');
   for (const id of IDS) expect(await seatsOf(id)).toEqual(before);
+});
+
+test('a restore stops a running replica, and new ones continue from the backup', async () => {
+  const raftctl = (command: string) =>
+    promisify(execFile)(
+      process.execPath,
+      [join(ROOT, 'dist/cli/bin/raftctl.js'), ...command.split(' ')],
+      { cwd: project },
+    );
+  await using client = await connect();
+  const running = await (await library()).Replica.open(client, 'seats');
+  const before = await seatsOf('n1');
+  await raftctl(`snapshot save seats.backup --endpoints ${ENDPOINTS}`);
+  await running.update((state) => state.set('lost', 'ada'));
+  await stopAll('SIGINT');
+  const peers = ENDPOINTS.split(',')
+    .map((address, at) => `${IDS[at]}=${address}`)
+    .join();
+  for (const id of IDS)
+    await raftctl(
+      `snapshot restore seats.backup --id ${id} --data-dir ${id}.raftd --peers ${peers}`,
+    );
+  await start('node dist/start.js');
+  expect(await running.stopped).toMatchObject({ code: 'WRONG_CLUSTER' });
+  await expect(running.read((state) => state.get('lost'))).rejects.toBe(await running.stopped);
+  const pushed = pushedBy('n3');
+  await expect.poll(() => book(serving.get('n2').url, 'lost', 'bob')).toBe(200);
+  await expect.poll(() => pushed).toEqual({ ...before, lost: 'bob' });
 });
