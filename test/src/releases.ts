@@ -19,13 +19,14 @@ export const COMMITS = {
   '0.6.0': 'ff378b2b0666a44b67bf7dc1d2ba01663f4f09fa',
   '0.7.0': '452036e7a0999825f40e335e84f89c8dd88e982e',
   '0.8.0': '7c7b768b77aeaafdbaff2c434dbd79da87c1b744',
+  '0.9.0': 'd3526bfd8d3d48f89649d5b6a05485d8d0936c70',
 } as const;
 
 export type Release = keyof typeof COMMITS;
 
 /** Oldest first. */
 export const RELEASES = Object.keys(COMMITS) as readonly Release[];
-export const LAST_RELEASE: Release = '0.8.0';
+export const LAST_RELEASE: Release = '0.9.0';
 
 /** This release and all later ones. */
 export function releasesSince(first: Release): readonly Release[] {
