@@ -21,7 +21,7 @@ export {
   parseHostPort,
   parsePeers,
 } from './settings/addresses.js';
-export { enableFileSync } from './host/plug-n-play.js';
+export { enableFileSync, loaderFlags } from './host/plug-n-play.js';
 export { DURATION_MAX_MS, DURATION_RULE, parseDurationMs } from './settings/duration.js';
 export {
   /** @deprecated Use `intendedPath`. */

@@ -46,6 +46,8 @@ export async function bundleRaftctl(root: string): Promise<void> {
   const directory = join(root, DIRECTORY);
   const inputs = await Promise.all([
     bundle(root, join(directory, 'main.js'), 'main'),
+    // Under Plug'n'Play, a process without NODE_OPTIONS can load only CommonJS.
+    bundle(root, join(directory, 'elect/watchdog-main.js'), 'watchdog'),
     ...SEPARATE.map(({ name, entry }) => bundle(root, join(root, 'packages', entry), name)),
   ]);
   writeFileSync(join(directory, 'main.LICENSES.txt'), licensesOf(root, inputs.flat()));

@@ -1,8 +1,19 @@
 import { performance } from 'node:perf_hooks';
 import { Worker } from 'node:worker_threads';
+import { environmentOfProcess } from '../base/own-process.js';
 import type { StartKeeper } from '../base/ports.js';
 import { ignoreAtExit } from '../base/process-exit.js';
 import type { FromThread, ThreadStart, ToThread, WorkerCommand, WorkerTask } from './messages.js';
+
+/**
+ * The flags in NODE_OPTIONS that each thread has for itself, and that affect its connections or
+ * warnings. The thread gets no others, because they may preload the application's modules.
+ */
+const THREAD_FLAGS = [
+  /--(dns.result.order|network.family.\S+timeout|disable.warning)[=\s]+("[^"]*"|[^\s"]+)/g,
+  /--(no.)?(network.family.autoselection|use.system.ca|warnings|deprecation)(?![\w-])/g,
+  /--tls.m(in|ax).v1\.\d/g,
+];
 
 /** Starts the keep-alive thread. */
 export const startKeeper: StartKeeper = (task, { onReport, onEnd }) => {
@@ -45,6 +56,21 @@ function createWorker(source: string, task: WorkerTask): Worker {
   if (source === '')
     throw new Error('the keep-alive thread is not built: run node scripts/setup.mjs');
   const workerData: ThreadStart = { task, nowMs: performance.now() };
-  // Clear `execArgv`: the main program's flags, such as --input-type, do not suit this script.
-  return new Worker(source, { eval: true, workerData, execArgv: [], name: 'raftd keep-alive' });
+  const { NODE_OPTIONS = '', ...variables } = environmentOfProcess();
+  const start = (flags: readonly string[]): Worker =>
+    new Worker(source, {
+      eval: true,
+      workerData,
+      // The main program's flags, such as --input-type, do not suit this script.
+      execArgv: [],
+      env: { ...variables, NODE_OPTIONS: flags.join(' ') },
+      name: 'raftd keep-alive',
+    });
+  const flags = THREAD_FLAGS.flatMap((flag) => NODE_OPTIONS.match(flag) ?? []);
+  try {
+    return start(flags);
+  } catch {
+    // Node.js refuses this flag for a thread in the versions where it applies to the whole process.
+    return start(flags.filter((flag) => !/use.system.ca/.test(flag)));
+  }
 }

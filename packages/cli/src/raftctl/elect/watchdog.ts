@@ -2,6 +2,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { accessSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { loaderFlags } from '@raftd/node/internal/values';
 
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
@@ -60,12 +61,15 @@ export class Watchdog {
   }
 
   async #start(): Promise<void> {
-    const script = fileURLToPath(new URL('./watchdog-main.js', import.meta.url));
+    const script = fileURLToPath(new URL('../watchdog.cjs', import.meta.url));
     // Check that the script exists, because the child process would otherwise print a stack trace.
     accessSync(script);
     // `detached` starts a new Unix session, so that Ctrl-C and Ctrl-Z do not reach the watchdog.
     const started = fork(script, [], {
       detached: true,
+      // The preloads in NODE_OPTIONS are meant for the command, which gets the variable in `run`.
+      env: { ...process.env, NODE_OPTIONS: undefined },
+      execArgv: [...loaderFlags(script)],
       stdio: ['inherit', 'inherit', this.#stderr, 'ipc'],
     });
     this.#process = started;
@@ -87,7 +91,9 @@ export class Watchdog {
   run(command: ChildCommand, deadline: ChildDeadline): Promise<ChildEnd> {
     return new Promise((resolve, reject) => {
       this.#run = { environment: command.environment, resolve, reject };
-      this.#send({ type: 'run', command, deadline });
+      const { NODE_OPTIONS } = process.env;
+      const environment = { ...(NODE_OPTIONS && { NODE_OPTIONS }), ...command.environment };
+      this.#send({ type: 'run', command: { ...command, environment }, deadline });
     });
   }
 
