@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { GrantSource } from '@raftd/fencing/postgres';
 import { describe, expect, test } from 'vitest';
 import { A, B } from './guard.js';
@@ -17,6 +18,8 @@ import { testTakeover } from './sql-takeover.js';
 import { outcome, testStoreContract } from './store-contract.js';
 
 const TOKENS = 'SELECT CONCAT(token) AS value FROM raftd_fence WHERE token > 0';
+
+const block = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2_500);
 
 /** The store contract, and the transaction behavior that PostgreSQL and MySQL share. */
 export function testSqlContract(sql: SqlAdapter) {
@@ -107,6 +110,24 @@ export function testSqlContract(sql: SqlAdapter) {
     await fence.write(B, insert('of B'));
     expect(await resume()).toBe('FENCED');
     expect(await log()).toEqual(['of B']);
+  });
+
+  test.for([
+    ['blocks before a statement', (db) => (block(), insert('lost')(db))],
+    ['blocks before it returns', () => block()],
+    ['waits', (db) => sleep(2_500).then(() => insert('lost')(db))],
+  ])('the error of a write that %s for too long names idleTimeoutMs', async ([, work]) => {
+    const fence = sql.fence({ idleTimeoutMs: 1_000 }, sql.pool(1));
+    const error = await fence.write(A, work).catch((it) => it);
+    expect(error.message).toContain("the guard's idleTimeoutMs of 1000");
+    expect(error.code).toMatch(
+      /^(25P03|4031|ER_CLIENT_INTERACTION_TIMEOUT|PROTOCOL_CONNECTION_LOST|ECONNRESET|EPIPE)$/,
+    );
+    const killed = await sql
+      .fence()
+      .write(A, (db) => db.query(sql.killSelf))
+      .catch((it) => it);
+    expect(killed.message).not.toContain('idleTimeoutMs');
   });
 
   test('failed work and a killed connection roll back the write and the token', async () => {

@@ -159,6 +159,27 @@ export function testTakeover(sql: SqlAdapter) {
     expect(await second).toBe(sql.dialect === 'postgres' ? 'ok' : 'INVALID_OPERATION');
   });
 
+  if (sql.dialect === 'postgres')
+    test('the remedy for a takeover works for a user whose sessions set a role', async () => {
+      const admin = await sql.connect();
+      await sql.fence().install();
+      await admin.query(`CREATE ROLE owner; CREATE ROLE member LOGIN IN ROLE owner;
+    ALTER ROLE member SET role = owner; GRANT USAGE ON SCHEMA public TO owner;
+    GRANT ALL ON raftd_fence, log, log_id_seq TO owner`);
+      const [old, db] = [
+        (await sql.connect('member')).on('error', Date),
+        await sql.connect('member'),
+      ];
+      const resume = await pausedWrite(sql.fence({ idleTimeoutMs: 0 }, old), A, 'of A');
+      const fence = sql.fence({ takeoverAfterMs: 250 }, db);
+      await expect(fence.raise(B)).rejects.toThrow(/pg_signal_backend.*SELECT current_user/);
+      await admin.query(
+        `GRANT pg_signal_backend TO ${await sql.values('SELECT current_user AS value', db)}`,
+      );
+      await fence.raise(B);
+      expect(await resume()).not.toBe('ok');
+    });
+
   test('a released fence is upgraded in place, and serves both', {
     timeout: BUILD_MS,
   }, async (context) => {

@@ -93,6 +93,24 @@ export function withCheckedLocks(error: unknown, grants: readonly Grant[]): unkn
   );
 }
 
+/** The codes with which PostgreSQL and MySQL say that they have closed an idle connection. */
+const IDLE_TOO_LONG = ['25P03', '4031'];
+/** MariaDB gives no reason, and a process that was blocked may see only the closed socket. */
+const CLOSED = ['PROTOCOL_CONNECTION_LOST', 'ECONNRESET', 'EPIPE'];
+
+/** Names `idleTimeoutMs` if that has ended, or may have ended, a write that took `lastedMs`. */
+export function withIdleLimit(error: unknown, idleTimeoutMs: number, lastedMs: number): unknown {
+  if (idleTimeoutMs === 0 || lastedMs < idleTimeoutMs) return error;
+  const isCertain = hasCode(error, ...IDLE_TOO_LONG);
+  const isClosed = hasCode(error, ...CLOSED) || unwrap(error).some((it) => it['fatal'] === true);
+  if (!isCertain && !isClosed) return error;
+  return append(
+    error,
+    `The transaction ${isCertain ? 'was' : 'may have been'} idle for the guard's idleTimeoutMs ` +
+      `of ${idleTimeoutMs}: raise that above the longest wait or event-loop block in a write`,
+  );
+}
+
 function append(error: unknown, sentence: string): unknown {
   const { message, stack } = Object(error) as Partial<Error>;
   if (!message || error instanceof FenceError || explained.has(error as Error)) return error;
