@@ -174,6 +174,44 @@ describe('a deployment is no crash', () => {
   });
 });
 
+describe("a stop signal that also ends a job's child process", () => {
+  const job = (body) => `import { exec, execSync } from 'node:child_process';
+    import { promisify } from 'node:util';
+    const onError = () => console.log('failed');
+    client.schedule(name, { cron: '@every 1s', ttlMs, onError }, async () => { ${body} })
+      .catch(Date);`;
+  const BOTH = "'kill $PPID $$'";
+
+  test.for([
+    ['execSync', `execSync(${BOTH})`, SHUT_DOWN],
+    ['exec', `await promisify(exec)(${BOTH})`, SHUT_DOWN],
+    ['a child that exits with 1', "execSync('kill $PPID; exit 1')", SHUT_DOWN],
+    [
+      'a later signal',
+      `try { execSync('kill $$'); } finally { setTimeout(() => ${SIGTERM}, 20); }`,
+      SHUT_DOWN,
+    ],
+    ['a server that closes first', `await promisify(exec)(${BOTH})`, `${sleep(500)}; ${SHUT_DOWN}`],
+    ['exit(0)', `execSync(${BOTH})`, 'exit(0)'],
+  ])('repeats the tick: %s', async ([, body, handler]) => {
+    const { name, stdout } = await runWorker(onSigterm(handler) + job(body));
+    await runWorker(job('void client.shutdown()'), { name });
+    expect([stdout, ...(await resultsOf(name))]).toEqual(['', 'interrupted', 'succeeded']);
+    expect((await shared.client.job(name).show()).lastRun.attempt).toBe(2);
+  });
+
+  test.for([
+    ['shutdown', 1],
+    ['close', 1],
+    ['shutdown', 200],
+  ])('is not assumed if only %s() follows the failure, after %i ms', async ([method, ms]) => {
+    const body = `setTimeout(() => client.${method}(), ${ms}); execSync('kill $$')`;
+    const { name, stdout } = await runWorker(onSigterm(SHUT_DOWN) + job(body));
+    expect(stdout).toContain('failed');
+    expect((await resultsOf(name))[0]).toBe('failed');
+  });
+});
+
 describe('a stop that counts as a crash says why, once', () => {
   const logError = `crash(); await once(process, 'uncaughtException')`;
   const WAYS = [

@@ -1,4 +1,4 @@
-/** In the client, only this module, `process-exit.ts` and `process-failure.ts` use `process`. */
+/** In the client, only this module, `process-*.ts` and `stop-signals.ts` use `process`. */
 
 import { cleanEnvironment, type Environment } from './clean-environment.js';
 

@@ -6,24 +6,25 @@ import { performance } from 'node:perf_hooks';
 import { exitOf } from './endings.js';
 import { errorFields } from './error-text.js';
 import type { Cancel } from './ports.js';
+import { onStopSignal } from './stop-signals.js';
 
 /** A process that runs this long after an error has survived it. Shutdown libraries end sooner. */
 const SURVIVED_MS = 10_000;
 /** A stop signal within this time after an error may come from the error's own listener. */
 const OWN_SIGNAL_MS = 1_000;
-const STOP_SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 
 /**
  * The latest series of uncaught errors that are less than `SURVIVED_MS` apart. Time is counted from
  * the first, so a service that keeps logging errors counts as having survived them.
  */
 let errors = { firstMs: -Infinity, lastMs: -Infinity, isSurvived: true, text: '' };
+let unlistenSignal: Cancel | undefined;
 
 export function watchUncaughtErrors(): Cancel {
   process.on('uncaughtExceptionMonitor', onError);
   return () => {
     process.off('uncaughtExceptionMonitor', onError);
-    for (const signal of STOP_SIGNALS) process.off(signal, onSignal);
+    unlistenSignal?.();
   };
 }
 
@@ -40,16 +41,10 @@ function onError(error: unknown): void {
   if (nowMs - errors.lastMs < SURVIVED_MS) errors.lastMs = nowMs;
   else
     errors = { firstMs: nowMs, lastMs: nowMs, isSurvived: false, text: errorFields(error).error };
-  // Listen only to signals that the program handles, because a listener disables the default
-  // action. Use a one-time listener that runs first, because some libraries count the listeners.
-  for (const signal of STOP_SIGNALS)
-    if (process.off(signal, onSignal).listenerCount(signal) > 0)
-      process.prependOnceListener(signal, onSignal);
+  unlistenSignal = onStopSignal(onSignal);
 }
 
-/** Handles a stop signal after an error. `signal` is undefined if the program emits the event. */
-function onSignal(signal?: NodeJS.Signals): void {
+/** Handles a stop signal after an error. */
+function onSignal(): void {
   errors.isSurvived ||= performance.now() - errors.firstMs > OWN_SIGNAL_MS;
-  // If the program has removed its listeners since the error, raise the signal again.
-  if (signal && process.listenerCount(signal) === 0) process.kill(process.pid, signal);
 }

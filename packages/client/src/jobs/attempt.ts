@@ -7,6 +7,7 @@ import { type TracedOperation, tracedOutcome } from '../telemetry/tracing.js';
 import { whenAborted } from '../time/waiting.js';
 import { reportError } from '../warnings/unhandled-errors.js';
 import type { RecipeHost } from '../calls/recipe-host.js';
+import { DeploymentWatch } from './deployment.js';
 import type { Plan, Tick } from './plan.js';
 import { iso, type RunStart } from './records.js';
 
@@ -94,6 +95,7 @@ export class Attempts {
       signal: controller.signal,
     };
     const timeouts: Cancel[] = [];
+    using deployment = new DeploymentWatch(this.#host.ports);
     let cut: AttemptEnd | undefined;
     const end = await new Promise<AttemptEnd>((resolve) => {
       this.#cutShort = (type, error) => {
@@ -124,7 +126,8 @@ export class Attempts {
     });
     this.#cutShort = undefined;
     for (const cancel of timeouts) cancel();
-    return end;
+    const isDeployed = end.type === 'failed' && (await deployment.stops(leadership.signal));
+    return isDeployed ? this.#endAfter(end.error, tick) : end;
   }
 
   /** Runs the job once the leadership is held, and returns how the attempt ended. */
@@ -139,16 +142,21 @@ export class Attempts {
       await this.#plan.job(tick);
       return { type: 'succeeded', tick, sawAbort };
     } catch (error) {
-      const { loss } = this.#leadership;
-      const { aborted, reason } = tick.signal;
-      // With a long TTL, an outage can fail the job's calls before it ends the leadership.
-      const body = thrown(error, reason, (it) => !this.#host.hasLeader() && isUnanswered(it));
-      const stop = loss?.reason ?? (aborted ? 'aborted' : undefined);
-      const { next } = howWorkEnds({ kind: 'job', body, stop });
-      const what = `job '${this.#plan.name}' failed after its signal had aborted`;
-      if (next === 'warn') reportError(this.#host.ports, what, error);
-      const type = next === 'fail' ? 'failed' : next === 'report' ? 'busy' : 'stopped';
-      return { type, error: loss ?? error, tick };
+      return this.#endAfter(error, tick);
     }
+  }
+
+  /** How an attempt ends whose job has thrown. */
+  #endAfter(error: unknown, tick: Tick): AttemptEnd {
+    const { loss } = this.#leadership;
+    const { aborted, reason } = tick.signal;
+    // With a long TTL, an outage can fail the job's calls before it ends the leadership.
+    const body = thrown(error, reason, (it) => !this.#host.hasLeader() && isUnanswered(it));
+    const stop = loss?.reason ?? (aborted ? 'aborted' : undefined);
+    const { next } = howWorkEnds({ kind: 'job', body, stop });
+    const what = `job '${this.#plan.name}' failed after its signal had aborted`;
+    if (next === 'warn') reportError(this.#host.ports, what, error);
+    const type = next === 'fail' ? 'failed' : next === 'report' ? 'busy' : 'stopped';
+    return { type, error: loss ?? error, tick };
   }
 }
