@@ -14,6 +14,7 @@ import { type RecipeHost, retryTransient } from '../calls/recipe-host.js';
 import type { AttemptEnd } from './attempt.js';
 import type { Plan } from './plan.js';
 import { requestPrefix, type RunStart, type Unfinished } from './records.js';
+import { BLOCKED_WAIT_MS as WAIT_MS } from './status.js';
 
 /** Takes the place of `maxCrashes` for a tick that has notes. */
 export const BLOCKED_ATTEMPTS_MAX = 3;
@@ -22,8 +23,6 @@ export const BLOCKED_TEXT: string =
   'the event loop was blocked until the lease ended; avoid blocking this process, or connect ' +
   "with keepAlive: 'worker' and a blockedMaxMs above the block time";
 
-/** The longest that a tick waits to learn how its blocked attempts end. */
-export const WAIT_MS = 300_000;
 /**
  * How long each note lasts. `blocked`: the worker was still connected when its lease ended.
  * `returned`: the function then returned. `other`: it stopped, or the worker was only cut off.

@@ -22,7 +22,7 @@ import { iso, type JobRequest, openTicks, type StoredRequest, type Unfinished } 
 import { JobReporter } from './reporter.js';
 import { RequestTracker } from './request-tracker.js';
 import { isDateSkipped } from './skips.js';
-import { neverRanText } from './status.js';
+import { BLOCKED_WAIT_MS, neverRanText } from './status.js';
 import { JobStore, RecordChanged } from './store.js';
 import { takeOver } from './take-over.js';
 
@@ -194,8 +194,10 @@ class JobLeader {
     if (tick.crashes < maxCrashes || notes.length < 2)
       return this.#startWhenFree({ ...tick, attempt: tick.attempt + 1 }, request, maxCrashes);
     const [name, error] = [store.timeline.text(tick.scheduledAtMs), blocking.BLOCKED_TEXT];
-    const untilMs = (store.record.last?.endedAtMs ?? 0) + blocking.WAIT_MS;
+    const { last, waitsAfter } = store.record;
+    const untilMs = (last?.endedAtMs ?? 0) + BLOCKED_WAIT_MS;
     if (nowMs < untilMs && notes.filter((note) => note === 'returned').length < 2) {
+      if (waitsAfter !== last?.id) await store.save({ record: { waitsAfter: last?.id } });
       plan.notify('warn', 'job_blocked', `${name} waits for its earlier attempts: ${error}`);
       return () => clock.sleep(untilMs, this.#requests.changed);
     }

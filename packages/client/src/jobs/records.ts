@@ -148,6 +148,8 @@ export interface JobRecord extends ScheduleState {
     | undefined;
   /** The last run that ended, with a shortened error. */
   readonly last?: JobRun | undefined;
+  /** The `id` of the run after which the leader waits for blocked attempts (see `blocking.ts`). */
+  readonly waitsAfter?: number | undefined;
   /** When the last successful run ended. */
   readonly succeededAtMs?: number | undefined;
   /** The latest tick that succeeded with `clearOnSuccess`. Earlier failures need no repair. */
@@ -302,6 +304,7 @@ const RECORD_FIELDS: readonly (readonly [string, Check])[] = Object.entries({
   missingMs: listOf(isTime),
   running: having(START),
   last: isRun,
+  waitsAfter: isCount,
   succeededAtMs: isTime,
   clearedMs: isTime,
   served: having({ request: isCount, throughMs: isTime }),

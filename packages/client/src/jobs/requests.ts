@@ -53,7 +53,7 @@ const leftOut = (view: JobView, scheduledAtMs: number): LeftOut => {
 };
 
 /** The tick that an operator means by a date, or by a time without its milliseconds. */
-function tickAt(view: JobView, when: When, mayAdd = false): number {
+function tickAt(view: JobView, when: When, isRetry = false): number {
   const { timeline, outcomes, record } = view;
   const { schedules } = timeline;
   const started = openTicks(record).map(({ scheduledAtMs }) => scheduledAtMs);
@@ -78,13 +78,29 @@ function tickAt(view: JobView, when: When, mayAdd = false): number {
     ...outcomes.triggered.map((it) => it.fromMs),
     ...view.requests.flatMap((it) => it.ticksMs),
   ];
-  if (only === undefined && mayAdd)
+  if (only === undefined && isRetry)
     return triggered.find((ms) => dayOf(schedules, ms) === when.day) ?? dateTick;
-  const why =
-    only === undefined || other === undefined
-      ? 'has no tick'
-      : `has several ticks; name one, such as ${timeline.text(only)} or ${timeline.text(other)}`;
-  throw invalidArgument('tick', `${dateText(when.day)} ${why}`);
+  if (only === undefined || other === undefined)
+    throw invalidArgument('tick', `${dateText(when.day)} has no tick`);
+  const skipped = isRetry && unfinished.length === 0 ? lastSkipped(view, fromMs, toMs) : [];
+  const examples = skipped.length > 0 ? skipped : [only, other];
+  const named = examples.map((ms) => timeline.text(ms)).join(' or ');
+  const what = skipped.length > 0 ? `the skipped tick ${named}` : named;
+  throw invalidArgument(
+    'tick',
+    `${dateText(when.day)} has several ticks; name one, such as ${what}`,
+  );
+}
+
+/** The first and the last tick of the latest series of skipped ticks in a period. */
+function lastSkipped({ outcomes, timeline }: JobView, fromMs: number, toMs: number): number[] {
+  for (const range of outcomes.scheduled.toReversed()) {
+    const [startMs, endMs] = [Math.max(range.fromMs, fromMs), Math.min(range.toMs, toMs)];
+    if (range.ending !== 'skipped' || startMs > endMs) continue;
+    const firstMs = timeline.after(startMs - 1) ?? Infinity;
+    if (firstMs <= endMs) return [...new Set([firstMs, timeline.latest(endMs) ?? firstMs])];
+  }
+  return [];
 }
 
 /** The missing dates that no request covers, in words. Empty if there are none. */

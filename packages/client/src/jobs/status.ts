@@ -16,6 +16,9 @@ import { firstUnskipped } from './skips.js';
 /** A job counts as overdue once a tick has waited this long, which allows for a failover. */
 export const OVERDUE_AFTER_MS = 30_000;
 
+/** The longest that a tick waits to learn how its blocked attempts end. */
+export const BLOCKED_WAIT_MS = 300_000;
+
 /** A tick is a problem once it has been interrupted this often. */
 const INTERRUPTIONS_REPORTED = 5;
 
@@ -140,8 +143,19 @@ export function jobStatus(
   const isOverdue = dueMs !== undefined && facts.overdueMs >= OVERDUE_AFTER_MS;
   const late = isOverdue ? `the tick ${text(dueMs)} is ${span(facts.overdueMs)} overdue: ` : '';
   const repeats = started.flatMap((tick) => repeatingText(record, tick) ?? []);
-  const problem = [...(why ? [late + why] : []), ...repeats].join('; ') || undefined;
+  const waits = facts.worker === null ? [] : blockedWaitText(record, nowMs);
+  const problem = [...(why ? [late + why] : []), ...waits, ...repeats].join('; ') || undefined;
   return { name, state: problem && !why ? 'overdue' : found, problem, ...facts };
+}
+
+/** The problem of a job whose leader waits for blocked attempts, if it does. */
+function blockedWaitText({ last, waitsAfter, running }: JobRecord, nowMs: number): string[] {
+  const leftMs = (last?.endedAtMs ?? 0) + BLOCKED_WAIT_MS - nowMs;
+  if (waitsAfter !== last?.id || running !== undefined || leftMs <= 0) return [];
+  return [
+    `the job waits another ${span(leftMs)} for attempts that have blocked their workers, and ` +
+      'fails the tick if they have not ended by then; skip the tick to go on now',
+  ];
 }
 
 /** The problem of a tick that keeps being interrupted, if it does. */

@@ -148,10 +148,14 @@ test.for(['fails after five minutes', 'can be skipped'])(
       const job = ({ block, attempt }) => attempt < 4 && block(HOUR);
       const { handle, logged } = await replicas(cluster, 4, job);
       await cluster.until(() => logged('job_blocked').length > 0);
+      expect((await handle.show()).problem).toMatch(
+        /waits another [45] min .* blocked their workers/,
+      );
       const skips = what === 'can be skipped';
       if (skips) await handle.skip();
       await cluster.advance(skips ? 1_000 : 301_000);
       expect((await handle.show()).lastResult).toBe(skips ? 'skipped' : 'failed');
+      expect((await handle.show()).problem ?? '').not.toContain('waits');
     }),
 );
 

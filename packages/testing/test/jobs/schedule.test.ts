@@ -182,3 +182,24 @@ test('a token from another cluster in the store is an ordinary failure', () =>
     expect(errors).toEqual([error]);
     expect(await stateOf(client)).toMatchObject({ attempt: 0, completed: 0, failed: 1 });
   }));
+
+test('a retry of a date with many ticks suggests those that were skipped', () =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    const { client } = await worker(cluster, Date, { cron: '0 * * * *' });
+    for (const hour of ['01', '02', '07']) await cluster.jumpTo(`2026-01-01T${hour}:00:00Z`);
+    const job = client.job('job');
+    const { message } = await job.retry({ tick: '2026-01-01' }).catch((error) => error);
+    expect(message).toMatch(/the skipped tick \S+T03:00\S+ or \S+T06:00\S+$/);
+    expect((await job.retry({ tick: message.split(' ').at(-1) })).ticksMs).toHaveLength(1);
+  }));
+
+test('in virtual time, a failure is reported without a wait for a signal', () =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    const delaysMs = [];
+    const onError = ({ cause }) => delaysMs.push(cluster.nowMs - cause);
+    await worker(cluster, () => Promise.reject(new Error('', { cause: cluster.nowMs })), {
+      onError,
+    });
+    await cluster.until(() => delaysMs.length > 0);
+    expect(delaysMs).toEqual([0]);
+  }));
