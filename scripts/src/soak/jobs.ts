@@ -75,6 +75,11 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     ],
     environment: { RAFTD_SEEDS: '10', RAFTD_HARMS: '100' },
   },
+  disturbances: {
+    description: 'workers make progress under blocks, outages and slow replies that never end',
+    args: [TEST, 'packages/testing/test/disturbances.isolated.test.ts'],
+    environment: { RAFTD_DISTURBANCES: '2000' },
+  },
   names: {
     description: 'new names of each kind leave the state at its starting size',
     args: [TEST, 'packages/client/test/locks/unused-names.isolated.test.ts'],

@@ -101,6 +101,7 @@ export class Call implements ReplySink {
   /** Whether the call keeps its place among the client's writes. */
   readonly isOrdered: boolean;
   readonly startedAtMs: number;
+  readonly timeoutMs: number;
   deadlineMs: number;
   /** Whether the call gets only one attempt. */
   readonly single: boolean;
@@ -162,6 +163,7 @@ export class Call implements ReplySink {
     this.endsSession = command?.type === 'session-close';
     this.isOrdered = command !== undefined && !this.renews && !this.endsSession;
     this.startedAtMs = startedAtMs;
+    this.timeoutMs = timeoutMs;
     this.deadlineMs = startedAtMs + timeoutMs;
     this.single = options.single ?? false;
     this.via = options.via;

@@ -65,7 +65,7 @@ export class LeaseThrottle {
     let tried = 0;
     for (const call of this.delayed) {
       // Do not send a call in the last tenth of its time, because its reply might come too late.
-      if (call.deadlineMs - nowMs < (call.deadlineMs - call.startedAtMs) / 10) continue;
+      if (call.deadlineMs - nowMs < call.timeoutMs / 10) continue;
       this.delayed.delete(call);
       call.delayedFor = undefined;
       this.#retry(call);

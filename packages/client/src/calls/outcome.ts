@@ -57,7 +57,7 @@ export function timeoutError(
   hasLeader: boolean,
   connectionLimit?: string,
 ): RaftdError {
-  const waitedMs = Math.round(call.deadlineMs - call.startedAtMs);
+  const waitedMs = Math.round(call.timeoutMs);
   const attempts = call.attempts.length > 0 ? call.attempts : connectionErrors;
   const details = { timeoutMs: waitedMs, attempts: attempts.length };
   const last = call.attempts.at(-1);

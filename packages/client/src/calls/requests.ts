@@ -65,9 +65,9 @@ export class Requests implements CallOwner, Caller {
   readonly #router: Router;
   readonly #options: RequestsOptions;
   readonly #sessions: Sessions;
-  readonly #sweep: DeadlineSweep;
+  readonly #sweep: DeadlineSweep<Call>;
   /** Like `#sweep`, for the calls that do not keep the process alive. */
-  readonly #idleSweep: DeadlineSweep;
+  readonly #idleSweep: DeadlineSweep<Call>;
   /** The calls that have not settled, by request id. */
   readonly #live = new TransientMap<Call>();
   #liveBytes = 0;
@@ -107,7 +107,7 @@ export class Requests implements CallOwner, Caller {
       prepare: (call, leader) => this.#prepare(call, leader),
       send: (call, leader, after) => this.#sendCommand(call, leader, after),
     });
-    const sweep = (ref: boolean): DeadlineSweep => {
+    const sweep = (ref: boolean): DeadlineSweep<Call> => {
       const live = (): Call[] => [...this.#live.values()].filter((call) => call.keepsAlive === ref);
       return new DeadlineSweep(ports, { live, expire, ref });
     };
@@ -145,6 +145,11 @@ export class Requests implements CallOwner, Caller {
    */
   overload(sinceMs: number): string | undefined {
     return this.#router.leader() && this.#throttle.reasonSince(sinceMs);
+  }
+
+  /** The clock for a time limit that spans several calls. See `DeadlineSweep`. */
+  runningMs(): number {
+    return this.#sweep.runningMs();
   }
 
   submit(body: CallBody, options: SubmitOptions): Promise<Answer> {
@@ -291,7 +296,7 @@ export class Requests implements CallOwner, Caller {
     }
   }
 
-  #sweepOf(call: Call): DeadlineSweep {
+  #sweepOf(call: Call): DeadlineSweep<Call> {
     return call.keepsAlive ? this.#sweep : this.#idleSweep;
   }
 

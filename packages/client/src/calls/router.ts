@@ -32,8 +32,8 @@ export interface RouterEvents {
   onLeaderless(connection: Connection): void;
   /** Called when another cluster has permanently replaced the client's cluster. */
   onReplaced(error: ErrorBody): void;
-  /** Whether this thread renews leases. */
-  hasLeases(): boolean;
+  /** The shortest TTL of the leases that this thread renews, or infinity if there is none. */
+  shortestTtlMs(): number;
   /** Whether closing this connection could start the grace period of a lease. */
   hasGrace(connection: Connection): boolean;
   /** Whether any call or watch needs a connection, so that the leader search should continue. */
@@ -339,7 +339,7 @@ export class Router {
       onLate: (connection) => this.#onLate(connection),
       onSilent: (connection) => this.#onSilent(connection),
       onLateCommit: (connection) => this.#onLateCommit(connection),
-      onValues: () => void (this.#events.hasLeases() && this.forRenewals()),
+      onValues: () => void (this.#events.shortestTtlMs() < Infinity && this.forRenewals()),
     };
     const { connectTimeoutMs } = this.#options;
     const clusterId = this.#cluster.requiredId;
@@ -418,7 +418,9 @@ export class Router {
     this.#redirects = 0;
     const often = this.#failures < FAST_SEARCH_ATTEMPTS;
     const options = often ? FAST_SEARCH_BACK_OFF : DEFAULT_BACK_OFF;
-    const delayMs = backOffMs(this.#failures, this.#ports.random, options);
+    // After an outage of half its TTL, a lease has less than a tenth of the TTL left.
+    const capMs = Math.min(options.capMs, this.#events.shortestTtlMs() / 20);
+    const delayMs = backOffMs(this.#failures, this.#ports.random, { ...options, capMs });
     this.#failures += 1;
     this.#cancelBackOff?.();
     const again = (): void => this.#onBackedOff();

@@ -1,7 +1,7 @@
 import type { CallContext } from '../core/contexts.js';
 import { RaftdError } from '../base/errors.js';
-import { timeoutAfterReading } from '../base/ports.js';
 import { whenAborted } from '../time/waiting.js';
+import { timeoutOfAnswer } from './deadline-sweep.js';
 
 /** Limits how long a campaign waits for the leadership or lock. */
 export interface WaitLimit {
@@ -49,10 +49,7 @@ export function waitLimit(
   });
   // A timeout of 0 needs no timer, because `onQueued` ends the wait as soon as the cluster replies
   // that the campaign is queued.
-  const { timers } = core.ports;
-  const cancel = timeoutMs
-    ? timeoutAfterReading(timers, timeoutMs, onLate, { ref: true })
-    : undefined;
+  const cancel = timeoutMs ? timeoutOfAnswer(core.ports, timeoutMs, onLate) : undefined;
   return {
     signal: controller.signal,
     late,

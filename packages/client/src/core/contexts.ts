@@ -27,7 +27,13 @@ export interface CallContext {
   readonly options: CoreOptions;
   readonly requests: Pick<
     Requests,
-    'submit' | 'submitTraced' | 'start' | 'connectionErrors' | 'connectionLimit' | 'overload'
+    | 'submit'
+    | 'submitTraced'
+    | 'start'
+    | 'connectionErrors'
+    | 'connectionLimit'
+    | 'overload'
+    | 'runningMs'
   >;
   /** Aborts when the client starts closing. */
   readonly closing: AbortSignal;

@@ -3,6 +3,7 @@ import type { ErrorBody } from '@raftd/protocol';
 import { ClusterTime } from '../calls/cluster-time.js';
 import type { Connection } from '../calls/connection.js';
 import type { Endpoints } from '../calls/endpoints.js';
+import { timeoutOfAnswer } from '../calls/deadline-sweep.js';
 import { Requests } from '../calls/requests.js';
 import { Router } from '../calls/router.js';
 import type { Closable, LeaseContext, OperatorContext } from './contexts.js';
@@ -100,7 +101,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
         onConnectionError: (connection, error) => this.#onConnectionError(connection, error),
         onLeaderless: ({ address }) => this.outage.failed(address, 'no Raft leader is reachable'),
         onReplaced: (error) => this.#onReplaced(error),
-        hasLeases: () => keepAlive.count > 0,
+        shortestTtlMs: () => keepAlive.shortestTtlMs,
         hasGrace: (connection) => keepAlive.hasGrace(connection),
         wanted: () => this.requests.waiting || this.#waiters.size > 0,
       },
@@ -219,8 +220,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
       const onAbort = (): void => finish(() => reject(signal?.reason));
       const onRefused = (error: RaftdError): void => finish(() => reject(error));
       const onDeadline = (): void => finish(() => reject(this.#unreachable(timeoutMs)));
-      const { timers } = this.ports;
-      const cancelDeadline = timeoutAfterReading(timers, timeoutMs, onDeadline, { ref: true });
+      const cancelDeadline = timeoutOfAnswer(this.ports, timeoutMs, onDeadline);
       const finish = (settle: () => void): void => {
         cancelWait?.();
         cancelDeadline();

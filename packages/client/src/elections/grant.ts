@@ -8,7 +8,7 @@ import type { HeldLease } from '../leases/held-lease.js';
 import { revoke } from '../leases/lease-commands.js';
 import { timeoutAfterReading, type Cancel, timerDelayMs } from '../base/ports.js';
 import { traced, type TracedOperation } from '../telemetry/tracing.js';
-import { callListener } from '../warnings/unhandled-errors.js';
+import { callListener, warnLimited } from '../warnings/unhandled-errors.js';
 import { OnceWarning } from '../warnings/warn-once.js';
 import type { Claim } from './claim.js';
 import type { LeadershipState } from './leadership-state.js';
@@ -190,10 +190,18 @@ export class Grant {
 
   /**
    * Whether work should pause: the leadership or lock is still held, but renewals are not being
-   * acknowledged and the `onSuspect` option is `pause`.
+   * acknowledged and the `onSuspect` option is `pause`. Warns if that has gone on for long.
    */
   get isPaused(): boolean {
-    return this.#check() && this.#onSuspect === 'pause' && this.#suspect.active;
+    if (!this.#check() || this.#onSuspect !== 'pause' || !this.#suspect.active) return false;
+    const { clock, log } = this.#core.ports;
+    const why = this.#suspect.takeReport(this.lease.ttlMs, clock.monotonicMs());
+    if (why === undefined) return true;
+    const { election } = this.facts;
+    const message = `this worker holds "${election}" but does no work, because its renewals ${why}`;
+    log.warn({ event: 'work_paused', election }, message);
+    warnLimited(clock, 'RAFTD_WORK_PAUSED', message);
+    return true;
   }
 
   assertHeld(minRemainingMs: number): void {

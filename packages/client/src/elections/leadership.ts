@@ -7,7 +7,7 @@ import type { CallContext, LeaseContext } from '../core/contexts.js';
 import { invalidArgument, type LeadershipLostError, RaftdError } from '../base/errors.js';
 import { GRANT_VIEW } from '../keys/guards.js';
 import { stopBudgetMs, workMs } from '../leases/deadline.js';
-import { timeoutAfterReading } from '../base/ports.js';
+import { timeoutOfAnswer } from '../calls/deadline-sweep.js';
 import { currentHolder } from '../warnings/self-wait.js';
 import { whenAborted } from '../time/waiting.js';
 import type { Grant } from './grant.js';
@@ -140,8 +140,7 @@ export class Leadership {
   /**
    * Waits while the state is `suspect`, that is, until lease renewals are acknowledged again.
    * Rejects with LEADERSHIP_LOST if the leadership is lost, or with TIMEOUT after `timeoutMs`. The
-   * wait lasts at most one TTL, except after repeated connection failures, when the state stays
-   * `suspect` until renewals have been stable for `calmMs`.
+   * wait lasts at most one TTL, unless `calmMs` is set or each renewal takes half the TTL or more.
    */
   async untilHeld(options: CallOptions = {}): Promise<void> {
     checkOptions(this.#core, shapes.CALL, options);
@@ -256,11 +255,8 @@ function untilHeld(
       finish(() => reject(new RaftdError('TIMEOUT', message, { class: 'rejected' })));
     };
     const unlisten = grant.onChange(refresh);
-    const { timers } = core.ports;
     const cancel =
-      timeoutMs === undefined
-        ? undefined
-        : timeoutAfterReading(timers, timeoutMs, onTimeout, { ref: true });
+      timeoutMs === undefined ? undefined : timeoutOfAnswer(core.ports, timeoutMs, onTimeout);
     const unlistenAbort = whenAborted(signal, onAbort);
     if (signal?.aborted) onAbort();
     else refresh();

@@ -45,7 +45,10 @@ const SHORT_LEADERSHIP_BACK_OFF: BackOffOptions = { floorMs: 10, baseMs: 25, cap
 /** The election is vacant while all replicas wait after an error, so the wait stays short. */
 const ERROR_DELAY_MAX_MS = 8_000;
 
-export type RunBody = (leadership: Leadership) => Promise<void> | void;
+/** The work of a leader. It may return anything: a promise is awaited, and the value is ignored. */
+export type RunBody =
+  | ((leadership: Leadership) => Promise<void> | void)
+  | ((leadership: Leadership) => void);
 
 /**
  * Runs `body` while leading, and campaigns again if leadership is lost. Resolves when `signal`

@@ -2,6 +2,8 @@
  * The connection counts as flapping if renewals are interrupted this many times in a short period.
  */
 const FLAPS = 3;
+/** A pause of work is reported after this many times `calmMs` or the TTL. */
+const PERIODS_REPORTED = 3;
 
 /**
  * A grant is suspect while its renewals are not acknowledged. This class keeps a flapping
@@ -18,6 +20,10 @@ export class SuspectState {
   #hasCause = false;
   /** Whether the grant stays suspect without a cause, because it was suspect too often. */
   #isDamped = false;
+  /** Since when only the damping has kept work from resuming. Infinity if it does not. */
+  #heldBackAtMs = Number.POSITIVE_INFINITY;
+  /** Whether `takeReport` has reported the present pause. */
+  #isReported = false;
 
   /**
    * `calmMs` is how long renewals must be stable before a flapping connection is trusted again.
@@ -53,7 +59,21 @@ export class SuspectState {
     if (hasCause && !this.#hasCause) this.#begin(nowMs);
     if (!hasCause && this.#hasCause) this.#endedAtMs = nowMs;
     this.#hasCause = hasCause;
-    if (!hasCause && nowMs - this.#endedAtMs >= this.#calmMs) this.#isDamped = false;
+    if (hasCause) return;
+    if (nowMs - this.#endedAtMs >= this.#calmMs) this.#isDamped = false;
+    this.#heldBackAtMs = this.#isDamped ? Math.min(this.#heldBackAtMs, nowMs) : Infinity;
+    this.#isReported &&= this.#isDamped;
+  }
+
+  /** Says what is wrong with the renewals, once for each pause that lasts unusually long. */
+  takeReport(ttlMs: number, nowMs: number): string | undefined {
+    const sinceMs = this.#hasCause ? (this.#startedAtMs.at(-1) ?? nowMs) : this.#heldBackAtMs;
+    const periodMs = this.#hasCause ? ttlMs : this.#calmMs;
+    if (this.#isReported || nowMs - sinceMs < PERIODS_REPORTED * periodMs) return undefined;
+    this.#isReported = true;
+    return this.#hasCause
+      ? `take half of its ttlMs of ${ttlMs} or more; raise ttlMs`
+      : `are never stable for its calmMs of ${this.#calmMs}; lower or remove calmMs`;
   }
 
   #begin(nowMs: number): void {

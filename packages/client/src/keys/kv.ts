@@ -6,7 +6,7 @@ import type { CallOptions } from '../calls/call.js';
 import { type Caller, command, dataCommand, query } from '../calls/caller.js';
 import type { CallContext } from '../core/contexts.js';
 import { mayHaveHappened } from '../base/error-classes.js';
-import { invalidArgument } from '../base/errors.js';
+import { invalidArgument, RaftdError } from '../base/errors.js';
 import { forLeases } from '../leases/instances.js';
 import { revoke } from '../leases/lease-commands.js';
 import { type Guarded, readGuard, toGuards } from './guards.js';
@@ -179,11 +179,15 @@ async function withTtl(
   checkInteger('ttlMs', ttlMs, 1);
   const { clock } = core.ports;
   const startMs = clock.monotonicMs();
+  const deadlineMs = core.requests.runningMs() + timeoutMs;
   const lease = core.ports.randomId() as LeaseId;
   const grant = dataCommand({ type: 'lease-grant', lease, ttlMs });
   await command(core.requests, 'lease-grant', grant, { signal, timeoutMs });
   try {
-    const leftMs = Math.max(1, Math.ceil(timeoutMs - (clock.monotonicMs() - startMs)));
+    // With `ifAbsent`, a put that is this late could miss another caller's key that has expired.
+    if (clock.monotonicMs() - startMs > Math.max(timeoutMs, ttlMs))
+      throw new RaftdError('UNAVAILABLE', 'not written: this process was blocked beyond ttlMs');
+    const leftMs = Math.max(1, Math.ceil(deadlineMs - core.requests.runningMs()));
     const result = await write(lease, { signal, timeoutMs: leftMs });
     if (result.succeeded === false) core.background(revoke(core, { id: lease }));
     return result;

@@ -1,7 +1,8 @@
+import { timeoutOfAnswer } from '../calls/deadline-sweep.js';
 import type { WaitLimit } from '../calls/wait-limit.js';
 import type { CallContext } from '../core/contexts.js';
 import { RaftdError } from '../base/errors.js';
-import { timeoutAfterReading, timerDelayMs } from '../base/ports.js';
+import { timerDelayMs } from '../base/ports.js';
 import { pause } from '../time/waiting.js';
 import { reportLateError, warnLimited, warnOfError } from '../warnings/unhandled-errors.js';
 
@@ -109,7 +110,7 @@ function runHealthCheck(
       controller.abort(late);
       fail(late);
     };
-    const cancel = timeoutAfterReading(core.ports.timers, timeoutMs, onTimeout, { ref: true });
+    const cancel = timeoutOfAnswer(core.ports, timeoutMs, onTimeout);
     ended.addEventListener('abort', onEnded, { once: true });
     const checking = async (): Promise<boolean | void> => check({ signal: controller.signal });
     checking().then(

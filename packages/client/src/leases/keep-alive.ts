@@ -121,9 +121,9 @@ export class KeepAlive implements Renewals {
     });
   }
 
-  /** The number of leases that are being renewed. */
-  get count(): number {
-    return this.#leases.size;
+  /** Infinity if no lease is being renewed. */
+  get shortestTtlMs(): number {
+    return this.#ttls.shortestMs;
   }
 
   /** Whether a lease with a grace period needs this connection to stay open. */

@@ -1,4 +1,5 @@
 import { type Cancel, type ClientPorts, timerDelayMs } from '../base/ports.js';
+import { noteExpiry } from '../warnings/expiring-leases.js';
 import type { HeldLease, LeaseListener } from './held-lease.js';
 import { TtlCounts } from './keep-alive.js';
 
@@ -10,11 +11,12 @@ const TICKS = 20;
  * leadership also call `refresh()`, so that they see a stall even before the late timer has run.
  */
 export class LoopWatch {
-  readonly #ports: Pick<ClientPorts, 'clock' | 'timers'>;
+  readonly #ports: Pick<ClientPorts, 'clock' | 'timers' | 'log'>;
   readonly #leases = new Set<HeldLease>();
   readonly #ttls = new TtlCounts();
   readonly #listener: LeaseListener = {
-    onLost: (_reason, _cause, lease) => {
+    onLost: (reason, _cause, lease) => {
+      if (reason === 'expired') noteExpiry(this.#ports, lease);
       if (this.#leases.delete(lease)) this.#ttls.change(lease.ttlMs, -1);
       if (this.#leases.size === 0) this.#rest();
     },
@@ -24,7 +26,7 @@ export class LoopWatch {
   #cancelTimer: Cancel | undefined;
   #lagMaxMs = 0;
 
-  constructor(ports: Pick<ClientPorts, 'clock' | 'timers'>) {
+  constructor(ports: Pick<ClientPorts, 'clock' | 'timers' | 'log'>) {
     this.#ports = ports;
   }
 

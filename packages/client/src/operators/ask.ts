@@ -4,7 +4,7 @@ import type { Connection } from '../calls/connection.js';
 import type { NodeId } from '../calls/endpoints.js';
 import type { OperatorContext } from '../core/contexts.js';
 import { fromBody, RaftdError } from '../base/errors.js';
-import { timeoutAfterReading } from '../base/ports.js';
+import { timeoutOfAnswer } from '../calls/deadline-sweep.js';
 import { whenAborted } from '../time/waiting.js';
 
 export interface AskOptions {
@@ -36,7 +36,7 @@ export function ask(
       const message = `${address} did not answer within ${timeoutMs} ms`;
       giveUp(new RaftdError('UNAVAILABLE', message, { details: { address } }));
     };
-    const cancel = timeoutAfterReading(core.ports.timers, timeoutMs, onTimeout, { ref: true });
+    const cancel = timeoutOfAnswer(core.ports, timeoutMs, onTimeout);
     const unlisten = whenAborted(signal, onAbort);
     connection.send(
       { ...question, requestId },

@@ -51,7 +51,7 @@ export async function checkState(
 ): Promise<ClusterCheck> {
   const { signal, timeoutMs = core.options.timeoutMs } = options;
   checkWait('timeoutMs', timeoutMs, 1);
-  const deadlineMs = core.ports.clock.monotonicMs() + timeoutMs;
+  const deadlineMs = core.requests.runningMs() + timeoutMs;
   const begin = { type: 'state-check', begin: true } as const;
   const { checks } = await administer(core.requests, 'state-checks', begin, options);
   const before = Math.max(0, ...checks.map(({ index }) => index));
@@ -59,7 +59,7 @@ export async function checkState(
     signal?.throwIfAborted();
     const reported = await askAll(core, signal);
     const index = commonIndex(reported, before);
-    const isOver = core.ports.clock.monotonicMs() >= deadlineMs;
+    const isOver = core.requests.runningMs() >= deadlineMs;
     if (index !== undefined || isOver) return compared(reported, index);
     await pause(core.ports.timers, ROUND_MS, [signal]);
   }

@@ -28,9 +28,9 @@ export async function transferLeadership(
   const { to, signal, timeoutMs = core.options.timeoutMs } = options;
   checkWait('timeoutMs', timeoutMs, 1);
   if (to !== undefined) checkName('to', to);
-  const deadlineMs = core.ports.clock.monotonicMs() + timeoutMs;
+  const deadlineMs = core.requests.runningMs() + timeoutMs;
   const remaining = (): CallOptions => {
-    const leftMs = deadlineMs - core.ports.clock.monotonicMs();
+    const leftMs = deadlineMs - core.requests.runningMs();
     return { signal, timeoutMs: Math.max(1, leftMs) };
   };
   const first = await findLeader(core, remaining());
@@ -49,7 +49,7 @@ export async function transferLeadership(
       if (!(error instanceof RaftdError) || !error.retryable) throw error;
       if (error.code === 'TRANSFER_FAILED') refusal = error;
       // Prefer an earlier refusal, because the last attempt may only have run out of time.
-      if (core.ports.clock.monotonicMs() >= deadlineMs) throw refusal ?? error;
+      if (core.requests.runningMs() >= deadlineMs) throw refusal ?? error;
     }
     await pause(core.ports.timers, backOffMs(failures, core.ports.random), [signal]);
   }

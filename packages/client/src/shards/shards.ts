@@ -31,7 +31,9 @@ export interface ShardOptions extends Omit<JoinOptions, 'metadata'>, WorkOptions
  * Works on one shard until `leadership.signal` aborts. The shard moves to another worker only after
  * this callback returns, unless the lease is lost first.
  */
-export type ShardBody = (shard: number, leadership: Leadership) => Promise<void> | void;
+export type ShardBody =
+  | ((shard: number, leadership: Leadership) => Promise<void> | void)
+  | ((shard: number, leadership: Leadership) => void);
 
 interface Task {
   readonly name: string;

@@ -10,7 +10,7 @@ const warning = new OnceWarning('RAFTD_RETURNED_AT_ONCE');
 export async function runLastingBody(
   { timers, log }: Pick<ClientPorts, 'timers' | 'log'>,
   { name, signal }: { readonly name: string; readonly signal: AbortSignal },
-  body: () => Promise<void> | void,
+  body: () => unknown,
 ): Promise<void> {
   let hasWaited = false;
   timers.defer(() => {

@@ -127,6 +127,15 @@ describe('after a stall the client', () => {
     valueOf(put);
   });
 
+  it('still connects, if the stall has outlasted the timeout', async () => {
+    cluster.node(2).freeze();
+    const connecting = watchOutcome(cluster.connect({ to: [2], timeoutMs: 5_000 }));
+    await world.blockClients(12_000);
+    cluster.node(2).thaw();
+    await world.advance(1_000);
+    valueOf(connecting);
+  });
+
   it('times out an unanswered call', async () => {
     cluster.node(1).freeze();
     const put = watchOutcome(client.put('k', 'v', { timeoutMs: 1_000 }));

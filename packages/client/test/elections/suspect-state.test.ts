@@ -1,3 +1,4 @@
+import { captureWarnings } from '@raftd/test/expected-warnings';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Client } from '../../src/api/client.js';
 import type { Leadership } from '../../src/elections/leadership.js';
@@ -6,6 +7,8 @@ import { FakeCluster } from '../harness/cluster.js';
 import { lead, TTL } from '../harness/lead.js';
 import { valueOf, watchOutcome } from '../harness/outcome.js';
 import { World } from '../harness/world.js';
+
+captureWarnings('RAFTD_WORK_PAUSED');
 
 let world: World;
 let cluster: FakeCluster;
@@ -32,8 +35,8 @@ async function flap(times: number, everyMs: number): Promise<void> {
 }
 
 describe('a flapping suspect state', () => {
-  it('stays suspect from the third time until one TTL passes without a fault', async () => {
-    const leadership = await lead(world, client);
+  it('stays suspect from the third time until calmMs passes without a fault', async () => {
+    const leadership = await lead(world, client, { calmMs: TTL });
     const seen = statesOf(leadership);
     await flap(20, 2_000);
     expect(seen).toEqual(['suspect', 'leading', 'suspect', 'leading', 'suspect']);
@@ -72,7 +75,7 @@ describe('a flapping suspect state', () => {
   });
 
   it('is not damped if it is rare or calmMs is 0', async () => {
-    const rare = statesOf(await lead(world, client));
+    const rare = statesOf(await lead(world, client, { calmMs: TTL }));
     await flap(4, TTL + 1_000);
     expect(rare).toHaveLength(8);
     const other = await cluster.connect({ to: [1] });
@@ -84,8 +87,28 @@ describe('a flapping suspect state', () => {
     expect(undamped).toHaveLength(8);
   });
 
+  it('ends with each acknowledged renewal by default', async () => {
+    const seen = statesOf(await lead(world, client));
+    await flap(10, 500);
+    expect(seen).toEqual(Array(10).fill(['suspect', 'leading']).flat());
+  });
+
+  it('warns once each time that calmMs holds work back for three periods', async () => {
+    const leadership = await lead(world, client, { calmMs: 2_000 });
+    const warnings = [];
+    for (const further of [5, 20, 5, 20]) {
+      await flap(3, 500);
+      const waiting = watchOutcome(leadership.untilHeld());
+      await flap(further, 500);
+      await world.advance(5_000);
+      valueOf(waiting);
+      warnings.push(world.messages.filter((it) => it.includes('calmMs of 2000')).length);
+    }
+    expect(warnings).toEqual([0, 1, 1, 2]);
+  });
+
   it('does not extend the lease beyond the deadline of the last renewal', async () => {
-    const leadership = await lead(world, client);
+    const leadership = await lead(world, client, { calmMs: TTL });
     await flap(5, 2_000);
     for (const node of cluster.nodes) node.freeze();
     const { remainingMs } = leadership;
