@@ -58,3 +58,8 @@ export function stepsOf(text: string): readonly Step[] {
 export function patternOf(line: string): string {
   return line.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replaceAll('…', '.*');
 }
+
+/** The blocks of JavaScript and TypeScript. */
+export function codeOf(page: string): readonly string[] {
+  return blocksOf(page, '(?:js|mjs|javascript|ts|typescript)');
+}

@@ -26,7 +26,7 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { execute } from '../../src/execute.js';
 import { filesOf, followGuide, PROGRAM_GUIDES } from '../../src/guide.js';
 import { PATIENT, requireProgram } from '../../src/index.js';
-import { blocksOf, docsChapter, docsPage, pagesIn, stepsOf } from '../../src/page.js';
+import { blocksOf, codeOf, docsChapter, docsPage, pagesIn, stepsOf } from '../../src/page.js';
 import { installRaftd, npmInstall } from '../../src/pack-raftd.js';
 
 const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
@@ -59,8 +59,6 @@ const FOLLOWED = {
   // readme.test.ts covers the commands in `sh` blocks.
   README: README.replace(/^```sh\n.*?^```$/gms, ''),
 };
-
-const codeOf = (page) => blocksOf(page, '(?:js|mjs|javascript|ts|typescript)');
 
 /** The programs that no `console` block runs. Each has its own test below. */
 const [TUTORIAL] = codeOf(docsPage('guides/tutorial'));
@@ -120,21 +118,6 @@ test('every complete program in the manual is run by a test', () => {
   expect([...programs, ...saved].filter((code) => !run.includes(code))).toEqual([]);
 });
 
-test('every signal handler in the manual takes SIGINT and SIGTERM, also a second time', () => {
-  const pages = pagesIn('.', 'guides', 'operations', 'reference', 'api');
-  const code = [README, ...pages.map((name) => docsPage(name))].flatMap(codeOf);
-  const handlers = code.join('').match(/^.*'SIG(INT|TERM)'.*$/gm);
-  expect(handlers.filter((it) => !it.includes("['SIGINT', 'SIGTERM']) process.on("))).toEqual([]);
-});
-
-test('no transcript waits in a loop or hides output', () => {
-  const pages = pagesIn('.', 'guides', 'operations', 'reference').map((name) => docsPage(name));
-  const billing = readFileSync(join(ROOT, 'examples/billing/README.md'), 'utf8');
-  const commands = stepsOf([README, billing, ...pages].join('')).map(({ command }) => command);
-  const scaffolding = /^until |\bsleep \d|\bwait [$%]|[2&]>|> ?\/dev\/null|curl -f?sf? /;
-  expect(commands.filter((command) => scaffolding.test(command))).toEqual([]);
-});
-
 test.for([
   ['other output', '$ echo a\nb', 'echo a printed'],
   ['another order', '$ echo a; echo b\nb\na', 'echo b printed'],
@@ -187,6 +170,16 @@ describe('from the packed package', { concurrent: true }, () => {
     child.stdout.on('data', (data) => (worker.output += data));
     child.stderr.on('data', (data) => (worker.errors += data));
     return worker;
+  }
+
+  function typeErrorsOf(code) {
+    const flags = '--noEmit --strict --skipLibCheck --module nodenext --lib es2022 --types node';
+    return execute(
+      project({ 'a.mts': code }),
+      'node_modules/.bin/tsc',
+      'a.mts',
+      ...flags.split(' '),
+    );
   }
 
   const untilPrinted = (worker, text) =>
@@ -492,12 +485,42 @@ describe('from the packed package', { concurrent: true }, () => {
     },
   );
 
+  test('a preferred worker that has failed leaves the backup leading', async (context) => {
+    await using cluster = await startCluster({ nodes: 1, flags: PATIENT });
+    await using client = await connect(cluster.endpoints);
+    const backup = client.election('feed');
+    const first = await backup.campaign({ ttlMs: 600_000 });
+    const broken = filesOf(docsPage('guides/elections'))
+      .get('preferred.mjs')
+      .replace(/if \(!signal.*/, "throw new Error('broken');")
+      .replace(
+        'setInterval(takeOver',
+        "setInterval(() => takeOver().then(() => console.log('tried'))",
+      );
+    const env = { RAFTD_ENDPOINTS: cluster.endpoints };
+    const worker = start(context, project({ 'broken.mjs': broken }), 'broken.mjs primary', env);
+    await once(first.signal, 'abort');
+    await first.resign();
+    const second = await backup.campaign({ ttlMs: 600_000 });
+    await untilPrinted(worker, `leads\n${'tried\n'.repeat(5)}`);
+    expect(second.held).toBe(true);
+  });
+
+  test('a body may return anything, and a wrapper may pass that on', async () => {
+    const bodies = `import { connect, type Leadership, type RunBody } from 'raftd';
+      const client = await connect();
+      const write = () => client.put('k', 'v');
+      await client.election('e').run(write);
+      await client.election('e').run({ onError: write, onQueued: write }, write);
+      await client.group('g').run({}, write);
+      await client.shards('s', { count: 1, onError: write }, write);
+      await client.schedule('j', { cron: '@daily', onError: write, onNotice: write }, write);
+      export const wrap = async (body: RunBody, it: Leadership): Promise<void> => body(it);`;
+    expect(await typeErrorsOf(bodies)).toBe('');
+  });
+
   test('the metadata example of the elections guide type-checks', async () => {
-    const directory = project({ 'url.mts': blocksOf(docsPage('guides/elections'), 'ts')[0] });
-    const flags = '--noEmit --strict --skipLibCheck --module nodenext --lib es2022 --types node';
-    expect(await execute(directory, 'node_modules/.bin/tsc', 'url.mts', ...flags.split(' '))).toBe(
-      '',
-    );
+    expect(await typeErrorsOf(blocksOf(docsPage('guides/elections'), 'ts')[0])).toBe('');
   });
 
   test.for([

@@ -1,0 +1,39 @@
+// Rules for the manual's programs and transcripts that need no run.
+
+import { readFileSync } from 'node:fs';
+
+import { expect, test } from 'vitest';
+
+import { filesOf } from '../../src/guide.js';
+import { codeOf, docsPage, pagesIn, stepsOf } from '../../src/page.js';
+
+const read = (path) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
+const README = read('README.md');
+
+test('every signal handler in the manual takes SIGINT and SIGTERM, also a second time', () => {
+  const pages = pagesIn('.', 'guides', 'operations', 'reference', 'api');
+  const code = [README, ...pages.map((name) => docsPage(name))].flatMap(codeOf);
+  const handlers = code.join('').match(/^.*'SIG(INT|TERM)'.*$/gm);
+  expect(handlers.filter((it) => !it.includes("['SIGINT', 'SIGTERM']) process.on("))).toEqual([]);
+});
+
+test('a guide that raises blockedMaxMs gives the matching idleTimeoutMs', () => {
+  for (const page of ['from-cron', 'frameworks', 'jobs', 'ttl'].map((it) =>
+    docsPage(`guides/${it}`),
+  ))
+    expect(page).toContain(`idleTimeoutMs: ${/blockedMaxMs: ([\d_]+)/.exec(page)[1]}`);
+});
+
+test("the NestJS guide's logger prints the module's warning", () => {
+  const files = filesOf(docsPage('guides/frameworks'));
+  const [, level] = /Logger\.(\w+)\(/.exec(files.get('raftd.module.ts'));
+  expect(/logger: \[.*\]/.exec(files.get('main.ts'))[0]).toContain(level);
+});
+
+test('no transcript waits in a loop or hides output', () => {
+  const pages = pagesIn('.', 'guides', 'operations', 'reference').map((name) => docsPage(name));
+  const billing = read('examples/billing/README.md');
+  const commands = stepsOf([README, billing, ...pages].join('')).map(({ command }) => command);
+  const scaffolding = /^until |\bsleep \d|\bwait [$%]|[2&]>|> ?\/dev\/null|curl -f?sf? /;
+  expect(commands.filter((command) => scaffolding.test(command))).toEqual([]);
+});
