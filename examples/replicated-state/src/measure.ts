@@ -30,7 +30,7 @@ async function rates(callers: number, calls: Calls, ms: number): Promise<number[
 async function compare(callers: number, own: Calls, plain: Calls): Promise<string> {
   const rounds: { own: number[]; plain: number[] }[] = [];
   for (const calls of [plain, own]) await rates(callers, calls, 1_000); // a warm-up
-  const [count, ms] = callers > 100 ? [9, 1_000] : [41, 100];
+  const [count, ms] = callers > 1 ? [7, 1_000] : [41, 100];
   while (rounds.length < count)
     rounds.push({ plain: await rates(callers, plain, ms), own: await rates(callers, own, ms) });
   const totals = rounds[0].own.map((_, at) => sum(rounds.map((round) => round.own[at])));

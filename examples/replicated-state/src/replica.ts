@@ -15,8 +15,8 @@ const [RECORDS_MAX, BYTES_MAX] = [120, 1_000_000];
 const BATCH_CALLS_MAX = 500;
 /** An id is remembered until this many bytes of later ids and results are stored. */
 const ID_BYTES_KEPT = 5_000_000;
-/** After a conflict, each replica takes the lock for this many batches. */
-const TURNS = 20;
+/** After a conflict, each replica takes the lock for some turns of a few batches. */
+const [TURNS, TURN_BATCHES] = [10, 5];
 
 export interface ReadonlyState<Value> {
   get(key: string): Value | undefined;
@@ -148,15 +148,16 @@ export class Replica<Value = unknown> {
       try {
         // The lock only gives each replica its turn. Comparing the head makes an update atomic.
         const held = await (this.#turns-- > 0 ? this.#lock.acquire(lockOptions) : undefined);
-        let written: Promise<void>;
         try {
           if (held) await this.#catchUp();
-          written = this.#writeBatch();
+          for (let left = held ? TURN_BATCHES : 1; left > 0 && this.#updates.size > 0; left--) {
+            await this.#writeBatch();
+            // Callers that got their results can add updates to the next batch.
+            await new Promise((resolve) => process.nextTick(resolve));
+          }
         } finally {
-          // A client's writes keep their order. If the release fails, the lock expires.
-          held?.release().catch(() => {});
+          held?.release().catch(() => {}); // if this fails, the lock expires
         }
-        await written;
       } catch (error) {
         for (const call of this.#updates) call.reject(call.isSent ? error : asUnsent(error));
       }
