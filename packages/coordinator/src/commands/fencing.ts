@@ -5,24 +5,24 @@ import type { ClientCommand, Guard } from './commands.js';
 import type { Refusal } from './results.js';
 
 /**
- * Which keys a command writes. A function returns the write, which is then checked against the
- * prefixes that are bound to an election.
+ * Which keys a command writes. A function returns all of its writes, which are then checked
+ * against the prefixes that are bound to an election.
  */
 type Writes<C> =
   // The writes of a transaction depend on its comparisons, so its handler calls `guardMissing`.
   C extends { readonly type: 'txn' | 'etcd-txn' }
     ? 'checked-by-handler'
     : C extends { readonly guards: readonly Guard[] }
-      ? (command: C) => KeyWrite
+      ? (command: C) => readonly KeyWrite[]
       : C extends { readonly key: unknown }
         ? { readonly error: 'a command with a key needs the field guards'; readonly guards: never }
         : 'no-key';
 
 /** The end of a lease also deletes its keys. That needs no token, because it must not fail. */
 const WRITES: { readonly [C in ClientCommand as C['type']]: Writes<C> } = {
-  put: (command) => command,
-  delete: (command) => command,
-  'delete-range': (command) => command,
+  put: (command) => [command],
+  delete: (command) => [command],
+  'delete-range': (command) => [command],
   txn: 'checked-by-handler',
   'etcd-txn': 'checked-by-handler',
   'lease-grant': 'no-key',
@@ -54,9 +54,9 @@ const WRITES: { readonly [C in ClientCommand as C['type']]: Writes<C> } = {
 export function fencingRefusal(state: State, command: ClientCommand): Refusal | undefined {
   if (!('guards' in command)) return undefined;
   const { guards } = command;
-  const writes = WRITES[command.type] as string | ((command: ClientCommand) => KeyWrite);
-  return (
-    guardRefusal(state, guards) ??
-    (typeof writes === 'string' ? undefined : guardMissing(state, guards, writes(command)))
-  );
+  const writes = WRITES[command.type] as string | ((command: ClientCommand) => readonly KeyWrite[]);
+  let refusal = guardRefusal(state, guards);
+  if (typeof writes === 'string') return refusal;
+  for (const write of writes(command)) refusal ??= guardMissing(state, guards, write);
+  return refusal;
 }

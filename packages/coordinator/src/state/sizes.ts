@@ -14,18 +14,30 @@ export const OVERHEAD_BYTES = 64;
  * changing the formula requires a new state machine version (feature level).
  */
 export function replyBytes(result: CommandResult): number {
-  if (result.type === 'txn') {
-    return result.results.reduce((sum, part) => sum + operationBytes(part), OVERHEAD_BYTES);
+  switch (result.type) {
+    case 'txn':
+      return result.results.reduce((sum, part) => sum + operationBytes(part), OVERHEAD_BYTES);
+    case 'etcd-result': {
+      const records = result.outputs.flatMap((output) => output.records);
+      const rows = OVERHEAD_BYTES * (1 + result.outputs.length);
+      return records.reduce((sum, record) => sum + recordBytes(record), rows);
+    }
+    case 'campaign':
+      if (result.state.state !== 'granted') return OVERHEAD_BYTES;
+      return OVERHEAD_BYTES + leaderBytes(result.state.leader);
+    case 'put':
+    case 'delete':
+    case 'delete-range':
+    case 'lease-grant':
+    case 'lease-renew':
+    case 'lease-revoke':
+    case 'withdraw':
+    case 'fence-advance':
+    case 'intervention':
+    case 'done':
+    case 'refused':
+      return OVERHEAD_BYTES;
   }
-  if (result.type === 'etcd-result') {
-    const records = result.outputs.flatMap((output) => output.records);
-    const rows = OVERHEAD_BYTES * (1 + result.outputs.length);
-    return records.reduce((sum, record) => sum + recordBytes(record), rows);
-  }
-  if (result.type === 'campaign' && result.state.state === 'granted') {
-    return OVERHEAD_BYTES + leaderBytes(result.state.leader);
-  }
-  return OVERHEAD_BYTES;
 }
 
 function operationBytes(result: OperationResult): number {

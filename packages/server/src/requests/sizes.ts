@@ -123,7 +123,14 @@ function commandResultBytes(result: CommandResult): number {
       const texts = Object.values(result.refusal).filter((field) => typeof field === 'string');
       return ROW_BYTES + textBytes(...texts);
     }
-    default:
+    case 'put':
+    case 'delete':
+    case 'delete-range':
+    case 'lease-revoke':
+    case 'withdraw':
+    case 'fence-advance':
+    case 'intervention':
+    case 'done':
       return ROW_BYTES;
   }
 }

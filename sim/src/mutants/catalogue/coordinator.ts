@@ -159,8 +159,8 @@ export const COORDINATOR_BUGS: readonly Mutant[] = [
   }),
   mutant('P29', 'b', 'checks the guard of a write when it is proposed, not when it is applied', {
     file: 'packages/coordinator/src/commands/fencing.ts',
-    anchor: '    guardRefusal(state, guards) ??\n',
-    replacement: '',
+    anchor: 'let refusal = guardRefusal(state, guards);',
+    replacement: 'let refusal = guardRefusal(state, []);',
     moreEdits: [
       {
         file: 'packages/server/src/requests/requests.ts',
