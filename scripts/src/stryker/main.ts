@@ -32,7 +32,7 @@ const listed = (name: string): string[] | undefined =>
   process.env[name]?.match(/[^\s,]+/g) ?? undefined;
 const since = process.env['RAFTD_SINCE'];
 const paths = listed('RAFTD_MUTATE') ?? [since ? 'packages' : 'packages/raft'];
-const targets = findTargets(ROOT, paths, since);
+const targets = paths.flatMap((path) => findTargets(ROOT, path, since));
 
 if (targets.length === 0) process.stdout.write(`no source line has changed since ${since}\n`);
 else {

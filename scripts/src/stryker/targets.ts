@@ -7,6 +7,7 @@ const ONLY_ASSERTIONS = /\/(assert|invariants)\.ts$/;
 /** Quick tests of a package that are outside its directory. */
 const OTHER_TESTS: Readonly<Record<string, readonly string[]>> = {
   raft: ['test/suites/raft-traces.test.ts'],
+  storage: ['test/suites/storage-contract.test.ts'],
   client: ['packages/testing/test'],
 };
 
@@ -19,10 +20,11 @@ function filesIn(root: string, paths: readonly string[]): string[] {
   return git(root, 'ls-files', ...flags, '--', ...paths).split('\n');
 }
 
-/** The source files in `paths`, or with `since`, their changed lines as `FILE:FIRST-LAST`. */
-export function findTargets(root: string, paths: readonly string[], since?: string): string[] {
-  const files = filesIn(root, paths).filter((it) => SOURCE.test(it) && !ONLY_ASSERTIONS.test(it));
-  if (files.length === 0) throw new Error(`${paths.join(' ')} has no source file of a package`);
+/** The source files at `path`, or with `since`, their changed lines as `FILE:FIRST-LAST`. */
+export function findTargets(root: string, path: string, since?: string): string[] {
+  if (/:\d+-\d+$/.test(path)) return [path];
+  const files = filesIn(root, [path]).filter((it) => SOURCE.test(it) && !ONLY_ASSERTIONS.test(it));
+  if (files.length === 0) throw new Error(`${path} has no source file of a package`);
   if (!since) return files;
   const old = new Set(git(root, 'ls-tree', '-r', '--name-only', since).split('\n'));
   return files.flatMap((file) => {
