@@ -25,6 +25,19 @@ const step = fc.oneof(
 
 type Step = typeof step extends fc.Arbitrary<infer T> ? T : never;
 
+/** Each kind of write on a compacted log, before and after a restart. */
+const RARE_STEPS: Step[] = [
+  { type: 'add', count: 30 },
+  { type: 'compact', back: 20, tail: 5 },
+  { type: 'replace', cut: 20, count: 9 },
+  { type: 'compact', back: 0, tail: 0 },
+  { type: 'install', ahead: 3, count: 5 },
+  { type: 'restart' },
+  { type: 'replace', cut: 20, count: 4 },
+  { type: 'compact', back: 1, tail: 10 },
+  { type: 'add', count: 1 },
+];
+
 /** A reference model of a store: an array of entries and the log start. */
 class Model {
   start: LogStart | undefined = undefined;
@@ -52,6 +65,7 @@ class Model {
 
 export function beginsAsAModelDoes(make: () => StorePlace): void {
   it('matches an array model under any sequence of writes, compactions and restarts', async () => {
+    const afterCompaction = new Set<string>();
     await fc.assert(
       fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 20 }), async (schedule) => {
         const place = make();
@@ -66,14 +80,16 @@ export function beginsAsAModelDoes(make: () => StorePlace): void {
           }
           const write = writeFor(next, model);
           if (write === undefined) continue;
+          if (model.start !== undefined) afterCompaction.add(next.type);
           if (write.start !== undefined) await take(store, write.start.snapshot);
           await append(store, write);
           model.land(write);
         }
         await close(store);
       }),
-      { numRuns: 20 },
+      { numRuns: 20, examples: [[RARE_STEPS]] },
     );
+    expect([...afterCompaction].sort()).toEqual(['add', 'compact', 'install', 'replace']);
   });
 }
 

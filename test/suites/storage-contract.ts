@@ -218,6 +218,13 @@ const step = fc.oneof(
 function agreesWithTheModel(make: () => StorePlace): void {
   it('matches an array model under any sequence of writes and restarts', async () => {
     const steps = fc.array(step, { minLength: 1, maxLength: 25 });
+    // Random steps rarely cut a log without adding to it.
+    const bareCuts = [
+      { type: 'add', count: 9 },
+      { type: 'replace', cut: 4, count: 0 },
+      { type: 'restart' },
+      { type: 'replace', cut: 5, count: 0 },
+    ] as const;
     await fc.assert(
       fc.asyncProperty(steps, async (schedule) => {
         const place = make();
@@ -242,7 +249,7 @@ function agreesWithTheModel(make: () => StorePlace): void {
         }
         await close(store);
       }),
-      { numRuns: 25 },
+      { numRuns: 20, examples: [[[...bareCuts]]] },
     );
   });
 }

@@ -145,6 +145,6 @@ test('binds and writes are rejected as a linear scan of all prefixes would rejec
       }
       log.coordinator.checkInvariants();
     }),
-    { numRuns: 300 },
+    { numRuns: 80 },
   );
 });

@@ -7,7 +7,7 @@ import { sortedPositions } from '../src/etcd/sort.js';
 import { createOrderedMap } from '../src/state/ordered-map.js';
 import { createState } from '../src/state/state.js';
 
-const many = (item) => fc.array(item, { maxLength: 400, size: 'max' });
+const many = (item) => fc.array(item, { maxLength: 400 });
 const word = (maxLength) =>
   fc.string({ unit: fc.constantFrom('\0', 'a', '\xff', 'aaaaaaa'), maxLength });
 

@@ -7,6 +7,7 @@ import { SESSION_TTL_MS, SESSION_WINDOW, World } from './model/world.js';
 import { TOKEN_BASE } from './support.js';
 
 const RUNS = sampleSize(300, 1_000);
+const SAMPLES_MAX = 10;
 const STEPS_MAX = 200;
 const TIMEOUT_MS = 300_000;
 
@@ -69,20 +70,21 @@ test(
   `${RUNS} random histories: the coordinator agrees with a naive model`,
   () => {
     const counts = new Map<string, number>();
-    const histories = fc.commands(steps, { maxCommands: STEPS_MAX, size: 'max' });
-    fc.assert(
-      fc.property(histories, (history) => {
-        const model = new NaiveModel(TOKEN_BASE, SESSION_TTL_MS, SESSION_WINDOW);
-        const world = new World(counts);
-        fc.modelRun(() => ({ model, real: world }), history);
-        world.replay();
-        world.count('history');
-        counts.set('entry', (counts.get('entry') ?? 0) + world.log.length);
-      }),
-      { numRuns: RUNS },
-    );
-    const never = MUST_HAPPEN.filter((what) => counts.get(what) === undefined);
-    expect(never, JSON.stringify(Object.fromEntries(counts))).toEqual([]);
+    const histories = fc.commands(steps, { maxCommands: STEPS_MAX });
+    const property = fc.property(histories, (history) => {
+      const model = new NaiveModel(TOKEN_BASE, SESSION_TTL_MS, SESSION_WINDOW);
+      const world = new World(counts);
+      fc.modelRun(() => ({ model, real: world }), history);
+      world.replay();
+      world.count('history');
+      counts.set('entry', (counts.get('entry') ?? 0) + world.log.length);
+    });
+    const never = () => MUST_HAPPEN.filter((what) => !counts.has(what));
+    // One sample may miss a rare situation, so take more until each has occurred.
+    const { seed = 0 } = fc.readConfigureGlobal();
+    for (let sample = 0; sample < SAMPLES_MAX && never().length > 0; sample += 1)
+      fc.assert(property, { numRuns: RUNS, seed: seed + sample });
+    expect(never(), JSON.stringify(Object.fromEntries(counts))).toEqual([]);
   },
   TIMEOUT_MS,
 );

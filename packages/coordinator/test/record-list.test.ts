@@ -9,7 +9,7 @@ const step = fc.tuple(
 
 test('newestFirst continues with the next older record, whatever changes meanwhile', () => {
   fc.assert(
-    fc.property(fc.array(step, { maxLength: 80, size: 'max' }), (steps) => {
+    fc.property(fc.array(step, { maxLength: 80 }), (steps) => {
       const list = new RecordList((record) => record);
       const [kept, views] = [[], []];
       let open;

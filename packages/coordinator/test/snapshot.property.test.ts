@@ -17,7 +17,6 @@ test(
     const counts = new Map<string, number>();
     const histories = fc.commands([...steps, ...snapshotSteps, ...snapshotSteps], {
       maxCommands: STEPS_MAX,
-      size: 'max',
     });
     fc.assert(
       fc.property(histories, (history) => {

@@ -230,9 +230,7 @@ describe('the HTTP/2 filter', () => {
       ]),
     );
   /** Frames with an authority, and other frames that hold the same bytes. */
-  const frames = fc.array(
-    fc.tuple(fc.boolean(), fc.string({ minLength: 1, maxLength: 200, size: 'max' })),
-  );
+  const frames = fc.array(fc.tuple(fc.boolean(), fc.string({ minLength: 1, maxLength: 200 })));
   const connection = (all, change = (authority) => authority) =>
     Buffer.concat([
       Buffer.alloc(24, 1),

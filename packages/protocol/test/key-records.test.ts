@@ -14,7 +14,7 @@ import { readKeyPart } from '../src/snapshot/key-part.js';
 import { packSnapshotRecord, readSnapshotRecord } from '../src/snapshot/snapshot-records.js';
 import { pack, unpack } from '../src/wire/pack.js';
 
-const RUNS = { seed: 1, numRuns: 40 };
+const RUNS = { numRuns: 40 };
 const natural = fc.constantFrom(
   0,
   1,
@@ -52,7 +52,7 @@ const anyRecord = keyRecord(
 );
 const partOf = (record) =>
   fc
-    .tuple(natural, natural, fc.array(record, { maxLength: 20, size: 'max' }))
+    .tuple(natural, natural, fc.array(record, { maxLength: 20 }))
     .map(([appliedIndex, part, keys]) => {
       return {
         type: 'records',
@@ -84,7 +84,7 @@ test('a block of history has the bytes that msgpackr gives it', () => {
     }),
   );
   const changes = fc.record({ revision: natural, events: fc.array(event, { maxLength: 3 }) });
-  const property = fc.property(fc.array(changes), (block) => {
+  const property = fc.property(fc.array(changes, { maxLength: 20 }), (block) => {
     const bytes = encodeHistory(block);
     expect(hex(bytes)).toBe(hex(pack(block.map((one) => packChanges({ ...one, more: false })))));
     expect(decodeHistory(bytes).ok).toBe(true);

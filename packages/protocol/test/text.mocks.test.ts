@@ -58,7 +58,10 @@ describe.each([
   ['without', withoutAddon],
 ])('%s the native addon', (_, { pack, unpack }) => {
   it('every value is decoded as it was encoded', () => {
-    const values = fc.array(fc.oneof(scalar, fc.array(scalar)));
+    // From 16 items on, an array has a longer header.
+    const values = fc.array(fc.oneof(scalar, fc.array(scalar, { maxLength: 4 })), {
+      maxLength: 20,
+    });
     fc.assert(
       fc.property(values, (value) => {
         expect(unpack(pack(value), 'value', BOUNDS)).toEqual(value);

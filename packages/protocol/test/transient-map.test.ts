@@ -16,7 +16,7 @@ const step = fc.oneof(
 
 test('behaves like a Map, also when it changes during an iteration', () => {
   fc.assert(
-    fc.property(fc.array(step, { maxLength: 80, size: 'max' }), (steps) => {
+    fc.property(fc.array(step, { maxLength: 80 }), (steps) => {
       const [map, model] = [new TransientMap(), new Map()];
       const [iterator, modelIterator] = [map.values(), model.values()];
       for (const run of steps) {

@@ -11,10 +11,10 @@ const { keyBytesMax, valueBytesMax } = DEFAULT_WIRE_LIMITS;
 const SMALL = Buffer.from('1');
 const LARGEST = Buffer.alloc(valueBytesMax, '9');
 
-/** Commands without fencing tokens. */
+/** The writes have no fencing token, and no lease, which would not exist. */
 const commands = fc
   .sample(clientCommand, { seed: 1, numRuns: 500 })
-  .map((command) => ('guards' in command ? { ...command, guards: [] } : command));
+  .map((command) => ('guards' in command ? { ...command, guards: [], lease: undefined } : command));
 /** Only the etcd API sends these. `etcd.test.ts` of the coordinator tests them with bound keys. */
 const OF_GATEWAY = ['lease-release', 'etcd-enable', 'etcd-txn', 'etcd-compact', 'etcd-advance'];
 

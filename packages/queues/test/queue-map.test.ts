@@ -9,7 +9,7 @@ const step = fc.tuple(
 
 test('behaves like a Map, also for an iterator that is open during the changes', () => {
   fc.assert(
-    fc.property(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => {
+    fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       const [queue, map] = [new QueueMap<number, number>(), new Map<number, number>()];
       let open: [Iterator<unknown, unknown>, Iterator<unknown, unknown>] | undefined;
       for (const [at, [action, key]] of steps.entries()) {

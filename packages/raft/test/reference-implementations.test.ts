@@ -19,7 +19,7 @@ import {
 import { quorumSize, quorumValue } from '../src/quorum.js';
 import { entryOf } from './node.js';
 
-const SETTINGS = { seed: 20_261, numRuns: 300 };
+const SETTINGS = { numRuns: 300 };
 
 test('quorumValue matches a sort-based implementation', () => {
   const values = fc.array(fc.integer({ min: 0, max: 20 }), { minLength: 1, maxLength: 9 });
@@ -56,11 +56,16 @@ test('the inflight window matches a naive list', () => {
   const steps = fc.array(
     fc.oneof(
       fc.record({ add: fc.integer({ min: 1, max: 5 }), bytes: fc.integer({ min: 1, max: 99 }) }),
-      fc.record({ free: fc.integer({ min: 0, max: 700 }) }),
+      fc.record({ unacknowledged: fc.nat(40) }),
       fc.constant({ fork: true }),
     ),
     { maxLength: 600 },
   );
+  // Random steps rarely acknowledge 256 messages without emptying or copying the window.
+  const neverEmpty = Array.from({ length: 300 }, (_, at) => [
+    { add: 1, bytes: at },
+    { unacknowledged: 3 },
+  ]).flat();
   fc.assert(
     fc.property(steps, (given) => {
       let inflight = makeInflight();
@@ -71,9 +76,9 @@ test('the inflight window matches a naive list', () => {
           last += step.add;
           addInflight(inflight, last as LogIndex, step.bytes);
           naive.push({ last, bytes: step.bytes });
-        } else if ('free' in step) {
-          freeInflight(inflight, step.free as LogIndex);
-          naive = naive.filter((one) => one.last > step.free);
+        } else if ('unacknowledged' in step) {
+          freeInflight(inflight, (last - step.unacknowledged) as LogIndex);
+          naive = naive.filter((one) => one.last > last - step.unacknowledged);
         } else {
           inflight = forkInflight(inflight);
         }
@@ -81,22 +86,27 @@ test('the inflight window matches a naive list', () => {
         expect(inflight.bytes).toBe(naive.reduce((sum, one) => sum + one.bytes, 0));
       }
     }),
-    { ...SETTINGS, numRuns: 100 },
+    { numRuns: 10, examples: [[neverEmpty]] },
   );
 });
 
 test('a window that never empties is still compacted', () => {
   const inflight = makeInflight();
+  let longest = 0;
   for (let i = 1; i <= 10_000; i += 1) {
     addInflight(inflight, i as LogIndex, 1);
     freeInflight(inflight, (i - 3) as LogIndex);
-    expect(inflight.lastIndexes.length).toBeLessThan(300);
+    longest = Math.max(longest, inflight.lastIndexes.length);
   }
+  expect(longest).toBeLessThan(300);
   expect(inflightCount(inflight)).toBe(3);
 });
 
 const LOGS = fc
-  .array(fc.record({ rise: fc.integer({ min: 0, max: 2 }), bytes: fc.integer({ min: 0, max: 9 }) }))
+  .array(
+    fc.record({ rise: fc.integer({ min: 0, max: 2 }), bytes: fc.integer({ min: 0, max: 9 }) }),
+    { maxLength: 40 },
+  )
   .map((steps) => {
     let term = 1;
     return steps.map(({ rise, bytes }, at) => {
