@@ -241,6 +241,8 @@ export class RaftTrace {
   }
 
   #print(line: string): void {
+    // No timeout can stop a synchronous test.
+    if (this.#lines.length > 1_000) throw new Error('the nodes never become idle');
     this.#lines.push(line);
   }
 }

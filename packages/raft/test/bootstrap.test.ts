@@ -90,8 +90,10 @@ test('unlisted peers and the node itself are not counted', () => {
 test('a list that lacks the node itself, or names one twice, is refused', () => {
   const self = member('n9', 'x');
   expect(() => new Bootstrap({ self, listed: LISTED, hash })).toThrow(
-    'does not include this node (n9)',
+    'listed does not include this node (n9)',
   );
   const listed = [...LISTED, 'n1' as never];
-  expect(() => new Bootstrap({ self: member('n1', 'x'), listed, hash })).toThrow('duplicate id');
+  expect(() => new Bootstrap({ self: member('n1', 'x'), listed, hash })).toThrow(
+    'listed contains a duplicate id',
+  );
 });

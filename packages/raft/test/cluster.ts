@@ -6,7 +6,7 @@ import type {
   NodeId,
   Snapshot,
 } from '../src/index.js';
-import { type Disk, type NodeSettings, TestNode } from './node.js';
+import { type Disk, type NodeSettings, TestNode, TURNS_MAX } from './node.js';
 
 /** The time step of `advance`. */
 const STEP_MS = 5;
@@ -100,7 +100,8 @@ export class Cluster {
 
   /** Delivers messages and completes disk writes until idle, without advancing time. */
   settle(): void {
-    for (let moved = true; moved; ) {
+    for (let moved = true, turns = 0; moved; turns += 1) {
+      if (turns > TURNS_MAX) throw new Error('the cluster never becomes idle');
       moved = false;
       for (const node of this.#up()) {
         node.pump();

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Raft } from '../src/index.js';
 import { checkInvariants, InvariantViolation, type RaftState } from '../src/index.js';
 import { Cluster } from './cluster.js';
-import { append, heartbeat, preVoteAnswer } from './message.js';
+import { append, heartbeat, preVoteAnswer, vote, voteAnswer } from './message.js';
 import { entriesOf, TestNode } from './node.js';
 
 const THREE = ['a', 'b', 'c'];
@@ -122,4 +122,39 @@ test('the state is plain data that JSON represents completely', () => {
   const restored = JSON.parse(JSON.stringify(state)) as RaftState;
   expect(restored.role).toEqual(JSON.parse(JSON.stringify(state.role)));
   expect(Object.keys(restored)).toContain('persistence');
+});
+
+test('every input of a run has the same effect on a fork, and none on its original', () => {
+  const cluster = new Cluster([...'abcde'], { settings: { limits: { logTailBytesMax: 1 } } });
+  const inputs = ['step', 'ready', 'persisted', 'propose', 'changeConfiguration', 'unload'];
+  for (const { raft } of ['a', 'e'].map((id) => cluster.node(id))) {
+    for (const name of inputs) {
+      const original = raft[name];
+      raft[name] = (...args) => {
+        const before = JSON.stringify(raft.state);
+        const ofFork = raft.fork()[name](...args);
+        expect(JSON.stringify(raft.state)).toBe(before);
+        const result = original.apply(raft, args);
+        expect(ofFork).toEqual(result);
+        return result;
+      };
+    }
+  }
+  const [a, e] = [cluster.node('a'), cluster.node('e')];
+  // Answers wait for the next write, and then for the write in flight.
+  e.step(vote('b>e', 1, '0/0'), 0);
+  e.step(vote('c>e', 1, '0/0'), 0);
+  cluster.isolate('e');
+  a.raft.electionTimeout(0);
+  for (const id of 'bc') a.step(preVoteAnswer(`${id}>a`, 1, true), 0);
+  a.step(voteAnswer('e>a', 1, false), 0);
+  cluster.settle();
+  cluster.propose('a');
+  a.raft.readIndex(0);
+  cluster.change('a', 'a b c e');
+  a.raft.unload(0);
+  cluster.compact('a');
+  cluster.heal();
+  cluster.advance(50);
+  expect([a.confirmed.length, e.restored?.index]).toEqual([1, 3]);
 });

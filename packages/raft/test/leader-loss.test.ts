@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { Cluster } from './cluster.js';
-import type { NodeSettings } from './node.js';
+import { heartbeat, only, preVote } from './message.js';
+import { type NodeSettings, TestNode } from './node.js';
 
 function led(ids: string, settings?: NodeSettings) {
   const cluster = new Cluster([...ids], settings);
@@ -79,4 +80,36 @@ test('with a voter of an older release, which gets no report, the normal timeout
   expect(successors()).toEqual([]);
   cluster.advance(500);
   expect(successors()).toHaveLength(1);
+});
+
+/** A follower among five voters, whose leader b is reported down at 100 ms. */
+function withoutLeader(id: string, promiseMs = 0): TestNode {
+  const node = new TestNode(id, [...'abcde']);
+  node.answer(heartbeat(`b>${id}`, 1, 1, { promiseMs }), 0);
+  node.raft.peerDown('b', 100);
+  return node;
+}
+
+test('the remaining voters start 10 ms apart, in the order of their ids, once their promise ends', () => {
+  const starts = (promiseMs) =>
+    [...'acde'].map((id) => withoutLeader(id, promiseMs).raft.nextDeadlineMs());
+  expect(starts(0)).toEqual([100, 110, 120, 130]);
+  expect(starts(200)).toEqual([200, 210, 220, 230]);
+});
+
+test('for one election timeout, a pre-vote is repeated as soon as each voter has had its turn', () => {
+  const { raft } = withoutLeader('a');
+  raft.tick(360);
+  expect(raft.nextDeadlineMs()).toBe(400);
+  raft.tick(400);
+  expect(raft.nextDeadlineMs()).toBe(700);
+});
+
+test('a node refuses an equal rival only during its own early pre-vote', () => {
+  const node = withoutLeader('a');
+  const grants = (nowMs) =>
+    only(node.answer(preVote('c>a', 2, '0/0'), nowMs), 'pre-vote-response')[0].granted;
+  expect(grants(100)).toBe(true);
+  node.raft.tick(100);
+  expect([grants(399), grants(400)]).toEqual([false, true]);
 });

@@ -2,7 +2,15 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { DEFAULT_LIMITS, DEFAULT_OPTIONS, InvalidOption, Raft } from '../src/index.js';
 import { Cluster } from './cluster.js';
-import { NO_HARD_STATE, type NodeSettings, optionsOf, TestNode } from './node.js';
+import { accepted, append, heartbeat, only } from './message.js';
+import {
+  entryOf,
+  hardStateOf,
+  NO_HARD_STATE,
+  type NodeSettings,
+  optionsOf,
+  TestNode,
+} from './node.js';
 
 const THREE = ['a', 'b', 'c'];
 
@@ -139,7 +147,7 @@ test('an invalid option is rejected by name', () => {
       refusal = error;
     }
     expect(refusal).toBeInstanceOf(InvalidOption);
-    expect(refusal).toMatchObject({ code: 'INVALID_OPTION', option });
+    expect(refusal).toMatchObject({ name: 'InvalidOption', code: 'INVALID_OPTION', option });
   }
   expect(() => new TestNode('', THREE)).toThrow('id must not be empty');
 });
@@ -161,4 +169,26 @@ test('a proposal does not copy the log: 50,000 entries take at most a few second
   }
   cluster.settle();
   expect(raft.state.commitIndex).toBe(50_001);
+});
+
+test.each([
+  { heartbeatMs: 150, electionTimeoutMs: 300 },
+  { clockRateBound: 0 },
+  { leaseReads: true, limits: { promiseMsMax: 300 } },
+])('options at their limit are valid: %j', (settings) => {
+  expect(new TestNode('a', THREE, { settings }).role).toBe('follower');
+});
+
+test('a follower with a full log acknowledges only what the leader does not know', () => {
+  const entries = [entryOf(1, 1, 708), entryOf(2, 1), entryOf(3, 1)];
+  const disk = { hardState: hardStateOf(1), entries: entries.slice(0, 2) };
+  const node = new TestNode('b', THREE, { disk, settings: { limits: { logBytesMax: 800 } } });
+  const acks = (message) => only(node.answer(message, 10), 'append-accepted');
+  acks(append('a>b', 1, '1/1'));
+  expect(acks(heartbeat('a>b', 1, 1))).toEqual([]);
+  // The first entry takes 900 bytes, which is exactly the limit and its headroom.
+  expect(acks(heartbeat('a>b', 1, 2, { commit: 1 }))).toEqual([]);
+  expect(acks(append('a>b', 1, '1/1', entries.slice(1)))).toEqual([accepted('b>a', 1, 2)]);
+  expect(acks(append('a>b', 1, '1/1', entries.slice(1)))).toEqual([]);
+  expect(acks(heartbeat('a>b', 1, 3, { commit: 1 }))).toEqual([accepted('b>a', 1, 2)]);
 });

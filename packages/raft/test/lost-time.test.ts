@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Cluster } from './cluster.js';
+import { Cluster, configuration } from './cluster.js';
 import { heartbeat, heartbeatAnswer, only, preVoteAnswer } from './message.js';
 import { TestNode } from './node.js';
 
@@ -138,4 +138,28 @@ test('a follower does not count a slow entry as silence of the leader', () => {
   expect(follower.role).toBe('follower');
   follower.raft.tick(deadlineMs + 250);
   expect(follower.role).toBe('pre-candidate');
+});
+
+test('a leader that wakes from a stall accepts no change of membership', () => {
+  const { raft } = new Cluster(THREE).elect('a');
+  expect(raft.changeConfiguration(configuration('a b'), 2_000)).toEqual({
+    type: 'rejected',
+    code: 'NOT_LEADER',
+  });
+});
+
+test('an apply extends the election timer only from a sixth of the timeout', () => {
+  const { raft } = new TestNode('a', THREE);
+  raft.applyTook(49, 49);
+  expect(raft.nextDeadlineMs()).toBe(300);
+  raft.applyTook(50, 99);
+  expect(raft.nextDeadlineMs()).toBe(350);
+});
+
+test('a slow apply does not start the timer of a candidate that is writing its vote', () => {
+  const node = new TestNode('a', THREE);
+  node.raft.tick(300);
+  node.step(preVoteAnswer('b>a', 1, true), 300);
+  node.raft.applyTook(100, 400);
+  expect(node.raft.nextDeadlineMs()).toBeUndefined();
 });

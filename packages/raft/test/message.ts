@@ -101,6 +101,10 @@ export function heartbeatAnswer(
   return { type: 'heartbeat-response', ...envelope(route, term), round, promiseMs };
 }
 
+export function timeoutNow(route: Route, term: number, last: number): Message {
+  return { type: 'timeout-now', ...envelope(route, term), lastIndex: last as LogIndex };
+}
+
 export function only<T extends Message['type']>(
   messages: readonly Message[],
   type: T,

@@ -30,6 +30,9 @@ export function optionsOf(id: NodeId, settings: NodeSettings = {}): RaftOptions 
 
 export const NO_HARD_STATE: HardState = { term: 0 as Term, votedFor: undefined, promiseMs: 0 };
 
+/** Turns an endless exchange into a failure, because no timeout can stop a synchronous test. */
+export const TURNS_MAX = 1_000;
+
 /** The state that survives a crash. */
 export interface Disk {
   hardState: HardState;
@@ -54,6 +57,8 @@ export class TestNode {
   restored: Snapshot | undefined;
   /** The last snapshot download that Raft requested. */
   fetch: SnapshotFetch | undefined;
+  /** The ranges that were read from disk, such as `2-5`. */
+  loads: string[] = [];
   confirmed: ConfirmedRead[] = [];
   aborted: number[] = [];
   #inFlight: { write: LogWrite; after: readonly Message[] } | undefined;
@@ -114,7 +119,9 @@ export class TestNode {
   /** Processes every pending `Ready`. */
   pump(): void {
     checkInvariants(this.raft.state);
+    let turns = 0;
     for (let ready = this.raft.ready(); ready !== undefined; ready = this.raft.ready()) {
+      if ((turns += 1) > TURNS_MAX) throw new Error(`${this.id} never becomes idle`);
       if (ready.write !== undefined) {
         this.#inFlight = { write: ready.write, after: ready.messagesAfterWrite };
       }
@@ -130,6 +137,11 @@ export class TestNode {
       this.aborted.push(...ready.abortedReads);
       const last = ready.committed.at(-1);
       if (last !== undefined) this.raft.applied(last.index);
+      for (const load of ready.loads ?? []) {
+        this.loads.push(`${load.after + 1}-${load.through}`);
+        const isWanted = ({ index }: Entry) => index > load.after && index <= load.through;
+        this.raft.loaded(load, this.disk.entries.filter(isWanted));
+      }
       checkInvariants(this.raft.state);
     }
   }
@@ -145,6 +157,15 @@ export class TestNode {
     this.raft.persisted(write.lastTerm, write.lastIndex, nowMs);
     this.pump();
     return true;
+  }
+
+  /** Handles a message, completes all writes, and returns what the node sent in response. */
+  answer(message: Message, nowMs: number): Message[] {
+    this.take();
+    this.step(message, nowMs);
+    for (let turns = 0; this.persist(nowMs); turns += 1)
+      if (turns > TURNS_MAX) throw new Error(`${this.id} never stops writing`);
+    return this.take();
   }
 
   /** Returns and clears the messages sent so far. */

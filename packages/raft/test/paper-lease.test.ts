@@ -283,3 +283,51 @@ test('S24: a lease on a slow clock ends in time only if the drift is within the 
   const beyond = trueEnds(0.05);
   expect(beyond.leaseMs).toBeGreaterThan(beyond.voteMs);
 });
+
+test('an election that a promise postpones starts at a random time after its end', () => {
+  const node = new TestNode('b', THREE, { settings: { random: () => 0.5 } });
+  node.answer(heartbeat('a>b', 1, 1, { promiseMs: 1_000 }), 0);
+  node.raft.tick(450);
+  expect(node.raft.nextDeadlineMs()).toBe(1_150);
+});
+
+test('the longest allowed promise is made, and repeating it needs no write', () => {
+  const node = new TestNode('b', THREE);
+  node.answer(heartbeat('a>b', 1, 1, { promiseMs: 60_000 }), 0);
+  node.step(heartbeat('a>b', 1, 2, { promiseMs: 60_000 }), 50);
+  expect(node.write).toBeUndefined();
+  expect(node.take()).toEqual([heartbeatAnswer('b>a', 1, 2, 60_000)]);
+});
+
+test('a leader that asks for no promise does not take over the promise to another', () => {
+  const node = new TestNode('b', THREE);
+  node.answer(heartbeat('a>b', 1, 1, { promiseMs: 300 }), 0);
+  node.answer(heartbeat('c>b', 2, 1), 10);
+  expect(node.answer(vote('c>b', 3, '0/0'), 20)).toEqual([]);
+});
+
+test('an answer that arrives after the next round extends the lease from its own round', () => {
+  const leader = new Cluster(THREE, { settings: LEASE }).elect('a');
+  leader.raft.tick(1_050);
+  leader.raft.tick(1_100);
+  leader.step(heartbeatAnswer('b>a', 1, 2, 300), 1_110);
+  const endMs = 1_050 + leaseMs(optionsOf('a'));
+  expect(leader.raft.leaseReadIndex(endMs - 1)).toBe(1);
+  expect(leader.raft.leaseReadIndex(endMs)).toBeUndefined();
+});
+
+test('R-051: a transfer suspends the lease even before its target has caught up', () => {
+  const cluster = new Cluster(THREE, { settings: LEASE });
+  cluster.isolate('c');
+  const { raft } = cluster.elect('a');
+  expect(raft.leaseReadIndex(1_000)).toBe(1);
+  raft.transferLeadership('c', 1_000);
+  expect(raft.leaseReadIndex(1_000)).toBeUndefined();
+});
+
+test('a single voter has no lease after it steps down', () => {
+  const { raft } = new Cluster(['a'], { settings: LEASE }).elect('a');
+  expect(raft.leaseReadIndex(1_000)).toBe(1);
+  raft.stepDown(1_000);
+  expect(raft.leaseReadIndex(1_000)).toBeUndefined();
+});

@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
-import { decodeConfiguration, encodeConfiguration, type Message } from '../src/index.js';
+import {
+  decodeConfiguration,
+  encodeConfiguration,
+  logPositionOf,
+  type Message,
+} from '../src/index.js';
 import { Cluster, configuration, membersOf } from './cluster.js';
 import { accepted, append, only, vote } from './message.js';
 import { entryOf, TestNode } from './node.js';
@@ -153,13 +158,13 @@ test('R-038: one change at a time, and none before a current-term entry is commi
   const cluster = new Cluster(THREE);
   cluster.lose((message) => message.type === 'append-accepted');
   cluster.elect('a');
-  expect(cluster.change('a', 'a b')).toMatchObject({ code: 'NOT_READY' });
+  expect(cluster.change('a', 'a b')).toMatchObject({ type: 'rejected', code: 'NOT_READY' });
   cluster.heal();
   cluster.advance(100);
   cluster.isolate('a');
   expect(cluster.change('a', 'a b').type).toBe('accepted');
-  expect(cluster.change('a', 'a b c')).toMatchObject({ code: 'CHANGE_PENDING' });
-  expect(cluster.change('b', 'a b')).toMatchObject({ code: 'NOT_LEADER' });
+  expect(cluster.change('a', 'a b c')).toMatchObject({ type: 'rejected', code: 'CHANGE_PENDING' });
+  expect(cluster.change('b', 'a b')).toMatchObject({ type: 'rejected', code: 'NOT_LEADER' });
 });
 
 test('a restarted leader may have several configurations above its commit index', () => {
@@ -323,4 +328,101 @@ test('an invalid configuration payload stops the node', () => {
     const entry = { ...entryOf(1, 1), kind: 'configuration' as const, payload };
     expect(() => node.raft.fork().step(append('b>a', 1, '0/0', [entry]), 10)).toThrow();
   }
+});
+
+test.each(['id', 'incarnation', 'address'])('a member whose %s is not text is refused', (field) => {
+  const members = [{ ...configuration('a').members[0], [field]: 1 }];
+  expect(() => decodeConfiguration(encodeConfiguration({ members }))).toThrow('invalid member');
+});
+
+/** Node b, after leader a has sent it these configurations and committed the first `commit`. */
+function afterChanges(changes, commit: number, settings = {}): TestNode {
+  const node = new TestNode('b', THREE, { settings });
+  const entries = changes.map((change, at) => ({
+    ...entryOf(at + 1, 1),
+    kind: 'configuration',
+    payload: encodeConfiguration(change),
+  }));
+  node.answer(append('a>b', 1, '0/0', entries, commit), 0);
+  return node;
+}
+
+/** Fires the node's election timer, and returns the nodes that it asks for a pre-vote. */
+function askedBy(node: TestNode): string[] {
+  node.raft.tick(300);
+  node.pump();
+  return only(node.take(), 'pre-vote-request').map(({ to }) => to);
+}
+
+function withDirectories(text: string) {
+  return {
+    members: configuration(text).members.map((it) => ({ ...it, incarnation: `of ${it.id}` })),
+  };
+}
+
+test.each([
+  ['with its own directory', withDirectories('a b c'), { incarnation: 'of b' }, ['a', 'c']],
+  ['with another directory', withDirectories('a b c'), { incarnation: 'new' }, []],
+  ['with no directory id', withDirectories('a b c'), {}, ['a', 'c']],
+  ['listed without a directory', configuration('a b c'), { incarnation: 'new' }, ['a', 'c']],
+  ['that was removed', withDirectories('a c'), { incarnation: 'of b' }, []],
+  ['beside a learner', configuration('a b c?'), {}, ['a']],
+])('whom a node %s asks for votes', (_, change, settings, asked) => {
+  expect(askedBy(afterChanges([change], 1, settings))).toEqual(asked);
+});
+
+test('a snapshot has the configuration at its index, and a restart ignores older ones', () => {
+  const changes = ['a b c d?', 'a b c d', 'a b d', 'a b'].map(configuration);
+  const node = afterChanges(changes, 2);
+  const snapshot = node.raft.snapshotPoint();
+  expect(snapshot).toMatchObject({ configuration: changes[1], configurationIndex: 2 });
+  node.raft.compact(snapshot);
+  node.answer(append('d>b', 2, '2/1', [entryOf(3, 2)]), 0);
+  node.restart(0);
+  node.pump();
+  expect(membersOf(node)).toBe('a b c d');
+});
+
+test("the position of a configuration is that of its entry, with the snapshot's term once compacted", () => {
+  const cluster = new Cluster(THREE, { settings: NO_TAIL });
+  const { state } = cluster.elect('a').raft;
+  const position = () => logPositionOf(state, state.membership);
+  cluster.compact('a');
+  expect(position()).toEqual({ index: 0, term: 0 });
+  cluster.elect('b');
+  cluster.change('b', 'a b');
+  cluster.elect('a');
+  expect(position()).toEqual({ index: 3, term: 2 });
+  cluster.compact('a');
+  expect(position()).toEqual({ index: 3, term: 3 });
+});
+
+test("a change keeps the leader's knowledge of the members that stay", () => {
+  const cluster = new Cluster(THREE);
+  const leader = cluster.elect('a');
+  leader.raft.changeConfiguration(withDirectories('a b c'), cluster.nowMs);
+  cluster.settle();
+  leader.raft.changeConfiguration(withDirectories('a b'), cluster.nowMs);
+  leader.raft.heartbeatDue(cluster.nowMs);
+  leader.pump();
+  expect(only(leader.take(), 'heartbeat')).toMatchObject([{ to: 'b', matchIndex: 2 }]);
+});
+
+test('a leader that removes itself tells the others that the change is committed', () => {
+  const cluster = new Cluster(THREE);
+  cluster.elect('a');
+  cluster.lose(({ type }) => type === 'timeout-now');
+  cluster.change('a', 'b c');
+  expect(cluster.leaders()).toEqual([]);
+  expect(THREE.map((id) => cluster.node(id).commitIndex)).toEqual([2, 2, 2]);
+});
+
+test('compaction frees the configurations of the past', () => {
+  const cluster = new Cluster(['a'], { settings: NO_TAIL });
+  const { raft } = cluster.elect('a');
+  cluster.stop('former');
+  for (const members of ['a former?', 'a', 'a former?', 'a']) cluster.change('a', members);
+  expect(JSON.stringify(raft.state)).toContain('former');
+  cluster.compact('a');
+  expect(JSON.stringify(raft.state)).not.toContain('former');
 });

@@ -1,7 +1,16 @@
 import { expect, test } from 'vitest';
 import type { LogIndex, Term } from '../src/index.js';
 import { Cluster } from './cluster.js';
-import { append, heartbeat, only, preVote, preVoteAnswer, rejected, vote } from './message.js';
+import {
+  accepted,
+  append,
+  heartbeat,
+  only,
+  preVote,
+  preVoteAnswer,
+  rejected,
+  vote,
+} from './message.js';
 import { entriesOf, entryOf, hardStateOf, TestNode } from './node.js';
 
 const THREE = ['a', 'b', 'c'];
@@ -243,4 +252,38 @@ test('R-001: a leader that steps down keeps its vote for itself', () => {
   cluster.advance(400);
   expect(leader.role).not.toBe('leader');
   expect(leader.raft.state.hardState).toMatchObject({ term: 1, votedFor: 'a' });
+});
+
+test('entries that are already durable are acknowledged in a new term only once that term is', () => {
+  const disk = { hardState: hardStateOf(1), entries: entriesOf(1) };
+  const node = new TestNode('b', THREE, { disk });
+  node.step(append('a>b', 2, '1/1'), 10);
+  expect(node.take()).toEqual([]);
+  node.persist(10);
+  expect(node.take()).toEqual([accepted('b>a', 2, 1)]);
+});
+
+test.each([
+  ['in the current term', hardStateOf(2)],
+  ['for the same node as in the last term', hardStateOf(1, 'a')],
+])('a node does not campaign while it writes a vote %s', (_, hardState) => {
+  const node = new TestNode('b', THREE, { disk: { hardState } });
+  node.step(vote('a>b', 2, '0/0'), 0);
+  node.raft.tick(300);
+  expect(node.role).toBe('follower');
+});
+
+test('a completed write restarts the election timer only for a vote, and only if little is left', () => {
+  const deadlineAfter = (message, writeMs) => {
+    const node = new TestNode('b', THREE, { settings: { random: () => 0.5 } });
+    node.step(message, 0);
+    // The completion of some other write does not count.
+    node.raft.persisted(9, 9, writeMs);
+    expect(node.raft.nextDeadlineMs()).toBe(450);
+    node.persist(writeMs);
+    return node.raft.nextDeadlineMs();
+  };
+  expect(deadlineAfter(vote('a>b', 1, '0/0'), 150)).toBe(450);
+  expect(deadlineAfter(vote('a>b', 1, '0/0'), 151)).toBe(601);
+  expect(deadlineAfter(append('a>b', 1, '0/0', entriesOf(1)), 151)).toBe(450);
 });

@@ -155,3 +155,22 @@ test('R-007: the known leader itself is never refused because a leader exists', 
   expect(only(node.take(), 'pre-vote-response')[0]?.granted).toBe(true);
   expect(node.raft.state.hardState).toMatchObject({ term: 2, votedFor: 'a' });
 });
+
+test('R-003: a pre-vote for an earlier term does not count', () => {
+  const node = new TestNode('a', THREE, { disk: { hardState: hardStateOf(2) } });
+  node.raft.tick(300);
+  node.step(preVoteAnswer('b>a', 2, true), 300);
+  expect(node.role).toBe('pre-candidate');
+  expect(node.answer(preVoteAnswer('b>a', 3, true), 300)).toEqual([
+    vote('a>b', 3, '0/0'),
+    vote('a>c', 3, '0/0'),
+  ]);
+});
+
+test('a pre-candidate that votes for another node ends its own pre-vote', () => {
+  const node = new TestNode('a', THREE, { disk: { hardState: hardStateOf(2) } });
+  node.raft.tick(300);
+  node.answer(vote('b>a', 2, '0/0'), 300);
+  expect(node.answer(preVoteAnswer('c>a', 3, true), 300)).toEqual([]);
+  expect(node.role).toBe('follower');
+});

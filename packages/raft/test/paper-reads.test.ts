@@ -160,3 +160,24 @@ test('waiting reads are bounded, with a typed refusal', () => {
   const rejection = { type: 'rejected', code: 'OVERLOADED' };
   expect(leader.raft.readIndex(cluster.nowMs)).toEqual(rejection);
 });
+
+test('a read whose round is already under way causes no further round', () => {
+  const { cluster, leader, round } = reading();
+  read(leader, cluster);
+  leader.raft.heartbeatDue(cluster.nowMs);
+  leader.pump();
+  expect(leader.answer(heartbeatAnswer('b>a', 1, round), cluster.nowMs)).toEqual([]);
+  expect(leader.confirmed).toHaveLength(1);
+});
+
+test('a second read gets its round after the first is confirmed, and is aborted on stepping down', () => {
+  const cluster = new Cluster(['a', 'b']);
+  const leader = cluster.elect('a');
+  const [first, second] = [read(leader, cluster), read(leader, cluster)];
+  expect(leader.take()).toMatchObject([{ round: 2 }]);
+  expect(leader.answer(heartbeatAnswer('b>a', 1, 2), 1_000)).toMatchObject([{ round: 3 }]);
+  expect(leader.confirmed).toMatchObject([{ readId: first }]);
+  leader.raft.stepDown(1_000);
+  leader.pump();
+  expect(leader.aborted).toEqual([second]);
+});

@@ -302,3 +302,28 @@ test('a gap in an append violates an invariant', () => {
   const other = follower(1, 3);
   expect(() => other.step(append('b>a', 3, '2/3', [entryOf(3, 2)]), 100)).toThrow(/lower term/);
 });
+
+test('R-016: a probe ignores the rejection of an earlier probe', () => {
+  const { leader } = freshLeader(1, 2, 3);
+  const rejection = rejected('b>a', 4, 3, '1/1');
+  expect(leader.answer(rejection, 1_000)).toMatchObject([{ prevIndex: 1 }]);
+  expect(leader.answer(rejection, 1_000)).toEqual([]);
+});
+
+test('the rejection of any append in flight restarts replication, and that of an unsent one does not', () => {
+  const cluster = new Cluster(THREE);
+  const leader = cluster.elect('a');
+  cluster.isolate('a');
+  for (let count = 0; count < 3; count += 1) cluster.propose('a');
+  expect(leader.answer(rejected('b>a', 1, 5, '1/1'), 1_000)).toEqual([]);
+  expect(leader.answer(rejected('b>a', 1, 2, '1/1'), 1_000)).toMatchObject([{ prevIndex: 1 }]);
+});
+
+test('peers at different positions each get their own entries in one turn', () => {
+  const { leader } = freshLeader(1, 2, 3);
+  leader.raft.step(rejected('b>a', 4, 3, '1/1'), 1_000);
+  expect(leader.answer(rejected('c>a', 4, 3, '2/2'), 1_000)).toMatchObject([
+    { to: 'b', prevIndex: 1 },
+    { to: 'c', prevIndex: 2 },
+  ]);
+});

@@ -1,7 +1,16 @@
 import { expect, test } from 'vitest';
 import { configurationOf, type LogStart, type Snapshot } from '../src/index.js';
 import { Cluster, membersOf } from './cluster.js';
-import { append, heartbeat, only, preVote, vote } from './message.js';
+import {
+  append,
+  heartbeat,
+  heartbeatAnswer,
+  only,
+  preVote,
+  rejected,
+  timeoutNow,
+  vote,
+} from './message.js';
 import { entriesOf, entryOf, hardStateOf, TestNode } from './node.js';
 
 const THREE = ['a', 'b', 'c'];
@@ -29,9 +38,7 @@ function offer(index: number, term: number, leaderTerm: number) {
 function follower(terms: readonly number[], commit: number): TestNode {
   const node = new TestNode('a', THREE, { settings: NO_TAIL });
   const last = terms.at(-1) ?? 0;
-  node.step(append('b>a', last, '0/0', entriesOf(...terms), commit), 10);
-  while (node.persist(10));
-  node.take();
+  node.answer(append('b>a', last, '0/0', entriesOf(...terms), commit), 10);
   return node;
 }
 
@@ -356,4 +363,112 @@ test('a follower with a full log repeats a lost acknowledgement', () => {
   while (node.persist(30));
   const accepted = { type: 'append-accepted', matchIndex: 3 };
   expect(node.take()).toContainEqual(expect.objectContaining(accepted));
+});
+
+test('without newly applied entries, the snapshot point is the last snapshot, if any', () => {
+  expect(follower([1], 0).raft.snapshotPoint()).toBeUndefined();
+  const disk = { hardState: hardStateOf(1), start: startAt(5, 1) };
+  const node = new TestNode('a', THREE, { disk });
+  expect(node.raft.snapshotPoint()).toBeUndefined();
+  node.pump();
+  expect(node.raft.snapshotPoint()).toEqual(snapshotAt(5, 1));
+  node.raft.compact(snapshotAt(5, 1));
+  expect(node.raft.ready()).toBeUndefined();
+});
+
+test('a restore is requested once, and later entries wait for its end', () => {
+  const disk = { hardState: hardStateOf(1), start: startAt(5, 1), entries: [entryOf(6, 1)] };
+  const { raft } = new TestNode('a', THREE, { disk });
+  expect(raft.ready().restore).toEqual(snapshotAt(5, 1));
+  raft.step(heartbeat('b>a', 1, 1, { commit: 6 }), 10);
+  expect(raft.ready()).toMatchObject({ restore: undefined, committed: [] });
+  raft.applied(5);
+  expect(raft.ready().committed).toEqual([entryOf(6, 1)]);
+});
+
+test('applying older entries does not cancel a pending restore', () => {
+  const node = follower([1, 1], 0);
+  node.raft.step(heartbeat('b>a', 1, 1, { commit: 2 }), 10);
+  expect(node.raft.ready().committed).toHaveLength(2);
+  node.raft.installSnapshot(snapshotAt(5, 1), 10);
+  node.raft.applied(2);
+  node.pump();
+  node.persist(10);
+  expect(node.restored).toEqual(snapshotAt(5, 1));
+});
+
+test('a download that ends after the leader is lost is installed without an acknowledgement', () => {
+  const node = follower([1], 0);
+  node.raft.peerDown('b', 10);
+  node.raft.installSnapshot(snapshotAt(5, 1), 10);
+  node.pump();
+  node.persist(10);
+  expect([node.restored, node.take()]).toEqual([snapshotAt(5, 1), []]);
+});
+
+test('a leader never replaces its log, unless a stall has deposed it', () => {
+  const leader = new Cluster(THREE).elect('a');
+  leader.raft.installSnapshot(snapshotAt(5, 1), 1_000);
+  expect(leader.log).toBe('1/1');
+  leader.raft.installSnapshot(snapshotAt(5, 1), 2_000);
+  expect([leader.role, leader.commitIndex]).toEqual(['follower', 5]);
+});
+
+test('an offer that contradicts the last committed entry stops the node', () => {
+  expect(() => follower([1, 1], 2).step(offer(2, 2, 2), 10)).toThrow('conflicts');
+});
+
+test('an offer of an earlier term is answered with the current term', () => {
+  const node = follower([2], 0);
+  expect(node.answer(offer(5, 1, 1), 10)).toEqual([heartbeatAnswer('a>b', 2, 0)]);
+  expect(node.fetch).toBeUndefined();
+});
+
+test('a conflict after a snapshot replaces only the conflicting entries', () => {
+  const entries = [entryOf(6, 1), entryOf(7, 1)];
+  const disk = { hardState: hardStateOf(1), start: startAt(5, 1), entries };
+  const node = new TestNode('a', THREE, { disk });
+  node.answer(append('b>a', 2, '6/1', [entryOf(7, 2)]), 10);
+  expect(node.disk.entries).toEqual([entryOf(6, 1), entryOf(7, 2)]);
+});
+
+test.each([
+  ['4/2', 'snapshot-offer'],
+  ['5/1', 'snapshot-offer'],
+  ['5/2', 'append-request'],
+])('after a snapshot at 5/2, a peer whose log ends at %s gets one %s', (hint, type) => {
+  const a = { hardState: hardStateOf(2), start: startAt(5, 2), entries: [entryOf(6, 2)] };
+  const cluster = new Cluster(THREE, { disks: { a } });
+  cluster.isolate('c');
+  const leader = cluster.elect('a');
+  expect(leader.answer(rejected('c>a', 3, 6, hint), 1_000)).toMatchObject([{ type }]);
+  expect(leader.answer(rejected('c>a', 3, 3, '2/1'), 1_000)).toEqual([]);
+});
+
+test.each([
+  [299, 3],
+  [300, 5],
+])(
+  'for a fetching peer that was silent for %i ms, the log is compacted to entry %i',
+  (silentMs, base) => {
+    const cluster = new Cluster(THREE, { settings: NO_TAIL });
+    cluster.isolate('c');
+    const leader = cluster.elect('a');
+    cluster.compact('a');
+    for (let count = 0; count < 4; count += 1) cluster.propose('a', 8);
+    // At most half of the limit is kept, which is two entries.
+    leader.raft.limitLog(800);
+    cluster.advance(silentMs);
+    cluster.compact('a');
+    expect(leader.disk.start.base.index).toBe(base);
+  },
+);
+
+test("a candidate's compaction does not extend its election", () => {
+  const node = follower([1], 1);
+  node.answer(timeoutNow('b>a', 1, 1), 10);
+  node.raft.compact(node.raft.snapshotPoint());
+  node.pump();
+  expect(node.persist(100)).toBe(true);
+  expect(node.raft.nextDeadlineMs()).toBe(310);
 });

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { isLater } from '../src/index.js';
 import { Cluster } from './cluster.js';
 import {
   accepted,
@@ -102,4 +103,19 @@ test('two leaders in one term violate an invariant and stop the node', () => {
   expect(() => leader.step(heartbeat('b>a', 1, 1), cluster.nowMs)).toThrow('two leaders');
   const follower = cluster.node('b');
   expect(() => follower.step(append('c>b', 1, '0/0'), 0)).toThrow('two leaders');
+});
+
+test('a vote request of an earlier term is refused', () => {
+  const node = new TestNode('a', THREE, { disk: { hardState: hardStateOf(2) } });
+  expect(node.answer(vote('b>a', 1, '9/1'), 10)).toEqual([voteAnswer('a>b', 2, false)]);
+});
+
+test('log positions are ordered by term, and then by index', () => {
+  const rising = [
+    { term: 1, index: 5 },
+    { term: 1, index: 6 },
+    { term: 2, index: 1 },
+  ];
+  for (const [at, one] of rising.entries())
+    expect(rising.filter((other) => isLater(one, other))).toEqual(rising.slice(0, at));
 });

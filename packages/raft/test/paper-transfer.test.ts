@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { NodeId } from '../src/index.js';
-import { Cluster } from './cluster.js';
-import { heartbeat, only, vote } from './message.js';
+import { Cluster, configuration } from './cluster.js';
+import { accepted, heartbeat, heartbeatAnswer, only, timeoutNow, vote } from './message.js';
 import { entriesOf, hardStateOf, TestNode } from './node.js';
 
 const THREE = ['a', 'b', 'c'];
@@ -40,7 +40,7 @@ test('R-051: a lagging target catches up first, while proposals are refused', ()
   expect(cluster.leaders()).toEqual(['a']);
   const payload = new Uint8Array(1);
   const proposed = leader.raft.propose(payload, 'command', 0, cluster.nowMs);
-  expect(proposed).toMatchObject({ code: 'TRANSFERRING' });
+  expect(proposed).toMatchObject({ type: 'rejected', code: 'TRANSFERRING' });
   cluster.heal();
   cluster.advance(200);
   expect(cluster.leaders()).toEqual(['c']);
@@ -56,7 +56,7 @@ test('R-051: a leader that is transferring serves no reads and fails pending one
   transfer(cluster, 'b');
   leader.pump();
   expect(leader.aborted).toEqual([1]);
-  expect(raft.readIndex(cluster.nowMs)).toMatchObject({ code: 'NOT_READY' });
+  expect(raft.readIndex(cluster.nowMs)).toMatchObject({ type: 'rejected', code: 'NOT_READY' });
 });
 
 test('R-054: a transfer is abandoned after an election timeout', () => {
@@ -76,17 +76,17 @@ test('R-053: only the leader can start a transfer, to another voter and one at a
   cluster.join('d');
   cluster.change('a', 'a b c d?');
   for (const to of ['a', 'd', 'nobody']) {
-    expect(transfer(cluster, to)).toMatchObject({ code: 'NO_SUCH_VOTER' });
+    expect(transfer(cluster, to)).toMatchObject({ type: 'rejected', code: 'NO_SUCH_VOTER' });
   }
   const requested = cluster.node('b').raft.transferLeadership(undefined, cluster.nowMs);
-  expect(requested).toMatchObject({ code: 'NOT_LEADER' });
+  expect(requested).toMatchObject({ type: 'rejected', code: 'NOT_LEADER' });
   cluster.isolate('a');
   expect(transfer(cluster).type).toBe('accepted');
-  expect(transfer(cluster)).toMatchObject({ code: 'TRANSFERRING' });
-  expect(cluster.change('a', 'a b')).toMatchObject({ code: 'TRANSFERRING' });
+  expect(transfer(cluster)).toMatchObject({ type: 'rejected', code: 'TRANSFERRING' });
+  expect(cluster.change('a', 'a b')).toMatchObject({ type: 'rejected', code: 'TRANSFERRING' });
   const alone = new Cluster(['a']);
   alone.elect('a');
-  expect(transfer(alone)).toMatchObject({ code: 'NO_SUCH_VOTER' });
+  expect(transfer(alone)).toMatchObject({ type: 'rejected', code: 'NO_SUCH_VOTER' });
 });
 
 test('R-052: a late TimeoutNow is ignored if the log or term has changed', () => {
@@ -156,7 +156,65 @@ test('R-054: a transfer ends when its target is reported down, but not when anot
   cluster.isolate('c');
   transfer(cluster, 'c');
   raft.peerDown('b' as NodeId, cluster.nowMs);
-  expect(propose()).toMatchObject({ code: 'TRANSFERRING' });
+  expect(propose()).toMatchObject({ type: 'rejected', code: 'TRANSFERRING' });
   raft.peerDown('c' as NodeId, cluster.nowMs);
   expect(propose()).toMatchObject({ type: 'accepted' });
+});
+
+test.each([
+  ['the longest log', 'b', [accepted('b>a', 1, 2), heartbeatAnswer('c>a', 1, 2)]],
+  ['the latest answer', 'b', [accepted('c>a', 1, 2), accepted('b>a', 1, 2)]],
+  ['the latest answer', 'c', [accepted('b>a', 1, 2), accepted('c>a', 1, 2)]],
+  ['the first place among equals', 'b', []],
+])('the default target has %s: %s', (_, to, answers) => {
+  const cluster = new Cluster(THREE);
+  const leader = cluster.elect('a');
+  cluster.isolate('a');
+  cluster.propose('a');
+  cluster.advance(50);
+  for (const answer of answers) leader.step(answer, (cluster.nowMs += 1));
+  expect(transfer(cluster)).toEqual({ type: 'accepted', to });
+});
+
+test('the timeout of a transfer counts from its request', () => {
+  const { raft } = new Cluster(THREE).elect('a');
+  raft.transferLeadership('b', 1_040, 60);
+  raft.tick(1_050);
+  expect(raft.readIndex(1_050).type).toBe('rejected');
+  raft.tick(1_100);
+  expect(raft.readIndex(1_100).type).toBe('accepted');
+});
+
+test('the acknowledgement of another node does not repeat TimeoutNow', () => {
+  const cluster = new Cluster(THREE);
+  const leader = cluster.elect('a');
+  transfer(cluster, 'b');
+  leader.pump();
+  expect(leader.answer(accepted('c>a', 1, 1), cluster.nowMs)).toEqual([]);
+});
+
+test('R-054: a transfer ends when its target leaves the configuration', () => {
+  const cluster = new Cluster([...'abcde']);
+  const { raft } = cluster.elect('a');
+  cluster.isolate('e');
+  raft.changeConfiguration(configuration('a b c'), cluster.nowMs);
+  expect(transfer(cluster, 'e').type).toBe('accepted');
+  cluster.advance(50);
+  expect(raft.readIndex(cluster.nowMs).type).toBe('accepted');
+});
+
+test.each([
+  ['whose last entry is of another term', 'b', 1],
+  ['that is not a voter', 'd', 2],
+])('after TimeoutNow, a node %s only follows the sender', (_, id, term) => {
+  const disk = { hardState: hardStateOf(2), entries: entriesOf(term) };
+  const node = new TestNode(id, THREE, { disk });
+  expect(node.answer(timeoutNow(`a>${id}`, 2, 1), 10)).toEqual([]);
+  expect(node.raft.leader()).toBe('a');
+});
+
+test('a leader that steps down starts its election timer after the given wait', () => {
+  const { raft } = new Cluster(THREE).elect('a');
+  raft.stepDown(1_020, 500);
+  expect(raft.nextDeadlineMs()).toBe(1_820);
 });

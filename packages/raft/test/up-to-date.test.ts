@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { DEFAULT_OPTIONS } from '../src/index.js';
 import { Cluster } from './cluster.js';
 import { append, heartbeat } from './message.js';
-import { entriesOf, TestNode } from './node.js';
+import { entriesOf, entryOf, TestNode } from './node.js';
 
 function isUpToDate(cluster: Cluster, id: string): boolean {
   return cluster.node(id).raft.isUpToDate(cluster.nowMs);
@@ -87,4 +87,36 @@ test('a stalled follower is stale until it hears from its leader again', () => {
   const { raft } = cluster.node('b');
   expect(raft.isUpToDate(cluster.nowMs + 599)).toBe(true);
   expect(raft.isUpToDate(cluster.nowMs + 1_000)).toBe(false);
+});
+
+/** A follower that has applied everything that its leader had committed at 0 ms. */
+function caughtUp(): TestNode {
+  const node = new TestNode('b', ['a', 'b', 'c']);
+  node.answer(append('a>b', 1, '0/0', entriesOf(1), 1), 0);
+  return node;
+}
+
+test('one append keeps a follower up to date for two election timeouts', () => {
+  const { raft } = caughtUp();
+  expect([raft.isUpToDate(599), raft.isUpToDate(600)]).toEqual([true, false]);
+});
+
+test('in a new term, a follower is stale until it has applied an entry of that term', () => {
+  const node = caughtUp();
+  node.answer(heartbeat('c>b', 2, 1, { commit: 1 }), 10);
+  expect(node.raft.isUpToDate(10)).toBe(false);
+});
+
+test.each([
+  [599, true],
+  [600, false],
+])('a follower that stays %i ms behind is up to date: %s', (lagMs, expected) => {
+  const node = caughtUp();
+  const nowMs = 100 + lagMs;
+  node.answer(heartbeat('a>b', 1, 1, { commit: 2, match: 1 }), 100);
+  node.answer(heartbeat('a>b', 1, 2, { commit: 2, match: 1 }), nowMs);
+  expect(node.raft.isUpToDate(nowMs)).toBe(expected);
+  node.answer(append('a>b', 1, '1/1', [entryOf(2, 1)], 2), nowMs);
+  node.answer(heartbeat('a>b', 1, 3, { commit: 3, match: 2 }), nowMs);
+  expect(node.raft.isUpToDate(nowMs)).toBe(expected);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Cluster } from './cluster.js';
-import { append, heartbeat, heartbeatAnswer, only, preVote, vote } from './message.js';
+import { accepted, append, heartbeat, heartbeatAnswer, only, preVote, vote } from './message.js';
 import { TestNode } from './node.js';
 
 const THREE = ['a', 'b', 'c'];
@@ -157,4 +157,32 @@ test('R-008 (5): in a chain topology with the leader at one end, terms do not ri
   cluster.advance(LONG_MS);
   expect(terms()).toBe(before);
   expect(cluster.leaders().length).toBe(1);
+});
+
+test.each([accepted('b>a', 1, 2), heartbeatAnswer('b>a', 1, 2)])(
+  '$type counts as contact for one election timeout, and its duplicate does not',
+  (answer) => {
+    const cluster = new Cluster(THREE);
+    const { raft } = cluster.elect('a');
+    cluster.isolate('a');
+    cluster.propose('a');
+    cluster.advance(50);
+    raft.step(answer, 1_100);
+    raft.step(answer, 1_200);
+    const hears = (nowMs, beside) => raft.hearsQuorum(nowMs, { beside });
+    expect([hears(1_399, false), hears(1_400, false)]).toEqual([true, false]);
+    // Without the leader, a quorum needs c, which last answered at 1,000 ms.
+    expect([hears(1_299, true), hears(1_300, true)]).toEqual([true, false]);
+  },
+);
+
+test('a leader that finds its quorum silent sends no more heartbeats', () => {
+  const cluster = new Cluster(THREE);
+  const leader = cluster.elect('a');
+  cluster.isolate('a');
+  cluster.advance(250);
+  leader.raft.tick(1_300);
+  leader.pump();
+  expect([leader.role, leader.take()]).toEqual(['follower', []]);
+  expect(leader.raft.hearsQuorum(1_300, { beside: false })).toBe(false);
 });
