@@ -83,6 +83,8 @@ function configure(copy: string): void {
     ignorePatterns: ['dist'],
     disableTypeChecks: false,
     testRunner: 'vitest',
+    // These save about a fifth of the CPU time.
+    testRunnerNodeArgs: ['--single-threaded-gc', '--min-semi-space-size=32'],
     // Threads start faster, but the tests of other packages use their process.
     vitest: { related: false, pool: isRaft ? 'threads' : 'forks' },
     appendPlugins: [fileURLToPath(new URL('ignorer.js', import.meta.url))],
