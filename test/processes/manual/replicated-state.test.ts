@@ -25,9 +25,10 @@ import { followGuide } from '../../src/guide.js';
 import { isRunning } from '../../src/index.js';
 import { stepsOf } from '../../src/page.js';
 import { requireProgram } from '../../src/require-program.js';
+import { COMMITS } from '../../src/releases.js';
 
 const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
-const RELEASE_0_9 = 'd3526bfd';
+const RELEASE_0_9 = COMMITS['0.9.0'];
 const IDS = ['n1', 'n2', 'n3'];
 const PORTS = ['7400', '7401', '7402', '7403', '8081', '8082', '8083'];
 const project = mkdtempSync(join(tmpdir(), 'raftd-seats-'));
