@@ -1,42 +1,18 @@
 import {
-  type ClientCommand,
   type ClientRequest,
   type CommandResult,
-  type Consistency,
   createsLease,
   type ErrorBody,
-  etcdBytes,
-  type Operation,
-  type Query,
+  ERRORS,
   type QueryResult,
   type ReplyBody,
 } from '@raftd/protocol';
 import type { Attempt } from '../base/errors.js';
 import type { Instant } from '../time/instant.js';
+import { whenAborted } from '../time/waiting.js';
+import { bytesOfBody, type CallBody } from './call-body.js';
 import type { Connection, ReplySink } from './connection.js';
 import type { LaneSession } from './session.js';
-
-/**
- * The two client sessions that a command can use: `data` for key writes, and `control` for lease
- * and election commands. Only the `control` session counts as the holder of the client's leases.
- */
-export type Lane = 'data' | 'control';
-
-export type CallBody =
-  | { readonly type: 'command'; readonly lane: Lane; readonly command: ClientCommand }
-  | { readonly type: 'query'; readonly consistency: Consistency; readonly query: Query }
-  | { readonly type: 'administration'; readonly request: AdministrationRequest };
-
-/** A request without its `requestId`. */
-export type Unnumbered<T extends ClientRequest> = T extends unknown ? Omit<T, 'requestId'> : never;
-
-/** An administrative request. It has no session, so retries are not deduplicated. */
-export type AdministrationRequest = Unnumbered<
-  Extract<
-    ClientRequest,
-    { readonly type: 'member-list' | 'member-change' | 'transfer' | 'state-check' }
-  >
->;
 
 export type AdministrationAnswer = Extract<
   ReplyBody,
@@ -80,7 +56,7 @@ export interface StartOptions extends SubmitOptions {
   readonly reject: (error: unknown) => void;
 }
 
-/** Handles the reply to each attempt of a call, or the loss of the attempt's connection. */
+/** Handles the reply to each attempt of a call, or the loss of its latest attempt's connection. */
 export interface CallOwner {
   onReply(call: Call, body: ReplyBody, from: Connection): void;
   onLost(call: Call, error: ErrorBody, from: Connection): void;
@@ -88,7 +64,12 @@ export interface CallOwner {
 
 const ATTEMPTS_KEPT = 16;
 
-/** The state of one call across all of its attempts. */
+type CommandRequest = Extract<ClientRequest, { readonly type: 'command' }>;
+
+/**
+ * The state of one call across all of its attempts. `mayBeApplied` decides whether a failed call
+ * had no effect or has an unknown outcome: an attempt counts from `sendOver` until `refuse`.
+ */
 export class Call implements ReplySink {
   readonly requestId: number;
   readonly body: CallBody;
@@ -102,6 +83,7 @@ export class Call implements ReplySink {
   readonly isOrdered: boolean;
   readonly startedAtMs: number;
   readonly timeoutMs: number;
+  /** `DeadlineSweep` moves it after a block. */
   deadlineMs: number;
   /** Whether the call gets only one attempt. */
   readonly single: boolean;
@@ -119,32 +101,22 @@ export class Call implements ReplySink {
   readonly reject: (error: unknown) => void;
   readonly #owner: CallOwner;
 
-  /** Built for the first attempt, and reused while an attempt may have been applied. */
-  request: ClientRequest | undefined;
-  session: LaneSession | undefined;
-  /** A command's number in its session, or 0 until it has one. */
-  sequence = 0;
-  /** When the earliest attempt that the cluster has not rejected was about to be sent. */
-  firstSentAt: Instant | undefined;
-  /**
-   * The connection of the attempt that `firstSentAt` refers to. Cleared when another attempt
-   * follows.
-   */
-  sentOver: Connection | undefined;
-  /** The connection of the latest attempt, or undefined while the call is queued. */
-  at: Connection | undefined;
-  answeredBy: Connection | undefined;
+  #request: ClientRequest | undefined;
+  #session: LaneSession | undefined;
+  #sequence = 0;
+  #firstSentAt: Instant | undefined;
+  #sentOver: Connection | undefined;
+  #at: Connection | undefined;
+  #answeredBy: Connection | undefined;
   /** The connections of earlier attempts, on which a reply may still arrive. */
-  earlier: Connection[] | undefined;
-  /** The number of attempts that may have been applied. */
-  uncertainAttempts = 0;
-  attempts: readonly Attempt[] = [];
-  /** Why the lease that this call creates is being delayed, if it is. */
-  delayedFor: string | undefined;
-  /** Whether the call has succeeded or failed. */
-  settled = false;
+  #earlier: Set<Connection> | undefined;
+  /** The number of attempts that were sent and not refused. */
+  #uncertainAttempts = 0;
+  #attempts: readonly Attempt[] = [];
+  #delayedFor: string | undefined;
+  #settled = false;
   /** Removes the call's abort listener. */
-  unlisten: (() => void) | undefined;
+  #unlisten: (() => void) | undefined;
 
   constructor(
     owner: CallOwner,
@@ -175,12 +147,52 @@ export class Call implements ReplySink {
     this.reject = options.reject;
   }
 
-  onReply(body: ReplyBody, from: Connection): void {
-    this.#owner.onReply(this, body, from);
+  /** Built for the first attempt, and reused while an attempt may have been applied. */
+  get request(): ClientRequest | undefined {
+    return this.#request;
   }
 
-  onLost(error: ErrorBody, from: Connection): void {
-    this.#owner.onLost(this, error, from);
+  get session(): LaneSession | undefined {
+    return this.#session;
+  }
+
+  /** A command's number in its session, or 0 until it has one. */
+  get sequence(): number {
+    return this.#sequence;
+  }
+
+  /** When the earliest attempt that the cluster has not rejected was about to be sent. */
+  get firstSentAt(): Instant | undefined {
+    return this.#firstSentAt;
+  }
+
+  /** The connection of the attempt at `firstSentAt`, until another attempt follows. */
+  get sentOver(): Connection | undefined {
+    return this.#sentOver;
+  }
+
+  /** The connection of the latest attempt, or undefined while the call is queued. */
+  get at(): Connection | undefined {
+    return this.#at;
+  }
+
+  get answeredBy(): Connection | undefined {
+    return this.#answeredBy;
+  }
+
+  /** The latest attempts that have failed. */
+  get attempts(): readonly Attempt[] {
+    return this.#attempts;
+  }
+
+  /** Why the lease that this call creates is being delayed, if it is. */
+  get delayedFor(): string | undefined {
+    return this.#delayedFor;
+  }
+
+  /** Whether the call has succeeded or failed. */
+  get settled(): boolean {
+    return this.#settled;
   }
 
   /** Whether the call is a stale read, which any node may answer. */
@@ -188,77 +200,122 @@ export class Call implements ReplySink {
     return this.body.type === 'query' && this.body.consistency === 'stale';
   }
 
-  /** Whether the call changes state, so that a lost reply leaves its outcome unknown. */
-  get changes(): boolean {
+  /** Whether the call may have had an effect, or may still have one. */
+  get mayBeApplied(): boolean {
+    return this.#changes && this.#uncertainAttempts > 0;
+  }
+
+  get #changes(): boolean {
     const { body } = this;
     if (body.type !== 'administration') return body.type === 'command';
     return body.request.type === 'member-change' || body.request.type === 'transfer';
   }
 
+  /** Starts an attempt. */
+  sendOver(connection: Connection): void {
+    this.#request ??= this.#plainRequest();
+    this.awaitLateReply();
+    this.#at = connection;
+    // A connection that is used again after a timeout may still answer the earlier attempt.
+    if (this.#earlier?.delete(connection) === true) return;
+    this.#uncertainAttempts += 1;
+    connection.send(this.#request, this);
+  }
+
+  /** Records that a node has answered one attempt with this error. */
+  refuse({ code }: ErrorBody): void {
+    // An expired session leaves only the other attempts in doubt.
+    const inDoubt = ERRORS[code].class === 'indeterminate' && code !== 'SESSION_EXPIRED';
+    if (!inDoubt) this.#uncertainAttempts -= 1;
+  }
+
+  /** Rejects the caller, but keeps the call going until a new deadline, so it may be applied. */
+  outliveCaller(reason: () => unknown, deadlineMs: number): void {
+    this.#uncertainAttempts ||= 1;
+    this.reject(reason());
+    this.deadlineMs = deadlineMs;
+  }
+
+  /** Keeps accepting a reply to the latest attempt, although another attempt will follow. */
+  awaitLateReply(): void {
+    if (this.#at !== undefined) (this.#earlier ??= new Set()).add(this.#at);
+  }
+
+  /** Ends the latest attempt without a result. */
+  failAttempt(attempt: Attempt): void {
+    this.#attempts = [...this.#attempts.slice(1 - ATTEMPTS_KEPT), attempt];
+    this.#at = undefined;
+    if (!this.single) this.#sentOver = undefined;
+  }
+
+  /** Gives a command its session, unless it has one. */
+  joinSession(session: LaneSession | undefined): void {
+    this.#session ??= session;
+  }
+
+  /** Lets a command of which no attempt was applied start again as a new one. */
+  leaveSession(): void {
+    this.#session = undefined;
+    this.#firstSentAt = undefined;
+  }
+
+  takeSequence(sequence: number): void {
+    this.#sequence = sequence;
+  }
+
+  /** Sets the request of a command that is sent over `connection` no earlier than `now`. */
+  encode(request: ClientRequest, connection: Connection, now: Instant): void {
+    this.#request = request;
+    this.#firstSentAt = now;
+    this.#sentOver = connection;
+  }
+
+  /** Prepares to send the same bytes again. False if no earlier attempt may have been applied. */
+  repeatCommand(place: CommandRequest['place']): boolean {
+    if (this.#request?.type !== 'command' || !this.mayBeApplied) return false;
+    this.#sentOver = undefined;
+    this.#request = { ...this.#request, place };
+    return true;
+  }
+
+  delay(reason: string): void {
+    this.#delayedFor = reason;
+  }
+
+  endDelay(): void {
+    this.#delayedFor = undefined;
+  }
+
+  /** Calls back if the signal aborts before the call settles. Only the first signal counts. */
+  onAbort(signal: AbortSignal, callback: () => void): void {
+    this.#unlisten ??= whenAborted(signal, callback);
+  }
+
+  /** Ends the call. Later replies are dropped. */
+  settle(): void {
+    this.#settled = true;
+    this.#unlisten?.();
+    this.#at?.forget(this.requestId);
+    this.#earlier?.forEach((connection) => connection.forget(this.requestId));
+  }
+
+  onReply(body: ReplyBody, from: Connection): void {
+    if (this.#settled) return;
+    this.#answeredBy = from;
+    this.#earlier?.delete(from);
+    this.#owner.onReply(this, body, from);
+  }
+
+  onLost(error: ErrorBody, from: Connection): void {
+    this.#earlier?.delete(from);
+    if (!this.#settled && from === this.#at) this.#owner.onLost(this, error, from);
+  }
+
   /** Builds a request that needs no session. */
-  plainRequest(): ClientRequest {
+  #plainRequest(): ClientRequest {
     const { requestId, body } = this;
     if (body.type === 'command') throw new Error('assertion failed: a command needs a session');
     if (body.type === 'administration') return { ...body.request, requestId };
     return { type: 'query', requestId, consistency: body.consistency, query: body.query };
   }
-
-  /** Adds an attempt to `attempts`, which keeps only the latest ones. */
-  note(attempt: Attempt): void {
-    this.attempts = [...this.attempts.slice(1 - ATTEMPTS_KEPT), attempt];
-  }
 }
-
-/** The wire name of the operation. */
-export function operationOf(body: CallBody): string {
-  switch (body.type) {
-    case 'command':
-      return body.command.type;
-    case 'query':
-      return body.query.type;
-    case 'administration':
-      return body.request.type;
-    default:
-      return body satisfies never;
-  }
-}
-
-function bytesOfBody(body: CallBody): number {
-  if (body.type !== 'command') return 0;
-  const { command } = body;
-  if (command.type === 'put') return bytesOf(command);
-  if (command.type === 'campaign' || command.type === 'acquire') return command.metadata.length;
-  if (command.type === 'etcd-txn') return etcdBytes(command.txn);
-  if (command.type !== 'txn') return 0;
-  let bytes = 0;
-  for (const { key, operand } of command.compares) {
-    bytes += key.length + (typeof operand === 'number' ? 0 : operand.length);
-  }
-  for (const operation of [...command.success, ...command.failure]) bytes += bytesOf(operation);
-  return bytes;
-}
-
-function bytesOf(operation: Operation): number {
-  if (operation.type === 'delete-range') {
-    return operation.start.length + (operation.end?.length ?? 0);
-  }
-  return operation.key.length + (operation.type === 'put' ? operation.value.length : 0);
-}
-
-/**
- * Returns the name of the first field of a query or administration request that cannot be encoded
- * because it is not a string, number, boolean or undefined. Returns undefined if there is none.
- */
-export function foreignField(body: CallBody): string | undefined {
-  if (body.type === 'command') return undefined;
-  const asked = body.type === 'query' ? body.query : body.request;
-  // An `etcd-read` query needs no check, because only the etcd gateway builds it, from a validated
-  // request.
-  if (asked.type === 'etcd-read') return undefined;
-  const fields = asked.type === 'member-change' ? asked.change : asked;
-  const values = fields as unknown as Readonly<Record<string, unknown>>;
-  for (const field in values) if (!ENCODABLE_TYPES.has(typeof values[field])) return field;
-  return undefined;
-}
-
-const ENCODABLE_TYPES: ReadonlySet<string> = new Set(['string', 'number', 'boolean', 'undefined']);

@@ -8,14 +8,8 @@ import type {
 import { toConsistency } from '../arguments/values.js';
 import { mismatch, RaftdError } from '../base/errors.js';
 import { traceRefusal } from '../telemetry/tracing.js';
-import type {
-  AdministrationAnswer,
-  AdministrationRequest,
-  Answer,
-  CallBody,
-  CallOptions,
-  SubmitOptions,
-} from './call.js';
+import type { AdministrationRequest, CallBody } from './call-body.js';
+import type { AdministrationAnswer, Answer, CallOptions, SubmitOptions } from './call.js';
 
 /** Sends calls to the cluster. Implemented by `Requests`. */
 export interface Caller {

@@ -48,7 +48,7 @@ export class LeaseThrottle {
 
   /** Delays a call until a recheck retries it. Unlike `refused`, this records no new refusal. */
   add(call: Call): void {
-    call.delayedFor = this.#refusal.message;
+    call.delay(this.#refusal.message);
     this.delayed.add(call);
     this.#recheckLater();
   }
@@ -67,7 +67,7 @@ export class LeaseThrottle {
       // Do not send a call in the last tenth of its time, because its reply might come too late.
       if (call.deadlineMs - nowMs < call.timeoutMs / 10) continue;
       this.delayed.delete(call);
-      call.delayedFor = undefined;
+      call.endDelay();
       this.#retry(call);
       if ((tried += 1) >= this.#tries / 2) break;
     }

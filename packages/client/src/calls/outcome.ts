@@ -30,11 +30,10 @@ function rejectsOnlyThisAttempt({ code, details }: ErrorBody): boolean {
   return !isRefusalCode(code);
 }
 
-/** Converts an error that is not retried into the call's error. */
+/** Converts an error that is not retried into the call's error, after `call.refuse`. */
 export function finalError(call: Call, body: ErrorBody): RaftdError {
   const { attempts } = call;
-  const isSole = !call.changes || call.uncertainAttempts <= 1;
-  if (rejectsOnlyThisAttempt(body) && !isSole) {
+  if (rejectsOnlyThisAttempt(body) && call.mayBeApplied) {
     return fromBody(body, { attempts, class: 'indeterminate', retryable: false });
   }
   // If another attempt might have been applied, the branch above has returned. So here
@@ -45,8 +44,7 @@ export function finalError(call: Call, body: ErrorBody): RaftdError {
 
 /** The error for a failed single-attempt call. */
 export function attemptError(call: Call, body: ErrorBody): RaftdError {
-  const inDoubt = call.changes && call.uncertainAttempts > 0;
-  if (!inDoubt) return fromBody(body, { attempts: call.attempts });
+  if (!call.mayBeApplied) return fromBody(body, { attempts: call.attempts });
   return fromBody(body, { attempts: call.attempts, class: 'indeterminate' });
 }
 
@@ -63,7 +61,7 @@ export function timeoutError(
   const last = call.attempts.at(-1);
   // Include the last UNAVAILABLE message, in which a leader that cannot commit gives the reason.
   const why = last?.code === 'UNAVAILABLE' ? `; last attempt: ${last.message}` : '';
-  if (call.changes && call.uncertainAttempts > 0) {
+  if (call.mayBeApplied) {
     const message = `no answer within ${waitedMs} ms: the command may have been applied${why}`;
     return new RaftdError('OUTCOME_UNKNOWN', message, { details, attempts });
   }

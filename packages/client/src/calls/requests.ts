@@ -13,16 +13,13 @@ import type { LeaseLoad } from '../leases/lease-load.js';
 import { TIMER_MAX_MS } from '../base/ports.js';
 import type { CorePorts } from '../time/timekeeper.js';
 import { serverOf, traced, type TracedOperation } from '../telemetry/tracing.js';
-import { whenAborted } from '../time/waiting.js';
 import type { OutageWarning } from '../warnings/outage.js';
 import { backOffMs } from './back-off.js';
+import { type CallBody, foreignField, operationOf } from './call-body.js';
 import {
   type Answer,
   Call,
-  type CallBody,
   type CallOwner,
-  foreignField,
-  operationOf,
   type StartOptions,
   type SubmitOptions,
 } from './call.js';
@@ -185,14 +182,13 @@ export class Requests implements CallOwner, Caller {
     const call = new Call(this, requestId, body, options, { startedAtMs, timeoutMs });
     const refusal = this.#refusal(call, signal, timeoutMs);
     if (refusal !== undefined) {
-      call.settled = true;
+      call.settle();
       call.reject(refusal.reason);
       return call;
     }
     this.#live.set(call.requestId, call);
     this.#liveBytes += call.bytes;
-    if (signal !== undefined)
-      call.unlisten = whenAborted(signal, () => this.#giveUp(call, () => signal.reason));
+    if (signal !== undefined) call.onAbort(signal, () => this.#giveUp(call, () => signal.reason));
     this.#sweepOf(call).watch(call);
     if (call.createsLease && this.#throttle.delayed.size > 0) this.#throttle.add(call);
     else this.#enqueue(call);
@@ -206,7 +202,7 @@ export class Requests implements CallOwner, Caller {
       if (call.request === undefined) this.#fail(call, signal.reason);
     };
     if (signal.aborted) drop();
-    call.unlisten ??= whenAborted(signal, drop);
+    call.onAbort(signal, drop);
   }
 
   /** Sends waiting calls. Called when a connection is ready or a session can take more commands. */
@@ -233,14 +229,12 @@ export class Requests implements CallOwner, Caller {
     if (connection.closed) return;
     for (const call of this.#live.values()) {
       if (call.at !== connection || call.single || call.via !== undefined) continue;
-      call.earlier = [...(call.earlier ?? []), connection];
+      call.awaitLateReply();
       this.#tryAgain(call, error, connection);
     }
   }
 
   onReply(call: Call, body: ReplyBody, from: Connection): void {
-    if (call.settled) return;
-    call.answeredBy = from;
     if (body.type === 'error' && isRetried(body.error.code) && !isCongestion(body.error.code))
       this.#options.outage.failed(from.address, body.error.message);
     else if (!call.stale) this.#options.outage.end();
@@ -269,11 +263,6 @@ export class Requests implements CallOwner, Caller {
   }
 
   onLost(call: Call, error: ErrorBody, from: Connection): void {
-    if (call.settled) return;
-    if (call.at !== from) {
-      call.earlier = call.earlier?.filter((connection) => connection !== from);
-      return;
-    }
     if (call.via !== undefined) return this.#fail(call, cursorLost(from));
     this.#tryAgain(call, error, from);
   }
@@ -292,7 +281,7 @@ export class Requests implements CallOwner, Caller {
     this.#closed = true;
     this.#sessions.end();
     for (const call of [...this.#live.values()]) {
-      this.#fail(call, this.#options.ended(call.changes && call.uncertainAttempts > 0));
+      this.#fail(call, this.#options.ended(call.mayBeApplied));
     }
   }
 
@@ -370,7 +359,7 @@ export class Requests implements CallOwner, Caller {
     if (connection === undefined) return false;
     if (call.body.type !== 'command') return this.#send(call, connection);
     if (!this.#prepare(call, connection)) return false;
-    call.sequence = FIRST_UNORDERED_SEQUENCE + call.requestId;
+    call.takeSequence(FIRST_UNORDERED_SEQUENCE + call.requestId);
     this.#sendCommand(call, connection);
     return true;
   }
@@ -388,7 +377,7 @@ export class Requests implements CallOwner, Caller {
     // `acquire` may reconnect to get the cluster's current time from a new handshake. This call or
     // an earlier one may have triggered that, so check `connection.ready` again.
     if (session === undefined || !connection.ready) return false;
-    call.session = session;
+    call.joinSession(session);
     return true;
   }
 
@@ -399,33 +388,28 @@ export class Requests implements CallOwner, Caller {
   #delayLease(call: Call, message?: string): void {
     this.#writes.delete(call);
     this.#options.load.unreserve(call);
-    call.session = undefined;
-    call.firstSentAt = undefined;
+    call.leaveSession();
     this.#throttle.refused(call, message);
   }
 
   /** `after` is given for a write: the sequence number of the write that must be applied first. */
   #sendCommand(call: Call, connection: Connection, after?: number): void {
-    const { body, session, sequence, requestId, request } = call;
+    const { body, session, sequence, requestId } = call;
     if (body.type !== 'command' || session === undefined) return;
     const { command, lane } = body;
     const otherSession = this.#sessions.ids[lane === 'data' ? 'control' : 'data'];
     const place = after === undefined ? undefined : { after, otherSession };
-    if (request?.type === 'command' && call.uncertainAttempts > 0) {
-      call.sentOver = undefined;
-      call.request = { ...request, place };
-      return void this.#send(call, connection);
-    }
-    // The clock is read before sending, so that a lease deadline computed from it is not too late.
-    call.firstSentAt = this.#ports.time.now();
-    call.sentOver = connection;
+    if (call.repeatCommand(place)) return void this.#send(call, connection);
     const { id, openedAtMs } = session;
     const stamp = { session: id, openedAtMs, sequence, mark: this.#writes.lowestUnanswered };
     try {
       const payload = encodeClientCommand(stamp, command);
       const tooLarge = sizeError(payload.length);
       if (tooLarge !== undefined) throw tooLarge;
-      call.request = { type: 'command', requestId, payload, logged: { stamp, command }, place };
+      const logged = { stamp, command };
+      // The clock is read before sending, so that a lease deadline that uses it is not too late.
+      const now = this.#ports.time.now();
+      call.encode({ type: 'command', requestId, payload, logged, place }, connection, now);
     } catch (error) {
       // An encoding error must not affect the other calls in this batch.
       return this.#fail(call, error);
@@ -439,16 +423,7 @@ export class Requests implements CallOwner, Caller {
       this.#fail(call, cursorLost(connection));
       return true;
     }
-    call.request ??= call.plainRequest();
-    if (call.at !== undefined) call.earlier = [...(call.earlier ?? []), call.at];
-    call.at = connection;
-    // A connection that is used again after a timeout may still answer the earlier attempt.
-    if (call.earlier?.includes(connection) === true) {
-      call.earlier = call.earlier.filter((other) => other !== connection);
-      return true;
-    }
-    call.uncertainAttempts += 1;
-    connection.send(call.request, call);
+    call.sendOver(connection);
     return true;
   }
 
@@ -478,6 +453,7 @@ export class Requests implements CallOwner, Caller {
     const { code } = error;
     if (code === 'NOT_LEADER') this.#router.notLeader(from, leaderHintOf(error));
     else if (isRetried(code) && !isCongestion(code)) this.#router.unavailable(from);
+    call.refuse(error);
     if (!isRetried(code)) {
       const final = finalError(call, error);
       const isOwnEnd = this.#ending && code === 'SESSION_EXPIRED';
@@ -486,22 +462,17 @@ export class Requests implements CallOwner, Caller {
         isOwnEnd ? this.#options.ended(final.class === 'indeterminate') : final,
       );
     }
-    const inDoubt = code === 'OUTCOME_UNKNOWN' || code === 'TIMEOUT';
-    if (!inDoubt) call.uncertainAttempts -= 1;
     if (call.at === from) this.#tryAgain(call, error, from);
-    else call.earlier = call.earlier?.filter((connection) => connection !== from);
   }
 
   #tryAgain(call: Call, error: ErrorBody, from: Connection): void {
     const durationMs = this.#ports.clock.monotonicMs() - call.startedAtMs;
     const { code, message } = error;
-    call.note({ address: from.address, durationMs, code, message });
-    call.at = undefined;
+    call.failAttempt({ address: from.address, durationMs, code, message });
     if (call.single) return this.#fail(call, attemptError(call, error));
-    call.sentOver = undefined;
     if (call.createsLease && code === 'OVERLOADED') {
       // A new lease must not hold up the writes behind it, which may be releases.
-      if (call.uncertainAttempts === 0) this.#delayLease(call, message);
+      if (!call.mayBeApplied) this.#delayLease(call, message);
       else this.#fail(call, attemptError(call, error));
       return this.#schedulePump();
     }
@@ -544,17 +515,14 @@ export class Requests implements CallOwner, Caller {
     // The writes before this call may just have ended, so try to send it first.
     if (call.urgent) this.#flushWrites();
     // Only the lease's own session hands over at once, and a long outage would replace it.
-    if (call.persists) call.session ??= call.inSession ?? this.#sessions.control;
+    if (call.persists) call.joinSession(call.inSession ?? this.#sessions.control);
     if (!call.urgent || !this.#writes.isBehindAnother(call)) {
       const again = { inSession: call.session, urgent: true, persists: true, keepsAlive: false };
       if (call.persists)
         this.#whenClusterIsBack(() => void this.submit(call.body, again).catch(() => undefined));
       return this.#fail(call, reason());
     }
-    // The caller must learn that the release may still be applied.
-    call.uncertainAttempts ||= 1;
-    call.reject(reason());
-    call.deadlineMs = this.#ports.clock.monotonicMs() + this.#options.timeoutMs;
+    call.outliveCaller(reason, this.#ports.clock.monotonicMs() + this.#options.timeoutMs);
   }
 
   #succeed(call: Call, answer: Answer): void {
@@ -570,8 +538,6 @@ export class Requests implements CallOwner, Caller {
 
   /** Marks the call as settled, and removes it from all queues and connections. */
   #settle(call: Call): void {
-    call.settled = true;
-    call.unlisten?.();
     if (this.#live.delete(call.requestId)) {
       this.#liveBytes -= call.bytes;
       this.#sweepOf(call).settled();
@@ -580,10 +546,7 @@ export class Requests implements CallOwner, Caller {
     this.#writes.delete(call);
     this.#throttle.delayed.delete(call);
     if (call.createsLease) this.#options.load.unreserve(call);
-    call.at?.forget(call.requestId);
-    if (call.earlier !== undefined) {
-      for (const connection of call.earlier) connection.forget(call.requestId);
-    }
+    call.settle();
     if (this.#writes.hasUnsent) this.#schedulePump();
   }
 }

@@ -1,7 +1,7 @@
 import type { ClientCommand, SessionId } from '@raftd/protocol';
 import type { Cancel } from '../base/ports.js';
 import type { CorePorts } from '../time/timekeeper.js';
-import type { Lane } from './call.js';
+import type { Lane } from './call-body.js';
 import type { ClusterTime } from './cluster-time.js';
 import { LaneSession, SESSION_TOUCH_MS } from './session.js';
 

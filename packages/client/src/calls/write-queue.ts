@@ -99,7 +99,7 @@ export class WriteQueue {
       this.delete(call);
       this.#numbered.set(call, call);
       this.#bytes += call.bytes;
-      call.sequence = this.#next;
+      call.takeSequence(this.#next);
       this.#next += 1;
       this.#host.send(call, leader, after);
       // A write that could not be encoded was not sent, so the next one must not wait for it.

@@ -90,7 +90,7 @@ function send(
     const claim = new AcquiredClaim(core, command);
     let hasStarted = false;
     const undoIfSent = (): void => {
-      if (!hasStarted || call.session === undefined || call.uncertainAttempts === 0) return;
+      if (!hasStarted || call.session === undefined || !call.mayBeApplied) return;
       claim.unanswered = { session: call.session, sequence: call.sequence };
       undo(claim);
     };

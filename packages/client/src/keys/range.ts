@@ -1,6 +1,7 @@
 import type { QueryResult, Revision } from '@raftd/protocol';
 import { toConsistency, toLimit } from '../arguments/values.js';
-import type { Answer, CallBody, CallOptions, SubmitOptions } from '../calls/call.js';
+import type { CallBody } from '../calls/call-body.js';
+import type { Answer, CallOptions, SubmitOptions } from '../calls/call.js';
 import type { Caller } from '../calls/caller.js';
 import type { Connection } from '../calls/connection.js';
 import { mismatch, RaftdError } from '../base/errors.js';

@@ -1,6 +1,7 @@
 import { DEFAULT_WIRE_LIMITS, type LeaseId } from '@raftd/protocol';
 import { backOffMs } from '../calls/back-off.js';
-import type { Answer, Call, CallBody, StartOptions } from '../calls/call.js';
+import type { CallBody } from '../calls/call-body.js';
+import type { Answer, Call, StartOptions } from '../calls/call.js';
 import type { Connection } from '../calls/connection.js';
 import { RaftdError } from '../base/errors.js';
 import type { Metrics } from '../telemetry/metrics.js';

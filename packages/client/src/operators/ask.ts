@@ -1,5 +1,5 @@
 import type { ClientRequest, MemberAddress, ReplyBody } from '@raftd/protocol';
-import type { Unnumbered } from '../calls/call.js';
+import type { Unnumbered } from '../calls/call-body.js';
 import type { Connection } from '../calls/connection.js';
 import type { NodeId } from '../calls/endpoints.js';
 import type { OperatorContext } from '../core/contexts.js';

@@ -8,7 +8,8 @@ import type {
 import { checkOptions } from '../arguments/options.js';
 import * as shapes from '../arguments/shapes.js';
 import { checkFlag, checkName, checkObject, checkText } from '../arguments/values.js';
-import type { AdministrationAnswer, AdministrationRequest, CallOptions } from '../calls/call.js';
+import type { AdministrationRequest } from '../calls/call-body.js';
+import type { AdministrationAnswer, CallOptions } from '../calls/call.js';
 import { administer } from '../calls/caller.js';
 import { isAddress, type NodeId } from '../calls/endpoints.js';
 import type { OperatorContext } from '../core/contexts.js';

@@ -1,7 +1,8 @@
 import type { ErrorBody, LeaseId, RenewalResult } from '@raftd/protocol';
 import { DEFAULT_WIRE_LIMITS } from '@raftd/protocol';
 import { describe, expect, it } from 'vitest';
-import { Call, type CallBody } from '../../src/calls/call.js';
+import type { CallBody } from '../../src/calls/call-body.js';
+import { Call } from '../../src/calls/call.js';
 import { DEFAULT_CORE_OPTIONS } from '../../src/core/core-options.js';
 import { RaftdError } from '../../src/base/errors.js';
 import { HeldLease } from '../../src/leases/held-lease.js';
@@ -83,7 +84,7 @@ class Path {
       { single: true, urgent: true, resolve: ignore, reject: ignore },
       { startedAtMs: this.world.nowMs, timeoutMs: TTL },
     );
-    call.firstSentAt = this.ports.time.now();
+    call.encode(undefined, undefined, this.ports.time.now());
     this.sent.push({ call, options });
     return call;
   }

@@ -116,9 +116,9 @@ export const DIRECTED_BUGS: readonly Mutant[] = [
   }),
   mutant('P62', 'a', 'counts the lease from the last attempt of its grant, not from the first', {
     file: CLIENT_REQUESTS,
-    anchor: '    call.uncertainAttempts += 1;',
-    replacement: `    call.firstSentAt &&= this.#ports.time.now();
-    call.uncertainAttempts += 1;`,
+    anchor: '    if (call.repeatCommand(place)) return',
+    replacement: `    if (call.request) call.encode(call.request, connection, this.#ports.time.now());
+    if (call.repeatCommand(place)) return`,
     caughtBy: ['L4'],
     quickSeed: 2,
     directed: { storm: 'resent-lease-grant' },
