@@ -192,12 +192,25 @@ describe("a stop signal that also ends a job's child process", () => {
       SHUT_DOWN,
     ],
     ['a server that closes first', `await promisify(exec)(${BOTH})`, `${sleep(500)}; ${SHUT_DOWN}`],
+    [
+      'an error of its own',
+      `await once(exec(${BOTH}), 'exit'); throw new Error()`,
+      `${sleep(500)}; ${SHUT_DOWN}`,
+    ],
     ['exit(0)', `execSync(${BOTH})`, 'exit(0)'],
   ])('repeats the tick: %s', async ([, body, handler]) => {
     const { name, stdout } = await runWorker(onSigterm(handler) + job(body));
     await runWorker(job('void client.shutdown()'), { name });
     expect([stdout, ...(await resultsOf(name))]).toEqual(['', 'interrupted', 'succeeded']);
     expect((await shared.client.job(name).show()).lastRun.attempt).toBe(2);
+  });
+
+  test('is not assumed if only other code has started a child', async () => {
+    const body = `process.kill(process.pid, 'SIGUSR2'); await once(process, 'SIGUSR2');
+      ${SIGTERM}; throw new Error('declined')`;
+    const other = "process.on('SIGUSR2', () => exec('true'));";
+    const { name } = await runWorker(other + onSigterm(`${sleep(500)}; ${SHUT_DOWN}`) + job(body));
+    expect((await resultsOf(name))[0]).toBe('failed');
   });
 
   test.for([

@@ -95,7 +95,7 @@ export class Attempts {
       signal: controller.signal,
     };
     const timeouts: Cancel[] = [];
-    using deployment = new DeploymentWatch(this.#host.ports);
+    using deployment = new DeploymentWatch(this.#host.ports, leadership);
     let cut: AttemptEnd | undefined;
     const end = await new Promise<AttemptEnd>((resolve) => {
       this.#cutShort = (type, error) => {
@@ -126,7 +126,7 @@ export class Attempts {
     });
     this.#cutShort = undefined;
     for (const cancel of timeouts) cancel();
-    const isDeployed = end.type === 'failed' && (await deployment.stops(leadership.signal));
+    const isDeployed = end.type === 'failed' && (await deployment.explains(end.error));
     return isDeployed ? this.#endAfter(end.error, tick) : end;
   }
 

@@ -197,9 +197,13 @@ test('in virtual time, a failure is reported without a wait for a signal', () =>
   withTestCluster({ nodes: 1 }, async (cluster) => {
     const delaysMs = [];
     const onError = ({ cause }) => delaysMs.push(cluster.nowMs - cause);
-    await worker(cluster, () => Promise.reject(new Error('', { cause: cluster.nowMs })), {
-      onError,
-    });
+    await worker(
+      cluster,
+      () => Promise.reject(Object.assign(new Error(), { cause: cluster.nowMs, signal: 'SIGTERM' })),
+      {
+        onError,
+      },
+    );
     await cluster.until(() => delaysMs.length > 0);
     expect(delaysMs).toEqual([0]);
   }));
