@@ -82,7 +82,7 @@ export class Call implements ReplySink {
   /** Whether the call keeps its place among the client's writes. */
   readonly isOrdered: boolean;
   readonly startedAtMs: number;
-  readonly timeoutMs: number;
+  timeoutMs: number;
   /** `DeadlineSweep` moves it after a block. */
   deadlineMs: number;
   /** Whether the call gets only one attempt. */
@@ -229,11 +229,12 @@ export class Call implements ReplySink {
     if (!inDoubt) this.#uncertainAttempts -= 1;
   }
 
-  /** Rejects the caller, but keeps the call going until a new deadline, so it may be applied. */
-  outliveCaller(reason: () => unknown, deadlineMs: number): void {
+  /** Rejects the caller, but keeps the call going with a new timeout, so it may be applied. */
+  outliveCaller(reason: () => unknown, nowMs: number, timeoutMs: number): void {
     this.#uncertainAttempts ||= 1;
     this.reject(reason());
-    this.deadlineMs = deadlineMs;
+    this.timeoutMs = timeoutMs;
+    this.deadlineMs = nowMs + timeoutMs;
   }
 
   /** Keeps accepting a reply to the latest attempt, although another attempt will follow. */

@@ -522,7 +522,7 @@ export class Requests implements CallOwner, Caller {
         this.#whenClusterIsBack(() => void this.submit(call.body, again).catch(() => undefined));
       return this.#fail(call, reason());
     }
-    call.outliveCaller(reason, this.#ports.clock.monotonicMs() + this.#options.timeoutMs);
+    call.outliveCaller(reason, this.#ports.clock.monotonicMs(), this.#options.timeoutMs);
   }
 
   #succeed(call: Call, answer: Answer): void {
