@@ -515,6 +515,7 @@ describe('from the packed package', { concurrent: true }, () => {
       await client.group('g').run({}, write);
       await client.shards('s', { count: 1, onError: write }, write);
       await client.schedule('j', { cron: '@daily', onError: write, onNotice: write }, write);
+      export interface Named extends RunBody { label: string }
       export const wrap = async (body: RunBody, it: Leadership): Promise<void> => body(it);`;
     expect(await typeErrorsOf(bodies)).toBe('');
   });

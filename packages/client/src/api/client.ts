@@ -50,12 +50,13 @@ import { checkState, type ClusterCheck } from '../operators/state-check.js';
 import { clusterStatus, type ClusterStatus } from '../operators/status.js';
 import { transferLeadership, type TransferOptions } from '../operators/transfer.js';
 import type { RecipeHost } from '../calls/recipe-host.js';
+import type { Leadership } from '../elections/leadership.js';
 import { JobHandle } from '../jobs/handle.js';
 import { schedule } from '../jobs/leader.js';
 import type { Job, ScheduleOptions } from '../jobs/plan.js';
 import { listJobs } from '../jobs/read.js';
 import type { JobStatus } from '../jobs/status.js';
-import { type ShardBody, type ShardOptions, shards } from '../shards/shards.js';
+import { type ShardOptions, shards } from '../shards/shards.js';
 import { enterLoop } from '../warnings/self-wait.js';
 import { serializable } from '../base/serializable.js';
 import { withEitherSignal } from '../time/waiting.js';
@@ -246,7 +247,11 @@ export class Client {
    * Spreads `count` shards evenly over the processes that call this with the same name, and runs
    * `body` for each shard that this process owns. Resolves when `signal` aborts.
    */
-  async shards(name: string, options: ShardOptions, body: ShardBody): Promise<void> {
+  async shards(
+    name: string,
+    options: ShardOptions,
+    body: (shard: number, leadership: Leadership) => unknown,
+  ): Promise<void> {
     checkArgumentCount(this.#core, 'shards(name, options, body)', arguments, 3);
     checkOptions(this.#core, shapes.SHARDS, options);
     const shutdown = this.#core.shutdown.signal;

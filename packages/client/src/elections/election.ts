@@ -26,7 +26,7 @@ import type { Subscription } from '../watches/subscription.js';
 import { type CampaignOptions, checkCampaign, win } from './campaign.js';
 import { Leadership } from './leadership.js';
 import { type ElectionView, observe, type ObserveOptions } from './observe.js';
-import { run, type RunBody, type RunOptions } from './run.js';
+import { run, type RunOptions } from './run.js';
 import { type RunArguments, startRun } from './run-call.js';
 
 export interface ElectionOptions extends CallOptions {
@@ -113,9 +113,9 @@ export class Election {
    * error that the loss of leadership did not cause. If nothing handles that, it ends the process.
    * With `onError`, it campaigns again instead.
    */
-  run(body: RunBody): Promise<void>;
-  run(options: RunOptions | undefined, body: RunBody): Promise<void>;
-  run(...args: RunArguments<RunOptions, RunBody>): Promise<void> {
+  run(body: (leadership: Leadership) => unknown): Promise<void>;
+  run(options: RunOptions | undefined, body: (leadership: Leadership) => unknown): Promise<void>;
+  run(...args: RunArguments<RunOptions, (leadership: Leadership) => unknown>): Promise<void> {
     return startRun(this.#core, this.name, args, (...given) =>
       run(this.#core, this.name, ...given),
     );

@@ -45,10 +45,7 @@ const SHORT_LEADERSHIP_BACK_OFF: BackOffOptions = { floorMs: 10, baseMs: 25, cap
 /** The election is vacant while all replicas wait after an error, so the wait stays short. */
 const ERROR_DELAY_MAX_MS = 8_000;
 
-/** The work of a leader. It may return anything: a promise is awaited, and the value is ignored. */
-export type RunBody =
-  | ((leadership: Leadership) => Promise<void> | void)
-  | ((leadership: Leadership) => void);
+export type RunBody = (leadership: Leadership) => Promise<void> | void;
 
 /**
  * Runs `body` while leading, and campaigns again if leadership is lost. Resolves when `signal`
@@ -58,7 +55,7 @@ export async function run(
   core: LeaseContext,
   election: string,
   options: RunOptions,
-  body: RunBody,
+  body: (leadership: Leadership) => unknown,
   call: RunCall,
 ): Promise<void> {
   call.isFatal = true;
@@ -194,7 +191,11 @@ async function untilElected(
  * Runs the body. A store can refuse the token before this client learns that it was replaced, so
  * after a FENCED error this function asks the cluster whether the leadership is still held.
  */
-async function lead(core: LeaseContext, grant: Grant, body: RunBody): Promise<void> {
+async function lead(
+  core: LeaseContext,
+  grant: Grant,
+  body: (leadership: Leadership) => unknown,
+): Promise<void> {
   try {
     const run = { name: grant.facts.election, signal: grant.signal };
     await runLastingBody(core.ports, run, () =>

@@ -31,15 +31,13 @@ export interface ShardOptions extends Omit<JoinOptions, 'metadata'>, WorkOptions
  * Works on one shard until `leadership.signal` aborts. The shard moves to another worker only after
  * this callback returns, unless the lease is lost first.
  */
-export type ShardBody =
-  | ((shard: number, leadership: Leadership) => Promise<void> | void)
-  | ((shard: number, leadership: Leadership) => void);
+export type ShardBody = (shard: number, leadership: Leadership) => Promise<void> | void;
 
 interface Task {
   readonly name: string;
   readonly count: number;
   readonly work: WorkOptions;
-  readonly body: ShardBody;
+  readonly body: (shard: number, leadership: Leadership) => unknown;
   readonly onError: ShardOptions['onError'];
 }
 
@@ -87,7 +85,7 @@ export async function shards(
   host: RecipeHost,
   name: string,
   options: ShardOptions,
-  body: ShardBody,
+  body: (shard: number, leadership: Leadership) => unknown,
 ): Promise<void> {
   checkFunction('body', body);
   const { count, stuckAfterMs, onStuck, exitAfterMs, onError, ...join } = options;
