@@ -1,8 +1,10 @@
 // Whether a failed call says "had no effect" or "may have been applied", after each kind of
 // earlier attempt and for each way in which the call can end.
 
+import { DEFAULT_WIRE_LIMITS } from '@raftd/protocol';
 import { describe, expect, it } from 'vitest';
 import { coreOf } from '../../src/api/client.js';
+import { leaderHintOf, sizeError, tooMany } from '../../src/calls/outcome.js';
 import { workMs } from '../../src/leases/deadline.js';
 import { FakeCluster } from '../harness/cluster.js';
 import { errorOf, valueOf, watchOutcome } from '../harness/outcome.js';
@@ -238,4 +240,128 @@ it('an error lists the latest 16 attempts', async () => {
   expect((await failure()).attempts.map(({ code }) => code)).toEqual(
     Array(16).fill('SHUTTING_DOWN'),
   );
+});
+
+it('a write that the session refused as expired was rejected', async () => {
+  expect((await failureOf(put, reply('SESSION_EXPIRED'))).class).toBe('rejected');
+});
+
+it('a closing client still reports why a write was refused', async () => {
+  const end = (_, __, client) => (void client.close(), error('FENCED'));
+  expect((await failureOf(put, end)).code).toBe('FENCED');
+});
+
+it.each([
+  ['closes', reset],
+  ['is silent', silence],
+])(
+  'a call with a single attempt is unknown, and not repeated, if its connection %s',
+  async (_, fate) => {
+    let call;
+    const body = { type: 'command', lane: 'control', command: { type: 'session-touch' } };
+    const once = (client) =>
+      new Promise((resolve, reject) => {
+        call = coreOf(client).requests.start(body, { single: true, resolve, reject });
+      });
+    const { attempts, failure } = await start(once, fate);
+    const code = fate === reset ? 'UNAVAILABLE' : 'OUTCOME_UNKNOWN';
+    expect(await failure()).toMatchObject({ code, class: 'indeterminate' });
+    // A lease's grace period depends on the connection that may have renewed it.
+    expect([attempts.length, call.sentOver.address]).toEqual([1, 'node1:7401']);
+  },
+);
+
+it.each([
+  ['closes', reset, 'CURSOR_EXPIRED'],
+  ['is silent', silence, 'UNAVAILABLE'],
+])('a read that is tied to a connection is not moved if that %s', async (_, fate, code) => {
+  const body = { type: 'query', consistency: 'stale', query: { type: 'get', key: 'k' } };
+  const read = (it) => coreOf(it).requests.submit(body, { via: coreOf(it).connection() });
+  const { attempts, failure } = await start(read, fate);
+  expect([(await failure()).code, attempts.length]).toEqual([code, 1]);
+});
+
+it.each(['linearizable', 'stale'])(
+  'a %s read is repeated until it is answered',
+  async (consistency) => {
+    const get = (client) => client.get('k', { consistency });
+    const failure = await failureOf(get, reset, reply('SHUTTING_DOWN'), reply('PERMISSION_DENIED'));
+    expect(failure).toMatchObject({ code: 'PERMISSION_DENIED', attempts: { length: 2 } });
+  },
+);
+
+it('writes that return to a slow connection are not sent over it twice', async () => {
+  const { world, cluster, client, attempts, outcome } = await start(put, silence);
+  cluster.node(1).answerDelayMs = 250;
+  const second = watchOutcome(client.put('other', ''));
+  cluster.dial = () => ({ close: silence });
+  await world.advance(300);
+  valueOf(second);
+  attempts[0].answer(error('UNKNOWN_REQUEST'));
+  await world.advance(5);
+  expect([attempts.length, errorOf(outcome).class]).toEqual([1, 'invalid']);
+});
+
+it('a lease that is delayed for load holds up no write, and is not revoked at a close', async () => {
+  const { world, cluster, client, failure } = await start((it) => it.lease(), reply('OVERLOADED'));
+  await world.advance(5);
+  const [write, behind] = [put(client), client.lease({ timeoutMs: 20 })].map(watchOutcome);
+  await world.advance(30);
+  valueOf(write);
+  expect(errorOf(behind)).toMatchObject({ code: 'OVERLOADED', message: 'OVERLOADED!' });
+  void client.close();
+  expect([(await failure()).class, cluster.commands('lease-revoke')]).toEqual(['rejected', []]);
+});
+
+it('a delayed lease that then finds no leader reports the outage', async () => {
+  const failure = await failureOf((it) => it.lease(), reply('OVERLOADED'), goDown);
+  expect(failure.code).toBe('UNAVAILABLE');
+});
+
+it('after a long outage, a release is still sent, but a write that was rejected is not', async () => {
+  const { world, cluster, client } = await start((it) => it.get('k'), reply('FENCED'));
+  await world.advance(5);
+  watchOutcome(client.lock('l').run(() => cluster.node(1).kill()));
+  await world.advance(200);
+  const writes = [put(client), client.put('k', '', { timeoutMs: 50 })].map(watchOutcome);
+  await world.advance(1_000);
+  cluster.node(1).down = false;
+  // The first repeat gets no answer either.
+  cluster.node(1).script = () => void cluster.node(1).kill();
+  await world.advance(2_000);
+  Object.assign(cluster.node(1), { down: false, script: undefined });
+  cluster.forget();
+  await world.advance(2_000);
+  expect(writes.map((it) => errorOf(it).class)).toEqual(['rejected', 'rejected']);
+  expect([cluster.commands('put').length, cluster.commands('release').length]).toEqual([0, 1]);
+});
+
+it('a write that waits behind unanswered ones says that it was not sent', async () => {
+  const { world, client, cluster } = await start(put, silence);
+  cluster.node(1).freeze();
+  const puts = Array.from({ length: 1_024 }, (_, at) =>
+    watchOutcome(client.put('k', '', { timeoutMs: at < 1_023 ? 400 : 20 })),
+  );
+  const read = watchOutcome(client.get('k', { timeoutMs: 20 }));
+  await world.advance(30);
+  expect(errorOf(puts.at(-1))).toMatchObject({
+    class: 'rejected',
+    message: expect.stringMatching(/^not sent/),
+  });
+  expect(errorOf(read).message).toMatch(/^no leader answered/);
+});
+
+it('a hint at the leader needs its term, id and address', () => {
+  const hint = { term: 2, id: 'n2', address: 'node2:7402' };
+  expect(leaderHintOf({ details: hint })).toEqual(hint);
+  for (const field of Object.keys(hint))
+    expect(leaderHintOf({ details: { ...hint, [field]: undefined } })).toBeUndefined();
+});
+
+it('the errors for limits name them', () => {
+  const limit = DEFAULT_WIRE_LIMITS.txnBytesMax;
+  const details = { field: 'command', limit, actual: limit + 1 };
+  expect(sizeError(limit)).toBeUndefined();
+  expect(sizeError(limit + 1)).toMatchObject({ code: 'LIMIT_EXCEEDED', details });
+  expect(tooMany('calls', 3)).toMatchObject({ code: 'TOO_MANY_REQUESTS', details: { limit: 3 } });
 });

@@ -322,3 +322,10 @@ it.each([
     expect([release.mock.calls.length, revoke.mock.calls.length]).toEqual(sent);
   },
 );
+
+it('a write after a block beyond maxHoldMs is refused, although the lease is valid', () => {
+  win();
+  grant.limitHold(1_000);
+  world.block(1_000);
+  expect(() => grant.assertWritable()).toThrow(lostAs('held-too-long'));
+});

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Deadline, holdMs, stopBudgetMs } from '../../src/leases/deadline.js';
+import { checkSpan, Deadline, holdMs, stopBudgetMs } from '../../src/leases/deadline.js';
 import { elapsedMs, Timekeeper } from '../../src/time/timekeeper.js';
 
 const HOUR = 3_600_000;
@@ -103,4 +103,15 @@ describe('elapsed time on two clocks', () => {
     expect(elapsedMs(before, after)).toBe(600);
     expect(elapsedMs(during, after)).toBe(300);
   });
+});
+
+it('a wall clock that runs slightly ahead shortens a lease', () => {
+  const clocks = new Clocks();
+  expect(elapsedMs(clocks.read(0), clocks.read(1_000, 1_004))).toBe(1_004);
+});
+
+it('a TTL must be a whole number that leaves time for work', () => {
+  checkSpan('ttlMs', 500);
+  for (const ms of [40, 500.5]) expect(() => checkSpan('ttlMs', ms)).toThrow('a whole number');
+  expect(() => checkSpan('ttlMs', '500')).toThrow('its type is string');
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Connection } from '../../src/calls/connection.js';
 import { holdMs, stopBudgetMs } from '../../src/leases/deadline.js';
-import { Grace, type SendRecord } from '../../src/leases/grace.js';
+import { checkGrace, Grace, type SendRecord } from '../../src/leases/grace.js';
 import type { Instant } from '../../src/time/instant.js';
 
 const GRACE_MS = 1_000;
@@ -90,4 +90,12 @@ test('a grant sent over several connections counts from its first send', () => {
   const grace = new Grace(GRACE_MS, sent(0, undefined));
   expect(grace.remainingMs(at(600))).toBeCloseTo(holdMs(GRACE_MS) - 600, 6);
   expect([...grace.connections]).toEqual([undefined]);
+});
+
+test('a grace period must be below the TTL, and needs renewals on the main thread', () => {
+  const check = (ms, startKeeper?) => () => checkGrace({ ports: { startKeeper } }, ms, 1_000);
+  check(999)();
+  expect(check(1_000)).toThrow('graceMs must be below the TTL');
+  expect(check(1)).toThrow('graceMs must be a whole number');
+  expect(check(500, Date)).toThrow('graceMs cannot be combined');
 });

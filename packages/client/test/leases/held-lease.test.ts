@@ -212,3 +212,10 @@ describe('with the keep-alive thread', () => {
     expect(thread().working).toBeUndefined();
   });
 });
+
+it('after a renewal, listeners hear of a risk half a TTL after it was sent', async () => {
+  await world.advance(1_000);
+  send()();
+  await world.advance(5_000);
+  expect(heard).toEqual(['fine', 'suspect']);
+});
