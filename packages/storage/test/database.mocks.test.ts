@@ -29,13 +29,16 @@ it("on macOS a synced write succeeds only once the drive's cache is flushed", as
   const path = join(temporaryDirectory(), 'log');
   const database = await LevelDatabase.open({ path, create: true, writeBufferBytes: 1 << 20 });
   const handle = await open(path);
-  vi.spyOn(Object.getPrototypeOf(handle), 'sync').mockRejectedValueOnce(new Error('not flushed'));
+  const sync = vi
+    .spyOn(Object.getPrototypeOf(handle), 'sync')
+    .mockRejectedValueOnce(new Error('not flushed'));
   await handle.close();
   const operations = [{ type: 'del', key: Uint8Array.of(1) } as const];
   vi.mocked(platform).mockReturnValue('linux');
   await database.writeSynced(operations);
   vi.mocked(platform).mockReturnValue('darwin');
   await expect(database.writeSynced(operations)).rejects.toThrow('not flushed');
+  await expect(sync.mock.contexts[0].stat()).rejects.toMatchObject({ code: 'EBADF' });
   await database.writeSynced(operations);
   await database.close();
 });

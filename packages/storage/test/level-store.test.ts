@@ -20,8 +20,10 @@ import {
   errorOf,
   load,
   open,
+  settled,
   snapshotAt,
   suffix,
+  take,
 } from './fixtures.js';
 import { temporaryDirectory } from './temporary-directory.js';
 
@@ -150,6 +152,13 @@ describe('the order of a write', () => {
     expect(bench.asked).toEqual(['batch of 2', 'mark', 'sync mark']);
   });
 
+  it('syncs the mark for the same vote in a new term', async () => {
+    const bench = new Bench();
+    await append(bench.store, suffix(1, 1, 1));
+    await append(bench.store, suffix(2, 2, 2));
+    expect(bench.asked.slice(3)).toEqual(['batch of 2', 'mark', 'sync mark']);
+  });
+
   it('does not sync the mark for a longer promise alone', async () => {
     const bench = new Bench();
     await append(bench.store, suffix(1, 1, 1));
@@ -210,6 +219,15 @@ describe('a failed write (R-072, R-073)', () => {
       await close(bench.store);
     },
   );
+
+  it('of a truncation that cannot read the log writes nothing, then or later', async () => {
+    const bench = new Bench();
+    await append(bench.store, suffix(1, 3, 1));
+    const error = await new Promise((resolve) => bench.store.append(suffix(2, 2, 2), resolve));
+    expect(error).toMatchObject({ code: 'DATA_DAMAGED' });
+    expect(await errorOf(append(bench.store, addition(4, 4, 1)))).toBe(error);
+    expect(bench.writes).toBe(1);
+  });
 
   it('reports the error asynchronously', async () => {
     const bench = new Bench();
@@ -277,6 +295,17 @@ describe('a new log start', () => {
     expect(bench.asked).toEqual(order);
   });
 
+  it.each([4, 5, 6])('at %i, with a cut after entry 4, survives a restart', async (index) => {
+    const directory = temporaryDirectory();
+    const { store } = await open(directory);
+    await append(store, suffix(1, 5, 1));
+    await take(store, snapshotAt(index, 1));
+    const write = { ...suffix(index + 1, 8, 2), truncateFrom: 5 as LogIndex };
+    await append(store, beginning(write, snapshotAt(index, 1), at(index, 1)));
+    await close(store);
+    expect((await load(directory)).entries).toEqual(write.entries);
+  });
+
   it('does not count if the write fails', async () => {
     const bench = new Bench();
     await append(bench.store, suffix(1, 3, 1));
@@ -339,6 +368,43 @@ describe('compacted runs', () => {
     await close(bench.store);
   });
 
+  it('fail a write that waited for their failed deletion', async () => {
+    const bench = new Bench(100);
+    let release = (): void => undefined;
+    bench.purgeEnds = new Promise((resolve) => (release = resolve));
+    bench.purgeFails = enospc();
+    await expect.poll(() => bench.asked.length).toBe(1);
+    const written = append(bench.store, suffix(1, 1, 1));
+    release();
+    await expect(written).rejects.toMatchObject({ code: 'DISK_FULL' });
+    expect(bench.asked).toEqual(['purge of 64']);
+  });
+
+  it('delay closing while they are being deleted', async () => {
+    const bench = new Bench(100);
+    let release = (): void => undefined;
+    bench.purgeEnds = new Promise((resolve) => (release = resolve));
+    await expect.poll(() => bench.asked.length).toBe(1);
+    const closed = close(bench.store);
+    await new Promise((resolve) => setImmediate(resolve));
+    expect(bench.asked).toEqual(['purge of 64']);
+    release();
+    await closed;
+    expect(bench.asked).toEqual(['purge of 64', 'close', 'close mark']);
+  });
+
+  it('are kept after a failed write, and after closing during a write', async () => {
+    const failed = new Bench(100);
+    failed.diskFails = enospc();
+    await errorOf(append(failed.store, suffix(1, 1, 1)));
+    const closed = new Bench(100);
+    await Promise.all([append(closed.store, suffix(1, 1, 1)), close(closed.store)]);
+    // An idle store shows how long it takes until a deletion starts.
+    const idle = new Bench(100);
+    await expect.poll(() => idle.asked.length).toBe(2);
+    expect([failed.asked.at(-1), closed.asked.at(-1)]).toEqual(['batch of 10', 'close mark']);
+  });
+
   it('have their space reclaimed after deletion if the disk is nearly full', async () => {
     const bench = new Bench(65);
     bench.store.freeBytes(() => undefined);
@@ -348,7 +414,24 @@ describe('compacted runs', () => {
   });
 });
 
+it('the cluster identity survives a restart', async () => {
+  const directory = temporaryDirectory();
+  const { store } = await open(directory);
+  await settled((done) => store.saveIdentity(IDENTITY, done));
+  await close(store);
+  expect((await load(directory)).cluster).toEqual(IDENTITY);
+});
+
 describe('a truncation', () => {
+  it('replaces the last entry alone', async () => {
+    const directory = temporaryDirectory();
+    const { store } = await open(directory);
+    await append(store, suffix(1, 2, 1));
+    await append(store, suffix(2, 2, 2));
+    await close(store);
+    expect((await load(directory)).entries).toEqual([entry(1, 1), entry(2, 2)]);
+  });
+
   it('cuts inside a run that a single write made', async () => {
     const directory = temporaryDirectory();
     const { store } = await open(directory);

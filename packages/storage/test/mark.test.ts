@@ -66,6 +66,43 @@ it('detects a missing last batch when truncated at any offset', () => {
   expect(wrong).toEqual([]);
 });
 
+it('gives the latest summary after its creation and after each write', () => {
+  MarkFile.create(path, CREATED);
+  expect(readMark(path)).toEqual({ seal: CREATED, slot: 0, bothValid: true });
+  for (const seal of [BEFORE, LATEST]) {
+    const mark = MarkFile.open(path, readMark(path));
+    mark.write(encodeSeal(seal));
+    mark.close();
+    expect(readMark(path)).toMatchObject({ seal, bothValid: true });
+  }
+});
+
+it('accepts a log whose last summary was torn, but not if both are lost', () => {
+  truncateSync(path, SLOT_BYTES + 1);
+  expect(accepts({ ...LATEST, sequence: 4 })).toBe(true);
+  truncateSync(path, 1);
+  expect(() => readMark(path)).toThrow('is damaged');
+});
+
+it('refuses a log with as many writes but other content', () => {
+  expect(accepts({ ...LATEST, chain: 1 })).toBe(false);
+});
+
+it.each([
+  ['n2', 3, 'n2', false],
+  ['n2', 4, 'n3', false],
+  ['n2', 4, undefined, false],
+  ['n2', 4, 'n2', true],
+  ['n2', 5, 'n3', true],
+  [undefined, 4, 'n3', true],
+])(
+  'after a vote for %s in term 4, a log in term %i with a vote for %s: %s',
+  (vote, term, votedFor, isAccepted) => {
+    MarkFile.create(path, { ...BEFORE, hardState: { ...BEFORE.hardState, votedFor: vote } });
+    expect(accepts({ ...LATEST, hardState: { term, votedFor, promiseMs: 7 } })).toBe(isAccepted);
+  },
+);
+
 /**
  * Whether the check for lost writes accepts a log whose last write has the summary `seal`, given
  * the mark file at `path`.

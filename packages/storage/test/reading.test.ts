@@ -36,6 +36,7 @@ describe('a log that stays on disk', () => {
     expect(loaded.unloaded.payloadBytes).toEqual(Array(9).fill(3));
     expect(describeEntries(loaded.unloaded.selected)).toEqual(describeEntries([entry(6, 1)]));
     const read = (after, through) => result((done) => store.read({ after, through }, done));
+    expect(describeEntries(await read(0, 1))).toEqual(describeEntries([entry(1, 1)]));
     const before = read(2, 8);
     await append(store, suffix(7, 7, 2));
     expect(describeEntries(await before)).toEqual(describeEntries(suffix(3, 8, 1).entries));
