@@ -178,11 +178,11 @@ test.each([
 
 test('the timeout of a transfer counts from its request', () => {
   const { raft } = new Cluster(THREE).elect('a');
-  raft.transferLeadership('b', 1_040, 60);
-  raft.tick(1_050);
-  expect(raft.readIndex(1_050).type).toBe('rejected');
+  raft.transferLeadership('b', 1_090, 60);
   raft.tick(1_100);
-  expect(raft.readIndex(1_100).type).toBe('accepted');
+  expect(raft.readIndex(1_100).type).toBe('rejected');
+  raft.tick(1_150);
+  expect(raft.readIndex(1_150).type).toBe('accepted');
 });
 
 test('the acknowledgement of another node does not repeat TimeoutNow', () => {
