@@ -117,7 +117,8 @@ export const DIRECTED_BUGS: readonly Mutant[] = [
   mutant('P62', 'a', 'counts the lease from the last attempt of its grant, not from the first', {
     file: CLIENT_REQUESTS,
     anchor: '    if (call.repeatCommand(place)) return',
-    replacement: `    if (call.request) call.encode(call.request, connection, this.#ports.time.now());
+    replacement: `    if (call.request)
+      call.encode(call.request, connection, this.#ports.time.now());
     if (call.repeatCommand(place)) return`,
     caughtBy: ['L4'],
     quickSeed: 2,
