@@ -44,10 +44,13 @@ const scenarios = fc
   }));
 
 async function check(scenario) {
-  const { isSilentlyIdle, events, ...seen } = await runScenario(scenario);
+  const { isSilentlyIdle, events, warnings, ...seen } = await runScenario(scenario);
   expect(isSilentlyIdle).toBe(false);
   const undisturbed = { idleRounds: [], handovers: 0, errors: [], warnings: [] };
-  expect(seen).toMatchObject(isSurvivable(scenario) ? undisturbed : {});
+  // The manual promises a warning after 10 s without an answer, which includes the reconnect.
+  const isLongOutage = scenario.disturbance !== 'block' && scenario.lengthMs > 9_000;
+  const needless = warnings.filter((it) => !(isLongOutage && it.endsWith('CLUSTER_UNREACHABLE')));
+  expect({ ...seen, warnings: needless }).toMatchObject(isSurvivable(scenario) ? undisturbed : {});
   return [...events];
 }
 
