@@ -205,10 +205,15 @@ describe("a stop signal that also ends a job's child process", () => {
     expect((await shared.client.job(name).show()).lastRun.attempt).toBe(2);
   });
 
-  test('is not assumed if only other code has started a child', async () => {
-    const body = `process.kill(process.pid, 'SIGUSR2'); await once(process, 'SIGUSR2');
-      ${SIGTERM}; throw new Error('declined')`;
-    const other = "process.on('SIGUSR2', () => exec('true'));";
+  test.for([
+    [
+      'belongs to other code',
+      "process.kill(process.pid, 'SIGUSR2'); await once(process, 'SIGUSR2')",
+    ],
+    ['has succeeded', "await promisify(exec)('true')"],
+  ])('is not assumed if the only child %s', async ([, start]) => {
+    const body = `${start}; ${SIGTERM}; throw new Error('declined')`;
+    const other = "process.on('SIGUSR2', () => exec('false'));";
     const { name } = await runWorker(other + onSigterm(`${sleep(500)}; ${SHUT_DOWN}`) + job(body));
     expect((await resultsOf(name))[0]).toBe('failed');
   });
