@@ -7,7 +7,11 @@ export interface SoakJob {
   readonly environment?: Readonly<Record<string, string>>;
 }
 
-const SIM = ['--single-threaded', 'sim/dist/cli/main.js'];
+const SIM = [
+  '--single-threaded',
+  '--disable-warning=RAFTD_LEASES_EXPIRING',
+  'sim/dist/cli/main.js',
+];
 const IS_LARGE = process.env['RAFTD_LARGE_SCOPES'] === '1';
 const TEST = 'scripts/dist/test.js';
 
