@@ -12,41 +12,41 @@ importers:
         specifier: '*'
         version: 3.1194.0
       '@grpc/grpc-js':
-        specifier: 1.14.7
+        specifier: ^1.14.7
         version: 1.14.7
       '@humanwhocodes/momoa':
-        specifier: 3.3.15
+        specifier: ^3.3.15
         version: 3.3.15
       '@opentelemetry/api':
         specifier: '*'
         version: 1.9.1
       '@peculiar/x509':
-        specifier: 2.2.0
+        specifier: ^2.2.0
         version: 2.2.0
       better-sqlite3:
         specifier: '*'
         version: 12.9.0
       commander:
-        specifier: 14.0.3
+        specifier: ^14.0.3
         version: 14.0.3
       croner:
-        specifier: 11.2.0
-        version: 11.2.0
+        specifier: 11.2.1
+        version: 11.2.1
       cronstrue:
-        specifier: 3.66.0
+        specifier: ^3.66.0
         version: 3.66.0
       ioredis:
         specifier: '*'
         version: 6.2.0
       level:
-        specifier: 10.0.0
+        specifier: ^10.0.0
         version: 10.0.0
       mongodb:
         specifier: '*'
         version: 7.10.1(socks@2.8.11)
       msgpackr:
-        specifier: 2.1.4
-        version: 2.1.4
+        specifier: ^2.1.6
+        version: 2.1.6
       mysql2:
         specifier: '*'
         version: 3.27.0(@types/node@20.19.43)
@@ -54,34 +54,34 @@ importers:
         specifier: '*'
         version: 8.23.1
       pino:
-        specifier: 10.4.0
+        specifier: ^10.4.0
         version: 10.4.0
       prom-client:
-        specifier: 15.1.3
+        specifier: ^15.1.3
         version: 15.1.3
       protobufjs:
-        specifier: 7.6.6
+        specifier: ^7.6.6
         version: 7.6.6
       redis:
         specifier: '*'
         version: 6.4.0(@opentelemetry/api@1.9.1)
       reflect-metadata:
-        specifier: 0.2.2
+        specifier: ^0.2.2
         version: 0.2.2
       sorted-btree:
         specifier: 2.1.0
         version: 2.1.0
       string-width:
-        specifier: 8.3.0
+        specifier: ^8.3.0
         version: 8.3.0
       ws:
         specifier: ~8.23.4
         version: 8.23.4
       yaml:
-        specifier: 2.9.1
+        specifier: ^2.9.1
         version: 2.9.1
       zod:
-        specifier: 4.6.7
+        specifier: ^4.6.7
         version: 4.6.7
     devDependencies:
       '@arethetypeswrong/cli':
@@ -160,8 +160,8 @@ importers:
         specifier: 10.0.0
         version: 10.0.0
       msgpackr:
-        specifier: 2.1.4
-        version: 2.1.4
+        specifier: 2.1.6
+        version: 2.1.6
       mysql2:
         specifier: 3.27.0
         version: 3.27.0(@types/node@20.19.43)
@@ -191,13 +191,13 @@ importers:
   packages/cli:
     dependencies:
       '@grpc/grpc-js':
-        specifier: 1.14.7
+        specifier: ^1.14.7
         version: 1.14.7
       '@humanwhocodes/momoa':
-        specifier: 3.3.15
+        specifier: ^3.3.15
         version: 3.3.15
       '@peculiar/x509':
-        specifier: 2.2.0
+        specifier: ^2.2.0
         version: 2.2.0
       '@raftd/client':
         specifier: workspace:*
@@ -233,25 +233,25 @@ importers:
         specifier: workspace:*
         version: link:../transport
       commander:
-        specifier: 14.0.3
+        specifier: ^14.0.3
         version: 14.0.3
       level:
-        specifier: 10.0.0
+        specifier: ^10.0.0
         version: 10.0.0
       protobufjs:
-        specifier: 7.6.6
+        specifier: ^7.6.6
         version: 7.6.6
       reflect-metadata:
-        specifier: 0.2.2
+        specifier: ^0.2.2
         version: 0.2.2
       string-width:
-        specifier: 8.3.0
+        specifier: ^8.3.0
         version: 8.3.0
       yaml:
-        specifier: 2.9.1
+        specifier: ^2.9.1
         version: 2.9.1
       zod:
-        specifier: 4.6.7
+        specifier: ^4.6.7
         version: 4.6.7
 
   packages/client:
@@ -266,13 +266,13 @@ importers:
         specifier: workspace:*
         version: link:../transport
       croner:
-        specifier: 11.2.0
-        version: 11.2.0
+        specifier: 11.2.1
+        version: 11.2.1
       cronstrue:
-        specifier: 3.66.0
+        specifier: ^3.66.0
         version: 3.66.0
       prom-client:
-        specifier: 15.1.3
+        specifier: ^15.1.3
         version: 15.1.3
     devDependencies:
       '@opentelemetry/api':
@@ -339,7 +339,7 @@ importers:
   packages/gateway:
     dependencies:
       '@grpc/grpc-js':
-        specifier: 1.14.7
+        specifier: ^1.14.7
         version: 1.14.7
       '@raftd/client':
         specifier: workspace:*
@@ -354,10 +354,10 @@ importers:
         specifier: workspace:*
         version: link:../transport
       protobufjs:
-        specifier: 7.6.6
+        specifier: ^7.6.6
         version: 7.6.6
       zod:
-        specifier: 4.6.7
+        specifier: ^4.6.7
         version: 4.6.7
 
   packages/monitor:
@@ -387,7 +387,7 @@ importers:
         specifier: workspace:*
         version: link:../transport
       prom-client:
-        specifier: 15.1.3
+        specifier: ^15.1.3
         version: 15.1.3
 
   packages/node:
@@ -420,10 +420,10 @@ importers:
         specifier: workspace:*
         version: link:../transport
       pino:
-        specifier: 10.4.0
+        specifier: ^10.4.0
         version: 10.4.0
       zod:
-        specifier: 4.6.7
+        specifier: ^4.6.7
         version: 4.6.7
 
   packages/protocol:
@@ -435,8 +435,8 @@ importers:
         specifier: workspace:*
         version: link:../raft
       msgpackr:
-        specifier: 2.1.4
-        version: 2.1.4
+        specifier: ^2.1.6
+        version: 2.1.6
 
   packages/queues: {}
 
@@ -464,7 +464,7 @@ importers:
         specifier: workspace:*
         version: link:../raft
       level:
-        specifier: 10.0.0
+        specifier: ^10.0.0
         version: 10.0.0
 
   packages/testing:
@@ -3010,8 +3010,8 @@ packages:
     resolution: {integrity: sha512-SL0cVuEdETEp7pN0FuZb01toc3vnODEfVUCooxG1SJN0yIirh7JMb9X9bvfCFf0vzzbT68RdbKDHYTiWy7a7iw==}
     engines: {node: '>=22'}
 
-  croner@11.2.0:
-    resolution: {integrity: sha512-+Aq6/3KuXdJLKVS7sjykUMyqgfIOogCJwcaqhB/6QU/toTrOnEWNhr5EPblhms5Wx+rlOr63N9m7al6lQR0NrQ==}
+  croner@11.2.1:
+    resolution: {integrity: sha512-hjI6YpuuHXKEuNp6JvNqqtz0KUxgTFGBoqQQ9A77kN5kF+INZdQoqFI9J7nQF8H9LXK/vKMVBt27X2qSljrd5A==}
     engines: {node: '>=18.0'}
 
   croner@4.1.97:
@@ -4285,8 +4285,8 @@ packages:
     resolution: {integrity: sha512-/dOQboWnkR1cjm88XyH/cGSivECGgyQu3814+bNUAq5wACQC8Ya/CViB9WApvWJ5Hya/JJQQmUeBFOZj8MLjGA==}
     hasBin: true
 
-  msgpackr@2.1.4:
-    resolution: {integrity: sha512-TvP18sX5U3MXoHHSUZen/FagaNTEJObyb8OlnJcNbqN6Ux/oCwYJrHhCOzi31bItyW/Efz1IDnRDKQ23j4ZuvA==}
+  msgpackr@2.1.6:
+    resolution: {integrity: sha512-2hvi26eiyGGxkn3vghdeGJ2q84YE3/8M7hBLh0ZTBDblR4Mls7FRRCNi+ywAy5IhaOL0rSZCulW7cokXu2YX0g==}
 
   mysql2@3.20.0:
     resolution: {integrity: sha512-eCLUs7BNbgA6nf/MZXsaBO1SfGs0LtLVrJD3WeWq+jPLDWkSufTD+aGMwykfUVPdZnblaUK1a8G/P63cl9FkKg==}
@@ -7830,7 +7830,7 @@ snapshots:
 
   cookie@2.0.2: {}
 
-  croner@11.2.0: {}
+  croner@11.2.1: {}
 
   croner@4.1.97: {}
 
@@ -9051,7 +9051,7 @@ snapshots:
       '@msgpackr-extract/msgpackr-extract-win32-x64': 3.0.7
     optional: true
 
-  msgpackr@2.1.4:
+  msgpackr@2.1.6:
     optionalDependencies:
       msgpackr-extract: 3.0.7
 

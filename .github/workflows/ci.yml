@@ -6,7 +6,7 @@ on:
   pull_request:
   schedule:
     - cron: "17 1 * * *"
-  # Starts the soak by hand.
+  # Starts the audit and the soak by hand.
   workflow_dispatch:
 
 permissions:
@@ -52,6 +52,15 @@ jobs:
       - run: >-
           npm test -- suites/fencing/files client/test/calls/lease-throttle client/test/calls/write-queue
           testing/test/several-locks testing/test/jobs/dates
+
+  audit:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v7
+      # The lockfile has the versions that the build copies into raftd's bundles.
+      - run: npx --yes "$(jq -r .packageManager package.json)" audit --prod
 
   list-soak-jobs:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'

@@ -1,16 +1,25 @@
 import type { Finding, Manifest, Tree, Workspace } from './tree.js';
 
 const EXACT = /^((npm:[\w@/.-]+@)?\d+\.\d+\.\d+(-[\w.]+)?|workspace:\*)$/;
-/** ws parses what arrives from the network, so users must be able to install its fixes. */
-const WS_PATCHES = /^ws ~\d+\.\d+\.\d+$/;
+const RANGE = /^([~^]\d+\.\d+\.\d+|workspace:\*)$/;
+const PINS = 'docs/internals/undocumented.md';
 
-/** Versions are exact. Only peer dependencies and the patch version of ws may be ranges. */
+/**
+ * What users install has a range, so that they get its patches, unless `PINS` says that it is
+ * pinned. The versions of tools and of the tests' libraries are exact.
+ */
 export function checkVersions(tree: Tree): readonly Finding[] {
+  const pins = tree.files.find(({ path }) => path === PINS)?.text ?? '';
   return [tree.root, ...tree.workspaces].flatMap(({ directory, manifest }) =>
     dependenciesOf(manifest).flatMap(([name, version]) => {
-      if (EXACT.test(version) || WS_PATCHES.test(`${name} ${version}`)) return [];
+      const isShipped = /^(\.$|packages\/)/.test(directory) && name in { ...manifest.dependencies };
+      const needsRange = isShipped && !pins.includes(`\`${name}\` is pinned`);
+      if ((needsRange ? RANGE : EXACT).test(version)) return [];
       const path = directory === '.' ? 'package.json' : `${directory}/package.json`;
-      const message = `${name} ${version}: give one exact version, as 1.2.3, or workspace:*`;
+      const advice = needsRange
+        ? `give a range, as ^1.2.3, or say in ${PINS} why it is pinned`
+        : 'give one exact version, as 1.2.3, or workspace:*';
+      const message = `${name} ${version}: ${advice}`;
       return [{ path, line: lineOf(tree, path, `"${name}"`), message }];
     }),
   );
