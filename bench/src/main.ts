@@ -23,10 +23,10 @@ import { soakLocks } from './lock-soak.js';
 import { measureLockStep } from './lock-step/lock-step.js';
 import { measureMonitoringJobs } from './monitoring-jobs.js';
 import { measureMonitoringCost, measureMonitoringScale } from './monitoring.js';
+import { measureOneNode } from './one-node.js';
 import { tablesOf, writeDocument } from './report/document.js';
 import { type Figure, Figures } from './report/figures.js';
 import { Published } from './report/published.js';
-import { REFERENCE } from './report/targets.js';
 import { measureIdle, measureLargeState, measureLoaded } from './resources.js';
 import { measureRestart } from './restart.js';
 import { measureSecurity } from './security.js';
@@ -42,11 +42,11 @@ import { measureTransfers } from './transfers.js';
 import { measureWorkerFailover } from './worker-failover/worker-failover.js';
 
 const DEFAULT_PARTS =
-  'idle,throughput,delay,failover,worker-failover,large-state,restart,elections';
+  'one-node,transfers,idle,throughput,delay,failover,worker-failover,large-state,restart,elections';
 
 /** The options that `--targets` stands for. */
 const TARGETS = {
-  only: 'idle,throughput,delay,worker-failover,cpu',
+  only: 'one-node,idle,throughput,delay,worker-failover,cpu',
   workloads: 'memory,put-1000,connections-256,put-1,get-1,lock,handover,lock-new-names',
 };
 
@@ -61,6 +61,7 @@ const LOADS = { memory: 'memory' as const, ...WORKLOADS };
  * for `--json`.
  */
 const PARTS: Readonly<Record<string, () => Promise<unknown>>> = {
+  'one-node': () => oneNode(),
   idle,
   throughput,
   delay: () => eachSystem(measureDelay),
@@ -102,7 +103,7 @@ const PARTS: Readonly<Record<string, () => Promise<unknown>>> = {
 const HELP = `npm run bench -- [options]
   --only LIST       ${Object.keys(PARTS).join(', ')}
                     (default: ${DEFAULT_PARTS})
-  --targets         only the rows that have a target, except the restart
+  --targets         only the rows that have a target
   --workloads LIST  only these rows of throughput, flat and cpu:
                     ${Object.keys(LOADS).join(', ')}
   --faults LIST     only these rows of failover: ${Object.keys(FAULTS).join(', ')}
@@ -112,7 +113,7 @@ const HELP = `npm run bench -- [options]
                     ${Object.keys(CONDITIONS).join(', ')}
   --peers LIST      ${Object.keys(PEERS).join(', ')} or none (default: all, if installed)
   --baseline REF    also measure a commit, or the bin/raftd.js of a checkout, with its own client;
-                    cpu compares with it in lock step (default: ${REFERENCE})
+                    cpu compares with it in lock step (default: the last release)
   --seconds N       measured time of one round; warm-ups scale with it (default 1)
   --rounds N        rounds of each workload (default 3)
   --failover N      failover, worker-failover: samples of each fault (default 5)
@@ -202,11 +203,13 @@ function lockMinutes(): number {
   return minutes > 0 ? minutes : usageError('RAFTD_LOCK_MINUTES must be a number above 0');
 }
 
-async function baselineBin(reference: string): Promise<string> {
-  if (existsSync(reference)) return resolve(reference);
-  if (!/^[0-9a-f]{7,40}$/.test(reference)) usageError('--baseline must be a commit id or a file');
-  const { buildCommit } = await import('@raftd/test/releases');
-  return (await buildCommit({ skip: usageError }, reference)).bin('raftd');
+/** Returns the `raftd` script of a commit or file, or by default of the last release. */
+async function baselineBin(given?: string): Promise<string> {
+  if (given !== undefined && existsSync(given)) return resolve(given);
+  const { buildCommit, COMMITS, LAST_RELEASE } = await import('@raftd/test/releases');
+  const commit = given ?? COMMITS[LAST_RELEASE];
+  if (!/^[0-9a-f]{7,40}$/.test(commit)) usageError('--baseline must be a commit id or a file');
+  return (await buildCommit({ skip: usageError }, commit)).bin('raftd');
 }
 
 async function withSystems<Kind extends System>(
@@ -240,24 +243,19 @@ function throughput(): Promise<void> {
   });
 }
 
-/**
- * Returns the name under which the other checkout's results are recorded. Results under the name
- * `REFERENCE` are checked against the performance targets.
- */
-function comparedName(): string {
-  return (flags.baseline ?? REFERENCE).startsWith(REFERENCE) ? REFERENCE : BASELINE;
+function oneNode(): Promise<void> {
+  const own = ownStarts.map((start) => () => start({ isSingle: true }));
+  const others = peers.flatMap((peer) => peer.startSingle ?? []);
+  return withSystems([...own, ...others], (systems) => measureOneNode(context, systems));
 }
 
 async function restart(): Promise<void> {
-  const own: StartCluster[] = [startRaftd];
-  if (baseline !== undefined) own.push(() => startRaftd({ name: comparedName(), bin: baseline }));
-  for (const group of [own, ...peerStarts.map((start) => [start])])
+  for (const group of [ownStarts, ...peerStarts.map((start) => [start])])
     await withSystems(group, (clusters) => measureRestart(context, clusters, positive('keys')));
 }
 
 async function cpu(): Promise<void> {
-  const bin = baseline ?? (await baselineBin(REFERENCE));
-  await measureLockStep(context, { name: comparedName(), bin }, workloadNames.split(','));
+  await measureLockStep(context, baseline ?? (await baselineBin()), workloadNames.split(','));
 }
 
 async function failover(): Promise<void> {
@@ -343,7 +341,7 @@ function publisher(): (part: string, measured: readonly Figure[]) => void {
     if (!names.includes(part)) return;
     published.replace(
       part,
-      measured.filter(({ system }) => system !== BASELINE && system !== REFERENCE),
+      measured.filter(({ system }) => system !== BASELINE),
     );
     if (published.missing.length === 0) writeDocument(published.figures, machine);
     else say(`saved ${part}; the page still needs ${published.missing.join()}`);

@@ -10,7 +10,7 @@ export interface NamedWorkload extends Workload {
   readonly flags?: readonly string[];
 }
 
-function workload(
+export function workload(
   title: string,
   operation: Workload['operation'],
   inFlight: number,
@@ -124,12 +124,13 @@ function timingOf(
  */
 const RETAINED: Partial<Record<Workload['operation'], number>> = {
   lock: 50_000,
+  'lock-run': 50_000,
   handover: 1_000,
   'handover-on-lease': 1_000,
   'lock-new-names': 75_000,
 };
 
-async function passRetention(load: LoadGenerator, one: Workload): Promise<void> {
+export async function passRetention(load: LoadGenerator, one: Workload): Promise<void> {
   for (let left = RETAINED[one.operation] ?? 0; left > 0; ) {
     const { operations } = await load.run(one, { warmupMs: 0, measureMs: 3_000 });
     if (operations === 0) throw new Error('no operation completed');

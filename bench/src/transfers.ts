@@ -1,5 +1,4 @@
 import { randomInt, randomUUID } from 'node:crypto';
-import { pathToFileURL } from 'node:url';
 
 import { type Client, connect, type Locks } from '@raftd/client';
 import { createFence } from '@raftd/fencing/postgres';
@@ -10,6 +9,7 @@ import type { Context } from './context.js';
 import { parallel } from './parallel.js';
 import { format } from './report/figures.js';
 import { BASELINE, startRaftd } from './systems/raftd.js';
+import type { Cluster } from './systems/system.js';
 
 const ACCOUNTS = 1_000;
 const BALANCE = 1_000_000;
@@ -30,13 +30,16 @@ interface Row {
 }
 
 const ROWS: Readonly<Record<string, Row>> = {
-  [`${WORKERS} at a time`]: { workers: WORKERS, run: (locked) => transfer(locked, 0, ACCOUNTS) },
-  'One at a time': { workers: 1, run: (locked) => transfer(locked, 0, ACCOUNTS) },
+  'Update of one account': { workers: 1, run: (locked) => update(locked, 1) },
+  [`${WORKERS} transfers at a time`]: {
+    workers: WORKERS,
+    run: (locked) => transfer(locked, 0, ACCOUNTS),
+  },
+  'One transfer at a time': { workers: 1, run: (locked) => transfer(locked, 0, ACCOUNTS) },
   [`${WORKERS} clients, 20 accounts`]: {
     workers: WORKERS,
     run: (locked, worker) => transfer(locked, worker, 20),
   },
-  'Update of one account': { workers: 1, run: (locked) => update(locked, 1) },
   [`Update of ${MANY_LOCKS} accounts`]: { workers: 1, run: (locked) => update(locked, MANY_LOCKS) },
 };
 
@@ -50,13 +53,15 @@ interface Connection {
 }
 
 /**
- * Compares raftd's locks and a guarded write with advisory locks and a plain transaction. The
- * client and guard of `baseline`, which is a checkout's `bin/raftd.js`, use the same servers.
+ * Compares raftd's locks and a guarded write with advisory locks and a plain transaction.
+ * `baseline` is another checkout's `bin/raftd.js`. It runs as one node, with its client and guard.
  */
 export async function measureTransfers(context: Context, baseline?: string): Promise<void> {
-  await using cluster = await startRaftd();
+  await using single = await startRaftd({ isSingle: true });
+  await using three = await startRaftd();
+  await using old =
+    baseline === undefined ? undefined : await startRaftd({ isSingle: true, bin: baseline });
   await using server = await startPostgres();
-  const { addresses } = await cluster.target();
   const pools: pg.Pool[] = [];
   const clients: Client[] = [];
   const openBank = async (): Promise<pg.Pool> => {
@@ -64,7 +69,9 @@ export async function measureTransfers(context: Context, baseline?: string): Pro
     pools.push(pool);
     return pool;
   };
-  const guarded = async (library: Library): Promise<Locked> => {
+  const guarded = async (cluster: Cluster): Promise<Locked> => {
+    const { addresses, clientModule } = await cluster.target();
+    const library = await libraryOf(clientModule);
     const fence = library.createFence(await openBank(), { schema: `bank${pools.length - 1}` });
     await fence.protect('accounts', { prefix: 'account/', column: 'id' });
     await fence.protect('transfers', { prefix: 'account/' });
@@ -79,8 +86,9 @@ export async function measureTransfers(context: Context, baseline?: string): Pro
   };
   try {
     await compare(context, {
-      'raftd locks and guard': await guarded({ connect, createFence }),
-      ...(baseline !== undefined && { [BASELINE]: await guarded(await libraryOf(baseline)) }),
+      raftd: await guarded(single),
+      ...(old !== undefined && { [BASELINE]: await guarded(old) }),
+      'raftd, three nodes': await guarded(three),
       'PostgreSQL advisory locks': withAdvisoryLocks(await openBank()),
     });
     for (const pool of pools) {
@@ -93,12 +101,10 @@ export async function measureTransfers(context: Context, baseline?: string): Pro
   }
 }
 
-async function libraryOf(bin: string): Promise<Library> {
-  const load = (path: string): Promise<Library> => import(new URL(path, pathToFileURL(bin)).href);
-  return {
-    ...(await load('../../client/dist/index.js')),
-    ...(await load('../../fencing/dist/postgres.js')),
-  };
+async function libraryOf(clientModule: string | undefined): Promise<Library> {
+  if (clientModule === undefined) return { connect, createFence };
+  const load = (path: string): Promise<Library> => import(new URL(path, clientModule).href);
+  return { ...(await load(clientModule)), ...(await load('../../fencing/dist/postgres.js')) };
 }
 
 async function createBank(connectionString: string, schema: string): Promise<pg.Pool> {

@@ -1,10 +1,12 @@
 import { expect, it } from 'vitest';
 
 import { TUNED_ETCD } from '../src/failover.js';
+import { RUN_MANY, RUN_ONE } from '../src/one-node.js';
+import { tablesOf } from '../src/report/document.js';
 import { Figures, type Table } from '../src/report/figures.js';
 import { headlineRows, otherLossRows, workloadLossRows } from '../src/report/summaries.js';
-import { baselineRows, REFERENCE, targetRows } from '../src/report/targets.js';
-import { RESOURCES } from '../src/resources.js';
+import { baselineRows, targetRows } from '../src/report/targets.js';
+import { REDIS } from '../src/systems/databases.js';
 import { LOCK } from '../src/throughput.js';
 import { WITH_TLS, WORKER_FAULTS } from '../src/worker-failover/worker-failover.js';
 
@@ -46,24 +48,38 @@ it('judges a target against the better peer, and a baseline within a tenth', () 
 it('judges server CPU by the median in lock step, not by the turns', () => {
   const figures = figuresOf(
     ['cpu', LOCK.title, { raftd: 20, baseline: 10 }],
-    ['lockstep', LOCK.title, { baseline: 1.07, [REFERENCE]: 1.2 }],
-    ['lockstep', LOCK.title, { [REFERENCE]: 0.9 }],
-    ['lockstep', LOCK.title, { [REFERENCE]: 0.94 }],
+    ['lockstep', LOCK.title, { baseline: 1.07 }],
+    ['lockstep', LOCK.title, { baseline: 0.9 }],
+    ['lockstep', LOCK.title, { baseline: 1.2 }],
   );
-  expect(targetRows(figures).map((row) => row.slice(1))).toEqual([['0.94', '≤ 1.05', 'yes']]);
   expect(baselineRows(figures).map((row) => row.slice(1))).toEqual([['1.07', '≤ 1.05', '**no**']]);
 });
 
-it('judges an uncaught error by the TTL, and the restart by the reference', () => {
+it('judges one node by Redis, and an uncaught error by the TTL', () => {
   const figures = figuresOf(
     ['workers', WORKER_FAULTS.throw, { raftd: 100, [WITH_TLS]: 300 }],
-    ['resources', RESOURCES.restart, { raftd: 12, [REFERENCE]: 16 }],
+    ['rate', RUN_ONE.title, { raftd: 4, etcd: 1, [REDIS]: 10 }],
+    ['rate', RUN_MANY.title, { raftd: 4, etcd: 1, [REDIS]: 10 }],
   );
   expect(targetRows(figures).map((row) => row.slice(1))).toEqual([
+    ['0.4', '≥ 0.5', '**no**'],
+    ['0.4', '≥ 0.3', 'yes'],
     ['0.01', '≤ 0.02', 'yes'],
     ['0.03', '≤ 0.02', '**no**'],
-    ['0.75', '≤ 0.7', '**no**'],
   ]);
+});
+
+it('counts more transactions than the baseline as better', () => {
+  const figures = figuresOf(
+    ['transfers', 'more', { raftd: 20, baseline: 10 }],
+    ['transfers', 'fewer', { raftd: 5, baseline: 10 }],
+  );
+  expect(baselineRows(figures).map((row) => row.at(-1))).toEqual(['yes', '**no**']);
+});
+
+it('marks a cell with one sample, but not one with equal samples', () => {
+  const figures = figuresOf(['rate', 'row', { once: 1, twice: 2 }], ['rate', 'row', { twice: 2 }]);
+  expect(tablesOf(figures)['rate']).toContain('| row | 1† | 2 |');
 });
 
 it("starts the README's table with the worker, and gives etcd with equal timeouts", () => {

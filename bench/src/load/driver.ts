@@ -10,6 +10,8 @@ export interface Driver {
   getLocal?(key: string): Promise<unknown>;
   /** Returns a function that acquires a lock and resolves to its release function. */
   locker?(reusesLease: boolean): (name: string) => Promise<() => Promise<void>>;
+  /** Runs an empty body under a lock. */
+  runLocked?(name: string): Promise<unknown>;
   /** Grants a lease and returns a function that renews it. */
   lease?(): Promise<() => Promise<unknown>>;
   watch?(key: string, onChange: () => void): Promise<unknown>;

@@ -3,6 +3,8 @@ import WebSocket from 'ws';
 
 import type { Driver } from './driver.js';
 
+const OWNER = new Uint8Array(16);
+
 /**
  * Connects to the floor system, which replicates writes without consensus (see systems/floor.ts).
  * Like raftd's client, it sends the requests of one event loop iteration in one frame.
@@ -34,6 +36,13 @@ export async function connectFloor(addresses: readonly string[]): Promise<Driver
       await request(key, value);
     },
     get: () => Promise.reject(new Error('the floor has no reads')),
+    // Two synced writes, which exclude nobody.
+    locker: () => async (name) => {
+      await request(name, OWNER);
+      return async () => {
+        await request(name, OWNER);
+      };
+    },
     close: () => new Promise((resolve) => socket.once('close', resolve).close()),
   };
 }

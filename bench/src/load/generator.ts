@@ -16,7 +16,7 @@ let isGoBuilt = false;
 export interface Cost {
   /** The CPU time of all servers together. */
   readonly cpuMicros: number;
-  /** The CPU time of the leader, or NaN if the system has no elections. */
+  /** The CPU time of the leader, or NaN if the system has no elections or only one node. */
   readonly leaderCpuMicros: number;
   readonly clientCpuMicros: number;
 }
@@ -53,7 +53,7 @@ export class LoadGenerator {
   /** `onMark` is called at the start of the measured time and at the end of each part. */
   async run(workload: Workload, timing: Timing, onMark?: () => void): Promise<Sample> {
     const system = this.#system;
-    const leader = await system.leader?.();
+    const leader = system.pids().length > 1 ? await system.leader?.() : undefined;
     const job: Job = { ...(await system.target()), ...workload, ...timing, valueBytes: 256 };
     this.#child.stdin.write(`${JSON.stringify(job)}\n`);
     const marks: CpuMs[] = [];

@@ -16,6 +16,7 @@ export interface Workload {
     | 'get'
     | 'get-local'
     | 'lock'
+    | 'lock-run'
     | 'lock-new-names'
     | 'handover'
     | 'handover-on-lease'

@@ -30,6 +30,7 @@ export async function connectRaftd(
         return () => held.release();
       };
     },
+    runLocked: (name) => client.lock(name).run(() => Promise.resolve()),
     lease: async () => {
       const { id } = await client.grantLease({ ttlMs: 10_000 });
       return () => client.renewLease(id);

@@ -59,6 +59,11 @@ export async function prepare(job: Job, drivers: readonly Driver[]): Promise<Ste
           await (await acquire(name))();
         };
       }
+      case 'lock-run': {
+        assert(driver.runLocked !== undefined);
+        const run = driver.runLocked.bind(driver);
+        return () => run(`own-${worker}`);
+      }
       case 'handover':
       case 'handover-on-lease': {
         assert(driver.locker !== undefined);

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 
 import type { Context } from '../context.js';
 import { format } from '../report/figures.js';
+import { BASELINE } from '../systems/raftd.js';
 import { WORKLOADS } from '../throughput.js';
 
 const RUNNER = fileURLToPath(new URL('./runner-main.js', import.meta.url));
@@ -38,14 +39,14 @@ export const SLICES: Readonly<Record<string, Slices>> = {
  */
 export async function measureLockStep(
   { figures, rounds, printProgress }: Context,
-  other: { readonly name: string; readonly bin: string },
+  baselineBin: string,
   workloads: readonly string[],
 ): Promise<void> {
   const names = Object.keys(SLICES).filter((name) => workloads.includes(name));
   if (names.length === 0)
     return printProgress(`lock step has only the rows ${Object.keys(SLICES).join()}`);
   for (let round = 0; round < rounds; round += 1) {
-    const runner = spawn(process.execPath, [RUNNER, other.bin, ...names], {
+    const runner = spawn(process.execPath, [RUNNER, baselineBin, ...names], {
       stdio: ['ignore', 'pipe', 'inherit'],
       // The nodes inherit these. `--import` starts the thread pool before raftd can set its size.
       env: { ...process.env, NODE_OPTIONS: `--import=${SLOW_CLOCK}`, UV_THREADPOOL_SIZE: '16' },
@@ -56,8 +57,8 @@ export async function measureLockStep(
     for await (const line of createInterface(runner.stdout)) {
       const [name, ratio] = JSON.parse(line) as [string, number];
       const title = WORKLOADS[name]?.title ?? name;
-      figures.add('lockstep', title, other.name, ratio);
-      printProgress(`${title}: server CPU ÷ ${other.name} ${format(ratio)}`);
+      figures.add('lockstep', title, BASELINE, ratio);
+      printProgress(`${title}: server CPU ÷ ${BASELINE} ${format(ratio)}`);
     }
     const [code] = (await closed) as [number | null];
     process.off('exit', stop);

@@ -1,5 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 
+import { ONE_NODE_WORKLOADS } from '../one-node.js';
 import { type Figure, type Figures, format, median, type Table } from './figures.js';
 import { plot } from './plot.js';
 import {
@@ -26,7 +27,7 @@ const TITLES: Readonly<Record<OwnTable, string>> = {
   lockstep: 'Server CPU in lock step, raftd ÷',
   failover: 'Write outage, ms',
   workers: 'Time until the successor leads, ms',
-  transfers: 'Transfers per second',
+  transfers: 'Transactions per second',
   resources: 'Resource',
   turns: 'Longest turn, ms of CPU',
   harmless: 'Time to get a free lock, ms',
@@ -39,12 +40,18 @@ function markdown(head: readonly string[], rows: readonly (readonly string[])[])
   return [head, rule, ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
 
+/** Marks a figure that has only one sample. */
+function markOf(figure: Figure | undefined): string {
+  return figure?.samples.length === 1 ? '†' : '';
+}
+
 function cell(figures: Figures, figure: Figure | undefined): string {
   if (figure === undefined) return '';
   const { samples, table, row, system } = figure;
-  if (table === 'elections') return median(samples).toLocaleString('en');
+  const mark = markOf(figure);
+  if (table === 'elections') return median(samples).toLocaleString('en') + mark;
   const [low, high] = [Math.min(...samples), Math.max(...samples)].map(format);
-  const text = format(median(samples)) + (low === high ? '' : ` (${low}–${high})`);
+  const text = format(median(samples)) + (low === high ? mark : ` (${low}–${high})`);
   const leader = table === 'cpu' ? figures.value('leader', row, system) : NaN;
   return Number.isNaN(leader) ? text : `${text}; leader ${format(leader)}`;
 }
@@ -71,7 +78,8 @@ function latencyTable(figures: Figures): string {
   const systems = figures.names('p50', 'system');
   const both = (row: string, system: string): string => {
     const values = (['p50', 'p99'] as const).map((table) => figures.value(table, row, system));
-    return values.some(Number.isNaN) ? '' : values.map(format).join('/');
+    if (values.some(Number.isNaN)) return '';
+    return values.map(format).join('/') + markOf(figures.best('p50', row, system));
   };
   const rows = figures
     .names('p50', 'row')
@@ -79,13 +87,33 @@ function latencyTable(figures: Figures): string {
   return markdown(['Latency, median/99th percentile, ms', ...systems], rows);
 }
 
+/** The rates and CPU times of the single servers, in one table. */
+function oneNodeTable(figures: Figures): string {
+  const systems = figures.names('rate', 'system');
+  const measures = [
+    ['rate', 'locks per second'],
+    ['cpu', 'server CPU per lock, µs'],
+    ['client', 'client CPU per lock, µs'],
+  ] as const;
+  const rows = ONE_NODE_WORKLOADS.toReversed().flatMap(({ title }) =>
+    measures.map(([table, measure]) => [
+      `${title}: ${measure}`,
+      ...systems.map((system) => cell(figures, figures.best(table, title, system))),
+    ]),
+  );
+  return markdown(['Lock and release', ...systems], rows);
+}
+
 /** Redraws the plots, and replaces each `<!-- NAME -->` … `<!-- /NAME -->` part of the pages. */
 export function writeDocument(figures: Figures, machine: string): void {
   const setting = 'Three nodes on shared cores, default settings';
+  const isOneNode = (row: string): boolean => ONE_NODE_WORKLOADS.some(({ title }) => title === row);
+  const others = figures.withRows((row) => !isOneNode(row));
   const parts: Record<string, string> = {
-    ...tablesOf(figures),
+    ...tablesOf(others),
+    single: oneNodeTable(figures.withRows(isOneNode)),
     machine,
-    latency: latencyTable(figures),
+    latency: latencyTable(others),
     headline: markdown([setting, 'raftd', ...COMPARED_PEERS], headlineRows(figures)),
     losses: [
       markdown(['Workload', ...Object.values(WORKLOAD_LOSSES)], workloadLossRows(figures)),
@@ -101,6 +129,6 @@ export function writeDocument(figures: Figures, machine: string): void {
   }
   mkdirSync(new URL('plots/', DOCS), { recursive: true });
   for (const table of ['rate', 'failover'] as const) {
-    writeFileSync(new URL(`plots/${table}.svg`, DOCS), plot(figures, table, TITLES[table]));
+    writeFileSync(new URL(`plots/${table}.svg`, DOCS), plot(others, table, TITLES[table]));
   }
 }

@@ -69,6 +69,13 @@ export class Figures {
     return [...new Set(this.all.filter((one) => one.table === table).map((one) => one[kind]))];
   }
 
+  /** The figures of the rows that `keep` accepts. */
+  withRows(keep: (row: string) => boolean): Figures {
+    const kept = new Figures();
+    kept.all.push(...this.all.filter(({ row }) => keep(row)));
+    return kept;
+  }
+
   #of(table: Table, row: string, system: string): Figure[] {
     return this.all.filter(
       (one) => one.table === table && one.row === row && one.system === system,

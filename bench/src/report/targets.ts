@@ -1,11 +1,10 @@
+import { RUN_MANY, RUN_ONE } from '../one-node.js';
 import { RESOURCES } from '../resources.js';
+import { REDIS } from '../systems/databases.js';
 import { BASELINE } from '../systems/raftd.js';
 import { HANDOVER, LOCK, LOCK_NEW_NAMES, PUT_ONE } from '../throughput.js';
 import { WITH_TLS, WORKER_FAULTS, WORKER_TTL_MS } from '../worker-failover/worker-failover.js';
 import { type Figures, format, type Table } from './figures.js';
-
-/** The commit that the targets for server CPU and the restart refer to. */
-export const REFERENCE = 'fe778885';
 
 type Target = readonly [title: string, measured: number, relation: '≤' | '≥', limit: number];
 
@@ -21,15 +20,12 @@ export function targetRows(figures: Figures): string[][] {
     Math.min(ratio('rate', row, 'etcd')[1], ratio('rate', row, 'ZooKeeper')[1]),
   ];
   return rowsOf([
-    ...figures.names('lockstep', 'row').map((title): Target => {
-      const measured = figures.value('lockstep', title, REFERENCE);
-      return [`${title}: server CPU ÷ ${REFERENCE}`, measured, '≤', 1.05];
-    }),
+    [...ratio('rate', RUN_ONE.title, REDIS), '≥', 0.5],
+    [...ratio('rate', RUN_MANY.title, REDIS), '≥', 0.3],
     ...['raftd', WITH_TLS].map((system): Target => {
       const measured = figures.value('workers', WORKER_FAULTS.throw, system) / WORKER_TTL_MS;
       return [`Worker failover after an uncaught error ÷ TTL (${system})`, measured, '≤', 0.02];
     }),
-    [...ratio('resources', RESOURCES.restart, REFERENCE), '≤', 0.7],
     [
       'Worker failover after a resignation ÷ etcd',
       ratio('workers', WORKER_FAULTS.resign, 'etcd')[1],
@@ -67,7 +63,8 @@ export function baselineRows(figures: Figures): string[][] {
           return [`${row}: server CPU`, figures.value(table, row, BASELINE), '≤', 1.05];
         const ratio = figures.value(table, row, 'raftd') / figures.value(table, row, BASELINE);
         const title = `${row}: ${table}`;
-        return table === 'rate' ? [title, ratio, '≥', 0.9] : [title, ratio, '≤', 1.1];
+        const isRate = table === 'rate' || table === 'transfers';
+        return isRate ? [title, ratio, '≥', 0.9] : [title, ratio, '≤', 1.1];
       }),
   );
 }

@@ -1,6 +1,6 @@
 import { allocatePorts } from '@raftd/scripts';
 
-import { NODES, Processes } from './processes.js';
+import { Processes } from './processes.js';
 import { awaitLeader, type Cluster, leaderFirst, type SystemOptions } from './system.js';
 
 interface Status {
@@ -11,9 +11,10 @@ interface Status {
 export async function startEtcd(options: SystemOptions = {}): Promise<Cluster> {
   const { name = 'etcd', flags = [], proxy } = options;
   const processes = new Processes(options);
-  const ports = await allocatePorts(6);
-  const addresses = ports.slice(0, 3).map((port) => `127.0.0.1:${port}`);
-  const listening = ports.slice(3);
+  const { nodes } = processes;
+  const ports = await allocatePorts(2 * nodes.length);
+  const addresses = ports.slice(0, nodes.length).map((port) => `127.0.0.1:${port}`);
+  const listening = ports.slice(nodes.length);
   const peerPorts = proxy === undefined ? listening : await Promise.all(listening.map(proxy));
   const peerUrls = peerPorts.map((port) => `http://127.0.0.1:${port}`);
   const start = (node: number): Promise<void> =>
@@ -41,8 +42,8 @@ export async function startEtcd(options: SystemOptions = {}): Promise<Cluster> {
     if (status.leader === undefined) throw new Error(`e${node} knows no leader`);
     return status.leader === status.header.member_id;
   };
-  const leader = (): Promise<number> => awaitLeader(name, () => Promise.all(NODES.map(leads)));
-  await Promise.all(NODES.map(start));
+  const leader = (): Promise<number> => awaitLeader(name, () => Promise.all(nodes.map(leads)));
+  await Promise.all(nodes.map(start));
   await leader();
   return {
     name,

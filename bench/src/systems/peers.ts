@@ -15,6 +15,8 @@ export interface Peer {
   readonly start?: StartCluster;
   /** Starts a system without elections, which runs only some workloads. */
   readonly startWithoutElections?: () => Promise<System>;
+  /** Starts one server that syncs each lock to its disk. */
+  readonly startSingle?: () => Promise<System>;
   readonly version?: () => string;
 }
 
@@ -27,7 +29,11 @@ function versionOf(command: string, ...args: string[]): string {
 }
 
 export const PEERS: Readonly<Record<string, Peer>> = {
-  etcd: { start: startEtcd, version: () => `etcd ${versionOf('etcd', '--version')}` },
+  etcd: {
+    start: startEtcd,
+    startSingle: () => startEtcd({ isSingle: true }),
+    version: () => `etcd ${versionOf('etcd', '--version')}`,
+  },
   zookeeper: {
     start: startZooKeeper,
     version: () => {
@@ -35,9 +41,10 @@ export const PEERS: Readonly<Record<string, Peer>> = {
       return `ZooKeeper ${own} on Java ${versionOf('java', '--version')}`;
     },
   },
-  floor: { startWithoutElections: startFloor },
+  floor: { startWithoutElections: startFloor, startSingle: () => startFloor({ isSingle: true }) },
   redis: {
     startWithoutElections: startRedisSystem,
+    startSingle: startRedisSystem,
     version: () => `Redis ${databaseVersion('redis-server')}`,
   },
   postgres: {

@@ -11,10 +11,13 @@ export const NODES: readonly number[] = [0, 1, 2];
 /** The server processes of one system and their temporary directory. Both end with this process. */
 export class Processes {
   readonly directory: string = mkdtempSync(join(tmpdir(), 'raftd-bench-'));
+  /** The numbers of the system's nodes. */
+  readonly nodes: readonly number[];
   readonly #children: ChildProcess[] = [];
   readonly #wrapper: SystemOptions['wrapper'];
 
-  constructor({ wrapper }: SystemOptions) {
+  constructor({ wrapper, isSingle }: SystemOptions) {
+    this.nodes = isSingle === true ? [0] : NODES;
     this.#wrapper = wrapper;
     process.once('exit', this.#kill);
   }

@@ -3,7 +3,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { connect, type ConnectOptions } from '@raftd/client';
 import { allocatePorts } from '@raftd/scripts';
 
-import { NODES, Processes } from './processes.js';
+import { Processes } from './processes.js';
 import { awaitLeader, type Cluster, leaderFirst, type SystemOptions } from './system.js';
 
 const BIN = fileURLToPath(new URL('../bin/raftd.js', import.meta.resolve('@raftd/cli')));
@@ -26,7 +26,8 @@ export interface RaftdOptions extends SystemOptions {
 export async function startRaftd(options: RaftdOptions = {}): Promise<Cluster> {
   const { name = 'raftd', flags = [], scheme = 'ws', bin = BIN, clientOptions, proxy } = options;
   const processes = new Processes(options);
-  const ports = await allocatePorts(3);
+  const { nodes } = processes;
+  const ports = await allocatePorts(nodes.length);
   const peerPorts = proxy === undefined ? ports : await Promise.all(ports.map(proxy));
   const peers = peerPorts.map((port, node) => `n${node}=127.0.0.1:${port}`).join();
   const addresses = ports.map((port) => `${scheme}://127.0.0.1:${port}`);
@@ -41,9 +42,9 @@ export async function startRaftd(options: RaftdOptions = {}): Promise<Cluster> {
       await using client = await connect(addresses, clientOptions);
       const status = await client.status();
       const isWhole = status.nodes.every((node) => node.reachable && node.lag <= 10);
-      return NODES.map((node) => isWhole && status.leader === `n${node}`);
+      return nodes.map((node) => isWhole && status.leader === `n${node}`);
     });
-  await Promise.all(NODES.map(start));
+  await Promise.all(nodes.map(start));
   await leader();
   return {
     name,

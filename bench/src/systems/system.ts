@@ -32,6 +32,8 @@ export interface Cluster extends System {
 export interface SystemOptions {
   /** The label of a variant in the results. */
   readonly name?: string;
+  /** Starts one node instead of three. ZooKeeper does not support this option. */
+  readonly isSingle?: boolean;
   /** Further flags of each raftd or etcd node. */
   readonly flags?: readonly string[];
   /** A prefix for each node's command line, such as a system call counter. */
