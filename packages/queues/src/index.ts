@@ -1,2 +1,3 @@
 export { QueueMap, type ReadonlyQueueMap } from './queue-map.js';
 export { QueueSet } from './queue-set.js';
+export { Registry } from './registry.js';

@@ -1,6 +1,7 @@
 interface Link<K, V> {
   readonly key: K;
-  value: V;
+  /** Undefined once the link is deleted, because a discarded hash table may still refer to it. */
+  value: V | undefined;
   /** A deleted link keeps this field, so that an iterator at that link can find its way back. */
   previous: Link<K, V> | undefined;
   /** Null once the link is deleted. */
@@ -71,6 +72,7 @@ export class QueueMap<K, V> {
     if (next === undefined) this.#last = previous;
     else next.previous = previous;
     link.next = null;
+    link.value = undefined;
     return true;
   }
 
@@ -83,12 +85,13 @@ export class QueueMap<K, V> {
   }
 
   *values(): Generator<V, void> {
-    for (let link = this.#first; link !== undefined; link = this.#after(link)) yield link.value;
+    for (let link = this.#first; link !== undefined; link = this.#after(link))
+      yield link.value as V;
   }
 
   *[Symbol.iterator](): Generator<[K, V], void> {
     for (let link = this.#first; link !== undefined; link = this.#after(link)) {
-      yield [link.key, link.value];
+      yield [link.key, link.value as V];
     }
   }
 

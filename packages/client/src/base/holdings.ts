@@ -1,4 +1,5 @@
 import type { ClientRequest, LeaseId } from '@raftd/protocol';
+import { Registry } from '@raftd/queues';
 import { exitOf, type EndingFacts } from './endings.js';
 import { warnProcessNow } from './own-process.js';
 import type { Cancel, Logger } from './ports.js';
@@ -45,7 +46,7 @@ export class Holdings {
   endsAtExit = false;
   /** The leases of the running `group.run()` callbacks, by lease id. */
   readonly memberLeases: Map<LeaseId, MemberLease> = new Map();
-  readonly #all = new Set<Holding>();
+  readonly #all = new Registry<Holding>();
   /** How the process is exiting, once an exit or shutdown has begun. */
   #exit: EndingFacts['exit'];
   /** Why the stop is a crash. False if the user has been told, or needs no explanation. */
@@ -74,13 +75,12 @@ export class Holdings {
   }
 
   get isEmpty(): boolean {
-    return this.#all.size === 0;
+    return this.#all.isEmpty;
   }
 
   /** Registers a holding, and returns a function that removes it. */
   add(holding: Holding): Cancel {
-    this.#all.add(holding);
-    return () => this.#all.delete(holding);
+    return this.#all.add(holding);
   }
 
   /** Ends the campaigns that can be left, by calling `leave` on each holding that has it. */

@@ -368,8 +368,8 @@ export class Requests implements CallOwner, Caller {
   #prepare(call: Call, connection: Connection): boolean {
     const { body } = call;
     if (body.type !== 'command') return false;
-    if (call.createsLease && this.#options.load.mustWait(call)) return false;
-    if (call.createsLease && !this.#options.load.reserve(call, body.command)) {
+    if (call.createsLease && this.#options.load.mustWait(call.requestId)) return false;
+    if (call.createsLease && !this.#options.load.reserve(call.requestId, body.command)) {
       this.#delayLease(call);
       return false;
     }
@@ -387,7 +387,7 @@ export class Requests implements CallOwner, Caller {
    */
   #delayLease(call: Call, message?: string): void {
     this.#writes.delete(call);
-    this.#options.load.unreserve(call);
+    this.#options.load.unreserve(call.requestId);
     call.leaveSession();
     this.#throttle.refused(call, message);
   }
@@ -545,7 +545,7 @@ export class Requests implements CallOwner, Caller {
     this.#queueOf(call).delete(call);
     this.#writes.delete(call);
     this.#throttle.delayed.delete(call);
-    if (call.createsLease) this.#options.load.unreserve(call);
+    if (call.createsLease) this.#options.load.unreserve(call.requestId);
     call.settle();
     if (this.#writes.hasUnsent) this.#schedulePump();
   }

@@ -23,10 +23,10 @@ interface WriteHost {
 export class WriteQueue {
   readonly #host: WriteHost;
   readonly #bytesMax: number;
-  /** The writes that have no sequence number yet. */
-  readonly #waiting = new QueueMap<Call, Call>();
+  /** The writes that have no sequence number yet, by request id. */
+  readonly #waiting = new QueueMap<number, Call>();
   /** The unanswered writes that have a sequence number, in that order. */
-  readonly #numbered = new QueueMap<Call, Call>();
+  readonly #numbered = new QueueMap<number, Call>();
   /** The total size of the writes in `#numbered`. */
   #bytes = 0;
   /** The sequence number that the next write gets. */
@@ -63,17 +63,17 @@ export class WriteQueue {
 
   /** Whether the call is a write that has an unanswered one before it. */
   isBehindAnother(call: Call): boolean {
-    const isQueued = this.#waiting.has(call) || this.#numbered.has(call);
+    const isQueued = this.#waiting.has(call.requestId) || this.#numbered.has(call.requestId);
     return isQueued && call !== (this.#numbered.first ?? this.#waiting.first);
   }
 
   add(call: Call): void {
-    this.#waiting.set(call, call);
+    this.#waiting.set(call.requestId, call);
   }
 
   delete(call: Call): void {
-    this.#waiting.delete(call);
-    if (this.#numbered.delete(call)) this.#bytes -= call.bytes;
+    this.#waiting.delete(call.requestId);
+    if (this.#numbered.delete(call.requestId)) this.#bytes -= call.bytes;
   }
 
   /** Records that an attempt has failed, so that the next `flush` sends the failed writes again. */
@@ -92,12 +92,12 @@ export class WriteQueue {
       if (isLarge && this.#bytes >= this.#bytesMax && !isClosing) return;
       if (this.#next - this.lowestUnanswered >= SESSION_WINDOW) return;
       if (!this.#host.prepare(call, leader)) {
-        if (this.#waiting.has(call)) return;
+        if (this.#waiting.has(call.requestId)) return;
         continue;
       }
       const after = this.#numbered.size === 0 ? 0 : this.#lastSent;
       this.delete(call);
-      this.#numbered.set(call, call);
+      this.#numbered.set(call.requestId, call);
       this.#bytes += call.bytes;
       call.takeSequence(this.#next);
       this.#next += 1;

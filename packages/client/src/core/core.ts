@@ -1,5 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import type { ErrorBody } from '@raftd/protocol';
+import { Registry } from '@raftd/queues';
 import { ClusterTime } from '../calls/cluster-time.js';
 import type { Connection } from '../calls/connection.js';
 import type { Endpoints } from '../calls/endpoints.js';
@@ -56,9 +57,9 @@ export class ClientCore implements LeaseContext, OperatorContext {
   /** The callbacks of `whenReady` that wait for a connection. */
   readonly #waiters = new Set<() => void>();
   /** The resources to close when the client closes. */
-  readonly #tracked = new Set<Closable>();
+  readonly #tracked = new Registry<Closable>();
   /** The clean-up work that `close` waits for. */
-  readonly #background = new Set<Promise<void>>();
+  readonly #background = new Registry<Promise<void>>();
   readonly #closing = new AbortController();
   readonly #onHandshakeRefused = new Set<(error: RaftdError) => void>();
   readonly #connectionErrorListeners = new Set<() => void>();
@@ -73,6 +74,8 @@ export class ClientCore implements LeaseContext, OperatorContext {
   constructor(outside: ClientPorts, endpoints: Endpoints, options: CoreOptions) {
     // Every campaign and run() adds a listener, so disable the leak warning.
     setMaxListeners(0, this.#closing.signal);
+    // Every lock listens to these signals. This keeps their shared listeners between locks.
+    for (const signal of [this.closing, this.shutdown.signal]) whenAborted(signal, () => undefined);
     const ports = { ...outside, time: new Timekeeper(outside.clock) };
     this.ports = ports;
     this.options = options;
@@ -187,8 +190,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
    * it.
    */
   track(closable: Closable): Cancel {
-    this.#tracked.add(closable);
-    return () => this.#tracked.delete(closable);
+    return this.#tracked.add(closable);
   }
 
   /** Makes `close()` wait for the promise, and returns it. Its rejection then counts as handled. */
@@ -204,8 +206,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
       (error: unknown) =>
         this.ports.log.warn({ event: 'cleanup_failed', err: error }, 'background clean-up failed'),
     );
-    this.#background.add(settled);
-    void settled.then(() => this.#background.delete(settled));
+    void settled.then(this.#background.add(settled));
   }
 
   /**
@@ -306,11 +307,11 @@ export class ClientCore implements LeaseContext, OperatorContext {
   }
 
   async #settleBackground(timeoutMs: number): Promise<void> {
-    if (this.#background.size === 0) return;
+    if (this.#background.isEmpty) return;
     await new Promise<void>((resolve) => {
       const cancel = timeoutAfterReading(this.ports.timers, timeoutMs, resolve, { ref: true });
       const drain = async (): Promise<void> => {
-        while (this.#background.size > 0) await Promise.all(this.#background);
+        while (!this.#background.isEmpty) await Promise.all(this.#background);
         cancel();
         resolve();
       };

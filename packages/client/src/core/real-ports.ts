@@ -52,13 +52,13 @@ export function realPorts(logger: Logger, security: Security = {}): ClientPorts 
 
 const ID_BYTES = 16;
 let entropy: Buffer = Buffer.alloc(0);
+let usedBytes = 0;
 
 /** Returns a random id. Bytes are fetched in batches, because each `randomBytes` call is slow. */
 function randomId(): string {
-  if (entropy.length === 0) entropy = randomBytes(64 * ID_BYTES);
-  const id = entropy.toString('hex', 0, ID_BYTES);
-  entropy = entropy.subarray(ID_BYTES);
-  return id;
+  if (usedBytes === entropy.length) [entropy, usedBytes] = [randomBytes(64 * ID_BYTES), 0];
+  usedBytes += ID_BYTES;
+  return entropy.toString('hex', usedBytes - ID_BYTES, usedBytes);
 }
 
 /**

@@ -1,3 +1,4 @@
+import { Registry } from '@raftd/queues';
 import { clientClosed } from '../base/errors.js';
 import type { Cancel, Timers } from '../base/ports.js';
 import { pause } from '../time/waiting.js';
@@ -9,7 +10,7 @@ export class Shutdown {
   /** Aborts when the last running work ends after the shutdown has begun. */
   readonly #idle = new AbortController();
   /** The work that the shutdown waits for. */
-  readonly #running = new Set<{ readonly name: string }>();
+  readonly #running = new Registry<{ readonly name: string }>();
 
   /** Aborts with CLIENT_CLOSED when the shutdown starts. */
   get signal(): AbortSignal {
@@ -17,7 +18,7 @@ export class Shutdown {
   }
 
   get isIdle(): boolean {
-    return this.#running.size === 0;
+    return this.#running.isEmpty;
   }
 
   /** The locks and elections whose callbacks are running. */
@@ -27,10 +28,9 @@ export class Shutdown {
 
   /** Makes the shutdown wait until the returned function is called. Call that once. */
   hold(name: string): Cancel {
-    const callback = { name };
-    this.#running.add(callback);
+    const remove = this.#running.add({ name });
     return () => {
-      this.#running.delete(callback);
+      remove();
       if (this.isIdle && this.signal.aborted) this.#idle.abort();
     };
   }

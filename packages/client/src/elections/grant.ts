@@ -219,7 +219,7 @@ export class Grant {
   }
 
   onChange(listener: () => void): Cancel {
-    if (!this.#listeners.includes(listener)) this.#listeners = this.#listeners.concat(listener);
+    if (!this.#listeners.includes(listener)) this.#listeners = [...this.#listeners, listener];
     return () => {
       this.#listeners = this.#listeners.filter((other) => other !== listener);
     };

@@ -158,11 +158,11 @@ function stopWith(core: LeaseContext, grant: Grant, signal: AbortSignal | undefi
   if (core.closing.aborted) onClosing();
   const unlisten = whenAborted(signal, onAbort);
   const unlistenShutdown = whenAborted(shutdown, onShutdown);
-  core.closing.addEventListener('abort', onClosing, { once: true });
+  const unlistenClosing = whenAborted(core.closing, onClosing);
   return () => {
     unlisten();
     unlistenShutdown();
-    core.closing.removeEventListener('abort', onClosing);
+    unlistenClosing();
   };
 }
 

@@ -148,10 +148,9 @@ export class HeldLease {
 
   /** Adds a listener, and returns a function that removes it. */
   listen(listener: LeaseListener): Cancel {
-    this.#listeners = this.#listeners.concat(listener);
+    this.#listeners = [...this.#listeners, listener];
     return () => {
-      const at = this.#listeners.indexOf(listener);
-      if (at !== -1) this.#listeners = this.#listeners.toSpliced(at, 1);
+      this.#listeners = this.#listeners.filter((other) => other !== listener);
     };
   }
 

@@ -1,4 +1,5 @@
 import { DEFAULT_WIRE_LIMITS, type LeaseId } from '@raftd/protocol';
+import { QueueMap } from '@raftd/queues';
 import { backOffMs } from '../calls/back-off.js';
 import type { CallBody } from '../calls/call-body.js';
 import type { Answer, Call, StartOptions } from '../calls/call.js';
@@ -88,7 +89,7 @@ const SILENCE_MIN_MS = 300;
 export class KeepAlive implements Renewals {
   readonly #ports: ClientPorts;
   readonly #path: RenewalPath;
-  readonly #leases = new Map<LeaseId, HeldLease>();
+  readonly #leases = new QueueMap<LeaseId, HeldLease>();
   readonly #ttls = new TtlCounts();
   readonly #listener: LeaseListener = { onLost: (_reason, _cause, lease) => this.remove(lease) };
   readonly #pings: GracePings;

@@ -28,8 +28,8 @@ export class LeaseLoad {
   readonly #shared: Shared;
   /** The limits on leases that have been requested but not granted yet. */
   readonly #burst: LeaseLimits['requestedLeases'];
-  /** The TTL of each requested lease, by the call that requests it. */
-  readonly #requested = new Map<object, number>();
+  /** The TTL of each requested lease, by the id of its request. */
+  readonly #requested = new Map<number, number>();
   /** The sum of 1 / TTL over this client's leases, including those on the keep-alive thread. */
   #own = 0;
   /** Whether it has been logged that requests wait, since `#requested` was last empty. */
@@ -52,9 +52,9 @@ export class LeaseLoad {
   /**
    * Whether this request for a lease must wait until one of the client's earlier ones is answered.
    */
-  mustWait(call: object): boolean {
+  mustWait(requestId: number): boolean {
     if (this.#requested.size === 0) this.#hasWaited = false;
-    if (this.#requested.size < this.#burst.min || this.#requested.has(call)) return false;
+    if (this.#requested.size < this.#burst.min || this.#requested.has(requestId)) return false;
     if (this.#shared.requestedPerMs < this.#burst.perMsMax) return false;
     if (!this.#hasWaited) this.#ports.log.debug({ event: 'lease_requests_queued' }, QUEUED);
     this.#hasWaited = true;
@@ -62,24 +62,24 @@ export class LeaseLoad {
   }
 
   /**
-   * Counts the lease that `call` requests. Returns false instead if renewals already take too much
+   * Counts the lease of this request. Returns false instead if renewals already take too much
    * time.
    */
-  reserve(call: object, command: ClientCommand): boolean {
-    if (this.#requested.has(call) || !('ttlMs' in command)) return true;
+  reserve(requestId: number, command: ClientCommand): boolean {
+    if (this.#requested.has(requestId) || !('ttlMs' in command)) return true;
     const ratio = Math.max(this.unitRatio * this.#shared.ttlsPerMs, this.remoteRatio * this.#own);
     if (ratio > 1) return false;
-    this.#requested.set(call, command.ttlMs);
+    this.#requested.set(requestId, command.ttlMs);
     this.#shared.requestedPerMs += 1 / command.ttlMs;
     this.change(command.ttlMs, 1);
     return true;
   }
 
-  /** Undoes `reserve` for this call. */
-  unreserve(call: object): void {
-    const ttlMs = this.#requested.get(call);
+  /** Undoes `reserve` for this request. */
+  unreserve(requestId: number): void {
+    const ttlMs = this.#requested.get(requestId);
     if (ttlMs === undefined) return;
-    this.#requested.delete(call);
+    this.#requested.delete(requestId);
     this.#shared.requestedPerMs -= 1 / ttlMs;
     this.change(ttlMs, -1);
   }

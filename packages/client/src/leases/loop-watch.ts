@@ -1,6 +1,7 @@
+import { Registry } from '@raftd/queues';
 import { type Cancel, type ClientPorts, timerDelayMs } from '../base/ports.js';
 import { noteExpiry } from '../warnings/expiring-leases.js';
-import type { HeldLease, LeaseListener } from './held-lease.js';
+import type { HeldLease } from './held-lease.js';
 import { TtlCounts } from './keep-alive.js';
 
 /** How many times per TTL the event loop is checked for a stall. */
@@ -12,15 +13,8 @@ const TICKS = 20;
  */
 export class LoopWatch {
   readonly #ports: Pick<ClientPorts, 'clock' | 'timers' | 'log'>;
-  readonly #leases = new Set<HeldLease>();
+  readonly #leases = new Registry<HeldLease>();
   readonly #ttls = new TtlCounts();
-  readonly #listener: LeaseListener = {
-    onLost: (reason, _cause, lease) => {
-      if (reason === 'expired') noteExpiry(this.#ports, lease);
-      if (this.#leases.delete(lease)) this.#ttls.change(lease.ttlMs, -1);
-      if (this.#leases.size === 0) this.#rest();
-    },
-  };
   /** The monotonic time at which the timer should fire. Infinity if it is not set. */
   #dueAtMs = Number.POSITIVE_INFINITY;
   #cancelTimer: Cancel | undefined;
@@ -37,9 +31,16 @@ export class LoopWatch {
 
   /** Checks for event-loop stalls on behalf of this lease, until the lease is lost. */
   watch(lease: HeldLease): void {
-    this.#leases.add(lease);
+    const remove = this.#leases.add(lease);
     this.#ttls.change(lease.ttlMs, 1);
-    lease.listen(this.#listener);
+    lease.listen({
+      onLost: (reason) => {
+        if (reason === 'expired') noteExpiry(this.#ports, lease);
+        remove();
+        this.#ttls.change(lease.ttlMs, -1);
+        if (this.#leases.isEmpty) this.#rest();
+      },
+    });
     if (this.#ports.clock.monotonicMs() + lease.ttlMs / TICKS < this.#dueAtMs) this.#arm();
   }
 
@@ -76,6 +77,6 @@ export class LoopWatch {
     if (lateMs >= this.#ttls.shortestMs / 4) {
       for (const lease of [...this.#leases]) this.refresh(lease);
     }
-    if (this.#leases.size > 0) this.#arm();
+    if (!this.#leases.isEmpty) this.#arm();
   }
 }

@@ -1,8 +1,9 @@
 import type { CampaignId, FencingToken, QueuedCandidate } from '@raftd/protocol';
+import { Registry } from '@raftd/queues';
 import type { LeadershipState } from '../elections/leadership-state.js';
 import type { LossReason } from '../base/errors.js';
 import type { RenewalMetrics } from '../leases/renewal-metrics.js';
-import type { Clock } from '../base/ports.js';
+import type { Cancel, Clock } from '../base/ports.js';
 
 /** One leadership or lock that is held. */
 export interface LeadershipMetrics {
@@ -79,8 +80,8 @@ const HELD: readonly LeadershipState[] = ['leading', 'suspect'];
 /** Collects one client's counters, and tracks its held leaderships and waiting campaigns. */
 export class Metrics {
   readonly #clock: Clock;
-  readonly #held = new Set<Grant>();
-  readonly #waiting = new Set<WaitingCampaign>();
+  readonly #held = new Registry<Grant>();
+  readonly #waiting = new Registry<WaitingCampaign>();
   /** The number of leaderships and locks that have ended, by reason. */
   readonly #ended: Partial<Record<LossReason, number>> = {};
   /** The renewal metrics. With `keepAlive: 'worker'`, they come from the keep-alive thread. */
@@ -116,17 +117,9 @@ export class Metrics {
     this.renewals = { ...this.renewals, missed: this.renewals.missed + 1 };
   }
 
-  /** Tracks a campaign until `waited()` is called. */
-  wait(campaign: Pick<WaitingCampaign, 'election' | 'candidate'>): WaitingCampaign {
-    const sinceMs = this.#clock.monotonicMs();
-    const waiting: WaitingCampaign = { sinceMs, place: undefined, ...campaign };
-    this.#waiting.add(waiting);
-    return waiting;
-  }
-
-  /** Stops tracking a campaign that no longer waits. */
-  waited(waiting: WaitingCampaign): void {
-    this.#waiting.delete(waiting);
+  /** Tracks a campaign until the returned function is called. */
+  wait(campaign: WaitingCampaign): Cancel {
+    return this.#waiting.add(campaign);
   }
 
   /** The elections in which this client is queued. */
@@ -151,7 +144,7 @@ export class Metrics {
   follow(grant: Grant, acquireMs: number): void {
     this.#acquired += 1;
     this.#acquireMs = acquireMs;
-    this.#held.add(grant);
+    const remove = this.#held.add(grant);
     let last: LeadershipState = 'leading';
     let sinceMs = this.#clock.monotonicMs();
     const refresh = (): void => {
@@ -164,7 +157,7 @@ export class Metrics {
       sinceMs = nowMs;
       if (HELD.includes(state)) return;
       stop();
-      this.#held.delete(grant);
+      remove();
       const reason = grant.lossReason ?? 'resigned';
       this.#ended[reason] = (this.#ended[reason] ?? 0) + 1;
     };

@@ -1,10 +1,11 @@
+import { Registry } from '@raftd/queues';
 import type { Timers } from '../base/ports.js';
 
 type Callback = () => void;
 
 /** The callbacks that wait for one signal, and the abort listener that calls them. */
 interface Waiting {
-  readonly callbacks: Set<Callback>;
+  readonly callbacks: Registry<Callback>;
   readonly onAbort: Callback;
 }
 
@@ -18,20 +19,21 @@ const waitingFor = new WeakMap<AbortSignal, Waiting>();
 export function whenAborted(signal: AbortSignal | undefined, callback: Callback): Callback {
   if (signal === undefined || signal.aborted) return () => undefined;
   const { callbacks, onAbort } = waitingFor.get(signal) ?? listen(signal);
-  callbacks.add(callback);
+  const remove = callbacks.add(callback);
   return () => {
-    if (!callbacks.delete(callback) || callbacks.size > 0) return;
+    remove();
+    if (!callbacks.isEmpty || waitingFor.get(signal)?.callbacks !== callbacks) return;
     signal.removeEventListener('abort', onAbort);
     waitingFor.delete(signal);
   };
 }
 
 function listen(signal: AbortSignal): Waiting {
-  const callbacks = new Set<Callback>();
+  const callbacks = new Registry<Callback>();
   const onAbort = (): void => {
+    waitingFor.delete(signal);
     const errors: unknown[] = [];
     for (const callback of callbacks) {
-      callbacks.delete(callback);
       try {
         callback();
       } catch (error) {

@@ -75,6 +75,18 @@ describe('a shared abort signal', () => {
     expect(listeners()).toBe(0);
   });
 
+  it('keeps one listener when an earlier callback is removed a second time', () => {
+    const told: string[] = [];
+    const takeBack = whenAborted(stop.signal, () => told.push('taken back'));
+    takeBack();
+    whenAborted(stop.signal, () => told.push('first'));
+    takeBack();
+    whenAborted(stop.signal, () => told.push('second'));
+    expect(listeners()).toBe(1);
+    stop.abort();
+    expect(told).toEqual(['first', 'second']);
+  });
+
   it('calls every remaining listener, even if one throws', () => {
     const told: string[] = [];
     let abort: () => void = () => undefined;
