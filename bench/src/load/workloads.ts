@@ -15,22 +15,11 @@ export async function prepare(job: Job, drivers: readonly Driver[]): Promise<Ste
   await parallel(job.keys, 1_000, async (index) => {
     await driverAt(0).put(keyAt(index), value);
   });
-  const listeners = new Map<string, () => void>();
-  if (job.operation === 'watch') {
-    await parallel(drivers.length * job.keys, 1_000, (index) => {
-      const [driver, key] = [driverAt(Math.floor(index / job.keys)), keyAt(index)];
-      assert(driver.watch !== undefined);
-      return driver.watch(key, () => listeners.get(key)?.());
-    });
-  }
-  const seenByAll = (key: string): Promise<void> =>
-    new Promise((resolve) => {
-      let seen = 0;
-      listeners.set(key, () => {
-        seen += 1;
-        if (seen === drivers.length) resolve();
-      });
-    });
+  const watched = job.operation === 'watch' ? job.keys : 0;
+  const seenByAll = await watchKeys(
+    drivers,
+    Array.from({ length: watched }, (_, at) => keyAt(at)),
+  );
   let releasedAt = performance.now();
   const unique = Date.now();
   return parallel(job.inFlight, 32, async (worker): Promise<Step> => {
@@ -78,4 +67,26 @@ export async function prepare(job: Job, drivers: readonly Driver[]): Promise<Ste
       }
     }
   });
+}
+
+/** Watches each key on each connection. Returns a function that waits until all see a change. */
+async function watchKeys(
+  drivers: readonly Driver[],
+  keys: readonly string[],
+): Promise<(key: string) => Promise<void>> {
+  const listeners = new Map<string, () => void>();
+  await parallel(drivers.length * keys.length, 1_000, (index) => {
+    const driver = drivers[Math.floor(index / keys.length)];
+    const key = keys[index % keys.length] as string;
+    assert(driver?.watch !== undefined);
+    return driver.watch(key, () => listeners.get(key)?.());
+  });
+  return (key) =>
+    new Promise((resolve) => {
+      let seen = 0;
+      listeners.set(key, () => {
+        seen += 1;
+        if (seen === drivers.length) resolve();
+      });
+    });
 }
