@@ -99,7 +99,7 @@ export async function openLevelStorage(options: LevelStorageOptions): Promise<Op
 async function openPaths(paths: StorePaths): Promise<OpenStorage> {
   const { directory } = paths.options;
   try {
-    settleContent(directory);
+    await settleContent(directory);
     makeDirectory(paths.log);
     const checkpoint = new Checkpoint(paths.log, paths.mark);
     if (readdirSync(paths.log).length > 0) await takeCheckpoint(directory, checkpoint);

@@ -52,14 +52,14 @@ function seed(directory: string): SeedOptions {
 }
 
 /** Holds the directory open in a separate process, as a running node does. */
-async function occupy(directory: string): Promise<() => Promise<void>> {
+async function occupy(directory: string, name = 'log'): Promise<() => Promise<void>> {
   const script = `
     import { Level } from 'level';
     await new Level(process.argv[1]).open();
     console.info('open');
     setInterval(() => undefined, 1000);
   `;
-  const argv = ['--input-type=module', '-e', script, join(directory, 'log')];
+  const argv = ['--input-type=module', '-e', script, join(directory, name)];
   const child = spawn(process.execPath, argv, {
     cwd: import.meta.dirname,
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -194,6 +194,39 @@ describe('seeding a directory', () => {
     expect(await openWhole(directory)).toBe(before);
     expect(existsSync(join(directory, 'seeding'))).toBe(false);
   });
+
+  it.each([
+    ['with', filled],
+    ['without', () => join(memoryDirectory(), 'data')],
+  ])('%s data keeps out a node that starts, and other replacements', async (_, make) => {
+    const directory = await make();
+    const parts = async function* (): AsyncGenerator<Uint8Array> {
+      for (const other of [load, retireDirectory, () => seedDirectory(seed(directory))])
+        await expect(other(directory)).rejects.toMatchObject({ code: 'DATA_LOCKED' });
+      yield* partsOf(SNAPSHOT);
+    };
+    await seedDirectory({ ...seed(directory), parts: parts() });
+    expect(readdirSync(directory)).not.toContain('replacing');
+    expect((await load(directory)).incarnation).toBe('second-life');
+  });
+
+  it.each(['seeding', 'seeded', 'retired-1/unfinished'])(
+    'in another process keeps its %s until that process is killed',
+    async (name) => {
+      const directory = await filled();
+      const before = await openWhole(directory);
+      const kill = await occupy(directory, 'replacing');
+      mkdirSync(join(directory, name.split('/')[0]));
+      if (name.includes('/')) writeFileSync(join(directory, name), '');
+      expect(await openWhole(directory)).toBe('DATA_LOCKED');
+      expect(existsSync(join(directory, name))).toBe(true);
+      await kill();
+      // A power failure may damage the lock's files.
+      writeFileSync(join(directory, 'replacing', 'CURRENT'), 'nonsense');
+      expect(await openWhole(directory)).toBe(before);
+      for (const left of [name, 'replacing']) expect(existsSync(join(directory, left))).toBe(false);
+    },
+  );
 
   it('that was interrupted is not mistaken for a new directory', async () => {
     const directory = join(memoryDirectory(), 'data');

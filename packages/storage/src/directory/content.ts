@@ -6,6 +6,7 @@ import { syncDirectory } from '../platform.js';
 import { StorageError } from '../storage-error.js';
 import { Ballast, withDiskSpace } from './ballast.js';
 import { makeDirectory } from './directory.js';
+import { REPLACING, whileReplacing } from './replacement-lock.js';
 
 /**
  * The parts of a data directory, in the order in which they are moved to an archive (`retired-N`).
@@ -32,19 +33,41 @@ export function hasContent(directory: string): boolean {
  * the archive path, or undefined if there was no data. Archives are never deleted. If the move is
  * interrupted, the next start moves the data back.
  */
-export function retireDirectory(directory: string): Promise<string | undefined> {
+export async function retireDirectory(directory: string): Promise<string | undefined> {
+  if (!existsSync(directory)) return undefined;
   const retire = (): string | undefined => {
     rmSync(join(directory, SEEDING), { recursive: true, force: true });
     return retireContent(directory);
   };
-  return withDiskSpace(new Ballast(directory, 0), () => changed(directory, retire));
+  return withDiskSpace(new Ballast(directory, 0), () =>
+    whileReplacing(directory, () => changed(directory, retire)),
+  );
+}
+
+/**
+ * Archives the current data, and replaces it with what `build` writes into an empty staging
+ * directory. Returns the archive path, if any.
+ */
+export async function replaceContent(
+  directory: string,
+  build: (staging: string) => Promise<void>,
+): Promise<string | undefined> {
+  try {
+    makeDirectory(directory);
+  } catch (cause) {
+    throw diskError(cause, `replacing the data in ${directory}`);
+  }
+  return whileReplacing(directory, async () => {
+    await build(await beginContent(directory));
+    return commitContent(directory);
+  });
 }
 
 /**
  * Creates an empty staging directory for the files that will replace the contents of the data
  * directory. Returns its path.
  */
-export function beginContent(directory: string): Promise<string> {
+function beginContent(directory: string): Promise<string> {
   return changed(directory, () => {
     const path = join(directory, SEEDING);
     rmSync(path, { recursive: true, force: true });
@@ -57,7 +80,7 @@ export function beginContent(directory: string): Promise<string> {
  * Archives the current data and replaces it with the data in the staging directory that
  * `beginContent` created. Returns the archive path, if any.
  */
-export function commitContent(directory: string): Promise<string | undefined> {
+function commitContent(directory: string): Promise<string | undefined> {
   return changed(directory, () => {
     renameSync(join(directory, SEEDING), join(directory, SEEDED));
     syncDirectory(directory);
@@ -95,9 +118,19 @@ function assertOwn(directory: string): void {
 /**
  * Completes or rolls back an interrupted replacement of the directory's data, such as a restore.
  * Call it before opening the directory.
+ *
+ * @throws {StorageError} DATA_LOCKED if the replacement is still running.
  */
-export function settleContent(directory: string): void {
+export async function settleContent(directory: string): Promise<void> {
   assertOwn(directory);
+  if (!existsSync(directory)) return;
+  const isUnsettled =
+    [REPLACING, SEEDING, SEEDED].some((name) => existsSync(join(directory, name))) ||
+    existsSync(join(retiredPath(directory), UNFINISHED));
+  if (isUnsettled) await whileReplacing(directory, () => settleInterrupted(directory));
+}
+
+function settleInterrupted(directory: string): void {
   undoRetirement(directory);
   settleSeeded(directory);
   const path = join(directory, SEEDING);
@@ -149,7 +182,6 @@ function retireContent(directory: string): string | undefined {
 
 /** Moves the data back if `retireContent` was interrupted before it moved the log. */
 function undoRetirement(directory: string): void {
-  if (!existsSync(directory)) return;
   const path = retiredPath(directory);
   if (!existsSync(join(path, UNFINISHED))) return;
   for (const name of CONTENT.toReversed()) {

@@ -2,7 +2,7 @@ import type { ClusterIdentity, HardState, NodeId, Snapshot } from '@raftd/raft';
 import { openLevelStorage } from '../open.js';
 import type { StorageError } from '../storage-error.js';
 import type { LogStore } from '../store.js';
-import { beginContent, commitContent } from './content.js';
+import { replaceContent } from './content.js';
 
 export interface SeedOptions {
   readonly directory: string;
@@ -24,10 +24,14 @@ export interface SeedOptions {
  * new data is complete, and is then moved to the subdirectory `retired-N`. A directory without old
  * data cannot be opened until the new data is complete. Returns the path of the old data, if any.
  */
-export async function seedDirectory(options: SeedOptions): Promise<string | undefined> {
-  const { directory, nodeId, incarnation } = options;
+export function seedDirectory(options: SeedOptions): Promise<string | undefined> {
+  return replaceContent(options.directory, (staging) => build(staging, options));
+}
+
+async function build(directory: string, options: SeedOptions): Promise<void> {
+  const { nodeId, incarnation } = options;
   const { store } = await openLevelStorage({
-    directory: await beginContent(directory),
+    directory,
     nodeId,
     incarnation: () => incarnation,
     ballastBytes: 0,
@@ -38,7 +42,6 @@ export async function seedDirectory(options: SeedOptions): Promise<string | unde
     await new Promise<void>((resolve) => store.close(resolve));
   }
   options.onWhole?.();
-  return commitContent(directory);
 }
 
 async function fill(store: LogStore, options: SeedOptions): Promise<void> {
