@@ -14,7 +14,7 @@ import type { Sources } from './sources.js';
 import { listActivity } from './views/activity.js';
 import { ClusterViews } from './views/cluster.js';
 import { electionDetail, listElections } from './views/elections.js';
-import { jobDetail, listJobs } from './views/jobs.js';
+import { jobDetail, jobHealth, listJobs } from './views/jobs.js';
 import { keyDetail, listKeys } from './views/keys.js';
 import type { ListQuery } from './views/list-query.js';
 import { statusDocument } from './views/status.js';
@@ -26,7 +26,11 @@ export interface Access {
   readonly log: Logger;
 }
 
-type Handler = (response: ServerResponse, caller: Caller, query: URLSearchParams) => Promise<void>;
+type Handler<Who = Caller> = (
+  response: ServerResponse,
+  caller: Who,
+  query: URLSearchParams,
+) => Promise<void>;
 
 /**
  * The limit on concurrent requests. It is per route, so that dashboard searches cannot block
@@ -54,13 +58,21 @@ export function createRoute(sources: Sources, access: Access): HttpRoute {
   const routes = new Map(
     Object.entries(handlersOf(sources)).map(([path, it]) => [path, limited(it)]),
   );
+  const nodeStatus = limited<'node'>(async (response, _, query) => {
+    const hasJobs = query.has('jobs') && sources.server.hasState();
+    const jobs = hasJobs ? await jobHealth(sources.machine.state) : undefined;
+    sendJson(response, { ...statusDocument(sources), jobs });
+  });
   return (request, response) => {
     const { url = '/' } = request;
     const [path = ''] = url.split('?', 1);
     const handler = routes.get(path);
     if (handler === undefined) return false;
-    authorize(request, access)
-      .then((caller) => handler(response, caller, new URLSearchParams(url.slice(path.length))))
+    const query = new URLSearchParams(url.slice(path.length));
+    authorize(request, path, access)
+      .then((caller) =>
+        caller === 'node' ? nodeStatus(response, caller, query) : handler(response, caller, query),
+      )
       .catch((error: unknown) => {
         if (!(error instanceof HttpError)) {
           access.log.error({ event: 'http_failed', path, err: error }, 'an HTTP request failed');
@@ -75,12 +87,19 @@ export function createRoute(sources: Sources, access: Access): HttpRoute {
   };
 }
 
-async function authorize(request: IncomingMessage, access: Access): Promise<Caller> {
+async function authorize(
+  request: IncomingMessage,
+  path: string,
+  access: Access,
+): Promise<Caller | 'node'> {
   const refusal = browserRefusal(request, access.isKnownHost);
   if (refusal !== undefined) throw new HttpError(403, refusal);
   if (request.method !== 'GET' && request.method !== 'HEAD') throw new HttpError(405, 'use GET');
+  const presented = presentedBy(request);
+  // In a pod, `raftctl doctor` has only the node's certificate. A node gets all data anyway.
+  if (path === '/status' && access.gateway.isNode(presented)) return 'node';
   const caller = await access.gateway
-    .identify(presentedBy(request))
+    .identify(presented)
     .catch(({ code, message }: Error & { code: string }) => {
       throw new HttpError(LOGIN_STATUSES[code] ?? 503, message);
     });
@@ -88,7 +107,7 @@ async function authorize(request: IncomingMessage, access: Access): Promise<Call
   throw new HttpError(403, `user ${caller.user} lacks the monitor permission`);
 }
 
-function limited(handler: Handler): Handler {
+function limited<Who>(handler: Handler<Who>): Handler<Who> {
   let active = 0;
   return async (...request) => {
     if (active >= CONCURRENT_MAX) {

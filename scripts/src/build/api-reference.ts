@@ -77,7 +77,13 @@ async function generate(): Promise<ReadonlyMap<string, string>> {
   const entries = publicEntries(readPackages(root));
   const files = entries.map(({ types }) => join(root, types));
   const tsconfig = join(scratch, 'tsconfig.json');
-  const compilerOptions = { composite: false, typeRoots: [join(root, 'node_modules/@types')] };
+  // dist/ cannot resolve the optional drivers, and a union of unresolved types is shown as `any`.
+  const paths = { pg: [join(root, 'packages/fencing/node_modules/@types/pg/index.d.ts')] };
+  const compilerOptions = {
+    composite: false,
+    paths,
+    typeRoots: [join(root, 'node_modules/@types')],
+  };
   const base = join(root, 'tsconfig.base.json');
   writeFileSync(tsconfig, JSON.stringify({ extends: base, compilerOptions, files }));
   const options: TypeDocOptions = {
@@ -113,6 +119,7 @@ async function generate(): Promise<ReadonlyMap<string, string>> {
       .replace(/(?<=\]\()raftd[\w.]*\.md/g, pageName)
       .replace(/^#+ Get Signature\n\n/gm, '')
       .replace(RETURNS, (_, type: string) => (type.includes('](') ? `Returns ${type}.\n\n` : ''));
+    if (/\w\??: any[,;)]|`any`/.test(text)) throw new Error(`${name} has an unresolved type`);
     return [pageName(name), text];
   });
   const split = [...splitClientPage(new Map(pages))];

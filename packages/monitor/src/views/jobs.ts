@@ -4,6 +4,7 @@ import {
   HISTORY_SIZE,
   type JobElection,
   jobCommand,
+  type JobStatus,
   jobStatus,
   JobView,
   parseRequest,
@@ -12,6 +13,7 @@ import {
   type StoredKeys,
   workerNames,
 } from '@raftd/client/job-records';
+import type { State } from '@raftd/coordinator';
 import type { JobDetail, JobPage, JobRow } from '@raftd/dashboard';
 import {
   jobElection,
@@ -68,6 +70,27 @@ export async function listJobs(query: ListQuery, problemsOnly = false): Promise<
   };
 }
 
+/** What `raftctl doctor` checks of a job. */
+export interface JobHealth
+  extends Pick<JobStatus, 'name' | 'problem' | 'warning' | 'missingDates'> {
+  readonly lastRun: { readonly result: string } | undefined;
+}
+
+/** The health of all jobs. It checks no permissions. */
+export async function jobHealth(state: State): Promise<readonly JobHealth[]> {
+  const found = await scanJobs(state, { from: '', limit: Number.POSITIVE_INFINITY }, (job) => job);
+  const jobs: JobHealth[] = [];
+  for (const { name, record } of found.rows) {
+    const requests = await requestsOf({ state }, name);
+    if (jobs.length % 10 === 0 || requests.length > 0) await nextSlice();
+    const status = jobStatus(name, record, jobElection(state, name), Date.now(), requests);
+    const { problem, warning, missingDates } = status;
+    const lastRun = status.lastRun && { result: status.lastRun.result };
+    jobs.push({ name, problem, warning, missingDates, lastRun });
+  }
+  return jobs;
+}
+
 /** The dashboard's view of one job. Null if it does not exist or the viewer may not read it. */
 export async function jobDetail(query: ListQuery, name: string): Promise<JobDetail | null> {
   const { state, viewer } = query;
@@ -110,7 +133,10 @@ export async function jobDetail(query: ListQuery, name: string): Promise<JobDeta
  * Reads a job's requests without checking permissions. A permission applies to a key prefix, so one
  * that covers the job's record also covers the keys of its requests.
  */
-async function requestsOf({ state }: ListQuery, name: string): Promise<StoredKeys['requests']> {
+async function requestsOf(
+  { state }: Pick<ListQuery, 'state'>,
+  name: string,
+): Promise<StoredKeys['requests']> {
   const range = { prefix: toKey(requestPrefix(name)), from: '', limit: PAGE_ROWS };
   const { rows } = await scan(state.keys, range, ({ value, createRevision }) => {
     const request = value.length <= VALUE_BYTES_MAX && parseRequest(value, createRevision);

@@ -64,6 +64,11 @@ export interface Gateway {
    * TOO_MANY_REQUESTS or UNAVAILABLE.
    */
   identify(presented: Presented): Promise<Caller>;
+  /**
+   * Whether the sender presents a certificate that may act as a node of this cluster, and no other
+   * credentials. Such a certificate is not a login for `identify`.
+   */
+  isNode(presented: Presented): boolean;
 }
 
 /** Collects the address, `Authorization` header and verified certificate of an HTTP request. */

@@ -4,6 +4,7 @@ import type { Command } from 'commander';
 import { EXIT } from '../../exit-codes.js';
 import { formatChecksum } from '../output/bytes.js';
 import { ExitError } from '../exit.js';
+import { SEE_STATUS } from '../session/partial-view.js';
 import { type GlobalOptions, withSession } from '../session/session.js';
 
 export function addCheckCommand(program: Command, globals: () => GlobalOptions): void {
@@ -36,15 +37,14 @@ function jsonNode(node: CheckedNode): object {
 }
 
 function assertEqualStates({ agree, nodes }: ClusterCheck): void {
-  if (!agree) {
-    const fact = "the nodes' states differ, so reads depend on which node is the leader";
-    throw new ExitError(
-      EXIT.damaged,
-      `${fact}; restart each node that differs from the majority with raftd --rejoin`,
-    );
-  }
   const silent = nodes.filter(({ checksum }) => checksum === undefined);
-  if (silent.length === 0) return;
   const reasons = silent.map(({ id, address, error }) => `${id ?? address}: ${error?.message}`);
-  throw new ExitError(EXIT.unavailable, `some nodes could not be checked. ${reasons.join('; ')}`);
+  const unseen = `some nodes could not be checked. ${reasons.join('; ')}; ${SEE_STATUS}`;
+  if (!agree) {
+    const message =
+      "the nodes' states differ, so reads depend on which node is the leader; restart each node " +
+      'that differs from the majority with raftd --rejoin';
+    throw new ExitError(EXIT.damaged, silent.length > 0 ? `${message}; ${unseen}` : message);
+  }
+  if (silent.length > 0) throw new ExitError(EXIT.unavailable, unseen);
 }

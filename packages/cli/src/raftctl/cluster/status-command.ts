@@ -5,6 +5,8 @@ import type { Command } from 'commander';
 
 import type { Cell } from '../output/table.js';
 import type { Output } from '../output/output.js';
+import { printable } from '../output/printable.js';
+import { namesOf, ON_A_NODE } from '../session/partial-view.js';
 import { type GlobalOptions, withSession, withStream } from '../session/session.js';
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
@@ -49,9 +51,20 @@ function status(globals: GlobalOptions): Promise<void> {
         'nodes of the cluster that you do not keep with --rejoin';
       throw new ExitError(EXIT.unavailable, message);
     }
-    if (found.leader !== undefined) return;
-    throw new ExitError(EXIT.unavailable, 'the cluster has no leader');
+    const unseen = describeUnseen(found);
+    if (found.leader === undefined) {
+      const message = unseen ? `found no leader, but has ${unseen}` : 'the cluster has no leader';
+      throw new ExitError(EXIT.unavailable, message);
+    }
+    if (unseen) process.stderr.write(`raftctl: warning: ${printable(unseen)}\n`);
   });
+}
+
+/** Names the nodes that did not answer, and says how to see them. Empty if all answered. */
+function describeUnseen({ nodes }: ClusterStatus): string {
+  const names = namesOf(nodes.filter((node) => !node.reachable && !isForeign(node)));
+  const advice = `if only this machine may lack access, run this ${ON_A_NODE}`;
+  return names && `no status from ${names}; ${advice}`;
 }
 
 function watch(globals: GlobalOptions): Promise<void> {
@@ -61,7 +74,10 @@ function watch(globals: GlobalOptions): Promise<void> {
       const found = await client.status({ signal });
       if (globals.output === 'table') {
         await stdout.write(stdout.isTTY ? CLEAR_SCREEN : '\n', signal);
-        await output.value(null, `${new Date().toISOString()}  leader: ${found.leader ?? 'none'}`);
+        const unseen = describeUnseen(found);
+        const leader = found.leader ?? (unseen ? 'none found' : 'none');
+        await output.value(null, `${new Date().toISOString()}  leader: ${leader}`);
+        if (unseen) await output.value(null, unseen);
       }
       await print(output, found);
       await sleep(WATCH_EVERY_MS, undefined, { signal }).catch(() => signal.throwIfAborted());

@@ -1,12 +1,21 @@
-import { authFrom, tlsFrom } from '@raftd/client/internal';
+import { authFrom, coreOf, tlsFrom } from '@raftd/client/internal';
+import type { StatusDocument } from '@raftd/monitor';
 import { certificateValidity } from '@raftd/node/internal/values';
 import { loadCertificates, readPems, TlsDialer } from '@raftd/transport';
 import type { Command } from 'commander';
 
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
+import type { Output } from '../output/output.js';
+import { printable } from '../output/printable.js';
 import { type GlobalOptions, withSession } from '../session/session.js';
-import { diagnose, unaddressedMembers } from './checks.js';
+import {
+  diagnose,
+  type Finding,
+  type ProbedNode,
+  unaddressedMembers,
+  unseenNodes,
+} from './checks.js';
 import { jobFindings } from './jobs.js';
 import { leaseLoadFindings } from './lease-load.js';
 import { probePeers } from './peer-probe.js';
@@ -23,21 +32,20 @@ export function addDoctorCommand(program: Command, globals: () => GlobalOptions)
 
 function doctor(globals: GlobalOptions): Promise<void> {
   return withSession(globals, async ({ client, output }) => {
-    const { nodes, leader } = await client.status();
-    const { probe } = await import('./probe.js');
+    const status = await client.status();
+    const { nodes, leader } = status;
+    const { probe, probeNodes } = await import('./probe.js');
     // `addCredentialFlags` has copied the credential flags into environment variables.
     const auth = authFrom(process.env);
     const tls = tlsFrom(process.env) ?? (/wss:/i.test(globals.endpoints) ? {} : undefined);
     const loaded = tls && loadCertificates(readPems(tls));
     const dialer = loaded && new TlsDialer({ ...tls, context: () => loaded.context });
     const options = { dialer, auth, timeoutMs: Math.min(globals.timeoutMs, PROBE_TIMEOUT_MS) };
-    const probed = await Promise.all(
-      nodes.map(async (node) => ({ node, probe: await probe(node.address, options) })),
-    );
+    const probed = await probeNodes(status, coreOf(client).endpoints.addresses, options);
     const examined = await Promise.all(
-      probed.map(async ({ node, probe }) => {
-        const isDirect = node.reachable && probe.type !== 'failed';
-        return { node, probe, ...(isDirect && (await probePeers(client, node, nodes))) };
+      probed.map(async (it): Promise<ProbedNode> => {
+        if (!it.node.reachable || it.addressFailure !== undefined) return it;
+        return { ...it, ...(await probePeers(client, it.node, nodes)) };
       }),
     );
     if (examined.some((it) => it.probe.type === 'denied')) {
@@ -49,28 +57,53 @@ function doctor(globals: GlobalOptions): Promise<void> {
       leader === undefined
         ? undefined
         : await client.members.list({ timeoutMs: options.timeoutMs }).catch(() => undefined);
+    const askLeader = async (): Promise<StatusDocument['jobs']> => {
+      const node = nodes.find(({ id }) => id === leader);
+      const answer = node && (await probe(node.address, { ...options, query: '?jobs' }));
+      return answer?.type === 'status' ? answer.status.jobs : undefined;
+    };
+    const unaddressed = unaddressedMembers(list?.members ?? [], nodes);
     const checks = [
       ...withProblems(found, examined),
-      ...unaddressedMembers(list?.members ?? [], nodes),
+      ...unaddressed,
       ...leaseLoadFindings(examined),
-      ...(leader === undefined ? [] : await jobFindings(client)),
+      ...(leader === undefined ? [] : await jobFindings(client, askLeader)),
     ];
-    const problems = checks.filter(({ result }) => result !== 'ok');
-    const failed = problems.filter(({ result }) => result === 'failed').length;
-    const results = {
-      headings: ['NODE', 'CHECK', 'RESULT', 'DETAIL'],
-      rows: checks.map(({ node, check, result, detail }) => [node ?? 'all', check, result, detail]),
-    };
-    const distinct = new Map(problems.map((it) => [`${it.check} ${it.remedy}`, it]));
-    const remedies = {
-      headings: ['CHECK', 'REMEDY'],
-      rows: [...distinct.values()].map(({ check, remedy }) => [check, remedy ?? '']),
-    };
-    await output.tables(
-      { ok: failed === 0, checks },
-      problems.length > 0 ? [results, remedies] : [results],
-    );
-    if (failed > 0)
-      throw new ExitError(EXIT.unavailable, `${failed} of ${checks.length} checks failed`);
+    const unchecked = [
+      ...unseenNodes(examined).map(({ id, address }) => id ?? address),
+      ...unaddressed.flatMap(({ node }) => node ?? []),
+    ];
+    await report(output, checks, unchecked);
   });
+}
+
+/** Prints the findings, and throws if one has failed. `unchecked` has the names of nodes. */
+async function report(
+  output: Output,
+  checks: readonly Finding[],
+  unchecked: readonly string[],
+): Promise<void> {
+  const problems = checks.filter(({ result }) => result !== 'ok');
+  const failed = problems.filter(({ result }) => result === 'failed').length;
+  const results = {
+    headings: ['NODE', 'CHECK', 'RESULT', 'DETAIL'],
+    rows: checks.map(({ node, check, result, detail }) => [node ?? 'all', check, result, detail]),
+  };
+  const distinct = new Map(problems.map((it) => [`${it.check} ${it.remedy}`, it]));
+  const remedies = {
+    headings: ['CHECK', 'REMEDY'],
+    rows: [...distinct.values()].map(({ check, remedy }) => [check, remedy ?? '']),
+  };
+  await output.tables(
+    { ok: failed === 0, unchecked, checks },
+    problems.length > 0 ? [results, remedies] : [results],
+  );
+  if (unchecked.length > 0) {
+    process.stderr.write(
+      `raftctl: warning: could not check ${printable(unchecked.join(', '))}, so this does not ` +
+        'show whether the cluster is healthy; the remedies say how to check all nodes\n',
+    );
+  }
+  if (failed > 0)
+    throw new ExitError(EXIT.unavailable, `${failed} of ${checks.length} checks failed`);
 }

@@ -1,5 +1,6 @@
-import { type Client, type JobStatus, RaftdError } from '@raftd/client';
+import { type Client, RaftdError } from '@raftd/client';
 import { missingText } from '@raftd/client/internal';
+import type { StatusDocument } from '@raftd/monitor';
 
 import type { Finding } from './checks.js';
 
@@ -7,17 +8,21 @@ const UNREAD_REMEDY = 'To check jobs, the user needs --read schedule/ and a clus
 
 /**
  * Checks the scheduled jobs. Their problems are only warnings, because the exit code of `doctor` is
- * about the cluster.
+ * about the cluster. `askLeader` is for a node's certificate, which is no user's login.
  */
-export async function jobFindings(client: Client): Promise<readonly Finding[]> {
+export async function jobFindings(
+  client: Client,
+  askLeader: () => Promise<StatusDocument['jobs']>,
+): Promise<readonly Finding[]> {
   const warning = { node: null, result: 'warning' } as const;
-  let jobs: readonly JobStatus[];
+  let jobs: StatusDocument['jobs'];
   try {
     ({ jobs } = await client.listJobs());
   } catch (error) {
     if (!(error instanceof RaftdError)) throw error;
+    if (error.code === 'UNAUTHENTICATED') jobs = await askLeader();
     const detail = `not checked: ${error.message}`;
-    return [{ check: 'jobs', ...warning, detail, remedy: UNREAD_REMEDY }];
+    if (jobs === undefined) return [{ check: 'jobs', ...warning, detail, remedy: UNREAD_REMEDY }];
   }
   const problems = jobs.flatMap(({ name, problem, warning: zone, lastRun, missingDates }) => {
     const isSkipped = lastRun?.result === 'skipped';

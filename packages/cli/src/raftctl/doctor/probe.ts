@@ -2,16 +2,40 @@ import * as http from 'node:http';
 import * as https from 'node:https';
 import { text } from 'node:stream/consumers';
 import type { TLSSocket } from 'node:tls';
-import type { ConnectOptions } from '@raftd/client';
+import type { ClusterStatus, ConnectOptions } from '@raftd/client';
 import type { StatusDocument } from '@raftd/monitor';
 import { peerCertificate, readCertificateSafely, type TlsDialer } from '@raftd/transport';
 
-import type { Probe } from './checks.js';
+import type { Probe, ProbedNode } from './checks.js';
 
 export interface ProbeOptions {
   readonly dialer: TlsDialer | undefined;
   readonly auth: ConnectOptions['auth'];
   readonly timeoutMs: number;
+  readonly query?: string;
+}
+
+/**
+ * Probes each node at its advertised address. If that fails for a running node, uses one of the
+ * other `addresses` that leads to it, such as a port-forward.
+ */
+export async function probeNodes(
+  { cluster, nodes }: ClusterStatus,
+  addresses: readonly string[],
+  options: ProbeOptions,
+): Promise<readonly ProbedNode[]> {
+  const others = addresses.filter((address) => !nodes.some((node) => node.address === address));
+  let indirect: Promise<readonly Probe[]> | undefined;
+  const examine = async (node: ProbedNode['node']): Promise<ProbedNode> => {
+    const direct = await probe(node.address, options);
+    if (!node.reachable || direct.type !== 'failed') return { node, probe: direct };
+    indirect ??= Promise.all(others.map((address) => probe(address, options)));
+    const found = (await indirect).find(
+      (it) => it.type === 'status' && it.status.id === node.id && it.status.clusterId === cluster,
+    );
+    return { node, probe: found ?? direct, addressFailure: direct.reason };
+  };
+  return Promise.all(nodes.map(examine));
 }
 
 /**
@@ -19,7 +43,7 @@ export interface ProbeOptions {
  * falls back to relaying through another node, which would hide a wrong address.
  */
 export async function probe(address: string, options: ProbeOptions): Promise<Probe> {
-  const { dialer, auth, timeoutMs } = options;
+  const { dialer, auth, timeoutMs, query = '' } = options;
   const tls = dialer?.optionsFor(address, undefined);
   const signal = AbortSignal.timeout(timeoutMs);
   const login =
@@ -27,7 +51,7 @@ export async function probe(address: string, options: ProbeOptions): Promise<Pro
   const sentMs = Date.now();
   try {
     const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
-      const url = `${tls ? 'https' : 'http'}://${address}/status`;
+      const url = `${tls ? 'https' : 'http'}://${address}/status${query}`;
       const request = { ...tls, auth: login, signal, agent: false };
       (tls ? https : http)
         .get(url, request, resolve)
@@ -43,7 +67,8 @@ export async function probe(address: string, options: ProbeOptions): Promise<Pro
     const body = await text(response);
     const status = response.statusCode === 200 ? (JSON.parse(body) as StatusDocument) : undefined;
     if (status?.wallMs === undefined) {
-      const type = [200, 404].includes(response.statusCode ?? 0) ? 'no-status' : 'refused';
+      const refusal = response.statusCode === 401 ? 'no-login' : 'refused';
+      const type = [200, 404].includes(response.statusCode ?? 0) ? 'no-status' : refusal;
       return {
         type: body.includes('monitor permission') ? 'denied' : type,
         reason: `HTTP ${response.statusCode}: ${body.trim().slice(0, 120)}`,

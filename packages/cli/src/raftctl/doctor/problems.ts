@@ -34,7 +34,11 @@ const CHECKS: Readonly<Record<Cause, readonly [check: string, remedy: string] | 
   limit_reached: LIMIT,
 };
 
-const UNCONFIRMED = 'Upgrade the leader, or make its /status reachable.';
+const OLD_LEADER = ['does not report', 'Upgrade the leader.'] as const;
+const UNSEEN_LEADER = [
+  'doctor could not see',
+  "Follow the remedies of the leader's other checks, and run doctor again.",
+] as const;
 
 /** Adds the problems that the nodes report. Each replaces a better result of the same check. */
 export function withProblems(
@@ -52,10 +56,11 @@ export function withProblems(
   }
   // Having a leader does not prove that entries commit, unless the leader reports problems.
   const isConfirmed = statuses.some((one) => one.role === 'leader' && one.problems !== undefined);
+  const [why, remedy] = statuses.some(({ role }) => role === 'leader') ? OLD_LEADER : UNSEEN_LEADER;
   const all = findings.map((one): Finding => {
     if (isConfirmed || one.check !== 'quorum' || one.result !== 'ok') return one;
-    const detail = `${one.detail}, but does not report whether it commits`;
-    return { ...one, result: 'warning', detail, remedy: UNCONFIRMED };
+    const detail = `${one.detail}, but ${why} whether it commits`;
+    return { ...one, result: 'warning', detail, remedy };
   });
   for (const failure of failures.values()) {
     const at = all.findIndex(

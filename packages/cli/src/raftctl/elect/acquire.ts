@@ -4,6 +4,7 @@ import { type Client, type Leadership, RaftdError } from '@raftd/client';
 
 import { EXIT } from '../../exit-codes.js';
 import { ExitError } from '../exit.js';
+import { SEE_STATUS } from '../session/partial-view.js';
 
 const RETRY_MS = 1_000;
 
@@ -41,7 +42,7 @@ export async function acquire(
     if (error.code === 'TIMEOUT') throw new ExitError(EXIT.waitLimitPassed, error.message);
     // An error without a `cause` means that `--wait` ended before the cluster took the request.
     const isUnserved = error.details['reason'] === 'unavailable' && error.cause === undefined;
-    throw isUnserved ? new ExitError(EXIT.unreachable, error.message) : error;
+    throw isUnserved ? new ExitError(EXIT.unreachable, `${error.message}; ${SEE_STATUS}`) : error;
   } finally {
     stop.removeEventListener('abort', giveUp);
   }

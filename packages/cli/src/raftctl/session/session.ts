@@ -3,6 +3,7 @@ import type { Client } from '@raftd/client';
 import { codeOfSignal, onSignals, STOP_SIGNALS } from '../../signals.js';
 import { aborted } from './aborted.js';
 import { type ConnectionOptions, connectTo } from './connect.js';
+import { throwWithAdvice } from './partial-view.js';
 import { Interrupted } from '../exit.js';
 import { type Output, type OutputFormat, outputTo } from '../output/output.js';
 import type { StandardOutput } from '../output/standard-output.js';
@@ -75,7 +76,7 @@ async function connected(
       isTTY: stdout.isTTY,
       write: (chunk: string | Uint8Array) => stdout.write(chunk, signal),
     };
-    await use({ client, output: outputTo(sink, options.output), signal });
+    await use({ client, output: outputTo(sink, options.output), signal }).catch(throwWithAdvice);
   } finally {
     unlisten();
   }
