@@ -7,7 +7,7 @@ import { allocatePorts } from '@raftd/scripts';
 import { expect, onTestFinished, test } from 'vitest';
 import { requireProgram } from '../../src/index.js';
 import { docsPage, stepsOf } from '../../src/page.js';
-import { COMMITS } from '../../src/releases.js';
+import { COMMITS, LAST_RELEASE, type Release } from '../../src/releases.js';
 import { EVERYTHING, find, makeSite, ROOT } from './site.js';
 
 // `npm run soak -- kubernetes` runs this. No controller or kubelet runs, so no pod starts.
@@ -100,11 +100,11 @@ test('kube-apiserver accepts the chart and the manifest', SOAK, async (context) 
 });
 
 /** A site with a running API server, and with the released chart in `released`. */
-async function startSite(context) {
+async function startSite(context, release: Release = '0.2.0') {
   const site = makeSite(context);
   await startApiServer(context, site);
   const shell = (script: string) => site.run(['bash', '-euo', 'pipefail', '-c', script]);
-  const deploy = `${COMMITS['0.2.0']}:packages/cli/deploy`;
+  const deploy = `${COMMITS[release]}:packages/cli/deploy`;
   await shell(`git -C ${ROOT} archive ${deploy} | tar -x helm prometheus
     cp -rL helm/raftd released`);
   const list = async (kinds: string) =>
@@ -162,4 +162,40 @@ test('a released installation upgrades in place, also as a dependency', SOAK, as
   await shell('helm upgrade wrapped ./billing --reset-then-reuse-values');
   expect(await installed()).toEqual(expect.arrayContaining(before));
   expect(await bootstraps()).toEqual({ alone: 'false', wrapped: 'false', 'wrapped-locks': 'true' });
+});
+
+test('the last release upgrades unchanged, and its volumes can grow', SOAK, async (context) => {
+  const { cwd, shell, installed } = await startSite(context, LAST_RELEASE);
+  await shell(`kubectl create namespace raftd; kubectl config set-context test --namespace raftd
+    helm install raftd ./released -f values.yaml --set image.tag=a,storage.className=fast \\
+      --set-json 'networkPolicy.from=[]'`);
+  const before = await installed();
+  for (const flag of ['--reuse-values', '--reset-then-reuse-values']) {
+    await shell(`helm upgrade raftd ./raftd ${flag}`);
+    expect(await installed()).toEqual(before);
+  }
+
+  // This test does the work of the controllers: it binds claims, and finishes the deletion.
+  const { template, volumeClaimTemplates: claims } = before[0].spec;
+  const items = [0, 1, 2].map((at) => ({ ...claims[0], metadata: { name: `data-raftd-${at}` } }));
+  items.push({
+    ...{ apiVersion: 'storage.k8s.io/v1', kind: 'StorageClass', metadata: { name: 'fast' } },
+    ...{ provisioner: 'test', allowVolumeExpansion: true },
+  });
+  writeFileSync(join(cwd, 'all.json'), JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
+  await shell(`kubectl apply -f all.json
+    kubectl patch pvc data-raftd-{0,1,2} --subresource=status -p '{"status":{"phase":"Bound"}}'`);
+  const [patch, remove, upgrade] = stepsOf(
+    docsPage('operations/kubernetes', 'Enlarge the volumes'),
+  );
+  expect((await shell(patch.command)).match(/patched$/gm)).toHaveLength(3);
+  await shell(`${remove.command} --wait=false
+    kubectl patch statefulset raftd -p '{"metadata":{"finalizers":null}}'
+    ${upgrade.command}`);
+  const [{ spec }] = await installed();
+  expect(spec.template).toEqual(template);
+  expect(spec.volumeClaimTemplates[0].spec.resources.requests.storage).toBe('20Gi');
+
+  await shell(stepsOf(docsPage('operations/kubernetes', 'Upgrade'))[1].command);
+  expect((await installed())[0].spec.template.spec.containers[0].image).toMatch(/:\d+\.\d+\.\d+/);
 });

@@ -1,4 +1,5 @@
-import { cpSync } from 'node:fs';
+import { X509Certificate } from 'node:crypto';
+import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { StatefulSet } from 'kubernetes-models/apps/v1/StatefulSet';
 import { NetworkPolicy } from 'kubernetes-models/networking.k8s.io/v1/NetworkPolicy';
@@ -7,6 +8,9 @@ import { ConfigMap } from 'kubernetes-models/v1/ConfigMap';
 import { Service } from 'kubernetes-models/v1/Service';
 import { expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
+import { requireProgram } from '../../src/index.js';
+import { docsPage, stepsOf } from '../../src/page.js';
+import { COMMITS, LAST_RELEASE } from '../../src/releases.js';
 import { containerOf, EVERYTHING, find, makeSite, read, ROOT } from './site.js';
 
 const DEPLOY = join(ROOT, 'packages/cli/deploy');
@@ -53,6 +57,8 @@ test('unknown values and other sizes are refused', async (context) => {
     ['backup.enabled=true,backup.interval=1hr', 'interval'],
     ['backup.existingClaim=shared', 'backup.enabled'],
     ['resources.limit.memory=4Gi', 'limit'],
+    ['probes.liveness.timeout=9', 'timeout'],
+    ['probes.startup.periodSeconds=0', 'periodSeconds'],
     ['storage.size=10GB', 'size'],
     ['enabled=false', 'condition: raftd.enabled'],
     ['fullnameOverride=Locks', 'DNS label.*fullnameOverride'],
@@ -66,6 +72,59 @@ test('unknown values and other sizes are refused', async (context) => {
 test('a rollout goes on only after DNS caches of 30 s have the new address', async (context) => {
   const [{ readinessProbe }] = podOf(await makeSite(context).render()).containers;
   expect(readinessProbe.initialDelaySeconds).toBeGreaterThan(30);
+});
+
+test("a value changes one of a probe's times, and keeps the others", async (context) => {
+  const { render } = makeSite(context);
+  const [expected] = podOf(await render()).containers;
+  expected.startupProbe.timeoutSeconds = 9;
+  expected.livenessProbe.failureThreshold = 6;
+  expected.readinessProbe.initialDelaySeconds = 0;
+  const resources = await render(
+    '--set=probes.startup.timeoutSeconds=9,probes.liveness.failureThreshold=6',
+    '--set=probes.readiness.initialDelaySeconds=0',
+  );
+  expect(podOf(resources).containers).toEqual([expected]);
+});
+
+test("the last release's values give the same pods and network policy", async (context) => {
+  const commit = COMMITS[LAST_RELEASE];
+  requireProgram(context, 'git', ['-C', ROOT, 'cat-file', '-t', commit]);
+  const [released, current, reused] = [1, 2, 3].map(() => makeSite(context));
+  const archive = `git -C ${ROOT} archive ${commit}:packages/cli/deploy`;
+  await released.run(['bash', '-ec', `${archive} | tar -x; rm -r raftd; cp -rL helm/raftd .`]);
+  // With --reuse-values, Helm takes even the defaults from the installed release.
+  writeFileSync(join(reused.cwd, 'raftd/values.yaml'), read(released.cwd, 'raftd/values.yaml'));
+  for (const from of [
+    [],
+    ['--set-json=networkPolicy.from=[]'],
+    ['--set=networkPolicy.from[0].podSelector.matchLabels.app=billing'],
+  ]) {
+    const render = async (site) => {
+      const all = await site.render('--is-upgrade', '--set=image.tag=a', ...EVERYTHING, ...from);
+      return all.filter(({ kind }) => !['Certificate', 'PrometheusRule'].includes(kind));
+    };
+    const before = await render(released);
+    for (const site of [current, reused]) expect(await render(site)).toEqual(before);
+  }
+});
+
+test("the guide's network policy admits the namespace beside Prometheus", async (context) => {
+  const resources = await makeSite(context).render('-f', 'values.yaml');
+  const [{ from }] = find(resources, 'NetworkPolicy').spec.ingress;
+  expect(from).toContainEqual({ podSelector: {} });
+  expect(JSON.stringify(from)).toContain('prometheus');
+});
+
+test('certificates have every name of the client Service', async (context) => {
+  const { cwd, run, render } = makeSite(context);
+  await run(['bash', '-ec', stepsOf(docsPage('operations/kubernetes', 'Install'))[0].command]);
+  const certificate = new X509Certificate(read(cwd, 'tls/raftd-0.crt'));
+  const { dnsNames } = find(await render(...EVERYTHING), 'Certificate', 'raftd-0').spec;
+  for (const domain of ['', '.raftd', '.raftd.svc', '.raftd.svc.cluster.local']) {
+    expect.soft(certificate.checkHost(`raftd-client${domain}`), domain).toBeDefined();
+    expect.soft(dnsNames).toContain(`raftd-client${domain}`);
+  }
 });
 
 test('featureLevel and an IPv6 address reach the node, and restart the pods', async (context) => {

@@ -1,3 +1,4 @@
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@raftd/client';
@@ -54,12 +55,15 @@ test('real nodes follow docs/operations/kubernetes.md', {
         .map((line) => expect.stringMatching(`^${patternOf(line)}$`));
       const shown = output.includes('...') ? expect.arrayContaining(lines) : lines;
       // These are repeated until the cluster has settled.
-      if (/raftctl (member|status)/.test(command)) {
+      if (/raftctl (member|status|doctor)/.test(command)) {
         await expect.poll(printed, { ...SOON, message: command }).toEqual(shown);
       } else expect(await printed(), command).toEqual(shown);
     }
   };
 
+  // The upgrade replaces this tag with the chart's.
+  const values = join(site.cwd, 'values.yaml');
+  writeFileSync(values, read(values).replace('image:', 'image:\n  tag: previous'));
   await follow('Install');
   expect(pods.starts).toBe(3);
   const file = (name: string) => read(join(site.cwd, 'tls', name));
@@ -88,6 +92,7 @@ test('real nodes follow docs/operations/kubernetes.md', {
   for (const [heading, starts] of [
     ['Upgrade', 6],
     ['Replace a lost volume', 7],
+    ['Enlarge the volumes', 7],
     ['Scale from three to five', 9],
     ['Scale from five to three', 9],
   ]) {

@@ -69,6 +69,8 @@ export class Pods {
           cpSync(join(this.#site.cwd, file), this.#volume(`${names[1]}/${basename(file)}`));
         }
       },
+      'patch pvc': () => undefined,
+      'delete statefulset': () => expect(args).toContain('--cascade=orphan'),
       'rollout status': () => this.#rollOut(),
       'delete pvc': () => names.forEach((claim) => this.#deleteClaim(claim)),
       'delete pod': async () => {

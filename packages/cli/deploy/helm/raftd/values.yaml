@@ -26,6 +26,7 @@ tls:
     # Issues the certificates instead, including those in NAME-admin and NAME-prometheus.
     enabled: false
     # An issuer that signs only for this cluster and fills in ca.crt. Default: a new CA.
+    # With your own issuer, clients must use NAME-client.NAMESPACE.svc, not a shorter name.
     issuerRef: {}
 
 auth:
@@ -52,6 +53,17 @@ resources:
   requests: { cpu: 500m, memory: 2Gi }
   limits: { memory: 2Gi }
 
+# Each probe takes initialDelaySeconds, periodSeconds, timeoutSeconds and failureThreshold. Those
+# without a default below have that of Kubernetes.
+probes:
+  # Default: periodSeconds 2 and failureThreshold 150, which allow five minutes for a start.
+  startup: {}
+  # Default: timeoutSeconds 5.
+  liveness: {}
+  # Default: initialDelaySeconds 35 and periodSeconds 2. Keep the delay above the time for which
+  # your DNS caches answers, or a rollout can interrupt writes.
+  readiness: {}
+
 # Holds the cluster at this feature level, so that an upgrade can be rolled back. 0 is the newest.
 featureLevel: 0
 
@@ -74,7 +86,8 @@ fsGroup: 1000
 networkPolicy:
   # Admits only the nodes themselves and `from`.
   enabled: false
-  # NetworkPolicy peers for your workers and Prometheus. Default: all pods of the namespace.
+  # NetworkPolicy peers for your workers and Prometheus. Your list replaces this one, so repeat its
+  # entry to keep admitting all pods of the namespace.
   from:
     - podSelector: {}
 

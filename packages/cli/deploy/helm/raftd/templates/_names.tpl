@@ -76,3 +76,15 @@ labels:
     resources:
       requests: { storage: {{ (last .).size }} }
 {{- end }}
+
+{{/*
+The times of a probe. Takes a list of the values, the probe's name and its defaults. The defaults
+are not in values.yaml, because `helm upgrade --reuse-values` ignores a new chart's file.
+*/}}
+{{- define "raftd.probeTimes" -}}
+{{- $times := last . }}
+{{- range $key, $value := dig (index . 1) dict ((first .).probes | default dict) }}
+{{- $times = set $times $key $value }}
+{{- end }}
+{{- toYaml $times }}
+{{- end }}

@@ -52,6 +52,11 @@ spec:
     - {{ include "raftd.clientHost" $ }}
     - {{ $pod }}.{{ include "raftd.domain" $ }}.cluster.local
     - {{ include "raftd.clientHost" $ }}.cluster.local
+    {{- /* The policy of another issuer may refuse short names. */}}
+    {{- if not $.Values.tls.certManager.issuerRef }}
+    - {{ $name }}-client
+    - {{ $name }}-client.{{ $.Release.Namespace }}
+    {{- end }}
     - localhost
   ipAddresses: [127.0.0.1]
   usages: [digital signature, server auth, client auth]

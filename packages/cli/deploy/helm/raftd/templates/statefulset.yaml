@@ -115,17 +115,15 @@ spec:
             - { name: raftd, containerPort: 7400 }
           startupProbe:
             httpGet: { path: /livez, port: raftd, scheme: HTTPS }
-            periodSeconds: 2
-            failureThreshold: 150
+            {{- include "raftd.probeTimes" (list .Values "startup" (dict "periodSeconds" 2 "failureThreshold" 150)) | nindent 12 }}
           livenessProbe:
             httpGet: { path: /livez, port: raftd, scheme: HTTPS }
-            timeoutSeconds: 5
+            {{- include "raftd.probeTimes" (list .Values "liveness" (dict "timeoutSeconds" 5)) | nindent 12 }}
           readinessProbe:
             httpGet: { path: /readyz, port: raftd, scheme: HTTPS }
             # DNS may give the other pods this pod's former address for 30 s, and a rollout must not
             # stop one of them meanwhile.
-            initialDelaySeconds: 35
-            periodSeconds: 2
+            {{- include "raftd.probeTimes" (list .Values "readiness" (dict "initialDelaySeconds" 35 "periodSeconds" 2)) | nindent 12 }}
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
           securityContext:
