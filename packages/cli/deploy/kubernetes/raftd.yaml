@@ -126,8 +126,8 @@ spec:
             - { name: raftd, containerPort: 7400 }
           startupProbe:
             httpGet: { path: /livez, port: raftd, scheme: HTTPS }
-            periodSeconds: 2
             failureThreshold: 150
+            periodSeconds: 2
           livenessProbe:
             httpGet: { path: /livez, port: raftd, scheme: HTTPS }
             timeoutSeconds: 5
