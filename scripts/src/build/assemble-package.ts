@@ -8,20 +8,20 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { BUNDLED, type Packages, readPackages } from './manifests.js';
+import ts from 'typescript';
+import { BUNDLED, type Packages, publicEntries, readPackages } from './manifests.js';
 import { withSlashes } from '../platform.js';
 
 /** A symbolic link to the alert rules. It becomes a copy, because npm does not pack links. */
 const CHART_ALERTS = 'helm/raftd/alerts.yaml';
 
-const MODULE = /\.(js|d\.ts)$/;
 const BUNDLE = /\.(cjs|LICENSES\.txt)$|^assets[\\/]/;
 const WORKSPACE_IMPORT = /(?<=\b(?:from |import |import\()['"])@raftd\/([\w-]+)([\w/-]*)/g;
 const COMMENT = /^\s*(\/\/|\/\*|\* )/;
 
 /**
- * Fills dist/, the contents of the `raftd` package: one copy of each compiled package, with imports
- * of `@raftd/*` turned into relative paths. Each package keeps its layout, so paths relative to
+ * Fills dist/, the contents of the `raftd` package, with the bundled programs and with the compiled
+ * files that the exports import. Each package keeps its layout, so paths relative to
  * `import.meta.url` stay valid. The packages in `BUNDLED` get only their declarations here.
  */
 export function assemblePackage(root: string): void {
@@ -35,6 +35,8 @@ export function assemblePackage(root: string): void {
       !/[\\/]tls$|\.(tgz|key)$/.test(path) && !withSlashes(path).endsWith(CHART_ALERTS),
   });
   cpSync(join(deploy, 'prometheus/alerts.yaml'), join(root, 'dist/cli/deploy', CHART_ALERTS));
+  const entries = publicEntries(packages).flatMap(({ types, module }) => [types, module]);
+  copyModules(root, root, entries);
   for (const [name, { version, sideEffects, bin }] of packages) {
     const from = join(root, 'packages', name);
     const to = join(root, 'dist', name);
@@ -42,10 +44,25 @@ export function assemblePackage(root: string): void {
     if (bin !== undefined) cpSync(join(from, 'bin'), join(to, 'bin'), { recursive: true });
     for (const file of readdirSync(join(from, 'dist'), { recursive: true, encoding: 'utf8' })) {
       if (BUNDLE.test(file)) cpSync(join(from, 'dist', file), join(to, 'dist', file));
-      if (BUNDLE.test(file) || !MODULE.test(file) || isStale(from, file)) continue;
-      if (BUNDLED.includes(name) && file.endsWith('.js')) continue;
-      const text = readFileSync(join(from, 'dist', file), 'utf8');
-      write(join(to, 'dist', file), relocate(text, join(name, 'dist', file), packages));
+    }
+  }
+}
+
+/** Copies modules and declarations to their `paths` in the package `to`, with all their imports. */
+export function copyModules(root: string, to: string, paths: readonly string[]): void {
+  const packages = readPackages(root);
+  const files = new Set(paths.map((path) => relative('dist', path)));
+  for (const file of files) {
+    const source = join(root, 'packages', file);
+    const isDeclaration = file.endsWith('.d.ts');
+    const isBundled = BUNDLED.some((name) => withSlashes(file).startsWith(`${name}/`));
+    // The build for `npm start` has no declarations.
+    if (isDeclaration ? !existsSync(source) : isBundled) continue;
+    const text = relocate(readFileSync(source, 'utf8'), file, packages);
+    write(join(to, 'dist', file), text);
+    for (const { fileName } of ts.preProcessFile(text).importedFiles) {
+      const imported = isDeclaration ? fileName.replace(/\.js$/, '.d.ts') : fileName;
+      if (imported.startsWith('.')) files.add(join(dirname(file), imported));
     }
   }
 }
@@ -62,12 +79,6 @@ export function relocate(text: string, path: string, packages: Packages): string
     .filter((line) => !line.startsWith('//# sourceMappingURL='))
     .map((line) => (COMMENT.test(line) ? line : line.replace(WORKSPACE_IMPORT, toRelative)))
     .join('\n');
-}
-
-/** Whether a compiled file has no source any more. tsc does not remove such files. */
-function isStale(directory: string, file: string): boolean {
-  const isCompiled = existsSync(join(directory, 'dist', `${file}.map`));
-  return isCompiled && !existsSync(join(directory, 'src', file.replace(MODULE, '.ts')));
 }
 
 function write(path: string, text: string): void {

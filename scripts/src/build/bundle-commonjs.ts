@@ -1,6 +1,7 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { build, type BuildOptions, type Metafile } from 'esbuild';
+import { sharedWorker, WORKER_COMMONJS } from './inline-worker.js';
 import { commonJsFiles, compiledFileOf, type Entry } from './manifests.js';
 import { withSlashes } from '../platform.js';
 
@@ -33,7 +34,9 @@ export async function bundleCommonJs(
     banner: { js: "'use strict';" },
     // Jest refuses `import()` by default.
     supported: { 'dynamic-import': false },
+    plugins: [sharedWorker('commonjs')],
   });
+  cpSync(join(root, 'packages', WORKER_COMMONJS), join(to, 'dist', WORKER_COMMONJS));
   for (const { subpath, module } of entries) {
     const files = commonJsFiles(subpath);
     if (files === undefined) continue;

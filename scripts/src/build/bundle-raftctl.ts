@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { build, type Plugin } from 'esbuild';
 import { BUNDLE_OPTIONS, OPTIONAL_ADDONS } from './bundle-options.js';
+import { sharedWorker } from './inline-worker.js';
 import { licensesOf } from './licenses.js';
 import { withSlashes } from '../platform.js';
 
@@ -31,11 +32,6 @@ const RARELY_USED =
 const SEPARATE = [
   { name: 'coordinator', specifier: '@raftd/coordinator', entry: 'coordinator/dist/index.js' },
   { name: 'storage', specifier: '@raftd/storage', entry: 'storage/dist/index.js' },
-  {
-    name: 'keep-alive-thread',
-    specifier: './worker-source.js',
-    entry: 'client/dist/keep-alive-thread/worker-source.js',
-  },
 ];
 
 /**
@@ -65,12 +61,17 @@ async function bundle(root: string, entry: string, name: string): Promise<readon
     supported: { 'dynamic-import': false },
     external: [...EXTERNAL, ...OPTIONAL_ADDONS],
     // Reading the source is a large part of the start-up time. For readable stack traces, run the
-    // unbundled main.js beside it.
+    // unbundled main.js in a checkout.
     minify: true,
     lineLimit: 200,
     banner: { js: '"use strict"; // Licenses of the bundled libraries: main.LICENSES.txt' },
     logOverride: { 'empty-import-meta': 'error' },
-    plugins: [separateBundles(root), keepModuleUrls(directory), lazyBuiltins()],
+    plugins: [
+      separateBundles(root),
+      sharedWorker('cli/dist/raftctl'),
+      keepModuleUrls(directory),
+      lazyBuiltins(),
+    ],
     metafile: true,
   });
   const source = outputFiles.map(({ text }) => text).join('');

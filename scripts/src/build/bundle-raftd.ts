@@ -1,14 +1,24 @@
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { build, type Plugin } from 'esbuild';
+import { dirname, join, posix } from 'node:path';
+import { build, type BuildOptions, type Plugin } from 'esbuild';
 import { keepModuleUrls, toAscii } from './bundle-raftctl.js';
+import { sharedWorker } from './inline-worker.js';
+
+// These paths are relative to packages/ or dist/.
+const SERVER = 'node/dist/server.cjs';
+const BACKUP = 'node/dist/backups/raftd-backup.cjs';
+/** The programs in `SERVER`. Each runs the `main.js` of its directory. */
+const PROGRAMS = Object.entries({
+  daemon: 'cli/dist/raftd/main.cjs',
+  embedded: 'node/dist/embedded/raftd-node.cjs',
+});
 
 /** Leaves every package other than `@raftd/*` out of the bundle. */
 const EXTERNAL_LIBRARIES: Plugin = {
   name: 'external-libraries',
   setup(plugin) {
-    plugin.onResolve({ filter: /^[^.]/ }, ({ path, kind }) =>
-      kind === 'entry-point' || path.startsWith('@raftd/') ? undefined : { external: true },
+    plugin.onResolve({ filter: /^[^.]/ }, ({ path }) =>
+      path.startsWith('@raftd/') ? undefined : { external: true },
     );
   },
 };
@@ -16,30 +26,37 @@ const EXTERNAL_LIBRARIES: Plugin = {
 /**
  * Bundles the daemon, the process of an embedded node and the backup process as CommonJS, which
  * starts faster and takes less memory than several hundred ES modules. They are not minified, so
- * stack traces stay readable.
+ * stack traces stay readable. The first two share one bundle, because they differ little.
  */
 export async function bundleRaftd(root: string): Promise<void> {
+  const mainOf = (program: string): string => `./packages/${dirname(program)}/main.js`;
+  const lines = PROGRAMS.map(
+    ([name, path]) => `exports.${name} = () => require('${mainOf(path)}');`,
+  );
   await Promise.all([
-    bundle(root, 'packages/cli/dist/raftd', 'main.cjs'),
-    bundle(root, 'packages/node/dist/embedded', 'raftd-node.cjs'),
-    bundle(root, 'packages/node/dist/backups', 'raftd-backup.cjs'),
+    bundle(root, SERVER, { stdin: { contents: lines.join('\n'), resolveDir: root } }),
+    bundle(root, BACKUP, { entryPoints: [mainOf(BACKUP)] }),
   ]);
+  for (const [name, path] of PROGRAMS) {
+    const server = posix.relative(dirname(path), SERVER);
+    writeFileSync(join(root, 'packages', path), `require('${server}').${name}();\n`);
+  }
 }
 
-async function bundle(root: string, folder: string, name: string): Promise<void> {
-  const directory = join(root, folder);
+async function bundle(root: string, file: string, input: BuildOptions): Promise<void> {
+  const outfile = join(root, 'packages', file);
   const { outputFiles } = await build({
     bundle: true,
     platform: 'node',
     format: 'cjs',
     target: 'node20.19',
     absWorkingDir: root,
-    entryPoints: [join(directory, 'main.js')],
-    outfile: join(directory, name),
+    ...input,
+    outfile,
     write: false,
     banner: { js: '"use strict";' },
     logOverride: { 'empty-import-meta': 'error' },
-    plugins: [EXTERNAL_LIBRARIES, keepModuleUrls(directory)],
+    plugins: [EXTERNAL_LIBRARIES, sharedWorker(dirname(file)), keepModuleUrls(dirname(outfile))],
   });
   for (const { path, text } of outputFiles) writeFileSync(path, toAscii(text));
 }

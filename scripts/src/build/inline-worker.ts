@@ -1,8 +1,22 @@
 import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { build } from 'esbuild';
+import { join, posix } from 'node:path';
+import { build, type Plugin } from 'esbuild';
 import { BUNDLE_OPTIONS, OPTIONAL_ADDONS } from './bundle-options.js';
 import { licensesOf } from './licenses.js';
+
+/** The thread's source for all CommonJS bundles, relative to packages/ or dist/. */
+export const WORKER_COMMONJS = 'client/dist/keep-alive-thread/worker-source.cjs';
+
+/** Makes a bundle load `WORKER_COMMONJS`. The bundle's `folder` is relative to the same place. */
+export function sharedWorker(folder: string): Plugin {
+  const path = posix.relative(folder, WORKER_COMMONJS);
+  return {
+    name: 'shared-worker',
+    setup(plugin) {
+      plugin.onResolve({ filter: /^\.\/worker-source\.js$/ }, () => ({ path, external: true }));
+    },
+  };
+}
 
 /**
  * Stores the program of the client's keep-alive thread as a string in `worker-source.js`, so that
@@ -27,4 +41,6 @@ export async function inlineWorker(root: string): Promise<void> {
   // Bundlers keep comments that start with an exclamation mark.
   const licenses = `/*!\n${licensesOf(root, Object.keys(metafile.inputs))}*/`;
   await writeFile(path, `${licenses}\nexport const WORKER_SOURCE = ${source};\n`);
+  const commonJs = `${licenses}\nexports.WORKER_SOURCE = ${source};\n`;
+  await writeFile(join(root, 'packages', WORKER_COMMONJS), commonJs);
 }

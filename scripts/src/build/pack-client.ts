@@ -4,10 +4,10 @@
 // npm packs the package.json that it finds, and the workspace's own refers to other workspace
 // packages. So `stage` replaces that file, and `restore` puts it back.
 
-import { cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { cpSync, existsSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import ts from 'typescript';
+import { copyModules } from './assemble-package.js';
 import { bundleLibrary } from './bundle-library.js';
 import {
   type Entry,
@@ -35,22 +35,11 @@ async function stage(): Promise<void> {
   const entries = publicEntries(packages).filter(({ name }) => /^(client|fencing)$/.test(name));
   const manifest = manifestOf(packages, entries);
   writeFileSync(join(STAGE, 'LICENSES.txt'), await bundleLibrary(root, resolve(STAGE), entries));
-  for (const file of declarationsOf(entries)) cpSync(join(root, file), join(STAGE, file));
+  const declarations = entries.map(({ types }) => types);
+  copyModules(root, STAGE, declarations);
   cpSync(join(root, 'LICENSE'), join(STAGE, 'LICENSE'));
   cpSync('package.json', SAVED);
   writeFileSync('package.json', `${JSON.stringify(manifest, undefined, 2)}\n`);
-}
-
-/** The declaration files of the entries, and all that they import. */
-function declarationsOf(entries: readonly Entry[]): ReadonlySet<string> {
-  const typesOf = (...path: string[]): string => join(...path).replace(/\.js$/, '.d.ts');
-  const files = new Set(entries.map(({ module }) => typesOf(module)));
-  for (const file of files) {
-    const { importedFiles } = ts.preProcessFile(readFileSync(join(root, file), 'utf8'));
-    for (const { fileName } of importedFiles)
-      if (fileName.startsWith('.')) files.add(typesOf(dirname(file), fileName));
-  }
-  return files;
 }
 
 function manifestOf(packages: Packages, entries: readonly Entry[]): Record<string, unknown> {
@@ -64,6 +53,8 @@ function manifestOf(packages: Packages, entries: readonly Entry[]): Record<strin
   const optional = Object.keys(peerDependencies).map((name) => [name, { optional: true }]);
   return {
     ...Object.fromEntries(kept.map((field) => [field, own[field]])),
+    // npm would publish a package with a scope as restricted.
+    publishConfig: { access: 'public' },
     files: [`${STAGE}/dist`, `${STAGE}/LICENSE`, `${STAGE}/LICENSES.txt`],
     ...entryFields(entries, STAGE),
     dependencies: { ws: packages.get('transport')?.dependencies?.['ws'] },

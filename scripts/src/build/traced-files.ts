@@ -2,14 +2,18 @@ import { appendFileSync, readdirSync, readFileSync, writeFileSync } from 'node:f
 import { join } from 'node:path';
 import { readManifest } from './manifests.js';
 
-const PROGRAMS: readonly string[] = ['./embedded/raftd-node.cjs', './backups/raftd-backup.cjs'];
+const PROGRAMS: readonly string[] = [
+  './server.cjs',
+  './embedded/raftd-node.cjs',
+  './backups/raftd-backup.cjs',
+];
 const ASSETS = '../../dashboard/dist/assets';
 const REQUIRED = /(?<=\brequire\(")[^"]+(?="\))/g;
 
 /**
- * Adds a module to `raftd/node` that names the files and libraries of the node's process. A file
+ * Adds modules to `raftd/node` that name the files and libraries of the node's process. A file
  * tracer, such as that of a Next.js standalone build, copies only what the source refers to. The
- * module has no effect when it runs, and bundlers drop it.
+ * modules have no effect when they run, and bundlers drop them.
  *
  * The programs are named as plain files, because Turbopack takes minutes to analyze them.
  */
@@ -20,15 +24,21 @@ export function addTracedFiles(root: string): void {
     (program) => readFileSync(join(directory, program), 'utf8').match(REQUIRED) ?? [],
   ).filter((path) => dependencies.some((name) => `${path}/`.startsWith(`${name}/`)));
   const assets = readdirSync(join(directory, ASSETS)).map((name) => `${ASSETS}/${name}`);
-  const lines = [
-    "// For file tracers: what the node's process loads. Nothing calls this function.",
-    "import { createRequire } from 'node:module';",
+  const write = (file: string, lines: readonly string[]): void => {
+    const title =
+      "// For file tracers: what the node's process loads. Nothing calls this function.";
+    writeFileSync(join(directory, file), `${[title, ...lines].join('\n')}\n`);
+    appendFileSync(join(directory, 'index.js'), `import './${file}';\n`);
+  };
+  write('traced-files.js', [
     'export function tracedFiles() {',
-    '  const require = createRequire(import.meta.url);',
-    ...[...new Set(libraries)].map((path) => `  require.resolve('${path}');`),
     ...[...PROGRAMS, ...assets].map((path) => `  new URL('${path}', import.meta.url);`),
     '}',
-  ];
-  writeFileSync(join(directory, 'traced-files.js'), `${lines.join('\n')}\n`);
-  appendFileSync(join(directory, 'index.js'), "import './traced-files.js';\n");
+  ]);
+  // As CommonJS, because older tracers do not follow `createRequire`.
+  write('traced-libraries.cjs', [
+    'exports.tracedLibraries = () => {',
+    ...[...new Set(libraries)].map((path) => `  require.resolve('${path}');`),
+    '};',
+  ]);
 }

@@ -1,4 +1,4 @@
-// Both tarballs under package managers and in Next.js. `npm run soak -- packagers` runs this.
+// Both tarballs under package managers and in traced builds, for `npm run soak -- packagers`.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -18,7 +18,7 @@ import { packRaftd } from '../../src/pack-raftd.js';
 import { snapshotFiles } from '../../src/snapshot-files.js';
 
 const SOAK = { timeout: 1_200_000, skip: process.env['RAFTD_PACKAGERS'] !== '1' };
-const NEXT = ['next@16', 'react@19', 'react-dom@19'];
+const next = (version: number) => [`next@${version}`, 'react@19', 'react-dom@19'];
 const NPM = ['npm', 'install', '--no-audit', '--prefer-offline'];
 const YARN = ['npx', '--yes', '--package=@yarnpkg/cli-dist@4', 'yarn'];
 const pnpm = (version: number) => ['npx', '--yes', `pnpm@${version}`];
@@ -35,13 +35,17 @@ function makeProject(files: Record<string, string> = {}) {
   return project;
 }
 
-/** Builds the project, and returns a standalone directory that has no node_modules above it. */
-async function buildNext(project: string, ...flags: string[]) {
-  await execute(project, 'node_modules/.bin/next', 'build', ...flags);
+/** Moves a build's output to a directory that has no node_modules above it. */
+function deploy(project: string, output: string) {
   const deployed = mkdtempSync(join(scratch, 'deployed '));
-  renameSync(join(project, '.next/standalone'), deployed);
+  renameSync(join(project, output), deployed);
   rmSync(project, { recursive: true });
   return deployed;
+}
+
+async function buildNext(project: string, ...flags: string[]) {
+  await execute(project, 'node_modules/.bin/next', 'build', ...flags);
+  return deploy(project, '.next/standalone');
 }
 
 /** Starts a copy of the service, and returns a function that requests one of its routes. */
@@ -49,6 +53,9 @@ async function startService(cwd: string, [program, ...args]: string[], settings:
   const [port] = await allocatePorts(1);
   const env = {
     ...{ ...process.env, NODE_PATH: undefined, HOSTNAME: '127.0.0.1', PORT: String(port) },
+    HOST: '127.0.0.1',
+    // Vitest sets this, and Nitro would then print nothing.
+    TEST: undefined,
     NODE_SETTINGS: JSON.stringify({ ...settings, logLevel: 'error' }),
   };
   // A process group of its own, so that a signal also reaches the node, as in a paused container.
@@ -58,7 +65,7 @@ async function startService(cwd: string, [program, ...args]: string[], settings:
   onTestFinished(async () => void (child.exitCode === null && signal('SIGKILL') && (await closed)));
   let output = '';
   child.stdout.on('data', (bytes) => (output += bytes));
-  await expect.poll(() => output).toContain('Ready');
+  await expect.poll(() => output).toMatch(/Ready|Listening/);
   const call = async (route: string) => (await httpGet(`http://127.0.0.1:${port}/${route}`)).body;
   return { call, signal };
 }
@@ -108,6 +115,7 @@ describe('three services with embedded nodes elect a leader and fence it', SOAK,
     }
     const registry = await execute(scratch, 'npm', 'config', 'get', 'registry');
     vi.stubEnv('NEXT_TELEMETRY_DISABLED', '1');
+    vi.stubEnv('NUXT_TELEMETRY_DISABLED', '1');
     vi.stubEnv('YARN_ENABLE_TELEMETRY', '0');
     vi.stubEnv('YARN_NPM_REGISTRY_SERVER', registry.trim());
     vi.stubEnv('YARN_GLOBAL_FOLDER', join(scratch, 'yarn'));
@@ -142,26 +150,51 @@ describe('three services with embedded nodes elect a leader and fence it', SOAK,
   });
 
   test.for([
-    ['npm and Turbopack', NPM, []],
-    ['npm and webpack', NPM, ['--webpack']],
-    ['pnpm 12 and Turbopack', [...pnpm(12), 'add'], []],
-  ])('in a Next.js standalone build with %s', async ([, install, flags]) => {
+    [16, 'npm and Turbopack', NPM, []],
+    [16, 'npm and webpack', NPM, ['--webpack']],
+    [16, 'pnpm 12 and Turbopack', [...pnpm(12), 'add'], []],
+    [15, 'npm and webpack', NPM, []],
+    [15, 'npm and Turbopack', NPM, ['--turbopack']],
+    [15, 'pnpm 10 and webpack', [...pnpm(10), 'add'], []],
+  ])('in a Next.js %i standalone build with %s', async ([version, tools, install, flags]) => {
     const project = makeProject({
-      'next.config.mjs': flags.includes('--webpack')
+      'next.config.mjs': tools.includes('webpack')
         ? nextConfig.replace("'raftd'", "'raftd', '@raftd/client'")
         : nextConfig,
       'pnpm-workspace.yaml': pnpmSettings,
     });
-    await execute(project, ...install, ...NEXT, ...tarballs);
+    await execute(project, ...install, ...next(version), ...tarballs);
     const deployed = await buildNext(project, ...flags);
     await expectFrozenLeaderFenced(deployed, [process.execPath, 'server.js']);
+  });
+
+  test.for([
+    ['nuxt@4', 'nuxt'],
+    ['nuxt@3', 'nuxt'],
+    ['nitro@3', 'nitro'],
+    ['nitropack@2', 'nitro'],
+  ])('in the output of %s', async ([framework, command]) => {
+    const project = makeProject(
+      command === 'nitro' ? { 'nitro.config.mjs': "export default { srcDir: 'server' }" } : {},
+    );
+    await execute(project, ...NPM, framework, ...tarballs);
+    await execute(project, `node_modules/.bin/${command}`, 'build');
+    const deployed = deploy(project, '.output');
+    await expectFrozenLeaderFenced(deployed, [process.execPath, 'server/index.mjs']);
+  });
+
+  test.for([1, 0])('in the files that @vercel/nft %i finds', async (version) => {
+    const project = makeProject();
+    await execute(project, ...NPM, `@vercel/nft@${version}`, ...tarballs);
+    await execute(project, 'node_modules/.bin/nft', 'build', 'server.mjs');
+    await expectFrozenLeaderFenced(deploy(project, 'dist'), [process.execPath, 'server.mjs']);
   });
 
   test.for([[[]], [['--webpack']]])(
     'unless Next.js bundles raftd, and then the error names the setting: %j',
     async ([flags]) => {
       const project = makeProject({ 'next.config.mjs': "export default { output: 'standalone' }" });
-      await execute(project, ...NPM, ...NEXT, ...tarballs);
+      await execute(project, ...NPM, ...next(16), ...tarballs);
       const deployed = await buildNext(project, ...flags);
       const { call } = await startService(deployed, [process.execPath, 'server.js'], {});
       expect(await call('start')).toMatch(/^BUNDLED: .*serverExternalPackages: \['raftd'\]/);
