@@ -6,6 +6,7 @@
 //   node scripts/setup.mjs                 exits 1 when the sources do not compile
 //   node scripts/setup.mjs --types-later   leaves type errors to the caller (npm run check)
 //   node scripts/setup.mjs --start         in a fresh checkout, does only what npm start needs
+//   node scripts/setup.mjs --install       installs the packages and compiles nothing
 
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -14,6 +15,9 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
+// npm also runs `prepare` in an unpacked tarball, which is already built.
+if (!existsSync(join(root, 'pnpm-workspace.yaml'))) process.exit(0);
+
 const modules = join(root, 'node_modules');
 // Inside node_modules, so that deleting node_modules also forgets what was done.
 const stamps = join(modules, '.raftd');
@@ -35,7 +39,7 @@ if (npmCommand === 'exec' && npmScript === 'prepare' && readStamp('built')) proc
 
 requireNode(manifest.engines.node);
 const installed = installPackages();
-await compileSources(installed);
+if (!process.argv.includes('--install')) await compileSources(installed);
 
 /** `range` has alternatives of the forms ^MAJOR.MINOR and >=MAJOR.MINOR. */
 function requireNode(range) {

@@ -31,7 +31,7 @@ const STEPS: readonly Step[] = [
   {
     name: 'format',
     commands: [['node_modules/@biomejs/biome/bin/biome', 'format', '.']],
-    hint: 'npx biome format --write . repairs it',
+    hint: 'npm run format repairs it',
   },
   {
     name: 'tidy',

@@ -175,12 +175,12 @@ export const JOBS: Readonly<Record<string, SoakJob>> = {
     environment: { RAFTD_PORT_CONNECTIONS: '25000' },
   },
   install: {
-    description: 'an install from the git URL of HEAD, which builds the package',
-    args: [TEST, 'test/processes/packaging/install.test.ts', '-t', 'git URL'],
-    environment: { RAFTD_INSTALL_FROM_GIT: '1' },
+    description: 'installs from the git URL of HEAD, and from a registry on loopback',
+    args: [TEST, 'packaging/install.test', 'packaging/publish.test', '-t', 'git URL|registry'],
+    environment: { RAFTD_SLOW_INSTALLS: '1' },
   },
   packagers: {
-    description: 'services with embedded nodes from the tarballs, under Yarn, pnpm and Next.js',
+    description: 'embedded nodes under Yarn, pnpm, Next.js, Nuxt, Nitro and @vercel/nft',
     args: [TEST, 'test/processes/packaging/packagers.test.ts'],
     environment: { RAFTD_PACKAGERS: '1' },
   },

@@ -1,4 +1,12 @@
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -22,6 +30,7 @@ import { isRunning, leaderOf, logged, PATIENT, requireProgram } from '../../src/
 import { freezeAndWake, LineWorker } from '../../src/line-worker.js';
 import { installRaftd, npmInstall } from '../../src/pack-raftd.js';
 import { createAccounts, generatePrismaClient } from '../../suites/fencing/library-setup.js';
+import { CHARGED, runReadmeProgram } from './readme-program.js';
 
 const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
 const MANIFEST = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
@@ -88,13 +97,15 @@ async function expectFrozenWorkerFenced(project: string) {
 }
 
 // It clones and builds the whole project, so only `npm run soak -- install` runs it.
-const FROM_GIT = { timeout: INSTALL_MS, skip: process.env['RAFTD_INSTALL_FROM_GIT'] !== '1' };
+const FROM_GIT = { timeout: INSTALL_MS, skip: process.env['RAFTD_SLOW_INSTALLS'] !== '1' };
 
 describe('installed from the git URL of HEAD', FROM_GIT, () => {
-  test('three nodes start, two workers campaign, and the frozen one is fenced', async (context) => {
+  test("the README's program runs, and a frozen worker is fenced", async (context) => {
     requireProgram(context, 'git', ['-C', ROOT, 'rev-parse', 'HEAD']);
     const url = `git+${pathToFileURL(ROOT).href}`;
-    await expectFrozenWorkerFenced(await install((project) => npmInstall(project, url)));
+    const project = await install((directory) => npmInstall(directory, url));
+    expect(await runReadmeProgram(project)).toMatch(CHARGED);
+    await expectFrozenWorkerFenced(project);
   });
 });
 
@@ -123,6 +134,28 @@ describe('installed from npm pack', () => {
     }
     const inlined = readFileSync(join(directory, 'dist/LICENSES.txt'), 'utf8');
     expect(inlined.match(/^\w+(?= \d+\.\d+\.\d+$)/gm)).toEqual(['croner', 'cronstrue', 'msgpackr']);
+  });
+
+  test('it has at most 600 files and 11 MB, with the paths that the manual names', async () => {
+    const listing = await execute(project, 'tar', '-tzf', `raftd-${MANIFEST.version}.tgz`);
+    const files = listing.match(/(?<=^package\/).*/gm);
+    const sizeOf = (file: string) => statSync(join(project, 'node_modules/raftd', file)).size;
+    expect(files.length).toBeLessThanOrEqual(600);
+    expect(files.reduce((sum, file) => sum + sizeOf(file), 0)).toBeLessThanOrEqual(11e6);
+    const manual = files
+      .filter((file) => file.startsWith('docs/') && file.endsWith('.md'))
+      .map((file) => readFileSync(join(ROOT, file), 'utf8'));
+    const named = manual.join().match(/\bdist\/\w+\/[\w./-]*\w/g);
+    expect(named.filter((path) => !files.some((file) => file.startsWith(path)))).toEqual([]);
+  });
+
+  test('its prepare script succeeds in the unpacked tarball', async () => {
+    const prepared = execute(join(project, 'node_modules/raftd'), 'npm', 'run', 'prepare');
+    await expect(prepared).resolves.toContain('prepare');
+  });
+
+  test("the README's program runs", async () => {
+    expect(await runReadmeProgram(project)).toMatch(CHARGED);
   });
 
   test('three nodes start with TLS and authentication, and a frozen worker is fenced', async () => {
