@@ -25,20 +25,22 @@ export function addTracedFiles(root: string): void {
   ).filter((path) => dependencies.some((name) => `${path}/`.startsWith(`${name}/`)));
   const assets = readdirSync(join(directory, ASSETS)).map((name) => `${ASSETS}/${name}`);
   const write = (file: string, lines: readonly string[]): void => {
-    const title =
-      "// For file tracers: what the node's process loads. Nothing calls this function.";
+    const title = "// For file tracers: what the node's process loads. This function never runs.";
     writeFileSync(join(directory, file), `${[title, ...lines].join('\n')}\n`);
-    appendFileSync(join(directory, 'index.js'), `import './${file}';\n`);
   };
   write('traced-files.js', [
-    'export function tracedFiles() {',
+    "import tracedLibraries from './traced-libraries.cjs';",
+    'export default function tracedFiles() {',
+    '  tracedLibraries();',
     ...[...PROGRAMS, ...assets].map((path) => `  new URL('${path}', import.meta.url);`),
     '}',
   ]);
   // As CommonJS, because older tracers do not follow `createRequire`.
   write('traced-libraries.cjs', [
-    'exports.tracedLibraries = () => {',
+    'module.exports = () => {',
     ...[...new Set(libraries)].map((path) => `  require.resolve('${path}');`),
     '};',
   ]);
+  // This exports nothing. Turbopack in Next.js 15 would not copy the file for a plain import.
+  appendFileSync(join(directory, 'index.js'), "export * from './traced-files.js';\n");
 }
