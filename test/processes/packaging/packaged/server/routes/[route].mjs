@@ -1,4 +1,7 @@
 // Serves the routes in Nuxt and Nitro.
 import { answer } from '../../routes.mjs';
 
-export default (event) => answer(event.context.params.route);
+const handler = (event) => answer(event.context.params.route);
+
+// Nitro requires a default export.
+export { handler as default };
