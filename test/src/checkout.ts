@@ -11,6 +11,8 @@ interface Entry {
   readonly default: string;
 }
 
+const PUBLIC = /^@raftd\/(client|fencing|node|testing)(?!.*\/(internal|job-records))/;
+
 /** A built copy of the repository: the working tree, or an earlier commit. */
 export class Checkout {
   readonly #root: string;
@@ -53,7 +55,10 @@ export class Checkout {
     return import(path) as Promise<Module>;
   }
 
-  /** Every name that a package exports, and every public member of an exported class. */
+  /**
+   * Every name that a package exports, and every public member of an exported class. For the
+   * packages that users import, also the members of interfaces.
+   */
   async exportedNames(): Promise<readonly string[]> {
     const entries = [...this.#entries()];
     const files = entries.map(([, { types }]) => types);
@@ -62,9 +67,10 @@ export class Checkout {
       lib: ['lib.es2023.d.ts'],
     });
     const checker = program.getTypeChecker();
-    const namesOf = (symbol: ts.Symbol): readonly string[] => {
+    const namesOf = (symbol: ts.Symbol, isPublic: boolean): readonly string[] => {
       const type = checker.getDeclaredTypeOfSymbol(symbol);
-      const members = type.isClass() ? type.getProperties().map(({ name }) => name) : [];
+      const hasMembers = isPublic ? type.isClassOrInterface() : type.isClass();
+      const members = hasMembers ? type.getProperties().map(({ name }) => name) : [];
       const visible = members.filter((name) => /^[a-z]/i.test(name));
       return [symbol.name, ...visible.map((name) => `${symbol.name}.${name}`)];
     };
@@ -75,7 +81,7 @@ export class Checkout {
       return [
         ...checker
           .getExportsOfModule(module)
-          .flatMap(namesOf)
+          .flatMap((symbol) => namesOf(symbol, PUBLIC.test(specifier)))
           .map((name) => `${specifier} declares ${name}`),
         ...Object.keys(await this.load<object>(entry.default)).map(
           (name) => `${specifier} exports ${name}`,

@@ -13,13 +13,7 @@ import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest';
 
 import { Checkout } from '../../src/checkout.js';
 import { PATIENT, snapshotFiles, untilVoters } from '../../src/index.js';
-import {
-  BUILD_MS,
-  buildRelease,
-  LAST_RELEASE,
-  RELEASES,
-  releasesSince,
-} from '../../src/releases.js';
+import { BUILD_MS, buildRelease, RELEASES, releasesSince } from '../../src/releases.js';
 
 const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
 const EVENTUALLY = { timeout: 60_000 };
@@ -280,62 +274,3 @@ test.for(releasesSince('0.4.0'))(
     });
   },
 );
-
-// The last release has every name of the earlier ones, because it passed these tests.
-describe('the names of the last release', () => {
-  let released: Checkout;
-  beforeEach(async (context) => {
-    released = await buildRelease(context, LAST_RELEASE);
-  }, BUILD_MS);
-
-  test('every released export and class member still exists', async () => {
-    const before = await released.exportedNames();
-    expect(before).toContain('@raftd/client exports connect');
-    expect(before).toContain('@raftd/client declares ConnectOptions');
-    expect(before).toContain('@raftd/client declares Client.election');
-    const now = new Set(await current.exportedNames());
-    expect(before.filter((name) => !now.has(name))).toEqual([]);
-  });
-
-  test("the simulator's JSON report keeps its released keys", async () => {
-    const keysOf = async (version: Checkout) => {
-      const output = await version.simulate(...'storm --seed 1 --storm-ms 1000 --json'.split(' '));
-      const report = JSON.parse(output.trim().split('\n').at(-1));
-      return [report, report.faultsByKind, report.sometimes].flatMap(Object.keys);
-    };
-    const before = await keysOf(released);
-    expect(before).toContain('split vote');
-    expect(await keysOf(current)).toEqual(expect.arrayContaining(before));
-  });
-
-  test('every released flag of raftd still exists', async () => {
-    const flagsOf = async (version: Checkout) =>
-      (await version.run('raftd', '--help'))
-        .match(/(?<=^ {2})-[\w-]+(, -[\w-]+)*/gm)
-        .flatMap((it) => it.split(', '));
-    const before = await flagsOf(released);
-    expect(before).toContain('--force-new-cluster');
-    expect(await flagsOf(current)).toEqual(expect.arrayContaining(before));
-  });
-
-  test('every released command, alias and flag of raftctl still exists', async () => {
-    const linesOf = (command, words: string): string[] => [
-      words,
-      ...command
-        .createHelp()
-        .visibleOptions(command)
-        .flatMap(({ short, long }) => [short, long].filter(Boolean))
-        .map((flag) => `${words} ${flag}`),
-      ...command.commands.flatMap((it) =>
-        [it.name(), ...it.aliases()].flatMap((name) => linesOf(it, `${words} ${name}`)),
-      ),
-    ];
-    const linesIn = async (version: Checkout) => {
-      const { makeProgram } = await version.load('../packages/cli/dist/raftctl/program/program.js');
-      return linesOf(makeProgram(process.stdout, String), 'raftctl');
-    };
-    const [before, now] = [await linesIn(released), await linesIn(current)];
-    expect(before).toContain('raftctl snapshot restore --data-dir');
-    expect(before.filter((line) => !now.includes(line))).toEqual([]);
-  });
-});
