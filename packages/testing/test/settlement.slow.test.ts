@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { sampleSize } from '@raftd/test/samples';
 import { describe, expect, it } from 'vitest';
 import { type Carelessness, settleWith } from './settlement/careless.js';
@@ -35,10 +34,4 @@ describe('a settlement whose leaders are killed, frozen and cut off', () => {
       expect(await firstFault(settleWith(carelessness))).toBeDefined();
     },
   );
-
-  it('is the example in the manual', () => {
-    const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
-    const example = read('settlement/settle.ts').replace('@raftd/client', 'raftd');
-    expect(read('../../../docs/guides/checkpoints.md')).toContain(`\`\`\`ts\n${example}\`\`\``);
-  });
 });

@@ -47,7 +47,6 @@ const PACKAGES = [
   'nodemon@3.1.15',
   'pg@8.23.1',
   'pm2@7.0.4',
-  'redlock@5.0.0-beta.2',
   'typescript@6.0.3',
 ];
 
