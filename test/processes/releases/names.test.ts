@@ -130,22 +130,21 @@ describe('the names of the last release', () => {
     expect(await codesOf(current)).toMatchObject(before);
   });
 
-  // Many of these appear only during a fault or in a worker, so this reads the sources.
+  // Many log events and metrics appear only during a fault or in a worker.
   test.each([
     ['tls_trust_changed', "event: '[a-z_]+'", ['packages/*/src/*']],
-    ['client_leading', "'[a-z]+(_[a-z]+)+'", ['packages/*/src/*metrics*']],
-  ])(
-    'every released log event or metric like %s is in the sources',
-    async (one, pattern, paths) => {
-      const namesIn = async (...commit: string[]) =>
-        (await execute(ROOT, 'git', 'grep', '-ohE', pattern, ...commit, '--', ...paths)).split(
-          '\n',
-        );
-      const [before, now] = [await namesIn(COMMITS[LAST_RELEASE]), await namesIn()];
-      expect(before.join()).toContain(one);
-      expect(before.filter((name) => !now.includes(name))).toEqual([]);
-    },
-  );
+    [
+      'client_leading',
+      "'[a-z]+(_[a-z]+)+'",
+      ['packages/*/src/*metrics*', '*/client/src/prometheus.ts'],
+    ],
+  ])('the sources have every released name like %s', async (one, pattern, paths) => {
+    const namesIn = async (...commit: string[]) =>
+      (await execute(ROOT, 'git', 'grep', '-ohE', pattern, ...commit, '--', ...paths)).split('\n');
+    const [before, now] = [await namesIn(COMMITS[LAST_RELEASE]), await namesIn()];
+    expect(before.join()).toContain(one);
+    expect(before.filter((name) => !now.includes(name))).toEqual([]);
+  });
 
   test('a node and raftctl keep their released metrics and JSON fields', async () => {
     const [before, now] = [await outputOf(released), await outputOf(current)];
