@@ -61,12 +61,6 @@ export class HowTo {
     }
   }
 
-  /** Runs steps that are written for the first site on the second. */
-  async followOnSecondSite(steps: readonly Step[]): Promise<void> {
-    if (this.#second === undefined) throw new Error('there is no second site');
-    for (const step of steps) await this.#second.#take(step);
-  }
-
   async #take(step: Step): Promise<void> {
     if (step.command.includes('--config')) this.#configure(step.host ?? 'n1');
     if (/^(export |\w+\(\) )/.test(step.command)) this.#definitions.push(step.command);

@@ -17,7 +17,7 @@ const SLOW = { timeoutMs: 60_000, callTimeoutMs: 60_000 };
 const EVENTUALLY = { timeout: 90_000, interval: 250 };
 const FLAGS = ['--heartbeat', '100ms', '--election-timeout', '2s'];
 
-const SECOND_SITE = ['Run a restore drill', 'Make a staging copy'];
+const SECOND_SITE = ['Run a restore drill', 'Make a staging copy', 'Switch to a standby site'];
 const RUN = {
   'operations/backups': [
     'Schedule backups',
@@ -191,21 +191,15 @@ test('a drill and a staging copy leave production alone, and a standby replaces 
   mkdirSync(howTo.local('/mnt/backups'));
   const save = ['--endpoints', cluster.endpoints, '--timeout', '1m', 'snapshot', 'save'];
   await run('raftctl', [...save, howTo.local('/mnt/backups/1.backup')]);
-  const [drill, staging] = SECOND_SITE;
-  const restoreFrom = (step: number, file: string) => {
-    const [, text] = docsPage('operations/backups', 'Restore a backup').split(`**${step}. `);
-    return howTo.followOnSecondSite(stepsOf(text.replaceAll('/chosen', file)));
-  };
+  const [drill, staging, standby] = SECOND_SITE;
   await howTo.follow('operations/backups', drill);
   await howTo.follow('operations/backups', staging);
-  await restoreFrom(3, '/staging');
   const [copy, original] = [await inspect(second), await inspect(cluster)];
   expect(copy.records).toEqual(original.records);
   expect(cluster.ids.filter((id) => cluster.node(id).running)).toEqual(cluster.ids);
 
   await empty();
-  await cluster.killAll();
-  await restoreFrom(2, '/chosen');
+  await howTo.follow('operations/backups', standby);
   const switched = await inspect(second);
   expect(switched.records).toEqual(original.records);
   expect(switched.token).toBeGreaterThan(original.token);
