@@ -206,7 +206,7 @@ describe('seeding a directory', () => {
       yield* partsOf(SNAPSHOT);
     };
     await seedDirectory({ ...seed(directory), parts: parts() });
-    expect(readdirSync(directory)).not.toContain('replacing');
+    expect(readdirSync(directory)).not.toContain('raftd-replacing.lock');
     expect((await load(directory)).incarnation).toBe('second-life');
   });
 
@@ -215,18 +215,28 @@ describe('seeding a directory', () => {
     async (name) => {
       const directory = await filled();
       const before = await openWhole(directory);
-      const kill = await occupy(directory, 'replacing');
+      const kill = await occupy(directory, 'raftd-replacing.lock');
       mkdirSync(join(directory, name.split('/')[0]));
       if (name.includes('/')) writeFileSync(join(directory, name), '');
       expect(await openWhole(directory)).toBe('DATA_LOCKED');
       expect(existsSync(join(directory, name))).toBe(true);
       await kill();
       // A power failure may damage the lock's files.
-      writeFileSync(join(directory, 'replacing', 'CURRENT'), 'nonsense');
+      writeFileSync(join(directory, 'raftd-replacing.lock', 'CURRENT'), 'nonsense');
       expect(await openWhole(directory)).toBe(before);
-      for (const left of [name, 'replacing']) expect(existsSync(join(directory, left))).toBe(false);
+      for (const left of [name, 'raftd-replacing.lock'])
+        expect(existsSync(join(directory, left))).toBe(false);
     },
   );
+
+  it("keeps a user's folder, as a start does", async () => {
+    const directory = await filled();
+    mkdirSync(join(directory, 'replacing'));
+    writeFileSync(join(directory, 'replacing', 'backup'), '');
+    await seedDirectory(seed(directory));
+    await load(directory);
+    expect(readdirSync(join(directory, 'replacing'))).toEqual(['backup']);
+  });
 
   it('that was interrupted is not mistaken for a new directory', async () => {
     const directory = join(memoryDirectory(), 'data');

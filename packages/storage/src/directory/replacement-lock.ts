@@ -9,7 +9,7 @@ import { StorageError } from '../storage-error.js';
  * An empty database that serves as a lock, because Node.js has no file locks. The log's own lock
  * cannot protect a replacement, because the log may be missing, and is moved.
  */
-export const REPLACING = 'replacing';
+export const REPLACING = 'raftd-replacing.lock';
 
 /**
  * Runs `work` while no other process replaces the directory's data, or cleans up after an
