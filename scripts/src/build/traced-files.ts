@@ -35,10 +35,13 @@ export function addTracedFiles(root: string): void {
     ...[...PROGRAMS, ...assets].map((path) => `  new URL('${path}', import.meta.url);`),
     '}',
   ]);
-  // As CommonJS, because older tracers do not follow `createRequire`.
+  // As CommonJS, because older tracers do not follow `createRequire`. Without the `try`, esbuild
+  // would advise marking each library as external.
   write('traced-libraries.cjs', [
     'module.exports = () => {',
-    ...[...new Set(libraries)].map((path) => `  require.resolve('${path}');`),
+    '  try {',
+    ...[...new Set(libraries)].map((path) => `    require.resolve('${path}');`),
+    '  } catch {}',
     '};',
   ]);
   // This exports nothing. Turbopack in Next.js 15 would not copy the file for a plain import.

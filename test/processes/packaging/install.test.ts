@@ -345,7 +345,7 @@ describe('installed from npm pack', () => {
     const outfile = join(project, 'embedding.cjs');
     const stdin = { contents, resolveDir: project };
     const common = { stdin, outfile, bundle: true, platform: 'node', logLevel: 'error' } as const;
-    await build(common);
+    expect((await build(common)).warnings).toEqual([]);
     expect(await node(outfile)).toBe('BUNDLED');
     await build({ ...common, external: ['raftd/node'] });
     // The node's process would fail if it ran this hook.
