@@ -146,12 +146,15 @@ class NodeProcess {
   }
 }
 
-/** The bundle that the build makes from `main.ts`. */
+/** The program that the build makes from `main.ts`. */
 function programPath(): string {
   // In a CommonJS bundle, `import.meta.url` is undefined.
   const url = import.meta.url as string | undefined;
-  const path =
-    url?.startsWith('file:') && join(fileURLToPath(url), '../../../dist/embedded/raftd-node.cjs');
-  if (path && existsSync(path)) return path;
+  if (url?.startsWith('file:')) {
+    const path = join(fileURLToPath(url), '../../../dist/embedded/raftd-node.cjs');
+    // A file tracer may have copied the program without the bundle that it loads.
+    const bundle = join(fileURLToPath(url), '../../../dist/server.cjs');
+    if (existsSync(path) && existsSync(bundle)) return path;
+  }
   throw new NodeError('BUNDLED', bundledMessage("the node's program"));
 }
