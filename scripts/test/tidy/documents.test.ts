@@ -8,7 +8,7 @@ import {
   checkWarningCodes,
 } from '../../src/tidy/documents.js';
 import { checkFaultTests, checkIds } from '../../src/tidy/ids.js';
-import { checkReadmes, checkVersions } from '../../src/tidy/manifests.js';
+import { checkReadmes } from '../../src/tidy/manifests.js';
 import { messages } from './messages.js';
 
 test('a page has one title, and a # in a code block is not a title', () => {
@@ -136,22 +136,5 @@ test('every workspace must have a README', () => {
   const files = Object.fromEntries(pages.map((page) => [`${page}/README.md`, '# A\n']));
   expect(messages(checkReadmes, files)).toEqual([
     'packages/cli/README.md:1 every workspace needs a README',
-  ]);
-});
-
-test('a version must be exact, except for a peer dependency and the patches of ws', () => {
-  const manifest = {
-    name: '@raftd/raft',
-    dependencies: { ws: '^8.23.0', level: '10.0.0', '@raftd/protocol': 'workspace:*' },
-    peerDependencies: { pg: '>=8' },
-  };
-  const patches = { name: '@raftd/server', dependencies: { ws: '~8.23.0', pino: '~9.0.0' } };
-  const files = {
-    'packages/raft/package.json': JSON.stringify(manifest, undefined, 2),
-    'packages/server/package.json': JSON.stringify(patches, undefined, 2),
-  };
-  expect(messages(checkVersions, files)).toEqual([
-    'packages/raft/package.json:4 ws ^8.23.0: give one exact version, as 1.2.3, or workspace:*',
-    'packages/server/package.json:5 pino ~9.0.0: give one exact version, as 1.2.3, or workspace:*',
   ]);
 });

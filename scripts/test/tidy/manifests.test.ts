@@ -8,6 +8,7 @@ test.each([
   ['packages/raft', 'dependencies', { zod: '*' }, /give a range/],
   ['packages/raft', 'dependencies', { croner: '^11.2.1' }, /one exact version/],
   ['packages/raft', 'devDependencies', { zod: '^4.6.7' }, /one exact version/],
+  ['packages/raft', 'peerDependencies', { pg: '>=8' }, /^$/],
   ['sim', 'dependencies', { zod: '4.6.7' }, /^$/],
 ])('users get ranges, unless a pin has a reason: %s %s %j', (directory, list, versions, found) => {
   const files = {
