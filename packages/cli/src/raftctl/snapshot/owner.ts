@@ -12,7 +12,7 @@ interface Owner {
  * `lost+found`, keep their owner.
  */
 const CREATED = [
-  /^(log|snapshots|history|mark|replacing|seeding|seeded|retired-\d+|probe-\w{6})$/,
+  /^(log|snapshots|history|mark|raftd-replacing\.lock|seeding|seeded|retired-\d+|probe-\w{6})$/,
   /^(begun|force|join|known)\.json(\.unfinished|\.new)?$/,
 ];
 
