@@ -102,7 +102,7 @@ test("doctor says what nodes of 0.9.0 keep from a node's certificate", {
   expect(report).toMatchObject({ code: 0, unchecked: ['n2', 'n3'] });
   expect(report.lines).toEqual(expect.arrayContaining(['n1 certificate ok', 'n2 http warning']));
   expect(report.stdout).toContain('monitor permission');
-  expect(report.stderr).toContain('could not check n2, n3');
+  expect(report.stderr).toBe('');
   const args = ['doctor', '--endpoints', cluster.endpoints, ...cluster.certificates.flags('n2')];
   const older = await run('raftctl', args, { bin: released.bin('raftctl') });
   expect(older.stdout).toMatch(/n1 +certificate +ok/);
@@ -117,7 +117,7 @@ test('through a port-forward, doctor checks one node and names the others', asyn
   const report = await doctor(cluster, 'admin');
   expect(report.stdout).not.toMatch(/Upgrade|--peers/);
   expect(report.stdout).toContain('kubectl exec');
-  expect(report.stderr).toContain('could not check n2, n3');
+  expect((await raftctl(cluster, 'admin', 'doctor')).stderr).toContain('could not check n2, n3');
   expect(report.unchecked).toEqual(['n2', 'n3']);
   expect(report.lines).toEqual(
     expect.arrayContaining(['n1 address warning', 'n1 peers warning', 'all downgrade warning']),
@@ -148,5 +148,5 @@ test('commands name the nodes that they cannot see, and draw no conclusion', asy
   }
   const report = await doctor(cluster, 'admin');
   expect.soft(report.checks[0].detail).not.toBe('there is no leader');
-  expect(report).toMatchObject({ code: 5, stderr: expect.stringContaining('not check n2, n3') });
+  expect(report).toMatchObject({ code: 5, unchecked: ['n2', 'n3'] });
 });

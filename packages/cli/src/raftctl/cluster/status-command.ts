@@ -56,7 +56,9 @@ function status(globals: GlobalOptions): Promise<void> {
       const message = unseen ? `found no leader, but has ${unseen}` : 'the cluster has no leader';
       throw new ExitError(EXIT.unavailable, message);
     }
-    if (unseen) process.stderr.write(`raftctl: warning: ${printable(unseen)}\n`);
+    // The JSON names these nodes itself, and scripts may treat any output on stderr as a failure.
+    if (unseen && globals.output === 'table')
+      process.stderr.write(`raftctl: warning: ${printable(unseen)}\n`);
   });
 }
 

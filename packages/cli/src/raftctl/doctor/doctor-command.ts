@@ -73,13 +73,14 @@ function doctor(globals: GlobalOptions): Promise<void> {
       ...unseenNodes(examined).map(({ id, address }) => id ?? address),
       ...unaddressed.flatMap(({ node }) => node ?? []),
     ];
-    await report(output, checks, unchecked);
+    await report(output, globals.output, checks, unchecked);
   });
 }
 
 /** Prints the findings, and throws if one has failed. `unchecked` has the names of nodes. */
 async function report(
   output: Output,
+  format: GlobalOptions['output'],
   checks: readonly Finding[],
   unchecked: readonly string[],
 ): Promise<void> {
@@ -98,7 +99,7 @@ async function report(
     { ok: failed === 0, unchecked, checks },
     problems.length > 0 ? [results, remedies] : [results],
   );
-  if (unchecked.length > 0) {
+  if (unchecked.length > 0 && format === 'table') {
     process.stderr.write(
       `raftctl: warning: could not check ${printable(unchecked.join(', '))}, so this does not ` +
         'show whether the cluster is healthy; the remedies say how to check all nodes\n',
