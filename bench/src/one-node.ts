@@ -9,23 +9,21 @@ export const RUN_ONE: NamedWorkload = workload('One node, one at a time', 'lock-
 /** The workloads in running order. The faster one is first, because it fills the histories. */
 export const ONE_NODE_WORKLOADS: readonly NamedWorkload[] = [RUN_MANY, RUN_ONE];
 
-/** Many short turns, because the ratio of two systems is steadier than the speed of the machine. */
-const TURNS_PER_ROUND = 3;
-
 /** Measures `lock().run()` with an empty body, beside the locks of other single servers. */
 export async function measureOneNode(context: Context, systems: readonly System[]): Promise<void> {
   const { rounds, measureMs } = context;
   const runners = systems.map((system) => ({ system, load: new LoadGenerator(system) }));
   try {
     for (const one of ONE_NODE_WORKLOADS) {
-      for (let turn = 0; turn < rounds * TURNS_PER_ROUND; turn += 1) {
+      for (let round = 0; round < rounds; round += 1) {
         for (const { system, load } of runners) {
           const { protocol } = await system.target();
-          if (turn === 0 && one === RUN_MANY && protocol === 'raftd')
+          if (round === 0 && one === RUN_MANY && protocol === 'raftd')
             await passRetention(load, one);
           // Only raftd's client has a call that takes a body.
           const operation = protocol === 'raftd' ? one.operation : 'lock';
-          const timing = { warmupMs: turn === 0 ? 5 * measureMs : measureMs / 2, measureMs };
+          // A round must be long enough to include garbage collections.
+          const timing = { warmupMs: (round === 0 ? 5 : 1) * measureMs, measureMs: 5 * measureMs };
           record(context, one.title, system.name, await load.run({ ...one, operation }, timing));
         }
       }
