@@ -74,8 +74,10 @@ test('a node starts on the old or the new data after a killed restore as root', 
 test('a restore replaces files that root has left in the directory', async (context) => {
   const node = await stoppedNode(context);
   const leave = 'mkdir -p seeding/log; touch known.json.unfinished; chown -R 0 log mark';
-  await execute(node.directory, 'sh', '-c', leave);
+  const lock = 'mkdir raftd-replacing.lock; touch raftd-replacing.lock/LOCK';
+  await execute(node.directory, 'sh', '-c', `${leave}; ${lock}`);
   await execute('.', ...RAFTCTL, ...node.restore(), '--data-dir', node.directory);
+  expect(await execute('.', 'find', node.directory, '-user', 'root')).toBe('');
   expect(await node.valueAtStart()).toBe('new');
 });
 
