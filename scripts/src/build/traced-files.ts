@@ -36,10 +36,11 @@ export function addTracedFiles(root: string): void {
     '}',
   ]);
   // As CommonJS, because older tracers do not follow `createRequire`. Without the `try`, esbuild
-  // would advise marking each library as external.
+  // would advise marking each library as external. Without the `if`, webpack would compile the
+  // libraries before it drops them, and warn about their optional dependencies.
   write('traced-libraries.cjs', [
     'module.exports = () => {',
-    '  try {',
+    "  if (typeof __webpack_require__ !== 'function') try {",
     ...[...new Set(libraries)].map((path) => `    require.resolve('${path}');`),
     '  } catch {}',
     '};',

@@ -203,4 +203,12 @@ describe('three services with embedded nodes elect a leader and fence it', SOAK,
       expect(isRefused).toBe(flags.includes('--webpack'));
     },
   );
+
+  test("and webpack does not warn about the node's libraries", async () => {
+    const project = makeProject({ 'entry.cjs': "require('raftd/node').startNode();" });
+    await execute(project, ...NPM, 'webpack@5', 'webpack-cli@6', ...tarballs);
+    const flags = ['./entry.cjs', '--mode=production', '--target=node', '--json'];
+    const stats = JSON.parse(await execute(project, 'node_modules/.bin/webpack', ...flags));
+    expect(stats.warnings.map(({ message }) => message)).toEqual([]);
+  });
 });
