@@ -76,6 +76,7 @@ test.for([
   ['shard', 'slow replies', 1_000, 1_100, 0, {}, ['join_retry', 'leases_expiring']],
   ['election', 'restart', 1_000, 5_000, 1_000, {}, ['cleanup_failed', 'cluster_unreachable']],
   ['job', 'slow replies', 30_000, 2_100, 0, {}, ['request_retry']],
+  ['job', 'slow replies', 10_000, 3_500, 0, {}, ['request_retry', 'job_cluster_unreachable']],
 ])('%s, %s with a TTL of %i: for %i ms after each %i ms, %o', async (example) => {
   const [kind, disturbance, ttlMs, lengthMs, gapMs, options, reached] = example;
   const scenario = { kind, disturbance, ttlMs, lengthMs, gapMs, options };

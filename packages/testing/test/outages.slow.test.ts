@@ -98,6 +98,35 @@ test('a client warns if all nodes answer, but none leads', () =>
   }));
 
 test.for([
+  [1, []],
+  [2, ['job_cluster_unreachable', 'job_cluster_reachable']],
+])('a job whose worker loses %i of 2 followers reports %j', ([count, expected]) =>
+  withTestCluster({ limitMs: 200_000 }, async (cluster) => {
+    const leader = await cluster.leader();
+    const followers = cluster.nodes.filter((node) => node !== leader).slice(0, count);
+    const [{ ports }, events, job, lost] = [coreOf(await cluster.connect()), [], vi.fn(), []];
+    const dial = (options) => {
+      const wire = ports.dial(options);
+      const send = (requests) => lost.includes(options.address) || wire.send(requests);
+      return { send, close: () => wire.close() };
+    };
+    const client = await connectWith({ ...ports, dial }, [`${leader}:7400`]);
+    const onNotice = ({ event }) => event.includes('cluster') && events.push(event);
+    client.schedule('j', { ...JOB, onNotice }, job).catch(Date);
+    await cluster.advance(3_000);
+    // The lease is still renewed, but the job needs the time of a majority once a minute.
+    lost.push(...followers.map((node) => `${node}:7400`));
+    await cluster.advance(150_000);
+    expect(events).toEqual(expected.slice(0, 1));
+    lost.length = 0;
+    job.mockClear();
+    await cluster.advance(10_000);
+    expect(events).toEqual(expected);
+    expect(job).toHaveBeenCalled();
+  }),
+);
+
+test.for([
   ['restart', 1, 'stop', 4_500],
   ['failover', 3, 'stop', 20_000],
   ['failover from a frozen node', 3, 'freeze', 20_000],
