@@ -97,34 +97,69 @@ test('a client warns if all nodes answer, but none leads', () =>
     expect(codes).toEqual(['RAFTD_CLUSTER_UNREACHABLE']);
   }));
 
+/** Runs a job and an election on a worker that has not reached `count` followers for 150 s. */
+async function loseFollowers(cluster, count) {
+  const leader = await cluster.leader();
+  const followers = cluster.nodes.filter((node) => node !== leader).slice(0, count);
+  const [{ ports }, events, job, lost] = [coreOf(await cluster.connect()), [], vi.fn(), []];
+  const dial = (options) => {
+    const wire = ports.dial(options);
+    const send = (requests) => lost.includes(options.address) || wire.send(requests);
+    return { send, close: () => wire.close() };
+  };
+  const client = await connectWith({ ...ports, dial }, [`${leader}:7400`]);
+  const onNotice = ({ event }) => event.includes('cluster') && events.push(event);
+  const stop = new AbortController();
+  client.schedule('j', { ...JOB, onNotice, signal: stop.signal }, job).catch(Date);
+  KINDS.election(client, (signal) => once(signal, 'abort')).catch(Date);
+  await cluster.advance(3_000);
+  // The leases are still renewed, but the job needs the time of a majority once a minute.
+  lost.push(...followers.map((node) => `${node}:7400`));
+  await cluster.advance(150_000);
+  return { events, job, lost, stop };
+}
+
 test.for([
   [1, []],
   [2, ['job_cluster_unreachable', 'job_cluster_reachable']],
 ])('a job whose worker loses %i of 2 followers reports %j', ([count, expected]) =>
-  withTestCluster({ limitMs: 200_000 }, async (cluster) => {
-    const leader = await cluster.leader();
-    const followers = cluster.nodes.filter((node) => node !== leader).slice(0, count);
-    const [{ ports }, events, job, lost] = [coreOf(await cluster.connect()), [], vi.fn(), []];
-    const dial = (options) => {
-      const wire = ports.dial(options);
-      const send = (requests) => lost.includes(options.address) || wire.send(requests);
-      return { send, close: () => wire.close() };
-    };
-    const client = await connectWith({ ...ports, dial }, [`${leader}:7400`]);
-    const onNotice = ({ event }) => event.includes('cluster') && events.push(event);
-    client.schedule('j', { ...JOB, onNotice }, job).catch(Date);
-    await cluster.advance(3_000);
-    // The lease is still renewed, but the job needs the time of a majority once a minute.
-    lost.push(...followers.map((node) => `${node}:7400`));
-    await cluster.advance(150_000);
+  withTestCluster({ limitMs: 400_000 }, async (cluster) => {
+    const { events, job, lost } = await loseFollowers(cluster, count);
     expect(events).toEqual(expected.slice(0, 1));
     lost.length = 0;
     job.mockClear();
     await cluster.advance(10_000);
-    expect(events).toEqual(expected);
     expect(job).toHaveBeenCalled();
+    // The job's next check reports the recovery.
+    await cluster.advance(5_000);
+    expect(events).toEqual(expected);
+    expect(codes).toEqual([]);
   }),
 );
+
+test('a job that reaches no follower does not hide a later outage', () =>
+  withTestCluster({ limitMs: 400_000 }, async (cluster) => {
+    await loseFollowers(cluster, 2);
+    codes.length = 0;
+    await outage(cluster, 'stop', cluster.nodes, 30_000);
+    expect(codes).toEqual(['RAFTD_CLUSTER_UNREACHABLE']);
+  }));
+
+test('a job that reaches no follower reports no recovery when it is stopped', () =>
+  withTestCluster({ limitMs: 400_000 }, async (cluster) => {
+    const { events, stop } = await loseFollowers(cluster, 2);
+    stop.abort();
+    await cluster.advance(10_000);
+    expect(events).toEqual(['job_cluster_unreachable']);
+  }));
+
+test('a job reports the start and the end of a long outage once', () =>
+  withTestCluster({ limitMs: 400_000 }, async (cluster) => {
+    const { events } = await loseFollowers(cluster, 0);
+    await outage(cluster, 'stop', cluster.nodes, 150_000);
+    await cluster.advance(60_000);
+    expect(events).toEqual(['job_cluster_unreachable', 'job_cluster_reachable']);
+  }));
 
 test.for([
   ['restart', 1, 'stop', 4_500],

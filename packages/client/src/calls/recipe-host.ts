@@ -1,4 +1,4 @@
-import { isTransient, isUnanswered } from '../base/error-classes.js';
+import { isTransient } from '../base/error-classes.js';
 import type { CallOptions } from './call.js';
 import type { Caller } from './caller.js';
 import type { Election } from '../elections/election.js';
@@ -48,34 +48,12 @@ export interface RecipeHost {
 
 /** The mean delay. It varies, so that the jobs of a worker do not all retry together. */
 const RETRY_MS = 250;
-/** After this long without an answer, a call that is retried counts as an outage. */
-const STALLED_AFTER_MS = 10_000;
-
-/** Like `repeatWhileTransient`, but reports an outage if the call keeps getting no answer. */
-export async function retryTransient<T>(host: RecipeHost, call: () => Promise<T>): Promise<T> {
-  const { clock } = host.ports;
-  const stalledAtMs = clock.monotonicMs() + STALLED_AFTER_MS;
-  let stall: Disposable | undefined;
-  try {
-    return await repeatWhileTransient(host, call, (error) => {
-      stall?.[Symbol.dispose]();
-      const isStalled = isUnanswered(error) && clock.monotonicMs() >= stalledAtMs;
-      stall = isStalled ? host.outage.stalled(error.message) : undefined;
-    });
-  } finally {
-    stall?.[Symbol.dispose]();
-  }
-}
 
 /**
  * Retries a call after temporary errors, without a limit. So that the retries stop, `call` must
  * throw a permanent error once its leadership ends or its signal aborts.
  */
-export async function repeatWhileTransient<T>(
-  { ports }: RecipeHost,
-  call: () => Promise<T>,
-  onRetry?: (error: Error) => void,
-): Promise<T> {
+export async function retryTransient<T>({ ports }: RecipeHost, call: () => Promise<T>): Promise<T> {
   for (;;) {
     try {
       return await call();
@@ -83,7 +61,6 @@ export async function repeatWhileTransient<T>(
       if (!isTransient(error)) throw error;
       warnIfNoSpace(ports.clock, error);
       ports.log.warn({ event: 'request_retry', err: error }, 'a request failed; retrying');
-      onRetry?.(error as Error);
     }
     await pause(ports.timers, RETRY_MS * (0.5 + ports.random()), []);
   }

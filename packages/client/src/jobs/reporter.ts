@@ -12,6 +12,10 @@ import { jobStatus, type JobStatus, nameTakenText, OVERDUE_AFTER_MS } from './st
 import { TimeReadings } from './time-readings.js';
 
 const TIMEOUT_MS = 3_000;
+/** The timeout after a check without an answer, so that a short outage fails only one check. */
+const RETRY_TIMEOUT_MS = 10_000;
+/** This many checks in a row without an answer are reported, even if renewals are answered. */
+const UNANSWERED_MAX = 3;
 /** The delay after the start or an outage, in which a leader can start the ticks that are due. */
 const SETTLE_MS = 5_000;
 /** The longest time between two checks, and between two reports of a lasting problem. */
@@ -41,8 +45,10 @@ export class JobReporter {
   /** The problem that was last reported, and when. */
   #reported: { readonly problem: string; readonly atMs: number } | undefined;
 
-  /** Whether the last check got no answer. */
-  #wasUnanswered = false;
+  /** How many checks in a row got no answer. All those in a reported outage count as one. */
+  #unanswered = 0;
+  /** Whether the client has reported an outage, and not yet its end. */
+  #isInOutage = false;
   readonly #waits: Disposable;
 
   constructor(host: RecipeHost, plan: Plan) {
@@ -50,11 +56,7 @@ export class JobReporter {
     this.#plan = plan;
     for (const text of plan.warnings) plan.notify('warn', 'job_ambiguous', text);
     void this.#checkRepeatedly();
-    const text = 'this worker cannot run the job until the cluster answers';
-    const notify = (why?: string): void =>
-      why === undefined
-        ? plan.notify('info', 'job_cluster_reachable', 'the cluster answers again')
-        : plan.notify('warn', 'job_cluster_unreachable', `${text}: ${why}`);
+    const notify = (why?: string): void => this.#onOutage(why);
     this.#waits = host.outage.add({ name: plan.name, ttlMs: plan.run.ttlMs, notify });
   }
 
@@ -73,6 +75,20 @@ export class JobReporter {
     this.#waits[Symbol.dispose]();
   }
 
+  /** Reports an outage with its reasons, or its end. */
+  #onOutage(why: string | undefined): void {
+    this.#isInOutage = why !== undefined;
+    this.#unanswered = Math.min(this.#unanswered, 1);
+    const text = 'this worker cannot run the job until the cluster answers';
+    if (why === undefined) this.#reportReachable();
+    else this.#plan.notify('warn', 'job_cluster_unreachable', `${text}: ${why}`);
+  }
+
+  #reportReachable(): void {
+    if (this.#reported?.problem === 'unreadable') this.#reported = undefined;
+    this.#plan.notify('info', 'job_cluster_reachable', 'the cluster answers again');
+  }
+
   async #checkRepeatedly(): Promise<void> {
     const { signal } = this.#end;
     while (!signal.aborted) {
@@ -85,8 +101,9 @@ export class JobReporter {
   /** Reads the job's status and logs any problem. Returns the time until the next check. */
   async #check(): Promise<number> {
     const { name, calendar } = this.#plan;
-    const options = { signal: this.#end.signal, timeoutMs: TIMEOUT_MS };
-    const { wallMs: nowMs } = await TimeReadings.of(this.#host).read(options.signal, TIMEOUT_MS);
+    const timeoutMs = this.#unanswered > 0 ? RETRY_TIMEOUT_MS : TIMEOUT_MS;
+    const options = { signal: this.#end.signal, timeoutMs };
+    const { wallMs: nowMs } = await TimeReadings.of(this.#host).read(options.signal, timeoutMs);
     if (this.#startedAtMs === undefined) {
       this.#startedAtMs = nowMs;
       const nextMs = calendar.after(nowMs);
@@ -98,12 +115,9 @@ export class JobReporter {
     const freeSlot = await takeSlot(this.#host, options.signal);
     const stored = await readRecord(this.#host, name, options).finally(freeSlot);
     const election = await readElection(this.#host, name, options);
-    if (this.#reported?.problem === 'refused') {
-      this.#reported = undefined;
-      this.#plan.notify('info', 'job_cluster_reachable', 'the cluster answers again');
-    }
-    if (this.#wasUnanswered) {
-      this.#wasUnanswered = false;
+    if (this.#reported?.problem === 'unreadable') this.#reportReachable();
+    if (this.#unanswered > 0) {
+      this.#unanswered = 0;
       return SETTLE_MS;
     }
     // Until a current worker has led the job, the record lacks the next tick or does not exist.
@@ -152,13 +166,14 @@ export class JobReporter {
     return Math.min(Math.max(untilDueMs + OVERDUE_AFTER_MS, 1_000), REPEAT_MS);
   }
 
-  /** Reports that the cluster refused a check. Returns the time until the next check. */
+  /** Reports a refused check, or several without an answer. Returns the time until the next. */
   #onFailure(error: unknown): number {
     if (this.#end.signal.aborted || !(error instanceof RaftdError)) return SETTLE_MS;
-    this.#wasUnanswered = isUnanswered(error);
+    if (!isUnanswered(error)) this.#unanswered = 0;
+    else this.#unanswered = this.#isInOutage ? 1 : this.#unanswered + 1;
     if (error.code === 'CLIENT_CLOSED') this.#end.abort();
-    else if (!this.#wasUnanswered)
-      this.#report('refused', 'job_cluster_unreachable', `cannot be read: ${error.message}`);
+    else if (!isUnanswered(error) || this.#unanswered >= UNANSWERED_MAX)
+      this.#report('unreadable', 'job_cluster_unreachable', `cannot be read: ${error.message}`);
     return SETTLE_MS;
   }
 

@@ -13,7 +13,7 @@ import { isMember, type JoinOptions, type Membership } from '../groups/group.js'
 import type { KeyValue } from '../keys/key-value.js';
 import { callOnError, reportError } from '../warnings/unhandled-errors.js';
 import { pause, whenAborted, withEitherSignal } from '../time/waiting.js';
-import { type RecipeHost, repeatWhileTransient } from '../calls/recipe-host.js';
+import { type RecipeHost, retryTransient } from '../calls/recipe-host.js';
 import { rebalance } from './rebalance.js';
 import { COUNT_MAX, ShardCount } from './shard-count.js';
 
@@ -129,7 +129,7 @@ class ShardWorker {
 
   async run(stop: AbortSignal): Promise<void> {
     await withEitherSignal(stop, this.#end.signal, (signal) =>
-      repeatWhileTransient(this.#host, () => this.#follow(signal)),
+      retryTransient(this.#host, () => this.#follow(signal)),
     ).catch((error: unknown) => this.#errors.push(error));
     this.#assign([], stop.reason);
     await Promise.all([...this.#running, this.#leave()]);

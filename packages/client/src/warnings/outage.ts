@@ -22,12 +22,11 @@ export class OutageWarning {
   /** The present outage: the latest failure of each address, and who has heard of it. */
   #outage: { reasons: Map<string, string>; told: Set<Work>; hasWarned?: true } | undefined;
   #cancelCheck: Cancel | undefined;
-  #stalledCalls = 0;
 
   /** `isWaiting` says whether the client waits for a connection or an answer. */
   constructor(ports: ClientPorts, isWaiting: () => boolean) {
     this.#ports = ports;
-    this.#isWaiting = () => this.#stalledCalls > 0 || isWaiting();
+    this.#isWaiting = isWaiting;
   }
 
   add(work: Work): Disposable {
@@ -42,19 +41,8 @@ export class OutageWarning {
     if (this.#work.size > 0) this.#cancelCheck ??= this.#checkAt(CHECK_EVERY_MS);
   }
 
-  /**
-   * Notes that a job waits for a call that gets no answer. The outage then lasts until the result
-   * is disposed, even if other requests, such as renewals, are answered.
-   */
-  stalled(reason: string): Disposable {
-    this.#stalledCalls += 1;
-    this.failed("a job's request", reason);
-    return { [Symbol.dispose]: () => void (this.#stalledCalls -= 1) };
-  }
-
-  /** Ends the outage, unless a call is stalled. Called whenever a Raft leader answers. */
+  /** Ends the outage. Called whenever a Raft leader answers. */
   end(): void {
-    if (this.#stalledCalls > 0) return;
     const told = this.#outage?.told;
     this.#cancelCheck?.();
     this.#outage = this.#cancelCheck = undefined;
