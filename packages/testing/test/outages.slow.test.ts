@@ -161,6 +161,19 @@ test('a job reports the start and the end of a long outage once', () =>
     expect(events).toEqual(['job_cluster_unreachable', 'job_cluster_reachable']);
   }));
 
+test('a job reports nothing if each of its checks meets a short outage', () =>
+  withTestCluster({ nodes: 1 }, async (cluster) => {
+    await startWork(cluster, ['idle job']);
+    await cluster.advance(1_500);
+    for (let round = 0; round < 5; round += 1) {
+      cluster.freeze('n1');
+      await cluster.advance(4_000);
+      cluster.thaw('n1');
+      await cluster.advance(4_000);
+    }
+    expect(codes).toEqual([]);
+  }));
+
 test.for([
   ['restart', 1, 'stop', 4_500],
   ['failover', 3, 'stop', 20_000],
