@@ -65,6 +65,8 @@ export class Endpoints {
   /** The addresses that the client was created with. */
   readonly #seeds: readonly string[];
   #members: readonly MemberAddress[] = [];
+  /** The last member list that a leader reported. A lagging node may leave out current members. */
+  #leadersMembers: readonly MemberAddress[] = [];
   /** The address at which each node answered. It takes precedence over the advertised one. */
   readonly #reached = new Map<NodeId, Reached>();
   /** The addresses that the user gave, and those at which a node has answered. */
@@ -98,7 +100,10 @@ export class Endpoints {
 
   /** All known addresses, starting with the user's endpoints. */
   get addresses(): readonly string[] {
-    const members = this.#members.map((member) => this.#addressOf(member));
+    const omitted = this.#leadersMembers.filter(({ id }) =>
+      this.#members.every((one) => one.id !== id),
+    );
+    const members = [...this.#members, ...omitted].map((member) => this.#addressOf(member));
     // Also keep addresses at which a node has answered, because a lagging node may report an
     // outdated member list.
     const reached = [...this.#reached].flatMap(([id, { address, advertised }]) => {
@@ -154,14 +159,16 @@ export class Endpoints {
   }
 
   /** Updates the member list. */
-  learned(members: readonly MemberAddress[]): void {
+  learned(members: readonly MemberAddress[], isFromLeader: boolean): void {
     // A node that has not joined yet reports no members.
     if (members.length > 0) this.#members = members;
+    if (isFromLeader) this.#leadersMembers = members;
   }
 
   /** Discards everything that was learned from the nodes. */
   forget(): void {
     this.#members = [];
+    this.#leadersMembers = [];
     this.#reached.clear();
     this.#leader = undefined;
     this.#leaderFailed = false;
@@ -169,7 +176,7 @@ export class Endpoints {
 
   /** Records the node, members and leader that a welcome from `address` names. */
   welcomed(address: string, welcome: Welcome): void {
-    this.learned(welcome.members);
+    this.learned(welcome.members, welcome.leader?.id === welcome.nodeId);
     this.#proven.add(address);
     this.#lastDialFailed.delete(address);
     for (const [id, reached] of this.#reached) {

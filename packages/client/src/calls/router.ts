@@ -335,7 +335,7 @@ export class Router {
         if (purpose === 'leader') this.#adopt(connection);
       },
       onClosed: (connection, error) => this.#onClosed(connection, error),
-      onMembers: (members) => this.#endpoints.learned(members),
+      onStatus: ({ members, role }) => this.#endpoints.learned(members, role === 'leader'),
       onLate: (connection) => this.#onLate(connection),
       onSilent: (connection) => this.#onSilent(connection),
       onLateCommit: (connection) => this.#onLateCommit(connection),

@@ -95,8 +95,21 @@ describe('endpoints', () => {
     endpoints.welcomed('n1:7400', welcome('n1', hint(3, 'n1')));
     endpoints.welcomed('n9:7400', { ...welcome('n9', undefined), members: [] });
     expect(endpoints.addresses).toEqual(['gone:7400', 'n1:7400', 'n2:7400', 'n3:7400']);
-    endpoints.learned([{ id: 'n9' as never, address: 'n9:7400' }]);
+    endpoints.learned([{ id: 'n9' as never, address: 'n9:7400' }], false);
     expect(endpoints.addresses).toContain('n1:7400');
+  });
+
+  it.each([
+    ['n2', ['n1:7400', 'n2:7400', 'n3:7400']],
+    ['n1', ['n1:7400', 'n2:7400']],
+  ])('drop a member only if the leader leaves it out: %s', (source, expected) => {
+    const endpoints = new Endpoints(['n1:7400'], () => 0);
+    endpoints.welcomed('n1:7400', welcome('n1', hint(3, 'n1')));
+    const { members, ...rest } = welcome(source, hint(3, 'n1'));
+    endpoints.welcomed(`${source}:7400`, { ...rest, members: members.slice(0, 2) });
+    expect(endpoints.addresses).toEqual(expected);
+    endpoints.forget();
+    expect(endpoints.addresses).toEqual(['n1:7400']);
   });
 
   it('reach a replacement node that reuses an id', () => {
@@ -105,7 +118,7 @@ describe('endpoints', () => {
     const moved = { ...hint(4, 'n3'), address: 'other:7400' };
     expect(endpoints.noteLeader(moved, 'n1' as never)).toBe(true);
     expect(endpoints.leaderAddress()).toBe('other:7400');
-    endpoints.learned([{ id: moved.id, address: moved.address }]);
+    endpoints.learned([{ id: moved.id, address: moved.address }], true);
     expect(endpoints.addresses).toEqual(['n1:7400', 'other:7400']);
     expect(endpoints.idAt('n3:7400')).toBeUndefined();
   });
