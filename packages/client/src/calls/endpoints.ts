@@ -65,7 +65,7 @@ export class Endpoints {
   /** The addresses that the client was created with. */
   readonly #seeds: readonly string[];
   #members: readonly MemberAddress[] = [];
-  /** The last member list that a leader reported. A lagging node may leave out current members. */
+  /** The last list from a leader. `next` also tries these, because a lagging node may omit some. */
   #leadersMembers: readonly MemberAddress[] = [];
   /** The address at which each node answered. It takes precedence over the advertised one. */
   readonly #reached = new Map<NodeId, Reached>();
@@ -80,7 +80,7 @@ export class Endpoints {
   #leaderFailed = false;
   /** The address that failed last, which the next call of `next` skips. */
   #lastFailed: string | undefined;
-  /** The round-robin index into `addresses`: where the next call of `next` starts. */
+  /** The round-robin index at which the next call of `next` starts. */
   #position: number;
 
   constructor(seeds: readonly string[], random: () => number) {
@@ -100,10 +100,7 @@ export class Endpoints {
 
   /** All known addresses, starting with the user's endpoints. */
   get addresses(): readonly string[] {
-    const omitted = this.#leadersMembers.filter(({ id }) =>
-      this.#members.every((one) => one.id !== id),
-    );
-    const members = [...this.#members, ...omitted].map((member) => this.#addressOf(member));
+    const members = this.#members.map((member) => this.#addressOf(member));
     // Also keep addresses at which a node has answered, because a lagging node may report an
     // outdated member list.
     const reached = [...this.#reached].flatMap(([id, { address, advertised }]) => {
@@ -115,7 +112,8 @@ export class Endpoints {
 
   /** The next address in round-robin order, skipping the last failed one if possible. */
   next(): string {
-    const addresses = this.addresses;
+    const ofLeader = this.#leadersMembers.map((member) => this.#addressOf(member));
+    const addresses = [...new Set([...this.addresses, ...ofLeader])];
     const skipped = addresses.length > 1 ? this.#lastFailed : undefined;
     this.#lastFailed = undefined;
     for (;;) {

@@ -102,14 +102,17 @@ describe('endpoints', () => {
   it.each([
     ['n2', ['n1:7400', 'n2:7400', 'n3:7400']],
     ['n1', ['n1:7400', 'n2:7400']],
-  ])('drop a member only if the leader leaves it out: %s', (source, expected) => {
+  ])('stop trying a member only if the leader leaves it out: %s', (source, expected) => {
     const endpoints = new Endpoints(['n1:7400'], () => 0);
     endpoints.welcomed('n1:7400', welcome('n1', hint(3, 'n1')));
     const { members, ...rest } = welcome(source, hint(3, 'n1'));
     endpoints.welcomed(`${source}:7400`, { ...rest, members: members.slice(0, 2) });
-    expect(endpoints.addresses).toEqual(expected);
+    const tried = () => [...new Set(members.map(() => endpoints.next()))];
+    expect(tried()).toEqual(expected);
+    // status() asks these, and must not list a removed member.
+    expect(endpoints.addresses).toEqual(['n1:7400', 'n2:7400']);
     endpoints.forget();
-    expect(endpoints.addresses).toEqual(['n1:7400']);
+    expect(tried()).toEqual(['n1:7400']);
   });
 
   it('reach a replacement node that reuses an id', () => {
