@@ -36,6 +36,14 @@ it('lists a lower rate or a higher cost as a loss, but not against an unreplicat
   ]);
 });
 
+it("lists a loss without a factor if the peer's CPU time was too short to measure", () => {
+  const figures = figuresOf(
+    ['rate', 'put', { raftd: 15, ZooKeeper: 15 }],
+    ['client', 'put', { raftd: 870, ZooKeeper: 0 }],
+  );
+  expect(workloadLossRows(figures)).toEqual([['put', '', '', '', '', '', 'unknown (ZooKeeper)']]);
+});
+
 it('judges a target against the better peer, and a baseline within a tenth', () => {
   const figures = figuresOf(
     ['rate', LOCK.title, { raftd: 24, etcd: 10, ZooKeeper: 20, baseline: 26 }],

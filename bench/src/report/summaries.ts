@@ -82,5 +82,7 @@ function loss(figures: Figures, table: Table, row: string): string {
     })
     .filter(({ factor }) => factor >= LOSS_MIN)
     .sort((one, other) => other.factor - one.factor);
-  return best === undefined ? '' : `${best.factor.toFixed(1)} (${best.peer})`;
+  if (best === undefined) return '';
+  // The kernel reports CPU time in steps of 10 ms, so a nearly idle peer can measure zero.
+  return `${Number.isFinite(best.factor) ? best.factor.toFixed(1) : 'unknown'} (${best.peer})`;
 }
