@@ -1,5 +1,6 @@
 // Calls of a process that blocks for longer than their timeout.
 
+import { once } from 'node:events';
 import { describe, expect, test } from 'vitest';
 import { withTestCluster } from '../src/index.js';
 
@@ -112,14 +113,18 @@ test('a block during a health check does not end the leadership', () =>
     expect(leadership.state).toBe('leading');
   }));
 
+async function clientWithWarnings(cluster) {
+  const events = [];
+  const logger = { debug: Date, info: Date, error: Date, warn: (it) => events.push(it.event) };
+  return { client: await cluster.connect({ logger }), events };
+}
+
 test.for([
   ['warn if they follow each other', 500, 1],
   ['do not warn if they are rare', 12_000, 0],
 ])('expiries of leases %s', ([, gapMs, count]) =>
   withTestCluster(ONE_NODE, async (cluster) => {
-    const events = [];
-    const logger = { debug: Date, info: Date, error: Date, warn: (it) => events.push(it.event) };
-    const client = await cluster.connect({ logger });
+    const { client, events } = await clientWithWarnings(cluster);
     for (let round = 0; round < 5; round += 1) {
       for (let at = 0; at < 4; at += 1) await client.lease({ ttlMs: 1_000 });
       await cluster.advance(gapMs);
@@ -128,3 +133,29 @@ test.for([
     expect(events.filter((it) => it === 'leases_expiring')).toHaveLength(count);
   }),
 );
+
+const untilLost = ({ signal }) => once(signal, 'abort');
+const WORKERS = {
+  election: (client) => client.election('e').run({ ttlMs: 2_000 }, untilLost),
+  shards: (client) => client.shards('s', { ttlMs: 2_000, count: 1 }, (_, it) => untilLost(it)),
+  group: (client) =>
+    client.group('g').run({ ttlMs: 2_000, id: 'a' }, (_, signal) => untilLost({ signal })),
+};
+
+describe.each(Object.entries(WORKERS))('long blocks of a worker: %s', (_, start) => {
+  test.for([
+    ['warn if they also delay each request for a new lease', 1, 1],
+    ['do not warn if the worker keeps a lease between them', 15_000, 0],
+  ])('%s', ([, gapMs, count]) =>
+    withTestCluster(ONE_NODE, async (cluster) => {
+      const { client, events } = await clientWithWarnings(cluster);
+      start(client).catch(Date);
+      await cluster.advance(100);
+      for (let round = 0; round < 12; round += 1) {
+        await block(cluster, client, 20_000);
+        await cluster.advance(gapMs);
+      }
+      expect(events.filter((it) => it === 'leases_expiring')).toHaveLength(count);
+    }),
+  );
+});

@@ -68,6 +68,7 @@ test(
 test.for([
   ['job', 'block', 10_000, 3_000, 5_000, {}, ['job_skipped']],
   ['election', 'block', 20_000, 11_000, 1_000, {}, ['suspect']],
+  ['election', 'block', 30_000, 40_200, 0, {}, ['leases_expiring']],
   ['election', 'closed connections', 2_000, 10, 300, { calmMs: 1_000 }, ['work_paused']],
   ['lock', 'slow replies', 500, 260, 0, {}, ['work_paused']],
   ['shard', 'closed connections', 2_000, 1_000, 1_660, {}, ['dial refused', 'watch', 'suspect']],

@@ -86,7 +86,7 @@ export class ClientCore implements LeaseContext, OperatorContext {
       clusterId: () => this.router.clusterId,
     };
     this.load = new LeaseLoad(ports, options);
-    this.loop = new LoopWatch(ports);
+    this.loop = new LoopWatch(ports, () => this.requests.runningMs());
     this.metrics = new Metrics(ports.clock);
     this.outage = new OutageWarning(ports, () => this.requests.hasCalls || this.#waiters.size > 0);
     const clusterTime = new ClusterTime(ports, {

@@ -13,6 +13,7 @@ const TICKS = 20;
  */
 export class LoopWatch {
   readonly #ports: Pick<ClientPorts, 'clock' | 'timers' | 'log'>;
+  readonly #runningMs: () => number;
   readonly #leases = new Registry<HeldLease>();
   readonly #ttls = new TtlCounts();
   /** The monotonic time at which the timer should fire. Infinity if it is not set. */
@@ -20,8 +21,9 @@ export class LoopWatch {
   #cancelTimer: Cancel | undefined;
   #lagMaxMs = 0;
 
-  constructor(ports: Pick<ClientPorts, 'clock' | 'timers' | 'log'>) {
+  constructor(ports: Pick<ClientPorts, 'clock' | 'timers' | 'log'>, runningMs: () => number) {
     this.#ports = ports;
+    this.#runningMs = runningMs;
   }
 
   /** The longest event-loop stall so far. Stalls are measured only while a lease is held. */
@@ -35,7 +37,7 @@ export class LoopWatch {
     this.#ttls.change(lease.ttlMs, 1);
     lease.listen({
       onLost: (reason) => {
-        if (reason === 'expired') noteExpiry(this.#ports, lease);
+        if (reason === 'expired') noteExpiry(this.#ports, lease, this.#runningMs());
         remove();
         this.#ttls.change(lease.ttlMs, -1);
         if (this.#leases.isEmpty) this.#rest();

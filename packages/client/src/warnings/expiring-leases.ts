@@ -11,8 +11,18 @@ const MESSAGE =
   'its event loop blocks, or the cluster answers too slowly: remove the cause, or raise ttlMs ' +
   '(and graceMs, if it is set)';
 
+interface Series {
+  readonly count: number;
+  /** The time of the last expiry on the monotonic clock. */
+  readonly lastMs: number;
+  /** The same time on the clock `Requests.runningMs`, which leaves out blocks. */
+  readonly runningMs: number;
+}
+
+const NO_SERIES: Series = { count: 0, lastMs: -Infinity, runningMs: -Infinity };
+
 /** The latest series of expiries for each client, which is identified by its clock. */
-const series = new WeakMap<Clock, { readonly count: number; readonly lastMs: number }>();
+const series = new WeakMap<Clock, Series>();
 
 /**
  * Warns if one lease after another expires. Work that campaigns again by itself reports no error
@@ -21,12 +31,15 @@ const series = new WeakMap<Clock, { readonly count: number; readonly lastMs: num
 export function noteExpiry(
   { clock, log }: Pick<ClientPorts, 'clock' | 'log'>,
   { acknowledgedAtMs, ttlMs }: { readonly acknowledgedAtMs: number; readonly ttlMs: number },
+  runningMs: number,
 ): void {
-  const earlier = series.get(clock) ?? { count: 0, lastMs: Number.NEGATIVE_INFINITY };
+  const earlier = series.get(clock) ?? NO_SERIES;
   // Leases that expire together count once.
   if (acknowledgedAtMs < earlier.lastMs) return;
-  const count = acknowledgedAtMs - earlier.lastMs < ttlMs + NEXT_LEASE_MS ? earlier.count + 1 : 1;
-  series.set(clock, { count, lastMs: clock.monotonicMs() });
+  // A long block can also delay the request for the next lease. That must not end the series.
+  const betweenMs = Math.min(acknowledgedAtMs - earlier.lastMs, runningMs - earlier.runningMs);
+  const count = betweenMs < ttlMs + NEXT_LEASE_MS ? earlier.count + 1 : 1;
+  series.set(clock, { count, lastMs: clock.monotonicMs(), runningMs });
   if (count !== EXPIRIES_REPORTED) return;
   log.warn({ event: 'leases_expiring', ttlMs }, MESSAGE);
   warnLimited(clock, 'RAFTD_LEASES_EXPIRING', MESSAGE);

@@ -33,7 +33,7 @@ function win(terms = {}, on = lease) {
 
 beforeEach(() => {
   ({ world, ports, lease, send } = heldLease());
-  loop = new LoopWatch(ports);
+  loop = new LoopWatch(ports, () => ports.clock.monotonicMs());
   [release, stopWatch] = [vi.fn().mockResolvedValue(), vi.fn()];
   revoke = vi.fn().mockResolvedValue({ type: 'lease-revoke' });
 });
