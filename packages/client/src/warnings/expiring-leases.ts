@@ -7,9 +7,9 @@ const EXPIRIES_REPORTED = 4;
 const NEXT_LEASE_MS = 10_000;
 
 const MESSAGE =
-  'the leases of this worker keep expiring soon after they are granted, which stops its work; ' +
+  'the leases of this worker keep expiring, which stops its work; ' +
   'its event loop blocks, or the cluster answers too slowly: remove the cause, or raise ttlMs ' +
-  '(and graceMs, if it is set)';
+  '(and graceMs or blockedMaxMs, if you use them)';
 
 interface Series {
   readonly count: number;
